@@ -18,6 +18,15 @@ fn a_retried_read_is_judged_by_the_answer_that_its_client_got() {
     assert_eq!(try_seed(12_522, None), Ok(()));
 }
 
+/// These reads return a result of `NOW()` or `RAND()`. In the first run, its entry has left the node's log. In the others, the
+/// node has a newer value that no majority has yet.
+#[test]
+fn the_result_of_a_statement_is_traced_back_to_its_write() {
+    for seed in [7_744, 9_800, 10_953, 11_485, 11_510, 13_260] {
+        assert_eq!(try_seed(seed, None), Ok(()), "seed {seed}");
+    }
+}
+
 #[test]
 fn the_address_of_a_seed_round_trips() {
     for seed in 0..300 {

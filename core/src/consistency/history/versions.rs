@@ -111,7 +111,8 @@ impl Versions {
                 places[write as usize] = Some(place);
             }
         }
-        let mut returned = returned(trace);
+        let unmatched = self.reads.iter().filter(|read| read.versions.is_empty());
+        let mut returned = returned(trace, unmatched.map(|read| OpAt(read.op)));
         returned.sort_unstable();
         for read in self.reads.iter_mut().filter(|read| read.versions.is_empty()) {
             let from = returned.partition_point(|(of, _)| of.0 < read.op);
@@ -175,8 +176,8 @@ fn logged(trace: &Trace) -> Vec<Option<(u32, u32)>> {
     logged
 }
 
-/// Pairs of a read and a write whose version a node returned.
-fn returned(trace: &Trace) -> Vec<(OpAt, OpAt)> {
+/// Pairs of a read and a write whose version a node returned, at least for these reads.
+fn returned(trace: &Trace, reads: impl Iterator<Item = OpAt>) -> Vec<(OpAt, OpAt)> {
     if trace.keeps == Keeps::Versions {
         let chosen = trace.events.iter().filter_map(|event| match event.what {
             EventKind::Chosen { op, version } => Some((op, trace.versions.get(version).op)),
@@ -184,16 +185,25 @@ fn returned(trace: &Trace) -> Vec<(OpAt, OpAt)> {
         });
         return chosen.collect();
     }
-    let (mut moment, mut returned) = (Moment::start(trace), Vec::new());
+    // A value is matched with its write when a node applies it. At the time of the read, that is too late: the node may answer
+    // with an older value than its latest, or may have removed the entry from its log.
+    let (mut moment, mut applied) = (Moment::start(trace), Vec::new());
     while let Some(event) = moment.step(trace) {
-        let EventKind::Served(op) = event.what else { continue };
-        let operation = trace.operation(op);
-        let replica = moment.replica(event.actor, operation.partition);
-        let stored = replica.and_then(|replica| replica.stored_value(operation.key));
-        // If the read was sent again, several nodes may have served it. Only one of their answers counts.
-        let stored = stored.filter(|stored| stored.value == operation.result);
-        let entry = stored.and_then(|stored| replica?.log.entry(stored.position));
-        returned.extend(entry.map(|entry| (op, entry.op)));
+        if let EventKind::Applied { partition, position, key, value } = event.what {
+            let entry =
+                moment.replica(event.actor, partition).and_then(|replica| replica.log.entry(position));
+            applied.extend(value.zip(entry).map(|(value, entry)| ((key, value), entry.op, event.at_ns)));
+        }
+    }
+    applied.sort_unstable();
+    applied.dedup_by_key(|(pair, write, _)| (*pair, *write));
+    let mut returned = Vec::new();
+    for read in reads {
+        let operation = trace.operation(read);
+        let (Some(value), Some(end_ns)) = (operation.result, operation.end_ns) else { continue };
+        let from = applied.partition_point(|(pair, ..)| *pair < (operation.key, value));
+        let same = applied[from..].iter().take_while(|(pair, ..)| *pair == (operation.key, value));
+        returned.extend(same.filter(|(.., at_ns)| *at_ns <= end_ns).map(|(_, write, _)| (read, *write)));
     }
     returned
 }
