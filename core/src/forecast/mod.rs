@@ -122,6 +122,9 @@ impl Forecast {
         if scenario.experiment().replication() != Replication::Leader {
             return Err("A forecast needs replication with a leader.".into());
         }
+        if scenario.modes().get(mode).is_some_and(|mode| mode.leader.pipeline.is_some()) {
+            return Err("When a pipeline fails, your application has to open a file again. The time without writes depends on that, and we don’t simulate it.".into());
+        }
         if scenario.forecast().failures().is_empty() {
             return Ok(Forecast { rows: Vec::new(), assumptions: Vec::new() });
         }

@@ -38,7 +38,7 @@ fn is_write(trace: &Trace, message: &Message) -> Option<bool> {
         Topic::Entries => (message.positions[0] <= message.positions[1]).then_some(true),
         Topic::Confirm | Topic::Write | Topic::Stored | Topic::Handoff => of_operation().or(Some(true)),
         Topic::Read | Topic::DigestRead | Topic::Found | Topic::Repair => of_operation().or(Some(false)),
-        Topic::Request | Topic::Done | Topic::Refused => of_operation(),
+        Topic::Request | Topic::Done | Topic::Refused | Topic::Locations => of_operation(),
         _ => None,
     }
 }

@@ -3,7 +3,7 @@
 use super::{Behaviour, Chosen, SYSTEMS, System};
 use crate::{
     protocol::{
-        leader_follower::{self, Ack, LogKind},
+        leader_follower::{self, Ack, LogKind, Store},
         leaderless::{self, Conflict, Coordinate},
     },
     quorum::Level,
@@ -18,6 +18,9 @@ enum Traits {
         ack: Ack,
         /// `None` if it makes no difference what the log contains.
         log: Option<LogKind>,
+    },
+    Pipeline {
+        waits_for_disks: bool,
     },
     Leaderless {
         /// For writes and for reads.
@@ -83,6 +86,9 @@ fn settings_like(system: &'static System, wanted: &Traits, scenario: &Scenario) 
 }
 
 fn of_leader(rules: &leader_follower::Rules, scenario: &Scenario) -> Traits {
+    if rules.pipeline.is_some() {
+        return Traits::Pipeline { waits_for_disks: rules.store == Store::Disk };
+    }
     let is_about_logs = scenario.modes().iter().any(|mode| mode.leader.log != LogKind::Row);
     Traits::Leader { ack: rules.ack, log: is_about_logs.then_some(rules.log) }
 }

@@ -81,7 +81,7 @@ pub(super) static WITH_LEADER: &[Incident] = &[
     },
     Incident {
         id: "behind",
-        title: "One follower can’t be reached",
+        title: "The link between n1 and n3 fails",
         set: "",
         params: writes_and!("20000.cut.n1.n3_85000.heal"),
         outcome: "",

@@ -17,6 +17,7 @@ mod config_file;
 mod cql;
 mod dynamo;
 mod elasticsearch;
+mod hdfs;
 mod incident;
 mod kafka;
 mod mariadb;
@@ -54,6 +55,7 @@ pub static SYSTEMS: &[&System] = &[
     &alloydb::ALLOYDB,
     &redis::REDIS_CLUSTER,
     &redis::VALKEY,
+    &hdfs::HDFS,
     &scylladb::SCYLLADB,
     &riak::RIAK,
     &voldemort::VOLDEMORT,
@@ -74,6 +76,7 @@ static MANUALS: [&Manual; SYSTEMS.len()] = [
     &alloydb::MANUAL,
     &redis::CLUSTER_MANUAL,
     &redis::VALKEY_MANUAL,
+    &hdfs::MANUAL,
     &scylladb::MANUAL,
     &riak::MANUAL,
     &voldemort::MANUAL,

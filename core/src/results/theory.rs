@@ -30,7 +30,7 @@ impl<'a> Theory<'a> {
     pub fn new(scenario: &'a Scenario, mode: usize) -> Option<Self> {
         let (cluster, experiment) = (scenario.now(), scenario.experiment());
         let rules = &scenario.modes().get(mode)?.leader;
-        if experiment.replication() == Replication::Leaderless {
+        if experiment.replication() == Replication::Leaderless || rules.pipeline.is_some() {
             return None;
         }
         let nodes: Vec<NodeId> = cluster.nodes().iter().map(|node| node.id).collect();

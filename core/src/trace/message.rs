@@ -93,10 +93,26 @@ pub enum Topic {
     Difference,
     /// A node sends its versions in the leaves that differ.
     Exchange,
-    /// A follower's process has ended, which closes its connection to the leader.
+    /// A follower's process has ended, which closes its connection to the leader. In a pipeline: any connection is closed.
     Closed,
     /// The leader asks the controller to record other in-sync replicas, or the controller tells which ones they are.
     InSync,
+    /// A DataNode tells which later node has broken the pipeline.
+    BadNode,
+    /// The writer asks the NameNode for another DataNode. Like the following topics, it is also that of the reply.
+    Replacement,
+    /// The writer asks a DataNode to copy its block to the replacement.
+    Transfer,
+    /// A DataNode copies its block.
+    Block,
+    /// The writer asks the NameNode for a new generation stamp.
+    Stamp,
+    /// The writer or a DataNode connects to the next node of a new pipeline.
+    Connect,
+    /// The writer reports its new pipeline to the NameNode.
+    NewPipeline,
+    /// A reader asks the NameNode which nodes have a block.
+    Locations,
 }
 
 impl Topic {

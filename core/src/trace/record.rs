@@ -17,6 +17,8 @@ pub struct Trace {
     /// All keys and values.
     pub texts: Texts,
     pub keeps: Keeps,
+    /// True if writes travel through a pipeline, as in HDFS. Only texts depend on it.
+    pub has_pipeline: bool,
     /// Empty if replicas keep a log.
     pub versions: Versions,
     pub operations: Vec<Operation>,
@@ -85,6 +87,7 @@ impl Trace {
             locations: Vec::new(),
             texts: Texts::default(),
             keeps: Keeps::Log,
+            has_pipeline: false,
             versions: Versions::default(),
             operations: Vec::new(),
             messages: Vec::new(),
@@ -103,6 +106,7 @@ impl Trace {
     /// The name of an actor in texts. The monitor is just "monitor", because its id looks like a write.
     pub fn name(&self, at: ActorAt) -> String {
         match self.actor(at) {
+            Actor::Monitor if self.has_pipeline => "NameNode".into(),
             Actor::Monitor => "monitor".into(),
             actor => self.names.get(actor).cloned().unwrap_or_else(|| actor.to_string()),
         }

@@ -84,7 +84,8 @@ pub fn keywords(preset: &'static Preset) -> String {
         (Some(Pane::Time), Replication::Single) => Vec::new(),
         (pane, _) => {
             let has_leader = pane == Some(&Pane::Time) && replication == Replication::Leader;
-            let systems = SYSTEMS.iter().filter(|system| system.has_leader() == has_leader);
+            let systems =
+                SYSTEMS.iter().filter(|system| system.has_leader() == has_leader && !system.has_pipeline());
             systems.map(|system| system.name).collect()
         }
     };

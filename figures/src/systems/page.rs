@@ -183,7 +183,10 @@ impl Page {
     fn row(&self, row: &Row) -> Element {
         let name = Element::new("code").with_text(row.name);
         let mut texts = Element::new("div").child(name).child(prose(Element::new("p"), &row.effect));
-        if let Some(other) = &self.trial.other {
+        // The settings of a pipeline have no exact counterparts, but they are not all new either.
+        let has_pipeline = self.trial.chosen.system().has_pipeline();
+        let other = self.trial.other.as_ref().filter(|other| other.system().has_pipeline() == has_pipeline);
+        if let Some(other) = other {
             let other = other.system().name;
             let said = match row.counterpart {
                 "" if row.has_effect => format!("New. {other} has no such setting."),
@@ -196,7 +199,7 @@ impl Page {
         if let Some((_, why)) = self.refusal.as_ref().filter(|(name, _)| *name == control) {
             texts = texts.child(tag("p", "refusal").with("role", "alert").with_text(why.clone()));
         }
-        let is_new = self.trial.other.is_some() && row.counterpart.is_empty() && row.has_effect;
+        let is_new = other.is_some() && row.counterpart.is_empty() && row.has_effect;
         let class = if is_new { "new" } else { "" };
         Element::new("li").with("class", class).child(texts).child(field(&control, row))
     }

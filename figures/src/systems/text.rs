@@ -67,7 +67,11 @@ pub(super) fn summary(run: &SystemRun) -> String {
 fn details(run: &SystemRun) -> String {
     let waiting = run.count(Fate::Waiting);
     if waiting > 0 {
-        return format!("{} got no answer.", several(waiting as u32, "client", "clients"));
+        let refused = match run.count(Fate::Refused) {
+            0 => String::new(),
+            count => format!(", and {} refused", several(count as u32, "was", "were")),
+        };
+        return format!("{} got no answer{refused}.", several(waiting as u32, "write", "writes"));
     }
     match run.requests.iter().filter_map(wait_ns).max() {
         Some(longest) if longest >= SLOW_NS => format!("The slowest answer took {}.", span(longest)),

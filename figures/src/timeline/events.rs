@@ -220,7 +220,7 @@ impl Annotations {
             // The epoch, unless it is the first.
             let epoch = match what {
                 EventKind::Leads { epoch, .. } if epoch > 1 && !plan.options.hides_epochs => {
-                    Some(crate::timeline::text::epoch(epoch))
+                    Some(crate::timeline::text::epoch(lane.trace, epoch))
                 }
                 _ => None,
             };

@@ -85,7 +85,8 @@ fn check(run: &Run) -> Result<(), Obstacle> {
 /// The rules of replication with a leader, the most important first.
 const WITH_LEADER: &[&str] = &[
     "ack", "giveup", "each", "minrep", "lag", "elr", "reads", "concern", "causal", "detect", "judge",
-    "fence", "elect", "rejoin", "log", "store", "flush", "early", "ship", "beat", "answer", "once",
+    "fence", "elect", "rejoin", "log", "store", "flush", "early", "ship", "beat", "answer", "once", "pipe",
+    "replace",
 ];
 const LEADERLESS: &[&str] = &[
     "w", "r", "wl", "rl", "conflict", "stamp", "repair", "sloppy", "share", "pw", "pr", "ask", "spec",

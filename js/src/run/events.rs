@@ -147,7 +147,7 @@ words! {
     MessageTopic = Topic {
         Request, Done, Refused, Entries, Confirm, Missing, Snapshot, Heartbeat, HeartbeatHeard, Suspicion, Poll, Standing, Promotion,
         NewLeader, WhoLeads, StaleEpoch, HandOver, Write, Stored, Read, DigestRead, Found, Repair, Handoff, Tree, Difference, Exchange,
-        Closed, InSync
+        Closed, InSync, BadNode, Replacement, Transfer, Block, Stamp, Connect, NewPipeline, Locations
     }
 
     /// The sender of a `call` waits for a `reply`.

@@ -128,6 +128,8 @@ const SETTINGS: &[(&str, &str)] = &[
     ("minrep", r"off|[0-9]{1,2}\.T"),
     ("lag", "auto|T"),
     ("elr", "on|off"),
+    ("pipe", "off|[0-9]"),
+    ("replace", "never|best-effort|required"),
     ("log", "statement|wal|row"),
     ("store", "disk|system|memory"),
     ("reads", r"leader(-first)?|any|sticky|nearest|position|(bounded|window)\.T|followers(-first)?"),

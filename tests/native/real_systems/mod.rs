@@ -4,6 +4,7 @@
 
 mod alloydb;
 mod elasticsearch;
+mod hdfs;
 mod kafka;
 mod leaderless;
 mod mariadb;
@@ -32,6 +33,7 @@ fn checks(system: &System) -> &'static [Check] {
         "voldemort" => leaderless::VOLDEMORT,
         "dynamo" => leaderless::DYNAMO,
         "elasticsearch" => elasticsearch::CHECKS,
+        "hdfs" => hdfs::CHECKS,
         "kafka" => kafka::CHECKS,
         "redis" => redis::CHECKS,
         "redis-cluster" => redis::CLUSTER_CHECKS,

@@ -1,5 +1,8 @@
 use quorate_core::real_systems::SYSTEMS;
-use quorate_tests::swarm::systems::{PROMISES, try_seed};
+use quorate_tests::swarm::{
+    judge, pipeline,
+    systems::{PROMISES, try_seed},
+};
 
 const SEEDS: u64 = 40;
 
@@ -15,5 +18,14 @@ fn every_system_keeps_its_promises() {
         }
         let has_promises = PROMISES.iter().any(|promise| promise.system == system.id);
         assert_eq!(promises > 0, has_promises, "{}: some runs have to test its promises", system.id);
+    }
+}
+
+#[test]
+fn pipelines_keep_their_guarantees_on_a_bad_network() {
+    for seed in 0..40 {
+        if let Err(failure) = judge(&pipeline::address(seed), None, seed % 8 == 0) {
+            panic!("seed {seed}: {failure}");
+        }
     }
 }

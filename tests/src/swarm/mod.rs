@@ -12,6 +12,7 @@ mod draw;
 mod judge;
 pub mod leaderless;
 mod long;
+pub mod pipeline;
 mod promises;
 mod recount;
 mod script;

@@ -33,6 +33,8 @@ pub const PROMISES: &[Promise] = &[
     keeps_writes("postgresql", |chosen| chosen.get("fo") == "none" && chosen.get("sc") != "off"),
     keeps_writes("mysql", |chosen| chosen.get("fo") == "none"),
     keeps_writes("mariadb", |chosen| chosen.get("fo") == "none"),
+    keeps_writes("hdfs", |chosen| chosen.get("call") == "hsync"),
+    reads_last_write("hdfs", |_| true),
     keeps_writes("rds", |_| true),
     keeps_writes("alloydb", |_| true),
     reads_last_write("cassandra", |chosen| {

@@ -1,5 +1,11 @@
 use super::{
-    Setup, client::Client, controller::Controller, message::Message, monitor::Monitor, node::Node,
+    Setup,
+    client::Client,
+    controller::Controller,
+    message::Message,
+    monitor::Monitor,
+    node::Node,
+    pipeline::{DataNode, FileClient, NameNode},
     replica::Effects,
 };
 use crate::{
@@ -19,19 +25,29 @@ enum Kind {
     Client(Client),
     Monitor(Monitor),
     Controller(Controller),
+    DataNode(DataNode),
+    FileClient(FileClient),
+    NameNode(NameNode),
 }
 
 impl LeaderFollower {
     pub fn node(setup: &Rc<Setup>, me: ActorAt) -> Self {
-        LeaderFollower(Kind::Node(Node::new(setup, me)))
+        LeaderFollower(match setup.rules.pipeline {
+            Some(_) => Kind::DataNode(DataNode::new(setup, me)),
+            None => Kind::Node(Node::new(setup, me)),
+        })
     }
 
     pub fn client(setup: &Rc<Setup>, me: ActorAt, workload: Option<Rc<Workload>>) -> Self {
-        LeaderFollower(Kind::Client(Client::new(setup, me, workload)))
+        LeaderFollower(match setup.rules.pipeline {
+            Some(_) => Kind::FileClient(FileClient::new(setup, me, workload)),
+            None => Kind::Client(Client::new(setup, me, workload)),
+        })
     }
 
     pub fn monitor(setup: &Rc<Setup>) -> Self {
         LeaderFollower(match &setup.in_sync {
+            _ if setup.rules.pipeline.is_some() => Kind::NameNode(NameNode::new(setup)),
             Some(rules) => Kind::Controller(Controller::new(setup, rules)),
             None => Kind::Monitor(Monitor::new(setup)),
         })
@@ -47,6 +63,9 @@ impl Machine for LeaderFollower {
             Kind::Client(client) => client.on_start(effects),
             Kind::Monitor(monitor) => monitor.on_start(effects),
             Kind::Controller(controller) => controller.on_start(effects),
+            Kind::DataNode(node) => node.on_start(effects),
+            Kind::FileClient(client) => client.on_start(effects),
+            Kind::NameNode(_) => {}
         }
     }
 
@@ -56,6 +75,9 @@ impl Machine for LeaderFollower {
             Kind::Client(client) => client.on_message(from, &message, effects),
             Kind::Monitor(monitor) => monitor.on_message(from, &message, effects),
             Kind::Controller(controller) => controller.on_message(from, &message, effects),
+            Kind::DataNode(node) => node.on_message(from, message, effects),
+            Kind::FileClient(client) => client.on_message(from, message, effects),
+            Kind::NameNode(name_node) => name_node.on_message(from, message, effects),
         }
     }
 
@@ -65,18 +87,25 @@ impl Machine for LeaderFollower {
             Kind::Client(client) => client.on_timer(token, effects),
             Kind::Monitor(monitor) => monitor.on_timer(token, effects),
             Kind::Controller(controller) => controller.on_timer(token, effects),
+            Kind::DataNode(node) => node.on_timer(token, effects),
+            Kind::FileClient(client) => client.on_timer(token, effects),
+            Kind::NameNode(_) => {}
         }
     }
 
     fn on_flushed(&mut self, token: u64, effects: &mut Effects) {
-        if let Kind::Node(node) = &mut self.0 {
-            node.on_flushed(token, effects);
+        match &mut self.0 {
+            Kind::Node(node) => node.on_flushed(token, effects),
+            Kind::DataNode(node) => node.on_flushed(token, effects),
+            _ => {}
         }
     }
 
     fn on_client(&mut self, op: OpAt, request: ClientRequest, effects: &mut Effects) {
-        if let Kind::Client(client) = &mut self.0 {
-            client.on_client(op, request, effects);
+        match &mut self.0 {
+            Kind::Client(client) => client.on_client(op, request, effects),
+            Kind::FileClient(client) => client.on_client(op, request, effects),
+            _ => {}
         }
     }
 
@@ -85,13 +114,15 @@ impl Machine for LeaderFollower {
             Kind::Node(node) => node.on_order(order),
             Kind::Monitor(monitor) => monitor.on_order(order, effects),
             Kind::Controller(controller) => controller.on_order(order, effects),
-            Kind::Client(_) => {}
+            Kind::Client(_) | Kind::DataNode(_) | Kind::FileClient(_) | Kind::NameNode(_) => {}
         }
     }
 
     fn on_stop(&mut self, is_flushed: bool, effects: &mut Effects) {
-        if let Kind::Node(node) = &mut self.0 {
-            node.on_stop(is_flushed, effects);
+        match &mut self.0 {
+            Kind::Node(node) => node.on_stop(is_flushed, effects),
+            Kind::DataNode(node) => node.on_stop(is_flushed, effects),
+            _ => {}
         }
     }
 
@@ -101,6 +132,8 @@ impl Machine for LeaderFollower {
             Kind::Client(client) => client.check(),
             Kind::Monitor(monitor) => monitor.check(),
             Kind::Controller(controller) => controller.check(),
+            Kind::DataNode(node) => node.check(),
+            Kind::FileClient(_) | Kind::NameNode(_) => Ok(()),
         }
     }
 }

@@ -53,6 +53,10 @@ pub struct Rules {
     /// The leader recognizes a retried write by the operation in its log, as MongoDB's retryable writes and Kafka's idempotent
     /// producers do. Only with [`Behaviour::V2`](crate::protocol::Behaviour::V2).
     pub is_idempotent: bool,
+    /// The number of nodes in a write pipeline, as in HDFS. With a pipeline, only these other rules count: `replace`, `beat_ns`,
+    /// `detect` as the socket timeout, `store` ([`Store::Disk`] is `hsync`, all else `hflush`), and `flush_ns`.
+    pub pipeline: Option<u32>,
+    pub replace: Replace,
 }
 
 impl Rules {
@@ -82,6 +86,8 @@ impl Rules {
         silence_ns: 0,
         beat_ns: 0,
         is_idempotent: true,
+        pipeline: None,
+        replace: Replace::Required,
     };
 
     /// True if a leader that lost its lease still answers reads, like any other replica.
@@ -205,6 +211,17 @@ impl LogKind {
     pub const fn has_statements(self) -> bool {
         matches!(self, LogKind::Statement | LogKind::StatementAndTime)
     }
+}
+
+/// Whether the writer replaces a node of its pipeline that has failed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, VariantArray)]
+#[strum(serialize_all = "kebab-case")]
+pub enum Replace {
+    Never,
+    /// Without a replacement, it goes on with fewer nodes.
+    BestEffort,
+    /// Without a replacement, it stops writing.
+    Required,
 }
 
 /// Where a replica keeps its log.

@@ -553,6 +553,26 @@ pub static SETTINGS: &[Setting] = &documented([
         ])),
     },
     Setting {
+        key: "pipe",
+        label: "Write pipeline",
+        help: "The number of nodes that pass each write along a chain, as in HDFS. Only the first client writes, and it waits for all of them. Of the other rules, only `replace`, `store`, `flush`, `beat` and the timeout of `detect` count then.",
+        default: "off",
+        group: "With a leader",
+        field: plain!(Mode.leader.pipeline: Listed(Or("off", Count(1..=9)), &[
+            ("off", "none"), ("2", "2 nodes"), ("3", "3 nodes"),
+        ])),
+    },
+    Setting {
+        key: "replace",
+        label: "A failed node of the pipeline",
+        help: "Whether the client replaces it. With `required`, the client stops writing if it finds no other node. Only with `pipe`.",
+        default: "required",
+        group: "With a leader",
+        field: plain!(Mode.leader.replace: Listed(Word::new(), &[
+            ("never", "is not replaced"), ("best-effort", "is replaced if possible"), ("required", "must be replaced"),
+        ])),
+    },
+    Setting {
         key: "w",
         label: "Write quorum (W)",
         help: "How many replicas must confirm a write before the client gets its “ok”.",

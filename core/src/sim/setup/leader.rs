@@ -19,6 +19,7 @@ pub(crate) fn leader_world(
 ) -> Result<World<LeaderFollower>, String> {
     let script = scenario.experiment().script();
     let is_watched = rules.detect != Detector::None
+        || rules.pipeline.is_some()
         || rules.in_sync_lag_ns().is_some()
         || script.iter().any(|line| matches!(line.verb, Verb::Transfer(..)));
     let mut builder = WorldBuilder::new(scenario, is_watched.then_some(Actor::Monitor))?;
@@ -34,7 +35,9 @@ pub(crate) fn leader_world(
         Actor::Node(_) => LeaderFollower::node(&setup, me),
         Actor::Monitor => LeaderFollower::monitor(&setup),
     };
-    Ok(builder.world(network, script, machine))
+    let mut world = builder.world(network, script, machine);
+    world.trace_mut().has_pipeline = rules.pipeline.is_some();
+    Ok(world)
 }
 
 fn setup(builder: &WorldBuilder<'_>, rules: &Rules, network: &Network) -> Setup {
@@ -56,7 +59,8 @@ fn setup(builder: &WorldBuilder<'_>, rules: &Rules, network: &Network) -> Setup 
         Actor::Node(id) => experiment.apply_ns(*id),
         Actor::Client(_) | Actor::Monitor => 0,
     };
-    let in_sync = InSyncRules::new(rules, builder.scenario.now().min_insync());
+    let in_sync =
+        InSyncRules::new(rules, builder.scenario.now().min_insync()).filter(|_| rules.pipeline.is_none());
     let of_nodes = if in_sync.is_some() { rules.with_controller() } else { rules.clone() };
     Setup {
         behaviour: experiment.behaviour(),

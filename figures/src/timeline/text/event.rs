@@ -25,6 +25,9 @@ pub fn mark(trace: &Trace, event: &Event) -> Option<String> {
         EventKind::Kept { .. } => return Some(format!("{} keeps extra writes", actor(trace, event.actor))),
         EventKind::OutOfSync { whom, .. } => return Some(format!("{} is out of sync", actor(trace, whom))),
         EventKind::InSync { whom, .. } => return Some(format!("{} is in sync again", actor(trace, whom))),
+        EventKind::Leads { .. } if trace.has_pipeline => {
+            return Some(format!("{} is first", actor(trace, event.actor)));
+        }
         EventKind::Leads { .. } => return Some(format!("{} leads", actor(trace, event.actor))),
         _ => return None,
     };
@@ -107,6 +110,9 @@ fn logs(trace: &Trace, event: &Event) -> Option<String> {
         EventKind::Received { position, op, .. } => {
             format!("{who} receives {} for position {}", operation_name(trace, op), counted(position))
         }
+        EventKind::Flushing { position, .. } if trace.has_pipeline => {
+            format!("{who} hands position {} to its operating system", counted(position))
+        }
         EventKind::Flushing { position, .. } => {
             format!("{who} starts writing its log to disk, up to position {}", counted(position))
         }
@@ -185,11 +191,22 @@ fn versions(trace: &Trace, event: &Event) -> Option<String> {
 fn roles(trace: &Trace, event: &Event) -> Option<String> {
     let who = actor(trace, event.actor);
     Some(match event.what {
+        EventKind::Leads { epoch: stamp, .. } if trace.has_pipeline => {
+            format!("{who} is first in the pipeline with generation stamp {stamp}")
+        }
+        EventKind::StepsDown { .. } if trace.has_pipeline => format!("{who} closes the pipeline"),
+        EventKind::Suspects { whom, .. } if trace.has_pipeline => {
+            format!("{who} takes {} out of the pipeline", actor(trace, whom))
+        }
         EventKind::Leads { epoch: number, position, .. } => {
-            format!("{who} becomes the leader of {}, with its log up to {}", epoch(number), counted(position))
+            format!(
+                "{who} becomes the leader of {}, with its log up to {}",
+                epoch(trace, number),
+                counted(position)
+            )
         }
         EventKind::StepsDown { epoch: number, .. } => {
-            format!("{who} steps down as the leader of {}", epoch(number))
+            format!("{who} steps down as the leader of {}", epoch(trace, number))
         }
         EventKind::LeaseEnded(_) => format!("the lease of {who} ends"),
         EventKind::Unreplicated { op, copies } => {

@@ -161,8 +161,8 @@ pub fn version(trace: &Trace, at: VersionAt) -> String {
 pub const NETWORK_SPLIT: &str = "network split";
 pub const LINK_DOWN: &str = "link down";
 
-pub fn epoch(epoch: u64) -> String {
-    format!("epoch {}", counted(epoch))
+pub fn epoch(trace: &Trace, epoch: u64) -> String {
+    format!("{} {}", if trace.has_pipeline { "stamp" } else { "epoch" }, counted(epoch))
 }
 
 pub fn only_on(trace: &Trace, node: ActorAt) -> String {

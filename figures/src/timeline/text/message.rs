@@ -1,7 +1,7 @@
 use super::{
     instant,
     label::{actor, carried},
-    span,
+    pipeline, span,
 };
 use quorate_core::metrics::Spans;
 use quorate_core::trace::{Arrival, Loss, Message, MessageAt, Style, Topic, Trace};
@@ -42,7 +42,7 @@ const TOPICS: [(Topic, &str, &str); 29] = [
         "F tells T that it is alive",
         "A follower that hears nothing suspects that its leader has failed.",
     ),
-    (Topic::HeartbeatHeard, "F replies to T’s heartbeat", "The leader needs to know who follows it."),
+    (Topic::HeartbeatHeard, "F replies to a heartbeat from T", "The leader needs to know who follows it."),
     (
         Topic::Suspicion,
         "F tells T that its leader is silent",
@@ -85,11 +85,19 @@ fn row(topic: Topic) -> (&'static str, &'static str) {
     TOPICS.iter().find(|(known, ..)| *known == topic).map_or(("F sends to T", ""), |row| (row.1, row.2))
 }
 
+fn row_of(trace: &Trace, message: &Message) -> (&'static str, &'static str) {
+    let usual = row(message.topic);
+    match pipeline::row(message.topic, message.style).filter(|_| trace.has_pipeline) {
+        Some(("", purpose)) => (usual.0, purpose),
+        own => own.unwrap_or(usual),
+    }
+}
+
 /// "n1 sends x=1 to n2".
 pub(super) fn about(trace: &Trace, spans: &Spans, message: &Message) -> String {
     let carried = carried(trace, spans, message);
     let mut said = String::new();
-    for word in row(message.topic).0.split(' ') {
+    for word in row_of(trace, message).0.split(' ') {
         if !said.is_empty() {
             said.push(' ');
         }
@@ -132,7 +140,7 @@ fn why(trace: &Trace, message: &Message) -> String {
     if (message.topic, message.style) == (Topic::Entries, Style::OneWay) {
         return "Nobody waits for this message. The writes may have been acknowledged long before.".into();
     }
-    row(message.topic).1.into()
+    row_of(trace, message).1.into()
 }
 
 /// A message in one line, for screen readers.
@@ -153,7 +161,8 @@ mod tests {
     #[test]
     fn every_topic_has_an_action_and_a_purpose() {
         for (name, topic) in Topic::words() {
-            let (what, why) = row(topic);
+            let of_pipeline = pipeline::row(topic, Style::Reply).filter(|(what, _)| !what.is_empty());
+            let (what, why) = of_pipeline.unwrap_or_else(|| row(topic));
             assert!(what.contains("F ") && what.contains('T') && why.ends_with('.'), "{name}");
         }
     }

@@ -12,6 +12,7 @@ mod nodes;
 mod number;
 mod outage;
 mod page;
+mod pipeline;
 mod quorum;
 mod quorum_mode;
 mod rule;

@@ -1,4 +1,4 @@
-use super::{quorum_mode, span};
+use super::{pipeline, quorum_mode, span};
 use crate::{
     text::{list, several},
     timeline::Lane,
@@ -19,8 +19,8 @@ use quorate_core::{
 pub fn titles(scenario: &Scenario) -> Vec<(String, String)> {
     /// Returns the title and the explanation.
     type Name = fn(&Rules) -> (String, String);
-    const NAMES: [Name; 18] = [
-        |rules| mode(rules.ack),
+    const NAMES: [Name; 19] = [
+        |rules| pipeline::title(rules).unwrap_or_else(|| mode(rules.ack)),
         |rules| give_up(rules.give_up_ns),
         |rules| fence(rules.fence),
         |rules| reads(rules.reads),
@@ -38,6 +38,7 @@ pub fn titles(scenario: &Scenario) -> Vec<(String, String)> {
         |rules| eligible(rules.has_eligible_replicas),
         |rules| judge(rules.judge),
         |rules| store(rules.store),
+        |rules| pipeline::replace(rules.replace),
     ];
     let systems = scenario.modes().iter().map(|mode| mode.system.as_ref());
     if let Some(systems) = systems.collect::<Option<Vec<_>>>()

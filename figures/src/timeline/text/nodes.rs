@@ -34,7 +34,7 @@ fn replicas(trace: &Trace, moment: &Moment, at: ActorAt, state: &ActorState) -> 
         let name = actor(trace, at);
         vec![
             if count > 1 { format!("{name}, {partition}") } else { name },
-            role(state.running, replica),
+            role(trace, state.running, replica),
             counted(replica.log.head()),
             counted(replica.persisted),
             counted(replica.applied),
@@ -54,13 +54,14 @@ fn replicas(trace: &Trace, moment: &Moment, at: ActorAt, state: &ActorState) -> 
     state.replicas.iter().map(row).collect()
 }
 
-fn role(running: Running, replica: &Replica) -> String {
+fn role(trace: &Trace, running: Running, replica: &Replica) -> String {
     match (running, replica.role) {
         (Running::Off, _) => "down".into(),
         (Running::Paused, _) => "paused".into(),
-        (_, Role::Leads { epoch: number }) => format!("leader, {}", epoch(number)),
+        (_, Role::Leads { epoch: number }) => format!("leader, {}", epoch(trace, number)),
+        _ if trace.has_pipeline => "DataNode".into(),
         (_, Role::Follows) if replica.is_incompatible => "can’t read the log".into(),
-        (_, Role::Follows) => format!("follower, {}", epoch(replica.epoch)),
+        (_, Role::Follows) => format!("follower, {}", epoch(trace, replica.epoch)),
         (_, Role::Idle) => "no leader known".into(),
     }
 }

@@ -1,6 +1,6 @@
 //! Headlines about outages: who took over from a leader, and which requests got no answer.
 
-use super::{Story, actor, instant, span, story::is_async};
+use super::{Story, actor, instant, pipeline, span, story::is_async};
 use crate::{
     text::{lower, several},
     timeline::Lane,
@@ -23,6 +23,12 @@ fn leaders<'a>(lane: &'a Lane<'_>, until_ns: u64) -> Vec<&'a Span<LeaderSpan>> {
 
 /// The last change of the leader, or how often each mode changed it.
 pub(super) fn failover(story: &Story<'_>) -> Option<Headline> {
+    if story.lanes.iter().any(|lane| lane.trace.has_pipeline) {
+        // A pipeline has no failovers to compare, so the headline is about one mode.
+        let change = |(mode, lane)| Some(story.in_modes(&[mode], last_change(lane, story.until_ns)?));
+        let title = story.lanes.iter().enumerate().find_map(change)?;
+        return Some(Headline { title, second: nothing_lost(story) });
+    }
     let changes: Vec<usize> =
         story.lanes.iter().map(|lane| leaders(lane, story.until_ns).len().saturating_sub(1)).collect();
     if changes.iter().any(|count| *count != changes[0]) {
@@ -50,6 +56,9 @@ pub(super) fn failover(story: &Story<'_>) -> Option<Headline> {
 }
 
 fn last_change(lane: &Lane<'_>, until_ns: u64) -> Option<String> {
+    if lane.trace.has_pipeline {
+        return pipeline::removals(lane.trace, until_ns);
+    }
     let leaders = leaders(lane, until_ns);
     let name = |lead: &Span<LeaderSpan>| actor(lane.trace, lead.actor);
     let crash = |lead: &Span<LeaderSpan>, by_ns| lane.spans.off.at(lead.actor, by_ns).map(|off| off.from_ns);
