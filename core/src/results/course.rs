@@ -90,6 +90,9 @@ impl Course {
 
     /// Lets texts about this run use the names that the reader knows.
     fn named(mut self, cluster: &Cluster) -> Self {
+        if let Some(chosen) = &self.mode.system {
+            self.trace.words = chosen.system().words;
+        }
         let nodes = cluster.nodes();
         for node in nodes {
             self.trace.names.insert(Actor::Node(node.id), cluster.name(node.id));

@@ -1,5 +1,8 @@
 use super::{Actor, ActorAt, Event, Message, MessageAt, OpAt, Operation, Texts, VersionAt, Versions};
-use crate::util::{IdMap, NodeId, Unit};
+use crate::{
+    real_systems::Words,
+    util::{IdMap, NodeId, Unit},
+};
 use alloc::{
     string::{String, ToString},
     vec::Vec,
@@ -12,6 +15,8 @@ pub struct Trace {
     pub actors: Vec<Actor>,
     /// The names of nodes and clients in texts. Those without one are called by their id.
     pub names: IdMap<String, Actor>,
+    /// The words for leaders and followers in texts. Not part of the digest.
+    pub words: Words,
     /// The racks, data centres and regions that have some of the nodes, but not all.
     pub locations: Vec<Location>,
     /// All keys and values.
@@ -84,6 +89,7 @@ impl Trace {
         Trace {
             actors,
             names: IdMap::default(),
+            words: Words::OURS,
             locations: Vec::new(),
             texts: Texts::default(),
             keeps: Keeps::Log,

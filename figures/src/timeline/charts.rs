@@ -1,7 +1,12 @@
 //! The charts below the sequence diagram: latency, replication lag, and writes that a single crash would lose.
 
 use super::{distribution, exposure, lag, latency, player::Playback, text};
-use crate::{chart::Curve, picture::Element, view::Section};
+use crate::{
+    chart::Curve,
+    picture::Element,
+    systems::{in_words_of, words},
+    view::Section,
+};
 use quorate_core::{
     metrics::{LAG_CRITICAL_NS, LAG_WARNING_NS, Lag},
     results::Theory,
@@ -30,7 +35,8 @@ pub(super) fn charts(playback: &Playback, width: f64) -> Vec<Section> {
         return charts;
     }
     // These only make sense with a leader.
-    charts.push(chart(text::EXPOSURE, exposure(&curves(exposed), width)));
+    let title = in_words_of(words(playback.run().scenario()), text::EXPOSURE);
+    charts.push(chart(&title, exposure(&curves(exposed), width)));
     charts.extend(lag_chart(playback, width));
     charts
 }

@@ -8,7 +8,7 @@ use super::{
     label::{Label, Side},
     legend::legend,
     lines::{Line, Lines},
-    plan::{LanePlan, Plan, keeps},
+    plan::{LanePlan, Plan},
     quorums,
     scale::Gridlines,
 };
@@ -38,7 +38,7 @@ pub fn background(lanes: &[Lane<'_>], plan: &Plan) -> Element {
         let unit = note(plan.gutter - 12.0, plan.scale.top - 15.0, unit.symbol()).with("text-anchor", "end");
         layer = layer.child(unit);
     }
-    if plan.options.has_legend { layer.child(legend(plan, keeps(lanes))) } else { layer }
+    if plan.options.has_legend { layer.child(legend(plan, lanes)) } else { layer }
 }
 
 fn note(x: f64, y: f64, content: impl Into<String>) -> Element {

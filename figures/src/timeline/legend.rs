@@ -1,11 +1,16 @@
 //! The legend of the sequence diagram.
 
-use super::{Lane, marks, plan::Plan};
+use super::{
+    Lane, marks,
+    plan::{Plan, keeps},
+};
 use crate::{
     picture::{Element, Paint, Path, px, text_width},
     racks::hatch,
+    systems::in_words_of,
 };
 use quorate_core::{
+    real_systems::Words,
     trace::{Actor, ActorAt, Arrival, Keeps, Message, Operation, Outcome, Style},
     util::{ClientId, NodeId},
 };
@@ -18,8 +23,8 @@ pub(super) fn left(gutter: f64, width: f64) -> f64 {
     if width > 500.0 { gutter } else { 0.0 }
 }
 
-pub(super) fn height(keeps: Keeps, left: f64, width: f64) -> f64 {
-    (places(keeps, left, width).last().map_or(0.0, |(_, y)| *y / ROW) + 1.0) * ROW + 12.0
+pub(super) fn height(lanes: &[Lane<'_>], left: f64, width: f64) -> f64 {
+    (places(lanes, left, width).last().map_or(0.0, |(_, y)| *y / ROW) + 1.0) * ROW + 12.0
 }
 
 type Entry = (Mark, f64, &'static str);
@@ -50,11 +55,17 @@ const OF_VERSIONS: [Entry; 9] = [
     (Mark::Waits, 7.0, "client waits"),
 ];
 
-const fn entries(keeps: Keeps) -> &'static [Entry] {
-    match keeps {
+/// All lanes share the legend, so it has the words of their systems only if they agree.
+fn entries(lanes: &[Lane<'_>]) -> impl Iterator<Item = (Mark, f64, String)> {
+    let first = lanes.first().map(|lane| lane.trace.words);
+    let words = first
+        .filter(|first| lanes.iter().all(|lane| lane.trace.words.leader == first.leader))
+        .unwrap_or(Words::OURS);
+    let entries = match keeps(lanes) {
         Keeps::Log => &OF_LOGS,
         Keeps::Versions => &OF_VERSIONS,
-    }
+    };
+    entries.iter().map(move |(mark, width, label)| (*mark, *width, in_words_of(words, label)))
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -78,11 +89,11 @@ pub(crate) enum Mark {
 }
 
 /// The position of each entry, relative to the left edge and the first row.
-fn places(keeps: Keeps, left: f64, width: f64) -> Vec<(f64, f64)> {
+fn places(lanes: &[Lane<'_>], left: f64, width: f64) -> Vec<(f64, f64)> {
     let (mut x, mut y) = (left, 0.0);
     let mut places = Vec::new();
-    for (_, wide, label) in entries(keeps) {
-        let all = wide + 9.0 + text_width(label, 14.0, false) * 0.92;
+    for (_, wide, label) in entries(lanes) {
+        let all = wide + 9.0 + text_width(&label, 14.0, false) * 0.92;
         if x > left && x + all > width {
             (x, y) = (left, y + ROW);
         }
@@ -92,14 +103,14 @@ fn places(keeps: Keeps, left: f64, width: f64) -> Vec<(f64, f64)> {
     places
 }
 
-pub(super) fn legend(plan: &Plan, keeps: Keeps) -> Element {
+pub(super) fn legend(plan: &Plan, lanes: &[Lane<'_>]) -> Element {
     let left = left(plan.gutter, plan.size.0);
-    let top = plan.size.1 - height(keeps, left, plan.size.0) + ROW / 2.0 + 5.0;
+    let top = plan.size.1 - height(lanes, left, plan.size.0) + ROW / 2.0 + 5.0;
     let mut layer = Element::group().with("aria-hidden", "true").with("class", "legend");
-    for ((mark, wide, label), (x, y)) in entries(keeps).iter().zip(places(keeps, left, plan.size.0)) {
+    for ((mark, wide, label), (x, y)) in entries(lanes).zip(places(lanes, left, plan.size.0)) {
         let at = format!("translate({} {})", px(x), px(top + y));
-        let text = Element::text(wide + 9.0, 5.0, *label).with("font-size", "14").with("fill", Paint::Ink);
-        layer = layer.child(Element::group().with("transform", at).child(draw(*mark)).child(text));
+        let text = Element::text(wide + 9.0, 5.0, label).with("font-size", "14").with("fill", Paint::Ink);
+        layer = layer.child(Element::group().with("transform", at).child(draw(mark)).child(text));
     }
     layer
 }

@@ -116,11 +116,8 @@ impl Plan {
             });
         let plans: Vec<LanePlan> = plans.collect();
         let messages: usize = plans.iter().map(|lane| lane.messages.len()).sum();
-        let legend = if options.has_legend {
-            legend::height(keeps(lanes), legend::left(gutter, width), width)
-        } else {
-            0.0
-        };
+        let legend =
+            if options.has_legend { legend::height(lanes, legend::left(gutter, width), width) } else { 0.0 };
         let height = scale.bottom() - scale.top;
         let is_dense = plans.iter().any(|lane| lane.messages.len() as f64 * MIN_GAP > height);
         let is_detailed = messages <= MAX_DETAILED && !is_dense;

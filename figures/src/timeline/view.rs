@@ -154,7 +154,7 @@ fn model(playback: &Playback) -> Model {
     /// Systems listed per mode.
     const LISTED: usize = 3;
     let scenario = playback.run().scenario();
-    let mut model = Model::new(text::modelled(scenario));
+    let mut model = Model::new(spoken(playback, text::modelled(scenario)));
     for (number, course) in playback.courses().iter().enumerate() {
         let mode = course.mode();
         let systems = match &mode.system {

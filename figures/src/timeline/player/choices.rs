@@ -81,7 +81,7 @@ pub(super) fn crash_choices(playback: &Playback, moment: &Moment, at_ns: u64) ->
     on.retain(|id| running(playback, moment, *id) == Running::On);
     on.sort_by_key(|id| !leads(*id));
     let kill = |id: NodeId| {
-        let role = if leads(id) { " (the leader)" } else { "" };
+        let role = if leads(id) { format!(" (the {})", trace.words.leader) } else { String::new() };
         at(at_ns, format!("Crash {}{role}", name(playback, id)), Verb::Kill(Unit::Node(id)))
     };
     on.into_iter().map(kill).collect()

@@ -6,6 +6,7 @@ use super::{
 };
 use crate::text::{counted, list, several};
 use quorate_core::metrics::Spans;
+use quorate_core::real_systems::Words;
 use quorate_core::trace::{
     Actor, ActorAt, Arrival, DropReason, Event, EventKind, Location, OpAt, OpKind, Outcome, StoreReason,
     Trace,
@@ -102,6 +103,7 @@ fn clients(trace: &Trace, event: &Event) -> Option<String> {
 }
 
 fn logs(trace: &Trace, event: &Event) -> Option<String> {
+    let leader = trace.words.leader;
     let who = actor(trace, event.actor);
     Some(match event.what {
         EventKind::Accepted { position, op, .. } => {
@@ -130,15 +132,15 @@ fn logs(trace: &Trace, event: &Event) -> Option<String> {
             format!("{who} discards positions {} to {}", counted(position), counted(last))
         }
         EventKind::Kept { position, last, .. } => format!(
-            "{who} keeps the data of positions {} to {}, which its leader lacks",
+            "{who} keeps the data of positions {} to {}, which its {leader} lacks",
             counted(position),
             counted(last)
         ),
-        EventKind::Diverged(_) => format!("{who} can’t follow a leader that lacks some of its writes"),
+        EventKind::Diverged(_) => format!("{who} can’t follow a {leader} that lacks some of its writes"),
         EventKind::Installed { position, .. } => {
             format!("{who} installs a snapshot up to position {}", counted(position))
         }
-        EventKind::Incompatible(_) => format!("{who} can’t read the log of its leader’s version"),
+        EventKind::Incompatible(_) => format!("{who} can’t read the log of its {leader}’s version"),
         _ => return None,
     })
 }
@@ -189,6 +191,7 @@ fn versions(trace: &Trace, event: &Event) -> Option<String> {
 }
 
 fn roles(trace: &Trace, event: &Event) -> Option<String> {
+    let Words { leader, follower, followers, .. } = trace.words;
     let who = actor(trace, event.actor);
     Some(match event.what {
         EventKind::Leads { epoch: stamp, .. } if trace.has_pipeline => {
@@ -200,24 +203,24 @@ fn roles(trace: &Trace, event: &Event) -> Option<String> {
         }
         EventKind::Leads { epoch: number, position, .. } => {
             format!(
-                "{who} becomes the leader of {}, with its log up to {}",
+                "{who} becomes the {leader} of {}, with its log up to {}",
                 epoch(trace, number),
                 counted(position)
             )
         }
         EventKind::StepsDown { epoch: number, .. } => {
-            format!("{who} steps down as the leader of {}", epoch(trace, number))
+            format!("{who} steps down as the {leader} of {}", epoch(trace, number))
         }
         EventKind::LeaseEnded(_) => format!("the lease of {who} ends"),
         EventKind::Unreplicated { op, copies } => {
-            let followers = several(copies, "follower has", "followers have");
+            let followers = several(copies, &format!("{follower} has"), &format!("{followers} have"));
             format!("{who} stops waiting for {}: {followers} it", operation_name(trace, op))
         }
         EventKind::LacksFollowers(_) => {
-            format!("{who} refuses writes, because too few followers are connected")
+            format!("{who} refuses writes, because too few {followers} are connected")
         }
-        EventKind::StopsWaiting(_) => format!("{who} stops waiting for its followers"),
-        EventKind::WaitsAgain(_) => format!("{who} waits for its followers again"),
+        EventKind::StopsWaiting(_) => format!("{who} stops waiting for its {followers}"),
+        EventKind::WaitsAgain(_) => format!("{who} waits for its {followers} again"),
         EventKind::OutOfSync { whom, .. } => {
             format!("{who} goes on without {}, which is no longer in sync", actor(trace, whom))
         }

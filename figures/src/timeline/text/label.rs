@@ -53,8 +53,8 @@ pub fn node_state(trace: &Trace, moment: &Moment, at: ActorAt) -> String {
         Running::Off => "is down",
         Running::Paused => "is paused",
         Running::On if trace.keeps == Keeps::Versions => "is running",
-        Running::On if leads() => "is the leader",
-        Running::On => "is a follower",
+        Running::On if leads() => &format!("is the {}", trace.words.leader),
+        Running::On => &format!("is a {}", trace.words.follower),
     };
     if trace.keeps == Keeps::Versions {
         return format!("{name} {role}");
@@ -78,7 +78,7 @@ pub fn label(trace: &Trace, spans: &Spans, at: MessageAt) -> String {
         },
         Topic::Refused => "refused".into(),
         Topic::Snapshot => "snapshot".into(),
-        Topic::Promotion => "be leader".into(),
+        Topic::Promotion => format!("be {}", trace.words.leader),
         Topic::Repair => format!("repair {}", carried()),
         Topic::Handoff => format!("hint {}", carried()),
         Topic::Tree | Topic::Difference => "hashes".into(),

@@ -3,6 +3,7 @@ use super::{
     label::{actor, carried},
     pipeline, span,
 };
+use crate::systems::in_words_of;
 use quorate_core::metrics::Spans;
 use quorate_core::trace::{Arrival, Loss, Message, MessageAt, Style, Topic, Trace};
 
@@ -97,7 +98,7 @@ fn row_of(trace: &Trace, message: &Message) -> (&'static str, &'static str) {
 pub(super) fn about(trace: &Trace, spans: &Spans, message: &Message) -> String {
     let carried = carried(trace, spans, message);
     let mut said = String::new();
-    for word in row_of(trace, message).0.split(' ') {
+    for word in in_words_of(trace.words, row_of(trace, message).0).split(' ') {
         if !said.is_empty() {
             said.push(' ');
         }
@@ -140,7 +141,7 @@ fn why(trace: &Trace, message: &Message) -> String {
     if (message.topic, message.style) == (Topic::Entries, Style::OneWay) {
         return "Nobody waits for this message. The writes may have been acknowledged long before.".into();
     }
-    row_of(trace, message).1.into()
+    in_words_of(trace.words, row_of(trace, message).1)
 }
 
 /// A message in one line, for screen readers.

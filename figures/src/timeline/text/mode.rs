@@ -1,5 +1,6 @@
 use super::{pipeline, quorum_mode, span};
 use crate::{
+    systems::{in_words_of, words},
     text::{list, several},
     timeline::Lane,
 };
@@ -51,7 +52,9 @@ pub fn titles(scenario: &Scenario) -> Vec<(String, String)> {
     }
     let said = |name: &Name| scenario.modes().iter().map(|mode| name(&mode.leader)).collect::<Vec<_>>();
     let differs = |names: &Vec<(String, String)>| names.iter().any(|name| *name != names[0]);
-    NAMES.iter().map(said).find(differs).unwrap_or_else(|| said(&NAMES[0]))
+    let titles = NAMES.iter().map(said).find(differs).unwrap_or_else(|| said(&NAMES[0]));
+    let words = words(scenario);
+    titles.iter().map(|(title, what)| (in_words_of(words, title), in_words_of(words, what))).collect()
 }
 
 /// The settings that the reader changed: `synchronous_commit = off`.

@@ -3,6 +3,7 @@
 use super::{actor, epoch, version};
 use crate::text::{Sheet, counted};
 use quorate_core::{
+    real_systems::Words,
     trace::{Actor, ActorAt, ActorState, Keeps, Moment, Replica, Role, Running, Trace},
     util::PartitionId,
 };
@@ -55,14 +56,15 @@ fn replicas(trace: &Trace, moment: &Moment, at: ActorAt, state: &ActorState) -> 
 }
 
 fn role(trace: &Trace, running: Running, replica: &Replica) -> String {
+    let Words { leader, follower, .. } = trace.words;
     match (running, replica.role) {
         (Running::Off, _) => "down".into(),
         (Running::Paused, _) => "paused".into(),
-        (_, Role::Leads { epoch: number }) => format!("leader, {}", epoch(trace, number)),
+        (_, Role::Leads { epoch: number }) => format!("{leader}, {}", epoch(trace, number)),
         _ if trace.has_pipeline => "DataNode".into(),
         (_, Role::Follows) if replica.is_incompatible => "can’t read the log".into(),
-        (_, Role::Follows) => format!("follower, {}", epoch(trace, replica.epoch)),
-        (_, Role::Idle) => "no leader known".into(),
+        (_, Role::Follows) => format!("{follower}, {}", epoch(trace, replica.epoch)),
+        (_, Role::Idle) => format!("no {leader} known"),
     }
 }
 

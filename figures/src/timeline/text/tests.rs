@@ -1,6 +1,7 @@
 use super::*;
 use crate::{
-    timeline::{player::sample::playback, sample::MS, tests::with_three},
+    picture::to_html,
+    timeline::{Options, View, player::sample::playback, sample::MS, stacked, tests::with_three},
     view::Headline,
 };
 use quorate_core::trace::{MessageAt, Moment, OpAt};
@@ -189,4 +190,24 @@ fn the_number_of_lost_writes_belongs_to_the_setup_that_lost_them() {
     let [title, second] = said(two, 52);
     assert_eq!(title, "“Replicate every 40 ms”: 3 acknowledged writes were lost.");
     assert!(second.ends_with("“Replicate every 20 ms”: An acknowledged write was lost."), "{second}");
+}
+
+#[test]
+fn a_chosen_system_brings_its_own_words() {
+    let address = "v=1&show=time&model=2&sys=mongodb&nodes=3&until=30s&do=2.put.x.1_900.kill.n1";
+    let playback = playback(address);
+    let lanes = playback.lanes();
+    let (trace, spans) = (lanes[0].trace, lanes[0].spans);
+    let window = View { from_ns: 0, to_ns: trace.end_ns, height: 480.0 };
+    let picture = stacked(&lanes, 1, window, Options { has_legend: true, ..Options::default() }, 1_200.0);
+    let picture = to_html(&picture);
+    assert!(picture.contains(">primary<") && !picture.contains(">leader<"));
+
+    let moment = Moment::new(trace, trace.end_ns);
+    let mut texts = vec![events_exact(trace, spans).csv(), nodes(trace, &moment).csv()];
+    texts.extend(moment.actors().map(|(at, _)| node_state(trace, &moment, at)));
+    texts.extend((0..trace.messages.len() as u32).map(|at| note(trace, spans, MessageAt(at)).why));
+    for text in texts {
+        assert!(!text.contains("leader") && !text.contains("follower"), "{text}");
+    }
 }

@@ -39,7 +39,7 @@ pub fn verb(cluster: &Cluster, verb: &Verb) -> String {
             format!("the clock of {} is {} {way}", end(cluster, *peer), span(ns.unsigned_abs()))
         }
         Verb::Upgrade(id) => format!("{} restarts with the next version", name(*id)),
-        Verb::Rebuild(id) => format!("{} is rebuilt with the leader’s data", name(*id)),
+        Verb::Rebuild(id) => format!("{} is rebuilt from a full copy", name(*id)),
         Verb::Transfer(partition, id) => format!("{partition} is handed over to {}", name(*id)),
         _ => of_links(cluster, verb),
     })
