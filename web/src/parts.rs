@@ -27,28 +27,28 @@ use std::{cell::RefCell, future::Future};
 use yew::{platform::spawn_local, prelude::*};
 
 /// Some views, and what only they need.
-pub(crate) struct Part {
+pub(crate) struct ViewBundle {
     /// Views with their components. The page shows those without one as a picture.
     views: &'static [(&'static View, Option<Draw>)],
     controls: &'static [Special],
     pub(crate) engines: Engines,
 }
 
-static FIRST: Part = Part {
+static FIRST: ViewBundle = ViewBundle {
     views: &[(&ring::IN_WIDGETS, Some(draw_with::<RingView>))],
     controls: &[],
     engines: Engines::NONE,
 };
 
 thread_local! {
-    static LOADED: RefCell<Vec<&'static Part>> = RefCell::new(vec![&FIRST]);
+    static LOADED: RefCell<Vec<&'static ViewBundle>> = RefCell::new(vec![&FIRST]);
 }
 
 /// A part could not be fetched.
 pub(crate) struct NotLoaded;
 
 /// Loads the part with a view. Trying again after a failure fetches it again.
-pub(crate) async fn load(pane: Pane) -> Result<&'static Part, NotLoaded> {
+pub(crate) async fn load(pane: Pane) -> Result<&'static ViewBundle, NotLoaded> {
     let part = match pane {
         Pane::Time => split::timeline().await?,
         Pane::Quorum | Pane::Stale => split::quorums().await?,
@@ -60,7 +60,7 @@ pub(crate) async fn load(pane: Pane) -> Result<&'static Part, NotLoaded> {
 }
 
 /// Its views take the place of the same views in other parts.
-fn add(part: &'static Part) {
+fn add(part: &'static ViewBundle) {
     LOADED.with_borrow_mut(|loaded| {
         if !loaded.iter().any(|other| std::ptr::eq(*other, part)) {
             loaded.insert(0, part);
@@ -162,8 +162,8 @@ pub(crate) fn use_loading<T: 'static, F: Future<Output = Result<T, NotLoaded>> +
 }
 
 /// A view, and the part that it belongs to.
-pub(crate) fn component(pane: Pane) -> Option<(&'static View, Option<Draw>, &'static Part)> {
-    let find = |part: &&'static Part| {
+pub(crate) fn component(pane: Pane) -> Option<(&'static View, Option<Draw>, &'static ViewBundle)> {
+    let find = |part: &&'static ViewBundle| {
         let (view, draw) = part.views.iter().find(|(view, _)| view.pane == pane)?;
         Some((*view, *draw, *part))
     };
@@ -182,7 +182,8 @@ pub(crate) fn shown(scenario: &Scenario) -> Vec<&'static View> {
 
 /// The control of a setting that only a part has.
 pub(crate) fn special_control(key: &str) -> Option<Special> {
-    let find = |part: &&'static Part| part.controls.iter().find(|(special, _)| *special == key).copied();
+    let find =
+        |part: &&'static ViewBundle| part.controls.iter().find(|(special, _)| *special == key).copied();
     LOADED.with_borrow(|loaded| loaded.iter().find_map(find))
 }
 
@@ -210,7 +211,7 @@ pub(crate) async fn picture(scenario: Scenario, width: f64) -> Option<Element> {
     reason = "the splitter writes the first, and without it nothing waits"
 )]
 mod split {
-    use super::{NotLoaded, Part};
+    use super::{NotLoaded, ViewBundle};
     use crate::{
         browser::{OpenTrials, open_trials},
         controls,
@@ -252,14 +253,14 @@ mod split {
     }
 
     part!(
-        timeline: Part = Part {
+        timeline: ViewBundle = ViewBundle {
             views: &[(&timeline::VIEW, Some(draw_with::<TimelineView>))],
             controls: &controls::TIMELINE,
             engines: Engines::SIMULATOR,
         }
     );
     part!(
-        quorums: Part = Part {
+        quorums: ViewBundle = ViewBundle {
             views: &[
                 (&quorums::VIEW, Some(draw_with::<QuorumsView>)),
                 (&stale_reads::VIEW, Some(draw_with::<StaleReadsView>)),
@@ -269,7 +270,7 @@ mod split {
         }
     );
     part!(
-        racks: Part = Part {
+        racks: ViewBundle = ViewBundle {
             views: &[(&racks::VIEW, Some(draw_with::<RacksView>))],
             controls: &controls::RACKS,
             engines: Engines::RACKS,
@@ -277,9 +278,9 @@ mod split {
     );
     part!(trials in quorums: OpenTrials = open_trials);
     part!(
-        playground: (Start, Part) = (
+        playground: (Start, ViewBundle) = (
             start_playground,
-            Part {
+            ViewBundle {
                 views: &[(&ring::VIEW, Some(draw_with::<RingView>))],
                 controls: &controls::PLAYGROUND,
                 engines: Engines::NONE,

@@ -114,23 +114,23 @@ impl Shape {
         Some((Point(part.start), Point(part.start.wrapping_add(part.gap))))
     }
 
-    const fn whole(&self) -> Part {
-        Part { start: self.start.0, gap: self.end.0.wrapping_sub(self.start.0) }
+    const fn whole(&self) -> Section {
+        Section { start: self.start.0, gap: self.end.0.wrapping_sub(self.start.0) }
     }
 
     /// Neither half is empty, because the depth fits the range.
-    const fn halves(&self, part: Part) -> (Part, Part) {
+    const fn halves(&self, part: Section) -> (Section, Section) {
         let half = if part.gap == 0 { 1 << 127 } else { part.gap >> 1 };
         let unused = 128 - self.bits;
         let half = half >> unused << unused;
-        let right = Part { start: part.start.wrapping_add(half), gap: part.gap.wrapping_sub(half) };
-        (Part { start: part.start, gap: half }, right)
+        let right = Section { start: part.start.wrapping_add(half), gap: part.gap.wrapping_sub(half) };
+        (Section { start: part.start, gap: half }, right)
     }
 }
 
 /// A section of the ring. The length of the whole ring is written as 0.
 #[derive(Clone, Copy)]
-struct Part {
+struct Section {
     start: u128,
     gap: u128,
 }

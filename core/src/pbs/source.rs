@@ -9,21 +9,21 @@ use alloc::vec::Vec;
 /// Draws the latencies of a leg. A single random word selects both the part of the mixture and the latency. In the tails it
 /// takes a second one.
 pub(super) struct Source {
-    parts: Vec<Part>,
+    parts: Vec<Component>,
 }
 
 /// Random words drawn at a time.
 const WORDS: usize = 128;
 
 /// A part of a mixture. It has the words from `from` up to the next part.
-struct Part {
+struct Component {
     from: u32,
     /// Stretches this part's words over all probabilities.
     stretch: f64,
     cells: Cells,
 }
 
-impl Part {
+impl Component {
     #[inline]
     fn draw(&self, word: u32, tails: &mut Random) -> f64 {
         let place = f64::from(word.wrapping_sub(self.from));
@@ -49,7 +49,7 @@ impl Source {
             let (from, to) = (place(below), place(below + chance));
             below += chance;
             let stretch = ALL / (to - from) as f64;
-            parts.push(Part { from: from as u32, stretch, cells: Cells::new(latency, leg.route) });
+            parts.push(Component { from: from as u32, stretch, cells: Cells::new(latency, leg.route) });
         }
         Source { parts }
     }

@@ -72,7 +72,7 @@ impl ConfigFile {
 
 /// One setting in a file.
 #[derive(Debug)]
-struct Entry {
+struct Assignment {
     number: usize,
     /// In lower case, and with underscores instead of dashes.
     name: String,
@@ -82,7 +82,7 @@ struct Entry {
     is_yaml: bool,
 }
 
-impl Entry {
+impl Assignment {
     fn is(&self, setting: &SystemSetting) -> bool {
         setting.names.iter().any(|(_, name)| {
             // Patroni's settings only occur in its own file.
@@ -100,7 +100,7 @@ impl Entry {
     }
 }
 
-fn entries(text: &str) -> Vec<Entry> {
+fn entries(text: &str) -> Vec<Assignment> {
     let is_yaml = !text.lines().any(|line| line.trim_start().starts_with('['))
         && text.lines().any(|line| yaml_key(line).is_some());
     let mut entries = Vec::new();
@@ -125,7 +125,7 @@ fn entries(text: &str) -> Vec<Entry> {
         let name = name.to_ascii_lowercase().replace('-', "_");
         let name = name.strip_prefix("loose_").unwrap_or(&name).to_string();
         let section: Vec<&str> = parents.iter().map(|(_, name)| name.as_str()).collect();
-        entries.push(Entry { number, name, value: value(rest), section: section.join("."), is_yaml });
+        entries.push(Assignment { number, name, value: value(rest), section: section.join("."), is_yaml });
     }
     entries
 }
@@ -170,7 +170,7 @@ fn value(rest: &str) -> String {
 }
 
 /// The system that knows most of the names.
-fn guess_system(entries: &[Entry], before: &'static System) -> &'static System {
+fn guess_system(entries: &[Assignment], before: &'static System) -> &'static System {
     let has_sections = entries.iter().any(|entry| !entry.is_yaml && !entry.section.is_empty());
     let score = |system: &System| {
         let is_named = entries.iter().any(|entry| entry.section.starts_with(system.id));
@@ -184,7 +184,7 @@ fn guess_system(entries: &[Entry], before: &'static System) -> &'static System {
 }
 
 /// True if a file like this would contain the setting. Some of our settings, such as the failover, are in no file.
-fn is_in(setting: &SystemSetting, entries: &[Entry]) -> bool {
+fn is_in(setting: &SystemSetting, entries: &[Assignment]) -> bool {
     let is_yaml = entries.first().is_some_and(|entry| entry.is_yaml);
     setting.names.iter().all(|(_, name)| match name.strip_suffix(" (Patroni)") {
         Some(_) => is_yaml,
@@ -193,7 +193,7 @@ fn is_in(setting: &SystemSetting, entries: &[Entry]) -> bool {
 }
 
 /// Marks the earlier lines that this one replaces.
-fn replace(lines: &mut [ConfigLine], entry: &Entry, system: &System) {
+fn replace(lines: &mut [ConfigLine], entry: &Assignment, system: &System) {
     let Some(setting) = system.settings.iter().find(|setting| entry.is(setting)) else { return };
     let is_same = |line: &&mut ConfigLine| {
         matches!(line.effect, LineEffect::Used | LineEffect::Default)
@@ -206,7 +206,7 @@ fn replace(lines: &mut [ConfigLine], entry: &Entry, system: &System) {
 }
 
 /// Applies one setting. Returns what became of it, and a sentence about that.
-fn apply(entry: &Entry, chosen: &mut Chosen, nodes: &[(NodeId, &str)]) -> (LineEffect, String) {
+fn apply(entry: &Assignment, chosen: &mut Chosen, nodes: &[(NodeId, &str)]) -> (LineEffect, String) {
     if entry.name.starts_with("include") {
         return (LineEffect::NotSimulated, "Paste that file, too, if it has settings of replication.".into());
     }
@@ -240,7 +240,7 @@ fn apply(entry: &Entry, chosen: &mut Chosen, nodes: &[(NodeId, &str)]) -> (LineE
 }
 
 /// A setting that we don't simulate, or one with a spelling mistake.
-fn without_setting(entry: &Entry, chosen: &Chosen) -> (LineEffect, String) {
+fn without_setting(entry: &Assignment, chosen: &Chosen) -> (LineEffect, String) {
     let names = chosen.settings().map(|setting| chosen.name(setting));
     let near = names.min_by_key(|name| edit_distance(&entry.name, name));
     match near.filter(|name| edit_distance(&entry.name, name) <= 2) {

@@ -14,9 +14,9 @@ use quorate_core::{
 };
 
 /// All examples with the words that find them.
-pub struct Catalogue(Vec<Entry>);
+pub struct Catalogue(Vec<SearchableExample>);
 
-struct Entry {
+struct SearchableExample {
     preset: &'static Preset,
     /// More words that find the example.
     keywords: String,
@@ -24,13 +24,19 @@ struct Entry {
 
 impl Catalogue {
     pub fn new() -> Self {
-        Catalogue(preset::ALL.iter().map(|preset| Entry { preset, keywords: keywords(preset) }).collect())
+        Catalogue(
+            preset::ALL
+                .iter()
+                .map(|preset| SearchableExample { preset, keywords: keywords(preset) })
+                .collect(),
+        )
     }
 
     /// The examples that contain every word of a query, in the order of the list. Those with most of the words in their title
     /// come first, and those that are only related come last.
     pub fn search(&self, query: &Query) -> Vec<&'static Preset> {
-        let is_found = |entry: &&Entry| query.words().all(|word| entry.texts().any(|text| word.is_in(text)));
+        let is_found =
+            |entry: &&SearchableExample| query.words().all(|word| entry.texts().any(|text| word.is_in(text)));
         let mut found: Vec<&Preset> = self.0.iter().filter(is_found).map(|entry| entry.preset).collect();
         found.sort_by_key(|preset| {
             let in_title = query.words().filter(|word| word.is_in(preset.title)).count();
@@ -43,8 +49,9 @@ impl Catalogue {
     /// The topic whose examples are most like a query that finds nothing.
     pub fn nearest_topic(&self, query: &Query) -> Topic {
         let likeness = |topic: Topic| {
-            let entries: Vec<&Entry> = self.0.iter().filter(|entry| entry.preset.topic == topic).collect();
-            let of = |entry: &&Entry| -> usize {
+            let entries: Vec<&SearchableExample> =
+                self.0.iter().filter(|entry| entry.preset.topic == topic).collect();
+            let of = |entry: &&SearchableExample| -> usize {
                 query
                     .words()
                     .map(|word| entry.texts().map(|text| word.likeness(text)).max().unwrap_or(0))
@@ -67,7 +74,7 @@ impl Default for Catalogue {
     }
 }
 
-impl Entry {
+impl SearchableExample {
     fn texts(&self) -> impl Iterator<Item = &str> {
         [self.preset.title, self.preset.about, &self.keywords].into_iter()
     }

@@ -1,4 +1,4 @@
-use super::plan::{Bar, Plan, Row, TEXT};
+use super::plan::{Bar, ClientRow, HistoryLayout, TEXT};
 use crate::picture::{
     Element, Paint,
     measure::{fitting, wrapped},
@@ -17,7 +17,7 @@ pub fn picture(history: &History, verdict: &Linear, width: f64) -> Element {
     let width = width.clamp(200.0, 2_000.0);
     let sentence = wrapped(&verdict.sentence, 15.0, false, width);
     let top = sentence.len() as f64 * LINE + 16.0;
-    let plan = Plan::new(history, verdict, width, top);
+    let plan = HistoryLayout::new(history, verdict, width, top);
     let note = (plan.hidden > 0).then(|| format!("{} more operations are not drawn", plan.hidden));
     let height = plan.bottom + if note.is_some() { LINE } else { 0.0 };
     let title = match verdict.is_ok() {
@@ -44,7 +44,7 @@ pub fn picture(history: &History, verdict: &Linear, width: f64) -> Element {
 }
 
 /// The name of a process, and the line below its bars.
-fn head(history: &History, row: &Row, plan: &Plan) -> [Element; 2] {
+fn head(history: &History, row: &ClientRow, plan: &HistoryLayout) -> [Element; 2] {
     let name = fitting(history.texts().get(row.process), 15.0, true, plan.left - 8.0);
     let text = Element::text(0.0, row.top + BAR_TOP + 12.0, name)
         .with("font-size", "15")
@@ -57,7 +57,7 @@ fn draw_bar(
     history: &History,
     names: &HistoryNames<'_>,
     bar: &Bar,
-    plan: &Plan,
+    plan: &HistoryLayout,
     has_witness: bool,
 ) -> Element {
     let Some(op) = history.operations().get(bar.at as usize) else { return Element::group() };
@@ -112,7 +112,7 @@ pub(super) fn label(history: &History, op: &HistoryOp) -> String {
 }
 
 /// The line through the ticks, in the order of the proof.
-fn order_line(plan: &Plan) -> Option<Element> {
+fn order_line(plan: &HistoryLayout) -> Option<Element> {
     let mut points: Vec<(usize, f64, f64)> = plan
         .bars
         .iter()
@@ -129,7 +129,7 @@ fn order_line(plan: &Plan) -> Option<Element> {
 }
 
 /// A numbered tick where each operation takes effect.
-fn ticks(plan: &Plan) -> Vec<Element> {
+fn ticks(plan: &HistoryLayout) -> Vec<Element> {
     let tick = |bar: &Bar| {
         let (x, number) = bar.point?;
         let top = bar.top + BAR_TOP;

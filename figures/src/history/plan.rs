@@ -27,14 +27,14 @@ pub(super) struct Bar {
     pub(super) is_witness: bool,
 }
 
-pub(super) struct Row {
+pub(super) struct ClientRow {
     pub(super) process: TextAt,
     pub(super) top: f64,
     pub(super) bottom: f64,
 }
 
-pub(super) struct Plan {
-    pub(super) rows: Vec<Row>,
+pub(super) struct HistoryLayout {
+    pub(super) rows: Vec<ClientRow>,
     pub(super) bars: Vec<Bar>,
     pub(super) left: f64,
     pub(super) right: f64,
@@ -43,7 +43,7 @@ pub(super) struct Plan {
     pub(super) hidden: usize,
 }
 
-impl Plan {
+impl HistoryLayout {
     pub(super) fn new(history: &History, verdict: &Linear, width: f64, top: f64) -> Self {
         let shown = shown(history, verdict);
         let operation = |at: u32| history.operations().get(at as usize).copied();
@@ -58,7 +58,7 @@ impl Plan {
         let left = (processes.iter().map(name).fold(0.0, f64::max) + 12.0).min(width * 0.3);
         let scale = Scale::new(&ops, left, width);
         let mut plan =
-            Plan { rows: Vec::new(), bars: Vec::new(), left, right: width, bottom: top, hidden: 0 };
+            HistoryLayout { rows: Vec::new(), bars: Vec::new(), left, right: width, bottom: top, hidden: 0 };
         for process in processes {
             plan.add(process, &ops, &scale);
         }
@@ -87,7 +87,7 @@ impl Plan {
             self.bars.push(Bar { at: *at, from, to: end, is_open, top, point: None, is_witness: false });
         }
         let bottom = top + lines.len() as f64 * ROW;
-        self.rows.push(Row { process, top, bottom });
+        self.rows.push(ClientRow { process, top, bottom });
         self.bottom = bottom + GAP;
     }
 

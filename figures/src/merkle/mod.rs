@@ -18,7 +18,7 @@ mod tree;
 
 use super::picture::{Element, Paint, measure::wrapped};
 use lines::{LINE, SIZE};
-use plan::Plan;
+use plan::TreeLayout;
 use text::MerkleView;
 
 pub use plan::MAX_NODES;
@@ -27,7 +27,7 @@ pub use plan::MAX_NODES;
 pub fn merkle(seen: &MerkleView<'_>, chosen: Option<(u32, u32)>, width: f64) -> Element {
     let width = width.clamp(240.0, 2_000.0);
     let (numbers, top) = numbers(seen, width);
-    let plan = Plan::new(&seen.compared.descent, top, width);
+    let plan = TreeLayout::new(&seen.compared.descent, top, width);
     let (note, below) = note(seen, &plan, width);
     let (foot, bottom) = foot::foot(seen, below, width);
     Element::svg((width, bottom), text::title(seen), text::description(seen))
@@ -40,7 +40,7 @@ pub fn merkle(seen: &MerkleView<'_>, chosen: Option<(u32, u32)>, width: f64) -> 
 }
 
 /// A note if not every node is drawn, and where it ends.
-fn note(seen: &MerkleView<'_>, plan: &Plan, width: f64) -> (Vec<Element>, f64) {
+fn note(seen: &MerkleView<'_>, plan: &TreeLayout, width: f64) -> (Vec<Element>, f64) {
     let text = text::not_drawn(seen, plan.spots.len()).map(|text| wrapped(&text, SIZE, false, width));
     let mut y = plan.bottom;
     let line = |text: String| {

@@ -26,7 +26,7 @@ pub(super) struct Spot {
 
 /// The layout of a tree, in pixels.
 #[derive(Clone, Debug)]
-pub(super) struct Plan {
+pub(super) struct TreeLayout {
     /// By level from the root, and from the left within a level.
     pub(super) spots: Vec<Spot>,
     /// The distance between two levels.
@@ -39,7 +39,7 @@ pub(super) struct Plan {
     pub(super) bottom: f64,
 }
 
-impl Plan {
+impl TreeLayout {
     /// Lays out a comparison below `top`.
     pub(super) fn new(descent: &Descent, top: f64, width: f64) -> Self {
         let mut spots = shown(descent);
@@ -62,7 +62,7 @@ impl Plan {
         }
         let labels = f64::from(deepest) * step + mark + 10.0;
         let bottom = first + ends.len() as f64 * ROW;
-        Plan { spots, step, mark, head: top + 13.0, labels: (labels, width - labels), bottom }
+        TreeLayout { spots, step, mark, head: top + 13.0, labels: (labels, width - labels), bottom }
     }
 
     pub(super) fn levels(&self) -> u32 {

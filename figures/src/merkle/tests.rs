@@ -1,4 +1,4 @@
-use super::{merkle, plan::Plan, sample::Sample};
+use super::{merkle, plan::TreeLayout, sample::Sample};
 use crate::merkle::text::{MerkleView, costs, headline, keys, label, levels, sent_along, spent};
 use crate::picture::{Element, MONO, Node, Palette, Part, text_width, to_svg};
 
@@ -59,7 +59,7 @@ fn nothing_overlaps_or_leaves_the_picture_at_any_width() {
 fn marks_never_overlap_however_deep_the_tree_is() {
     for sample in samples() {
         for width in [280.0, 328.0, 744.0] {
-            let plan = Plan::new(&sample.compared.descent, 0.0, width);
+            let plan = TreeLayout::new(&sample.compared.descent, 0.0, width);
             for (at, spot) in plan.spots.iter().enumerate() {
                 for other in &plan.spots[..at] {
                     let (x, y) = ((spot.at.0 - other.at.0).abs(), (spot.at.1 - other.at.1).abs());
@@ -92,7 +92,7 @@ fn every_compared_node_is_a_button_or_folded_into_one() {
             .collect();
         assert!(parts.len() <= super::MAX_NODES && parts.iter().all(|part| compared.contains(part)));
         assert!(parts.len() == compared.len() || compared.len() > super::MAX_NODES);
-        let ends = Plan::new(descent, 0.0, 744.0).spots;
+        let ends = TreeLayout::new(descent, 0.0, 744.0).spots;
         let below: u32 = ends
             .iter()
             .filter(|spot| spot.child.is_none())
@@ -116,7 +116,7 @@ fn a_picture_that_leaves_nodes_out_says_how_many() {
 fn rows_follow_the_key_range_and_parents_are_between_their_children() {
     for sample in samples() {
         let descent = &sample.compared.descent;
-        let plan = Plan::new(descent, 0.0, 744.0);
+        let plan = TreeLayout::new(descent, 0.0, 744.0);
         let depth = descent.shape().depth();
         for (at, spot) in plan.spots.iter().enumerate() {
             if let Some(child) = spot.child {

@@ -1,6 +1,6 @@
 use super::{
     lines, marks,
-    plan::{Plan, ROW, Spot},
+    plan::{ROW, Spot, TreeLayout},
 };
 use crate::merkle::text::MerkleView;
 use crate::picture::{Element, Paint, Part, Path, measure::fitting, px, text_width};
@@ -9,7 +9,7 @@ use crate::picture::{Element, Paint, Part, Path, measure::fitting, px, text_widt
 const NUMBER: f64 = 21.0;
 
 /// The numbers of the levels, as far as they fit.
-pub(super) fn scale(plan: &Plan) -> Element {
+pub(super) fn scale(plan: &TreeLayout) -> Element {
     let every = libm::ceil(NUMBER / plan.step).max(1.0) as usize;
     let numbers = (0..plan.levels()).step_by(every).map(|level| {
         let middle = plan.mark / 2.0 + 1.0 + f64::from(level) * plan.step;
@@ -21,7 +21,7 @@ pub(super) fn scale(plan: &Plan) -> Element {
 }
 
 /// The lines from nodes to their children. Those to nodes that differ are stronger.
-pub(super) fn edges(plan: &Plan) -> Element {
+pub(super) fn edges(plan: &TreeLayout) -> Element {
     let mut paths = [Path::default(), Path::default()];
     for spot in &plan.spots {
         let Some(child) = spot.child else { continue };
@@ -40,14 +40,14 @@ pub(super) fn edges(plan: &Plan) -> Element {
 }
 
 /// The nodes as buttons. Those without children have a label.
-pub(super) fn nodes(seen: &MerkleView<'_>, plan: &Plan, chosen: Option<(u32, u32)>) -> Element {
+pub(super) fn nodes(seen: &MerkleView<'_>, plan: &TreeLayout, chosen: Option<(u32, u32)>) -> Element {
     let node = |(at, spot): (usize, &Spot)| node(seen, plan, spot, at == 0, chosen);
     Element::group().children(plan.spots.iter().enumerate().map(node))
 }
 
 fn node(
     seen: &MerkleView<'_>,
-    plan: &Plan,
+    plan: &TreeLayout,
     spot: &Spot,
     is_first: bool,
     chosen: Option<(u32, u32)>,
@@ -79,7 +79,7 @@ fn node(
 }
 
 /// The invisible area that can be pressed: the mark, and its label if there is one.
-fn target(plan: &Plan, spot: &Spot) -> Element {
+fn target(plan: &TreeLayout, spot: &Spot) -> Element {
     let wide = plan.mark.max(24.0);
     let left = (spot.at.0 - wide / 2.0).max(0.0);
     let right = if spot.child.is_none() { plan.labels.0 + plan.labels.1 } else { left + wide };
@@ -89,7 +89,7 @@ fn target(plan: &Plan, spot: &Spot) -> Element {
         .with("fill-opacity", "0")
 }
 
-fn outline(plan: &Plan, spot: &Spot) -> Element {
+fn outline(plan: &TreeLayout, spot: &Spot) -> Element {
     let size = plan.mark + 6.0;
     Element::rect((spot.at.0 - size / 2.0, spot.at.1 - size / 2.0), (size, size))
         .with("rx", px(size / 5.0))

@@ -22,7 +22,7 @@ const MARK: f64 = 25.0;
 /// Room for the entry of the outline. Its text depends on what the reader selects.
 const OUTLINE: f64 = 240.0;
 
-struct Entry {
+struct LegendItem {
     mark: Element,
     /// A long text, and a short one for narrow pictures.
     texts: [String; 2],
@@ -32,7 +32,7 @@ struct Entry {
 pub(super) fn draw(run: &Run, racks: &Racks, plan: &mut Plan) -> Element {
     let mut layer = Element::group().with("aria-hidden", "true").with("class", "legend");
     let (mut x, mut y) = (0.0, plan.size.1 + 26.0);
-    for Entry { mark, texts: [long, short] } in entries(run, racks, plan) {
+    for LegendItem { mark, texts: [long, short] } in entries(run, racks, plan) {
         let fits = MARK + text_width(&long, TEXT, false) <= plan.size.0;
         let text = if fits { long } else { short };
         let width = MARK + text_width(&text, TEXT, false);
@@ -75,10 +75,10 @@ pub(super) fn outline(run: &Run, racks: &Racks, plan: &Plan, partition: usize) -
     entry(mark, text, plan.outline_entry)
 }
 
-fn entries(run: &Run, racks: &Racks, plan: &Plan) -> Vec<Entry> {
+fn entries(run: &Run, racks: &Racks, plan: &Plan) -> Vec<LegendItem> {
     let mut entries = Vec::new();
     let mut push = |mark: Element, long: String, short: &str| {
-        entries.push(Entry { mark, texts: [long, short.into()] });
+        entries.push(LegendItem { mark, texts: [long, short.into()] });
     };
     let terms = Terms::of(racks.cluster());
     let has_chips = plan.detail == Detail::Chips;

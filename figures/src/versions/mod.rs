@@ -52,7 +52,7 @@ pub fn versions(history: KeyHistory<'_>, width: f64) -> Option<Element> {
     let mut top = TOP;
     for node in &nodes {
         let held = thinned(holdings.of_node(*node).collect(), &axis);
-        let row = Row::new(*node, held, top);
+        let row = NodeVersions::new(*node, held, top);
         top += row.height;
         rows.push(row);
     }
@@ -86,7 +86,7 @@ fn thinned<'a>(held: Vec<&'a Holding>, axis: &Axis) -> Vec<&'a Holding> {
 }
 
 /// The versions of one node, and their position.
-struct Row<'a> {
+struct NodeVersions<'a> {
     node: ActorAt,
     held: Vec<&'a Holding>,
     top: f64,
@@ -97,7 +97,7 @@ struct Row<'a> {
     own: f64,
 }
 
-impl<'a> Row<'a> {
+impl<'a> NodeVersions<'a> {
     fn new(node: ActorAt, held: Vec<&'a Holding>, top: f64) -> Self {
         let own = || held.iter().filter(|holding| holding.hint_for.is_none());
         let beside = |one: &Holding| own().filter(|other| other.overlaps(one)).count();
@@ -106,7 +106,7 @@ impl<'a> Row<'a> {
         let hints = if held.iter().any(|holding| holding.hint_for.is_some()) { HINT + 2.0 } else { 0.0 };
         let own = most as f64 * each;
         let height = (own + hints + 8.0).max(ROW);
-        Row { node, held, top, height, each, own }
+        NodeVersions { node, held, top, height, each, own }
     }
 
     /// The top of a version. Hints are below the node's own versions.
@@ -155,7 +155,7 @@ fn small(x: f64, y: f64, label: impl Into<String>) -> Element {
     Element::text(x, y, label).with("font-size", "13").with("fill", Paint::Soft)
 }
 
-fn name(history: KeyHistory<'_>, row: &Row<'_>, width: f64) -> Element {
+fn name(history: KeyHistory<'_>, row: &NodeVersions<'_>, width: f64) -> Element {
     let label = fitting(&crate::timeline::text::actor(history.trace, row.node), 15.0, true, width - 12.0);
     let name = Element::text(8.0, row.top + row.height / 2.0 + 5.0, label);
     let name = name.with("font-size", "15").with("font-weight", "700").with("fill", Paint::Ink);
@@ -166,7 +166,7 @@ fn name(history: KeyHistory<'_>, row: &Row<'_>, width: f64) -> Element {
 }
 
 /// A dashed line while the node was off.
-fn off_periods(history: KeyHistory<'_>, axis: &Axis, row: &Row<'_>) -> Element {
+fn off_periods(history: KeyHistory<'_>, axis: &Axis, row: &NodeVersions<'_>) -> Element {
     let y = row.top + row.height / 2.0;
     let mut path = Path::default();
     for span in
@@ -181,7 +181,7 @@ fn off_periods(history: KeyHistory<'_>, axis: &Axis, row: &Row<'_>) -> Element {
 }
 
 /// The bar of a version. Siblings are below each other, and hints below them.
-fn bar(history: KeyHistory<'_>, axis: &Axis, holding: &Holding, row: &Row<'_>) -> Option<Element> {
+fn bar(history: KeyHistory<'_>, axis: &Axis, holding: &Holding, row: &NodeVersions<'_>) -> Option<Element> {
     if holding.from_ns > history.now_ns {
         return None;
     }

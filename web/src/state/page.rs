@@ -21,7 +21,7 @@ const LOOK: [&str; 3] = ["show", "theme", "text"];
 pub struct State {
     run: Shared<Run>,
     /// The next run, until it is computed.
-    plan: Option<Plan>,
+    plan: Option<PendingRun>,
     /// Shared, because playback creates a new state for every frame.
     past: Rc<Vec<Scenario>>,
     future: Rc<Vec<Scenario>>,
@@ -39,7 +39,7 @@ pub struct State {
 
 /// A run that is still to be computed.
 #[derive(Clone, Debug)]
-struct Plan {
+struct PendingRun {
     scenario: Scenario,
     /// Engines that the last run didn't have.
     engines: Engines,
@@ -198,7 +198,7 @@ impl State {
 
     /// Computes the run, with pauses.
     pub(super) async fn computed(mut self, pace: &Pace) -> State {
-        if let Some(Plan { scenario, engines }) = self.plan.take() {
+        if let Some(PendingRun { scenario, engines }) = self.plan.take() {
             self.run = Shared::new(self.run.next_with(engines, scenario, pace).await);
         }
         self
@@ -206,7 +206,7 @@ impl State {
 
     fn plan(&mut self, scenario: Scenario, more: Engines) {
         let engines = self.plan.as_ref().map_or(more, |plan| plan.engines.and(more));
-        self.plan = Some(Plan { scenario, engines });
+        self.plan = Some(PendingRun { scenario, engines });
     }
 
     fn edits(&mut self, edits: &[Edit]) {

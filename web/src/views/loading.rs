@@ -3,7 +3,7 @@ use crate::{
         Dispatch,
         buttons::{button, forward_click},
     },
-    parts::{Part, load, use_loading},
+    parts::{ViewBundle, load, use_loading},
     state::Action,
 };
 use quorate_core::scenario::Pane;
@@ -19,7 +19,7 @@ pub(super) struct LoadingProps {
 #[component]
 pub(super) fn Loading(LoadingProps { pane, dispatch }: &LoadingProps) -> Html {
     let pane = *pane;
-    let on_load = dispatch.reform(|part: &'static Part| Action::AddPart(part.engines));
+    let on_load = dispatch.reform(|part: &'static ViewBundle| Action::AddPart(part.engines));
     match use_loading(move || load(pane), on_load) {
         Some(again) => html! {
             <section class="view loading" role="alert">

@@ -136,7 +136,7 @@ pub(crate) fn views(props: &ViewProps) -> Html {
 }
 
 /// A view whose part has loaded. It may have loaded for another widget on the page. Then this run still needs its engines.
-fn loaded(entry: &Entry, run: &Run) -> Option<(&'static View, Option<Draw>, &'static parts::Part)> {
+fn loaded(entry: &Entry, run: &Run) -> Option<(&'static View, Option<Draw>, &'static parts::ViewBundle)> {
     parts::component(entry.pane).filter(|(.., part)| run.has(part.engines))
 }
 

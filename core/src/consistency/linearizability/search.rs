@@ -19,7 +19,7 @@
 //! - With appends, the current text must be a prefix of what is read next, unless a write can still replace it.
 
 use super::{
-    subhistory::{Entry, KeyHistory, NEVER, Transition, Work},
+    subhistory::{KeyHistory, NEVER, RankedOperation, Transition, Work},
     visited::Visited,
 };
 use alloc::{vec, vec::Vec};
@@ -136,7 +136,7 @@ impl<'a> Search<'a> {
         }
     }
 
-    fn entry(&self, place: u32) -> &'a Entry {
+    fn entry(&self, place: u32) -> &'a RankedOperation {
         &self.part.entries[place as usize]
     }
 
@@ -269,7 +269,7 @@ impl<'a> Search<'a> {
     }
 
     /// True if no other pending operation with the same effect should be executed before this one.
-    fn is_first_of_equals(&mut self, slot: usize, entry: &Entry) -> bool {
+    fn is_first_of_equals(&mut self, slot: usize, entry: &RankedOperation) -> bool {
         self.work.spend(self.open.len() as u64 / 8, 0);
         let is_better = |(at, place): (usize, &u32)| {
             let Some(other) = self.part.entries.get(*place as usize) else { return false };
@@ -354,8 +354,9 @@ impl Texts {
     /// `None` if there are no appends, or if compare-and-set or increments occur too.
     fn new(part: &KeyHistory, events: &[Event], work: &mut Work) -> Option<Self> {
         part.entries.iter().find(|entry| matches!(entry.transition, Transition::Append(_)))?;
-        let is_other =
-            |entry: &Entry| matches!(entry.transition, Transition::Swap(..) | Transition::Increment(_));
+        let is_other = |entry: &RankedOperation| {
+            matches!(entry.transition, Transition::Swap(..) | Transition::Increment(_))
+        };
         if part.entries.iter().any(is_other) {
             return None;
         }

@@ -54,7 +54,7 @@ impl Transition {
 
 /// An operation of one key. Its times are ranks, because only their order matters.
 #[derive(Clone, Copy, Debug)]
-pub(in crate::consistency) struct Entry {
+pub(in crate::consistency) struct RankedOperation {
     /// Index of the operation in the history.
     pub(in crate::consistency) at: u32,
     /// Rank of its start among all starts and ends of this key, counting from 1. 0 is before everything.
@@ -69,7 +69,7 @@ pub(in crate::consistency) struct Entry {
 /// The operations of one key, without those that tell us nothing.
 #[derive(Clone, Debug)]
 pub(in crate::consistency) struct KeyHistory {
-    pub(in crate::consistency) entries: Vec<Entry>,
+    pub(in crate::consistency) entries: Vec<RankedOperation>,
     pub(in crate::consistency) initial: u32,
 }
 
@@ -87,7 +87,7 @@ impl KeyHistory {
             let succeeded = operation.succeeded();
             instants.extend(succeeded.map(|end| (end, true, place)));
             let must = succeeded.is_some();
-            entries.push(Entry { at: *at, call: 0, ret: NEVER, must, transition });
+            entries.push(RankedOperation { at: *at, call: 0, ret: NEVER, must, transition });
         }
         instants.sort_unstable();
         for (rank, (_, is_end, place)) in (1..).zip(instants) {
@@ -100,7 +100,7 @@ impl KeyHistory {
 
     /// The history as it was known at a rank: later operations have not begun, and those that end later have no response yet.
     pub(in crate::consistency) fn until(&self, rank: u32) -> KeyHistory {
-        let known = |entry: &Entry| {
+        let known = |entry: &RankedOperation| {
             if entry.call > rank {
                 return None;
             }
@@ -112,7 +112,7 @@ impl KeyHistory {
                 Transition::Increment(_) => Transition::Increment(None),
                 other => other,
             };
-            Some(Entry { ret: NEVER, must: false, transition, ..*entry })
+            Some(RankedOperation { ret: NEVER, must: false, transition, ..*entry })
         };
         KeyHistory { entries: self.entries.iter().filter_map(known).collect(), initial: self.initial }
     }
@@ -123,11 +123,11 @@ impl KeyHistory {
     /// If no order explains this relaxed history, none explains the full one either.
     pub(in crate::consistency) fn relaxed(&self, is_kept: &[bool], work: &mut Work) -> KeyHistory {
         let needs = Needs::new(self, is_kept);
-        let relax = |(entry, kept): (&Entry, &bool)| {
+        let relax = |(entry, kept): (&RankedOperation, &bool)| {
             if *kept && entry.must {
                 return Some(*entry);
             }
-            needs.is_of_use(entry.transition, work).then_some(Entry { must: false, ..*entry })
+            needs.is_of_use(entry.transition, work).then_some(RankedOperation { must: false, ..*entry })
         };
         KeyHistory {
             entries: self.entries.iter().zip(is_kept).filter_map(relax).collect(),

@@ -13,7 +13,7 @@
 
 use super::{
     search::SearchResult,
-    subhistory::{Entry, KeyHistory, NEVER, Transition},
+    subhistory::{KeyHistory, NEVER, RankedOperation, Transition},
 };
 use alloc::{vec, vec::Vec};
 
@@ -31,7 +31,7 @@ impl Cluster {
         self.first_end < self.last_start
     }
 
-    fn note(&mut self, entry: &Entry) {
+    fn note(&mut self, entry: &RankedOperation) {
         self.first_end = self.first_end.min(entry.ret);
         self.last_start = self.last_start.max(entry.call);
     }

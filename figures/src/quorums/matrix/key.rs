@@ -1,6 +1,6 @@
 use super::{
     cell::outline,
-    plan::{Plan, TEXT},
+    plan::{MatrixLayout, TEXT},
 };
 use crate::picture::{Element, Paint, measure::wrapped};
 use quorate_core::quorum::Quorum;
@@ -9,7 +9,7 @@ const SAMPLE: (f64, f64) = (24.0, 16.0);
 const LINE: f64 = 22.0;
 
 /// The legend below the cells, and the bottom of the picture.
-pub(super) fn key(quorum: Quorum, plan: &Plan) -> (Element, f64) {
+pub(super) fn key(quorum: Quorum, plan: &MatrixLayout) -> (Element, f64) {
     let [strong, weak, first, second] = crate::quorums::text::matrix_key(plan.is_wide);
     let mut y = plan.bottom() + 12.0;
     let mut key = Element::group();

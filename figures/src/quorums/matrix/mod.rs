@@ -9,7 +9,7 @@ mod key;
 mod plan;
 
 use crate::picture::{Element, Paint};
-use plan::Plan;
+use plan::MatrixLayout;
 use quorate_core::quorum::Quorum;
 
 /// Draws the matrix for the number of copies in `quorum`, which is the chosen cell.
@@ -17,7 +17,7 @@ use quorate_core::quorum::Quorum;
 /// Each cell is a button for [`Part::Quorum`](crate::picture::Part::Quorum). The chosen one is the tab stop, and [`Quorum::step`]
 /// says where an arrow key leads: up and down change W, left and right change R.
 pub fn picture(quorum: Quorum, width: f64) -> Element {
-    let plan = Plan::new(quorum, width);
+    let plan = MatrixLayout::new(quorum, width);
     let (key, bottom) = key::key(quorum, &plan);
     let cells = plan.cells().filter_map(|(w, r)| Quorum::new(quorum.n(), w, r).ok());
     Element::svg(
@@ -32,7 +32,7 @@ pub fn picture(quorum: Quorum, width: f64) -> Element {
 }
 
 /// The titles of the axes and the numbers along them.
-fn heads(plan: &Plan) -> Element {
+fn heads(plan: &MatrixLayout) -> Element {
     let say = |x: f64, y: f64, text: String| {
         Element::text(x, y, text).with("font-size", plan::TEXT).with("fill", Paint::Soft)
     };

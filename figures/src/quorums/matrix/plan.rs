@@ -11,7 +11,7 @@ const GAP: f64 = 4.0;
 const TOP: f64 = 64.0;
 
 /// The layout of the cells, in pixels.
-pub(super) struct Plan {
+pub(super) struct MatrixLayout {
     pub(super) width: f64,
     /// The values of W that have a row.
     pub(super) w: RangeInclusive<u32>,
@@ -24,7 +24,7 @@ pub(super) struct Plan {
     pub(super) top: f64,
 }
 
-impl Plan {
+impl MatrixLayout {
     pub(super) fn new(quorum: Quorum, width: f64) -> Self {
         let width = width.clamp(240.0, 2_000.0);
         let n = quorum.n();
@@ -36,7 +36,7 @@ impl Plan {
         let shown = (1..=n.min(MAX_SIDE)).rev().find(|shown| each(*shown) >= narrow).unwrap_or(1);
         let is_wide = each(shown) >= wide;
         let cell = (each(shown).min(wide + 40.0), if is_wide { 52.0 } else { 44.0 });
-        Plan {
+        MatrixLayout {
             width,
             w: window(quorum.w(), shown, n),
             r: window(quorum.r(), shown, n),

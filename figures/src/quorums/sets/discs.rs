@@ -1,4 +1,4 @@
-use super::plan::{MIDDLE, Plan};
+use super::plan::{MIDDLE, SetsLayout};
 use crate::{
     picture::{Element, Paint},
     text,
@@ -6,7 +6,7 @@ use crate::{
 use quorate_core::quorum::{Quorum, SetMembership};
 
 /// Draws the copies: a disc for each, or a box for each kind. Copies that have the write are filled.
-pub(crate) fn discs(quorum: Quorum, plan: &Plan) -> Element {
+pub(crate) fn discs(quorum: Quorum, plan: &SetsLayout) -> Element {
     let sides = quorum.worst_case();
     let mut drawn = Element::group();
     for (run, (first, count)) in plan.runs.iter().enumerate() {
@@ -27,7 +27,7 @@ pub(crate) fn discs(quorum: Quorum, plan: &Plan) -> Element {
 }
 
 /// A box with the number of copies of one kind.
-fn counted(side: SetMembership, (from, to): (f64, f64), count: u32, plan: &Plan) -> Element {
+fn counted(side: SetMembership, (from, to): (f64, f64), count: u32, plan: &SetsLayout) -> Element {
     let place = (from + 5.0, MIDDLE - plan.radius);
     let size = (to - from - 10.0, 2.0 * plan.radius);
     let drawn = painted(Element::rect(place, size).with("rx", plan.radius), side);

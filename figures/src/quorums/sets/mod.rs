@@ -10,13 +10,13 @@ mod plan;
 mod replicas;
 
 use crate::picture::{Element, Paint, measure::wrapped, text_width};
-use plan::{Plan, TEXT};
+use plan::{SetsLayout, TEXT};
 use quorate_core::quorum::Quorum;
 pub(crate) use replicas::{outlines as outlines_of, sides};
 
 /// Draws the two sets. The height follows from the text.
 pub fn picture(quorum: Quorum, width: f64) -> Element {
-    let plan = Plan::new(quorum, width);
+    let plan = SetsLayout::new(quorum, width);
     let (below, bottom) = caption(quorum, &plan);
     Element::svg(
         (plan.width, bottom),
@@ -32,7 +32,7 @@ pub fn picture(quorum: Quorum, width: f64) -> Element {
 }
 
 /// The sentence about the overlap, and the bottom of the picture.
-fn caption(quorum: Quorum, plan: &Plan) -> (Element, f64) {
+fn caption(quorum: Quorum, plan: &SetsLayout) -> (Element, f64) {
     let (from, to) = plan.middle();
     let paint = if quorum.is_strong() { Paint::Ink } else { Paint::Bad };
     let sentence = wrapped(&crate::quorums::text::middle(quorum), TEXT, true, plan.width);

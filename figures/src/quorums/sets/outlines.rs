@@ -1,4 +1,4 @@
-use super::plan::{MIDDLE, Plan, TEXT};
+use super::plan::{MIDDLE, SetsLayout, TEXT};
 use crate::picture::{Element, Paint, Path, measure::fitting};
 use quorate_core::quorum::Quorum;
 
@@ -8,7 +8,7 @@ const MOVED: f64 = 4.0;
 const SAMPLE: (f64, f64) = (26.0, 18.0);
 
 /// The legend of the two outlines, above the copies.
-pub(crate) fn key(quorum: Quorum, plan: &Plan) -> [Element; 2] {
+pub(crate) fn key(quorum: Quorum, plan: &SetsLayout) -> [Element; 2] {
     let line = |y: f64, sample: Element, text: String| {
         let left = SAMPLE.0 + 8.0;
         let text = Element::text(left, y + 14.0, fitting(&text, TEXT, false, plan.width - left))
@@ -22,16 +22,16 @@ pub(crate) fn key(quorum: Quorum, plan: &Plan) -> [Element; 2] {
     ]
 }
 
-pub(crate) fn write(plan: &Plan) -> Element {
+pub(crate) fn write(plan: &SetsLayout) -> Element {
     around(plan, plan.write(), -MOVED, sharp)
 }
 
-pub(crate) fn read(plan: &Plan) -> Element {
+pub(crate) fn read(plan: &SetsLayout) -> Element {
     around(plan, plan.read(), MOVED, round)
 }
 
 /// A bracket below the overlap, or below the gap between the sets. If the sets only touch, a line between them.
-pub(crate) fn middle(quorum: Quorum, plan: &Plan) -> Element {
+pub(crate) fn middle(quorum: Quorum, plan: &SetsLayout) -> Element {
     let (from, to) = plan.middle();
     let (top, paint) = (plan.bottom() + 4.0, if quorum.is_strong() { Paint::Ink } else { Paint::Bad });
     if to - from < 1.0 {
@@ -45,7 +45,7 @@ pub(crate) fn middle(quorum: Quorum, plan: &Plan) -> Element {
 }
 
 fn around(
-    plan: &Plan,
+    plan: &SetsLayout,
     (from, to): (f64, f64),
     moved: f64,
     draw: fn((f64, f64), (f64, f64)) -> Element,

@@ -12,7 +12,7 @@ const SIDE: f64 = 2.0;
 pub(crate) const MIDDLE: f64 = 94.0;
 
 /// The layout of the copies, in pixels.
-pub(crate) struct Plan {
+pub(crate) struct SetsLayout {
     pub(crate) width: f64,
     /// Neighbouring copies of the same kind: the index of the first one, and their number.
     pub(crate) runs: Vec<(u32, u32)>,
@@ -25,7 +25,7 @@ pub(crate) struct Plan {
     pub(crate) radius: f64,
 }
 
-impl Plan {
+impl SetsLayout {
     pub(crate) fn new(quorum: Quorum, width: f64) -> Self {
         let width = width.clamp(200.0, 2_000.0);
         let n = quorum.n();
@@ -62,7 +62,7 @@ impl Plan {
         };
         let (write_end, read_start) = (edge(quorum.w()), edge(n - quorum.r()));
         let radius = (pitch.max(MIN_PITCH) / 2.0 - 4.0).min(20.0);
-        Plan { width, runs, has_discs, edges, write_end, read_start, radius }
+        SetsLayout { width, runs, has_discs, edges, write_end, read_start, radius }
     }
 
     /// The left and right edge of a run.
