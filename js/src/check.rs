@@ -3,9 +3,12 @@ use crate::error::{ApiError, ErrorCode};
 use crate::instant::HistoryTime;
 use crate::read::list;
 use crate::value::Value;
-use quorate_core::consistency::linearizability::{History, Kind, Model, NewOperation, Proof, linearizable};
 use quorate_core::trace::Outcome;
 use quorate_core::util::limit;
+use quorate_core::{
+    consistency::linearizability::{History, Kind, Model, NewOperation, Proof, linearizable},
+    util::OrderBy,
+};
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
@@ -230,7 +233,7 @@ fn history(options: &CheckOptions) -> Result<History, ApiError> {
         return Err(too_much_text().at("operations"));
     }
     let mut times: Vec<_> = operations().flat_map(|one| [Some(one.start), one.end()]).flatten().collect();
-    times.sort_unstable();
+    times.order();
     times.dedup();
     let rank = |time| times.partition_point(|other| *other < time) as u64;
     let model = match options.model {

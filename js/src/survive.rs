@@ -4,10 +4,10 @@ use crate::error::ApiError;
 use crate::level::LevelName;
 use crate::number::Share;
 use crate::racks;
-use quorate_core::fault_tolerance;
 use quorate_core::quorum::Level;
 use quorate_core::results::Racks;
 use quorate_core::util::Unit;
+use quorate_core::{fault_tolerance, util::OrderBy};
 use quorate_figures::racks::text;
 use serde::{Deserialize, Serialize};
 use tsify::{Ts, Tsify};
@@ -91,7 +91,7 @@ fn units(racks: &Racks, ids: &[String]) -> Result<Vec<Unit>, ApiError> {
     for (at, id) in ids.iter().enumerate() {
         units.extend(racks::units(racks.cluster(), id).map_err(|error| error.at(&format!("down[{at}]")))?);
     }
-    units.sort_unstable();
+    units.order();
     units.dedup();
     Ok(units)
 }

@@ -1,5 +1,8 @@
 use super::{Cost, Descent, Exchange, HASH_BYTES, PartitionVersions, Row, Tree};
-use crate::trace::{ActorAt, Moment, TextAt, Trace, VersionAt};
+use crate::{
+    trace::{ActorAt, Moment, TextAt, Trace, VersionAt},
+    util::OrderBy,
+};
 use alloc::vec::Vec;
 
 /// Two replicas of a partition, compared at one instant of a run. Nothing changes while they compare.
@@ -43,7 +46,7 @@ impl Comparison {
         let held = moment.actor(node).into_iter().flat_map(|state| state.versions.iter().copied());
         let mut versions: Vec<VersionAt> =
             held.filter(|version| trace.versions.get(*version).key == key).collect();
-        versions.sort_unstable();
+        versions.order();
         versions
     }
 }

@@ -1,4 +1,5 @@
 use super::{Descent, Exchange, Row};
+use crate::util::OrderBy;
 use alloc::vec::Vec;
 
 /// The size of a hash on the wire, as in Cassandra: SHA-256 before 4.0, and two Murmur3 hashes of 128 bits since. Riak's SHA-1
@@ -44,7 +45,7 @@ impl Cost {
     pub fn of_everything(rows: [&[Row]; 2]) -> Self {
         let mut keys: Vec<u32> = rows.into_iter().flatten().map(|row| row.key).collect();
         let count = keys.len() as u64;
-        keys.sort_unstable();
+        keys.order();
         keys.dedup();
         let row_bytes = rows.into_iter().flatten().map(|row| u64::from(row.bytes)).sum();
         Cost { comparisons: keys.len() as u64, rounds: 0, hash_bytes: 0, rows: count, row_bytes }

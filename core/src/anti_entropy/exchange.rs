@@ -1,4 +1,5 @@
 use super::{Descent, Row};
+use crate::util::OrderBy;
 use alloc::vec::Vec;
 
 /// The data that two replicas send each other after comparing their trees: all keys of the leaves that differ, even if the key
@@ -44,7 +45,7 @@ impl Exchange {
                 }
             }
         }
-        found.sort_by_key(|(row, _)| (row.leaf, row.key));
+        found.order_by_key(|(row, _)| (row.leaf, row.key));
         found.dedup_by(|(next, digest), (kept, known)| {
             let is_same = next.key == kept.key && next.leaf == kept.leaf;
             if is_same {

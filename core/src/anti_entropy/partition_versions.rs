@@ -2,7 +2,7 @@ use super::{Row, Shape, digest_of, version_bytes};
 use crate::{
     hash::HashFn,
     trace::{ActorState, EventKind, TextAt, Trace, VersionAt},
-    util::{PartitionId, Point},
+    util::{OrderBy, PartitionId, Point},
 };
 use alloc::vec::Vec;
 
@@ -58,7 +58,7 @@ impl PartitionVersions {
                 held.push((trace.versions.get(*version).key, *version));
             }
         }
-        held.sort_unstable();
+        held.order();
         let of_key = |held: &[(TextAt, VersionAt)]| {
             let key = held.first()?.0;
             let place = self.keys.binary_search_by_key(&key, |(key, _)| *key).ok()?;

@@ -1,6 +1,6 @@
 use crate::{
     trace::{TextAt, Texts, Version, VersionAt},
-    util::{Digest, Encode, Point},
+    util::{Digest, Encode, OrderBy, Point},
 };
 
 /// Everything that a replica has under one key, as its Merkle tree sees it.
@@ -21,7 +21,7 @@ pub struct Row {
 /// It covers their numbers in the trace, not their contents. That is enough: keys and versions never change there, and no two
 /// are the same.
 pub fn digest_of(key: TextAt, versions: &mut [VersionAt]) -> u64 {
-    versions.sort_unstable();
+    versions.order();
     let mut digest = Digest::default();
     key.0.encode(&mut digest);
     for version in versions {

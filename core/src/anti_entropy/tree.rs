@@ -1,5 +1,8 @@
 use super::Shape;
-use crate::{hash::HashFn, util::Point};
+use crate::{
+    hash::HashFn,
+    util::{OrderBy, Point},
+};
 use alloc::vec::Vec;
 
 /// A Merkle tree over a range of keys.
@@ -32,7 +35,7 @@ impl Tree {
 
     fn of_marks(shape: Shape, mut marks: Vec<NodeHash>) -> Self {
         let keys = marks.len() as u32;
-        marks.sort_unstable();
+        marks.order();
         marks.dedup_by(|next, kept| {
             let is_same_leaf = next.0 == kept.0;
             if is_same_leaf {

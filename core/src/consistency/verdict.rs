@@ -2,7 +2,10 @@ use super::{
     guarantees::{Judgement, Undecided, Violation, judge_clients, judge_nodes},
     history::History,
 };
-use crate::trace::{OpAt, Trace};
+use crate::{
+    trace::{OpAt, Trace},
+    util::OrderBy,
+};
 use alloc::{string::String, vec::Vec};
 
 /// A consistency guarantee. The file of each one in `guarantees` defines it exactly.
@@ -163,7 +166,7 @@ pub fn of_history(history: &History) -> Vec<Verdict> {
 fn sorted(judged: impl Iterator<Item = (Guarantee, Judgement)>) -> Vec<Verdict> {
     let mut verdicts: Vec<Verdict> =
         judged.map(|(guarantee, judgement)| Verdict::new(guarantee, judgement)).collect();
-    verdicts.sort_by_key(|verdict| verdict.rule);
+    verdicts.order_by_key(|verdict| verdict.rule);
     verdicts
 }
 

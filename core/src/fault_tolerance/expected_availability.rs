@@ -7,7 +7,7 @@ use crate::{
     placement::{Copies, Table},
     quorum::{Group, Level, Need, Operation, availability::running_distribution},
     topology::Topology,
-    util::Count,
+    util::{Count, OrderBy},
 };
 use alloc::{vec, vec::Vec};
 
@@ -49,7 +49,7 @@ impl ExpectedAvailability {
             let in_racks = tally.numbers().as_chunks::<2>().0;
             kind.clear();
             kind.extend(in_racks.iter().map(|[rack, copies]| [topology.racks()[*rack as usize].dc, *copies]));
-            kind.sort_unstable();
+            kind.order();
             let id = kinds.id_of(kind.as_flattened());
             if id == sums.len() {
                 sums.push(Count::ZERO);

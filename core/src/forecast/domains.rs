@@ -4,7 +4,7 @@ use super::{Baseline, Failure, timeline::Downtime};
 use crate::{
     scenario::{Domain, FailureRate, Node, Scenario},
     topology::Site,
-    util::{NodeId, distinct},
+    util::{NodeId, OrderBy, distinct},
 };
 use alloc::vec::Vec;
 
@@ -37,7 +37,7 @@ pub(super) fn of(scenario: &Scenario, baseline: &Baseline) -> Vec<FailureDomain>
                 FailureDomain { failure, nodes, rate }
             })
             .collect();
-        alike.sort_by_key(|domain| !matches!(domain.failure, Failure::WithLeader(_)));
+        alike.order_by_key(|domain| !matches!(domain.failure, Failure::WithLeader(_)));
         domains.extend(alike);
     }
     domains

@@ -11,7 +11,7 @@ use crate::{
     scenario::{Experiment, Load, RequestOptions, Scenario, ScriptLine, Text, Verb},
     sim::Peer,
     trace::{Ended, OpAt, Outcome, Trace},
-    util::{NodeId, Pace, Random, Unit, distinct},
+    util::{NodeId, OrderBy, Pace, Random, Unit, distinct},
 };
 use alloc::{
     string::{String, ToString},
@@ -138,7 +138,7 @@ pub(super) fn with_writes(
         ScriptLine { at_ns: *at_ns, verb: Verb::Put(key.clone(), value, RequestOptions::default()) }
     };
     let mut script: Vec<ScriptLine> = (1..).zip(starts).map(write).chain(faults).collect();
-    script.sort_by_key(|line| line.at_ns);
+    script.order_by_key(|line| line.at_ns);
     scenario.with_run(Experiment {
         behaviour: Behaviour::V2,
         load: Load::None,
@@ -169,7 +169,7 @@ fn outage(trace: &Trace, probes: &[Probe], baseline: &Baseline) -> (f64, bool) {
             Some((probe.real_ns + (operation.done_ns()? - operation.start_ns) as f64, at))
         })
         .collect();
-    answers.sort_by(|one, other| one.0.total_cmp(&other.0));
+    answers.order_by(|one, other| one.0.total_cmp(&other.0));
 
     let mut outage_ns = 0.0;
     let mut at = 1;

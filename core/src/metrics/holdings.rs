@@ -1,6 +1,9 @@
 //! The versions of a key that each node stored, and when.
 
-use crate::trace::{ActorAt, EventKind, TextAt, Trace, VersionAt};
+use crate::{
+    trace::{ActorAt, EventKind, TextAt, Trace, VersionAt},
+    util::OrderBy,
+};
 use alloc::vec::Vec;
 
 /// A version on a node, from when it was stored until it was dropped.
@@ -76,7 +79,7 @@ impl Holdings {
     /// The nodes that ever had a version or a hint, in the order of the trace's actors.
     pub fn nodes(&self) -> Vec<ActorAt> {
         let mut nodes: Vec<ActorAt> = self.0.iter().map(|holding| holding.node).collect();
-        nodes.sort_unstable();
+        nodes.order();
         nodes.dedup();
         nodes
     }
@@ -99,7 +102,7 @@ impl Done {
     fn of(trace: &Trace, key: TextAt) -> Self {
         let writes = trace.operations.iter().filter(|op| op.key == key && op.kind.is_write());
         let mut done: Vec<(u64, u64)> = writes.filter_map(|op| Some((op.start_ns, op.done_ns()?))).collect();
-        done.sort_unstable();
+        done.order();
         let mut earliest = u64::MAX;
         for (_, done_ns) in done.iter_mut().rev() {
             earliest = earliest.min(*done_ns);

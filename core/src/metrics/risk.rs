@@ -1,5 +1,8 @@
 use super::{Interval, StepFunction, log::Logs};
-use crate::trace::{EventKind, OpAt, Trace};
+use crate::{
+    trace::{EventKind, OpAt, Trace},
+    util::OrderBy,
+};
 use alloc::{vec, vec::Vec};
 
 /// When acknowledged writes were on a single node, so that losing this node would have lost them.
@@ -53,7 +56,7 @@ impl Risk {
         for (at, kept) in kept.into_iter().enumerate() {
             risk.end(trace.end_ns, OpAt(at as u32), kept);
         }
-        risk.writes.sort_by_key(|(op, interval)| (interval.from_ns, *op));
+        risk.writes.order_by_key(|(op, interval)| (interval.from_ns, *op));
         risk
     }
 

@@ -6,7 +6,7 @@ use crate::{
     consistency,
     metrics::{Requests, Write, Writes},
     trace::{Actor, ActorAt, Arrival, Event, EventKind, Keeps, MessageAt, OpAt, Outcome, Trace},
-    util::PartitionId,
+    util::{OrderBy, PartitionId},
 };
 use alloc::{format, string::String, vec::Vec};
 
@@ -68,7 +68,7 @@ impl Spans {
         let writes = Writes::of(trace);
         let mut lost: Vec<(OpAt, u64)> =
             consistency::lost(trace).iter().map(|lost| (lost.op, lost.at_ns)).collect();
-        lost.sort_by_key(|(op, _)| *op);
+        lost.order_by_key(|(op, _)| *op);
         let messages = (0..).zip(&trace.messages).map(|(at, message)| Span {
             actor: message.from,
             from_ns: message.sent_ns,
@@ -225,7 +225,7 @@ fn entries(trace: &Trace) -> Vec<(PartitionId, u64, u64, OpAt)> {
         _ => None,
     };
     let mut entries: Vec<_> = trace.events.iter().filter_map(entry).collect();
-    entries.sort_by_key(|(partition, position, epoch, _)| (*partition, *position, *epoch));
+    entries.order_by_key(|(partition, position, epoch, _)| (*partition, *position, *epoch));
     entries
 }
 

@@ -1,4 +1,4 @@
-use crate::trace::ActorAt;
+use crate::{trace::ActorAt, util::OrderBy};
 use alloc::vec::Vec;
 
 /// An interval of time in which something holds for an actor.
@@ -32,7 +32,7 @@ pub struct Timeline<T> {
 
 impl<T> Timeline<T> {
     pub fn new(mut all: Vec<Span<T>>) -> Self {
-        all.sort_by_key(|span| span.from_ns);
+        all.order_by_key(|span| span.from_ns);
         let mut latest = 0;
         let ends = all.iter().map(|span| {
             latest = span.to_ns.max(latest);

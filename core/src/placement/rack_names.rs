@@ -1,7 +1,7 @@
 //! Racks as Kafka sees them. It has no data centres, so racks with the same name are one rack, and they are sorted like Java
 //! strings.
 
-use crate::{hash::java_hash_code, topology::Topology};
+use crate::{hash::java_hash_code, topology::Topology, util::OrderBy};
 use alloc::{vec, vec::Vec};
 
 /// All nodes whose racks have the same name, or all nodes without a rack.
@@ -34,7 +34,7 @@ pub(super) fn named_racks(topology: &Topology) -> Vec<NamedRack<'_>> {
 pub(super) fn sorted_by_name(racks: &[NamedRack]) -> Vec<u32> {
     let mut places: Vec<u32> = (0..racks.len() as u32).collect();
     let units = |rack: u32| racks[rack as usize].name.map(str::encode_utf16);
-    places.sort_by(|a, b| match (units(*a), units(*b)) {
+    places.order_by(|a, b| match (units(*a), units(*b)) {
         (Some(a), Some(b)) => a.cmp(b),
         (a, b) => a.is_some().cmp(&b.is_some()),
     });
@@ -42,7 +42,7 @@ pub(super) fn sorted_by_name(racks: &[NamedRack]) -> Vec<u32> {
 }
 
 pub(super) fn sort_by_id(nodes: &mut [u32], topology: &Topology) {
-    nodes.sort_by_key(|node| topology.members()[*node as usize].id);
+    nodes.order_by_key(|node| topology.members()[*node as usize].id);
 }
 
 /// Indices of racks in the iteration order of a `java.util.HashMap` with `Optional` names as keys (JDK 8 and later): by bucket,
@@ -60,6 +60,6 @@ pub(super) fn hash_map_order(racks: &[NamedRack]) -> Vec<u32> {
         (hash ^ (hash >> 16)) & (buckets - 1)
     };
     let mut places: Vec<u32> = (0..racks.len() as u32).collect();
-    places.sort_by_key(|rack| bucket(*rack));
+    places.order_by_key(|rack| bucket(*rack));
     places
 }

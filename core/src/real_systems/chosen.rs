@@ -4,7 +4,7 @@ use crate::{
         leader_follower::{Rules, Waits},
         leaderless,
     },
-    util::closest_word,
+    util::{OrderBy, closest_word},
 };
 use alloc::{
     borrow::Cow,
@@ -99,7 +99,7 @@ impl Chosen {
         if value != self.default(setting) {
             self.changed.push((setting.key, value));
             let place = |key: &str| self.system.settings.iter().position(|setting| setting.key == key);
-            self.changed.sort_by_key(|(key, _)| place(key));
+            self.changed.order_by_key(|(key, _)| place(key));
         }
         Ok(())
     }

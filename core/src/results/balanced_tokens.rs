@@ -5,7 +5,7 @@ use crate::{
     partition::TokenAllocator,
     scenario::{Cluster, SchemeKind, TokenRule},
     topology::Site,
-    util::{IdMap, NodeId, Point, Random},
+    util::{IdMap, NodeId, OrderBy, Point, Random},
 };
 use alloc::{format, sync::Arc, vec::Vec};
 
@@ -138,7 +138,7 @@ impl History {
             sites.insert(id, departure.site);
             leaving.push((departure.newest, id));
         }
-        leaving.sort_unstable();
+        leaving.order();
         let mut leaving = leaving.into_iter().peekable();
         let numbers: Vec<NodeId> = sites.ids().collect();
         let number = |id: NodeId| numbers.partition_point(|other| *other < id);

@@ -20,7 +20,7 @@ use crate::{
     real_systems::placement::{self, PlacementModel},
     scenario::{Cluster, Keys, PlacementKind, Replicas, SchemeKind},
     topology::{Member, Topology},
-    util::{Count, Digest, Encode, NodeId, Pace, Point, Share, Unit, at_once, limit},
+    util::{Count, Digest, Encode, NodeId, OrderBy, Pace, Point, Share, Unit, at_once, limit},
 };
 use alloc::{string::ToString, sync::Arc, vec::Vec};
 
@@ -448,7 +448,7 @@ fn shared(table: &Table, topology: &Topology) -> Vec<u32> {
     for copies in table.iter() {
         racks.clear();
         racks.extend(copies.iter().map(|place| topology.rack_of(*place)));
-        racks.sort_unstable();
+        racks.order();
         for same in racks.chunk_by(|a, b| a == b).filter(|same| same.len() > 1) {
             shared[same[0] as usize] += 1;
         }
@@ -464,7 +464,7 @@ fn per_dc(table: &Table, topology: &Topology) -> Vec<(u32, u32)> {
     for copies in table.iter() {
         dcs.clear();
         dcs.extend(copies.iter().map(|place| topology.dc_of(*place)));
-        dcs.sort_unstable();
+        dcs.order();
         for same in dcs.chunk_by(|a, b| a == b) {
             let (count, least, most) = &mut seen[same[0] as usize];
             *count += 1;

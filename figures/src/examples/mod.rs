@@ -11,6 +11,7 @@ use core::cmp::Reverse;
 use quorate_core::{
     real_systems::{SYSTEMS, placement},
     scenario::{Pane, Preset, Replication, Topic, preset},
+    util::OrderBy,
 };
 
 /// All examples with the words that find them.
@@ -38,7 +39,7 @@ impl Catalogue {
         let is_found =
             |entry: &&SearchableExample| query.words().all(|word| entry.texts().any(|text| word.is_in(text)));
         let mut found: Vec<&Preset> = self.0.iter().filter(is_found).map(|entry| entry.preset).collect();
-        found.sort_by_key(|preset| {
+        found.order_by_key(|preset| {
             let in_title = query.words().filter(|word| word.is_in(preset.title)).count();
             let in_text = query.words().filter(|word| word.is_in(preset.about)).count();
             (in_title + in_text == 0, Reverse(in_title))

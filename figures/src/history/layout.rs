@@ -4,7 +4,10 @@ use crate::picture::{
     measure::{fitting, wrapped},
     px, text_width,
 };
-use quorate_core::consistency::linearizability::{Cell, History, HistoryNames, HistoryOp, Kind, Linear};
+use quorate_core::{
+    consistency::linearizability::{Cell, History, HistoryNames, HistoryOp, Kind, Linear},
+    util::OrderBy,
+};
 
 /// The height of a line of the sentence above the rows.
 const LINE: f64 = 20.0;
@@ -118,7 +121,7 @@ fn order_line(plan: &HistoryLayout) -> Option<Element> {
         .iter()
         .filter_map(|bar| bar.point.map(|(x, number)| (number, x, bar.top + BAR_TOP + BAR / 2.0)))
         .collect();
-    points.sort_by_key(|(number, ..)| *number);
+    points.order_by_key(|(number, ..)| *number);
     let (_, x, y) = points.first()?;
     let mut path = crate::picture::Path::default().to((*x, *y));
     for (_, x, y) in points.iter().skip(1) {

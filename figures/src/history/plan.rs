@@ -2,6 +2,7 @@ use crate::picture::text_width;
 use quorate_core::{
     consistency::linearizability::{History, HistoryOp, Linear, Proof},
     trace::TextAt,
+    util::OrderBy,
 };
 
 /// The height of a line of bars with their labels.
@@ -127,9 +128,9 @@ fn shown(history: &History, verdict: &Linear) -> Vec<u32> {
     let start = |at: u32| history.operations().get(at as usize).map_or(0, |op| op.start);
     let middle = shown.last().map_or(0, |at| start(*at));
     let mut rest: Vec<u32> = all.filter(|at| !shown.contains(at)).collect();
-    rest.sort_by_key(|at| (start(*at).abs_diff(middle), *at));
+    rest.order_by_key(|at| (start(*at).abs_diff(middle), *at));
     shown.extend(rest.into_iter().take(MAX_OPERATIONS - shown.len()));
-    shown.sort_by_key(|at| (start(*at), *at));
+    shown.order_by_key(|at| (start(*at), *at));
     shown
 }
 

@@ -1,4 +1,4 @@
-use quorate_core::anti_entropy::Descent;
+use quorate_core::{anti_entropy::Descent, util::OrderBy};
 
 /// The most nodes that are drawn.
 pub const MAX_NODES: usize = 64;
@@ -49,7 +49,7 @@ impl TreeLayout {
         let depth = descent.shape().depth();
         let mut ends: Vec<usize> = (0..spots.len()).filter(|at| spots[*at].child.is_none()).collect();
         // Nodes without children cover the range without overlaps. This sorts them by the start of their part.
-        ends.sort_by_key(|at| u64::from(spots[*at].index) << (depth - spots[*at].level));
+        ends.order_by_key(|at| u64::from(spots[*at].index) << (depth - spots[*at].level));
         let first = top + HEAD;
         for (row, at) in ends.iter().enumerate() {
             spots[*at].at.1 = first + (row as f64 + 0.5) * ROW;

@@ -2,6 +2,7 @@
 
 use super::{Element, Paint, Path, measure::text_width};
 use crate::timeline::player::{Mark, MarkKind, Playback};
+use quorate_core::util::OrderBy;
 
 /// Half the thumb of the browser's range input. The middle of the thumb never gets closer to the edge.
 const INSET: f64 = 8.0;
@@ -41,7 +42,7 @@ pub fn marks(playback: &Playback, width: f64) -> (Element, (f64, f64)) {
         }
     }
     let mut words: Vec<&Mark> = playback.marks().iter().filter(|mark| !mark.label.is_empty()).collect();
-    words.sort_by_key(|mark| core::cmp::Reverse(mark.kind));
+    words.order_by_key(|mark| core::cmp::Reverse(mark.kind));
     let mut taken: Vec<(f64, f64)> = Vec::new();
     for mark in words {
         let wide = text_width(&mark.label, SIZE, false);

@@ -6,7 +6,7 @@ use core::cmp::Reverse;
 use quorate_core::{
     results::Run,
     scenario::{Cluster, Focus, Keys},
-    util::{NodeId, Share},
+    util::{NodeId, OrderBy, Share},
 };
 
 /// The difference between the cluster before and after the last edit.
@@ -176,7 +176,7 @@ pub(super) fn balance(run: &Run) -> String {
     }
     let mut shares: Vec<(Share, NodeId)> =
         run.ownership().iter().filter_map(|owned| Some((owned.now?, owned.id))).collect();
-    shares.sort_by_key(|(share, id)| (share.num, Reverse(*id)));
+    shares.order_by_key(|(share, id)| (share.num, Reverse(*id)));
     match shares.as_slice() {
         [] => "No node has a token.".into(),
         [(_, id)] => format!("{} stores all data.", name(run, *id)),

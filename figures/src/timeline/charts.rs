@@ -11,7 +11,7 @@ use quorate_core::{
     metrics::{LAG_CRITICAL_NS, LAG_WARNING_NS, Lag},
     results::Theory,
     trace::{Actor, ActorAt, Keeps, Outcome},
-    util::PartitionId,
+    util::{OrderBy, PartitionId},
 };
 
 type Points = Vec<(f64, f64)>;
@@ -92,7 +92,7 @@ fn exposed(playback: &Playback, mode: usize) -> Option<Points> {
             changes.push((to_ns, -1.0));
         }
     }
-    changes.sort_by_key(|(at_ns, _)| *at_ns);
+    changes.order_by_key(|(at_ns, _)| *at_ns);
     let mut points = Vec::with_capacity(changes.len() * 2 + 1);
     let mut count = 0.0;
     for (at_ns, change) in changes {

@@ -11,8 +11,11 @@ use super::{
     quorums,
 };
 use crate::picture::{Element, Paint, Path};
-use quorate_core::trace::{EventKind, Outcome, Topic};
 use quorate_core::util::IdSet;
+use quorate_core::{
+    trace::{EventKind, Outcome, Topic},
+    util::OrderBy,
+};
 
 type Point = (f64, f64);
 
@@ -88,7 +91,7 @@ pub(super) fn answers(lane: &Lane<'_>, plan: &Plan, place: &LanePlan, until_ns: 
         .filter(|span| span.to_ns <= until_ns.min(view.to_ns) && learns_outcome(lane, span.value))
         .map(|span| (span.to_ns, span.value.at()))
         .collect();
-    ends.sort_unstable();
+    ends.order();
     for (end_ns, op) in ends {
         let op = &lane.trace.operations[op];
         let at = (place.x(op.client), plan.y(end_ns));

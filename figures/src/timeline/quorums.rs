@@ -12,6 +12,7 @@ use crate::picture::{Element, Paint, Path};
 use quorate_core::{
     metrics::Request,
     trace::{Actor, Event, EventKind, MessageAt, Topic, Trace},
+    util::OrderBy,
 };
 
 /// Half the width of a coordinator's bar.
@@ -70,7 +71,7 @@ pub(super) fn deciding(lane: &Lane<'_>, plan: &Plan, place: &LanePlan, until_ns:
     }
     let mut decided: Vec<MessageAt> =
         lane.spans.requests.iter().filter_map(|(_, request)| request.decided_by).collect();
-    decided.sort_unstable();
+    decided.order();
     let mut lines = Lines::default();
     for known in place.messages.iter().filter(|known| decided.binary_search(&known.0).is_ok()) {
         let message = lane.trace.message(known.0);

@@ -5,7 +5,7 @@ use quorate_core::{
         Actor, ActorAt, Arrival, Event, EventKind, Loss, Message, MessageAt, OpAt, OpKind, Operation,
         Outcome, Style, Topic, Trace,
     },
-    util::{ClientId, NodeId, PartitionId},
+    util::{ClientId, NodeId, OrderBy, PartitionId},
 };
 
 pub const MS: u64 = 1_000_000;
@@ -130,7 +130,7 @@ impl Sample {
     /// Sorts messages by when they were sent and events by when they happened.
     fn done(mut self) -> Trace {
         let mut order: Vec<u32> = (0..self.trace.messages.len() as u32).collect();
-        order.sort_by_key(|at| self.trace.messages[*at as usize].sent_ns);
+        order.order_by_key(|at| self.trace.messages[*at as usize].sent_ns);
         self.trace.messages = order.iter().map(|at| self.trace.messages[*at as usize]).collect();
         let mut place = vec![0; order.len()];
         for (now, before) in (0..).zip(&order) {
@@ -141,7 +141,7 @@ impl Sample {
                 *at = MessageAt(place[at.at()]);
             }
         }
-        self.trace.events.sort_by_key(|event| event.at_ns);
+        self.trace.events.order_by_key(|event| event.at_ns);
         self.trace.steps = self.trace.events.len() as u64;
         self.trace
     }

@@ -9,7 +9,10 @@ use crate::{
     racks::hatch,
     timeline::text,
 };
-use quorate_core::trace::{Actor, ActorAt, Arrival, NetworkSplit, Trace};
+use quorate_core::{
+    trace::{Actor, ActorAt, Arrival, NetworkSplit, Trace},
+    util::OrderBy,
+};
 
 /// Half the thickness of a wall.
 const HALF: f64 = 6.0;
@@ -33,9 +36,9 @@ pub(super) fn columns(trace: &Trace, shown: &[Actor]) -> Vec<ActorAt> {
     let is_node = |actor: &ActorAt| matches!(trace.actor(*actor), Actor::Node(_));
     let nodes = columns.iter().position(is_node).unwrap_or(columns.len());
     let end = columns.iter().rposition(is_node).map_or(nodes, |last| last + 1);
-    columns[nodes..end].sort_by_key(|actor| trace.data_centre(*actor).map(|dc| dc.unit));
+    columns[nodes..end].order_by_key(|actor| trace.data_centre(*actor).map(|dc| dc.unit));
     if let Some(split) = trace.splits.iter().find(|split| is_of_all(split, &columns)) {
-        columns.sort_by_key(|actor| group(split, *actor));
+        columns.order_by_key(|actor| group(split, *actor));
     }
     columns
 }

@@ -14,6 +14,7 @@ use quorate_core::{
     protocol::leader_follower::Waits,
     scenario::{Control, Edit, LinkRule, Mode, Pane, Replication, ScriptLine, Setting},
     sim::{Latency, Peer},
+    util::OrderBy,
 };
 use quorate_figures::{
     Shared, quorums,
@@ -41,7 +42,7 @@ pub(super) fn faults(panel: &Panel<'_>) -> Html {
     let script = experiment.script().iter().enumerate();
     let mut faults: Vec<(usize, &ScriptLine)> =
         script.filter(|(_, line)| !is_client_request(&line.verb) && line.at_ns > 0).take(FAULTS).collect();
-    faults.sort_by_key(|(at, line)| (line.verb.words(), *at));
+    faults.order_by_key(|(at, line)| (line.verb.words(), *at));
     let slider = |(at, line): (usize, &ScriptLine)| {
         html! { <FaultSlider key={line.verb.words()} label={verb(panel.scenario().now(), &line.verb)} place={at} line={line.clone()} until_ns={experiment.until_ns()} dispatch={panel.dispatch.clone()} /> }
     };

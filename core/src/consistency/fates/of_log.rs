@@ -8,7 +8,7 @@
 use super::{Fates, LossReason, Lost};
 use crate::{
     trace::{ActorAt, Event, EventKind, LatestLeader, Moment, OpAt, Outcome, Running, Trace},
-    util::{IdMap, PartitionId},
+    util::{IdMap, OrderBy, PartitionId},
 };
 use alloc::{vec, vec::Vec};
 
@@ -180,7 +180,7 @@ impl Fold<'_> {
         let is_forgotten = |op: &OpAt| self.writes[op.at()].acknowledged_ns.is_none() && !self.is_there(*op);
         let mut dropped: Vec<Lost> =
             ops.filter(is_forgotten).filter_map(|op| self.writes[op.at()].gone).collect();
-        dropped.sort_by_key(|gone| (gone.event, gone.op));
+        dropped.order_by_key(|gone| (gone.event, gone.op));
         let ops = (0..self.writes.len() as u32).map(OpAt);
         let unreachable = ops.filter(|op| self.is_unreachable(*op)).collect();
         Fates { lost: self.lost, dropped, unreachable }

@@ -5,7 +5,10 @@
 //! depend on how conflicts are resolved.
 
 use super::{Fates, HeldVersions, LossReason, Lost, held_versions::are_older};
-use crate::trace::{ActorAt, EventKind, OpAt, Operation, Trace, VersionAt};
+use crate::{
+    trace::{ActorAt, EventKind, OpAt, Operation, Trace, VersionAt},
+    util::OrderBy,
+};
 use alloc::{vec, vec::Vec};
 
 pub(super) fn fates(trace: &Trace) -> Fates {
@@ -24,7 +27,7 @@ pub(super) fn fates(trace: &Trace) -> Fates {
             fates.unreachable.push(op);
         }
     }
-    fates.lost.sort_by_key(|lost| (lost.event, lost.op));
+    fates.lost.order_by_key(|lost| (lost.event, lost.op));
     fates
 }
 

@@ -16,6 +16,7 @@ use crate::{
         linearizability::Transition,
     },
     trace::TextAt,
+    util::OrderBy,
 };
 use alloc::{format, vec::Vec};
 
@@ -77,7 +78,7 @@ fn is_causal(clients: &Clients<'_>, history: &History, is_guessed: bool) -> Opti
         }
     }
     let mut processes: Vec<TextAt> = history.operations().iter().map(|op| op.process).collect();
-    processes.sort_unstable();
+    processes.order();
     processes.dedup();
     let mut work = work(history);
     let mut is_certain = true;

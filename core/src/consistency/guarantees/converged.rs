@@ -10,7 +10,7 @@ use crate::{
         ActorAt, Arrival, EventKind, Keeps, Moment, Replica, Running, StoredValue, TextAt, Topic, Trace,
         VersionAt,
     },
-    util::{IdMap, PartitionId, distinct},
+    util::{IdMap, OrderBy, PartitionId, distinct},
 };
 use alloc::{format, string::String, vec::Vec};
 
@@ -176,7 +176,7 @@ fn replicas(trace: &Trace) -> IdMap<Vec<ActorAt>, TextAt> {
         _ => None,
     });
     let mut hinted: Vec<(ActorAt, VersionAt)> = hinted.collect();
-    hinted.sort_unstable();
+    hinted.order();
     let stands_in = |node: ActorAt, version: VersionAt| hinted.binary_search(&(node, version)).is_ok();
     for event in &trace.events {
         let (node, version) = match event.what {

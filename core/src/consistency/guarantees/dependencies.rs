@@ -5,7 +5,7 @@ use super::{
 use crate::{
     consistency::history::{AnsweredRead, Instant, Versions},
     trace::TextAt,
-    util::{IdMap, limit},
+    util::{IdMap, OrderBy, limit},
 };
 use alloc::{format, vec, vec::Vec};
 
@@ -120,7 +120,7 @@ fn steps(versions: &Versions, reach: Reach) -> Vec<(Instant, Step)> {
     for (at, read) in versions.reads.iter().enumerate() {
         steps.extend([(read.began, Step::ReadBegins(at)), (read.ended, Step::ReadEnds(at))]);
     }
-    steps.sort_unstable();
+    steps.order();
     steps
 }
 

@@ -1,6 +1,7 @@
 use crate::{
     consistency::history::{AnsweredRead, Instant, Version, Versions},
     trace::TextAt,
+    util::OrderBy,
 };
 use alloc::vec::Vec;
 
@@ -35,7 +36,7 @@ impl<'a> Knowledge<'a> {
     pub(super) fn new(versions: &'a Versions, known: impl Iterator<Item = Known>) -> Self {
         let of = |known: &Known| &versions.all[known.version as usize];
         let mut known: Vec<Known> = known.collect();
-        known.sort_by_key(|known| (known.process, of(known).key, known.since));
+        known.order_by_key(|known| (known.process, of(known).key, known.since));
         let mut newest: Vec<[usize; 2]> = Vec::with_capacity(known.len());
         for (at, new) in known.iter().enumerate() {
             let is_same = |last: &&Known| (last.process, of(last).key) == (new.process, of(new).key);

@@ -5,7 +5,7 @@ use crate::{
         linearizability::{NOTHING, Work, transition},
     },
     trace::TextAt,
-    util::{IdMap, limit},
+    util::{IdMap, OrderBy, limit},
 };
 use alloc::vec::Vec;
 
@@ -30,7 +30,7 @@ impl ProgramOrder {
         let operations = history.operations();
         let keys = history.keys();
         let mut order: Vec<u32> = (0..operations.len() as u32).collect();
-        order.sort_by_key(|at| (operations[*at as usize].began(), *at));
+        order.order_by_key(|at| (operations[*at as usize].began(), *at));
         let mut program = ProgramOrder { steps: Steps::default(), places: Vec::new() };
         program.places.resize(operations.len(), None);
         let mut finished: IdMap<Vec<Finished>, TextAt> = IdMap::default();
@@ -80,7 +80,7 @@ pub(super) fn first_failure(history: &History, is_ok: impl Fn(&History) -> Optio
     let operations = (0..).zip(history.operations());
     let mut ends: Vec<(Instant, u32)> =
         operations.filter_map(|(at, op)| Some((op.succeeded()?, at))).collect();
-    ends.sort_unstable();
+    ends.order();
     let fails = |(end, _): &(Instant, u32)| is_ok(&history.until(*end)) == Some(false);
     let first = ends.partition_point(|end| !fails(end));
     ends.get(first).or(ends.last()).map_or(0, |(_, at)| *at)

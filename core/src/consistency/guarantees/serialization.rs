@@ -12,7 +12,7 @@
 
 use crate::{
     consistency::linearizability::{Transition, Visited, Work},
-    util::IdMap,
+    util::{IdMap, OrderBy},
 };
 use alloc::{vec, vec::Vec};
 use core::cmp::Reverse;
@@ -243,7 +243,7 @@ impl<'a> Search<'a> {
             self.steps.all[*step as usize].transition.is_some_and(|transition| !transition.is_pure())
         }));
         let mut new = self.options.split_off(options);
-        new.sort_unstable_by_key(|step| Reverse(*step));
+        new.order_by_key(|step| Reverse(*step));
         self.options.append(&mut new);
         self.choices.push(Choice { executed: self.executed.len(), options });
     }

@@ -1,5 +1,8 @@
 use super::{Cell, History, HistoryOp, Kind};
-use crate::trace::{Outcome, time_text};
+use crate::{
+    trace::{Outcome, time_text},
+    util::OrderBy,
+};
 use alloc::{format, string::String, vec, vec::Vec};
 
 /// Short names for the operations of a history, as in a trace: writes are w1, w2 and so on, reads are r1, r2 and so on, in the
@@ -15,7 +18,7 @@ impl<'a> HistoryNames<'a> {
     pub fn new(history: &'a History) -> Self {
         let operations = history.operations();
         let mut order: Vec<(u64, u32)> = (0..).zip(operations).map(|(at, op)| (op.start, at)).collect();
-        order.sort_unstable();
+        order.order();
         let mut numbers = vec![0; operations.len()];
         let mut counts = [0; 2];
         for (_, at) in order {

@@ -1,7 +1,7 @@
 use super::{Cell, HistoryOp, Instant, Kind, Model};
 use crate::{
     trace::{Actor, OpKind, Operation, Outcome, TextAt, Texts, Trace},
-    util::{IdMap, Named, limit},
+    util::{IdMap, Named, OrderBy, limit},
 };
 use alloc::{
     string::{String, ToString},
@@ -219,7 +219,7 @@ impl History {
     /// All keys, each once, in the order in which they first appeared.
     pub fn keys(&self) -> Vec<TextAt> {
         let mut keys: Vec<TextAt> = self.operations.iter().filter_map(|operation| operation.key).collect();
-        keys.sort_unstable();
+        keys.order();
         keys.dedup();
         keys
     }

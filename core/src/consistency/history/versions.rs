@@ -1,5 +1,8 @@
 use super::{Cell, History, HistoryOp, Instant, Kind};
-use crate::trace::{EventKind, Keeps, Moment, OpAt, Outcome, TextAt, Trace};
+use crate::{
+    trace::{EventKind, Keeps, Moment, OpAt, Outcome, TextAt, Trace},
+    util::OrderBy,
+};
 use alloc::{vec, vec::Vec};
 
 /// A version of a key: a written value, or the value at the start.
@@ -72,14 +75,14 @@ impl Versions {
             let key = op.key.or_else(|| Some(trace?.operations.get(at as usize)?.key))?;
             written(at, op, key, logged.get(at as usize).copied().flatten())
         }));
-        all.sort_by_key(|version| (version.key, version.write.is_some(), version.began, version.write));
+        all.order_by_key(|version| (version.key, version.write.is_some(), version.began, version.write));
         let mut versions =
             Versions { all, reads: operations().filter_map(|(at, op)| read(at, op)).collect() };
         versions.match_values(history);
         if let Some(trace) = trace {
             versions.add_returned(trace);
         }
-        versions.reads.sort_by_key(|read| (read.ended, read.op));
+        versions.reads.order_by_key(|read| (read.ended, read.op));
         versions
     }
 
@@ -87,7 +90,7 @@ impl Versions {
     fn match_values(&mut self, history: &History) {
         let mut by_value: Vec<(TextAt, Cell, u32)> =
             (0..).zip(&self.all).map(|(place, version)| (version.key, version.value, place)).collect();
-        by_value.sort_unstable();
+        by_value.order();
         for read in &mut self.reads {
             let value = history.operations().get(read.op as usize).map_or(Cell::Unknown, |op| op.value);
             let from = by_value.partition_point(|(key, known, _)| (*key, *known) < (read.key, value));
@@ -113,7 +116,7 @@ impl Versions {
         }
         let unmatched = self.reads.iter().filter(|read| read.versions.is_empty());
         let mut returned = returned(trace, unmatched.map(|read| OpAt(read.op)));
-        returned.sort_unstable();
+        returned.order();
         for read in self.reads.iter_mut().filter(|read| read.versions.is_empty()) {
             let from = returned.partition_point(|(of, _)| of.0 < read.op);
             let writes = returned[from..].iter().take_while(|(of, _)| of.0 == read.op);
@@ -195,7 +198,7 @@ fn returned(trace: &Trace, reads: impl Iterator<Item = OpAt>) -> Vec<(OpAt, OpAt
             applied.extend(value.zip(entry).map(|(value, entry)| ((key, value), entry.op, event.at_ns)));
         }
     }
-    applied.sort_unstable();
+    applied.order();
     applied.dedup_by_key(|(pair, write, _)| (*pair, *write));
     let mut returned = Vec::new();
     for read in reads {

@@ -7,7 +7,7 @@ use super::{
     witness::shortest,
     zones::by_zones,
 };
-use crate::trace::TextAt;
+use crate::{trace::TextAt, util::OrderBy};
 use alloc::{string::String, vec::Vec};
 
 /// The result of checking a history for linearizability.
@@ -67,7 +67,7 @@ pub fn linearizable(history: &History) -> Linear {
                 let (entries, is_shortest) = shortest(&part, &suspects, &mut work);
                 let mut operations = places(&entries);
                 let start = |at: &u32| history.operations().get(*at as usize).map_or(0, |op| op.start);
-                operations.sort_unstable_by_key(|at| (start(at), *at));
+                operations.order_by_key(|at| (start(at), *at));
                 let sentence = sentence::of_witness(history, &operations);
                 return Linear { proof: Proof::Witness { operations, key, is_shortest }, sentence };
             }
@@ -94,7 +94,7 @@ pub(in crate::consistency) fn first_violation(history: &History) -> Option<u32> 
         }
         let mut ends: Vec<(u32, u32)> = part.entries.iter().map(|entry| (entry.ret, entry.at)).collect();
         ends.retain(|(rank, _)| *rank != NEVER);
-        ends.sort_unstable();
+        ends.order();
         let violation = ends.get(ends.partition_point(|(rank, _)| !is_stuck(*rank)));
         let end =
             violation.and_then(|(_, at)| Some((history.operations().get(*at as usize)?.succeeded()?, *at)));
@@ -114,7 +114,7 @@ pub(super) fn by_key(history: &History) -> Vec<(Option<TextAt>, Vec<u32>)> {
             None => anywhere.push(at),
         }
     }
-    places.sort_unstable();
+    places.order();
     let of_key = |group: &[(TextAt, u32)]| {
         let key = group.first().map(|(key, _)| *key);
         (key, group.iter().map(|(_, at)| *at).chain(anywhere.iter().copied()).collect())

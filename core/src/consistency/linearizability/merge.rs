@@ -1,4 +1,5 @@
 use super::{History, HistoryOp, Instant};
+use crate::util::OrderBy;
 use alloc::vec::Vec;
 
 /// Merges the orders of single keys into one order of all operations.
@@ -16,6 +17,6 @@ pub(super) fn merged(history: &History, orders: &[Vec<u32>]) -> Vec<u32> {
             all.push((instant, *at));
         }
     }
-    all.sort_by_key(|(instant, _)| *instant);
+    all.order_by_key(|(instant, _)| *instant);
     all.into_iter().map(|(_, at)| at).collect()
 }

@@ -22,6 +22,7 @@ use super::{
     subhistory::{KeyHistory, NEVER, RankedOperation, Transition, Work},
     visited::Visited,
 };
+use crate::util::OrderBy;
 use alloc::{vec, vec::Vec};
 
 /// The result of a search.
@@ -330,7 +331,7 @@ fn events(part: &KeyHistory) -> Vec<Event> {
             events.push(Event { rank: entry.ret, entry: place, is_end: true });
         }
     }
-    events.sort_by_key(|event| event.rank);
+    events.order_by_key(|event| event.rank);
     events
 }
 

@@ -1,7 +1,7 @@
 use super::{Cell, History, HistoryOp, Instant, Kind};
 use crate::{
     trace::{Outcome, TextAt, Texts},
-    util::limit,
+    util::{OrderBy, limit},
 };
 use alloc::{
     string::{String, ToString},
@@ -160,7 +160,7 @@ impl Needs {
                 Transition::Is(_) | Transition::IsNot(_) | Transition::Write(_) => {}
             }
         }
-        needs.values.sort_unstable();
+        needs.values.order();
         needs.values.dedup();
         needs
     }

@@ -15,6 +15,7 @@ use super::{
     search::SearchResult,
     subhistory::{KeyHistory, NEVER, RankedOperation, Transition},
 };
+use crate::util::OrderBy;
 use alloc::{vec, vec::Vec};
 
 struct Cluster {
@@ -71,7 +72,7 @@ fn clusters(part: &KeyHistory) -> Option<Vec<Cluster>> {
             _ => return None,
         }
     }
-    clusters.sort_by_key(|cluster| cluster.value);
+    clusters.order_by_key(|cluster| cluster.value);
     let is_once = clusters.windows(2).all(|pair| pair[0].value != pair[1].value);
     is_once.then_some(clusters)
 }
@@ -103,14 +104,14 @@ fn ordered(part: &KeyHistory, clusters: Vec<Cluster>) -> Result<Vec<u32>, Vec<u3
     };
     let (mut forward, mut backward): (Vec<Cluster>, Vec<Cluster>) =
         clusters.into_iter().filter(is_there).partition(Cluster::is_forward);
-    forward.sort_by_key(|cluster| cluster.first_end);
+    forward.order_by_key(|cluster| cluster.first_end);
     let pairs = || forward.iter().zip(forward.iter().skip(1));
     if let Some((a, b)) = pairs().find(|(a, b)| b.is_before(a)) {
         return Err(members(a).chain(members(b)).collect());
     }
     // Forward zones get the positions 1, 3, 5, …, and backward zones go between them, by their last start.
     let mut places: Vec<((u64, u64), Cluster)> = Vec::new();
-    backward.sort_by_key(|cluster| cluster.last_start);
+    backward.order_by_key(|cluster| cluster.last_start);
     for cluster in backward {
         let before = forward.partition_point(|zone| zone.is_before(&cluster));
         let last = before.checked_sub(1).and_then(|last| forward.get(last));
@@ -120,7 +121,7 @@ fn ordered(part: &KeyHistory, clusters: Vec<Cluster>) -> Result<Vec<u32>, Vec<u3
         places.push(((2 * before as u64, u64::from(cluster.last_start)), cluster));
     }
     places.extend((0..).zip(forward).map(|(at, zone)| ((2 * at + 1, 0), zone)));
-    places.sort_by_key(|(place, _)| *place);
+    places.order_by_key(|(place, _)| *place);
     Ok(places.into_iter().flat_map(|(_, cluster)| in_order(part, cluster)).collect())
 }
 
@@ -131,6 +132,6 @@ fn members(cluster: &Cluster) -> impl Iterator<Item = u32> + '_ {
 /// The write, followed by its reads in the order in which they began.
 fn in_order(part: &KeyHistory, mut cluster: Cluster) -> Vec<u32> {
     let call = |place: &u32| part.entries.get(*place as usize).map_or(NEVER, |entry| entry.call);
-    cluster.reads.sort_by_key(call);
+    cluster.reads.order_by_key(call);
     members(&cluster).collect()
 }

@@ -12,7 +12,7 @@ mod replicated;
 
 use crate::{
     topology::Site,
-    util::{Point, Random, distinct},
+    util::{OrderBy, Point, Random, distinct},
 };
 use alloc::vec::Vec;
 
@@ -60,7 +60,7 @@ impl TokenAllocator {
 
     /// Adds a node and chooses its tokens.
     pub fn join(&mut self, site: Site, count: u32, random: &mut Random) -> Joined {
-        self.tokens.sort();
+        self.tokens.order();
         let racks = self.racks(site);
         let node = self.sites.len() as u32;
         self.sites.push(Some(site));

@@ -3,6 +3,7 @@
 //! The nodes that own the most give a part of their largest ranges to the new node, until they own as much as it does.
 
 use super::{Token, WHOLE, arc};
+use crate::util::OrderBy;
 use alloc::vec::Vec;
 
 /// The new node takes at least a tenth of a range and leaves at least a tenth, so that no range becomes tiny.
@@ -28,10 +29,10 @@ pub(super) fn choose(ring: &[Token], count: usize) -> Vec<u64> {
         length: arc(before.at, token.at),
     };
     let mut ranges: Vec<Range> = ring.iter().zip(before).map(range).collect();
-    ranges.sort_by(|a, b| a.node.cmp(&b.node).then(b.length.total_cmp(&a.length)));
+    ranges.order_by(|a, b| a.node.cmp(&b.node).then(b.length.total_cmp(&a.length)));
     let nodes = ranges.chunk_by(|a, b| a.node == b.node);
     let mut nodes: Vec<(f64, &[Range])> = nodes.map(|ranges| (total(ranges), ranges)).collect();
-    nodes.sort_by(|(a, _), (b, _)| b.total_cmp(a));
+    nodes.order_by(|(a, _), (b, _)| b.total_cmp(a));
 
     let (givers, target) = givers(&nodes, count);
     let mut chosen = Vec::new();

@@ -11,7 +11,7 @@ use super::{
 use crate::{
     scenario::{Code, Problem, RequestOptions, ScriptLine, Text, Verb},
     sim::{Ends, Peer},
-    util::{NodeId, PartitionId, Unit, limit},
+    util::{NodeId, OrderBy, PartitionId, Unit, limit},
 };
 use alloc::{
     format,
@@ -71,7 +71,7 @@ pub(in crate::scenario) fn read_script(value: &str) -> Result<Vec<ScriptLine>, P
         return Err(Problem::new(Code::Range, value, message));
     }
     let mut script = read_items(value, read_line)?;
-    script.sort_by_key(|line| line.at_ns);
+    script.order_by_key(|line| line.at_ns);
     Ok(script)
 }
 

@@ -8,7 +8,7 @@ use crate::{
     scenario::{Node, Scenario, SchemeKind, Verb},
     sim::{Fate, Network, World},
     trace::{Actor, ActorAt},
-    util::PartitionId,
+    util::{OrderBy, PartitionId},
 };
 use alloc::{format, rc::Rc, string::String, vec::Vec};
 
@@ -194,7 +194,7 @@ fn near(builder: &WorldBuilder<'_>, network: &Network) -> Vec<Vec<ActorAt>> {
     let of = |from: ActorAt| {
         let way = |to: &ActorAt| network.mean_ns(from, *to).unwrap_or(u64::MAX);
         let mut near = nodes.clone();
-        near.sort_by_key(|to| if *to == from { (0, 0) } else { (way(to), 1) });
+        near.order_by_key(|to| if *to == from { (0, 0) } else { (way(to), 1) });
         near
     };
     actors().map(of).collect()

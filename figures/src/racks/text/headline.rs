@@ -15,7 +15,7 @@ use quorate_core::{
     results::{FailureSets, Health, Racks, Run, SetCount},
     scenario::{Cluster, Edit, PlacementKind},
     topology::Site,
-    util::{NodeId, Share, Unit},
+    util::{NodeId, OrderBy, Share, Unit},
 };
 
 /// Up to this many nodes are named. More are counted.
@@ -247,7 +247,7 @@ fn wait_for_failover(racks: &Racks) -> Option<String> {
         .filter(|partition| racks.copies(*partition).0 == 1)
         .filter_map(|partition| racks.leader(partition))
         .collect();
-    last.sort_unstable();
+    last.order();
     let has =
         if last.len() == 1 { "it has the last copy of its" } else { "they have the last copies of their" };
     let keep = (!last.is_empty()).then(|| format!("But keep {} running: {has} slots. ", nodes(racks, &last)));

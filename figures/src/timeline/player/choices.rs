@@ -13,7 +13,7 @@ use quorate_core::{
     scenario::{Edit, Replication, RequestOptions, ScriptLine, Text, Verb},
     sim::{Latency, Peer},
     trace::{Actor, Moment, Running},
-    util::{ClientId, NodeId, Unit},
+    util::{ClientId, NodeId, OrderBy, Unit},
 };
 
 const MS: u64 = 1_000_000;
@@ -79,7 +79,7 @@ pub(super) fn crash_choices(playback: &Playback, moment: &Moment, at_ns: u64) ->
     };
     let mut on = nodes(playback);
     on.retain(|id| running(playback, moment, *id) == Running::On);
-    on.sort_by_key(|id| !leads(*id));
+    on.order_by_key(|id| !leads(*id));
     let kill = |id: NodeId| {
         let role = if leads(id) { format!(" (the {})", trace.words.leader) } else { String::new() };
         at(at_ns, format!("Crash {}{role}", name(playback, id)), Verb::Kill(Unit::Node(id)))

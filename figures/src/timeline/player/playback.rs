@@ -1,13 +1,13 @@
 use super::marks::{self, Mark};
 use crate::timeline::{Lane, plan::MAX_DETAILED};
 use core::ops::RangeInclusive;
-use quorate_core::metrics::Spans;
 use quorate_core::{
     consistency::{self, Verdict},
     results::{Course, Run},
     scenario::Focus,
     trace::{Event, EventKind, Trace},
 };
+use quorate_core::{metrics::Spans, util::OrderBy};
 
 /// A run prepared for the player. Titles, marks and verdicts of all modes are computed once, so that seeking is cheap.
 #[derive(Clone, Debug)]
@@ -240,14 +240,14 @@ fn steps(courses: &[Course]) -> Vec<u64> {
         trace.events.iter().filter(|event| is_step(trace, event)).map(|event| event.at_ns).collect()
     };
     let mut steps: Vec<u64> = courses.iter().flat_map(of).collect();
-    steps.sort_unstable();
+    steps.order();
     steps.dedup();
     steps
 }
 
 /// Sorts marks by time and drops those that several modes have in common.
 fn sort_marks(mut marks: Vec<Mark>) -> Vec<Mark> {
-    marks.sort_by(|a, b| (a.at_ns, b.kind, &a.label).cmp(&(b.at_ns, a.kind, &b.label)));
+    marks.order_by(|a, b| (a.at_ns, b.kind, &a.label).cmp(&(b.at_ns, a.kind, &b.label)));
     marks.dedup();
     marks
 }
@@ -273,7 +273,7 @@ fn announcements(trace: &Trace, info: &ModeInfo, is_one_of_many: bool) -> Vec<(u
 
 /// Sorts announcements by time and joins those of the same instant. What several modes have in common is said only once.
 fn join_announcements(mut announced: Vec<(u64, String)>) -> Vec<(u64, String)> {
-    announced.sort_by_key(|(at_ns, _)| *at_ns);
+    announced.order_by_key(|(at_ns, _)| *at_ns);
     announced.dedup();
     let mut joined: Vec<(u64, String)> = Vec::new();
     for (at_ns, said) in announced {

@@ -5,12 +5,12 @@ use super::{
     span,
 };
 use crate::text::{counted, list, several};
-use quorate_core::metrics::Spans;
 use quorate_core::real_systems::Words;
 use quorate_core::trace::{
     Actor, ActorAt, Arrival, DropReason, Event, EventKind, Location, OpAt, OpKind, Outcome, StoreReason,
     Trace,
 };
+use quorate_core::{metrics::Spans, util::OrderBy};
 
 /// The label next to an event in the picture, such as "n1 crashes". Only a few kinds of events have one. Nodes that crash or
 /// restart together share the label of the first: "Oregon goes down".
@@ -42,7 +42,7 @@ pub fn mark(trace: &Trace, event: &Event) -> Option<String> {
         return Some(format!("{} {one}", actor(trace, event.actor)));
     }
     let mut nodes: Vec<Actor> = same.iter().map(|at| trace.actor(*at)).collect();
-    nodes.sort_unstable();
+    nodes.order();
     let is_it =
         |location: &&Location| location.nodes.iter().map(|id| Actor::Node(*id)).eq(nodes.iter().copied());
     if let Some(location) = trace.locations.iter().find(is_it) {

@@ -9,7 +9,7 @@ use crate::{
 use quorate_core::{
     metrics::{LeaderSpan, Span},
     trace::{EventKind, Outcome},
-    util::PartitionId,
+    util::{OrderBy, PartitionId},
 };
 
 /// The leaders of the first partition that is used, in order.
@@ -17,7 +17,7 @@ fn leaders<'a>(lane: &'a Lane<'_>, until_ns: u64) -> Vec<&'a Span<LeaderSpan>> {
     let partition = lane.trace.operations.first().map_or(PartitionId(1), |op| op.partition);
     let leaders = lane.spans.leads.all().iter().filter(|lead| lead.value.partition == partition);
     let mut leaders: Vec<_> = leaders.filter(|lead| lead.from_ns <= until_ns).collect();
-    leaders.sort_by_key(|lead| lead.from_ns);
+    leaders.order_by_key(|lead| lead.from_ns);
     leaders
 }
 

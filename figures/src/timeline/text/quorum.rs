@@ -5,6 +5,7 @@ use crate::{text::list, timeline::Lane};
 use quorate_core::{
     metrics::Request,
     trace::{Actor, Arrival, EventKind, OpAt, Topic},
+    util::OrderBy,
 };
 
 /// Explains the latest read that was stale, that found several versions, or that found replicas which differ.
@@ -67,6 +68,6 @@ fn answers(lane: &Lane<'_>, op: OpAt, until_ns: u64) -> Vec<(String, String)> {
             message.version.map_or_else(|| who.clone(), |at| format!("{who} ({})", version(trace, at)));
         all.push((ns, who, said));
     }
-    all.sort_by_key(|(ns, ..)| *ns);
+    all.order_by_key(|(ns, ..)| *ns);
     all.into_iter().filter(|(ns, ..)| *ns <= until_ns).map(|(_, who, said)| (who, said)).collect()
 }

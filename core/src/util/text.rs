@@ -13,6 +13,14 @@ pub fn counted(count: u64) -> String {
     out
 }
 
+/// The first 48 characters, enough to recognise a value in an error message.
+pub fn shortened(value: &str) -> String {
+    match value.char_indices().nth(48) {
+        Some((end, _)) => value[..end].to_string() + "…",
+        None => value.to_string(),
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::counted;
