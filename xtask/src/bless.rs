@@ -8,7 +8,7 @@ use crate::setup::{self, For};
 pub fn run() -> Outcome {
     setup::run(For::Building)?;
     timed("bless", "the golden tests rewrite their files, about 1 minute", || {
-        Run::cargo("test --no-fail-fast --package quorate-core --package quorate-web --package quorate-tests")
+        Run::cargo("test --no-fail-fast --features browser --lib --test native")
             .env("QUORATE_BLESS", "1")
             .go()
             .map_err(|failure| failure.or_next("another test failed: fix it first"))

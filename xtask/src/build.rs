@@ -9,53 +9,25 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 use std::path::{Path, PathBuf};
 
 use crate::failure::{Failure, Outcome, read, write};
-use crate::page::{self, Options, PLAYGROUND};
+use crate::page::{self, Options, PARTS, PLAYGROUND};
 use crate::parts::join_parts;
 use crate::run::{Run, all, timed};
 use crate::setup::{self, For};
 use crate::{dist, module, root};
 
-/// The files that the compiler wrote.
-struct Compiled {
-    /// The program of the page.
-    page: PathBuf,
-    /// The JavaScript module.
-    module: PathBuf,
-    /// Makes both loadable: `xtask/bundle`.
-    bundle: PathBuf,
-    /// Writes the static pages: `site`.
-    site: PathBuf,
-}
-
-/// How they are compiled. Cargo.toml has the settings of both.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Profile {
-    /// For work on the page: large, but rebuilt within seconds.
-    Quick,
-    /// For readers: small, and optimized by wasm-opt.
-    Release,
-}
-
-impl Profile {
-    /// The name that Cargo uses, for the option and for the folder.
-    const fn name(self) -> &'static str {
-        match self {
-            Self::Quick => "quick",
-            Self::Release => "release",
-        }
-    }
-}
-
 /// The page downloads 80 KB less if core is compiled for size. The JavaScript module needs it fast.
 const SMALL_CORE: &str = "profile.release.package.quorate-core.opt-level='z'";
 
-/// The crate that writes the static pages runs for two seconds, so compiling core for speed would take longer than it saves.
-const UNOPTIMIZED_CORE: &str = "profile.dev.package.quorate-core.opt-level=0";
+/// Compiles the two native programs that write the site.
+const WRITERS: &str = "build -q -p quorate-bundle -p quorate-site";
+const PAGE: &str = "quorate.wasm";
+const MODULE: &str = "quorate_js.wasm";
+const FIX: &str = "fix the errors above, then build again";
 
 /// The command: prepares the machine, then builds.
 pub fn run(site: Option<&str>) -> Outcome {
     setup::run(For::Building)?;
-    timed("build", "the site for readers, in dist/; about 2 minutes the first time", || site_into_dist(site))
+    timed("build", "the site for readers, in dist/; about 4 minutes the first time", || site_into_dist(site))
 }
 
 /// Builds into `dist/`, unless it is up to date.
@@ -64,17 +36,33 @@ pub fn site_into_dist(site: Option<&str>) -> Outcome {
         Some(site) => page::check_site(site)?,
         None => println!("without --site, pages have no canonical link and no previews on social networks"),
     }
-    let compiled = compile(Profile::Release, site)?;
+    let writers = Run::cargo(WRITERS).args(site.map(|_| "--features=quorate-site/previews"));
+    all([writers].into_iter().chain(release_compilers())).map_err(|failure| failure.or_next(FIX))?;
+    write_dist(site)
+}
+
+/// The commands that compile the page and the JavaScript module for readers.
+pub fn release_compilers() -> [Run; 2] {
+    let page = compiler("quorate-web", "release").args(["--features", "split", "--config", SMALL_CORE]);
+    [page, compiler("quorate-js", "release")]
+}
+
+/// Writes `dist/`, unless it is up to date. All programs must be compiled already.
+pub fn write_dist(site: Option<&str>) -> Outcome {
     let mark = root().join("target/site.fingerprint");
-    let fingerprint = fingerprint(&compiled, site)?;
+    let fingerprint = fingerprint(site)?;
     if read(&mark).is_ok_and(|built| built == fingerprint) && dist().join("playground_bg.wasm").is_file() {
         println!("dist/ is up to date");
         return Ok(());
     }
     let staged = root().join("target/site");
-    assemble(&compiled, &staged, site)?;
-    let is_wasm = |file: &PathBuf| file.extension().is_some_and(|extension| extension == "wasm");
-    optimize(&files_under(&staged)?.into_iter().filter(is_wasm).collect::<Vec<_>>())?;
+    copy_static_files(&staged)?;
+    all([
+        bundle("parts", &wasm("release", PAGE), &staged),
+        bundle("module", &wasm("release", MODULE), &staged.join(module::FOLDER)),
+        Run::new(native("quorate-site"), [&staged]).args(site),
+    ])?;
+    optimize(&staged)?;
     join_parts(&staged)?;
     module::publish(&staged)?;
     page::finish(&staged, Options { site, reloads: false })?;
@@ -82,73 +70,79 @@ pub fn site_into_dist(site: Option<&str>) -> Outcome {
     write(&mark, fingerprint)
 }
 
-/// Builds quickly into a folder, with pages that reload after the next build. A failed build leaves the folder as it was.
-pub fn site_for_work(folder: &Path) -> Outcome {
-    let compiled = compile(Profile::Quick, None)?;
+/// Builds the pages quickly, with their program in one piece. They reload after the next build. A failed build leaves the folder as
+/// it was.
+pub fn pages_for_work(folder: &Path) -> Outcome {
+    all([compiler("quorate-web", "quick"), Run::cargo(WRITERS).args(["--no-default-features"])])
+        .map_err(|failure| failure.or_next(FIX))?;
     let staged = root().join("target/site-quick");
-    assemble(&compiled, &staged, None)?;
-    join_parts(&staged)?;
-    module::publish(&staged)?;
+    copy_static_files(&staged)?;
+    let (program, bundling) = quick_bundle("page", PAGE);
+    all(bundling.into_iter().chain([Run::new(native("quorate-site"), [&staged])]))?;
+    copy_all(&program, &staged)?;
     page::finish(&staged, Options { site: None, reloads: true })?;
     replace(folder, &staged)
 }
 
-fn compile(profile: Profile, site: Option<&str>) -> Outcome<Compiled> {
-    let build = |packages: &str| {
-        Run::cargo(&format!("build {packages} --target wasm32-unknown-unknown --profile {}", profile.name()))
-    };
-    let writers = Run::cargo("build -q -p quorate-bundle -p quorate-site")
-        .args(["--config", UNOPTIMIZED_CORE])
-        .args(site.map(|_| "--features=quorate-site/previews"));
-    match profile {
-        Profile::Quick => all([build("-p quorate-web -p quorate-js --features quorate-web/split"), writers]),
-        Profile::Release => {
-            all([build("-p quorate-web --features split").args(["--config", SMALL_CORE]), writers])
-                .and_then(|()| build("-p quorate-js").go())
-        }
-    }
-    .map_err(|failure| failure.or_next("fix the errors above, then build again"))?;
-    let target = std::env::var_os("CARGO_TARGET_DIR").map_or_else(|| root().join("target"), PathBuf::from);
-    let wasm = |name: &str| target.join("wasm32-unknown-unknown").join(profile.name()).join(name);
-    let program =
-        |name: &str| target.join("debug").join(name).with_extension(std::env::consts::EXE_EXTENSION);
-    Ok(Compiled {
-        page: wasm("quorate.wasm"),
-        module: wasm("quorate_js.wasm"),
-        bundle: program("quorate-bundle"),
-        site: program("quorate-site"),
-    })
+/// Adds the JavaScript module to the pages of [`pages_for_work`]. They start without it, so nobody has to wait for this.
+pub fn module_for_work(folder: &Path) -> Outcome {
+    compiler("quorate-js", "quick").quietly().map_err(|failure| failure.or_next(FIX))?;
+    let (program, bundling) = quick_bundle("module", MODULE);
+    all(bundling)?;
+    copy_all(&program, &folder.join(module::FOLDER))?;
+    module::publish(folder)
 }
 
-/// Puts everything the site consists of into an empty folder: `www/`, the playground, the program of the page, the JavaScript
-/// module, and the pages of `site/`.
-fn assemble(compiled: &Compiled, folder: &Path, site: Option<&str>) -> Outcome {
-    clear(folder)?;
-    copy_all(&root().join("www"), folder)?;
-    copy(&root().join("index.html"), &folder.join(PLAYGROUND))?;
-    let package = folder.join("module");
-    let bundle =
-        |kind: &str, wasm: &Path, folder: &Path| Run::new(&compiled.bundle, [kind]).args([wasm, folder]);
-    all([
-        bundle("page", &compiled.page, folder),
-        bundle("module", &compiled.module, &package),
-        Run::new(&compiled.site, [folder]).args(site),
-    ])?;
-    module::complete(&package)
+/// A folder for a program and its script, and the command that fills it. No command if the program hasn't changed since.
+fn quick_bundle(kind: &str, file: &str) -> (PathBuf, Option<Run>) {
+    let (wasm, folder) = (wasm("quick", file), target().join("bundles").join(kind));
+    let modified = |file: &PathBuf| fs::metadata(file).and_then(|file| file.modified()).ok();
+    let oldest = files_under(&folder).unwrap_or_default().iter().filter_map(modified).min();
+    let is_stale = oldest <= modified(&wasm).max(modified(&native("quorate-bundle")));
+    let command = is_stale.then(|| bundle(kind, &wasm, &folder));
+    (folder, command)
 }
 
-/// Runs wasm-opt on all programs at once. Levels above 1 take minutes longer, and the result compresses no better.
-fn optimize(programs: &[PathBuf]) -> Outcome {
-    all(programs.iter().map(|wasm| Run::new("wasm-opt", ["-O1", "-o"]).args([wasm, wasm])))
-        .map_err(|failure| failure.or_next("run `npm ci`, which brings the right version of wasm-opt"))
+fn compiler(package: &str, profile: &str) -> Run {
+    Run::cargo(&format!("build -p {package} --target wasm32-unknown-unknown --profile {profile}"))
+}
+
+fn bundle(kind: &str, wasm: &Path, folder: &Path) -> Run {
+    Run::new(native("quorate-bundle"), [kind]).args([wasm, folder])
+}
+
+fn target() -> PathBuf {
+    std::env::var_os("CARGO_TARGET_DIR").map_or_else(|| root().join("target"), PathBuf::from)
+}
+
+fn wasm(profile: &str, file: &str) -> PathBuf {
+    target().join("wasm32-unknown-unknown").join(profile).join(file)
+}
+
+fn native(program: &str) -> PathBuf {
+    target().join("debug").join(program).with_extension(std::env::consts::EXE_EXTENSION)
+}
+
+/// Starts a site in an empty folder, with `www/` and the HTML of the playground.
+fn copy_static_files(folder: &Path) -> Outcome {
+    replace(folder, &root().join("www"))?;
+    copy(&root().join("index.html"), &folder.join(PLAYGROUND))
+}
+
+/// Optimizes all programs in a folder: the many small parts in one process, the others in a second one.
+fn optimize(folder: &Path) -> Outcome {
+    let is_wasm = |file: &PathBuf| file.extension().is_some_and(|extension| extension == "wasm");
+    let programs = files_under(folder)?.into_iter().filter(is_wasm);
+    let (parts, others): (Vec<_>, Vec<_>) = programs.partition(|file| file.starts_with(folder.join(PARTS)));
+    all([parts, others].map(|files| Run::new("node", ["xtask/node/optimize.mjs"]).args(files)))
+        .map_err(|failure| failure.or_next("run `npm ci`, which brings the right version of Binaryen"))
 }
 
 /// A hash of everything that the site is built from.
-fn fingerprint(compiled: &Compiled, site: Option<&str>) -> Outcome<String> {
+fn fingerprint(site: Option<&str>) -> Outcome<String> {
     let mut hasher = DefaultHasher::new();
     site.hash(&mut hasher);
-    let Compiled { page, module, bundle, site: _ } = compiled;
-    let mut files = vec![page.clone(), module.clone(), bundle.clone()];
+    let mut files = vec![wasm("release", PAGE), wasm("release", MODULE), native("quorate-bundle")];
     files.extend(["index.html", "package-lock.json"].map(|file| root().join(file)));
     files.extend(std::env::current_exe());
     files.extend(module::files());

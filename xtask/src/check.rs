@@ -1,13 +1,12 @@
 //! `cargo xtask test`: runs all checks, the quick ones first.
 
-use std::fs;
 use std::panic::resume_unwind;
-use std::sync::OnceLock;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::thread;
 use std::time::Instant;
 
 use crate::failure::{Failure, Outcome};
-use crate::run::{Run, timed};
+use crate::run::{Run, all, timed};
 use crate::setup::{self, For};
 use crate::{build, root, size, tools};
 
@@ -36,8 +35,28 @@ const STEPS: [Step; 12] = [
     Step { name: "browser", claim: "the page in Chromium", next: BROWSER, work: browser },
 ];
 
-/// The steps of `cargo xtask test quick`, for use between edits.
-const QUICK: [&str; 2] = ["fmt", "unit"];
+/// For use between edits. The whole run leaves it out, because `fmt` and `unit` cover it.
+const QUICK: Step =
+    Step { name: "quick", claim: "format and native tests, except the slow ones", next: GOLDEN, work: quick };
+
+/// Tests that try every small case or draw millions of samples. They are a tenth of the native tests, and take most of the time.
+const SLOW: [&str; 9] = [
+    "::small::",
+    "experiment::random::",
+    "histories::guarantees::",
+    "papers::",
+    "slices::",
+    "swarm::",
+    "match_order_statistics",
+    "valid_and_small",
+    "reused_results",
+];
+
+/// With the same packages and features in every native step, Cargo compiles each crate once.
+const FEATURES: &str = "--features quorate-tests/browser";
+
+/// True while all steps run. They compile nothing twice, so caches for later edits would only take time: a fifth of the run.
+static IS_WHOLE_RUN: AtomicBool = AtomicBool::new(false);
 
 const LINT: &str = "fix what it names";
 const DENY: &str = "remove the dependency, or add a line with the reason to deny.toml";
@@ -45,12 +64,14 @@ const GOLDEN: &str =
     "fix the code; if a golden file should change, run `cargo xtask bless` and review the difference";
 const DIGEST: &str = "a result depends on the machine: look for std's floats, usize or HashMap behind it";
 const BROWSER: &str = "`cargo xtask serve` and look; to run one test: \
-    cargo test -p quorate-tests --features browser --test browser <name>";
+    cargo test --features browser --test browser <name>";
 
-/// Prepares the machine, then runs the named steps, or all, until one fails. `quick` names the steps to run between edits.
+/// Prepares the machine, then runs the named steps, or all, until one fails.
 pub fn run(names: &[String]) -> Outcome {
-    let quick = QUICK.map(str::to_owned);
-    let names = if names == ["quick"] { &quick } else { names };
+    if names == [QUICK.name] {
+        return timed(QUICK.name, QUICK.claim, QUICK.work).map_err(|failure| failure.or_next(QUICK.next));
+    }
+    IS_WHOLE_RUN.store(names.is_empty(), Ordering::Relaxed);
     if let Some(unknown) = names.iter().find(|name| STEPS.iter().all(|step| step.name != name.as_str())) {
         return Err(
             Failure::new(format!("there is no step `{unknown}`")).or_next(format!("choose from: {}", list()))
@@ -62,7 +83,7 @@ pub fn run(names: &[String]) -> Outcome {
         STEPS.iter().filter(|step| names.is_empty() || names.iter().any(|name| name == step.name)).collect();
     // Most of the release build uses a single core, so it runs at the same time as the earlier steps.
     let is_later = chosen.iter().skip(1).any(|step| step.name == "build");
-    let mut build = is_later.then(|| thread::spawn(release_quietly));
+    let mut build = is_later.then(|| thread::spawn(compile_release_quietly));
     for step in &chosen {
         timed(step.name, step.claim, || {
             if let Some(build) = build.take_if(|_| step.name == "build") {
@@ -82,16 +103,9 @@ pub fn list() -> String {
     format!("quick {}", STEPS.map(|step| step.name).join(" "))
 }
 
-/// In a fresh target folder, nothing is compiled twice, so caches for later edits would only take time: a fifth of the whole run.
 fn cargo(words: &str) -> Run {
-    static IS_FRESH: OnceLock<bool> = OnceLock::new();
-    let is_fresh = || {
-        let compiled = fs::read_dir(root().join("target/debug/deps"));
-        let is_core = |file: fs::DirEntry| file.file_name().to_string_lossy().starts_with("libquorate_core");
-        !compiled.is_ok_and(|files| files.flatten().any(is_core))
-    };
     let run = Run::cargo(words);
-    if *IS_FRESH.get_or_init(is_fresh) { run.env("CARGO_INCREMENTAL", "0") } else { run }
+    if IS_WHOLE_RUN.load(Ordering::Relaxed) { run.env("CARGO_INCREMENTAL", "0") } else { run }
 }
 
 fn fmt() -> Outcome {
@@ -103,11 +117,18 @@ fn deny() -> Outcome {
 }
 
 fn unit() -> Outcome {
-    cargo("test --no-fail-fast").go()
+    cargo(&format!("test --no-fail-fast {FEATURES} --lib --bins --test native --test everywhere")).go()?;
+    cargo(&format!("test {FEATURES} --doc")).go()
+}
+
+fn quick() -> Outcome {
+    fmt()?;
+    let skipped = SLOW.iter().flat_map(|name| ["--skip", name]);
+    cargo(&format!("test --no-fail-fast {FEATURES} --lib --test native -- --quiet")).args(skipped).go()
 }
 
 fn clippy() -> Outcome {
-    cargo("clippy --all-targets --features quorate-tests/browser -- -D warnings").go()
+    cargo(&format!("clippy --all-targets {FEATURES} -- -D warnings")).go()
 }
 
 /// Core is linted too, as a dependency of both.
@@ -141,13 +162,15 @@ fn wasm() -> Outcome {
         .go()
 }
 
+/// The programs that write the site reuse what the tests have compiled. For that, Cargo has to see a test among its targets.
 fn release() -> Outcome {
-    build::site_into_dist(None)
+    let writers = cargo(&format!("build -q --profile test {FEATURES} --bins --test everywhere"));
+    all([writers].into_iter().chain(build::release_compilers()))?;
+    build::write_dist(None)
 }
 
-fn release_quietly() -> Outcome {
-    let this = std::env::current_exe().map_err(|e| Failure::new(format!("xtask cannot find itself: {e}")))?;
-    Run::new(this, ["build"]).quietly()
+fn compile_release_quietly() -> Outcome {
+    build::release_compilers().into_iter().try_for_each(Run::quietly)
 }
 
 fn sizes() -> Outcome {
@@ -165,5 +188,5 @@ fn node() -> Outcome {
 
 fn browser() -> Outcome {
     release()?;
-    cargo("test -p quorate-tests --features browser --test browser").go()
+    cargo(&format!("test {FEATURES} --test browser")).go()
 }

@@ -15,7 +15,7 @@ pub const PARTS: &str = "parts";
 /// Replaced by what readers see until the program has loaded. A browser test keeps it as the program draws it.
 const START: &str = "<!-- start -->";
 const START_FILE: &str = "site/templates/playground.html";
-/// Replaced by a tag with which the browser fetches the first part early. Trunk makes no parts.
+/// Replaced by a tag with which the browser fetches the first part early. Only the site for readers has parts.
 const FIRST_PART: &str = "<!-- first part -->";
 const FETCH_FIRST_PART: &str =
     r#"<link rel="preload" href="parts/playground.wasm" as="fetch" type="application/wasm" crossorigin>"#;
@@ -35,7 +35,8 @@ pub struct Options<'a> {
 pub fn finish(folder: &Path, options: Options<'_>) -> Outcome {
     let playground = folder.join(PLAYGROUND);
     let html = without_trunk_tags(&read(&playground)?).replace(START, &read(&root().join(START_FILE))?);
-    write(&playground, one_folder_down(&html.replace(FIRST_PART, FETCH_FIRST_PART)))?;
+    let first_part = if folder.join(PARTS).is_dir() { FETCH_FIRST_PART } else { "" };
+    write(&playground, one_folder_down(&html.replace(FIRST_PART, first_part)))?;
     for file in files_under(folder)?.iter().filter(|file| file.extension().is_some_and(|e| e == "html")) {
         let path = file.parent().and_then(|page| page.strip_prefix(folder).ok()).unwrap_or(Path::new(""));
         let html = with_site(&read(file)?, &path.to_string_lossy(), options);

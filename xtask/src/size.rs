@@ -1,6 +1,7 @@
 //! Measures the JavaScript and WebAssembly that a reader downloads, and checks them against our budgets.
 
-use crate::build::files_under;
+use std::collections::BTreeSet;
+
 use crate::failure::{Failure, Outcome};
 use crate::run::Run;
 use crate::{dist, root};
@@ -82,11 +83,7 @@ fn within(what: &str, size: usize, limit: usize) -> Outcome {
 }
 
 fn measure() -> Outcome<Vec<Size>> {
-    let names: Vec<String> = files_under(&dist())?
-        .iter()
-        .filter(|file| file.extension().is_some_and(|e| e == "js" || e == "wasm"))
-        .filter_map(|file| Some(file.strip_prefix(dist()).ok()?.to_string_lossy().into_owned()))
-        .collect();
+    let names: BTreeSet<&str> = BUDGETS.iter().flat_map(|budget| budget.files).copied().collect();
     let script = root().join("xtask/node/sizes.mjs");
     Run::new("node", [script, dist()]).args(&names).output()?.lines().map(parse).collect()
 }

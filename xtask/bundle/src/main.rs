@@ -1,11 +1,12 @@
-//! `quorate-bundle page|module <program.wasm> <folder>`: writes the files with which a browser can load the program. `cargo xtask
+//! `quorate-bundle page|parts|module <program.wasm> <folder>`: writes the files with which a browser can load the program. `cargo xtask
 //! build` and `serve` run it.
 //!
 //! It is a program of its own because it takes half a minute to compile: other commands don't wait for it, and `serve` compiles
 //! it and the page at the same time.
 
 mod module;
-mod page;
+#[cfg(feature = "split")]
+mod parts;
 
 use std::path::Path;
 use std::process::ExitCode;
@@ -13,12 +14,17 @@ use std::process::ExitCode;
 use wasm_bindgen_cli_support::Bindgen;
 use xtask::failure::{Failure, Outcome};
 
+/// The name of the program that every page needs.
+const PAGE: &str = "playground";
+
 fn main() -> ExitCode {
     let words: Vec<String> = std::env::args().skip(1).collect();
     let written = match words.iter().map(String::as_str).collect::<Vec<_>>()[..] {
-        ["page", wasm, folder] => page::write_page(Path::new(wasm), Path::new(folder)),
+        ["page", wasm, folder] => generate(&mut Bindgen::new(), Path::new(wasm), Path::new(folder), PAGE),
+        #[cfg(feature = "split")]
+        ["parts", wasm, folder] => parts::write_parts(Path::new(wasm), Path::new(folder)),
         ["module", wasm, folder] => module::write_module(Path::new(wasm), Path::new(folder)),
-        _ => Err(Failure::new("usage: quorate-bundle page|module <program.wasm> <folder>")),
+        _ => Err(Failure::new("usage: quorate-bundle page|parts|module <program.wasm> <folder>")),
     };
     match written {
         Ok(()) => ExitCode::SUCCESS,

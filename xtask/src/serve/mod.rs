@@ -5,7 +5,7 @@ pub mod server;
 mod watch;
 
 use std::io::{IsTerminal, stdout};
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use crate::failure::{Failure, Outcome};
 use crate::run::timed;
@@ -25,8 +25,8 @@ pub fn run(port: Option<u16>) -> Outcome {
     let folder = root().join("target/serve");
     timed(
         "build",
-        "the site for development; about 3 minutes the first time, seconds after an edit",
-        || build::site_for_work(&folder),
+        "the site for development; under 3 minutes the first time, seconds after an edit",
+        || build::pages_for_work(&folder),
     )?;
     // From before the first page is served, so that no edit is missed.
     let edits = watch::Edits::of_the_site()?;
@@ -38,12 +38,23 @@ pub fn run(port: Option<u16>) -> Outcome {
         // Without a desktop there is no browser to open; the address above is enough.
         let _ = open::that_detached(&url);
     }
+    add_module(&folder);
     loop {
         println!("\n{} changed", edits.next()?);
-        match timed("build", "the site again", || build::site_for_work(&folder)) {
-            Ok(()) => reloads.reload(),
+        match timed("build", "the site again", || build::pages_for_work(&folder)) {
+            Ok(()) => {
+                reloads.reload();
+                add_module(&folder);
+            }
             Err(failure) => println!("\n✗ {failure}\nThe page still shows the last good build."),
         }
+    }
+}
+
+fn add_module(folder: &Path) {
+    let says = "the JavaScript module; the pages work already";
+    if let Err(failure) = timed("module", says, || build::module_for_work(folder)) {
+        println!("\n✗ {failure}");
     }
 }
 

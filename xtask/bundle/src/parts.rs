@@ -11,15 +11,13 @@ use wasm_split_cli_support::{Options, transform};
 use xtask::failure::{Failure, Outcome, read, write};
 use xtask::page::PARTS;
 
-use crate::generate;
+use crate::{PAGE, generate};
 
-/// The program that every page needs.
-const NAME: &str = "playground";
 /// The script that fetches the parts, as the splitter names it.
 const LOADER: &str = "__wasm_split.js";
 
 /// Writes the parts, and a script that loads them.
-pub(crate) fn write_page(wasm: &Path, folder: &Path) -> Outcome {
+pub(crate) fn write_parts(wasm: &Path, folder: &Path) -> Outcome {
     let cannot = |what: &str, path: &Path, error: &dyn std::fmt::Display| {
         Failure::new(format!("cannot {what} {}: {error:#}", path.display()))
     };
@@ -34,8 +32,8 @@ pub(crate) fn write_page(wasm: &Path, folder: &Path) -> Outcome {
         )
     })?;
     // The other parts import what lld exports.
-    generate(Bindgen::new().keep_lld_exports(true), &first, folder, NAME)?;
-    let script = folder.join(format!("{NAME}.js"));
+    generate(Bindgen::new().keep_lld_exports(true), &first, folder, PAGE)?;
+    let script = folder.join(format!("{PAGE}.js"));
     let mut loading = read(&loader)?;
     fs::create_dir_all(folder.join(PARTS)).map_err(|error| cannot("create", &folder.join(PARTS), &error))?;
     for (file, parts) in files(split.prefetch_map.iter().collect()) {
