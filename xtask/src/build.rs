@@ -144,11 +144,10 @@ fn fingerprint(site: Option<&str>) -> Outcome<String> {
     site.hash(&mut hasher);
     let mut files = vec![wasm("release", PAGE), wasm("release", MODULE), native("quorate-bundle")];
     files.extend(["index.html", "package-lock.json"].map(|file| root().join(file)));
-    files.extend(std::env::current_exe());
     files.extend(module::files());
-    files.extend(files_under(&root().join("www"))?);
-    files.extend(files_under(&root().join("site"))?);
-    files.extend(files_under(&root().join("xtask/node"))?);
+    for folder in ["www", "site", "xtask/src", "xtask/node"] {
+        files.extend(files_under(&root().join(folder))?);
+    }
     for file in files {
         file.hash(&mut hasher);
         fs::read(&file)

@@ -164,7 +164,9 @@ fn wasm() -> Outcome {
 
 /// The programs that write the site reuse what the tests have compiled. For that, Cargo has to see a test among its targets.
 fn release() -> Outcome {
-    let writers = cargo(&format!("build -q --profile test {FEATURES} --bins --test everywhere"));
+    let writers = cargo(&format!(
+        "build -q --profile test {FEATURES} --bin quorate-bundle --bin quorate-site --test everywhere"
+    ));
     all([writers].into_iter().chain(build::release_compilers()))?;
     build::write_dist(None)
 }
