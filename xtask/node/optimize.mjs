@@ -1,0 +1,21 @@
+// Does the work of `wasm-opt -O1` for each file, in place. Usage: node optimize.mjs <file.wasm>…
+//
+// Binaryen needs two seconds to start, and the page has ninety modules, so one process does them all. Higher levels take longer,
+// and their result compresses no better.
+import { readFileSync, writeFileSync } from "node:fs";
+
+// Binaryen warns once per module about the names of labels, which it drops anyway.
+const report = console.error;
+console.error = (line) => /unknown name subsection/.test(line) || report(line);
+const { default: binaryen } = await import("binaryen");
+
+binaryen.setOptimizeLevel(1);
+binaryen.setShrinkLevel(0);
+for (const file of process.argv.slice(2)) {
+  const module = binaryen.readBinary(readFileSync(file));
+  module.optimize();
+  // Copies of a generic function compress better next to each other.
+  module.runPasses(["reorder-functions-by-name", "strip-producers", "strip-target-features"]);
+  writeFileSync(file, module.emitBinary());
+  module.dispose();
+}
