@@ -39,7 +39,7 @@ const STEPS: [Step; 12] = [
 const QUICK: Step =
     Step { name: "quick", claim: "format and native tests, except the slow ones", next: GOLDEN, work: quick };
 
-/// Tests that try every small case or draw millions of samples. They are a tenth of the native tests, and take most of the time.
+/// Tests that try every small case or draw millions of samples. They take most of the time.
 const SLOW: [&str; 9] = [
     "::small::",
     "experiment::random::",
