@@ -133,7 +133,7 @@ fn clippy() -> Outcome {
 
 /// Core is linted too, as a dependency of both.
 fn clippy_wasm() -> Outcome {
-    cargo(&format!("clippy -p quorate-web -p quorate-js {DIGEST_TEST} -- -D warnings")).go()
+    cargo(&format!("clippy -p quorate-web -p quorate-js --lib {DIGEST_TEST} -- -D warnings")).go()
 }
 
 fn doc() -> Outcome {

@@ -28,11 +28,9 @@ fn set(root: &Element, name: &str, value: Option<&str>) {
 /// True if the page has dark colours.
 pub(crate) fn is_dark() -> bool {
     let root = document().document_element();
-    match root.and_then(|root| root.get_attribute("data-theme")).as_deref() {
-        Some(chosen) => chosen == "dark",
-        None => {
-            let query = window().match_media("(prefers-color-scheme: dark)").ok().flatten();
-            query.is_some_and(|query| query.matches())
-        }
+    if let Some(chosen) = root.and_then(|root| root.get_attribute("data-theme")) {
+        return chosen == "dark";
     }
+    let query = window().match_media("(prefers-color-scheme: dark)").ok().flatten();
+    query.is_some_and(|query| query.matches())
 }

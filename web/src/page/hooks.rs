@@ -24,7 +24,7 @@ struct Page {
 enum Step {
     Act(Action),
     /// The end of a job, without a state if the reader cancelled it.
-    End(Shared<Job>, Option<State>),
+    End(Shared<Job>, Option<Shared<State>>),
 }
 
 impl Reducible for Page {
@@ -36,7 +36,7 @@ impl Reducible for Page {
             // The reader may have started another job since.
             Step::End(job, _) if self.job.as_ref() != Some(&job) => self,
             Step::End(_, state) => {
-                Rc::new(Page { shown: state.map_or_else(|| self.shown.clone(), Shared::new), job: None })
+                Rc::new(Page { shown: state.unwrap_or_else(|| self.shown.clone()), job: None })
             }
         }
     }
@@ -80,7 +80,9 @@ pub(super) fn use_page(address: &str) -> (Shared<State>, Dispatch, Html) {
     let working = page.job.as_ref().map(|job| {
         let on_end = {
             let (dispatcher, job) = (dispatcher.clone(), job.clone());
-            Callback::from(move |state| dispatcher.dispatch(Step::End(job.clone(), state)))
+            Callback::from(move |state: Option<State>| {
+                dispatcher.dispatch(Step::End(job.clone(), state.map(Shared::new)));
+            })
         };
         let key = core::ptr::from_ref(&**job) as usize;
         html! { <Working {key} job={job.clone()} has_picture={are_loaded(page.shown.run())} {on_end} /> }
