@@ -117,13 +117,19 @@ impl Forecast {
         at_once(async |pace: &Pace| Self::run(scenario, mode, pace).await)
     }
 
+    /// The reason why this kind of cluster has no forecast, whatever its failure rates are.
+    pub fn obstacle(scenario: &Scenario, mode: usize) -> Option<&'static str> {
+        if scenario.experiment().replication() != Replication::Leader {
+            return Some("A forecast needs replication with a leader.");
+        }
+        let has_pipeline = scenario.modes().get(mode).is_some_and(|mode| mode.leader.pipeline.is_some());
+        has_pipeline.then_some("When a pipeline fails, your application has to open a file again. The time without writes depends on that, and we don’t simulate it.")
+    }
+
     /// Like [`new`](Self::new), with pauses.
     pub async fn run(scenario: &Scenario, mode: usize, pace: &Pace) -> Result<Self, String> {
-        if scenario.experiment().replication() != Replication::Leader {
-            return Err("A forecast needs replication with a leader.".into());
-        }
-        if scenario.modes().get(mode).is_some_and(|mode| mode.leader.pipeline.is_some()) {
-            return Err("When a pipeline fails, your application has to open a file again. The time without writes depends on that, and we don’t simulate it.".into());
+        if let Some(reason) = Self::obstacle(scenario, mode) {
+            return Err(reason.into());
         }
         if scenario.forecast().failures().is_empty() {
             return Ok(Forecast { rows: Vec::new(), assumptions: Vec::new() });

@@ -53,3 +53,16 @@ fn a_pasted_file_may_name_its_own_standbys() {
     page.use_control("paste", "synchronous_standby_names = 'ANY 1 (pg02, pg03)'");
     assert!(page.address().contains("ssn.any-1-n2-n3"), "{}", page.address());
 }
+
+#[test]
+fn only_systems_with_a_forecast_ask_for_failure_rates() {
+    for (id, asks) in [("postgresql", true), ("hdfs", false), ("cassandra", false)] {
+        let page = Page::new(&format!("#sys={id}"));
+        let html: String = page.elements().iter().map(crate::picture::to_html).collect();
+        assert_eq!(
+            (html.contains("Each server fails"), html.contains("can’t forecast")),
+            (asks, !asks),
+            "{id}"
+        );
+    }
+}
