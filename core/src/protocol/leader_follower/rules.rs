@@ -213,7 +213,7 @@ impl LogKind {
     }
 }
 
-/// Whether the writer replaces a node of its pipeline that has failed.
+/// The writer's policy for replacing a failed node in its pipeline.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, VariantArray)]
 #[strum(serialize_all = "kebab-case")]
 pub enum Replace {
