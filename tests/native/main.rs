@@ -14,6 +14,7 @@ mod presets;
 mod racks;
 mod real_systems;
 mod ring;
+mod schemes;
 mod settings;
 mod slices;
 mod stale_rate;

@@ -42,6 +42,21 @@ pub const PROBLEMS: usize = 16;
 /// Characters in an uncompressed address. Longer addresses are compressed.
 pub const UNCOMPRESSED_CHARS: usize = 1_500;
 
+/// Nodes in the comparison of partitioning schemes.
+pub const COMPARED_NODES: usize = 64;
+/// Customers that a directory places.
+pub const CUSTOMERS: u32 = 1_000;
+/// Buckets of jump hash. Guava counts them in a signed 32-bit integer.
+pub const JUMP_BUCKETS: u32 = 0x7fff_ffff;
+/// Slots in a Maglev table, as in Envoy.
+pub const MAGLEV_SLOTS: u32 = 5_000_011;
+/// The highest minimum or maximum ring size that Envoy accepts.
+pub const ENVOY_RING_SIZE: u32 = 8_388_608;
+/// Probes per key in multi-probe hashing.
+pub const PROBES: u32 = 100;
+/// A node's capacity under bounded loads, as a percentage of the average load.
+pub const MAX_LOAD_PERCENT: u32 = 10_000;
+
 /// Nodes in a simulation.
 pub const SIM_NODES: u32 = 64;
 /// Followers that a replication rule can list by name.
@@ -139,6 +154,8 @@ pub const API_PARTITION_NUMBER: u32 = 0x7fff_ffff;
 /// Partitions × replicas² × nodes, for placements that scan every node for each replica. At the limit, a call takes a few
 /// seconds.
 pub const API_PLACEMENT_STEPS: u64 = 1_000_000_000;
+/// Bytes that rendezvous hashing reads per call, or nodes × slots of a Maglev table. At the limit, a call takes a few seconds.
+pub const API_ROUTE_STEPS: u64 = 1_000_000_000;
 /// Bytes of all distinct rack, host and data centre names per call.
 pub const API_SITE_BYTES: usize = 1 << 20;
 /// Ids per result: keys × replicas.
