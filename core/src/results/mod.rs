@@ -3,6 +3,7 @@
 //! A run is a pure function of its scenario. After an edit, [`Run::next`] reuses whatever the edit did not affect.
 
 mod balanced_tokens;
+mod customers;
 mod engines;
 mod failure_sets;
 mod followed_key;
@@ -13,10 +14,12 @@ pub(crate) mod placement;
 mod racks;
 pub(crate) mod ring_cache;
 mod run;
+mod scheme_comparison;
 mod simulation;
 mod theory;
 
 pub use balanced_tokens::balanced_tokens;
+pub use customers::Customers;
 pub use engines::Engines;
 pub use failure_sets::{FailureSets, SetCount};
 pub use followed_key::FollowedKey;
@@ -25,5 +28,6 @@ pub use merging::{Document, Merging};
 pub use placement::{PartitionLayout, place_numbered};
 pub use racks::{Health, Racks, level_of};
 pub use run::{NodeOwnership, Run};
+pub use scheme_comparison::{ComparedScheme, SAMPLE_KEYS, SchemeScore, compare_schemes};
 pub use simulation::{Simulation, Simulations};
 pub use theory::Theory;
