@@ -35,6 +35,7 @@ mod racks;
 mod read;
 pub mod render;
 pub mod replicas;
+pub mod route;
 pub mod run;
 pub mod seed;
 mod sites;

@@ -4,7 +4,7 @@ import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { memoryTaken, named, quorate, seeded, thrown } from "./quorate.mjs";
 
-const { assign, breakers, hash, levels, movement, owners, ownership, parse, place, render, survive, version } = quorate;
+const { assign, breakers, hash, levels, movement, owners, ownership, parse, place, render, route, survive, version } = quorate;
 
 const CODES = new Set(
   "missing type unreadable unknown-option conflict number range word text duplicate limit".split(" "),
@@ -290,6 +290,25 @@ test("random values in place of the options object do no harm", () => {
     }
   }
   assert.equal(levels({ rf: 3, read: "one", write: "one" }).overlap, 0, "the instance lives");
+});
+
+test("random values in the options of route do no harm", () => {
+  const random = seeded(11);
+  const calls = [
+    { scheme: "jump", buckets: 7, hashes: [1n] },
+    { scheme: "rendezvous", nodes, keys: ["k"] },
+    { scheme: "maglev", nodes, tableSize: 7, keys: ["k"] },
+    { scheme: "envoy-ring", nodes, minimumRingSize: 4, maximumRingSize: 9, hashes: ["1"] },
+    { scheme: "multi-probe", nodes, probes: 2, keys: ["k"] },
+    { scheme: "bounded-loads", nodes, vnodes: 2, maxLoadPercent: 100, keys: ["k"] },
+  ];
+  for (let round = 0; round < 3000; round++) {
+    const options = calls[random(calls.length)];
+    const names = Object.keys(options);
+    const error = thrown(() => route({ ...options, [names[random(names.length)]]: anything(random) }));
+    if (error !== undefined) checkError(error, options.scheme);
+  }
+  for (const options of calls) assert.equal(route(options).length, 1, "the instance lives");
 });
 
 test("an error names the getter that threw", () => {
