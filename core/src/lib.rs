@@ -21,6 +21,12 @@
 //! - [`placement`]: which nodes hold the replicas of a partition, following the rules of real systems.
 //! - [`workload`]: the keys that clients use, and when they send requests.
 //!
+//! Busy clusters:
+//!
+//! - [`load`]: nodes of limited capacity, hot spots and their cures, retries, and rebalancing.
+//! - [`ranges`]: ranges of keys that split, merge and move while a table grows.
+//! - [`queries`]: queries that ask many partitions, secondary indexes, and routing.
+//!
 //! Guarantees for readers and writers:
 //!
 //! - [`quorum`]: consistency levels; N, W and R.
@@ -66,12 +72,15 @@ pub mod failure_detector;
 pub mod fault_tolerance;
 pub mod forecast;
 pub mod hash;
+pub mod load;
 pub mod metrics;
 pub mod partition;
 pub mod pbs;
 pub mod placement;
 pub mod protocol;
+pub mod queries;
 pub mod quorum;
+pub mod ranges;
 pub mod real_systems;
 pub mod results;
 pub mod scenario;

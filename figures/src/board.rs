@@ -1,7 +1,7 @@
 //! A picture whose marks have their own menus. The page can show it, play it and handle input without knowing which view drew it.
 
 use crate::{
-    picture::{Element, Paint, Part, Path, measure::wrapped},
+    picture::{Element, Paint, Part, Path, measure::wrapped, text_width},
     timeline::{marks, player::Track},
     view::{Choice, Results, View},
 };
@@ -67,6 +67,9 @@ impl Ink {
     pub(crate) const BOLD: Ink = Ink { is_bold: true, ..Ink::PLAIN };
     pub(crate) const BAD: Ink = Ink { paint: Paint::Bad, ..Ink::BOLD };
     pub(crate) const TITLE: Ink = Ink { size: 15.0, ..Ink::BOLD };
+    pub(crate) const HEADING: Ink = Ink { size: 17.0, ..Ink::BOLD };
+    /// The name of a chart or a row.
+    pub(crate) const LABEL: Ink = Ink { size: 13.0, ..Ink::BOLD };
     /// The line height of text.
     pub(crate) const LINE: f64 = 19.0;
 
@@ -79,6 +82,14 @@ impl Ink {
     pub(crate) fn text(self, (x, y): (f64, f64), text: &str) -> Element {
         let element = Element::text(x, y, text).with("font-size", self.size).with("fill", self.paint);
         if self.is_bold { element.with("font-weight", "700") } else { element }
+    }
+
+    pub(crate) fn ending(self, at: (f64, f64), text: &str) -> Element {
+        self.text(at, text).with("text-anchor", "end")
+    }
+
+    pub(crate) fn width(self, text: &str) -> f64 {
+        text_width(text, self.size, self.is_bold)
     }
 
     pub(crate) fn centred(self, at: (f64, f64), text: &str) -> Element {
@@ -141,6 +152,43 @@ impl Board {
     pub(crate) fn plate(&mut self, [x, y, width, height]: Area, fill: Paint) {
         let plate = Element::rect((x, y), (width.max(0.5), height.max(0.5))).with("fill", fill);
         self.add(if matches!(fill, Paint::Hue(_)) { plate } else { plate.with("stroke", Paint::Edge) });
+    }
+
+    /// Draws a rectangle without an outline.
+    pub(crate) fn fill(&mut self, [x, y, width, height]: Area, paint: Paint) {
+        self.add(Element::rect((x, y), (width.max(0.5), height.max(0.5))).with("fill", paint));
+    }
+
+    pub(crate) fn arrow(&mut self, from: (f64, f64), to: (f64, f64), is_dashed: bool) {
+        let line = Element::line(from, to, Paint::Ink, 1.5);
+        self.add(if is_dashed { line.with("stroke-dasharray", "5 4") } else { line });
+        self.add(marks::arrowhead(from, to, Paint::Ink));
+    }
+
+    /// Draws a title with a line of explanation. Returns their bottom edge.
+    pub(crate) fn heading(&mut self, (x, top): (f64, f64), width: f64, title: &str, subtitle: &str) -> f64 {
+        let below = self.paragraph((x, top + 2.0), width, Ink::HEADING, title);
+        if subtitle.is_empty() { below } else { self.paragraph((x, below + 3.0), width, Ink::SOFT, subtitle) }
+    }
+
+    /// Lays out `count` panels side by side, or below each other if they would be narrower than `least`. `draw` gets a panel's
+    /// index, its top left corner and its width, and returns its bottom edge, as this method does.
+    pub(crate) fn columns(
+        &mut self,
+        (top, width): (f64, f64),
+        (count, least): (usize, f64),
+        draw: &mut dyn FnMut(&mut Board, usize, (f64, f64), f64) -> f64,
+    ) -> f64 {
+        const GAP: f64 = 44.0;
+        let across = (((width + GAP) / (least + GAP)) as usize).clamp(1, count.max(1));
+        let (each, mut row_top, mut bottom) = ((width + GAP) / across as f64 - GAP, top, top);
+        for at in 0..count {
+            if at > 0 && at % across == 0 {
+                row_top = bottom + 28.0;
+            }
+            bottom = bottom.max(draw(self, at, ((each + GAP) * (at % across) as f64, row_top), each));
+        }
+        bottom
     }
 
     /// Draws text below `top`, wrapped to `width`. Returns its bottom edge.

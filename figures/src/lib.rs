@@ -7,6 +7,9 @@
 //!
 //! - [`ring`]: who owns which part of a hash ring, and what moves when nodes come and go.
 //! - [`racks`]: where the replicas are, and what survives a failure.
+//! - [`ranges`]: how ranges of keys split, merge and move while a table grows.
+//! - [`hot_spots`]: nodes with more requests than they can serve, and what helps.
+//! - [`queries`]: queries that ask many partitions, indexes, and routing.
 //! - [`timeline`]: the messages between nodes over time. Its run can be [played](timeline::player).
 //! - [`leaders`]: several leaders, their conflicts, and the rules that resolve them.
 //! - [`merging`]: how CRDTs merge two copies that were edited offline.
@@ -37,13 +40,16 @@ pub mod embedding;
 pub mod example_search;
 pub mod forecast;
 pub mod history;
+pub mod hot_spots;
 pub mod leaders;
 pub mod lesson;
 pub mod merging;
 pub mod merkle;
 pub mod picture;
+pub mod queries;
 pub mod quorums;
 pub mod racks;
+pub mod ranges;
 pub mod ring;
 mod shared;
 pub mod stale_reads;

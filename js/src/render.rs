@@ -68,7 +68,10 @@ words! {
     /// | `staleness` | how soon reads see a write, from 20,000 trials |
     /// | `leaders` | several leaders: each node's value over time, compared with other conflict rules |
     /// | `merging` | two offline copies, and the results of merging them |
-    PictureName = Picture { Ring, Walk, Owned, Moved, Racks, Sequence, Sets, Matrix, Versions, Staleness, Leaders, Merging }
+    /// | `ranges` | ranges of keys that split, merge and move |
+    /// | `load` | hot spots: the load of each node over time |
+    /// | `queries` | queries over many partitions, indexes and routing |
+    PictureName = Picture { Ring, Walk, Owned, Moved, Racks, Sequence, Sets, Matrix, Versions, Staleness, Leaders, Merging, Ranges, Load, Queries }
 
     /// The colour theme. `auto` is drawn as `light`.
     ThemeName = Theme { Auto, Light, Dark }
@@ -116,9 +119,15 @@ impl Svg {
     fn new(address: &Address, options: &RenderOptions) -> Self {
         let text = if let Address::Text(text) = address { text } else { "" };
         let scenario = scenario::parse(text).scenario;
-        let own = [(Pane::Leaders, Picture::Leaders), (Pane::Merging, Picture::Merging)]
-            .into_iter()
-            .find(|(pane, _)| scenario.shows(*pane));
+        let own = [
+            (Pane::Leaders, Picture::Leaders),
+            (Pane::Merging, Picture::Merging),
+            (Pane::Load, Picture::Load),
+            (Pane::Ranges, Picture::Ranges),
+            (Pane::Queries, Picture::Queries),
+        ]
+        .into_iter()
+        .find(|(pane, _)| scenario.shows(*pane));
         let picture =
             options.picture.map_or(own.map_or(Picture::Ring, |(_, picture)| picture), Picture::from);
         let scenario = shown_in(picture, scenario);

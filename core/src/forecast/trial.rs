@@ -8,7 +8,7 @@ use crate::{
     consistency,
     protocol::Behaviour,
     results::Simulation,
-    scenario::{Experiment, Load, RequestOptions, Scenario, ScriptLine, Text, Verb},
+    scenario::{Case, Experiment, RequestOptions, Scenario, ScriptLine, Text, Verb},
     sim::Peer,
     trace::{Ended, OpAt, Outcome, Trace},
     util::{NodeId, OrderBy, Pace, Random, Unit, distinct},
@@ -145,7 +145,7 @@ pub(super) fn with_writes(
     script.order_by_key(|line| line.at_ns);
     scenario.with_run(Experiment {
         behaviour: Behaviour::V2,
-        load: Load::None,
+        cases: [Case::START].into(),
         clients: 1,
         script,
         until_ns,

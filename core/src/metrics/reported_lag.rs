@@ -1,6 +1,7 @@
 //! A follower's lag as a real system would report it. This can differ greatly from the true [`Lag`](super::Lag).
 
 use super::StepFunction;
+use crate::util::SECOND_NS;
 use crate::{
     trace::{ActorAt, Event, EventKind, MessageAt, Topic, Trace},
     util::PartitionId,
@@ -32,7 +33,6 @@ impl Gauge {
 
 /// How long both systems wait before they drop a silent connection: one minute (`wal_sender_timeout` and `replica_net_timeout`).
 const SILENCE_NS: u64 = 60_000_000_000;
-const SECOND_NS: u64 = 1_000_000_000;
 
 /// The reported lag of a follower over time.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -27,6 +27,7 @@ mod mysql;
 mod pair;
 pub mod placement;
 mod postgresql;
+pub mod ranges;
 mod rds;
 mod redis;
 mod riak;

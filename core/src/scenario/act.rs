@@ -34,6 +34,9 @@ impl ScriptLine {
         if let Some(absent) = self.verb.units().into_iter().find(|unit| !cluster.has_unit(*unit)) {
             return Some(format!("is about {absent}, which is not in the cluster"));
         }
+        if replication != Replication::Single && matches!(self.verb, Verb::Add(_) | Verb::Remove(_)) {
+            return Some("adds or removes a node, which only Hot spots and Ranges can simulate".into());
+        }
         if replication == Replication::Multi
             && matches!(self.verb, Verb::Transfer(..) | Verb::Upgrade(_) | Verb::Rebuild(_))
         {
@@ -104,7 +107,8 @@ impl Verb {
             | Verb::Loss(a, b, _)
             | Verb::Duplicate(a, b, _) => nodes(&[a, b]),
             Verb::Split(groups) => groups.iter().flat_map(|ends| nodes(&[ends])).collect(),
-            Verb::Heal(None) => Vec::new(),
+            // A node that joins during the run is not in the cluster, and may also leave again.
+            Verb::Heal(None) | Verb::Add(_) | Verb::Remove(_) => Vec::new(),
             Verb::Skew(peer, _) => nodes(&[&[*peer]]),
             Verb::Lose(from, to, _) | Verb::Delay(from, to, _, _) => nodes(&[&[*from, *to]]),
         }

@@ -17,6 +17,7 @@
 //! - `nodes2` belongs to the cluster that the reader compares with. Without it, that cluster is like the one shown.
 //! - `ack` is a rule of all modes that run side by side. `ack2` and `ack3` override it for one mode, and add that mode if it
 //!   does not exist yet.
+//! - `load2` and `load3` belong to the second and third hot spot of a comparison.
 
 use super::{
     Code, Preset, Problem, Scenario, compressed,
@@ -322,7 +323,7 @@ impl Scenario {
         writer.read.experiment.set_mode_count(count);
         for setting in &others {
             for variant in setting.variants() {
-                if writer.write(setting, variant) {
+                if writer.write(setting, variant) && setting.is_of_mode() {
                     implied = implied.max(variant.parse().unwrap_or(0));
                 }
             }

@@ -3,8 +3,9 @@
 //! Simulations start from `Experiment::start`, and each protocol from its `Rules::DEFAULT`.
 
 use super::{
-    Cluster, Experiment, ForecastOptions, Generated, Keys, MergingOptions, PlacementKind, Preset, RackLayout,
-    Replicas, Scenario, SchemeKind, Show, StalenessOptions, Text, TextSize, Theme, TokenRule,
+    Cluster, Experiment, ForecastOptions, Generated, Keys, LoadOptions, MergingOptions, PlacementKind,
+    Preset, QueryOptions, RackLayout, RangeOptions, Replicas, Scenario, SchemeKind, Show, StalenessOptions,
+    Text, TextSize, Theme, TokenRule,
 };
 use crate::{
     hash::HashFn,
@@ -54,6 +55,9 @@ impl Preset {
             staleness: StalenessOptions::START,
             forecast: ForecastOptions::START,
             merging: MergingOptions::start(),
+            load: LoadOptions::START,
+            ranges: RangeOptions::start(),
+            queries: QueryOptions::start(),
             theme: Theme::Auto,
             text: TextSize::Normal,
         }

@@ -6,6 +6,7 @@
 //! - [`Experiment`] has the settings of the simulation. It runs up to three [`Mode`]s side by side. They differ in their
 //!   rules, and share a script of [`ScriptLine`]s.
 //! - [`StalenessOptions`] has the settings of the probability calculations, and [`ForecastOptions`] those of the forecast.
+//! - [`LoadOptions`], [`RangeOptions`] and [`QueryOptions`] have those of hot spots, ranges that split, and queries.
 //! - [`parse`] reads an address and [`Scenario::address`] writes one. Fields that cannot be read become [`Problem`]s; the
 //!   others still load.
 //! - [`preset`] has the ready-made examples that addresses start from.
@@ -21,13 +22,16 @@ mod forecast_options;
 mod grammar;
 mod keys;
 mod kind;
+mod load_options;
 mod merging_options;
 mod mode;
 mod model;
 mod naming;
 pub mod preset;
 mod problem;
+mod query_options;
 mod rack_layout;
+mod range_options;
 mod replicas;
 mod script_edit;
 mod settings;
@@ -46,13 +50,16 @@ pub use forecast_options::{Domain, FailureRate, FailureRates, ForecastOptions};
 pub use grammar::latency::latency;
 pub use keys::{Generated, Keys};
 pub use kind::{PlacementKind, SchemeKind};
+pub use load_options::{Backoff, Case, Cure, KeyLayout, LoadOptions, ServiceTime};
 pub use merging_options::{DataKind, MergeMethod, MergingOptions, OfflineChange, OfflineEdit};
 pub use mode::Mode;
 pub use model::{Scenario, TextSize, Theme};
 pub use naming::{Nameable, Naming};
 pub use preset::{Focus, Preset, Topic};
 pub use problem::{Code, Problem};
+pub use query_options::{Colour, IndexKind, OrderKey, QueryOptions, QueryPanel};
 pub use rack_layout::RackLayout;
+pub use range_options::{RangeChange, RangeOptions};
 pub use replicas::Replicas;
 pub use settings::{Control, SETTINGS, Setting};
 pub use show::{Pane, Show};

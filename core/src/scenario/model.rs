@@ -1,8 +1,8 @@
 //! [`Scenario`], the state of the page, and its getters.
 
 use super::{
-    Cluster, Experiment, Focus, ForecastOptions, Keys, MergingOptions, Mode, Pane, Preset, Replication,
-    SchemeKind, Show, StalenessOptions, Text, preset,
+    Cluster, Experiment, Focus, ForecastOptions, Keys, LoadOptions, MergingOptions, Mode, Pane, Preset,
+    QueryOptions, RangeOptions, Replication, SchemeKind, Show, StalenessOptions, Text, preset,
 };
 use crate::{
     protocol::Behaviour,
@@ -30,6 +30,9 @@ pub struct Scenario {
     pub(super) staleness: StalenessOptions,
     pub(super) forecast: ForecastOptions,
     pub(super) merging: MergingOptions,
+    pub(super) load: LoadOptions,
+    pub(super) ranges: RangeOptions,
+    pub(super) queries: QueryOptions,
     pub(super) theme: Theme,
     pub(super) text: TextSize,
 }
@@ -192,6 +195,18 @@ impl Scenario {
 
     pub const fn merging(&self) -> &MergingOptions {
         &self.merging
+    }
+
+    pub const fn load(&self) -> &LoadOptions {
+        &self.load
+    }
+
+    pub const fn ranges(&self) -> &RangeOptions {
+        &self.ranges
+    }
+
+    pub const fn queries(&self) -> &QueryOptions {
+        &self.queries
     }
 
     /// The inputs to the forecast: failure rates and the write rate.

@@ -27,7 +27,7 @@ impl Scenario {
 
     /// Checks the limits for a run with several leaders. The error is a sentence for the reader.
     pub fn check_several_leaders(&self) -> Result<(), String> {
-        if self.experiment.load != Load::None {
+        if self.experiment.load() != Load::None {
             return Err("several leaders have no background load yet: set it to none".into());
         }
         let limits = [

@@ -20,11 +20,17 @@ pub enum Pane {
     Leaders,
     /// Two copies that are edited offline, and then merged.
     Merging,
+    /// Ranges of keys that split, merge and move.
+    Ranges,
+    /// Hot spots: nodes with more requests than they can serve.
+    Load,
+    /// Queries that ask many partitions.
+    Queries,
 }
 
 /// A set of views, never empty.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Show(u8);
+pub struct Show(u16);
 
 impl Show {
     pub const RING: Show = Show::only(Pane::Ring);

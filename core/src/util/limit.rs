@@ -172,6 +172,31 @@ pub const STALENESS_DRAWS: u32 = 20_000_000;
 /// Points in time at which one call computes staleness.
 pub const STALENESS_INSTANTS: u32 = 10_000;
 
+/// Requests per second, of a whole cluster or of one node.
+pub const REQUESTS_PER_S: u32 = 10_000_000;
+/// Requests that a node works on at the same time.
+pub const WORKERS: u32 = 256;
+/// Retries per request in the view of hot spots, which follows each attempt separately.
+pub const LOAD_RETRIES: u32 = 10;
+/// Cures per hot spot.
+pub const CURES: usize = 8;
+/// Read replicas that one cure adds.
+pub const READ_REPLICAS: u32 = 8;
+/// Keys that salting makes of one.
+pub const SALTS: u32 = 1_000;
+/// Customers that share a cluster.
+pub const TENANTS: u32 = 1_000;
+/// Items in a list that the reader writes by hand, such as keys with their counts.
+pub const LIST_ITEMS: usize = 100;
+/// The size of all data, in MB: one petabyte.
+pub const DATA_MB: u32 = 1 << 30;
+/// The speed at which data is loaded or moved, in MB per second.
+pub const MB_PER_S: u32 = 100_000;
+/// Ranges of a table that splits by itself.
+pub const RANGES: u32 = 2_048;
+/// Partitions that one query asks, and routers that share a partition map.
+pub const FANOUT: u32 = 1_000;
+
 /// Data centres in a multi-leader run. Each needs its own colour.
 pub const MULTI_DCS: usize = 6;
 /// Nodes in a multi-leader run.

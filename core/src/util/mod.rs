@@ -34,5 +34,5 @@ pub use pace::{Pace, Task, at_once};
 pub use permutation::Permutation;
 pub use point::Point;
 pub use random::Random;
-pub use span::Nanos;
+pub use span::{Nanos, SECOND_NS};
 pub use text::{counted, shortened};

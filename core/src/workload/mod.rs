@@ -7,5 +7,5 @@ mod user_keys;
 
 pub use arrival::Arrival;
 pub use cloud::{Chunk, KeyCloud};
-pub use skew::Skew;
+pub use skew::{SALE_KEYS, Skew};
 pub use user_keys::{Attachment, BadLine, Format, KeyReader, LineFault, UserKeys};

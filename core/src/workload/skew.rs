@@ -1,6 +1,9 @@
 use crate::util::Random;
 use alloc::vec::Vec;
 
+/// The number of popular products in a sale.
+pub const SALE_KEYS: u32 = 400;
+
 /// The distribution from which clients pick keys.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Skew {
@@ -28,6 +31,13 @@ impl Skew {
             *part /= sum;
         }
         Skew::Sums(sums)
+    }
+
+    /// The first key gets this share of the requests, and the others share the rest equally.
+    pub fn celebrity(ppm: u32, keys: u32) -> Self {
+        let first = f64::from(ppm) / 1e6;
+        let others = f64::from(keys.saturating_sub(1).max(1));
+        Skew::Sums((0..keys).map(|k| first + (1.0 - first) * f64::from(k) / others).collect())
     }
 
     /// Picks the next key and returns its 0-based index. `count` is the number of keys picked so far.

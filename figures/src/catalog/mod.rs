@@ -6,9 +6,9 @@ pub(crate) mod legible;
 mod tests;
 
 use crate::{
-    Shared,
+    Shared, hot_spots,
     leaders::{self, Comparison},
-    merging, quorums, racks, ring, stale_reads,
+    merging, queries, quorums, racks, ranges, ring, stale_reads,
     timeline::{self, player::Playback},
     view::{Entry, Group, Results, View},
 };
@@ -20,10 +20,13 @@ use quorate_core::{
 };
 
 /// All views in page order. The first view shown supplies the page's headline, so the most informative views come first.
-pub static VIEWS: [&View; 7] = [
+pub static VIEWS: [&View; 10] = [
     &timeline::VIEW,
     &leaders::VIEW,
     &merging::VIEW,
+    &hot_spots::VIEW,
+    &ranges::VIEW,
+    &queries::VIEW,
     &quorums::VIEW,
     &stale_reads::VIEW,
     &racks::VIEW,
@@ -31,10 +34,13 @@ pub static VIEWS: [&View; 7] = [
 ];
 
 /// The menu entry of each view. The page loads all entries up front, but loads a view only when it is first shown.
-pub static ENTRIES: [&Entry; 7] = [
+pub static ENTRIES: [&Entry; 10] = [
     &timeline::ENTRY,
     &leaders::ENTRY,
     &merging::ENTRY,
+    &hot_spots::ENTRY,
+    &ranges::ENTRY,
+    &queries::ENTRY,
     &quorums::ENTRY,
     &stale_reads::ENTRY,
     &racks::ENTRY,

@@ -3,5 +3,6 @@
 pub(crate) mod backend;
 pub(crate) mod curves;
 pub(crate) mod rows;
+pub(crate) mod strip;
 
 pub use curves::Curve;

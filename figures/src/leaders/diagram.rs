@@ -7,7 +7,7 @@ use super::{
 };
 use crate::{
     board::{Area, Board, Ink},
-    picture::{Element, Paint, Path, measure::fitting},
+    picture::{Element, Paint, measure::fitting},
     racks::hatch,
     timeline::{
         marks, round_step,
@@ -19,8 +19,6 @@ use quorate_core::{
     trace::{Actor, ActorAt, Arrival, EventKind, Keeps, Message, Style, Topic},
     util::distinct,
 };
-
-type Point = (f64, f64);
 
 /// The maximum number of arrows. Later messages are left out, because they would only clutter the picture.
 const MAX_ARROWS: usize = 200;
@@ -239,7 +237,7 @@ impl Diagram<'_> {
         self.board.add(if is_lost && stop_ns <= now_ns {
             marks::cross(tip, Paint::Bad)
         } else {
-            arrowhead(start, tip, paint)
+            marks::arrowhead(start, tip, paint)
         });
         if is_of_nodes && is_far {
             let what = match (message.topic, message.version) {
@@ -315,11 +313,4 @@ impl Diagram<'_> {
             }
         }
     }
-}
-
-fn arrowhead(from: Point, (x, y): Point, paint: Paint) -> Element {
-    let length = libm::hypot(x - from.0, y - from.1).max(1.0);
-    let (dx, dy) = ((x - from.0) / length, (y - from.1) / length);
-    let wing = |side: f64| (x - 8.0 * dx - side * dy, y - 8.0 * dy + side * dx);
-    Element::path(Path::default().to((x, y)).line(wing(3.5)).line(wing(-3.5)).close().0, paint)
 }

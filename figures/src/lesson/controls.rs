@@ -3,7 +3,7 @@
 //!
 //! To add a control, add a row to [`ALL`]. A control is a function from the figure's current state to the reader's choices.
 
-use super::{Scene, argument};
+use super::{Scene, argument, load};
 use crate::{
     leaders, merging,
     text::{choice_label, setting_value, stop_of},
@@ -96,6 +96,14 @@ pub static ALL: &[Control] = &[
     },
     Control { name: "play", widget: |moment, _| Some(player(moment)) },
     Control { name: "rule", widget: rule },
+    Control { name: "cure", widget: |moment, _| load::cure(moment) },
+    Control {
+        name: "salt",
+        widget: |moment, _| {
+            let choices = [("none", "One"), ("70s.salt.10", "10"), ("70s.salt.100", "100")];
+            choices_of(moment, "cures", Look::Buttons, "Counters", &choices)
+        },
+    },
     Control {
         name: "crash time",
         widget: |moment, _| time_of(moment, &["kill", "crash"], "The crash comes at"),

@@ -22,6 +22,7 @@ mod bars;
 pub mod controls;
 mod fields;
 mod legend;
+mod load;
 mod modulo;
 pub mod numbers;
 mod picture;
@@ -113,7 +114,7 @@ impl Figure {
     pub fn html(&self) -> String {
         let figure = Element::new("figure").with("class", "live").with("data-figure", self.fields.text());
         let scope = Entry::shown(self.start.scenario()).map(|view| Scope::of(view.pane)).max();
-        let figure = figure.with("data-scope", format!("{:?}", scope.unwrap_or(Scope::Everything)));
+        let figure = figure.with("data-scope", format!("{:?}", scope.unwrap_or(Scope::Conflicts)));
         to_html(&figure.children(self.elements(&self.start, None)))
     }
 

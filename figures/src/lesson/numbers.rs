@@ -1,9 +1,9 @@
 //! The placeholders that a lesson can use: "{moved} of 1,000 keys moved". Their values come from the figure's run, so text and
 //! figure always agree.
 //!
-//! To add a placeholder, add a line to [`ALL`].
+//! To add a placeholder, add a line to [`ALL`]. Those about load and queries are in `load.rs`.
 
-use super::{Scene, argument};
+use super::{Scene, argument, load};
 use crate::{
     leaders::Comparison,
     stale_reads::TrialResults,
@@ -23,7 +23,7 @@ pub struct Number {
     /// The placeholder's name. A trailing space means that it takes a server or request name as an argument.
     pub name: &'static str,
     pub about: &'static str,
-    value: fn(&Scene, &str) -> Option<String>,
+    pub(super) value: fn(&Scene, &str) -> Option<String>,
 }
 
 /// Requests are named as in the picture: `w1` is the first write, and `r2` the second read. `w1 in 2` is the first write under the
@@ -259,12 +259,14 @@ pub static ALL: &[Number] = &[
 
 /// The value of a placeholder. `None` if the name is unknown, or if the run has no such value.
 pub fn value(scene: &Scene, name: &str) -> Option<String> {
-    ALL.iter().find_map(|number| (number.value)(scene, argument(number.name, name)?))
+    ALL.iter().chain(load::NUMBERS).find_map(|number| (number.value)(scene, argument(number.name, name)?))
 }
 
 /// Like [`value`], but fails with an error that lists the valid names.
 pub(super) fn find(scene: &Scene, name: &str) -> Result<String, String> {
-    let names = || ALL.iter().map(|number| number.name.trim_end()).collect::<Vec<_>>().join(", ");
+    let names = || {
+        ALL.iter().chain(load::NUMBERS).map(|number| number.name.trim_end()).collect::<Vec<_>>().join(", ")
+    };
     value(scene, name).ok_or_else(|| format!("this run has no “{name}”. There are {}", names()))
 }
 

@@ -76,7 +76,12 @@ pub(super) fn pictures(scene: &Scene, wish: &Wish<'_>) -> Vec<Element> {
         (None, Some(view)) if view.pane == Pane::Ring => {
             return rings(scene, wish).into_iter().chain([keys()]).collect();
         }
-        (None, Some(view)) if matches!(view.pane, Pane::Time | Pane::Leaders) => {
+        (None, Some(view))
+            if matches!(
+                view.pane,
+                Pane::Time | Pane::Leaders | Pane::Ranges | Pane::Load | Pane::Queries
+            ) =>
+        {
             |scene, width| (scene.toolkit.diagrams)(scene, width, false)
         }
         (None, Some(view)) if view.pane == Pane::Racks => {

@@ -1,8 +1,9 @@
-//! The code that a lesson's figures need. It comes in three sizes, so that a lesson about the ring doesn't download a simulator.
+//! The code that a lesson's figures need. It comes in several sets, so that a lesson about the ring doesn't download a simulator.
 
 use super::{Scene, picture};
 use crate::{
-    catalog::VIEWS, leaders, picture::Element, quorums, racks, ring, stale_reads, timeline, view::View,
+    catalog::VIEWS, hot_spots, leaders, merging, picture::Element, queries, quorums, racks, ranges, ring,
+    stale_reads, timeline, view::View,
 };
 use quorate_core::{results::Engines, scenario::Pane};
 
@@ -29,8 +30,16 @@ pub static REPLICATION: Toolkit = Toolkit {
     legend: picture::sequence_legend,
 };
 
-pub static EVERYTHING: Toolkit = Toolkit {
-    views: &VIEWS,
+pub static CONFLICTS: Toolkit = Toolkit {
+    views: &[
+        &timeline::VIEW,
+        &leaders::VIEW,
+        &merging::VIEW,
+        &quorums::VIEW,
+        &stale_reads::VIEW,
+        &racks::VIEW,
+        &ring::VIEW,
+    ],
     diagrams: |scene, width, has_upkeep| match leaders::Comparison::of(&scene.results) {
         Some(_) => vec![(leaders::BOARD.draw)(&scene.results, width, true).picture(leaders::ENTRY.title)],
         None => picture::sequences(scene, width, has_upkeep),
@@ -38,12 +47,35 @@ pub static EVERYTHING: Toolkit = Toolkit {
     ..REPLICATION
 };
 
-/// Identifies a toolkit without linking in its code. Each scope includes the ones before it.
+pub static LOAD: Toolkit = Toolkit {
+    views: &[&hot_spots::VIEW, &ranges::VIEW, &queries::VIEW],
+    engines: Engines::NONE,
+    diagrams: |scene, width, _| {
+        let shown = [&hot_spots::BOARD, &ranges::BOARD, &queries::BOARD]
+            .into_iter()
+            .filter(|board| scene.scenario().shows(board.view.pane));
+        shown.map(|board| (board.draw)(&scene.results, width, true).picture(board.view.title)).collect()
+    },
+    legend: |_, _| None,
+};
+
+/// For the build, which writes the figures of all lessons.
+pub static EVERYTHING: Toolkit = Toolkit {
+    views: &VIEWS,
+    diagrams: |scene, width, has_upkeep| {
+        let is_load = scene.view().is_some_and(|view| Scope::of(view.pane) == Scope::Load);
+        (if is_load { &LOAD } else { &CONFLICTS }.diagrams)(scene, width, has_upkeep)
+    },
+    ..REPLICATION
+};
+
+/// Identifies a toolkit without linking in its code. Each scope includes the ones before it, except `Load`, which stands alone.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Scope {
     Partitioning,
     Replication,
-    Everything,
+    Conflicts,
+    Load,
 }
 
 impl Scope {
@@ -51,7 +83,8 @@ impl Scope {
         match pane {
             Pane::Ring | Pane::Racks => Scope::Partitioning,
             Pane::Time | Pane::Quorum | Pane::Stale => Scope::Replication,
-            Pane::Leaders | Pane::Merging => Scope::Everything,
+            Pane::Leaders | Pane::Merging => Scope::Conflicts,
+            Pane::Ranges | Pane::Load | Pane::Queries => Scope::Load,
         }
     }
 }
@@ -62,8 +95,13 @@ mod tests {
 
     #[test]
     fn each_toolkit_has_the_views_of_its_scope() {
-        for (scope, toolkit) in [(Scope::Partitioning, &PARTITIONING), (Scope::Replication, &REPLICATION)] {
+        for (scope, toolkit) in [
+            (Scope::Partitioning, &PARTITIONING),
+            (Scope::Replication, &REPLICATION),
+            (Scope::Conflicts, &CONFLICTS),
+        ] {
             assert!(VIEWS.iter().filter(|view| Scope::of(view.pane) <= scope).eq(toolkit.views), "{scope:?}");
         }
+        assert!(VIEWS.iter().filter(|view| Scope::of(view.pane) == Scope::Load).eq(LOAD.views));
     }
 }

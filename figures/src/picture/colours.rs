@@ -35,6 +35,8 @@ pub enum Paint {
     Hue(u8),
     /// Text on a node's hue.
     OnHue(u8),
+    /// The load of a node, from 0 (idle) to 6. From 4 on, it is more than the node can serve.
+    Heat(u8),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -45,7 +47,7 @@ pub enum Palette {
     Page,
 }
 
-const PLAIN: [(Paint, &str, &str, &str); 13] = [
+const PLAIN: [(Paint, &str, &str, &str); 20] = [
     (Paint::Paper, "var(--paper)", "#ffffff", "#11141b"),
     (Paint::Well, "var(--well)", "#f5f6f8", "#1a1e27"),
     (Paint::Ink, "var(--ink)", "#14171f", "#eceef3"),
@@ -59,6 +61,13 @@ const PLAIN: [(Paint, &str, &str, &str); 13] = [
     (Paint::Warn, "var(--warn)", "#7a4d00", "#f0c468"),
     (Paint::Lost, "var(--lost)", "#14171f", "#eceef3"),
     (Paint::OnLost, "var(--on-lost)", "#ffffff", "#11141b"),
+    (Paint::Heat(0), "var(--heat-0)", "#f5f6f8", "#1a1e27"),
+    (Paint::Heat(1), "var(--heat-1)", "#e3e6ec", "#2b313e"),
+    (Paint::Heat(2), "var(--heat-2)", "#c9ced8", "#414959"),
+    (Paint::Heat(3), "var(--heat-3)", "#adb3c0", "#5a6376"),
+    (Paint::Heat(4), "var(--heat-4)", "#d96f62", "#b04434"),
+    (Paint::Heat(5), "var(--heat-5)", "#b3261e", "#ff8f80"),
+    (Paint::Heat(6), "var(--heat-6)", "#5e0f0a", "#ffe1dc"),
 ];
 
 /// For each hue: its CSS variable, light-theme value and dark-theme value, then the same three for text on that hue.

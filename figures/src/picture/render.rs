@@ -1,8 +1,8 @@
 use super::{Element, Palette, to_svg};
 use crate::{
-    Shared, leaders, merging,
+    Shared, hot_spots, leaders, merging, queries,
     quorums::{matrix, sets},
-    racks,
+    racks, ranges,
     ring::{self, moved},
     stale_reads,
     timeline::{Lane, Options, View, sequence},
@@ -41,6 +41,12 @@ pub enum Picture {
     Leaders,
     /// Two offline copies, and the results of merging them.
     Merging,
+    /// Ranges of keys that split, merge and move.
+    Ranges,
+    /// The load of each node over time.
+    Load,
+    /// Queries over many partitions.
+    Queries,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -66,7 +72,7 @@ impl Drawing {
 
 impl Picture {
     /// Each picture's name in the JavaScript API.
-    pub const NAMES: [(&'static str, Picture); 12] = [
+    pub const NAMES: [(&'static str, Picture); 15] = [
         ("ring", Picture::Ring),
         ("walk", Picture::Walk),
         ("owned", Picture::Owned),
@@ -79,6 +85,9 @@ impl Picture {
         ("staleness", Picture::Staleness),
         ("leaders", Picture::Leaders),
         ("merging", Picture::Merging),
+        ("ranges", Picture::Ranges),
+        ("load", Picture::Load),
+        ("queries", Picture::Queries),
     ];
 }
 
@@ -111,6 +120,9 @@ pub fn render(run: &Run, picture: Picture, drawing: Drawing) -> String {
         Picture::Versions => first_key_versions(run, drawing).unwrap_or_else(whole_ring),
         Picture::Leaders => of_view(&leaders::VIEW, run, drawing).unwrap_or_else(whole_ring),
         Picture::Merging => of_view(&merging::VIEW, run, drawing).unwrap_or_else(whole_ring),
+        Picture::Ranges => of_view(&ranges::VIEW, run, drawing).unwrap_or_else(whole_ring),
+        Picture::Load => of_view(&hot_spots::VIEW, run, drawing).unwrap_or_else(whole_ring),
+        Picture::Queries => of_view(&queries::VIEW, run, drawing).unwrap_or_else(whole_ring),
         Picture::Staleness => {
             let results = Results::for_picture(Shared::new(run.clone()));
             (stale_reads::VIEW.picture)(&results, size.width).unwrap_or_else(whole_ring)

@@ -1,6 +1,7 @@
 //! The page's texts that depend on the scenario: headlines, captions, labels and data tables. These are pure functions of a
 //! run, and every number in a sentence is read from that run, so the text always agrees with the figure next to it.
 
+pub(crate) mod amount;
 pub mod glossary;
 mod mark;
 mod number;

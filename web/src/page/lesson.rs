@@ -13,7 +13,8 @@ use web_sys::Element;
 
 part!(partitioning: OpenFigure = |root, is_changed| open(&toolkit::PARTITIONING, root, is_changed));
 part!(replication: OpenFigure = |root, is_changed| open(&toolkit::REPLICATION, root, is_changed));
-part!(lessons: OpenFigure = |root, is_changed| open(&toolkit::EVERYTHING, root, is_changed));
+part!(lessons: OpenFigure = |root, is_changed| open(&toolkit::CONFLICTS, root, is_changed));
+part!(capacity: OpenFigure = |root, is_changed| open(&toolkit::LOAD, root, is_changed));
 
 /// A figure in a lesson. Its HTML is already in the page; `www/lesson.js` forwards the reader's actions.
 #[wasm_bindgen]
@@ -25,10 +26,11 @@ impl LiveFigure {
     /// (`is_changed`), it is reset first.
     pub async fn open(root: Element, is_changed: bool) -> Result<LiveFigure, String> {
         announce_panics();
-        let open = match scope_of_page() {
+        let open = match scope_of(&root) {
             Scope::Partitioning => partitioning().await,
             Scope::Replication => replication().await,
-            Scope::Everything => lessons().await,
+            Scope::Conflicts => lessons().await,
+            Scope::Load => capacity().await,
         };
         let open = open.map_err(|_| "The code for figures of lessons is missing.")?;
         open(root, is_changed).map(LiveFigure)
@@ -47,12 +49,16 @@ trait UseControl {
 
 type OpenFigure = fn(Element, bool) -> Result<Box<dyn UseControl>, String>;
 
-/// The scope of the code to download. All figures on a page share one download, so this is the widest scope that any of them needs.
-fn scope_of_page() -> Scope {
+/// The scope of the code to download for a figure. Scopes that include each other share one download, so this is the widest of
+/// them that any figure on the page needs.
+fn scope_of(figure: &Element) -> Scope {
+    if figure.get_attribute("data-scope") == Some(format!("{:?}", Scope::Load)) {
+        return Scope::Load;
+    }
     let is_needed = |scope: &Scope| {
         matches!(browser::document().query_selector(&format!("[data-scope={scope:?}]")), Ok(Some(_)))
     };
-    [Scope::Everything, Scope::Replication].into_iter().find(is_needed).unwrap_or(Scope::Partitioning)
+    [Scope::Conflicts, Scope::Replication].into_iter().find(is_needed).unwrap_or(Scope::Partitioning)
 }
 
 fn open(toolkit: &'static Toolkit, root: Element, is_changed: bool) -> Result<Box<dyn UseControl>, String> {

@@ -13,9 +13,9 @@ use quorate_core::{
     scenario::{Pane, Scenario},
 };
 use quorate_figures::{
-    Shared, leaders, merging,
+    Shared, hot_spots, leaders, merging,
     picture::Element,
-    quorums, racks, ring, stale_reads, timeline,
+    queries, quorums, racks, ranges, ring, stale_reads, timeline,
     view::{Entry, Results, View},
 };
 use std::cell::RefCell;
@@ -76,6 +76,17 @@ part!(
         engines: Engines::NONE,
     }
 );
+part!(
+    load_part in load: ViewBundle = ViewBundle {
+        views: &[
+            (&hot_spots::VIEW, Some(|props, _| board::draw(&hot_spots::BOARD, props))),
+            (&ranges::VIEW, Some(|props, _| board::draw(&ranges::BOARD, props))),
+            (&queries::VIEW, Some(|props, _| board::draw(&queries::BOARD, props))),
+        ],
+        controls: &[],
+        engines: Engines::NONE,
+    }
+);
 
 thread_local! {
     static LOADED: RefCell<Vec<&'static ViewBundle>> = RefCell::new(vec![&FIRST]);
@@ -87,6 +98,7 @@ pub(crate) async fn load(pane: Pane) -> Result<&'static ViewBundle, NotLoaded> {
         Pane::Time => timeline_part().await?,
         Pane::Quorum | Pane::Stale => quorums_part().await?,
         Pane::Leaders | Pane::Merging => leaders_part().await?,
+        Pane::Ranges | Pane::Load | Pane::Queries => load_part().await?,
         Pane::Racks => racks_part().await?,
         Pane::Ring => &FIRST,
     };

@@ -3,6 +3,7 @@
 mod atoms;
 pub(super) mod failures;
 pub(super) mod latency;
+pub(super) mod load;
 pub(super) mod merging;
 pub(super) mod nodes;
 pub(super) mod page;

@@ -4,7 +4,7 @@ use super::{
     NONE, Strictness,
     atoms::{Atoms, read_items},
     latency::{existing_node, node_or_client},
-    unit::{any_time, drift, signed_time, time, write_time},
+    unit::{any_time, drift, rate, signed_time, time, write_rate, write_time},
     value::{node_id, number, one_of},
 };
 use crate::{
@@ -162,7 +162,7 @@ pub(in crate::scenario) fn write_retry(experiment: &Experiment) -> String {
 
 pub(in crate::scenario) fn read_load(value: &str) -> Result<Load, Problem> {
     type Read = fn(&mut Atoms<'_>) -> Result<Load, Problem>;
-    const KINDS: [(&str, Read); 6] = [
+    const KINDS: [(&str, Read); 8] = [
         (NONE, |_| Ok(Load::None)),
         ("uniform", |_| Ok(Load::Uniform)),
         ("zipf", |atoms| {
@@ -171,8 +171,12 @@ pub(in crate::scenario) fn read_load(value: &str) -> Result<Load, Problem> {
                 .map(Load::Zipf)
         }),
         ("sequential", |_| Ok(Load::Sequential)),
-        ("celebrity", load_not_modelled),
-        ("tenants", load_not_modelled),
+        ("celebrity", |atoms| atoms.read(("its share of the requests", "90pct"), rate).map(Load::Celebrity)),
+        ("tenants", |atoms| {
+            atoms.read(("their number", "50"), |atom| number(atom, 1..=limit::TENANTS)).map(Load::Tenants)
+        }),
+        ("sale", |_| Ok(Load::Sale)),
+        ("listed", |_| Ok(Load::Listed)),
     ];
     let mut atoms = Atoms::of(value);
     let read = atoms.read(("", ""), |atom| one_of(atom, &KINDS))?;
@@ -209,16 +213,15 @@ pub(in crate::scenario) fn write_arrival(arrival: Arrival) -> String {
     }
 }
 
-fn load_not_modelled(atoms: &mut Atoms<'_>) -> Result<Load, Problem> {
-    let message = "is a load that can’t be simulated yet: try zipf.99";
-    Err(atoms.problem(Code::NotModelled, message).suggest("zipf.99"))
-}
-
 pub(in crate::scenario) fn write_load(load: Load) -> String {
     match load {
         Load::None => NONE.into(),
         Load::Uniform => "uniform".into(),
         Load::Zipf(theta) => format!("zipf.{theta}"),
         Load::Sequential => "sequential".into(),
+        Load::Celebrity(ppm) => format!("celebrity.{}", write_rate(ppm)),
+        Load::Tenants(count) => format!("tenants.{count}"),
+        Load::Sale => "sale".into(),
+        Load::Listed => "listed".into(),
     }
 }

@@ -55,8 +55,8 @@ const VERBS: [(&str, ReadVerb); 25] = [
     }),
     ("upgrade", |atoms| node(atoms).map(Verb::Upgrade)),
     ("rebuild", |atoms| node(atoms).map(Verb::Rebuild)),
-    ("add", not_modelled),
-    ("rm", not_modelled),
+    ("add", |atoms| node(atoms).map(Verb::Add)),
+    ("rm", |atoms| node(atoms).map(Verb::Remove)),
 ];
 
 const TIME: (&str, &str) = ("a time", "80ms");
@@ -138,12 +138,9 @@ pub(in crate::scenario) fn write_verb(verb: &Verb) -> String {
         Verb::Skew(peer, ns) => format!("skew.{peer}.{}", write_signed_time(*ns)),
         Verb::Upgrade(id) => format!("upgrade.{id}"),
         Verb::Rebuild(id) => format!("rebuild.{id}"),
+        Verb::Add(id) => format!("add.{id}"),
+        Verb::Remove(id) => format!("rm.{id}"),
     }
-}
-
-fn not_modelled(atoms: &mut Atoms<'_>) -> Result<Verb, Problem> {
-    let message = "adds or removes a node, which can’t be simulated over time yet: remove it";
-    Err(atoms.problem(Code::NotModelled, message))
 }
 
 fn key(atoms: &mut Atoms<'_>) -> Result<Text, Problem> {

@@ -1,8 +1,8 @@
-//! Each setting has an owner: a cluster, a mode, the generated keys or the whole scenario. The owner defines the key's variant
+//! Each setting has an owner: a cluster, a mode, a case, the generated keys or the whole scenario. The owner defines the key's variant
 //! suffixes, and runs checks that involve several values.
 
 use crate::scenario::{
-    Cluster, Generated, Keys, Mode, Problem, Scenario,
+    Case, Cluster, Generated, Keys, Mode, Problem, Scenario,
     grammar::{Strictness, tokens::within_token_limit, value::absent},
 };
 
@@ -96,6 +96,28 @@ impl Owner for Mode {
             }
         }
         scenario.experiment.modes = modes;
+        Ok(())
+    }
+}
+
+/// `surge` belongs to the first case. `surge2` and `surge3` belong to the others, and add them if necessary.
+impl Owner for Case {
+    const VARIANTS: &'static [&'static str] = &["", "2", "3"];
+
+    fn get<'a>(scenario: &'a Scenario, variant: &str) -> Option<&'a Case> {
+        scenario.experiment.cases.get(variant.parse().map_or(0, |number: usize| number - 1))
+    }
+
+    fn change(
+        scenario: &mut Scenario,
+        variant: &str,
+        _: &str,
+        change: Change<'_, Case>,
+    ) -> Result<(), Problem> {
+        let (number, mut experiment) = (variant.parse().unwrap_or(1), scenario.experiment.clone());
+        experiment.set_case_count(experiment.cases.len().max(number));
+        change(&mut experiment.cases[number - 1], Strictness::Strict)?;
+        scenario.experiment = experiment;
         Ok(())
     }
 }

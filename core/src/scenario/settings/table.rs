@@ -10,10 +10,10 @@ use super::{
 use crate::{
     quorum::Level,
     scenario::{
-        Cluster, Generated, Mode, Scenario, Show, Text,
+        Case, Cluster, Generated, Mode, Scenario, Show, Text,
         grammar::{
-            failures, latency, merging, nodes, page, partitions, quorum, rule, system, time, tokens, unit,
-            value, verb,
+            failures, latency, load, merging, nodes, page, partitions, quorum, rule, system, time, tokens,
+            unit, value, verb,
         },
         merging_options::FIRST_EDITS,
     },
@@ -33,6 +33,10 @@ const LATENCIES: &[&str] = &[
 const RATES: &[&str] = &[
     "100ppm", "500ppm", "1000ppm", "2000ppm", "5000ppm", "1pct", "2pct", "5pct", "10pct", "20pct", "30pct",
     "50pct",
+];
+const REQUESTS: &[&str] = &[
+    "0", "100", "250", "500", "750", "1000", "1250", "1500", "2000", "2400", "3000", "4000", "5000", "7500",
+    "10000", "20000", "50000", "100000",
 ];
 const WRITE_LEVELS: Choices = &[
     ("any", "ANY"),
@@ -1024,7 +1028,7 @@ pub static SETTINGS: &[Setting] = &documented([
     Setting {
         key: "apply",
         label: "Time to apply",
-        help: "How long a follower needs to apply one log entry, on all nodes and on single ones: `all.100us_n2.20ms`. Reads see only what is applied. Only with `model=2`.",
+        help: "How long a follower needs to apply one log entry, on all nodes and on single ones: `all.100us_n2.20ms`. Reads see only what is applied. The timeline uses it only with `model=2`.",
         default: "all.100us",
         group: "Network and disks",
         field: &Shown(
@@ -1055,12 +1059,24 @@ pub static SETTINGS: &[Setting] = &documented([
         field: &Grammar { read: time::read_retry, write: |scenario| time::write_retry(&scenario.experiment) },
     },
     Setting {
+        key: "cases",
+        label: "Hot spots to compare",
+        help: "How many are shown side by side. `load2`, `surge2`, `layout2` and `cures2` belong to the second.",
+        default: "1",
+        group: "Hot spots",
+        field: &Plain {
+            kind: Count(1..=limit::MODES),
+            get: |scenario: &Scenario| scenario.experiment.cases.len() as u32,
+            set: |scenario, count| scenario.experiment.set_case_count(count as usize),
+        },
+    },
+    Setting {
         key: "load",
         label: "Background load",
-        help: "Clients that keep writing in addition to the events. Their keys are `uniform`, `sequential`, or mostly a few popular ones, as in `zipf.99`.",
+        help: "Clients that keep writing in addition to the events. Their keys are `uniform`, `sequential`, mostly a few popular ones (`zipf.99`), one `celebrity.90pct`, those of `tenants.50`, or neighbours in a `sale`. In the view of hot spots, these are the keys of the surge, and `listed` takes them from `counts`.",
         default: "none",
         group: "Clients",
-        field: plain!(Scenario.experiment.load: Custom(time::read_load, time::write_load)),
+        field: plain!(Case.load: Custom(time::read_load, time::write_load)),
     },
     Setting {
         key: "clients",
@@ -1109,7 +1125,8 @@ pub static SETTINGS: &[Setting] = &documented([
         field: plain!(Scenario.experiment.until_ns: Listed(Duration(1..=limit::SIM_NS), &[
             ("20ms", "20 ms"), ("40ms", "40 ms"), ("56ms", "56 ms"), ("80ms", "80 ms"), ("100ms", "100 ms"),
             ("150ms", "150 ms"), ("200ms", "200 ms"), ("300ms", "300 ms"), ("500ms", "500 ms"), ("1s", "1 s"),
-            ("2s", "2 s"), ("10s", "10 s"), ("60s", "1 min"),
+            ("2s", "2 s"), ("10s", "10 s"), ("60s", "1 min"), ("180s", "3 min"), ("900s", "15 min"),
+            ("1800s", "30 min"),
         ])),
     },
     Setting {
@@ -1163,7 +1180,7 @@ pub static SETTINGS: &[Setting] = &documented([
     Setting {
         key: "show",
         label: "Views",
-        help: "`ring`, `racks`, `time`, `quorum`, `stale`, `leaders` and `merging`, in this order and joined by `_`.",
+        help: "`ring`, `racks`, `time`, `quorum`, `stale`, `leaders`, `merging`, `ranges`, `load` and `queries`, in this order and joined by `_`.",
         default: "ring",
         group: "Page",
         field: plain!(Scenario.show: Custom(page::read_show, Show::words)),
@@ -1239,6 +1256,370 @@ pub static SETTINGS: &[Setting] = &documented([
         group: "Forecast",
         field: plain!(Scenario.forecast.writes_per_s: Listed(Or("auto", Count(1..=limit::WRITES_PER_S)), &[
             ("auto", "as in the run"), ("10", "10"), ("100", "100"), ("1000", "1,000"), ("10000", "10,000"),
+        ])),
+    },
+    Setting {
+        key: "surge",
+        label: "Extra requests per second",
+        help: "A surge on top of the normal traffic. `load` says which keys it asks for.",
+        default: "2000",
+        group: "Hot spots",
+        field: plain!(Case.surge: Shown(Count(0..=limit::REQUESTS_PER_S), Control::Slider(REQUESTS))),
+    },
+    Setting {
+        key: "layout",
+        label: "Keys are",
+        help: "Whether a partition has a range of hash values, or a range of keys.",
+        default: "hashed",
+        group: "Hot spots",
+        field: plain!(Case.layout: Listed(Word::new(), &[
+            ("hashed", "hashed"), ("sorted", "sorted"),
+        ])),
+    },
+    Setting {
+        key: "cures",
+        label: "Cures",
+        help: "Each with its time: `70s.split_120s.salt.10`. There are `bigger`, `replicas.2`, `split`, `salt.10`, `compound`, `cache`, `coalesce`, `isolate` and `adaptive`.",
+        default: "none",
+        group: "Hot spots",
+        field: plain!(Case.cures: Custom(load::read_cures, |cures| load::write_cures(&cures))),
+    },
+    Setting {
+        key: "rps",
+        label: "Normal requests per second",
+        help: "They are spread evenly over all keys.",
+        default: "4000",
+        group: "Hot spots",
+        field: plain!(Scenario.load.rate: Shown(Count(0..=limit::REQUESTS_PER_S), Control::Slider(REQUESTS))),
+    },
+    Setting {
+        key: "from",
+        label: "The surge starts at",
+        help: "The time at which the extra requests begin.",
+        default: "30s",
+        group: "Hot spots",
+        field: plain!(Scenario.load.surge_from_ns: Listed(Duration(0..=limit::SIM_NS), &[
+            ("0", "the start"), ("30s", "30 s"), ("60s", "60 s"), ("300s", "5 min"),
+        ])),
+    },
+    Setting {
+        key: "lasts",
+        label: "The surge lasts",
+        help: "How long the extra requests keep coming.",
+        default: "end",
+        group: "Hot spots",
+        field: plain!(Scenario.load.surge_ns: Listed(Or("end", Duration(1..=limit::SIM_NS)), &[
+            ("end", "until the end"), ("10s", "10 s"), ("20s", "20 s"), ("60s", "60 s"), ("300s", "5 min"),
+        ])),
+    },
+    Setting {
+        key: "mix",
+        label: "Writes",
+        help: "The share of requests that are writes.",
+        default: "20pct",
+        group: "Hot spots",
+        field: plain!(Scenario.load.writes_ppm: Shown(Rate, Control::Slider(&[
+            "0", "1pct", "5pct", "10pct", "20pct", "50pct", "80pct", "100pct",
+        ]))),
+    },
+    Setting {
+        key: "counts",
+        label: "Your keys, as key.count_key.count",
+        help: "With `load=listed`, the surge is divided in these proportions: `swift.2000_dan.5`.",
+        default: "none",
+        group: "Hot spots",
+        field: plain!(Scenario.load.counts: Custom(load::read_counts, |counts| load::write_counts(&counts))),
+    },
+    Setting {
+        key: "cap",
+        label: "A node serves per second",
+        help: "The most requests that a node of normal capacity can serve.",
+        default: "1000",
+        group: "Hot spots",
+        field: plain!(Scenario.load.capacity: Shown(Count(1..=limit::REQUESTS_PER_S), Control::Slider(REQUESTS.split_at(1).1))),
+    },
+    Setting {
+        key: "workers",
+        label: "Requests at a time",
+        help: "How many requests a node works on at once. With the same capacity, each of them takes that much longer.",
+        default: "1",
+        group: "Hot spots",
+        field: plain!(Scenario.load.workers: Count(1..=limit::WORKERS)),
+    },
+    Setting {
+        key: "service",
+        label: "Time per request",
+        help: "`random` times are exponentially distributed.",
+        default: "random",
+        group: "Hot spots",
+        field: plain!(Scenario.load.service: Listed(Word::new(), &[
+            ("random", "varies"), ("fixed", "always the same"),
+        ])),
+    },
+    Setting {
+        key: "queue",
+        label: "Queue",
+        help: "The most requests that can wait at a node. It serves them even if their clients have given up. With `auto`, it drops a request that has timed out.",
+        default: "auto",
+        group: "Hot spots",
+        field: plain!(Scenario.load.queue: Listed(Or("auto", Count(1..=limit::REQUESTS_PER_S)), &[
+            ("auto", "drops what timed out"), ("100", "holds 100"), ("500", "holds 500"),
+            ("5000", "holds 5,000"),
+        ])),
+    },
+    Setting {
+        key: "backoff",
+        label: "After failures, clients",
+        help: "`exponential` doubles the pause before each retry. A `breaker` stops all requests to a partition for 5 s when most of them fail.",
+        default: "none",
+        group: "Hot spots",
+        field: plain!(Scenario.load.backoff: Listed(Word::new(), &[
+            ("none", "just retry"), ("exponential", "wait longer each time"),
+            ("breaker", "open a circuit breaker"),
+        ])),
+    },
+    Setting {
+        key: "bulk",
+        label: "One large transaction",
+        help: "Its time and its number of rows, which the followers of the first partition have to apply: `60s.100000`.",
+        default: "none",
+        group: "Hot spots",
+        field: plain!(Scenario.load.bulk: Listed(Custom(load::read_bulk, load::write_bulk), &[
+            ("none", "none"), ("30s.10000", "10,000 rows"), ("30s.100000", "100,000 rows"),
+        ])),
+    },
+    Setting {
+        key: "size",
+        label: "All data",
+        help: "Its size in MB, without replicas. A GB has 1,024 MB.",
+        default: "122880",
+        group: "Moving data",
+        field: plain!(Scenario.load.size_mb: Listed(Count(1..=limit::DATA_MB), &[
+            ("12288", "12 GB"), ("61440", "60 GB"), ("122880", "120 GB"), ("1048576", "1 TB"),
+        ])),
+    },
+    Setting {
+        key: "move",
+        label: "Data moves at",
+        help: "The speed of each copy between two nodes, in MB per second. At 200, they have no time left for anything else.",
+        default: "100",
+        group: "Moving data",
+        field: plain!(Scenario.load.move_mb_per_s: Listed(Count(1..=limit::MB_PER_S), &[
+            ("10", "10 MB/s"), ("25", "25 MB/s"), ("50", "50 MB/s"), ("100", "100 MB/s"), ("150", "150 MB/s"),
+        ])),
+    },
+    Setting {
+        key: "evict",
+        label: "Remove a silent node",
+        help: "A node that takes this long to answer is taken for dead, and its data is copied again.",
+        default: "never",
+        group: "Moving data",
+        field: plain!(Scenario.load.evict_ns: Listed(Or("never", Duration(1..=limit::SIM_NS)), &[
+            ("never", "when a person decides"), ("2s", "after 2 s"), ("10s", "after 10 s"),
+        ])),
+    },
+    Setting {
+        key: "approve",
+        label: "Moves start",
+        help: "The time at which a person allows data to move.",
+        default: "auto",
+        group: "Moving data",
+        field: plain!(Scenario.load.approve_ns: Listed(Or("auto", Duration(0..=limit::SIM_NS)), &[
+            ("auto", "by themselves"), ("120s", "when approved, at 2 min"),
+            ("600s", "when approved, at 10 min"),
+        ])),
+    },
+    Setting {
+        key: "presplit",
+        label: "Start with",
+        help: "The number of ranges of the empty table. `1_8` compares two numbers. `splits` replaces the split points of the last.",
+        default: "1",
+        group: "Ranges",
+        field: plain!(Scenario.ranges.presplit: Listed(Custom(load::read_presplit, |counts| load::write_presplit(&counts)), &[
+            ("1", "one range"), ("8", "8 ranges"), ("1_4", "1 and 4 ranges"), ("1_8", "1 and 8 ranges"),
+        ])),
+    },
+    Setting {
+        key: "split",
+        label: "Split at",
+        help: "The size in MB above which a range splits.",
+        default: "10240",
+        group: "Ranges",
+        field: plain!(Scenario.ranges.split_mb: Listed(Count(1..=limit::DATA_MB), &[
+            ("512", "512 MB"), ("2560", "2.5 GB"), ("5120", "5 GB"), ("10240", "10 GB"), ("20480", "20 GB"),
+        ])),
+    },
+    Setting {
+        key: "split-first",
+        label: "Split a node’s only range at",
+        help: "A lower limit in MB, so that a new table spreads sooner.",
+        default: "none",
+        group: "Ranges",
+        field: plain!(Scenario.ranges.first_split_mb: Listed(Or("none", Count(1..=limit::DATA_MB)), &[
+            ("none", "the same size"), ("256", "256 MB"),
+        ])),
+    },
+    Setting {
+        key: "split-rate",
+        label: "Split a busy range",
+        help: "The requests per second above which a range splits, if they last for 10 s.",
+        default: "never",
+        group: "Ranges",
+        field: plain!(Scenario.ranges.split_rate: Listed(Or("never", Count(1..=limit::REQUESTS_PER_S)), &[
+            ("never", "never"), ("1000", "above 1,000 requests/s"), ("2500", "above 2,500 requests/s"),
+        ])),
+    },
+    Setting {
+        key: "join",
+        label: "Merge under",
+        help: "The size in MB below which a range merges with a neighbour.",
+        default: "2560",
+        group: "Ranges",
+        field: plain!(Scenario.ranges.merge_mb: Listed(Or("never", Count(1..=limit::DATA_MB)), &[
+            ("never", "never"), ("128", "128 MB"), ("2560", "2.5 GB"), ("5120", "5 GB"),
+        ])),
+    },
+    Setting {
+        key: "ingest",
+        label: "Load at up to",
+        help: "The fastest that the client can send data, in MB per second. A node writes 100.",
+        default: "400",
+        group: "Ranges",
+        field: plain!(Scenario.ranges.ingest_mb_per_s: Listed(Count(1..=limit::MB_PER_S), &[
+            ("100", "100 MB/s"), ("200", "200 MB/s"), ("400", "400 MB/s"), ("800", "800 MB/s"),
+        ])),
+    },
+    Setting {
+        key: "freeze",
+        label: "During the surge, ranges",
+        help: "Switches automatic splits and moves off at busy times.",
+        default: "off",
+        group: "Ranges",
+        field: plain!(Scenario.ranges.is_frozen_in_surge: Listed(Switch, &[
+            ("off", "split and move"), ("on", "stay as they are"),
+        ])),
+    },
+    Setting {
+        key: "ops",
+        label: "Changes by hand",
+        help: "Each has a time and a position among the keys: `60s.split.40pct_90s.move.40pct.n2_120s.merge.40pct`. `700s.drop.20pct` deletes everything before the position.",
+        default: "none",
+        group: "Ranges",
+        field: plain!(Scenario.ranges.changes: Custom(load::read_range_changes, |changes| load::write_range_changes(&changes))),
+    },
+    Setting {
+        key: "pins",
+        label: "Customers placed by hand",
+        help: "Each with its rank by size, and its node: `1.n4_7.n3`.",
+        default: "none",
+        group: "Ranges",
+        field: plain!(Scenario.ranges.pins: Listed(Custom(load::read_pins, |pins| load::write_pins(&pins)), &[
+            ("none", "none"), ("1.n1", "the largest apart"),
+            ("1.n1_7.n2", "the largest apart, another in its country"),
+        ])),
+    },
+    Setting {
+        key: "query",
+        label: "Show",
+        help: "`scatter`, `index`, `key` and `routing`, joined by `_`.",
+        default: "scatter_index",
+        group: "Queries",
+        field: plain!(Scenario.queries.panels: Listed(Custom(merging::read_words, merging::write_words), &[
+            ("scatter_index", "slow answers and indexes"), ("scatter", "slow answers"), ("index", "indexes"),
+            ("key", "partition keys"), ("routing", "routing"),
+        ])),
+    },
+    Setting {
+        key: "fanout",
+        label: "Partitions asked",
+        help: "How many partitions each query waits for.",
+        default: "100",
+        group: "Queries",
+        field: plain!(Scenario.queries.fanout: Shown(Count(1..=limit::FANOUT), Control::Slider(&[
+            "1", "2", "5", "10", "20", "50", "100", "150", "200",
+        ]))),
+    },
+    Setting {
+        key: "tail",
+        label: "Slow answers",
+        help: "The share of answers that take 40 to 200 ms instead of about 4.",
+        default: "1pct",
+        group: "Queries",
+        field: plain!(Scenario.queries.slow_ppm: Shown(Rate, Control::Slider(RATES))),
+    },
+    Setting {
+        key: "index",
+        label: "Index",
+        help: "`local`, `global`, `hashed` and `table`, joined by `_`.",
+        default: "local_global",
+        group: "Queries",
+        field: plain!(Scenario.queries.indexes: Listed(Custom(merging::read_words, merging::write_words), &[
+            ("local", "local"), ("global", "global"), ("local_global", "local and global"),
+            ("global_hashed", "sorted and hashed"), ("global_table", "global and a second table"),
+        ])),
+    },
+    Setting {
+        key: "index-lag",
+        label: "An entry reaches the index after",
+        help: "The delay of an index on another partition.",
+        default: "30ms",
+        group: "Queries",
+        field: plain!(Scenario.queries.index_lag_ns: Shown(Duration(0..=limit::SIM_NS), Control::Slider(LATENCIES))),
+    },
+    Setting {
+        key: "find",
+        label: "Find",
+        help: "The colour to search for.",
+        default: "red",
+        group: "Queries",
+        field: plain!(Scenario.queries.find: Listed(Word::new(), &[
+            ("blue", "blue"), ("green", "green"), ("red", "red"),
+        ])),
+    },
+    Setting {
+        key: "row",
+        label: "Write first",
+        help: "The colour of a new row.",
+        default: "red",
+        group: "Queries",
+        field: plain!(Scenario.queries.new_row: Listed(Or("none", Word::new()), &[
+            ("none", "nothing"), ("blue", "7 blue"), ("green", "7 green"), ("red", "7 red"),
+        ])),
+    },
+    Setting {
+        key: "search",
+        label: "Search after",
+        help: "The time from the write’s “ok” to the search.",
+        default: "10ms",
+        group: "Queries",
+        field: plain!(Scenario.queries.search_ns: Shown(Duration(0..=limit::SIM_NS), Control::Slider(LATENCIES))),
+    },
+    Setting {
+        key: "by",
+        label: "Partition orders by",
+        help: "The partition key of a table of orders.",
+        default: "order",
+        group: "Queries",
+        field: plain!(Scenario.queries.order_key: Listed(Word::new(), &[
+            ("order", "order"), ("user", "user"), ("date", "date"),
+        ])),
+    },
+    Setting {
+        key: "routers",
+        label: "Routers",
+        help: "How many keep a copy of the partition map.",
+        default: "20",
+        group: "Queries",
+        field: plain!(Scenario.queries.routers: Shown(Count(2..=limit::FANOUT), Control::Slider(&["2", "5", "20", "100", "1000"]))),
+    },
+    Setting {
+        key: "map-down",
+        label: "The service with the map",
+        help: "Whether it fails just after a partition has moved.",
+        default: "off",
+        group: "Queries",
+        field: plain!(Scenario.queries.is_map_down: Listed(Switch, &[
+            ("off", "is running"), ("on", "is down"),
         ])),
     },
     Setting {

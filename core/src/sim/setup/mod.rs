@@ -14,7 +14,7 @@ use crate::{
     sim::{ActorSpec, ClientRequest, Latency, Machine, Network, Peer, Route, Step, World},
     trace::{Actor, ActorAt, OpKind, TextAt, Texts},
     util::{ClientId, NodeId, PartitionId, Unit, limit},
-    workload::Skew,
+    workload::{SALE_KEYS, Skew},
 };
 use alloc::{
     format,
@@ -213,6 +213,12 @@ impl<'a> WorldBuilder<'a> {
             Load::Uniform => Skew::Uniform,
             Load::Sequential => Skew::Sequential,
             Load::Zipf(theta) => Skew::zipf(theta, count),
+            Load::Celebrity(ppm) => Skew::celebrity(ppm, count),
+            Load::Tenants(tenants) => Skew::zipf(100, tenants.min(count)),
+            Load::Sale => Skew::zipf(0, SALE_KEYS.min(count)),
+            Load::Listed => {
+                return Err("only Hot spots can use your list of keys: choose another load".into());
+            }
         };
         let Keys::Generated(generated) = keys else {
             return Err("keys from a file can’t be used over time: use generated keys".into());

@@ -105,6 +105,7 @@ impl WorldBuilder<'_> {
             Verb::Transfer(partition, to) => self.transfer(*partition, *to),
             Verb::Upgrade(id) => self.restart(*id, Order::Upgrade),
             Verb::Rebuild(id) => self.restart(*id, Order::Rebuild),
+            Verb::Add(_) | Verb::Remove(_) => Vec::new(),
         })
     }
 

@@ -40,6 +40,8 @@ pub fn verb(cluster: &Cluster, verb: &Verb) -> String {
         }
         Verb::Upgrade(id) => format!("{} restarts with the next version", name(*id)),
         Verb::Rebuild(id) => format!("{} is rebuilt from a full copy", name(*id)),
+        Verb::Add(id) => format!("{} joins", name(*id)),
+        Verb::Remove(id) => format!("{} leaves", name(*id)),
         Verb::Transfer(partition, id) => format!("{partition} is handed over to {}", name(*id)),
         _ => of_links(cluster, verb),
     })

@@ -1,0 +1,128 @@
+//! The nodes of a run, and the partitions that each of them has.
+
+use crate::{
+    protocol::leader_follower::Reads,
+    scenario::Scenario,
+    util::{NodeId, limit},
+};
+use alloc::vec::Vec;
+
+/// A node that takes part in a run.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Server {
+    pub id: NodeId,
+    pub origin: Origin,
+    pub(super) status: Status,
+    /// How many times larger than at the start the node is.
+    pub(super) speed: u32,
+    /// The extra time that each request takes, in seconds.
+    pub(super) delay_s: f64,
+}
+
+/// Why a node is in the cluster. Numbers are indices of other servers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Origin {
+    Start,
+    /// The script added it, so it gets its share of all partitions.
+    Joined,
+    /// It took a part of that server's partition.
+    SplitOff(usize),
+    /// It is a read replica for that server's partition.
+    CopyOf(usize),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Status {
+    Up,
+    /// It still serves requests while its partitions move away.
+    Leaving,
+    /// It crashed at this time in ns, and keeps its partitions.
+    Down(u64),
+    /// It was taken for dead, so its partitions get new replicas.
+    Evicted,
+    Gone,
+}
+
+impl Status {
+    pub const fn is_serving(self) -> bool {
+        matches!(self, Status::Up | Status::Leaving)
+    }
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Partition {
+    /// The first position. The partition ends where the next one begins.
+    pub(super) from: f64,
+    /// Indices of servers. The first one that is serving leads.
+    pub(super) replicas: Vec<usize>,
+    pub(super) reads_from_followers: bool,
+}
+
+pub(super) struct Cluster {
+    pub(super) servers: Vec<Server>,
+    /// In the order of their positions.
+    pub(super) partitions: Vec<Partition>,
+}
+
+impl Cluster {
+    /// Deals equal partitions to the nodes in turn. The followers are on the next nodes.
+    pub(super) fn new(scenario: &Scenario) -> Self {
+        let now = scenario.now();
+        let mut cluster = Cluster { servers: Vec::new(), partitions: Vec::new() };
+        for node in now.nodes().iter().take(limit::SIM_NODES as usize) {
+            let at = cluster.add(node.id, Origin::Start);
+            cluster.servers[at].status = if now.is_down(node.id) { Status::Down(0) } else { Status::Up };
+        }
+        let (nodes, parts) = (cluster.servers.len(), now.parts().min(limit::SIM_PARTITIONS) as usize);
+        let partition = |number: usize| Partition {
+            from: number as f64 / parts as f64,
+            replicas: (0..nodes.min(now.replicas() as usize)).map(|copy| (number + copy) % nodes).collect(),
+            reads_from_followers: scenario.modes()[0].leader.reads != Reads::Leader,
+        };
+        cluster.partitions = (0..parts).map(partition).collect();
+        cluster
+    }
+
+    pub(super) fn add(&mut self, id: NodeId, origin: Origin) -> usize {
+        self.servers.push(Server { id, origin, status: Status::Up, speed: 1, delay_s: 0.0 });
+        self.servers.len() - 1
+    }
+
+    /// Adds `count` nodes with the next free ids.
+    pub(super) fn add_new(&mut self, count: usize, origin: Origin) -> Vec<usize> {
+        let last = self.servers.iter().map(|server| server.id.0).max().unwrap_or(0);
+        (1..=count as u32).map(|number| self.add(NodeId(last + number), origin)).collect()
+    }
+
+    pub(super) fn find(&self, id: NodeId) -> Option<usize> {
+        self.servers.iter().position(|server| server.id == id)
+    }
+
+    pub(super) fn partition_at(&self, position: f64) -> usize {
+        self.partitions.partition_point(|partition| partition.from <= position) - 1
+    }
+
+    /// A partition's share of all keys.
+    pub(super) fn width(&self, partition: usize) -> f64 {
+        self.partitions.get(partition + 1).map_or(1.0, |next| next.from) - self.partitions[partition].from
+    }
+
+    /// The replicas that are serving, the leader first.
+    pub(super) fn serving(&self, partition: usize) -> impl Iterator<Item = usize> + Clone {
+        self.partitions[partition].replicas.iter().copied().filter(|at| self.servers[*at].status.is_serving())
+    }
+
+    /// The servers that get a partition's requests, each with its share of them.
+    pub(super) fn routes(&self, partition: usize, write_share: f64) -> impl Iterator<Item = (usize, f64)> {
+        let readers =
+            if self.partitions[partition].reads_from_followers { self.serving(partition).count() } else { 1 };
+        let reads = (1.0 - write_share) / readers as f64;
+        let share = move |(rank, at)| (at, if rank == 0 { reads + write_share } else { reads });
+        self.serving(partition).take(readers).enumerate().map(share)
+    }
+
+    /// The partitions that a server has a replica of.
+    pub(super) fn held_by(&self, server: usize) -> impl Iterator<Item = usize> {
+        (0..self.partitions.len()).filter(move |at| self.partitions[*at].replicas.contains(&server))
+    }
+}

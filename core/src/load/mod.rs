@@ -1,0 +1,41 @@
+//! Nodes of limited capacity under minutes of traffic: hot spots and their cures, retries, replication lag and rebalancing.
+//!
+//! The simulator in [`sim`](crate::sim) follows every message, which is too slow for a million requests. Here requests are a
+//! fluid: each step computes how many arrive at a node, how many it serves, and how many are left waiting. Queueing theory adds the
+//! random part of the wait. All results are therefore averages, and need no seed.
+//!
+//! - `traffic` says which keys are asked for, and `cluster` which nodes have them.
+//! - `cures` change both. `mover` copies partitions when nodes join and leave.
+//! - `queue` has the formulas for one node, and `clients` retries what has failed.
+//! - `step` puts it all together. [`LoadRun`] has the results, and `alerts` judges them.
+//!
+//! Not modelled: the network, the time that a cure takes, and the return of a node that was taken for dead.
+
+mod alerts;
+mod clients;
+mod cluster;
+mod cures;
+mod follower;
+mod mover;
+mod queue;
+mod run;
+mod step;
+mod traffic;
+
+pub use alerts::{Alert, Metric, Severity};
+pub use cluster::{Origin, Server, Status};
+pub use cures::{CureEvent, MAX_SPEED};
+pub use queue::Queue;
+pub use run::{LoadRun, NodeSample, SAMPLES, Sample};
+pub use traffic::{Cause, LETTERS, WEB_SERVERS};
+
+/// The speed in MB per second at which a node does nothing but send or receive moving data. A slower move takes a proportional
+/// share of its capacity.
+pub const STREAM_MB_PER_S: f64 = 200.0;
+
+/// The least share of a node's capacity that moves and replication leave for requests.
+pub(crate) const MIN_FREE: f64 = 0.05;
+
+pub(crate) fn seconds(ns: u64) -> f64 {
+    ns as f64 / 1e9
+}

@@ -1,0 +1,125 @@
+//! The latency of a node with Poisson arrivals and one queue for `c` workers.
+//!
+//! With exponential service times, the formulas of the M/M/c queue are exact (Kleinrock, Queueing Systems I, sections 3.5 and 5.7).
+//! With fixed times, the wait is approximated by its exponential tail (Tijms, A First Course in Stochastic Models, section 9.6).
+
+use crate::scenario::ServiceTime;
+
+/// The formulas describe a queue that has had time to settle. That takes ever longer as the load approaches 100%, so they get at
+/// most this load. Beyond it, the backlog dominates anyway.
+const MAX_LOAD: f64 = 0.99;
+/// An exponential tail is ignored after this many times its mean.
+const NEGLIGIBLE: f64 = 30.0;
+
+/// The distribution of a node's latency. Times are in seconds.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Queue {
+    service: ServiceTime,
+    service_s: f64,
+    /// The time that the node needs for the requests that have piled up.
+    backlog_s: f64,
+    /// Beyond the backlog, a request waits longer than t with the probability `waits` · exp(−`decay` · t).
+    waits: f64,
+    decay: f64,
+}
+
+impl Queue {
+    pub(super) const IDLE: Queue =
+        Queue { service: ServiceTime::Fixed, service_s: 0.0, backlog_s: 0.0, waits: 0.0, decay: 1.0 };
+
+    /// `arrivals` and `capacity` are in requests per second, and `backlog` is a number of requests.
+    pub fn new(arrivals: f64, capacity: f64, workers: u32, service: ServiceTime, backlog: f64) -> Self {
+        let load = (arrivals / capacity).clamp(1e-9, MAX_LOAD);
+        let all_busy = erlang_c(workers, load);
+        let (waits, decay) = match service {
+            ServiceTime::Random => (all_busy, capacity * (1.0 - load)),
+            ServiceTime::Fixed => {
+                // The factor is exact for one worker. With more, waiting is as much rarer as it is with exponential times.
+                let root = fixed_decay(load);
+                let factor = (1.0 - load) / (root + load - 1.0);
+                (factor * all_busy / load, capacity * root)
+            }
+        };
+        Queue {
+            service,
+            service_s: f64::from(workers) / capacity,
+            backlog_s: backlog / capacity,
+            waits,
+            decay,
+        }
+    }
+
+    pub const fn backlog_s(&self) -> f64 {
+        self.backlog_s
+    }
+
+    /// The mean time in the queue.
+    pub fn mean_wait_s(&self) -> f64 {
+        self.backlog_s + self.waits / self.decay
+    }
+
+    /// The mean time in the queue and in service.
+    pub fn mean_s(&self) -> f64 {
+        self.mean_wait_s() + self.service_s
+    }
+
+    /// The share of requests that take longer than `time_s`.
+    pub fn slower_than(&self, time_s: f64) -> f64 {
+        let left_s = time_s - self.backlog_s;
+        if left_s <= 0.0 {
+            return 1.0;
+        }
+        let tail = |exponent: f64| if exponent > NEGLIGIBLE { 0.0 } else { libm::exp(-exponent) };
+        match self.service {
+            ServiceTime::Fixed if left_s < self.service_s => 1.0,
+            ServiceTime::Fixed => self.waits * tail(self.decay * (left_s - self.service_s)),
+            ServiceTime::Random => {
+                let (rate, decay) = (1.0 / self.service_s, self.decay);
+                let service = tail(rate * left_s);
+                let both = if (decay - rate).abs() < rate * 1e-6 {
+                    service * (1.0 + rate * left_s)
+                } else {
+                    (decay * service - rate * tail(decay * left_s)) / (decay - rate)
+                };
+                (1.0 - self.waits) * service + self.waits * both
+            }
+        }
+    }
+}
+
+/// The probability that all workers are busy. Computed from Erlang's B formula, whose recursion can't overflow.
+fn erlang_c(workers: u32, load: f64) -> f64 {
+    let offered = load * f64::from(workers);
+    let blocked = (1..=workers).fold(1.0, |b, k| offered * b / (f64::from(k) + offered * b));
+    blocked / (1.0 - load * (1.0 - blocked))
+}
+
+/// The positive root of load · (exp(x) − 1) = x, by Newton's method on its logarithm.
+fn fixed_decay(load: f64) -> f64 {
+    // The start is above the root, and the function is convex, so every step gets closer.
+    let mut x = -2.0 * libm::log(load);
+    for _ in 0..4 {
+        x -= (x - libm::log1p(x / load)) / (1.0 - 1.0 / (load + x));
+    }
+    x
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn erlang_c_matches_its_tables() {
+        for (workers, load, expected) in [(1, 0.8, 0.8), (2, 0.5, 1.0 / 3.0), (10, 0.8, 0.409_180)] {
+            assert!((erlang_c(workers, load) - expected).abs() < 1e-6, "{workers}");
+        }
+    }
+
+    #[test]
+    fn the_decay_with_fixed_times_solves_its_equation() {
+        for load in [1e-9, 0.01, 0.3, 0.7, 0.99] {
+            let x = fixed_decay(load);
+            assert!((load * libm::expm1(x) / x - 1.0).abs() < 1e-9, "{load}");
+        }
+    }
+}

@@ -1,0 +1,273 @@
+//! Runs a case from start to end, and keeps samples of every node.
+
+use super::{
+    MIN_FREE, STREAM_MB_PER_S,
+    clients::Failures,
+    cluster::{Server, Status},
+    cures::CureEvent,
+    queue::Queue,
+    seconds,
+    step::Simulation,
+    traffic::Cause,
+};
+use crate::{
+    scenario::{Backoff, Case, Scenario},
+    util::{Digest, Encode, OrderBy},
+};
+use alloc::vec::Vec;
+
+/// The number of samples in a run of any length.
+pub const SAMPLES: usize = 180;
+/// Steps per sample if failures feed back into the load. Otherwise one step is exact, because rates stay the same within it.
+const FINE_STEPS: usize = 10;
+
+/// One node at one time. Rates are per second.
+#[derive(Clone, Debug, PartialEq)]
+pub struct NodeSample {
+    pub status: Status,
+    pub capacity: f64,
+    /// The requests that arrive, including retries.
+    pub requests: f64,
+    /// The writes among them.
+    pub writes: f64,
+    /// The log entries that it receives as a follower, and those that it applies.
+    pub replicated: f64,
+    pub applied: f64,
+    pub lag_s: f64,
+    pub moving_mb_per_s: f64,
+    pub queue: Queue,
+    /// Why its busiest partition is busy.
+    pub cause: Cause,
+    /// The first and last position of that partition, from 0 to 1.
+    pub keys: (f64, f64),
+    /// The share of all data that it has a replica of.
+    pub data_share: f64,
+    pub(super) backlog: f64,
+    pub(super) failures: Failures,
+}
+
+impl NodeSample {
+    pub(super) fn idle(status: Status, capacity: f64) -> Self {
+        NodeSample {
+            status,
+            capacity,
+            requests: 0.0,
+            writes: 0.0,
+            replicated: 0.0,
+            applied: 0.0,
+            lag_s: 0.0,
+            moving_mb_per_s: 0.0,
+            queue: Queue::IDLE,
+            cause: Cause::ManyKeys,
+            keys: (0.0, 0.0),
+            data_share: 0.0,
+            backlog: 0.0,
+            failures: Failures::default(),
+        }
+    }
+
+    /// All its work, as a share of its capacity. Above 1, it can't keep up.
+    pub fn load(&self) -> f64 {
+        (self.requests + self.applied) / self.capacity + self.moving_mb_per_s / STREAM_MB_PER_S
+    }
+
+    pub(super) fn free_capacity(&self) -> f64 {
+        (self.capacity * (1.0 - self.moving_mb_per_s / STREAM_MB_PER_S) - self.applied)
+            .max(self.capacity * MIN_FREE)
+    }
+
+    /// The share of its requests that it has time for.
+    pub(super) fn served_share(&self) -> f64 {
+        (self.free_capacity() / self.requests).min(1.0)
+    }
+
+    /// The mean number of requests in its queue. The backlog counts as it is, and Little's law gives the rest.
+    pub fn waiting(&self) -> f64 {
+        if self.backlog > 0.0 { self.backlog } else { self.requests * self.queue.mean_wait_s() }
+    }
+
+    /// The requests that are waiting or being served. Each keeps a connection open.
+    pub fn connections(&self) -> f64 {
+        self.waiting()
+            + self.requests * self.served_share() * (self.queue.mean_s() - self.queue.mean_wait_s())
+    }
+
+    /// The share of its requests that fail.
+    pub fn failing(&self) -> f64 {
+        self.failures.all()
+    }
+
+    /// The requests per second that take longer than `time_s`. One that fails never gets its answer, so it counts too.
+    fn slower_than(&self, time_s: f64) -> f64 {
+        let refused = self.failures.refused;
+        self.requests * (refused + (1.0 - refused) * self.queue.slower_than(time_s)).max(self.failing())
+    }
+}
+
+/// The whole cluster at one time. Rates are per second.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Sample {
+    /// In the order of [`LoadRun::servers`]. Nodes that join later are missing.
+    pub nodes: Vec<NodeSample>,
+    /// The requests that users make, without retries.
+    pub wanted: f64,
+    /// The requests that fail for good, after any retries.
+    pub failed: f64,
+    /// The requests that reach the database for the busiest key.
+    pub busiest_key_rate: f64,
+    /// The share of requests that need several partitions.
+    pub multi_partition_share: f64,
+    /// The requests that reach no node, because all replicas are down or a circuit breaker is open.
+    pub(super) unsent: f64,
+}
+
+impl Sample {
+    /// The index of the node with the highest load.
+    pub fn busiest(&self) -> usize {
+        (0..self.nodes.len())
+            .rev()
+            .max_by(|a, b| self.nodes[*a].load().total_cmp(&self.nodes[*b].load()))
+            .unwrap_or(0)
+    }
+
+    pub fn peak_load(&self) -> f64 {
+        self.nodes.iter().map(NodeSample::load).fold(0.0, f64::max)
+    }
+
+    pub fn mean_load(&self) -> f64 {
+        let serving = || self.nodes.iter().filter(|node| node.status.is_serving());
+        serving().map(NodeSample::load).sum::<f64>() / serving().count().max(1) as f64
+    }
+
+    /// How much more data than the average the fullest node has: 0.2 is 20% more.
+    pub fn size_imbalance(&self) -> f64 {
+        let shares = || self.nodes.iter().filter(|node| node.status.is_serving()).map(|node| node.data_share);
+        let mean = shares().sum::<f64>() / shares().count().max(1) as f64;
+        if mean > 0.0 { (shares().fold(0.0, f64::max) / mean - 1.0).max(0.0) } else { 0.0 }
+    }
+
+    pub fn lag_s(&self) -> f64 {
+        self.nodes.iter().map(|node| node.lag_s).fold(0.0, f64::max)
+    }
+
+    pub fn waiting(&self) -> f64 {
+        self.nodes.iter().map(NodeSample::waiting).sum()
+    }
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct LoadRun {
+    pub until_ns: u64,
+    pub timeout_s: f64,
+    pub servers: Vec<Server>,
+    /// Each describes the end of its part of the run.
+    pub samples: Vec<Sample>,
+    pub cures: Vec<CureEvent>,
+    /// The number of requests that failed for good.
+    pub failed: f64,
+    pub moved_mb: f64,
+}
+
+impl LoadRun {
+    pub fn new(scenario: &Scenario, case: &Case) -> Self {
+        let (experiment, options) = (scenario.experiment(), scenario.load());
+        let has_feedback =
+            experiment.retries() > 0 || options.backoff == Backoff::Breaker || options.evict_ns.is_some();
+        let per_sample = if has_feedback { FINE_STEPS } else { 1 };
+        let (until_ns, steps) = (experiment.until_ns(), SAMPLES * per_sample);
+        let step_s = seconds(until_ns) / steps as f64;
+        let mut simulation = Simulation::new(scenario, case, step_s);
+        let (mut samples, mut cures, mut failed, mut moved_mb) = (Vec::new(), Vec::new(), 0.0, 0.0);
+        let mut lines = experiment.script().iter().peekable();
+        let mut planned = case.cures.iter().peekable();
+        let (mut bulk, mut was_surge) = (options.bulk, None);
+        for step in 0..steps {
+            let at_ns = until_ns * step as u64 / steps as u64;
+            let is_surge = Some(options.is_surge(at_ns));
+            if core::mem::replace(&mut was_surge, is_surge) != is_surge
+                || (simulation.traffic.is_coalesced && step % per_sample == 0)
+            {
+                simulation.update_demand(at_ns);
+            }
+            while let Some(line) = lines.next_if(|line| line.at_ns <= at_ns) {
+                simulation.obey(at_ns, &line.verb);
+            }
+            while let Some((cure_ns, cure)) = planned.next_if(|(cure_ns, _)| *cure_ns <= at_ns) {
+                cures.extend(simulation.apply(*cure_ns, *cure));
+                simulation.update_demand(at_ns);
+            }
+            if let Some((_, rows)) = bulk.take_if(|(bulk_ns, _)| *bulk_ns <= at_ns) {
+                simulation.commit_bulk(at_ns, rows);
+            }
+            simulation.step(at_ns, steps - step);
+            failed += simulation.now.failed * step_s;
+            moved_mb +=
+                simulation.now.nodes.iter().map(|node| node.moving_mb_per_s).sum::<f64>() * step_s / 2.0;
+            if (step + 1) % per_sample == 0 {
+                samples.push(simulation.sample());
+            }
+        }
+        let timeout_s = seconds(experiment.timeout_ns());
+        LoadRun { until_ns, timeout_s, servers: simulation.cluster.servers, samples, cures, failed, moved_mb }
+    }
+
+    /// The index of the last sample that ends by `at_ns`, or of the first sample.
+    pub fn index_at(&self, at_ns: u64) -> usize {
+        ((at_ns.min(self.until_ns) * SAMPLES as u64 / self.until_ns) as usize).saturating_sub(1)
+    }
+
+    pub fn at(&self, at_ns: u64) -> &Sample {
+        &self.samples[self.index_at(at_ns)]
+    }
+
+    /// The time at which a sample's part of the run begins.
+    pub const fn start_ns(&self, index: usize) -> u64 {
+        self.until_ns * index as u64 / SAMPLES as u64
+    }
+
+    /// A quantile of the latency of all requests, in seconds. It is the timeout if too many fail.
+    pub fn latency_s(&self, sample: &Sample, quantile: f64) -> f64 {
+        self.quantile_s(&sample.nodes, sample.unsent, quantile)
+    }
+
+    pub fn node_latency_s(&self, node: &NodeSample, quantile: f64) -> f64 {
+        self.quantile_s(core::slice::from_ref(node), 0.0, quantile)
+    }
+
+    fn quantile_s(&self, nodes: &[NodeSample], unsent: f64, quantile: f64) -> f64 {
+        let allowed = (1.0 - quantile) * (unsent + nodes.iter().map(|node| node.requests).sum::<f64>());
+        let is_enough =
+            |time_s: f64| unsent + nodes.iter().map(|node| node.slower_than(time_s)).sum::<f64>() <= allowed;
+        let (mut low, mut high) = (1e-7, self.timeout_s);
+        if allowed == 0.0 || !is_enough(high) {
+            return if allowed == 0.0 { 0.0 } else { high };
+        }
+        // Halving the logarithm 14 times is exact to 0.2%.
+        for _ in 0..14 {
+            let middle = libm::sqrt(low * high);
+            if is_enough(middle) { high = middle } else { low = middle }
+        }
+        high
+    }
+
+    /// A quantile of a node's replication lag over the run, in seconds.
+    pub fn lag_s(&self, server: usize, quantile: f64) -> f64 {
+        let mut lags: Vec<f64> =
+            self.samples.iter().filter_map(|sample| Some(sample.nodes.get(server)?.lag_s)).collect();
+        lags.order_by(f64::total_cmp);
+        lags.get((libm::ceil(quantile * lags.len() as f64) as usize).saturating_sub(1))
+            .copied()
+            .unwrap_or(0.0)
+    }
+}
+
+impl Encode for LoadRun {
+    fn encode(&self, digest: &mut Digest) {
+        for sample in &self.samples {
+            let nodes = sample.nodes.iter().flat_map(|node| [node.load(), node.waiting(), node.lag_s]);
+            nodes
+                .chain([sample.failed, self.latency_s(sample, 0.99)])
+                .for_each(|number| number.to_bits().encode(digest));
+        }
+    }
+}

@@ -1,0 +1,336 @@
+//! Advances a cluster under load by one step of time.
+
+use super::{
+    MIN_FREE, STREAM_MB_PER_S,
+    clients::{Clients, Failures},
+    cluster::{Cluster, Origin, Status},
+    follower::Backlog,
+    mover::Mover,
+    queue::Queue,
+    run::{NodeSample, Sample},
+    seconds,
+    traffic::{Cause, Traffic},
+};
+use crate::{
+    scenario::{Case, Scenario, Verb},
+    util::{Unit, limit},
+};
+use alloc::vec::Vec;
+
+/// The round trip between a client and a node. It only matters for how long reads can share a request.
+const ROUND_TRIP_S: f64 = 0.001;
+/// The reads and writes per second at which a partition of DynamoDB stops, as multiples of its normal capacity.
+const ADAPTIVE_LIMITS: (f64, f64) = (3.0, 1.0);
+
+/// The new requests per second for one partition.
+#[derive(Clone, Debug)]
+pub(super) struct Demand {
+    reads: f64,
+    writes: f64,
+    pub(super) cause: Cause,
+    pub(super) busiest_stream: Option<usize>,
+    /// The requests per second of that stream.
+    busiest_rate: f64,
+}
+
+impl Demand {
+    fn all(&self) -> f64 {
+        self.reads + self.writes
+    }
+
+    fn write_share(&self) -> f64 {
+        if self.writes > 0.0 { self.writes / self.all() } else { 0.0 }
+    }
+}
+
+/// What a server carries from one step to the next.
+#[derive(Clone, Debug, Default)]
+struct Pending {
+    requests: f64,
+    log: Backlog,
+}
+
+pub(super) struct Simulation<'a> {
+    scenario: &'a Scenario,
+    case: &'a Case,
+    step_s: f64,
+    pub(super) cluster: Cluster,
+    pub(super) traffic: Traffic,
+    pub(super) is_adaptive: bool,
+    /// One entry for each partition.
+    pub(super) demand: Vec<Demand>,
+    pub(super) clients: Vec<Clients>,
+    mover: Mover,
+    pending: Vec<Pending>,
+    /// The result of the last step.
+    pub(super) now: Sample,
+}
+
+impl<'a> Simulation<'a> {
+    pub(super) fn new(scenario: &'a Scenario, case: &'a Case, step_s: f64) -> Self {
+        let cluster = Cluster::new(scenario);
+        Simulation {
+            scenario,
+            case,
+            step_s,
+            traffic: Traffic::new(case, scenario.load(), scenario.now().hash()),
+            is_adaptive: false,
+            demand: Vec::new(),
+            clients: alloc::vec![Clients::new(scenario, step_s); cluster.partitions.len()],
+            mover: Mover::default(),
+            pending: Vec::new(),
+            now: Sample::default(),
+            cluster,
+        }
+    }
+
+    pub(super) fn new_clients(&self) -> Clients {
+        Clients::new(self.scenario, self.step_s)
+    }
+
+    /// Carries out a line of the script. Verbs about messages and single requests have no effect.
+    pub(super) fn obey(&mut self, at_ns: u64, verb: &Verb) {
+        let now = self.scenario.now();
+        if let Verb::Add(id) = *verb
+            && self.cluster.find(id).is_none()
+            && self.cluster.servers.len() < 2 * limit::SIM_NODES as usize
+        {
+            self.cluster.add(id, Origin::Joined);
+        }
+        for server in &mut self.cluster.servers {
+            let id = server.id;
+            let is_in = |unit: Unit| {
+                unit == Unit::Node(id) || now.nodes().iter().any(|node| node.id == id && node.is_in(unit))
+            };
+            match (verb, server.status) {
+                (Verb::Remove(of), Status::Up) if *of == id => server.status = Status::Leaving,
+                (Verb::Remove(of), Status::Down(_)) if *of == id => server.status = Status::Evicted,
+                (Verb::Kill(unit) | Verb::Crash(unit), Status::Up | Status::Leaving) if is_in(*unit) => {
+                    server.status = Status::Down(at_ns);
+                }
+                (Verb::Up(unit), Status::Down(_) | Status::Evicted) if is_in(*unit) => {
+                    server.status = Status::Up
+                }
+                (Verb::Slow(of, ns), _) if *of == id => server.delay_s = seconds(*ns),
+                _ => {}
+            }
+        }
+        self.mover.has_news = true;
+    }
+
+    /// Gives the followers of the first partition one large transaction to apply.
+    pub(super) fn commit_bulk(&mut self, at_ns: u64, rows: u32) {
+        self.pending.resize(self.cluster.servers.len(), Pending::default());
+        for follower in self.cluster.serving(0).skip(1) {
+            self.pending[follower].log.receive(seconds(at_ns), seconds(at_ns), rows.into());
+        }
+    }
+
+    /// Recomputes the requests for each partition. This visits every popular key, so call it only after a change.
+    pub(super) fn update_demand(&mut self, at_ns: u64) {
+        let options = self.scenario.load();
+        let surge = if options.is_surge(at_ns) { f64::from(self.case.surge) } else { 0.0 };
+        let (normal, writes) = (f64::from(options.rate), f64::from(options.writes_ppm) / 1e6);
+        let even = |partition| {
+            let rate = (normal + surge * self.traffic.even) * self.cluster.width(partition);
+            let (reads, writes) = (rate * (1.0 - writes), rate * writes);
+            Demand { reads, writes, cause: Cause::ManyKeys, busiest_stream: None, busiest_rate: 0.0 }
+        };
+        self.demand = (0..self.cluster.partitions.len()).map(even).collect();
+        for (at, stream) in self.traffic.streams.iter().enumerate() {
+            let partition = self.cluster.partition_at(stream.position);
+            let leader = self.cluster.serving(partition).next().and_then(|at| self.now.nodes.get(at));
+            let latency_s = ROUND_TRIP_S + leader.map_or(0.0, |node| node.queue.mean_s());
+            let reads =
+                self.traffic.reads_that_arrive(stream, surge * (1.0 - writes) * stream.reads, latency_s);
+            let (demand, writes) = (&mut self.demand[partition], surge * writes * stream.writes);
+            demand.reads += reads;
+            demand.writes += writes;
+            if reads + writes > demand.busiest_rate {
+                (demand.busiest_stream, demand.busiest_rate) = (Some(at), reads + writes);
+            }
+        }
+        for demand in &mut self.demand {
+            if let Some(at) = demand.busiest_stream.filter(|_| demand.busiest_rate >= demand.all() / 3.0) {
+                demand.cause = self.traffic.streams[at].cause.clone();
+            }
+        }
+        let busiest = self.demand.iter().map(|demand| demand.busiest_rate);
+        self.now.busiest_key_rate = busiest.fold(0.0, f64::max);
+        self.now.wanted = normal + surge;
+        self.now.multi_partition_share =
+            surge * (1.0 - writes) * self.traffic.salted / (normal + surge).max(1.0);
+    }
+
+    /// The server with the most new requests for its capacity.
+    pub(super) fn busiest_server(&self) -> Option<usize> {
+        let mut loads = alloc::vec![0.0; self.cluster.servers.len()];
+        for (partition, demand) in self.demand.iter().enumerate() {
+            for (at, share) in self.cluster.routes(partition, demand.write_share()) {
+                loads[at] += demand.all() * share / self.capacity(at);
+            }
+        }
+        (0..loads.len()).rev().max_by(|a, b| loads[*a].total_cmp(&loads[*b]))
+    }
+
+    pub(super) fn busiest_partition(&self, server: usize) -> Option<usize> {
+        self.cluster.held_by(server).max_by(|a, b| self.demand[*a].all().total_cmp(&self.demand[*b].all()))
+    }
+
+    /// The requests per second that a server can serve if it does nothing else.
+    fn capacity(&self, at: usize) -> f64 {
+        let (options, server) = (self.scenario.load(), &self.cluster.servers[at]);
+        let weight = f64::from(self.scenario.now().weight(server.id).max(1)) / 100.0;
+        let normal = f64::from(options.capacity) * weight * f64::from(server.speed);
+        normal / (1.0 + normal * server.delay_s / f64::from(options.workers))
+    }
+
+    /// Simulates the step that begins at `at_ns`.
+    pub(super) fn step(&mut self, at_ns: u64, steps_left: usize) {
+        self.pending.resize(self.cluster.servers.len(), Pending::default());
+        self.evict(at_ns);
+        let mut nodes: Vec<NodeSample> = (0..self.pending.len())
+            .map(|at| NodeSample::idle(self.cluster.servers[at].status, self.capacity(at)))
+            .collect();
+        self.move_data(at_ns, &mut nodes);
+        let sent: Vec<f64> = self
+            .clients
+            .iter_mut()
+            .zip(&self.demand)
+            .map(|(clients, demand)| clients.send(demand.all()))
+            .collect();
+        self.route(&sent, &mut nodes);
+        if self.is_adaptive {
+            adapt(&mut nodes);
+        }
+        for (at, node) in nodes.iter_mut().enumerate() {
+            self.replicate(at_ns, at, node);
+            self.serve(at, node);
+        }
+        (self.now.failed, self.now.unsent) = (0.0, 0.0);
+        for (partition, demand) in self.demand.iter().enumerate() {
+            let mut failures = Failures::default();
+            for (at, share) in self.cluster.routes(partition, demand.write_share()) {
+                failures.refused += share * nodes[at].failures.refused;
+                failures.timed_out += share * nodes[at].failures.timed_out;
+            }
+            let is_offline = self.cluster.serving(partition).next().is_none();
+            if is_offline {
+                failures.refused = 1.0;
+            }
+            if is_offline || sent[partition] == 0.0 {
+                self.now.unsent += demand.all();
+            }
+            self.now.failed += self.clients[partition].receive(failures, steps_left);
+        }
+        self.now.nodes = nodes;
+    }
+
+    /// Takes nodes for dead if they are down, or if a heartbeat would wait too long in their queue.
+    fn evict(&mut self, at_ns: u64) {
+        let Some(evict_ns) = self.scenario.load().evict_ns else { return };
+        for (server, last) in self.cluster.servers.iter_mut().zip(&self.now.nodes) {
+            let is_silent = match server.status {
+                Status::Down(since_ns) => at_ns >= since_ns + evict_ns,
+                Status::Up | Status::Leaving => last.queue.backlog_s() >= seconds(evict_ns),
+                Status::Evicted | Status::Gone => false,
+            };
+            if is_silent {
+                (server.status, self.mover.has_news) = (Status::Evicted, true);
+            }
+        }
+    }
+
+    fn move_data(&mut self, at_ns: u64, nodes: &mut [NodeSample]) {
+        let options = self.scenario.load();
+        if options.approve_ns.is_none_or(|approve_ns| at_ns >= approve_ns) {
+            let budget_mb =
+                f64::from(options.move_mb_per_s).min(STREAM_MB_PER_S * (1.0 - MIN_FREE)) * self.step_s;
+            let copied = self.mover.advance(&mut self.cluster, options.size_mb.into(), budget_mb);
+            nodes.iter_mut().zip(copied).for_each(|(node, mb)| node.moving_mb_per_s = mb / self.step_s);
+        }
+    }
+
+    /// Adds each partition's requests to its replicas, and its writes to the logs of its followers.
+    fn route(&self, sent: &[f64], nodes: &mut [NodeSample]) {
+        for (partition, (demand, sent)) in self.demand.iter().zip(sent).enumerate() {
+            for (at, share) in self.cluster.routes(partition, demand.write_share()) {
+                nodes[at].requests += sent * share;
+            }
+            let Some(leader) = self.cluster.serving(partition).next() else { continue };
+            let writes = sent * demand.write_share();
+            nodes[leader].writes += writes;
+            // Followers only get the writes that the leader has time for, judging by the last step.
+            let done = self.now.nodes.get(leader).map_or(1.0, NodeSample::served_share);
+            self.cluster
+                .serving(partition)
+                .skip(1)
+                .for_each(|follower| nodes[follower].replicated += writes * done);
+        }
+    }
+
+    /// Lets a follower apply its log. An entry costs as much as a request, and comes first.
+    fn replicate(&mut self, at_ns: u64, at: usize, node: &mut NodeSample) {
+        let (experiment, from_s) = (self.scenario.experiment(), seconds(at_ns));
+        let apply_ns =
+            experiment.applies.get(self.cluster.servers[at].id).copied().unwrap_or(experiment.apply_ns);
+        let free = node.capacity * (1.0 - MIN_FREE - node.moving_mb_per_s / STREAM_MB_PER_S).max(0.0);
+        let log = &mut self.pending[at].log;
+        log.receive(from_s, from_s + self.step_s, node.replicated * self.step_s);
+        if node.status.is_serving() {
+            node.applied = log.apply(free.min(1e9 / apply_ns.max(1) as f64) * self.step_s) / self.step_s;
+            node.lag_s = log.lag_s(from_s + self.step_s);
+        }
+    }
+
+    fn serve(&mut self, at: usize, node: &mut NodeSample) {
+        let (options, timeout_s) = (self.scenario.load(), seconds(self.scenario.experiment().timeout_ns()));
+        let free = node.free_capacity();
+        let limit = options.queue.map_or(free * timeout_s, f64::from);
+        let before = if node.status.is_serving() { self.pending[at].requests.min(limit) } else { 0.0 };
+        let waiting = (before + (node.requests - free) * self.step_s).max(0.0);
+        let overflow = if waiting > limit { (waiting - limit) / (node.requests * self.step_s) } else { 0.0 };
+        node.backlog = waiting.min(limit);
+        node.queue = Queue::new(node.requests, free, options.workers, options.service, node.backlog);
+        node.failures = match options.queue {
+            None if node.backlog > 0.0 => Failures { refused: 0.0, timed_out: overflow },
+            _ => Failures {
+                refused: overflow,
+                timed_out: (1.0 - overflow) * node.queue.slower_than(timeout_s),
+            },
+        };
+        self.pending[at].requests = node.backlog;
+    }
+
+    /// The result of the last step, with the details that only a sample needs.
+    pub(super) fn sample(&self) -> Sample {
+        let mut sample = self.now.clone();
+        let mut busiest = alloc::vec![0.0; sample.nodes.len()];
+        for (at, (partition, demand)) in self.cluster.partitions.iter().zip(&self.demand).enumerate() {
+            let width = self.cluster.width(at);
+            for server in partition.replicas.iter().copied() {
+                let node = &mut sample.nodes[server];
+                node.data_share += width;
+                if demand.all() >= busiest[server] {
+                    (busiest[server], node.cause, node.keys) =
+                        (demand.all(), demand.cause.clone(), (partition.from, partition.from + width));
+                }
+            }
+        }
+        sample
+    }
+}
+
+/// Lends the capacity that other nodes leave unused to those that are overloaded.
+fn adapt(nodes: &mut [NodeSample]) {
+    let unused = |node: &NodeSample| {
+        if node.status.is_serving() { (node.capacity - node.requests).max(0.0) } else { 0.0 }
+    };
+    let overloaded = nodes.iter().filter(|node| node.requests > node.capacity).count();
+    let loan = nodes.iter().map(unused).sum::<f64>() / overloaded.max(1) as f64;
+    for node in nodes.iter_mut().filter(|node| node.requests > node.capacity) {
+        let writes = node.writes / node.requests;
+        let most = node.capacity / ((1.0 - writes) / ADAPTIVE_LIMITS.0 + writes / ADAPTIVE_LIMITS.1);
+        node.capacity = most.min(node.capacity + loan);
+    }
+}

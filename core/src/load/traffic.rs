@@ -1,0 +1,166 @@
+//! Which keys clients ask for. A key's position is a fraction of all hash values, or of all keys in their order.
+
+use crate::{
+    hash::HashFn,
+    scenario::{Case, KeyLayout, Load, LoadOptions},
+    workload::SALE_KEYS,
+};
+use alloc::{format, rc::Rc, string::String, vec::Vec};
+
+/// Sorted keys are spread evenly over their first letter. W and X share one place, and so do Y and Z.
+pub const LETTERS: u32 = 24;
+/// The number of web servers, each with its own cache.
+pub const WEB_SERVERS: f64 = 10.0;
+/// The number of keys that Zipf's law ranks.
+const ZIPF_KEYS: u32 = 1_000;
+/// The distance between two neighbouring keys.
+pub(super) const NEXT_KEY: f64 = 1e-12;
+
+/// The reason why a partition gets most of its requests.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Cause {
+    /// No single key stands out.
+    ManyKeys,
+    /// One row.
+    Key(Rc<str>),
+    /// One partition key with many rows.
+    Tenant(Rc<str>),
+    /// Keys that keep growing, such as timestamps.
+    Newest,
+}
+
+/// A part of the surge that goes to one position.
+#[derive(Clone, Debug)]
+pub(super) struct Stream {
+    pub(super) cause: Cause,
+    pub(super) position: f64,
+    /// The shares of the surge's reads and of its writes.
+    pub(super) reads: f64,
+    pub(super) writes: f64,
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct Traffic {
+    layout: KeyLayout,
+    hash: HashFn,
+    pub(super) streams: Vec<Stream>,
+    /// The share of the surge that is spread evenly over all keys.
+    pub(super) even: f64,
+    /// The share of the surge's reads that ask several keys, because theirs is salted.
+    pub(super) salted: f64,
+    pub(super) is_cached: bool,
+    pub(super) is_coalesced: bool,
+}
+
+impl Traffic {
+    pub(super) fn new(case: &Case, options: &LoadOptions, hash: HashFn) -> Self {
+        let (layout, streams) = (case.layout, Vec::new());
+        let mut traffic =
+            Traffic { layout, hash, streams, even: 0.0, salted: 0.0, is_cached: false, is_coalesced: false };
+        let zipf = |theta: f64, rank: u32| 1.0 / libm::pow(f64::from(rank), theta);
+        match case.load {
+            Load::Celebrity(ppm) => {
+                traffic.even = 1.0 - f64::from(ppm) / 1e6;
+                traffic.add(Cause::Key, "swift", f64::from(ppm) / 1e6);
+            }
+            Load::Zipf(theta) => (1..=ZIPF_KEYS).for_each(|rank| {
+                traffic.add(Cause::Key, &format!("post:{rank}"), zipf(f64::from(theta) / 100.0, rank))
+            }),
+            Load::Tenants(count) => {
+                (1..=count).for_each(|rank| {
+                    traffic.add(Cause::Tenant, &format!("customer:{rank}"), zipf(1.0, rank))
+                });
+            }
+            Load::Sale => (0..SALE_KEYS).for_each(|number| traffic.add(Cause::Key, &product(number), 1.0)),
+            Load::Listed if !options.counts.is_empty() => {
+                options
+                    .counts
+                    .iter()
+                    .for_each(|(key, count)| traffic.add(Cause::Key, key.as_str(), f64::from(*count)));
+            }
+            Load::Sequential if layout == KeyLayout::Sorted => {
+                traffic.streams.push(Stream {
+                    cause: Cause::Newest,
+                    position: 1.0 - 1e-6,
+                    reads: 1.0,
+                    writes: 1.0,
+                });
+            }
+            Load::None | Load::Uniform | Load::Sequential | Load::Listed => traffic.even = 1.0,
+        }
+        let all = traffic.even + traffic.streams.iter().map(|stream| stream.reads).sum::<f64>();
+        for stream in &mut traffic.streams {
+            (stream.reads, stream.writes) = (stream.reads / all, stream.writes / all);
+        }
+        traffic
+    }
+
+    fn add(&mut self, cause: fn(Rc<str>) -> Cause, key: &str, weight: f64) {
+        let position = self.position(key);
+        self.streams.push(Stream { cause: cause(key.into()), position, reads: weight, writes: weight });
+    }
+
+    fn position(&self, key: &str) -> f64 {
+        if self.layout == KeyLayout::Hashed {
+            return (self.hash.point(key.as_bytes()).head() >> 11) as f64 / (1_u64 << 53) as f64;
+        }
+        let letter = |at: usize| {
+            key.as_bytes().get(at).map_or(0, |byte| byte.to_ascii_lowercase().clamp(b'a', b'z') - b'a')
+        };
+        let letters = f64::from(letter(0)) + (f64::from(letter(1)) + 0.5) / 26.0;
+        let place = if letters < 22.0 { letters } else { 22.0 + (letters - 22.0) / 2.0 };
+        // Keys that begin alike are in the order in which they were added.
+        place / f64::from(LETTERS) + self.streams.len() as f64 * 2.0 * NEXT_KEY
+    }
+
+    /// Replaces a key by `key#0`, `key#1` and so on, and returns their positions.
+    pub(super) fn salt(&mut self, at: usize, count: u32) -> Vec<f64> {
+        let old = self.streams[at].clone();
+        let (cause, key): (fn(Rc<str>) -> Cause, _) = match &old.cause {
+            Cause::Key(key) => (Cause::Key, key),
+            Cause::Tenant(key) => (Cause::Tenant, key),
+            Cause::ManyKeys | Cause::Newest => return Vec::new(),
+        };
+        let first = self.streams.len();
+        for salt in 0..count {
+            let key = format!("{key}#{salt}");
+            let (position, writes) = (self.position(&key), old.writes / f64::from(count));
+            self.streams.push(Stream { cause: cause(key.into()), position, reads: old.reads, writes });
+        }
+        let positions = self.streams[first..].iter().map(|stream| stream.position).collect();
+        self.streams.remove(at);
+        self.salted = (self.salted + if count > 1 { old.reads } else { 0.0 }).min(1.0);
+        positions
+    }
+
+    /// Spreads everything that consists of many rows over all keys.
+    pub(super) fn use_compound_keys(&mut self) {
+        let is_one_row = |stream: &Stream| matches!(stream.cause, Cause::Key(_));
+        self.even +=
+            self.streams.iter().filter(|stream| !is_one_row(stream)).map(|stream| stream.writes).sum::<f64>();
+        self.streams.retain(is_one_row);
+    }
+
+    /// How many of a stream's reads per second reach its node, which answers in `latency_s`.
+    ///
+    /// A cache and a shared request both let one read through, and absorb all others for a while. Of Poisson arrivals at rate λ,
+    /// λ / (1 + λ · while) get through.
+    pub(super) fn reads_that_arrive(&self, stream: &Stream, mut rate: f64, latency_s: f64) -> f64 {
+        if !matches!(stream.cause, Cause::Key(_)) {
+            return rate;
+        }
+        if self.is_cached {
+            rate /= 1.0 + rate / WEB_SERVERS;
+        }
+        if self.is_coalesced {
+            rate /= 1.0 + rate * latency_s;
+        }
+        rate
+    }
+}
+
+/// The name of a product in a sale. All begin with S or T.
+fn product(number: u32) -> String {
+    let letters = number * 52 / SALE_KEYS;
+    format!("{}{}-{number}", char::from(b's' + (letters / 26) as u8), char::from(b'a' + (letters % 26) as u8))
+}

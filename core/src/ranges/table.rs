@@ -1,0 +1,67 @@
+//! The ranges of a table, and the data in them.
+
+use super::KeySpace;
+use crate::util::{NodeId, bisect};
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) struct Range {
+    /// The first and last share.
+    pub(super) keys: (f64, f64),
+    pub(super) node: NodeId,
+    /// The time at which it got these keys and this node.
+    pub(super) since_ns: u64,
+    /// The time since which it has had too many requests.
+    pub(super) busy_since_ns: Option<u64>,
+}
+
+/// How much of the table is stored at one time.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub(super) struct Contents {
+    /// The share of the table that has been loaded.
+    pub(super) loaded: f64,
+    /// Everything before this share was deleted when `loaded_at_drop` had been loaded.
+    pub(super) dropped: f64,
+    pub(super) loaded_at_drop: f64,
+}
+
+impl Contents {
+    /// The share of the finished table that is stored in `keys`.
+    pub(super) fn stored(&self, space: &KeySpace, keys: (f64, f64)) -> f64 {
+        if space.is_time() {
+            return overlap(keys, (self.dropped.min(self.loaded_at_drop), self.loaded));
+        }
+        (keys.1 - keys.0) * self.loaded - overlap(keys, (0.0, self.dropped)) * self.loaded_at_drop
+    }
+
+    /// The share of the new rows that go to `keys`.
+    pub(super) fn arriving(&self, space: &KeySpace, keys: (f64, f64)) -> f64 {
+        if space.is_time() {
+            f64::from((keys.0..keys.1).contains(&self.loaded.min(1.0 - 1e-12)))
+        } else {
+            keys.1 - keys.0
+        }
+    }
+
+    /// The share of a surge's requests that go to `keys`.
+    pub(super) fn requests(&self, space: &KeySpace, keys: (f64, f64)) -> f64 {
+        space.popular().map_or_else(
+            || self.arriving(space, keys),
+            |popular| overlap(keys, popular) / (popular.1 - popular.0),
+        )
+    }
+}
+
+fn overlap(one: (f64, f64), other: (f64, f64)) -> f64 {
+    (one.1.min(other.1) - one.0.max(other.0)).max(0.0)
+}
+
+/// The share that divides `keys` into halves by some measure, such as bytes.
+pub(super) fn median(keys: (f64, f64), measure: &dyn Fn((f64, f64)) -> f64) -> f64 {
+    let half = measure(keys) / 2.0;
+    bisect(keys.0, keys.1, |cut| measure((keys.0, cut)) >= half)
+}
+
+/// The index of the range that contains a share.
+pub(super) fn range_at(ranges: &[Range], share: f64) -> usize {
+    ranges.partition_point(|range| range.keys.0 <= share).max(1) - 1
+}

@@ -1,0 +1,146 @@
+//! The words for each cure: its names, why it helped or didn't, and its price.
+
+use super::story::{Effect, Story};
+use crate::text::{
+    amount::{rounded, whole_percent},
+    capital, several,
+};
+use quorate_core::{
+    load::{Cause, CureEvent, MAX_SPEED},
+    scenario::{Cure, KeyLayout},
+};
+
+pub(super) struct Words {
+    /// Its label on the time axis.
+    pub(super) mark: &'static str,
+    /// Its name in a sentence.
+    pub(super) noun: &'static str,
+    /// Its button.
+    pub(super) action: String,
+    pub(super) price: String,
+}
+
+pub(super) fn words(cure: Cure) -> Words {
+    let words = |mark, noun, action: &str, price: &str| Words {
+        mark,
+        noun,
+        action: action.into(),
+        price: price.into(),
+    };
+    match cure {
+        Cure::Bigger => words(
+            "bigger",
+            "a bigger server",
+            "Buy a server twice as big",
+            "It only works until there is no bigger one.",
+        ),
+        Cure::Replicas(count) => words(
+            "replicas",
+            "adding read replicas",
+            &format!("Add {}", several(count, "read replica", "read replicas")),
+            "Reads can be stale. Each replica does every write.",
+        ),
+        Cure::Split => words("split", "a split", "Split the partition", "Half of its data has to move."),
+        Cure::Salt(count) => words(
+            "salted key",
+            "salting",
+            &format!("Salt the key with #0 to #{}", count - 1),
+            &format!("Each read has to ask {}.", several(count, "key", "keys")),
+        ),
+        Cure::Compound => words(
+            "compound key",
+            "a compound key",
+            "Use a compound key",
+            "Queries by the old key ask every partition.",
+        ),
+        Cure::Cache => words("cache", "a cache", "Cache reads for a second", "Reads can be a second old."),
+        Cure::Coalesce => words(
+            "shared reads",
+            "request coalescing",
+            "Let equal reads share a request",
+            "They must all pass through one service.",
+        ),
+        Cure::Isolate => words(
+            "own partition",
+            "a partition of its own",
+            "Give the key its own partition",
+            "It saves the neighbours, not the key.",
+        ),
+        Cure::Adaptive => words(
+            "adaptive",
+            "adaptive capacity",
+            "Borrow unused capacity",
+            "DynamoDB stops at 3,000 reads or 1,000 writes.",
+        ),
+    }
+}
+
+/// The name of cures that were applied together: "a split and adding read replicas".
+pub(super) fn noun(step: &[CureEvent]) -> String {
+    step.iter().map(|event| words(event.cure).noun).collect::<Vec<_>>().join(" and ")
+}
+
+/// Says in a few words whether a step helped.
+pub(super) fn verdict(story: &Story, step: &[CureEvent]) -> String {
+    if step[0].cure == Cure::Bigger && !step[0].is_applied {
+        return "There was no bigger server.".into();
+    }
+    let effect = match story.effect(&step[0]) {
+        Effect::NotNeeded => "wasn’t needed",
+        Effect::Cured => "cooled it",
+        Effect::Eased => "helped, but not enough",
+        Effect::Nothing => "didn’t cool it",
+        Effect::Worse => "made it worse",
+    };
+    format!("{} {effect}.", capital(&noun(step)))
+}
+
+/// Says why a cure had the effect that it had.
+pub(super) fn reason(story: &Story, event: &CureEvent, writes_ppm: u32) -> String {
+    let (effect, after) = (story.effect(event), story.after(event));
+    let has_helped = matches!(effect, Effect::Cured | Effect::Eased | Effect::NotNeeded);
+    let key = match &event.cause {
+        Cause::Key(key) | Cause::Tenant(key) => key,
+        Cause::ManyKeys | Cause::Newest => "",
+    };
+    let text = match (event.cure, &event.cause) {
+        (Cure::Bigger, _) if !event.is_applied => {
+            &format!("The biggest is {MAX_SPEED} times the first. From here on, the work must be shared.")
+        }
+        (Cure::Salt(_) | Cure::Isolate, _) if !event.is_applied => "No single key was hot.",
+        (Cure::Split, Cause::Newest) => "All newer rows went to the new range.",
+        (Cure::Split, Cause::Key(_) | Cause::Tenant(_)) => {
+            &format!("A split moves keys. It can’t divide “{key}”.")
+        }
+        (Cure::Split, Cause::ManyKeys) if has_helped => "Half of the keys went to a new node.",
+        (Cure::Salt(_), _) if story.case.layout == KeyLayout::Sorted => {
+            "In sorted order, the salted keys are still neighbours."
+        }
+        (Cure::Salt(count), _) if !has_helped && writes_ppm < 1_000_000 => {
+            &format!("Every read now had to ask all {count} keys.")
+        }
+        (Cure::Salt(count), _) => &format!(
+            "{key}#0 to #{} landed on {}.",
+            count - 1,
+            several(event.partitions, "partition", "partitions")
+        ),
+        (Cure::Compound, Cause::Newest) => "The key now begins with the sensor’s id.",
+        (Cure::Compound, Cause::Tenant(_)) => "Each row of a customer now has its own partition key.",
+        (Cure::Compound, Cause::Key(_)) => &format!("“{key}” is a single row."),
+        (Cure::Cache | Cure::Coalesce | Cure::Replicas(_) | Cure::Adaptive, _)
+            if !has_helped && writes_ppm >= 500_000 =>
+        {
+            "It only helps with reads, and these were writes."
+        }
+        (Cure::Cache | Cure::Coalesce, Cause::Key(_)) => &format!(
+            "{} requests per second for the busiest key still reached the database.",
+            rounded(after.busiest_key_rate)
+        ),
+        (Cure::Cache | Cure::Coalesce, _) if !has_helped => "Hardly any two reads asked for the same row.",
+        (Cure::Isolate, _) if effect != Effect::Cured => {
+            &format!("Its neighbours were fine again, but “{key}” alone was too much.")
+        }
+        _ => &format!("The busiest node was then at {} of its capacity.", whole_percent(after.peak_load())),
+    };
+    text.into()
+}

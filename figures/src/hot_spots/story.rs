@@ -1,0 +1,147 @@
+//! The runs that the view shows, and what their cures achieved.
+
+use quorate_core::{
+    load::{CureEvent, LETTERS, LoadRun, NodeSample, Origin, Sample},
+    scenario::{Case, Cure, KeyLayout, Load, Scenario},
+};
+
+/// A load counts as too much only above this, so that rounding can't make a node that is exactly full look overloaded.
+pub(super) const FULL: f64 = 1.005;
+
+/// One case and its run.
+pub(crate) struct Story {
+    pub(crate) case: Case,
+    pub(crate) run: LoadRun,
+    /// The p99 latency of each sample, in seconds.
+    pub(crate) p99s: Vec<f64>,
+    /// The last instant of the surge.
+    pub(super) surge_end_ns: u64,
+    /// The name of each node's row.
+    pub(super) labels: Vec<String>,
+}
+
+/// What a cure did to the busiest node.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Effect {
+    NotNeeded,
+    Cured,
+    Eased,
+    Nothing,
+    Worse,
+}
+
+impl Effect {
+    pub(super) fn of(before: f64, after: f64) -> Effect {
+        match () {
+            () if after <= FULL && before <= FULL => Effect::NotNeeded,
+            () if after <= FULL => Effect::Cured,
+            () if after < 0.85 * before => Effect::Eased,
+            () if after > 1.15 * before => Effect::Worse,
+            () => Effect::Nothing,
+        }
+    }
+}
+
+impl Story {
+    pub(crate) fn all(scenario: &Scenario) -> Vec<Story> {
+        scenario.experiment().cases().iter().map(|case| Story::new(scenario, case)).collect()
+    }
+
+    fn new(scenario: &Scenario, case: &Case) -> Self {
+        let (run, options) = (LoadRun::new(scenario, case), scenario.load());
+        let surge_end_ns =
+            options.surge_ns.map_or(run.until_ns, |ns| run.until_ns.min(options.surge_from_ns + ns));
+        let labels = (0..run.servers.len()).map(|at| label(scenario, case, &run, at)).collect();
+        Story { case: case.clone(), p99s: run.p99s(), surge_end_ns, labels, run }
+    }
+
+    pub(crate) fn last(&self) -> &Sample {
+        self.run.at(self.run.until_ns)
+    }
+
+    /// The index of the last sample in which a node has the highest load of the run.
+    pub(super) fn worst(&self) -> usize {
+        let peak = self.run.samples.iter().map(Sample::peak_load).fold(0.0, f64::max);
+        self.run.samples.iter().rposition(|sample| sample.peak_load() >= peak * 0.999).unwrap_or(0)
+    }
+
+    pub(super) fn is_overloaded(&self) -> bool {
+        self.run.samples[self.worst()].peak_load() > FULL
+    }
+
+    /// The sample just before the next cure, or at the end of the surge.
+    pub(super) fn after(&self, cure: &CureEvent) -> &Sample {
+        let next_ns = self.run.cures.iter().map(|next| next.at_ns).find(|at_ns| *at_ns > cure.at_ns);
+        let end_ns = if self.surge_end_ns > cure.at_ns { self.surge_end_ns } else { self.run.until_ns };
+        self.run.at(next_ns.map_or(end_ns, |next_ns| next_ns.min(end_ns)))
+    }
+
+    pub(super) fn effect(&self, cure: &CureEvent) -> Effect {
+        Effect::of(self.run.at(cure.at_ns).peak_load(), self.after(cure).peak_load())
+    }
+
+    /// The cures, in groups that were applied at the same time.
+    pub(super) fn steps(&self) -> impl DoubleEndedIterator<Item = &[CureEvent]> {
+        self.run.cures.chunk_by(|one, next| one.at_ns == next.at_ns)
+    }
+
+    /// The indices of all nodes from top to bottom. A node that a cure added comes right after the one that it helps.
+    pub(super) fn rows(&self) -> Vec<usize> {
+        let mut rows: Vec<usize> = Vec::new();
+        let parent = |at: usize| match self.run.servers[at].origin {
+            Origin::SplitOff(parent) | Origin::CopyOf(parent) => Some(parent),
+            Origin::Start | Origin::Joined => None,
+        };
+        for at in 0..self.run.servers.len() {
+            let last_of_family =
+                parent(at).and_then(|of| rows.iter().rposition(|row| *row == of || parent(*row) == Some(of)));
+            rows.insert(last_of_family.map_or(rows.len(), |row| row + 1), at);
+        }
+        rows
+    }
+
+    /// The busiest node of a sample, with its name.
+    pub(crate) fn busiest<'a>(&'a self, sample: &'a Sample) -> (&'a str, &'a NodeSample) {
+        (&self.labels[sample.busiest()], &sample.nodes[sample.busiest()])
+    }
+
+    pub(super) fn has_cure(&self, cure: Cure) -> bool {
+        self.case.cures.iter().any(|(_, other)| *other == cure)
+    }
+}
+
+/// A row is named after its partition if each node has exactly one, and after its node otherwise.
+fn label(scenario: &Scenario, case: &Case, run: &LoadRun, at: usize) -> String {
+    const MONTHS: [&str; 12] =
+        ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
+    let (cluster, server) = (scenario.now(), &run.servers[at]);
+    let parts = cluster.parts() as usize;
+    let is_one_each = parts > 3 && parts == cluster.nodes().len() && cluster.replicas() == 1;
+    let is_static = scenario.experiment().script().is_empty() && scenario.load().surge_ns.is_none();
+    let ends = |count: usize| (at * count / parts, ((at + 1) * count).div_ceil(parts) - 1);
+    let span =
+        |first: &str, last: &str| if first == last { first.into() } else { format!("{first}–{last}") };
+    let has_twin = || {
+        run.servers
+            .iter()
+            .filter(|other| core::mem::discriminant(&other.origin) == core::mem::discriminant(&server.origin))
+            .count()
+            > 1
+    };
+    match (server.origin, case.layout, case.load) {
+        _ if !is_one_each || !is_static => crate::text::short(&cluster.name(server.id)),
+        (Origin::SplitOff(_), ..) if !has_twin() => "new".into(),
+        (Origin::Start, KeyLayout::Sorted, Load::Sequential) if parts <= 12 => {
+            span(MONTHS[ends(12).0], MONTHS[ends(12).1])
+        }
+        (Origin::Start, KeyLayout::Sorted, _) if parts <= LETTERS as usize => {
+            let (first, last) = ends(LETTERS as usize);
+            span(&"ABCDEFGHIJKLMNOPQRSTUVWY"[first..=first], &"ABCDEFGHIJKLMNOPQRSTUVXZ"[last..=last])
+        }
+        (Origin::CopyOf(_), ..) => format!(
+            "copy\u{202f}{}",
+            run.servers[..=at].iter().filter(|other| matches!(other.origin, Origin::CopyOf(_))).count()
+        ),
+        _ => format!("p{}", at + 1),
+    }
+}

@@ -1,0 +1,182 @@
+//! Tries every cure on the same hot spot, and lists the results next to the picture. Each row is a button that applies its cure.
+
+use super::{
+    choices, cures,
+    panel::heat,
+    story::{Effect, FULL},
+};
+use crate::{
+    board::{Board, Ink, Target},
+    picture::{Element, Paint},
+    text::{
+        Sheet,
+        amount::{duration, whole_percent},
+    },
+    view::Choice,
+};
+use quorate_core::{
+    load::LoadRun,
+    scenario::{Case, Cure, Scenario},
+};
+
+const CANDIDATES: [&[Cure]; 12] = [
+    &[],
+    &[Cure::Bigger],
+    &[Cure::Replicas(2)],
+    &[Cure::Split],
+    &[Cure::Split, Cure::Replicas(2)],
+    &[Cure::Salt(10)],
+    &[Cure::Salt(100)],
+    &[Cure::Compound],
+    &[Cure::Cache],
+    &[Cure::Coalesce],
+    &[Cure::Isolate],
+    &[Cure::Adaptive],
+];
+const ROW: f64 = 41.0;
+
+/// The results of all candidates. Empty if the scenario isn't about a lasting hot spot.
+pub(super) struct Trials(pub(super) Vec<Trial>);
+
+pub(super) struct Trial {
+    pub(super) cures: &'static [Cure],
+    /// The busiest node's load and the p99 latency, at the end of the run.
+    load: f64,
+    p99_s: f64,
+    has_failures: bool,
+    pub(super) effect: Effect,
+}
+
+impl Trials {
+    pub(super) fn new(scenario: &Scenario) -> Self {
+        let (experiment, mut trials) = (scenario.experiment(), Vec::new());
+        let is_lasting = scenario.load().surge_ns.is_none() && experiment.script().is_empty();
+        let ([case], true) = (experiment.cases(), is_lasting) else { return Trials(trials) };
+        for cures in CANDIDATES {
+            let at_ns = choices::first_cure_ns(scenario);
+            let run = LoadRun::new(
+                scenario,
+                &Case { cures: cures.iter().map(|cure| (at_ns, *cure)).collect(), ..case.clone() },
+            );
+            let last = run.at(run.until_ns);
+            let (load, p99_s) = (last.peak_load(), run.latency_s(last, 0.99));
+            if cures.is_empty() && load <= FULL {
+                break;
+            }
+            let effect = Effect::of(trials.first().map_or(load, |none: &Trial| none.load), load);
+            trials.push(Trial { cures, load, p99_s, has_failures: p99_s >= run.timeout_s, effect });
+        }
+        Trials(trials)
+    }
+
+    pub(super) fn sheet(&self) -> Sheet {
+        let row =
+            |trial: &Trial| vec![trial.action(), whole_percent(trial.load), trial.latency(), trial.price()];
+        Sheet {
+            heads: &["Cure", "Busiest node", "p99 latency", "Price"],
+            rows: self.0.iter().map(row).collect(),
+        }
+    }
+
+    /// Returns the bottom edge.
+    pub(super) fn draw(
+        &self,
+        board: &mut Board,
+        scenario: &Scenario,
+        (x, top): (f64, f64),
+        width: f64,
+    ) -> f64 {
+        let mut y = board.heading(
+            (x, top),
+            width,
+            "Which cure helps?",
+            "The busiest node’s load with each cure. Press one to apply it.",
+        ) + 8.0;
+        let chosen: Vec<Cure> =
+            scenario.experiment().cases()[0].cures.iter().map(|(_, cure)| *cure).collect();
+        let (bar, scale) = if width > 480.0 { (110.0, self.0[0].load.max(2.0) * 1.25) } else { (0.0, 1.0) };
+        let (right, text_width) = (x + width - 8.0, width - bar - 86.0);
+        for trial in &self.0 {
+            let is_chosen = chosen == trial.cures;
+            let mut measure = Board::default();
+            let lines = trial.texts(&mut measure, (0.0, 0.0), text_width);
+            let area = [x + 1.0, y, width - 2.0, ROW.max(lines + 3.0)];
+            if is_chosen {
+                board.add(
+                    Element::rect((area[0], y), (area[2], area[3]))
+                        .with("rx", "6")
+                        .with("fill", Paint::None)
+                        .with("stroke", Paint::Accent)
+                        .with("stroke-width", "2"),
+                );
+            }
+            trial.texts(board, (x + 8.0, y + 2.0), text_width);
+            if bar > 0.0 {
+                let left = right - bar - 62.0;
+                board.fill(
+                    [left, y + 13.0, bar * (trial.load / scale).min(1.0), 14.0],
+                    heat(trial.load.max(0.76)),
+                );
+                board.add(Element::line(
+                    (left + bar / scale, y + 9.0),
+                    (left + bar / scale, y + 31.0),
+                    Paint::Ink,
+                    1.0,
+                ));
+            }
+            board.add(
+                if trial.load > FULL { Ink::BAD } else { Ink::BOLD }
+                    .ending((right, y + 25.0), &whole_percent(trial.load)),
+            );
+            let fact = format!(
+                "Busiest node: {}. p99 latency: {}. {}",
+                whole_percent(trial.load),
+                trial.latency(),
+                trial.price()
+            );
+            let target = Target {
+                is_chosen: Some(is_chosen),
+                ..Target::new(trial.action(), fact, vec![trial.choice(scenario)])
+            };
+            board.targets.push((area, target));
+            y += area[3];
+        }
+        y + 2.0
+    }
+}
+
+impl Trial {
+    pub(super) fn choice(&self, scenario: &Scenario) -> Choice {
+        choices::replace_cures(scenario, self.action(), self.cures)
+    }
+
+    fn action(&self) -> String {
+        match self.cures {
+            [] => "Do nothing".into(),
+            [cure] => cures::words(*cure).action,
+            _ => "Split, and add 2 read replicas".into(),
+        }
+    }
+
+    fn price(&self) -> String {
+        match self.cures {
+            [] => "Requests wait, and then fail.".into(),
+            [cure] => cures::words(*cure).price,
+            _ => "The price of both.".into(),
+        }
+    }
+
+    fn latency(&self) -> String {
+        if self.has_failures { "requests fail".into() } else { duration(self.p99_s) }
+    }
+
+    fn texts(&self, board: &mut Board, (x, top): (f64, f64), width: f64) -> f64 {
+        let is_good = match self.effect {
+            Effect::Cured => Some(true),
+            Effect::Worse => Some(false),
+            _ => None,
+        };
+        let below = board.verdict((x, top), width, is_good, &self.action());
+        board.paragraph((x + 18.0, below - 2.0), width - 18.0, Ink::SOFT, &self.price())
+    }
+}

@@ -1,0 +1,111 @@
+//! The numbers and controls of lessons about hot spots and queries.
+
+use super::{
+    Scene,
+    controls::{Moment, Widget},
+    numbers::Number,
+};
+use crate::{
+    hot_spots::story::Story,
+    queries,
+    text::amount::{duration, duration_ns, rounded, whole_percent},
+    view::Choice,
+};
+use quorate_core::{
+    queries::scatter::slow_share,
+    scenario::{Edit, Pane, QueryOptions},
+};
+
+/// Numbers about load describe the end of the run.
+pub(super) static NUMBERS: &[Number] = &[
+    Number {
+        name: "busiest",
+        about: "the name of the node or partition with the highest load",
+        value: |scene, _| story(scene).map(|story| story.busiest(story.last()).0.into()),
+    },
+    Number {
+        name: "highest load",
+        about: "its load, as a share of its capacity",
+        value: |scene, _| story(scene).map(|story| whole_percent(story.last().peak_load())),
+    },
+    Number {
+        name: "average load",
+        about: "the mean load of all nodes",
+        value: |scene, _| story(scene).map(|story| whole_percent(story.last().mean_load())),
+    },
+    Number {
+        name: "most work",
+        about: "the requests and replicated writes per second of the busiest node",
+        value: |scene, _| {
+            story(scene)
+                .map(|story| story.busiest(story.last()).1)
+                .map(|node| rounded(node.requests + node.applied))
+        },
+    },
+    Number {
+        name: "p99",
+        about: "99 of 100 requests take at most this long",
+        value: |scene, _| story(scene)?.p99s.last().copied().map(duration),
+    },
+    Number {
+        name: "hot key requests",
+        about: "how many requests per second for the busiest key reach the database",
+        value: |scene, _| story(scene).map(|story| rounded(story.last().busiest_key_rate)),
+    },
+    Number {
+        name: "salted partitions",
+        about: "how many partitions the keys of a salted key are on",
+        value: |scene, _| {
+            story(scene)?
+                .run
+                .cures
+                .iter()
+                .rfind(|cure| cure.partitions > 0)
+                .map(|cure| cure.partitions.to_string())
+        },
+    },
+    Number {
+        name: "slow queries",
+        about: "how many of the 20 queries in the picture are slow",
+        value: |scene, _| {
+            let all = queries::scatter::queries(scene.scenario(), options(scene)?.fanout);
+            Some(queries::scatter::slow(&all).to_string())
+        },
+    },
+    Number {
+        name: "slow queries of 100",
+        about: "how many of 100 queries are slow in the long run",
+        value: |scene, _| {
+            options(scene).map(|options| rounded(100.0 * slow_share(options.fanout, options.slow_ppm)))
+        },
+    },
+    Number {
+        name: "asked",
+        about: "how many partitions a search asks, with the first index",
+        value: |scene, _| Some(queries::index::searches(options(scene)?)[0].asked.len().to_string()),
+    },
+    Number {
+        name: "time missed",
+        about: "how long searches miss a new row, if this one did",
+        value: |scene, _| {
+            let options = options(scene)?;
+            queries::index::searches(options)[0].is_stale.then(|| duration_ns(options.index_lag_ns))
+        },
+    },
+];
+
+fn story(scene: &Scene) -> Option<&Story> {
+    scene.results.get::<Vec<Story>>()?.first()
+}
+
+fn options(scene: &Scene) -> Option<&QueryOptions> {
+    scene.scenario().shows(Pane::Queries).then(|| scene.scenario().queries())
+}
+
+/// A button that takes the figure's cures away, or brings them back.
+pub(super) fn cure(moment: &Moment<'_>) -> Option<Widget> {
+    let (start, now) = (moment.start.setting("cures"), moment.now.scenario().setting("cures"));
+    let (label, cures) =
+        if now == start { ("Undo the change", "none") } else { ("Make the change", &*start) };
+    (start != "none").then(|| Widget::Button(Choice::new(label, [Edit::set("cures", cures)])))
+}
