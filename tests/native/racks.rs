@@ -423,12 +423,12 @@ fn the_headline_says_whether_the_rack_may_be_switched_off() {
 const HEADLINES: [(&str, &str, &str); 12] = [
     (
         "v=1&s=rack-loss",
-        "Yes. Everything still works without rack r1.",
+        "Yes. Raft still works.",
         "But none of the other 4 nodes may fail now. Without N3, for example, 2 of 3 partitions would stop.",
     ),
     (
         "v=1&s=cassandra-racks&nodes=12&vnodes=2&down=r2&show=racks",
-        "Everything still works without rack r2.",
+        "QUORUM still works without rack r2.",
         "But none of the other 8 nodes may fail now. Without n1, for example, 7 of 24 token ranges would stop.",
     ),
     (
@@ -443,19 +443,15 @@ const HEADLINES: [(&str, &str, &str); 12] = [
     ),
     (
         "v=1&s=shard-grid",
-        "Everything still works without A2.",
+        "QUORUM still works without A2.",
         "But keep A1 and A3 running. Without A1, 1 of 3 partitions would stop.",
     ),
     (
         "v=1&s=hdfs-racks",
-        "Everything still works without rack r3.",
+        "Reads and writes still work without rack r3.",
         "But only 1 of the other 6 nodes is safe to lose now. Without dn1, 2 of 24 blocks would be offline.",
     ),
-    (
-        "v=1&s=rack-blind",
-        "Everything still works without rack r1.",
-        "Random placement: 6 of 24 partitions stop.",
-    ),
+    ("v=1&s=rack-blind", "QUORUM still works without rack r1.", "Random placement: 6 of 24 partitions stop."),
     (
         "v=1&s=kafka-racks",
         "Without rack r1 and Broker 2, 12 of 24 partitions can’t be written.",
@@ -468,7 +464,7 @@ const HEADLINES: [(&str, &str, &str); 12] = [
     ),
     (
         "v=1&s=redis-cluster&down=n1",
-        "Everything still works without n1.",
+        "Reads and writes still work without n1.",
         "But keep n5 running: it has the last copy of its slots. Before you stop another master, wait until Redis has replaced n1.",
     ),
     (

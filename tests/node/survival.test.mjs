@@ -248,11 +248,11 @@ test("reads at ALL see writes at QUORUM", () => {
   assert.deepEqual(found, { overlap: 2, strong: true, toleratesRead: 0, toleratesWrite: 1 });
   assert.equal(
     sentence,
-    "RF 3, read ALL, write QUORUM: every read sees the latest write. Reads survive no copy down, writes 1.",
+    "RF 3, read ALL, write QUORUM: every read sees the latest acknowledged write. Reads survive no copy down, writes 1.",
   );
   const local = levels({ rf: { east: 3, west: 3 }, read: "local-quorum", write: "local-quorum" });
   assert.deepEqual([local.strong, local.inOneDc], [false, { overlap: 1, strong: true }]);
-  assert.match(local.sentence, /RF 3 in east and 3 in west.*every read sees the latest write from its own data centre/);
+  assert.match(local.sentence, /RF 3 in east and 3 in west.*every read sees the latest acknowledged write from its own data centre/);
 });
 
 test("with a replica in each of three zones, one zone can fail; if placement ignores zones, it can't", () => {
@@ -269,7 +269,7 @@ test("with a replica in each of three zones, one zone can fail; if placement ign
   assert.equal(breakers(zones("nts"), { unit: "rack", size: 2 }).count, 3);
   assert.equal(breakers(zones("walk"), { unit: "rack" }).count, 3);
   assert.equal(breakers(zones("nts"), { unit: "rack", level: "all", op: "read" }).count, 3);
-  assert.match(survive(zones("nts"), { down: ["r1"] }).sentence, /^Yes\. Everything still works without rack r1\.$/);
+  assert.match(survive(zones("nts"), { down: ["r1"] }).sentence, /^Yes\. QUORUM still works without rack r1\.$/);
 });
 
 test("place spreads replicas over racks, and uses every node if there are too few", () => {

@@ -378,7 +378,7 @@ pub static ALL: &[Preset] = &[
     Preset {
         id: "read-all",
         title: "Reads wait for every copy",
-        about: "Reads at ALL always see the latest write. But a single crashed node is enough to stop some of them.",
+        about: "Reads at ALL always see the latest acknowledged write. But a single crashed node is enough to stop some of them.",
         topic: Topic::Racks,
         views: &[Pane::Racks],
         focus: Focus::Availability,
@@ -763,7 +763,7 @@ pub static ALL: &[Preset] = &[
     Preset {
         id: "five",
         title: "Five copies: how many must answer?",
-        about: "If three copies confirm every write and three answer every read, each read meets the latest write.",
+        about: "If three copies confirm every write and three answer every read, each read meets the latest acknowledged write.",
         topic: Topic::Quorums,
         views: &[Pane::Quorum, Pane::Stale],
         focus: Focus::Guarantee(Guarantee::FreshReads),

@@ -48,7 +48,7 @@ fn factor(asked: &LevelPair<'_>) -> String {
 
 /// Says whether reads overlap the last write, and from which data centres.
 fn meeting(asked: &LevelPair<'_>, reach: &Reach, tolerated: [Option<u32>; 2]) -> String {
-    const FRESH: &str = "every read sees the latest write";
+    const FRESH: &str = "every read sees the latest acknowledged write";
     if tolerated.contains(&None) {
         return "no read can find a write".into();
     }
@@ -107,8 +107,11 @@ mod tests {
     #[test]
     fn several_data_centres_are_listed_by_name() {
         let local = text(&[3, 3], &["d1", "d2"], LocalQuorum(0), LocalQuorum(0));
-        assert!(local.starts_with("RF 3 in d1 and 3 in d2, read LOCAL_QUORUM, write LOCAL_QUORUM: every read sees the latest write from its own data centre, but can miss one from another"), "{local}");
+        assert!(local.starts_with("RF 3 in d1 and 3 in d2, read LOCAL_QUORUM, write LOCAL_QUORUM: every read sees the latest acknowledged write from its own data centre, but can miss one from another"), "{local}");
         let quorum = text(&[3, 3], &["d1", "d2"], Quorum, Quorum);
-        assert!(quorum.contains("every read sees the latest write, in any data centre"), "{quorum}");
+        assert!(
+            quorum.contains("every read sees the latest acknowledged write, in any data centre"),
+            "{quorum}"
+        );
     }
 }

@@ -18,7 +18,7 @@ pub static ENTRY: Entry = Entry {
     title: "Quorums",
     group: Group::Replication,
     example: "v=1&s=five",
-    about: "Does every read meet the last write?",
+    about: "Does every read see the latest acknowledged write?",
     has_player: false,
     is_tall: false,
     check: |run| check_counts(run.scenario()),

@@ -3,7 +3,7 @@
 use super::words::in_words_of;
 use crate::{chart::Curve, picture::Element, timeline, timeline::text::span};
 use quorate_core::{
-    metrics::{Lag, ReportedLag},
+    metrics::{Lag, ReportedLag, Spans},
     real_systems::System,
     trace::{Actor, ActorAt, EventKind, Trace},
 };
@@ -24,7 +24,7 @@ pub(super) struct WorstLag {
 }
 
 /// Finds the worst replication lag. `None` if the system reports no lag, or if no follower fell behind.
-pub(super) fn worst(trace: &Trace, system: &System) -> Option<WorstLag> {
+pub(super) fn worst(trace: &Trace, spans: &Spans, system: &System) -> Option<WorstLag> {
     let gauge = system.gauge()?;
     let partition = trace.operations.first()?.partition;
     let nodes = (0..trace.actors.len() as u16).map(ActorAt);
@@ -37,8 +37,18 @@ pub(super) fn worst(trace: &Trace, system: &System) -> Option<WorstLag> {
     let nodes: Vec<ActorAt> = nodes.filter(is_candidate).collect();
     let lags = Lag::of(trace, partition, &nodes);
     let instants = || (0..=SAMPLES).map(|at| trace.end_ns * u64::from(at) / u64::from(SAMPLES));
+    // Lag needs a running leader. Once it is down, it reports nothing, and a write that only it had is lost rather than late.
+    let has_leader = |at_ns: &u64| {
+        let begun = spans
+            .leads
+            .all()
+            .iter()
+            .filter(|span| span.value.partition == partition && span.from_ns <= *at_ns);
+        begun.max_by_key(|span| span.from_ns).is_some_and(|latest| latest.contains(*at_ns))
+    };
     // Ignores spikes that are too short for the chart, as when an old leader rejoins.
-    let peak_ns = |lag: &&Lag| instants().map(|at_ns| lag.lag_ns(at_ns)).max().unwrap_or(0);
+    let peak_ns =
+        |lag: &&Lag| instants().filter(has_leader).map(|at_ns| lag.lag_ns(at_ns)).max().unwrap_or(0);
     let lag = lags.iter().max_by_key(peak_ns).filter(|lag| peak_ns(lag) >= MISLEADING_NS)?;
     let reported = ReportedLag::of(trace, partition, lag.follower(), gauge);
     let curve = |name: String, value: &dyn Fn(u64) -> f64| Curve {
@@ -46,7 +56,10 @@ pub(super) fn worst(trace: &Trace, system: &System) -> Option<WorstLag> {
         points: instants().map(|at_ns| (at_ns as f64, value(at_ns))).collect(),
     };
     let difference = |at_ns: &u64| lag.lag_ns(*at_ns).abs_diff(reported.at(*at_ns).unwrap_or(0));
-    let worst_ns = instants().max_by_key(difference).filter(|at_ns| difference(at_ns) >= MISLEADING_NS);
+    let worst_ns = instants()
+        .filter(has_leader)
+        .max_by_key(difference)
+        .filter(|at_ns| difference(at_ns) >= MISLEADING_NS);
     let name = trace.name(lag.follower());
     Some(WorstLag {
         curves: vec![

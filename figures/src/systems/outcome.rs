@@ -7,7 +7,7 @@ use super::{
 };
 use crate::{picture::Element, text::Sheet, view::Headline};
 use quorate_core::{
-    consistency::{self, LossReason},
+    consistency::{self, Guarantee, LossReason},
     metrics::Spans,
     real_systems::Chosen,
     results::Simulation,
@@ -36,6 +36,8 @@ pub(super) struct SystemRun {
     pub(super) has_duplicates: bool,
     /// True if several clients wrote the same key, so that one may have overwritten another.
     pub(super) has_shared_keys: bool,
+    /// True if an acknowledged write was replaced by a client that had not seen it, as with last write wins.
+    pub(super) has_discarded_write: bool,
     pub(super) lag: Option<WorstLag>,
     /// The leaders, each with the start and end of its leadership in ns.
     pub(super) leaders: Vec<(String, u64, u64)>,
@@ -65,10 +67,11 @@ impl Outcome {
                 loss: loss(simulation.trace()),
                 has_duplicates: has_duplicates(simulation.trace()),
                 has_shared_keys: has_shared_keys(simulation.trace()),
+                has_discarded_write: has_discarded_write(simulation.trace()),
                 system: system.clone(),
                 requests: requests(simulation.trace()),
                 stopped_waiting: stopped_waiting(simulation.trace()),
-                lag: lag::worst(simulation.trace(), system.system()),
+                lag: lag::worst(simulation.trace(), &spans, system.system()),
                 leaders: leaders(simulation.trace(), &spans, scenario.experiment().until_ns()),
             })
         });
@@ -160,6 +163,14 @@ fn has_duplicates(trace: &Trace) -> bool {
 fn has_shared_keys(trace: &Trace) -> bool {
     let writes = || trace.operations.iter().filter(|op| op.kind.is_write());
     writes().any(|one| writes().any(|other| one.key == other.key && one.client != other.client))
+}
+
+fn has_discarded_write(trace: &Trace) -> bool {
+    trace.keeps == Keeps::Versions
+        && has_shared_keys(trace)
+        && consistency::all(trace)
+            .iter()
+            .any(|verdict| verdict.rule == Guarantee::SeenFirst && verdict.violation().is_some())
 }
 
 fn leaders(trace: &Trace, spans: &Spans, until_ns: u64) -> Vec<(String, u64, u64)> {

@@ -18,7 +18,7 @@ use crate::{
 };
 use quorate_core::{
     forecast::Forecast,
-    real_systems::{Chosen, ConfigFile, Incident, SYSTEMS, System, find},
+    real_systems::{Chosen, ConfigFile, Incident, SYSTEMS, System, Words, find},
     scenario::Scenario,
 };
 
@@ -135,7 +135,28 @@ impl Page {
             .child(prose(tag("p", "lede"), &second))
             .children(self.advice());
         let halves = tag("div", "wrap halves").child(run).child(self.settings());
-        vec![self.bar(), headline, halves, self.year(), self.folds()]
+        vec![self.bar(), self.for_beginners(), headline, halves, self.year(), self.folds()]
+    }
+
+    /// Links to the lesson that explains this kind of system, and translates the lesson's terms into the system's.
+    fn for_beginners(&self) -> Element {
+        let system = self.trial.chosen.system();
+        let (lesson, topic) = if system.has_leader() {
+            ("../learn/synchronous-or-asynchronous/", "what a leader’s crash can lose")
+        } else {
+            ("../learn/quorums/", "databases without a leader")
+        };
+        let link = Element::new("a").with("href", lesson).with_text(format!("the lesson on {topic}"));
+        let Words { leader, follower, .. } = system.words;
+        let terms = if system.has_leader() && !system.has_pipeline() && leader != Words::OURS.leader {
+            format!(" Here the leader is called “{leader}”, and a follower “{follower}”.")
+        } else {
+            String::new()
+        };
+        tag("p", "wrap beginners")
+            .with_text("New to this? Start with ")
+            .child(link)
+            .with_text(format!(".{terms}"))
     }
 
     /// Shows the settings that would have prevented a loss, and their trade-off.

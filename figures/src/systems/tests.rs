@@ -158,7 +158,9 @@ fn the_lag_chart_is_not_about_an_old_leader_that_rejoins() {
 fn a_headline_hides_neither_a_duplicate_nor_an_overwritten_value() {
     let title = |address| Outcome::new(Trial::read(address)).unwrap().headline().title;
     assert_eq!(title("sys=kafka&what=behind&set=idem.false"), "Apache Kafka stored a write more than once");
-    assert_eq!(title("sys=cassandra&what=update"), "Cassandra confirmed all 3 writes");
+    assert_eq!(title("sys=cassandra&what=update"), "Cassandra confirmed a write, then silently discarded it");
+    assert_eq!(title("sys=riak&what=last-write"), "Riak KV confirmed a write, then silently discarded it");
+    assert!(!title("sys=riak&what=update").contains("discarded"), "siblings keep both writes");
 }
 
 #[test]
@@ -178,4 +180,22 @@ fn headlines_name_only_causes_and_times_that_the_run_shows() {
     assert_eq!(unflushed.title, "PostgreSQL lost 1 write");
     assert!(!headline("sys=kafka&what=unclean&set=ule.true_mir.2").second.contains("outage"));
     assert!(headline("sys=kafka&what=crash").second.contains("clients retry after 12"));
+}
+
+#[test]
+fn a_write_that_was_lost_with_its_leader_is_not_called_lag() {
+    let lag = |address| Outcome::new(Trial::read(address)).unwrap().runs.remove(0).lag;
+    assert!(lag("sys=postgresql&set=none&what=crash").is_none());
+    assert!(lag("sys=mysql&set=none&what=crash").is_none());
+    let behind = lag("sys=postgresql&set=none&what=behind").unwrap();
+    assert!(behind.sentence(SYSTEMS[0]).starts_with("Don’t trust replay_lag"));
+}
+
+#[test]
+fn beginners_get_a_lesson_and_the_words_of_the_system() {
+    let html =
+        |address| Page::new(address).elements().iter().map(crate::picture::to_html).collect::<String>();
+    assert!(html("").contains("Here the leader is called “primary”, and a follower “standby”."));
+    assert!(!html("sys=kafka").contains("Here the leader is called"));
+    assert!(html("sys=cassandra").contains("../learn/quorums/"));
 }

@@ -53,6 +53,7 @@ pub(super) fn summary(run: &SystemRun) -> String {
     let reads = run.requests.iter().filter(|request| !request.is_write);
     let failed_reads = reads.filter(|read| matches!(read.fate, Fate::Refused | Fate::Waiting)).count();
     match (refused, waiting) {
+        _ if run.has_discarded_write => "confirmed a write, then silently discarded it".into(),
         (0, 0) if failed_reads > 0 => format!("lost no write, but {failed_reads} of its reads failed"),
         _ if run.has_duplicates => "stored a write more than once".into(),
         (0, 0) if run.has_shared_keys => format!("confirmed {all} writes"),

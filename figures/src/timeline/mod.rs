@@ -33,6 +33,7 @@ mod scale;
 #[cfg(test)]
 pub(crate) mod tests;
 pub mod text;
+mod untested;
 mod view;
 mod wall;
 pub use actors::actors;

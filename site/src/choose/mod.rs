@@ -12,6 +12,7 @@ use quorate_core::results::Run;
 use quorate_figures::{
     Shared,
     picture::{Palette, to_svg},
+    timeline::player::READER_IN_OREGON,
     view::{Results, View},
 };
 
@@ -94,7 +95,7 @@ fn design(design: &Design) -> Outcome<Value> {
         services => design.services,
         care => design.care,
         is_suggested => suggested(START).is_some_and(|suggested| suggested.title == design.title),
-        has_regions => design.run == REGIONS,
+        has_regions => design.run == READER_IN_OREGON,
     })
 }
 
@@ -119,7 +120,7 @@ fn regions() -> Outcome<Vec<Value>> {
 /// Draws the run's initial picture in two sizes, for wide windows and for phones. Long runs get no picture, because it would be
 /// unreadable.
 fn pictures(address: &str) -> Outcome<Vec<Value>> {
-    if address == REGIONS {
+    if address == READER_IN_OREGON {
         return Ok(Vec::new());
     }
     let results = Results::for_picture(Shared::new(Run::new(scenario(address)?)));

@@ -1,6 +1,7 @@
 //! The questionnaire, and the rules that map its answers to a suggested design.
 
 use quorate_core::{consistency::Guarantee, results::Run};
+use quorate_figures::timeline::player::READER_IN_OREGON;
 
 use super::measure::Measurements;
 use crate::{Outcome, scenario};
@@ -126,13 +127,13 @@ pub(super) const DESIGNS: [Design; 9] = [
         suits: [&[], NEVER_OLD, SEVERAL, &[]],
         title: "Copies in every region, and a majority confirms each write",
         short: "A majority of all copies confirms each write",
-        about: "For a strict “never”, take Google Spanner or CockroachDB. They read at a leader, which is fast nearby, and need clocks within a known bound. The numbers below are for Cassandra at QUORUM, where reads ask a majority too.",
-        run: "v=1&s=far-apart",
+        about: "For a strict “never”, take Google Spanner or CockroachDB. Both need clocks that agree within a known bound. The numbers below are for Cassandra at QUORUM, where reads ask a majority too.",
+        run: READER_IN_OREGON,
         act: "Compare the three ways",
         costs: || {
             let regions = Measurements::new("v=1&s=far-apart")?;
             Ok(vec![
-                cost(regions.rule(1)?.write()?, "for a typical write"),
+                cost(regions.rule(1)?.write()?, "for a typical write by a client in Virginia"),
                 cost(regions.rule(1)?.read()?, "for a typical read from a majority, as in Cassandra"),
             ])
         },

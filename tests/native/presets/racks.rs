@@ -215,7 +215,7 @@ fn readers_start_from_a_cluster_that_survives_without_one_of_its_racks() {
     the_page_says("your-racks", "12 nodes are in 3 racks, and one rack is down");
     assert_eq!(racks.survival().at(Level::Quorum).writable as usize, racks.len());
     the_document_says("| `your-racks` |", &format!("QUORUM still works for all {} ranges", racks.len()));
-    assert_eq!(text::headline(&run), "Yes. Everything still works without rack r2.");
+    assert_eq!(text::headline(&run), "Yes. QUORUM still works.");
     assert!(text::second(&run).contains("Without n1, for example, 7 of 24"), "{}", text::second(&run));
     the_document_says("| `your-racks` |", "Without n1 as well, 7 of them stop");
 }
@@ -352,8 +352,8 @@ fn a_placement_that_ignores_racks_survives_only_by_luck() {
         let address = format!("v=1&s=your-racks&level=one&{settings}");
         text::headline(&Run::new(quorate_core::scenario::parse(&address).scenario))
     };
-    assert_eq!(headline("place=nts"), "Yes. Everything still works without rack r2.");
-    assert_eq!(headline("place=walk"), "Only by luck. Everything still works without rack r2.");
+    assert_eq!(headline("place=nts"), "Yes. ONE still works.");
+    assert_eq!(headline("place=walk"), "Only by luck. ONE still works without rack r2.");
     // A rack has four nodes, so it can't hold all five copies.
     assert!(headline("place=walk&rf=5").starts_with("Yes."));
     assert!(headline("place=walk&vnodes=256").starts_with("No."));

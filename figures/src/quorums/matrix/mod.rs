@@ -1,4 +1,4 @@
-//! The matrix of all quorums: a row for each W and a column for each R. A cell says whether every read sees the latest write, and
+//! The matrix of all quorums: a row for each W and a column for each R. A cell says whether every read sees the latest acknowledged write, and
 //! how many copies may be down. If reads are always fresh, the cell has a solid outline and rounded corners. Otherwise it is dashed
 //! with square corners.
 //!
@@ -104,7 +104,9 @@ mod tests {
         assert_eq!(svg.matches("tabindex=\"0\"").count(), 1);
         assert_eq!(svg.matches("aria-pressed=\"true\"").count(), 1);
         assert!(
-            svg.contains("aria-pressed=\"true\" aria-label=\"W=4, R=2: every read sees the latest write;"),
+            svg.contains(
+                "aria-pressed=\"true\" aria-label=\"W=4, R=2: every read sees the latest acknowledged write;"
+            ),
             "{svg}"
         );
     }

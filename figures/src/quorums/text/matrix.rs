@@ -15,7 +15,7 @@ pub fn matrix_title(quorum: Quorum) -> String {
 pub fn matrix_description(quorum: Quorum) -> String {
     let n = quorum.n();
     format!(
-        "A row for each W from 1 to {n}, a column for each R from 1 to {n}. If W + R is more than {n}, every read sees the latest write. Your choice is {}: {}",
+        "A row for each W from 1 to {n}, a column for each R from 1 to {n}. If W + R is more than {n}, every read sees the latest acknowledged write. Your choice is {}: {}",
         numbers(quorum),
         cell(quorum)
     )
@@ -40,7 +40,7 @@ pub fn cell_counts(quorum: Quorum) -> [String; 2] {
 /// A cell's label for screen readers: "W=3, R=1: a read can miss the latest write; reads survive 4 copies down, writes 2"
 pub fn cell_label(quorum: Quorum) -> String {
     let meets = if quorum.is_strong() {
-        "every read sees the latest write"
+        "every read sees the latest acknowledged write"
     } else {
         "a read can miss the latest write"
     };
@@ -51,13 +51,18 @@ pub fn cell_label(quorum: Quorum) -> String {
 pub fn matrix_key(is_wide: bool) -> [&'static str; 4] {
     let [first, second] = if is_wide {
         [
-            "Above: whether a read always sees the latest write.",
+            "Above: whether a read always sees the latest acknowledged write.",
             "Below: how many copies may be down while reads and writes go on.",
         ]
     } else {
         ["Above: copies that every read and write share.", "Below: copies that may be down (reads/writes)."]
     };
-    ["W + R > N: every read sees the latest write", "a read can miss the latest write", first, second]
+    [
+        "W + R > N: every read sees the latest acknowledged write",
+        "a read can miss the latest write",
+        first,
+        second,
+    ]
 }
 
 /// A note for a matrix that is too large to show in full: "Only W 3 to 8 and R 1 to 6 are shown. Both go up to 20."

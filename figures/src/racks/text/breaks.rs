@@ -10,6 +10,7 @@ use quorate_core::{
     placement::Copies,
     quorum::{Level, Overlap, Reach},
     results::{Racks, SetCount},
+    scenario::{PlacementKind, SchemeKind, TokenRule},
     util::{Share, Unit},
 };
 
@@ -81,10 +82,59 @@ pub fn breaks(racks: &Racks) -> String {
         } else {
             format!("For {breaking} of the {all} pairs, losing both stops {stopped}{}.", example(2))
         });
+        text.extend(effect_of_tokens(racks));
     }
     if let Some(triples) = broken.triples.filter(|triples| triples.breaking > 0) {
         let share = share(Share::of(triples.breaking, triples.total));
         text.push(format!("Losing three at once stops {stopped} in {share} of all cases{}.", example(3)));
     }
     text.join(" ")
+}
+
+/// Warns that a ring with few tokens has fewer dangerous pairs than a real one. `None` if the placement uses no tokens.
+fn effect_of_tokens(racks: &Racks) -> Option<String> {
+    /// In larger clusters, 16 tokens per node leave many pairs harmless: about half of them with 120 nodes.
+    const MAX_NODES: usize = 30;
+    let cluster = racks.cluster();
+    let has_tokens = cluster.scheme() == SchemeKind::Ring && cluster.placement().walks_ring();
+    if !has_tokens || cluster.has_given_tokens() || !cluster.assigned().is_empty() {
+        return None;
+    }
+    let is_typical = cluster.placement() == PlacementKind::Nts
+        && (cluster.dcs().len(), cluster.sites().len(), cluster.replicas()) == (1, 3, 3)
+        && racks.levels() == [Level::Quorum; 2]
+        && cluster.token_rule() == TokenRule::Hashed
+        && cluster.nodes().len() <= MAX_NODES;
+    let more =
+        if is_typical { " With 16 or 256, nearly every pair in different racks is dangerous." } else { "" };
+    Some(format!("The count depends on the tokens per node, here {}.{more}", cluster.vnodes()))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use quorate_core::{results::Run, scenario::parse};
+
+    fn run(fields: &str) -> Run {
+        Run::new(parse(&format!("v=1&s=your-racks&{fields}")).scenario)
+    }
+
+    #[test]
+    fn with_many_tokens_nearly_every_pair_in_different_racks_is_dangerous() {
+        for (nodes, tokens) in [(12, 16), (12, 256), (30, 16), (30, 256)] {
+            let run = run(&format!("nodes={nodes}&vnodes={tokens}"));
+            let racks = run.racks().unwrap();
+            let in_different_racks = nodes * nodes / 3;
+            assert!(pairs(racks).unwrap().breaking * 10 >= in_different_racks * 9, "{nodes}, {tokens}");
+            assert!(breaks(racks).contains("nearly every pair"));
+        }
+    }
+
+    #[test]
+    fn other_clusters_only_say_that_tokens_matter() {
+        for fields in ["nodes=60", "racks=6", "place=walk"] {
+            let text = breaks(run(fields).racks().unwrap());
+            assert!(text.contains("tokens per node, here 2.") && !text.contains("nearly"), "{text}");
+        }
+    }
 }

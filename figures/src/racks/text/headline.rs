@@ -2,10 +2,10 @@
 //! this off?
 
 use super::labels::{
-    capitalised, node, nodes, partition, partition_noun, partitions, system_name, tally, unit, units,
+    capitalised, level, node, nodes, partition, partition_noun, partitions, system_name, tally, unit, units,
 };
 use crate::{
-    racks::terms::Terms,
+    racks::terms::{self, Terms},
     text::{counted, list, share},
 };
 use quorate_core::{
@@ -37,13 +37,26 @@ pub fn headline(run: &Run) -> String {
         return format!("The copies can’t be placed: {fault}.");
     }
     if racks.cluster().off().next().is_some() {
-        return if QUESTIONS.contains(&run.scenario().preset().id) { verdict(racks) } else { outcome(racks) };
+        return if QUESTIONS.contains(&run.scenario().preset().id) {
+            short_verdict(racks)
+        } else {
+            outcome(racks)
+        };
     }
     let moved = growth(racks, before).filter(|_| walks_a_list(racks));
     moved.unwrap_or_else(|| safety(racks))
 }
 
-/// "Yes. Everything still works without rack r2." or "No. Without rack r2, 7 of 24 token ranges stop."
+/// The verdict as a headline. A plain "Yes" leaves out what is down, to fit on one line next to the picture that shows it.
+fn short_verdict(racks: &Racks) -> String {
+    if is_in_trouble(racks) || is_lucky(racks) {
+        verdict(racks)
+    } else {
+        format!("Yes. {}.", still_works(racks))
+    }
+}
+
+/// "Yes. QUORUM still works without rack r2." or "No. Without rack r2, 7 of 24 token ranges stop."
 pub fn verdict(racks: &Racks) -> String {
     let answer = match (is_in_trouble(racks), is_lucky(racks)) {
         (true, _) => "No",
@@ -71,7 +84,24 @@ fn outcome(racks: &Racks) -> String {
     if is_in_trouble(racks) {
         format!("Without {off}, {}.", damage(racks, Mood::Fact))
     } else {
-        format!("Everything still works without {off}.")
+        format!("{} without {off}.", still_works(racks))
+    }
+}
+
+/// "QUORUM still works". It names the chosen consistency level, because a stricter one may fail.
+fn still_works(racks: &Racks) -> String {
+    let [reads, writes] = racks.levels();
+    if racks.is_split() {
+        return format!("Reads at {} and writes at {} still work", level(racks, reads), level(racks, writes));
+    }
+    match (Terms::of(racks.cluster()), writes) {
+        (terms::REDIS | terms::HDFS | terms::ELASTICSEARCH, Level::One) => {
+            "Reads and writes still work".into()
+        }
+        (terms::KAFKA, Level::One) => "Writes with acks=1 still work".into(),
+        (_, Level::AcksAll { .. }) => "Writes with acks=all still work".into(),
+        (_, Level::Raft) => "Raft still works".into(),
+        _ => format!("{} still works", level(racks, writes)),
     }
 }
 
@@ -413,7 +443,7 @@ fn contrast(racks: &Racks, other: &Racks) -> String {
         return format!("{name}: {}.", damage(other, Mood::Fact));
     }
     if other.cluster().off().next().is_some() {
-        return format!("{name}: everything still works, too.");
+        return format!("{name}: nothing stops either.");
     }
     let triples = |racks: &Racks| {
         let triples = racks.failure_sets()?.triples?;

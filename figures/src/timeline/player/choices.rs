@@ -18,6 +18,10 @@ use quorate_core::{
 
 const MS: u64 = 1_000_000;
 
+/// The example with three regions, changed so that Ben reads in Oregon just after Ann wrote in Virginia. At `LOCAL_QUORUM`, his
+/// read is stale. The example itself can't show this, because its only client is in Virginia.
+pub const READER_IN_OREGON: &str = "v=1&s=far-apart&load=none&names=d1.Virginia_d2.Oregon_d3.Ireland_c1.Ann_c2.Ben&link=all.table.aws-2013_c2.n4.const.1ms&do=10.put.x.1.c1.n1_25.get.x.c2.n4&until=400ms";
+
 fn at(at_ns: u64, label: String, verb: Verb) -> Choice {
     Choice::new(label, [Edit::AddLine(ScriptLine { at_ns, verb })])
 }
@@ -104,7 +108,21 @@ pub(in crate::timeline) fn suggestions(playback: &Playback, at_ns: u64) -> Vec<C
         Replication::Leaderless => other_quorum(playback),
         _ => slow_link(playback),
     };
-    violation.into_iter().chain(other_crash(playback, at_ns)).chain(other).collect()
+    violation
+        .into_iter()
+        .chain(reader_in_oregon(playback))
+        .chain(other_crash(playback, at_ns))
+        .chain(other)
+        .collect()
+}
+
+/// Suggests [`READER_IN_OREGON`] while its example is unchanged.
+fn reader_in_oregon(playback: &Playback) -> Option<Choice> {
+    let example = playback.focus().map(|_| playback.run().scenario().preset().id)?;
+    let fields = READER_IN_OREGON.strip_prefix("v=1&s=")?.strip_prefix(example)?.strip_prefix('&')?;
+    let edits = fields.split('&').filter_map(|field| field.split_once('='));
+    let edits: Vec<Edit> = edits.map(|(key, value)| Edit::set(key, value)).collect();
+    Some(Choice::new("Read in Oregon", edits))
 }
 
 /// Suggests moving the script's first crash earlier or, if it has none, crashing a node now. If the player is at the end, the
@@ -246,6 +264,25 @@ mod tests {
                 Run::new(after).simulations().is_some_and(|simulations| simulations.all().is_ok()),
                 "{label}"
             );
+        }
+    }
+
+    #[test]
+    fn a_reader_in_oregon_gets_a_stale_read_only_at_local_quorum() {
+        let example = playback("v=1&s=far-apart");
+        let Choice { edits, .. } = reader_in_oregon(&example).expect("it is suggested");
+        let start = example.run().scenario().clone();
+        let suggested =
+            edits.iter().try_fold(start, |scenario, edit| scenario.edited(edit)).expect("valid edits");
+        for changed in [playback(READER_IN_OREGON), playback(&suggested.params())] {
+            let reads = |lane: &crate::timeline::Lane<'_>| {
+                lane.spans.facts(lane.trace, u64::MAX).reads.map(|reads| (reads.answered, reads.stale))
+            };
+            assert_eq!(
+                changed.lanes().iter().map(reads).collect::<Vec<_>>(),
+                [(1, 1), (1, 0), (1, 0)].map(Some)
+            );
+            assert!(reader_in_oregon(&changed).is_none());
         }
     }
 

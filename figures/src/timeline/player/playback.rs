@@ -1,9 +1,9 @@
 use super::{Track, marks};
 use crate::Shared;
-use crate::timeline::{Lane, layout::MAX_DETAILED};
+use crate::timeline::{Lane, layout::MAX_DETAILED, untested};
 use core::ops::{Deref, RangeInclusive};
 use quorate_core::{
-    consistency::{self, Verdict},
+    consistency::{self, Guarantee, Verdict},
     results::{Run, Simulation},
     scenario::Focus,
     trace::{Event, EventKind, Trace},
@@ -83,6 +83,12 @@ impl Playback {
 
     pub fn verdicts(&self, mode: usize) -> &[Verdict] {
         self.infos.get(mode).map_or(&[], |info| &info.verdicts)
+    }
+
+    /// Why a mode's run could not have violated a guarantee, such as "no reads". Such a guarantee must not be shown as passed.
+    pub fn untested(&self, mode: usize, rule: Guarantee) -> Option<&'static str> {
+        let verdict = self.verdicts(mode).iter().find(|verdict| verdict.rule == rule)?;
+        untested::reason(self.trace(mode)?, verdict)
     }
 
     /// The title of a mode, and a short explanation.

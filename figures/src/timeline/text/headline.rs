@@ -68,6 +68,12 @@ impl Story<'_> {
         self.playback.verdicts(mode).iter().find(|verdict| verdict.rule == rule)
     }
 
+    /// The verdict, if the guarantee was tested and held.
+    fn passed(&self, mode: usize, rule: Guarantee) -> Option<&Verdict> {
+        let is_tested = self.playback.untested(mode, rule).is_none();
+        self.verdict(mode, rule).filter(|verdict| is_tested && verdict.is_ok() == Some(true))
+    }
+
     /// A headline about the first violation of a guarantee. It also names the modes in which the guarantee held.
     fn broken(&self, rule: Guarantee) -> Option<Headline> {
         let modes = || 0..self.lanes.len();
@@ -92,7 +98,7 @@ impl Story<'_> {
             }
             alike => self.in_modes(alike, title.clone()),
         };
-        let held = modes().filter(|mode| self.verdict(*mode, rule).and_then(Verdict::is_ok) == Some(true));
+        let held = modes().filter(|mode| self.passed(*mode, rule).is_some());
         let held: Vec<String> = held.map(|mode| format!("“{}”", self.lanes[mode].title)).collect();
         let second = match held.as_slice() {
             [] => second,
@@ -103,9 +109,7 @@ impl Story<'_> {
 
     /// Says that a guarantee held in all modes, once the run is over.
     fn held(&self, rule: Guarantee) -> Option<Headline> {
-        let held = (0..self.lanes.len()).map(|mode| {
-            self.verdict(mode, rule).filter(|verdict| verdict.is_ok() == Some(true) && self.is_over())
-        });
+        let held = (0..self.lanes.len()).map(|mode| self.passed(mode, rule).filter(|_| self.is_over()));
         let title = held.collect::<Option<Vec<_>>>()?.first()?.sentence.clone();
         let second = outage::failover(self).map_or_else(String::new, |failover| failover.title);
         Some(Headline { title, second })

@@ -2,9 +2,9 @@ use super::{pipeline, quorum_mode, span};
 use crate::{
     systems::{in_words_of, words},
     text::{list, several},
-    timeline::Lane,
+    timeline::{Lane, untested},
 };
-use quorate_core::metrics::{Facts, MessageCost, Operations};
+use quorate_core::metrics::{MessageCost, Operations};
 use quorate_core::{
     failure_detector::Detector,
     protocol::leader_follower::{
@@ -272,13 +272,17 @@ pub struct Fact {
 }
 
 /// The statistics in a lane's header: time per write, acknowledged writes, and either stale reads or lost writes.
-pub fn facts(facts: &Facts) -> Vec<Fact> {
+pub fn facts(lane: &Lane<'_>, until_ns: u64) -> Vec<Fact> {
+    let facts = lane.spans.facts(lane.trace, until_ns);
     let fact = |number, what, is_bad| Fact { number, what, is_bad };
     let mut texts = Vec::new();
     texts.extend(facts.mean_ns.map(|mean_ns| fact(span(mean_ns), "per write", false)));
     let acknowledged = if facts.is_cut_short { "acknowledged so far" } else { "acknowledged" };
     texts.push(fact(format!("{} of {}", facts.acknowledged, facts.writes), acknowledged, false));
     match facts.reads {
+        Some(_) if untested::of_reads(lane.trace).is_some() => {
+            texts.push(fact("stale reads".into(), "not tested", false))
+        }
         Some(reads) => {
             let stale = several(reads.stale, "stale read", "stale reads");
             texts.push(fact(stale, "", reads.stale > 0));
@@ -295,7 +299,7 @@ pub fn lane_facts(lane: &Lane<'_>, until_ns: u64) -> Vec<Fact> {
         let mean = MessageCost::of(lane.trace, operations).mean()?;
         Some(Fact { number: format!("{}", libm::round(mean * 10.0) / 10.0), what, is_bad: false })
     });
-    facts(&lane.spans.facts(lane.trace, until_ns)).into_iter().chain(costs).collect()
+    facts(lane, until_ns).into_iter().chain(costs).collect()
 }
 
 #[cfg(test)]

@@ -1,9 +1,12 @@
 //! Texts around the sequence diagram: hints, buttons, and what the simulation leaves out.
 
 use super::{instant, span, titles, verb};
-use crate::text::{capital, several};
+use crate::{
+    text::{capital, several},
+    timeline::player::Playback,
+};
 use quorate_core::{
-    consistency::{Finding, Verdict},
+    consistency::Finding,
     scenario::{Cluster, Replication, Scenario, ScriptLine},
 };
 
@@ -52,15 +55,19 @@ pub fn nodes_at(ns: u64) -> String {
 }
 
 /// Summarises a run's verdicts, such as "✗ 2 of 12 failed". The flag is true if any guarantee failed.
-pub fn tally(verdicts: &[Verdict]) -> (String, bool) {
+pub fn tally(playback: &Playback, mode: usize) -> (String, bool) {
+    let verdicts = playback.verdicts(mode);
     let count = |is: fn(Finding) -> bool| verdicts.iter().filter(|verdict| is(verdict.finding)).count();
     let failed = count(|finding| matches!(finding, Finding::Violated(_)));
     let undecided = count(|finding| finding == Finding::Undecided);
-    let all = verdicts.len();
+    let untested = verdicts.iter().filter(|verdict| playback.untested(mode, verdict.rule).is_some()).count();
+    let tested = verdicts.len() - untested;
+    let rest = if untested > 0 { format!(", {untested} not tested") } else { String::new() };
     match (failed, undecided) {
-        (0, 0) => ("✓ all passed in this run".into(), false),
-        (0, _) => (format!("? {undecided} of {all} not decided"), false),
-        _ => (format!("✗ {failed} of {all} failed"), true),
+        (0, 0) if untested == 0 => ("✓ all passed in this run".into(), false),
+        (0, 0) => (format!("✓ {tested} passed{rest}"), false),
+        (0, _) => (format!("? {undecided} of {tested} not decided{rest}"), false),
+        _ => (format!("✗ {failed} of {tested} failed{rest}"), true),
     }
 }
 

@@ -36,6 +36,7 @@ const WIDTHS: RangeInclusive<u32> = 300..=1_200;
 /// Typical text column widths on phones. On a phone, the figure reserves enough height for any of these widths.
 const PHONES: [u32; 4] = [300, 328, 358, 400];
 const THEMES: [(&str, &str); 3] = [("auto", "Automatic"), ("light", "Light"), ("dark", "Dark")];
+const THEME_HELP: &str = "Automatic follows your page’s CSS color-scheme, not its background. In a frame, it follows the reader’s system. If your page is always dark, choose Dark.";
 
 #[derive(Properties, PartialEq)]
 pub(super) struct PreviewProps {
@@ -97,6 +98,7 @@ pub(super) fn Preview(PreviewProps { address, title, host, on_host }: &PreviewPr
                 <label>{ "Width" }<input type="number" name="width" value={width} min={WIDTHS.start().to_string()} max={WIDTHS.end().to_string()} onchange={on_width} />{ "px" }</label>
                 <label>{ "Theme" }{ choice("host-theme", THEMES.into(), host.theme.id(), on_theme) }</label>
             </div>
+            <p class="theme-help">{ THEME_HELP }</p>
             <div class="host">
                 <i /><i />
                 <div>

@@ -149,7 +149,7 @@ fn modes(
 ) -> Html {
     let lanes = playback.lanes();
     let radio = |(mode, lane): (usize, &Lane<'_>)| {
-        let facts = text::facts(&lane.spans.facts(lane.trace, at_ns));
+        let facts = text::facts(lane, at_ns);
         let fact = |fact: Fact| html! { <span class={fact.is_bad.then_some("bad")}>{ if fact.what.is_empty() { fact.number } else { format!("{} {}", fact.number, fact.what) } }</span> };
         let onchange = {
             let options = options.clone();

@@ -2,7 +2,7 @@ use super::PlayerAction;
 use crate::components::{figure, form_elements::button};
 use quorate_core::{
     consistency::{
-        Finding, Guarantee, Verdict, fates,
+        Finding, Guarantee, fates,
         linearizability::{History, linearizable},
     },
     trace::Names,
@@ -24,8 +24,7 @@ pub(super) fn verdicts(playback: &Shared<Playback>, on_action: &Callback<PlayerA
         (0..playback.mode_count()).flat_map(|mode| playback.verdicts(mode)).map(|verdict| verdict.rule),
     );
     let row = |rule: Guarantee| {
-        let cells = (0..playback.mode_count())
-            .map(|mode| cell(playback.verdicts(mode).iter().find(|verdict| verdict.rule == rule)));
+        let cells = (0..playback.mode_count()).map(|mode| cell(playback, mode, rule));
         html! { <tr><th scope="row">{ text::rule(rule) }</th>{ for cells }</tr> }
     };
     let broken: Vec<Html> = playback
@@ -38,7 +37,7 @@ pub(super) fn verdicts(playback: &Shared<Playback>, on_action: &Callback<PlayerA
         })
         .collect();
     let line = |mode: usize| {
-        let (tally, is_bad) = text::tally(playback.verdicts(mode));
+        let (tally, is_bad) = text::tally(playback, mode);
         html! { <li><span>{ playback.title(mode).0 }</span><strong class={is_bad.then_some("bad")}>{ tally }</strong></li> }
     };
     html! {
@@ -62,7 +61,8 @@ pub(super) fn verdicts(playback: &Shared<Playback>, on_action: &Callback<PlayerA
 fn proof(playback: &Playback, mode: usize, width: u32) -> Option<Html> {
     const MAX: usize = 60;
     let trace = playback.trace(mode)?;
-    if trace.operations.is_empty() || trace.operations.len() > MAX {
+    let is_untested = playback.untested(mode, Guarantee::Linearizable).is_some();
+    if is_untested || trace.operations.is_empty() || trace.operations.len() > MAX {
         return None;
     }
     let of = History::of_trace(trace);
@@ -78,7 +78,11 @@ fn proof(playback: &Playback, mode: usize, width: u32) -> Option<Html> {
     )
 }
 
-fn cell(verdict: Option<&Verdict>) -> Html {
+fn cell(playback: &Playback, mode: usize, rule: Guarantee) -> Html {
+    if let Some(reason) = playback.untested(mode, rule) {
+        return html! { <td>{ format!("not tested: {reason}") }</td> };
+    }
+    let verdict = playback.verdicts(mode).iter().find(|verdict| verdict.rule == rule);
     let Some(verdict) = verdict else { return html! { <td>{ "–" }</td> } };
     match verdict.finding {
         Finding::Violated(violation) => {

@@ -1,0 +1,96 @@
+//! Finds the guarantees that a run could not have violated, because no client read anything that was written. Their checks find
+//! no violation, but the page must not show that as a pass.
+
+use quorate_core::{
+    consistency::{Finding, Guarantee, Verdict},
+    trace::{OpKind, Trace},
+};
+use std::collections::BTreeMap;
+
+/// Why a guarantee was not tested, in a few words. `None` if it was tested.
+pub(super) fn reason(trace: &Trace, verdict: &Verdict) -> Option<&'static str> {
+    // The answer to an increment or a compare-and-set reveals a value too, and must fit into the order of all operations.
+    let has_revealing_write = || {
+        let mut answered = trace.operations.iter().filter(|op| op.done_ns().is_some());
+        answered.any(|op| matches!(op.kind, OpKind::Cas | OpKind::Increment))
+    };
+    let needs_reads = match verdict.rule {
+        Guarantee::Linearizable | Guarantee::Sequential => !has_revealing_write(),
+        Guarantee::Causal
+        | Guarantee::FreshReads
+        | Guarantee::ReadYourWrites
+        | Guarantee::MonotonicReads
+        | Guarantee::MonotonicWrites
+        | Guarantee::WritesFollowReads
+        | Guarantee::ConsistentPrefix => true,
+        Guarantee::AcknowledgedKept
+        | Guarantee::AppliedOnce
+        | Guarantee::OneWriter
+        | Guarantee::SameData
+        | Guarantee::Converged
+        | Guarantee::SeenFirst
+        | Guarantee::CausalOrder => false,
+    };
+    if needs_reads && verdict.finding == Finding::Held { of_reads(trace) } else { None }
+}
+
+/// Why the reads of a run test nothing. `None` if a read was answered after a write to its key began.
+pub(super) fn of_reads(trace: &Trace) -> Option<&'static str> {
+    let mut first_write_ns = BTreeMap::new();
+    for write in trace.operations.iter().filter(|op| op.kind.is_write()) {
+        first_write_ns.entry(write.key).or_insert(write.start_ns);
+    }
+    let mut reason = "no reads";
+    let mut has_answer = false;
+    for read in trace.operations.iter().filter(|op| !op.kind.is_write()) {
+        if let Some(end_ns) = read.done_ns() {
+            if first_write_ns.get(&read.key).is_some_and(|start_ns| *start_ns <= end_ns) {
+                return None;
+            }
+            has_answer = true;
+        }
+        reason = if has_answer { "no read of a written key" } else { "no read succeeded" };
+    }
+    Some(reason)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::timeline::{player::sample::playback, text};
+
+    const LEADER: &str = "v=1&repl=leader&show=time&nodes=3&link=all.const.4ms&disk=all.1ms&until=100ms";
+
+    #[test]
+    fn only_an_answered_read_of_a_written_key_tests_for_stale_reads() {
+        for (script, expected) in [
+            ("2.put.x.1", Some("no reads")),
+            ("2.put.x.1_99.get.x", Some("no read succeeded")),
+            ("2.put.x.1_50.get.y", Some("no read of a written key")),
+            ("2.get.x_50.put.x.1", Some("no read of a written key")),
+            ("2.put.x.1_50.get.x", None),
+        ] {
+            let playback = playback(&format!("{LEADER}&do={script}"));
+            assert_eq!(playback.untested(0, Guarantee::FreshReads), expected, "{script}");
+            assert_eq!(playback.untested(0, Guarantee::Linearizable), expected, "{script}");
+            assert_eq!(playback.untested(0, Guarantee::AcknowledgedKept), None, "{script}");
+            assert_eq!(text::tally(&playback, 0).0.contains("all passed"), expected.is_none(), "{script}");
+        }
+    }
+
+    #[test]
+    fn an_increment_tests_linearizability_without_a_read() {
+        let playback = playback(&format!("{LEADER}&do=2.incr.x"));
+        assert_eq!(playback.untested(0, Guarantee::Linearizable), None);
+        assert_eq!(playback.untested(0, Guarantee::FreshReads), Some("no reads"));
+    }
+
+    #[test]
+    fn summaries_count_untested_guarantees_separately() {
+        let crash = playback("v=1&s=crash-modes");
+        assert_eq!(text::tally(&crash, 0), ("✗ 1 of 5 failed, 9 not tested".into(), true));
+        assert_eq!(text::tally(&crash, 1), ("✓ 5 passed, 9 not tested".into(), false));
+        let leaderless = playback("v=1&s=quorum-repair&do=2.put.x.1");
+        assert!(text::description(&leaderless.lanes(), u64::MAX).contains("stale reads not tested"));
+    }
+}
