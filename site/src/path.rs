@@ -17,11 +17,9 @@ const LEVELS: [(&str, &str); 5] = [
 ];
 
 /// Lessons that nobody has written yet: slug, pattern and question. They belong to the last level.
-const SOON: [(&str, &str, &str); 5] = [
+const SOON: [(&str, &str, &str); 3] = [
     ("raft", "Raft", "How do servers elect a leader?"),
-    ("hot-keys", "Hot keys", "Why does one celebrity slow everyone down?"),
     ("moving-partitions", "Moving partitions", "Can you move data while people write?"),
-    ("scatter-queries", "Queries over partitions", "Why are 100 servers slower than one?"),
     ("transactions", "Transactions", "What if a payment stops halfway?"),
 ];
 

@@ -14,6 +14,7 @@ mod home;
 mod keyboard;
 mod lesson;
 mod link;
+mod load;
 mod own_keys;
 mod page;
 mod parts;

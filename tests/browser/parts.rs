@@ -6,7 +6,8 @@ use serde_json::json;
 use crate::reader::Reader;
 
 /// Each view that loads on demand, and the file that contains its code.
-const VIEWS: [(&str, &str); 5] = [
+const VIEWS: [(&str, &str); 6] = [
+    ("load", "parts/load.wasm"),
     ("leaders", "parts/leaders.wasm"),
     ("time", "parts/timeline.wasm"),
     ("quorum", "parts/quorums.wasm"),

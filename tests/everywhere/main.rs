@@ -4,9 +4,11 @@
 use quorate_core::{
     anti_entropy::{Shape, Tree},
     hash::HashFn,
+    load::LoadRun,
     pbs::{Leg, Legs, Model, Sampling, TrialSettings},
+    ranges::RangeRun,
     results::{FailureSets, Run, Simulation},
-    scenario::{Keys, PlacementKind, latency, parse, preset},
+    scenario::{Keys, Pane, PlacementKind, latency, parse, preset},
     sim::Route,
     util::{Digest, Encode, Named, Point},
     workload::{Chunk, KeyCloud},
@@ -205,6 +207,22 @@ fn runs_with_several_leaders_are_the_same_everywhere() {
         .map(|address| digest(&Simulation::checked(&parse(&address).scenario, 0, None).expect("a run")))
         .collect();
     assert_eq!(digest(&digests), 0xe48f_6546_1897_ef64, "{:#018x}", digest(&digests));
+}
+
+/// These models compute with floating-point numbers, and must still agree in every bit.
+#[wasm_bindgen_test(unsupported = test)]
+fn hot_spots_and_ranges_are_the_same_everywhere() {
+    let mut digests = Vec::new();
+    for scenario in preset::ALL.iter().map(preset::Preset::scenario) {
+        if scenario.shows(Pane::Load) {
+            digests.extend(
+                scenario.experiment().cases().iter().map(|case| digest(&LoadRun::new(&scenario, case))),
+            );
+        } else if scenario.shows(Pane::Ranges) {
+            digests.push(digest(&RangeRun::new(&scenario, 0)));
+        }
+    }
+    assert_eq!(digest(&digests), 0x0, "{:#018x}", digest(&digests));
 }
 
 const LEADERLESS: [(&str, u64); 4] = [

@@ -42,6 +42,9 @@ pub enum Subject {
     Versions,
     Leaders,
     Merging,
+    Load,
+    Ranges,
+    Queries,
     /// A rack picture, identified by its name in [`RACK_PICTURES`].
     Racks(&'static str),
 }
@@ -109,6 +112,10 @@ golden! {
     "two-leaders" "v=1&s=two-leaders" Leaders 1216.0 Light,
     "train-narrow" "v=1&s=train" Leaders 358.0 Dark,
     "offline" "v=1&s=offline" Merging 1216.0 Light,
+    "hot-spots" "v=1&s=hot-spots" Load 1216.0 Light,
+    "cascade-narrow" "v=1&s=cascade" Load 358.0 Dark,
+    "pre-split" "v=1&s=pre-split" Ranges 1216.0 Light,
+    "scatter" "v=1&s=scatter" Queries 1216.0 Light,
 }
 
 impl GoldenPicture {
@@ -126,6 +133,9 @@ impl GoldenPicture {
             Subject::Versions => of_ring(Picture::Versions),
             Subject::Leaders => of_ring(Picture::Leaders),
             Subject::Merging => of_ring(Picture::Merging),
+            Subject::Load => of_ring(Picture::Load),
+            Subject::Ranges => of_ring(Picture::Ranges),
+            Subject::Queries => of_ring(Picture::Queries),
             Subject::Racks(name) => {
                 let draw = RACK_PICTURES.iter().find(|(other, _)| *other == name).map(|(_, draw)| draw);
                 let drawn = draw.and_then(|draw| draw(&run, run.racks()?, self.width));

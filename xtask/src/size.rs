@@ -16,7 +16,7 @@ struct Budget {
     limit: usize,
 }
 
-const BUDGETS: [Budget; 11] = [
+const BUDGETS: [Budget; 13] = [
     Budget {
         what: "the page with a ring",
         files: &["boot.js", "playground.js", "playground_bg.wasm", "parts/playground.wasm"],
@@ -36,6 +36,12 @@ const BUDGETS: [Budget; 11] = [
         files: &["parts/leaders.wasm"],
         goal: 300_000,
         limit: 174_000,
+    },
+    Budget {
+        what: "hot spots, ranges and queries",
+        files: &["parts/load.wasm"],
+        goal: 300_000,
+        limit: 300_000,
     },
     Budget { what: "racks", files: &["parts/racks.wasm"], goal: 300_000, limit: 121_000 },
     Budget { what: "dialogs", files: &["parts/dialogs.wasm"], goal: 300_000, limit: 60_000 },
@@ -57,6 +63,7 @@ const BUDGETS: [Budget; 11] = [
         goal: 300_000,
         limit: 451_000,
     },
+    Budget { what: "lessons on load", files: &["parts/alone/capacity.wasm"], goal: 300_000, limit: 300_000 },
     Budget { what: "real systems", files: &["parts/alone/systems.wasm"], goal: 300_000, limit: 250_000 },
 ];
 

@@ -1335,7 +1335,7 @@ pub static ALL: &[Preset] = &[
         focus: Focus::Latency,
         lesson: "scatter-queries",
         naming: Naming::Numbers("n"),
-        params: "show=queries&until=200ms&seed=5",
+        params: "show=queries&until=200ms&seed=2",
     },
     Preset {
         id: "stale-index",

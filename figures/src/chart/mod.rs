@@ -1,4 +1,5 @@
 //! Charts, drawn with `plotters` through a custom backend that turns them into pictures. Nothing else uses `plotters`.
+//! Strips are simple enough to do without it.
 
 pub(crate) mod backend;
 pub(crate) mod curves;

@@ -57,10 +57,10 @@ fn alerts(story: &Story) -> Section {
             Severity::Warning => format!("warning at {first}"),
             Severity::Critical => format!("critical, first warning at {first}"),
         };
-        vec![name.into(), format!("{warning}, {critical}"), show(alert.worst), result]
+        vec![name.into(), format!("{warning} and {critical}"), show(alert.worst), result]
     };
     let table = Sheet {
-        heads: &["Alert", "Warning, critical above", "Worst", "In this run"],
+        heads: &["Alert", "Warning and critical above", "Worst", "In this run"],
         rows: alerts.iter().map(row).collect(),
     };
     Section {
@@ -74,7 +74,7 @@ fn missed(story: &Story, alerts: &[Alert; 4]) -> String {
     let worst = &story.run.samples[story.worst()];
     let ((name, node), average) = (story.busiest(worst), whole_percent(worst.mean_load()));
     if node.load() <= FULL || worst.mean_load() > FULL {
-        return "These four alerts are common. They only fire once users are affected, and none of them says why.".into();
+        return "These four alerts are common. They say that something is wrong, but not why.".into();
     }
     let latency = if alerts[0].first_ns.is_some() {
         "The latency alert doesn’t say which node is slow."
@@ -153,12 +153,12 @@ pub(super) fn nodes(story: &Story) -> Sheet {
         vec![
             story.labels[server].clone(),
             rounded(most(&|node| node.requests)),
-            rounded(most(&NodeSample::waiting)),
+            short(most(&NodeSample::waiting)),
             duration(slowest.map_or(0.0, |node| story.run.node_latency_s(node, 0.99))),
             duration(story.run.lag_s(server, 0.5)),
             duration(story.run.lag_s(server, 0.99)),
             size(most(&|node| node.replicated * ENTRY_MB)),
-            rounded(most(&NodeSample::connections)),
+            short(most(&NodeSample::connections)),
         ]
     };
     Sheet {

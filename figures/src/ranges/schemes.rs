@@ -103,7 +103,7 @@ pub(super) fn systems() -> Section {
     };
     Section {
         table: Some(Sheet {
-            heads: &["System", "Splits above", "Merges under", "Splits above, requests per second"],
+            heads: &["System", "Splits above", "Merges under", "Splits above this many requests per second"],
             rows: ranges::ALL.iter().map(row).collect(),
         }),
         entries: ranges::ALL.iter().map(entry).collect(),

@@ -97,6 +97,8 @@ fn of_nodes() -> BoxedStrategy<Verb> {
         (peer(), any::<i32>()).prop_map(|(whose, ns)| Verb::Skew(whose, ns.into())),
         node().prop_map(Verb::Upgrade),
         node().prop_map(Verb::Rebuild),
+        node().prop_map(Verb::Add),
+        node().prop_map(Verb::Remove),
     ]
     .boxed()
 }
@@ -124,6 +126,10 @@ const SETTINGS: &[(&str, &str)] = &[
         r"off|async|sync|quorum|semi\.[0-9]{1,2}|sync\.n[0-9]|in-sync|remote-(write|apply)(\.([0-9]{1,2}|n[0-9]|quorum|all))?|((remote-apply)\.)?(any|first)\.[0-9]\.n[0-9](-n[0-9]){0,9}",
     ),
     ("giveup", "never|T"),
+    ("cases", "[0-4]"),
+    ("load2", r"sale|listed|celebrity\.[0-9]{1,3}pct|tenants\.[0-9]{1,4}"),
+    ("cures3", r"none|T\.(split|cache|salt\.[0-9]{1,4})(_T\.replicas\.[0-9])?"),
+    ("ops", r"none|T\.(split|merge|drop)\.[0-9]{1,3}pct(_T\.move\.5pct\.n[0-9])?"),
     ("each", "on|off"),
     ("minrep", r"off|[0-9]{1,2}\.T"),
     ("lag", "auto|T"),

@@ -221,7 +221,7 @@ const WRONG: &[(&str, &str, &str, Option<&str>)] = &[
     ("timeout=2d", "number", "and a unit", Some("80ms")),
     ("retry=101.1s", "range", "100", Some("100.1s")),
     ("load=zipf", "word", "is missing theta", Some("zipf.99")),
-    ("load=celebrity.90pct", "not-modelled", "can’t be simulated yet", Some("zipf.99")),
+    ("load=celebrity", "word", "its share of the requests", Some("celebrity.90pct")),
     ("clients=65", "range", "64", Some("64")),
     ("think=-1", "range", "0", Some("0")),
     ("arrive=every.0", "range", "1us", Some("every.1us")),
@@ -247,8 +247,6 @@ const WRONG: &[(&str, &str, &str, Option<&str>)] = &[
     ("do=5.lose.n1.n2.0", "range", "«0»", Some("5.lose.n1.n2.1")),
     ("do=5.loss.n1.n2.5", "number", "«5»", Some("5.loss.n1.n2.5pct")),
     ("do=5.slow.n2.80m", "number", "«80m»", Some("5.slow.n2.80ms")),
-    ("do=5.add.n7", "not-modelled", "can’t be simulated over time", None),
-    ("do=5.rm.n3", "not-modelled", "can’t be simulated over time", None),
     ("do=5.transfer.p0.n1", "node", "«p0»", Some("5.transfer.p1.n1")),
 ];
 

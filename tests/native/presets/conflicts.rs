@@ -1,21 +1,10 @@
-use super::the_page_says;
+use super::{page, the_page_says};
 use quorate_core::{results::Run, scenario::parse};
 use quorate_figures::{
     Shared, leaders,
     picture::Palette,
     view::{Results, View},
 };
-
-/// The headline of an example, with the sentence below it and all its tables.
-fn page(example: &str) -> String {
-    let parsed = parse(&format!("v=1&s={example}"));
-    assert_eq!(parsed.problems, []);
-    let results = Results::for_picture(Shared::new(Run::new(parsed.scenario)));
-    let view = View::shown(results.run.scenario()).next().expect("a view");
-    let (headline, tables) = ((view.headline)(&results), (view.tables)(&results));
-    let tables: String = tables.iter().map(|table| (table.csv)()).collect();
-    format!("{} {}\n{tables}", headline.title, headline.second).replace('\u{202f}', " ")
-}
 
 #[test]
 fn examples_show_what_they_promise() {

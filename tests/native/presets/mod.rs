@@ -2,6 +2,7 @@
 
 mod conflicts;
 mod leaderless;
+mod load;
 mod racks;
 mod rings;
 mod stale;
@@ -9,12 +10,31 @@ mod time;
 mod verdicts;
 mod views;
 
-use quorate_core::{results::Run, scenario::preset, util::Share};
+use quorate_core::{
+    results::Run,
+    scenario::{parse, preset},
+    util::Share,
+};
+use quorate_figures::{
+    Shared,
+    view::{Results, View},
+};
 
 const DOCS: &str = include_str!("../../../docs/presets.md");
 
 fn run(id: &str) -> Run {
     Run::new(preset::find(id).expect("an example").scenario())
+}
+
+/// The headline of an example, with the sentence below it and all its tables.
+fn page(example: &str) -> String {
+    let parsed = parse(&format!("v=1&s={example}"));
+    assert_eq!(parsed.problems, []);
+    let results = Results::for_picture(Shared::new(Run::new(parsed.scenario)));
+    let view = View::shown(results.run.scenario()).next().expect("a view");
+    let (headline, tables) = ((view.headline)(&results), (view.tables)(&results));
+    let tables: String = tables.iter().map(|table| (table.csv)()).collect();
+    format!("{} {}\n{tables}", headline.title, headline.second).replace('\u{202f}', " ")
 }
 
 /// Checks that the example's description on the page contains `figure`.
