@@ -177,7 +177,7 @@ impl Board {
         &mut self,
         (top, width): (f64, f64),
         (count, least): (usize, f64),
-        draw: &mut dyn FnMut(&mut Board, usize, (f64, f64), f64) -> f64,
+        mut draw: impl FnMut(&mut Board, usize, (f64, f64), f64) -> f64,
     ) -> f64 {
         const GAP: f64 = 44.0;
         let across = (((width + GAP) / (least + GAP)) as usize).clamp(1, count.max(1));

@@ -8,6 +8,7 @@ mod address;
 mod conflicts;
 mod embed;
 mod embedding_guide;
+mod everywhere;
 mod examples;
 mod harness;
 mod home;

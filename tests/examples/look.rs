@@ -3,7 +3,6 @@
 //! Each fragment is shown at widths of 1280 and 360 pixels, in the light and the dark theme. It also prints console messages
 //! and accessibility problems.
 
-#[cfg(not(target_arch = "wasm32"))]
 fn main() -> quorate_tests::webdriver::Outcome {
     let mut words = std::env::args().skip(1);
     let folder = std::path::PathBuf::from(words.next().unwrap_or_else(|| "target/look".into()));
@@ -15,10 +14,6 @@ fn main() -> quorate_tests::webdriver::Outcome {
     look::all(&folder, &fragments)
 }
 
-#[cfg(target_arch = "wasm32")]
-fn main() {}
-
-#[cfg(not(target_arch = "wasm32"))]
 mod look {
     use std::path::Path;
 

@@ -7,21 +7,14 @@
 //! - [`swarm`] runs random small clusters and checks what each configuration guarantees.
 //! - `webdriver` controls Chromium. It needs the feature `browser`.
 
-#[cfg(not(target_arch = "wasm32"))]
 mod golden;
-#[cfg(not(target_arch = "wasm32"))]
 pub mod history;
-#[cfg(not(target_arch = "wasm32"))]
 pub mod judge;
 pub mod pictures;
-#[cfg(not(target_arch = "wasm32"))]
 mod property;
-#[cfg(not(target_arch = "wasm32"))]
 pub mod swarm;
 #[cfg(feature = "browser")]
 pub mod webdriver;
 
-#[cfg(not(target_arch = "wasm32"))]
 pub use golden::golden;
-#[cfg(not(target_arch = "wasm32"))]
 pub use property::tries;

@@ -37,14 +37,20 @@ pub fn site_into_dist(site: Option<&str>) -> Outcome {
         None => println!("without --site, pages have no canonical link and no previews on social networks"),
     }
     let writers = Run::cargo(WRITERS).args(site.map(|_| "--features=quorate-site/previews"));
-    all([writers].into_iter().chain(release_compilers())).map_err(|failure| failure.or_next(FIX))?;
+    all([writers].into_iter().chain(release_compilers(false))).map_err(|failure| failure.or_next(FIX))?;
     write_dist(site)
 }
 
-/// The commands that compile the release builds of the page and the JavaScript module.
-pub fn release_compilers() -> [Run; 2] {
+/// The commands that compile the release builds of the page and the JavaScript module. The checks that must give the same
+/// results everywhere can be compiled along with the module.
+pub fn release_compilers(has_checks: bool) -> [Run; 2] {
     let page = compiler("quorate-web", "release").args(["--features", "split", "--config", SMALL_CORE]);
-    [page, compiler("quorate-js", "release")]
+    [page, compiler("quorate-js", "release").args(has_checks.then_some("--package=quorate-everywhere"))]
+}
+
+/// Copies the compiled checks to where the tests look for them.
+pub fn publish_checks() -> Outcome {
+    copy(&wasm("release", "quorate_everywhere.wasm"), &crate::everywhere())
 }
 
 /// Writes `dist/`, unless it is up to date. All programs must be compiled already.

@@ -8,7 +8,7 @@ use std::time::Instant;
 use crate::failure::{Failure, Outcome};
 use crate::run::{Run, all, timed};
 use crate::setup::{self, For};
-use crate::{build, root, size, tools};
+use crate::{build, root, size};
 
 /// One check.
 struct Step {
@@ -20,14 +20,13 @@ struct Step {
     work: fn() -> Outcome,
 }
 
-const STEPS: [Step; 12] = [
+const STEPS: [Step; 11] = [
     Step { name: "fmt", claim: "the code is formatted", next: "cargo fmt", work: fmt },
     Step { name: "deny", claim: "licences and sources of all dependencies", next: DENY, work: deny },
     Step { name: "clippy", claim: "lints, native", next: LINT, work: clippy },
     Step { name: "clippy-wasm", claim: "lints, as compiled for the page", next: LINT, work: clippy_wasm },
     Step { name: "doc", claim: "documentation without warnings", next: LINT, work: doc },
     Step { name: "no-std", claim: "core needs no std", next: "use only core and alloc", work: no_std },
-    Step { name: "wasm", claim: "the same results in Node.js and Chromium", next: DIGEST, work: wasm },
     Step { name: "unit", claim: "native tests", next: GOLDEN, work: unit },
     Step { name: "build", claim: "the release build", next: "fix the errors above", work: release },
     Step { name: "size", claim: "the size of the download", next: "see what grew", work: sizes },
@@ -40,7 +39,8 @@ const QUICK: Step =
     Step { name: "quick", claim: "format and native tests, except the slow ones", next: GOLDEN, work: quick };
 
 /// The slow tests, which try every small case or draw millions of samples. They account for most of the test time.
-const SLOW: [&str; 9] = [
+const SLOW: [&str; 10] = [
+    "_everywhere",
     "::small::",
     "experiment::random::",
     "histories::guarantees::",
@@ -64,7 +64,6 @@ const LINT: &str = "fix what it names";
 const DENY: &str = "remove the dependency, or add a line with the reason to deny.toml";
 const GOLDEN: &str =
     "fix the code; if a golden file should change, run `cargo xtask bless` and review the difference";
-const DIGEST: &str = "a result depends on the machine: look for std's floats, usize or HashMap behind it";
 const BROWSER: &str = "`cargo xtask serve` and look; to run one test: \
     cargo test --features browser --test browser <name>";
 
@@ -119,7 +118,7 @@ fn deny() -> Outcome {
 }
 
 fn unit() -> Outcome {
-    cargo(&format!("test --no-fail-fast {FEATURES} --lib --bins --test native --test everywhere")).go()?;
+    cargo(&format!("test --no-fail-fast {FEATURES} --lib --bins --test native")).go()?;
     cargo(&format!("test {FEATURES} --doc")).go()
 }
 
@@ -133,10 +132,9 @@ fn clippy() -> Outcome {
     cargo(&format!("clippy --all-targets {FEATURES} -- -D warnings")).go()
 }
 
-/// Runs clippy for the WebAssembly target. Skips `core` and `figures`: their code is the same on every target, so the native lints
-/// cover them.
+/// Runs clippy on `web`, most of which only exists on the WebAssembly target. The native lints cover the other crates.
 fn clippy_wasm() -> Outcome {
-    cargo(&format!("clippy --no-deps -p quorate-web -p quorate-js --lib {DIGEST_TEST} -- -D warnings")).go()
+    cargo("clippy --no-deps -p quorate-web --target wasm32-unknown-unknown -- -D warnings").go()
 }
 
 fn doc() -> Outcome {
@@ -147,36 +145,19 @@ fn no_std() -> Outcome {
     cargo("check -p quorate-core --target wasm32v1-none").go()
 }
 
-/// Cargo arguments for the WebAssembly build of the test that checks for identical results on every platform.
-const DIGEST_TEST: &str = "-p quorate-tests --test everywhere --target wasm32-unknown-unknown";
-
-fn wasm() -> Outcome {
-    let driver = tools::chromedriver().ok_or_else(|| Failure::new("chromedriver has gone"))?;
-    // Don't use `cargo test -q`: the wasm test runner doesn't support that option.
-    let test = || {
-        cargo(&format!("test {DIGEST_TEST}"))
-            .env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", "wasm-bindgen-test-runner")
-    };
-    test().go()?;
-    test()
-        .env("WASM_BINDGEN_USE_BROWSER", "1")
-        .env("WASM_BINDGEN_TEST_WEBDRIVER_JSON", root().join("tests/webdriver.json"))
-        .env("CHROMEDRIVER", driver)
-        .go()
-}
-
 /// Builds the release site. The Cargo command includes a test target, so that the site generators reuse the dependencies already
 /// compiled for the tests.
 fn release() -> Outcome {
     let writers = cargo(&format!(
-        "build -q --profile test {FEATURES} --bin quorate-bundle --bin quorate-site --test everywhere"
+        "build -q --profile test {FEATURES} --bin quorate-bundle --bin quorate-site --test browser"
     ));
-    all([writers].into_iter().chain(build::release_compilers()))?;
+    all([writers].into_iter().chain(build::release_compilers(true)))?;
+    build::publish_checks()?;
     build::write_dist(None)
 }
 
 fn compile_release_quietly() -> Outcome {
-    build::release_compilers().into_iter().try_for_each(Run::quietly)
+    build::release_compilers(true).into_iter().try_for_each(Run::quietly)
 }
 
 fn sizes() -> Outcome {

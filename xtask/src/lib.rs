@@ -29,3 +29,8 @@ pub fn root() -> PathBuf {
 pub fn dist() -> PathBuf {
     root().join("dist")
 }
+
+/// The checks of `tests/everywhere`, compiled to WebAssembly.
+pub fn everywhere() -> PathBuf {
+    root().join("target/everywhere.wasm")
+}

@@ -36,18 +36,6 @@ impl Tool {
     }
 }
 
-/// The runner for WebAssembly tests. Its version must match the wasm-bindgen crate, so we read it from Cargo.lock.
-pub fn wasm_bindgen() -> Tool {
-    Tool {
-        package: "wasm-bindgen-cli",
-        program: "wasm-bindgen-test-runner",
-        version: locked_version("wasm-bindgen"),
-        // Omit `--locked`, because the tool's lock file pins a crate version that is missing from the registry index.
-        flags: "",
-        takes: "about 2 minutes",
-    }
-}
-
 /// The tool that checks our dependencies' licences and sources, and rejects banned crates.
 pub fn cargo_deny() -> Tool {
     Tool {
@@ -64,10 +52,9 @@ pub fn cargo_deny() -> Tool {
 pub fn path() -> OsString {
     static PATH: OnceLock<OsString> = OnceLock::new();
     PATH.get_or_init(|| {
-        let ours = [wasm_bindgen(), cargo_deny()].map(|tool| tool.home().join("bin"));
+        let ours = [root().join("node_modules/.bin"), cargo_deny().home().join("bin")];
         let system = env::var_os("PATH").unwrap_or_default();
-        let all =
-            std::iter::once(root().join("node_modules/.bin")).chain(ours).chain(env::split_paths(&system));
+        let all = ours.into_iter().chain(env::split_paths(&system));
         env::join_paths(all).unwrap_or(system)
     })
     .clone()
@@ -122,27 +109,4 @@ fn cache() -> PathBuf {
         .or_else(|| home().map(|home| home.join(".cache")))
         .unwrap_or_else(|| root().join("target"))
         .join("quorate")
-}
-
-/// A crate's version in Cargo.lock. Returns an empty string if the crate is missing, so that no installed version matches.
-fn locked_version(name: &str) -> String {
-    let lock = std::fs::read_to_string(root().join("Cargo.lock")).unwrap_or_default();
-    version_in(&lock, name).unwrap_or_default().to_owned()
-}
-
-fn version_in<'a>(lock: &'a str, name: &str) -> Option<&'a str> {
-    let (_, rest) = lock.split_once(&format!("name = \"{name}\"\nversion = \""))?;
-    rest.split_once('"').map(|(version, _)| version)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::version_in;
-
-    #[test]
-    fn the_lock_file_names_the_version_of_the_very_crate() {
-        let lock = "[[package]]\nname = \"wasm-bindgen-test\"\nversion = \"0.3.80\"\n\n[[package]]\nname = \"wasm-bindgen\"\nversion = \"0.2.130\"\n";
-        assert_eq!(version_in(lock, "wasm-bindgen"), Some("0.2.130"));
-        assert_eq!(version_in(lock, "yew"), None);
-    }
 }

@@ -133,9 +133,9 @@ impl RangeRun {
 impl Encode for RangeRun {
     fn encode(&self, digest: &mut Digest) {
         for block in &self.blocks {
-            [block.keys.0.to_bits(), block.from_ns, block.node.0.into()]
-                .iter()
-                .for_each(|number| number.encode(digest));
+            for number in [block.keys.0.to_bits(), block.from_ns, block.node.0.into()] {
+                number.encode(digest);
+            }
         }
         self.speeds.iter().for_each(|speed| speed.to_bits().encode(digest));
     }

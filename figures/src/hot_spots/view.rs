@@ -138,7 +138,7 @@ fn draw(results: &Results, width: f64, is_compact: bool) -> Board {
     let top = panel::legend(&mut board, scenario, width) + if is_compact { 4.0 } else { 18.0 };
     let has_trials = !is_compact && with_trials(results, |trials| !trials.0.is_empty());
     let panels = if has_trials { (2, 420.0) } else { (stories.len(), 330.0) };
-    let bottom = board.columns((top, width), panels, &mut |board, case, corner, width| {
+    let bottom = board.columns((top, width), panels, |board, case, corner, width| {
         if case == stories.len() {
             return with_trials(results, |trials| trials.draw(board, scenario, corner, width));
         }

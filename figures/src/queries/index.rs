@@ -79,7 +79,7 @@ pub(super) fn headline(options: &QueryOptions) -> Headline {
 /// Returns the bottom edge.
 pub(super) fn draw(board: &mut Board, options: &QueryOptions, area: (f64, f64)) -> f64 {
     let searches = searches(options);
-    board.columns(area, (searches.len(), 400.0), &mut |board, at, (left, top), width| {
+    board.columns(area, (searches.len(), 400.0), |board, at, (left, top), width| {
         Diagram { board, options, search: &searches[at], left, width: width.min(600.0) }.draw(top)
     })
 }

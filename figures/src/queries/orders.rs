@@ -58,7 +58,7 @@ pub(super) fn draw(board: &mut Board, chosen: OrderKey, (top, width): (f64, f64)
         "Each row shows 12 partitions. Dark: asked, and has rows. Grey: asked for nothing. Empty: not asked.";
     let top = board.paragraph((0.0, top), width, Ink { paint: Paint::Ink, ..Ink::SOFT }, key) + 14.0;
     let keys = OrderKey::words();
-    board.columns((top, width), (keys.len(), 280.0), &mut |board, at, (left, top), width| {
+    board.columns((top, width), (keys.len(), 280.0), |board, at, (left, top), width| {
         let (word, key) = keys[at];
         let (design, x, inner) = (Design::new(key), left + 12.0, width - 24.0);
         let mut y = board.heading((x, top + 10.0), inner, title(key), "");

@@ -59,7 +59,7 @@ pub(super) fn headline(scenario: &Scenario) -> Headline {
 
 /// Returns the bottom edge.
 pub(super) fn draw(board: &mut Board, scenario: &Scenario, at_ns: u64, area: (f64, f64)) -> f64 {
-    board.columns(area, (2, 400.0), &mut |board, at, corner, width| {
+    board.columns(area, (2, 400.0), |board, at, corner, width| {
         if at == 0 {
             maps(board, scenario, at_ns, corner, width)
         } else {

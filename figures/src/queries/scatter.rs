@@ -76,7 +76,7 @@ pub(super) fn draw(
         }
         () => {
             let below = dots(board, fanout, (0.0, top), width);
-            board.columns((below + 24.0, width), (2, 280.0), &mut |board, at, corner, width| {
+            board.columns((below + 24.0, width), (2, 280.0), |board, at, corner, width| {
                 if at == 0 { dots(board, 1, corner, width) } else { curve(board, scenario, corner, width) }
             })
         }

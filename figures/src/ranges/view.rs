@@ -142,9 +142,7 @@ fn draw(results: &Results, width: f64, is_compact: bool) -> Board {
     let bottom = board.columns(
         (y + 16.0, width.min(900.0 * runs.len() as f64)),
         (runs.len(), 400.0),
-        &mut |board, at, (x, top), width| {
-            panel::draw(board, scenario, &runs[at], at_ns, [x, top, width, height])
-        },
+        |board, at, (x, top), width| panel::draw(board, scenario, &runs[at], at_ns, [x, top, width, height]),
     );
     let headline = text::headline(scenario, &runs);
     (board.size, board.description) =

@@ -25,6 +25,7 @@ pub struct Outcome {
 
 /// The run of one system.
 #[derive(Clone, Debug)]
+#[expect(clippy::struct_excessive_bools, reason = "each is an independent finding")]
 pub(super) struct SystemRun {
     pub(super) system: Chosen,
     pub(super) requests: Vec<Request>,

@@ -14,7 +14,7 @@ pub enum For {
     Serving,
     /// `build` also needs wasm-opt.
     Building,
-    /// `test` also needs a browser, the WebAssembly test runner and the licence checker.
+    /// `test` also needs a browser and the licence checker.
     Testing,
 }
 
@@ -34,7 +34,6 @@ pub fn run(aim: For) -> Outcome {
         rust::components()?;
         // This target has no standard library, so building for it proves that core doesn't need one.
         rust::target("wasm32v1-none")?;
-        rust::tool(&tools::wasm_bindgen())?;
         rust::tool(&tools::cargo_deny())?;
     }
     Ok(())

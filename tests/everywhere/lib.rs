@@ -1,5 +1,9 @@
 //! Results must be the same on every machine. Each test runs natively, in Node.js and in Chromium, against the same expected
 //! values.
+//!
+//! For the last two, this crate is compiled to WebAssembly together with the JavaScript module, so they test the code that we ship.
+//! `run.js` calls each check there.
+#![cfg(any(test, target_arch = "wasm32"))]
 
 use quorate_core::{
     anti_entropy::{Shape, Tree},
@@ -14,7 +18,42 @@ use quorate_core::{
     workload::{Chunk, KeyCloud},
 };
 use std::collections::BTreeMap;
-use wasm_bindgen_test::wasm_bindgen_test;
+
+#[cfg(target_arch = "wasm32")]
+#[path = "../src/pictures.rs"]
+#[expect(unreachable_pub, dead_code, reason = "native tests use more of it")]
+mod pictures;
+
+/// Makes each check a native test, and an export of the WebAssembly module.
+macro_rules! checks {
+    ($($(#[$only:meta])? $name:ident,)*) => {
+        mod checks {$(
+            $(#[$only])?
+            #[cfg_attr(test, test)]
+            #[cfg_attr(not(test), unsafe(no_mangle), expect(unsafe_code, reason = "an export needs a plain name"))]
+            fn $name() {
+                super::$name();
+            }
+        )*}
+    };
+}
+
+checks! {
+    integer_arithmetic_is_the_same_everywhere,
+    pinned_links_give_the_same_run_everywhere,
+    merkle_trees_have_the_same_hash_everywhere,
+    every_hash_function_gives_the_same_ring_everywhere,
+    every_placement_gives_the_same_racks_everywhere,
+    generated_keys_of_a_seed_are_counted_the_same_everywhere,
+    leader_follower_runs_are_the_same_everywhere,
+    runs_of_all_examples_are_the_same_everywhere,
+    leaderless_runs_are_the_same_everywhere,
+    runs_with_several_leaders_are_the_same_everywhere,
+    hot_spots_and_ranges_are_the_same_everywhere,
+    staleness_trials_are_the_same_everywhere,
+    #[cfg(target_arch = "wasm32")]
+    pictures_are_byte_identical_everywhere,
+}
 
 fn run(address: &str) -> Run {
     Run::new(parse(address).scenario)
@@ -25,7 +64,6 @@ fn digest(value: &(impl Encode + ?Sized)) -> u64 {
 }
 
 /// All digests rely on this wrapping 64-bit arithmetic.
-#[wasm_bindgen_test(unsupported = test)]
 fn integer_arithmetic_is_the_same_everywhere() {
     let fold =
         (0..1_000u64).fold(0xcbf2_9ce4_8422_2325_u64, |sum, n| (sum ^ n).wrapping_mul(0x0100_0000_01b3));
@@ -33,7 +71,6 @@ fn integer_arithmetic_is_the_same_everywhere() {
 }
 
 /// Covers all examples, weights, explicit tokens, stopped nodes, ties, a long link, and links with errors.
-#[wasm_bindgen_test(unsupported = test)]
 fn pinned_links_give_the_same_run_everywhere() {
     if std::env::var_os("QUORATE_BLESS").is_some() {
         return; // They are being rewritten.
@@ -51,7 +88,6 @@ fn pinned_links_give_the_same_run_everywhere() {
     assert!(links >= 99, "{links} links");
 }
 
-#[wasm_bindgen_test(unsupported = test)]
 fn merkle_trees_have_the_same_hash_everywhere() {
     let shape = Shape::fitting((Point(1 << 100), Point(3 << 126)), 64, 12);
     let key = |at: u64| (HashFn::Murmur3Cassandra.point(&at.to_le_bytes()), at);
@@ -59,7 +95,6 @@ fn merkle_trees_have_the_same_hash_everywhere() {
     assert_eq!((tree.keys(), tree.root()), (761, 0x31ed_3148_ccfb_4077), "{:#018x}", tree.root());
 }
 
-#[wasm_bindgen_test(unsupported = test)]
 fn every_hash_function_gives_the_same_ring_everywhere() {
     for function in HashFn::ALL {
         let address = format!(
@@ -90,7 +125,6 @@ const HASHES: &[(HashFn, u64)] = &[
 
 /// The cluster has two data centres with uneven racks. One rack and one node are off. Each run includes a comparison with random
 /// placement.
-#[wasm_bindgen_test(unsupported = test)]
 fn every_placement_gives_the_same_racks_everywhere() {
     for (word, placement) in PlacementKind::words() {
         let address = format!(
@@ -136,7 +170,6 @@ const PLACEMENTS: &[(PlacementKind, u64)] = &[
     (PlacementKind::Spread, 0xcef9_96a7_9f35_e7ae),
 ];
 
-#[wasm_bindgen_test(unsupported = test)]
 fn generated_keys_of_a_seed_are_counted_the_same_everywhere() {
     let run = run("v=1&s=cassandra-16&keys=2000&kseed=20261120&kpre=-C3-BCser-3A");
     let Keys::Generated(keys) = run.scenario().keys() else { panic!("generated keys") };
@@ -171,14 +204,12 @@ fn digest_over_time(address: &str) -> u64 {
 
 /// Covers every latency distribution, log format, failure detector, election and fencing rule. Also all kinds of failures,
 /// duplicated and lost messages, clock skew, nondeterministic statements, handovers and snapshots.
-#[wasm_bindgen_test(unsupported = test)]
 fn leader_follower_runs_are_the_same_everywhere() {
     // Compare all digests at once, because a protocol change affects every one of them.
     let actual = TIMES.map(|(address, _)| digest_over_time(&format!("v=1&repl=leader&show=time&{address}")));
     assert_eq!(actual, TIMES.map(|(_, pinned)| pinned), "{actual:#018x?}");
 }
 
-#[wasm_bindgen_test(unsupported = test)]
 fn runs_of_all_examples_are_the_same_everywhere() {
     let with_time = preset::ALL.iter().filter(|preset| preset.scenario().shows_time());
     let actual: BTreeMap<&str, u64> =
@@ -188,7 +219,6 @@ fn runs_of_all_examples_are_the_same_everywhere() {
 
 /// Covers numeric quorums, consistency levels, and every strategy for conflict resolution, repair, reads and coordination. Also
 /// covers hints, purged tombstones, sloppy quorums, data centres, hash slots, clock skew and all kinds of failures.
-#[wasm_bindgen_test(unsupported = test)]
 fn leaderless_runs_are_the_same_everywhere() {
     let actual =
         LEADERLESS.map(|(address, _)| digest_over_time(&format!("v=1&repl=leaderless&show=time&{address}")));
@@ -196,7 +226,6 @@ fn leaderless_runs_are_the_same_everywhere() {
 }
 
 /// Runs each example as it is, and with random delays and losses.
-#[wasm_bindgen_test(unsupported = test)]
 fn runs_with_several_leaders_are_the_same_everywhere() {
     const EXAMPLES: &str = "two-leaders same-second fast-clock region-lost local-failover train leader-ring shared-cart \
         likes-twice unique-name same-id home-region ask-first";
@@ -210,7 +239,6 @@ fn runs_with_several_leaders_are_the_same_everywhere() {
 }
 
 /// These models compute with floating-point numbers, and must still agree in every bit.
-#[wasm_bindgen_test(unsupported = test)]
 fn hot_spots_and_ranges_are_the_same_everywhere() {
     let mut digests = Vec::new();
     for scenario in preset::ALL.iter().map(preset::Preset::scenario) {
@@ -327,7 +355,6 @@ const TIMES: [(&str, u64); 4] = [
 
 /// Covers every latency distribution including tails. The result has the same bits no matter how the trials are divided into
 /// batches.
-#[wasm_bindgen_test(unsupported = test)]
 fn staleness_trials_are_the_same_everywhere() {
     let leg = |text: &str| {
         let route = Route::between("Virginia", "Ireland").expect("two places of the table");
@@ -376,9 +403,8 @@ const STALENESS: [u64; 7] = [
 
 /// `native/golden` tests the same pictures natively, and can update the expected files.
 #[cfg(target_arch = "wasm32")]
-#[wasm_bindgen_test]
 fn pictures_are_byte_identical_everywhere() {
-    for picture in quorate_tests::pictures::GOLDEN {
+    for picture in pictures::GOLDEN {
         assert!(picture.draw() == picture.svg, "{} of {} differs here", picture.name, picture.address);
     }
 }
