@@ -24,7 +24,7 @@ type Pixels = Integer<160, MAX_PIXELS>;
 #[derive(Deserialize, Tsify)]
 pub struct RenderOptions {
     /// The picture to draw. Defaults to `ring`, or to `sequence` or `racks` if the cluster has no ring. If the address shows the
-    /// `leaders` or `merging` view, that picture is the default.
+    /// `leaders`, `merging`, `load`, `ranges` or `queries` view, that picture is the default.
     #[tsify(optional)]
     picture: Option<PictureName>,
     /// The width in pixels, from 160 to 4,000. Defaults to 744.
@@ -180,6 +180,17 @@ mod tests {
     fn a_cluster_without_a_ring_is_not_drawn_as_an_empty_one() {
         let cart = Address::Text("v=1&s=cart".into());
         assert_eq!(svg(&cart, "{}").unwrap(), svg(&cart, r#"{"picture": "sequence"}"#).unwrap());
+    }
+
+    #[test]
+    fn the_view_of_the_address_is_the_default_picture() {
+        for (name, address) in [("load", "s=celebrity"), ("ranges", "s=pre-split"), ("queries", "s=scatter")]
+        {
+            let address = Address::Text(address.into());
+            let picture = |name: &str| svg(&address, &format!(r#"{{"picture": "{name}"}}"#)).unwrap();
+            let default = svg(&address, "{}").unwrap();
+            assert!(default == picture(name) && default != picture("ring"), "{name}");
+        }
     }
 
     #[test]

@@ -117,6 +117,12 @@ impl SimulatedMode {
         if scenario.experiment().replication() == Replication::Single {
             let cause = if scenario.shows(Pane::Merging) {
                 "merges two copies, without any messages to simulate: call merge() for values, or render() for the picture"
+            } else if scenario.shows(Pane::Load) {
+                "shows hot spots, without any messages to simulate: call load() for numbers, or render() for the picture"
+            } else if scenario.shows(Pane::Ranges) {
+                "shows ranges, without any messages to simulate: call ranges() for numbers, or render() for the picture"
+            } else if scenario.shows(Pane::Queries) {
+                "shows queries, without any messages to simulate: call queries() for numbers, or render() for the picture"
             } else {
                 "has no replication to simulate: add repl=leader, and a script such as do=1.put.x.1"
             };
@@ -216,6 +222,18 @@ mod tests {
         let error = |mode| result("s=sync-async", &format!(r#"{{"mode": {mode}}}"#)).err().unwrap();
         assert_eq!(error("3").message, "mode: 3 must be between 1 and 2");
         assert_eq!(error("null").code, ErrorCode::Number);
+    }
+
+    #[test]
+    fn examples_of_other_views_point_to_their_function() {
+        for (pane, advice) in
+            [(Pane::Load, "call load()"), (Pane::Ranges, "call ranges()"), (Pane::Queries, "call queries()")]
+        {
+            for preset in scenario::preset::ALL.iter().filter(|preset| preset.views[0] == pane) {
+                let error = result(&format!("s={}", preset.id), "{}").err().unwrap();
+                assert!(error.message.contains(advice), "{}: {error}", preset.id);
+            }
+        }
     }
 
     #[test]

@@ -4,7 +4,8 @@ import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { memoryTaken, named, quorate, seeded, thrown } from "./quorate.mjs";
 
-const { assign, breakers, hash, levels, movement, owners, ownership, parse, place, render, route, survive, version } = quorate;
+const { assign, breakers, hash, levels, load, movement, owners, ownership, parse, place } = quorate;
+const { queries, ranges, render, route, survive, version } = quorate;
 
 const CODES = new Set(
   "missing type unreadable unknown-option conflict number range word text duplicate limit".split(" "),
@@ -366,7 +367,7 @@ test("no string makes parse throw", async () => {
     assert.deepEqual(Object.keys(parsed), ["address", "scenario", "errors"]);
     assert.equal(parse(parsed.address).address, parsed.address);
     assert.deepEqual(parse(parsed.address).errors, []);
-    for (const call of [survive, breakers]) {
+    for (const call of [survive, breakers, load, ranges, queries]) {
       const error = thrown(() => call(address));
       if (error !== undefined) checkError(error, `${call.name}(${address.slice(0, 99)})`);
     }
