@@ -8,6 +8,7 @@ mod golden;
 mod histories;
 mod latency;
 mod layers;
+mod load;
 mod papers;
 mod placement;
 mod presets;

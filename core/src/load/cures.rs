@@ -34,7 +34,7 @@ impl Simulation<'_> {
         let mut event = CureEvent { at_ns, cure, cause, partitions: 0, is_applied: true };
         match (cure, key) {
             (Cure::Bigger, _) if self.cluster.servers[server].speed < MAX_SPEED => {
-                self.cluster.servers[server].speed *= 2
+                self.cluster.servers[server].speed *= 2;
             }
             (Cure::Replicas(count), _) => {
                 let copies = self.cluster.add_new(count as usize, Origin::CopyOf(server));
@@ -80,9 +80,15 @@ impl Simulation<'_> {
         self.cut(partition, position, nodes);
     }
 
+    /// Gives a partition's keys from `from` on to `replicas`. It never makes an empty partition, which no position could name.
     fn cut(&mut self, partition: usize, from: f64, replicas: Vec<usize>) {
-        let reads_from_followers = self.cluster.partitions[partition].reads_from_followers;
-        self.cluster.partitions.insert(partition + 1, Partition { from, replicas, reads_from_followers });
-        self.clients.insert(partition + 1, self.new_clients());
+        let partitions = &mut self.cluster.partitions;
+        if from <= partitions[partition].from {
+            partitions[partition].replicas = replicas;
+        } else if from < partitions.get(partition + 1).map_or(1.0, |next| next.from) {
+            let reads_from_followers = partitions[partition].reads_from_followers;
+            partitions.insert(partition + 1, Partition { from, replicas, reads_from_followers });
+            self.clients.insert(partition + 1, self.new_clients());
+        }
     }
 }

@@ -27,8 +27,12 @@ impl Mover {
     /// Copies up to `budget_mb` in each move. Returns the MB that each server has sent or received.
     pub(super) fn advance(&mut self, cluster: &mut Cluster, size_mb: f64, budget_mb: f64) -> Vec<f64> {
         let mut copied = alloc::vec![0.0; cluster.servers.len()];
-        self.moves
-            .retain(|one| [one.source, one.target].iter().all(|at| cluster.servers[*at].status.is_serving()));
+        let planned = self.moves.len();
+        self.moves.retain(|one| {
+            [one.source, one.target].iter().all(|at| cluster.servers[*at].status.is_serving())
+                && cluster.partitions[cluster.partition_at(one.position)].replicas.contains(&one.old)
+        });
+        self.has_news |= self.moves.len() < planned;
         loop {
             if core::mem::take(&mut self.has_news) {
                 self.plan(cluster, size_mb);
@@ -56,23 +60,21 @@ impl Mover {
     }
 
     fn plan(&mut self, cluster: &mut Cluster, size_mb: f64) {
-        let mut counts: Vec<usize> =
-            (0..cluster.servers.len()).map(|at| cluster.held_by(at).count()).collect();
+        let mut counts = alloc::vec![0; cluster.servers.len()];
+        cluster.partitions.iter().flat_map(|partition| &partition.replicas).for_each(|at| counts[*at] += 1);
         for (server, count) in cluster.servers.iter_mut().zip(&counts) {
             if server.status == Status::Leaving && *count == 0 {
                 server.status = Status::Gone;
             }
         }
+        let mut is_moving = alloc::vec![false; cluster.partitions.len()];
         for one in &self.moves {
             counts[one.old] -= 1;
             counts[one.target] += 1;
+            is_moving[cluster.partition_at(one.position)] = true;
         }
-        for partition in 0..cluster.partitions.len() {
-            let is_moving = self.moves.iter().any(|one| cluster.partition_at(one.position) == partition);
-            let replicas = if is_moving { &[][..] } else { &cluster.partitions[partition].replicas };
-            if let Some((old, source, target)) =
-                replicas.iter().find_map(|old| self.choose(cluster, &counts, partition, *old))
-            {
+        for partition in (0..is_moving.len()).filter(|at| !is_moving[*at]) {
+            if let Some((old, source, target)) = self.choose(cluster, &counts, partition) {
                 let (position, left_mb) =
                     (cluster.partitions[partition].from, size_mb * cluster.width(partition));
                 self.moves.push(Move { position, old, source, target, left_mb });
@@ -82,30 +84,27 @@ impl Mover {
         }
     }
 
-    /// Decides whether the replica on `old` should move now. Returns `old`, the source and the target.
-    fn choose(
-        &self,
-        cluster: &Cluster,
-        counts: &[usize],
-        partition: usize,
-        old: usize,
-    ) -> Option<(usize, usize, usize)> {
+    /// Finds a replica of the partition that should move now. Returns its server, the source and the target.
+    fn choose(&self, cluster: &Cluster, counts: &[usize], partition: usize) -> Option<(usize, usize, usize)> {
+        let replicas = &cluster.partitions[partition].replicas;
         let is_idle = |at: &usize| self.moves.iter().all(|one| one.source != *at && one.target != *at);
         let up = || (0..counts.len()).filter(|at| cluster.servers[*at].status == Status::Up);
-        let candidates = up().filter(|at| !cluster.partitions[partition].replicas.contains(at));
-        let (source, target) = match cluster.servers[old].status {
-            Status::Leaving => (old, candidates.min_by_key(|at| counts[*at])?),
-            Status::Evicted => {
-                (cluster.serving(partition).find(is_idle)?, candidates.min_by_key(|at| counts[*at])?)
-            }
-            Status::Up if up().all(|at| counts[at] <= counts[old]) => {
-                let is_short = |at: &usize| {
-                    cluster.servers[*at].origin == Origin::Joined && counts[*at] + 1 < counts[old]
-                };
-                (old, candidates.filter(is_short).find(is_idle)?)
-            }
-            _ => return None,
-        };
-        (is_idle(&source) && is_idle(&target)).then_some((old, source, target))
+        let candidates: Vec<usize> = up().filter(|at| !replicas.contains(at)).collect();
+        let emptiest = candidates.iter().copied().min_by_key(|at| counts[*at])?;
+        let most = up().map(|at| counts[at]).max()?;
+        let is_short = |at: &usize| cluster.servers[*at].origin == Origin::Joined && counts[*at] + 1 < most;
+        let short: Vec<usize> = candidates.into_iter().filter(is_short).filter(is_idle).collect();
+        let leads = |at: usize| cluster.partitions.iter().filter(|one| one.replicas[0] == at).count();
+        replicas.iter().find_map(|&old| {
+            // The target takes the role of `old`. If it always took the leader's, it would lead all its partitions.
+            let suits = |at: &usize| replicas[0] != old || leads(*at) * replicas.len() <= counts[*at];
+            let (source, target) = match cluster.servers[old].status {
+                Status::Leaving => (old, emptiest),
+                Status::Evicted => (cluster.serving(partition).find(is_idle)?, emptiest),
+                Status::Up if counts[old] == most => (old, short.iter().copied().find(suits)?),
+                _ => return None,
+            };
+            (is_idle(&source) && is_idle(&target)).then_some((old, source, target))
+        })
     }
 }

@@ -49,6 +49,11 @@ impl Queue {
         }
     }
 
+    /// Shortens the random part of the wait, so that it fits into a queue that has `room_s` left.
+    pub(super) fn fit_into(&mut self, room_s: f64) {
+        self.decay = self.decay.max(1.0 / room_s);
+    }
+
     pub const fn backlog_s(&self) -> f64 {
         self.backlog_s
     }

@@ -238,7 +238,7 @@ impl LoadRun {
         let allowed = (1.0 - quantile) * (unsent + nodes.iter().map(|node| node.requests).sum::<f64>());
         let is_enough =
             |time_s: f64| unsent + nodes.iter().map(|node| node.slower_than(time_s)).sum::<f64>() <= allowed;
-        let (mut low, mut high) = (1e-7, self.timeout_s);
+        let (mut low, mut high) = (self.timeout_s.min(1e-7), self.timeout_s);
         if allowed == 0.0 || !is_enough(high) {
             return if allowed == 0.0 { 0.0 } else { high };
         }

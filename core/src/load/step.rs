@@ -109,7 +109,7 @@ impl<'a> Simulation<'a> {
                     server.status = Status::Down(at_ns);
                 }
                 (Verb::Up(unit), Status::Down(_) | Status::Evicted) if is_in(*unit) => {
-                    server.status = Status::Up
+                    server.status = Status::Up;
                 }
                 (Verb::Slow(of, ns), _) if *of == id => server.delay_s = seconds(*ns),
                 _ => {}
@@ -223,6 +223,9 @@ impl<'a> Simulation<'a> {
             }
             self.now.failed += self.clients[partition].receive(failures, steps_left);
         }
+        // A salted read asks several keys, but its user sees only one failure.
+        let fan_out = self.demand.iter().map(Demand::all).sum::<f64>() / self.now.wanted.max(1.0);
+        self.now.failed /= fan_out.max(1.0);
         self.now.nodes = nodes;
     }
 
@@ -292,6 +295,9 @@ impl<'a> Simulation<'a> {
         let overflow = if waiting > limit { (waiting - limit) / (node.requests * self.step_s) } else { 0.0 };
         node.backlog = waiting.min(limit);
         node.queue = Queue::new(node.requests, free, options.workers, options.service, node.backlog);
+        if options.queue.is_some() {
+            node.queue.fit_into((limit - node.backlog).max(1.0) / free);
+        }
         node.failures = match options.queue {
             None if node.backlog > 0.0 => Failures { refused: 0.0, timed_out: overflow },
             _ => Failures {

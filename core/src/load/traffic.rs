@@ -64,11 +64,11 @@ impl Traffic {
                 traffic.add(Cause::Key, "swift", f64::from(ppm) / 1e6);
             }
             Load::Zipf(theta) => (1..=ZIPF_KEYS).for_each(|rank| {
-                traffic.add(Cause::Key, &format!("post:{rank}"), zipf(f64::from(theta) / 100.0, rank))
+                traffic.add(Cause::Key, &format!("post:{rank}"), zipf(f64::from(theta) / 100.0, rank));
             }),
             Load::Tenants(count) => {
                 (1..=count).for_each(|rank| {
-                    traffic.add(Cause::Tenant, &format!("customer:{rank}"), zipf(1.0, rank))
+                    traffic.add(Cause::Tenant, &format!("customer:{rank}"), zipf(1.0, rank));
                 });
             }
             Load::Sale => (0..SALE_KEYS).for_each(|number| traffic.add(Cause::Key, &product(number), 1.0)),

@@ -17,6 +17,10 @@ pub const STEPS: usize = 900;
 const BUSY_NS: u64 = 10 * SECOND_NS;
 /// Two ranges only merge if the result is at most this share of the size at which it would split again.
 const MERGE_ROOM: f64 = 0.6;
+/// A moving range only splits at this multiple of its limit. Its first half then finishes the move.
+const MOVING_ROOM: f64 = 2.0;
+/// Limits the work for thousands of tiny ranges, because planning a move visits them all.
+const MOVES_PER_STEP: usize = 8;
 
 /// A range, for as long as it had the same keys and the same node.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -198,7 +202,7 @@ impl<'a> Simulation<'a> {
         let nodes = &mut self.run.nodes;
         match *verb {
             Verb::Add(id) if !nodes.contains(&id) && nodes.len() < limit::SIM_NODES as usize => {
-                nodes.push(id)
+                nodes.push(id);
             }
             Verb::Remove(id) if nodes.len() > 1 => nodes.retain(|node| *node != id),
             _ => {}
@@ -218,14 +222,14 @@ impl<'a> Simulation<'a> {
             RangeChange::Move(_, to) if self.run.nodes.contains(&to) && to != self.ranges[at].node => {
                 self.moves.push_back((self.ranges[at].keys.0, to));
             }
-            RangeChange::Drop(_) => {
+            // `Contents` remembers only one drop, so a later one must reach at least as far.
+            RangeChange::Drop(_) if share >= self.contents.dropped => {
                 let edge = if share >= self.ranges[at].keys.1 { share } else { self.ranges[at].keys.0 };
                 let event = RangeEvent::Drop(self.size_mb((0.0, edge)), self.size_mb((edge, share)));
                 self.run.events.push((self.now_ns, event));
-                (self.contents.dropped, self.contents.loaded_at_drop) =
-                    (share.max(self.contents.dropped), self.contents.loaded);
+                (self.contents.dropped, self.contents.loaded_at_drop) = (share, self.contents.loaded);
             }
-            RangeChange::Merge(_) | RangeChange::Move(..) => {}
+            RangeChange::Merge(_) | RangeChange::Move(..) | RangeChange::Drop(_) => {}
         }
     }
 
@@ -286,23 +290,25 @@ impl<'a> Simulation<'a> {
     fn split_all(&mut self) {
         let options = self.scenario.ranges();
         let mut at = 0;
-        while let Some(Range { keys, node, busy_since_ns, .. }) = self.ranges.get(at).copied() {
+        while let Some(Range { keys, node, busy_since_ns, .. }) = self.ranges.get(at).copied()
+            && self.ranges.len() < limit::RANGES as usize
+        {
             let is_only = || self.ranges.iter().filter(|range| range.node == node).nth(1).is_none();
             let size_mb = self.size_mb(keys);
             let is_large = size_mb > options.split_mb.into()
                 || options.first_split_mb.is_some_and(|mb| size_mb > mb.into() && is_only());
             let is_busy = options.split_rate.is_some_and(|rate| self.rate(keys) > rate.into());
             self.ranges[at].busy_since_ns = is_busy.then_some(busy_since_ns.unwrap_or(self.now_ns));
-            let has_split =
-                if self.moves.front().is_some_and(|(share, _)| range_at(&self.ranges, *share) == at) {
-                    false
-                } else if is_large {
-                    self.split(at, median(keys, &|keys| self.size_mb(keys)), RangeEvent::SplitBySize)
-                } else if is_busy && busy_since_ns.is_some_and(|since_ns| self.now_ns >= since_ns + BUSY_NS) {
-                    self.split(at, median(keys, &|keys| self.rate(keys)), RangeEvent::SplitByLoad)
-                } else {
-                    false
-                };
+            let is_moving = self.moves.front().is_some_and(|(share, _)| range_at(&self.ranges, *share) == at);
+            let has_split = if is_moving && size_mb <= MOVING_ROOM * f64::from(options.split_mb) {
+                false
+            } else if is_large {
+                self.split(at, median(keys, &|keys| self.size_mb(keys)), RangeEvent::SplitBySize)
+            } else if is_busy && busy_since_ns.is_some_and(|since_ns| self.now_ns >= since_ns + BUSY_NS) {
+                self.split(at, median(keys, &|keys| self.rate(keys)), RangeEvent::SplitByLoad)
+            } else {
+                false
+            };
             at += usize::from(!has_split);
         }
     }
@@ -334,10 +340,16 @@ impl<'a> Simulation<'a> {
             let split_mb = options
                 .first_split_mb
                 .filter(|_| self.ranges.len() <= 2 * self.run.nodes.len())
-                .unwrap_or(options.split_mb);
+                .map_or(options.split_mb, |mb| mb.min(options.split_mb));
+            // The result may be its node's only range, and must not split again at once.
+            let has_few =
+                |one: &Range| self.ranges.iter().filter(|range| range.node == one.node).nth(2).is_none();
             smaller_mb < merge_mb.into()
                 && self.size_mb(keys) < MERGE_ROOM * f64::from(split_mb)
                 && options.split_rate.is_none_or(|rate| self.rate(keys) < MERGE_ROOM * f64::from(rate))
+                && options
+                    .first_split_mb
+                    .is_none_or(|mb| self.size_mb(keys) <= mb.into() || !pair.iter().any(has_few))
         };
         if let Some(at) = self.ranges.windows(2).position(fits) {
             self.merge(at);
@@ -357,13 +369,18 @@ impl<'a> Simulation<'a> {
         let may_plan = is_automatic && options.approve_ns.is_none_or(|approve_ns| self.now_ns >= approve_ns);
         let mut budget_mb = f64::from(options.move_mb_per_s).min(STREAM_MB_PER_S * (1.0 - MIN_FREE)) * step_s;
         let mut streaming = Vec::new();
-        for _ in 0..self.ranges.len() {
+        for _ in 0..self.ranges.len().min(MOVES_PER_STEP) {
             if self.moves.is_empty() && may_plan {
                 self.plan_move();
             }
             let Some((share, to)) = self.moves.front().copied() else { break };
             let at = range_at(&self.ranges, share);
             let Range { keys, node, .. } = self.ranges[at];
+            if node == to {
+                self.moves.pop_front();
+                self.copied_mb = 0.0;
+                continue;
+            }
             let size_mb = self.size_mb(keys);
             let left_mb = (size_mb - self.copied_mb).max(0.0);
             for node in [node, to] {

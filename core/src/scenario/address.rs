@@ -321,12 +321,18 @@ impl Scenario {
         let in_preset = writer.read.modes().len();
         let mut implied = in_preset;
         writer.read.experiment.set_mode_count(count);
+        let mut implied_cases = 0;
         for setting in &others {
             for variant in setting.variants() {
-                if writer.write(setting, variant) && setting.is_of_mode() {
-                    implied = implied.max(variant.parse().unwrap_or(0));
+                if writer.write(setting, variant) {
+                    let most = if setting.is_of_mode() { &mut implied } else { &mut implied_cases };
+                    *most = variant.parse().unwrap_or(0).max(*most);
                 }
             }
+        }
+        // Likewise, `load2` implies a second case, unless the example has even more.
+        if implied_cases > self.preset.scenario().experiment.cases.len() {
+            writer.params = writer.params.replacen(&format!("&cases={implied_cases}"), "", 1);
         }
         if in_preset > count || implied < count {
             writer.params.insert_str(before_modes, &format!("&modes={count}"));

@@ -157,7 +157,7 @@ impl Panel<'_> {
                 match (same[same.len() - 1].nodes.get(server), look(&same[0])) {
                     (Some(node), _) => self.cell(area, server, node, (from_ns, to_ns)),
                     (None, (_, Some((true, paint)))) => {
-                        self.patch([area[0], y - 2.0, area[2], height + 0.5], paint)
+                        self.patch([area[0], y - 2.0, area[2], height + 0.5], paint);
                     }
                     (None, _) => {}
                 }

@@ -142,7 +142,7 @@ fn dots(board: &mut Board, queries: &[Query], at_ns: u64, (left, top): (f64, f64
                 .with("stroke-linecap", "round"),
         );
     }
-    last.into_iter().for_each(|dot| board.add(dot));
+    board.add(Element::group().children(last));
     board.paragraph((left, bottom + 6.0), width, Ink::BOLD, &format!("{} of {QUERIES} slow", slow(queries)))
 }
 

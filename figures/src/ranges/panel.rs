@@ -172,7 +172,7 @@ impl Panel<'_> {
         }
         self.board.add(Element::path(path.line((left, self.y(self.at_ns))).close().0, Paint::Soft));
         self.board.add(Element::line((left, self.top), (left, self.top + self.height), Paint::Line, 1.0));
-        labels.into_iter().for_each(|label| self.board.add(label));
+        self.board.add(Element::group().children(labels));
     }
 
     /// The events up to the present that are far enough apart for their notes.

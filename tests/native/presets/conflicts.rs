@@ -1,10 +1,6 @@
 use super::{page, the_page_says};
 use quorate_core::{results::Run, scenario::parse};
-use quorate_figures::{
-    Shared, leaders,
-    picture::Palette,
-    view::{Results, View},
-};
+use quorate_figures::{Shared, leaders, picture::Palette, view::Results};
 
 #[test]
 fn examples_show_what_they_promise() {

@@ -281,7 +281,7 @@ pub fn facts(lane: &Lane<'_>, until_ns: u64) -> Vec<Fact> {
     texts.push(fact(format!("{} of {}", facts.acknowledged, facts.writes), acknowledged, false));
     match facts.reads {
         Some(_) if untested::of_reads(lane.trace).is_some() => {
-            texts.push(fact("stale reads".into(), "not tested", false))
+            texts.push(fact("stale reads".into(), "not tested", false));
         }
         Some(reads) => {
             let stale = several(reads.stale, "stale read", "stale reads");

@@ -1,0 +1,40 @@
+//! Checks the fluid models of load and of key ranges against independent sources: queueing theory, a simulator that follows every
+//! request, SimPy, and the simulator of the timeline. Random addresses check the invariants of both models.
+
+mod invariants;
+mod requests;
+mod simpy;
+mod theory;
+mod timeline;
+
+use quorate_core::{
+    load::LoadRun,
+    scenario::{Scenario, parse},
+};
+
+/// A cluster that is a single queue.
+const ONE_NODE: &str = "nodes=1&parts=1&rf=1";
+
+fn scenario(settings: &str) -> Scenario {
+    let parsed = parse(&format!("v=1&s=quarter&{settings}"));
+    assert!(parsed.problems.is_empty(), "{settings}: {:?}", parsed.problems);
+    parsed.scenario
+}
+
+fn run(settings: &str) -> LoadRun {
+    let scenario = scenario(settings);
+    LoadRun::new(&scenario, &scenario.experiment().cases()[0])
+}
+
+/// The model's mean and p99 latency in ms, for one node that serves 1,000 requests per second.
+fn steady_ms(rate: u32, workers: u32, service: &str) -> (f64, f64) {
+    let run = run(&format!("{ONE_NODE}&surge=0&timeout=60s&rps={rate}&workers={workers}&service={service}"));
+    let sample = run.at(run.until_ns);
+    (sample.nodes[0].queue.mean_s() * 1e3, run.latency_s(sample, 0.99) * 1e3)
+}
+
+#[track_caller]
+fn assert_near(found: f64, expected: f64, tolerance: f64, what: &str) {
+    let deviation = found / expected - 1.0;
+    assert!(deviation.abs() <= tolerance, "{what}: {found}, not {expected} ({:+.1}%)", deviation * 100.0);
+}
