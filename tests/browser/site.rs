@@ -95,8 +95,8 @@ fn pages() -> Outcome<Vec<String>> {
 const WATCH: &str = "window.moved = []; new PerformanceObserver(list => moved.push(...list.getEntries()\
     .map(shift => `${shift.value}: ${shift.sources.map(({ node }) => node?.parentElement?.outerHTML.slice(0, 80))}`)))\
     .observe({ type: 'layout-shift', buffered: true })";
-const SCROLL: &str = "for (let y = 0; y < document.body.scrollHeight; y += innerHeight / 2) { \
-    scrollTo(0, y); await new Promise(requestAnimationFrame); await new Promise(requestAnimationFrame); }";
+const SCROLL: &str = "for (let y = 0; y < document.body.scrollHeight; y += innerHeight) { \
+    scrollTo(0, y); await new Promise(requestAnimationFrame); }";
 
 const SMALLEST_PHONE: u32 = 320;
 
@@ -106,7 +106,7 @@ fn all_pages_are_fine(width: u32, theme: Theme) -> Outcome {
     page.cdp("Page.addScriptToEvaluateOnNewDocument", &json!({ "source": WATCH }))?;
     page.width(width)?;
     page.prefers(theme, true)?;
-    for path in pages()? {
+    for (number, path) in pages()?.iter().enumerate() {
         page.go(&format!("{}{}", site()?.url(), path.trim_start_matches('/')))?;
         let check = || -> Outcome {
             page.js_async(SCROLL)?;
@@ -117,8 +117,10 @@ fn all_pages_are_fine(width: u32, theme: Theme) -> Outcome {
                 .filter(id => id && !id.includes('=') && !document.getElementById(id))";
             assert_eq!(page.js(dead)?, json!([]), "{path} has links to missing headings");
             page.check()?;
-            // Skip axe at the smallest width: it is slow, and the elements are the same as on larger phones.
-            if width == SMALLEST_PHONE { Ok(()) } else { page.check_access() }
+            // Axe is slow. The smallest phones show the same elements as larger ones, and lessons share one template, so they take
+            // turns between the other two widths.
+            let is_turn = !path.starts_with("learn/") || (number % 2 == 0) == (theme == Theme::Light);
+            if width != SMALLEST_PHONE && is_turn { page.check_access() } else { Ok(()) }
         };
         check().map_err(|failure| Failure::new(format!("{path} at {width} pixels: {failure:?}")))?;
     }

@@ -250,7 +250,7 @@ fn hot_spots_and_ranges_are_the_same_everywhere() {
             digests.push(digest(&RangeRun::new(&scenario, 0)));
         }
     }
-    assert_eq!(digest(&digests), 0x0, "{:#018x}", digest(&digests));
+    assert_eq!(digest(&digests), 0xf299_7400_b8f3_f018, "{:#018x}", digest(&digests));
 }
 
 const LEADERLESS: [(&str, u64); 4] = [

@@ -83,8 +83,13 @@ impl Cluster {
         cluster
     }
 
+    /// A node that helps another one is as large as that one.
     pub(super) fn add(&mut self, id: NodeId, origin: Origin) -> usize {
-        self.servers.push(Server { id, origin, status: Status::Up, speed: 1, delay_s: 0.0 });
+        let speed = match origin {
+            Origin::SplitOff(other) | Origin::CopyOf(other) => self.servers[other].speed,
+            Origin::Start | Origin::Joined => 1,
+        };
+        self.servers.push(Server { id, origin, status: Status::Up, speed, delay_s: 0.0 });
         self.servers.len() - 1
     }
 

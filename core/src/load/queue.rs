@@ -92,6 +92,15 @@ impl Queue {
     }
 }
 
+/// The probability that a request finds no room, at a node that holds `places` requests and isn't overloaded. Exact for M/M/1/K.
+pub(super) fn full_by_chance(load: f64, places: u32) -> f64 {
+    if load >= 1.0 - 1e-9 {
+        return 1.0 / f64::from(places + 1);
+    }
+    let power = libm::pow(load, places.into());
+    (1.0 - load) * power / (1.0 - load * power)
+}
+
 /// The probability that all workers are busy. Computed from Erlang's B formula, whose recursion can't overflow.
 fn erlang_c(workers: u32, load: f64) -> f64 {
     let offered = load * f64::from(workers);
@@ -118,6 +127,12 @@ mod tests {
         for (workers, load, expected) in [(1, 0.8, 0.8), (2, 0.5, 1.0 / 3.0), (10, 0.8, 0.409_180)] {
             assert!((erlang_c(workers, load) - expected).abs() < 1e-6, "{workers}");
         }
+    }
+
+    #[test]
+    fn a_short_queue_refuses_requests_below_full_load() {
+        assert!((full_by_chance(0.9, 11) - 0.043_7).abs() < 1e-4);
+        assert!(full_by_chance(0.9, 500) < 1e-20);
     }
 
     #[test]

@@ -168,12 +168,30 @@ pub struct LoadRun {
     pub moved_mb: f64,
 }
 
+fn steps_per_sample(scenario: &Scenario) -> usize {
+    let options = scenario.load();
+    let has_feedback = scenario.experiment().retries() > 0
+        || options.backoff == Backoff::Breaker
+        || options.evict_ns.is_some();
+    if has_feedback { FINE_STEPS } else { 1 }
+}
+
 impl LoadRun {
+    /// An estimate of the work for one run, to compare with [`limit::LOAD_WORK`](crate::util::limit::LOAD_WORK).
+    pub fn work(scenario: &Scenario) -> u64 {
+        let (cluster, experiment) = (scenario.now(), scenario.experiment());
+        let lines = experiment.script().len() as u64;
+        let nodes = cluster.nodes().len() as u64 + lines;
+        let (parts, copies) = (u64::from(cluster.parts()), nodes.min(cluster.replicas().into()));
+        let step = parts * (4 * copies + u64::from(experiment.retries()))
+            + nodes * (8 + u64::from(scenario.load().workers));
+        let moves = lines * parts * copies / nodes;
+        step * (SAMPLES * steps_per_sample(scenario)) as u64 + moves * parts * nodes
+    }
+
     pub fn new(scenario: &Scenario, case: &Case) -> Self {
         let (experiment, options) = (scenario.experiment(), scenario.load());
-        let has_feedback =
-            experiment.retries() > 0 || options.backoff == Backoff::Breaker || options.evict_ns.is_some();
-        let per_sample = if has_feedback { FINE_STEPS } else { 1 };
+        let per_sample = steps_per_sample(scenario);
         let (until_ns, steps) = (experiment.until_ns(), SAMPLES * per_sample);
         let step_s = seconds(until_ns) / steps as f64;
         let mut simulation = Simulation::new(scenario, case, step_s);

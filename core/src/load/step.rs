@@ -6,7 +6,7 @@ use super::{
     cluster::{Cluster, Origin, Status},
     follower::Backlog,
     mover::Mover,
-    queue::Queue,
+    queue::{Queue, full_by_chance},
     run::{NodeSample, Sample},
     seconds,
     traffic::{Cause, Traffic},
@@ -19,6 +19,8 @@ use alloc::vec::Vec;
 
 /// The round trip between a client and a node. It only matters for how long reads can share a request.
 const ROUND_TRIP_S: f64 = 0.001;
+/// The most rounds in which a step works out how much leaders pass on to their followers.
+const ROUNDS: usize = 8;
 /// The reads and writes per second at which a partition of DynamoDB stops, as multiples of its normal capacity.
 const ADAPTIVE_LIMITS: (f64, f64) = (3.0, 1.0);
 
@@ -201,7 +203,8 @@ impl<'a> Simulation<'a> {
             .collect();
         self.route(&sent, &mut nodes);
         if self.is_adaptive {
-            adapt(&mut nodes);
+            let readers = (0..sent.len()).map(|partition| self.cluster.routes(partition, 0.0).count());
+            adapt(&mut nodes, readers.max().unwrap_or(1).max(1));
         }
         for (at, node) in nodes.iter_mut().enumerate() {
             self.replicate(at_ns, at, node);
@@ -260,15 +263,36 @@ impl<'a> Simulation<'a> {
             for (at, share) in self.cluster.routes(partition, demand.write_share()) {
                 nodes[at].requests += sent * share;
             }
-            let Some(leader) = self.cluster.serving(partition).next() else { continue };
-            let writes = sent * demand.write_share();
-            nodes[leader].writes += writes;
-            // Followers only get the writes that the leader has time for, judging by the last step.
-            let done = self.now.nodes.get(leader).map_or(1.0, NodeSample::served_share);
-            self.cluster
-                .serving(partition)
-                .skip(1)
-                .for_each(|follower| nodes[follower].replicated += writes * done);
+            if let Some(leader) = self.cluster.serving(partition).next() {
+                nodes[leader].writes += sent * demand.write_share();
+            }
+        }
+        // Followers only get the writes that their leader has time for. That depends on how much it has to apply as a follower
+        // itself, so approach the answer in small steps.
+        let mut done: Vec<f64> = nodes.iter().map(NodeSample::served_share).collect();
+        let copies =
+            self.cluster.partitions.iter().map(|partition| partition.replicas.len()).max().unwrap_or(1);
+        for _ in 0..if copies > 1 { ROUNDS } else { 0 } {
+            for node in nodes.iter_mut() {
+                node.replicated = 0.0;
+            }
+            for (partition, (demand, sent)) in self.demand.iter().zip(sent).enumerate() {
+                let mut serving = self.cluster.serving(partition);
+                let writes = serving.next().map_or(0.0, |leader| sent * demand.write_share() * done[leader]);
+                serving.for_each(|follower| nodes[follower].replicated += writes);
+            }
+            let mut change = 0.0;
+            for (done, node) in done.iter_mut().zip(&*nodes) {
+                let step = (((node.free_capacity() - node.replicated).max(node.capacity * MIN_FREE)
+                    / node.requests)
+                    .min(1.0)
+                    - *done)
+                    / copies as f64;
+                (*done, change) = (*done + step, change + step.abs());
+            }
+            if change < 1e-4 {
+                break;
+            }
         }
     }
 
@@ -300,10 +324,12 @@ impl<'a> Simulation<'a> {
         }
         node.failures = match options.queue {
             None if node.backlog > 0.0 => Failures { refused: 0.0, timed_out: overflow },
-            _ => Failures {
-                refused: overflow,
-                timed_out: (1.0 - overflow) * node.queue.slower_than(timeout_s),
-            },
+            queue => {
+                let by_chance = queue
+                    .map_or(0.0, |places| full_by_chance(node.requests / free, places + options.workers));
+                let refused = overflow.max(by_chance);
+                Failures { refused, timed_out: (1.0 - refused) * node.queue.slower_than(timeout_s) }
+            }
         };
         self.pending[at].requests = node.backlog;
     }
@@ -327,8 +353,9 @@ impl<'a> Simulation<'a> {
     }
 }
 
-/// Lends the capacity that other nodes leave unused to those that are overloaded.
-fn adapt(nodes: &mut [NodeSample]) {
+/// Lends the capacity that other nodes leave unused to those that are overloaded. The limits are for a whole partition, so
+/// the `readers` that share its reads also share that limit.
+fn adapt(nodes: &mut [NodeSample], readers: usize) {
     let unused = |node: &NodeSample| {
         if node.status.is_serving() { (node.capacity - node.requests).max(0.0) } else { 0.0 }
     };
@@ -336,7 +363,8 @@ fn adapt(nodes: &mut [NodeSample]) {
     let loan = nodes.iter().map(unused).sum::<f64>() / overloaded.max(1) as f64;
     for node in nodes.iter_mut().filter(|node| node.requests > node.capacity) {
         let writes = node.writes / node.requests;
-        let most = node.capacity / ((1.0 - writes) / ADAPTIVE_LIMITS.0 + writes / ADAPTIVE_LIMITS.1);
-        node.capacity = most.min(node.capacity + loan);
+        let most = node.capacity
+            / ((1.0 - writes) * readers as f64 / ADAPTIVE_LIMITS.0 + writes / ADAPTIVE_LIMITS.1);
+        node.capacity = most.min(node.capacity + loan).max(node.capacity);
     }
 }

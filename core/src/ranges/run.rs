@@ -59,6 +59,8 @@ pub struct RangeRun {
     pub loaded_ns: Option<u64>,
     /// The nodes at the end, without those that are leaving.
     pub nodes: Vec<NodeId>,
+    /// True if a range was still moving when the run ended.
+    pub is_moving: bool,
     size_mb: f64,
     contents: Vec<Contents>,
 }
@@ -93,7 +95,8 @@ impl RangeRun {
             }
             simulation.step();
         }
-        let Simulation { mut run, ranges, .. } = simulation;
+        let Simulation { mut run, ranges, moves, .. } = simulation;
+        run.is_moving = !moves.is_empty();
         run.blocks.extend(ranges.iter().map(|range| block(range, None)));
         run
     }
@@ -184,6 +187,7 @@ impl<'a> Simulation<'a> {
             speeds: Vec::new(),
             loaded_ns: None,
             nodes,
+            is_moving: false,
             size_mb: scenario.load().size_mb.into(),
             contents: Vec::new(),
         };

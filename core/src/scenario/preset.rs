@@ -1263,7 +1263,7 @@ pub static ALL: &[Preset] = &[
     Preset {
         id: "cascade",
         title: "One slow node kills the rest",
-        about: "A slow node is taken for dead. Its load overloads the next one, which is taken for dead too.",
+        about: "A node at half speed is taken for dead. Its load overloads the next one, which is taken for dead too.",
         topic: Topic::Ranges,
         views: &[Pane::Load],
         focus: Focus::Availability,

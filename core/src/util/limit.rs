@@ -178,6 +178,8 @@ pub const REQUESTS_PER_S: u32 = 10_000_000;
 pub const WORKERS: u32 = 256;
 /// Retries per request in the view of hot spots, which follows each attempt separately.
 pub const LOAD_RETRIES: u32 = 10;
+/// Work for all runs in the view of hot spots, in rough steps of a few nanoseconds.
+pub const LOAD_WORK: u64 = 20_000_000;
 /// Cures per hot spot.
 pub const CURES: usize = 8;
 /// Read replicas that one cure adds.

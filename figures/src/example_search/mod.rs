@@ -94,7 +94,7 @@ pub fn keywords(preset: &'static Preset) -> String {
             MULTI_LEADER.iter().map(|system| system.name).chain(["multi-leader"]).collect()
         }
         (Some(Pane::Merging), _) => vec!["Automerge", "Yjs"],
-        (Some(Pane::Load), _) => vec!["DynamoDB", "hot partition", "throughput"],
+        (Some(Pane::Load), _) => vec!["DynamoDB", "Cassandra", "hot partition", "throttling", "throughput"],
         (Some(Pane::Ranges), _) => vec!["HBase", "Bigtable", "CockroachDB", "TiKV", "MongoDB", "Spanner"],
         (Some(Pane::Queries), _) => vec!["scatter-gather", "shard key"],
         (Some(Pane::Time), Replication::Single) => Vec::new(),

@@ -8,19 +8,19 @@ use super::{
 use crate::view::{BarItem, Choice};
 use quorate_core::{
     load::Cause,
-    scenario::{Backoff, Cure, Edit, KeyLayout, Load, Scenario, ScriptLine, Verb},
+    scenario::{Cure, Edit, KeyLayout, Load, Scenario, ScriptLine, Verb},
     util::{Named, NodeId, SECOND_NS, limit},
 };
 
 /// The patterns in the bar: label, `load`, and the layout that makes it hot.
 const PATTERNS: [(&str, &str, KeyLayout); 7] = [
-    ("one celebrity", "celebrity.100pct", KeyLayout::Hashed),
-    ("one busy range", "sale", KeyLayout::Sorted),
-    ("timestamps", "sequential", KeyLayout::Sorted),
-    ("one large customer", "tenants.50", KeyLayout::Hashed),
-    ("a few popular keys", "zipf.99", KeyLayout::Hashed),
-    ("all keys alike", "uniform", KeyLayout::Hashed),
-    ("your own keys", "listed", KeyLayout::Hashed),
+    ("One celebrity", "celebrity.100pct", KeyLayout::Hashed),
+    ("One busy range", "sale", KeyLayout::Sorted),
+    ("Timestamps", "sequential", KeyLayout::Sorted),
+    ("One large customer", "tenants.50", KeyLayout::Hashed),
+    ("A few popular keys", "zipf.99", KeyLayout::Hashed),
+    ("All keys alike", "uniform", KeyLayout::Hashed),
+    ("Your own keys", "listed", KeyLayout::Hashed),
 ];
 
 /// The suffix of a case's settings.
@@ -28,21 +28,31 @@ pub(super) fn suffix(case: usize) -> &'static str {
     ["", "2", "3"][case]
 }
 
-/// The time of the first cure. If there is none, a little after the surge has begun.
-pub(super) fn first_cure_ns(scenario: &Scenario) -> u64 {
+/// The cures of the first case, with `step` in place of the last ones. If there are none, it comes a little after the surge.
+pub(super) fn with_last_step(scenario: &Scenario, step: &[Cure]) -> Vec<(u64, Cure)> {
     let (until_ns, from_ns) = (scenario.experiment().until_ns(), scenario.load().surge_from_ns);
-    let first = scenario.experiment().cases()[0].cures.first().map(|(at_ns, _)| *at_ns);
+    let cures = &scenario.experiment().cases()[0].cures;
     let usual_ns = (from_ns + until_ns.saturating_sub(from_ns) * 4 / 15) / SECOND_NS * SECOND_NS;
-    first.filter(|at_ns| *at_ns <= until_ns / 4 * 3).unwrap_or(usual_ns)
+    let at_ns = cures.last().map_or(usual_ns, |(at_ns, _)| *at_ns).min(until_ns / 6 * 5);
+    let earlier = cures.iter().copied().filter(|(ns, _)| *ns < at_ns).take(limit::CURES - step.len());
+    earlier.chain(step.iter().map(|cure| (at_ns, *cure))).collect()
 }
 
 pub(super) fn set_cures(label: impl Into<String>, case: usize, cures: &[(u64, Cure)]) -> Choice {
     Choice::new(label, [Edit::set(&format!("cures{}", suffix(case)), Cure::words(cures))])
 }
 
-pub(super) fn replace_cures(scenario: &Scenario, label: String, cures: &[Cure]) -> Choice {
-    let at_ns = first_cure_ns(scenario);
-    set_cures(label, 0, &cures.iter().map(|cure| (at_ns, *cure)).collect::<Vec<_>>())
+/// The changes that end a retry storm.
+pub(super) fn against_retries(scenario: &Scenario) -> Vec<Choice> {
+    let all = [
+        ("Don’t retry", "retry", "0.100ms"),
+        ("Add a circuit breaker", "backoff", "breaker"),
+        ("Drop requests that timed out", "queue", "auto"),
+    ];
+    let useful = all
+        .into_iter()
+        .filter(|(_, key, value)| scenario.experiment().retries() > 0 && scenario.setting(key) != *value);
+    useful.map(|(label, key, value)| Choice::new(label, [Edit::set(key, value)])).collect()
 }
 
 /// The cures that suit a hot node, each applied at `at_ns`.
@@ -98,6 +108,12 @@ pub(crate) fn add_node(scenario: &Scenario, at_ns: u64) -> Choice {
     Choice::new(format!("Add {}", scenario.now().name(id)), [Edit::AddLine(line)])
 }
 
+/// True if the question is whether the cluster recovers from a surge that ends.
+fn is_about_retries(scenario: &Scenario) -> bool {
+    scenario.load().surge_ns.is_some()
+        && (scenario.load().queue.is_some() || scenario.experiment().retries() > 0)
+}
+
 fn is_slowed(scenario: &Scenario) -> bool {
     scenario.experiment().script().iter().any(|line| matches!(line.verb, Verb::Slow(..)))
 }
@@ -130,7 +146,7 @@ pub(super) fn bar(scenario: &Scenario, at_ns: u64) -> Vec<BarItem> {
         () if !experiment.script().is_empty() => {
             vec![setting("move"), setting("approve"), BarItem::Button(add_node(scenario, at_ns))]
         }
-        () if options.queue.is_some() || experiment.retries() > 0 => {
+        () if is_about_retries(scenario) => {
             vec![retries(scenario), setting("backoff"), setting("queue")]
         }
         () if experiment.load() == Load::Listed => {
@@ -145,7 +161,7 @@ fn retries(scenario: &Scenario) -> BarItem {
     let counts: Vec<u32> = (0..=now.max(3)).collect();
     let choice = |count: &u32| {
         Choice::new(
-            count.to_string(),
+            crate::text::several(*count, "retry", "retries"),
             [Edit::set("retry", format!("{count}.{}ns", scenario.experiment().retry_wait_ns()))],
         )
     };
@@ -197,21 +213,24 @@ pub(super) fn suggestions(scenario: &Scenario, stories: &[Story], trials: &Trial
             let later = set("Wait until the peak is over", "approve", &format!("{}s", after_ns / SECOND_NS));
             vec![set("Throttle to 25 MB/s", "move", "25"), later.filter(|_| after_ns < experiment.until_ns())]
         }
-        () if experiment.retries() > 0 || options.queue.is_some() => vec![
-            if experiment.retries() > 0 {
-                set("Don’t retry", "retry", "0.100ms")
-            } else {
-                set("Retry 3 times", "retry", "3.100ms")
-            },
-            set("Add a circuit breaker", "backoff", Backoff::Breaker.id()),
-        ],
+        () if is_about_retries(scenario) && experiment.retries() == 0 => {
+            vec![set("Retry 3 times", "retry", "3.100ms")]
+        }
+        () if is_about_retries(scenario) => against_retries(scenario).into_iter().take(2).map(Some).collect(),
         () if story.run.samples.iter().any(|sample| sample.lag_s() > 1.0) => {
             vec![
                 set("Import more slowly", "surge", "1250"),
                 set("Add one large transaction", "bulk", "30s.100000"),
             ]
         }
-        () => vec![untried.map(|trial| trial.choice(scenario)), other_mix],
+        () => {
+            let retry = set("Let clients retry", "retry", "3.100ms")
+                .filter(|_| experiment.retries() == 0 && story.run.failed > 0.0);
+            vec![
+                untried.map(|trial| trial.choice(scenario)),
+                other_mix.filter(|_| experiment.load() != Load::Uniform).or(retry),
+            ]
+        }
     };
     let all: Vec<Choice> = all.into_iter().flatten().collect();
     if all.is_empty() {

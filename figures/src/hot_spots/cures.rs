@@ -1,10 +1,7 @@
 //! The words for each cure: its names, why it helped or didn't, and its price.
 
 use super::story::{Effect, Story};
-use crate::text::{
-    amount::{rounded, whole_percent},
-    capital, several,
-};
+use crate::text::{amount::rounded, capital, several};
 use quorate_core::{
     load::{Cause, CureEvent, MAX_SPEED},
     scenario::{Cure, KeyLayout},
@@ -70,14 +67,14 @@ pub(super) fn words(cure: Cure) -> Words {
             "adaptive",
             "adaptive capacity",
             "Borrow unused capacity",
-            "DynamoDB stops at 3,000 reads or 1,000 writes.",
+            "DynamoDB stops at 3,000 reads or 1,000 writes per partition.",
         ),
     }
 }
 
-/// The name of cures that were applied together: "a split and adding read replicas".
-pub(super) fn noun(step: &[CureEvent]) -> String {
-    step.iter().map(|event| words(event.cure).noun).collect::<Vec<_>>().join(" and ")
+/// The name of a cure, or of several that were applied together.
+pub(super) fn noun(step: &[CureEvent]) -> &'static str {
+    if let [only] = step { words(only.cure).noun } else { "the combination" }
 }
 
 /// Says in a few words whether a step helped.
@@ -92,11 +89,11 @@ pub(super) fn verdict(story: &Story, step: &[CureEvent]) -> String {
         Effect::Nothing => "didn’t cool it",
         Effect::Worse => "made it worse",
     };
-    format!("{} {effect}.", capital(&noun(step)))
+    format!("{} {effect}.", capital(noun(step)))
 }
 
-/// Says why a cure had the effect that it had.
-pub(super) fn reason(story: &Story, event: &CureEvent, writes_ppm: u32) -> String {
+/// Says why a cure had the effect that it had, if there is more to say than its numbers.
+pub(super) fn reason(story: &Story, event: &CureEvent, writes_ppm: u32) -> Option<String> {
     let (effect, after) = (story.effect(event), story.after(event));
     let has_helped = matches!(effect, Effect::Cured | Effect::Eased | Effect::NotNeeded);
     let key = match &event.cause {
@@ -105,10 +102,10 @@ pub(super) fn reason(story: &Story, event: &CureEvent, writes_ppm: u32) -> Strin
     };
     let text = match (event.cure, &event.cause) {
         (Cure::Bigger, _) if !event.is_applied => {
-            &format!("The biggest is {MAX_SPEED} times the first. From here on, the work must be shared.")
+            &format!("The biggest is {MAX_SPEED} times the first. Any more work must be shared.")
         }
         (Cure::Salt(_) | Cure::Isolate, _) if !event.is_applied => "No single key was hot.",
-        (Cure::Split, Cause::Newest) => "All newer rows went to the new range.",
+        (Cure::Split, Cause::Newest) => "The newest rows are all in the new range.",
         (Cure::Split, Cause::Key(_) | Cause::Tenant(_)) => {
             &format!("A split moves keys. It can’t divide “{key}”.")
         }
@@ -124,7 +121,7 @@ pub(super) fn reason(story: &Story, event: &CureEvent, writes_ppm: u32) -> Strin
             count - 1,
             several(event.partitions, "partition", "partitions")
         ),
-        (Cure::Compound, Cause::Newest) => "The key now begins with the sensor’s id.",
+        (Cure::Compound, Cause::Newest) => "The key no longer begins with the time.",
         (Cure::Compound, Cause::Tenant(_)) => "Each row of a customer now has its own partition key.",
         (Cure::Compound, Cause::Key(_)) => &format!("“{key}” is a single row."),
         (Cure::Cache | Cure::Coalesce | Cure::Replicas(_) | Cure::Adaptive, _)
@@ -140,7 +137,7 @@ pub(super) fn reason(story: &Story, event: &CureEvent, writes_ppm: u32) -> Strin
         (Cure::Isolate, _) if effect != Effect::Cured => {
             &format!("Its neighbours were fine again, but “{key}” alone was too much.")
         }
-        _ => &format!("The busiest node was then at {} of its capacity.", whole_percent(after.peak_load())),
+        _ => return None,
     };
-    text.into()
+    Some(text.into())
 }

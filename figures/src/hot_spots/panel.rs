@@ -204,7 +204,11 @@ impl Panel<'_> {
         let middle_ns = from_ns.midpoint(to_ns) / SECOND_NS * SECOND_NS;
         let id = story.run.servers[server].id;
         let choices = match () {
-            () if node.load() > FULL => choices::cures_for(story, self.case, &node.cause, middle_ns),
+            () if node.load() > FULL => [
+                choices::against_retries(self.scenario),
+                choices::cures_for(story, self.case, &node.cause, middle_ns),
+            ]
+            .concat(),
             () if self.scenario.now().has(id) => choices::of_node(name, id, middle_ns),
             () => Vec::new(),
         };
@@ -269,7 +273,13 @@ impl Panel<'_> {
             };
             y = self.board.verdict((x, y + 5.0), width, is_good, &cures::verdict(story, step));
             let reason = cures::reason(story, &step[step.len() - 1], self.scenario.load().writes_ppm);
-            y = self.board.paragraph((x + 18.0, y), width - 18.0, Ink::SOFT, &reason);
+            let load = || {
+                format!(
+                    "The busiest node was then at {} load.",
+                    whole_percent(story.after(&step[0]).peak_load())
+                )
+            };
+            y = self.board.paragraph((x + 18.0, y), width - 18.0, Ink::SOFT, &reason.unwrap_or_else(load));
         }
         let average = whole_percent(story.last().mean_load());
         if story.run.cures.is_empty() && story.last().peak_load() > FULL && story.last().mean_load() < 0.9 {

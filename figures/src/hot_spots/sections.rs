@@ -34,7 +34,7 @@ pub(super) fn all(scenario: &Scenario, stories: &[Story], width: f64) -> Vec<Sec
     let writes = Section {
         table: Some(one_client()),
         is_folded: true,
-        ..Section::text("client", "How many writes per second can one client make?", ["A client that waits for each answer is limited by latency, however idle the nodes are. More clients get around that, unless they all write the same row.".into()])
+        ..Section::text("client", "Writes per second of one client", ["A client that waits for each answer is limited by latency, however idle the nodes are. More clients get around that, unless they all write the same row.".into()])
     };
     vec![alerts(story), nodes, writes]
 }

@@ -7,6 +7,8 @@ use quorate_core::{
 
 /// A load counts as too much only above this, so that rounding can't make a node that is exactly full look overloaded.
 pub(super) const FULL: f64 = 1.005;
+/// Above this load, a node has too little time to spare for its queue to drain, so a cure doesn't count as one.
+pub(super) const COOL: f64 = 0.95;
 
 /// One case and its run.
 pub(crate) struct Story {
@@ -33,8 +35,8 @@ pub(super) enum Effect {
 impl Effect {
     pub(super) fn of(before: f64, after: f64) -> Effect {
         match () {
-            () if after <= FULL && before <= FULL => Effect::NotNeeded,
-            () if after <= FULL => Effect::Cured,
+            () if after <= COOL && before <= FULL => Effect::NotNeeded,
+            () if after <= COOL => Effect::Cured,
             () if after < 0.85 * before => Effect::Eased,
             () if after > 1.15 * before => Effect::Worse,
             () => Effect::Nothing,

@@ -2,7 +2,7 @@
 
 use super::{
     cures,
-    story::{Effect, FULL, Story},
+    story::{COOL, Effect, FULL, Story},
 };
 use crate::{
     text::{
@@ -130,12 +130,15 @@ fn headline_of(title: impl Into<String>, second: impl Into<String>) -> Headline 
 pub(super) fn headline(scenario: &Scenario, stories: &[Story]) -> Headline {
     let [story] = stories else { return comparison(stories) };
     let special = cascade(story).or_else(|| cure(scenario, story)).or_else(|| retries(scenario, story));
-    special.or_else(|| rebalancing(scenario, story)).or_else(|| lag(story)).unwrap_or_else(|| overload(story))
+    special
+        .or_else(|| rebalancing(scenario, story))
+        .or_else(|| lag(story))
+        .unwrap_or_else(|| overload(story, scenario.experiment().retries() > 0))
 }
 
 /// Reports what the first cure did in each case.
 fn comparison(stories: &[Story]) -> Headline {
-    let is_cool = |story: &&Story| story.last().peak_load() <= FULL;
+    let is_cool = |story: &&Story| story.last().peak_load() <= COOL;
     let first = |story: &Story| {
         story.run.cures.first().map(|event| (event.cure, story.effect(event) == Effect::Cured))
     };
@@ -145,8 +148,8 @@ fn comparison(stories: &[Story]) -> Headline {
     let (cool, hot): (Vec<&Story>, Vec<&Story>) = stories.iter().partition(is_cool);
     let end = match (cool.is_empty(), hot.is_empty()) {
         (_, true) => "In the end, every node kept up.".into(),
-        (true, _) => "In the end, each still had an overloaded node.".into(),
-        _ => format!("In the end, {} still overloaded a node.", names(hot.clone())),
+        (true, _) => "In the end, each still had a node that was too busy.".into(),
+        _ => format!("In the end, {} still kept a node too busy.", names(hot.clone())),
     };
     let Some((cure, _)) = first(&stories[0]).filter(|(cure, _)| {
         stories.iter().all(|story| first(story).is_some_and(|(other, _)| other == *cure))
@@ -191,7 +194,7 @@ fn cascade(story: &Story) -> Option<Headline> {
 
 fn cure(scenario: &Scenario, story: &Story) -> Option<Headline> {
     let step = story.steps().next_back()?;
-    let (event, noun) = (&step[step.len() - 1], capital(&cures::noun(step)));
+    let (event, noun) = (&step[step.len() - 1], capital(cures::noun(step)));
     let [before, after] =
         [story.run.at(event.at_ns), story.after(event)].map(|sample| whole_percent(sample.peak_load()));
     let title = match story.effect(event) {
@@ -204,12 +207,10 @@ fn cure(scenario: &Scenario, story: &Story) -> Option<Headline> {
         Effect::Nothing => format!("{noun} didn’t cool the hot spot: a node was still at {after} load."),
         Effect::Worse => format!("{noun} made it worse: a node was now at {after} load."),
     };
-    let price = if story.effect(event) == Effect::Cured {
-        format!(" The price: {}", crate::text::lower(&cures::words(event.cure).price))
-    } else {
-        String::new()
-    };
-    Some(headline_of(title, format!("{}{price}", cures::reason(story, event, scenario.load().writes_ppm))))
+    let price = (story.effect(event) == Effect::Cured).then(|| cures::words(event.cure).price);
+    let second: Vec<String> =
+        cures::reason(story, event, scenario.load().writes_ppm).into_iter().chain(price).collect();
+    Some(headline_of(title, second.join(" ")))
 }
 
 /// Reports whether the cluster recovered from a surge that has ended.
@@ -297,7 +298,7 @@ fn lag(story: &Story) -> Option<Headline> {
     ))
 }
 
-fn overload(story: &Story) -> Headline {
+fn overload(story: &Story, has_retries: bool) -> Headline {
     let worst = &story.run.samples[story.worst()];
     let ((name, node), average) = (story.busiest(worst), whole_percent(worst.mean_load()));
     if !story.is_overloaded() {
@@ -309,7 +310,11 @@ fn overload(story: &Story) -> Headline {
             );
         }
         return headline_of(
-            format!("Every node kept up. The busiest was at {load} load."),
+            if node.load() > COOL {
+                format!("{name} was at {load} load, with no time to spare.")
+            } else {
+                format!("Every node kept up. The busiest was at {load} load.")
+            },
             format!("99 of 100 requests took at most {p99}."),
         );
     }
@@ -318,18 +323,19 @@ fn overload(story: &Story) -> Headline {
         _ if hot == worst.nodes.len() && hot > 1 => format!("All {hot} nodes were overloaded."),
         Cause::Key(key) => format!("The key “{key}” overloaded {name}."),
         Cause::Tenant(_) => format!("One customer overloaded {name}."),
-        Cause::Newest => format!("Every new row went to {name}, and overloaded it."),
+        Cause::Newest => format!("The newest rows overloaded {name}."),
         Cause::ManyKeys if hot > 1 => format!("{hot} of {} nodes were overloaded.", worst.nodes.len()),
         Cause::ManyKeys => format!("{name} got more requests than it could serve."),
     };
-    let failed = if node.failing() > 0.005 {
-        format!(", and {} of its requests failed", whole_percent(node.failing()))
-    } else {
-        String::new()
+    let failed = match (node.failing() > 0.005, story.run.failed >= 1.0) {
+        (true, _) => format!(", and {} of its requests failed", whole_percent(node.failing())),
+        (false, true) => format!(", and {} requests failed", rounded(story.run.failed)),
+        (false, false) => String::new(),
     };
+    let retries = if has_retries { " with retries" } else { "" };
     let others =
         if worst.nodes.len() > hot { format!(" The average node was at {average}.") } else { String::new() };
-    headline_of(title, format!("{name} was at {} load{failed}.{others}", whole_percent(node.load())))
+    headline_of(title, format!("{name} was at {} load{retries}{failed}.{others}", whole_percent(node.load())))
 }
 
 pub(super) fn why(scenario: &Scenario, story: &Story) -> Vec<String> {
@@ -340,6 +346,9 @@ pub(super) fn why(scenario: &Scenario, story: &Story) -> Vec<String> {
         }
         _ if scenario.experiment().retries() > 0 => {
             "A retry is one more request for a node that already has too many. Waiting longer between retries only delays them. It takes fewer requests, or a queue that drops what nobody waits for."
+        }
+        _ if lag(story).is_some() => {
+            "A leader takes many writes at once, but a follower often applies them one after the other. So it can fall behind while it looks almost idle."
         }
         _ if story.run.moved_mb > 0.0 => {
             "A node has to read and send the data that it gives away. So a new node costs capacity before it adds any."

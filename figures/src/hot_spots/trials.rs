@@ -3,7 +3,7 @@
 use super::{
     choices, cures,
     panel::heat,
-    story::{Effect, FULL},
+    story::{COOL, Effect, FULL},
 };
 use crate::{
     board::{Board, Ink, Target},
@@ -17,6 +17,7 @@ use crate::{
 use quorate_core::{
     load::LoadRun,
     scenario::{Case, Cure, Scenario},
+    util::limit,
 };
 
 const CANDIDATES: [&[Cure]; 12] = [
@@ -35,7 +36,7 @@ const CANDIDATES: [&[Cure]; 12] = [
 ];
 const ROW: f64 = 41.0;
 
-/// The results of all candidates. Empty if the scenario isn't about a lasting hot spot.
+/// The results of all candidates. Empty if the scenario isn't about a lasting hot spot, or is too large to run that often.
 pub(super) struct Trials(pub(super) Vec<Trial>);
 
 pub(super) struct Trial {
@@ -51,12 +52,12 @@ impl Trials {
     pub(super) fn new(scenario: &Scenario) -> Self {
         let (experiment, mut trials) = (scenario.experiment(), Vec::new());
         let is_lasting = scenario.load().surge_ns.is_none() && experiment.script().is_empty();
-        let ([case], true) = (experiment.cases(), is_lasting) else { return Trials(trials) };
+        let is_quick = LoadRun::work(scenario) * CANDIDATES.len() as u64 <= limit::LOAD_WORK;
+        let ([case], true) = (experiment.cases(), is_lasting && is_quick) else { return Trials(trials) };
         for cures in CANDIDATES {
-            let at_ns = choices::first_cure_ns(scenario);
             let run = LoadRun::new(
                 scenario,
-                &Case { cures: cures.iter().map(|cure| (at_ns, *cure)).collect(), ..case.clone() },
+                &Case { cures: choices::with_last_step(scenario, cures), ..case.clone() },
             );
             let last = run.at(run.until_ns);
             let (load, p99_s) = (last.peak_load(), run.latency_s(last, 0.99));
@@ -86,18 +87,17 @@ impl Trials {
         (x, top): (f64, f64),
         width: f64,
     ) -> f64 {
-        let mut y = board.heading(
-            (x, top),
-            width,
-            "Which cure helps?",
-            "The busiest node’s load with each cure. Press one to apply it.",
-        ) + 8.0;
-        let chosen: Vec<Cure> =
-            scenario.experiment().cases()[0].cures.iter().map(|(_, cure)| *cure).collect();
+        let subtitle = if choices::with_last_step(scenario, &[]).is_empty() {
+            "The busiest node’s load with each cure. Press one to apply it."
+        } else {
+            "The busiest node’s load with each cure in place of the last one."
+        };
+        let mut y = board.heading((x, top), width, "Which cure helps?", subtitle) + 8.0;
+        let chosen = &scenario.experiment().cases()[0].cures;
         let (bar, scale) = if width > 480.0 { (110.0, self.0[0].load.max(2.0) * 1.25) } else { (0.0, 1.0) };
         let (right, text_width) = (x + width - 8.0, width - bar - 86.0);
         for trial in &self.0 {
-            let is_chosen = chosen == trial.cures;
+            let is_chosen = *chosen == choices::with_last_step(scenario, trial.cures);
             let mut measure = Board::default();
             let lines = trial.texts(&mut measure, (0.0, 0.0), text_width);
             let area = [x + 1.0, y, width - 2.0, ROW.max(lines + 3.0)];
@@ -125,7 +125,7 @@ impl Trials {
                 ));
             }
             board.add(
-                if trial.load > FULL { Ink::BAD } else { Ink::BOLD }
+                if trial.load > COOL { Ink::BAD } else { Ink::BOLD }
                     .ending((right, y + 25.0), &whole_percent(trial.load)),
             );
             let fact = format!(
@@ -147,7 +147,7 @@ impl Trials {
 
 impl Trial {
     pub(super) fn choice(&self, scenario: &Scenario) -> Choice {
-        choices::replace_cures(scenario, self.action(), self.cures)
+        choices::set_cures(self.action(), 0, &choices::with_last_step(scenario, self.cures))
     }
 
     fn action(&self) -> String {

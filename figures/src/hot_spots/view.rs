@@ -13,8 +13,9 @@ use crate::{
     view::{Choice, ControlGroup, DataTable, Entry, Group, Model, Obstacle, Results, View},
 };
 use quorate_core::{
+    load::LoadRun,
     results::Run,
-    scenario::{Edit, Pane, Scenario},
+    scenario::{Edit, Pane, Scenario, preset},
     util::{SECOND_NS, limit},
 };
 use std::cell::OnceCell;
@@ -33,6 +34,9 @@ pub static ENTRY: Entry = Entry {
 pub static VIEW: View = View {
     entry: &ENTRY,
     add_results: |results| {
+        if check(&results.run).is_err() {
+            return results;
+        }
         let (stories, trials) = (stories(&results), results.shared::<OnceCell<Trials>>());
         results.with(Some(stories)).with(trials.or_else(|| Some(Shared::new(OnceCell::new()))))
     },
@@ -45,7 +49,9 @@ pub static VIEW: View = View {
     suggestions: |results| {
         with_trials(results, |trials| choices::suggestions(results.run.scenario(), &stories(results), trials))
     },
-    announcement: |results| (VIEW.headline)(results).title,
+    announcement: |results| {
+        check(&results.run).map_or_else(|obstacle| obstacle.reason, |()| (VIEW.headline)(results).title)
+    },
     key_figure: |_, _| None,
     sections: |results, width| sections::all(results.run.scenario(), &stories(results), width),
     model: |_| Model::new(MODEL),
@@ -60,10 +66,10 @@ pub static BOARD: BoardView = BoardView {
     view: &VIEW,
     draw,
     track,
-    hint: "Point at a row for its numbers. Press a red one to cool it.",
+    hint: "Point at a row for its numbers. Press it to change something.",
 };
 
-const MODEL: &str = "Requests arrive at random, and each node has one queue. The numbers are averages from queueing theory: up to 90% load, p99 is within 5% of a simulation of every request. Around 100% it is only a rough guide. Partitions are equal, and dealt to the nodes in turn. A read, a write and a replicated write cost the same. Ten web servers have a cache each. Cures take effect at once. Left out: the network, elections, and nodes that come back after being taken for dead.";
+const MODEL: &str = "Requests arrive at random, and each node has one queue. The numbers are averages from queueing theory: up to 90% load, p99 is within 5% of a simulation of every request, or 10% if several requests of fixed length run at once. Around 100% it is only a rough guide. With coalescing, about a fifth more reads get through than shown. A queue that drops what timed out answers every request that it starts. Partitions are equal, and dealt to the nodes in turn. A read, a write and a replicated write cost the same. Ten web servers have a cache each. Cures take effect at once. Left out: the network, elections, and the queue of a node that crashes. A node that was taken for dead stays out, even if it has the last copy.";
 
 fn check(run: &Run) -> Result<(), Obstacle> {
     let (cluster, experiment) = (run.scenario().now(), run.scenario().experiment());
@@ -83,6 +89,11 @@ fn check(run: &Run) -> Result<(), Obstacle> {
             "Hot spots are simulated with at most 10 retries.",
             "Retry 3 times",
             Edit::set("retry", "3.100ms"),
+        ),
+        () if LoadRun::work(run.scenario()) * experiment.cases().len() as u64 > limit::LOAD_WORK => (
+            "This would take too long to simulate. Use fewer partitions, copies, events, or requests at a time.",
+            "Start from an example",
+            Edit::Preset(preset::find("celebrity").unwrap_or(preset::first())),
         ),
         () => return Ok(()),
     };

@@ -53,7 +53,7 @@ fn cost(search: &Search) -> String {
         if search.kind == IndexKind::Hashed { " A range of colours asks the whole index." } else { "" };
     format!(
         "A search asks {asked}{fetches}. A write goes to {}, and takes {}.{range}",
-        search.written,
+        several(search.written as u32, "partition", "partitions"),
         duration_ns(search.write_ns)
     )
 }
@@ -110,6 +110,10 @@ impl Diagram<'_> {
         let (count, first) = if is_local { (PARTITIONS, top + 84.0) } else { (INDEX_PARTITIONS, top + 48.0) };
         let (rows_top, bottom) = (if is_local { first } else { first + 118.0 }, top + 254.0);
         self.client((self.left + self.width / 2.0, top), "Find", self.options.find.id(), "find");
+        if self.options.new_row.is_some() {
+            let after = format!("{} after the write", duration_ns(self.options.search_ns));
+            self.board.add(Ink::SOFT.text((self.left + self.width / 2.0 + 18.0, top + 5.0), &after));
+        }
         for at in &search.asked {
             self.board.arrow(
                 (self.left + self.width / 2.0, top + 15.0),

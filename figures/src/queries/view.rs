@@ -130,7 +130,7 @@ fn bar(scenario: &Scenario) -> Vec<BarItem> {
         chosen: first as usize,
         choices: QueryPanel::words().into_iter().map(choice).collect(),
     };
-    [list]
+    [BarItem::Words("Show".into()), list]
         .into_iter()
         .chain(describe(first).settings.iter().take(2).map(|key| BarItem::Setting((*key).into())))
         .collect()

@@ -43,7 +43,7 @@ pub(super) fn of_range(
             choice(format!("Move it to {}", scenario.now().name(*node)), RangeChange::Move(middle, *node))
         }))
         .chain([choice(
-            "Drop it, and all before it".into(),
+            "Drop or archive all up to here".into(),
             RangeChange::Drop((ppm(block.keys.1) + 1).min(1_000_000)),
         )])
         .collect()
@@ -81,11 +81,11 @@ fn systems(scenario: &Scenario) -> BarItem {
     };
     let of_system = |system: &&RangeDefaults| {
         choice(
-            format!("{} {}", system.name, system.version),
+            format!("As in {} {}", system.name, system.version),
             [system.split_mb, system.first_split_mb, system.merge_mb, system.split_rate],
         )
     };
-    let own = choice("your own".into(), [Some(10_240), None, Some(2_560), None]);
+    let own = choice("Your own thresholds".into(), [Some(10_240), None, Some(2_560), None]);
     let chosen = known.iter().position(is_chosen).map_or(0, |at| at + 1);
     BarItem::List {
         label: "Thresholds".into(),
@@ -100,9 +100,10 @@ pub(super) fn suggestions(scenario: &Scenario) -> Vec<Choice> {
         (scenario.setting(key) != value).then(|| Choice::new(label, [Edit::set(key, value)]))
     };
     let keys = match load {
-        Load::Sequential | Load::Celebrity(_) => set("Use names as keys", "load", "none"),
+        Load::Sequential => set("Use names as keys", "load", "none"),
+        Load::Celebrity(_) => set("Remove the giant key", "load", "none"),
         _ => Some(Choice::new(
-            "Load by timestamp",
+            "Use timestamps as keys",
             [Edit::set("load", "sequential"), Edit::set("until", "2400s")],
         )),
     };

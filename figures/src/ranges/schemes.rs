@@ -111,7 +111,8 @@ pub(super) fn systems() -> Section {
         ..Section::text(
             "systems",
             "When do real systems split?",
-            ["The list “Thresholds” uses these numbers. Everything else stays as simulated here.".into()],
+            ["The list above the picture sets these numbers. Everything else stays as simulated here."
+                .into()],
         )
     }
 }

@@ -38,7 +38,7 @@ pub(super) fn heading(scenario: &Scenario, run: &RangeRun) -> (String, String) {
     let title = if run.presplit == 1 {
         "One range at the start".into()
     } else {
-        format!("Split into {} before the load", rounded(run.presplit.into()))
+        format!("Split into {} before the import", rounded(run.presplit.into()))
     };
     let all = size(scenario.load().size_mb.into());
     (
@@ -125,10 +125,9 @@ fn comparison(scenario: &Scenario, runs: &[RangeRun]) -> Option<(String, String)
         () => "The node with the largest share of the keys sets the pace for all.".into(),
     };
     let title = match (few.loaded_ns, many.loaded_ns) {
-        (Some(slow), Some(fast)) if slow as f64 > 1.15 * fast as f64 => format!(
-            "Splitting the empty table first made the load {} times as fast.",
-            short(slow as f64 / fast as f64)
-        ),
+        (Some(slow), Some(fast)) if slow as f64 > 1.15 * fast as f64 => {
+            format!("Splitting first made the import {} times as fast.", short(slow as f64 / fast as f64))
+        }
         (Some(slow), Some(fast)) => {
             format!("Splitting first changed little: {} instead of {}.", duration_ns(fast), duration_ns(slow))
         }
@@ -220,18 +219,16 @@ fn membership(scenario: &Scenario, run: &RangeRun) -> Option<(String, String)> {
     let Some((last_ns, _)) = later.last() else {
         return Some((format!("{change}, but no range had moved by the end."), String::new()));
     };
-    Some((
-        format!(
-            "{change}, and {} moved in {}.",
-            several(later.len() as u32, "range", "ranges"),
-            duration_ns(last_ns - line.at_ns)
-        ),
-        format!(
-            "That was {}, or {} of the table.",
-            size(mb),
-            whole_percent(mb / f64::from(scenario.load().size_mb))
-        ),
-    ))
+    let ranges = several(later.len() as u32, "range", "ranges");
+    if run.is_moving {
+        return Some((
+            format!("{change}, and ranges were still moving at the end."),
+            format!("So far, {ranges} with {} had arrived.", size(mb)),
+        ));
+    }
+    let stored_mb: f64 = run.ranges_at(run.until_ns).map(|block| run.size_mb(block, run.until_ns)).sum();
+    let second = format!("That was {}, or {} of the data.", size(mb), whole_percent(mb / stored_mb.max(1.0)));
+    Some((format!("{change}, and {ranges} moved in {}.", duration_ns(last_ns - line.at_ns)), second))
 }
 
 fn growth(scenario: &Scenario, run: &RangeRun) -> (String, String) {

@@ -38,7 +38,7 @@ pub static VIEW: View = View {
     controls: |_| {
         vec![
             ControlGroup::new("", &["presplit", "split", "split-first", "join", "splits", "ops"]),
-            ControlGroup::new("The load", &["size", "ingest", "load", "until"]),
+            ControlGroup::new("The import", &["size", "ingest", "load", "until"]),
             ControlGroup::new("Requests", &["surge", "from", "lasts", "split-rate", "freeze"]),
             ControlGroup::new("Nodes", &["nodes", "move", "approve"]),
             ControlGroup::new("Other schemes", &["vnodes", "parts", "pins"]),
@@ -78,7 +78,7 @@ pub static BOARD: BoardView =
 pub(super) const MAX_SPLITS: u32 = limit::RANGES / 2;
 
 const WHY: &str = "A range is a stretch of sorted keys on one node. When it grows too large, it splits in the middle of its data, and a balancer may move one half. So ranges are narrow where keys are many.";
-const MODEL: &str = "Keys are spread like the names of 885,455 Python packages, or evenly over a year. A node writes 100 MB/s, and the slowest sets the pace. One range moves at a time, which slows both of its nodes. Ranges only merge after the load. Left out: replicas, crashes, the pause of a split, and the copy that a merge across two nodes needs.";
+const MODEL: &str = "Keys are spread like the names of 885,455 Python packages, or evenly over a year. A node writes 100 MB/s, and the slowest sets the pace. One range moves at a time, which slows both of its nodes. Ranges only merge after the import. Left out: replicas, crashes, a balancer that knows which nodes are larger, the pause of a split, and the copy that a merge across two nodes needs.";
 
 fn check(run: &Run) -> Result<(), Obstacle> {
     let scenario = run.scenario();

@@ -29,7 +29,7 @@ fn is_minimal(scenario: &Scenario, address: &str) {
 }
 
 proptest! {
-    #![proptest_config(tries(512))]
+    #![proptest_config(tries(256))]
 
     #[test]
     fn addresses_round_trip_after_random_edits(

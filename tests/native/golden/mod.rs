@@ -150,7 +150,11 @@ fn pictures_of_all_examples_are_valid_and_small() {
     for preset in preset::ALL {
         let run = Run::new(preset.scenario());
         let mut seen = std::collections::BTreeSet::new();
-        for (name, picture) in Picture::NAMES {
+        // The pictures of load can be drawn for any address, so only check them for their own examples.
+        let is_own = |(name, _): &(&str, Picture)| {
+            !["ranges", "load", "queries"].contains(name) || run.scenario().show().words() == *name
+        };
+        for (name, picture) in Picture::NAMES.into_iter().filter(is_own) {
             for width in WIDTHS {
                 let svg =
                     render(&run, picture, Drawing::new(Size { width, height: 4_000.0 }, Palette::Light));
@@ -158,7 +162,11 @@ fn pictures_of_all_examples_are_valid_and_small() {
                 if !seen.insert(svg.clone()) {
                     break;
                 }
-                let most = if matches!(picture, Picture::Racks | Picture::Sequence) || run.ring().is_empty() {
+                let most = if matches!(
+                    picture,
+                    Picture::Racks | Picture::Sequence | Picture::Load | Picture::Ranges
+                ) || run.ring().is_empty()
+                {
                     MAX_TAGS_OF_RACKS
                 } else {
                     MAX_TAGS

@@ -1052,7 +1052,7 @@ pub static SETTINGS: &[Setting] = &documented([
     },
     Setting {
         key: "retry",
-        label: "Retries",
+        label: "Retries, then a dot and the pause",
         help: "How often a client tries again, and how long it waits before: `3.100ms`.",
         default: "0.100ms",
         group: "Clients",
@@ -1314,7 +1314,7 @@ pub static SETTINGS: &[Setting] = &documented([
     },
     Setting {
         key: "mix",
-        label: "Writes",
+        label: "Share of writes",
         help: "The share of requests that are writes.",
         default: "20pct",
         group: "Hot spots",
@@ -1324,7 +1324,7 @@ pub static SETTINGS: &[Setting] = &documented([
     },
     Setting {
         key: "counts",
-        label: "Your keys, as key.count_key.count",
+        label: "Your keys and counts, like a.90_b.10",
         help: "With `load=listed`, the surge is divided in these proportions: `swift.2000_dan.5`.",
         default: "none",
         group: "Hot spots",
@@ -1481,7 +1481,7 @@ pub static SETTINGS: &[Setting] = &documented([
     },
     Setting {
         key: "ingest",
-        label: "Load at up to",
+        label: "Import at up to",
         help: "The fastest that the client can send data, in MB per second. A node writes 100.",
         default: "400",
         group: "Ranges",
@@ -1592,7 +1592,9 @@ pub static SETTINGS: &[Setting] = &documented([
         help: "The time from the write’s “ok” to the search.",
         default: "10ms",
         group: "Queries",
-        field: plain!(Scenario.queries.search_ns: Shown(Duration(0..=limit::SIM_NS), Control::Slider(LATENCIES))),
+        field: plain!(Scenario.queries.search_ns: Shown(Duration(0..=limit::SIM_NS), Control::Slider(&[
+            "0", "5ms", "10ms", "20ms", "30ms", "50ms", "100ms", "500ms",
+        ]))),
     },
     Setting {
         key: "by",

@@ -18,9 +18,9 @@ use quorate_core::{
 
 const MS: u64 = 1_000_000;
 
-/// The example with three regions, changed so that Ben reads in Oregon just after Ann wrote in Virginia. At `LOCAL_QUORUM`, his
-/// read is stale. The example itself can't show this, because its only client is in Virginia.
-pub const READER_IN_OREGON: &str = "v=1&s=far-apart&load=none&names=d1.Virginia_d2.Oregon_d3.Ireland_c1.Ann_c2.Ben&link=all.table.aws-2013_c2.n4.const.1ms&do=10.put.x.1.c1.n1_25.get.x.c2.n4&until=400ms";
+/// The example with three regions, changed so that Oregon misses Ann's write in Virginia, and Ben then reads in Oregon. At
+/// `LOCAL_QUORUM`, his read is stale. The example itself can't show this, because its only client is in Virginia.
+pub const READER_IN_OREGON: &str = "v=1&s=far-apart&load=none&names=d1.Virginia_d2.Oregon_d3.Ireland_c1.Ann_c2.Ben&link=all.table.aws-2013_c2.n4.const.1ms&ask=digest&do=5.cut.n1-n2-n3.n4-n5-n6_10.put.x.1.c1.n1_150.heal_200.get.x.c2.n4&until=600ms";
 
 fn at(at_ns: u64, label: String, verb: Verb) -> Choice {
     Choice::new(label, [Edit::AddLine(ScriptLine { at_ns, verb })])

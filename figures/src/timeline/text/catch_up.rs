@@ -24,11 +24,13 @@ pub(super) fn lag(story: &Story<'_>) -> Option<Headline> {
     let how = if is_cut_off { "was cut off, and fell" } else { "was up to" };
     let [warning, critical] = [LAG_WARNING_NS, LAG_CRITICAL_NS].map(span);
     let second = match ns {
-        LAG_CRITICAL_NS.. => format!("That is critical, because it is more than {critical}."),
+        LAG_CRITICAL_NS.. => format!("If your alerts call {critical} critical, this is critical."),
         LAG_WARNING_NS.. => {
-            format!("That is worth a warning (over {warning}), but not critical (over {critical}).")
+            format!(
+                "An alert that warns above {warning} would fire. One that waits for {critical} would not."
+            )
         }
-        _ => format!("That is below the warning level of {warning}."),
+        _ => format!("An alert that warns above {warning} would stay quiet."),
     };
     Some(Headline {
         title: format!("The follower {} {how} {} behind.", actor(trace, follower), span(ns)),

@@ -34,9 +34,11 @@ pub(super) fn why(lane: &Lane<'_>, until_ns: u64) -> Vec<String> {
             versions.join(" and ")
         )];
     }
-    let answers = answers(lane, op, until_ns).iter().map(|answer| answer.text(trace)).collect::<Vec<_>>();
+    let all = answers(lane, op, until_ns).iter().map(|answer| answer.text(trace)).collect::<Vec<_>>();
+    let (in_time, late) = all.split_at(answers(lane, op, decided_ns).len().min(all.len()));
+    let late = (!late.is_empty()).then(|| format!("It didn’t wait for {}.", list(late)));
     let newest = versions.first().map(|newest| format!("The newest one, {newest}, counted."));
-    [format!("The read got answers from {}.", list(&answers))].into_iter().chain(newest).collect()
+    [format!("The read got answers from {}.", list(in_time))].into_iter().chain(newest).chain(late).collect()
 }
 
 /// Explains a stale read: the replicas that answered either hadn't received the write or no longer had it.
