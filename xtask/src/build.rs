@@ -48,6 +48,14 @@ pub fn release_compilers(has_checks: bool) -> [Run; 2] {
     [page, compiler("quorate-js", "release").args(has_checks.then_some("--package=quorate-everywhere"))]
 }
 
+/// The command that lints the page. It has the options of the release build, so that it reuses that build's macros.
+pub fn page_linter() -> Run {
+    let lint = Run::cargo(
+        "clippy --no-deps -p quorate-web --target wasm32-unknown-unknown --release --features split",
+    );
+    lint.args(["--config", SMALL_CORE, "--", "-D", "warnings"])
+}
+
 /// Copies the compiled checks to where the tests look for them.
 pub fn publish_checks() -> Outcome {
     copy(&wasm("release", "quorate_everywhere.wasm"), &crate::everywhere())

@@ -24,11 +24,11 @@ const STEPS: [Step; 11] = [
     Step { name: "fmt", claim: "the code is formatted", next: "cargo fmt", work: fmt },
     Step { name: "deny", claim: "licences and sources of all dependencies", next: DENY, work: deny },
     Step { name: "clippy", claim: "lints, native", next: LINT, work: clippy },
-    Step { name: "clippy-wasm", claim: "lints, as compiled for the page", next: LINT, work: clippy_wasm },
     Step { name: "doc", claim: "documentation without warnings", next: LINT, work: doc },
     Step { name: "no-std", claim: "core needs no std", next: "use only core and alloc", work: no_std },
     Step { name: "unit", claim: "native tests", next: GOLDEN, work: unit },
     Step { name: "build", claim: "the release build", next: "fix the errors above", work: release },
+    Step { name: "clippy-wasm", claim: "lints, as compiled for the page", next: LINT, work: clippy_wasm },
     Step { name: "size", claim: "the size of the download", next: "see what grew", work: sizes },
     Step { name: "node", claim: "the JavaScript module in Node.js", next: "fix what it names", work: node },
     Step { name: "browser", claim: "the page in Chromium", next: BROWSER, work: browser },
@@ -134,7 +134,7 @@ fn clippy() -> Outcome {
 
 /// Runs clippy on `web`, most of which only exists on the WebAssembly target. The native lints cover the other crates.
 fn clippy_wasm() -> Outcome {
-    cargo("clippy --no-deps -p quorate-web --target wasm32-unknown-unknown -- -D warnings").go()
+    build::page_linter().go()
 }
 
 fn doc() -> Outcome {
@@ -157,7 +157,10 @@ fn release() -> Outcome {
 }
 
 fn compile_release_quietly() -> Outcome {
-    build::release_compilers(true).into_iter().try_for_each(Run::quietly)
+    build::release_compilers(true).into_iter().try_for_each(Run::quietly)?;
+    // This only fills Cargo's cache. The step `clippy-wasm` reports any findings.
+    drop(build::page_linter().quietly());
+    Ok(())
 }
 
 fn sizes() -> Outcome {

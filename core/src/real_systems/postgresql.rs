@@ -37,7 +37,7 @@ pub(super) static POSTGRESQL: System = System {
                 ),
                 (
                     "on",
-                    "Say “ok” when the write is on the primary’s disk, and on those in synchronous_standby_names.",
+                    "Say “ok” when the write is on the primary’s disk, and on as many standbys as synchronous_standby_names asks for.",
                 ),
                 (
                     "remote_apply",
@@ -121,7 +121,7 @@ pub(super) static POSTGRESQL: System = System {
             values: Values::Words(&[
                 (
                     "off",
-                    "Patroni promotes the freshest standby that it reaches, even if that one lacks a write.",
+                    "When off, Patroni promotes the freshest standby that it reaches, even if that one lacks a write.",
                 ),
                 ("quorum", "Writes wait for any standby. Patroni promotes nobody who may lack one of them."),
             ]),

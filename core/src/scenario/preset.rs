@@ -477,7 +477,7 @@ pub static ALL: &[Preset] = &[
     Preset {
         id: "crash-modes",
         title: "The leader crashes. What is lost?",
-        about: "Asynchronous replication answers in 9 ms and loses a write. Waiting for a follower takes 20 ms and loses no confirmed write.",
+        about: "Asynchronous replication answers in 9 ms, copies later, and loses a write. Waiting for a follower takes 20 ms and loses no confirmed write.",
         topic: Topic::Leaders,
         views: &[Pane::Time],
         focus: Focus::Guarantee(Guarantee::AcknowledgedKept),

@@ -121,6 +121,8 @@ fn other_placement(run: &Run, racks: &Racks) -> Option<Choice> {
     })
 }
 
+const CLOCKS: &str = "This assumes that a later write counts as newer. Where timestamps decide, as in Cassandra, the clocks must agree.";
+
 fn sections(run: &Run, racks: &Racks, width: f64) -> Vec<Section> {
     if racks.is_empty() {
         return Vec::new();
@@ -128,8 +130,8 @@ fn sections(run: &Run, racks: &Racks, width: f64) -> Vec<Section> {
     let breaks =
         [text::breaks(racks), level_text::expected(racks)].into_iter().chain(level_text::paper_loss(racks));
     let breaks = Section::text("breaks", text::breaks_title(racks), breaks);
-    let meets =
-        text::meeting(racks).map(|text| Section::text("meets", "Do reads see the latest write?", [text]));
+    let meets = text::meeting(racks)
+        .map(|text| Section::text("meets", "Do reads see the latest write?", [text, CLOCKS.into()]));
     let has_racks = racks.layout().topology().racks().len() > 1;
     let per_rack = has_racks.then(|| {
         let title = text::with_system_name(run, load_text::RACKS_TITLE);

@@ -59,7 +59,8 @@ fn checklist(racks: &Racks) -> Option<String> {
     }
     let is_safe = cluster.off().next().is_some() && !is_in_trouble(racks);
     (cluster.placement() == PlacementKind::Nts && is_safe).then(|| {
-        "On a real cluster, first check that all other nodes are up and can carry the load, and that every keyspace is replicated like this, \
+        "On a real cluster, first compare the column Rack of “nodetool status” with your real racks: Cassandra only knows what it was told. \
+         Check that all other nodes are up and can carry the load, and that every keyspace is replicated like this, \
          including system_auth. After more than 3 hours of downtime, run a repair."
             .into()
     })

@@ -27,10 +27,10 @@ pub(super) fn lag(story: &Story<'_>) -> Option<Headline> {
         LAG_CRITICAL_NS.. => format!("If your alerts call {critical} critical, this is critical."),
         LAG_WARNING_NS.. => {
             format!(
-                "An alert that warns above {warning} would fire. One that waits for {critical} would not."
+                "That would set off an alert with a limit of {warning}, but not one with a limit of {critical}."
             )
         }
-        _ => format!("An alert that warns above {warning} would stay quiet."),
+        _ => format!("An alert with a limit of {warning} would stay quiet."),
     };
     Some(Headline {
         title: format!("The follower {} {how} {} behind.", actor(trace, follower), span(ns)),
