@@ -71,6 +71,11 @@ impl NodeSample {
         (self.requests + self.applied) / self.capacity + self.moving_mb_per_s / STREAM_MB_PER_S
     }
 
+    /// True if it neither moves data nor has a log to apply.
+    pub(super) fn has_nothing_pending(&self) -> bool {
+        self.moving_mb_per_s == 0.0 && self.lag_s == 0.0
+    }
+
     pub(super) fn free_capacity(&self) -> f64 {
         (self.capacity * (1.0 - self.moving_mb_per_s / STREAM_MB_PER_S) - self.applied)
             .max(self.capacity * MIN_FREE)
@@ -190,6 +195,17 @@ impl LoadRun {
     }
 
     pub fn new(scenario: &Scenario, case: &Case) -> Self {
+        LoadRun::keeping(scenario, case, 0)
+    }
+
+    /// The highest load and the p99 latency in seconds at the end of a run. This is quicker than keeping the whole run.
+    pub fn outcome(scenario: &Scenario, case: &Case) -> (f64, f64) {
+        let run = LoadRun::keeping(scenario, case, SAMPLES - 1);
+        (run.samples[0].peak_load(), run.latency_s(&run.samples[0], 0.99))
+    }
+
+    /// Runs a case, and keeps the samples from index `first` on.
+    fn keeping(scenario: &Scenario, case: &Case, first: usize) -> Self {
         let (experiment, options) = (scenario.experiment(), scenario.load());
         let per_sample = steps_per_sample(scenario);
         let (until_ns, steps) = (experiment.until_ns(), SAMPLES * per_sample);
@@ -203,7 +219,7 @@ impl LoadRun {
             let at_ns = until_ns * step as u64 / steps as u64;
             let is_surge = Some(options.is_surge(at_ns));
             if core::mem::replace(&mut was_surge, is_surge) != is_surge
-                || (simulation.traffic.is_coalesced && step % per_sample == 0)
+                || (simulation.traffic.is_coalesced && !simulation.is_settled && step % per_sample == 0)
             {
                 simulation.update_demand(at_ns);
             }
@@ -217,11 +233,14 @@ impl LoadRun {
             if let Some((_, rows)) = bulk.take_if(|(bulk_ns, _)| *bulk_ns <= at_ns) {
                 simulation.commit_bulk(at_ns, rows);
             }
-            simulation.step(at_ns, steps - step);
+            // Retries and approvals wait for their time, which the nodes don't show.
+            if !simulation.is_settled || per_sample > 1 || options.approve_ns.is_some() {
+                simulation.step(at_ns, steps - step);
+            }
             failed += simulation.now.failed * step_s;
             moved_mb +=
                 simulation.now.nodes.iter().map(|node| node.moving_mb_per_s).sum::<f64>() * step_s / 2.0;
-            if (step + 1) % per_sample == 0 {
+            if (step + 1) % per_sample == 0 && step / per_sample >= first {
                 samples.push(simulation.sample());
             }
         }
@@ -272,7 +291,9 @@ impl LoadRun {
     pub fn lag_s(&self, server: usize, quantile: f64) -> f64 {
         let mut lags: Vec<f64> =
             self.samples.iter().filter_map(|sample| Some(sample.nodes.get(server)?.lag_s)).collect();
-        lags.order_by(f64::total_cmp);
+        if lags.iter().any(|lag_s| *lag_s > 0.0) {
+            lags.order_by(f64::total_cmp);
+        }
         lags.get((libm::ceil(quantile * lags.len() as f64) as usize).saturating_sub(1))
             .copied()
             .unwrap_or(0.0)

@@ -66,6 +66,8 @@ pub(super) struct Simulation<'a> {
     pending: Vec<Pending>,
     /// The result of the last step.
     pub(super) now: Sample,
+    /// True if the last step changed nothing, and nothing has happened since. The next step would then be the same.
+    pub(super) is_settled: bool,
 }
 
 impl<'a> Simulation<'a> {
@@ -82,6 +84,7 @@ impl<'a> Simulation<'a> {
             mover: Mover::default(),
             pending: Vec::new(),
             now: Sample::default(),
+            is_settled: false,
             cluster,
         }
     }
@@ -117,11 +120,12 @@ impl<'a> Simulation<'a> {
                 _ => {}
             }
         }
-        self.mover.has_news = true;
+        (self.mover.has_news, self.is_settled) = (true, false);
     }
 
     /// Gives the followers of the first partition one large transaction to apply.
     pub(super) fn commit_bulk(&mut self, at_ns: u64, rows: u32) {
+        self.is_settled = false;
         self.pending.resize(self.cluster.servers.len(), Pending::default());
         for follower in self.cluster.serving(0).skip(1) {
             self.pending[follower].log.receive(seconds(at_ns), seconds(at_ns), rows.into());
@@ -130,6 +134,7 @@ impl<'a> Simulation<'a> {
 
     /// Recomputes the requests for each partition. This visits every popular key, so call it only after a change.
     pub(super) fn update_demand(&mut self, at_ns: u64) {
+        self.is_settled = false;
         let options = self.scenario.load();
         let surge = if options.is_surge(at_ns) { f64::from(self.case.surge) } else { 0.0 };
         let (normal, writes) = (f64::from(options.rate), f64::from(options.writes_ppm) / 1e6);
@@ -229,6 +234,7 @@ impl<'a> Simulation<'a> {
         // A salted read asks several keys, but its user sees only one failure.
         let fan_out = self.demand.iter().map(Demand::all).sum::<f64>() / self.now.wanted.max(1.0);
         self.now.failed /= fan_out.max(1.0);
+        self.is_settled = nodes == self.now.nodes && nodes.iter().all(NodeSample::has_nothing_pending);
         self.now.nodes = nodes;
     }
 

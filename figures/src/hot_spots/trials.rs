@@ -55,17 +55,21 @@ impl Trials {
         let is_quick = LoadRun::work(scenario) * CANDIDATES.len() as u64 <= limit::LOAD_WORK;
         let ([case], true) = (experiment.cases(), is_lasting && is_quick) else { return Trials(trials) };
         for cures in CANDIDATES {
-            let run = LoadRun::new(
+            let (load, p99_s) = LoadRun::outcome(
                 scenario,
                 &Case { cures: choices::with_last_step(scenario, cures), ..case.clone() },
             );
-            let last = run.at(run.until_ns);
-            let (load, p99_s) = (last.peak_load(), run.latency_s(last, 0.99));
             if cures.is_empty() && load <= FULL {
                 break;
             }
             let effect = Effect::of(trials.first().map_or(load, |none: &Trial| none.load), load);
-            trials.push(Trial { cures, load, p99_s, has_failures: p99_s >= run.timeout_s, effect });
+            trials.push(Trial {
+                cures,
+                load,
+                p99_s,
+                has_failures: p99_s >= experiment.timeout_ns() as f64 / 1e9,
+                effect,
+            });
         }
         Trials(trials)
     }

@@ -61,7 +61,7 @@ fn checklist(racks: &Racks) -> Option<String> {
     (cluster.placement() == PlacementKind::Nts && is_safe).then(|| {
         "On a real cluster, first compare the column Rack of “nodetool status” with your real racks: Cassandra only knows what it was told. \
          Check that all other nodes are up and can carry the load, and that every keyspace is replicated like this, \
-         including system_auth. After more than 3 hours of downtime, run a repair."
+         including system_auth. Run a repair afterwards: hints only cover 3 hours by default, and can get lost."
             .into()
     })
 }

@@ -99,7 +99,12 @@ impl Story<'_> {
             alike => self.in_modes(alike, title.clone()),
         };
         let held = modes().filter(|mode| self.passed(*mode, rule).is_some());
-        let held: Vec<String> = held.map(|mode| format!("“{}”", self.lanes[mode].title)).collect();
+        let name = |lane: &Lane<'_>| {
+            let facts = lane.spans.facts(lane.trace, self.until_ns);
+            let has_refused = facts.writes > 0 && facts.acknowledged == 0;
+            format!("“{}”{}", lane.title, if has_refused { " (which confirmed no write)" } else { "" })
+        };
+        let held: Vec<String> = held.map(|mode| name(&self.lanes[mode])).collect();
         let second = match held.as_slice() {
             [] => second,
             held => format!("{second} This did not happen with {}.", held.join(" or ")),

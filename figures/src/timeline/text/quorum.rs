@@ -4,7 +4,7 @@ use super::{actor, label::version, operation_name};
 use crate::{text::list, timeline::Lane};
 use quorate_core::{
     metrics::Request,
-    trace::{ActorAt, Arrival, DropReason, EventKind, OpAt, Topic, Trace, VersionAt},
+    trace::{Actor, ActorAt, Arrival, DropReason, EventKind, OpAt, Topic, Trace, VersionAt},
     util::OrderBy,
 };
 
@@ -111,11 +111,17 @@ fn answers(lane: &Lane<'_>, op: OpAt, until_ns: u64) -> Vec<Answer> {
 }
 
 /// The coordinator's own answer, which needs no message. `None` if the coordinator is not a replica. We assume that it is a replica
-/// if it ever stores the key, or if it needed no other node.
+/// if it ever stores the key or is sent it, or if it needed no other node.
 fn own_answer(lane: &Lane<'_>, op: OpAt, is_alone: bool) -> Option<Answer> {
     let (trace, key) = (lane.trace, lane.trace.operation(op).key);
     let (replica, start_ns) = lane.spans.requests.get(op)?.coordinator?;
-    let (mut is_replica, mut held) = (is_alone, None);
+    let is_sent_key = trace.messages.iter().any(|message| {
+        let is_from_node = matches!(trace.actor(message.from), Actor::Node(_));
+        (message.to, message.topic) == (replica, Topic::Write)
+            && is_from_node
+            && message.op.is_some_and(|op| trace.operation(op).key == key)
+    });
+    let (mut is_replica, mut held) = (is_alone || is_sent_key, None);
     for event in trace.events.iter().filter(|event| event.actor == replica) {
         let is_before = event.at_ns <= start_ns;
         match event.what {
