@@ -13,7 +13,7 @@ pub struct Server {
     pub id: NodeId,
     pub origin: Origin,
     pub(super) status: Status,
-    /// How many times larger than at the start the node is.
+    /// The node's capacity, as a multiple of its capacity at the start.
     pub(super) speed: u32,
     /// The extra time that each request takes, in seconds.
     pub(super) delay_s: f64,
@@ -38,7 +38,7 @@ pub enum Status {
     Leaving,
     /// It crashed at this time in ns, and keeps its partitions.
     Down(u64),
-    /// It was taken for dead, so its partitions get new replicas.
+    /// It was declared dead, so its partitions get new replicas.
     Evicted,
     Gone,
 }

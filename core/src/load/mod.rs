@@ -10,7 +10,7 @@
 //! - `step` puts it all together. [`LoadRun`] has the results, and `alerts` judges them.
 //!
 //! Not modelled: the network, the time that a cure takes, and what a crash does to a node's queue and log. A node that
-//! was taken for dead only returns if the script restarts it.
+//! was declared dead only returns if the script restarts it.
 
 mod alerts;
 mod clients;

@@ -1,4 +1,4 @@
-//! Copies partitions to nodes that have joined, and away from nodes that leave or were taken for dead. Each node takes part in one
+//! Copies partitions to nodes that have joined, and away from nodes that leave or were declared dead. Each node takes part in one
 //! move at a time.
 
 use super::cluster::{Cluster, Origin, Status};

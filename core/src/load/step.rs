@@ -45,7 +45,7 @@ impl Demand {
     }
 }
 
-/// What a server carries from one step to the next.
+/// The work that a server has left over from earlier steps.
 #[derive(Clone, Debug, Default)]
 struct Pending {
     requests: f64,
@@ -238,7 +238,7 @@ impl<'a> Simulation<'a> {
         self.now.nodes = nodes;
     }
 
-    /// Takes nodes for dead if they are down, or if a heartbeat would wait too long in their queue.
+    /// Declares nodes dead if they are down, or if a heartbeat would wait too long in their queue.
     fn evict(&mut self, at_ns: u64) {
         let Some(evict_ns) = self.scenario.load().evict_ns else { return };
         for (server, last) in self.cluster.servers.iter_mut().zip(&self.now.nodes) {

@@ -1,4 +1,4 @@
-//! Which keys clients ask for. A key's position is a fraction of all hash values, or of all keys in their order.
+//! The keys that clients ask for. A key's position is a fraction of all hash values, or of all keys in their order.
 
 use crate::{
     hash::HashFn,
@@ -141,7 +141,7 @@ impl Traffic {
         self.streams.retain(is_one_row);
     }
 
-    /// How many of a stream's reads per second reach its node, which answers in `latency_s`.
+    /// The reads per second of a stream that reach its node, if the node answers in `latency_s`.
     ///
     /// A cache and a shared request both let one read through, and absorb all others for a while. Of Poisson arrivals at rate λ,
     /// λ / (1 + λ · while) get through.

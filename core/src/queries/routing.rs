@@ -12,7 +12,7 @@ pub const MESSAGE_NS: u64 = 500_000;
 pub const REQUEST_GAP_NS: u64 = SECOND_NS / 2;
 const GOSSIP_NS: u64 = SECOND_NS;
 
-/// Who knows the partition map.
+/// The party that has the partition map, and sends each request to its node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, VariantArray)]
 #[strum(serialize_all = "kebab-case")]
 pub enum Router {

@@ -46,7 +46,7 @@ impl Chosen {
         match self.system.id {
             _ if !self.system.has_leader() || self.ack().0 < 2 => None,
             "postgresql" if self.get("fo") == "Patroni" && self.get("sm") == "off" => Some(
-                "Unless writes wait for every standby, Patroni can still promote one that lacks a write. synchronous_mode prevents that. Without synchronous_mode_strict, a primary that has no standby left still confirms writes alone.",
+                "Unless writes wait for every standby, Patroni can still promote one that lacks a write. synchronous_mode prevents that. If no standby is left, writes now hang. With synchronous_mode they go on unprotected, unless it is strict.",
             ),
             "kafka" if self.number("mir") == 1 => Some(
                 "If its followers drop out, the leader confirms records alone. min.insync.replicas=2 prevents that.",

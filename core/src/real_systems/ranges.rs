@@ -12,7 +12,7 @@ pub struct RangeDefaults {
     pub merge_mb: Option<u32>,
     /// The requests per second above which a range splits.
     pub split_rate: Option<u32>,
-    /// What the numbers leave out.
+    /// Behaviour that these numbers don't capture.
     pub note: &'static str,
     pub source: &'static str,
 }

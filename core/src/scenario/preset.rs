@@ -389,7 +389,7 @@ pub static ALL: &[Preset] = &[
     Preset {
         id: "your-racks",
         title: "Can your cluster lose a rack?",
-        about: "Here 12 nodes are in 3 racks, and one rack is down. Change the numbers to those of your cluster.",
+        about: "Here 12 nodes are in 3 racks, and one is down. Two tokens per node keep the picture small. Change it to match your cluster.",
         topic: Topic::Racks,
         views: &[Pane::Racks],
         focus: Focus::Availability,
@@ -1263,7 +1263,7 @@ pub static ALL: &[Preset] = &[
     Preset {
         id: "cascade",
         title: "One slow node kills the rest",
-        about: "A node at half speed is taken for dead. Its load overloads the next one, which is taken for dead too.",
+        about: "A node at half speed is declared dead. Its load overloads the next one, which is declared dead too.",
         topic: Topic::Ranges,
         views: &[Pane::Load],
         focus: Focus::Availability,

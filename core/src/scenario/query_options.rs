@@ -47,7 +47,7 @@ impl QueryOptions {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, VariantArray)]
 #[strum(serialize_all = "kebab-case")]
 pub enum QueryPanel {
-    /// How long a query waits for the slowest of many partitions.
+    /// Queries that wait for the slowest of many partitions.
     Scatter,
     /// Secondary indexes.
     Index,

@@ -182,7 +182,7 @@ impl Panel<'_> {
         let word = match node.status {
             Status::Up | Status::Leaving => None,
             Status::Down(_) => Some("down"),
-            Status::Evicted => Some("taken for dead"),
+            Status::Evicted => Some("declared dead"),
             Status::Gone => Some("removed"),
         };
         if let Some(word) = word {

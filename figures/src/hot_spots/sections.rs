@@ -1,4 +1,4 @@
-//! What the page shows below the picture: alerts, each node's numbers, and the data tables.
+//! The sections below the picture: alerts, each node's numbers, and the data tables.
 
 use super::story::{FULL, Story};
 use crate::{

@@ -22,7 +22,7 @@ pub(crate) struct Story {
     pub(super) labels: Vec<String>,
 }
 
-/// What a cure did to the busiest node.
+/// A cure's effect on the busiest node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Effect {
     NotNeeded,

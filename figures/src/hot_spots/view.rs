@@ -69,7 +69,7 @@ pub static BOARD: BoardView = BoardView {
     hint: "Point at a row for its numbers. Press it to change something.",
 };
 
-const MODEL: &str = "Requests arrive at random, and each node has one queue. The numbers are averages from queueing theory: up to 90% load, p99 is within 5% of a simulation of every request, or 10% if several requests of fixed length run at once. Around 100% it is only a rough guide. With coalescing, about a fifth more reads get through than shown. A queue that drops what timed out answers every request that it starts. Partitions are equal, and dealt to the nodes in turn. A read, a write and a replicated write cost the same. Ten web servers have a cache each. Cures take effect at once. Left out: the network, elections, and the queue of a node that crashes. A node that was taken for dead stays out, even if it has the last copy.";
+const MODEL: &str = "Requests arrive at random, and each node has one queue. The numbers are averages from queueing theory: up to 90% load, p99 is within 5% of a simulation of every request, or 10% if several requests of fixed length run at once. Around 100% it is only a rough guide. With coalescing, about a fifth more reads get through than shown. A queue that drops what timed out answers every request that it starts. Partitions are equal, and dealt to the nodes in turn. A read, a write and a replicated write cost the same. Ten web servers have a cache each. Cures take effect at once. Left out: the network, elections, and the queue of a node that crashes. A node that was declared dead stays out, even if it has the last copy.";
 
 fn check(run: &Run) -> Result<(), Obstacle> {
     let (cluster, experiment) = (run.scenario().now(), run.scenario().experiment());

@@ -1,7 +1,7 @@
 //! The hops of a request for three kinds of routing, and how long routers keep an old partition map.
 
 use crate::{
-    board::{Board, Ink},
+    board::{Board, Ink, Target},
     chart::strip::{Scale, TimeAxis},
     picture::{Element, Paint},
     text::{
@@ -46,7 +46,7 @@ pub(super) fn headline(scenario: &Scenario) -> Headline {
     let gossip = gossip.unwrap_or_default();
     let (title, second) = match etcd {
         Some(etcd) => (
-            format!("A watch told all routers of the move in {etcd}. Gossip took {gossip}."),
+            format!("A watch spread the news in {etcd}, and gossip in {gossip}."),
             "Until a router knows, it sends requests to the old node. They are rejected or forwarded, which costs at least one more round trip.",
         ),
         None => (
@@ -89,6 +89,10 @@ fn maps(board: &mut Board, scenario: &Scenario, at_ns: u64, (x, top): (f64, f64)
             Scale::Linear(routers.into()),
             &[(Paint::Bad, (0..POINTS).map(stale).collect())],
         );
+        board.targets.push((
+            [x, y, width, 30.0],
+            Target::new(name.into(), format!("{how} {}.", crate::text::capital(&result)), Vec::new()),
+        ));
         y += 30.0;
     }
     axis.labels(board, y)

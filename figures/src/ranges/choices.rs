@@ -12,7 +12,7 @@ use quorate_core::{
     util::{SECOND_NS, limit},
 };
 
-/// What the reader can do with a range. At the end of the run, the change goes a little earlier, so that it shows.
+/// The choices in a range's menu. At the end of the run, the change goes a little earlier, so that it shows.
 pub(super) fn of_range(
     scenario: &Scenario,
     run: &RangeRun,

@@ -127,7 +127,7 @@ pub(super) const DESIGNS: [Design; 9] = [
         suits: [&[], NEVER_OLD, SEVERAL, &[]],
         title: "Copies in every region, and a majority confirms each write",
         short: "A majority of all copies confirms each write",
-        about: "For a strict “never”, take Google Spanner or CockroachDB. Both need clocks that agree within a known bound. The numbers below are for Cassandra at QUORUM, where reads ask a majority too.",
+        about: "Reads must also ask a majority, or a leader that is sure it still leads. For a strict “never”, take Google Spanner or CockroachDB. Both need clocks that agree within a known bound. The numbers below are for Cassandra at QUORUM, where reads ask a majority too.",
         run: READER_IN_OREGON,
         act: "Compare the three ways",
         costs: || {

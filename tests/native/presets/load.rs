@@ -27,7 +27,7 @@ fn examples_show_what_they_promise() {
         ("retry-storm", "overloaded for good", "the retries kept the nodes overloaded"),
         ("bulk-import", "applies 2,000", "n3 fell 120 s behind"),
         ("peak-rebalance", "overloads the nodes", "Moving data overloaded the nodes"),
-        ("cascade", "taken for dead too", "6 of 6 nodes were taken for dead"),
+        ("cascade", "declared dead too", "6 of 6 nodes were declared dead"),
         ("pre-split", "much faster", "1.9 times as fast"),
         ("by-timestamp", "one node writes at a time", "one node still wrote every new row"),
         ("giant-key", "30%", "One key grew to 36 GB"),
@@ -40,7 +40,7 @@ fn examples_show_what_they_promise() {
         ("scatter", "63%", "63% of the queries are slow"),
         ("stale-index", "miss a new row", "The global index missed a row"),
         ("orders", "45%", "45% of the queries asked every partition"),
-        ("stale-map", "gossip takes seconds", "in 0.5 ms. Gossip took 2.7 s"),
+        ("stale-map", "gossip takes seconds", "in 0.5 ms, and gossip in 2.7 s"),
     ];
     for (id, promise, result) in claims {
         the_page_says(id, promise);

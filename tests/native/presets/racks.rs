@@ -212,7 +212,7 @@ fn readers_start_from_a_cluster_that_survives_without_one_of_its_racks() {
     let run = run("your-racks");
     let racks = racks(&run);
     assert_eq!((racks.cluster().nodes().len(), racks.cluster().sites().len()), (12, 3));
-    the_page_says("your-racks", "12 nodes are in 3 racks, and one rack is down");
+    the_page_says("your-racks", "12 nodes are in 3 racks, and one is down");
     assert_eq!(racks.survival().at(Level::Quorum).writable as usize, racks.len());
     the_document_says("| `your-racks` |", &format!("QUORUM still works for all {} ranges", racks.len()));
     assert_eq!(text::headline(&run), "Yes. QUORUM still works.");

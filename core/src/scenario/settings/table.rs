@@ -1411,7 +1411,7 @@ pub static SETTINGS: &[Setting] = &documented([
     Setting {
         key: "evict",
         label: "Remove a silent node",
-        help: "A node that takes this long to answer is taken for dead, and its data is copied again.",
+        help: "A node that takes this long to answer is declared dead, and its data is copied again.",
         default: "never",
         group: "Moving data",
         field: plain!(Scenario.load.evict_ns: Listed(Or("never", Duration(1..=limit::SIM_NS)), &[
