@@ -18,7 +18,7 @@ const ELEMENT: &str = "element-6066-11e4-a52e-4f735466cecf";
 const TIMEOUT: Duration = Duration::from_secs(25);
 /// Chromium flags for running unattended in a container. `--disable-ipc-flooding-protection` stops it from throttling our
 /// frequent URL changes.
-const FLAGS: [&str; 14] = [
+const FLAGS: [&str; 10] = [
     "--headless=new",
     "--no-sandbox",
     "--disable-gpu",
@@ -29,11 +29,6 @@ const FLAGS: [&str; 14] = [
     "--disable-sync",
     "--disable-ipc-flooding-protection",
     "--force-color-profile=srgb",
-    // Fewer processes make the tests about a sixth faster.
-    "--in-process-gpu",
-    "--process-per-site",
-    "--enable-features=NetworkServiceInProcess2",
-    "--disable-features=ProactivelySwapBrowsingInstance,RenderDocument,SpareRendererForSitePerProcess",
 ];
 
 /// A pool of idle browsers. We reuse them because starting one takes longer than most tests.
