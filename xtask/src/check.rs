@@ -132,7 +132,7 @@ fn clippy() -> Outcome {
     cargo(&format!("clippy --all-targets {FEATURES} -- -D warnings")).go()
 }
 
-/// Runs clippy on `web`, most of which only exists on the WebAssembly target. The native lints cover the other crates.
+/// Runs clippy on `web`. Most of its code only compiles for WebAssembly, so the native lints don't see it.
 fn clippy_wasm() -> Outcome {
     build::page_linter().go()
 }

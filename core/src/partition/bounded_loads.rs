@@ -1,6 +1,6 @@
 //! Consistent hashing with bounded loads (Mirrokni, Thorup and Zadimoghaddam, 2016): no node may hold more than a fixed multiple
-//! of the average load. A key whose node is full goes clockwise to the next node with room. So the owner of a key depends on the
-//! keys before it.
+//! of the average load. If a key's node is full, the key goes clockwise to the next node that isn't. So a key's owner depends
+//! on the keys that came before it.
 //!
 //! We place a whole list of keys at once, and round every node's capacity up. The paper rounds some capacities down, and also
 //! describes how to add and remove single keys. Weights and replicas are left out.
