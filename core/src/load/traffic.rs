@@ -3,6 +3,7 @@
 use crate::{
     hash::HashFn,
     scenario::{Case, KeyLayout, Load, LoadOptions},
+    util::letter_at,
     workload::SALE_KEYS,
 };
 use alloc::{format, rc::Rc, string::String, vec::Vec};
@@ -104,9 +105,7 @@ impl Traffic {
         if self.layout == KeyLayout::Hashed {
             return (self.hash.point(key.as_bytes()).head() >> 11) as f64 / (1_u64 << 53) as f64;
         }
-        let letter = |at: usize| {
-            key.as_bytes().get(at).map_or(0, |byte| byte.to_ascii_lowercase().clamp(b'a', b'z') - b'a')
-        };
+        let letter = |at| letter_at(key, at);
         let letters = f64::from(letter(0)) + (f64::from(letter(1)) + 0.5) / 26.0;
         let place = if letters < 22.0 { letters } else { 22.0 + (letters - 22.0) / 2.0 };
         // Keys that begin alike are in the order in which they were added.

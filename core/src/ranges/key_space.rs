@@ -1,5 +1,5 @@
 use super::names::NAMES;
-use crate::scenario::Load;
+use crate::{scenario::Load, util::letter_at};
 use alloc::vec::Vec;
 
 /// The positions of S and U in the alphabet. A sale is about the products between them, and the giant key is at S.
@@ -42,9 +42,7 @@ impl KeySpace {
                 key.get(..2).and_then(|month| month.parse().ok()).unwrap_or(1_u32).clamp(1, 12) - 1,
             ) / 12.0;
         }
-        let letter = |at: usize| {
-            key.as_bytes().get(at).map_or(0, |byte| byte.to_ascii_lowercase().clamp(b'a', b'z') - b'a')
-        };
+        let letter = |at| letter_at(key, at);
         (f64::from(letter(0)) * 26.0 + f64::from(letter(1))) / NAMES.len() as f64
     }
 

@@ -44,7 +44,7 @@ pub const UNCOMPRESSED_CHARS: usize = 1_500;
 
 /// Nodes in the comparison of partitioning schemes.
 pub const COMPARED_NODES: usize = 64;
-/// Customers that a directory places.
+/// Customers that share a cluster.
 pub const CUSTOMERS: u32 = 1_000;
 /// Buckets of jump hash. Guava counts them in a signed 32-bit integer.
 pub const JUMP_BUCKETS: u32 = 0x7fff_ffff;
@@ -186,8 +186,6 @@ pub const CURES: usize = 8;
 pub const READ_REPLICAS: u32 = 8;
 /// Keys that salting makes of one.
 pub const SALTS: u32 = 1_000;
-/// Customers that share a cluster.
-pub const TENANTS: u32 = 1_000;
 /// Items in a list that the reader writes by hand, such as keys with their counts.
 pub const LIST_ITEMS: usize = 100;
 /// The size of all data, in MB: one petabyte.

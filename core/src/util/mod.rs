@@ -35,4 +35,5 @@ pub use permutation::Permutation;
 pub use point::Point;
 pub use random::Random;
 pub use span::{Nanos, SECOND_NS};
+pub(crate) use text::letter_at;
 pub use text::{counted, shortened};

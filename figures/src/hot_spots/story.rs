@@ -1,5 +1,6 @@
 //! The runs that the view shows, and what their cures achieved.
 
+use crate::text::MONTHS;
 use quorate_core::{
     load::{CureEvent, LETTERS, LoadRun, NodeSample, Origin, Sample},
     scenario::{Case, Cure, KeyLayout, Load, Scenario},
@@ -114,8 +115,6 @@ impl Story {
 
 /// A row is named after its partition if each node has exactly one, and after its node otherwise.
 fn label(scenario: &Scenario, case: &Case, run: &LoadRun, at: usize) -> String {
-    const MONTHS: [&str; 12] =
-        ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
     let (cluster, server) = (scenario.now(), &run.servers[at]);
     let parts = cluster.parts() as usize;
     let is_one_each = parts > 3 && parts == cluster.nodes().len() && cluster.replicas() == 1;

@@ -3,6 +3,7 @@
 use super::panel::splits;
 use crate::{
     text::{
+        MONTHS,
         amount::{duration_ns, rounded, short, size, whole_percent},
         several,
     },
@@ -13,9 +14,6 @@ use quorate_core::{
     scenario::{Load, Scenario, Verb},
     util::{OrderBy, distinct},
 };
-
-const MONTHS: [&str; 12] =
-    ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
 
 /// True if the range consists of one giant key.
 pub(super) fn is_giant(run: &RangeRun, block: &Block) -> bool {

@@ -19,6 +19,9 @@ pub use sheet::{Sheet, quoted, shown_of};
 pub use quorate_core::util::counted;
 use quorate_core::{results::Run, util::NodeId};
 
+pub(crate) const MONTHS: [&str; 12] =
+    ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
+
 /// The name of a node, even if it has just been removed.
 pub fn name(run: &Run, id: NodeId) -> String {
     let scenario = run.scenario();

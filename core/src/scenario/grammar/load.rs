@@ -154,7 +154,7 @@ pub(in crate::scenario) fn write_presplit(counts: &[u32]) -> String {
 
 /// Reads `1.n4_7.n3`.
 pub(in crate::scenario) fn read_pins(value: &str) -> Result<Vec<(u32, NodeId)>, Problem> {
-    read_list(value, limit::LIST_ITEMS, |atoms| Ok((count(atoms, limit::TENANTS)?, node(atoms)?)))
+    read_list(value, limit::LIST_ITEMS, |atoms| Ok((count(atoms, limit::CUSTOMERS)?, node(atoms)?)))
 }
 
 pub(in crate::scenario) fn write_pins(pins: &[(u32, NodeId)]) -> String {

@@ -173,7 +173,7 @@ pub(in crate::scenario) fn read_load(value: &str) -> Result<Load, Problem> {
         ("sequential", |_| Ok(Load::Sequential)),
         ("celebrity", |atoms| atoms.read(("its share of the requests", "90pct"), rate).map(Load::Celebrity)),
         ("tenants", |atoms| {
-            atoms.read(("their number", "50"), |atom| number(atom, 1..=limit::TENANTS)).map(Load::Tenants)
+            atoms.read(("their number", "50"), |atom| number(atom, 1..=limit::CUSTOMERS)).map(Load::Tenants)
         }),
         ("sale", |_| Ok(Load::Sale)),
         ("listed", |_| Ok(Load::Listed)),
