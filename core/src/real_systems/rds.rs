@@ -41,7 +41,7 @@ pub(super) static MANUAL: Manual = Manual {
         source: FAILOVER,
     }],
     simulated: "Each write goes to both availability zones before the client gets its “ok”. The standby takes over after the failover time, and serves no reads.",
-    left_out: "Multi-AZ DB clusters with two readable standbys, read replicas, and failovers for maintenance. AWS doesn’t say how long writes wait for a standby that is down: here it’s 10 seconds if its process ends, and about the failover time if it loses power.",
+    left_out: "Multi-AZ DB clusters with two readable standbys, read replicas, and failovers for maintenance. AWS doesn’t say how long writes wait for a standby that is down: here it’s up to 10 seconds if its process ends, and about the failover time if it loses power.",
     sources: &[
         FAILOVER,
         Source {

@@ -429,7 +429,7 @@ pub static SETTINGS: &[Setting] = &documented([
     Setting {
         key: "fence",
         label: "Fencing",
-        help: "What stops an old leader from accepting writes after it was replaced.",
+        help: "What stops an old leader from accepting writes after it was replaced. The failover doesn’t wait for a lease to end, so a lease must be shorter than the time to detect a failure.",
         default: "epoch",
         group: "With a leader",
         field: plain!(Mode.leader.fence: Listed(Custom(rule::read_fence, rule::write_fence), &[
