@@ -84,7 +84,10 @@ pub struct Searched {
 pub struct SearchedLevel {
     stories: Digits,
     held: Digits,
+    /// Nothing went wrong, but nothing tested the guarantee either. For example, no write succeeded, so none could be lost.
+    untested: Digits,
     violated: Digits,
+    /// The check can't tell. For `acknowledged-kept`, a write is only on nodes that are down.
     undecided: Digits,
     /// Runs with more than 20,000 steps, which get no verdict.
     too_long: Digits,
@@ -190,6 +193,7 @@ impl SearchedLevel {
         SearchedLevel {
             stories: (*stories).into(),
             held: tally.held.into(),
+            untested: tally.untested.into(),
             violated: tally.violated.into(),
             undecided: tally.undecided.into(),
             too_long: tally.too_long.into(),

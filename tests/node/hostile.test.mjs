@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { memoryTaken, named, quorate, seeded, thrown } from "./quorate.mjs";
 
 const { assign, breakers, hash, levels, load, movement, owners, ownership, parse, place } = quorate;
-const { queries, ranges, render, route, survive, version } = quorate;
+const { queries, ranges, render, route, search, survive, version } = quorate;
 
 const CODES = new Set(
   "missing type unreadable unknown-option conflict number range word text duplicate limit".split(" "),
@@ -312,6 +312,47 @@ test("random values in the options of route do no harm", () => {
   for (const options of calls) assert.equal(route(options).length, 1, "the instance lives");
 });
 
+const SEARCHED = "v=1&s=false-detection&ship=15ms&do=2.put.x.1";
+
+test("random values in the options of search do no harm", () => {
+  const random = seeded(13);
+  const options = {
+    guarantee: "acknowledged-kept", kinds: ["crash", "pause"], failures: 1, fromMs: 0, toMs: 20, stepMs: 10, durationMs: 5,
+    randomRuns: 2, seed: 1,
+  };
+  const names = Object.keys(options);
+  let answers = 0;
+  for (let round = 0; round < 600; round++) {
+    const [value, name] = [anything(random), names[random(names.length)]];
+    for (const call of [
+      () => search(SEARCHED, { ...options, maxRuns: 3, [name]: value }),
+      () => search(SEARCHED, { ...options, maxRuns: 3, kinds: [value] }),
+      () => search(SEARCHED, { ...options, maxRuns: value }),
+      () => search(value, { ...options, maxRuns: 3 }),
+      () => search("v=1&s=ring", value),
+    ]) {
+      const error = thrown(call);
+      if (error === undefined) answers++;
+      else checkError(error, `${call} with ${name}`);
+    }
+  }
+  assert.ok(answers > 20, `${answers} answers`);
+  assert.equal(search(SEARCHED, options).coveredFailures, 1, "the instance lives");
+});
+
+test("a search that is too big is refused, or stops at maxRuns", () => {
+  refused(() => search(SEARCHED, { failures: 9 }), "range", "failures");
+  refused(() => search(SEARCHED, { stepMs: 0 }), "range", "stepMs");
+  refused(() => search(SEARCHED, { maxRuns: 1e9 }), "range", "maxRuns");
+  refused(() => search(SEARCHED, { kinds: [] }), "conflict", "", /at least one kind/);
+  refused(() => search(SEARCHED, { fromMs: 9, toMs: 8 }), "conflict", "", /must start before it ends/);
+  refused(() => search(`${SEARCHED}&until=10s`, { stepMs: 1 }), "conflict", "", /longer step/);
+  refused(() => search(`${SEARCHED}&nodes=50`), "conflict", "", /at most \d+ nodes/);
+  const kinds = ["restart", "brief-split", "lost-message", "delayed-message", "clock-skew"];
+  const { runs } = search(`${SEARCHED}&ack=sync`, { kinds, failures: 8, durationMs: 86400000, randomRuns: 1e6, maxRuns: 50 });
+  assert.ok(runs < 60, `${runs} runs`);
+});
+
 test("an error names the getter that threw", () => {
   const bomb = () => {
     throw new Error("boom");
@@ -362,12 +403,13 @@ test("no string makes parse throw", async () => {
   for (let i = 0; i < 3000; i++) {
     addresses.push(Array.from({ length: random(60) }, () => letters[random(letters.length)]).join(""));
   }
+  const briefSearch = (address) => search(address, { failures: 1, toMs: 0, maxRuns: 3 });
   for (const address of addresses) {
     const parsed = parse(address);
     assert.deepEqual(Object.keys(parsed), ["address", "scenario", "errors"]);
     assert.equal(parse(parsed.address).address, parsed.address);
     assert.deepEqual(parse(parsed.address).errors, []);
-    for (const call of [survive, breakers, load, ranges, queries]) {
+    for (const call of [survive, breakers, load, ranges, queries, briefSearch]) {
       const error = thrown(() => call(address));
       if (error !== undefined) checkError(error, `${call.name}(${address.slice(0, 99)})`);
     }

@@ -23,6 +23,13 @@ test("a search that finds nothing says how far it looked", () => {
   assert.deepEqual(levels.map(({ stories }) => stories), ["1", "42", "735"]);
 });
 
+test("a story without a successful write is not counted as passed", () => {
+  const { levels } = search(`${ASYNC}&ack=sync`, { kinds: ["crash"], toMs: 0, failures: 1, randomRuns: 0 });
+  assert.deepEqual([levels[0].held, levels[0].untested], ["1", "0"]);
+  assert.ok(Number(levels[1].untested) > 0);
+  assert.equal(Number(levels[1].held) + Number(levels[1].untested), 3);
+});
+
 test("an unknown guarantee gets a hint", () => {
   assert.equal(thrown(() => search(ASYNC, { guarantee: "fresh" })).hint, "fresh-reads");
 });

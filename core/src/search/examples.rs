@@ -7,9 +7,9 @@ use super::{
 };
 use crate::{
     consistency::Guarantee,
-    scenario::{Scenario, parse},
+    scenario::{Replication, Scenario, parse},
 };
-use alloc::format;
+use alloc::{format, vec::Vec};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Example {
@@ -39,7 +39,14 @@ impl Example {
         const MS: u64 = 1_000_000;
         let base = self.scenario();
         let [from_ns, to_ns, step_ns] = self.window_ms.map(|ms| ms * MS);
-        let (kinds, duration_ns) = (self.kinds.into(), self.duration_ms * MS);
+        let (mut kinds, duration_ns) = (Vec::from(self.kinds), self.duration_ms * MS);
+        // A coordinator sends a write to all replicas at once. Without splits, W = 1 would look as durable as W = 3.
+        if property == KEPT
+            && base.experiment().replication() == Replication::Leaderless
+            && !kinds.contains(&Split)
+        {
+            kinds.push(Split);
+        }
         let bounds = Bounds { kinds, from_ns, to_ns, step_ns, duration_ns, ..Bounds::of(&base) };
         Question::new(base, property, bounds)
     }

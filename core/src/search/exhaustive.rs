@@ -128,11 +128,16 @@ impl Searcher<'_> {
     fn record(&self, class: &Class, witnesses: &mut Witnesses) {
         let mut progress = self.progress.borrow_mut();
         let Some(level) = progress.levels.last_mut() else { return };
-        let (ending, stories) =
-            (class.trial.ending(), class.members.iter().map(|(_, stories)| stories).sum());
+        let (ending, stories) = (
+            class.trial.ending(self.question.property),
+            class.members.iter().map(|(_, stories)| stories).sum(),
+        );
         let mut combination: Vec<usize> = class.choices.iter().map(|choice| choice.failure).collect();
         combination.order();
         level.tally.add(ending, stories);
+        if ending == Ending::Undecided {
+            level.undecided_story = Some(self.failures(&class.choices));
+        }
         if ending == Ending::Violated {
             witnesses.entry(combination.clone()).or_insert_with(|| class.choices.clone());
         }

@@ -25,6 +25,7 @@
 mod examples;
 mod exhaustive;
 mod failure;
+mod precondition;
 mod property;
 mod question;
 mod raft;
@@ -40,6 +41,7 @@ mod trial;
 
 pub use examples::{EXAMPLES, Example};
 pub use failure::{Failure, FailureKind, TimedFailure};
+pub use precondition::Precondition;
 pub use property::Property;
 pub use question::{Bounds, PlantedBug, Question};
 pub use remedy::{Change, Price, Remedy, remedies, remedy_pairs};

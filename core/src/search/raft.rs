@@ -82,11 +82,29 @@ fn acknowledged_kept(run: &RaftRun) -> (Finding, String) {
         }
     }
     match run.breach {
+        None if has_stranded_write(run) => {
+            (Finding::Undecided, "Not decided: only nodes that are down have an acknowledged write.".into())
+        }
         Some(_) => {
             (Finding::Undecided, "Not decided: the run ended when Raft broke one of its rules.".into())
         }
         None => (Finding::Held, "No acknowledged write is lost.".into()),
     }
+}
+
+/// True if no server that runs at the end has one of the acknowledged writes.
+fn has_stranded_write(run: &RaftRun) -> bool {
+    let is_available = |op| {
+        let is_there = |id| {
+            let state = run.state(id, run.trace.end_ns);
+            state.role.is_some() && has_write(&state.log, &run.trace, op)
+        };
+        run.servers().iter().any(is_there)
+    };
+    run.trace
+        .events
+        .iter()
+        .any(|event| matches!(event.what, EventKind::Acknowledged(op) if !is_available(op)))
 }
 
 /// True if the write is in the log, or its index is in the snapshot.

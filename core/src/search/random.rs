@@ -29,7 +29,7 @@ impl Searcher<'_> {
             story.push(next);
             story.order();
             let trial = self.simulate(&story).await?;
-            self.progress.borrow_mut().random.add(trial.ending(), 1);
+            self.progress.borrow_mut().random.add(trial.ending(self.question.property), 1);
             if trial.is_violated() {
                 return drop_failures(self.question, story, self.pace).await.map(Some);
             }

@@ -20,9 +20,6 @@ pub struct Change {
     pub key: &'static str,
     /// In address syntax.
     pub value: String,
-    /// The names of the setting and the value in the playground: "Next leader", "the first that answers".
-    pub setting_label: &'static str,
-    pub value_label: String,
 }
 
 /// Changes under which the story passes. Other stories may still break the property: search [`question`](Self::question) to see.
@@ -123,7 +120,8 @@ async fn try_changes(
         |base: &Scenario| Some(Question { base: base.edited_together(&edits).ok()?, ..question.clone() });
     let (whole, retold) = (changed(&question.base)?, changed(&story.base)?);
     let replay = Trial::paced(&retold, &story.failures, pace).await.ok()?;
-    if replay.ending() != Ending::Held || is_postponed(&retold, story, pace).await {
+    let is_prevented = matches!(replay.ending(question.property), Ending::Held | Ending::Untested);
+    if !is_prevented || is_postponed(&retold, story, pace).await {
         return None;
     }
     let calm = Trial::paced(&whole, &[], pace).await.ok()?.trace;
@@ -159,25 +157,16 @@ fn changes(base: &Scenario) -> Vec<Change> {
     };
     let settings = keys.iter().filter_map(|key| Setting::find(key)).map(|(setting, _)| setting);
     let of_setting = |setting: &'static Setting| {
-        let others = values(setting, base).into_iter().filter(|(value, _)| *value != setting.write(base, ""));
-        others.map(|(value, value_label)| Change {
-            key: setting.key,
-            value,
-            setting_label: setting.label,
-            value_label,
-        })
+        let others = values(setting, base).into_iter().filter(|value| *value != setting.write(base, ""));
+        others.map(|value| Change { key: setting.key, value })
     };
     settings.flat_map(of_setting).collect()
 }
 
-/// The values of a setting, with their labels.
-fn values(setting: &Setting, base: &Scenario) -> Vec<(String, String)> {
-    let owned = |(value, label): &(&str, &str)| ((*value).into(), (*label).into());
+fn values(setting: &Setting, base: &Scenario) -> Vec<String> {
     match setting.control() {
-        Control::List(choices) => choices.iter().map(owned).collect(),
-        Control::Replicas => {
-            (1..=base.now().nodes().len()).map(|count| (count.to_string(), count.to_string())).collect()
-        }
-        _ => [("on", "on"), ("off", "off")].iter().map(owned).collect(),
+        Control::List(choices) => choices.iter().map(|(value, _)| (*value).into()).collect(),
+        Control::Replicas => (1..=base.now().nodes().len()).map(|count| count.to_string()).collect(),
+        _ => ["on", "off"].map(String::from).into(),
     }
 }

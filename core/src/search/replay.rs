@@ -1,10 +1,15 @@
 //! Replays any scenario with the judge of a search, for example to draw another timing of a story.
 
-use super::{Question, trial::Trial};
+use super::{Question, TimedFailure, failure::with_failures, trial::Trial};
 use crate::{consistency::Finding, scenario::Scenario, trace::Trace};
 use alloc::string::String;
 
 impl Question {
+    /// The question's scenario plus failures.
+    pub fn with_failures(&self, failures: &[TimedFailure]) -> Scenario {
+        with_failures(&self.base, failures)
+    }
+
     /// Returns the trace of a scenario, the finding about this question's property, and a sentence that explains it.
     pub fn judge(&self, scenario: &Scenario) -> Result<(Trace, Finding, String), String> {
         let trial = Trial::new(&Question { base: scenario.clone(), ..self.clone() }, &[])?;

@@ -1,6 +1,6 @@
 //! The progress and the result of a search.
 
-use super::{Ending, Failure, Story};
+use super::{Ending, Failure, Story, TimedFailure};
 use alloc::{collections::BTreeMap, vec::Vec};
 
 /// The state of a search: its progress while it runs, and its result at the end.
@@ -37,12 +37,15 @@ pub struct Level {
     /// The tally of each combination of failures, given as ascending indices into [`Report::failures`]. With more than two
     /// failures, only violations are listed.
     pub combinations: BTreeMap<Vec<usize>, Tally>,
+    /// One of the stories that the check could not decide.
+    pub undecided_story: Option<Vec<TimedFailure>>,
 }
 
 /// Numbers of stories, by their ending.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Tally {
     pub held: u64,
+    pub untested: u64,
     pub violated: u64,
     pub undecided: u64,
     pub too_long: u64,
@@ -50,12 +53,13 @@ pub struct Tally {
 
 impl Tally {
     pub const fn total(&self) -> u64 {
-        self.held + self.violated + self.undecided + self.too_long
+        self.held + self.untested + self.violated + self.undecided + self.too_long
     }
 
     pub const fn add(&mut self, ending: Ending, stories: u64) {
         *match ending {
             Ending::Held => &mut self.held,
+            Ending::Untested => &mut self.untested,
             Ending::Violated => &mut self.violated,
             Ending::Undecided => &mut self.undecided,
             Ending::TooLong => &mut self.too_long,
@@ -74,6 +78,7 @@ impl Report {
     pub fn tally(&self) -> Tally {
         self.levels.iter().fold(Tally::default(), |sum, Level { tally, .. }| Tally {
             held: sum.held + tally.held,
+            untested: sum.untested + tally.untested,
             violated: sum.violated + tally.violated,
             undecided: sum.undecided + tally.undecided,
             too_long: sum.too_long + tally.too_long,
@@ -87,7 +92,8 @@ impl Report {
 
     /// True if there is a story, and all stories with fewer failures ran to their end without a violation.
     pub fn is_shortest(&self) -> bool {
-        let is_clear = |level: &Level| level.tally.held + level.tally.undecided == level.stories;
+        let is_clear =
+            |level: &Level| level.is_complete() && level.tally.violated + level.tally.too_long == 0;
         let shorter = self.story.as_ref().and_then(|story| self.levels.get(..story.failures.len()));
         shorter.is_some_and(|levels| levels.iter().all(is_clear))
     }

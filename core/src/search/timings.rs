@@ -40,7 +40,7 @@ impl Timings {
             instants,
         };
         for cell in map.places() {
-            let ending = Trial::paced(question, &map.failures(cell), pace).await?.ending();
+            let ending = Trial::paced(question, &map.failures(cell), pace).await?.ending(question.property);
             map.cells.push(ending);
         }
         Ok(map)

@@ -15,6 +15,8 @@ use alloc::{format, string::String};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Ending {
     Held,
+    /// Nothing went wrong, but the run didn't meet the property's [`Precondition`](super::Precondition).
+    Untested,
     Violated,
     /// The check can't tell, for example because every node that has a write is down.
     Undecided,
@@ -49,17 +51,18 @@ impl Trial {
         Ok(trial)
     }
 
-    pub(super) fn ending(&self) -> Ending {
+    pub(super) fn ending(&self, property: Property) -> Ending {
         match self.finding {
             _ if self.trace.ended == Ended::Steps => Ending::TooLong,
-            Finding::Held => Ending::Held,
+            Finding::Held if property.is_tested_by(&self.trace) => Ending::Held,
+            Finding::Held => Ending::Untested,
             Finding::Violated(_) => Ending::Violated,
             Finding::Undecided => Ending::Undecided,
         }
     }
 
     pub(super) fn is_violated(&self) -> bool {
-        self.ending() == Ending::Violated
+        self.trace.ended != Ended::Steps && matches!(self.finding, Finding::Violated(_))
     }
 }
 

@@ -1,6 +1,7 @@
 //! The question: a guarantee and a cluster.
 
 use super::{
+    advice,
     query::{Cluster, Query},
     words,
 };
@@ -8,10 +9,7 @@ use crate::{
     picture::Element,
     tool::tags::{button, labelled, select, tag},
 };
-use quorate_core::{
-    scenario::{Control, Setting},
-    search::EXAMPLES,
-};
+use quorate_core::search::EXAMPLES;
 
 /// The entry for the reader's own scenario in the list of clusters.
 pub(super) const OWN: &str = "own";
@@ -56,20 +54,7 @@ fn address(params: String) -> Element {
 }
 
 fn changes(query: &Query) -> Element {
-    let change = |(key, value): &(String, String)| {
-        let setting = Setting::find(key).map(|(setting, _)| setting);
-        let label = setting.and_then(|setting| match setting.control() {
-            Control::List(choices) => {
-                choices.iter().find(|(known, _)| known == value).map(|(_, label)| *label)
-            }
-            _ => None,
-        });
-        format!(
-            "“{}: {}”",
-            setting.map_or(key.as_str(), |setting| setting.label),
-            words::value(value, label.unwrap_or(value))
-        )
-    };
+    let change = |(key, value): &(String, String)| format!("{}.", advice::name(key, value));
     let changes: Vec<String> = query.changes.iter().map(change).collect();
-    tag("p", "own").with_text(format!("Changed: {} ", changes.join(", "))).child(button("undo", "", "Undo"))
+    tag("p", "own").with_text(format!("Changed: {} ", changes.join(" "))).child(button("undo", "", "Undo"))
 }

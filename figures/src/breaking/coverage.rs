@@ -4,7 +4,7 @@ use super::{
     headline, pairs,
     query::{MAX_FAILURES, Query},
     study::Study,
-    words::{failures, stories},
+    words::{self, failures, stories},
 };
 use crate::{
     picture::Element,
@@ -12,10 +12,7 @@ use crate::{
     timeline::text::span,
     tool::tags::{button, tag},
 };
-use quorate_core::{
-    consistency::Guarantee,
-    search::{Phase, Report, Tally},
-};
+use quorate_core::search::{Phase, Report, Tally};
 
 pub(super) fn section(query: &Query, study: &Study) -> Element {
     let report = study.report();
@@ -67,7 +64,7 @@ pub(super) fn tried(study: &Study) -> Vec<Element> {
     let row = |name: String, tried: String, tally: Tally| {
         Element::new("tr")
             .child(Element::new("th").with("scope", "row").with_text(name))
-            .children([tried, counted(tally.violated)].map(|text| number("td", text)))
+            .children([tried, counted(tally.held), counted(tally.violated)].map(|text| number("td", text)))
     };
     let levels = report.levels.iter().enumerate().map(|(count, level)| {
         let when = if count == 0 { String::new() } else { format!(", tried every {}", span(bounds.step_ns)) };
@@ -84,22 +81,30 @@ pub(super) fn tried(study: &Study) -> Vec<Element> {
     });
     let heads = Element::new("tr")
         .child(Element::new("th").with_text("Tried"))
-        .children(["Stories", "Broke it"].map(|head| number("th", head.into())));
+        .children(["Stories", "Passed", "Broke it"].map(|head| number("th", head.into())));
     let table = tag("table", "break-table")
         .child(Element::new("thead").child(heads))
         .child(Element::new("tbody").children(levels).children(random));
-    let Tally { undecided, too_long, .. } = report.tally();
+    let (tally, property) = (report.tally(), study.question.property);
+    let undecided = if words::strands_writes(property) {
+        "left a write only on nodes that are down"
+    } else {
+        "could not be decided by the check"
+    };
+    let untested = format!("didn’t test the guarantee, because {}", words::untested(property));
     let notes = [
-        (
-            undecided,
-            "The check could not decide",
-            ", for example because every node with the write was down.",
-        ),
-        (too_long, "The run was too long to finish in", "."),
+        (tally.untested, report.random.untested, untested.as_str()),
+        (tally.undecided, report.random.undecided, undecided),
+        (tally.too_long, report.random.too_long, "ran too long to finish"),
     ];
-    let notes = notes.into_iter().filter(|(count, ..)| *count > 0).map(|(count, start, end)| {
-        let end = if study.question.property == Guarantee::AcknowledgedKept.into() { end } else { "." };
-        tag("p", "soft").with_text(format!("{start} {}{end} That doesn’t count as passed.", stories(count)))
+    let notes = notes.into_iter().filter_map(|(count, extra, what)| {
+        let which = match (count, extra) {
+            (0, 0) => return None,
+            (_, 0) => stories(count),
+            (0, _) => format!("{} of the extra stories", counted(extra)),
+            _ => format!("{} and {} of the extra ones", stories(count), counted(extra)),
+        };
+        Some(tag("p", "soft").with_text(format!("Not counted as passed: {which} {what}.")))
     });
     [table].into_iter().chain(notes).collect()
 }

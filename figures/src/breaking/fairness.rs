@@ -1,12 +1,11 @@
-//! Could a check have failed? A run without an acknowledged write loses none, and a run that ends before the failover never has
-//! two leaders. The page shows no tick for such runs.
+//! Could a check have failed? A run that ends before the failover never has two leaders. The page shows no tick for such runs.
 
 use super::replay::Replay;
 use quorate_core::{
     consistency::Guarantee,
     scenario::{Edit, Replication, Scenario, ScriptLine, Verb},
     search::{Property, Question},
-    trace::{Actor, EventKind, Outcome, Trace},
+    trace::{Actor, EventKind},
     util::Unit,
 };
 
@@ -57,10 +56,6 @@ pub(super) fn lacks_failover(question: &Question) -> bool {
         && [bounds.from_ns, bounds.from_ns.midpoint(bounds.to_ns)]
             .into_iter()
             .all(|crash_ns| failover_ns(question, base, crash_ns).is_none())
-}
-
-pub(super) fn has_success(trace: &Trace, is_write: bool) -> bool {
-    trace.operations.iter().any(|op| op.kind.is_write() == is_write && op.outcome == Outcome::Ok)
 }
 
 /// True if only `before` has a failover, and keeping the leader isn't the goal.

@@ -1,9 +1,13 @@
 //! The details below the answer, and links to other questions.
 
-use super::{coverage, study::Study, words::stories};
+use super::{
+    coverage,
+    study::Study,
+    words::{self, stories},
+};
 use crate::{
     picture::Element,
-    text::{list, several},
+    text::several,
     timeline::text::span,
     tool::tags::{fold, tag},
 };
@@ -40,7 +44,6 @@ pub(super) fn folds(study: &Study) -> Element {
 fn searched(study: &Study) -> Element {
     let (question, report) = (&study.question, study.report());
     let bounds = &question.bounds;
-    let kinds: Vec<String> = bounds.kinds.iter().map(|kind| kind.label().into()).collect();
     let [from, to, step] = [bounds.from_ns, bounds.to_ns, bounds.step_ns].map(span);
     let requests = study.calm.as_ref().map(|calm| {
         let count = |is_write| {
@@ -52,7 +55,7 @@ fn searched(study: &Study) -> Element {
             .child(link(calm.link(), "Play it"))
     });
     let content = tag("div", "scope")
-        .child(paragraph(format!("Quorate tried {}. They can start every {step}, from {from} to {to}.", list(&kinds))))
+        .child(paragraph(format!("Quorate tried {}. They can start every {step}, from {from} to {to}.", words::kinds(bounds))))
         .child(paragraph("It didn’t try other requests, latencies or random seeds. So a search that finds nothing is not a proof."))
         .child(paragraph("Stories that are sure to give the same run are simulated only once."))
         .children(requests)

@@ -1,21 +1,24 @@
 //! The answer in two lines. It never calls a cluster safe, and calls a story the shortest only if all shorter ones were tried.
 
 use super::{
-    fairness::has_success,
     replay::Replay,
     study::Study,
     words::{self, failures, stories},
 };
 use crate::{
     text::{capital, counted},
-    timeline::text::is_client_request,
+    timeline::text::{is_client_request, span},
     view::Headline,
 };
 use quorate_core::{
-    consistency::{Finding, Guarantee},
+    consistency::Finding,
     scenario::Scenario,
-    search::{Phase, Property, Report, Story},
+    search::{Phase, Property, Question, Report, Story},
 };
+
+/// A headline names up to this many kinds of failure.
+const FEW_KINDS: usize = 4;
+const STRANDED: &str = "The write was acknowledged. Nobody can read it, and it is lost unless one of those nodes comes back with its disk.";
 
 pub(super) fn of(study: &Study, shown: Option<&Replay>) -> Headline {
     let report = study.report();
@@ -23,6 +26,7 @@ pub(super) fn of(study: &Study, shown: Option<&Replay>) -> Headline {
         (Some(why), _) => ("Can’t search this cluster".into(), format!("{}.", capital(why))),
         _ if study.is_searching() => searching(&report, study.question.property),
         (_, Some((story, replay))) => found(study, &report, story, replay),
+        _ if study.stranded.is_some() => stranded(study, &report),
         _ if study.was_cancelled => {
             let tried = report.tally().total() + report.random.total();
             (format!("Nothing found in the {} before you stopped", stories(tried)), reach(&report))
@@ -62,14 +66,18 @@ fn found(study: &Study, report: &Report, story: &Story, replay: &Replay) -> (Str
     let has_own = has_failures(&story.base);
     let title = match (replay.finding, count) {
         (Finding::Held, _) => {
-            let why = match unanswered(replay) {
-                Some(request) => format!("But no {request} succeeded. "),
-                None => String::new(),
+            let why = if replay.property.is_tested_by(&replay.trace) {
+                String::new()
+            } else {
+                format!("But {}. ", words::untested(replay.property))
             };
             return (
                 format!("{} at this timing", words.relief),
                 format!("{why}Choose a red part of the map to break the guarantee again."),
             );
+        }
+        (Finding::Undecided, _) if words::strands_writes(replay.property) => {
+            return ("At this timing, a write is only on nodes that are down".into(), STRANDED.into());
         }
         (Finding::Undecided, _) => {
             return ("At this timing, the check can’t decide".into(), replay.verdict.clone());
@@ -79,7 +87,8 @@ fn found(study: &Study, report: &Report, story: &Story, replay: &Replay) -> (Str
         _ if has_own => format!("{} {}", capital(&failures(count).replace(' ', " more ")), words.harm),
         _ => format!("{} {}", capital(&failures(count)), words.harm),
     };
-    let shorter = report.levels.iter().take(count).map(|level| level.stories);
+    let shorter = &report.levels[..count.min(report.levels.len())];
+    let sizes = shorter.iter().map(|level| level.stories);
     let second = match count {
         0 if has_own => "Quorate didn’t have to add one.".into(),
         0 => "Nothing crashes, and no link breaks. The requests alone are enough.".into(),
@@ -89,10 +98,15 @@ fn found(study: &Study, report: &Report, story: &Story, replay: &Replay) -> (Str
         _ if !report.is_shortest() => {
             "Quorate didn’t try every story with fewer failures, so there may be a shorter one.".into()
         }
+        _ if words::strands_writes(replay.property)
+            && shorter.iter().any(|level| level.tally.undecided > 0) =>
+        {
+            "Fewer failures can already leave a write only on nodes that are down.".into()
+        }
         1 if has_own => "What was already wrong in this scenario was not enough.".into(),
         1 => "Without it, the same requests didn’t break the guarantee.".into(),
-        2 => format!("No single failure was enough: Quorate tried {}.", stories(shorter.skip(1).sum())),
-        _ => format!("Fewer were not enough in the {} that Quorate tried.", stories(shorter.sum())),
+        2 => format!("No single failure was enough: Quorate tried {}.", stories(sizes.skip(1).sum())),
+        _ => format!("Fewer were not enough in the {} that Quorate tried.", stories(sizes.sum())),
     };
     (title, second)
 }
@@ -120,44 +134,63 @@ fn nothing_found(study: &Study, report: &Report) -> (String, String) {
         };
         return ("No story could be decided".into(), why.into());
     }
-    let title = format!("{} in {}", words::of(study.question.property).relief, stories(tally.held));
-    let caveat = match tally.total() - tally.held {
-        0 => "That is a good sign, not a proof.".into(),
-        open if tally.undecided > 0 && study.question.property == Guarantee::AcknowledgedKept.into() => {
-            format!(
-                "The check could not decide {} more. There, a write may be only on nodes that are down, and is lost if they never return.",
-                counted(open)
-            )
-        }
-        open => format!("The check could not decide {} more.", counted(open)),
+    let Question { property, bounds, .. } = &study.question;
+    let most = report.levels.len().saturating_sub(1);
+    let title =
+        format!("{} in {} with up to {}", words::of(*property).relief, stories(tally.held), failures(most));
+    let kinds = if bounds.kinds.len() > FEW_KINDS {
+        format!("{} kinds of failure", bounds.kinds.len())
+    } else {
+        words::kinds(bounds)
     };
-    (title, format!("{caveat} {}", reach(report)))
+    let [from, to] = [bounds.from_ns, bounds.to_ns].map(span);
+    let open = tally.undecided + tally.too_long;
+    let second = [
+        Some(format!(
+            "That is not a proof: Quorate tried only {kinds}, between {from} and {to} of one short run."
+        )),
+        (report.covered_failures() != Some(most)).then(|| reach(report)),
+        (tally.untested > 0).then(|| {
+            format!(
+                "Another {} didn’t test the guarantee, because {}.",
+                stories(tally.untested),
+                words::untested(*property)
+            )
+        }),
+        (open > 0).then(|| format!("The check could not decide {} more.", counted(open))),
+    ];
+    (title, second.into_iter().flatten().collect::<Vec<_>>().join(" "))
+}
+
+/// A crashed node keeps its disk, so the check doesn't call its writes lost. For a client, they are gone all the same.
+fn stranded(study: &Study, report: &Report) -> (String, String) {
+    let count = report.levels.iter().take_while(|level| level.tally.undecided == 0).count();
+    let cause = match count {
+        0 => "This scenario".into(),
+        _ if has_failures(&study.question.base) => failures(count).replace(' ', " more "),
+        _ => failures(count),
+    };
+    let rest = match report.covered_failures() {
+        Some(most @ 1..) => {
+            format!("No story that Quorate tried, with up to {}, erased a write for good.", failures(most))
+        }
+        _ => reach(report),
+    };
+    (format!("{} left a write only on nodes that are down", capital(&cause)), format!("{STRANDED} {rest}"))
 }
 
 /// The headline for a search that could not have found anything.
 pub(super) fn untested(study: &Study) -> Option<(String, String)> {
-    let (title, advice) = match unanswered(study.calm.as_ref()?) {
-        Some(request) => (format!("This scenario has no successful {request}"), "Add one"),
-        None if study.lacks_failover => {
-            ("A crashed leader isn’t replaced in this run".into(), "Try a longer run or other settings")
-        }
-        None => return None,
-    };
-    Some((title, format!("So finding nothing says little about this guarantee. {advice} in the playground.")))
-}
-
-/// The kind of request that the property is about, if none succeeds in a run.
-fn unanswered(replay: &Replay) -> Option<&'static str> {
-    use Guarantee::{
-        ConsistentPrefix, FreshReads, MonotonicReads, MonotonicWrites, ReadYourWrites, WritesFollowReads,
-    };
-    let Property::Guarantee(guarantee) = replay.property else { return None };
-    let needs_reads = matches!(
-        guarantee,
-        FreshReads | ReadYourWrites | MonotonicReads | MonotonicWrites | WritesFollowReads | ConsistentPrefix
-    );
-    let has = |is_write| has_success(&replay.trace, is_write);
-    if has(true) { (needs_reads && !has(false)).then_some("read") } else { Some("write") }
+    let tally = study.report().tally();
+    if !study.is_searching() && tally.untested > 0 && tally.untested == tally.total() {
+        let why = words::untested(study.question.property);
+        let second = format!("In every story, {why}. Change the scenario in the playground.");
+        return Some(("No story tested this guarantee".into(), second));
+    }
+    study.lacks_failover.then(|| {
+        let second = "So finding nothing says little about this guarantee. Try a longer run or other settings in the playground.";
+        ("A crashed leader isn’t replaced in this run".into(), second.into())
+    })
 }
 
 /// Names the first level that was not searched completely.

@@ -3,6 +3,7 @@
 //! A `Query` is what the reader asked, and all of it is in the address. A `Study` runs [`quorate_core::search`] in slices. A
 //! `Replay` is one run, which `story` tells in numbered steps.
 
+mod advice;
 mod bar;
 mod coverage;
 mod cures;

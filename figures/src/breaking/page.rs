@@ -81,6 +81,10 @@ impl Tool for Page {
                 cell[usize::from(name == "column")] = value.parse().ok()?;
                 self.show_timing(Some(cell));
             }
+            "original" => {
+                self.show_timing(None);
+                return Some(Command::Focus(".break-steps li"));
+            }
             "cure" => self.cure = value.parse().ok()?,
             "pairs" => {
                 self.study.try_pairs();
@@ -108,15 +112,15 @@ impl Tool for Page {
         let refusal = tag("p", "wrap refusal")
             .with("role", "alert")
             .with_text(self.refusal.clone().unwrap_or_default());
-        let main = self
-            .shown()
-            .map_or_else(|| coverage::section(&self.query, &self.study), |replay| self.story(replay));
+        let story = self.shown().map(|replay| self.story(replay));
+        let coverage = self.study.found.is_none().then(|| coverage::section(&self.query, &self.study));
+        let main = Element::new("div").children(story).children(coverage);
         vec![
             bar::bar(&self.query, self.study.is_busy()),
             refusal,
             self.head(),
             main,
-            cures::section(&self.study, self.cure),
+            cures::section(&self.study, self.cure, self.other_timing.is_some()),
             folds::folds(&self.study),
             folds::examples(),
         ]
@@ -195,7 +199,7 @@ impl Page {
     }
 
     pub(super) fn shown(&self) -> Option<&Replay> {
-        self.study.found.as_ref().map(|found| self.other_timing.as_ref().unwrap_or(found))
+        self.other_timing.as_ref().or(self.study.found.as_ref()).or(self.study.stranded.as_ref())
     }
 
     fn head(&self) -> Element {

@@ -29,6 +29,7 @@ struct Count {
     all: u64,
     tried: u64,
     held: u64,
+    untested: u64,
     violated: u64,
 }
 
@@ -58,7 +59,7 @@ pub(super) fn section(question: &Question, report: &Report, can_fail: bool) -> O
             };
             let tally = level.combinations.get([one, other].as_slice()).copied().unwrap_or_default();
             (count.tried, count.violated) = (count.tried + tally.total(), count.violated + tally.violated);
-            count.held += tally.held;
+            (count.held, count.untested) = (count.held + tally.held, count.untested + tally.untested);
         }
         count
     };
@@ -102,7 +103,7 @@ fn triangle(
     let label = |x, y, text: &str, anchor| {
         Element::text(x, y, text).with("font-size", 14.0).with("text-anchor", anchor).with("fill", Paint::Ink)
     };
-    let about = "Boxes fill up as their stories are tried. A red box broke the guarantee. A question mark means not decided.";
+    let about = "Boxes fill up as their stories are tried. A red box broke the guarantee. A question mark means not decided, or not tested.";
     let mut picture =
         Element::svg((WIDTH, bottom + 40.0), "Pairs of failures".into(), about.into()).with("role", "img");
     for (y, row) in (0..).map(|at| f64::from(at) * ROW + 1.0).zip(rows) {
@@ -128,7 +129,7 @@ fn one_box((x, y): (f64, f64), width: f64, count: &Count, can_fail: bool) -> Opt
     let area = |width: f64| Element::rect((x, y), (width, ROW - 4.0)).with("rx", 3.0);
     let sign = match count.violated {
         1.. => "✗",
-        0 if count.held == count.tried && can_fail => "✓",
+        0 if count.held > 0 && count.held + count.untested == count.tried && can_fail => "✓",
         0 => "?",
     };
     let mark = Element::text(x + width / 2.0, y + 24.0, sign)

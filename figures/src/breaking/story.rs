@@ -8,6 +8,7 @@ use crate::{
     timeline::text::{self, span},
 };
 use quorate_core::{
+    consistency::Finding,
     scenario::{Replication, ScriptLine, Verb},
     sim::Peer,
     trace::{Actor, ActorAt, Event, EventKind, MessageAt, OpAt, Outcome},
@@ -59,7 +60,7 @@ pub(super) fn tell(replay: &Replay) -> Vec<Step> {
         steps.push(start.clone());
     }
     steps.order_by_key(|step| step.event);
-    steps.extend(ending.map(|ending| ending.step));
+    steps.extend(ending.map(|ending| ending.step).or_else(|| teller.stranded_write()));
     steps
 }
 
@@ -223,6 +224,23 @@ impl Teller<'_> {
             self.find(EventKind::Invoked(op)).filter(|_| evidence.trace.operation(op).kind.is_write())?;
         let sentence = format!("{} sends the write {}", evidence.subject(event.actor), evidence.write(op));
         Some(Step::new(index, event, &sentence, String::new()))
+    }
+
+    /// The last step of a run that leaves a write only on nodes that are down.
+    fn stranded_write(&self) -> Option<Step> {
+        let Evidence { replay, trace } = self.evidence;
+        if replay.finding != Finding::Undecided || !words::strands_writes(replay.property) {
+            return None;
+        }
+        let (index, crash) =
+            self.events().rfind(|(_, event)| matches!(event.what, EventKind::Killed | EventKind::Crashed))?;
+        let end = Event { at_ns: trace.end_ns, ..*crash };
+        Some(Step::new(
+            index,
+            &end,
+            "The run ends, and no running node has the acknowledged write",
+            String::new(),
+        ))
     }
 
     fn new_leaders(&self) -> Vec<Step> {

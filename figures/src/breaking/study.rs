@@ -3,6 +3,7 @@
 use super::{
     fairness::{lacks_failover, with_time_for_failover},
     replay::Replay,
+    words::strands_writes,
 };
 use crate::tool::Work;
 use quorate_core::{
@@ -25,6 +26,8 @@ pub(super) struct Study {
     pub(super) calm: Option<Replay>,
     /// The story, once the search has ended.
     pub(super) found: Option<Replay>,
+    /// If nothing was found: a shortest story that leaves an acknowledged write only on nodes that are down.
+    pub(super) stranded: Option<Replay>,
     /// `None` until the settings have been tried.
     pub(super) cures: Option<Vec<Cure>>,
     pub(super) tries_pairs: bool,
@@ -64,6 +67,7 @@ impl Study {
             was_cancelled: false,
             calm: None,
             found: None,
+            stranded: None,
             cures: None,
             tries_pairs: false,
             lacks_failover: false,
@@ -138,6 +142,10 @@ impl Study {
         if let Some(story) = &report.story {
             self.found = Replay::new(question, story.scenario.clone()).ok();
             self.price = Price::of(question, story).ok();
+        } else if strands_writes(question.property) {
+            let failures = report.levels.iter().find_map(|level| level.undecided_story.as_ref());
+            self.stranded =
+                failures.and_then(|failures| Replay::new(question, question.with_failures(failures)).ok());
         }
     }
 

@@ -1,11 +1,11 @@
-use super::{Page, cures, fairness::lacks_failover, folds::EXAMPLES, query::Query, replay::Replay};
+use super::{Page, advice, cures, fairness::lacks_failover, folds::EXAMPLES, query::Query, replay::Replay};
 use crate::{
     picture::to_html,
     tool::{Command, Tool},
 };
 use quorate_core::{
     consistency::Guarantee,
-    scenario::parse,
+    scenario::{Control, Setting, parse},
     search::{Bounds, Level, Question, Report, Tally},
 };
 
@@ -159,12 +159,66 @@ fn only_a_check_that_could_have_failed_gets_a_tick() {
     }
     assert!(html(&page).contains("avoided: a write gets no") && !html(&page).contains("✓ a write"));
     let cure = page.study.cures.iter_mut().flatten().next().expect("a cure");
-    let mut has_tick = |held, undecided, lacks_failover| {
-        let tally = Tally { held, undecided, ..Tally::default() };
+    let mut has_tick = |held, untested, undecided, lacks_failover| {
+        let tally = Tally { held, untested, undecided, ..Tally::default() };
         let levels = vec![Level { stories: 2, tally, ..Level::default() }; 3];
         (cure.others, cure.lacks_failover) = (Some(Report { levels, ..Report::default() }), lacks_failover);
         cures::others(cure, false).1.contains('✓')
     };
-    assert!(has_tick(2, 0, false));
-    assert!(!has_tick(2, 0, true) && !has_tick(1, 1, false) && !has_tick(1, 0, false));
+    assert!(has_tick(2, 0, 0, false) && has_tick(1, 1, 0, false));
+    assert!(!has_tick(2, 0, 0, true) && !has_tick(1, 0, 1, false) && !has_tick(1, 0, 0, false));
+    assert!(!has_tick(0, 2, 0, false));
+}
+
+#[test]
+fn finding_nothing_names_the_bounds_and_counts_only_tested_stories() {
+    let page = searched("guarantee=fresh-reads&cluster=weak-quorum&set=r.3");
+    let tally = page.study.report().tally();
+    assert_eq!(
+        headline(&page),
+        format!("No read was stale in {} with up to two failures", super::words::stories(tally.held))
+    );
+    let untested = format!("Another {} didn’t test the guarantee", super::words::stories(tally.untested));
+    assert!(html(&page).contains("only crashes and broken links") && html(&page).contains(&untested));
+}
+
+#[test]
+fn a_scenario_without_reads_does_not_test_them() {
+    let page = searched("guarantee=fresh-reads&v=1&s=lww-tie&until=10ms&do=none");
+    assert_eq!(headline(&page), "No story tested this guarantee");
+    assert!(!html(&page).contains('✓'));
+}
+
+#[test]
+fn a_write_on_a_crashed_node_is_not_reported_as_kept() {
+    let page = searched("guarantee=acknowledged-kept&cluster=weak-quorum");
+    assert_eq!(headline(&page), "Two failures left a write only on nodes that are down");
+    assert!(html(&page).contains("no running node has the acknowledged write"));
+}
+
+#[test]
+fn the_settings_say_which_story_they_are_about() {
+    let mut page = searched("cluster=async");
+    while page.study.cures.is_none() {
+        page.work();
+    }
+    let before = html(&page);
+    assert!(before.contains("Wait until a follower") && !before.contains("original story"));
+    page.use_control("row", "0");
+    assert!(html(&page).contains("prevented the original story?") && !html(&page).contains("This story"));
+    assert!(html(&page).replace('\u{202f}', " ").contains("At 12 ms, n1 crashes."));
+    page.use_control("original", "");
+    assert_eq!(html(&page), before);
+}
+
+#[test]
+fn every_value_of_a_setting_is_named_in_everyday_words() {
+    for (key, ..) in advice::ACTIONS {
+        let Some(Control::List(choices)) = Setting::find(key).map(|(setting, _)| setting.control()) else {
+            panic!("{key} has no list of values");
+        };
+        for (value, _) in choices {
+            assert!(advice::action(key, value).is_some(), "{key}={value}");
+        }
+    }
 }

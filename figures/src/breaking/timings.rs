@@ -118,7 +118,7 @@ fn picture(map: &Timings, chosen: [usize; 2], summary: String, names: &[String])
 const fn paint(ending: Option<Ending>) -> Paint {
     match ending {
         Some(Ending::Violated) => Paint::Bad,
-        Some(Ending::Held) => Paint::Line,
+        Some(Ending::Held | Ending::Untested) => Paint::Line,
         _ => Paint::Edge,
     }
 }

@@ -7,7 +7,7 @@ use crate::{
 use quorate_core::{
     consistency::Guarantee,
     scenario::{Cluster, Verb},
-    search::Property,
+    search::{Bounds, Precondition, Property},
 };
 
 pub(super) struct Words {
@@ -58,9 +58,32 @@ pub(super) fn failures(count: usize) -> String {
     format!("{number} {}", if count < 2 { "failure" } else { "failures" })
 }
 
-/// The label of a setting's value. Out of its list, "Fencing: switch it off" would sound like no fencing at all.
-pub(super) fn value<'a>(value: &str, label: &'a str) -> &'a str {
-    if value == "stonith" { "power off the old leader" } else { label }
+/// Why a run doesn't test a property: "no write succeeded".
+pub(super) const fn untested(property: Property) -> &'static str {
+    match property.precondition() {
+        Some(Precondition::Write) => "no write succeeded",
+        Some(Precondition::TwoWrites) => "fewer than two writes succeeded",
+        Some(Precondition::WriteAndRead) => "no write or no read succeeded",
+        Some(Precondition::ReadAfterWrite) => "no read succeeded after a successful write",
+        Some(Precondition::ReadAfterOwnWrite) => "no client managed to write and then read",
+        Some(Precondition::SecondRead) => "no client found a value and then read it again",
+        Some(Precondition::Leader) => "no leader was elected",
+        None => "nothing happened",
+    }
+}
+
+/// True if "not decided" means that an acknowledged write is only on nodes that are down.
+pub(super) fn strands_writes(property: Property) -> bool {
+    property == Guarantee::AcknowledgedKept.into()
+}
+
+/// The failures within the bounds: "crashes and broken links".
+pub(super) fn kinds(bounds: &Bounds) -> String {
+    let labels: Vec<&str> = bounds.kinds.iter().map(|kind| kind.label()).collect();
+    match labels.as_slice() {
+        [first @ .., last] if !first.is_empty() => format!("{} and {last}", first.join(", ")),
+        _ => labels.concat(),
+    }
 }
 
 pub(super) fn stories(count: u64) -> String {

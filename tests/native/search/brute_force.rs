@@ -6,6 +6,7 @@ use quorate_core::{
     results::{RaftRun, Simulation},
     scenario::{Edit, Replication, Scenario},
     search::{Ending, FailureKind, Property, Question, Tally},
+    trace::Trace,
     util::Named,
 };
 use std::collections::BTreeMap;
@@ -76,19 +77,25 @@ fn catalogue(question: &Question) -> Vec<Lines> {
     kinds.filter(|kind| question.bounds.kinds.contains(kind)).flat_map(of_kind).collect()
 }
 
+/// The verdicts of the playground, which doesn't ask whether a guarantee was tested.
 pub(super) fn endings(scenario: &Scenario) -> Vec<(Guarantee, Ending)> {
-    let verdicts = match scenario.experiment().replication() {
-        Replication::Raft => {
-            consistency::of_history(&History::of_trace(&RaftRun::new(scenario, None).expect("a run").trace))
-        }
-        _ => consistency::all(&Simulation::checked(scenario, 0, None).expect("a run")),
+    judged(scenario).1
+}
+
+fn judged(scenario: &Scenario) -> (Trace, Vec<(Guarantee, Ending)>) {
+    let (verdicts, trace) = if scenario.experiment().replication() == Replication::Raft {
+        let trace = RaftRun::new(scenario, None).expect("a run").trace;
+        (consistency::of_history(&History::of_trace(&trace)), trace)
+    } else {
+        let trace = Simulation::checked(scenario, 0, None).expect("a run");
+        (consistency::all(&trace), trace)
     };
     let ending = |is_ok| match is_ok {
         Some(true) => Ending::Held,
         Some(false) => Ending::Violated,
         None => Ending::Undecided,
     };
-    verdicts.iter().map(|verdict| (verdict.rule, ending(verdict.is_ok()))).collect()
+    (trace, verdicts.iter().map(|verdict| (verdict.rule, ending(verdict.is_ok()))).collect())
 }
 
 /// For each guarantee, the tallies of all stories with no failure, with one, and with two.
@@ -112,7 +119,14 @@ fn brute_force(question: &Question) -> BTreeMap<Guarantee, [Tally; 3]> {
         }
         script.push(question.base.setting("do"));
         let scenario = question.base.edited(&Edit::set("do", script.join("_"))).expect("a script");
-        for (guarantee, ending) in endings(&scenario) {
+        let (trace, endings) = judged(&scenario);
+        for (guarantee, ending) in endings {
+            use Guarantee::{FreshReads, Linearizable, MonotonicReads, ReadYourWrites};
+            let is_tested = Property::from(guarantee).is_tested_by(&trace);
+            // These checks see only what clients see, so they can't fail without their precondition.
+            let needs_it = matches!(guarantee, FreshReads | Linearizable | MonotonicReads | ReadYourWrites);
+            assert!(is_tested || !needs_it || ending != Ending::Violated, "{guarantee:?} {script:?}");
+            let ending = if ending == Ending::Held && !is_tested { Ending::Untested } else { ending };
             tallies.entry(guarantee).or_default()[story.len()].add(ending, 1);
         }
     }

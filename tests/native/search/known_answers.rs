@@ -3,8 +3,9 @@
 
 use super::{question, run, story};
 use quorate_core::{
+    consistency::Finding,
     scenario::Edit,
-    search::{FailureKind, Question},
+    search::{FailureKind, Property, Question},
 };
 
 fn with(question: &Question, key: &str, value: &str) -> Question {
@@ -17,12 +18,15 @@ fn script(question: &Question) -> String {
     report.story.expect("a story").scenario.setting("do")
 }
 
-/// True if every story with up to this many failures passes.
+/// True if every story with up to this many failures passes, apart from those that don't test the property.
 fn survives(question: &Question, failures: usize) -> bool {
     let mut question = question.clone();
     (question.bounds.failures, question.bounds.random_runs) = (failures, 0);
     let report = run(&question);
-    report.covered_failures() == Some(failures) && report.tally().held == report.tally().total()
+    let tally = report.tally();
+    report.covered_failures() == Some(failures)
+        && tally.held > 0
+        && tally.held + tally.untested == tally.total()
 }
 
 #[test]
@@ -50,6 +54,38 @@ fn a_broken_link_and_a_crashed_follower_lose_a_write_although_the_leader_runs() 
     assert_eq!([0, 1, 2].map(|count| question.stories(count).unwrap()), [1, 6 * 32, 15 * 32 * 32]);
     assert!(survives(&with(&question, "ack", "semi.2"), 2));
     assert!(survives(&with(&question, "elect", "safe"), 2));
+}
+
+#[test]
+fn with_w_1_two_failures_leave_a_write_only_on_a_node_that_is_down() {
+    let question = question("weak-quorum", "acknowledged-kept");
+    let stranded: Vec<bool> = run(&question).levels.iter().map(|level| level.tally.undecided > 0).collect();
+    assert_eq!(stranded, [false, false, true]);
+    assert!(survives(&with(&question, "w", "2"), 2));
+}
+
+#[test]
+fn raft_does_not_pass_if_only_crashed_servers_have_a_write() {
+    let question = question("raft", "acknowledged-kept");
+    let finding = |script| question.judge(&with(&question, "do", script).base).expect("a run").1;
+    assert_eq!(finding("20.put.x.1_50.kill.n1_50.kill.n2"), Finding::Held);
+    assert_eq!(finding("20.cut.n1.n3_20.put.x.1_40.kill.n1_40.kill.n2"), Finding::Undecided);
+}
+
+#[test]
+fn a_run_tests_a_guarantee_only_if_the_right_requests_succeed() {
+    let tested = |script| {
+        let question = with(&question("quorum", "fresh-reads"), "do", script);
+        let (trace, ..) = question.judge(&question.base).expect("a run");
+        ["acknowledged-kept", "linearizable", "fresh-reads", "read-your-writes", "monotonic-reads"]
+            .map(|name| u8::from(Property::find(name).expect("a property").is_tested_by(&trace)))
+    };
+    assert_eq!(tested("1.kill.n2_1.kill.n3_2.put.x.1.c1.n1_30.get.x.c1.n1"), [0, 0, 0, 0, 0]);
+    assert_eq!(tested("2.put.x.1.c1"), [1, 0, 0, 0, 0]);
+    assert_eq!(tested("2.get.x.c1_15.get.x.c1_30.put.x.1.c1"), [1, 1, 0, 0, 0]);
+    assert_eq!(tested("2.put.x.1.c1_20.get.y.c1"), [1, 1, 0, 0, 0]);
+    assert_eq!(tested("2.put.x.1.c1_20.get.x.c2_40.get.x.c2"), [1, 1, 1, 0, 1]);
+    assert_eq!(tested("2.put.x.1.c1_20.get.x.c2_40.get.x.c1"), [1, 1, 1, 1, 0]);
 }
 
 #[test]
