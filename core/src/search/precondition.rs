@@ -1,10 +1,10 @@
-//! What has to happen in a run before it tests a property. A cluster that acknowledges no write loses none, so such a run is not
+//! Decides whether a run tests a property at all. A cluster that acknowledges no write loses none, so such a run is not
 //! counted as passed. Model checkers call this vacuity (Beer, Ben-David, Eisner and Rodeh, CAV 1997).
 
 use super::Property;
 use crate::{
     consistency::Guarantee,
-    trace::{EventKind, OpKind, Operation, Outcome, Trace},
+    trace::{Actor, EventKind, OpKind, Operation, Outcome, Trace},
 };
 
 /// Only requests that succeed count.
@@ -19,6 +19,8 @@ pub enum Precondition {
     ReadAfterOwnWrite,
     /// A client reads a key that was written, and then reads it again.
     SecondRead,
+    /// A write succeeds, and at least two nodes run at the end.
+    WriteAndTwoNodes,
     Leader,
 }
 
@@ -27,9 +29,10 @@ impl Property {
     pub const fn precondition(self) -> Option<Precondition> {
         use Guarantee as G;
         Some(match self {
-            Property::Guarantee(
-                G::AcknowledgedKept | G::AppliedOnce | G::OneWriter | G::SameData | G::Converged,
-            ) => Precondition::Write,
+            Property::Guarantee(G::AcknowledgedKept | G::AppliedOnce | G::OneWriter | G::SameData) => {
+                Precondition::Write
+            }
+            Property::Guarantee(G::Converged) => Precondition::WriteAndTwoNodes,
             Property::Guarantee(G::SeenFirst | G::CausalOrder) => Precondition::TwoWrites,
             Property::Guarantee(G::FreshReads) => Precondition::ReadAfterWrite,
             Property::Guarantee(G::ReadYourWrites) => Precondition::ReadAfterOwnWrite,
@@ -65,9 +68,22 @@ impl Property {
             Precondition::SecondRead => reads_after(&|op, read| {
                 op.kind == OpKind::Get && op.client == read.client && (op.result.is_some() || has_delete())
             }),
+            Precondition::WriteAndTwoNodes => successes().any(is_write) && running_nodes(trace) > 1,
             Precondition::Leader => {
                 trace.events.iter().any(|event| matches!(event.what, EventKind::Leads { .. }))
             }
         })
     }
+}
+
+/// The number of nodes that run at the end.
+fn running_nodes(trace: &Trace) -> usize {
+    let is_running = |actor: &&Actor| {
+        let mut events = trace.events.iter().rev().filter(|event| trace.actor(event.actor) == **actor);
+        let last = events.find(|event| {
+            matches!(event.what, EventKind::Killed | EventKind::Crashed | EventKind::Restarted)
+        });
+        matches!(actor, Actor::Node(_)) && last.is_none_or(|event| event.what == EventKind::Restarted)
+    };
+    trace.actors.iter().filter(is_running).count()
 }

@@ -61,7 +61,7 @@ pub(super) const ACTIONS: &[(&str, &str, &str)] = &[
     ("sloppy", "on", "Let other nodes stand in for replicas that don’t answer"),
     ("conflict", "lww", "When writes conflict, keep the one with the later timestamp"),
     ("conflict", "siblings", "When writes conflict, keep both"),
-    ("conflict", "vectors", "Order writes by counters instead of clocks"),
+    ("conflict", "vectors", "Track which values each write has seen, instead of trusting clocks"),
     ("conflict", "merge", "When writes conflict, combine them"),
     ("stamp", "coordinator", "Take a write’s time from the node that receives it"),
     ("stamp", "client", "Take a write’s time from the client’s clock"),
@@ -94,7 +94,7 @@ pub(super) const ACTIONS: &[(&str, &str, &str)] = &[
     ("change", "joint", "While nodes change, ask both the old and the new group"),
 ];
 
-/// What a change does: "Wait for one follower before saying “ok”".
+/// Describes a change in everyday words: "Wait for one follower before saying “ok”".
 pub(super) fn action(key: &str, value: &str) -> Option<String> {
     let replicas = if value == "1" { "1 replica".into() } else { format!("{value} replicas") };
     match key {

@@ -105,7 +105,10 @@ fn found(study: &Study, report: &Report, story: &Story, replay: &Replay) -> (Str
         }
         1 if has_own => "What was already wrong in this scenario was not enough.".into(),
         1 => "Without it, the same requests didn’t break the guarantee.".into(),
-        2 => format!("No single failure was enough: Quorate tried {}.", stories(sizes.skip(1).sum())),
+        2 => format!(
+            "No single failure was enough in the {} that Quorate tried.",
+            stories(sizes.skip(1).sum())
+        ),
         _ => format!("Fewer were not enough in the {} that Quorate tried.", stories(sizes.sum())),
     };
     (title, second)
@@ -149,6 +152,7 @@ fn nothing_found(study: &Study, report: &Report) -> (String, String) {
         Some(format!(
             "That is not a proof: Quorate tried only {kinds}, between {from} and {to} of one short run."
         )),
+        fails_before_writes(study).then(|| "Every failure started before the first write.".into()),
         (report.covered_failures() != Some(most)).then(|| reach(report)),
         (tally.untested > 0).then(|| {
             format!(
@@ -162,6 +166,13 @@ fn nothing_found(study: &Study, report: &Report) -> (String, String) {
     (title, second.into_iter().flatten().collect::<Vec<_>>().join(" "))
 }
 
+/// True if the guarantee is about keeping writes, but no failure can start after one.
+fn fails_before_writes(study: &Study) -> bool {
+    let requests = study.calm.iter().flat_map(|calm| &calm.trace.operations);
+    let first_ns = requests.filter(|op| op.kind.is_write()).map(|op| op.start_ns).min();
+    words::strands_writes(study.question.property) && first_ns > Some(study.question.bounds.to_ns)
+}
+
 /// A crashed node keeps its disk, so the check doesn't call its writes lost. For a client, they are gone all the same.
 fn stranded(study: &Study, report: &Report) -> (String, String) {
     let count = report.levels.iter().take_while(|level| level.tally.undecided == 0).count();
@@ -170,12 +181,12 @@ fn stranded(study: &Study, report: &Report) -> (String, String) {
         _ if has_failures(&study.question.base) => failures(count).replace(' ', " more "),
         _ => failures(count),
     };
-    let rest = match report.covered_failures() {
-        Some(most @ 1..) => {
-            format!("No story that Quorate tried, with up to {}, erased a write for good.", failures(most))
-        }
-        _ => reach(report),
-    };
+    let tally = report.tally();
+    let rest = format!(
+        "This happened in {} of the {} that Quorate tried.",
+        counted(tally.undecided),
+        stories(tally.total())
+    );
     (format!("{} left a write only on nodes that are down", capital(&cause)), format!("{STRANDED} {rest}"))
 }
 

@@ -89,6 +89,17 @@ fn a_run_tests_a_guarantee_only_if_the_right_requests_succeed() {
 }
 
 #[test]
+fn one_running_node_does_not_test_convergence() {
+    let question = question("two-leaders", "converged");
+    let is_tested = |script| {
+        let (trace, ..) = question.judge(&with(&question, "do", script).base).expect("a run");
+        question.property.is_tested_by(&trace)
+    };
+    assert!(!is_tested("5.put.x.1.c1_50.kill.n2"));
+    assert!(is_tested("5.put.x.1.c1_50.kill.n2_60.up.n2"));
+}
+
+#[test]
 fn quorums_that_do_not_overlap_read_stale_data() {
     let question = question("weak-quorum", "fresh-reads");
     assert_eq!(script(&question), "2.cut.n1.n2_2.put.x.1.c1.n1_20.get.x.c1.n2");
