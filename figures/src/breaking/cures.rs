@@ -103,7 +103,7 @@ fn choices(study: &Study, found: &Replay, chosen: &Cure, shows_other: bool) -> E
         .child(Element::new("thead").child(Element::new("tr").children(heads)))
         .child(Element::new("tbody").children(study.cures.iter().flatten().enumerate().map(row)));
     let note = format!(
-        "“All stories” repeats the search with the setting, up to {}. A story is “not tested” if {}. The price comes from a run of only {}, so it may be higher in a real system.",
+        "“All stories” repeats the search with the setting, up to {}. A story is not counted if {}, because then it tests nothing. The price comes from a run of only {}, so it may be higher in a real system.",
         failures(study.question.bounds.failures),
         words::untested(study.question.property),
         span(study.question.base.experiment().until_ns())
@@ -150,7 +150,7 @@ pub(super) fn others(cure: &Cure, is_busy: bool) -> (&'static str, String) {
     } else {
         "not decided"
     };
-    let rest = [(tally.untested, "not tested"), (tally.undecided, undecided), (tally.too_long, "too long")];
+    let rest = [(tally.untested, "not counted"), (tally.undecided, undecided), (tally.too_long, "too long")];
     let rest = rest
         .iter()
         .filter(|(count, _)| *count > 0)

@@ -110,7 +110,10 @@ impl Teller<'_> {
                     if let Verb::Lose(..) | Verb::Delay(..) = line.verb {
                         return self.message_fault(line);
                     }
-                    words::fault(replay.scenario.now(), &self.without_idle_monitor(&line.verb))
+                    let fault = words::fault(replay.scenario.now(), &self.without_idle_monitor(&line.verb));
+                    // The picture doesn't number a single client.
+                    let is_single = replay.scenario.experiment().clients() == 1;
+                    if is_single { fault.replace(" c1 on ", " the client on ") } else { fault }
                 }
                 EventKind::Killed
                 | EventKind::Crashed
