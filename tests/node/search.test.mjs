@@ -26,8 +26,7 @@ test("a search that finds nothing says how far it looked", () => {
 test("a story without a successful write is not counted as passed", () => {
   const { levels } = search(`${ASYNC}&ack=sync`, { kinds: ["crash"], toMs: 0, failures: 1, randomRuns: 0 });
   assert.deepEqual([levels[0].held, levels[0].untested], ["1", "0"]);
-  assert.ok(Number(levels[1].untested) > 0);
-  assert.equal(Number(levels[1].held) + Number(levels[1].untested), 3);
+  assert.deepEqual([levels[1].held, levels[1].untested], ["0", "3"]);
 });
 
 test("an unknown guarantee gets a hint", () => {
