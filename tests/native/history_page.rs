@@ -165,6 +165,24 @@ fn a_failure_admits_lines_that_were_left_out() {
 }
 
 #[test]
+fn a_pass_admits_a_read_of_nil_that_may_be_stale() {
+    let mut page =
+        pasted("{:type :invoke :f :write :value 1} {:type :ok}\n{:type :invoke :f :read} {:type :ok}");
+    assert_eq!(headline(&page), "Linearizability: passed, but a read of nil may be stale");
+    assert!(html(&page).contains("Line 2 reads nil") && html(&page).contains("strict-nil"));
+    page.use_control("strict-nil", "empty");
+    page.finish();
+    assert_eq!(headline(&page), "A read returned an old value");
+}
+
+#[test]
+fn a_changed_total_can_be_shared() {
+    let mut page = pasted(include_str!("../histories/postgres_bank_read-committed.edn"));
+    let Some(Command::CopyLink(link)) = page.use_control("share", "copy") else { panic!("no link") };
+    assert_eq!(headline(&opened(&link)), "The total of the balances changed");
+}
+
+#[test]
 fn each_key_that_failed_can_be_shown() {
     let stale = |key| format!("{key},write,a,0,1,{key}\n{key},write,b,2,3,{key}\n{key},read,a,4,5,{key}\n");
     let mut page = pasted(&format!("{HEADER}{}{}9,write,a,0,1,z", stale("x"), stale("y")));
@@ -177,6 +195,8 @@ fn each_key_that_failed_can_be_shown() {
 #[test]
 fn write_skew_is_drawn_as_a_cycle_and_passes_snapshot_isolation() {
     let mut page = pasted(WRITE_SKEW);
+    assert!(headline(&page).starts_with("Write skew: "));
+    assert!(html(&page).contains("a cycle with two missed writes in a row (G2-item)"));
     let Some(Command::Download { text, .. }) = page.use_control("download", "picture") else {
         panic!("no picture")
     };

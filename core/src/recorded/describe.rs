@@ -57,6 +57,7 @@ impl Recording {
             Action::Add(text) => format!("add {}", self.text(*text)),
             Action::Acquire => "acquire".into(),
             Action::Release => "release".into(),
+            Action::Transfer { amount, .. } => format!("transfer {}", self.text(*amount)),
             Action::Transaction(micro_ops) => self.transaction_text(micro_ops),
         }
     }
@@ -93,6 +94,10 @@ impl Recording {
             Action::Add(text) => ("added", "add", self.text(*text)),
             Action::Acquire => ("acquired", "acquire", "the lock".into()),
             Action::Release => ("released", "release", "the lock".into()),
+            Action::Transfer { amount, from, to } => {
+                let [amount, from, to] = [amount, from, to].map(|text| self.text(*text));
+                ("moved", "move", format!("{amount} from account {from} to account {to}"))
+            }
             Action::Transaction(all) => ("committed", "commit", format!("({})", self.transaction_text(all))),
         }
     }

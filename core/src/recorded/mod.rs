@@ -6,7 +6,7 @@
 //! ```
 //!
 //! The formats are those of Jepsen, Knossos, Elle and Porcupine, and CSV. The checkers are in [`consistency`](crate::consistency).
-//! Left out: queues, bank transfers, and reads by predicate.
+//! Left out: queues, and reads by predicate.
 //!
 //! ```
 //! use quorate_core::{recorded::{Options, Rule, judge, read}, util::at_once};

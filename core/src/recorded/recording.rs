@@ -31,6 +31,8 @@ pub enum DataType {
     ListAppend,
     /// Transactions that write unique values to registers.
     RwRegister,
+    /// Transfers between accounts, and reads of all balances.
+    Bank,
 }
 
 impl Format {
@@ -54,6 +56,7 @@ impl DataType {
             DataType::Set => "Set",
             DataType::ListAppend => "Transactions on lists",
             DataType::RwRegister => "Transactions on registers",
+            DataType::Bank => "Bank accounts",
         }
     }
 }
@@ -68,8 +71,11 @@ pub struct Recording {
     pub operations: Vec<Operation>,
     /// The names of clients and keys, and all values.
     pub texts: Texts,
-    /// The value of each register or counter at the start.
+    /// The value of each register or counter at the start, or the total of a bank.
     pub initial: Option<TextAt>,
+    /// The line of the first read that returned nil although its register had a value before, if we let nil match any value.
+    /// That read may be stale, or a write may be lost.
+    pub suspect_nil_line: Option<u32>,
     /// True if every [`Stamp::time_ns`] is known, and the times agree with the order of the events.
     pub is_timed: bool,
     /// The first [`Recording::MAX_PROBLEMS`] problems, sorted by line.
@@ -129,6 +135,11 @@ pub enum Action {
     Add(TextAt),
     Acquire,
     Release,
+    Transfer {
+        amount: TextAt,
+        from: TextAt,
+        to: TextAt,
+    },
     Transaction(Vec<MicroOp>),
 }
 

@@ -24,6 +24,8 @@ pub enum Rule {
     SnapshotIsolation,
     ReadCommitted,
     ReadUncommitted,
+    ConstantTotal,
+    NoNegativeBalances,
 }
 
 impl Rule {
@@ -92,6 +94,11 @@ impl Rule {
             Rule::ReadUncommitted => {
                 ("Read uncommitted", "Transactions don't overwrite each other in a cycle.")
             }
+            Rule::ConstantTotal => (
+                "Constant total",
+                "Transfers only move money, so the balances always add up to the same total.",
+            ),
+            Rule::NoNegativeBalances => ("No negative balances", "No account has less than zero."),
         }
     }
 }

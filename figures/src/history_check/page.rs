@@ -132,7 +132,7 @@ impl Tool for Page {
                 self.open(Source::new(Origin::Pasted, value));
             }
             "sample" | "source" => self.open(Source::of_sample(value)?),
-            "type" | "initial" | "nil" => {
+            "type" | "initial" | "nil" | "strict-nil" => {
                 let mut source = self.whole.as_ref()?.source.clone();
                 source.set_option(name, value);
                 self.check(source);
@@ -146,7 +146,9 @@ impl Tool for Page {
             "download" => return export::download(&self.shown()?, value),
             _ => return None,
         }
-        ["paste", "read", "sample", "key", "screen", "cancel"].contains(&name).then_some(FOCUS_HEADLINE)
+        ["paste", "read", "sample", "key", "strict-nil", "screen", "cancel"]
+            .contains(&name)
+            .then_some(FOCUS_HEADLINE)
     }
 
     fn work(&mut self) -> bool {

@@ -58,7 +58,7 @@ pub(super) fn screen(whole: &Checked, evidence: &Evidence<'_>, sharing: Sharing)
         .child(tag("p", "caveat").children(caveat(whole)))
         .child(Element::new("div").children([drawn("wide", 776.0), drawn("narrow", 320.0)]))
         .child(tag("p", "soft").with_text(evidence.caption()))
-        .child(tag("div", "buttons").children(order_buttons(evidence)))
+        .child(tag("div", "buttons").children(order_buttons(evidence)).children(nil_button(evidence)))
         .child(tag("ol", "history-steps").children(evidence.steps.iter().map(step)))
         .children(anomalies(whole))
         .children(keys(whole, evidence));
@@ -112,7 +112,14 @@ fn caveat(Checked { recording, .. }: &Checked) -> Option<Element> {
 }
 
 const fn is_blind(action: &Action) -> bool {
-    matches!(action, Action::Write(_) | Action::Append(_) | Action::Add(_) | Action::Read(Value::Unknown))
+    matches!(
+        action,
+        Action::Write(_)
+            | Action::Append(_)
+            | Action::Add(_)
+            | Action::Transfer { .. }
+            | Action::Read(Value::Unknown)
+    )
 }
 
 fn order_buttons(evidence: &Evidence<'_>) -> Vec<Element> {
@@ -130,6 +137,11 @@ fn order_buttons(evidence: &Evidence<'_>) -> Vec<Element> {
             turn("later", "Show later steps", last.number == order.len()),
         ],
     }
+}
+
+fn nil_button(Evidence { checked, verdict, .. }: &Evidence<'_>) -> Option<Element> {
+    let is_in_doubt = checked.recording.suspect_nil_line.is_some() && verdict.is_ok() == Some(true);
+    is_in_doubt.then(|| button("strict-nil", "empty", "Check again with nil as “no value”"))
 }
 
 fn step(step: &Step<'_>) -> Element {
@@ -209,10 +221,9 @@ fn guarantees(whole: &Checked, shown: &Verdict) -> Element {
 }
 
 fn anomalies(whole: &Checked) -> Option<Element> {
-    let names = whole.report.anomalies.join(", ");
-    (!names.is_empty()).then(|| {
-        tag("p", "soft").with_text(format!("All anomalies that we found, by Elle’s names: {names}."))
-    })
+    let names = whole.report.anomalies.iter().map(|name| words::anomaly(name)).collect::<Vec<_>>();
+    (!names.is_empty())
+        .then(|| tag("p", "soft").with_text(format!("In the whole history, we found {}.", names.join("; "))))
 }
 
 /// The main verdict on each key, failures first. Pressing a key that failed shows its contradiction.

@@ -31,9 +31,9 @@ pub(super) static SAMPLES: [Sample; 10] = [
     sample!("lock", "csv", "Lock", BY_HAND),
     sample!("counter", "csv", "Counter", BY_HAND),
     sample!("set", "csv", "Set", BY_HAND),
-    sample!("write-skew", "edn", "Write skew", BY_HAND),
-    sample!("read-skew", "edn", "Read skew", BY_HAND),
-    sample!("lost-update", "edn", "Lost update", BY_HAND),
+    sample!("write-skew", "edn", "Write skew (transactions)", BY_HAND),
+    sample!("read-skew", "edn", "Read skew (transactions)", BY_HAND),
+    sample!("lost-update", "edn", "Lost update (transactions)", BY_HAND),
 ];
 
 pub(super) fn find(id: &str) -> Option<&'static Sample> {

@@ -27,7 +27,7 @@ pub(super) struct Checked {
     pub(super) report: Report,
 }
 
-pub(super) const DATA_TYPES: [DataType; 7] = [
+pub(super) const DATA_TYPES: [DataType; 8] = [
     DataType::Register,
     DataType::KeyValue,
     DataType::Lock,
@@ -35,6 +35,7 @@ pub(super) const DATA_TYPES: [DataType; 7] = [
     DataType::Set,
     DataType::ListAppend,
     DataType::RwRegister,
+    DataType::Bank,
 ];
 
 /// The name of a guarantee in addresses and controls.

@@ -17,7 +17,7 @@ const FORMATS: [(&str, &str, [&str; 2]); 4] = [
     ),
     (
         "Jepsen, Knossos and Elle",
-        "`history.edn`, with registers, locks, counters, sets or transactions.",
+        "`history.edn`, with registers, locks, counters, sets, bank accounts or transactions.",
         ["{:process 0, :type :invoke, :f :read, :value nil}", "{:process 0, :type :ok, :f :read, :value 3}"],
     ),
     (

@@ -7,6 +7,9 @@ use quorate_core::{
     trace::{Outcome, TextAt},
 };
 
+/// The only anomaly that Elle has no name for.
+const GARBAGE_READ: &str = "garbage-read";
+
 pub(super) fn count(number: usize, noun: &str) -> String {
     several(number as u32, noun, &format!("{noun}s"))
 }
@@ -38,10 +41,13 @@ pub(super) fn headline(Checked { recording, .. }: &Checked, verdict: &Verdict) -
         Finding::Failed(contradiction) => {
             let key = contradiction.key.and_then(|key| key_name(recording, key));
             let key = key.map(|key| format!(" on key {key}")).unwrap_or_default();
-            let anomaly = contradiction.anomaly.map(|name| format!(" ({name})")).unwrap_or_default();
+            let anomaly = contradiction.anomaly.filter(|name| *name != GARBAGE_READ);
+            let anomaly = anomaly
+                .map(|name| format!(" Jepsen’s checker Elle calls this “{name}”."))
+                .unwrap_or_default();
             (
                 contradiction.title.into(),
-                format!("{sentence} {} failed{key}{anomaly}.", check_name(verdict.rule)),
+                format!("{sentence} {} failed{key}.{anomaly}", check_name(verdict.rule)),
             )
         }
         Finding::Undecided => {
@@ -54,12 +60,36 @@ pub(super) fn headline(Checked { recording, .. }: &Checked, verdict: &Verdict) -
         Finding::Passed { .. } if recording.skipped_count > 0 => {
             (format!("{rule}: passed, but we could not read the whole history"), sentence.clone())
         }
+        Finding::Passed { .. } if recording.suspect_nil_line.is_some() => {
+            (format!("{rule}: passed, but a read of nil may be stale"), sentence.clone())
+        }
         Finding::Passed { .. } if verdict.rule == Rule::Linearizable && operations > 1 => (
             format!("Linearizable: one order explains all {}", count(operations, "operation")),
             "This run kept the guarantee. Another run of the same system may not.".into(),
         ),
         Finding::Passed { .. } => (format!("{rule}: passed"), sentence.clone()),
     }
+}
+
+/// Plain words that fit every anomaly of one of Elle's classes, followed by Elle's name.
+pub(super) fn anomaly(name: &str) -> String {
+    let class = name.trim_end_matches("-realtime");
+    let plain = match class {
+        GARBAGE_READ => return "a read of a value that nobody wrote".into(),
+        "lost-update" => return "a lost update".into(),
+        "duplicate-elements" => "an element that appears twice",
+        "incompatible-order" => "a list in an impossible order",
+        "future-read" => "a read of the transaction’s own later write",
+        "internal" => "a transaction that contradicts itself",
+        "G0" => "a cycle of writes",
+        "G1a" => "a read of an aborted write",
+        "G1b" => "a read of an unfinished write",
+        "G1c" => "a cycle of reads and writes",
+        "G-single" => "a cycle with one missed write",
+        "G2-item" => "a cycle with two missed writes in a row",
+        _ => "a cycle with several missed writes",
+    };
+    format!("{plain}{} ({name})", if class == name { "" } else { " if real time counts" })
 }
 
 /// A guarantee as the subject of a sentence. Titles such as "No lost elements" need quotation marks there.

@@ -19,7 +19,7 @@ pub struct CheckTextOptions {
     /// Recognized from the operations by default.
     #[tsify(optional)]
     data_type: Option<HistoryDataType>,
-    /// The value of each register or counter at the start.
+    /// The value of each register or counter at the start, or the total of a bank.
     #[tsify(optional)]
     initial: Option<HistoryText>,
     /// True if a read of nil from a register says nothing. True by default for EDN and JSON, as in Knossos.
@@ -68,6 +68,7 @@ pub enum HistoryDataType {
     Set,
     ListAppend,
     RwRegister,
+    Bank,
 }
 
 /// The verdicts on a history that was given as text.
@@ -223,6 +224,7 @@ impl From<HistoryDataType> for DataType {
             HistoryDataType::Set => DataType::Set,
             HistoryDataType::ListAppend => DataType::ListAppend,
             HistoryDataType::RwRegister => DataType::RwRegister,
+            HistoryDataType::Bank => DataType::Bank,
         }
     }
 }

@@ -1,4 +1,4 @@
-use super::recorded::judged;
+use super::{recorded::judged, recorded_verdicts::signs};
 use quorate_core::recorded::{Finding, Verdict};
 use quorate_tests::history::is_valid_order;
 use std::{fs, path::Path};
@@ -28,7 +28,7 @@ fn verdicts_agree_with_published_ones() {
         }
         counts[usize::from(known == "ok")] += 1;
     }
-    assert_eq!(counts, [53, 46]);
+    assert_eq!(counts, [54, 47]);
 }
 
 #[test]
@@ -45,4 +45,29 @@ fn the_examples_of_elle_get_its_anomalies() {
         let edges = &report.verdicts[0].contradiction().unwrap().edges;
         assert_eq!(edges.iter().map(|edge| (edge.from, edge.kind)).collect::<Vec<_>>(), cycle);
     }
+}
+
+#[test]
+fn transactions_get_the_verdicts_that_elle_cli_and_postgres_publish() {
+    for (file, expected) in [
+        ("elle-cli_list-append-gh-30.edn", "--+++"),
+        ("elle-cli_bank-neg.edn", "++"),
+        ("elle-cli_bank-negative-balances.json", "+-"),
+        ("postgres_lists_read-committed.edn", "---++"),
+        ("postgres_lists_repeatable-read.edn", "--+++"),
+        ("postgres_lists_serializable.edn", "+++++"),
+        ("postgres_bank_read-committed.edn", "-+"),
+        ("postgres_bank_repeatable-read.edn", "++"),
+    ] {
+        assert_eq!(judged(&text(file)).0.skipped_count, 0, "{file}");
+        assert_eq!(signs(&text(file)), expected, "{file}");
+    }
+}
+
+#[test]
+fn a_value_that_nobody_wrote_fails_although_elle_accepts_it() {
+    assert_eq!(
+        judged(&text("elle-cli_rw-register.json")).1.verdicts[0].sentence,
+        "T1 read 3 from key x, but nobody wrote it. Elle doesn't look for this, so it may call the history valid."
+    );
 }

@@ -119,6 +119,9 @@ fn a_read_of_nil_follows_knossos_unless_told_otherwise() {
     let text = "{:type :invoke :f :write :value 1} {:type :ok :f :write} {:type :invoke :f :read} {:type :ok :f :read}";
     let (recording, report) = judged(text);
     assert_eq!((report.verdicts[0].is_ok(), recording.assumptions.len()), (Some(true), 1));
+    assert!(report.verdicts[0].sentence.ends_with("Line 1 reads nil after the register had a value."));
+    let concurrent = "{:type :invoke :f :read :process 1} {:type :invoke :f :write :value 1} {:type :ok} {:type :ok :process 1}";
+    assert_eq!(judged(concurrent).0.suspect_nil_line, None);
     let strict = Options { nil_matches_anything: Some(false), ..Options::default() };
     assert_eq!(judged_with(text, &strict).1.verdicts[0].is_ok(), Some(false));
 }
@@ -138,6 +141,8 @@ fn problems_name_their_lines_and_the_rest_is_read() {
         report.verdicts[0].sentence,
         "One order explains all 2 operations. This ignores the lines that we left out."
     );
+    let (_, report) = judged("1,write,a,oops,1\n2,read,a,4,5\n2,read,a,6,7");
+    assert!(report.verdicts[0].sentence.ends_with(" A line that we left out may be the cause."));
     assert!(judged("{:type :invoke :f :pop}").1.verdicts.is_empty());
 }
 

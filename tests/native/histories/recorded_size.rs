@@ -83,7 +83,9 @@ fn history(data_type: DataType, operations: u32, forgets: bool) -> String {
 }
 
 fn check_all(operations: u32) {
-    for (name, data_type) in DataType::words().into_iter().filter(|(_, it)| *it != DataType::Lock) {
+    for (name, data_type) in
+        DataType::words().into_iter().filter(|(_, it)| !matches!(it, DataType::Lock | DataType::Bank))
+    {
         for forgets in [false, true] {
             let text = history(data_type, operations, forgets);
             let start = Instant::now();

@@ -6,7 +6,7 @@ use std::fmt::Write;
 
 /// A sign for each guarantee: passed (+), failed (-) or not decided (?). For registers the order is linearizable, sequential, causal,
 /// fresh reads, read your writes, monotonic reads, monotonic writes, writes follow reads.
-fn signs(text: &str) -> String {
+pub(super) fn signs(text: &str) -> String {
     let sign = |verdict: &Verdict| verdict.is_ok().map_or('?', |is_ok| if is_ok { '+' } else { '-' });
     judged(text).1.verdicts.iter().map(sign).collect()
 }
@@ -44,6 +44,13 @@ const KNOWN: &[(&str, &str)] = &[
     ("1,txn,[[r_x_nil]_[append_x_1]],0,3,,info 2,txn,[[r_x_nil]_[append_x_2]],1,2", "+++++"),
     ("1,txn,[[w_x_1]],0,1 1,txn,[[w_x_1]],2,3,,fail 2,txn,[[r_x_1]],4,5", "+++++"),
     ("1,txn,[[w_x_1]],0,1,,info 2,txn,[[w_x_2]],2,3 2,txn,[[r_x_1]],4,5", "+++++"),
+    // Registers that start at 0.
+    ("1,txn,[[r_x_0]_[w_x_1]],0,1 2,txn,[[r_x_1]_[r_y_0]],2,3", "+++++"),
+    ("1,txn,[[r_x_0]_[w_x_1]],0,3 2,txn,[[r_x_0]_[w_x_2]],1,2", "---++"),
+    ("1,txn,[[r_x_nil]],0,1 2,txn,[[r_x_0]],2,3", "-----"),
+    // Bank accounts.
+    ("1,read,{a_5_b_5},0,1 2,read,{a_4_b_5},2,3", "-+"),
+    ("1,read,{a_5_b_0},0,1 2,read,{a_5_b_nil},2,3", "-+"),
 ];
 
 #[test]
@@ -118,4 +125,24 @@ fn verdicts_respect_the_hierarchy() {
         }
     }
     assert!(failures.iter().all(|count| *count > 0), "{failures:?}");
+}
+
+#[test]
+fn a_cycle_gets_a_textbook_name_only_if_it_has_that_shape() {
+    for (transactions, anomaly, title) in [
+        (&["[r x nil] [w y 1]", "[r y nil] [w x 1]"][..], "G2-item", "Write skew"),
+        (&["[r x nil] [w y 1]", "[r y nil] [w z 1]", "[r z nil] [w x 1]"], "G2-item", "Transactions missed"),
+        (&["[w x 1] [w y 1]", "[r x nil] [r y 1]"], "G-single", "Read skew"),
+        (
+            &["[r x nil] [append y 2]", "[append x 1] [append y 1]", "[r y [1 2]]"],
+            "G-single",
+            "A transaction missed",
+        ),
+        (&["[w x 1]", "[w y 1]", "[r x 1] [r y nil]", "[r x nil] [r y 1]"], "G-nonadjacent", "Long fork"),
+    ] {
+        let rows = transactions.iter().map(|accesses| format!("1,txn,[{accesses}],0,1"));
+        let (_, report) = judged(&rows.collect::<Vec<_>>().join("\n"));
+        let found = report.verdicts[0].contradiction().unwrap();
+        assert!(found.anomaly == Some(anomaly) && found.title.starts_with(title), "{found:?}");
+    }
 }

@@ -136,13 +136,13 @@ pub(super) fn relevant(recording: &Recording, mut operations: Vec<u32>) -> Vec<u
 
 impl Recording {
     /// The same operations as input for the checkers in [`consistency`](crate::consistency). `None` if the data type
-    /// has additions or transactions.
+    /// has additions, transfers or transactions.
     pub fn history(&self) -> Option<History> {
         history(self, &(0..self.operations.len() as u32).collect::<Vec<_>>())
     }
 }
 
-/// Converts some operations to the checker's input. `None` for additions and transactions.
+/// Converts some operations to the checker's input. `None` for additions, transfers and transactions.
 pub(super) fn history(recording: &Recording, operations: &[u32]) -> Option<History> {
     let texts = &recording.texts;
     let model = if recording.data_type == DataType::KeyValue { Model::Kv } else { Model::CasRegister };
@@ -163,7 +163,7 @@ pub(super) fn history(recording: &Recording, operations: &[u32]) -> Option<Histo
             Action::Append(suffix) => (Kind::Append, text(&Value::One(*suffix)), None),
             Action::Acquire => (Kind::Cas, Some("locked".into()), None),
             Action::Release => (Kind::Cas, None, Some("locked".into())),
-            Action::Add(_) | Action::Transaction(_) => return None,
+            Action::Add(_) | Action::Transfer { .. } | Action::Transaction(_) => return None,
         };
         let new = NewOperation {
             process: texts.get(operation.client),

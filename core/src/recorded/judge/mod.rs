@@ -1,5 +1,6 @@
 //! Runs the checkers that apply to a recording, and puts their results into words.
 
+mod bank;
 mod counter;
 mod explanation;
 mod linearizable;
@@ -27,6 +28,7 @@ pub async fn judge(recording: &Recording, pace: &Pace) -> Report {
         }
         DataType::Counter => per_key(recording, |key| vec![counter::judge(recording, key)], pace).await,
         DataType::Set => per_key(recording, |key| set::judge(recording, key), pace).await,
+        DataType::Bank => per_key(recording, |key| bank::judge(recording, key), pace).await,
         DataType::ListAppend => transactions::judge(recording, Object::List, pace).await,
         DataType::RwRegister => transactions::judge(recording, Object::Register, pace).await,
     };
@@ -35,9 +37,20 @@ pub async fn judge(recording: &Recording, pace: &Pace) -> Report {
         for verdict in report.verdicts.iter_mut().filter(|verdict| verdict.finding != Finding::Undecided) {
             if is_cut {
                 *verdict = Verdict::undecided(verdict.rule, "The history is too long.");
+            } else if verdict.is_ok() == Some(false) {
+                verdict.sentence += " A line that we left out may be the cause.";
             } else {
                 verdict.sentence += " This ignores the lines that we left out.";
             }
+        }
+    }
+    if let Some(line) = recording.suspect_nil_line {
+        let caveat = format!(
+            " This lets nil match any value, as in Knossos. Line {} reads nil after the register had a value.",
+            counted(line.into())
+        );
+        for verdict in report.verdicts.iter_mut().filter(|verdict| verdict.is_ok() == Some(true)) {
+            verdict.sentence += &caveat;
         }
     }
     report

@@ -65,6 +65,25 @@ fn weakest_violated(witness: &Witness) -> usize {
     }
 }
 
+/// A headline with the textbook's name, if the cycle has that shape. Elle's classes are wider: not every G2-item is a write skew.
+fn textbook_title(witness: &Witness) -> Option<&'static str> {
+    use DependencyKind::{Anti, AntiByTime, Read, RealTime};
+    let mut cycle: Vec<(DependencyKind, u32)> = witness.cycle.iter().map(|it| (it.kind, it.key)).collect();
+    let first = cycle.iter().position(|(kind, _)| matches!(kind, Anti | AntiByTime))?;
+    cycle.rotate_left(first);
+    Some(match cycle[..] {
+        [(Anti | AntiByTime, _), (RealTime, _)] => "Stale read: a transaction missed a finished write",
+        [(Anti, x), (Anti, y)] if x != y => "Write skew: two transactions missed each other's writes",
+        [(Anti, x), (Read, y), (Anti, z), (Read, w)] if x != z && (x, z) == (y, w) => {
+            "Long fork: two readers saw two writes in opposite orders"
+        }
+        [(Anti, x), .., (Read, y)] if x != y && witness.name() == "G-single" => {
+            "Read skew: a transaction saw a mix of old and new data"
+        }
+        _ => return None,
+    })
+}
+
 fn transaction(operation: &Operation, initial: Option<TextAt>) -> Transaction {
     let access = |micro_op: &MicroOp| match micro_op {
         MicroOp::Read(_, Value::Unknown) => None,
@@ -131,7 +150,7 @@ impl Words<'_> {
         };
         let (title, sentence) = self.anomaly(witness);
         let contradiction = Contradiction {
-            title,
+            title: textbook_title(witness).unwrap_or(title),
             anomaly: Some(witness.name()),
             key: None,
             steps: witness.transactions.iter().zip(1..).map(step).collect(),
@@ -187,16 +206,21 @@ impl Words<'_> {
         match witness.phenomenon {
             _ if witness.needs_real_time() => cycle("The transactions contradict real time"),
             Phenomenon::GarbageRead => {
-                ("A read returned a value from nowhere", format!("{read}, but nobody {wrote} it."))
+                let elle = match self.object {
+                    Object::List => "",
+                    Object::Register => " Elle doesn't look for this, so it may call the history valid.",
+                };
+                ("A read returned a value from nowhere", format!("{read}, but nobody {wrote} it.{elle}"))
             }
             Phenomenon::DuplicateElements => {
                 ("A list has an element twice", format!("{read} more than once in one read."))
             }
-            Phenomenon::G1a => {
-                ("A transaction read an aborted write", format!("{read}. T1 {wrote} it, but failed."))
-            }
+            Phenomenon::G1a => (
+                "Dirty read: a transaction read an aborted write",
+                format!("{read}. T1 {wrote} it, but failed."),
+            ),
             Phenomenon::G1b => (
-                "A transaction read an unfinished write",
+                "Dirty read: a transaction read an unfinished write",
                 format!("{read}, but not the next write of T1 to that key."),
             ),
             Phenomenon::IncompatibleOrder => (
@@ -217,7 +241,7 @@ impl Words<'_> {
                 ),
             ),
             Phenomenon::FuzzyRead => (
-                "A transaction's reads disagree",
+                "Non-repeatable read: a transaction's reads disagree",
                 format!("T1 read key {key} twice without writing in between, and got different results."),
             ),
             Phenomenon::LostUpdate => (

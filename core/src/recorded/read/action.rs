@@ -19,6 +19,7 @@ pub(super) enum Verb {
     Subtract,
     Acquire,
     Release,
+    Transfer,
     Transaction,
 }
 
@@ -35,9 +36,10 @@ impl Verb {
             "dec" | "decr" | "decrement" => Verb::Subtract,
             "acquire" | "lock" => Verb::Acquire,
             "release" | "unlock" => Verb::Release,
+            "transfer" => Verb::Transfer,
             "txn" | "transaction" | "" => Verb::Transaction,
             _ => {
-                let known = "read, write, delete, cas, append, add, acquire, release or txn";
+                let known = "read, write, delete, cas, append, add, acquire, release, transfer or txn";
                 return Err(format!("has the unknown action “{}”. Use {known}", shortened(name)));
             }
         })
@@ -81,10 +83,15 @@ impl Verb {
             (Verb::Subtract, _) => Action::Add(texts.intern(&["-", node.atom().unwrap_or("1")].concat())),
             (Verb::Acquire, _) => Action::Acquire,
             (Verb::Release, _) => Action::Release,
+            (Verb::Transfer, _) => {
+                let mut field = |name| node.get(name).map(|it| intern(it, texts)).ok_or(NO_TRANSFER);
+                Action::Transfer { amount: field("amount")?, from: field("from")?, to: field("to")? }
+            }
         })
     }
 }
 
+const NO_TRANSFER: &str = "needs a transfer such as {:from 1, :to 2, :amount 5}";
 const NO_TRANSACTION: &str =
     "needs an action such as read, or a transaction such as [[:append 1 2] [:r 1 nil]]";
 

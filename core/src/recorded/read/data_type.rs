@@ -3,28 +3,30 @@
 use super::Options;
 use crate::{
     recorded::{Action, DataType, Format, MicroOp, Operation, Recording, Value},
-    trace::{Outcome, TextAt, Texts},
+    trace::{Outcome, TextAt},
 };
 use alloc::{
     collections::{BTreeMap, BTreeSet},
     format, vec,
 };
 
+const STARTS_AT_ZERO: &str = "Registers start at 0, because a client found 0 before anyone wrote it.";
+
 pub(super) fn recognize(recording: &Recording) -> DataType {
     let actions = || recording.operations.iter().map(|operation| &operation.action);
-    let micro_ops =
-        || actions().flat_map(|action| if let Action::Transaction(all) = action { &all[..] } else { &[] });
     let reads_lists = actions().any(|action| matches!(action, Action::Read(Value::Many(_))));
     let reads_values = actions().any(|action| matches!(action, Action::Read(Value::One(_))));
     let is_on_list = |op: &MicroOp| matches!(op, MicroOp::Append(..) | MicroOp::Read(_, Value::Many(_)));
-    if micro_ops().next().is_some() {
-        if micro_ops().any(is_on_list) { DataType::ListAppend } else { DataType::RwRegister }
+    if micro_ops(recording).next().is_some() {
+        if micro_ops(recording).any(is_on_list) { DataType::ListAppend } else { DataType::RwRegister }
     } else if actions().any(|action| matches!(action, Action::Append(_))) {
         if reads_lists { DataType::ListAppend } else { DataType::KeyValue }
     } else if actions().any(|action| matches!(action, Action::Add(_))) {
         if reads_values && !reads_lists { DataType::Counter } else { DataType::Set }
     } else if actions().any(|action| matches!(action, Action::Acquire | Action::Release)) {
         DataType::Lock
+    } else if is_bank(recording) {
+        DataType::Bank
     } else if recording
         .texts
         .find("")
@@ -36,6 +38,20 @@ pub(super) fn recognize(recording: &Recording) -> DataType {
     }
 }
 
+fn micro_ops(recording: &Recording) -> impl Iterator<Item = &MicroOp> {
+    let actions = recording.operations.iter().map(|operation| &operation.action);
+    actions.flat_map(|action| if let Action::Transaction(all) = action { &all[..] } else { &[] })
+}
+
+/// True if there is a transfer, or if there are only reads and one of them returned a map.
+fn is_bank(recording: &Recording) -> bool {
+    let actions = || recording.operations.iter().map(|operation| &operation.action);
+    let reads_map =
+        |it: &Action| matches!(it, Action::Read(map @ Value::One(_)) if recording.balances(map).is_some());
+    actions().any(|action| matches!(action, Action::Transfer { .. }))
+        || (actions().all(|action| matches!(action, Action::Read(_))) && actions().any(reads_map))
+}
+
 /// Leaves out the operations that the data type doesn't have.
 pub(super) fn conform(recording: &mut Recording) {
     let (data_type, none) = (recording.data_type, recording.texts.intern(""));
@@ -43,7 +59,7 @@ pub(super) fn conform(recording: &mut Recording) {
         if matches!(data_type, DataType::ListAppend | DataType::RwRegister) {
             wrap_in_transaction(&mut operation, none);
         }
-        if fits(&operation.action, data_type, &recording.texts) {
+        if fits(&operation.action, data_type, recording) {
             recording.operations.push(operation);
         } else {
             recording
@@ -62,17 +78,19 @@ fn wrap_in_transaction(operation: &mut Operation, none: TextAt) {
     (operation.action, operation.key) = (Action::Transaction(vec![micro_op]), none);
 }
 
-fn fits(action: &Action, data_type: DataType, texts: &Texts) -> bool {
-    use DataType::{Counter, KeyValue, ListAppend, Lock, Register, RwRegister, Set};
+fn fits(action: &Action, data_type: DataType, recording: &Recording) -> bool {
+    use DataType::{Bank, Counter, KeyValue, ListAppend, Lock, Register, RwRegister, Set};
     match (action, data_type) {
         (Action::Add(number) | Action::Read(Value::One(number)), Counter) => {
-            texts.get(*number).parse::<i64>().is_ok()
+            recording.texts.get(*number).parse::<i64>().is_ok()
         }
         (Action::Transaction(all), ListAppend) => !all.iter().any(|op| matches!(op, MicroOp::Write(..))),
         (Action::Transaction(all), RwRegister) => {
             !all.iter().any(|op| matches!(op, MicroOp::Append(..) | MicroOp::Read(_, Value::Many(_))))
         }
+        (Action::Read(value), Bank) => *value == Value::Unknown || recording.balances(value).is_some(),
         (Action::Read(Value::Unknown | Value::Nil), Counter)
+        | (Action::Transfer { .. }, Bank)
         | (Action::Read(_) | Action::Add(_), Set)
         | (Action::Read(_) | Action::Write(_) | Action::Cas { .. }, Register)
         | (Action::Read(_) | Action::Write(_) | Action::Append(_), KeyValue)
@@ -84,6 +102,11 @@ fn fits(action: &Action, data_type: DataType, texts: &Texts) -> bool {
 /// Decides what a register history leaves open, and tells the reader.
 pub(super) fn assume(recording: &mut Recording, options: &Options) {
     recording.initial = options.initial.as_ref().map(|initial| recording.texts.intern(initial));
+    if recording.data_type == DataType::RwRegister && options.initial.is_none() {
+        recording.initial =
+            recording.texts.find("0").filter(|zero| transactions_start_with(recording, *zero));
+        recording.assumptions.extend(recording.initial.map(|_| STARTS_AT_ZERO.into()));
+    }
     if recording.data_type != DataType::Register {
         return;
     }
@@ -98,14 +121,47 @@ pub(super) fn assume(recording: &mut Recording, options: &Options) {
     let zero = recording.texts.find("0").filter(|zero| starts_with(recording, *zero));
     if options.initial.is_none() && recording.format != Some(Format::Log) && zero.is_some() {
         recording.initial = zero;
-        let assumption = "Registers start at 0, because a client found 0 before anyone wrote it.";
-        recording.assumptions.push(assumption.into());
+        recording.assumptions.push(STARTS_AT_ZERO.into());
     }
 }
 
 fn forget_nil_reads(recording: &mut Recording) -> bool {
+    recording.suspect_nil_line = suspect_nil_line(recording);
     let reads = recording.operations.iter_mut().filter(|it| it.action == Action::Read(Value::Nil));
     reads.map(|read| read.action = Action::Read(Value::Unknown)).count() > 0
+}
+
+/// The first read of nil that began after a response had shown that its register has a value.
+fn suspect_nil_line(recording: &Recording) -> Option<u32> {
+    let mut filled_since = BTreeMap::new();
+    for operation in &recording.operations {
+        let Some(end) = operation.end.filter(|_| operation.outcome == Outcome::Ok) else { continue };
+        let since = filled_since.entry(operation.key).or_insert(u64::MAX);
+        match &operation.action {
+            Action::Read(Value::Nil) if recording.initial.is_some() || *since < operation.start.rank => {
+                return Some(end.line);
+            }
+            Action::Read(value) | Action::Write(value) | Action::Cas { new: value, matched: true, .. }
+                if !matches!(value, Value::Nil | Value::Unknown) =>
+            {
+                *since = end.rank.min(*since);
+            }
+            _ => {}
+        }
+    }
+    None
+}
+
+/// True if a transaction read this value, none wrote it, and none found a key without a value.
+fn transactions_start_with(recording: &Recording, value: TextAt) -> bool {
+    let is_read = |op: &MicroOp| matches!(op, MicroOp::Read(_, Value::One(it)) if *it == value);
+    let contradicts = |op: &MicroOp| {
+        matches!(op, MicroOp::Read(_, Value::Nil)) || matches!(op, MicroOp::Write(_, it) if *it == value)
+    };
+    // A shared link to a read of a value from nowhere has only that transaction.
+    recording.operations.len() > 1
+        && micro_ops(recording).any(is_read)
+        && !micro_ops(recording).any(contradicts)
 }
 
 /// True if a client found this value in a key before anyone tried to write it there, and no client found a key without a value.

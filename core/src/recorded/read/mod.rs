@@ -15,7 +15,7 @@ use alloc::{format, string::String};
 pub struct Options {
     pub format: Option<Format>,
     pub data_type: Option<DataType>,
-    /// The value of each register or counter at the start.
+    /// The value of each register or counter at the start, or the total of a bank.
     pub initial: Option<String>,
     /// True if a read of nil from a register says nothing. By default it does in EDN and JSON, as in Knossos. In the other formats
     /// it means that the register had no value.
