@@ -2,6 +2,7 @@
 
 use super::recorded::judged;
 use quorate_core::{
+    consistency::linearizability::{Proof, linearizable},
     recorded::DataType,
     util::{Named, Random},
 };
@@ -102,6 +103,21 @@ fn check_all(operations: u32) {
 #[test]
 fn long_histories_get_short_contradictions() {
     check_all(5_000);
+}
+
+#[test]
+fn many_timeouts_do_not_hide_a_stale_read() {
+    let mut text = String::from("0,write,old,0,1\n");
+    for at in 0..200 {
+        let (time, value) = (10 * at + 2, at % 7);
+        let _ = writeln!(text, "t{at},cas,{value}->{},{time},,,info", at / 7 % 7);
+        let _ = writeln!(text, "0,write,{value},{time},{}", time + 1);
+        let _ = writeln!(text, "0,read,{value},{},{}", time + 2, time + 3);
+    }
+    let (recording, report) = judged(&(text + "0,read,old,9000,9001"));
+    assert_eq!(report.verdicts[0].contradiction().unwrap().steps.len(), 3);
+    // The checks of weaker guarantees didn't have to help.
+    assert!(matches!(linearizable(&recording.history().unwrap()).proof, Proof::Witness { .. }));
 }
 
 #[test]

@@ -1,9 +1,10 @@
 use super::{
     History, HistoryNames,
     merge::merged,
-    search::{SearchResult, by_search},
+    search::{SearchResult, by_search, explore},
     sentence,
-    subhistory::{KeyHistory, NEVER, Work},
+    subhistory::{KeyHistory, NEVER, Transition, Work},
+    sweep::refute_near,
     witness::shortest,
     zones::by_zones,
 };
@@ -139,5 +140,26 @@ pub(super) fn by_key(history: &History) -> Vec<(Option<TextAt>, Vec<u32>)> {
 
 /// Finds an order that explains the operations of one key, or shows that there is none.
 pub(super) fn solve(part: &KeyHistory, work: &mut Work) -> SearchResult {
-    by_zones(part).unwrap_or_else(|| by_search(part, work))
+    by_zones(part).or_else(|| with_unanswered_writes(part, work)).unwrap_or_else(|| by_search(part, work))
+}
+
+/// For registers with many unanswered writes: a short search usually finds an order, and the sweep often shows that there is none.
+fn with_unanswered_writes(part: &KeyHistory, work: &mut Work) -> Option<SearchResult> {
+    const MANY: usize = 8;
+    const QUICK_STEPS: u64 = 1_000_000;
+    const QUICK_STEPS_EACH: u64 = 500;
+    let entries = || part.entries.iter();
+    if entries().filter(|it| it.ret == NEVER).count() < MANY
+        || entries().any(|it| matches!(it.transition, Transition::Append(_) | Transition::Increment(_)))
+    {
+        return None;
+    }
+    let quick = (QUICK_STEPS + QUICK_STEPS_EACH * part.entries.len() as u64).min(work.steps / 8);
+    let (result, furthest) = work.attempt(quick, |work| explore(part, work));
+    match result {
+        SearchResult::Undecided => {
+            work.attempt(work.steps / 2, |work| refute_near(part, furthest, work)).map(SearchResult::NoOrder)
+        }
+        decided => Some(decided),
+    }
 }

@@ -5,6 +5,8 @@
 //!                                   └─ everything else ────────── search ─┴→ an order │ a witness │ undecided
 //! ```
 //!
+//! If many writes are unanswered and the search gets stuck, a sweep looks for a violation near that point.
+//!
 //! A history is **linearizable** if each operation can be given an instant between its start and its end, so that executing the
 //! operations at these instants, one by one, gives the same responses (Herlihy and Wing, Linearizability: A Correctness Condition
 //! for Concurrent Objects, TOPLAS 1990). A history is linearizable if and only if the history of each key is (theorem 1). So we
@@ -20,6 +22,7 @@ mod merge;
 mod search;
 mod sentence;
 mod subhistory;
+mod sweep;
 mod visited;
 mod witness;
 mod zones;

@@ -40,10 +40,10 @@ const NONE: u32 = u32::MAX;
 
 /// The start or the end of an operation.
 #[derive(Clone, Copy)]
-struct Event {
-    rank: u32,
-    entry: u32,
-    is_end: bool,
+pub(super) struct Event {
+    pub(super) rank: u32,
+    pub(super) entry: u32,
+    pub(super) is_end: bool,
 }
 
 /// A choice to which the search can backtrack.
@@ -91,11 +91,16 @@ struct Texts {
 }
 
 pub(super) fn by_search(part: &KeyHistory, work: &mut Work) -> SearchResult {
+    explore(part, work).0
+}
+
+/// Returns the result, and the rank of the furthest end that the search got stuck at.
+pub(super) fn explore(part: &KeyHistory, work: &mut Work) -> (SearchResult, u32) {
     let mut search = Search::new(part, work);
     let mut deepest = 0;
     loop {
         if search.reaches_end() {
-            return SearchResult::Order(search.path);
+            return (SearchResult::Order(search.path), deepest);
         }
         let due = search.events.get(search.event).map_or(NEVER, |event| event.rank);
         let unread = search.impossible_read();
@@ -107,11 +112,11 @@ pub(super) fn by_search(part: &KeyHistory, work: &mut Work) -> SearchResult {
             break;
         }
         if search.work.is_over() {
-            return SearchResult::Undecided;
+            return (SearchResult::Undecided, deepest);
         }
     }
-    let entries = (0..).zip(&part.entries);
-    SearchResult::NoOrder(entries.filter(|(_, entry)| entry.call < deepest).map(|(place, _)| place).collect())
+    let suspects = (0..).zip(&part.entries).filter(|(_, entry)| entry.call < deepest);
+    (SearchResult::NoOrder(suspects.map(|(place, _)| place).collect()), deepest)
 }
 
 impl<'a> Search<'a> {
@@ -274,12 +279,7 @@ impl<'a> Search<'a> {
         self.work.spend(self.open.len() as u64 / 8, 0);
         let is_better = |(at, place): (usize, &u32)| {
             let Some(other) = self.part.entries.get(*place as usize) else { return false };
-            other.transition == entry.transition
-                && at != slot
-                && !self.is_done(at)
-                && other.ret <= entry.ret
-                && (other.must || !entry.must)
-                && (other.ret < entry.ret || other.must != entry.must || at < slot)
+            other.goes_before(entry, at < slot) && !self.is_done(at)
         };
         !self.open.iter().enumerate().any(is_better)
     }
@@ -323,7 +323,7 @@ impl<'a> Search<'a> {
     }
 }
 
-fn events(part: &KeyHistory) -> Vec<Event> {
+pub(super) fn events(part: &KeyHistory) -> Vec<Event> {
     let mut events = Vec::with_capacity(2 * part.entries.len());
     for (place, entry) in (0..).zip(&part.entries) {
         events.push(Event { rank: entry.call, entry: place, is_end: false });
@@ -336,7 +336,7 @@ fn events(part: &KeyHistory) -> Vec<Event> {
 }
 
 /// Assigns slots so that no two entries that are pending at the same time share one. Also returns the number of slots.
-fn slots(part: &KeyHistory, events: &[Event]) -> (Vec<u32>, usize) {
+pub(super) fn slots(part: &KeyHistory, events: &[Event]) -> (Vec<u32>, usize) {
     let mut slots = vec![0; part.entries.len()];
     let (mut free, mut count) = (Vec::new(), 0);
     for event in events {

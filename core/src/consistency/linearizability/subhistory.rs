@@ -67,6 +67,16 @@ pub(in crate::consistency) struct RankedOperation {
     pub(in crate::consistency) transition: Transition,
 }
 
+impl RankedOperation {
+    /// True if both have the same effect, and `other` can still take this one's place later.
+    pub(super) fn goes_before(&self, other: &Self, wins_tie: bool) -> bool {
+        self.transition == other.transition
+            && self.ret <= other.ret
+            && (self.must || !other.must)
+            && (self.ret < other.ret || self.must != other.must || wins_tie)
+    }
+}
+
 /// The operations on one key, excluding those that can't affect the check.
 #[derive(Clone, Debug)]
 pub(in crate::consistency) struct KeyHistory {
@@ -283,6 +293,15 @@ impl Work {
     pub(in crate::consistency) const fn spend(&mut self, steps: u64, bytes: u64) {
         self.steps = self.steps.saturating_sub(steps);
         self.bytes = self.bytes.saturating_sub(bytes);
+    }
+
+    /// Lets an attempt spend at most this many of the remaining steps. It frees its memory when it ends.
+    pub(super) fn attempt<T>(&mut self, steps: u64, attempt: impl FnOnce(&mut Work) -> T) -> T {
+        let (reserve, bytes) = (self.steps.saturating_sub(steps), self.bytes);
+        self.steps -= reserve;
+        let result = attempt(self);
+        (self.steps, self.bytes) = (self.steps + reserve, bytes);
+        result
     }
 
     pub(in crate::consistency) fn text(&self, state: u32) -> &str {

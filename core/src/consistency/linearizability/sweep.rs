@@ -1,0 +1,145 @@
+//! Refutes histories with many unanswered writes. The [`search`](super::search) is slow on those, because it tries every subset
+//! of these writes before it gives up.
+//!
+//! The sweep looks only at the operations just before the point where the search got stuck. It goes through their events once,
+//! and carries along all possible configurations. An unanswered write may take effect any number of times, so there are no subsets
+//! to try. That can hide a violation but never invents one, so the sweep can't prove that a history is linearizable.
+
+use super::{
+    search::{events, slots},
+    subhistory::{KeyHistory, NEVER, RankedOperation, Transition, Work},
+};
+use crate::util::OrderBy;
+use alloc::{collections::BTreeSet, vec, vec::Vec};
+
+/// The state of the key, and one bit for each slot whose pending operation has been executed.
+type Configuration = (u32, u64);
+
+/// The numbers of operations to examine, one attempt after the other.
+const WINDOWS: [usize; 2] = [64, 512];
+/// Storing a configuration takes about as long as this many steps of the search.
+const STEPS_EACH: u64 = 8;
+
+/// Looks for a violation among the last operations that began before `rank`, whatever the others did. Returns the suspects.
+pub(super) fn refute_near(part: &KeyHistory, rank: u32, work: &mut Work) -> Option<Vec<u32>> {
+    let earlier = (0..).zip(&part.entries).filter(|(_, entry)| entry.must && entry.call < rank);
+    let mut earlier: Vec<(u32, &RankedOperation)> = earlier.collect();
+    earlier.order_by_key(|(_, entry)| NEVER - entry.ret);
+    let (window, older) = WINDOWS.into_iter().find_map(|length| {
+        let (window, older) = earlier.split_at(length.min(earlier.len()));
+        let mut is_kept = vec![false; part.entries.len()];
+        for (place, _) in window {
+            is_kept[*place as usize] = true;
+        }
+        is_refuted(part.relaxed(&is_kept, work), work).then_some((window, older))
+    })?;
+    // The reader of a proof wants to see where an old value came from.
+    let writer = |(_, entry): &(u32, &RankedOperation)| {
+        let (Transition::Is(value) | Transition::Swap(value, _)) = entry.transition else { return None };
+        window.iter().chain(older).find(|(_, other)| other.transition == Transition::Write(value))
+    };
+    Some(window.iter().chain(window.iter().filter_map(writer)).map(|(place, _)| *place).collect())
+}
+
+/// False if the sweep gets through, or runs out of steps.
+fn is_refuted(mut part: KeyHistory, work: &mut Work) -> bool {
+    let mut unanswered: Vec<(u32, Transition)> =
+        part.entries.iter().filter(|it| it.ret == NEVER).map(|it| (it.call, it.transition)).collect();
+    unanswered.order_by_key(|(call, transition)| (*transition, *call));
+    unanswered.dedup_by_key(|(_, transition)| *transition);
+    part.entries.retain(|entry| entry.ret != NEVER);
+    let events = events(&part);
+    let (slots, count) = slots(&part, &events);
+    if count > u64::BITS as usize {
+        return false;
+    }
+    let (mut pending, mut possible) = (Vec::new(), BTreeSet::from([(part.initial, 0)]));
+    for event in events {
+        let (slot, entry) = (1 << slots[event.entry as usize], &part.entries[event.entry as usize]);
+        if !event.is_end {
+            pending.push((slot, entry));
+            continue;
+        }
+        let begun = unanswered.iter().filter(|(call, _)| *call < event.rank).map(|(_, it)| *it);
+        possible = pass_end(possible, (slot, entry.must), &pending, &begun.collect::<Vec<_>>(), work);
+        if work.is_over() || possible.is_empty() {
+            return !work.is_over();
+        }
+        pending.retain(|(other, _)| *other != slot);
+    }
+    false
+}
+
+/// The configurations after the end of the operation in the slot `due`.
+fn pass_end(
+    before: BTreeSet<Configuration>,
+    (due, must): (u64, bool),
+    pending: &[(u64, &RankedOperation)],
+    unanswered: &[Transition],
+    work: &mut Work,
+) -> BTreeSet<Configuration> {
+    let (mut seen, mut after, mut stack) = (BTreeSet::new(), BTreeSet::new(), Vec::from_iter(before));
+    while let Some((state, mut done)) = stack.pop().filter(|_| !work.is_over()) {
+        work.spend(STEPS_EACH, 0);
+        for (slot, entry) in pending.iter().filter(|(_, entry)| entry.transition.is_pure()) {
+            done |= entry.transition.after(state, work).map_or(0, |_| *slot);
+        }
+        if done & due != 0 || !must {
+            after.insert((state, done & !due));
+        }
+        if done & due != 0 || !seen.insert((state, done)) {
+            continue;
+        }
+        work.spend((pending.len() + unanswered.len()) as u64, 0);
+        let waiting =
+            || pending.iter().filter(|(slot, entry)| done & slot == 0 && !entry.transition.is_pure());
+        for (slot, entry) in waiting() {
+            if !waiting().any(|(other_slot, other)| other.goes_before(entry, other_slot < slot)) {
+                stack.extend(entry.transition.after(state, work).map(|state| (state, done | slot)));
+            }
+        }
+        stack.extend(unanswered.iter().filter_map(|it| Some((it.after(state, work)?, done))));
+    }
+    after
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{
+        super::search::{SearchResult, by_search},
+        *,
+    };
+    use crate::{trace::Texts, util::Random};
+
+    fn operation(at: u32, random: &mut Random) -> RankedOperation {
+        let [a, b] = [(); 2].map(|()| random.below(4));
+        let transitions =
+            [Transition::Is(a), Transition::IsNot(a), Transition::Write(a), Transition::Swap(a, b)];
+        let transition = transitions[random.below(4) as usize];
+        // All ranks differ.
+        let call = 64 * (1 + random.below(20)) + at;
+        let is_answered = transition.is_pure() || random.below(2) == 0;
+        let ret = if is_answered { call + 32 + 64 * random.below(5) } else { NEVER };
+        RankedOperation {
+            at,
+            call,
+            ret,
+            must: is_answered && (transition.is_pure() || random.below(5) > 0),
+            transition,
+        }
+    }
+
+    #[test]
+    fn it_refutes_most_violations_and_nothing_else() {
+        let (mut random, mut counts) = (Random::new(0, "sweep"), [[0; 2]; 2]);
+        for _ in 0..10_000 {
+            let entries = (0..2 + random.below(14)).map(|at| operation(at, &mut random)).collect();
+            let part = KeyHistory { entries, initial: 0 };
+            let mut work = Work { texts: Texts::default(), steps: u64::MAX, bytes: u64::MAX };
+            let has_order = matches!(by_search(&part, &mut work), SearchResult::Order(_));
+            counts[usize::from(has_order)][usize::from(refute_near(&part, NEVER, &mut work).is_some())] += 1;
+        }
+        let [[missed, refuted], [passed, wrong]] = counts;
+        assert!(wrong == 0 && passed > 1_000 && refuted > 10 * missed, "{counts:?}");
+    }
+}
