@@ -1,3 +1,5 @@
+mod faults;
+
 use crate::address::Address;
 use crate::call::{Answer, call_at};
 use crate::error::{ApiError, ErrorCode, nearest};
@@ -5,9 +7,12 @@ use crate::number::Integer;
 use crate::run::names::{Digits, Nanoseconds};
 use crate::seed::Seed;
 use crate::words::words;
-use quorate_core::scenario::{self, Replication};
-use quorate_core::search::{self as engine, Bounds, FailureKind, Level, Property, Question, Remedy, Story};
-use quorate_core::util::{at_once, limit};
+use quorate_core::scenario::{self, Replication, Scenario};
+use quorate_core::search::{
+    self as engine, Bounds, FailureKind, FaultKind, FaultProperty, Level, Property, Question, Remedy, Report,
+    Story, StoryStep,
+};
+use quorate_core::util::{Named, at_once, limit};
 use serde::{Deserialize, Serialize};
 use std::cell::RefCell;
 use tsify::{Ts, Tsify};
@@ -23,12 +28,12 @@ const DEFAULT_RUNS: u32 = 100_000;
 #[serde(rename_all = "camelCase")]
 pub struct SearchOptions {
     /// `acknowledged-kept` by default. `stable-leader` fails if a Raft leader is replaced although it reaches a majority.
-    /// `invariants` are the protocol's own rules.
-    #[tsify(optional, type = "GuaranteeName | \"stable-leader\" | \"invariants\"")]
+    /// `invariants` are the protocol's own rules. For a payment, the default is `atomic`.
+    #[tsify(optional, type = "GuaranteeName | \"stable-leader\" | \"invariants\" | FaultGuaranteeName")]
     guarantee: Option<String>,
-    /// The kinds of failure to try. `crash` and `link-down` by default.
-    #[tsify(optional)]
-    kinds: Option<Vec<FailureKindName>>,
+    /// The kinds of failure to try. `crash` and `link-down` by default, and all kinds for a payment or a move.
+    #[tsify(optional, type = "FailureKindName[] | FaultKindName[]")]
+    kinds: Option<Vec<String>>,
     /// Every story with up to this many failures is tried: 0 to 8, and 2 by default.
     #[tsify(optional, type = "number")]
     failures: Option<Integer<0, MAX_FAILURES>>,
@@ -61,6 +66,12 @@ words! {
     FailureKindName = FailureKind {
         Crash, Restart, PowerLoss, Pause, LinkDown, Split, BriefSplit, SlowNode, LostMessage, DelayedMessage, ClockSkew
     }
+    /// A kind of fault in a payment or a move. The old partition refuses `stale-routers`, and serves `unfenced-routers`.
+    FaultKindName = FaultKind {
+        Crash, Restart, ClosedAccount, LostMessage, DelayedMessage, MissedDeletes, StaleRouters, UnfencedRouters, FullDisk
+    }
+    /// A guarantee of a payment (the first three) or of a move.
+    FaultGuaranteeName = FaultProperty { Atomic, Isolated, NonBlocking, AcknowledgedKept, CorrectReads }
 }
 
 /// The result of a search, and how far it looked.
@@ -76,6 +87,8 @@ pub struct Searched {
     levels: Vec<SearchedLevel>,
     /// The number of simulations. One simulation decides all stories that are known to give the same run.
     runs: u32,
+    /// The instants at which a failure could start.
+    instants: Vec<Nanoseconds>,
 }
 
 /// The stories with the same number of failures. If the search gave up, the endings add up to less than `stories`.
@@ -102,6 +115,7 @@ pub struct FoundStory {
     /// The last step is the violation.
     steps: Vec<FoundStep>,
     /// The single settings under which this story passes, cheapest first. Other stories may still break the guarantee.
+    /// Empty for a payment or a move, where no settings are tried.
     remedies: Vec<FoundRemedy>,
 }
 
@@ -127,25 +141,20 @@ pub struct FoundRemedy {
 }
 
 /// Searches for the shortest story that breaks a guarantee. It adds failures to the script of an address, first at random and then
-/// in every combination. Of several modes, it searches the first. The call blocks, so use a worker in a page.
+/// in every combination. Of several modes, it searches the first. It also searches a payment or a data move. The call blocks, so use a worker in a page.
 #[wasm_bindgen]
 pub fn search(address: Ts<Address>, options: Option<Ts<SearchOptions>>) -> Answer<Searched> {
     call_at(address, options, Searched::new)
 }
 
 impl SearchOptions {
-    fn question(self, address: Address) -> Result<Question, ApiError> {
-        let base = scenario::parse(&address.text()?).scenario;
-        if base.experiment().replication() == Replication::Single {
-            let cause = "has no replication to search: add repl=leader, and a script such as do=1.put.x.1";
-            return Err(ApiError::new(ErrorCode::Conflict, "address", cause));
-        }
+    fn question(self, base: Scenario) -> Result<Question, ApiError> {
         let usual = Bounds::of(&base);
         let ns = |ms: u32| u64::from(ms) * MS;
         let step_ns = self.step_ms.map_or(usual.step_ns, |ms| ns(*ms));
         let failures = self.failures.map_or(usual.failures, |count| *count as usize);
         let bounds = Bounds {
-            kinds: self.kinds.map_or(usual.kinds, |kinds| kinds.into_iter().map(Into::into).collect()),
+            kinds: kinds(self.kinds)?.unwrap_or(usual.kinds),
             failures,
             from_ns: self.from_ms.map_or(usual.from_ns, |ms| ns(*ms)),
             to_ns: self.to_ms.map_or(usual.to_ns, |ms| ns(*ms)),
@@ -156,32 +165,58 @@ impl SearchOptions {
             max_runs: self.max_runs.map_or(DEFAULT_RUNS, |runs| *runs).into(),
             ..usual
         };
-        let question =
-            Question::new(base, property(self.guarantee.as_deref().unwrap_or("acknowledged-kept"))?, bounds);
+        let properties: Vec<_> = Property::all().map(|property| (property.name(), property)).collect();
+        let name = self.guarantee.as_deref().unwrap_or("acknowledged-kept");
+        let question = Question::new(base, word(name, "guarantee", "a guarantee", &properties)?, bounds);
         Ok(Question { seed: self.seed.map_or(question.seed, |seed| seed.0), ..question })
     }
 }
 
-fn property(name: &str) -> Result<Property, ApiError> {
-    Property::find(name).ok_or_else(|| {
-        let names: Vec<&str> = Property::all().map(Property::name).collect();
-        let cause = format!("is not a guarantee: use one of {}", names.join(", "));
-        let error = ApiError::about(ErrorCode::Word, &name.into(), &cause).at("guarantee");
+/// Looks up a word whose choices depend on the address.
+fn word<T: Copy>(name: &str, field: &str, noun: &str, words: &[(&str, T)]) -> Result<T, ApiError> {
+    words.iter().find(|(word, _)| *word == name).map(|(_, value)| *value).ok_or_else(|| {
+        let names: Vec<&str> = words.iter().map(|(word, _)| *word).collect();
+        let cause = format!("is not {noun}: use one of {}", names.join(", "));
+        let error = ApiError::about(ErrorCode::Word, &name.into(), &cause).at(field);
         ApiError { hint: nearest(name, &names).map(Into::into), ..error }
     })
 }
 
+fn kinds<T: Named>(names: Option<Vec<String>>) -> Result<Option<Vec<T>>, ApiError> {
+    let kind = |(at, name): (usize, &String)| {
+        word(name, &format!("kinds[{at}]"), "a kind of failure for this address", &T::words())
+    };
+    names.map(|names| names.iter().enumerate().map(kind).collect()).transpose()
+}
+
 impl Searched {
     fn new(address: Address, options: SearchOptions) -> Result<Self, ApiError> {
-        let question = options.question(address)?;
+        let base = scenario::parse(&address.text()?).scenario;
+        if base.experiment().replication() == Replication::Single {
+            return faults::search(base, options);
+        }
+        let question = options.question(base)?;
         let report = at_once(async |pace| engine::search(&question, &RefCell::default(), pace).await);
         let report = report.map_err(|cause| ApiError::new(ErrorCode::Conflict, "", &cause))?;
-        Ok(Searched {
-            story: report.story.as_ref().map(|story| FoundStory::new(&question, story, report.is_shortest())),
+        let story =
+            report.story.as_ref().map(|story| FoundStory::new(&question, story, report.is_shortest()));
+        Ok(Searched::of(&report, story, question.bounds.instants()))
+    }
+
+    fn of(report: &Report, story: Option<FoundStory>, instants: Vec<u64>) -> Self {
+        Searched {
+            story,
             covered_failures: report.covered_failures().map(|count| count as u32),
             levels: report.levels.iter().map(SearchedLevel::new).collect(),
             runs: report.runs as u32,
-        })
+            instants: instants.into_iter().map(Into::into).collect(),
+        }
+    }
+}
+
+impl FoundStep {
+    fn new(step: StoryStep) -> Self {
+        FoundStep { at: step.at_ns.into(), sentence: step.sentence }
     }
 }
 
@@ -205,7 +240,7 @@ impl FoundStory {
             address: story.scenario.address(),
             failures: story.failures.len() as u32,
             is_shortest,
-            steps: steps.map(|step| FoundStep { at: step.at_ns.into(), sentence: step.sentence }).collect(),
+            steps: steps.map(FoundStep::new).collect(),
             remedies: remedies.iter().map(FoundRemedy::new).collect(),
         }
     }
@@ -244,6 +279,14 @@ mod tests {
         let again = searched(&remedy.address, r#"{"toMs": 30, "failures": 1}"#).unwrap();
         assert_eq!((again.story.is_none(), again.covered_failures), (true, Some(1)));
         assert_eq!(again.levels[1].held, Digits::from(6 * 7));
+    }
+
+    #[test]
+    fn payments_and_moves_are_searched_too() {
+        let story = searched("s=two-phase", r#"{"guarantee": "non-blocking"}"#).unwrap().story.unwrap();
+        assert!(story.address.contains("crash=10ms"));
+        assert!(searched("s=reshard", r#"{"kinds": ["stale-routers"]}"#).unwrap().story.is_none());
+        assert_eq!(searched("s=reshard", r#"{"stepMs": 1}"#).unwrap_err().field, "stepMs");
     }
 
     #[test]

@@ -26,3 +26,22 @@ test("a search that finds nothing says how far it looked", () => {
 test("an unknown guarantee gets a hint", () => {
   assert.equal(thrown(() => search(ASYNC, { guarantee: "fresh" })).hint, "fresh-reads");
 });
+
+test("one crash blocks two-phase commit, and no single fault breaks its atomicity", () => {
+  const { story } = search("s=two-phase", { guarantee: "non-blocking" });
+  assert.deepEqual(story.steps.map(({ sentence }) => sentence), ["The coordinator crashes.", "Both accounts are still locked."]);
+  assert.equal(search(story.address, { guarantee: "non-blocking" }).story.failures, 0);
+  const atomic = search("s=two-phase", { failures: 1 });
+  assert.deepEqual([atomic.story, atomic.coveredFailures, atomic.levels[1].stories, atomic.instants.length], [null, 1, "168", 41]);
+});
+
+test("a move loses writes only if the old partition serves stale routers", () => {
+  assert.match(search("s=reshard").story.address, /old-table=unfenced/);
+  assert.equal(search("s=reshard", { kinds: ["restart", "stale-routers"] }).story, null);
+});
+
+test("options that don't fit a payment are refused", () => {
+  assert.equal(thrown(() => search("s=two-phase", { stepMs: 1 })).field, "stepMs");
+  assert.equal(thrown(() => search("s=two-phase", { kinds: ["link-down"] })).field, "kinds[0]");
+  assert.equal(thrown(() => search("s=two-phase", { guarantee: "atomc" })).hint, "atomic");
+});

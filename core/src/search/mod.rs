@@ -8,7 +8,8 @@
 //!    bounding (Musuvathi and Qadeer, PLDI 2007), with failures in place of preemptions.
 //! 3. Shrinking: the story loses every failure and request that it doesn't need, and gets round times.
 //!
-//! [`remedies`] then tries which settings would have prevented the story.
+//! [`remedies`] then tries which settings would have prevented the story. Payments and data moves have a smaller search of their
+//! own: [`FaultQuestion`].
 //!
 //! A search that finds nothing proves nothing about other requests, instants, durations or random seeds of the scenario.
 //!
@@ -25,6 +26,7 @@
 mod examples;
 mod exhaustive;
 mod failure;
+mod faults;
 mod property;
 mod question;
 mod raft;
@@ -40,6 +42,7 @@ mod trial;
 
 pub use examples::{EXAMPLES, Example};
 pub use failure::{Failure, FailureKind, TimedFailure};
+pub use faults::{Fault, FaultKind, FaultProperty, FaultQuestion, FaultStory};
 pub use property::Property;
 pub use question::{Bounds, PlantedBug, Question};
 pub use remedy::{Change, Price, Remedy, remedies, remedy_pairs};

@@ -30,6 +30,8 @@ pub enum PlantedBug {
     Leaderless(leaderless::Bug),
     MultiLeader(multi_leader::Bug),
     Raft(raft::Bug),
+    Payment(crate::transactions::Bug),
+    Move(crate::resharding::Bug),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]

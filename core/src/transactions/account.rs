@@ -32,12 +32,14 @@ impl World<'_> {
         if let Some(is_yes) = state.reply_to(order).filter(|_| !forgets) {
             return self.reply(account, from, order, is_yes);
         }
+        // Only a late "prepare" can follow an abort, and nobody waits for its reply.
+        if state.reply_to(Order::Abort).is_some() && !self.setup.has_bug(Bug::ForgetsAbort) {
+            return;
+        }
         state.is_saving = true;
-        let has_aborted = state.reply_to(Order::Abort).is_some() && !self.setup.has_bug(Bug::ForgetsAbort);
         let is_yes = match order {
             Order::Commit | Order::Abort => true,
-            Order::Prepare => !state.is_closed && !has_aborted,
-            Order::Withdraw | Order::Deposit | Order::Refund => !state.is_closed,
+            Order::Prepare | Order::Withdraw | Order::Deposit | Order::Refund => !state.is_closed,
             Order::Transfer => self.accounts.iter().all(|state| !state.is_closed),
         };
         match order {

@@ -1,7 +1,7 @@
 //! The coordinator's log, on one disk or in a Raft group, and what a crash does to it.
 
 use super::{
-    Bug, Event, MS, Record, Setup,
+    Bug, Event, LostMessage, MS, Record, Setup,
     world::{DISK_NS, Job, Task, World},
 };
 use crate::{
@@ -101,6 +101,9 @@ impl World<'_> {
     pub(super) fn append(&mut self, id: usize, record: Record) {
         if let Some(server) = &mut self.journals[id].server {
             server.at(self.now_ns).propose(command(record));
+            if self.lost.take_if(|lost| *lost == LostMessage::LogEntry).is_some() {
+                server.take_outputs();
+            }
             self.carry_out_raft(id);
         } else {
             self.server_after(DISK_NS, id, Job::Append(record));

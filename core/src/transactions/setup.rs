@@ -38,6 +38,10 @@ pub enum LostMessage {
     Reply,
     /// The decision for Ben's partition, or the undo for Ann's.
     Decision,
+    /// A replicated coordinator's log entry, to both of its followers.
+    LogEntry,
+    /// The request to Ben's partition is not lost, but arrives after the coordinator's timeout.
+    LateRequest,
 }
 
 /// A time during which one of the coordinator's servers is down.

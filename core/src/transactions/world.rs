@@ -9,6 +9,7 @@ use alloc::vec::Vec;
 
 pub(super) const DISK_NS: u64 = 3 * MS;
 const START_NS: u64 = 2 * MS;
+const LATE_NS: u64 = 40 * MS;
 /// Each account gets one other request in this time, on average.
 const REQUEST_GAP_US: u32 = 14_000;
 
@@ -45,7 +46,7 @@ pub(super) struct World<'a> {
     pub(super) coordinators: [Coordinator; 3],
     /// The next task is last.
     queue: Vec<(u64, Task)>,
-    lost: Option<LostMessage>,
+    pub(super) lost: Option<LostMessage>,
     network: Random,
     arrivals: [Random; 2],
 }
@@ -146,10 +147,12 @@ impl<'a> World<'a> {
             _ => None,
         };
         let is_chosen = self.lost.take_if(|lost| Some(*lost) == kind).is_some();
+        let is_late = to == ben && self.lost.take_if(|lost| *lost == LostMessage::LateRequest).is_some();
         // The client sends only once, so its link never repeats a message.
         let is_repeated = from != Party::Client && self.misbehaves();
         for _ in 0..=u8::from(is_repeated) {
             let delay_ns = self.delay_ns(if from == ben || to == ben { 4 * MS } else { 3 * MS });
+            let delay_ns = delay_ns + if is_late { LATE_NS } else { 0 };
             let (sent_ns, is_lost) = (self.now_ns, is_chosen || self.misbehaves());
             self.run.deliveries.push(Delivery {
                 from,

@@ -55,6 +55,7 @@ fn searched(study: &Study) -> Element {
         .child(paragraph(format!("Quorate tried {}. They can start every {step}, from {from} to {to}.", list(&kinds))))
         .child(paragraph("It didn’t try other requests, latencies or random seeds. So a search that finds nothing is not a proof."))
         .child(paragraph("Stories that are sure to give the same run are simulated only once."))
+        .child(paragraph("This page searches only replication. The JavaScript module also searches payments and data moves."))
         .children(requests)
         .children(study.found.iter().flat_map(|_| coverage::tried(study)));
     fold("What was searched", &stories(report.tally().total()), content)

@@ -17,8 +17,8 @@ use crate::{
     },
 };
 use quorate_core::{
-    scenario::parse,
-    search::{Example, Property},
+    scenario::{Replication, Scenario, parse},
+    search::{Example, FaultProperty, Property},
 };
 
 pub struct Page {
@@ -123,6 +123,10 @@ impl Tool for Page {
     }
 }
 
+fn is_payment_or_move(scenario: &Scenario) -> bool {
+    scenario.experiment().replication() == Replication::Single && !FaultProperty::of(scenario).is_empty()
+}
+
 fn cell(text: &str) -> Option<[usize; 2]> {
     let (row, column) = text.split_once('.')?;
     Some([row.parse().ok()?, column.parse().ok()?])
@@ -156,6 +160,10 @@ impl Page {
             Some(problem) => {
                 self.refusal =
                     Some(format!("This link has a mistake: “{}” {}.", problem.field, problem.message));
+            }
+            None if is_payment_or_move(&parsed.scenario) => {
+                self.refusal =
+                    Some("This page searches only replication. For a payment or a data move, use the JavaScript module.".into());
             }
             None => self.ask_about(Cluster::Own(Box::new(parsed.scenario))),
         }

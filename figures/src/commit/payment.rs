@@ -8,8 +8,8 @@ use quorate_core::{
     consistency::isolation::{self, Anomaly},
     scenario::Scenario,
     transactions::{
-        AMOUNT, ANN, Answer, BEN, Delivery, Ending, Event, Message, Method, Order, Party, PaymentRun, Record,
-        Setup,
+        AMOUNT, ANN, Answer, BEN, Delivery, Ending, Event, LostMessage, Message, Method, Order, Party,
+        PaymentRun, Record, Setup,
     },
 };
 
@@ -164,6 +164,12 @@ impl Payment {
                 "The saga is in the coordinator’s log. It can only go on once a coordinator is back."
             }
             Method::Saga => "The saga is still running.",
+            _ if self
+                .sent(Message::Order(Order::Deposit))
+                .any(|it| !it.is_lost && it.arrives_ns > self.run.until_ns) =>
+            {
+                "The request to Ben’s partition is still on its way."
+            }
             Method::Leaderless => {
                 return headline(
                     format!("Only one write arrived. Ann paid {AMOUNT}, and Ben got nothing."),
@@ -227,6 +233,10 @@ impl Payment {
             (_, Some(name)) => headline(
                 format!("{name}’s partition said no, so neither account changed."),
                 "The account was closed. Every partition must say yes, and a majority is not enough.",
+            ),
+            _ if self.setup.lost == Some(LostMessage::LateRequest) => headline(
+                "A request was late, so neither account changed.",
+                "The coordinator didn’t get both promises in time, so it aborted the payment.",
             ),
             _ if is_lost => headline(
                 format!("A message was lost, and an account stayed locked for {locked}."),

@@ -24,7 +24,7 @@ fn random_faults_give_a_legible_picture_and_working_suggestions() {
             ("ben-closes", TIMES),
             ("downtime", &["never", "1ns", "20ms", "50ms"]),
             ("standby", &["off", "on"]),
-            ("lose", &["none", "request", "reply", "decision"]),
+            ("lose", &["none", "request", "reply", "decision", "log-entry", "late-request"]),
             ("isolation", &["uncommitted", "committed", "snapshot", "serializable"]),
             ("until", &["40ms", "120ms", "300ms"]),
             ("at", &["end", "end", "0", "13ms"]),

@@ -2,6 +2,7 @@
 
 mod brute_force;
 mod bugs;
+mod faults;
 mod known_answers;
 mod stories;
 

@@ -1162,11 +1162,12 @@ pub static SETTINGS: &[Setting] = &documented([
     Setting {
         key: "lose",
         label: "Lost message",
-        help: "The network loses the first message of this kind.",
+        help: "The network loses the first message of this kind. A late request takes 40 ms longer instead.",
         default: "none",
         group: "Transactions",
         field: plain!(Scenario.commit.lost: Listed(Or("none", Word::new()), &[
             ("none", "none"), ("request", "request to Ben"), ("reply", "Ben’s reply"), ("decision", "decision or undo"),
+            ("log-entry", "replicated log entry"), ("late-request", "request to Ben, only late"),
         ])),
     },
     Setting {

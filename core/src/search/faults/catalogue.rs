@@ -1,0 +1,163 @@
+//! The faults of a payment and of a move, and the instants at which they can start.
+
+use super::FaultQuestion;
+use crate::{
+    resharding::{self, MoveRun, Span},
+    scenario::{self, Edit, OldTable, Scenario},
+    transactions::{MS, Method},
+    util::limit,
+};
+use alloc::{format, string::String, vec, vec::Vec};
+use strum::{IntoStaticStr, VariantArray};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, VariantArray)]
+#[strum(serialize_all = "kebab-case")]
+pub enum FaultKind {
+    /// The coordinator of a payment crashes for good.
+    Crash,
+    /// The coordinator of a payment, or the copier of a move, crashes and restarts.
+    Restart,
+    ClosedAccount,
+    LostMessage,
+    DelayedMessage,
+    MissedDeletes,
+    /// Routers miss the switch, and the old partition refuses their requests.
+    StaleRouters,
+    /// Routers miss the switch, and the old partition serves them.
+    UnfencedRouters,
+    FullDisk,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Fault {
+    /// 0 for a fault without a time, such as the loss of the first request.
+    pub at_ns: u64,
+    row: &'static Row,
+}
+
+#[derive(Debug, PartialEq, Eq)]
+struct Row {
+    kind: FaultKind,
+    key: &'static str,
+    value: Value,
+    sentence: &'static str,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Value {
+    Word(&'static str),
+    Instant,
+    /// An instant, and this `downtime`.
+    Outage(&'static str),
+    HalfOfTheData,
+}
+
+/// Rows with the same key are next to each other.
+#[rustfmt::skip]
+static ROWS: [Row; 14] = {
+    use FaultKind::{ClosedAccount, Crash, DelayedMessage, FullDisk, LostMessage, MissedDeletes, Restart, StaleRouters, UnfencedRouters};
+    use Value::{HalfOfTheData, Instant, Outage, Word};
+    const fn row(kind: FaultKind, key: &'static str, value: Value, sentence: &'static str) -> Row {
+        Row { kind, key, value, sentence }
+    }
+    [
+        row(Crash, "crash", Outage("never"), "The coordinator crashes."),
+        row(Restart, "crash", Outage("50ms"), "The coordinator crashes, and restarts 50\u{202f}ms later."),
+        row(ClosedAccount, "ann-closes", Instant, "Ann asks to close her account."),
+        row(ClosedAccount, "ben-closes", Instant, "Ben asks to close his account."),
+        row(LostMessage, "lose", Word("request"), "The first request to Ben’s partition gets lost."),
+        row(LostMessage, "lose", Word("reply"), "The first reply from Ben’s partition gets lost."),
+        row(LostMessage, "lose", Word("decision"), "The first decision for Ben’s partition, or the first undo, gets lost."),
+        row(LostMessage, "lose", Word("log-entry"), "The first log entry gets lost on its way to the other coordinators."),
+        row(DelayedMessage, "lose", Word("late-request"), "The first request to Ben’s partition arrives 40\u{202f}ms late."),
+        row(Restart, "copier", Instant, "The copier crashes, and restarts five minutes later."),
+        row(MissedDeletes, "miss", Word("on"), "Deletes during the copy never reach the new side."),
+        row(StaleRouters, "old-table", Word("fenced"), "Some routers miss the switch, and the old partition refuses their requests."),
+        row(UnfencedRouters, "old-table", Word("unfenced"), "Some routers miss the switch, and the old partition still serves them."),
+        row(FullDisk, "space", HalfOfTheData, "The new node has room for only half of the data."),
+    ]
+};
+
+/// Each phase of a move gets up to this many instants, because a switch is thousands of times shorter than a copy.
+const INSTANTS_PER_PHASE: u64 = 8;
+
+impl Fault {
+    pub const fn sentence(&self) -> &'static str {
+        self.row.sentence
+    }
+
+    pub(super) fn add_to(&self, scenario: &Scenario) -> Result<Scenario, String> {
+        let (key, instant) = (self.row.key, format!("{}ns", self.at_ns));
+        scenario.edited_together(&match self.row.value {
+            Value::Word(word) => vec![Edit::set(key, word)],
+            Value::Instant => vec![Edit::set(key, instant)],
+            Value::Outage(downtime) => vec![Edit::set(key, instant), Edit::set("downtime", downtime)],
+            Value::HalfOfTheData => vec![Edit::set(key, scenario.load().size_mb.div_ceil(2))],
+        })
+    }
+}
+
+impl FaultQuestion {
+    /// The instants at which a fault can start: every 2 ms for the first 80 ms of a payment, and round times in each phase of a
+    /// move. A move's faults start on its first day.
+    pub fn instants(&self) -> Vec<u64> {
+        if self.property.is_about_payments() {
+            return (0..=40).map(|step| step * 2 * MS).collect();
+        }
+        let run = MoveRun::new(&resharding::Setup::new(&self.base));
+        let slices = run.phases.iter().flat_map(|(_, span)| {
+            let border = |slice| span.from_ns + span.ns() * slice / INSTANTS_PER_PHASE;
+            (0..INSTANTS_PER_PHASE)
+                .map(move |slice| Span { from_ns: border(slice), to_ns: border(slice + 1) })
+        });
+        slices.filter_map(roundest).filter(|ns| *ns <= limit::SIM_NS).collect()
+    }
+
+    /// The faults to choose from, grouped by their setting. The error says why the question can't be searched.
+    pub(super) fn faults_by_setting(&self) -> Result<Vec<Vec<Fault>>, String> {
+        let (method, instants) = (self.method()?, self.instants());
+        let mut faults = Vec::new();
+        for row in ROWS.iter().filter(|row| self.kinds.contains(&row.kind) && row.fits(&self.base, method)) {
+            let is_timed = matches!(row.value, Value::Instant | Value::Outage(_));
+            let times: &[u64] = if is_timed { &instants } else { &[0] };
+            faults.extend(times.iter().map(|at_ns| Fault { at_ns: *at_ns, row }));
+        }
+        Ok(faults.chunk_by(|one, other| one.row.key == other.row.key).map(<[Fault]>::to_vec).collect())
+    }
+}
+
+impl Row {
+    /// True if the fault can happen with this method, and `base` doesn't use its setting yet. `payment` is `None` for a move.
+    fn fits(&self, base: &Scenario, payment: Option<Method>) -> bool {
+        let (commit, moving) = (base.commit(), base.moving());
+        let Some(method) = payment else {
+            let is_captured = moving.method == scenario::Method::Capture;
+            return match self.key {
+                "copier" => moving.crash_ns.is_none(),
+                "miss" => !moving.misses_deletes && (is_captured || moving.method == scenario::Method::Dual),
+                "old-table" => moving.old_table == OldTable::None && is_captured,
+                "space" => moving.space_mb.is_none(),
+                _ => false,
+            };
+        };
+        match (self.key, self.value) {
+            ("crash", _) => commit.crash_ns.is_none() && method != Method::Local,
+            ("ann-closes", _) => commit.ann_closes_ns.is_none() && method != Method::Leaderless,
+            ("ben-closes", _) => commit.ben_closes_ns.is_none() && method != Method::Leaderless,
+            ("lose", _) if commit.lost.is_some() => false,
+            ("lose", Value::Word("decision")) => method.has_log(),
+            ("lose", Value::Word("log-entry")) => method.has_log() && commit.is_replicated,
+            ("lose", _) => method != Method::Local,
+            _ => false,
+        }
+    }
+}
+
+/// Powers of ten in ns, from 10,000 s down to 1 ms.
+pub(super) fn units() -> impl Iterator<Item = u64> {
+    (6..=13).rev().map(|power| 10_u64.pow(power))
+}
+
+fn roundest(span: Span) -> Option<u64> {
+    units().map(|ns| span.from_ns.next_multiple_of(ns)).find(|ns| *ns < span.to_ns)
+}

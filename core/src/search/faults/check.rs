@@ -1,0 +1,129 @@
+//! Runs one payment or one move, and judges it.
+
+use super::FaultQuestion;
+use crate::{
+    resharding::{self, MoveRun, Verdict},
+    scenario::{Pane, Scenario},
+    search::{Ending, PlantedBug, StoryStep},
+    transactions::{self, ANN, BALANCE, BEN, Event, Method, PaymentRun, Record},
+};
+use alloc::{format, string::String, vec::Vec};
+use strum::{IntoStaticStr, VariantArray};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, VariantArray)]
+#[strum(serialize_all = "kebab-case")]
+pub enum FaultProperty {
+    /// A payment changes both accounts or neither. A blocked payment and an unfinished saga are undecided.
+    Atomic,
+    /// Nobody can see half a payment.
+    Isolated,
+    /// No account is still locked when the run ends.
+    NonBlocking,
+    /// After a move, the rows have every acknowledged write exactly once, and nothing that was deleted.
+    AcknowledgedKept,
+    /// During a move, every read returns exactly the writes that were acknowledged before it.
+    CorrectReads,
+}
+
+impl FaultProperty {
+    /// The properties of the payment and of the move that a scenario shows.
+    pub fn of(scenario: &Scenario) -> Vec<FaultProperty> {
+        let has_payment = scenario.shows(Pane::Commit) && !scenario.commit().story.methods().is_empty();
+        let fits =
+            |it: &Self| if it.is_about_payments() { has_payment } else { scenario.shows(Pane::Moving) };
+        Self::VARIANTS.iter().copied().filter(fits).collect()
+    }
+
+    pub(super) const fn is_about_payments(self) -> bool {
+        matches!(self, FaultProperty::Atomic | FaultProperty::Isolated | FaultProperty::NonBlocking)
+    }
+}
+
+/// The ending of a run, and its violation.
+type Judgement = (Ending, Option<StoryStep>);
+
+fn violated(at_ns: u64, sentence: impl Into<String>) -> Judgement {
+    (Ending::Violated, Some(StoryStep { at_ns, sentence: sentence.into() }))
+}
+
+/// A run that doesn't put the property to the test is undecided.
+const fn held_if(is_tested: bool) -> Judgement {
+    (if is_tested { Ending::Held } else { Ending::Undecided }, None)
+}
+
+impl FaultQuestion {
+    /// The method of the payment. `None` for a move.
+    pub(super) fn method(&self) -> Result<Option<Method>, String> {
+        if !FaultProperty::of(&self.base).contains(&self.property) {
+            let name: &str = self.property.into();
+            return Err(format!("{name} is not checked for this scenario: choose another guarantee"));
+        }
+        Ok(self.base.commit().story.methods().first().copied().filter(|_| self.property.is_about_payments()))
+    }
+
+    pub(super) fn judge(&self, scenario: &Scenario) -> Result<Judgement, String> {
+        let Some(method) = self.method()? else {
+            let bug = if let Some(PlantedBug::Move(bug)) = self.bug { Some(bug) } else { None };
+            let run = MoveRun::new(&resharding::Setup { bug, ..resharding::Setup::new(scenario) });
+            return Ok(judge_move(&run, self.property));
+        };
+        let bug = if let Some(PlantedBug::Payment(bug)) = self.bug { Some(bug) } else { None };
+        let run = PaymentRun::new(&transactions::Setup { bug, ..scenario.payment(method) });
+        Ok(match self.property {
+            _ if run.locks.is_empty() && run.changes.is_empty() => held_if(false),
+            FaultProperty::Atomic => judge_atomicity(&run, method),
+            FaultProperty::Isolated => judge_isolation(&run),
+            _ => judge_locks(&run),
+        })
+    }
+}
+
+fn judge_atomicity(run: &PaymentRun, method: Method) -> Judgement {
+    let is_final = |event: &(u64, usize, Event)| {
+        let (Event::Logs(record) | Event::Recovers(Some(record))) = event.2 else { return false };
+        matches!(record, Record::Paid | Record::NotPaid | Record::Stuck)
+    };
+    match run.ending() {
+        transactions::Ending::Halfway if method != Method::Saga || run.events.iter().any(is_final) => {
+            let [ann, ben] = [ANN, BEN].map(|account| run.balance(account));
+            violated(run.until_ns, format!("The balances don’t add up: Ann has {ann}, and Ben has {ben}."))
+        }
+        transactions::Ending::Halfway | transactions::Ending::Blocked => held_if(false),
+        _ => held_if(true),
+    }
+}
+
+/// Without locks, half a payment is visible whether or not somebody looks. Under two-phase commit, only the readers can tell.
+fn judge_isolation(run: &PaymentRun) -> Judgement {
+    let reads = || run.requests.iter().filter_map(|request| request.served);
+    let first_new_ns = reads().filter(|(_, balance)| *balance != BALANCE).map(|(ns, _)| ns).min();
+    let is_outdated =
+        |(ns, balance): &(u64, i32)| *balance == BALANCE && first_new_ns.is_some_and(|new_ns| *ns > new_ns);
+    match run.gap_ns().map(|(from_ns, _)| from_ns).or(reads().filter(is_outdated).map(|(ns, _)| ns).min()) {
+        Some(at_ns) => violated(at_ns, "Others can see half a payment: only one account has changed."),
+        None => held_if(true),
+    }
+}
+
+fn judge_locks(run: &PaymentRun) -> Judgement {
+    let accounts = match [ANN, BEN].map(|account| run.is_locked(account)) {
+        [false, false] => return held_if(true),
+        [true, true] => "Both accounts are",
+        [true, false] => "Ann’s account is",
+        [false, true] => "Ben’s account is",
+    };
+    violated(run.until_ns, format!("{accounts} still locked."))
+}
+
+fn judge_move(run: &MoveRun, property: FaultProperty) -> Judgement {
+    let verdict = Verdict::of(&run.history, run.setup.rows);
+    let sentence = match property {
+        FaultProperty::CorrectReads if verdict.wrong_reads > 0 => "Some reads have returned wrong data.",
+        FaultProperty::CorrectReads => return held_if(verdict.reads > 0),
+        _ if verdict.missing > 0 => "Acknowledged writes are lost.",
+        _ if verdict.doubled > 0 => "Acknowledged writes were applied twice.",
+        _ if verdict.undeleted > 0 => "Deleted data is back.",
+        _ => return held_if(verdict.writes > 0),
+    };
+    violated(run.until_ns(), sentence)
+}
