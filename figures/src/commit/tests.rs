@@ -54,3 +54,10 @@ fn the_crash_can_be_dragged() {
     let crash_ns = preset::find("blocked").unwrap().scenario().commit().crash_ns;
     assert_eq!((handle.key, Some(handle.at_ns(top + height / 2.0))), ("crash", crash_ns));
 }
+
+#[test]
+fn a_late_request_is_not_mistaken_for_a_closed_account() {
+    let scenario = parse("v=1&s=two-phase&lose=late-request").scenario;
+    let headline = super::payment::Payment::all(&scenario)[0].headline();
+    assert_eq!(headline.title, "A request was late, so neither account changed.");
+}
