@@ -74,9 +74,18 @@ fn a_saga_shows_half_a_payment_and_needs_two_closed_accounts_to_lose_money() {
 fn dual_writes_diverge_unless_the_copies_are_compared() {
     let story = story(&question("reshard&how=dual&verify=never", AcknowledgedKept));
     assert_eq!(story.faults[0].sentence(), "Deletes during the copy never reach the new side.");
+    assert_eq!(story.violation.sentence, "Deleted data is back.");
     let setup = resharding::Setup::new(&parse(&story.scenario.address()).scenario);
     assert!(Verdict::of(&MoveRun::new(&setup).history, setup.rows).undeleted > 0);
     assert_eq!(run(&question("reshard&how=dual&verify=before", AcknowledgedKept)).0, None);
+}
+
+#[test]
+fn change_capture_loses_writes_only_to_unfenced_routers() {
+    let all = question("reshard", AcknowledgedKept);
+    assert!(story(&all).scenario.address().contains("old-table=unfenced"));
+    let kinds = all.kinds.iter().copied().filter(|kind| *kind != FaultKind::UnfencedRouters).collect();
+    assert_eq!(run(&FaultQuestion { kinds, ..all }).0, None);
 }
 
 #[test]
