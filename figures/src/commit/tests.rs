@@ -24,7 +24,7 @@ fn random_faults_give_a_legible_picture_and_working_suggestions() {
             ("ben-closes", TIMES),
             ("downtime", &["never", "1ns", "20ms", "50ms"]),
             ("standby", &["off", "on"]),
-            ("lose", &["none", "request", "reply", "decision"]),
+            ("lose", &["none", "request", "reply", "decision", "log-entry", "late-request"]),
             ("isolation", &["uncommitted", "committed", "snapshot", "serializable"]),
             ("until", &["40ms", "120ms", "300ms"]),
             ("at", &["end", "end", "0", "13ms"]),
@@ -53,4 +53,11 @@ fn the_crash_can_be_dragged() {
     let handle = target.handle.unwrap();
     let crash_ns = preset::find("blocked").unwrap().scenario().commit().crash_ns;
     assert_eq!((handle.key, Some(handle.at_ns(top + height / 2.0))), ("crash", crash_ns));
+}
+
+#[test]
+fn a_late_request_is_not_mistaken_for_a_closed_account() {
+    let scenario = parse("v=1&s=two-phase&lose=late-request").scenario;
+    let headline = super::payment::Payment::all(&scenario)[0].headline();
+    assert_eq!(headline.title, "A request was late, so neither account changed.");
 }
