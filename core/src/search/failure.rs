@@ -148,17 +148,6 @@ impl Failure {
         }
     }
 
-    /// The duration of the failure and the verb that ends it, if it needs one.
-    fn recovery(&self) -> Option<(u64, Verb)> {
-        match self {
-            Failure::Restart(id, ns) | Failure::PowerLoss(id, ns) => Some((*ns, Verb::Up(Unit::Node(*id)))),
-            Failure::BriefSplit(side, rest, ns) => {
-                Some((*ns, Verb::Heal(Some((side.clone(), rest.clone())))))
-            }
-            _ => None,
-        }
-    }
-
     /// Describes the failure without a full stop: "n2 crashes".
     pub fn text(&self, cluster: &Cluster) -> String {
         let name = |peer: &Peer| peer_name(cluster, *peer);
@@ -199,6 +188,53 @@ impl Failure {
     }
 }
 
+impl TimedFailure {
+    /// The script lines that end the failure, if it needs any. A link stays down while another failure of `story` cuts it.
+    fn recovery(&self, story: &[TimedFailure]) -> Vec<ScriptLine> {
+        let (Failure::Restart(_, ns) | Failure::PowerLoss(_, ns) | Failure::BriefSplit(.., ns)) =
+            self.failure
+        else {
+            return Vec::new();
+        };
+        let at_ns = self.at_ns.saturating_add(ns);
+        let line = |verb| ScriptLine { at_ns, verb };
+        match &self.failure {
+            Failure::Restart(id, _) | Failure::PowerLoss(id, _) => vec![line(Verb::Up(Unit::Node(*id)))],
+            Failure::BriefSplit(side, rest, _) => {
+                let reachable = |from: &Peer| -> Ends {
+                    rest.iter()
+                        .copied()
+                        .filter(|to| !story.iter().any(|other| other.cuts([*from, *to], at_ns)))
+                        .collect()
+                };
+                let mut heals: Vec<(Ends, Ends)> =
+                    side.iter().map(|from| (vec![*from], reachable(from))).collect();
+                if heals.iter().all(|(_, to)| to == rest) {
+                    heals = vec![(side.clone(), rest.clone())];
+                }
+                heals
+                    .into_iter()
+                    .filter(|(_, to)| !to.is_empty())
+                    .map(|ends| line(Verb::Heal(Some(ends))))
+                    .collect()
+            }
+            _ => Vec::new(),
+        }
+    }
+
+    /// True if the failure keeps this link down at `at_ns`.
+    fn cuts(&self, link: [Peer; 2], at_ns: u64) -> bool {
+        let [has_one, has_other] = link.map(|end| self.failure.involves(end));
+        self.at_ns <= at_ns
+            && match self.failure {
+                Failure::LinkDown(..) => has_one && has_other,
+                Failure::Split(..) => has_one != has_other,
+                Failure::BriefSplit(.., ns) => has_one != has_other && at_ns < self.at_ns.saturating_add(ns),
+                _ => false,
+            }
+    }
+}
+
 pub(super) fn peer_name(cluster: &Cluster, peer: Peer) -> String {
     match peer {
         Peer::Node(id) => cluster.name(id),
@@ -215,10 +251,9 @@ pub(super) fn with_failures(base: &Scenario, failures: &[TimedFailure]) -> Scena
     let mut sorted: Vec<&TimedFailure> = failures.iter().collect();
     sorted.order();
     let mut script = Vec::new();
-    for TimedFailure { at_ns, failure } in sorted {
-        script.push(ScriptLine { at_ns: *at_ns, verb: failure.start() });
-        let recovery =
-            failure.recovery().map(|(ns, verb)| ScriptLine { at_ns: at_ns.saturating_add(ns), verb });
+    for timed in sorted {
+        script.push(ScriptLine { at_ns: timed.at_ns, verb: timed.failure.start() });
+        let recovery = timed.recovery(failures).into_iter();
         script.extend(recovery.filter(|line| line.at_ns <= base.experiment().until_ns()));
     }
     script.extend_from_slice(base.experiment().script());

@@ -2,7 +2,7 @@
 
 use super::{MS, question, run};
 use quorate_core::{
-    consistency::{self, Guarantee, history::History},
+    consistency::{self, Guarantee},
     results::{RaftRun, Simulation},
     scenario::{Edit, Replication, Scenario},
     search::{Ending, FailureKind, Property, Question, Tally},
@@ -116,6 +116,20 @@ fn brute_force(question: &Question) -> BTreeMap<Guarantee, [Tally; 3]> {
         for (ms, (start, end, _)) in &story {
             script.push(format!("{ms}.{start}"));
             script.extend(end.iter().map(|end| format!("{}.{end}", ms + bounds.duration_ns / MS)));
+        }
+        // `heal` restores a link however often it was cut, so cut it again for a failure that lasts longer.
+        let duration_ms = bounds.duration_ns / MS;
+        for (ms, _) in
+            story.iter().filter(|(_, (_, end, _))| end.as_ref().is_some_and(|end| end.starts_with("heal")))
+        {
+            for (other_ms, (start, end, _)) in &story {
+                if start.starts_with("cut")
+                    && *other_ms <= ms + duration_ms
+                    && (end.is_none() || other_ms > ms)
+                {
+                    script.push(format!("{}.{start}", ms + duration_ms));
+                }
+            }
         }
         script.push(question.base.setting("do"));
         let scenario = question.base.edited(&Edit::set("do", script.join("_"))).expect("a script");
