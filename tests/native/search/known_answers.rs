@@ -6,6 +6,7 @@ use quorate_core::{
     consistency::Finding,
     scenario::Edit,
     search::{FailureKind, Property, Question},
+    trace::Outcome,
 };
 
 fn with(question: &Question, key: &str, value: &str) -> Question {
@@ -133,8 +134,18 @@ fn last_write_wins_loses_a_write_to_clock_skew() {
 #[test]
 fn a_lease_on_a_slow_clock_serves_a_stale_read() {
     let question = question("lease-drift", "fresh-reads");
-    assert_eq!(story(&question).failures[0].failure.kind(), FailureKind::Split);
-    assert!(survives(&with(&question, "drift", "none"), 1));
+    let story = story(&question);
+    assert_eq!(story.failures[0].failure.kind(), FailureKind::Split);
+    // A lease allows for a clock that is less than 10% slow.
+    for drift in ["none", "n1.-99000"] {
+        assert!(survives(&with(&question, "drift", drift), 1), "{drift}");
+        let scenario = story.scenario.edited(&Edit::set("drift", drift)).unwrap();
+        let (trace, finding, _) = question.judge(&scenario).unwrap();
+        let [write, read] = &trace.operations[..] else { panic!("a write and a read") };
+        // The read still reaches the old leader after the write is acknowledged. Only the end of the lease stops it.
+        assert!(write.outcome == Outcome::Ok && write.end_ns < Some(read.start_ns), "{drift}");
+        assert_eq!((finding, read.answered_by), (Finding::Held, None), "{drift}");
+    }
 }
 
 #[test]
