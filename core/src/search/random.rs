@@ -1,5 +1,8 @@
 //! Guided random search. A story grows one failure at a time, and each failure is aimed at an event of the run so far: it hits
 //! that event's actor just before or just after it. Heartbeats are rarely chosen, because most of a run is heartbeats.
+//!
+//! Every other story is a chase: each failure hits a node just before one of the next turning points, such as an election that it
+//! wins. Bugs like figure 8 of the Raft paper need several such hits in a row, which independent choices almost never make.
 
 use super::{Searcher, TimedFailure, shrink::drop_failures, trial::peer};
 use crate::{
@@ -7,6 +10,9 @@ use crate::{
     util::{OrderBy, Random},
 };
 use alloc::{string::String, vec::Vec};
+
+/// A chase chooses among this many turning points after the story's last failure.
+const LOOKAHEAD: usize = 4;
 
 impl Searcher<'_> {
     /// Returns the first violating story, without the failures that it doesn't need.
@@ -17,12 +23,14 @@ impl Searcher<'_> {
         }
         let mut random = Random::new(self.question.seed, "search");
         let start = self.simulate(&[]).await?;
-        let (mut story, mut latest) = (Vec::new(), None);
+        let (mut story, mut latest, mut is_chase) = (Vec::new(), None, true);
         for _ in 0..bounds.random_runs {
             if start.is_violated() || self.is_out_of_runs() {
                 break;
             }
-            let Some(next) = self.aim(latest.as_ref().unwrap_or(&start.trace), &story, &mut random) else {
+            is_chase ^= story.is_empty();
+            let Some(next) = self.aim(latest.as_ref().unwrap_or(&start.trace), &story, is_chase, &mut random)
+            else {
                 (story, latest) = (Vec::new(), None);
                 continue;
             };
@@ -42,16 +50,29 @@ impl Searcher<'_> {
     }
 
     /// Chooses the next failure. `None` if the story can't have another one.
-    fn aim(&self, trace: &Trace, story: &[TimedFailure], random: &mut Random) -> Option<TimedFailure> {
+    fn aim(
+        &self,
+        trace: &Trace,
+        story: &[TimedFailure],
+        is_chase: bool,
+        random: &mut Random,
+    ) -> Option<TimedFailure> {
         let window = self.question.bounds.from_ns..=self.question.bounds.to_ns;
-        let takes_any = random.below(4) == 0;
+        let since_ns = story.last().map_or(0, |last| last.at_ns);
+        let is_next = |event: &&Event| {
+            event.at_ns > since_ns && window.contains(&event.at_ns) && is_turning_point(event)
+        };
+        let chased =
+            is_chase.then(|| pick(trace.events.iter().filter(is_next).take(LOOKAHEAD), random)).flatten();
+        let takes_any = chased.is_none() && random.below(4) == 0;
         let is_target =
             |event: &&Event| window.contains(&event.at_ns) && (takes_any || is_notable(trace, event));
-        let event = pick(trace.events.iter().filter(is_target), random);
+        let event = chased.or_else(|| pick(trace.events.iter().filter(is_target), random));
         let at_ns = match event {
             Some(event) => {
                 let after = self.instants.partition_point(|at_ns| *at_ns <= event.at_ns);
-                self.instants[after.saturating_sub(random.below(2) as usize).min(self.instants.len() - 1)]
+                let is_before = chased.is_some() || random.below(2) == 1;
+                self.instants[after.saturating_sub(is_before.into()).min(self.instants.len() - 1)]
             }
             None => *pick(self.instants.iter(), random)?,
         };
@@ -78,6 +99,11 @@ fn is_notable(trace: &Trace, event: &Event) -> bool {
         EventKind::Lost(_) | EventKind::Acted(_) => false,
         _ => true,
     }
+}
+
+/// True if a node takes over, or is about to pass on a write or its commit.
+const fn is_turning_point(event: &Event) -> bool {
+    matches!(event.what, EventKind::Leads { .. } | EventKind::Accepted { .. } | EventKind::Applied { .. })
 }
 
 fn pick<T>(mut items: impl Iterator<Item = T> + Clone, random: &mut Random) -> Option<T> {

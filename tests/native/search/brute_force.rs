@@ -2,7 +2,7 @@
 
 use super::{MS, question, run};
 use quorate_core::{
-    consistency::{self, Guarantee},
+    consistency::{self, Guarantee, history::History},
     results::{RaftRun, Simulation},
     scenario::{Edit, Replication, Scenario},
     search::{Ending, FailureKind, Property, Question, Tally},

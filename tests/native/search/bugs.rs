@@ -64,8 +64,8 @@ fn case(line: &str, shared: &str) -> Option<Case> {
         duration_ns,
         // Longer stories are left to the random phase.
         failures: if length > 2 { 1 } else { length },
-        random_runs: if length > 2 { 4_000 } else { 0 },
-        random_failures: 6,
+        random_runs: if length > 2 { 6_000 } else { 0 },
+        random_failures: length,
         ..Bounds::of(&parsed.scenario)
     };
     let bug = planted_bugs().into_iter().find(|(known, _)| known == name)?.1;
@@ -90,11 +90,9 @@ fn the_same_searches_find_nothing_without_the_bugs() {
 }
 
 #[test]
-fn every_planted_bug_has_a_question_or_is_known_to_be_missed() {
-    const MISSED: [&str; 4] =
-        ["leader.ForgetEpoch", "raft.CommitsOldTerm", "raft.ChangesTooEarly", "raft.ReadsTooEarly"];
+fn every_planted_bug_has_a_question() {
     let cases = cases(include_str!("bugs.txt"));
     let names = planted_bugs().into_iter().map(|(name, _)| name);
     let missed: Vec<String> = names.filter(|name| cases.iter().all(|case| case.name != *name)).collect();
-    assert_eq!(missed, MISSED);
+    assert!(missed.is_empty(), "{missed:?}");
 }
