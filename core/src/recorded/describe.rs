@@ -124,6 +124,7 @@ impl Recording {
         operations.order();
         operations.dedup();
         let key = operations.last().map(|at| self.operations[*at as usize].key);
+        let key = key.filter(|key| operations.iter().all(|at| self.operations[*at as usize].key == *key));
         let step = |operation| Step { operation, sentence: self.sentence(operation) };
         let steps = operations.into_iter().map(step).collect();
         Contradiction { title, anomaly: None, key, steps, edges: Vec::new(), is_shortest }

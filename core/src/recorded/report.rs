@@ -142,7 +142,7 @@ pub struct Contradiction {
     pub title: &'static str,
     /// Elle's name of the anomaly, such as `G-single`. Only for transactions.
     pub anomaly: Option<&'static str>,
-    /// `None` for transactions.
+    /// `None` for transactions, and if the steps have different keys.
     pub key: Option<TextAt>,
     /// Sorted by start, or in the order of the cycle.
     pub steps: Vec<Step>,

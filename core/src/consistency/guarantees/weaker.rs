@@ -14,8 +14,6 @@ use crate::{
 };
 use alloc::{string::String, vec::Vec};
 
-/// The searches for an order take quadratic time.
-const MAX_SEARCHED: usize = 2_000;
 /// Pairs of a read and a write of the same value. Each takes four bytes.
 const MAX_PAIRS: usize = 10_000_000;
 
@@ -23,7 +21,7 @@ pub(crate) struct WeakerChecks<'a>(Clients<'a>);
 
 pub(crate) enum Evidence {
     Held,
-    /// The read returned a version that is older than the one that it had to know through `newer`, a write or a read. `older` is
+    /// The read returned a version that is older than the one that `newer` wrote. `older` is
     /// the latest write of the value that it returned.
     Missed {
         read: u32,
@@ -50,7 +48,8 @@ impl<'a> WeakerChecks<'a> {
             .then(|| WeakerChecks(Clients::new(history, (linear, None), None)))
     }
 
-    /// The session guarantees would order writes by real time here, so `recorded` has its own check for them.
+    /// The session guarantees would order writes by real time here, so `recorded` has its own check for them. The searches for an
+    /// order take quadratic time.
     pub(crate) fn check(&self, guarantee: Guarantee) -> Evidence {
         let Clients { history, versions, .. } = &self.0;
         match guarantee {
@@ -65,7 +64,6 @@ impl<'a> WeakerChecks<'a> {
                     (evidence, _) => evidence,
                 }
             }
-            _ if history.operations().len() > MAX_SEARCHED => Evidence::Undecided,
             _ => match OF_CLIENTS
                 .iter()
                 .find(|(other, _)| *other == guarantee)

@@ -49,10 +49,14 @@ pub(super) async fn judge(recording: &Recording, pace: &Pace) -> Report {
     }
     // A linearizable history keeps every weaker guarantee.
     let weaker_failure = verdicts.iter().find(|verdict| verdict.is_ok() == Some(false));
-    if let Some(failure) = weaker_failure.filter(|_| verdicts[0].is_ok().is_none()).cloned() {
+    if let Some(mut failure) = weaker_failure.filter(|_| verdicts[0].is_ok().is_none()).cloned() {
         let name = failure.contradiction().filter(|it| it.is_shortest).and_then(|it| it.key);
         for key in keys.iter_mut().filter(|key| Some(key.verdict.key) == name) {
             key.verdict.is_ok = Some(false);
+        }
+        if let Finding::Failed(contradiction) = &mut failure.finding {
+            // With real time, fewer operations may be enough.
+            contradiction.is_shortest &= failure.rule == Rule::FreshReads;
         }
         verdicts[0] = Verdict { rule: Rule::Linearizable, ..failure };
     }

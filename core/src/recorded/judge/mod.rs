@@ -1,12 +1,16 @@
 //! Runs the checkers that apply to a recording, and puts their results into words.
 
+mod causal;
 mod counter;
 mod explanation;
 mod linearizable;
+mod precedence;
+mod sequential;
 mod session;
 mod set;
 mod transactions;
 mod weaker;
+mod witness;
 
 use super::{DataType, Finding, KeyVerdict, Recording, Report, Verdict};
 use crate::{

@@ -4,25 +4,29 @@
 //! could know about it, through its own operations or through values that it had read. Every violation found here is therefore also
 //! a violation of sequential consistency.
 
+use super::precedence::{Source, required, stored};
 use crate::{
-    consistency::Evidence,
     recorded::{Action, Operation, Recording, Rule, Value},
     trace::TextAt,
     util::OrderBy,
 };
 use alloc::{collections::BTreeMap, vec, vec::Vec};
 
-/// Limits the entries of all clocks together, and the comparisons for each guarantee.
-const MAX_WORK: usize = 5_000_000;
+/// Limits the entries of all clocks together.
+const MAX_ENTRIES: usize = 5_000_000;
+/// Limits the comparisons for each guarantee.
+const MAX_WORK: usize = 20_000_000;
 
 /// For each client, a rank. The operations that the client finished before that rank are in the past.
 type Clock = BTreeMap<TextAt, u64>;
 
-/// The write whose value an operation found.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Source {
-    Initial,
-    Write(u32),
+/// A read that returned a value older than the write `newer`.
+#[derive(Clone, Copy)]
+pub(super) struct StaleRead {
+    pub(super) read: u32,
+    pub(super) newer: u32,
+    /// For monotonic writes and writes follow reads: a write that the reader had seen, and whose writer knew `newer`.
+    pub(super) seen: Option<u32>,
 }
 
 /// A client knows a write since the response to the operation `by`.
@@ -47,22 +51,6 @@ pub(super) struct Sessions<'a> {
     /// By client and key, sorted by time.
     written: BTreeMap<(TextAt, TextAt), Vec<Known>>,
     read: BTreeMap<(TextAt, TextAt), Vec<Known>>,
-}
-
-fn stored(operation: &Operation) -> Option<&Value> {
-    match &operation.action {
-        Action::Write(value) | Action::Cas { new: value, matched: true, .. } => Some(value),
-        _ => None,
-    }
-}
-
-fn found(operation: &Operation) -> Option<(&Value, u64)> {
-    match &operation.action {
-        Action::Read(value) | Action::Cas { expected: value, matched: true, .. } => {
-            Some((value, operation.acknowledged()?))
-        }
-        _ => None,
-    }
 }
 
 fn advance(clock: &mut Clock, client: TextAt, rank: u64) {
@@ -104,7 +92,7 @@ impl<'a> Sessions<'a> {
             }
         }
         for operation in &self.operations {
-            let source = found(operation).and_then(|(value, end)| {
+            let source = required(operation).zip(operation.acknowledged()).and_then(|(value, end)| {
                 let has_begun = |write: u32| self.operations[write as usize].start.rank <= end;
                 match writes.get(&(operation.key, value)).map(Vec::as_slice) {
                     None => (value == initial).then_some(Source::Initial),
@@ -120,7 +108,7 @@ impl<'a> Sessions<'a> {
     }
 
     fn trace(&mut self) -> Option<()> {
-        let (mut clocks, mut work) = (BTreeMap::<TextAt, Clock>::new(), MAX_WORK);
+        let (mut clocks, mut work) = (BTreeMap::<TextAt, Clock>::new(), MAX_ENTRIES);
         for (rank, is_end, at) in self.events.iter().copied() {
             let operation = self.operations[at as usize];
             let (client, key) = (operation.client, operation.key);
@@ -163,38 +151,34 @@ impl<'a> Sessions<'a> {
         }
     }
 
-    pub(super) fn check(&self, rule: Rule) -> Evidence {
-        self.first_violation(rule).unwrap_or(Evidence::Undecided)
-    }
-
-    fn first_violation(&self, rule: Rule) -> Option<Evidence> {
+    /// The first violation. Without one, the error is true if the check got to the end.
+    pub(super) fn first_violation(&self, rule: Rule) -> Result<StaleRead, bool> {
         let is_own = matches!(rule, Rule::ReadYourWrites | Rule::MonotonicReads);
-        // For each client, the start of the latest write that it has read from each writer.
-        let (mut writers, mut work) = (BTreeMap::<TextAt, Clock>::new(), MAX_WORK);
-        for (rank, is_end, at) in self.events.iter().copied() {
+        // For each client, the latest write that it has read from each writer.
+        let (mut writers, mut work) = (BTreeMap::<TextAt, BTreeMap<TextAt, u64>>::new(), MAX_WORK);
+        for (_, is_end, at) in self.events.iter().copied() {
             let (operation, Some(source)) = (self.operations[at as usize], self.sources[at as usize]) else {
                 continue;
             };
             let older = if let Source::Write(write) = source { Some(write) } else { None };
             let writers = writers.entry(operation.client).or_default();
             if is_end {
-                if let Some(write) = older.map(|write| self.operations[write as usize]) {
-                    advance(writers, write.client, write.start.rank);
+                if let Some(write) = older {
+                    advance(writers, self.operations[write as usize].client, write.into());
                 }
             } else if matches!(operation.action, Action::Read(_)) {
-                let own = Clock::from([(operation.client, rank)]);
-                for (client, before) in if is_own { &own } else { &*writers } {
-                    match self.missed(rule, (*client, operation.key), *before, older, &mut work)? {
-                        [known, ..] if is_own => {
-                            return Some(Evidence::Missed { read: at, newer: known.by, older });
-                        }
-                        [_, ..] => return Some(Evidence::First(at)),
-                        [] => {}
+                let own = BTreeMap::from([(operation.client, at.into())]);
+                for (client, seen) in if is_own { &own } else { &*writers } {
+                    let before = self.operations[*seen as usize].start.rank;
+                    let missed = self.missed(rule, (*client, operation.key), before, older, &mut work);
+                    if let [known, ..] = missed.ok_or(false)? {
+                        let seen = (!is_own).then_some(*seen as u32);
+                        return Ok(StaleRead { read: at, newer: known.write, seen });
                     }
                 }
             }
         }
-        Some(Evidence::Held)
+        Err(true)
     }
 
     /// A client's knowledge of a key before a rank, from the first write that is newer than `older`. `None` if the work runs out.

@@ -1,39 +1,44 @@
 //! The guarantees that a register may still keep when it isn't linearizable.
 
 use super::{
+    causal,
     linearizable::{history, relevant},
-    session::Sessions,
+    plural,
+    precedence::{Decision, Precedence, required, stored},
+    sequential,
+    session::{Sessions, StaleRead},
+    witness,
 };
 use crate::{
     consistency::{Evidence, Guarantee, WeakerChecks},
-    recorded::{Action, DataType, Recording, Rule, Verdict},
+    recorded::{Action, DataType, Operation, Recording, Rule, Value, Verdict},
+    trace::TextAt,
     util::Pace,
 };
-use alloc::{format, vec::Vec};
+use alloc::{format, string::String, vec::Vec};
+
+/// Repeated values need the general search for an order, which takes quadratic time. It gets at most this many operations.
+const MAX_SEARCHED: usize = 2_000;
+/// While a contradiction shrinks, parts up to this size get every check. Larger ones get only the check that failed.
+const SMALL: usize = 64;
+/// Limits the operations of all parts that are checked while one contradiction shrinks.
+const SHRINK_WORK: usize = 1_500_000;
+/// A longer result of the general search is mostly repeated writes, so we name only the operation that failed.
+const MAX_SEARCHED_STEPS: usize = 30;
 
 /// Each guarantee with the sentence for when it held.
-const RULES: [(Rule, Guarantee, &str); 7] = [
-    (Rule::Sequential, Guarantee::Sequential, "One order explains every response if real time is ignored."),
-    (Rule::Causal, Guarantee::Causal, "No client saw anything that contradicts what it could know."),
-    (Rule::FreshReads, Guarantee::FreshReads, "No read was certainly older than an acknowledged write."),
-    (
-        Rule::ReadYourWrites,
-        Guarantee::ReadYourWrites,
-        "No read was certainly older than its client's writes.",
-    ),
-    (
-        Rule::MonotonicReads,
-        Guarantee::MonotonicReads,
-        "No read was certainly older than its client's earlier reads.",
-    ),
+const RULES: [(Rule, &str); 7] = [
+    (Rule::Sequential, "One order explains every response if real time is ignored."),
+    (Rule::Causal, "No client saw anything that contradicts what it could know."),
+    (Rule::FreshReads, "No read was certainly older than an acknowledged write."),
+    (Rule::ReadYourWrites, "No read was certainly older than its client's writes."),
+    (Rule::MonotonicReads, "No read was certainly older than its client's earlier reads."),
     (
         Rule::MonotonicWrites,
-        Guarantee::MonotonicWrites,
         "No read certainly missed an earlier write of a writer that its client had seen.",
     ),
     (
         Rule::WritesFollowReads,
-        Guarantee::WritesFollowReads,
         "No read certainly missed a value that led to a write that its client had seen.",
     ),
 ];
@@ -44,50 +49,50 @@ pub(super) async fn judge(recording: &Recording, is_linearizable: bool, pace: &P
     if is_linearizable {
         return rules
             .iter()
-            .map(|(rule, ..)| Verdict::passed(*rule, "This follows from linearizability."))
+            .map(|(rule, _)| Verdict::passed(*rule, "This follows from linearizability."))
             .collect();
     }
+    let judge = Judge { recording, pace };
     let operations = relevant(recording, (0..recording.operations.len() as u32).collect());
-    let history = history(recording, &operations);
-    let checks = history.as_ref().and_then(WeakerChecks::new);
-    let sessions = (rules.len() > 1).then(|| Sessions::new(recording, &operations)).flatten();
-    let mut verdicts: Vec<Verdict> = Vec::new();
-    for (rule, guarantee, held) in rules.iter().copied() {
-        if let Some(stronger) = verdicts.iter().find(|it| it.is_ok() == Some(true) && implies(it.rule, rule))
-        {
-            let sentence = format!("This follows from {}.", stronger.rule.title().to_ascii_lowercase());
-            verdicts.push(Verdict::passed(rule, sentence));
-            continue;
-        }
-        let is_session = implies(Rule::Causal, rule);
-        let evidence = if is_session {
-            sessions.as_ref().map(|sessions| sessions.check(rule))
+    let (mut verdicts, mut failures) = (Vec::<Verdict>::new(), Vec::new());
+    for (rule, held) in rules.iter().copied() {
+        let stronger = verdicts.iter().find(|it| it.is_ok() == Some(true) && implies(it.rule, rule));
+        let mut failure = None;
+        verdicts.push(if let Some(stronger) = stronger {
+            Verdict::passed(
+                rule,
+                format!("This follows from {}.", stronger.rule.title().to_ascii_lowercase()),
+            )
+        } else if rule == Rule::FreshReads {
+            fresh_reads(recording, &operations, held)
         } else {
-            checks.as_ref().map(|checks| checks.check(guarantee))
-        };
-        let index = |at: u32| operations[at as usize];
-        let is_ambiguous = sessions.as_ref().is_some_and(|sessions| sessions.is_ambiguous);
-        verdicts.push(match evidence.unwrap_or(Evidence::Undecided) {
-            Evidence::Held if is_session && is_ambiguous => {
-                Verdict::undecided(rule, "We can't tell which write some reads returned.")
-            }
-            Evidence::Held => Verdict::passed(rule, held),
-            Evidence::Missed { read, newer, older } => {
-                missed(recording, rule, index(read), index(newer), older.map(index))
-            }
-            Evidence::First(operation) => first(recording, rule, index(operation)),
-            Evidence::Undecided => {
-                Verdict::undecided(rule, "The history is too long, or too many orders are possible.")
+            match judge.check(rule, &operations, Method::ALL).await {
+                Check::Held => Verdict::passed(rule, held),
+                Check::Undecided(reason) => Verdict::undecided(rule, reason),
+                Check::Failed(at, method) => {
+                    failure = Some((at, method));
+                    Verdict::undecided(rule, TOO_LONG)
+                }
             }
         });
-        pace.steps(100_000).await;
+        failures.push(failure);
     }
-    for at in 0..verdicts.len() {
+    // The weakest come first, because their contradictions also refute the stronger ones.
+    for (at, failure) in failures.into_iter().enumerate().rev() {
         let rule = verdicts[at].rule;
-        let failure = verdicts.iter().find(|it| it.is_ok() == Some(false) && implies(rule, it.rule));
-        if let (None, Some(failure)) = (verdicts[at].is_ok(), failure.cloned()) {
-            verdicts[at] = Verdict { rule, ..failure };
-        }
+        let weaker = verdicts.iter().filter(|it| implies(rule, it.rule));
+        let shortest = weaker.filter_map(|it| Some((it, it.contradiction()?)));
+        let shortest = shortest.min_by_key(|(_, found)| (!found.is_shortest, found.steps.len()));
+        verdicts[at] = match (shortest, failure) {
+            (Some((_, found)), _) if found.is_shortest => {
+                let steps = found.steps.iter().map(|step| step.operation).collect();
+                let (steps, is_minimal) = judge.shrink(rule, steps, Method::TRACED).await;
+                judge.failed(rule, &steps, is_minimal).await
+            }
+            (_, Some((near, method))) => judge.contradiction(rule, &operations, near, method).await,
+            (Some((weaker, _)), None) => Verdict { rule, ..weaker.clone() },
+            (None, None) => continue,
+        };
     }
     verdicts
 }
@@ -102,60 +107,250 @@ const fn implies(stronger: Rule, weaker: Rule) -> bool {
     )
 }
 
-fn missed(recording: &Recording, rule: Rule, read: u32, newer: u32, older: Option<u32>) -> Verdict {
-    let value = |at: u32| match &recording.operations[at as usize].action {
+const TOO_LONG: &str = "The history is too long, or too many orders are possible.";
+const AMBIGUOUS: &str = "We can't tell which write some reads returned.";
+
+enum Check {
+    Held,
+    /// The position of an operation near the violation, and the cheapest method that finds it.
+    Failed(u32, Method),
+    Undecided(&'static str),
+}
+
+#[derive(Clone, Copy)]
+struct Method {
+    /// Whether the general search may run.
+    searches: bool,
+    /// Checks causal consistency only for this client.
+    client: Option<TextAt>,
+}
+
+impl Method {
+    const ALL: Self = Method { searches: true, client: None };
+    const TRACED: Self = Method { searches: false, client: None };
+}
+
+struct Judge<'a> {
+    recording: &'a Recording,
+    pace: &'a Pace,
+}
+
+impl Judge<'_> {
+    async fn check(&self, rule: Rule, operations: &[u32], method: Method) -> Check {
+        let Judge { recording, pace } = *self;
+        pace.steps(8 * operations.len() as u64).await;
+        if implies(Rule::Causal, rule) {
+            let Some(sessions) = Sessions::new(recording, operations) else {
+                return Check::Undecided(TOO_LONG);
+            };
+            return match sessions.first_violation(rule) {
+                Ok(stale) => Check::Failed(stale.read, Method::TRACED),
+                Err(true) if sessions.is_ambiguous => Check::Undecided(AMBIGUOUS),
+                Err(true) => Check::Held,
+                Err(false) => Check::Undecided(TOO_LONG),
+            };
+        }
+        let graph = match recording.data_type {
+            DataType::KeyValue => Err(Decision::Undecided),
+            _ => Precedence::new(recording, operations),
+        };
+        let (decision, client) = match &graph {
+            Ok(graph) if rule == Rule::Causal => causal::check(graph, method.client, pace).await,
+            Ok(graph) => (sequential::check(graph, pace).await, None),
+            Err(decision) => (*decision, None),
+        };
+        let reason = if graph.is_ok_and(|graph| !graph.is_complete) { AMBIGUOUS } else { TOO_LONG };
+        match decision {
+            Decision::Held => Check::Held,
+            Decision::Violated(at) => Check::Failed(at, Method { client, searches: false }),
+            Decision::Undecided if method.searches && operations.len() <= MAX_SEARCHED => {
+                pace.steps(50 * operations.len() as u64).await;
+                self.search(rule, operations).unwrap_or(Check::Undecided(reason))
+            }
+            Decision::Undecided => Check::Undecided(reason),
+        }
+    }
+
+    fn search(&self, rule: Rule, operations: &[u32]) -> Option<Check> {
+        let guarantee = if rule == Rule::Causal { Guarantee::Causal } else { Guarantee::Sequential };
+        // This search doesn't count the value that a compare-and-set found as a cause, so it could pass too much.
+        let is_cas = |at: &u32| matches!(self.operation(*at).action, Action::Cas { matched: true, .. });
+        match WeakerChecks::new(&history(self.recording, operations)?)?.check(guarantee) {
+            Evidence::Held if rule == Rule::Sequential || !operations.iter().any(is_cas) => Some(Check::Held),
+            Evidence::First(at) => Some(Check::Failed(at, Method::ALL)),
+            _ => None,
+        }
+    }
+
+    /// Finds a failing part of the history around the position `near`, and shrinks it.
+    async fn contradiction(&self, rule: Rule, operations: &[u32], near: u32, method: Method) -> Verdict {
+        let mut radius = SMALL;
+        let part = loop {
+            let part = witness::around(self.recording, operations, near as usize, radius);
+            self.pace.steps(2 * operations.len() as u64).await;
+            if radius > operations.len() || matches!(self.check(rule, &part, method).await, Check::Failed(..))
+            {
+                break part;
+            }
+            radius *= 4;
+        };
+        let (steps, is_minimal) = self.shrink(rule, part, method).await;
+        if method.searches && steps.len() > MAX_SEARCHED_STEPS {
+            let last = operations[near as usize];
+            let sentence =
+                format!("{} No order of the operations explains that.", self.recording.sentence(last));
+            return Verdict::failed(rule, self.recording.contradiction(title(rule), [last], false), sentence);
+        }
+        self.failed(rule, &steps, is_minimal).await
+    }
+
+    async fn shrink(&self, rule: Rule, operations: Vec<u32>, method: Method) -> (Vec<u32>, bool) {
+        let mut work = SHRINK_WORK;
+        // A part without a verdict may be a shorter contradiction.
+        let mut is_in_doubt = false;
+        let fails = async |part: &[u32]| {
+            let method = if part.len() <= SMALL { Method::ALL } else { method };
+            work = work.checked_sub(if method.searches { 2_000 + 20 * part.len() } else { part.len() })?;
+            let check = self.check(rule, part, method).await;
+            match check {
+                Check::Failed(..) => is_in_doubt = false,
+                Check::Undecided(_) => is_in_doubt = true,
+                Check::Held => {}
+            }
+            Some(matches!(check, Check::Failed(..)))
+        };
+        let (steps, is_done) = witness::shrink(self.recording, operations, fails).await;
+        let is_minimal = is_done && !is_in_doubt && witness::is_traceable(self.recording, &steps);
+        (steps, is_minimal)
+    }
+
+    /// The words depend only on the steps, so that a link with just those tells the same story.
+    async fn failed(&self, rule: Rule, steps: &[u32], is_minimal: bool) -> Verdict {
+        let sessions =
+            (self.recording.data_type != DataType::KeyValue).then(|| Sessions::new(self.recording, steps));
+        let mut rules = RULES.iter().map(|(it, _)| *it).filter(|it| implies(Rule::Causal, *it));
+        let stale = sessions.flatten().and_then(|sessions| {
+            rules.find_map(|it| {
+                let stale =
+                    (it == rule || implies(rule, it)).then(|| sessions.first_violation(it).ok())??;
+                Some((title(it), self.stale_read(it, steps, stale)))
+            })
+        });
+        let (title, sentence) = match (stale, steps) {
+            (Some(words), _) => words,
+            (None, [only]) => {
+                (title(rule), format!("{} No write can explain that.", self.recording.sentence(*only)))
+            }
+            (None, _) => (title(rule), self.no_order(rule, steps).await),
+        };
+        Verdict::failed(
+            rule,
+            self.recording.contradiction(title, steps.iter().copied(), is_minimal),
+            sentence,
+        )
+    }
+
+    async fn no_order(&self, rule: Rule, steps: &[u32]) -> String {
+        let these = plural(steps.len(), "operation");
+        if rule == Rule::Sequential {
+            return format!(
+                "No order of these {these} explains every response and keeps each client's own order, even if real time is ignored."
+            );
+        }
+        let who = match self.check(rule, steps, Method::TRACED).await {
+            Check::Failed(_, Method { client: Some(client), .. }) => self.client(client),
+            _ => "one of the clients".into(),
+        };
+        format!("No order of these {these} explains what {who} saw and keeps every cause before its effects.")
+    }
+
+    fn stale_read(&self, rule: Rule, steps: &[u32], stale: StaleRead) -> String {
+        let recording = self.recording;
+        let step = |at: u32| self.operation(steps[at as usize]);
+        let (read, newer) = (step(stale.read), step(stale.newer));
+        let value = |value: Option<&Value>| recording.value_text(value.unwrap_or(&Value::Unknown));
+        let has_keys = steps.iter().any(|at| self.operation(*at).key != read.key);
+        let key = |word: &str, of: &Operation| {
+            if has_keys { format!(" {word} key {}", recording.text(of.key)) } else { String::new() }
+        };
+        let subject = format!(
+            "{} read {}{}",
+            recording.client_text(read.client),
+            value(required(read)),
+            key("from", read)
+        );
+        let newer = value(stored(newer));
+        match stale.seen.map(step) {
+            Some(seen) => format!(
+                "{subject} and missed the write of {newer}. It had already seen the write of {}{}, which {} made after {} {newer}.",
+                value(stored(seen)),
+                key("to", seen),
+                self.client(seen.client),
+                if rule == Rule::MonotonicWrites { "writing" } else { "reading" },
+            ),
+            None if rule == Rule::ReadYourWrites => {
+                format!("{subject} after its own write of {newer} was acknowledged.")
+            }
+            None => format!("{subject} after it had read the newer value {newer}."),
+        }
+    }
+
+    fn operation(&self, at: u32) -> &Operation {
+        &self.recording.operations[at as usize]
+    }
+
+    /// "client 3", for the middle of a sentence.
+    fn client(&self, client: TextAt) -> String {
+        let mut text = self.recording.client_text(client);
+        text[..1].make_ascii_lowercase();
+        text
+    }
+}
+
+const fn title(rule: Rule) -> &'static str {
+    match rule {
+        Rule::Causal => "A response contradicts causality",
+        Rule::ReadYourWrites => "A client missed its own write",
+        Rule::MonotonicReads => "A client's reads went back in time",
+        Rule::MonotonicWrites => "A client saw writes out of order",
+        Rule::WritesFollowReads => "A client saw an effect without its cause",
+        _ => "No order explains the responses",
+    }
+}
+
+fn fresh_reads(recording: &Recording, operations: &[u32], held: &str) -> Verdict {
+    let rule = Rule::FreshReads;
+    let history = history(recording, operations);
+    let evidence = history.as_ref().and_then(WeakerChecks::new).map(|it| it.check(Guarantee::FreshReads));
+    let index = |at: u32| operations[at as usize];
+    let value = |at: u32| match &recording.operations[index(at) as usize].action {
         Action::Read(value) | Action::Write(value) | Action::Cas { new: value, .. } => {
             recording.value_text(value)
         }
-        _ => recording.label(at),
+        _ => recording.label(index(at)),
     };
-    let (title, after) = match rule {
-        Rule::ReadYourWrites => {
-            ("A client missed its own write", format!("its own write of {} was acknowledged", value(newer)))
+    match evidence.unwrap_or(Evidence::Undecided) {
+        Evidence::Held => Verdict::passed(rule, held),
+        Evidence::Missed { read, newer, older } => {
+            let client = recording.client_text(recording.operations[index(read) as usize].client);
+            let steps = older.into_iter().chain([newer, read]).map(index);
+            let sentence = format!(
+                "{client} read {} after the write of {} was acknowledged.",
+                value(read),
+                value(newer)
+            );
+            Verdict::failed(
+                rule,
+                recording.contradiction("A read returned an old value", steps, true),
+                sentence,
+            )
         }
-        Rule::MonotonicReads => {
-            let seen = match &recording.operations[newer as usize].action {
-                Action::Cas { expected, .. } => recording.value_text(expected),
-                _ => value(newer),
-            };
-            ("A client's reads went back in time", format!("it had read the newer value {seen}"))
+        Evidence::First(read) => {
+            let sentence =
+                format!("{} No write up to then can have stored that.", recording.sentence(index(read)));
+            let title = "A read returned a value from nowhere";
+            Verdict::failed(rule, recording.contradiction(title, [index(read)], false), sentence)
         }
-        _ => ("A read returned an old value", format!("the write of {} was acknowledged", value(newer))),
-    };
-    let client = recording.client_text(recording.operations[read as usize].client);
-    // The operations that put the two writes in order aren't listed, nor is the write that monotonic reads also need.
-    let [newer_write, older_write] =
-        [newer, older.unwrap_or(newer)].map(|at| &recording.operations[at as usize]);
-    let is_ordered = older.is_none()
-        || (older_write.client == newer_write.client
-            && older_write.acknowledged().is_some_and(|end| end < newer_write.start.rank));
-    let is_shortest = rule == Rule::FreshReads || (rule == Rule::ReadYourWrites && is_ordered);
-    let contradiction = recording.contradiction(title, older.into_iter().chain([newer, read]), is_shortest);
-    Verdict::failed(rule, contradiction, format!("{client} read {} after {after}.", value(read)))
-}
-
-fn first(recording: &Recording, rule: Rule, operation: u32) -> Verdict {
-    let (title, reason) = match rule {
-        Rule::Sequential => (
-            "No order explains the responses",
-            "No order of the operations explains that, even if real time is ignored.",
-        ),
-        Rule::FreshReads => {
-            ("A read returned a value from nowhere", "No write up to then can have stored that.")
-        }
-        Rule::MonotonicWrites => (
-            "A client saw writes out of order",
-            "It had seen a write, but missed an earlier one of the same writer.",
-        ),
-        Rule::WritesFollowReads => (
-            "A client saw an effect without its cause",
-            "It had seen a write, but missed a value that the writer had read.",
-        ),
-        _ => (
-            "A response contradicts causality",
-            "No order of the operations that it could know about explains that.",
-        ),
-    };
-    let sentence = format!("{} {reason}", recording.sentence(operation));
-    Verdict::failed(rule, recording.contradiction(title, [operation], false), sentence)
+        Evidence::Undecided => Verdict::undecided(rule, TOO_LONG),
+    }
 }
