@@ -48,6 +48,17 @@ fn a_client_that_misses_its_own_lost_write_does_not_read_its_writes() {
 }
 
 #[test]
+fn a_client_that_flips_between_concurrent_writes_does_not_read_monotonically() {
+    let there = "v=1&nodes=3&assign=p1.n1.n2.n3&repl=leaderless&show=time&clients=3&coord=any&repair=none&w=1&r=1&until=300ms\
+                 &link=all.const.1ms_n1.n2.const.90ms_n1.n3.const.90ms_n2.n3.const.90ms\
+                 &do=2.put.x.a.c1.n1_3.put.x.b.c2.n2_20.get.x.c3.n1_30.get.x.c3.n2";
+    let goes_back =
+        |address: &str| violated(address).iter().any(|verdict| verdict.rule == Guarantee::MonotonicReads);
+    assert!(!goes_back(there));
+    assert!(goes_back(&format!("{there}_40.get.x.c3.n1")));
+}
+
+#[test]
 fn two_leaders_that_accept_writes_are_two_writers_even_in_different_epochs() {
     let split = "v=1&s=split-brain&modes=1&fence=epoch&until=95ms&do=16.split.n1-c1.n2-n3-c2_72.put.x.2.c1_74.put.x.3.c2";
     assert!(violated(split).iter().any(|verdict| verdict.rule == Guarantee::OneWriter));

@@ -84,6 +84,17 @@ impl<'a> Definitions<'a> {
         })
     }
 
+    /// True if a process read one version, then another, and then the first again.
+    fn goes_back(&self) -> bool {
+        let reads = || self.reads().filter(|read| self.versions(read).len() == 1);
+        let after = |first: &'a HistoryOp| {
+            reads().filter(move |it| {
+                (it.process, it.key) == (first.process, first.key) && Self::is_over(first, it.began())
+            })
+        };
+        reads().any(|a| after(a).any(|b| b.value != a.value && after(b).any(|again| again.value == a.value)))
+    }
+
     fn has_fresh_reads(&self) -> bool {
         let is_current = |read: &HistoryOp, version: Version<'_>| {
             let mut done = self.writes(read.key).filter(|newer| Self::is_over(newer, read.began()));
@@ -98,7 +109,7 @@ impl<'a> Definitions<'a> {
             || match guarantee {
                 Guarantee::FreshReads => self.has_fresh_reads(),
                 Guarantee::ReadYourWrites => self.keeps_session(true, true),
-                Guarantee::MonotonicReads => self.keeps_session(true, false),
+                Guarantee::MonotonicReads => self.keeps_session(true, false) && !self.goes_back(),
                 Guarantee::MonotonicWrites => self.keeps_session(false, true),
                 Guarantee::WritesFollowReads => self.keeps_session(false, false),
                 other => unreachable!("{other:?} is not defined here"),

@@ -156,7 +156,25 @@ impl<'a> Clients<'a> {
     }
 
     pub(super) fn monotonic_reads(&self) -> Opinion {
-        self.first(|read| self.misses(read, &self.read(self.trace.operation(read).client, read)))
+        self.first(|read| {
+            self.misses(read, &self.read(self.trace.operation(read).client, read)) || self.goes_back(read)
+        })
+    }
+
+    /// True if the client had read this version and then another. Logged versions have an order of their own.
+    fn goes_back(&self, read: OpAt) -> bool {
+        let version = |read: OpAt| match self.returned[&read][..] {
+            [only] if only.is_none_or(|write| !self.accepted.contains_key(&write)) => Some(only),
+            _ => None,
+        };
+        let Operation { client, key, .. } = *self.trace.operation(read);
+        let earlier = |before| {
+            let reads = self.earlier_reads(client, before).filter(|it| self.trace.operation(*it).key == key);
+            reads.filter(|it| version(*it).is_some())
+        };
+        earlier(read).any(|other| {
+            version(other) != version(read) && earlier(other).any(|first| version(first) == version(read))
+        })
     }
 
     pub(super) fn monotonic_writes(&self) -> Opinion {
