@@ -84,11 +84,10 @@ impl<'a> View<'a> {
             self.keys[node.key].0 = node.source;
             last_read = read;
         }
-        match has_guessed {
-            _ if self.placed == self.graph.nodes.len() => Decision::Held,
-            true => Decision::Undecided,
-            false => Decision::Violated(last_read),
+        if self.placed == self.graph.nodes.len() {
+            return Decision::Held;
         }
+        if has_guessed { Decision::Undecided } else { Decision::Violated(last_read) }
     }
 
     /// True if the operation fits before the reads that are placed. `source` is given for the client's own reads.
