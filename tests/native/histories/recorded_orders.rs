@@ -263,10 +263,6 @@ fn long_histories_are_decided_with_linear_work() {
                 length.map(|it| (it, true))
             );
         }
-        println!(
-            "WORK {work} {:?}",
-            report.verdicts.iter().map(|it| (it.is_ok(), &it.sentence)).collect::<Vec<_>>()
-        );
         assert!(work < 500 * u64::from(COUNT), "{work}");
     }
 }
