@@ -1,68 +1,74 @@
 // Finds a design: shows the first one that suits all answers, and keeps the answers in the address.
-{
-  const form = document.querySelector(".questions");
-  const designs = [...document.querySelectorAll(".result")];
+import { showSize } from "./choose-size.js";
 
-  // An element lists the answers that it suits, for each question that matters to it.
-  const suits = ({ dataset }, answers) =>
-    Object.entries(answers).every(([question, answer]) => !dataset[question] || dataset[question].split(" ").includes(answer));
-  const suggested = (answers) => designs.find((design) => suits(design, answers));
+const form = document.querySelector(".questions"), size = document.querySelector(".size");
+const designs = [...document.querySelectorAll(".result")];
 
-  const show = () => {
-    const answers = Object.fromEntries(new FormData(form));
-    const chosen = suggested(answers);
-    for (const design of designs) design.classList.toggle("suggested", design === chosen);
-    for (const advice of document.querySelectorAll("[data-team]")) advice.hidden = !suits(advice, answers);
-    document.querySelector(".changes").replaceChildren(...changes(answers, chosen));
-    return chosen;
-  };
+// An element lists the answers that it suits, for each question that matters to it.
+const suits = ({ dataset }, answers) =>
+  Object.entries(answers).every(([question, answer]) => !dataset[question] || dataset[question].split(" ").includes(answer));
+const suggested = (answers) => designs.find((design) => suits(design, answers));
 
-  /** For each other design, the first single answer that leads to it. */
-  const changes = (answers, chosen) => {
-    const seen = new Set([chosen]);
-    return [...form.querySelectorAll("input:not(:checked)")].flatMap((input) => {
-      const others = { ...answers, [input.name]: input.value }, design = suggested(others);
-      if (seen.has(design)) return [];
-      seen.add(design);
-      const link = Object.assign(document.createElement("a"), { href: address(others), textContent: input.dataset.change });
-      const term = document.createElement("dt"), name = document.createElement("dd");
-      term.append(link);
-      name.append(design.dataset.short);
-      return [term, name];
-    });
-  };
+const show = () => {
+  const answers = Object.fromEntries(new FormData(form));
+  const chosen = suggested(answers);
+  for (const design of designs) design.classList.toggle("suggested", design === chosen);
+  for (const advice of document.querySelectorAll("[data-team]")) advice.hidden = !suits(advice, answers);
+  document.querySelector(".changes").replaceChildren(...changes(answers, chosen));
+  showSize(size, chosen);
+  return chosen;
+};
 
-  const address = (answers) => `#${new URLSearchParams(answers)}`;
-
-  const read = () => {
-    for (const [question, answer] of new URLSearchParams(location.hash.slice(1))) {
-      const input = [...form.elements].find(({ name, value }) => name === question && value === answer);
-      if (input) input.checked = true;
-    }
-  };
-
-  const tell = () => { document.querySelector("output").textContent = show().querySelector("h2").textContent; };
-
-  form.addEventListener("change", () => {
-    history.replaceState(null, "", address(Object.fromEntries(new FormData(form))));
-    tell();
+/** For each other design, the first single answer that leads to it. */
+const changes = (answers, chosen) => {
+  const seen = new Set([chosen]);
+  return [...form.querySelectorAll("input:not(:checked)")].flatMap((input) => {
+    const others = { ...answers, [input.name]: input.value }, design = suggested(others);
+    if (seen.has(design)) return [];
+    seen.add(design);
+    const link = Object.assign(document.createElement("a"), { href: address(others), textContent: input.dataset.change });
+    const term = document.createElement("dt"), name = document.createElement("dd");
+    term.append(link);
+    name.append(design.dataset.short);
+    return [term, name];
   });
-  // The picture becomes a cluster that runs. Its program is large, so it loads only now. Until then, and without this script, the
-  // link opens the playground.
-  document.addEventListener("click", (event) => {
-    const { ctrlKey, metaKey, shiftKey } = event;
-    // Readers also press the buttons in the picture.
-    const target = event.target.closest(".run")?.nextElementSibling ?? event.target;
-    if (!target.dataset.run || ctrlKey || metaKey || shiftKey) return;
-    event.preventDefault();
-    const picture = target.previousElementSibling, figure = document.createElement("quorate-sim");
-    figure.setAttribute("scenario", target.dataset.run);
-    picture.replaceWith(figure);
-    figure.append(picture);
-    target.remove();
-    import("./embed.js");
-  });
-  addEventListener("hashchange", () => { read(); tell(); });
-  read();
-  show();
-}
+};
+
+const address = (answers) => {
+  const numbers = [...size.elements].filter((field) => field.value !== field.defaultValue).map(({ name, value }) => [name, value]);
+  return `#${new URLSearchParams([...Object.entries(answers), ...numbers])}`;
+};
+
+const read = () => {
+  const fields = new URLSearchParams(location.hash.slice(1));
+  for (const field of size.elements) field.value = fields.get(field.name) ?? field.defaultValue;
+  for (const [question, answer] of fields) {
+    const input = [...form.elements].find(({ name, value }) => name === question && value === answer);
+    if (input) input.checked = true;
+  }
+};
+
+const tell = () => { document.querySelector("output").textContent = show().querySelector("h2").textContent; };
+
+const remember = () => history.replaceState(null, "", address(Object.fromEntries(new FormData(form))));
+
+form.addEventListener("change", () => { remember(); tell(); });
+size.addEventListener("input", () => { remember(); show(); });
+// The picture becomes a cluster that runs. Its program is large, so it loads only now. Until then, and without this script, the
+// link opens the playground.
+document.addEventListener("click", (event) => {
+  const { ctrlKey, metaKey, shiftKey } = event;
+  // Readers also press the buttons in the picture.
+  const target = event.target.closest(".run")?.parentElement.querySelector("[data-run]") ?? event.target;
+  if (!target.dataset.run || ctrlKey || metaKey || shiftKey) return;
+  event.preventDefault();
+  const picture = target.parentElement.querySelector(".run"), figure = document.createElement("quorate-sim");
+  figure.setAttribute("scenario", target.dataset.run);
+  picture.replaceWith(figure);
+  figure.append(picture);
+  target.remove();
+  import("./embed.js");
+});
+addEventListener("hashchange", () => { read(); tell(); });
+read();
+show();

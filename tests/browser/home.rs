@@ -70,3 +70,21 @@ fn on_phones_the_question_about_racks_begins_with_the_readers_cluster() -> Outco
     page.check()?;
     page.check_access()
 }
+
+#[test]
+fn the_playground_shows_the_load_that_the_chooser_estimates() -> Outcome {
+    for (answers, size, load) in [
+        ("regions=many&writes=20000&reads=20000", "15 nodes, each 53% busy", "53%"),
+        ("need=reads&read=moment&writes=1000&reads=16000", "4 nodes, each 50% busy", "50%"),
+        ("need=nothing&writes=700&reads=1400", "2 nodes, the leader 21% busy", "21%"),
+    ] {
+        let page = open(&format!("choose/#{answers}"))?;
+        assert_eq!(page.js("return document.querySelector('.size b').textContent")?, json!(size));
+        page.find(".size a")?.click()?;
+        page.wait(
+            size,
+            &format!("document.querySelector('.headline')?.textContent.includes('at {load} load')"),
+        )?;
+    }
+    Ok(())
+}

@@ -44,7 +44,8 @@ pub(crate) fn page(templates: &Templates) -> Outcome<Page> {
     Ok(Page {
         path: "choose/".into(),
         title: "Which design fits me?".into(),
-        description: "Five questions. The answer is a cluster you can run, with its price.".into(),
+        description: "Five questions. The answer is a cluster you can run, with its trade-offs and its size."
+            .into(),
         posters: ["leader-and-followers", "key-ranges", "quorums", "consistent-hashing"]
             .map(Into::into)
             .into(),
@@ -84,6 +85,7 @@ fn design(design: &Design) -> Outcome<Value> {
         (design.costs)()?.into_iter().map(|cost| context! { number => cost.number, text => cost.text });
     Ok(context! {
         suits => suits.collect::<Vec<_>>(),
+        growth => <&str>::from(design.growth),
         title => design.title,
         short => design.short,
         about => design.about,

@@ -2,6 +2,7 @@
 
 use quorate_core::{consistency::Guarantee, results::Run};
 use quorate_figures::timeline::player::READER_IN_OREGON;
+use strum::IntoStaticStr;
 
 use super::measure::Measurements;
 use crate::{Outcome, scenario};
@@ -88,6 +89,7 @@ pub(super) struct Design {
     /// For each of the first four questions, the answers that this design suits. An empty list means that the answer does not
     /// matter.
     pub suits: [&'static [&'static str]; 4],
+    pub growth: Growth,
     pub title: &'static str,
     /// The title in a few words, for lists.
     pub short: &'static str,
@@ -102,6 +104,18 @@ pub(super) struct Design {
     pub services: &'static str,
     /// Advice for a team that operates this design.
     pub care: &'static str,
+}
+
+/// What more nodes do for a design. `www/choose-size.js` has a formula for each.
+#[derive(Clone, Copy, IntoStaticStr)]
+#[strum(serialize_all = "lowercase")]
+pub(super) enum Growth {
+    /// They share reads and writes.
+    Partitions,
+    /// They share only the reads.
+    Replicas,
+    /// They only wait to take over.
+    Standby,
 }
 
 /// One cost of a design: a number from a run, and the text that explains it.
@@ -125,6 +139,7 @@ const WRITES_OR_DISK: &[&str] = &["writes", "disk"];
 pub(super) const DESIGNS: [Design; 9] = [
     Design {
         suits: [&[], NEVER_OLD, SEVERAL, &[]],
+        growth: Growth::Partitions,
         title: "Copies in every region, and a majority confirms each write",
         short: "A majority of all copies confirms each write",
         about: "Reads must also ask a majority, or a leader that is sure it still leads. For a strict “never”, take Google Spanner or CockroachDB. Both need clocks that agree within a known bound. The numbers below are for Cassandra at QUORUM, where reads ask a majority too.",
@@ -143,6 +158,7 @@ pub(super) const DESIGNS: [Design; 9] = [
     },
     Design {
         suits: [&[], &[], SEVERAL, &[]],
+        growth: Growth::Partitions,
         title: "A copy in every region, confirmed by the nearest one",
         short: "The nearest region confirms a write",
         about: "Writes stay fast wherever your users are. The other regions hear of them a moment later. If two regions change the same row at once, one change can be lost, so keep each user in one region. If your data outgrows one server, partition it as well.",
@@ -164,6 +180,7 @@ pub(super) const DESIGNS: [Design; 9] = [
     },
     Design {
         suits: [WRITES_OR_DISK, NEVER_OLD, &[], &["often"]],
+        growth: Growth::Partitions,
         title: "Partitions by key range, each with its own leader and two followers",
         short: "Partitions by key range, each with a leader",
         about: "Many leaders share the writes. Each is elected by its partition’s copies, with Raft or Paxos. It acknowledges a write once a majority has it, and answers reads only while it is sure that it still leads, so no read is old.",
@@ -180,6 +197,7 @@ pub(super) const DESIGNS: [Design; 9] = [
     },
     Design {
         suits: [WRITES_OR_DISK, NEVER_OLD, &[], &[]],
+        growth: Growth::Partitions,
         title: "Partitions by hash, each with its own leader and two followers",
         short: "Partitions by hash, each with a leader",
         about: "Hashing spreads the keys evenly, so the leaders share the writes. A majority of copies elects each leader, and must have each write before it gets its “ok”. The leader also answers all reads, so they are never old.",
@@ -196,6 +214,7 @@ pub(super) const DESIGNS: [Design; 9] = [
     },
     Design {
         suits: [WRITES_OR_DISK, &[], &[], &["often"]],
+        growth: Growth::Partitions,
         title: "Partitions by key range, read from followers",
         short: "Partitions by key range, read from followers",
         about: "Followers answer the reads, so the leaders have time for writes. A follower can lag behind for a moment.",
@@ -214,6 +233,7 @@ pub(super) const DESIGNS: [Design; 9] = [
     },
     Design {
         suits: [WRITES_OR_DISK, &[], &[], &[]],
+        growth: Growth::Partitions,
         title: "A ring without leaders",
         short: "A ring without leaders",
         about: "Every node takes writes, and two of three copies confirm them. A copy that missed a write gets it later.",
@@ -234,6 +254,7 @@ pub(super) const DESIGNS: [Design; 9] = [
     },
     Design {
         suits: [&["reads"], NEVER_OLD, &[], &[]],
+        growth: Growth::Replicas,
         title: "One leader, and replicas that apply a write before it is acknowledged",
         short: "One leader with synchronous replicas",
         about: "All replicas answer reads. None of them is behind, because a write waits for every one.",
@@ -252,6 +273,7 @@ pub(super) const DESIGNS: [Design; 9] = [
     },
     Design {
         suits: [&["reads"], &[], &[], &[]],
+        growth: Growth::Replicas,
         title: "One leader with read replicas",
         short: "One leader with read replicas",
         about: "The leader takes the writes, and you add replicas until reads are fast enough. Each can lag behind for a moment.",
@@ -266,6 +288,7 @@ pub(super) const DESIGNS: [Design; 9] = [
     },
     Design {
         suits: [&[], &[], &[], &[]],
+        growth: Growth::Standby,
         title: "One leader with a standby",
         short: "One leader with a standby",
         about: "One server does all the work, and a second one takes over if it crashes. Nothing is easier to run.",
