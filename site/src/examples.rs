@@ -5,6 +5,7 @@ use quorate_core::scenario::{Preset, Topic, preset};
 use quorate_figures::text::anchor;
 
 use crate::frame::Templates;
+use crate::path::poster;
 use crate::{Outcome, Page};
 
 pub(crate) fn page(templates: &Templates) -> Outcome<Page> {
@@ -13,10 +14,15 @@ pub(crate) fn page(templates: &Templates) -> Outcome<Page> {
         context! { address, title => preset.title, about => preset.about }
     };
     let group = |topic: &Topic| {
-        let rows = preset::ALL.iter().filter(|preset| preset.topic == *topic).map(row);
-        context! { title => topic.title(), anchor => anchor(topic.title()), examples => rows.collect::<Vec<_>>() }
+        let examples = || preset::ALL.iter().filter(|preset| preset.topic == *topic);
+        Ok(context! {
+            title => topic.title(),
+            anchor => anchor(topic.title()),
+            poster => poster(examples().next().map_or("", |first| first.lesson))?,
+            examples => examples().map(row).collect::<Vec<_>>(),
+        })
     };
-    let topics: Vec<Value> = Topic::ALL.iter().map(group).collect();
+    let topics: Vec<Value> = Topic::ALL.iter().map(group).collect::<Outcome<_>>()?;
     Ok(Page {
         path: "examples/".into(),
         title: "Examples".into(),
