@@ -46,7 +46,7 @@ impl Chosen {
         match self.system.id {
             _ if !self.system.has_leader() || self.ack().0 < 2 => None,
             "postgresql" if self.get("fo") == "Patroni" && self.get("sm") == "off" => Some(
-                "Unless writes wait for every standby, Patroni can still promote one that lacks a write. synchronous_mode prevents that. If no standby is left, writes now hang. With synchronous_mode they go on unprotected, unless it is strict.",
+                "Patroni can still promote a standby that a write didn’t wait for. Turn on synchronous_mode as well, and make it strict. Either way, writes hang if no standby is left.",
             ),
             "kafka" if self.number("mir") == 1 => Some(
                 "If its followers drop out, the leader confirms records alone. min.insync.replicas=2 prevents that.",

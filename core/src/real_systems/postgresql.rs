@@ -51,7 +51,7 @@ pub(super) static POSTGRESQL: System = System {
             names: &[("", "synchronous_standby_names")],
             defaults: &[("", "")],
             values: Values::Standbys,
-            help: "The standbys that writes wait for. Empty: none. To check yours, look at `sync_state` in `pg_stat_replication`: if no row says `sync` or `quorum`, a failover can lose writes. Such a row protects a session only if its `synchronous_commit` waits for standbys: `on` does, `local` and `off` don’t.",
+            help: "The standbys that writes wait for. Empty: none.",
         },
         SystemSetting {
             key: "hs",

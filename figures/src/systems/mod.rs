@@ -6,6 +6,7 @@
 mod lag;
 pub(crate) mod numbers;
 mod outcome;
+mod own_server;
 mod page;
 mod paste;
 mod picture;

@@ -1,7 +1,7 @@
 //! The state of the page, and its HTML elements.
 
 use super::{
-    Outcome, Row, Trial,
+    Outcome, Row, Trial, own_server,
     paste::{self, paste},
     rows,
     tags::{field, picture, sources},
@@ -58,6 +58,7 @@ impl Tool for Page {
 
     fn use_control(&mut self, name: &str, value: &str) -> Option<Command> {
         match name {
+            "copy-query" => return Some(Command::Copy(own_server::POSTGRESQL_QUERY.into())),
             "paste" => self.paste(value),
             _ => self.apply(name, value),
         }
@@ -87,7 +88,10 @@ impl Tool for Page {
             .child(prose(tag("p", "lede"), &second))
             .children(self.advice());
         let halves = tag("div", "wrap halves").child(run).child(self.settings());
-        vec![self.bar(), self.for_beginners(), headline, halves, self.year(), self.folds()]
+        let mut elements = vec![self.bar(), self.for_beginners(), headline];
+        elements.extend(own_server::check(self.trial.chosen.system()));
+        elements.extend([halves, self.year(), self.folds()]);
+        elements
     }
 }
 

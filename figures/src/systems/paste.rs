@@ -1,7 +1,7 @@
 //! A configuration file that the reader pasted.
 
 use crate::picture::Element;
-use crate::tool::tags::tag;
+use crate::tool::tags::{button, tag};
 use quorate_core::{
     real_systems::{Chosen, ConfigFile, ConfigLine, LineEffect, System},
     util::NodeId,
@@ -18,7 +18,8 @@ pub(super) fn paste(system: &System, file: Option<&ConfigFile>) -> Element {
     let mut details = Element::new("details")
         .with("class", "paste")
         .child(Element::new("summary").with_text(label))
-        .child(field);
+        .child(field)
+        .child(button("paste", "", "Use these settings").with("data-field", ".paste textarea"));
     if let Some(file) = file {
         let title = match file.lines.iter().filter(|line| line.effect == LineEffect::Used).count() {
             0 => "No line changes anything here.".to_owned(),
