@@ -282,7 +282,8 @@ mod tests {
         let remedy = story.remedies.iter().find(|remedy| remedy.setting == "ack=sync").unwrap();
         let again = searched(&remedy.address, r#"{"toMs": 30, "failures": 1}"#).unwrap();
         assert_eq!((again.story.is_none(), again.covered_failures), (true, Some(1)));
-        assert_eq!(again.levels[1].held, Digits::from(6 * 7));
+        // Most of the 42 single failures stop a synchronous write, and then there is nothing to lose.
+        assert_eq!([&again.levels[1].held, &again.levels[1].untested], [16, 26].map(Digits::from).each_ref());
     }
 
     #[test]
