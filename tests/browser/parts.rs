@@ -47,6 +47,36 @@ fn a_view_that_cannot_be_fetched_can_be_tried_again() -> Outcome {
     Ok(())
 }
 
+/// Changes the name of the build in a file, as if the site had been updated since the page was opened.
+fn update(reader: &Reader, file: &str) -> Outcome {
+    let source = format!(
+        "const get = fetch; fetch = async (url, ...rest) => {{ \
+           const answer = await get(url, ...rest); \
+           if (!String(url).endsWith('{file}')) return answer; \
+           const bytes = new Uint8Array(await answer.arrayBuffer()); \
+           bytes[bytes.length - 2] ^= 1; \
+           return new Response(bytes); }}"
+    );
+    reader.cdp("Page.addScriptToEvaluateOnNewDocument", &json!({ "source": source })).map(drop)
+}
+
+#[test]
+fn a_view_from_another_build_is_refused() -> Outcome {
+    let reader = Reader::blank()?;
+    update(&reader, "parts/racks.wasm")?;
+    reader.follow("v=1&s=quarter")?;
+    reader.press("show-racks")?;
+    reader.says(".loading", "the site may have been updated")
+}
+
+#[test]
+fn a_program_from_another_build_is_refused() -> Outcome {
+    let reader = Reader::blank()?;
+    update(&reader, "playground_bg.wasm")?;
+    reader.show("v=1&s=twelve")?;
+    reader.says(".lost", "The site was updated")
+}
+
 #[test]
 fn a_page_that_cannot_start_can_be_tried_again() -> Outcome {
     for file in ["playground_bg.wasm", "parts/playground.wasm"] {

@@ -4,6 +4,7 @@
 
 use std::collections::BTreeMap;
 use std::fs;
+use std::hash::{DefaultHasher, Hash, Hasher};
 use std::path::Path;
 
 use crate::build::files_under;
@@ -14,6 +15,8 @@ use crate::page::PARTS;
 const PLAYGROUND: &str = "playground";
 /// The subfolder of [`PARTS`] with self-contained parts, for pages that don't load the playground.
 const ALONE: &str = "alone";
+/// The statement in wasm-bindgen's script that receives the main program, just before it starts.
+const STARTING: &str = "wasmModule = module;";
 
 /// Packs each part into one wasm file, which stores each required module as a custom section. The playground's version omits
 /// modules that it has already loaded. Widgets and lessons use a complete version from the `alone` folder.
@@ -30,12 +33,13 @@ pub fn join_parts(folder: &Path) -> Outcome {
     }
     fs::create_dir_all(parts.join(ALONE))
         .map_err(|error| Failure::new(format!("cannot create {}: {error}", parts.display())))?;
+    let (build, mark) = mark_program(&folder.join("playground_bg.wasm"), &files)?;
     let needs = |file: &str, part: &str| file.split('-').any(|other| other == part);
     for part in files.keys().filter(|name| !name.contains('-')) {
         let modules = || files.iter().filter(|(file, _)| needs(file, part));
-        write(&parts.join(format!("{ALONE}/{part}.wasm")), joined(modules()))?;
+        write(&parts.join(format!("{ALONE}/{part}.wasm")), [joined(modules()), mark.clone()].concat())?;
         let new = modules().filter(|(file, _)| part == PLAYGROUND || !needs(file, PLAYGROUND));
-        write(&parts.join(format!("{part}.wasm")), joined(new))?;
+        write(&parts.join(format!("{part}.wasm")), [joined(new), mark.clone()].concat())?;
     }
     let path = folder.join("playground.js");
     let mut script = read(&path)?;
@@ -46,10 +50,36 @@ pub fn join_parts(folder: &Path) -> Outcome {
             &format!("__wasm_split_load_{file} = inPart(\"{file}\", "),
         );
     }
-    write(&path, script + LOADING)
+    if !script.contains(STARTING) {
+        return Err(Failure::new(format!("{} does not contain `{STARTING}`", path.display()))
+            .or_next("after an update of wasm-bindgen, correct STARTING in xtask/src/parts.rs"));
+    }
+    let script = script.replace(STARTING, "wasmModule = ofThisBuild(module);");
+    write(&path, format!("{script}const BUILD = \"{build}\";\n{LOADING}"))
+}
+
+/// Adds an empty custom section to the main program, named after a hash of all code. Returns the name and the section.
+///
+/// A tab can stay open while the site is updated. A part of the new build would then overwrite the memory and the function table
+/// of the old program. So every part gets the same section, and the script refuses files without it.
+fn mark_program(program: &Path, parts: &BTreeMap<String, Vec<u8>>) -> Outcome<(String, Vec<u8>)> {
+    let code = fs::read(program)
+        .map_err(|error| Failure::new(format!("cannot read {}: {error}", program.display())))?;
+    let mut hasher = DefaultHasher::new();
+    (&code, parts).hash(&mut hasher);
+    let build = format!("build-{:016x}", hasher.finish());
+    let mark = section(&build, &[]);
+    write(program, [code, mark.clone()].concat())?;
+    Ok((build, mark))
 }
 
 fn joined<'a>(modules: impl Iterator<Item = (&'a String, &'a Vec<u8>)>) -> Vec<u8> {
+    let sections = modules.flat_map(|(name, module)| section(name, module));
+    b"\0asm\x01\0\0\0".iter().copied().chain(sections).collect()
+}
+
+/// Encodes a custom section.
+fn section(name: &str, payload: &[u8]) -> Vec<u8> {
     // WebAssembly encodes numbers as LEB128: groups of seven bits, least significant first.
     let number = |mut number: usize| {
         let mut bytes = Vec::new();
@@ -60,14 +90,8 @@ fn joined<'a>(modules: impl Iterator<Item = (&'a String, &'a Vec<u8>)>) -> Vec<u
         bytes.push(number as u8);
         bytes
     };
-    let mut all = b"\0asm\x01\0\0\0".to_vec();
-    for (name, module) in modules {
-        let content = [&number(name.len()), name.as_bytes(), module].concat();
-        all.push(0);
-        all.extend(number(content.len()));
-        all.extend(content);
-    }
-    all
+    let content = [&number(name.len()), name.as_bytes(), payload].concat();
+    [vec![0], number(content.len()), content].concat()
 }
 
 /// JavaScript that fetches a packed part and extracts its modules. One `file` variable is enough, because a part's loader
@@ -76,11 +100,15 @@ const LOADING: &str = r#"let file, hasPlayground = false;
 function inPart(name, load) {
     return wrapAsyncCb(async () => {
         file = fetch(new URL(`./parts/${hasPlayground || name === "playground" ? "" : "alone/"}${name}.wasm`, import.meta.url))
-            .then(async (answer) => WebAssembly.compile(await answer.arrayBuffer()));
+            .then(async (answer) => ofThisBuild(await WebAssembly.compile(await answer.arrayBuffer())));
         file.catch(() => {});
         await load();
         hasPlayground ||= name === "playground";
     });
+}
+function ofThisBuild(module) {
+    if (WebAssembly.Module.customSections(module, BUILD).length) return module;
+    throw new Error("The site was updated. Reload the page");
 }
 async function section(name) {
     return new Response(WebAssembly.Module.customSections(await file, name)[0]);
