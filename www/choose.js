@@ -52,16 +52,31 @@
   document.addEventListener("click", (event) => {
     const { ctrlKey, metaKey, shiftKey } = event;
     // Readers also press the buttons in the picture.
-    const target = event.target.closest(".run")?.nextElementSibling ?? event.target;
-    if (!target.dataset.run || ctrlKey || metaKey || shiftKey) return;
+    const link = event.target.closest(".run, [data-run]")?.parentElement.querySelector("[data-run]");
+    if (!link || link.hidden || ctrlKey || metaKey || shiftKey) return;
     event.preventDefault();
-    const picture = target.previousElementSibling, figure = document.createElement("quorate-sim");
-    figure.setAttribute("scenario", target.dataset.run);
+    run(link);
+  });
+
+  const run = (link) => {
+    const section = link.parentElement, picture = section.querySelector(".run"), failure = section.querySelector("[role=alert]");
+    const figure = Object.assign(document.createElement("quorate-sim"), { tabIndex: -1 });
+    figure.setAttribute("scenario", link.dataset.run);
     picture.replaceWith(figure);
     figure.append(picture);
-    target.remove();
-    import("./embed.js");
-  });
+    // The figure takes the focus from the link. With a negative tabindex, Tab would later skip all its controls.
+    figure.focus({ preventScroll: true });
+    figure.addEventListener("focusout", () => figure.removeAttribute("tabindex"));
+    link.hidden = failure.hidden = true;
+    const fail = () => {
+      figure.replaceWith(picture);
+      link.hidden = failure.hidden = false;
+      link.focus();
+    };
+    figure.addEventListener("quorate-error", fail);
+    import("./embed.js").catch(fail);
+  };
+
   addEventListener("hashchange", () => { read(); tell(); });
   read();
   show();

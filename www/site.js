@@ -22,6 +22,19 @@ function changeTheme() {
   setTheme(chosen);
 }
 
+// Without one of its scripts, a page looks complete but does nothing. Errors of elements don't bubble, so we capture them.
+addEventListener("error", ({ target }) => {
+  if (!(target instanceof HTMLScriptElement && target.src.startsWith(location.origin))) return;
+  if (document.body) reportMissingScript();
+  else addEventListener("DOMContentLoaded", reportMissingScript);
+}, true);
+
+function reportMissingScript() {
+  const textContent = "Part of this page could not be loaded, so it won’t follow your link or your changes. Reload the page to try again.";
+  document.querySelector(".incomplete")?.remove();
+  document.body.prepend(Object.assign(document.createElement("p"), { className: "incomplete", role: "alert", textContent }));
+}
+
 /** Opens the search, and loads it if necessary. Letters that the reader types before it is there go into its field. */
 async function openSearch() {
   let typed = "";

@@ -15,11 +15,15 @@ let worker, sent, address, isReady = false;
 /** The field with text that the tool has not seen yet. */
 let unsent;
 
+/** A link to a part of the page is not an address. */
+const isLinkToPart = () => document.getElementById(location.hash.slice(1)) !== null;
+
 function start() {
   worker = new Worker(policy?.createScriptURL(workerUrl) ?? workerUrl, { type: "module" });
   worker.onmessage = ({ data }) => data.error ? fail() : show(data);
   worker.onerror = fail;
   sent = 0;
+  tool.classList.add("starting");
   const today = new Date().toLocaleDateString("en-GB", { dateStyle: "long" });
   send({ program: tool.dataset.program, today, address: location.hash.slice(1) });
 }
@@ -35,6 +39,7 @@ function send(message) {
 function fail() {
   worker?.terminate();
   worker = tool.ariaBusy = null;
+  tool.classList.remove("starting");
   failure.hidden = false;
 }
 
@@ -44,10 +49,24 @@ function show(answer) {
   if (!answer.elements) return;
   failure.hidden = isReady = true;
   // An answer to an older message would undo what the reader has chosen since.
-  if (isLatest) patch(tool, answer.elements, unsent);
+  if (isLatest) {
+    tool.classList.remove("starting", "other");
+    const focused = document.activeElement;
+    patch(tool, answer.elements, unsent);
+    if (answer.command?.[0] !== "focus" && (focused.disabled || !focused.isConnected)) focusHeadline();
+  }
   keepAddress(answer);
   const [name, ...values] = answer.command ?? [];
   commands[name]?.(...values);
+}
+
+/** A press can remove or disable its own button. The focus then goes to the headline, which tells the result. */
+function focusHeadline() {
+  const headline = tool.querySelector("h1");
+  if (!headline) return;
+  headline.tabIndex = -1;
+  headline.focus({ preventScroll: true });
+  if (headline.matches(":focus-visible")) headline.scrollIntoView({ block: "nearest" });
 }
 
 /** Writes the tool's address into the URL. The URL of a page that was just opened stays as it is. */
@@ -124,8 +143,7 @@ document.addEventListener("keydown", ({ key, target, ctrlKey, metaKey, altKey })
   [...tool.querySelectorAll("[data-key]")].find(({ dataset }) => dataset.key.toLowerCase() === key.toLowerCase())?.click();
 });
 addEventListener("popstate", () => {
-  // A link to a part of the page is not an address.
-  if (document.getElementById(location.hash.slice(1))) return;
+  if (isLinkToPart()) return;
   address = undefined;
   send({ address: location.hash.slice(1) });
 });
@@ -161,4 +179,6 @@ document.addEventListener("paste", (event) => receive(event, event.clipboardData
 document.addEventListener("drop", (event) => receive(event, event.dataTransfer));
 document.addEventListener("dragover", (event) => { if (pasteBox()) event.preventDefault(); });
 
+// The page comes with the answer for an empty address, which would be wrong for any other.
+tool.classList.toggle("other", location.hash.length > 1 && !isLinkToPart());
 start();

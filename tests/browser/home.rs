@@ -70,3 +70,14 @@ fn on_phones_the_question_about_racks_begins_with_the_readers_cluster() -> Outco
     page.check()?;
     page.check_access()
 }
+
+#[test]
+fn a_design_runs_in_place_of_its_picture() -> Outcome {
+    let page = open("choose/")?;
+    page.find(".suggested [data-run]")?.click()?;
+    page.wait(
+        "the figure",
+        "document.querySelector('.suggested quorate-sim')?.shadowRoot?.querySelector('svg')",
+    )?;
+    page.wait("the picture to go", "!document.querySelector('.suggested .run').checkVisibility()")
+}

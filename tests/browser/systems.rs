@@ -72,11 +72,26 @@ fn a_list_that_takes_the_place_of_another_shows_its_own_value() -> Outcome {
 }
 
 #[test]
+fn a_button_that_disappears_passes_the_focus_to_the_headline() -> Outcome {
+    let page = open("#sys=postgresql&set=sm.quorum")?;
+    page.find("[data-control=defaults]")?.click()?;
+    page.wait("the focus", "document.activeElement.localName === 'h1'")
+}
+
+#[test]
+fn a_missing_script_is_reported() -> Outcome {
+    let page = Page::blank()?;
+    let server = Site::new(xtask::dist()).page("/patch.js", "Blocked by a proxy").serve(0)?;
+    page.go(&format!("{}systems/#sys=mysql&what=crash", server.url()))?;
+    page.wait("the message", "document.querySelector('.incomplete')")
+}
+
+#[test]
 fn without_the_simulator_the_page_shows_no_wrong_answer() -> Outcome {
     let page = Page::blank()?;
     let server = Site::new(xtask::dist()).page("/programs/systems_bg.wasm", "Blocked by a proxy").serve(0)?;
     page.go(&format!("{}systems/#sys=mysql&what=crash", server.url()))?;
     page.wait("the message", "!document.querySelector('#failure').hidden")?;
-    assert_eq!(page.find("h1")?.text()?, "");
+    assert_eq!(page.find("#tool")?.text()?, "");
     Ok(())
 }

@@ -104,8 +104,9 @@ fn triangle(
         Element::text(x, y, text).with("font-size", 14.0).with("text-anchor", anchor).with("fill", Paint::Ink)
     };
     let about = "Boxes fill up as their stories are tried. A red box broke the guarantee. A question mark means not decided, or not tested.";
-    let mut picture =
-        Element::svg((WIDTH, bottom + 40.0), "Pairs of failures".into(), about.into()).with("role", "img");
+    let mut picture = Element::svg((WIDTH, bottom + 40.0), "Pairs of failures".into(), about.into())
+        .with("role", "img")
+        .with("aria-label", about);
     for (y, row) in (0..).map(|at| f64::from(at) * ROW + 1.0).zip(rows) {
         let boxes = (0..).zip(columns).filter_map(|(at, column)| {
             one_box((LEFT + f64::from(at) * pitch, y), pitch - 4.0, &count(row, column), can_fail)

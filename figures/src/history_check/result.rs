@@ -53,7 +53,10 @@ pub(super) fn progress(operations: Option<usize>) -> Vec<Element> {
 /// `evidence` is about `whole`, or about one of its keys.
 pub(super) fn screen(whole: &Checked, evidence: &Evidence<'_>, sharing: Sharing) -> Vec<Element> {
     let (title, detail) = words::headline(evidence.checked, evidence.verdict);
-    let drawn = |class, width| evidence.picture(width).with("class", class).with("role", "img");
+    let label = format!("{title}: a picture of the operations");
+    let drawn = |class, width| {
+        evidence.picture(width).with("class", class).with("role", "img").with("aria-label", label.clone())
+    };
     let story = Element::new("div")
         .child(tag("p", "caveat").children(caveat(whole)))
         .child(Element::new("div").children([drawn("wide", 776.0), drawn("narrow", 320.0)]))

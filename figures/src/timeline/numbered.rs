@@ -48,6 +48,7 @@ pub(crate) fn numbered(lane: &Lane<'_>, view: View, width: f64, steps: &[StepMar
         .map(|(number, (step, centre))| badge(number, centre, step.violation.is_some()));
     Element::svg(layout.size, lane.title.clone(), lane.subtitle.clone())
         .with("role", "img")
+        .with("aria-label", "Timeline of the story, with a number for each step")
         .children([background, shapes, current_time, annotations].map(|draw| draw(lanes, &layout)))
         .children(label)
         .children(numbers)
