@@ -50,7 +50,7 @@ pub fn table(sheet: &Sheet) -> Element {
     let table = Element::new("table")
         .child(Element::new("thead").child(Element::new("tr").children(heads)))
         .child(Element::new("tbody").children(sheet.rows.iter().map(row)));
-    tag("div", "scroll").child(table)
+    tag("div", "scroll").with("tabindex", "0").child(table)
 }
 
 /// Adds text to an element. Words between backticks are formatted as code.
