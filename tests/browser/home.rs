@@ -88,3 +88,14 @@ fn the_playground_shows_the_load_that_the_chooser_estimates() -> Outcome {
     }
     Ok(())
 }
+
+#[test]
+fn a_design_runs_in_place_of_its_picture() -> Outcome {
+    let page = open("choose/")?;
+    page.find(".suggested [data-run]")?.click()?;
+    page.wait(
+        "the figure",
+        "document.querySelector('.suggested quorate-sim')?.shadowRoot?.querySelector('svg')",
+    )?;
+    page.wait("the picture to go", "!document.querySelector('.suggested .run').checkVisibility()")
+}
