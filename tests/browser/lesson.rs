@@ -86,13 +86,19 @@ fn words_light_up_parts_of_the_figure_beside_them() -> Outcome {
 #[test]
 fn a_guess_shows_its_reply_and_the_figure() -> Outcome {
     let page = open("consistent-hashing")?;
-    let seen = format!("return {JOIN}.querySelector('svg').checkVisibility({{ visibilityProperty: true }})");
+    let seen = "return document.querySelector('section:has(.guess) .live svg').checkVisibility({ visibilityProperty: true })";
     page.js("document.querySelector('.guess input').focus()")?;
     page.keys("{ArrowRight}{ArrowRight}{ArrowRight}")?;
-    assert_eq!(page.js(&seen)?, false, "moving to an answer is no guess");
+    assert_eq!(page.js(seen)?, false, "moving to an answer is no guess");
     page.keys("{Enter}")?;
-    assert_eq!(page.js(&seen)?, true);
+    assert_eq!(page.js(seen)?, true);
     let reply = page.find(".guess .replies")?.text()?;
-    assert_eq!(reply, "It was 250. You said 750, which is right for the rule of the last lesson.");
+    assert_eq!(
+        reply,
+        "Not quite: you said “A third each”. Server D gets them all. It is the next one after A."
+    );
+    let mark =
+        "return getComputedStyle(document.querySelector('.guess label:has(:checked)'), '::before').content";
+    assert_eq!(page.js(mark)?, "\"✗\"");
     page.check_access()
 }

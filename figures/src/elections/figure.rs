@@ -42,7 +42,7 @@ pub(super) fn draw(story: &Story, now_ns: u64, width: f64, is_compact: bool) -> 
             let top = board.heading((x, top), width, title, subtitle) + 4.0;
             let layout = Layout::new(story, (x, top), (width, height));
             if at == 0 {
-                raft(board, story, &layout, &[now_ns])
+                raft(board, story, &layout, &[now_ns], is_compact)
             } else {
                 semi_synchronous(board, story, rival, &layout, now_ns)
             }
@@ -51,27 +51,30 @@ pub(super) fn draw(story: &Story, now_ns: u64, width: f64, is_compact: bool) -> 
         let earlier = story.earlier().filter(|_| !is_compact);
         let left = if width >= WIDE { width * 0.56 } else { width };
         let instants: Vec<u64> = [now_ns].into_iter().chain(earlier.map(|(at_ns, _)| at_ns)).collect();
-        let below = raft(&mut board, story, &Layout::new(story, (0.0, 0.0), (left, height)), &instants);
+        let below =
+            raft(&mut board, story, &Layout::new(story, (0.0, 0.0), (left, height)), &instants, is_compact);
         let (corner, room) = if width >= WIDE {
             ((left + GAP, 0.0), width - left - GAP)
         } else {
             ((0.0, below + 14.0), width)
         };
-        below.max(all_logs(&mut board, story, (earlier, now_ns), corner, room))
+        below.max(all_logs(&mut board, story, (earlier, now_ns), corner, room, !is_compact))
     };
     board.size = (width, bottom + 4.0);
     board
 }
 
 /// Draws Raft over time. The first instant is the one shown. Returns the bottom edge.
-fn raft(board: &mut Board, story: &Story, layout: &Layout, instants: &[u64]) -> f64 {
+fn raft(board: &mut Board, story: &Story, layout: &Layout, instants: &[u64], is_compact: bool) -> f64 {
     press_targets(board, story, layout);
     let mut diagram = Diagram::new(board, story.trace(), layout, instants[0]);
     let follower = |id, point| {
         let is_outside = !story.scenario.first_membership().voters.has(id);
         marks::role(Actor::Node(story.node(id)), Keeps::Log, false, is_outside, point)
     };
-    let timeouts = ballots::timeouts(story);
+    // In a small figure about a network split, the timeouts would distract from the writes.
+    let has_timeouts = !is_compact || story.trace().splits.is_empty();
+    let timeouts = if has_timeouts { ballots::timeouts(story) } else { Vec::new() };
     for &id in &layout.order {
         diagram.head(id, &story.name(id), |point| follower(id, point).with_part(Part::node(story.node(id))));
         if let Some(word) = logs::standing(story, id, 0) {
@@ -129,7 +132,7 @@ fn raft(board: &mut Board, story: &Story, layout: &Layout, instants: &[u64]) -> 
     if !story.writes.is_empty() || story.changes().next().is_some() {
         legend.add(check_mark, "committed");
     }
-    legend.note("F is a follower. Heartbeats are hidden.")
+    legend.note("F: starts as a follower. Heartbeats are hidden.")
 }
 
 fn semi_synchronous(board: &mut Board, story: &Story, rival: &Rival, layout: &Layout, now_ns: u64) -> f64 {
@@ -197,14 +200,15 @@ fn all_logs(
     (earlier, now_ns): (Option<(u64, &str)>, u64),
     (x, mut top): Point,
     width: f64,
+    has_terms: bool,
 ) -> f64 {
     if story.winners().next().is_none() {
         return board.paragraph((x, top), width, Ink::SOFT, "Without a leader, all logs stay empty.");
     }
     if let Some((at_ns, title)) = earlier {
-        top = Logs { story, at_ns, is_now: false }.draw(board, (x, top), width, title) + 22.0;
+        top = Logs { story, at_ns, is_now: false, has_terms }.draw(board, (x, top), width, title) + 22.0;
     }
-    let now = Logs { story, at_ns: now_ns, is_now: true };
+    let now = Logs { story, at_ns: now_ns, is_now: true, has_terms };
     top =
         now.draw(board, (x, top), width, if now.are_equal() { "Logs now: all the same" } else { "Logs now" });
     let states = || story.run.servers().iter().flat_map(|id| story.run.history(id)).map(|(_, state)| state);

@@ -27,6 +27,8 @@ const INDEX: f64 = 24.0;
 pub(super) struct Logs<'a> {
     pub(super) story: &'a Story,
     pub(super) at_ns: u64,
+    /// True if each entry shows the number of its term, in addition to the term's colour.
+    pub(super) has_terms: bool,
     /// True for the instant that the player shows.
     pub(super) is_now: bool,
 }
@@ -196,10 +198,12 @@ impl Logs<'_> {
         let (plain, baseline) = (Ink { is_bold: false, ..ink }, y + height / 2.0 + 4.5);
         let (number, word) = (term.to_string(), contents(self.story, state, entry));
         let ink = if matches!(entry.payload, Payload::Empty | Payload::Omitted) { plain } else { ink };
-        let rule = x + plain.width(&number) + 7.0;
+        let rule = x + if self.has_terms { plain.width(&number) + 7.0 } else { 2.0 };
         if rule + 3.0 + ink.width(&word) <= x + width + 1.0 {
-            board.add(plain.text((x + 4.0, baseline), &number));
-            board.fill([rule, y + 6.0, 1.0, height - 12.0], ink.paint);
+            if self.has_terms {
+                board.add(plain.text((x + 4.0, baseline), &number));
+                board.fill([rule, y + 6.0, 1.0, height - 12.0], ink.paint);
+            }
             board.add(ink.text((rule + 4.0, baseline), &word));
             let rest = rule + 7.0 + ink.width(&word);
             if let Some(old) =

@@ -2,7 +2,7 @@
 
 use super::{
     choices, cures,
-    story::{Effect, FULL, Story},
+    story::{Effect, FULL, Story, has_partition_rows},
     text,
 };
 use crate::{
@@ -12,7 +12,7 @@ use crate::{
     text::amount::{duration, duration_ns, rounded, whole_percent},
 };
 use quorate_core::{
-    load::{NodeSample, Origin, SAMPLES, Sample, Status},
+    load::{Cause, NodeSample, Origin, SAMPLES, Sample, Status},
     scenario::Scenario,
     util::SECOND_NS,
 };
@@ -26,9 +26,10 @@ pub(super) fn heat(load: f64) -> Paint {
 }
 
 /// Draws the key to the colours, and returns its bottom edge.
-pub(super) fn legend(board: &mut Board, scenario: &Scenario, width: f64) -> f64 {
+pub(super) fn legend(board: &mut Board, scenario: &Scenario, width: f64, is_compact: bool) -> f64 {
+    let row = if is_compact && has_partition_rows(scenario) { "partition" } else { "node" };
     let title = format!(
-        "Load of a node that can serve {} requests per second",
+        "Load of a {row} that can serve {} requests per second",
         rounded(scenario.load().capacity.into())
     );
     let is_wide = width > Ink::SOFT.width(&title) + 370.0;
@@ -198,6 +199,17 @@ impl Panel<'_> {
             return;
         }
         self.patch(area, heat(node.load()));
+        if let Cause::Key(key) = &node.cause
+            && self.is_compact
+            && node.load() > FULL
+        {
+            let paint = if node.load() > LEVELS[4] { Paint::Paper } else { Paint::Ink };
+            let (ink, key) = (Ink { paint, ..Ink::LABEL }, format!("“{key}”"));
+            if ink.width(&key) < width - 2.0 {
+                let room = (width - ink.width(&key)).min(12.0) / 2.0;
+                self.board.add(ink.ending((x + width - room, y + height / 2.0 + 4.5), &key));
+            }
+        }
         if width < 8.0 {
             return;
         }
@@ -242,17 +254,19 @@ impl Panel<'_> {
             self.event_lines(axis, y + 34.0, y + 69.0);
             y += 72.0;
         }
-        let (now, worst_s) = (story.run.index_at(self.at_ns), story.p99s.iter().copied().fold(0.0, f64::max));
+        let now = story.run.index_at(self.at_ns);
+        let worst_s = story.p99s[..=now].iter().copied().fold(0.0, f64::max);
+        // Below rows named p1 to p12, beginners take "p99" for another partition.
+        let title = if self.is_compact { "Slowest 1%" } else { "p99 latency" };
         let latency =
             |p99_s: f64| if p99_s >= story.run.timeout_s { "requests fail".into() } else { duration(p99_s) };
         let worst = if worst_s > 2.0 * story.p99s[now] {
-            format!(", at worst {}", duration(worst_s))
+            format!(", down from {}", duration(worst_s))
         } else {
             String::new()
         };
-        self.board.add(
-            Ink::LABEL.text((x, y + 22.0), &format!("p99 latency: {}{worst}", latency(story.p99s[now]))),
-        );
+        self.board
+            .add(Ink::LABEL.text((x, y + 22.0), &format!("{title}: {}{worst}", latency(story.p99s[now]))));
         axis.strip(
             self.board,
             (y + 32.0, 64.0),

@@ -113,12 +113,17 @@ impl Story {
     }
 }
 
-/// A row is named after its partition if each node has exactly one, and after its node otherwise.
+/// True if each node has exactly one partition for the whole run. Rows are then named after partitions instead of nodes.
+pub(super) fn has_partition_rows(scenario: &Scenario) -> bool {
+    let cluster = scenario.now();
+    let parts = cluster.parts() as usize;
+    let is_one_each = parts > 3 && parts == cluster.nodes().len() && cluster.replicas() == 1;
+    is_one_each && scenario.experiment().script().is_empty() && scenario.load().surge_ns.is_none()
+}
+
 fn label(scenario: &Scenario, case: &Case, run: &LoadRun, at: usize) -> String {
     let (cluster, server) = (scenario.now(), &run.servers[at]);
     let parts = cluster.parts() as usize;
-    let is_one_each = parts > 3 && parts == cluster.nodes().len() && cluster.replicas() == 1;
-    let is_static = scenario.experiment().script().is_empty() && scenario.load().surge_ns.is_none();
     let ends = |count: usize| (at * count / parts, ((at + 1) * count).div_ceil(parts) - 1);
     let span =
         |first: &str, last: &str| if first == last { first.into() } else { format!("{first}–{last}") };
@@ -130,7 +135,7 @@ fn label(scenario: &Scenario, case: &Case, run: &LoadRun, at: usize) -> String {
             > 1
     };
     match (server.origin, case.layout, case.load) {
-        _ if !is_one_each || !is_static => crate::text::short(&cluster.name(server.id)),
+        _ if !has_partition_rows(scenario) => crate::text::short(&cluster.name(server.id)),
         (Origin::SplitOff(_), ..) if !has_twin() => "new".into(),
         (Origin::Start, KeyLayout::Sorted, Load::Sequential) if parts <= 12 => {
             span(MONTHS[ends(12).0], MONTHS[ends(12).1])

@@ -146,7 +146,7 @@ fn track(results: &Results) -> Track {
 
 fn draw(results: &Results, width: f64, is_compact: bool) -> Board {
     let (scenario, stories, mut board) = (results.run.scenario(), stories(results), Board::default());
-    let top = panel::legend(&mut board, scenario, width) + if is_compact { 4.0 } else { 18.0 };
+    let top = panel::legend(&mut board, scenario, width, is_compact) + if is_compact { 4.0 } else { 18.0 };
     let has_trials = !is_compact && with_trials(results, |trials| !trials.0.is_empty());
     let panels = if has_trials { (2, 420.0) } else { (stories.len(), 330.0) };
     let bottom = board.columns((top, width), panels, |board, case, corner, width| {

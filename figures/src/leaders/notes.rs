@@ -98,7 +98,7 @@ impl<'a> Notes<'a> {
                 (28.0, bottom),
                 layout.width - 28.0,
                 Ink::SOFT,
-                "At the left: replicas differ",
+                "The replicas disagree during this time",
             ) + 5.0;
         }
         for note in notes {

@@ -4,22 +4,28 @@
 use super::Scene;
 use crate::picture::{Element, Paint};
 use crate::timeline::player::Playback;
-use quorate_core::trace::{Actor, Arrival, OpAt, Operation, Topic, VersionAt};
+use quorate_core::trace::{Actor, Arrival, OpAt, Operation, Outcome, Topic, Trace, VersionAt};
 
 const HEAD: f64 = 58.0;
 const ROW: f64 = 46.0;
 const BOX: f64 = 30.0;
 const SIZE: f64 = 15.0;
 
+/// The versions of the read's key whose writes were acknowledged before it began.
+fn acknowledged<'a>(trace: &'a Trace, read: &'a Operation) -> impl Iterator<Item = VersionAt> + 'a {
+    trace.messages.iter().filter_map(|message| {
+        let write = trace.operation(message.op?);
+        let is_acknowledged = write.outcome == Outcome::Ok && write.end_ns? <= read.start_ns;
+        message.version.filter(|_| is_acknowledged && write.kind.is_write() && write.key == read.key)
+    })
+}
+
 /// Draws the table. `None` if no read got a response.
 pub(super) fn answers(scene: &Scene, width: f64) -> Option<Element> {
     let playback = scene.results.get::<Playback>()?;
     let (trace, spans) = (playback.trace(0)?, playback.spans(0)?);
     let servers: Vec<_> = scene.scenario().now().nodes().iter().map(|node| node.id).collect();
-    let value = |version: VersionAt| {
-        let value = trace.versions.get(version).value;
-        value.map_or("nothing", |value| trace.texts.get(value))
-    };
+    let value = |at: VersionAt| trace.versions.get(at).value.map_or("nothing", |text| trace.texts.get(text));
     let reads: Vec<(OpAt, &Operation)> = (0..)
         .map(OpAt)
         .zip(&trace.operations)
@@ -43,14 +49,16 @@ pub(super) fn answers(scene: &Scene, width: f64) -> Option<Element> {
         picture = picture.child(bold(text(at + 1, HEAD - 18.0, &scene.name(*id), Paint::Ink)));
     }
     picture = picture.child(bold(text(servers.len() + 1, HEAD - 18.0, "Result", Paint::Ink)));
-    // The newest version returned by any read so far. Older versions are drawn as outlines.
+    // The newest version that any client has been told of so far. Older versions are drawn as outlines.
     let mut newest: Option<VersionAt> = None;
+    let newer = |known: Option<VersionAt>, new| known.filter(|at| !trace.is_older(*at, new)).or(Some(new));
     let mut words = Vec::new();
     for (row, (at, read)) in reads.iter().enumerate() {
         let request = spans.requests.get(*at)?;
         let y = HEAD + ROW * (row as f64 + 0.5);
         let client = trace.name(read.client);
         let mut line = Element::group().child(bold(text(0, y, &client, Paint::Ink)));
+        newest = acknowledged(trace, read).fold(newest, newer);
         let chosen = request.chosen.first().copied();
         let is_old = newest.zip(chosen).is_some_and(|(newest, chosen)| trace.is_older(chosen, newest));
         newest = if is_old { newest } else { chosen };

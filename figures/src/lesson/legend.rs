@@ -1,9 +1,10 @@
 //! The legend below a figure's pictures. It explains only the marks that appear in them. It is text, so it wraps on a phone and
 //! needs no script. Rack and quorum pictures have their own legends.
 
-use super::Scene;
+use super::{Scene, picture::RINGS_WITH_KEY};
 use crate::{
     picture::{Element, Paint, Path, view_box},
+    ring::{Geometry, copy_disc},
     timeline::{
         DiagramLayout,
         legend::{Mark, draw},
@@ -71,6 +72,10 @@ pub(super) fn of_ring(scene: &Scene, has_key: bool) -> Element {
             Path::default().to((0.0, 0.0)).line((7.0, -7.0)).line((14.0, 0.0)).line((7.0, 7.0)).close();
         let text = format!("{}, and its way to the next server", scene.scenario().pick());
         entries.push((Element::path(diamond.0, Paint::Ink), 14.0, text));
+        if Geometry::new(scene.run(), RINGS_WITH_KEY[0].1).has_discs {
+            let text = "the first server on that way, which stores the key";
+            entries.push((copy_disc((13.0, 0.0), 1), 26.0, text.into()));
+        }
     }
     list(entries)
 }

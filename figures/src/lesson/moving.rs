@@ -6,13 +6,27 @@ use crate::moving::{
     story::Story,
     text::{length, many},
 };
-use quorate_core::resharding::Phase;
+use crate::text::amount::whole_percent;
+use quorate_core::resharding::{FULL_SPEED_MB, Phase};
 
 pub(super) static NUMBERS: &[Number] = &[
     Number {
         name: "copy time",
         about: "how long the data is copied",
         value: |scene, _| Some(length(story(scene)?.phase_ns(Phase::Copy))),
+    },
+    Number {
+        name: "copy load",
+        about: "the share of an old server's capacity that copying takes",
+        value: |scene, _| {
+            let speed = story(scene)?.run.setup.mb_per_s.min(FULL_SPEED_MB);
+            Some(whole_percent(f64::from(speed) / f64::from(FULL_SPEED_MB)))
+        },
+    },
+    Number {
+        name: "move time",
+        about: "from the start of the move until the old copy is gone",
+        value: |scene, _| Some(length(story(scene)?.run.phase(Phase::CleanUp)?.to_ns)),
     },
     Number {
         name: "changes",

@@ -17,7 +17,7 @@ use quorate_core::{
     results::Health,
     results::Merging,
     trace::{EventKind, OpAt, Operation, Outcome, Trace},
-    util::PartitionId,
+    util::{PartitionId, distinct},
 };
 
 pub struct Number {
@@ -52,6 +52,14 @@ pub static ALL: &[Number] = &[
         name: "moved",
         about: "how many keys moved to another server",
         value: |scene, _| Some(count(scene.moved_keys())),
+    },
+    Number {
+        name: "receivers",
+        about: "the servers that keys moved to",
+        value: |scene, _| {
+            let ids = distinct(scene.run().movement().ranges.iter().map(|range| range.to));
+            (!ids.is_empty()).then(|| list(&ids.into_iter().map(|id| scene.name(id)).collect::<Vec<_>>()))
+        },
     },
     Number {
         name: "keys of ",

@@ -22,7 +22,7 @@ const WIDE: f64 = 600.0;
 const NARROW: f64 = 296.0;
 const RING: f64 = 360.0;
 /// The sizes of a ring that shows a key's name, which needs extra width.
-const RINGS_WITH_KEY: [(&str, Size); 2] = [
+pub(super) const RINGS_WITH_KEY: [(&str, Size); 2] = [
     ("ring wide", Size { width: 400.0, height: 390.0 }),
     ("ring narrow", Size { width: NARROW, height: 320.0 }),
 ];

@@ -7,14 +7,13 @@ use crate::picture::{Element, to_html};
 /// ```predict
 /// options: 0, 250, 500, 750
 /// answer: moved
-/// right: "**It was {answer}.** Well guessed."
-/// else: "**It was {answer}.** You said {guess}."
+/// reply: "**It is {answer}.** Only the keys between A and D move."
 /// ```
 /// ````
 ///
 /// The answer is one of the [`numbers`], taken from the figure in the same lesson step. If no option matches it, the nearest
-/// option is correct. To give an option its own reply, add a field named after it. Questions work without JavaScript: see
-/// `www/lesson.css`.
+/// option is correct. Readers see the reply after "Correct!" or "Not quite: you said 500." To give an option its own reply, add
+/// a field named after it. Questions work without JavaScript: see `www/lesson.css`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Question {
     options: Vec<String>,
@@ -29,26 +28,28 @@ impl Question {
     pub fn new(fields: &Fields, scene: &Scene) -> Result<Self, String> {
         let options: Vec<String> =
             fields.needed("options")?.split(',').map(|option| option.trim().into()).collect();
-        let known: Vec<&str> = ["options", "answer", "right", "else"]
-            .into_iter()
-            .chain(options.iter().map(String::as_str))
-            .collect();
+        let known: Vec<&str> =
+            ["options", "answer", "reply"].into_iter().chain(options.iter().map(String::as_str)).collect();
         fields.only(&known)?;
         let answer =
             numbers::find(scene, fields.needed("answer")?).map_err(|error| format!("answer: {error}"))?;
         let right = right(&options, &answer)
             .ok_or_else(|| format!("options: the answer “{answer}” is not among them"))?;
+        let usual = fields.needed("reply")?;
+        let fill =
+            |text: &str| numbers::fill(&words::curly(&text.replace("{answer}", &options[right])), scene);
         let reply = |(at, option): (usize, &String)| {
-            let name = if at == right { "right" } else { option.as_str() };
-            let text = fields.get(name).map_or_else(|| fields.needed("else"), Ok)?;
-            let text = text.replace("{answer}", &options[right]).replace("{guess}", option);
-            numbers::fill(&words::curly(&text), scene)
+            let verdict = match () {
+                () if at == right => "Correct!".into(),
+                () if option.contains(' ') && option.starts_with(char::is_alphabetic) => {
+                    format!("Not quite: you said “{option}”.")
+                }
+                () => format!("Not quite: you said {option}."),
+            };
+            fill(&format!("{verdict} {}", fields.get(option).unwrap_or(usual)))
         };
         let mut replies = options.iter().enumerate().map(reply).collect::<Result<Vec<_>, _>>()?;
-        // Readers who skip the guess see only the bold opening of the reply, which gives the answer.
-        let shown = fields.needed("else")?.replace("{answer}", &options[right]);
-        let shown = shown.split_inclusive("**").take(2).collect::<String>();
-        replies.push(numbers::fill(&words::curly(&shown), scene)?);
+        replies.push(fill(usual)?);
         Ok(Question { options, right, replies })
     }
 

@@ -136,6 +136,31 @@ fn a_read_that_goes_back_in_time_is_called_old() {
 }
 
 #[test]
+fn a_read_that_misses_an_acknowledged_write_is_called_old() {
+    let address = "v=1&s=quorum-repair&names=c1.Ann&repair=none&link=all.const.4ms_n3.c1.const.2ms\
+                   &do=2.put.price.10_20.kill.n3_22.put.price.12_40.up.n3_44.get.price&until=60ms";
+    for (r, result) in [(1, "Ann gets 10, old."), (2, "Ann gets 12.")] {
+        let html =
+            figure(&format!("scenario: {address}&r={r}\npicture: answers\nheadline: A")).unwrap().html();
+        assert!(html.contains(result), "{html}");
+    }
+}
+
+#[test]
+fn a_reply_says_whether_the_guess_was_right() {
+    let block = "options: 250, 500, 750\nanswer: moved\nreply: It is {answer}.\n750: Far fewer.";
+    let html = Question::new(&Fields::read(block).unwrap(), &figure(JOIN).unwrap().start).unwrap().html();
+    let replies = [
+        "Correct! It is 250.",
+        "Not quite: you said 500. It is 250.",
+        "Not quite: you said 750. Far fewer.",
+        "It is 250.",
+    ];
+    let replies = replies.map(|reply| format!("<p><span>{reply}</span></p>")).concat();
+    assert!(html.contains(&replies), "{html}");
+}
+
+#[test]
 fn lessons_say_server_where_the_playground_says_node() {
     assert_eq!(
         words::of_servers("Nodes: one node, 2 nodes, Node-A"),

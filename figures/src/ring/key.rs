@@ -18,7 +18,7 @@ pub(super) fn diamond((x, y): (f64, f64), size: f64) -> Element {
 }
 
 /// The numbered disc for a copy. Copy 1 is on the key's owner.
-pub(super) fn copy_disc((x, y): (f64, f64), number: usize) -> Element {
+pub(crate) fn copy_disc((x, y): (f64, f64), number: usize) -> Element {
     let circle = Element::new("circle")
         .with("cx", x)
         .with("cy", y)

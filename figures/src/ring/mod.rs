@@ -42,6 +42,7 @@ pub use why::{Phrase, Tone, why, why_text};
 pub use centre::centre;
 pub(crate) use emphasis::hue;
 pub use geometry::{Geometry, Size};
+pub(crate) use key::copy_disc;
 pub use layers::{StaticLayers, layers_without_key, static_layers};
 pub use strip::walk;
 pub use view::{ENTRY, IN_WIDGETS, VIEW};
