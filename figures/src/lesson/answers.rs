@@ -11,13 +11,14 @@ const ROW: f64 = 46.0;
 const BOX: f64 = 30.0;
 const SIZE: f64 = 15.0;
 
-/// The versions of the read's key whose writes were acknowledged before it began.
-fn acknowledged<'a>(trace: &'a Trace, read: &'a Operation) -> impl Iterator<Item = VersionAt> + 'a {
-    trace.messages.iter().filter_map(|message| {
+/// The newest of `known` and all versions of the read's key that were acknowledged before the read began.
+fn newest_before(trace: &Trace, read: &Operation, known: Option<VersionAt>) -> Option<VersionAt> {
+    let acknowledged = trace.messages.iter().filter_map(|message| {
         let write = trace.operation(message.op?);
         let is_acknowledged = write.outcome == Outcome::Ok && write.end_ns? <= read.start_ns;
         message.version.filter(|_| is_acknowledged && write.kind.is_write() && write.key == read.key)
-    })
+    });
+    acknowledged.chain(known).reduce(|one, other| if trace.is_older(one, other) { other } else { one })
 }
 
 /// Draws the table. `None` if no read got a response.
@@ -51,14 +52,13 @@ pub(super) fn answers(scene: &Scene, width: f64) -> Option<Element> {
     picture = picture.child(bold(text(servers.len() + 1, HEAD - 18.0, "Result", Paint::Ink)));
     // The newest version that any client has been told of so far. Older versions are drawn as outlines.
     let mut newest: Option<VersionAt> = None;
-    let newer = |known: Option<VersionAt>, new| known.filter(|at| !trace.is_older(*at, new)).or(Some(new));
     let mut words = Vec::new();
     for (row, (at, read)) in reads.iter().enumerate() {
         let request = spans.requests.get(*at)?;
         let y = HEAD + ROW * (row as f64 + 0.5);
         let client = trace.name(read.client);
         let mut line = Element::group().child(bold(text(0, y, &client, Paint::Ink)));
-        newest = acknowledged(trace, read).fold(newest, newer);
+        newest = newest_before(trace, read, newest);
         let chosen = request.chosen.first().copied();
         let is_old = newest.zip(chosen).is_some_and(|(newest, chosen)| trace.is_older(chosen, newest));
         newest = if is_old { newest } else { chosen };
@@ -85,13 +85,12 @@ pub(super) fn answers(scene: &Scene, width: f64) -> Option<Element> {
             line = line.child(outline).child(text(column + 1, y, value, paint));
         }
         let result = chosen.map_or("nothing", value);
-        let shown = if is_old { format!("{result}, old") } else { result.to_owned() };
-        let paint = if is_old { Paint::Bad } else { Paint::Ink };
+        let (shown, paint) =
+            if is_old { (format!("{result}, old"), Paint::Bad) } else { (result.into(), Paint::Ink) };
         picture = picture.child(line.child(bold(text(servers.len() + 1, y, &shown, paint))));
         words.push(format!("{client} gets {shown}"));
     }
-    let size = (width, HEAD + ROW * reads.len() as f64);
-    (!reads.is_empty()).then(|| {
-        Element::svg(size, "The answers to each read".into(), format!("{}.", words.join(". "))).child(picture)
-    })
+    let (size, description) = ((width, HEAD + ROW * reads.len() as f64), format!("{}.", words.join(". ")));
+    let svg = Element::svg(size, "The answers to each read".into(), description);
+    (!reads.is_empty()).then(|| svg.child(picture))
 }
