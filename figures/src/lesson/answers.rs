@@ -4,22 +4,29 @@
 use super::Scene;
 use crate::picture::{Element, Paint};
 use crate::timeline::player::Playback;
-use quorate_core::trace::{Actor, Arrival, OpAt, Operation, Topic, VersionAt};
+use quorate_core::trace::{Actor, Arrival, OpAt, Operation, Outcome, Topic, Trace, VersionAt};
 
 const HEAD: f64 = 58.0;
 const ROW: f64 = 46.0;
 const BOX: f64 = 30.0;
 const SIZE: f64 = 15.0;
 
+/// The newest of `known` and all versions of the read's key that were acknowledged before the read began.
+fn newest_before(trace: &Trace, read: &Operation, known: Option<VersionAt>) -> Option<VersionAt> {
+    let acknowledged = trace.messages.iter().filter_map(|message| {
+        let write = trace.operation(message.op?);
+        let is_acknowledged = write.outcome == Outcome::Ok && write.end_ns? <= read.start_ns;
+        message.version.filter(|_| is_acknowledged && write.kind.is_write() && write.key == read.key)
+    });
+    acknowledged.chain(known).reduce(|one, other| if trace.is_older(one, other) { other } else { one })
+}
+
 /// Draws the table. `None` if no read got a response.
 pub(super) fn answers(scene: &Scene, width: f64) -> Option<Element> {
     let playback = scene.results.get::<Playback>()?;
     let (trace, spans) = (playback.trace(0)?, playback.spans(0)?);
     let servers: Vec<_> = scene.scenario().now().nodes().iter().map(|node| node.id).collect();
-    let value = |version: VersionAt| {
-        let value = trace.versions.get(version).value;
-        value.map_or("nothing", |value| trace.texts.get(value))
-    };
+    let value = |at: VersionAt| trace.versions.get(at).value.map_or("nothing", |text| trace.texts.get(text));
     let reads: Vec<(OpAt, &Operation)> = (0..)
         .map(OpAt)
         .zip(&trace.operations)
@@ -43,7 +50,7 @@ pub(super) fn answers(scene: &Scene, width: f64) -> Option<Element> {
         picture = picture.child(bold(text(at + 1, HEAD - 18.0, &scene.name(*id), Paint::Ink)));
     }
     picture = picture.child(bold(text(servers.len() + 1, HEAD - 18.0, "Result", Paint::Ink)));
-    // The newest version returned by any read so far. Older versions are drawn as outlines.
+    // The newest version that any client has been told of so far. Older versions are drawn as outlines.
     let mut newest: Option<VersionAt> = None;
     let mut words = Vec::new();
     for (row, (at, read)) in reads.iter().enumerate() {
@@ -51,6 +58,7 @@ pub(super) fn answers(scene: &Scene, width: f64) -> Option<Element> {
         let y = HEAD + ROW * (row as f64 + 0.5);
         let client = trace.name(read.client);
         let mut line = Element::group().child(bold(text(0, y, &client, Paint::Ink)));
+        newest = newest_before(trace, read, newest);
         let chosen = request.chosen.first().copied();
         let is_old = newest.zip(chosen).is_some_and(|(newest, chosen)| trace.is_older(chosen, newest));
         newest = if is_old { newest } else { chosen };
@@ -77,13 +85,12 @@ pub(super) fn answers(scene: &Scene, width: f64) -> Option<Element> {
             line = line.child(outline).child(text(column + 1, y, value, paint));
         }
         let result = chosen.map_or("nothing", value);
-        let shown = if is_old { format!("{result}, old") } else { result.to_owned() };
-        let paint = if is_old { Paint::Bad } else { Paint::Ink };
+        let (shown, paint) =
+            if is_old { (format!("{result}, old"), Paint::Bad) } else { (result.into(), Paint::Ink) };
         picture = picture.child(line.child(bold(text(servers.len() + 1, y, &shown, paint))));
         words.push(format!("{client} gets {shown}"));
     }
-    let size = (width, HEAD + ROW * reads.len() as f64);
-    (!reads.is_empty()).then(|| {
-        Element::svg(size, "The answers to each read".into(), format!("{}.", words.join(". "))).child(picture)
-    })
+    let (size, description) = ((width, HEAD + ROW * reads.len() as f64), format!("{}.", words.join(". ")));
+    let svg = Element::svg(size, "The answers to each read".into(), description);
+    (!reads.is_empty()).then(|| svg.child(picture))
 }
