@@ -12,8 +12,8 @@ use crate::{
 };
 use alloc::vec::Vec;
 
-/// `Err` ends the move early.
-type Step = Result<(), Ending>;
+/// The result of one step. `Err` ends the move early.
+type StepResult = Result<(), Ending>;
 
 pub(super) fn run(setup: &Setup) -> MoveRun {
     let mut world = World::new(setup);
@@ -31,7 +31,7 @@ pub(super) fn run(setup: &Setup) -> MoveRun {
 }
 
 impl World {
-    fn copy_and_capture(&mut self) -> Step {
+    fn copy_and_capture(&mut self) -> StepResult {
         self.set_up()?;
         // The stream starts exactly at the snapshot, so every write is in one of the two.
         self.restart_stream(Stream::Recording);
@@ -47,7 +47,7 @@ impl World {
     }
 
     /// Clients write to both sides, while the older rows are copied with their original timestamps.
-    fn write_to_both(&mut self) -> Step {
+    fn write_to_both(&mut self) -> StepResult {
         self.set_up()?;
         self.copy()?;
         self.switch_and_verify(|world, phase| {
@@ -61,7 +61,7 @@ impl World {
     }
 
     /// Redis's `MIGRATE` moves a key atomically, so there is no second copy to compare or to go back to.
-    fn migrate_slots(&mut self) -> Step {
+    fn migrate_slots(&mut self) -> StepResult {
         self.copy()?;
         self.begin(Phase::CleanUp);
         self.crash_ns = None;
@@ -69,7 +69,7 @@ impl World {
     }
 
     /// Kafka's new replica fetches the whole log as a follower. The throttle covers both old and new records.
-    fn reassign(&mut self) -> Step {
+    fn reassign(&mut self) -> StepResult {
         self.restart_stream(Stream::Applying);
         self.written = amount(self.setup.size_bytes());
         for item in 1..=self.setup.rows {
@@ -86,20 +86,20 @@ impl World {
         self.delete_old_copy()
     }
 
-    fn set_up(&mut self) -> Step {
+    fn set_up(&mut self) -> StepResult {
         self.begin(Phase::SetUp);
         self.wait(SETUP_NS)?;
         self.snapshot = self.rows[Side::Old as usize].clone();
         Ok(())
     }
 
-    fn copy(&mut self) -> Step {
+    fn copy(&mut self) -> StepResult {
         self.begin(Phase::Copy);
         self.pursue(Goal::Scanned, u64::MAX).map(|_| ())
     }
 
     /// Waits until the other side lacks only the writes of the last `lag_ns`.
-    fn catch_up(&mut self, lag_ns: u64) -> Step {
+    fn catch_up(&mut self, lag_ns: u64) -> StepResult {
         let rates = self.rates(true);
         let is_hopeless = rates.applying <= rates.writing;
         let deadline_ns = if is_hopeless { PATIENCE_NS.max(2 * self.now_ns) } else { u64::MAX };
@@ -107,7 +107,7 @@ impl World {
         if self.pursue(goal, deadline_ns)? { Ok(()) } else { Err(Ending::NeverCaughtUp) }
     }
 
-    fn switch_and_verify(&mut self, switch: fn(&mut World, Phase) -> Step) -> Step {
+    fn switch_and_verify(&mut self, switch: fn(&mut World, Phase) -> StepResult) -> StepResult {
         let verification = self.setup.options.verification;
         if verification == Verification::Before && !self.copies_are_equal()? {
             return Err(Ending::CalledOff);
@@ -140,7 +140,7 @@ impl World {
     }
 
     /// If the last changes take too long, writes go on at the same side, and the next attempt waits for a smaller lag.
-    fn switch_after_pause(&mut self, phase: Phase) -> Step {
+    fn switch_after_pause(&mut self, phase: Phase) -> StepResult {
         loop {
             self.begin(phase);
             let from_ns = self.now_ns;
@@ -191,7 +191,7 @@ impl World {
         Ok(true)
     }
 
-    fn delete_old_copy(&mut self) -> Step {
+    fn delete_old_copy(&mut self) -> StepResult {
         self.restart_stream(Stream::Off);
         self.crash_ns = None;
         self.run.deleted_ns = Some(self.now_ns);

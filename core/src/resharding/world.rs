@@ -161,7 +161,7 @@ impl World {
         self.written - self.progress.applied
     }
 
-    /// The rates as long as the copier is up, or as long as it is down.
+    /// The rates while the copier is up, or while it is down.
     pub(super) fn rates(&self, is_up: bool) -> Rates {
         let (setup, record) = (&self.setup, u64::from(self.setup.options.record_bytes));
         let (is_kafka, speed) = (setup.options.method == Method::Kafka, setup.copy_bytes_per_s());

@@ -219,7 +219,7 @@ impl Simulations {
         self.scenario.now() == scenario.now()
             && self.scenario.keys() == scenario.keys()
             && self.scenario.level_dc() == scenario.level_dc()
-            && self.scenario.experiment().is_same_but_for_instant(scenario.experiment())
+            && self.scenario.experiment().is_same_except_time_shown(scenario.experiment())
     }
 
     pub(super) fn next_leader_ns(&self, crash_ns: u64) -> Option<u64> {

@@ -86,7 +86,7 @@ impl Scenario {
         let is_same_cluster =
             (&self.now, &self.before, &self.other) == (&start.now, &start.before, &start.other);
         // Accept either `Behaviour`: it depends on whether the example was opened from a link or picked from the list.
-        let is_same_run = |start: &Scenario| self.experiment.is_same_but_for_instant(&start.experiment);
+        let is_same_run = |start: &Scenario| self.experiment.is_same_except_time_shown(&start.experiment);
         let is_same = is_same_cluster && (is_same_run(&start) || is_same_run(&start.opened()));
         is_same.then_some(self.preset.focus)
     }

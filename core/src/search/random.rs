@@ -23,15 +23,17 @@ impl Searcher<'_> {
         }
         let mut random = Random::new(self.question.seed, "search");
         let start = self.simulate(&[]).await?;
-        let (mut story, mut latest, mut is_chase) = (Vec::new(), None, true);
+        let (mut story, mut last_trace, mut is_chase) = (Vec::new(), None, true);
         for _ in 0..bounds.random_runs {
             if start.is_violated() || self.is_out_of_runs() {
                 break;
             }
+            // An empty story is a new one, so switch between chases and ordinary stories.
             is_chase ^= story.is_empty();
-            let Some(next) = self.aim(latest.as_ref().unwrap_or(&start.trace), &story, is_chase, &mut random)
+            let Some(next) =
+                self.aim(last_trace.as_ref().unwrap_or(&start.trace), &story, is_chase, &mut random)
             else {
-                (story, latest) = (Vec::new(), None);
+                (story, last_trace) = (Vec::new(), None);
                 continue;
             };
             story.push(next);
@@ -41,9 +43,9 @@ impl Searcher<'_> {
             if trial.is_violated() {
                 return drop_failures(self.question, story, self.pace).await.map(Some);
             }
-            latest = Some(trial.trace);
+            last_trace = Some(trial.trace);
             if story.len() >= bounds.random_failures {
-                (story, latest) = (Vec::new(), None);
+                (story, last_trace) = (Vec::new(), None);
             }
         }
         Ok(None)
@@ -64,9 +66,10 @@ impl Searcher<'_> {
         };
         let chased =
             is_chase.then(|| pick(trace.events.iter().filter(is_next).take(LOOKAHEAD), random)).flatten();
-        let takes_any = chased.is_none() && random.below(4) == 0;
+        // Outside a chase, one failure in four may hit any actor at any event.
+        let is_unaimed = chased.is_none() && random.below(4) == 0;
         let is_target =
-            |event: &&Event| window.contains(&event.at_ns) && (takes_any || is_notable(trace, event));
+            |event: &&Event| window.contains(&event.at_ns) && (is_unaimed || is_notable(trace, event));
         let event = chased.or_else(|| pick(trace.events.iter().filter(is_target), random));
         let at_ns = match event {
             Some(event) => {
@@ -84,7 +87,7 @@ impl Searcher<'_> {
         // Choose the kind first, or the many lost messages would crowd out the few crashes.
         let kind = *pick(self.question.bounds.kinds.iter(), random)?;
         let of_kind = unused.clone().filter(|failure| failure.kind() == kind);
-        let actor = event.filter(|_| !takes_any).map(|event| peer(trace.actor(event.actor)));
+        let actor = event.filter(|_| !is_unaimed).map(|event| peer(trace.actor(event.actor)));
         let aimed = of_kind.clone().filter(|failure| actor.is_none_or(|actor| failure.involves(actor)));
         let failure =
             pick(aimed, random).or_else(|| pick(of_kind, random)).or_else(|| pick(unused, random))?;

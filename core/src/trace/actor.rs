@@ -6,7 +6,8 @@ use core::fmt;
 pub enum Actor {
     Client(ClientId),
     Node(NodeId),
-    /// Watches the leaders and promotes a follower if one fails.
+    /// Watches the leaders and promotes a follower if one fails. It also directs changes of membership. Addresses and texts call it
+    /// `w1`.
     Monitor,
 }
 

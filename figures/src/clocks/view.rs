@@ -134,7 +134,7 @@ fn headline(options: &ClockOptions) -> Headline {
     if first.is_good != Some(false) || last.is_good != Some(true) {
         return last.headline.clone();
     }
-    let (title, second) = match options.story {
+    let (title, detailed_panel) = match options.story {
         ClockStory::Wait => (wait::contrast(options), last),
         ClockStory::Restart => ("Ben missed Ann’s payment. With a read restart, he saw it.".into(), last),
         ClockStory::Reverse => {
@@ -142,13 +142,14 @@ fn headline(options: &ClockOptions) -> Headline {
         }
         ClockStory::Follower => ("The follower missed Ann’s payment, unless it checked first.".into(), last),
     };
-    Headline { title, second: second.headline.second.clone() }
+    Headline { title, second: detailed_panel.headline.second.clone() }
 }
 
 fn suggestions(options: &ClockOptions) -> Vec<Choice> {
     let ClockOptions { story, ahead_ns, behind_ns, bound_ns, replication_ns, pause_ns, age_ns, .. } =
         *options;
     let set = |key, ns: u64| Edit::set(key, format!("{}ns", ns.min(limit::CLOCK_NS)));
+    // The clock error that the bound has to cover, and an offset for n1's clock that is meant to defeat the safeguard.
     let (error_ns, breaking_ns) = match story {
         ClockStory::Wait => (ahead_ns.max(behind_ns), 2 * (bound_ns + pause_ns) + replication_ns),
         _ => (ahead_ns + behind_ns, bound_ns + 3 * pause_ns + replication_ns / 100_000_000 * 100_000_000),

@@ -1,4 +1,5 @@
-//! The page that checks a real cluster.
+//! The tool "Check your own cluster". `input` turns pasted output into a cluster. [`today`], [`plan`] and [`review`] are its three
+//! tabs. The computations are in [`quorate_core::own_cluster`].
 
 mod analysis;
 mod input;

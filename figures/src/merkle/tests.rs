@@ -2,7 +2,7 @@ use super::{layout::TreeLayout, merkle, sample::Sample};
 use crate::merkle::text::{MerkleView, costs, headline, keys, label, levels, sent_along, spent};
 use crate::picture::{Element, MONO, Node, Palette, Part, text_width, to_svg};
 
-fn seen(sample: &Sample) -> MerkleView<'_> {
+fn view(sample: &Sample) -> MerkleView<'_> {
     MerkleView { trace: &sample.trace, moment: &sample.moment, compared: &sample.compared }
 }
 
@@ -23,13 +23,13 @@ fn texts(picture: &Element) -> Vec<(String, f64, f64, f64)> {
     let of = |element: &&Element| {
         let Some(Node::Text(content)) = element.nodes().first() else { return None };
         let is = |name, value: &'static str| element.attributes().contains(&(name, value.into()));
-        let wide = if is("font-family", MONO) {
+        let width = if is("font-family", MONO) {
             content.chars().count() as f64 * 8.2
         } else {
             text_width(content, 13.0, is("font-weight", "700"))
         };
         let x = element.number("x");
-        (element.tag() == "text").then(|| (content.clone(), x, x + wide, element.number("y")))
+        (element.tag() == "text").then(|| (content.clone(), x, x + width, element.number("y")))
     };
     picture.descendants().iter().filter_map(of).collect()
 }
@@ -38,7 +38,7 @@ fn texts(picture: &Element) -> Vec<(String, f64, f64, f64)> {
 fn nothing_overlaps_or_leaves_the_picture_at_any_width() {
     for sample in samples() {
         for width in (280..=1_000).step_by(8).map(f64::from) {
-            let picture = merkle(&seen(&sample), None, width);
+            let picture = merkle(&view(&sample), None, width);
             let (right, bottom) = (picture.number("width"), picture.number("height"));
             let texts = texts(&picture);
             for (at, (content, from, to, y)) in texts.iter().enumerate() {
@@ -75,8 +75,8 @@ fn marks_never_overlap_however_deep_the_tree_is() {
 #[test]
 fn every_compared_node_is_a_button_or_folded_into_one() {
     for sample in samples() {
-        let seen = seen(&sample);
-        let picture = merkle(&seen, None, 744.0);
+        let view = view(&sample);
+        let picture = merkle(&view, None, 744.0);
         let parts: Vec<(u32, u32)> = picture
             .descendants()
             .iter()
@@ -98,7 +98,7 @@ fn every_compared_node_is_a_button_or_folded_into_one() {
             .filter(|spot| spot.child.is_none())
             .map(|spot| descent.shape().leaves_below(spot.level))
             .sum();
-        assert_eq!(below, descent.shape().leaves(), "what has a label is the whole range, each leaf once");
+        assert_eq!(below, descent.shape().leaves(), "the labels cover each leaf exactly once");
     }
 }
 
@@ -106,7 +106,7 @@ fn every_compared_node_is_a_button_or_folded_into_one() {
 fn a_picture_that_leaves_nodes_out_says_how_many() {
     let (one, many) =
         (Sample::new(1_024, &[613], 10, false), Sample::new(400, &(0..60).collect::<Vec<_>>(), 12, false));
-    let svg = |sample: &Sample| to_svg(&merkle(&seen(sample), None, 744.0), Palette::Light);
+    let svg = |sample: &Sample| to_svg(&merkle(&view(sample), None, 744.0), Palette::Light);
     let compared = many.compared.descent.comparisons();
     assert!(svg(&many).contains(&format!("63 of {compared} nodes are drawn")));
     assert!(!svg(&one).contains("are drawn"));
@@ -137,43 +137,43 @@ fn rows_follow_the_key_range_and_parents_are_between_their_children() {
 #[test]
 fn one_stale_key_of_1024_takes_21_hashes_on_11_levels() {
     let sample = Sample::new(1_024, &[613], 10, false);
-    let seen = seen(&sample);
+    let view = view(&sample);
     assert_eq!(
-        headline(&seen),
+        headline(&view),
         "n1 and n2 differ in 1 of 1,024 leaves. Comparing 21 hashes on 11 levels shows it."
     );
-    assert!(spent(&seen).starts_with("672 bytes of hashes and "), "{}", spent(&seen));
-    assert!(spent(&seen).contains("instead of "), "{}", spent(&seen));
-    assert_eq!(label(&seen, 1, 0).contains("same, 512 leaves"), label(&seen, 1, 1).contains("1 of 512"));
-    let sheet = levels(&seen);
+    assert!(spent(&view).starts_with("672 bytes of hashes and "), "{}", spent(&view));
+    assert!(spent(&view).contains("instead of "), "{}", spent(&view));
+    assert_eq!(label(&view, 1, 0).contains("same, 512 leaves"), label(&view, 1, 1).contains("1 of 512"));
+    let sheet = levels(&view);
     assert_eq!((sheet.rows.len(), sheet.rows[10][1].as_str()), (11, "2"));
-    let found: Vec<_> = keys(&seen, 100).rows.into_iter().filter(|row| row[4] == "differs").collect();
+    let found: Vec<_> = keys(&view, 100).rows.into_iter().filter(|row| row[4] == "differs").collect();
     assert_eq!(found.len(), 1);
     assert_eq!(found[0][2..4], ["n1: user v613 (v1) and user w613 (v2)", "n2: user v613 (v1)"]);
-    assert_eq!(costs(&seen).rows[1][3], "65,536");
+    assert_eq!(costs(&view).rows[1][3], "65,536");
 }
 
 #[test]
 fn equal_replicas_are_a_single_mark() {
     let sample = Sample::new(9, &[], 6, false);
-    let seen = seen(&sample);
-    assert!(headline(&seen).starts_with("n1 and n2 have the same data"));
-    let svg = to_svg(&merkle(&seen, None, 328.0), Palette::Light);
+    let view = view(&sample);
+    assert!(headline(&view).starts_with("n1 and n2 have the same data"));
+    let svg = to_svg(&merkle(&view, None, 328.0), Palette::Light);
     assert!(svg.contains("same, 64 leaves") && !svg.contains("#b3261e") && !svg.contains("leaf 1"), "{svg}");
 }
 
 #[test]
 fn a_tree_that_costs_more_than_it_saves_says_so() {
     let sample = Sample::new(5, &[1, 2], 10, false);
-    assert!(spent(&seen(&sample)).contains("does not pay off here"), "{}", spent(&seen(&sample)));
+    assert!(spent(&view(&sample)).contains("does not pay off here"), "{}", spent(&view(&sample)));
     let empty = Sample::new(0, &[], 3, false);
-    assert_eq!(spent(&seen(&empty)), "32 bytes of hashes: neither has any version.");
+    assert_eq!(spent(&view(&empty)), "32 bytes of hashes: neither has any version.");
 }
 
 #[test]
 fn equal_keys_that_are_sent_with_a_leaf_are_counted() {
     let sample = Sample::new(40, &[3], 2, false);
-    let content = sent_along(&seen(&sample)).unwrap_or_default();
+    let content = sent_along(&view(&sample)).unwrap_or_default();
     assert!(content.ends_with("are sent, although only 1 differs: replicas send whole leaves."), "{content}");
-    assert_eq!(sent_along(&seen(&Sample::new(5, &[3], 20, false))), None);
+    assert_eq!(sent_along(&view(&Sample::new(5, &[3], 20, false))), None);
 }

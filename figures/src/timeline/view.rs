@@ -1,3 +1,5 @@
+//! The "Timeline" view: its entry in the menu, its controls, texts and tables.
+
 use super::{
     Lane, Options, View as Window, charts,
     player::{Playback, suggestions},
@@ -41,7 +43,7 @@ pub static VIEW: View = View {
     headline: |results| match results.get::<Playback>() {
         Some(playback) => {
             let Headline { title, second } = text::headline(playback, results.at_ns);
-            let [title, second] = [title, second].map(|text| spoken(playback, &text));
+            let [title, second] = [title, second].map(|text| in_system_terms(playback, &text));
             Headline { title, second }
         }
         None => Headline { title: String::new(), second: String::new() },
@@ -52,7 +54,7 @@ pub static VIEW: View = View {
     },
     announcement: |results| match results.get::<Playback>() {
         Some(playback) if results.at_ns < playback.until_ns() => {
-            spoken(playback, playback.announcement_at(results.at_ns))
+            in_system_terms(playback, playback.announcement_at(results.at_ns))
         }
         _ => (VIEW.headline)(results).title,
     },
@@ -72,15 +74,14 @@ pub static VIEW: View = View {
 };
 
 fn check(run: &Run) -> Result<(), Obstacle> {
-    if run.scenario().experiment().replication() == Replication::Single {
-        let reason = "This cluster has one copy of the data, so there is nothing to replicate.".into();
-        return Err(Obstacle { reason, fix: None });
-    }
-    if run.scenario().experiment().replication() == Replication::Multi {
-        return Err(Obstacle { reason: "Several leaders have a view of their own.".into(), fix: None });
-    }
-    if run.scenario().experiment().replication() == Replication::Raft {
-        return Err(Obstacle { reason: "Raft has a view of its own: Elections.".into(), fix: None });
+    let refuse = |reason: &str| Err(Obstacle { reason: reason.into(), fix: None });
+    match run.scenario().experiment().replication() {
+        Replication::Single => {
+            return refuse("This cluster has one copy of the data, so there is nothing to replicate.");
+        }
+        Replication::Multi => return refuse("Several leaders have a view of their own."),
+        Replication::Raft => return refuse("Raft has a view of its own: Elections."),
+        Replication::Leader | Replication::Leaderless => {}
     }
     match run.simulations().map(|simulations| simulations.all()) {
         Some(Err(why)) => {
@@ -108,8 +109,8 @@ fn controls(scenario: &Scenario) -> Vec<ControlGroup> {
     let mode = |(number, (title, _)): (usize, (String, String))| {
         // If the mode models a real system, show that system's settings instead of the generic ones.
         let has_system = scenario.modes().get(number - 1).is_some_and(|mode| mode.system.is_some());
-        let ours = rules.iter().filter(|_| !has_system).map(|key| format!("{key}{number}"));
-        ControlGroup { title, keys: [format!("sys{number}")].into_iter().chain(ours).collect() }
+        let generic = rules.iter().filter(|_| !has_system).map(|key| format!("{key}{number}"));
+        ControlGroup { title, keys: [format!("sys{number}")].into_iter().chain(generic).collect() }
     };
     let has_in_sync = scenario.modes().iter().any(|mode| mode.leader.in_sync_lag_ns().is_some());
     let replication: &[&str] = if has_in_sync && !is_leaderless {
@@ -117,16 +118,16 @@ fn controls(scenario: &Scenario) -> Vec<ControlGroup> {
     } else {
         &["repl", "modes", "model"]
     };
-    let of_all = [
+    let shared_groups = [
         ControlGroup::new("Events", &["do", "until"]),
         ControlGroup::new("Replication", replication),
         ControlGroup::new("Network and disks", &["link", "disk", "apply", "seed"]),
     ];
-    of_all.into_iter().chain((1..).zip(text::titles(scenario)).map(mode)).collect()
+    shared_groups.into_iter().chain((1..).zip(text::titles(scenario)).map(mode)).collect()
 }
 
 /// Rewords a text in the terms of the system that the reader chose.
-fn spoken(playback: &Playback, text: &str) -> String {
+fn in_system_terms(playback: &Playback, text: &str) -> String {
     in_words_of(words(playback.run().scenario()), text)
 }
 
@@ -151,7 +152,10 @@ fn why(results: &Results) -> Vec<String> {
     let Some(playback) = results.get::<Playback>() else { return Vec::new() };
     let modes = 0..playback.mode_count();
     let why = modes.map(|mode| {
-        (playback.title(mode).0, spoken(playback, &text::why(playback, mode, results.at_ns).join(" ")))
+        (
+            playback.title(mode).0,
+            in_system_terms(playback, &text::why(playback, mode, results.at_ns).join(" ")),
+        )
     });
     let why: Vec<_> = why.filter(|(_, why)| !why.is_empty()).collect();
     let is_one = why.len() == 1;
@@ -164,7 +168,7 @@ fn model(playback: &Playback) -> Model {
     /// The maximum number of systems listed per mode.
     const LISTED: usize = 3;
     let scenario = playback.run().scenario();
-    let mut model = Model::new(spoken(playback, text::modelled(scenario)));
+    let mut model = Model::new(in_system_terms(playback, text::modelled(scenario)));
     for (number, simulation) in playback.simulations().iter().enumerate() {
         let mode = simulation.mode();
         let systems = match &mode.system {

@@ -155,7 +155,7 @@ fn own_round_trips(panel: &Panel<'_>) -> Html {
 }
 
 pub(super) fn disk(panel: &Panel<'_>) -> Html {
-    let now = format!("{}ns", panel.scenario().experiment().disk_of_all_ns());
+    let now = format!("{}ns", panel.scenario().experiment().default_disk_ns());
     time_of_item(panel, "disk", "all".into(), "Disk latency", &now)
 }
 

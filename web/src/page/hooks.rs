@@ -94,7 +94,7 @@ pub(super) fn use_page(address: &str) -> (Shared<State>, Dispatch, Html) {
 #[hook]
 pub(super) fn use_without_instant(state: &Shared<State>) -> Shared<State> {
     let still = use_mut_ref(|| state.clone());
-    if !still.borrow().is_same_but_for_instant(state) {
+    if !still.borrow().is_same_except_time_shown(state) {
         *still.borrow_mut() = state.clone();
     }
     still.borrow().clone()

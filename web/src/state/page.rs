@@ -130,7 +130,7 @@ impl State {
     }
 
     /// True if the states are the same, apart from the current instant.
-    pub fn is_same_but_for_instant(&self, other: &State) -> bool {
+    pub fn is_same_except_time_shown(&self, other: &State) -> bool {
         let sizes = |state: &State| (state.past.len(), state.future.len(), state.drag.is_some());
         let has_same_words = self.problems == other.problems
             && (&self.refusal, &self.notice) == (&other.refusal, &other.notice);
@@ -457,7 +457,7 @@ mod tests {
         let sought = [1, 30, 55]
             .iter()
             .fold(start.clone(), |state, ms| state.after(&Action::Seek(Some(ms * 1_000_000))));
-        assert!(sought.run().has_same_simulations(start.run()) && sought.is_same_but_for_instant(&start));
+        assert!(sought.run().has_same_simulations(start.run()) && sought.is_same_except_time_shown(&start));
         assert!(!sought.can_undo() && sought.scenario().address().contains("at=55"));
         let end = sought.after(&Action::Seek(Some(56_000_000)));
         assert_eq!(end.scenario().address(), start.scenario().address());

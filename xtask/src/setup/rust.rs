@@ -28,8 +28,8 @@ pub(super) fn target(name: &str) -> Outcome {
 
 /// Installs rustfmt and clippy.
 pub(super) fn components() -> Outcome {
-    let there = |program| Run::new("cargo", [program, "--version"]).answer().is_some();
-    if there("fmt") && there("clippy") {
+    let is_installed = |program| Run::new("cargo", [program, "--version"]).answer().is_some();
+    if is_installed("fmt") && is_installed("clippy") {
         return Ok(());
     }
     println!("setup: adding rustfmt and clippy (a few seconds, once)");

@@ -77,15 +77,15 @@ impl Steps {
 
 impl Setup {
     /// A partition and its replicas at a step.
-    pub(super) fn group(&self, place: u16, step: Step) -> Option<&Group> {
+    pub(super) fn group(&self, group: u16, step: Step) -> Option<&Group> {
         let later = step.next().changes_done().checked_sub(1).and_then(|at| self.later_groups.get(at));
-        later.unwrap_or(&self.groups).get(usize::from(place))
+        later.unwrap_or(&self.groups).get(usize::from(group))
     }
 
     /// The replica that is giving up its place, and the pending replica. `None` if the partition isn't moving at this step.
-    pub(super) fn swap(&self, place: u16, step: Step) -> Option<(ActorAt, ActorAt)> {
+    pub(super) fn swap(&self, group: u16, step: Step) -> Option<(ActorAt, ActorAt)> {
         let (old, new) =
-            (self.group(place, step).filter(|_| step.is_pending())?, self.group(place, step.next())?);
+            (self.group(group, step).filter(|_| step.is_pending())?, self.group(group, step.next())?);
         let only_in =
             |one: &Group, other: &Group| one.nodes.iter().copied().find(|node| !other.nodes.contains(node));
         only_in(old, new).zip(only_in(new, old))

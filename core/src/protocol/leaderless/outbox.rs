@@ -1,3 +1,5 @@
+//! What nodes and clients share: sending messages, the kinds of timers, and the list of nodes that seem to be down.
+
 use super::{
     members::Steps,
     message::{Body, Message},
@@ -48,9 +50,10 @@ pub(super) mod timer {
     pub(crate) const RETRY: u64 = 7 << 56;
     pub(crate) const WORKLOAD: u64 = 8 << 56;
     pub(crate) const PING: u64 = 9 << 56;
-    pub(crate) const SYNC: u64 = 12 << 56;
     pub(crate) const SPECULATE: u64 = 10 << 56;
     pub(crate) const GOSSIP: u64 = 11 << 56;
+    pub(crate) const SYNC: u64 = 12 << 56;
+    /// The mask that selects the kind.
     pub(crate) const KIND: u64 = !0 << 56;
 }
 

@@ -55,18 +55,19 @@ impl<'a> LeaderlessWorld<'a> {
 
 /// Refuses levels that make sense only with a leader, and `any` for reads.
 fn check_levels(scenario: &Scenario, rules: &Rules) -> Result<(), String> {
-    refused(rules.write_level, false).map_or(Ok(()), |why| Err(format!("wl={why}")))?;
-    refused(rules.read_level, true).map_or(Ok(()), |why| Err(format!("rl={why}")))?;
+    why_refused(rules.write_level, false).map_or(Ok(()), |why| Err(format!("wl={why}")))?;
+    why_refused(rules.read_level, true).map_or(Ok(()), |why| Err(format!("rl={why}")))?;
     for line in scenario.experiment().script() {
         let level = line.verb.request_options().and_then(|options| options.level);
-        if let Some(why) = refused(level, matches!(line.verb, Verb::Get(..))) {
+        if let Some(why) = why_refused(level, matches!(line.verb, Verb::Get(..))) {
             return Err(format!("do={}: {why}", line.line()));
         }
     }
     Ok(())
 }
 
-fn refused(level: Option<Level>, is_read: bool) -> Option<String> {
+/// The end of the error message, if leaderless replication can't use the level.
+fn why_refused(level: Option<Level>, is_read: bool) -> Option<String> {
     let level = level?;
     let why = match level {
         Level::Any if is_read => "works only for writes, because a hint can’t answer a read: use one",
@@ -92,7 +93,7 @@ fn setup(builder: &WorldBuilder<'_>, rules: &Rules, network: &Network) -> Result
         roster: builder.roster(),
         clients: builder.clients(),
         dcs: builder.actors.iter().map(|actor| dc(builder, *actor)).collect(),
-        nearest_nodes: near(builder, network),
+        nearest_nodes: nearest_nodes(builder, network),
         stopped: cluster.nodes().iter().filter(is_off).filter_map(|node| builder.node(node.id)).collect(),
         past_reads_ns: Vec::new(),
         copies: placement.layout.copies().clone(),
@@ -103,10 +104,14 @@ fn setup(builder: &WorldBuilder<'_>, rules: &Rules, network: &Network) -> Result
         seed: cluster.seed(),
         bug: None,
     };
-    let is_needed = matches!(rules.speculate, Speculate::Percentile(_));
-    Ok(Setup { past_reads_ns: if is_needed { past_reads_ns(&setup, network) } else { Vec::new() }, ..setup })
+    let needs_history = matches!(rules.speculate, Speculate::Percentile(_));
+    Ok(Setup {
+        past_reads_ns: if needs_history { past_reads_ns(&setup, network) } else { Vec::new() },
+        ..setup
+    })
 }
 
+/// The nodes that join during the run.
 fn newcomers(builder: &WorldBuilder<'_>) -> Vec<NodeId> {
     builder.plan.changes.iter().filter_map(|change| change.joins).collect()
 }
@@ -114,16 +119,16 @@ fn newcomers(builder: &WorldBuilder<'_>) -> Vec<NodeId> {
 /// The replicas of all simulated partitions at the start, and after each change of membership.
 fn groups_by_membership(
     builder: &WorldBuilder<'_>,
-    whole: &ReplicaPlacement,
+    with_all_nodes: &ReplicaPlacement,
 ) -> Result<Vec<Vec<Group>>, String> {
     let mut absent = newcomers(builder);
     // A replacement takes over the tokens of the old node. Each pair is the tokens' first owner and their owner now.
     let mut heirs: Vec<(NodeId, NodeId)> = Vec::new();
     let mut all: Vec<Vec<Group>> = Vec::new();
     loop {
-        let own =
+        let without_absent =
             if absent.is_empty() { None } else { Some(ReplicaPlacement::new(builder.scenario, &absent)?) };
-        let placement = own.as_ref().unwrap_or(whole);
+        let placement = without_absent.as_ref().unwrap_or(with_all_nodes);
         let groups = builder.used_partitions.iter().enumerate().map(|(at, partition)| {
             let now =
                 builder.first_keys.get(at).and_then(|key| placement.layout.partition_of(key.as_bytes()));
@@ -162,7 +167,7 @@ fn past_reads_ns(setup: &Setup, network: &Network) -> Vec<Vec<u64>> {
         _ if from == to => 0,
         Fate::Passes(ns, _) | Fate::Lost(ns) | Fate::Cut(ns) | Fate::Dropped(ns) => ns,
     };
-    let mut of = |coordinator: ActorAt| -> Vec<u64> {
+    let mut reads_ns = |coordinator: ActorAt| -> Vec<u64> {
         let quorums: Vec<Vec<ActorAt>> =
             setup.groups.iter().filter_map(|group| setup.nearest_quorum(group, coordinator)).collect();
         let reads = quorums.iter().cycle().take(READS);
@@ -174,7 +179,7 @@ fn past_reads_ns(setup: &Setup, network: &Network) -> Vec<Vec<u64>> {
             })
             .collect()
     };
-    (0..setup.dcs.len() as u16).map(|at| of(ActorAt(at))).collect()
+    (0..setup.dcs.len() as u16).map(|at| reads_ns(ActorAt(at))).collect()
 }
 
 /// Rejects rules that wait for more replicas than some partition has.
@@ -210,28 +215,28 @@ fn group(
     }
     let count = layout.topology().len() as u32;
     let last = replicas.last().map_or(0, |last| last + 1);
-    for place in (last..count).chain(0..last) {
-        if !others.contains(&place) {
-            others.push(place);
+    for index in (last..count).chain(0..last) {
+        if !others.contains(&index) {
+            others.push(index);
         }
     }
-    others.retain(|place| !replicas.contains(place));
+    others.retain(|index| !replicas.contains(index));
     let owner = |id| heirs.iter().rfind(|(first, _)| *first == id).map_or(id, |(_, heir)| *heir);
-    let actors = |places: &[u32]| -> Vec<ActorAt> {
-        places.iter().filter_map(|place| builder.node(owner(layout.node(*place)))).collect()
+    let actors = |indices: &[u32]| -> Vec<ActorAt> {
+        indices.iter().filter_map(|index| builder.node(owner(layout.node(*index)))).collect()
     };
-    let mut held: Vec<(u32, u32)> = Vec::new();
-    for dc in replicas.iter().map(|place| dc_index(builder, Some(layout.node(*place)))) {
-        match held.iter_mut().find(|(known, _)| *known == dc) {
+    let mut replicas_per_dc: Vec<(u32, u32)> = Vec::new();
+    for dc in replicas.iter().map(|index| dc_index(builder, Some(layout.node(*index)))) {
+        match replicas_per_dc.iter_mut().find(|(known, _)| *known == dc) {
             Some((_, count)) => *count += 1,
-            None => held.push((dc, 1)),
+            None => replicas_per_dc.push((dc, 1)),
         }
     }
     Group {
         partition: PartitionId(partition as u32 + 1),
         nodes: actors(replicas),
         others: actors(&others),
-        replicas_per_dc: held,
+        replicas_per_dc,
     }
 }
 
@@ -247,17 +252,17 @@ fn dc_index(builder: &WorldBuilder<'_>, node: Option<NodeId>) -> u32 {
 }
 
 /// For each actor, all nodes sorted by latency: the actor itself first, and ties in the order of the list.
-fn near(builder: &WorldBuilder<'_>, network: &Network) -> Vec<Vec<ActorAt>> {
+fn nearest_nodes(builder: &WorldBuilder<'_>, network: &Network) -> Vec<Vec<ActorAt>> {
     let actors = || (0..builder.actors.len() as u16).map(ActorAt);
     let nodes: Vec<ActorAt> =
         actors().filter(|at| matches!(builder.actors[at.at()], Actor::Node(_))).collect();
-    let of = |from: ActorAt| {
-        let way = |to: &ActorAt| network.mean_ns(from, *to).unwrap_or(u64::MAX);
+    let nearest_to = |from: ActorAt| {
+        let latency_ns = |to: &ActorAt| network.mean_ns(from, *to).unwrap_or(u64::MAX);
         let mut near = nodes.clone();
-        near.order_by_key(|to| if *to == from { (0, 0) } else { (way(to), 1) });
+        near.order_by_key(|to| if *to == from { (0, 0) } else { (latency_ns(to), 1) });
         near
     };
-    actors().map(of).collect()
+    actors().map(nearest_to).collect()
 }
 
 #[cfg(test)]

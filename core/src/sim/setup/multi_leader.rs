@@ -44,7 +44,7 @@ pub(crate) fn multi_leader_world(
     // Wait a little longer than a round trip plus two disk writes.
     let resend_ns = |from, to| {
         let one_way_ns = network.mean_ns(from, to).unwrap_or(experiment.timeout_ns()).min(limit::SIM_NS);
-        (one_way_ns * 9 / 4 + 2 * experiment.disk_of_all_ns()).max(MIN_RESEND_NS)
+        (one_way_ns * 9 / 4 + 2 * experiment.default_disk_ns()).max(MIN_RESEND_NS)
     };
     let setup = Rc::new(Setup {
         rules: mode.multi,

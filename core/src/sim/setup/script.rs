@@ -23,18 +23,19 @@ impl WorldBuilder<'_> {
                 && self.plan.ignored.iter().all(|(ignored, _)| *ignored != at)
             {
                 steps.extend(
-                    self.first_actor(&line.verb).map(|actor| (line.at_ns, Step::Line(actor, number))),
+                    self.marked_actor(&line.verb).map(|actor| (line.at_ns, Step::Line(actor, number))),
                 );
-                let mut done = self.steps(&line.verb, at)?;
-                done.retain(|step| !matches!(step, Step::Fault(Fault::Up(id)) if self.plan.is_gone(*id, at)));
-                steps.extend(done.into_iter().map(|step| (line.at_ns, step)));
+                let mut line_steps = self.steps(&line.verb, at)?;
+                line_steps
+                    .retain(|step| !matches!(step, Step::Fault(Fault::Up(id)) if self.plan.is_gone(*id, at)));
+                steps.extend(line_steps.into_iter().map(|step| (line.at_ns, step)));
             }
         }
         Ok(steps)
     }
 
     /// The actor whose timeline shows the marker for a script line. `None` if the line produces its own event, as a crash does.
-    fn first_actor(&self, verb: &Verb) -> Option<ActorAt> {
+    fn marked_actor(&self, verb: &Verb) -> Option<ActorAt> {
         let first = |peer: &Peer| self.actor_at(actor(*peer));
         match verb {
             Verb::Cut(from, ..)
@@ -123,8 +124,8 @@ impl WorldBuilder<'_> {
             }
             Replication::Single | Replication::Raft => self.tell_monitor(order),
             Replication::Leader | Replication::Leaderless => {
-                let is_first = self.plan.changes.iter().any(|change| change.line == line);
-                self.tell_monitor(is_first.then_some(Order::NextChange))
+                let is_planned = self.plan.changes.iter().any(|change| change.line == line);
+                self.tell_monitor(is_planned.then_some(Order::NextChange))
             }
         }
     }

@@ -57,14 +57,14 @@ pub(super) fn OwnKeys(KeysProps { state, dispatch }: &KeysProps) -> Html {
         let files = event.target()?.dyn_into::<HtmlInputElement>().ok()?.files();
         first(files, chosen)
     });
-    let over = |is: bool| {
+    let set_over = |value: bool| {
         let is_over = is_over.clone();
         move |event: &DragEvent| {
             event.prevent_default();
-            is_over.set(is);
+            is_over.set(value);
         }
     };
-    let (enter, leave, drop) = (over(true), over(false), over(false));
+    let (enter, leave, drop) = (set_over(true), set_over(false), set_over(false));
     let ondrop = forward(&read, move |event: DragEvent| {
         drop(&event);
         let data = event.data_transfer()?;
@@ -113,7 +113,7 @@ fn first(files: Option<FileList>, chosen: Format) -> Option<(Blob, Format)> {
 enum Reading {
     Idle,
     /// The fraction read so far, and the number of keys.
-    Going(f64, usize),
+    InProgress(f64, usize),
     Failed(String),
 }
 
@@ -127,27 +127,28 @@ struct KeyFile {
 #[hook]
 fn use_key_file(dispatch: &Dispatch) -> KeyFile {
     let reading = use_state(|| Reading::Idle);
-    let going = use_mut_ref(|| Rc::new(Cell::new(true)));
+    // Each read has its own flag, so that cancelling one doesn't stop the next.
+    let keep_reading = use_mut_ref(|| Rc::new(Cell::new(true)));
     {
-        let going = going.clone();
-        use_effect_with((), move |()| move || going.borrow().set(false));
+        let keep_reading = keep_reading.clone();
+        use_effect_with((), move |()| move || keep_reading.borrow().set(false));
     }
     let cancel = {
-        let (going, reading) = (going.clone(), reading.clone());
+        let (keep_reading, reading) = (keep_reading.clone(), reading.clone());
         Callback::from(move |_: MouseEvent| {
-            going.borrow().set(false);
+            keep_reading.borrow().set(false);
             reading.set(Reading::Idle);
         })
     };
     let read = {
         let (reading, dispatch) = (reading.clone(), dispatch.clone());
         Callback::from(move |(file, format): (Blob, Format)| {
-            let mine = Rc::new(Cell::new(true));
-            going.replace(Rc::clone(&mine)).set(false);
+            let keep_reading_this = Rc::new(Cell::new(true));
+            keep_reading.replace(Rc::clone(&keep_reading_this)).set(false);
             let (reading, dispatch) = (reading.clone(), dispatch.clone());
-            reading.set(Reading::Going(0.0, 0));
+            reading.set(Reading::InProgress(0.0, 0));
             spawn_local(async move {
-                match read_file(&file, format, &mine, &reading).await {
+                match read_file(&file, format, &keep_reading_this, &reading).await {
                     Ok(Some(keys)) if keys.is_empty() => {
                         reading.set(Reading::Failed("This file has no keys.".into()));
                     }
@@ -177,7 +178,7 @@ fn format_of(name: &str, chosen: Format) -> Format {
 async fn read_file(
     file: &Blob,
     format: Format,
-    going: &Rc<Cell<bool>>,
+    keep_reading: &Rc<Cell<bool>>,
     reading: &UseStateHandle<Reading>,
 ) -> Result<Option<UserKeys>, String> {
     let mut reader = KeyReader::new(format);
@@ -186,13 +187,13 @@ async fn read_file(
         for part in piece.chunks(32_768) {
             reader.push(part);
             if slice.pause_if_due().await {
-                if !going.get() {
+                if !keep_reading.get() {
                     return false;
                 }
-                reading.set(Reading::Going(share, reader.len()));
+                reading.set(Reading::InProgress(share, reader.len()));
             }
         }
-        going.get()
+        keep_reading.get()
     })
     .await?;
     Ok(is_whole.then(|| reader.finish()))
@@ -202,7 +203,7 @@ fn progress(reading: &Reading, cancel: &Callback<MouseEvent>) -> Html {
     match reading {
         Reading::Idle => Html::default(),
         Reading::Failed(error) => refusal(Some(error.clone())),
-        Reading::Going(share, keys) => html! {
+        Reading::InProgress(share, keys) => html! {
             <div class="row" role="status">
                 <progress max="1" value={quorate_figures::picture::px(*share)} aria-label="Reading your keys" />
                 <span>{ format!("{} read", text::several(*keys as u32, "key", "keys")) }</span>
