@@ -11,30 +11,14 @@ use crate::{
     protocol::raft::{
         Body, Command, Disk, Event, Log, Membership, Message, Output, Role, Server, ServerId, Servers,
     },
-    sim::{ClientRequest, Queue},
-    trace::{ActorAt, OpAt, OpKind, TextAt},
-    util::{PartitionId, Random},
+    sim::Queue,
+    util::Random,
 };
 use alloc::{vec, vec::Vec};
 use core::mem::take;
 
 /// Every write is the same, because no replica applies its log.
-const WRITE: Command = Command {
-    client: ActorAt(0),
-    op: OpAt(0),
-    oldest_open: OpAt(0),
-    request: ClientRequest {
-        kind: OpKind::Put,
-        key: TextAt(0),
-        value: None,
-        expected: None,
-        partition: PartitionId(0),
-        group: 0,
-        level: None,
-        coordinator: None,
-        is_from_workload: true,
-    },
-};
+const WRITE: Command = Command::numbered(0);
 
 /// Sees a replica and the number of its group after each of its steps.
 pub(super) type Observer<'a> = &'a mut dyn FnMut(usize, &Server);

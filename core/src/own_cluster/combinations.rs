@@ -1,6 +1,6 @@
 //! Finds the pairs and triples of nodes that are dangerous together: they do more harm than any part of them.
 
-use super::{Damage, Database, Failures, Impact, Verdict};
+use super::{Availability, Damage, Database, Failures, Impact};
 use crate::util::{OrderBy, Pace};
 use alloc::{collections::BTreeMap, vec::Vec};
 
@@ -68,7 +68,7 @@ impl Failures {
                 later.retain(|node| *node > first);
                 later.order();
                 for nodes in combinations_with(first, &later, size) {
-                    let (before, after) = self.verdicts_around(partition, &nodes[..size]);
+                    let (before, after) = self.availability_around(partition, &nodes[..size]);
                     if after > before {
                         joint.entry(nodes).or_default().add(before, after, self.sets[partition].weight);
                     }
@@ -91,14 +91,15 @@ impl Failures {
             || self.members(partition).len() < self.sets[partition].needed + failures
     }
 
-    /// The worst verdict if one of the nodes survives, and the verdict if all fail.
-    fn verdicts_around(&self, partition: usize, nodes: &[usize]) -> (Verdict, Verdict) {
-        let after = self.local_verdict(partition, |node| nodes.contains(&node));
-        if after == Verdict::Works {
+    /// The worst availability if one of the nodes survives, and the availability if all fail.
+    fn availability_around(&self, partition: usize, nodes: &[usize]) -> (Availability, Availability) {
+        let after = self.local_availability(partition, |node| nodes.contains(&node));
+        if after == Availability::Works {
             return (after, after);
         }
-        let sparing =
-            |spared: &usize| self.local_verdict(partition, |node| node != *spared && nodes.contains(&node));
+        let sparing = |spared: &usize| {
+            self.local_availability(partition, |node| node != *spared && nodes.contains(&node))
+        };
         (nodes.iter().map(sparing).max().unwrap_or(after), after)
     }
 

@@ -18,8 +18,9 @@ use core::ops::Range;
 
 const REDIS_SLOTS: u128 = 16_384;
 
+/// What clients can do with a partition, from best to worst.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Verdict {
+pub enum Availability {
     Works,
     /// An up-to-date replica is left, but too few for a write. In Cassandra, reads at the same level fail too.
     NoWrites,
@@ -35,11 +36,11 @@ pub struct Impact {
 }
 
 impl Impact {
-    pub(super) fn add(&mut self, before: Verdict, after: Verdict, weight: u64) {
-        if before == Verdict::Works && after > before {
+    pub(super) fn add(&mut self, before: Availability, after: Availability, weight: u64) {
+        if before == Availability::Works && after > before {
             self.stopped += u128::from(weight);
         }
-        if after == Verdict::Offline && after > before {
+        if after == Availability::Offline && after > before {
             self.offline += u128::from(weight);
         }
     }
@@ -68,7 +69,7 @@ pub struct Damage {
     /// True if everything is offline. Then `changes` lists only the partitions that failed by themselves.
     pub is_total: bool,
     /// The partitions that got worse, in ascending order.
-    pub changes: Vec<(usize, Verdict)>,
+    pub changes: Vec<(usize, Availability)>,
 }
 
 #[derive(Clone, Debug)]
@@ -78,7 +79,7 @@ pub(super) struct ReplicaSet {
     /// Its running, up-to-date replicas in [`Failures::members`].
     members: Range<usize>,
     pub(super) needed: usize,
-    pub(super) today: Verdict,
+    pub(super) today: Availability,
 }
 
 /// A cluster, indexed so that judging a failure only visits the partitions on the failed nodes.
@@ -156,14 +157,15 @@ impl Failures {
         if let (Database::Redis, Some(leader), 1..) = (self.database, leader, partition.weight) {
             self.is_voter[leader] = true;
         }
-        let today = if is_leaderless && partition.weight > 0 { Verdict::Offline } else { Verdict::Works };
+        let today =
+            if is_leaderless && partition.weight > 0 { Availability::Offline } else { Availability::Works };
         let members = start..self.members.len();
         self.sets.push(ReplicaSet { weight: partition.weight, leader, members, needed, today });
         if partition.weight > 0 {
-            self.sets[index].today = self.local_verdict(index, |_| false);
+            self.sets[index].today = self.local_availability(index, |_| false);
         }
         self.total += u128::from(partition.weight);
-        self.today.add(Verdict::Works, self.sets[index].today, partition.weight);
+        self.today.add(Availability::Works, self.sets[index].today, partition.weight);
     }
 
     fn count_voters(&mut self) {
@@ -182,7 +184,7 @@ impl Failures {
         self.escalation_today = self.escalation(&[], self.today.offline > 0);
         if self.escalation_today.is_some() {
             self.today = Impact { stopped: self.total, offline: self.total };
-            self.sets.iter_mut().for_each(|set| set.today = Verdict::Offline);
+            self.sets.iter_mut().for_each(|set| set.today = Availability::Offline);
         }
     }
 
@@ -220,23 +222,23 @@ impl Failures {
         failed.order();
         let has_failed = |node: usize| failed.binary_search(&node).is_ok();
         let touched = self.partitions_on(&failed);
-        let mut verdicts: Vec<Verdict> =
-            touched.iter().map(|at| self.verdict_given(*at, needs, has_failed)).collect();
+        let mut availabilities: Vec<Availability> =
+            touched.iter().map(|at| self.availability_given(*at, needs, has_failed)).collect();
         let has_lost_all = touched.iter().any(|at| self.members(*at).iter().all(|node| has_failed(*node)));
         let escalation = self.escalation(&failed, has_lost_all);
         if escalation.is_some() && self.database == Database::Couchbase {
-            for (at, verdict) in touched.iter().zip(&mut verdicts) {
+            for (at, availability) in touched.iter().zip(&mut availabilities) {
                 if self.sets[*at].leader.is_some_and(has_failed) {
-                    *verdict = Verdict::Offline;
+                    *availability = Availability::Offline;
                 }
             }
         }
-        let mut changes: Vec<(usize, Verdict)> = touched.into_iter().zip(verdicts).collect();
-        changes.retain(|(at, verdict)| *verdict > self.sets[*at].today);
+        let mut changes: Vec<(usize, Availability)> = touched.into_iter().zip(availabilities).collect();
+        changes.retain(|(at, availability)| *availability > self.sets[*at].today);
         let is_total = escalation.is_some() && self.database == Database::Redis;
         let mut impact = Impact::default();
-        for (at, verdict) in &changes {
-            impact.add(self.sets[*at].today, *verdict, self.sets[*at].weight);
+        for (at, availability) in &changes {
+            impact.add(self.sets[*at].today, *availability, self.sets[*at].weight);
         }
         if is_total {
             impact =
@@ -254,22 +256,22 @@ impl Failures {
         partitions.iter().map(|at| u128::from(self.sets[*at].weight)).sum()
     }
 
-    pub fn verdict_today(&self, partition: usize) -> Verdict {
+    pub fn availability_today(&self, partition: usize) -> Availability {
         self.sets[partition].today
     }
 
-    pub fn verdict(&self, partition: usize, damage: &Damage) -> Verdict {
+    pub fn availability(&self, partition: usize, damage: &Damage) -> Availability {
         match damage.changes.binary_search_by_key(&partition, |(at, _)| *at) {
-            _ if damage.is_total => Verdict::Offline,
+            _ if damage.is_total => Availability::Offline,
             Ok(found) => damage.changes[found].1,
             Err(_) => self.sets[partition].today,
         }
     }
 
-    /// The verdict for every partition if these nodes fail, including what is broken already.
-    pub fn verdicts(&self, failed: &[usize]) -> Vec<Verdict> {
+    /// The availability of every partition if these nodes fail, including what is broken already.
+    pub fn availabilities(&self, failed: &[usize]) -> Vec<Availability> {
         let damage = self.damage(failed);
-        (0..self.sets.len()).map(|partition| self.verdict(partition, &damage)).collect()
+        (0..self.sets.len()).map(|partition| self.availability(partition, &damage)).collect()
     }
 
     /// About how many steps [`Failures::damage`] takes.
@@ -308,24 +310,33 @@ impl Failures {
         }
     }
 
-    /// The verdict that follows from the partition's own replicas.
-    pub(super) fn local_verdict(&self, partition: usize, has_failed: impl Fn(usize) -> bool) -> Verdict {
-        self.verdict_given(partition, &self.data_centres.needs, has_failed)
+    /// The availability that follows from the partition's own replicas.
+    pub(super) fn local_availability(
+        &self,
+        partition: usize,
+        has_failed: impl Fn(usize) -> bool,
+    ) -> Availability {
+        self.availability_given(partition, &self.data_centres.needs, has_failed)
     }
 
-    fn verdict_given(&self, partition: usize, needs: &[Need], has_failed: impl Fn(usize) -> bool) -> Verdict {
+    fn availability_given(
+        &self,
+        partition: usize,
+        needs: &[Need],
+        has_failed: impl Fn(usize) -> bool,
+    ) -> Availability {
         let set = &self.sets[partition];
         let left = || self.members(partition).iter().filter(|node| !has_failed(**node));
         let count = left().count();
         let meets_level = needs.iter().all(|need| {
             left().filter(|node| self.data_centres.is_in(need.group, **node)).count() >= need.count as usize
         });
-        let verdict = match count {
-            0 => Verdict::Offline,
-            _ if count < set.needed || !meets_level => Verdict::NoWrites,
-            _ => Verdict::Works,
+        let availability = match count {
+            0 => Availability::Offline,
+            _ if count < set.needed || !meets_level => Availability::NoWrites,
+            _ => Availability::Works,
         };
-        verdict.max(set.today)
+        availability.max(set.today)
     }
 }
 

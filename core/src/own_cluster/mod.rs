@@ -22,7 +22,7 @@ mod year;
 pub use cluster::{Cluster, Database, Dataset, Guesses, Move, Node, NodeState, Partition, Replica};
 pub use combinations::{Combination, Dangerous};
 pub use domain::{Domain, Scope};
-pub use failure::{Damage, Escalation, Failures, Impact, Verdict};
+pub use failure::{Availability, Damage, Escalation, Failures, Impact};
 pub use health::{Crowding, Health, Holding};
 pub use rules::Rules;
 pub use unplaced::Outlook;

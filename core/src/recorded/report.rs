@@ -3,6 +3,9 @@ use alloc::{string::String, vec::Vec};
 use strum::{IntoStaticStr, VariantArray};
 
 /// A guarantee that a recorded history can be checked for.
+///
+/// The first eight are also in [`Guarantee`](crate::consistency::Guarantee), the list for simulated runs. The lists are separate
+/// because neither can check the rest of the other: a recording shows no replicas, and a run has no sets or bank accounts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, VariantArray)]
 #[strum(serialize_all = "kebab-case")]
 pub enum Rule {

@@ -6,9 +6,7 @@ use super::{
 };
 use crate::{
     protocol::raft::{self, Command, Config, Disk, Log, Membership, Output, Payload, Role, Rules, Server},
-    sim::ClientRequest,
-    trace::{ActorAt, OpAt, OpKind, TextAt},
-    util::{PartitionId, Random},
+    util::Random,
 };
 use alloc::vec::Vec;
 use strum::VariantArray;
@@ -78,18 +76,7 @@ fn boot(setup: &Setup, id: usize, disk: Disk, now_ns: u64) -> Server {
 
 /// Raft only stores commands, so the record travels as the number of the operation.
 const fn command(record: Record) -> Command {
-    let request = ClientRequest {
-        kind: OpKind::Put,
-        key: TextAt(0),
-        value: None,
-        expected: None,
-        partition: PartitionId(0),
-        group: 0,
-        level: None,
-        coordinator: None,
-        is_from_workload: false,
-    };
-    Command { client: ActorAt(0), op: OpAt(record as u32), oldest_open: OpAt(0), request }
+    Command::numbered(record as u32)
 }
 
 fn record_at(log: &Log, index: u64) -> Option<Record> {

@@ -42,7 +42,7 @@ pub(super) static NUMBERS: &[Number] = &[
     Number {
         name: "wrong reads",
         about: "how many sampled reads return wrong data",
-        value: |scene, _| Some(story(scene)?.verdict.wrong_reads.to_string()),
+        value: |scene, _| Some(story(scene)?.audit.wrong_reads.to_string()),
     },
     Number {
         name: "move outcome",

@@ -38,7 +38,7 @@ fn title(board: &mut Board, corner: (f64, f64), width: f64, text: &str) -> f64 {
 }
 
 fn checks(board: &mut Board, story: &Story, at_ns: u64, (x, top): (f64, f64), width: f64) -> f64 {
-    let (verdict, mut top) = (story.verdict, title(board, (x, top), width, "What clients saw"));
+    let (audit, mut top) = (story.audit, title(board, (x, top), width, "What clients saw"));
     if at_ns < story.run.until_ns() {
         return board.paragraph((x, top), width, Ink::SOFT, "This is checked at the end of the run.");
     }
@@ -46,14 +46,14 @@ fn checks(board: &mut Board, story: &Story, at_ns: u64, (x, top): (f64, f64), wi
         return board.verdict((x, top), width, None, "Not tested: no client used the new copy");
     }
     let mut lines = vec![
-        match (verdict.writes, verdict.missing + verdict.doubled) {
+        match (audit.writes, audit.missing + audit.doubled) {
             (_, count @ 1..) => {
                 (Some(false), format!("{} lost or doubled", several(count, "write was", "writes were")))
             }
             (0, _) => (None, "Nobody wrote".into()),
             _ => (Some(true), "No write was lost or doubled".into()),
         },
-        match (verdict.reads, verdict.wrong_reads) {
+        match (audit.reads, audit.wrong_reads) {
             (0, _) => (None, "Nobody read".into()),
             (_, 0) => (Some(true), "Every read was correct".into()),
             (_, count) => {
@@ -61,16 +61,16 @@ fn checks(board: &mut Board, story: &Story, at_ns: u64, (x, top): (f64, f64), wi
             }
         },
     ];
-    if verdict.undeleted > 0 {
+    if audit.undeleted > 0 {
         lines.push((
             Some(false),
-            format!("{} came back", several(verdict.undeleted, "deleted row", "deleted rows")),
+            format!("{} came back", several(audit.undeleted, "deleted row", "deleted rows")),
         ));
     }
     for (is_good, line) in lines {
         top = board.verdict((x, top), width, is_good, &line) + 4.0;
     }
-    let [writes, reads] = [verdict.writes, verdict.reads].map(|count| counted(count.into()));
+    let [writes, reads] = [audit.writes, audit.reads].map(|count| counted(count.into()));
     let sample =
         format!("In a sample of {} rows, with {writes} writes and {reads} reads.", story.run.setup.rows);
     board.paragraph((x, top), width, Ink::SOFT, &sample)

@@ -1,6 +1,6 @@
 use crate::{Shared, view::Results};
 use quorate_core::{
-    resharding::{MoveRun, Phase, Setup, Side, Span, Verdict},
+    resharding::{Audit, MoveRun, Phase, Setup, Side, Span},
     scenario::{Method, MoveOptions, Scenario, Verification},
     util::SECOND_NS,
 };
@@ -11,7 +11,7 @@ const LAGS_S: [u64; 4] = [1, 10, 60, 3_600];
 /// Everything that the view computes once per scenario.
 pub(crate) struct Story {
     pub(crate) run: MoveRun,
-    pub(crate) verdict: Verdict,
+    pub(crate) audit: Audit,
     pub(super) scenario: Scenario,
     /// Lags in ns, each with the pause that it causes if the switch is never called off.
     pub(super) pauses: Vec<(u64, u64)>,
@@ -38,7 +38,7 @@ impl Story {
             MoveRun::new(&Setup { options: MoveOptions { misses_deletes: true, ..options }, ..setup })
         });
         Story {
-            verdict: Verdict::of(&run.history, setup.rows),
+            audit: Audit::of(&run.history, setup.rows),
             scenario: scenario.clone(),
             pauses: LAGS_S.into_iter().filter(|_| has_lag).filter_map(pause_at).collect(),
             rollback: rollback.filter(|other| other.switch_to(Side::Old).is_some()),

@@ -131,9 +131,9 @@ pub(super) fn headline(story: &Story) -> Headline {
 }
 
 fn damage(story: &Story) -> Option<(String, String)> {
-    let verdict = story.verdict;
-    if verdict.missing > 0 {
-        let lost = several(verdict.missing, "sampled write was", "sampled writes were");
+    let audit = story.audit;
+    if audit.missing > 0 {
+        let lost = several(audit.missing, "sampled write was", "sampled writes were");
         let reason = if story.run.switch_to(Side::Old).is_some() {
             "Some routers had an old table, so both p3 and p9 accepted writes. Switching back didn’t repair that."
         } else {
@@ -141,17 +141,14 @@ fn damage(story: &Story) -> Option<(String, String)> {
         };
         return Some((format!("{lost} acknowledged, and then lost."), reason.into()));
     }
-    (verdict.undeleted > 0).then(|| {
+    (audit.undeleted > 0).then(|| {
         let cause = if story.options().misses_deletes {
             "Deletes during the copy"
         } else {
             "Deletes from routers with the old table"
         };
         (
-            format!(
-                "{} came back after a delete.",
-                several(verdict.undeleted, "sampled row", "sampled rows")
-            ),
+            format!("{} came back after a delete.", several(audit.undeleted, "sampled row", "sampled rows")),
             format!("{cause} never reached {}, and no comparison found that.", story.name(Side::New)),
         )
     })
@@ -164,7 +161,7 @@ fn ending(story: &Story) -> (String, String) {
         Ending::Moved => moved(story),
         Ending::RolledBack => (
             format!("{} differed, so {old} took over again.", differing(story)),
-            match story.verdict.wrong_reads {
+            match story.audit.wrong_reads {
                 0 => "No acknowledged write was lost.".into(),
                 count => format!(
                     "No acknowledged write was lost. But until then, {} wrong data.",
@@ -285,7 +282,7 @@ fn moved(story: &Story) -> (String, String) {
 
 /// Describes a fault that the move survived.
 fn mishap(story: &Story) -> Option<String> {
-    let (run, wrong_reads) = (&story.run, story.verdict.wrong_reads);
+    let (run, wrong_reads) = (&story.run, story.audit.wrong_reads);
     if wrong_reads > 0 {
         return Some(format!(
             "On the way, {} wrong data.",

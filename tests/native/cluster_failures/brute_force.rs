@@ -1,13 +1,13 @@
 use super::{PLACED, random_cluster};
 use quorate_core::{
     own_cluster::{
-        Cluster, Database, Domain, Failures, Node, NodeState, Outlook, Partition, Rules, Scope, Verdict,
+        Availability, Cluster, Database, Domain, Failures, Node, NodeState, Outlook, Partition, Rules, Scope,
     },
     util::{Pace, Random, at_once},
 };
 
 /// Each database's rule, written out without an index.
-fn verdicts(cluster: &Cluster, rules: &Rules, failed: &[usize]) -> Vec<Verdict> {
+fn availabilities(cluster: &Cluster, rules: &Rules, failed: &[usize]) -> Vec<Availability> {
     let is_down = |node: usize| cluster.nodes[node].state == NodeState::Down;
     let is_up = |node: usize| !is_down(node) && !failed.contains(&node);
     let left = |partition: &Partition| -> Vec<usize> {
@@ -21,7 +21,7 @@ fn verdicts(cluster: &Cluster, rules: &Rules, failed: &[usize]) -> Vec<Verdict> 
     let all = &cluster.datasets[0].partitions;
     let is_gone =
         |partition: &Partition| left(partition).is_empty() || is_down(partition.leader.expect("a leader"));
-    let verdict = |partition: &Partition| {
+    let availability = |partition: &Partition| {
         let (left, leader) = (left(partition), partition.leader.expect("a leader"));
         let (is_offline, can_write) = match cluster.database {
             Database::Kafka => {
@@ -51,12 +51,12 @@ fn verdicts(cluster: &Cluster, rules: &Rules, failed: &[usize]) -> Vec<Verdict> 
             _ => (left.is_empty(), true),
         };
         match (is_offline, can_write) {
-            (true, _) => Verdict::Offline,
-            (_, false) => Verdict::NoWrites,
-            _ => Verdict::Works,
+            (true, _) => Availability::Offline,
+            (_, false) => Availability::NoWrites,
+            _ => Availability::Works,
         }
     };
-    all.iter().map(verdict).collect()
+    all.iter().map(availability).collect()
 }
 
 fn subsets(nodes: usize) -> impl Iterator<Item = Vec<usize>> {
@@ -75,11 +75,13 @@ fn every_set_of_failed_nodes_gets_the_verdicts_of_the_plain_rules() {
     for (cluster, rules) in samples() {
         let failures = Failures::new(&cluster, &rules);
         for failed in subsets(cluster.nodes.len()) {
-            let expected = verdicts(&cluster, &rules, &failed);
-            assert_eq!(failures.verdicts(&failed), expected, "{failed:?} in {cluster:?}");
+            let expected = availabilities(&cluster, &rules, &failed);
+            assert_eq!(failures.availabilities(&failed), expected, "{failed:?} in {cluster:?}");
             let weights = cluster.datasets[0].partitions.iter().zip(&expected);
-            let stopped: u64 =
-                weights.filter(|(_, verdict)| **verdict > Verdict::Works).map(|(one, _)| one.weight).sum();
+            let stopped: u64 = weights
+                .filter(|(_, availability)| **availability > Availability::Works)
+                .map(|(one, _)| one.weight)
+                .sum();
             assert_eq!(
                 failures.today().stopped + failures.damage(&failed).impact.stopped,
                 u128::from(stopped)
@@ -94,14 +96,14 @@ fn the_search_finds_exactly_the_combinations_that_are_worse_than_their_parts() {
     for (cluster, rules) in samples() {
         let is_dangerous = |nodes: &Vec<usize>| {
             let without = |spared: &usize| {
-                verdicts(
+                availabilities(
                     &cluster,
                     &rules,
                     &nodes.iter().copied().filter(|node| node != spared).collect::<Vec<_>>(),
                 )
             };
             let parts: Vec<_> = nodes.iter().map(without).collect();
-            let together = verdicts(&cluster, &rules, nodes);
+            let together = availabilities(&cluster, &rules, nodes);
             (0..together.len()).any(|at| parts.iter().all(|part| part[at] < together[at]))
         };
         for size in [2, 3] {

@@ -2,7 +2,7 @@
 
 use super::{page, the_document_says, the_page_says};
 use quorate_core::{
-    resharding::{Ending, MoveRun, Phase, Setup, Side, Verdict},
+    resharding::{Audit, Ending, MoveRun, Phase, Setup, Side},
     scenario::parse,
 };
 
@@ -19,8 +19,8 @@ fn moved(example: &str) -> MoveRun {
     MoveRun::new(&Setup::new(&parse(&format!("v=1&s={example}")).scenario))
 }
 
-fn verdict(example: &str) -> Verdict {
-    Verdict::of(&moved(example).history, 64)
+fn audit(example: &str) -> Audit {
+    Audit::of(&moved(example).history, 64)
 }
 
 #[track_caller]
@@ -65,7 +65,7 @@ fn a_switch_that_takes_too_long_is_called_off_and_tried_again() {
 #[test]
 fn a_crash_costs_the_outage_and_the_work_since_the_checkpoint() {
     lasts("copier-crash", Phase::Copy, COPY_S + 300.0 + 60.0);
-    assert!(verdict("copier-crash").kept_all_writes());
+    assert!(audit("copier-crash").kept_all_writes());
 }
 
 #[test]
@@ -83,7 +83,7 @@ fn only_a_comparison_before_the_switch_hides_missed_deletes_from_clients() {
         ("never", Ending::Moved, true, false),
     ] {
         let example = format!("missed-delete&verify={when}");
-        let seen = verdict(&example);
+        let seen = audit(&example);
         assert_eq!(
             (moved(&example).ending, seen.wrong_reads > 0, seen.kept_all_writes()),
             (ending, has_wrong_reads, is_intact)
@@ -95,7 +95,7 @@ fn only_a_comparison_before_the_switch_hides_missed_deletes_from_clients() {
 fn a_fence_saves_the_writes_of_routers_with_the_old_table() {
     shows("old-routers", "acknowledged, and then lost");
     shows("old-routers&old-table=fenced", "p3 refused routers with the old table");
-    assert!(verdict("old-routers&old-table=fenced").kept_all_writes());
+    assert!(audit("old-routers&old-table=fenced").kept_all_writes());
 }
 
 #[test]
@@ -121,7 +121,7 @@ fn waiting_changes_fill_the_disk() {
 fn redis_redirects_instead_of_pausing() {
     let run = moved("redis-slots");
     assert!(run.redirects.once > 0 && run.redirects.for_good > 0 && run.pauses.is_empty());
-    assert!(verdict("redis-slots").kept_all_writes());
+    assert!(audit("redis-slots").kept_all_writes());
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! The search for payments and data moves: known answers, counts, and every planted bug.
 
 use quorate_core::{
-    resharding::{self, MoveRun, Verdict},
+    resharding::{self, Audit, MoveRun},
     scenario::parse,
     search::{
         FaultKind::{
@@ -76,7 +76,7 @@ fn dual_writes_diverge_unless_the_copies_are_compared() {
     assert_eq!(story.faults[0].sentence(), "Deletes during the copy never reach the new side.");
     assert_eq!(story.violation.sentence, "Deleted data is back.");
     let setup = resharding::Setup::new(&parse(&story.scenario.address()).scenario);
-    assert!(Verdict::of(&MoveRun::new(&setup).history, setup.rows).undeleted > 0);
+    assert!(Audit::of(&MoveRun::new(&setup).history, setup.rows).undeleted > 0);
     assert_eq!(run(&question("reshard&how=dual&verify=before", AcknowledgedKept)).0, None);
 }
 

@@ -1,10 +1,10 @@
 //! Moves data by a random method, with random rates and faults at random instants.
 //!
-//! The judge sees only the clients' requests and replies, with their times. It doesn't replay them as the page's verdict does.
+//! The judge sees only the clients' requests and replies, with their times. It doesn't replay them as the page's audit does.
 //! Instead, it asks for each read which writes it must contain, and which it must not.
 
 use quorate_core::{
-    resharding::{Bug, Ending, MoveRun, Operation, Reply, Request, Setup, Side, Verdict},
+    resharding::{Audit, Bug, Ending, MoveRun, Operation, Reply, Request, Setup, Side},
     scenario::{Method, MoveOptions, OldTable, Verification},
     util::{Random, SECOND_NS},
 };
@@ -106,7 +106,7 @@ pub fn judge(run: &MoveRun) -> Result<(), String> {
         is_faulty && run.switch_to(Side::New).is_some() && options.verification != Verification::Before;
     let is_checked_later = options.verification == Verification::After
         && matches!(run.ending, Ending::Moved | Ending::RolledBack);
-    let verdict = Verdict::of(history, setup.rows);
+    let audit = Audit::of(history, setup.rows);
     let most_wait_ns = options.hold_ns.map_or(u64::MAX, |hold_ns| hold_ns + 300_000_000);
     let violations = [
         (wrong_reads > 0 && !is_unchecked, "a read had deleted items"),
@@ -117,9 +117,9 @@ pub fn judge(run: &MoveRun) -> Result<(), String> {
         ),
         (history.iter().any(|request| request.span.ns() > most_wait_ns), "a write waited too long"),
         (
-            (verdict.wrong_reads, verdict.undeleted, verdict.missing + verdict.doubled)
+            (audit.wrong_reads, audit.undeleted, audit.missing + audit.doubled)
                 != (wrong_reads, wrong_rows, 0),
-            "the page’s verdict disagrees",
+            "the page’s audit disagrees",
         ),
     ];
     violations

@@ -4,7 +4,7 @@ use crate::{
     sim::ClientRequest,
     storage::store::Values,
     trace::{ActorAt, OpAt, OpKind, TextAt, Texts},
-    util::IdMap,
+    util::{IdMap, PartitionId},
 };
 use alloc::string::ToString;
 
@@ -16,6 +16,24 @@ pub struct Command {
     /// The oldest operation that the client still waits for. Its session can forget all earlier ones.
     pub oldest_open: OpAt,
     pub request: ClientRequest,
+}
+
+impl Command {
+    /// A command that carries nothing but its number, for logs that are replicated but never applied to keys and values.
+    pub(crate) const fn numbered(number: u32) -> Self {
+        let request = ClientRequest {
+            kind: OpKind::Put,
+            key: TextAt(0),
+            value: None,
+            expected: None,
+            partition: PartitionId(0),
+            group: 0,
+            level: None,
+            coordinator: None,
+            is_from_workload: false,
+        };
+        Command { client: ActorAt(0), op: OpAt(number), oldest_open: OpAt(0), request }
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -2,7 +2,7 @@
 
 use super::FaultQuestion;
 use crate::{
-    resharding::{self, MoveRun, Verdict},
+    resharding::{self, Audit, MoveRun},
     scenario::{Pane, Scenario},
     search::{Ending, PlantedBug, StoryStep},
     transactions::{self, ANN, BALANCE, BEN, Event, Method, PaymentRun, Record},
@@ -116,14 +116,14 @@ fn judge_locks(run: &PaymentRun) -> Judgement {
 }
 
 fn judge_move(run: &MoveRun, property: FaultProperty) -> Judgement {
-    let verdict = Verdict::of(&run.history, run.setup.rows);
+    let audit = Audit::of(&run.history, run.setup.rows);
     let sentence = match property {
-        FaultProperty::CorrectReads if verdict.wrong_reads > 0 => "Some reads have returned wrong data.",
-        FaultProperty::CorrectReads => return held_if(verdict.reads > 0),
-        _ if verdict.missing > 0 => "Acknowledged writes are lost.",
-        _ if verdict.doubled > 0 => "Acknowledged writes were applied twice.",
-        _ if verdict.undeleted > 0 => "Deleted data is back.",
-        _ => return held_if(verdict.writes > 0),
+        FaultProperty::CorrectReads if audit.wrong_reads > 0 => "Some reads have returned wrong data.",
+        FaultProperty::CorrectReads => return held_if(audit.reads > 0),
+        _ if audit.missing > 0 => "Acknowledged writes are lost.",
+        _ if audit.doubled > 0 => "Acknowledged writes were applied twice.",
+        _ if audit.undeleted > 0 => "Deleted data is back.",
+        _ => return held_if(audit.writes > 0),
     };
     violated(run.until_ns(), sentence)
 }

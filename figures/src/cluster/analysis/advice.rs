@@ -2,7 +2,7 @@
 
 use super::{Analysis, Names};
 use crate::text::counted;
-use quorate_core::own_cluster::{Crowding, Database, NodeState, Outlook, Scope, Verdict};
+use quorate_core::own_cluster::{Availability, Crowding, Database, NodeState, Outlook, Scope};
 
 /// An instruction, and its reason.
 pub(in crate::cluster) type Advice = (String, String);
@@ -51,7 +51,7 @@ impl Analysis {
             ));
         }
         let stopped = (0..names.all_partitions().count())
-            .filter(|at| self.failures.verdict_today(*at) > Verdict::Works);
+            .filter(|at| self.failures.availability_today(*at) > Availability::Works);
         let stopped: Vec<usize> = stopped.collect();
         Some((
             format!("Repair {}.", names.partitions(&stopped)),

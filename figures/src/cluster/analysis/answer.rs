@@ -3,7 +3,7 @@
 use super::{Analysis, Case, Names, conditions, listed};
 use crate::view::Headline;
 use quorate_core::{
-    own_cluster::{Cluster, Damage, Database, Domain, Escalation, Outlook, Scope, Verdict},
+    own_cluster::{Availability, Cluster, Damage, Database, Domain, Escalation, Outlook, Scope},
     util::OrderBy,
 };
 
@@ -126,7 +126,7 @@ impl Analysis {
             some => format!("Reads fail too for {}.", names.amount(some)),
         };
         let stopped = (0..names.all_partitions().count())
-            .filter(|at| self.failures.verdict_today(*at) > Verdict::Works);
+            .filter(|at| self.failures.availability_today(*at) > Availability::Works);
         let stopped: Vec<usize> = stopped.collect();
         let which = match stopped.len() {
             1..=4 if names.words.unit.is_some() => format!("This affects {}.", names.partitions(&stopped)),
@@ -183,7 +183,7 @@ impl Analysis {
         if damage.is_total || !self.is_placed || self.harm(names, case).ends_with("offline") {
             return String::new();
         }
-        let was_working = |at: usize| self.failures.verdict_today(at) == Verdict::Works;
+        let was_working = |at: usize| self.failures.availability_today(at) == Availability::Works;
         let are_among_them = damage.changes.iter().all(|(at, _)| was_working(*at));
         match (names.cluster.database, case.impact.offline) {
             (Database::Cassandra, 0) => {

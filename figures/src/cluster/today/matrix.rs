@@ -8,7 +8,7 @@ use crate::{
     tool::tags::{button, tag},
 };
 use quorate_core::{
-    own_cluster::{Database, Domain, Outlook, Scope, Verdict},
+    own_cluster::{Availability, Database, Domain, Outlook, Scope},
     util::OrderBy,
 };
 use std::{cmp::Reverse, ops::Range};
@@ -252,40 +252,41 @@ impl<'a> Matrix<'a> {
         let cell = |column: &Column| {
             let first = column.partitions.start;
             if let Some((dataset, partition)) = self.names.find(first).filter(|_| self.has_marks) {
-                let verdict = failures.verdict(first, &damage);
-                let is_old = verdict > Verdict::Works && verdict == failures.verdict_today(first);
+                let availability = failures.availability(first, &damage);
+                let is_old =
+                    availability > Availability::Works && availability == failures.availability_today(first);
                 let name = self.names.name_of(dataset, partition);
                 return tag("td", if is_old { "old" } else { "" })
                     .with("title", name)
-                    .child(self.mark(verdict));
+                    .child(self.mark(availability));
             }
             let changes = || damage.changes.iter().filter(|(at, _)| column.partitions.contains(at));
-            let worst = changes().map(|(_, verdict)| *verdict).max();
+            let worst = changes().map(|(_, availability)| *availability).max();
             let count = worst.map(|_| counted(changes().count() as u64)).unwrap_or_default();
-            tag("td", "bad").child(self.mark(worst.unwrap_or(Verdict::Works))).with_text(count)
+            tag("td", "bad").child(self.mark(worst.unwrap_or(Availability::Works))).with_text(count)
         };
         self.columns.iter().map(cell).collect()
     }
 
-    fn mark(&self, verdict: Verdict) -> Element {
-        let class = ["verdict works", "verdict no-writes", "verdict offline"][verdict as usize];
-        tag("i", class).with("role", "img").with("aria-label", self.meaning(verdict))
+    fn mark(&self, availability: Availability) -> Element {
+        let class = ["verdict works", "verdict no-writes", "verdict offline"][availability as usize];
+        tag("i", class).with("role", "img").with("aria-label", self.meaning(availability))
     }
 
-    const fn meaning(&self, verdict: Verdict) -> &'static str {
-        ["works", self.names.no_writes(), "offline"][verdict as usize]
+    const fn meaning(&self, availability: Availability) -> &'static str {
+        ["works", self.names.no_writes(), "offline"][availability as usize]
     }
 
     fn legend(&self) -> Element {
         let can_be_read_only = self.sums() != ["offline"];
-        let verdicts = [Verdict::Works, Verdict::NoWrites, Verdict::Offline].into_iter();
-        let verdicts = verdicts.filter(|verdict| {
-            !self.columns.is_empty() && (can_be_read_only || *verdict != Verdict::NoWrites)
+        let availabilities = [Availability::Works, Availability::NoWrites, Availability::Offline].into_iter();
+        let availabilities = availabilities.filter(|availability| {
+            !self.columns.is_empty() && (can_be_read_only || *availability != Availability::NoWrites)
         });
-        let entry = |verdict| {
+        let entry = |availability| {
             Element::new("li")
-                .child(self.mark(verdict).with("aria-hidden", "true"))
-                .with_text(self.meaning(verdict))
+                .child(self.mark(availability).with("aria-hidden", "true"))
+                .with_text(self.meaning(availability))
         };
         let unit = self
             .names
@@ -304,6 +305,6 @@ impl<'a> Matrix<'a> {
         let added = (!self.analysis.failures.today().is_none())
             .then(|| "Numbers leave out what is broken already.".to_owned());
         let remarks = [unit, cut, added].into_iter().flatten().map(|text| Element::new("li").with_text(text));
-        tag("ul", "marks").children(verdicts.map(entry)).children(remarks)
+        tag("ul", "marks").children(availabilities.map(entry)).children(remarks)
     }
 }

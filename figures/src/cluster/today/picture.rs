@@ -11,7 +11,7 @@ use crate::{
     tool::tags::{button, tag},
 };
 use quorate_core::{
-    own_cluster::{Damage, Database, Domain, NodeState, Scope, Verdict},
+    own_cluster::{Availability, Damage, Database, Domain, NodeState, Scope},
     util::OrderBy,
 };
 
@@ -73,10 +73,10 @@ impl Picture<'_> {
     fn troubles(&self) -> Vec<Trouble> {
         let mut troubles = vec![(0, 0); self.names.cluster.nodes.len()];
         for (index, (_, partition)) in self.names.all_partitions().enumerate() {
-            let verdict = self.analysis.failures.verdict(index, self.damage);
-            for replica in partition.replicas.iter().filter(|_| verdict > Verdict::Works) {
+            let availability = self.analysis.failures.availability(index, self.damage);
+            for replica in partition.replicas.iter().filter(|_| availability > Availability::Works) {
                 let Some(trouble) = troubles.get_mut(replica.node) else { continue };
-                *if verdict == Verdict::Offline { &mut trouble.1 } else { &mut trouble.0 } +=
+                *if availability == Availability::Offline { &mut trouble.1 } else { &mut trouble.0 } +=
                     u128::from(partition.weight);
             }
         }
@@ -163,33 +163,39 @@ impl Picture<'_> {
     }
 
     fn counts(&self, (no_writes, offline): Trouble) -> Vec<Element> {
-        let lines = [(no_writes, Verdict::NoWrites), (offline, Verdict::Offline)]
+        let lines = [(no_writes, Availability::NoWrites), (offline, Availability::Offline)]
             .into_iter()
             .filter(|(count, _)| *count > 0);
         let partitions = |count| Element::new("span").with_text(self.names.quantity(count));
-        lines.map(|(count, verdict)| self.line(verdict, None, partitions(count), "")).collect()
+        lines.map(|(count, availability)| self.line(availability, None, partitions(count), "")).collect()
     }
 
     fn replicas(&self, node: usize) -> Vec<Element> {
         let failures = &self.analysis.failures;
         let lines = self.names.all_partitions().enumerate().filter_map(|(index, (dataset, partition))| {
             let replica = partition.replicas.iter().find(|replica| replica.node == node)?;
-            let verdict = failures.verdict(index, self.damage);
+            let availability = failures.availability(index, self.damage);
             let successor = || failures.members(index).iter().copied().find(|node| !self.is_down(*node));
             let leader = partition.leader.filter(|leader| !self.is_down(*leader));
-            let leader = leader.or_else(|| successor().filter(|_| verdict != Verdict::Offline));
+            let leader = leader.or_else(|| successor().filter(|_| availability != Availability::Offline));
             let role = self.names.words.leader.map(|_| self.role(leader == Some(node)));
             let name = Element::new("span").with_text(self.names.name_of(dataset, partition));
-            Some(self.line(verdict, role, name, if replica.is_in_sync { "" } else { "behind" }))
+            Some(self.line(availability, role, name, if replica.is_in_sync { "" } else { "behind" }))
         });
         lines.collect()
     }
 
-    fn line(&self, verdict: Verdict, role: Option<Element>, name: Element, remark: &'static str) -> Element {
-        let (class, remark) = match verdict {
-            Verdict::Works => ("", remark),
-            Verdict::NoWrites => ("no-writes", self.names.no_writes()),
-            Verdict::Offline => ("offline", "offline"),
+    fn line(
+        &self,
+        availability: Availability,
+        role: Option<Element>,
+        name: Element,
+        remark: &'static str,
+    ) -> Element {
+        let (class, remark) = match availability {
+            Availability::Works => ("", remark),
+            Availability::NoWrites => ("no-writes", self.names.no_writes()),
+            Availability::Offline => ("offline", "offline"),
         };
         tag("li", class).children(role).child(name).child(Element::new("small").with_text(remark))
     }

@@ -98,7 +98,8 @@ fn partitions(analysis: &Analysis, names: &Names, most: usize) -> Sheet {
             crowding
                 .map(|at| analysis.racks[health.sharing_a_rack[at].domain].name.clone())
                 .unwrap_or_default(),
-            ["works", names.no_writes(), "offline"][analysis.failures.verdict_today(index) as usize].into(),
+            ["works", names.no_writes(), "offline"][analysis.failures.availability_today(index) as usize]
+                .into(),
         ]
     });
     Sheet {

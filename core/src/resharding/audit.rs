@@ -3,7 +3,7 @@ use alloc::{vec, vec::Vec};
 
 /// Compares what clients saw with a single table that receives the acknowledged writes in order.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Verdict {
+pub struct Audit {
     /// Acknowledged writes, including deletes.
     pub writes: u32,
     /// Answered reads, without the final ones.
@@ -17,37 +17,37 @@ pub struct Verdict {
     pub undeleted: u32,
 }
 
-impl Verdict {
+impl Audit {
     /// The history has to end with one read of each of the `rows`.
     pub fn of(history: &[Request], rows: u32) -> Self {
         let mut table: Vec<Vec<u32>> = (1..=rows).map(|item| vec![item]).collect();
-        let (mut verdict, first_final) = (Verdict::default(), history.len().saturating_sub(rows as usize));
+        let (mut audit, first_final) = (Audit::default(), history.len().saturating_sub(rows as usize));
         for (index, request) in history.iter().enumerate() {
             let expected = &mut table[request.key];
             match (&request.reply, request.operation) {
                 (Reply::Refused, _) => {}
                 (Reply::Acknowledged, operation) => {
-                    verdict.writes += 1;
+                    audit.writes += 1;
                     match operation {
                         Operation::Append(item) => expected.push(item),
                         _ => expected.clear(),
                     }
                 }
                 (Reply::Row(items), _) if index < first_final => {
-                    verdict.reads += 1;
-                    verdict.wrong_reads += u32::from(items != expected);
+                    audit.reads += 1;
+                    audit.wrong_reads += u32::from(items != expected);
                 }
                 (Reply::Row(items), _) => {
                     for item in &*expected {
                         let count = items.iter().filter(|other| *other == item).count();
-                        verdict.missing += u32::from(count == 0);
-                        verdict.doubled += u32::from(count > 1);
+                        audit.missing += u32::from(count == 0);
+                        audit.doubled += u32::from(count > 1);
                     }
-                    verdict.undeleted += u32::from(items.iter().any(|item| !expected.contains(item)));
+                    audit.undeleted += u32::from(items.iter().any(|item| !expected.contains(item)));
                 }
             }
         }
-        verdict
+        audit
     }
 
     pub const fn kept_all_writes(&self) -> bool {
