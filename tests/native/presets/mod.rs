@@ -25,6 +25,7 @@ use quorate_figures::{
     Shared,
     view::{Results, View},
 };
+use std::path::Path;
 
 const DOCS: &str = include_str!("../../../docs/presets.md");
 
@@ -71,5 +72,14 @@ fn every_example_is_documented() {
             "docs/presets.md does not speak of {}",
             preset.id
         );
+    }
+}
+
+#[test]
+fn every_example_links_to_a_lesson_that_exists() {
+    let lessons = Path::new(env!("CARGO_MANIFEST_DIR")).join("../site/lessons");
+    for preset in preset::ALL {
+        let file = format!("{}.md", preset.lesson);
+        assert!(lessons.join(&file).is_file(), "{}: site/lessons has no {file}", preset.id);
     }
 }

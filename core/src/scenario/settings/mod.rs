@@ -172,6 +172,18 @@ mod tests {
     use crate::scenario::preset;
     use alloc::vec::Vec;
 
+    /// A row with the key of an earlier row could never be set. That includes keys with a digit, such as `rf2`.
+    #[test]
+    fn no_two_settings_share_a_key() {
+        for setting in SETTINGS {
+            for variant in setting.variants() {
+                let key = format!("{}{variant}", setting.key);
+                let (found, _) = Setting::find(&key).expect("a setting");
+                assert!(core::ptr::eq(found, setting), "{key} already means “{}”", found.label);
+            }
+        }
+    }
+
     #[test]
     fn examples_start_from_the_defaults_of_the_table() {
         let start = preset::first().start();
