@@ -22,7 +22,7 @@ fn a_reader_crashes_the_coordinator_by_keyboard_and_restarts_it() -> Outcome {
 #[test]
 fn a_cell_of_the_table_shows_its_story_at_its_level() -> Outcome {
     let reader = Reader::open("v=1&s=write-skew")?;
-    reader.says("h1", "together they broke it")?;
+    reader.says("h1", "but only 400 was")?;
     reader.find(".board [aria-label^=\"Lost update, snapshot\"]")?.click()?;
     reader.says("h1", "The database stopped Ben")?;
     reader.check()

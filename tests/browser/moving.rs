@@ -31,7 +31,7 @@ fn dragging_the_switch_to_the_left_makes_writes_wait_longer() -> Outcome {
     )?;
     let [x, y] = [0, 1].map(|at| centre[at].as_i64().unwrap_or(0) as i32);
     reader.drag((x, y), (x - 100, y))?;
-    reader.says("h1", "min.")?;
+    reader.says("h1", "min at the switch.")?;
     reader.press("undo")?;
     reader.says("h1", "550")?;
     reader.check()

@@ -1448,7 +1448,7 @@ pub static ALL: &[Preset] = &[
     Preset {
         id: "many-elections",
         title: "One crash, 200 elections",
-        about: "A node crashes with 200 leaders. After its restart it leads nothing, until a balancer helps.",
+        about: "A node that leads 200 groups crashes. After its restart it leads nothing, until a balancer helps.",
         topic: Topic::ManyGroups,
         views: &[Pane::Groups],
         focus: Focus::Failover,
@@ -1503,7 +1503,7 @@ pub static ALL: &[Preset] = &[
     Preset {
         id: "causal-reverse",
         title: "Good clocks, wrong order",
-        about: "Every clock keeps its bound, and a reader still sees two writes in the wrong order.",
+        about: "Every clock keeps its bound, and a reader still sees the second of two writes without the first.",
         topic: Topic::Clocks,
         views: &[Pane::Clocks],
         focus: Focus::Latency,
@@ -1569,7 +1569,7 @@ pub static ALL: &[Preset] = &[
     Preset {
         id: "blocked",
         title: "Locked, and nobody may decide",
-        about: "The coordinator crashes with both promises in hand.",
+        about: "Both partitions have promised to commit. Then the coordinator crashes.",
         topic: Topic::Transactions,
         views: &[Pane::Commit],
         focus: Focus::Latency,
@@ -1691,7 +1691,7 @@ pub static ALL: &[Preset] = &[
     },
     Preset {
         id: "celebrity",
-        title: "One celebrity slows everyone down",
+        title: "One celebrity overloads a node",
         about: "2,000 fans per second read one page. Its node can serve 1,000, and the other eleven can’t help.",
         topic: Topic::HotSpots,
         views: &[Pane::Load],
@@ -1890,7 +1890,7 @@ pub static ALL: &[Preset] = &[
     Preset {
         id: "stale-map",
         title: "How routers find a partition",
-        about: "A partition has moved. A watch tells routers in milliseconds, and gossip takes seconds.",
+        about: "A partition has moved. A service such as etcd tells the routers at once, and gossip takes seconds.",
         topic: Topic::Queries,
         views: &[Pane::Queries],
         focus: Focus::Latency,
@@ -1901,7 +1901,7 @@ pub static ALL: &[Preset] = &[
     Preset {
         id: "reshard",
         title: "Move data while people write",
-        about: "200 GB move in six phases. Writes wait for about half a second.",
+        about: "Half of a partition, 200 GB, moves in six phases. Writes wait for about half a second.",
         topic: Topic::Moving,
         views: &[Pane::Moving],
         focus: Focus::MovedData,

@@ -103,6 +103,7 @@ impl World<'_> {
             server.at(self.now_ns).propose(command(record));
             if self.lost.take_if(|lost| *lost == LostMessage::LogEntry).is_some() {
                 server.take_outputs();
+                self.run.lost_entry = Some((self.now_ns, id));
             }
             self.carry_out_raft(id);
         } else {

@@ -131,6 +131,8 @@ pub struct PaymentRun {
     pub deliveries: Vec<Delivery>,
     /// The time, the server and the event.
     pub events: Vec<(u64, usize, Event)>,
+    /// When the network lost a log entry, and the server that had sent it.
+    pub lost_entry: Option<(u64, usize)>,
     pub locks: Vec<Lock>,
     pub changes: Vec<Change>,
     pub requests: Vec<Request>,

@@ -138,9 +138,11 @@ fn headline(options: &ClockOptions) -> Headline {
         ClockStory::Wait => (wait::contrast(options), last),
         ClockStory::Restart => ("Ben missed Ann’s payment. With a read restart, he saw it.".into(), last),
         ClockStory::Reverse => {
-            ("Cleo saw the answer without the question, unless writes waited.".into(), first)
+            ("Cleo saw an answer without its question. Commit wait prevented that.".into(), first)
         }
-        ClockStory::Follower => ("The follower missed Ann’s payment, unless it checked first.".into(), last),
+        ClockStory::Follower => {
+            ("The follower missed Ann’s payment. When it checked first, Ben saw it.".into(), last)
+        }
     };
     Headline { title, second: second.headline.second.clone() }
 }

@@ -28,6 +28,13 @@ fn worst_crash(scenario: &Scenario) -> Choice {
     set("Crash it halfway", "crash", &format!("{at_ns}ns"))
 }
 
+/// A coordinator without replicas is faster, so the same crash would come too late to matter.
+fn crash_alone(scenario: &Scenario) -> Choice {
+    let edit = Edit::set("standby", "off");
+    let crash = worst_crash(scenario.edited(&edit).as_ref().unwrap_or(scenario));
+    Choice::new("Crash it without replicas", [edit].into_iter().chain(crash.edits).collect::<Vec<_>>())
+}
+
 pub(super) fn coordinator(scenario: &Scenario, method: Method) -> Target {
     let mut choices = vec![
         set("Crash it early", "crash", "7ms"),
@@ -42,6 +49,9 @@ pub(super) fn coordinator(scenario: &Scenario, method: Method) -> Target {
     }
     let fact = if method.has_log() {
         choices.push(set("Replicate it", "standby", "on"));
+        if scenario.commit().is_replicated {
+            choices.push(set("Lose a log entry", "lose", "log-entry"));
+        }
         "It saves each step in its log before it acts."
     } else {
         "It keeps no log, so a crash makes it forget the payment."
@@ -65,11 +75,13 @@ pub(super) fn account(scenario: &Scenario, payment: &Payment, account: usize) ->
 pub(super) fn suggestions(scenario: &Scenario) -> Vec<Choice> {
     let (options, payments) = (scenario.commit(), Payment::all(scenario));
     let Some(payment) = payments.first() else {
-        let other = match options.story {
-            CommitStory::DirtyRead => set("Show a lost update", "commit", "lost-update"),
-            CommitStory::LostUpdate => set("Show write skew", "commit", "write-skew"),
-            _ => set("Show a dirty read", "commit", "dirty-read"),
+        // Each comes with the strongest level that lets it through.
+        let (label, story, isolation) = match options.story {
+            CommitStory::DirtyRead => ("Show a lost update", "lost-update", "committed"),
+            CommitStory::LostUpdate => ("Show write skew", "write-skew", "snapshot"),
+            _ => ("Show a dirty read", "dirty-read", "uncommitted"),
         };
+        let other = Choice::new(label, [Edit::set("commit", story), Edit::set("isolation", isolation)]);
         let level = match options.isolation {
             Isolation::Uncommitted => set("Use read committed", "isolation", "committed"),
             Isolation::Committed => set("Use snapshot isolation", "isolation", "snapshot"),
@@ -88,7 +100,7 @@ pub(super) fn suggestions(scenario: &Scenario) -> Vec<Choice> {
         (Method::Leaderless | Method::Steps, _) => vec![two_phase, set("Use a saga", "commit", "saga")],
         _ if payment.is_abandoned() => vec![set("Restart it", "downtime", "50ms"), replicate],
         _ if options.crash_ns.is_some() && options.is_replicated => {
-            vec![set("Remove the replicas", "standby", "off"), set("Crash it earlier", "crash", "15ms")]
+            vec![crash_alone(scenario), set("Crash it earlier", "crash", "15ms")]
         }
         _ if options.crash_ns.is_some() => vec![set("Leave it down", "downtime", "never"), replicate],
         (Method::Saga, Ending::Undone) => vec![set("Make the undo fail", "ann-closes", "40ms"), crash],

@@ -61,6 +61,7 @@ pub(super) fn draw(
     diagram.bars();
     diagram.arrows();
     diagram.marks();
+    diagram.lost_entry();
     diagram.explain();
     diagram.label_messages();
     diagram.label_changes();
@@ -256,6 +257,21 @@ impl Diagram<'_> {
         let (left, right, y) = (self.left + AXIS, self.left + self.width, self.now());
         self.board.add(Element::line((left, y), (right, y), Paint::Accent, 2.0));
         self.labels.avoid((left, y), (right, y));
+    }
+
+    /// The only message between coordinators that is drawn.
+    fn lost_entry(&mut self) {
+        let Some((at_ns, sender)) = self.payment.run.lost_entry else { return };
+        let from = (self.x(Party::Server(sender)), self.y(at_ns));
+        for server in (0..self.payment.setup.servers()).filter(|server| *server != sender) {
+            let to = (self.x(Party::Server(server)), from.1 + 8.0);
+            self.board.add(Element::line(from, to, Paint::Bad, 1.5));
+            self.board.add(marks::cross(to, Paint::Bad));
+            self.labels.reserve([to.0 - 6.0, to.1 - 6.0, 12.0, 12.0]);
+        }
+        _ = ["log entry lost", "lost"]
+            .iter()
+            .any(|text| self.labels.place_near(self.board, BAD, &[text], from, 8.0));
     }
 
     fn handle(&mut self, (x, y): (f64, f64), key: &'static str, target: Target) {

@@ -68,11 +68,8 @@ impl Story {
                 "Both read the old balance, so Ben overwrote Ann’s deposit. This is a lost update.",
             ),
             (Some(_), _) => headline(
-                format!(
-                    "Both checked the rule, and together they broke it. Only {} is left.",
-                    first + second
-                ),
-                "They wrote different rows, so neither noticed the other. This is write skew.",
+                format!("Both checked that 500 would be left, but only {} was.", first + second),
+                "Each took 300 from a different account, so neither noticed the other. This is write skew.",
             ),
             (None, CommitStory::DirtyRead) => {
                 headline("Ben never saw Ann’s deposit.", "Reads only see writes that are committed.")

@@ -114,8 +114,33 @@ impl Payment {
         }
     }
 
+    /// Says what came of the setting that loses a log entry.
+    pub(super) fn lost_entry(&self) -> Option<String> {
+        if self.setup.lost != Some(LostMessage::LogEntry) || !self.setup.method.has_log() {
+            return None;
+        }
+        if self.setup.servers() == 1 {
+            return Some("No log entry was lost, because this coordinator has no replicas.".into());
+        }
+        self.run.lost_entry?;
+        let begin = Event::Logs(Record::Begin);
+        let usual_ns = Payment::new(Setup { lost: None, ..self.setup.clone() }).event_ns(begin);
+        Some(match self.event_ns(begin).zip(usual_ns) {
+            Some((ns, usual_ns)) if ns > usual_ns => {
+                format!("Sending the lost log entry again delayed the start by {}.", length(ns - usual_ns))
+            }
+            _ => "The first log entry was lost on its way to the other coordinators.".into(),
+        })
+    }
+
     pub(super) fn headline(&self) -> Headline {
         match (self.setup.method, self.run.ending()) {
+            (_, Ending::Paid) if self.run.lost_entry.is_some() && self.event_ns(Event::Crashes).is_none() => {
+                headline(
+                    "A log entry was lost, but the payment went through.",
+                    "The coordinator only acts once one of its replicas has the entry.",
+                )
+            }
             _ if self.is_untouched() => headline(
                 "The coordinator crashed early, and nothing changed.",
                 "No partition had begun to work on the payment.",
@@ -176,6 +201,11 @@ impl Payment {
                     "The store doesn’t take the other write back. Repair can’t help, because no replica has the lost one.",
                 );
             }
+            _ if self.sent(Message::Order(Order::Deposit)).next().is_none()
+                && self.event_ns(Event::Crashes).is_some() =>
+            {
+                "The coordinator crashed between the two steps. It has no log, so nobody will finish the payment or take it back."
+            }
             _ => "There is no log and no undo, so nobody will finish the payment or take it back.",
         };
         headline(format!("Ann paid {AMOUNT}, and Ben got nothing."), second)
@@ -211,7 +241,6 @@ impl Payment {
             let second = format!("{reason} {delayed}");
             return headline(format!("{cause} {accounts} stayed locked."), second);
         }
-        let is_lost = self.run.deliveries.iter().any(|it| it.is_lost);
         match (recovery, self.refusal()) {
             (Some((server, record)), _) => {
                 // The crashed server can win the election itself, and a short crash may not delay anything.
@@ -238,20 +267,58 @@ impl Payment {
                 "A request was late, so neither account changed.",
                 "The coordinator didn’t get both promises in time, so it aborted the payment.",
             ),
-            _ if is_lost => headline(
-                format!("A message was lost, and an account stayed locked for {locked}."),
-                if ending == Ending::Paid {
-                    "The coordinator repeated its decision, and both accounts changed."
-                } else {
-                    "The coordinator didn’t get both promises in time, so it aborted the payment."
-                },
-            ),
-            _ => headline(format!("{result} They were locked for {locked}."), delayed),
+            _ => self.lost_message_headline().unwrap_or_else(|| {
+                headline(format!("{result} They were locked for {locked}."), self.late_crash() + &delayed)
+            }),
         }
     }
 
+    fn lost_message_headline(&self) -> Option<Headline> {
+        let message = match self.run.deliveries.iter().find(|it| it.is_lost)?.message {
+            order @ Message::Order(_) => format!("The “{}”", message_label(order)),
+            _ => "A reply".into(),
+        };
+        let name = NAMES[if self.run.locked_ns(BEN) > self.run.locked_ns(ANN) { BEN } else { ANN }];
+        Some(headline(
+            format!(
+                "{message} got lost, and {name}’s account stayed locked for {}.",
+                length(self.locked_ns())
+            ),
+            if self.run.ending() == Ending::Paid {
+                "The coordinator repeated its decision, and both accounts changed."
+            } else {
+                "The coordinator didn’t get both promises in time, so it aborted the payment."
+            },
+        ))
+    }
+
+    /// Explains a crash that came too late to block anything. Empty if there was none.
+    fn late_crash(&self) -> String {
+        let decision = self.sent(Message::Order(Order::Commit)).next();
+        match decision.zip(self.event_ns(Event::Crashes)) {
+            Some((decision, crash_ns)) if decision.sent_ns <= crash_ns => {
+                "The coordinator only crashed after it had said “commit”. ".into()
+            }
+            _ => String::new(),
+        }
+    }
+
+    /// The headline for two-phase commit next to a saga. It names both, so that readers know which picture it means.
+    pub(super) fn comparison(&self, saga: &Payment) -> Headline {
+        let locked = length(self.locked_ns());
+        let title = match self.run.ending() {
+            _ if self.run.locks.is_empty() => self.headline().title,
+            Ending::Blocked => "Two-phase commit was stuck, and still held its locks.".into(),
+            Ending::Paid => format!("Two-phase commit held its locks for {locked}, and paid Ben."),
+            _ => format!("Two-phase commit held its locks for {locked}, and paid nothing."),
+        };
+        let crash = self.event_ns(Event::Crashes).filter(|_| !self.run.locks.is_empty());
+        let cause = if crash.is_some() { "The coordinator crashed in both runs. " } else { "" };
+        headline(title, format!("{cause}{}", saga.summary()))
+    }
+
     /// The result in a few words, for the headline of a comparison.
-    pub(super) fn summary(&self) -> String {
+    fn summary(&self) -> String {
         let gap = length(self.gap_ns());
         match self.run.ending() {
             Ending::Halfway => {

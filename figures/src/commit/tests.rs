@@ -61,3 +61,18 @@ fn a_late_request_is_not_mistaken_for_a_closed_account() {
     let headline = super::payment::Payment::all(&scenario)[0].headline();
     assert_eq!(headline.title, "A request was late, so neither account changed.");
 }
+
+#[test]
+fn suggestions_show_what_their_labels_promise() {
+    for (example, label, result) in [
+        ("takeover", "Crash it without replicas", "Both accounts stayed locked."),
+        ("write-skew", "Show a dirty read", "money that never existed"),
+        ("dirty-read&isolation=serializable", "Show a lost update", "the balance is only 600"),
+    ] {
+        let before = results(&format!("v=1&s={example}"));
+        let choice = (VIEW.suggestions)(&before).into_iter().find(|choice| choice.label == label).unwrap();
+        let after = before.run.scenario().edited_together(&choice.edits).unwrap();
+        let title = (VIEW.headline)(&Results::for_picture(Shared::new(Run::new(after)))).title;
+        assert!(title.contains(result), "{example}: {title}");
+    }
+}

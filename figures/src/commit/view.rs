@@ -91,10 +91,15 @@ fn story(scenario: &Scenario) -> Option<Story> {
 }
 
 fn headline(scenario: &Scenario) -> Headline {
-    match (&Payment::all(scenario)[..], story(scenario)) {
-        (_, Some(story)) => story.headline(),
-        ([first, second], _) => Headline { second: second.summary(), ..first.headline() },
-        (payments, _) => payments[0].headline(),
+    if let Some(story) = story(scenario) {
+        return story.headline();
+    }
+    let payments = Payment::all(scenario);
+    let headline =
+        payments.get(1).map_or_else(|| payments[0].headline(), |saga| payments[0].comparison(saga));
+    match payments[0].lost_entry() {
+        Some(note) => Headline { second: format!("{} {note}", headline.second), ..headline },
+        None => headline,
     }
 }
 
@@ -142,7 +147,7 @@ fn model(story: CommitStory) -> Model {
             "One database runs the steps in this order, and keeps old versions of its rows. For serializable, it checks at commit that nothing it read has changed. Real databases may use locks instead, and their levels differ in detail. The checker only sees the reads and writes, and uses the definitions in Atul Adya’s thesis (1999)."
         }
         _ => {
-            "A message takes 3 ms, or 4 ms to Ben’s partition. A disk write takes 3 ms, and the coordinator waits 25 ms for a reply. Without two-phase commit, each later step waits 11 ms in a queue. Each account gets another request about every 14 ms, which needs its lock. A replicated coordinator runs Raft, with unusually short election timeouts of 20 to 40 ms. Its messages are not drawn. Not simulated: partitions that crash or ask each other for the decision, deadlocks, and clients that retry."
+            "A message takes 3 ms, or 4 ms to Ben’s partition. A disk write takes 3 ms, and the coordinator waits 25 ms for a reply. Without two-phase commit, each later step waits 11 ms in a queue. Each account gets another request about every 14 ms, which needs its lock. A replicated coordinator runs Raft, with unusually short election timeouts of 20 to 40 ms. Its messages are not drawn, except for a lost log entry. Not simulated: partitions that crash or ask each other for the decision, deadlocks, and clients that retry."
         }
     })
 }
@@ -172,6 +177,10 @@ fn events(payments: &[Payment]) -> Sheet {
             run.changes
                 .iter()
                 .map(|it| (it.at_ns, Party::Account(it.account), format!("has {}", it.balance))),
+        );
+        lines.extend(
+            run.lost_entry
+                .map(|(ns, id)| (ns, Party::Server(id), "to its replicas: log entry (lost)".into())),
         );
         for lock in &run.locks {
             lines.push((lock.from_ns, Party::Account(lock.account), "is locked".into()));

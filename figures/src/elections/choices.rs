@@ -191,7 +191,8 @@ pub(super) fn suggestions(story: &Story) -> Vec<Choice> {
         ],
         _ => [repair.or(restart), crash_leader(story, end_ns)],
     };
-    choices.into_iter().flatten().chain([shuffle(scenario)]).take(2).collect()
+    let shuffle = (rules.timeout_ns[0] < rules.timeout_ns[1]).then(|| shuffle(scenario));
+    choices.into_iter().flatten().chain(shuffle).take(2).collect()
 }
 
 /// Crashes a server, or brings it back.

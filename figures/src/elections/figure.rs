@@ -129,7 +129,20 @@ fn raft(board: &mut Board, story: &Story, layout: &Layout, instants: &[u64]) -> 
     if !story.writes.is_empty() || story.changes().next().is_some() {
         legend.add(check_mark, "committed");
     }
-    legend.note("F is a follower. Heartbeats are hidden.")
+    legend.note(&format!("F is a follower. {} are hidden.", hidden(story)))
+}
+
+/// Names the clients, because the texts around the picture do.
+fn hidden(story: &Story) -> String {
+    let trace = story.trace();
+    let clients = distinct(trace.operations.iter().map(|op| op.client));
+    let names: Vec<String> = clients.into_iter().map(|client| trace.name(client)).collect();
+    match names.len() {
+        0 => "Heartbeats".into(),
+        1 => format!("Heartbeats and the client, {},", names[0]),
+        2 | 3 => format!("Heartbeats and the clients, {},", crate::text::list(&names)),
+        _ => "Heartbeats and clients".into(),
+    }
 }
 
 fn semi_synchronous(board: &mut Board, story: &Story, rival: &Rival, layout: &Layout, now_ns: u64) -> f64 {

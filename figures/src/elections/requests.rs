@@ -14,12 +14,17 @@ use crate::{
 };
 use quorate_core::{
     protocol::raft::ServerId,
-    trace::{Arrival, EventKind, OpAt, Outcome, Topic},
+    trace::{Arrival, EventKind, OpAt, Outcome, Topic, Trace},
 };
 
 pub(super) fn check_mark(point: (f64, f64)) -> Element {
     let (ring, check) = marks::acknowledged(Path::default(), Path::default(), point);
     marks::ringed(ring, check, Paint::Ink)
+}
+
+/// A write with its client, who has no line of their own: "Ann: x=1".
+fn signed(trace: &Trace, op: OpAt) -> String {
+    format!("{}: {}", trace.name(trace.operation(op).client), operation(trace, op))
 }
 
 impl Diagram<'_> {
@@ -31,7 +36,7 @@ impl Diagram<'_> {
                 write.server,
                 write.at_ns,
                 is_stranded,
-                &[&name],
+                &[&signed(self.trace, write.op), &name],
                 Some(choices::of_write(story, write)),
             );
             if let Some(at_ns) = write.committed_ns {
@@ -60,7 +65,7 @@ impl Diagram<'_> {
                         id,
                         event.at_ns,
                         rival.lost.contains(&op),
-                        &[&operation(self.trace, op)],
+                        &[&signed(self.trace, op), &operation(self.trace, op)],
                         None,
                     );
                 }

@@ -11,7 +11,7 @@ use crate::{
     view::Headline,
 };
 use quorate_core::{
-    protocol::raft::{Campaign, ChangeMethod, PreVote, ReadMethod, Refusal, ServerId, Servers},
+    protocol::raft::{Campaign, ChangeMethod, PreVote, ReadMethod, Refusal, Role, ServerId, Servers},
     trace::{Ended, OpAt},
     util::OrderBy,
 };
@@ -140,20 +140,24 @@ fn stale_read(story: &Story, op: OpAt) -> (String, String) {
 }
 
 fn repeated(story: &Story, write: &Write) -> (String, String) {
-    let what = operation(story.trace(), write.op);
+    let trace = story.trace();
+    let retry =
+        format!("{} retried “{}”", trace.name(trace.operation(write.op).client), operation(trace, write.op));
     if story.scenario.modes()[0].leader.is_idempotent {
-        let second = "The client’s session remembered the first answer, so the retry changed nothing.";
-        (format!("{what} was sent again and committed again, but took effect only once."), second.into())
+        let second =
+            "The retry was committed too. But the servers knew it from the client’s session, and skipped it.";
+        (format!("{retry}, but it took effect only once."), second.into())
     } else {
         let second =
             "The client had no answer, so it sent the write again. Without sessions, Raft can’t tell.";
-        (format!("{what} took effect more than once."), second.into())
+        (format!("{retry}, and it took effect more than once."), second.into())
     }
 }
 
 fn never_led(story: &Story) -> (String, String) {
     let [shortest_ns, longest_ns] = story.scenario.raft().rules.timeout_ns;
-    let title = match story.elections().map(|one| one.term).max() {
+    let terms = story.elections().map(|one| one.term).max();
+    let title = match terms {
         Some(count) => {
             format!("After {}, there was still no leader.", several(count as u32, "election", "elections"))
         }
@@ -162,6 +166,8 @@ fn never_led(story: &Story) -> (String, String) {
     let can_win = story.run.servers().iter().any(|id| story.reaches_majority(id, story.end_ns()));
     let has_split_votes =
         story.elections().flat_map(|one| &one.refusals).any(|(.., why)| *why == Refusal::AlreadyVoted);
+    // With random timeouts, a few failed elections are only bad luck.
+    let is_cut_short = can_win && shortest_ns < longest_ns && terms.is_some_and(|count| count <= 5);
     let second = match () {
         () if !can_win => "No server can reach a majority.",
         () if has_split_votes && shortest_ns == longest_ns => {
@@ -171,7 +177,18 @@ fn never_led(story: &Story) -> (String, String) {
         () if story.elections().count() > 3 => "The timeouts ran out before the votes came back.",
         () => "Let the run go on for longer.",
     };
-    (title, second.into())
+    if is_cut_short { (cut_short(story), format!("{title} {second}")) } else { (title, second.into()) }
+}
+
+/// The title of a run that ended before it could show who leads next.
+fn cut_short(story: &Story) -> String {
+    let role = |id| story.run.state(id, story.end_ns()).role;
+    let is_asking = |id| matches!(role(id), Some(Role::Candidate | Role::PreCandidate));
+    if story.running(story.end_ns()).iter().any(is_asking) {
+        "The run ended in the middle of an election.".into()
+    } else {
+        "The run ended before the servers could elect a leader.".into()
+    }
 }
 
 fn no_majority(story: &Story) -> (String, String) {
@@ -244,10 +261,15 @@ fn leaderless(story: &Story, outage: &Outage) -> (String, String) {
     };
     let can_lead = story.running(end_ns).except(story.witnesses()).iter().any(has_all);
     let second = match refuser(Refusal::LogBehind).find(|voter| story.witnesses().has(*voter)) {
-        Some(witness) if !can_lead => format!(
-            "Of the running servers, only {} knew of the last write. As a witness it can’t lead, and it won’t vote for a server that lacks the write.",
-            story.name(witness)
-        ),
+        Some(witness) if !can_lead => {
+            return (
+                "Nobody could lead: only a witness still knew of the last write.".into(),
+                format!(
+                    "No running server had its data. The witness {} can’t lead, and it won’t vote for a server that lacks the write.",
+                    story.name(witness)
+                ),
+            );
+        }
         _ if end_ns - calm_ns < rules.loyalty_ns() + 2 * rules.timeout_ns[1] => {
             let cause = disturber(story, outage).map(|by| {
                 format!(
@@ -255,10 +277,7 @@ fn leaderless(story: &Story, outage: &Outage) -> (String, String) {
                     story.name(by)
                 )
             });
-            format!(
-                "{}The run ended too soon to see whether the cluster recovers.",
-                cause.unwrap_or_default()
-            )
+            return (cut_short(story), format!("{}{title}", cause.unwrap_or_default()));
         }
         _ if still_leads && !rules.checks_quorum => {
             format!(
@@ -358,6 +377,15 @@ fn recovered(story: &Story, outage: &Outage) -> (String, String) {
             "Nobody could commit in that time.".into(),
         );
     }
+    if rules.loyalty_ns() > rules.timeout_ns[1] {
+        return (
+            format!("{name} {what}, but its lease held up the next election."),
+            format!(
+                "A lease lets a leader answer reads alone, so nobody may replace it until the lease ends. {} won the election {gap} later.",
+                story.name(new)
+            ),
+        );
+    }
     let second = if rules.loyalty_ns() > rules.timeout_ns[0] {
         "Nobody could be elected until the old leader’s lease had ended."
     } else {
@@ -404,9 +432,23 @@ fn elected(story: &Story, one: &Candidacy) -> (String, String) {
 
 /// Up to three questions, the most pressing first.
 pub(super) fn answers(story: &Story) -> Vec<Answer> {
+    let has_reads = story.trace().operations.iter().any(|op| !op.kind.is_write());
+    let stranded = story.writes.iter().find(|write| story.is_stranded(write));
+    let winner = story.winners().next_back().filter(|one| one.campaign == Campaign::Election);
+    let all = [
+        why_ending(story),
+        stranded.map(|write| why_stranded(story, write)),
+        has_reads.then(|| why_reads(story)),
+        winner.map(|one| why_won(story, one)),
+        why_random(story),
+    ];
+    all.into_iter().flatten().take(3).collect()
+}
+
+fn why_ending(story: &Story) -> Option<Answer> {
     let rules = story.scenario.raft().rules;
     let fixed = |question: &str, answer: &str| Some((question.into(), answer.into()));
-    let of_ending = match Ending::of(story) {
+    match Ending::of(story) {
         _ if story.rival.is_some() => fixed(
             "How do they differ?",
             "A semi-synchronous leader waits for one follower. A network split can leave both on the small side, while a monitor promotes a server that never saw the write. Raft waits for a majority, and any two majorities share a server.",
@@ -435,6 +477,10 @@ pub(super) fn answers(story: &Story) -> Vec<Answer> {
             );
             Some((format!("Why did {} lose?", story.name(one.server)), answer))
         }
+        Ending::Repeated(_) => fixed(
+            "What is a session?",
+            "A client without an answer can’t tell whether its write was committed, so it tries again. With sessions, it numbers its requests. The servers remember the numbers, and apply each only once.",
+        ),
         Ending::Disturbed(..) | Ending::HeldBack(_) => fixed(
             "What does PreVote do?",
             "A server that is cut off starts one election after another, and its term grows. Any leader that sees a higher term steps down. With PreVote, a server first asks whether it could win, and only then raises its term.",
@@ -448,18 +494,7 @@ pub(super) fn answers(story: &Story) -> Vec<Answer> {
             "If two sets of voters differ by one server, their majorities always overlap. A new server first copies the log as a learner, so that it doesn’t hold up commits.",
         ),
         _ => None,
-    };
-    let has_reads = story.trace().operations.iter().any(|op| !op.kind.is_write());
-    let stranded = story.writes.iter().find(|write| story.is_stranded(write));
-    let winner = story.winners().next_back().filter(|one| one.campaign == Campaign::Election);
-    let all = [
-        of_ending,
-        stranded.map(|write| why_stranded(story, write)),
-        has_reads.then(|| why_reads(story)),
-        winner.map(|one| why_won(story, one)),
-        why_random(story),
-    ];
-    all.into_iter().flatten().take(3).collect()
+    }
 }
 
 fn why_stranded(story: &Story, write: &Write) -> Answer {

@@ -117,8 +117,8 @@ pub(super) fn reason(story: &Story, event: &CureEvent, writes_ppm: u32) -> Optio
             &format!("Every read now had to ask all {count} keys.")
         }
         (Cure::Salt(count), _) => &format!(
-            "{key}#0 to #{} landed on {}.",
-            count - 1,
+            "“{key}” became {} on {}.",
+            several(count, "key", "keys"),
             several(event.partitions, "partition", "partitions")
         ),
         (Cure::Compound, Cause::Newest) => "The key no longer begins with the time.",

@@ -148,7 +148,7 @@ fn comparison(stories: &[Story]) -> Headline {
     let (cool, hot): (Vec<&Story>, Vec<&Story>) = stories.iter().partition(is_cool);
     let end = match (cool.is_empty(), hot.is_empty()) {
         (_, true) => "In the end, every node kept up.".into(),
-        (true, _) => "In the end, each still had a node that was too busy.".into(),
+        (true, _) => "In the end, every hot spot still kept a node too busy.".into(),
         _ => format!("In the end, {} still kept a node too busy.", names(hot.clone())),
     };
     let Some((cure, _)) = first(&stories[0]).filter(|(cure, _)| {

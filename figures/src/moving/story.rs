@@ -63,7 +63,7 @@ impl Story {
 
     pub(super) const fn label(&self, side: Side) -> &'static str {
         let labels = match self.options().method {
-            Method::Capture => ["p3 (old)", "p9 (new)"],
+            Method::Capture => ["p3, second half", "p9 (new)"],
             Method::Dual => ["Old cluster", "New cluster"],
             Method::Redis => ["Old node", "New node"],
             Method::Kafka => ["Old broker", "New broker"],

@@ -4,14 +4,18 @@ use super::story::Story;
 use crate::{
     text::{
         amount::{duration_ns, rounded, short, size, whole_percent},
-        capital, counted, several,
+        capital, counted, list, several,
     },
     view::Headline,
 };
 use quorate_core::{
     resharding::{Ending, FULL_SPEED_MB, Pause, Phase, ROUTING_NS, Side, Span, TELLING_NS},
     scenario::{Method, OldTable},
+    util::SECOND_NS,
 };
+
+/// From this length on, a pause counts as a problem: many clients would time out.
+const LONG_PAUSE_NS: u64 = 5 * SECOND_NS;
 
 /// A time in its largest fitting unit: "550 ms", "28 min", "9 days".
 pub(crate) fn length(ns: u64) -> String {
@@ -99,6 +103,7 @@ pub(super) fn phase_fact(story: &Story, (phase, span): (Phase, Span)) -> String 
     }
     match (phase, story.options().method) {
         (Phase::SetUp, Method::Dual) => "Clients start to write to both clusters.".into(),
+        (Phase::SetUp, Method::Capture) => format!("Half of {old} will move. First, {new} gets its indexes."),
         (Phase::SetUp, _) => format!("The move is registered, and {new} gets its indexes."),
         (Phase::Copy, Method::Capture) => format!("All writes after the snapshot are recorded for {new}."),
         (Phase::Copy, Method::Dual) => {
@@ -116,6 +121,9 @@ pub(super) fn phase_fact(story: &Story, (phase, span): (Phase, Span)) -> String 
         (Phase::Verify, _) => "Both copies are compared, row by row.".into(),
         (Phase::CleanUp, Method::Redis) => "Clients with an old table get MOVED, and correct it.".into(),
         (Phase::CleanUp, Method::Kafka) => "The old replica is deleted.".into(),
+        (Phase::CleanUp, Method::Capture) => {
+            format!("For a while, {old} keeps the moved half up to date. Then it deletes only that half.")
+        }
         (Phase::CleanUp, _) => "The old copy stays up to date for a while. Then it is deleted.".into(),
         (Phase::Stop, _) => "Somebody has to find the cause.".into(),
     }
@@ -125,9 +133,72 @@ pub(super) fn differing(story: &Story) -> String {
     several(story.run.differing.unwrap_or(0), "sampled row", "sampled rows")
 }
 
+/// The worst thing that happened comes first. The other things that clients noticed follow.
 pub(super) fn headline(story: &Story) -> Headline {
-    let (title, second) = damage(story).unwrap_or_else(|| ending(story));
+    let (run, damage) = (&story.run, damage(story));
+    let is_about_failures = damage.is_none() && run.ending == Ending::Moved && run.refused > 0;
+    let is_about_pause = damage.is_none()
+        && !is_about_failures
+        && matches!(run.ending, Ending::Moved | Ending::NeverCaughtUp)
+        && run.switch_to(Side::New).is_some();
+    let others = [
+        (run.refused > 0 && !is_about_failures).then(|| format!("{} requests failed", many(run.refused))),
+        (has_long_pause(story) && !is_about_pause)
+            .then(|| format!("writes waited for {}", longest_pause(story))),
+        wrong_reads(story).filter(|_| is_about_failures),
+    ];
+    let others: Vec<String> = others.into_iter().flatten().collect();
+    let (title, second) = damage.unwrap_or_else(|| ending(story));
+    let second = if others.is_empty() { second } else { format!("{second} Also, {}.", list(&others)) };
     Headline { title, second }
+}
+
+fn wrong_reads(story: &Story) -> Option<String> {
+    let count = story.verdict.wrong_reads;
+    (count > 0).then(|| format!("{} returned wrong data", several(count, "sampled read", "sampled reads")))
+}
+
+fn has_long_pause(story: &Story) -> bool {
+    story.run.pauses.iter().any(|pause| pause.span.ns() >= LONG_PAUSE_NS)
+}
+
+/// Says how the copies differed, if only one fault can be the cause.
+fn difference(story: &Story) -> String {
+    if story.options().misses_deletes && story.options().old_table != OldTable::Unfenced {
+        format!("Deleted rows were still on {}", story.name(Side::New))
+    } else {
+        "The two copies differed".into()
+    }
+}
+
+/// Explains the worst thing that happened, where the description of the method doesn't.
+pub(super) fn cause(story: &Story) -> Option<&'static str> {
+    let (run, options) = (&story.run, story.options());
+    let is_capture = options.method == Method::Capture;
+    Some(match run.ending {
+        _ if story.verdict.missing > 0 => {
+            "A router looks up each key’s partition in its own copy of the routing table. Some routers hear of the switch late, so the old partition has to refuse their writes."
+        }
+        _ if options.misses_deletes && (story.verdict.undeleted > 0 || run.differing > Some(0)) => {
+            "If a row is copied and its delete is not, the row lives on in the new place. Nothing reports an error, so only a comparison of the two copies finds it."
+        }
+        Ending::DiskFull => {
+            "The new node needs room for the data, and for any changes that wait to be applied."
+        }
+        Ending::NeverCaughtUp if is_capture => {
+            "A copy only catches up if it applies changes faster than they come in. Waiting longer doesn’t help."
+        }
+        _ if run.refused > 0 => {
+            "The old node has to read and send all the data, on top of its usual work. So move data before the node is too busy, or copy more slowly."
+        }
+        _ if run.outage.is_some() && is_capture => {
+            "The copier saves its position from time to time. After a crash, it only repeats the work since that checkpoint."
+        }
+        _ if has_long_pause(story) => {
+            "At the switch, writes wait until the new partition has every change. The further behind it is, the longer they wait."
+        }
+        _ => return None,
+    })
 }
 
 fn damage(story: &Story) -> Option<(String, String)> {
@@ -163,18 +234,19 @@ fn ending(story: &Story) -> (String, String) {
     match run.ending {
         Ending::Moved => moved(story),
         Ending::RolledBack => (
-            format!("{} differed, so {old} took over again.", differing(story)),
-            match story.verdict.wrong_reads {
-                0 => "No acknowledged write was lost.".into(),
-                count => format!(
-                    "No acknowledged write was lost. But until then, {} wrong data.",
-                    several(count, "sampled read had returned", "sampled reads had returned")
-                ),
-            },
+            format!("{}, so {old} took over again.", difference(story)),
+            format!(
+                "{} differed. No acknowledged write was lost{}.",
+                differing(story),
+                wrong_reads(story).map(|reads| format!(", but {reads}")).unwrap_or_default()
+            ),
         ),
         Ending::CalledOff => (
-            format!("{} differed, so the switch never happened.", differing(story)),
-            "The comparison came first, so no client saw the wrong data.".into(),
+            format!("{}, so the switch never happened.", difference(story)),
+            format!(
+                "{} differed. The comparison came first, so no client saw the wrong data.",
+                differing(story)
+            ),
         ),
         Ending::DiskFull => (
             format!(
@@ -241,17 +313,28 @@ fn moved(story: &Story) -> (String, String) {
             ),
         );
     }
+    let is_calm = story.verdict.wrong_reads == 0 && run.pauses.len() <= 1 && !has_long_pause(story);
+    if let Some(outage) = run.outage.filter(|_| is_calm) {
+        return survived_crash(story, outage);
+    }
     let pause = longest_pause(story);
     let record = u64::from(story.options().record_bytes);
     let (title, usual) = match story.options().method {
         Method::Capture => (
-            format!("{all} moved to a new partition. Writes waited for {pause}."),
+            if has_long_pause(story) {
+                format!("Writes waited for {pause} at the switch.")
+            } else {
+                format!("{all} moved to a new partition. Writes waited for {pause}.")
+            },
             if setup.writes_per_s() == 0 {
                 "Nobody wrote in this run, so there were no changes to catch up with.".into()
-            } else if story.phase_ns(Phase::CatchUp) == 0 && run.most_changes() > 0 {
-                "p9 hadn’t caught up, so writes had to wait for all recorded changes.".into()
+            } else if has_long_pause(story) || story.phase_ns(Phase::CatchUp) == 0 && run.most_changes() > 0 {
+                "p9 hadn’t caught up, so it first had to apply the remaining changes.".into()
             } else {
-                "Writes went on during the copy. They were recorded, and applied to p9 afterwards.".into()
+                format!(
+                    "The copy took {}. Writes went on meanwhile, and were applied to p9 afterwards.",
+                    length(copy_ns)
+                )
             },
         ),
         Method::Dual => (
@@ -268,7 +351,7 @@ fn moved(story: &Story) -> (String, String) {
         Method::Redis => (
             format!("{all} moved in {}, one key at a time.", length(copy_ns)),
             format!(
-                "Sampled requests got {} ASK and {} MOVED redirects.",
+                "Clients that asked the wrong node were redirected. The sample had {} ASK and {} MOVED replies.",
                 run.redirects.once, run.redirects.for_good
             ),
         ),
@@ -283,14 +366,22 @@ fn moved(story: &Story) -> (String, String) {
     (title, mishap(story).unwrap_or(usual))
 }
 
+fn survived_crash(story: &Story, outage: Span) -> (String, String) {
+    (
+        "The copier crashed, but no write was lost or doubled.".into(),
+        format!(
+            "It was down for {}, and then went on. The copy took {}.",
+            length(outage.ns()),
+            length(story.phase_ns(Phase::Copy))
+        ),
+    )
+}
+
 /// Describes a fault that the move survived.
 fn mishap(story: &Story) -> Option<String> {
-    let (run, wrong_reads) = (&story.run, story.verdict.wrong_reads);
-    if wrong_reads > 0 {
-        return Some(format!(
-            "On the way, {} wrong data.",
-            several(wrong_reads, "sampled read returned", "sampled reads returned")
-        ));
+    let run = &story.run;
+    if let Some(reads) = wrong_reads(story) {
+        return Some(format!("On the way, {reads}."));
     }
     if run.pauses.len() > 1 {
         return Some(

@@ -19,6 +19,7 @@ use quorate_core::{
 };
 
 const MARGIN: f64 = 114.0;
+const STAYING_HEIGHT: f64 = 21.0;
 const BACKLOG_HEIGHT: f64 = 56.0;
 
 /// Texts that are drawn last, on paper, so that no line crosses them. Each has the point at which it ends.
@@ -53,6 +54,10 @@ pub(super) fn draw(board: &mut Board, story: &Story, at_ns: u64, width: f64) -> 
     let (top, below) = phases(board, story, &axis);
     let mut notes = Notes::new();
     let mut bottom = faults(board, &mut notes, story, &axis, below + 8.0);
+    let staying_top = (story.options().method == Method::Capture).then_some(bottom + 12.0);
+    if staying_top.is_some() {
+        bottom += STAYING_HEIGHT + 19.0;
+    }
     for side in [Side::Old, Side::New] {
         bottom = lane(board, &mut notes, story, &axis, side, bottom + 12.0);
     }
@@ -66,6 +71,9 @@ pub(super) fn draw(board: &mut Board, story: &Story, at_ns: u64, width: f64) -> 
         if right > left + 4.0 {
             board.add(Element::line((right, top), (right, bottom + 2.0), paint, 2.0));
         }
+    }
+    if let Some(top) = staying_top {
+        staying_half(board, &axis, top);
     }
     for (ink, (x, y), note) in notes {
         board
@@ -165,6 +173,17 @@ pub(super) fn hatched(board: &mut Board, [x, y, width, height]: [f64; 4]) {
         Element::rect((x, y), (width.max(1.0), height)).with("fill", Paint::Paper).with("stroke", Paint::Bad),
     );
     board.add(hatch((x, y), (width, height)));
+}
+
+/// The half of the old partition that doesn't move. It covers the line of the switch, which doesn't affect it.
+fn staying_half(board: &mut Board, axis: &TimeAxis, top: f64) {
+    const LABEL: &str = "stays on p3";
+    let width = axis.x(axis.at_ns.min(axis.until_ns)) - axis.left;
+    board.add(Ink::LABEL.text((0.0, top + 15.0), "p3, first half"));
+    board.fill([axis.left, top, width, STAYING_HEIGHT], Paint::Lead);
+    if width > lanes::ON_SERVING.width(LABEL) + 16.0 {
+        board.add(lanes::ON_SERVING.text((axis.left + 12.0, top + 15.0), LABEL));
+    }
 }
 
 /// Returns the bottom edge.

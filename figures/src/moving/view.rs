@@ -32,7 +32,10 @@ pub static VIEW: View = View {
     controls,
     bar: |results| choices::bar(&Story::of(results)),
     headline: |results| text::headline(&Story::of(results)),
-    why: |results| vec![why(results.run.scenario().moving().method).into()],
+    why: |results| {
+        let story = Story::of(results);
+        text::cause(&story).into_iter().chain([why(story.options().method)]).map(String::from).collect()
+    },
     suggestions: |results| choices::suggestions(&Story::of(results)),
     announcement: |results| (VIEW.headline)(results).title,
     key_figure: |_, _| None,
@@ -120,7 +123,7 @@ const DESCRIBED: [(&str, &str); 6] = [
 const fn why(method: Method) -> &'static str {
     match method {
         Method::Capture => {
-            "A copy is out of date before it is finished. So the old partition records every change, and the new one applies them until it has almost caught up. Only the last few changes make writes wait. Afterwards, changes flow the other way, which keeps the way back open."
+            "A copy is out of date before it is finished. So the old partition records every change, and the new one applies them until it has almost caught up. Then only the last few changes make writes wait. Afterwards, changes flow the other way, which keeps the way back open."
         }
         Method::Dual => {
             "If every write goes to both sides, no changes pile up. But the copier then races with the clients. This is safe if every value has a timestamp and every delete leaves a tombstone, as in Cassandra and ScyllaDB."

@@ -110,7 +110,7 @@ const fn describe(panel: QueryPanel) -> Description {
         QueryPanel::Routing => Description {
             title: "Routing",
             settings: &["routers", "map-down", "nodes", "seed"],
-            why: "Somebody has to know which node has which partition. That partition map is kept by a small, reliable service, or the nodes tell each other.",
+            why: "Somebody has to know which node has which partition. A small, reliable service such as etcd can keep that partition map, and tell everybody who watches it. Or the nodes pass it on to each other, which is called gossip.",
             model: "Every message takes 0.5 ms, and each router needs the moved partition twice per second. Config servers behave as in MongoDB. Left out: the time that a service needs to commit the change, and lost messages.",
         },
     }

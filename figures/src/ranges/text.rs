@@ -166,19 +166,14 @@ fn busy(scenario: &Scenario, run: &RangeRun) -> Option<(String, String)> {
                 .map(|block| run.request_share(block, at_ns))
                 .sum::<f64>()
         };
-        rounded(
-            surge
-                * distinct(run.ranges_at(at_ns).map(|block| block.node))
-                    .into_iter()
-                    .map(of)
-                    .fold(0.0, f64::max),
-        )
+        surge * distinct(run.ranges_at(at_ns).map(|block| block.node)).into_iter().map(of).fold(0.0, f64::max)
     };
     let end_ns = options.surge_ns.map_or(run.until_ns, |ns| run.until_ns.min(options.surge_from_ns + ns));
+    let [before, after] = [options.surge_from_ns, end_ns - 1].map(busiest);
     let second = format!(
         "The busiest node had {} requests per second when the surge began, and {} at its end.",
-        busiest(options.surge_from_ns),
-        busiest(end_ns - 1)
+        rounded(before),
+        rounded(after)
     );
     let title = match run.times_of(RangeEvent::SplitByLoad).count() as u32 {
         0 if scenario.ranges().is_frozen_in_surge => {
@@ -186,10 +181,15 @@ fn busy(scenario: &Scenario, run: &RangeRun) -> Option<(String, String)> {
         }
         0 => "No range was split for being busy.".into(),
         count => format!(
-            "Busy ranges split {}, although they weren’t too large.",
+            "Busy ranges split {}, {}.",
             ["once", "twice"]
                 .get(count as usize - 1)
-                .map_or_else(|| several(count, "time", "times"), ToString::to_string)
+                .map_or_else(|| several(count, "time", "times"), ToString::to_string),
+            if after < 0.95 * before {
+                "and that spread the load"
+            } else {
+                "but one node stayed as busy as before"
+            }
         ),
     };
     Some((title, second))

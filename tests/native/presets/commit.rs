@@ -1,18 +1,6 @@
 //! The examples about transactions.
 
-use super::{page, the_document_says, the_page_says};
-use quorate_core::{results::Run, scenario::parse};
-use quorate_figures::{
-    Shared,
-    picture::Palette,
-    view::{Results, View},
-};
-
-fn picture(example: &str) -> String {
-    let results = Results::for_picture(Shared::new(Run::new(parse(&format!("v=1&s={example}")).scenario)));
-    let view = View::shown(results.run.scenario()).next().expect("a view");
-    view.svg(&results, 1_216.0, Palette::Light).expect("a picture")
-}
+use super::{page, picture, the_document_says, the_page_says};
 
 #[track_caller]
 fn shows(example: &str, results: &[&str]) {
@@ -29,7 +17,7 @@ fn the_same_faults_cost_locks_or_an_undo() {
     shows(
         "payment",
         &[
-            "locks lasted 69 ms",
+            "Two-phase commit held its locks for 69 ms, and paid nothing.",
             "had to undo because Ben closed",
             "21,coordinator,crashes",
             "71,coordinator,restarts",
@@ -115,6 +103,27 @@ fn a_stronger_level_prevents_each_anomaly() {
     shows("lost-deposit&isolation=snapshot", &["stopped Ben", "write refused"]);
     shows("dirty-read", &["money that never existed", "Ben,reads 600"]);
     shows("dirty-read&isolation=committed", &["Ben,reads 500"]);
-    shows("write-skew", &["Only 400 is left"]);
+    shows("write-skew", &["but only 400 was"]);
     shows("write-skew&isolation=serializable", &["stopped Ben", "commit refused"]);
+}
+
+#[test]
+fn a_lost_log_entry_is_drawn_and_explained() {
+    let lost = "two-phase&standby=on&lose=log-entry";
+    shows(
+        lost,
+        &["A log entry was lost, but the payment went through.", "delayed the start by", "log entry (lost)"],
+    );
+    assert!(picture(lost).contains(">log entry lost<"));
+    shows(&format!("{lost}&crash=7ms"), &["nothing changed", "The first log entry was lost"]);
+    shows("two-phase&lose=log-entry", &["this coordinator has no replicas"]);
+    assert!(!picture("two-phase&lose=log-entry").contains(">log entry lost<"));
+}
+
+#[test]
+fn the_headline_names_the_fault() {
+    shows("lost-commit", &["The “commit” got lost, and Ben’s account"]);
+    shows("two-phase&lose=request", &["The “prepare” got lost, and Ann’s account"]);
+    shows("no-transaction", &["crashed between the two steps"]);
+    shows("takeover&standby=off", &["only crashed after it had said “commit”"]);
 }

@@ -1,6 +1,6 @@
 //! The examples of Raft.
 
-use super::{page, the_page_says};
+use super::{page, picture, the_page_says};
 
 #[track_caller]
 fn shows(example: &str, text: &str) {
@@ -87,6 +87,7 @@ fn semi_synchronous_replication_loses_what_raft_never_acknowledged() {
 #[test]
 fn nobody_else_leads_while_a_lease_lasts_unless_a_clock_is_too_slow() {
     the_page_says("read-lease", "2 seconds");
+    shows("read-lease", "S1 lost its majority, but its lease held up the next election.");
     shows("read-lease", "won the election 2.3 s later");
     shows("read-lease", "3400,Ann,read x,,,no answer");
     the_page_says("slow-clock", "half speed");
@@ -113,7 +114,7 @@ fn members_change_and_catch_up_while_the_cluster_runs() {
     shows("new-members", "S4 and S5 replaced S2 and S3. The leader committed 3 steps");
     shows("new-members&change=single&until=1s", "S4 and S5 replaced S2 and S3. The leader committed 5 steps");
     shows("snapshot", "S3 was too far behind for the log, so it got a snapshot.");
-    shows("witness", "only S3 knew of the last write.");
+    shows("witness", "Nobody could lead: only a witness still knew of the last write.");
 }
 
 #[test]
@@ -127,7 +128,10 @@ fn the_headline_follows_the_last_fault_and_never_calls_a_stuck_cluster_healthy()
     let deaf_leader = "400.cut1.n1-n3-n4-n5.n2";
     let chain = "400.cut.n2.n1-n3-n4_400.crash.n4_400.cut.n1.n3";
     for (fields, headline) in [
-        ("do=250.split.n2.n1-n3-n4-n5", "For the last 50 ms, no leader could commit. The run ended too soon"),
+        (
+            "do=250.split.n2.n1-n3-n4-n5",
+            "The run ended before the servers could elect a leader. For the last 50 ms",
+        ),
         ("do=250.crash.n2", "For the last 50 ms, no leader could commit."),
         ("until=1100ms&do=400.crash.n2_1000.crash.n4", "For the last 100 ms, no leader could commit."),
         ("until=3s&do=400.transfer.p1.n4_800.crash.n4", "S4 crashed, and"),
@@ -140,5 +144,21 @@ fn the_headline_follows_the_last_fault_and_never_calls_a_stuck_cluster_healthy()
         ("until=3s&read=lease&lease=100ms&do=400.crash.n2", "later. Nothing committed was lost."),
     ] {
         shows(&format!("first-election&{fields}"), headline);
+    }
+}
+
+#[test]
+fn a_shuffle_that_leaves_no_leader_says_that_the_run_ended_too_soon() {
+    for example in ["raft&seed=10824", "first-election&seed=10843", "duel&seed=10824"] {
+        shows(example, "The run ended in the middle of an election.");
+        assert!(!page(&format!("{example}&until=4s")).contains("The run ended"), "{example}");
+    }
+    assert!(!page("split-votes").contains("The run ended"));
+}
+
+#[test]
+fn the_picture_names_the_clients() {
+    for text in ["Ann: x=2", "Ben: x=5", "the clients, Ann and Ben,"] {
+        assert!(picture("raft").contains(text), "{text}");
     }
 }

@@ -72,6 +72,7 @@ fn the_suggested_cures_work_and_the_tempting_ones_do_not() {
         ("peak-rebalance&move=25", "No node was overloaded"),
         ("peak-rebalance&approve=360s", "No node was overloaded"),
         ("cascade&evict=never", "n3 got more requests than it could serve"),
+        ("busy-range", "and that spread the load"),
         ("busy-range&freeze=on", "4,780 at its end"),
         ("orders&by=user", "5% of the queries asked every partition"),
         ("stale-map&map-down=on", "never learned of the move"),

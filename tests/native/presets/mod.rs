@@ -23,6 +23,7 @@ use quorate_core::{
 };
 use quorate_figures::{
     Shared,
+    picture::Palette,
     view::{Results, View},
 };
 
@@ -41,6 +42,12 @@ fn page(example: &str) -> String {
     let (headline, tables) = ((view.headline)(&results), (view.tables)(&results));
     let tables: String = tables.iter().map(|table| (table.csv)()).collect();
     format!("{} {}\n{tables}", headline.title, headline.second).replace('\u{202f}', " ")
+}
+
+fn picture(example: &str) -> String {
+    let results = Results::for_picture(Shared::new(Run::new(parse(&format!("v=1&s={example}")).scenario)));
+    let view = View::shown(results.run.scenario()).next().expect("a view");
+    view.svg(&results, 1_216.0, Palette::Light).expect("a picture")
 }
 
 /// Checks that the example's description on the page contains `figure`.

@@ -51,7 +51,7 @@ fn the_pause_grows_with_the_lag_but_not_with_the_size() {
     lasts("reshard&size=10485760", Phase::Switch, 0.55);
     lasts("early-switch", Phase::Switch, COPY_S * 2_000.0 / 8_000.0 + 0.3);
     the_page_says("early-switch", "7 minutes");
-    shows("early-switch", "Writes waited for 7 min.");
+    shows("early-switch", "Writes waited for 7 min at the switch.");
 }
 
 #[test]
@@ -147,4 +147,29 @@ fn the_headline_stays_true_with_a_second_fault() {
     shows("reshard&space=209000&replay=1000", "The first 200 GB fit");
     shows("reshard&copier=2395400ms", "The first switch took too long");
     shows("reshard&mix=0", "Nobody wrote in this run");
+}
+
+#[test]
+fn the_headline_is_about_the_fault() {
+    shows("copier-crash", "The copier crashed, but no write was lost or doubled. It was down for 5 min");
+    shows("missed-delete", "Deleted rows were still on p9, so p3 took over again.");
+    shows("missed-delete&verify=before", "Deleted rows were still on p9, so the switch never happened.");
+    shows("no-headroom&move=10", "The copy took 5.7 h.");
+}
+
+#[test]
+fn failed_requests_and_long_pauses_are_reported_once_whatever_else_happens() {
+    for fault in
+        ["miss=off", "miss=on", "miss=on&verify=never", "old-table=unfenced", "space=204800", "replay=100"]
+    {
+        for (example, problem) in [("no-headroom", "requests failed"), ("early-switch", "rites waited for")] {
+            let address = format!("{example}&{fault}");
+            let (run, page) = (moved(&address), page(&address));
+            let has_waited = run.pauses.iter().any(|pause| pause.span.ns() > 60_000_000_000);
+            let has_happened = if example == "no-headroom" { run.refused > 0 } else { has_waited };
+            let headline = page.lines().next().expect("a headline");
+            assert_eq!(headline.matches(problem).count(), usize::from(has_happened), "{address}: {headline}");
+        }
+    }
+    shows("no-headroom&cutover=3600s&hold=never", "needed another 60%. Also, writes waited for");
 }
