@@ -307,13 +307,16 @@ impl Payment {
     pub(super) fn comparison(&self, saga: &Payment) -> Headline {
         let locked = length(self.locked_ns());
         let title = match self.run.ending() {
-            _ if self.run.locks.is_empty() => self.headline().title,
+            _ if self.run.locks.is_empty() => "Two-phase commit locked nothing, and paid nothing.".into(),
             Ending::Blocked => "Two-phase commit was stuck, and still held its locks.".into(),
             Ending::Paid => format!("Two-phase commit held its locks for {locked}, and paid Ben."),
             _ => format!("Two-phase commit held its locks for {locked}, and paid nothing."),
         };
-        let crash = self.event_ns(Event::Crashes).filter(|_| !self.run.locks.is_empty());
-        let cause = if crash.is_some() { "The coordinator crashed in both runs. " } else { "" };
+        let cause = if self.event_ns(Event::Crashes).is_some() {
+            "The coordinator crashed in both runs. "
+        } else {
+            ""
+        };
         headline(title, format!("{cause}{}", saga.summary()))
     }
 

@@ -129,19 +129,18 @@ fn raft(board: &mut Board, story: &Story, layout: &Layout, instants: &[u64]) -> 
     if !story.writes.is_empty() || story.changes().next().is_some() {
         legend.add(check_mark, "committed");
     }
-    legend.note(&format!("F is a follower. {} are hidden.", hidden(story)))
+    legend.note(&format!("F is a follower. {}Heartbeats are hidden.", clients(story)))
 }
 
-/// Names the clients, because the texts around the picture do.
-fn hidden(story: &Story) -> String {
+/// Introduces the clients, who have no lines of their own.
+fn clients(story: &Story) -> String {
     let trace = story.trace();
     let clients = distinct(trace.operations.iter().map(|op| op.client));
     let names: Vec<String> = clients.into_iter().map(|client| trace.name(client)).collect();
     match names.len() {
-        0 => "Heartbeats".into(),
-        1 => format!("Heartbeats and the client, {},", names[0]),
-        2 | 3 => format!("Heartbeats and the clients, {},", crate::text::list(&names)),
-        _ => "Heartbeats and clients".into(),
+        1 => format!("{} is a client. ", names[0]),
+        2 | 3 => format!("{} are clients. ", crate::text::list(&names)),
+        _ => String::new(),
     }
 }
 

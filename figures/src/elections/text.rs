@@ -177,7 +177,11 @@ fn never_led(story: &Story) -> (String, String) {
         () if story.elections().count() > 3 => "The timeouts ran out before the votes came back.",
         () => "Let the run go on for longer.",
     };
-    if is_cut_short { (cut_short(story), format!("{title} {second}")) } else { (title, second.into()) }
+    if is_cut_short {
+        (cut_short(story), format!("Nobody had won yet. {second}"))
+    } else {
+        (title, second.into())
+    }
 }
 
 /// The title of a run that ended before it could show who leads next.

@@ -42,6 +42,10 @@ fn checks(board: &mut Board, story: &Story, at_ns: u64, (x, top): (f64, f64), wi
     if at_ns < story.run.until_ns() {
         return board.paragraph((x, top), width, Ink::SOFT, "This is checked at the end of the run.");
     }
+    if story.run.refused > 0 {
+        let line = format!("In all, {} requests failed", text::many(story.run.refused));
+        top = board.verdict((x, top), width, Some(false), &line) + 4.0;
+    }
     if story.options().method != Method::Redis && story.run.switch_to(Side::New).is_none() {
         return board.verdict((x, top), width, None, "Not tested: no client used the new copy");
     }

@@ -124,6 +124,10 @@ fn a_lost_log_entry_is_drawn_and_explained() {
 fn the_headline_names_the_fault() {
     shows("lost-commit", &["The “commit” got lost, and Ben’s account"]);
     shows("two-phase&lose=request", &["The “prepare” got lost, and Ann’s account"]);
+    shows(
+        "payment&standby=on&lose=log-entry",
+        &["Two-phase commit locked nothing", "still in neither account"],
+    );
     shows("no-transaction", &["crashed between the two steps"]);
     shows("takeover&standby=off", &["only crashed after it had said “commit”"]);
 }

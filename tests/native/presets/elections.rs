@@ -150,15 +150,16 @@ fn the_headline_follows_the_last_fault_and_never_calls_a_stuck_cluster_healthy()
 #[test]
 fn a_shuffle_that_leaves_no_leader_says_that_the_run_ended_too_soon() {
     for example in ["raft&seed=10824", "first-election&seed=10843", "duel&seed=10824"] {
-        shows(example, "The run ended in the middle of an election.");
+        shows(example, "The run ended before the servers could elect a leader.");
         assert!(!page(&format!("{example}&until=4s")).contains("The run ended"), "{example}");
     }
+    shows("first-election&until=180ms", "The run ended in the middle of an election.");
     assert!(!page("split-votes").contains("The run ended"));
 }
 
 #[test]
 fn the_picture_names_the_clients() {
-    for text in ["Ann: x=2", "Ben: x=5", "the clients, Ann and Ben,"] {
+    for text in ["Ann: x=2", "Ben: x=5", "Ann and Ben are clients."] {
         assert!(picture("raft").contains(text), "{text}");
     }
 }

@@ -30,7 +30,7 @@ fn sleeping_saves_messages_but_no_memory() {
 
 #[test]
 fn one_crash_causes_200_elections_and_only_the_balancer_brings_leaders_back() {
-    the_page_says("many-elections", "200 leaders");
+    the_page_says("many-elections", "leads 200 groups");
     the_document_says("`many-elections`", "200 groups elect a new leader within 4 s");
     shows("many-elections", "200 groups needed a new leader. All had one again within 4 s");
     shows("many-elections", "30 s,200 / 200 / 200 / 200 / 200,");

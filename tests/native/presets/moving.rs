@@ -1,6 +1,6 @@
 //! The examples of moving data. Times are checked against formulas, not against recorded values.
 
-use super::{page, the_document_says, the_page_says};
+use super::{page, picture, the_document_says, the_page_says};
 use quorate_core::{
     resharding::{Ending, MoveRun, Phase, Setup, Side, Verdict},
     scenario::parse,
@@ -172,4 +172,11 @@ fn failed_requests_and_long_pauses_are_reported_once_whatever_else_happens() {
         }
     }
     shows("no-headroom&cutover=3600s&hold=never", "needed another 60%. Also, writes waited for");
+}
+
+#[test]
+fn the_picture_shows_the_half_that_stays_and_the_requests_that_failed() {
+    assert!(picture("reshard").contains(">stays on p3<"));
+    assert!(!picture("kafka-throttle").contains("stays on"));
+    assert!(picture("no-headroom&miss=on").contains("In all, 5.6 million requests failed"));
 }
