@@ -132,7 +132,19 @@ fn raft(board: &mut Board, story: &Story, layout: &Layout, instants: &[u64], is_
     if !story.writes.is_empty() || story.changes().next().is_some() {
         legend.add(check_mark, "committed");
     }
-    legend.note("F: starts as a follower. Heartbeats are hidden.")
+    legend.note(&format!("F: starts as a follower. {}Heartbeats are hidden.", clients(story)))
+}
+
+/// Introduces the clients, who have no lines of their own.
+fn clients(story: &Story) -> String {
+    let trace = story.trace();
+    let clients = distinct(trace.operations.iter().map(|op| op.client));
+    let names: Vec<String> = clients.into_iter().map(|client| trace.name(client)).collect();
+    match names.len() {
+        1 => format!("{} is a client. ", names[0]),
+        2 | 3 => format!("{} are clients. ", crate::text::list(&names)),
+        _ => String::new(),
+    }
 }
 
 fn semi_synchronous(board: &mut Board, story: &Story, rival: &Rival, layout: &Layout, now_ns: u64) -> f64 {
