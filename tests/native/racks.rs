@@ -449,7 +449,7 @@ const HEADLINES: [(&str, &str, &str); 12] = [
     (
         "v=1&s=hdfs-racks",
         "Reads and writes still work without rack r3.",
-        "But only 1 of the other 6 nodes is safe to lose now. Without dn1, 2 of 24 blocks would be offline.",
+        "But 9 of 24 blocks have only one copy left. Without dn1, 2 of 24 blocks would be offline.",
     ),
     ("v=1&s=rack-blind", "QUORUM still works without rack r1.", "Random placement: 6 of 24 partitions stop."),
     (

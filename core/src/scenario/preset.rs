@@ -364,7 +364,7 @@ pub static ALL: &[Preset] = &[
     },
     Preset {
         id: "two-dcs",
-        title: "Three failures, one partition offline",
+        title: "Three failures are too many",
         about: "Two nodes had already crashed when a rack lost power. The rack alone would have cost nothing.",
         topic: Topic::Racks,
         views: &[Pane::Racks],
@@ -728,7 +728,7 @@ pub static ALL: &[Preset] = &[
     Preset {
         id: "stale-run",
         title: "Catch a stale read",
-        about: "A read starts 6 ms after a write was acknowledged, and still gets the old value. The odds of that are 12%.",
+        about: "A read starts 6 ms after a write was acknowledged, and still gets the old value. That long after a write, 12% of reads do.",
         topic: Topic::StaleReads,
         views: &[Pane::Time, Pane::Stale, Pane::Quorum],
         focus: Focus::Guarantee(Guarantee::FreshReads),
@@ -948,7 +948,7 @@ pub static ALL: &[Preset] = &[
     Preset {
         id: "hint-window",
         title: "Gone too long for hints",
-        about: "Writes are kept for an absent node for only 30 ms. Later ones arrive when the replicas compare their data.",
+        about: "Other nodes keep writes for a crashed one, but only for 30 ms. It never gets the later ones, unless replicas compare their data.",
         topic: Topic::CatchingUp,
         views: &[Pane::Time],
         focus: Focus::Guarantee(Guarantee::Converged),
@@ -1002,8 +1002,8 @@ pub static ALL: &[Preset] = &[
     },
     Preset {
         id: "replace-dead",
-        title: "Replaced from a stale survivor",
-        about: "A dead node’s replacement copies from a replica that missed a write. A quorum read is then stale, although W + R > N.",
+        title: "The new node copies old data",
+        about: "Two of three replicas have a write. One crashes, and its replacement copies from the third. Now a majority has the old value.",
         topic: Topic::CatchingUp,
         views: &[Pane::Time],
         focus: Focus::Guarantee(Guarantee::FreshReads),
@@ -1047,7 +1047,7 @@ pub static ALL: &[Preset] = &[
     Preset {
         id: "region-lost",
         title: "New York goes dark",
-        about: "Paris keeps taking writes. When New York returns, it brings an edit that nobody else has seen.",
+        about: "Paris keeps taking writes. When New York returns, it brings an edit that nobody else has seen. Both edits are kept.",
         topic: Topic::SeveralLeaders,
         views: &[Pane::Leaders],
         focus: Focus::Guarantee(Guarantee::AcknowledgedKept),

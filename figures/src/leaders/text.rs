@@ -295,6 +295,10 @@ pub(super) fn verdict(run: &RuleRun) -> (Option<bool>, String) {
 pub(super) fn why(run: &RuleRun) -> Vec<String> {
     let conflict = "Two writes are in conflict if neither leader had seen the other one. To find out, each write carries a version vector: a count of the writes that its leader had seen.";
     let price = describe(run.rule()).price;
+    if matches!(run.ending(), Ending::NoConflict) && !matches!(run.rule(), Conflict::Home | Conflict::Certify)
+    {
+        return vec!["Two writes are in conflict if they change the same key, and neither leader had seen the other one. That didn’t happen here.".into()];
+    }
     let clock = match (run.clock(), run.ending()) {
         _ if run.rule() != Conflict::Lww => None,
         (Clock::Wall | Clock::Seconds, Ending::Lost(_, merge)) if merge.rivals.is_empty() => Some(

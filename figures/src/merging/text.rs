@@ -184,7 +184,7 @@ pub(super) fn headline(options: &MergingOptions, merging: &Merging) -> Headline 
     let title = match &results[..] {
         [] => "Operational transformation is only shown for the text.".into(),
         [others @ .., last] => match others.iter().rfind(|(_, result)| !result.is_good) {
-            Some(failure) if last.1.is_good => format!("{}. {}", last.1.verdict, sentence(failure)),
+            Some(failure) if last.1.is_good => format!("{} {}", sentence(last), sentence(failure)),
             _ => sentence(last),
         },
     };

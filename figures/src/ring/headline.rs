@@ -183,6 +183,10 @@ pub(super) fn balance(run: &Run) -> String {
         [(least, _), .., (most, _)] if least == most => {
             format!("Every node owns {} of the data.", share(*most))
         }
+        [_, .., (most, id)] if run.scenario().now().weight(*id) > 100 => {
+            let weight = capacity(run.scenario().now().weight(*id));
+            format!("{} has {weight}, and owns {} of the data.", name(run, *id), share(*most))
+        }
         [(least, _), .., (most, _)] if run.max_over_mean() < EVEN => {
             format!("Every node owns between {} and {} of the data.", share(*least), share(*most))
         }
@@ -330,6 +334,14 @@ mod tests {
         let (title, second) = (headline(&run), second(&run, Some(1)));
         assert!(title.ends_with("of the data, and another node only 0.63%."), "{title}");
         assert!(second.ends_with("With 1 random token per node, that is normal."), "{second}");
+    }
+
+    #[test]
+    fn a_bigger_node_is_not_reported_as_bad_luck() {
+        assert_eq!(
+            headline(&run("v=1&s=weights")),
+            "Node-B has twice the capacity, and owns 49.3% of the data."
+        );
     }
 
     #[test]

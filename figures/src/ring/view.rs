@@ -55,7 +55,7 @@ const FULL: View = View {
         let moved_keys = results.keys.as_ref().and_then(|keys| results.run.keys_moved(keys));
         Headline { title: headline(&results.run), second: second(&results.run, moved_keys) }
     },
-    why: |results| why_so_little(&results.run).into_iter().collect(),
+    why: |results| why(&results.run).into_iter().collect(),
     suggestions: |results| {
         let run = &results.run;
         let replay = if run.modulo().is_some() { with_ring(run) } else { other_token_count(run) };
@@ -92,8 +92,8 @@ fn placement_settings(scenario: &Scenario) -> &'static [&'static str] {
     }
 }
 
-/// Explains why adding or removing a node moves only a small part of the data.
-fn why_so_little(run: &Run) -> Option<String> {
+/// Explains the shares, or why adding or removing a node moves only a small part of the data.
+fn why(run: &Run) -> Option<String> {
     if run.modulo().is_some() {
         let why = "Dividing by another number of nodes changes most remainders, so most keys move. A hash ring avoids that.";
         return (run.movement().share.num != Count::ZERO).then(|| why.into());
@@ -101,6 +101,10 @@ fn why_so_little(run: &Run) -> Option<String> {
     let rule = "A key belongs to the first node clockwise from it.";
     let without = "Without a ring, the node would be the remainder of hash ÷ number of nodes, and most remainders change.";
     match Change::of(run) {
+        // The headline is about the shares, and doesn't mention a node that joined.
+        _ if run.scenario().focus() == Some(Focus::Balance) => Some(format!(
+            "{rule} So a node owns the gap before each of its tokens. The more tokens it has, the more its long and short gaps even out."
+        )),
         Change::Joined(ids) if ids.len() == 1 => {
             let new = short(&name(run, ids[0]));
             Some(format!("{rule} {new} takes only the keys that now meet it first. {without}"))

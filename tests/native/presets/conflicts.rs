@@ -30,7 +30,11 @@ fn examples_show_what_they_promise() {
             "Ben,write,title,Bar,ok,5\n13,Ann,write,title,Foo,ok,81",
         ),
         ("ask-first", "85 ms", "Ann,write,title,Foo,ok,85\n13,Ben,write,title,Bar,refused"),
-        ("offline", "every edit", "The milk stayed out. With last write wins, the milk came back."),
+        (
+            "offline",
+            "every edit",
+            "With a CRDT, the milk stayed out. With last write wins, the milk came back.",
+        ),
         ("milk", "milk back", "With a naive merge, the milk came back"),
         ("adding-likes", "gets 7", "merge,9,There are 2 too many\nLikes,CRDT,7"),
         (

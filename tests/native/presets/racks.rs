@@ -347,13 +347,20 @@ fn examples_open_a_view_that_suits_them_and_place_all_copies() {
 }
 
 #[test]
+fn hdfs_is_down_to_one_copy_because_of_the_rack_that_failed() {
+    let run = super::run("hdfs-racks");
+    assert!(text::second(&run).starts_with("But 9 of 24 blocks have only one copy left."));
+    assert_eq!(text::reasons(&run)[0], "9 blocks have several copies in rack r3.");
+}
+
+#[test]
 fn a_placement_that_ignores_racks_survives_only_by_luck() {
     let headline = |settings: &str| {
         let address = format!("v=1&s=your-racks&level=one&{settings}");
         text::headline(&Run::new(quorate_core::scenario::parse(&address).scenario))
     };
-    assert_eq!(headline("place=nts"), "Yes. ONE still works.");
-    assert_eq!(headline("place=walk"), "Only by luck. ONE still works without rack r2.");
+    assert_eq!(headline("place=nts"), "Yes. Consistency level ONE still works.");
+    assert_eq!(headline("place=walk"), "Only by luck. Consistency level ONE still works without rack r2.");
     // A rack has four nodes, so it can't hold all five copies.
     assert!(headline("place=walk&rf=5").starts_with("Yes."));
     assert!(headline("place=walk&vnodes=256").starts_with("No."));

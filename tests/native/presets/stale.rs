@@ -111,6 +111,6 @@ fn an_early_read_gets_its_first_response_from_a_stale_replica() {
     the_page_says("stale-run", "6 ms after a write was acknowledged");
     the_document_says("`stale-run`", "5.8 ms after");
     let chance = 1.0 - find("stale-run").consistent_at(later_ns as f64).p;
-    the_page_says("stale-run", &format!("The odds of that are {:.0}%", chance * 100.0));
+    the_page_says("stale-run", &format!("{:.0}% of reads do", chance * 100.0));
     the_document_says("| `stale-run` |", &format!("{:.0}% of such reads", chance * 100.0));
 }

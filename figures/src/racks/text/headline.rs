@@ -100,6 +100,7 @@ fn still_works(racks: &Racks) -> String {
         }
         (terms::KAFKA, Level::One) => "Writes with acks=1 still work".into(),
         (_, Level::AcksAll { .. }) => "Writes with acks=all still work".into(),
+        (_, Level::One) => "Consistency level ONE still works".into(),
         (_, Level::Raft) => "Raft still works".into(),
         _ => format!("{} still works", level(racks, writes)),
     }
@@ -235,7 +236,7 @@ pub fn second(run: &Run) -> String {
     let has_failures = racks.cluster().off().next().is_some();
     let texts = match (has_failures, is_in_trouble(racks)) {
         (false, _) if walks_a_list(racks) && growth(racks, before).is_some() => {
-            vec![equal_blocks(racks, before), Some(safety(racks))]
+            vec![equal_blocks(racks, before), (racks.cluster().replicas() > 1).then(|| safety(racks))]
         }
         (false, true) => vec![growth(racks, before)],
         (false, false) => vec![first_failures(racks), growth(racks, before)],
@@ -256,6 +257,14 @@ fn only_locally(racks: &Racks) -> Option<String> {
         counted(stopped.into()),
         partitions(racks, all)
     ))
+}
+
+/// "But 9 of 24 blocks have only one copy left." Redis has a warning of its own: see [`wait_for_failover`].
+fn last_copies(racks: &Racks) -> Option<String> {
+    let count = (0..racks.len()).filter(|at| matches!(racks.copies(*at), (1, 2..))).count() as u64;
+    let (all, have) = (partitions(racks, racks.len() as u32), if count == 1 { "has" } else { "have" });
+    (count > 0 && racks.layout().masters().is_empty())
+        .then(|| format!("But {} of {all} {have} only one copy left.", counted(count)))
 }
 
 /// The fewest failures that would cause an outage, starting with everything running.
@@ -290,7 +299,9 @@ fn next_failure(racks: &Racks) -> Option<String> {
     let Some(first) = sets.critical_nodes.first() else {
         return (total > 0).then(|| format!("You could lose any other {noun}, too."));
     };
-    let warning = if breaking == total {
+    let warning = if let Some(last) = last_copies(racks) {
+        last
+    } else if breaking == total {
         format!("But none of the other {} {many} may fail now.", counted(total))
     } else if sets.critical_nodes.len() <= MAX_NAMES {
         format!("But keep {} running.", nodes(racks, &sets.critical_nodes))

@@ -57,12 +57,12 @@ pub(super) fn need(racks: &Racks, of: Level) -> String {
         (Level::Three, _) => "needs 3 copies".into(),
         (Level::Quorum | Level::Raft | Level::All, Some(1)) => "needs the only copy".into(),
         (Level::Quorum | Level::Raft, Some(total)) => format!("needs {} of {total} copies", total / 2 + 1),
-        (Level::Quorum | Level::Raft, None) => "needs most of the copies".into(),
+        (Level::Quorum | Level::Raft, None) => "needs a majority of the copies".into(),
         (Level::All, _) => "needs every copy".into(),
         (Level::Any, _) => "takes writes as long as any node is running".into(),
         (Level::LocalOne(_), _) => "needs a single copy there".into(),
-        (Level::LocalQuorum(_), _) => "needs most of the copies there".into(),
-        (Level::EachQuorum, _) => "needs most of the copies in each data centre".into(),
+        (Level::LocalQuorum(_), _) => "needs a majority of the copies there".into(),
+        (Level::EachQuorum, _) => "needs a majority of the copies in each data centre".into(),
         (Level::AcksAll { min_insync }, _) => {
             let copies = several(min_insync.max(1), "copy", "copies");
             return format!("With acks=all, a write needs {copies} in sync");

@@ -31,7 +31,11 @@ pub fn reasons(run: &Run) -> Vec<String> {
 /// strategy where they apply.
 fn spread(racks: &Racks) -> Option<String> {
     let (cluster, sites) = (racks.cluster(), racks.cluster().sites());
-    let crowded = sites.iter().max_by_key(|site| racks.shared_in(**site))?;
+    let crowded = sites.iter().max_by_key(|site| {
+        // A rack that is down explains more than one that is running.
+        let shared = racks.shared_in(**site);
+        (shared > 0 && cluster.is_off(Unit::Rack(site.rack)), shared)
+    })?;
     let has_choice = sites.iter().any(|site| site.dc == crowded.dc && site != crowded);
     match racks.shared_in(*crowded) as u32 {
         0 if sites.len() == 1 || racks.table().iter().all(|copies| copies.len() < 2) => None,

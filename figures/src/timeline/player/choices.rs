@@ -5,7 +5,7 @@ use super::{Playback, event_ns, scrub_step_ns};
 use crate::{
     quorums,
     text::short,
-    timeline::text::{instant, span},
+    timeline::text::{instant, span, stale_copy},
     view::Choice,
 };
 use quorate_core::{
@@ -104,16 +104,29 @@ pub(in crate::timeline) fn suggestions(playback: &Playback, at_ns: u64) -> Vec<C
     let violation = violations.filter(|violation| violation.at_ns > at_ns).map(|violation| {
         Choice::go_to(format!("Go to {}, when it goes wrong", instant(violation.at_ns)), violation.at_ns)
     });
+    let repair = repair_first(playback);
     let other = match playback.run().scenario().experiment().replication() {
+        Replication::Leaderless if repair.is_some() => None,
         Replication::Leaderless => other_quorum(playback),
         _ => slow_link(playback),
     };
     violation
         .into_iter()
         .chain(reader_in_oregon(playback))
+        .chain(repair)
         .chain(other_crash(playback, at_ns))
         .chain(other)
         .collect()
+}
+
+/// Suggests frequent repairs if a new replica copied stale data.
+fn repair_first(playback: &Playback) -> Option<Choice> {
+    let [lane] = &playback.lanes()[..] else { return None };
+    lane.spans.requests.iter().find_map(|(op, _)| stale_copy(lane, op))?;
+    let (scenario, edits) =
+        (playback.run().scenario(), [Edit::set("repair", "merkle"), Edit::set("sweep", "20ms")]);
+    let is_new = scenario.edited_together(&edits).is_ok_and(|edited| edited.modes() != scenario.modes());
+    is_new.then(|| Choice::new(format!("Repair replicas every {}", span(20 * MS)), edits))
 }
 
 /// Suggests [`READER_IN_OREGON`] while its example is unchanged.
@@ -130,8 +143,9 @@ fn reader_in_oregon(playback: &Playback) -> Option<Choice> {
 fn other_crash(playback: &Playback, at_ns: u64) -> Option<Choice> {
     let mut script = playback.run().scenario().experiment().script().iter().enumerate();
     let step_ns = scrub_step_ns(playback.until_ns());
-    let can_move =
-        |line: &ScriptLine| line.at_ns >= step_ns && matches!(line.verb, Verb::Kill(_) | Verb::Crash(_));
+    let can_move = |line: &ScriptLine| {
+        line.at_ns * 4 / 7 >= step_ns && matches!(line.verb, Verb::Kill(_) | Verb::Crash(_))
+    };
     if let Some((place, line)) = script.find(|(_, line)| can_move(line)) {
         let at_ns = line.at_ns * 4 / 7 / step_ns * step_ns;
         let (act, unit) = match &line.verb {
@@ -144,8 +158,8 @@ fn other_crash(playback: &Playback, at_ns: u64) -> Option<Choice> {
         let line = ScriptLine { at_ns, verb: line.verb.clone() };
         return Some(Choice::new(label, [Edit::ReplaceLine(place, line)]));
     }
-    let moment = Moment::new(playback.trace(0)?, at_ns);
     let crash_ns = event_ns(at_ns, playback.until_ns());
+    let moment = Moment::new(playback.trace(0)?, crash_ns);
     let crash = crash_choices(playback, &moment, crash_ns).into_iter().next()?;
     let when = if crash_ns == at_ns { String::new() } else { format!(" at {}", instant(crash_ns)) };
     Some(Choice { label: crash.label + &when, ..crash })
@@ -284,6 +298,23 @@ mod tests {
             );
             assert!(reader_in_oregon(&changed).is_none());
         }
+    }
+
+    #[test]
+    fn the_first_suggestion_cures_a_stale_copy() {
+        let example = playback("v=1&s=replace-dead");
+        let Choice { edits, .. } = suggestions(&example, example.until_ns()).remove(0);
+        let cured =
+            playback(&example.run().scenario().edited_together(&edits).expect("valid edits").params());
+        assert_eq!(cured.violations_until(u64::MAX).count(), 0);
+        assert!(repair_first(&cured).is_none() && repair_first(&playback("v=1&s=stale-run")).is_none());
+    }
+
+    #[test]
+    fn a_suggested_crash_names_the_leader_at_that_time() {
+        let example = playback("v=1&s=join&do=100.transfer.p1.n2");
+        let label = other_crash(&example, example.until_ns()).expect("a crash").label;
+        assert!(label.starts_with("Crash n1 (the leader) at 65"), "{label}");
     }
 
     #[test]

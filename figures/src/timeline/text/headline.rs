@@ -3,12 +3,14 @@
 
 use super::{catch_up, latency, members, outage, violation};
 use crate::{
+    text::lower,
     timeline::{Lane, player::Playback},
     view::Headline,
 };
 use quorate_core::{
     consistency::{Guarantee, Verdict},
     scenario::Focus,
+    trace::Outcome,
 };
 
 /// All guarantees, ordered by how serious a violation is, worst first.
@@ -41,16 +43,16 @@ pub fn headline(playback: &Playback, until_ns: u64) -> Headline {
     let lanes = playback.lanes();
     let story = Story { playback, lanes: &lanes, until_ns };
     let focus = playback.focus().and_then(|focus| match focus {
-        Focus::Guarantee(rule) => story.broken(rule).or_else(|| story.held(rule)),
+        Focus::Guarantee(rule) => story.broken(rule).or_else(|| Some(story.with_worst(story.held(rule)?))),
         Focus::Availability => catch_up::stand_in(&story).or_else(|| outage::unanswered(&story)),
-        Focus::Failover => outage::failover(&story),
+        Focus::Failover => outage::failover(&story).map(|headline| story.with_worst(headline)),
         Focus::Latency => Some(latency::headline(&story)),
         Focus::Lag => catch_up::lag(&story),
         Focus::Repair => catch_up::repaired(&story),
         Focus::MovedData | Focus::Balance => None,
     });
     focus
-        .or_else(|| WORST_FIRST.iter().find_map(|rule| story.broken(*rule)))
+        .or_else(|| story.worst())
         .or_else(|| members::headline(&story))
         .or_else(|| outage::failover(&story))
         .or_else(|| outage::unanswered(&story))
@@ -70,9 +72,25 @@ impl Story<'_> {
     }
 
     /// The verdict, if the guarantee was tested and held.
-    fn passed(&self, mode: usize, rule: Guarantee) -> Option<&Verdict> {
+    pub(super) fn passed(&self, mode: usize, rule: Guarantee) -> Option<&Verdict> {
         let is_tested = self.playback.untested(mode, rule).is_none();
         self.verdict(mode, rule).filter(|verdict| is_tested && verdict.is_ok() == Some(true))
+    }
+
+    fn worst(&self) -> Option<Headline> {
+        WORST_FIRST.iter().find_map(|rule| self.broken(*rule))
+    }
+
+    /// Adds the worst violation to a headline that is about something else, so that good news doesn't hide a failed check.
+    fn with_worst(&self, Headline { title, second }: Headline) -> Headline {
+        let worst = self.worst().map(|worst| format!("One thing went wrong: {}", lower(&worst.title)));
+        Headline { title, second: format!("{} {second}", worst.unwrap_or_default()).trim().into() }
+    }
+
+    /// The number of writes whose clients got an error or gave up.
+    fn failed_writes(&self, lane: &Lane<'_>) -> usize {
+        let ended = lane.trace.operations.iter().filter(|op| op.end_ns.is_some_and(|ns| ns <= self.until_ns));
+        ended.filter(|op| op.kind.is_write() && op.outcome != Outcome::Ok).count()
     }
 
     /// A headline about the first violation of a guarantee. It also names the modes in which the guarantee held.
@@ -100,17 +118,29 @@ impl Story<'_> {
             alike => self.in_modes(alike, title.clone()),
         };
         let held = modes().filter(|mode| self.passed(*mode, rule).is_some());
-        let name = |lane: &Lane<'_>| {
-            let facts = lane.spans.facts(lane.trace, self.until_ns);
-            let has_refused = facts.writes > 0 && facts.acknowledged == 0;
-            format!("“{}”{}", lane.title, if has_refused { " (which confirmed no write)" } else { "" })
+        // A mode often keeps a guarantee by not acknowledging a write. Without that price, it would look like a free cure.
+        let name = |other: &Lane<'_>| {
+            let facts = other.spans.facts(other.trace, self.until_ns);
+            let price = match self.failed_writes(other).saturating_sub(self.failed_writes(lane)) {
+                _ if facts.writes > 0 && facts.acknowledged == 0 => " (which confirmed no write)",
+                0 => "",
+                1 => " (where a write failed instead)",
+                _ => " (where writes failed instead)",
+            };
+            format!("“{}”{price}", other.title)
         };
         let held: Vec<String> = held.map(|mode| name(&self.lanes[mode])).collect();
         let second = match held.as_slice() {
             [] => second,
             held => format!("{second} This did not happen with {}.", held.join(" or ")),
         };
-        Some(Headline { title, second })
+        let undecided =
+            |mode: &usize| self.verdict(*mode, rule).is_some_and(|verdict| verdict.is_ok().is_none());
+        let stuck = modes().filter(undecided).find_map(|mode| {
+            let lane = &self.lanes[mode];
+            Some(format!(" With “{}”, {}", lane.title, outage::no_leader(lane, self.until_ns)?))
+        });
+        Some(Headline { title, second: second + &stuck.unwrap_or_default() })
     }
 
     /// Says that a guarantee held in all modes, once the run is over.

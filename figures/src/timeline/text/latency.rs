@@ -1,6 +1,6 @@
 //! The headline for a run in which nothing went wrong. It reports how long writes took.
 
-use super::{Story, span};
+use super::{Story, outage, span};
 use crate::{text::lower, timeline::Lane, view::Headline};
 use quorate_core::{
     protocol::leaderless::Ask,
@@ -24,7 +24,9 @@ pub(super) fn headline(story: &Story<'_>) -> Headline {
         story.playback.simulations().iter().all(|simulation| simulation.mode().quorum.ask == Ask::All);
     let messages =
         if is_local && asks_all { " Here every read asks all replicas. Cassandra asks fewer." } else { "" };
-    Headline { title, second: (second() + caveat + messages).trim().into() }
+    // The averages count only requests that succeeded.
+    let failed = outage::unanswered(story).map(|failed| format!(" {}", failed.title)).unwrap_or_default();
+    Headline { title, second: (second() + &failed + caveat + messages).trim().into() }
 }
 
 /// Lists each mode's latency: "10 ms (asynchronous), 20 ms (semi-synchronous)". Omits modes that have no latency to report yet.

@@ -2,11 +2,22 @@
 
 use super::{Story, actor, span};
 use crate::view::Headline;
-use quorate_core::trace::{EventKind, Keeps, Standing, Trace};
+use core::ops::RangeInclusive;
+use quorate_core::{
+    consistency::Guarantee,
+    trace::{ActorAt, EventKind, Keeps, Standing, Trace},
+};
 
 pub(super) fn headline(story: &Story<'_>) -> Option<Headline> {
     let Headline { title, second } = changed_members(story.lanes.first()?.trace, story.until_ns)?;
-    Some(Headline { title: story.in_modes(&[0], title), second })
+    let is_fresh = story.is_over() && story.passed(0, Guarantee::FreshReads).is_some();
+    let reads = if is_fresh { "No read was stale. " } else { "" };
+    Some(Headline { title: story.in_modes(&[0], title), second: format!("{reads}{second}") })
+}
+
+fn has_stepped_down(trace: &Trace, node: ActorAt, during_ns: RangeInclusive<u64>) -> bool {
+    let mut own = trace.events.iter().filter(|event| event.actor == node && during_ns.contains(&event.at_ns));
+    own.any(|event| matches!(event.what, EventKind::StepsDown { .. }))
 }
 
 /// Describes the latest change of membership up to `until_ns`.
@@ -47,6 +58,9 @@ pub fn changed_members(trace: &Trace, until_ns: u64) -> Option<Headline> {
             (format!("{who} is leaving."), "It stays until the other nodes can do without it.")
         }
         (_, Some((heir, ..))) => (format!("{} replaced {who}{took}.", actor(trace, heir)), joining),
+        _ if since_ns.is_some_and(|ns| has_stepped_down(trace, node, ns..=at_ns)) => {
+            (format!("{who} left the cluster{took}."), "It was the leader, and stepped down before it left.")
+        }
         _ => (format!("{who} left the cluster{took}."), "The other nodes no longer wait for it."),
     };
     let second = if is_leaderless && since_ns == Some(at_ns) {

@@ -46,7 +46,7 @@ pub use page::{
     FIGURE, HINT, IN_ALL_MODES, NO_SCRIPT, OVERLAP_OFF, PROOF, TOO_FEW, cannot, clear, go_to, gone,
     happens_at, line_label, modelled, nodes_at, summary, tally,
 };
-pub(crate) use quorum::answering_replicas;
+pub(crate) use quorum::{answering_replicas, stale_copy};
 pub use quorum::{is_timeout, too_few};
 pub use story::{description, title};
 pub use tables::{events, events_exact, modes, modes_exact};

@@ -8,7 +8,7 @@ use crate::{
 };
 use quorate_core::{
     metrics::{LeaderSpan, Span},
-    trace::{EventKind, Outcome},
+    trace::{ActorAt, EventKind, Outcome, Topic},
     util::{OrderBy, PartitionId},
 };
 
@@ -50,8 +50,8 @@ pub(super) fn failover(story: &Story<'_>) -> Option<Headline> {
         return Some(Headline { title, second });
     }
     story.lanes.iter().find_map(|lane| last_change(lane, story.until_ns)).map(|title| {
-        let second = nothing_lost(story);
-        Headline { title, second }
+        let failed = unanswered(story).map(|failed| failed.title).unwrap_or_default();
+        Headline { title, second: format!("{} {failed}", nothing_lost(story)).trim().into() }
     })
 }
 
@@ -62,21 +62,14 @@ fn last_change(lane: &Lane<'_>, until_ns: u64) -> Option<String> {
     let leaders = leaders(lane, until_ns);
     let name = |lead: &Span<LeaderSpan>| actor(lane.trace, lead.actor);
     let crash = |lead: &Span<LeaderSpan>, by_ns| lane.spans.off.at(lead.actor, by_ns).map(|off| off.from_ns);
-    if let Some(last) = leaders.last()
-        && let Some(crashed_ns) = crash(last, until_ns)
-    {
-        let since = span(until_ns - crashed_ns);
-        return Some(format!("{} crashed, and there has been no leader for {since}.", name(last)));
+    if let Some(sentence) = no_leader(lane, until_ns) {
+        return Some(sentence);
     }
     let [.., old, new] = leaders.as_slice() else { return None };
     Some(if old.actor == new.actor {
         format!("{} was the leader again after {}.", name(new), span(new.from_ns - old.to_ns))
     } else if let Some(crashed_ns) = crash(old, new.from_ns).or_else(|| crash(old, old.to_ns)) {
-        // If the monitor suspected the leader before it went down, report the leader as switched off (fenced), not crashed.
-        let before = &lane.trace.events[..lane.trace.events_until(crashed_ns)];
-        let is_suspect = |what| matches!(what, EventKind::Suspects { whom, .. } if whom == old.actor);
-        let is_fenced = before.iter().any(|event| is_suspect(event.what));
-        let how = if is_fenced { "was switched off" } else { "crashed" };
+        let how = how_stopped(lane, old.actor, crashed_ns);
         format!("{} took over {} after {} {how}.", name(new), span(new.from_ns - crashed_ns), name(old))
     } else if lane.spans.pauses.at(old.actor, new.from_ns).is_some() {
         format!("{} only paused, but {} replaced it.", name(old), name(new))
@@ -92,6 +85,22 @@ fn last_change(lane: &Lane<'_>, until_ns: u64) -> Option<String> {
     } else {
         format!("{} became the leader before {} had stepped down.", name(new), name(old))
     })
+}
+
+/// Says how long there has been no leader, if the last one is down.
+pub(super) fn no_leader(lane: &Lane<'_>, until_ns: u64) -> Option<String> {
+    let last = leaders(lane, until_ns).last()?.actor;
+    let down_ns = lane.spans.off.at(last, until_ns)?.from_ns;
+    let (who, how) = (actor(lane.trace, last), how_stopped(lane, last, down_ns));
+    Some(format!("{who} {how}, and there has been no leader for {}.", span(until_ns - down_ns)))
+}
+
+/// "was switched off" if the monitor fenced the node at `at_ns`, and otherwise "crashed".
+pub(super) fn how_stopped(lane: &Lane<'_>, node: ActorAt, at_ns: u64) -> &'static str {
+    // The monitor cuts the power at the instant at which it promotes another node.
+    let mut promotions = lane.trace.messages.iter().filter(|message| message.topic == Topic::Promotion);
+    let is_fenced = promotions.any(|promotion| promotion.sent_ns == at_ns && promotion.to != node);
+    if is_fenced { "was switched off" } else { "crashed" }
 }
 
 /// The time at which a leader lost its lease. `None` if it has accepted a write since.

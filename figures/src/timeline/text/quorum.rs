@@ -4,7 +4,7 @@ use super::{actor, label::version, operation_name};
 use crate::{text::list, timeline::Lane};
 use quorate_core::{
     metrics::Request,
-    trace::{Actor, ActorAt, Arrival, DropReason, EventKind, OpAt, Topic, Trace, VersionAt},
+    trace::{Actor, ActorAt, Arrival, DropReason, EventKind, OpAt, StoreReason, Topic, Trace, VersionAt},
     util::OrderBy,
 };
 
@@ -25,20 +25,31 @@ pub(super) fn why(lane: &Lane<'_>, until_ns: u64) -> Vec<String> {
     };
     let trace = lane.trace;
     if let Some(write) = request.missed {
-        return why_stale(lane, request, &answers(lane, op, decided_ns), write);
+        let stale = why_stale(lane, request, &answers(lane, op, decided_ns), write);
+        return before_stale_copy(lane, op).into_iter().flatten().chain(stale).collect();
     }
     let versions: Vec<String> = request.chosen.iter().map(|at| version(trace, *at)).collect();
     if let [_, _, ..] = versions.as_slice() {
         return vec![format!(
-            "{} were written at the same time, so the read found both.",
-            versions.join(" and ")
+            "The read found {}. No writer had seen another of these values, so the replicas kept them all.",
+            list(&versions)
         )];
     }
     let all = answers(lane, op, until_ns).iter().map(|answer| answer.text(trace)).collect::<Vec<_>>();
     let (in_time, late) = all.split_at(answers(lane, op, decided_ns).len().min(all.len()));
     let late = (!late.is_empty()).then(|| format!("It didn’t wait for {}.", list(late)));
     let newest = versions.first().map(|newest| format!("The newest one, {newest}, counted."));
-    [format!("The read got answers from {}.", list(in_time))].into_iter().chain(newest).chain(late).collect()
+    let is_shared = trace
+        .operations
+        .iter()
+        .any(|other| !other.kind.is_write() && other.client != trace.operation(op).client);
+    let whose =
+        if is_shared { format!("{}’s", actor(trace, trace.operation(op).client)) } else { "The".into() };
+    [format!("{whose} read got answers from {}.", list(in_time))]
+        .into_iter()
+        .chain(newest)
+        .chain(late)
+        .collect()
 }
 
 /// Explains a stale read: the replicas that answered either hadn't received the write or no longer had it.
@@ -75,6 +86,72 @@ fn why_stale(lane: &Lane<'_>, read: &Request, answers: &[Answer], write: OpAt) -
     };
     let replicas: Vec<String> = answers.iter().map(|answer| actor(trace, answer.replica)).collect();
     vec![format!("The read was answered from {}.", list(&replicas)), reason]
+}
+
+/// A new replica that answered a stale read, after it had copied its data from a node that lacked the write.
+pub(crate) struct StaleCopy {
+    newcomer: ActorAt,
+    source: ActorAt,
+    write: OpAt,
+}
+
+pub(crate) fn stale_copy(lane: &Lane<'_>, read: OpAt) -> Option<StaleCopy> {
+    let (trace, request) = (lane.trace, lane.spans.requests.get(read)?);
+    let (write, decided_ns) = (request.missed?, request.decided_ns?);
+    let done_ns = trace.operation(write).done_ns()?;
+    let replicas = answering_replicas(lane, read);
+    let mut copies = trace
+        .messages
+        .iter()
+        .filter(|message| message.topic == Topic::Stream && replicas.contains(&message.to));
+    let copy = copies.find(|copy| {
+        (done_ns..decided_ns).contains(&copy.sent_ns)
+            && matches!(copy.arrival, Arrival::At(ns) if ns <= decided_ns)
+            && !holders(lane, write, copy.sent_ns).contains(&copy.from)
+    })?;
+    Some(StaleCopy { newcomer: copy.to, source: copy.from, write })
+}
+
+/// The nodes that had stored a write by `until_ns`, in order.
+fn holders(lane: &Lane<'_>, write: OpAt, until_ns: u64) -> Vec<ActorAt> {
+    let made = lane.spans.requests.get(write).and_then(|write| write.made);
+    let events = lane.trace.events[..lane.trace.events_until(until_ns)].iter();
+    let stored = events.filter(|event| {
+        matches!(event.what, EventKind::Stored { version, why, .. } if Some(version) == made && why != StoreReason::Disk)
+    });
+    stored.map(|event| event.actor).collect()
+}
+
+/// Explains a stale read that W + R > N doesn't prevent: the write was counted on nodes that the read can't ask.
+pub(super) fn gap_in_quorum(lane: &Lane<'_>, read: OpAt) -> Option<String> {
+    let (trace, write) = (lane.trace, lane.spans.requests.get(read)?.missed?);
+    let name = operation_name(trace, write);
+    if let Some(StaleCopy { newcomer, source, .. }) = stale_copy(lane, read) {
+        let [newcomer, source] = [newcomer, source].map(|node| actor(trace, node));
+        return Some(format!(
+            "{source} had missed {name}, and {newcomer} copied its data from {source}. Then the read asked {newcomer}."
+        ));
+    }
+    let (_, stand_in) = lane.spans.requests.get(write)?.stand_ins.first()?;
+    Some(format!(
+        "{} had confirmed {name} in place of a replica, but reads don’t ask a stand-in.",
+        actor(trace, *stand_in)
+    ))
+}
+
+/// Tells the steps that led to a [`StaleCopy`].
+fn before_stale_copy(lane: &Lane<'_>, read: OpAt) -> Option<[String; 2]> {
+    let StaleCopy { newcomer, source, write } = stale_copy(lane, read)?;
+    let (trace, name) = (lane.trace, operation_name(lane.trace, write));
+    let holders = holders(lane, write, trace.operation(write).done_ns()?);
+    let holders: Vec<String> = holders.iter().map(|node| actor(trace, *node)).collect();
+    let [newcomer, source] = [newcomer, source].map(|node| actor(trace, node));
+    (!holders.is_empty()).then(|| {
+        [
+            format!("{} stored {name}, which was enough for an “ok”.", list(&holders)),
+            format!("Then {newcomer} became a replica and copied from {source}, which had missed it."),
+        ]
+    })
 }
 
 /// The replicas whose answers a coordinator had when it answered a read.

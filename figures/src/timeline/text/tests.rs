@@ -266,3 +266,62 @@ fn the_sentence_below_the_headline_makes_the_point_of_the_example() {
     );
     assert!(phrases("v=1&s=whose-write", 1_000)[1].ends_with("The others kept working."));
 }
+
+/// The sentences below the headline of an example, at the end of its run.
+fn second(example: &str) -> String {
+    let playback = playback(&format!("v=1&s={example}"));
+    plain(&headline(&playback, playback.until_ns()).second)
+}
+
+fn explanation(example: &str, mode: usize) -> String {
+    let playback = playback(&format!("v=1&s={example}"));
+    plain(&why(&playback, mode, playback.until_ns()).join(" "))
+}
+
+#[test]
+fn a_setup_that_avoids_a_violation_is_named_with_its_price() {
+    assert!(second("guide-001").ends_with("“W=2, R=2” or “W=3, R=1” (where a write failed instead)."));
+    assert!(second("sloppy").ends_with("“Strict quorum” (where a write failed instead)."));
+    assert!(second("both-die").ends_with("n1 crashed, and there has been no leader for 274 ms."));
+}
+
+#[test]
+fn good_news_does_not_hide_a_failure() {
+    assert!(second("false-detection").starts_with("One thing went wrong: two nodes accepted writes"));
+    assert!(second("one-partition").starts_with("One thing went wrong: a read found no effect"));
+    assert!(second("slow-failover").ends_with("1 of 3 requests failed."));
+    assert!(second("guide-004").ends_with("“W=3, R=1” and “W=1, R=3”: 1 of 4 requests failed."));
+}
+
+#[test]
+fn the_sentence_below_a_violation_names_its_cause() {
+    for (example, cause) in [
+        ("replace-dead", "n2 had missed x=2, and n4 copied its data from n2."),
+        ("replace-dead&repair=read", "n2 had missed x=2, and n4 copied its data from n2."),
+        ("sloppy", "n4 had confirmed x=2 in place of a replica"),
+        ("lease-too-long", "n1 answered as the leader, but n2 had already replaced it."),
+        (
+            "split-brain",
+            "n1 accepted x=2 after n2 had replaced it. The client got its “ok”, but the write was lost.",
+        ),
+        ("lww-tie", "The two writes had the same timestamp"),
+        ("siblings-vectors", "The two writes were in conflict"),
+        ("stale-run", "The read began 5.8 ms after"),
+    ] {
+        assert!(second(example).starts_with(cause), "{example}: {}", second(example));
+    }
+    assert!(explanation("replace-dead", 0).starts_with("n1 and n3 stored x=2, which was enough"));
+}
+
+#[test]
+fn an_explanation_says_who_really_did_what() {
+    assert!(explanation("stonith", 0).contains("n1 was switched off at 59 ms."));
+    assert!(explanation("phi-accrual", 0).contains("n1 crashed at 2 s."), "it was only suspected before");
+    assert!(explanation("single-node", 0).contains("n1 was back at 90 ms"));
+    assert!(explanation("split-brain", 0).contains("But n2 had been the leader since 63 ms."));
+    let second_leader = explanation("false-detection&do=4.put.x.1_20.pause.n1.75ms_100.kill.n2", 0);
+    assert!(second_leader.starts_with("n2 crashed at 100 ms."), "x=1 went to n1: {second_leader}");
+    let at_once = explanation("slow-failover&do=0.kill.n1", 0);
+    assert!(at_once.contains("n2 became the leader"), "{at_once}");
+    assert_eq!(second("drain"), "It was the leader, and stepped down before it left.");
+}

@@ -3,8 +3,8 @@
 use super::{
     actor,
     label::pair,
-    span,
-    story::{dead_leader, write_done_ns},
+    operation_name, quorum, span,
+    story::{dead_leader, leader, write_done_ns},
 };
 use crate::{
     text::{capital, short},
@@ -34,11 +34,15 @@ pub(super) fn headline(lane: &Lane<'_>, verdict: &Verdict, until_ns: u64) -> Hea
         (Guarantee::AcknowledgedKept, op) => op
             .and_then(|op| reused_id(lane.trace, op, until_ns).or_else(|| older_value_won(lane.trace, op)))
             .or_else(|| how_lost(lane, until_ns)),
-        (Guarantee::FreshReads, Some(op)) => how_stale(lane.trace, op),
-        (Guarantee::SeenFirst, _) => {
-            Some("The two writes were in conflict, and only one value was kept.".into())
+        (Guarantee::FreshReads, Some(op)) => quorum::gap_in_quorum(lane, op)
+            .or_else(|| old_leader_answered(lane, op))
+            .or_else(|| how_stale(lane.trace, op)),
+        (Guarantee::ReadYourWrites, Some(op)) if lane.trace.keeps == Keeps::Versions => {
+            quorum::gap_in_quorum(lane, op).or_else(|| how_stale(lane.trace, op))
         }
-        (Guarantee::OneWriter | Guarantee::SameData, _) => None,
+        (Guarantee::SeenFirst, Some(op)) => Some(how_overwritten(lane, op)),
+        (Guarantee::OneWriter, Some(op)) => old_leader_accepted(lane, verdict, op, until_ns),
+        (Guarantee::SameData, _) => None,
         (_, Some(op)) => who_lagged(lane, op),
         _ => None,
     };
@@ -148,7 +152,46 @@ fn missed_write<'a>(
 fn how_stale(trace: &Trace, read: OpAt) -> Option<String> {
     let read = trace.operation(read);
     let after_ns = read.start_ns - missed_write(trace, read, |_| true)?.end_ns?;
-    Some(format!("The read began {} after the client had got its “ok” for the write.", span(after_ns)))
+    Some(format!("The read began {} after the writer got its “ok”.", span(after_ns)))
+}
+
+/// Blames a stale read on a replaced leader, if the node that answered still thought that it was the leader.
+fn old_leader_answered(lane: &Lane<'_>, read: OpAt) -> Option<String> {
+    let read = lane.trace.operation(read);
+    let (old, (new, _)) = (read.answered_by?, leader(lane, read.partition, read.start_ns)?);
+    let end_ns = read.end_ns?;
+    let still_leads = lane.spans.leads.all().iter().any(|lead| {
+        (lead.actor, lead.value.partition) == (old, read.partition)
+            && lead.contains(read.start_ns)
+            && lead.contains(end_ns)
+    });
+    let [old_name, new_name] = [old, new].map(|node| actor(lane.trace, node));
+    (still_leads && old != new)
+        .then(|| format!("{old_name} answered as the leader, but {new_name} had already replaced it."))
+}
+
+/// Names the write that a replaced leader accepted, and says if it was lost.
+fn old_leader_accepted(lane: &Lane<'_>, verdict: &Verdict, op: OpAt, until_ns: u64) -> Option<String> {
+    let event = lane.trace.events.get(verdict.violation()?.event? as usize)?;
+    let (new, _) = leader(lane, lane.trace.operation(op).partition, event.at_ns)
+        .filter(|(new, _)| *new != event.actor)?;
+    let [old, new] = [event.actor, new].map(|node| actor(lane.trace, node));
+    let is_lost = lane.spans.lost(until_ns).any(|(lost, _)| lost == op);
+    let fate = if is_lost { " The client got its “ok”, but the write was lost." } else { "" };
+    Some(format!("{old} accepted {} after {new} had replaced it.{fate}", operation_name(lane.trace, op)))
+}
+
+/// Says why only one of two concurrent writes was kept.
+fn how_overwritten(lane: &Lane<'_>, op: OpAt) -> String {
+    let versions = &lane.trace.versions;
+    let lost = lane.spans.requests.get(op).and_then(|write| write.made).map(|at| versions.get(at));
+    let is_tie = lost.is_some_and(|lost| {
+        versions
+            .iter()
+            .any(|(_, other)| other.op != op && (other.key, other.clock_us) == (lost.key, lost.clock_us))
+    });
+    let why = if is_tie { "had the same timestamp" } else { "were in conflict" };
+    format!("The two writes {why}, and only one value was kept.")
 }
 
 /// Names the node that answered a read while missing the latest write.
@@ -209,7 +252,13 @@ fn how_lost(lane: &Lane<'_>, until_ns: u64) -> Option<String> {
     let lost = lane.spans.lost(until_ns).map(|(op, _)| op);
     let (done_ns, op) = lost.filter_map(|op| Some((write_done_ns(lane, op)?, op))).max()?;
     let before = span(crashed_ns.checked_sub(done_ns)?);
-    let alone = if lane.spans.replicated_ns(op).is_none() { " No other node had the write yet." } else { "" };
+    let has_successor =
+        leader(lane, lane.trace.operation(op).partition, until_ns).is_some_and(|(new, _)| new != node);
+    let alone = match lane.spans.replicated_ns(op) {
+        None => " No other node had the write yet.",
+        Some(_) if has_successor => " A follower had the write, but the new leader did not.",
+        Some(_) => "",
+    };
     let node = actor(lane.trace, node);
     Some(format!("The client got its “ok” {before} before {node} crashed.{alone}"))
 }

@@ -1,7 +1,9 @@
 //! Explains step by step why a mode lost a write, or why it lost none.
 
 use super::{
-    actor, operation_name, quorum, short_instant as instant,
+    actor, operation_name,
+    outage::how_stopped,
+    quorum, short_instant as instant,
     story::{dead_leader, is_async, leader, write_done_ns},
 };
 use crate::timeline::{Lane, player::Playback};
@@ -52,11 +54,16 @@ fn why_lost(lane: &Lane<'_>, op: OpAt, lost_ns: u64) -> Vec<String> {
     }
     if let Some((node, since_ns)) = leader(lane, lane.trace.operation(op).partition, lost_ns) {
         let node = actor(lane.trace, node);
-        texts.push(format!(
-            "{node} became the leader at {}, and its log does not have {name}.",
-            instant(since_ns)
-        ));
-        texts.push(format!("All other nodes copy {node}, so {name} is lost."));
+        if lane.spans.acknowledged_ns(op).is_some_and(|ns| since_ns < ns) {
+            texts.push(format!("But {node} had been the leader since {}.", instant(since_ns)));
+            texts.push(format!("Its log is the one that counts, and {name} is not in it."));
+        } else {
+            texts.push(format!(
+                "{node} became the leader at {}, and its log does not have {name}.",
+                instant(since_ns)
+            ));
+            texts.push(format!("All other nodes copy {node}, so {name} is lost."));
+        }
     } else {
         texts.push(format!("Since {}, no node has {name}.", instant(lost_ns)));
     }
@@ -74,7 +81,8 @@ fn why_kept(lane: &Lane<'_>, dead: (quorate_core::trace::ActorAt, u64), until_ns
     let mut texts = Vec::new();
     let writes = (0..).map(OpAt).zip(&trace.operations).filter(|(_, op)| op.kind.is_write());
     let told = |op: &OpAt| write_done_ns(lane, *op).filter(|ns| *ns <= until_ns);
-    let last = writes.clone().filter(|(op, _)| told(op).is_some_and(|ns| ns <= died_ns)).last();
+    let own = writes.clone().filter(|(op, _)| lane.spans.accepted_by(*op) == Some(dead.0));
+    let last = own.filter(|(op, _)| told(op).is_some_and(|ns| ns <= died_ns)).last();
     if let Some((op, _)) = last
         && let (Some(copied_ns), Some(described_ns)) =
             (lane.spans.replicated_ns(op), lane.spans.acknowledged_ns(op))
@@ -84,14 +92,15 @@ fn why_kept(lane: &Lane<'_>, dead: (quorate_core::trace::ActorAt, u64), until_ns
         texts.push(if copied_ns <= described_ns {
             format!("Another node had {name} at {copied}, and {node} acknowledged it at {told}.")
         } else {
-            format!("{node} acknowledged {name} at {told}. Another node had it at {copied}, just in time.")
+            format!("{node} acknowledged {name} at {told}. Another node had it at {copied}.")
         });
     }
-    texts.push(format!("{node} crashed at {}.", instant(died_ns)));
-    let next = lane.spans.leads.all().iter().find(|span| span.from_ns >= died_ns && span.from_ns <= until_ns);
+    texts.push(format!("{node} {} at {}.", how_stopped(lane, dead.0, died_ns), instant(died_ns)));
+    let next = lane.spans.leads.all().iter().find(|span| span.from_ns > died_ns && span.from_ns <= until_ns);
     if let Some(next) = next {
+        let how = if next.actor == dead.0 { "was back" } else { "became the leader" };
         let (next, since) = (actor(trace, next.actor), instant(next.from_ns));
-        texts.push(format!("{next} became the leader at {since}, with every acknowledged write."));
+        texts.push(format!("{next} {how} at {since}, with every acknowledged write."));
     }
     let open: Vec<String> = writes
         .filter(|(_, op)| op.outcome == Outcome::Unknown && op.start_ns <= until_ns)
