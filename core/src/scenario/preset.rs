@@ -948,7 +948,7 @@ pub static ALL: &[Preset] = &[
     Preset {
         id: "hint-window",
         title: "Gone too long for hints",
-        about: "Other nodes keep writes for a crashed one, but only for 30 ms. It never gets the later ones, unless replicas compare their data.",
+        about: "Other nodes keep writes for a crashed one, but for only 30 ms. It never gets the later ones, unless replicas compare their data.",
         topic: Topic::CatchingUp,
         views: &[Pane::Time],
         focus: Focus::Guarantee(Guarantee::Converged),

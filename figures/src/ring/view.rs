@@ -103,7 +103,7 @@ fn why(run: &Run) -> Option<String> {
     match Change::of(run) {
         // The headline is about the shares, and doesn't mention a node that joined.
         _ if run.scenario().focus() == Some(Focus::Balance) => Some(format!(
-            "{rule} So a node owns the gap before each of its tokens. The more tokens it has, the more its long and short gaps even out."
+            "{rule} So a node owns the gap before each of its tokens, and these gaps differ in length."
         )),
         Change::Joined(ids) if ids.len() == 1 => {
             let new = short(&name(run, ids[0]));

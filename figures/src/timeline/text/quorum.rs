@@ -122,7 +122,7 @@ fn holders(lane: &Lane<'_>, write: OpAt, until_ns: u64) -> Vec<ActorAt> {
     stored.map(|event| event.actor).collect()
 }
 
-/// Explains a stale read that W + R > N doesn't prevent: the write was counted on nodes that the read can't ask.
+/// Explains a stale read that W + R > N doesn't prevent: the write was counted on nodes that are not replicas at the time of the read.
 pub(super) fn gap_in_quorum(lane: &Lane<'_>, read: OpAt) -> Option<String> {
     let (trace, write) = (lane.trace, lane.spans.requests.get(read)?.missed?);
     let name = operation_name(trace, write);
@@ -132,9 +132,11 @@ pub(super) fn gap_in_quorum(lane: &Lane<'_>, read: OpAt) -> Option<String> {
             "{source} had missed {name}, and {newcomer} copied its data from {source}. Then the read asked {newcomer}."
         ));
     }
-    let (_, stand_in) = lane.spans.requests.get(write)?.stand_ins.first()?;
+    let asked = answering_replicas(lane, read);
+    let (_, stand_in) =
+        lane.spans.requests.get(write)?.stand_ins.iter().find(|(_, node)| !asked.contains(node))?;
     Some(format!(
-        "{} had confirmed {name} in place of a replica, but reads don’t ask a stand-in.",
+        "{} had confirmed {name} in place of a replica, but the read got its answers from other nodes.",
         actor(trace, *stand_in)
     ))
 }
