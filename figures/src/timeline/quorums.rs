@@ -139,9 +139,15 @@ fn note(trace: &Trace, event: &Event) -> Option<(String, bool)> {
     let who = |at| text::actor(trace, at);
     Some(match event.what {
         EventKind::Sloppy { whom, .. } => (format!("{} stands in", who(whom)), true),
-        EventKind::Short { op, got, need } => {
-            (text::too_few(text::is_timeout(trace, op, event.at_ns), got, need), true)
-        }
+        EventKind::Short { op, got, need, among } => (
+            text::too_few(
+                text::is_timeout(trace, op, event.at_ns),
+                got,
+                need,
+                &text::in_data_centre(trace, among),
+            ),
+            true,
+        ),
         EventKind::Hinted { .. } => (hints(trace, event)?, false),
         EventKind::Unhinted { is_delivered: false, .. } => ("hint given up".into(), true),
         EventKind::Dropped { why: quorate_core::trace::DropReason::Purged, .. } => {

@@ -288,7 +288,7 @@ impl<'a> RunEventKind<'a> {
             EventKind::Duplicate(VersionAt(version)) => Self::Duplicate { version },
             EventKind::Halted(VersionAt(version)) => Self::Halted { version },
             EventKind::Differs(OpAt(operation)) => Self::Differs { operation },
-            EventKind::Short { op: OpAt(operation), got, need } => Self::Short { operation, got, need },
+            EventKind::Short { op: OpAt(operation), got, need, .. } => Self::Short { operation, got, need },
             EventKind::Sloppy { op: OpAt(operation), whom } => Self::Sloppy { operation, whom: actor(whom) },
             EventKind::Compared { partition, whom, level, differ } => {
                 Self::Compared { partition: partition.into(), whom: actor(whom), level, differ }

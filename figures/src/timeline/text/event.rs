@@ -180,8 +180,9 @@ fn versions(trace: &Trace, event: &Event) -> Option<String> {
         }
         EventKind::Chosen { op, version } => format!("{who} answers {} with {}", name(op), what(version)),
         EventKind::Differs(_) => format!("{who} notices that replicas differ"),
-        EventKind::Short { op, got, need } => {
-            format!("{who} gives up {}: it needs {need} replicas and reached {got}", name(op))
+        EventKind::Short { op, got, need, among } => {
+            let place = super::in_data_centre(trace, among);
+            format!("{who} gives up {}: it needs {need} replicas{place} and reached {got}", name(op))
         }
         EventKind::Sloppy { op, whom } => {
             format!("{who} lets {} confirm {} for a replica that is down", actor(trace, whom), name(op))

@@ -47,7 +47,7 @@ pub use page::{
     happens_at, line_label, modelled, nodes_at, summary, tally,
 };
 pub(crate) use quorum::answering_replicas;
-pub use quorum::{is_timeout, too_few};
+pub use quorum::{in_data_centre, is_timeout, too_few};
 pub use story::{description, title};
 pub use tables::{events, events_exact, modes, modes_exact};
 pub use verb::{is_client_request, verb};

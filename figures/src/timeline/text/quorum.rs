@@ -5,7 +5,7 @@ use crate::{text::list, timeline::Lane};
 use quorate_core::{
     metrics::Request,
     trace::{Actor, ActorAt, Arrival, DropReason, EventKind, OpAt, Topic, Trace, VersionAt},
-    util::OrderBy,
+    util::{OrderBy, Unit},
 };
 
 /// Explains the latest notable read: one that was stale, found several versions, or found that replicas disagree.
@@ -158,7 +158,41 @@ pub fn is_timeout(trace: &Trace, op: OpAt, at_ns: u64) -> bool {
 }
 
 /// Why a coordinator gave up, in a few words.
-pub fn too_few(is_timeout: bool, got: u32, need: u32) -> String {
+pub fn too_few(is_timeout: bool, got: u32, need: u32, place: &str) -> String {
     let state = if is_timeout { "answered" } else { "reachable" };
-    if got == 0 { format!("needs {need}, none {state}") } else { format!("only {got} of {need} {state}") }
+    if got == 0 {
+        format!("needs {need}{place}, none {state}")
+    } else {
+        format!("only {got} of {need} {state}{place}")
+    }
+}
+
+/// " in Oregon" for a node in that data centre, and nothing without a node.
+pub fn in_data_centre(trace: &Trace, node: Option<ActorAt>) -> String {
+    let Some(Actor::Node(id)) = node.map(|at| trace.actor(at)) else { return String::new() };
+    let mut data_centres = trace.locations.iter().filter(|location| matches!(location.unit, Unit::Dc(_)));
+    let found = data_centres.find(|location| location.nodes.contains(&id));
+    found.map(|location| format!(" in {}", super::data_centre(trace, location))).unwrap_or_default()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use quorate_core::{results::Simulation, scenario::parse};
+
+    #[test]
+    fn each_quorum_names_the_data_centre_that_is_gone() {
+        let simulation = Simulation::new(&parse("v=1&s=dc-lost").scenario, 2).unwrap();
+        let trace = simulation.trace();
+        let labels = trace.events.iter().filter_map(|event| match event.what {
+            EventKind::Short { op, got, need, among } => {
+                Some(too_few(is_timeout(trace, op, event.at_ns), got, need, &in_data_centre(trace, among)))
+            }
+            _ => None,
+        });
+        assert_eq!(
+            labels.collect::<Vec<_>>(),
+            ["needs 2 in Oregon, none answered", "needs 2 in Oregon, none reachable"]
+        );
+    }
 }
