@@ -87,7 +87,12 @@ fn yearly_loss(review: &Review) -> (String, String) {
     let losing = review.rows().filter(|row| row.lost_per_year().mean > 0.0);
     let number = words::lost_per_year(review);
     let number = match review.lost_per_year().mean {
-        ..=0.0 => return ("0 writes".into(), "lost per year, in the failures that you gave a rate".into()),
+        ..=0.0 => {
+            return (
+                "0 writes".into(),
+                "lost per year in our runs, for the failures that have a rate".into(),
+            );
+        }
         ..0.01 => return (capital(&number), "lost: less than one write in 100 years".into()),
         _ => format!("{number} {}", if number == "1" { "write" } else { "writes" }),
     };
@@ -106,6 +111,7 @@ fn weakest(design: &Design, review: &Review) -> (String, String) {
     let pairs: Vec<_> = review.pairs.iter().filter(|pair| pair.loses_writes()).collect();
     let meaning = match pairs[..] {
         [] if review.pairs.is_empty() => "to fail together: there is only one server".into(),
+        [] => "lost writes in our runs when both servers failed at once".into(),
         [pair] => format!("loses writes if both fail: {}", subject(design, pair)),
         _ => "lose writes if both servers fail at once".into(),
     };

@@ -3,6 +3,7 @@
 use crate::systems::{
     Numbers, Trial,
     numbers::{LINKS, NEVER},
+    trial::field,
 };
 use quorate_core::{
     forecast::{Forecast, review::Rates},
@@ -215,10 +216,6 @@ fn parsed(fields: &str) -> Result<Scenario, String> {
         None => Ok(parsed.scenario),
         Some(problem) => Err(format!("{} {}.", problem.value, problem.message)),
     }
-}
-
-pub(super) fn field<'a>(address: &'a str, key: &str) -> Option<&'a str> {
-    address.split('&').find_map(|field| field.strip_prefix(key)?.strip_prefix('='))
 }
 
 fn escaped(name: &str) -> String {

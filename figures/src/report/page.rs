@@ -1,12 +1,13 @@
 //! The page around the sheet: its bar, its panels, and what they do.
 
 use super::{
-    design::{Design, field},
+    design::Design,
     form, sheet,
     study::{Step, Study},
 };
 use crate::{
     picture::Element,
+    systems::{Trial, trial::field},
     text::{anchor, counted},
     tool::{
         Command, Tool,
@@ -20,7 +21,7 @@ pub struct Page {
     pub(super) study: Study,
     today: String,
     panel: Option<Panel>,
-    /// Why the last value or file was refused.
+    /// Why the last value, file or link was refused.
     refusal: Option<String>,
 }
 
@@ -42,7 +43,7 @@ impl Default for Page {
 
 impl Tool for Page {
     fn go_to(&mut self, address: &str) {
-        self.refusal = None;
+        self.refusal = Trial::problem(address).filter(|_| address.contains("sys="));
         self.show(Design::read(address));
     }
 
@@ -185,7 +186,7 @@ impl Page {
         let manual = self.design.chosen.system().manual();
         let texts = [
             format!("Write times come from {} simulated writes. A busy server is no slower than an idle one.", counted(review.write_times.writes.into())),
-            "Servers fail by losing power. “Nothing lost” means that no trial lost a write, which is not a proof. Network splits are not part of this review.".into(),
+            "Servers fail by losing power. If our runs lost no write, that is not a proof that none can be lost. Network splits are not part of this review.".into(),
             "Each run is one typical failure. It has only 32 writes and lasts at most 90 minutes, so it shows just the start of a large loss or a long pause.".into(),
             format!("Simulated: {}", manual.simulated),
             format!("Left out: {}", manual.left_out),

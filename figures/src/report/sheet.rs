@@ -100,9 +100,10 @@ fn write_times(rules: &[Rule]) -> Element {
 fn what_can_fail(design: &Design, review: &Review, rows: &[Row]) -> Element {
     let heads = ["Failure", "How often", "Acknowledged writes", "New writes", "Run"];
     let pairs = answer::pairs(design, review).map(|text| paper::text(&text));
-    // A table without a loss would otherwise promise too much.
-    let caveat = design.chosen.caveat().filter(|_| !review.cases.iter().any(Case::loses_writes));
-    let caveat = caveat.filter(|_| !words::waiting_rule(design).starts_with("Both")).map(note);
+    // Patroni can't promote the wrong standby if both have every write. Other warnings hold whatever a write waits for.
+    let is_moot =
+        design.chosen.system().id == "postgresql" && words::waiting_rule(design).starts_with("Both");
+    let caveat = design.chosen.caveat().filter(|_| !is_moot).map(note);
     section("What can fail", [paper::table(&heads, rows)].into_iter().chain(pairs).chain(caveat))
 }
 
@@ -146,7 +147,7 @@ fn how_often(per_year: f64) -> String {
 
 fn kept(row: &forecast::Row) -> Cell {
     words::loss(row, "write")
-        .map_or(Cell::Good("nothing lost".into()), |loss| Cell::Bad(format!("{loss} lost")))
+        .map_or(Cell::Good("none lost in our runs".into()), |loss| Cell::Bad(format!("{loss} lost")))
 }
 
 fn new_writes(case: &Case, review: &Review) -> Cell {

@@ -135,6 +135,49 @@ fn two_sites_survive_only_with_a_failover_service_that_does() {
 }
 
 #[test]
+fn warnings_stay_next_to_a_table_that_shows_a_loss() {
+    let html = html(&page(&[]));
+    assert!(html.contains("writes lost</span>") && html.contains("none lost in our runs"));
+    assert!(html.contains("Patroni can still promote"));
+}
+
+#[test]
+fn mysql_falls_back_even_if_it_waits_for_both_replicas() {
+    let mut page = page(&[("system", "mysql")]);
+    page.finish();
+    let (both, _) = page.study.rules.iter().find(|(rule, _)| rule.name.starts_with("Both")).unwrap();
+    page.go_to(&both.design.address());
+    while page.study.review.is_none() {
+        page.work();
+    }
+    assert!(html(&page).contains("falls back to asynchronous"));
+}
+
+#[test]
+fn a_link_never_becomes_another_design_in_silence() {
+    let pages = |address: &str| {
+        let mut page = Page::default();
+        page.go_to(address);
+        let systems: String = crate::systems::Page::new(address).elements().iter().map(to_html).collect();
+        [html(&page), systems]
+    };
+    for (address, word) in
+        [("#sys=oracle", "“oracle”"), ("#sys=mysql.3", "“mysql.3”"), ("#sys=kafka&set=acks.most", "most")]
+    {
+        for html in pages(address) {
+            assert!(html.contains("can’t follow this link") && html.contains(word), "{address}");
+        }
+    }
+    for system in quorate_core::real_systems::MULTI_LEADER {
+        assert!(Trial::problem(&format!("sys={}", system.id)).unwrap().contains(system.name));
+    }
+    assert_eq!([Trial::problem(""), Trial::problem(&Design::read("").address())], [None, None]);
+    for system in SYSTEMS {
+        assert_eq!(Trial::problem(&Trial::read(&format!("sys={}", system.id)).address()), None);
+    }
+}
+
+#[test]
 fn without_failure_rates_the_year_is_left_out() {
     let html = html(&page(&[("year servers", "never"), ("year racks", "never")]));
     assert!(html.contains(answer::NO_RATES) && html.contains("pg1 crashes"));

@@ -13,7 +13,7 @@ mod requests;
 mod settings;
 pub(crate) mod tags;
 mod text;
-mod trial;
+pub(crate) mod trial;
 mod words;
 pub(crate) mod year;
 

@@ -32,6 +32,8 @@ pub struct Page {
     remedy: Option<Chosen>,
     /// The name of the control whose value was rejected, and the error message.
     refusal: Option<(String, String)>,
+    /// Why the page doesn't show what its link asked for.
+    link_problem: Option<String>,
     /// The last configuration file that the reader pasted.
     file: Option<ConfigFile>,
     /// The one-year forecast from the reader's numbers. `None` until it is computed.
@@ -83,6 +85,7 @@ impl Tool for Page {
         };
         let headline = tag("div", "wrap answer")
             .with("role", "status")
+            .children(self.link_problem.as_ref().map(|text| tag("p", "refusal").with_text(text)))
             .child(Element::new("h1").with_text(title))
             .child(prose(tag("p", "lede"), &second))
             .children(self.advice());
@@ -93,7 +96,7 @@ impl Tool for Page {
 
 impl Page {
     pub fn new(address: &str) -> Page {
-        Page::of(Trial::read(address))
+        Page { link_problem: Trial::problem(address), ..Page::of(Trial::read(address)) }
     }
 
     fn of(trial: Trial) -> Page {
@@ -104,6 +107,7 @@ impl Page {
             forecasting: forecasting(&trial),
             trial,
             refusal: None,
+            link_problem: None,
             file: None,
             year: None,
             others: Vec::new(),

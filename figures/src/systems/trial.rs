@@ -1,7 +1,7 @@
 use super::{Numbers, Outcome};
 use quorate_core::{
     real_systems::{Chosen, Incident, SYSTEMS, System},
-    scenario::{Scenario, parse},
+    scenario::{Parsed, Scenario, parse},
 };
 
 /// The systems and incident that the reader chose, encoded in the address as `sys=mysql.8-4&what=crash`.
@@ -22,13 +22,8 @@ impl Trial {
     pub fn read(address: &str) -> Trial {
         let address = address.trim_start_matches(['#', '?']);
         let address = if address.is_empty() { START } else { address };
-        // The playground's parser handles everything except the incident.
-        let value =
-            |key: &str| address.split('&').find_map(|field| field.strip_prefix(key)?.strip_prefix('='));
-        let known = ["sys", "set", "sys2", "set2"]
-            .into_iter()
-            .filter_map(|key| Some(format!("&{key}={}", value(key)?)));
-        let scenario = parse(&format!("v=1{}", known.collect::<String>())).scenario;
+        let value = |key: &str| field(address, key);
+        let scenario = parse_systems(address).scenario;
         let mut systems = scenario
             .modes()
             .iter()
@@ -40,6 +35,23 @@ impl Trial {
         let trial = Trial { chosen, other, incident, numbers };
         // If the link has no settings, use the incident's settings.
         if value("set").is_some() { trial } else { trial.with_incident(incident.id) }
+    }
+
+    /// Tells the reader if [`read`](Self::read) has to replace the system or the settings of this address.
+    pub(crate) fn problem(address: &str) -> Option<String> {
+        let address = address.trim_start_matches(['#', '?']);
+        let Parsed { scenario, problems, .. } = parse_systems(address);
+        let asked = scenario.modes().first().and_then(|mode| mode.system.as_ref());
+        let reason = match problems.iter().find(|problem| ["sys", "set"].contains(&&*problem.field)) {
+            Some(problem) if problem.field == "sys" => format!("“{}” {}", problem.value, problem.message),
+            Some(problem) => problem.message.clone(),
+            None => {
+                let system = asked.map(Chosen::system).filter(|system| !SYSTEMS.contains(system))?;
+                format!("only the playground can simulate {}", system.name)
+            }
+        };
+        let shown = Trial::read(address).chosen.title();
+        Some(format!("We can’t follow this link: {reason}. You see {shown} instead, so check its settings."))
     }
 
     /// The inverse of [`read`](Self::read).
@@ -136,4 +148,16 @@ fn incident(system: &'static System, id: &str) -> &'static Incident {
         .nth(system.manual().incidents.len())
         .unwrap_or_else(|| unreachable!("every kind has some"));
     incidents.find(|incident| incident.id == id).unwrap_or(first)
+}
+
+/// The playground's parser handles the systems and their settings.
+fn parse_systems(address: &str) -> Parsed {
+    let known = ["sys", "set", "sys2", "set2"]
+        .into_iter()
+        .filter_map(|key| Some(format!("&{key}={}", field(address, key)?)));
+    parse(&format!("v=1{}", known.collect::<String>()))
+}
+
+pub(crate) fn field<'a>(address: &'a str, key: &str) -> Option<&'a str> {
+    address.split('&').find_map(|field| field.strip_prefix(key)?.strip_prefix('='))
 }
