@@ -61,7 +61,11 @@ fn kafka(random: &mut Random, brokers: usize, racks: usize, count: usize, copies
         let nodes: Vec<usize> = order[..copies].iter().map(|node| *node as usize).collect();
         partition(number, &nodes, GB * (1 + u64::from(random.below(8))))
     });
-    cluster.datasets.push(Dataset { name: "t".into(), min_in_sync: None, partitions: partitions.collect() });
+    cluster.datasets.push(Dataset {
+        name: "t".into(),
+        partitions: partitions.collect(),
+        ..Dataset::default()
+    });
     cluster
 }
 

@@ -80,6 +80,8 @@ pub struct Dataset {
     pub name: String,
     /// Kafka's `min.insync.replicas`, if the output shows it.
     pub min_in_sync: Option<u32>,
+    /// True if the output shows Kafka's `unclean.leader.election.enable=true`.
+    pub allows_unclean_election: bool,
     pub partitions: Vec<Partition>,
 }
 

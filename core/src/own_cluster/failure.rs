@@ -12,7 +12,10 @@
 //! Kafka's controllers and eligible leader replicas, Elasticsearch's masters and MongoDB's config servers are left out.
 
 use super::{Cluster, Database, Dataset, Domain, NodeState, Partition, Rules, rules::DataCentres};
-use crate::{quorum::Need, util::OrderBy};
+use crate::{
+    quorum::{Group, Need},
+    util::OrderBy,
+};
 use alloc::{vec, vec::Vec};
 use core::ops::Range;
 
@@ -272,6 +275,42 @@ impl Failures {
         (0..self.sets.len()).map(|partition| self.verdict(partition, &damage)).collect()
     }
 
+    /// For a partition that has stopped: true if replicas are missing where this node is. With a level that counts by data
+    /// centre, the nodes of a healthy one are not part of the problem. `failed` must be in ascending order.
+    pub fn is_short_at(&self, partition: usize, node: usize, failed: &[usize]) -> bool {
+        let needs = &self.data_centres.needs;
+        let is_short = |need: &Need| {
+            self.data_centres.is_in(need.group, node)
+                && !self.meets(partition, *need, |node| failed.binary_search(&node).is_ok())
+        };
+        needs.is_empty() || needs.iter().any(is_short)
+    }
+
+    /// A node of the data centre that has too few replicas: today, or newly after a failure. `None` unless it is exactly one of
+    /// several.
+    pub fn short_data_centre(&self, failure: Option<&Domain>) -> Option<usize> {
+        let centres = &self.data_centres;
+        if centres.factors.len() < 2 {
+            return None;
+        }
+        let needs = failure.map_or_else(|| centres.needs.clone(), |domain| centres.needs_without(domain));
+        let has_failed = |node| failure.is_some_and(|domain| domain.nodes.binary_search(&node).is_ok());
+        let partitions = || {
+            (0..self.sets.len()).filter(|at| (self.sets[*at].today == Verdict::Works) == failure.is_some())
+        };
+        let mut short =
+            needs.iter().filter(|need| partitions().any(|at| !self.meets(at, **need, has_failed)));
+        match (short.next()?.group, short.next()) {
+            (Group::Dc(index), None) => centres.of_node.iter().position(|other| *other == index),
+            _ => None,
+        }
+    }
+
+    fn meets(&self, partition: usize, need: Need, has_failed: impl Fn(usize) -> bool) -> bool {
+        let counts = |node: &&usize| !has_failed(**node) && self.data_centres.is_in(need.group, **node);
+        self.members(partition).iter().filter(counts).count() >= need.count as usize
+    }
+
     /// About how many steps [`Failures::damage`] takes.
     pub fn cost(&self, failed: &[usize]) -> u64 {
         4 + failed.iter().filter_map(|node| self.sets_of_node.get(*node)).map(Vec::len).sum::<usize>() as u64
@@ -315,11 +354,8 @@ impl Failures {
 
     fn verdict_given(&self, partition: usize, needs: &[Need], has_failed: impl Fn(usize) -> bool) -> Verdict {
         let set = &self.sets[partition];
-        let left = || self.members(partition).iter().filter(|node| !has_failed(**node));
-        let count = left().count();
-        let meets_level = needs.iter().all(|need| {
-            left().filter(|node| self.data_centres.is_in(need.group, **node)).count() >= need.count as usize
-        });
+        let count = self.members(partition).iter().filter(|node| !has_failed(**node)).count();
+        let meets_level = needs.iter().all(|need| self.meets(partition, *need, &has_failed));
         let verdict = match count {
             0 => Verdict::Offline,
             _ if count < set.needed || !meets_level => Verdict::NoWrites,

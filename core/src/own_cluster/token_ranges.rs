@@ -7,7 +7,7 @@ use crate::{
     topology::{Member, Topology},
     util::{NodeId, Point, limit},
 };
-use alloc::{string::String, vec, vec::Vec};
+use alloc::{vec, vec::Vec};
 
 impl Cluster {
     /// Replaces the datasets with the token ranges, placed by `NetworkTopologyStrategy`. Ranges on the same nodes become one
@@ -23,7 +23,7 @@ impl Cluster {
         if let Some(table) = self.replicas_by_range(&ring) {
             let mut partitions = self.merged(&ring, &table);
             estimate_sizes(&self.nodes, &mut partitions);
-            self.datasets.push(Dataset { name: String::new(), min_in_sync: None, partitions });
+            self.datasets.push(Dataset { partitions, ..Dataset::default() });
         }
     }
 

@@ -69,7 +69,11 @@ fn random_cluster(database: Database, seed: u64, is_healthy: bool) -> Cluster {
             ..Partition::default()
         });
     }
-    cluster.datasets =
-        vec![Dataset { name: "orders".into(), min_in_sync: Some(1 + random.below(3)), partitions }];
+    cluster.datasets = vec![Dataset {
+        name: "orders".into(),
+        min_in_sync: Some(1 + random.below(3)),
+        partitions,
+        ..Dataset::default()
+    }];
     cluster
 }

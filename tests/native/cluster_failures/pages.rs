@@ -1,5 +1,5 @@
 use super::{PLACED, cluster_in, random_cluster};
-use quorate_core::own_cluster::{Cluster, Failures, Rules};
+use quorate_core::own_cluster::{Cluster, Failures, NodeState, Rules, saved};
 use quorate_figures::{
     cluster::{review::Review, today::Today},
     picture::{Element, to_html},
@@ -10,11 +10,16 @@ fn html(elements: &[Element]) -> String {
 }
 
 fn today(cluster: &Cluster, failure: Option<&str>) -> String {
+    today_after(cluster, failure.map(|failure| ("fail", failure)).as_slice())
+}
+
+fn today_after(cluster: &Cluster, controls: &[(&str, &str)]) -> String {
     let mut today = Today::new(cluster);
-    while today.work(cluster) {}
-    if let Some(failure) = failure {
-        today.use_control(cluster, "fail", failure);
+    for (name, value) in controls {
+        while today.work(cluster) {}
+        today.use_control(cluster, name, value);
     }
+    while today.work(cluster) {}
     html(&today.elements(cluster))
 }
 
@@ -33,7 +38,8 @@ fn redis_is_down_exactly_when_the_real_cluster_said_so() {
 fn a_redis_master_without_a_replica_stops_the_whole_cluster() {
     let page = today(&cluster_in(include_str!("../../dumps/redis/failed-over.cluster-nodes.txt")), None);
     assert!(page.contains("7106, the whole cluster stops"), "{page}");
-    let page = today(&cluster_in(include_str!("../../dumps/redis/healthy.cluster-nodes.txt")), None);
+    let page =
+        today(&cluster_in(include_str!("../../dumps/redis/healthy.cluster-nodes.txt")), Some("host.0"));
     assert!(page.contains("All 6 nodes are on server 127.0.0.1"), "{page}");
 }
 
@@ -48,7 +54,8 @@ fn a_rack_with_two_brokers_stops_four_partitions() {
         "write to 4 of 9 partitions",
         "3 of them",
         "Keep broker 2 running.",
-        "orders 1, orders 3 and orders 5",
+        "spare broker 4 either",
+        "Rack r2 holds 2 copies of the same data. This affects partitions 1, 3 and 5 of orders.",
     ] {
         assert!(page.contains(text), "{text} in {page}");
     }
@@ -96,7 +103,7 @@ fn report(cluster: &Cluster) -> String {
 fn a_topic_without_a_second_replica_is_never_called_safe() {
     let cluster = topic("min.insync.replicas=2", &["1", "2", "3"]);
     let page = today(&cluster, Some(""));
-    assert!(page.contains("Not every broker can fail") && !page.contains("So can"), "{page}");
+    assert!(page.contains("spare any broker") && !page.contains("So can"), "{page}");
     assert!(page.contains("Topic t has fewer replicas than"), "{page}");
     let page = report(&cluster);
     assert!(page.contains("all with a dangerous part") && !page.contains("0 pairs"), "{page}");
@@ -130,5 +137,139 @@ fn trouble_in_one_data_centre_does_not_make_losing_the_other_harmless() {
 #[test]
 fn ranges_that_are_at_risk_now_show_next_to_any_failure() {
     let cluster = cluster_in(include_str!("../../dumps/cockroachdb/node-status-ranges.table.SYNTHETIC.txt"));
-    assert!(today(&cluster, None).contains("Right now, 4 ranges are under-replicated."));
+    assert!(today(&cluster, Some("node.0")).contains("Right now, 4 ranges are under-replicated."));
+}
+
+#[track_caller]
+fn assert_says(page: &str, present: &[&str], absent: &[&str]) {
+    for text in present {
+        assert!(page.contains(text), "no {text} in {page}");
+    }
+    for text in absent {
+        assert!(!page.contains(text), "{text} in {page}");
+    }
+}
+
+#[test]
+fn today_shows_the_real_state_until_the_reader_chooses_a_failure() {
+    let mut cluster = topic("min.insync.replicas=3", &["1,2,3"]);
+    cluster.set_racks([(0, "a"), (1, "b"), (2, "c")]);
+    let now = ["<b>Now</b>", "No data has stopped.", "Try it without broker 1"];
+    let what_if = ["<b>What if</b>", "rack a would be down", "Back to now"];
+    assert_says(&today(&cluster, None), &now, &what_if);
+    assert_says(&today(&cluster, Some("node.0")), &what_if, &now);
+    cluster.nodes[0].state = NodeState::Down;
+    assert_says(
+        &today(&cluster, None),
+        &["Down already: broker 1.", "rack a is down"],
+        &["No data has stopped"],
+    );
+}
+
+/// Three nodes and three replicas in each data centre. The nodes are numbered from 0.
+fn ring(data_centres: usize, down: &[usize]) -> Cluster {
+    let line = |node: usize| {
+        let status = if down.contains(&node) { "Down" } else { "Up" };
+        format!("10.0.0.{node}  r{}  {status}  Normal  1 GiB  ?  {node}000000000000000000\n", node % 3)
+    };
+    let section = |at: usize| {
+        let lines: Vec<String> = (3 * at..3 * at + 3).map(line).collect();
+        format!(
+            "Datacenter: dc{}\n====\nAddress Rack Status State Load Owns Token\n{}",
+            at + 1,
+            lines.concat()
+        )
+    };
+    cluster_in(&(0..data_centres).map(section).collect::<Vec<_>>().concat())
+}
+
+#[test]
+fn only_the_data_centre_with_too_few_replicas_is_named_and_marked() {
+    let cluster = ring(2, &[0, 1]);
+    let marked = |page: &str| page.matches("<small>too few replicas").count();
+    let page = today(&cluster, None);
+    assert_says(&page, &["Right now, LOCAL_QUORUM fails in dc1 for all data"], &[]);
+    assert_eq!(marked(&page), 1);
+    let page = today_after(&cluster, &[("level", "each-quorum")]);
+    assert_says(&page, &["EACH_QUORUM fails for all data", "Too few replicas are left in dc1."], &[]);
+    assert_eq!(marked(&page), 1);
+    // QUORUM counts both data centres together.
+    assert_eq!(marked(&today_after(&cluster, &[("level", "quorum"), ("fail", "node.2")])), 3);
+    let page = today_after(&cluster, &[("clients", "dc2"), ("fail", "node.3.4")]);
+    assert_says(&page, &["LOCAL_QUORUM fails in dc2 for all data"], &["are down already"]);
+    assert_eq!(marked(&page), 1);
+    assert_says(&today(&ring(2, &[0, 1, 3, 4]), None), &["LOCAL_QUORUM fails for all data"], &[]);
+    assert_says(&today(&ring(2, &[]), None), &["Any one node, rack or data centre can fail"], &[]);
+}
+
+#[test]
+fn good_news_about_nodes_warns_that_two_racks_may_be_too_few() {
+    let line = |node| {
+        format!(
+            "UN  10.0.0.{node}  1 GiB  16  75.0%  aaaaaaaa-bbbb-cccc-dddd-00000000000{node}  r{}\n",
+            node % 2
+        )
+    };
+    let head = "Datacenter: dc1\n====\n--  Address  Load  Tokens  Owns (effective)  Host ID  Rack\n";
+    let cluster = cluster_in(&format!("{head}{}", [0, 1, 2, 3].map(line).concat()));
+    for page in [today(&cluster, None), report(&cluster)] {
+        assert_says(&page, &["Any one node can fail", "But losing a rack may stop some data."], &[]);
+    }
+}
+
+/// Each line has the flags of a Redis node, and either its master's line number or its slots.
+fn redis(nodes: &[(&str, &str)]) -> Cluster {
+    let line = |(at, (flags, detail)): (usize, &(&str, &str))| {
+        let (master, slots) =
+            if *flags == "master" { ("-".into(), *detail) } else { (detail.repeat(40), "") };
+        format!(
+            "{} 10.0.0.{at}:6379@16379 {flags} {master} 0 0 1 connected {slots}\n",
+            at.to_string().repeat(40)
+        )
+    };
+    cluster_in(&nodes.iter().enumerate().map(line).collect::<Vec<_>>().concat())
+}
+
+fn three_redis_shards(first_replica: &str) -> Cluster {
+    let masters = ["0-5460", "5461-10922", "10923-16383"].map(|slots| ("master", slots));
+    redis(&[masters, [(first_replica, "0"), ("slave", "1"), ("slave", "2")]].concat())
+}
+
+#[test]
+fn a_redis_failover_is_never_called_free_of_loss() {
+    let (cluster, loss) = (three_redis_shards("slave"), "can lose the last acknowledged writes");
+    for (failure, has_failover) in [(None, true), (Some("node.0"), true), (Some("node.3"), false)] {
+        let page = today(&cluster, failure);
+        let (answer, _) = page.split_once("The cluster").expect("a picture");
+        assert_eq!(answer.contains(loss), has_failover, "{answer}");
+    }
+}
+
+#[test]
+fn the_advice_names_a_cure_that_works() {
+    let two_masters =
+        redis(&[("master", "0-8191"), ("master", "8192-16383"), ("slave", "0"), ("slave", "1")]);
+    assert_says(&today(&two_masters, None), &["a failover needs at least three"], &["add replicas"]);
+    let page = today(&three_redis_shards("slave,nofailover"), None);
+    assert_says(&page, &["nofailover"], &["fallen behind", "only up-to-date copy", "is behind"]);
+    let page = today_after(&ring(1, &[]), &[("level", "all")]);
+    assert_says(&page, &["Keep every node running.", "lower consistency level"], &["add replicas"]);
+}
+
+#[test]
+fn an_unclean_election_is_reported_as_lost_records() {
+    let mut cluster = topic("unclean.leader.election.enable=true", &["1,2"]);
+    assert_says(&today(&cluster, Some("node.0.1")), &["Unclean elections are on"], &["records are lost"]);
+    cluster.datasets[0].partitions[0].replicas[1].is_in_sync = false;
+    let reopened = saved::from_file(&saved::to_file(&cluster)).expect("our own file");
+    assert_says(&today(&reopened, Some("node.0")), &["acknowledged records are lost"], &[]);
+    assert_says(&today(&topic("unclean.leader.election.enable=false", &["1,2"]), None), &[], &["Unclean"]);
+}
+
+#[test]
+fn stopped_offsets_are_explained_as_stopped_consumer_groups() {
+    let mut cluster = topic("", &["1", "2"]);
+    assert_says(&today(&cluster, Some("node.0")), &[], &["consumer groups"]);
+    cluster.datasets[0].name = "__consumer_offsets".into();
+    assert_says(&today(&cluster, Some("node.0")), &["consumer groups"], &[]);
 }

@@ -50,6 +50,7 @@ pub(super) async fn plan(cluster: &Cluster, change: &Change, pace: &Pace) -> Res
         datasets.push(Dataset {
             name: dataset.name.clone(),
             min_in_sync: None,
+            allows_unclean_election: false,
             partitions: partitions.collect(),
         });
         pace.steps(8 * shards.len() as u64).await;

@@ -213,7 +213,7 @@ impl<'a> Output<'a> {
                 flaws.add(Flaw::new(name, message, COPY_ALL));
             }
             let partitions = shards.into_values().collect();
-            self.draft.cluster.datasets.push(Dataset { name: name.into(), min_in_sync: None, partitions });
+            self.draft.cluster.datasets.push(Dataset { name: name.into(), partitions, ..Dataset::default() });
         }
         self.draft.finish(Format::CatShards)
     }

@@ -27,6 +27,7 @@ struct Topic<'a> {
     output: usize,
     partition_count: Option<usize>,
     min_in_sync: Option<u32>,
+    allows_unclean_election: bool,
     rows: Vec<Row<'a>>,
 }
 
@@ -161,7 +162,9 @@ impl<'a> Reader<'a> for Topics<'a> {
                 settings.find_map(|setting| setting.strip_prefix("min.insync.replicas=")?.parse().ok());
             let min_in_sync = min_in_sync.filter(|count| (1..=limit::REPLICAS).contains(count));
             let id = fields.get("TopicId");
-            self.topics.push(Topic { id, partition_count: count.parse().ok(), min_in_sync, ..topic });
+            let allows_unclean_election = line.text.contains("unclean.leader.election.enable=true");
+            let partition_count = count.parse().ok();
+            self.topics.push(Topic { id, partition_count, min_in_sync, allows_unclean_election, ..topic });
             return Ok(true);
         }
         let row = Row::new(line, &fields)?;
@@ -244,7 +247,13 @@ fn dataset<'a>(descriptions: &[&Topic<'a>], draft: &mut Draft<'a>, flaws: &mut F
             format!("Partitions of {} are missing: {} of {count} were read.", shortened(name), rows.len());
         flaws.add(Flaw::new(name, message, COPY_ALL));
     }
-    Dataset { name: name.into(), min_in_sync: newest_first().find_map(|topic| topic.min_in_sync), partitions }
+    let newest = newest_first().find(|topic| topic.partition_count.is_some());
+    Dataset {
+        name: name.into(),
+        min_in_sync: newest_first().find_map(|topic| topic.min_in_sync),
+        allows_unclean_election: newest.is_some_and(|topic| topic.allows_unclean_election),
+        partitions,
+    }
 }
 
 fn order_brokers(cluster: &mut Cluster) {

@@ -96,6 +96,7 @@ impl<'a> Output<'a> {
         Dataset {
             name: clipped(name).into(),
             min_in_sync: None,
+            allows_unclean_election: false,
             partitions: partitions.into_values().collect(),
         }
     }

@@ -47,7 +47,13 @@ fn add(cluster: &mut Cluster, kind: &str, fields: &mut Fields) -> Option<()> {
         "dataset" => {
             let name = fields.text()?;
             let min_in_sync = optional(fields.word(), limit::REPLICAS).ok()?;
-            cluster.datasets.push(Dataset { name, min_in_sync, partitions: Vec::new() });
+            let allows_unclean_election = fields.word() == "unclean";
+            cluster.datasets.push(Dataset {
+                name,
+                min_in_sync,
+                allows_unclean_election,
+                partitions: Vec::new(),
+            });
         }
         "p" => cluster
             .datasets

@@ -27,7 +27,8 @@ pub fn to_file(cluster: &Cluster) -> String {
     }
     let has_tokens = cluster.nodes.iter().any(|node| !node.tokens.is_empty());
     for dataset in cluster.datasets.iter().filter(|_| !has_tokens) {
-        add(&["dataset", &escaped(&dataset.name), &list(dataset.min_in_sync)]);
+        let unclean = if dataset.allows_unclean_election { "unclean" } else { "" };
+        add(&["dataset", &escaped(&dataset.name), &list(dataset.min_in_sync), unclean]);
         for partition in &dataset.partitions {
             add(&partition_fields(partition).each_ref().map(String::as_str));
         }

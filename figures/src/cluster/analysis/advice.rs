@@ -1,8 +1,11 @@
 //! The most urgent advice, and other findings about the cluster as it is.
 
-use super::{Analysis, Names};
+use super::{Analysis, Case, Names, listed};
 use crate::text::counted;
-use quorate_core::own_cluster::{Crowding, Database, NodeState, Outlook, Scope, Verdict};
+use quorate_core::{
+    own_cluster::{Crowding, Database, Escalation, NodeState, Outlook, Scope, Verdict},
+    quorum::Level,
+};
 
 /// An instruction, and its reason.
 pub(in crate::cluster) type Advice = (String, String);
@@ -60,32 +63,63 @@ impl Analysis {
     }
 
     fn protect(&self, names: &Names) -> Option<Advice> {
-        let harmful = self.cases_of(Scope::Node).filter(|case| case.outlook == Outlook::Stops);
+        let harmful = || self.cases_of(Scope::Node).filter(|case| case.outlook == Outlook::Stops);
         let case =
-            harmful.min_by_key(|case| std::cmp::Reverse((case.impact.offline, case.impact.stopped)))?;
+            harmful().min_by_key(|case| std::cmp::Reverse((case.impact.offline, case.impact.stopped)))?;
         let node = case.domain.nodes[0];
+        let cure = self.cure(names, case);
+        if self.needs_every_node() {
+            let instruction = format!("Keep every {} running.", names.words.node.one);
+            return Some((instruction, format!("{} {cure}", self.harm_sentence(names, case))));
+        }
         let changed = self.failures.damage(&[node]).changes.into_iter().map(|(at, _)| at);
         let alone: Vec<usize> = changed.filter(|at| self.failures.members(*at) == [node]).collect();
-        let reason = if alone.is_empty() {
+        let reason = if alone.is_empty() || names.cluster.database == Database::Redis {
             format!("Without it, {}.", self.harm(names, case))
         } else {
             format!("It has the only up-to-date copy of {}.", names.partitions(&alone))
         };
+        let others: Vec<usize> =
+            harmful().map(|case| case.domain.nodes[0]).filter(|it| *it != node).collect();
+        let others =
+            (!others.is_empty()).then(|| format!(" You can't spare {} either.", names.nodes(&others)));
+        Some((
+            format!("Keep {} running.", names.node(node)),
+            format!("{reason}{} {cure}", others.unwrap_or_default()),
+        ))
+    }
+
+    /// How to make the failure of this node harmless.
+    fn cure(&self, names: &Names, case: &Case) -> String {
         let behind: Vec<usize> =
             (0..names.cluster.nodes.len()).filter(|at| self.health.holdings[*at].behind > 0).collect();
-        let next = match behind.len() {
-            0 => format!("Then add {}.", if alone.is_empty() { "replicas or nodes" } else { "replicas" }),
-            1 => format!("Then find out why {} has fallen behind.", names.nodes(&behind)),
-            _ => format!("Then find out why {} have fallen behind.", names.nodes(&behind)),
-        };
-        Some((format!("Keep {} running.", names.node(node)), format!("{reason} {next}")))
+        let who = names.nodes(&behind);
+        match (names.cluster.database, behind.len()) {
+            (Database::Redis, _) if case.escalation == Some(Escalation::NoMajority) => {
+                "Then add masters: a failover needs at least three.".into()
+            }
+            (Database::Redis, 1..) => {
+                format!("Then check {who}: a replica can't take over while it loads, or with `nofailover`.")
+            }
+            (_, 1) => format!("Then find out why {who} has fallen behind."),
+            (_, 2..) => format!("Then find out why {who} have fallen behind."),
+            (Database::Cassandra, _) if self.rules.level == Level::All => {
+                "Then choose a lower consistency level: ALL needs every replica.".into()
+            }
+            (Database::Cassandra, _) => "Then raise the replication factor.".into(),
+            (Database::Kafka, _) => {
+                "Then give each topic more replicas than its `min.insync.replicas`.".into()
+            }
+            (Database::Redis | Database::Elasticsearch, _) => "Then add replicas.".into(),
+            _ => "Then add replicas or nodes.".into(),
+        }
     }
 
     fn spread(&self, names: &Names) -> Option<Advice> {
         let case = self.weakest_point()?;
         let scope = names.scope(case.domain.scope);
-        let is_about_masters = names.cluster.database == Database::Redis
-            && case.escalation == Some(quorate_core::own_cluster::Escalation::NoMajority);
+        let is_about_masters =
+            names.cluster.database == Database::Redis && case.escalation == Some(Escalation::NoMajority);
         let what = if is_about_masters { "masters" } else { "replicas" };
         Some((format!("Spread the {what} over more {}.", scope.many), self.harm_sentence(names, case)))
     }
@@ -96,17 +130,20 @@ impl Analysis {
         };
         let (health, partitions) = (&self.health, |indices| names.partitions(indices));
         let (missing, away) = (&health.under_replicated, &health.away_from_preferred_leader);
+        let is_redis = names.cluster.database == Database::Redis;
+        let lack = if is_redis { "is missing or can't take over" } else { "is behind or missing" };
         let not_preferred = format!(
             "The preferred broker doesn't lead {}. `kafka-leader-election` can change that once it is in sync.",
             partitions(away)
         );
         [
+            Self::unclean_elections(names),
             self.crowding(names, Scope::Host, &health.sharing_a_host),
             self.crowding(names, Scope::Rack, &health.sharing_a_rack),
             finding(
                 "Under-replicated",
                 missing,
-                format!("A replica of {} is behind or missing.", partitions(missing)),
+                format!("A replica {lack}. This affects {}.", partitions(missing)),
             ),
             finding("Moving right now", &health.moving, self.moves(names)),
             finding("Leaders have moved", away, not_preferred),
@@ -116,13 +153,26 @@ impl Analysis {
         .collect()
     }
 
+    fn unclean_elections(names: &Names) -> Option<Finding> {
+        let topics = || names.cluster.datasets.iter().filter(|topic| topic.allows_unclean_election);
+        let list = listed(topics().map(|topic| topic.name.clone()), topics().count());
+        topics().next().map(|_| Finding {
+            title: "Unclean elections are on".into(),
+            text: format!("A replica that is behind may become the leader, which loses acknowledged records. This affects {list}."),
+            needs_moves: false,
+        })
+    }
+
     fn crowding(&self, names: &Names, scope: Scope, crowded: &[Crowding]) -> Option<Finding> {
         let first = crowded.first()?;
-        let (domains, place) = if scope == Scope::Host { (&self.hosts, "on") } else { (&self.racks, "in") };
+        let domains = if scope == Scope::Host { &self.hosts } else { &self.racks };
         let noun = names.scope(scope);
         let is_one_domain = crowded.iter().all(|other| other.domain == first.domain);
-        let domain =
-            if is_one_domain { names.domain(&domains[first.domain]) } else { format!("one {}", noun.one) };
+        let holder = if is_one_domain {
+            format!("{} holds", names.opening(&names.domain(&domains[first.domain])))
+        } else {
+            format!("Some {} hold", noun.many)
+        };
         let copies = match first.replicas {
             count if crowded.iter().all(|other| other.replicas == count) => format!("{count} copies"),
             _ => "2 or more copies".into(),
@@ -134,7 +184,7 @@ impl Analysis {
         } else {
             format!(" There are too few {} to avoid that.", noun.many)
         };
-        let text = format!("{copies} of {which} are {place} {domain}.{cure}");
+        let text = format!("{holder} {copies} of the same data. This affects {which}.{cure}");
         Some(Finding { title: format!("Copies that share a {}", noun.one), text, needs_moves })
     }
 

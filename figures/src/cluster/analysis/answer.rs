@@ -20,6 +20,17 @@ impl Analysis {
         conditions::sentences([&headline.second, &ranges, &too_few, &conditions::guesses(cluster)])
     }
 
+    /// The nodes that are really down, and whether data has stopped.
+    pub(in crate::cluster) fn state_today(&self, names: &Names) -> String {
+        let works = self.is_placed && self.failures.today().is_none();
+        let works = if works { "No data has stopped." } else { "" };
+        conditions::sentences([
+            "This is the real state, as far as the output shows it.",
+            &Self::down_already(names),
+            works,
+        ])
+    }
+
     /// The answer while the reader has not chosen a failure.
     pub(in crate::cluster) fn overview(&self, names: &Names) -> Headline {
         let node = names.words.node.one;
@@ -36,7 +47,12 @@ impl Analysis {
             return headline("Checking every failure…".into(), []);
         }
         if let Some(case) = self.worst(Scope::Node).filter(|case| case.outlook == Outlook::Stops) {
-            return headline(format!("Not every {node} can fail"), [self.harm_sentence(names, case)]);
+            let title = if self.needs_every_node() {
+                format!("You can't spare any {node}")
+            } else {
+                format!("Not every {node} can fail")
+            };
+            return headline(title, [self.harm_sentence(names, case)]);
         }
         if self.worst(Scope::Node).is_none_or(|case| case.outlook != Outlook::Works) {
             return headline(
@@ -51,7 +67,7 @@ impl Analysis {
         let second = match self.weakest_point() {
             Some(case) => self.harm_sentence(names, case),
             None if self.is_placed => self.worst_pair(names),
-            None => Self::why_safe(names),
+            None => conditions::sentences([&Self::why_safe(names), &self.unknown_domains(names)]),
         };
         let moves = self.cases_of(Scope::Rack).chain(self.cases_of(Scope::DataCentre));
         let moves = moves.take(20).any(|case| !self.moved_clients(names, &case.domain).is_empty());
@@ -60,7 +76,10 @@ impl Analysis {
         let largest = self.cases.iter().filter(is_safe).map(|case| case.domain.nodes.len()).max();
         let failed = largest.unwrap_or(1).max(if second.starts_with("So can") { 2 } else { 1 });
         headline(
-            format!("Any one {} can fail", safe.join(" or ")),
+            format!(
+                "Any one {} can fail",
+                safe.join(" or ").replacen(" or", ",", safe.len().saturating_sub(2))
+            ),
             [
                 second,
                 moves.into(),
@@ -68,6 +87,15 @@ impl Analysis {
                 "This covers only the data that you pasted.".into(),
             ],
         )
+    }
+
+    /// Good news about nodes must not be taken for good news about racks.
+    fn unknown_domains(&self, names: &Names) -> String {
+        let is_unknown =
+            |scope: &Scope| self.worst(*scope).is_some_and(|case| case.outlook == Outlook::Unknown);
+        Scope::ALL.into_iter().find(is_unknown).map_or_else(String::new, |scope| {
+            format!("But losing a {} may stop some data. {}", names.scope(scope).one, Self::unknown(names))
+        })
     }
 
     pub(in crate::cluster) fn worst_pair(&self, names: &Names) -> String {
@@ -87,6 +115,9 @@ impl Analysis {
         let more = |before: u128| if before > 0 { "another " } else { "" };
         let is_one = |weight| weight == 1 && names.words.unit.is_some() || names.words.unit.is_none();
         match names.cluster.database {
+            Database::Cassandra if !self.is_placed => {
+                format!("{} fails for some data", self.rules.level.label())
+            }
             _ if !self.is_placed => "some data takes no writes".into(),
             Database::Redis if impact.offline + today.offline == self.failures.total() => {
                 "the whole cluster stops".into()
@@ -98,12 +129,32 @@ impl Analysis {
                 format!("{}{} {verb} offline", more(today.offline), names.amount(impact.offline))
             }
             Database::Cassandra => {
-                let level = self.rules.level.label();
-                format!("{level} fails for {}{}", more(today.stopped), names.amount(impact.stopped))
+                let fails = self.level_fails(names, Some(&case.domain));
+                format!("{fails} for {}{}", more(today.stopped), names.amount(impact.stopped))
             }
             _ if impact.stopped == self.failures.total() => "all writes stop".into(),
             _ => format!("you can't write to {}{}", more(today.stopped), names.amount(impact.stopped)),
         }
+    }
+
+    /// `QUORUM fails`, or `LOCAL_QUORUM fails in dc1` if the clients in other data centres don't notice.
+    fn level_fails(&self, names: &Names, failure: Option<&Domain>) -> String {
+        let place = self.short_data_centre(names, failure).filter(|_| self.is_local(names));
+        format!(
+            "{} fails{}",
+            self.rules.level.label(),
+            place.map(|name| format!(" in {name}")).unwrap_or_default()
+        )
+    }
+
+    /// `EACH_QUORUM` fails for all clients, even if only one data centre is the cause.
+    fn cause_elsewhere(&self, names: &Names, failure: Option<&Domain>) -> String {
+        let place = self.short_data_centre(names, failure).filter(|_| !self.is_local(names));
+        place.map(|name| format!("Too few replicas are left in {name}.")).unwrap_or_default()
+    }
+
+    fn short_data_centre<'a>(&self, names: &Names<'a>, failure: Option<&Domain>) -> Option<&'a str> {
+        names.cluster.nodes[self.failures.short_data_centre(failure)?].data_centre.as_deref()
     }
 
     fn trouble_today(&self, names: &Names) -> Headline {
@@ -117,7 +168,7 @@ impl Analysis {
             return headline("By this output, the cluster is down".into(), [reason.into(), doubt.into()]);
         }
         let case = match names.cluster.database {
-            Database::Cassandra => format!("{} fails for", self.rules.level.label()),
+            Database::Cassandra => format!("{} for", self.level_fails(names, None)),
             _ => "you can't write to".into(),
         };
         let offline = match today.offline {
@@ -134,7 +185,7 @@ impl Analysis {
         };
         headline(
             format!("Right now, {case} {}", names.amount(today.stopped)),
-            [which, offline, self.whose_clients(names)],
+            [which, offline, self.cause_elsewhere(names, None), self.whose_clients(names)],
         )
     }
 
@@ -168,15 +219,50 @@ impl Analysis {
                 let result = if is_broken { "nothing else stops" } else { "all data still takes writes" };
                 let reason =
                     if self.is_placed { self.takeover(names, &case.domain) } else { Self::why_safe(names) };
-                let unseen = conditions::unseen(names.cluster, &self.rules, count);
+                let unseen = match names.cluster.database {
+                    // Losing only replicas needs no failover.
+                    Database::Redis if reason.is_empty() => String::new(),
+                    _ => conditions::unseen(names.cluster, &self.rules, count),
+                };
                 let second = [already, reason, self.moved_clients(names, &case.domain), unseen];
                 headline(format!("Without {name}, {result}"), second)
             }
             Outlook::Stops => headline(
                 format!("Without {name}, {}", self.harm(names, case)),
-                [self.reads(names, case, damage), self.reason(names, &case.domain, damage), already],
+                [
+                    self.reads(names, case, damage),
+                    self.cause_elsewhere(names, Some(&case.domain)),
+                    self.reason(names, &case.domain, damage),
+                    Self::kafka_effects(names, &case.domain, damage),
+                    already,
+                ],
             ),
         }
+    }
+
+    /// The harm that a count of stopped partitions doesn't show.
+    fn kafka_effects(names: &Names, domain: &Domain, damage: &Damage) -> String {
+        if names.cluster.database != Database::Kafka {
+            return String::new();
+        }
+        let (mut loses_records, mut stops_groups) = (false, false);
+        for (index, (topic, partition)) in names.all_partitions().enumerate() {
+            let Ok(at) = damage.changes.binary_search_by_key(&index, |(at, _)| *at) else { continue };
+            let is_left = |node| is_running(names, node) && domain.nodes.binary_search(&node).is_err();
+            stops_groups |= topic.name == "__consumer_offsets";
+            loses_records |= topic.allows_unclean_election
+                && damage.changes[at].1 == Verdict::Offline
+                && partition.replicas.iter().any(|replica| is_left(replica.node));
+        }
+        let unclean = "But unclean elections are on: if a lagging replica is running, it takes over, and acknowledged records are lost.";
+        conditions::sentences([
+            if loses_records { unclean } else { "" },
+            if stops_groups {
+                "Some consumer groups can't commit their offsets, whatever topic they read."
+            } else {
+                ""
+            },
+        ])
     }
 
     fn reads(&self, names: &Names, case: &Case, damage: &Damage) -> String {
@@ -226,7 +312,9 @@ impl Analysis {
         }
         let partitions =
             names.all_partitions().enumerate().filter(|(at, _)| changed.binary_search(at).is_ok());
-        let replicas = partitions.flat_map(|(_, (_, partition))| &partition.replicas);
+        let replicas = partitions.flat_map(|(at, (_, partition))| {
+            partition.replicas.iter().filter(move |it| self.failures.is_short_at(at, it.node, &domain.nodes))
+        });
         let missing = replicas.filter(|replica| !replica.is_in_sync || !is_running(names, replica.node));
         let mut missing: Vec<usize> = missing.map(|replica| replica.node).filter(has_survived).collect();
         missing.order();
@@ -263,7 +351,7 @@ impl Analysis {
     fn whose_clients(&self, names: &Names) -> String {
         let is_mixed = self.is_local(names) && self.rules.client_data_centre.is_none();
         if is_mixed && self.cases_of(Scope::DataCentre).next().is_some() {
-            "That counts a failure in any data centre. Choose yours under “Clients in”.".into()
+            "This covers clients in every data centre. Choose yours under “Clients in”.".into()
         } else {
             String::new()
         }

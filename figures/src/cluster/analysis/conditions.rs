@@ -3,6 +3,8 @@
 use crate::cluster::words::Words;
 use quorate_core::own_cluster::{Cluster, Database, Dataset, Rules};
 
+const LOSSY_FAILOVER: &str = "A failover can lose the last acknowledged writes.";
+
 /// The conditions for surviving the failure of this many nodes.
 pub(in crate::cluster) fn unseen(cluster: &Cluster, rules: &Rules, failed: usize) -> String {
     match cluster.database {
@@ -19,9 +21,10 @@ pub(in crate::cluster) fn unseen(cluster: &Cluster, rules: &Rules, failed: usize
              The output doesn't show members that are down, so check `rs.status()`."
             .into(),
         Database::Couchbase if failed > 1 => {
-            format!("Auto-failover must allow {failed} nodes. Its default is 1.")
+            format!("Auto-failover must allow {failed} nodes. Its default is 1. {LOSSY_FAILOVER}")
         }
-        Database::Couchbase => "Auto-failover must be on.".into(),
+        Database::Couchbase => format!("Auto-failover must be on. {LOSSY_FAILOVER}"),
+        Database::Redis => LOSSY_FAILOVER.into(),
         _ => String::new(),
     }
 }

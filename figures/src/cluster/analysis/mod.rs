@@ -102,6 +102,12 @@ impl Analysis {
         self.cases_of(scope).min_by_key(|case| std::cmp::Reverse((case.outlook, case.impact)))
     }
 
+    /// True if there are several nodes, and the failure of any one stops something.
+    fn needs_every_node(&self) -> bool {
+        self.cases_of(Scope::Node).count() > 1
+            && self.cases_of(Scope::Node).all(|case| case.outlook == Outlook::Stops)
+    }
+
     /// The worst among the smallest failures that stop something.
     pub(super) fn weakest_point(&self) -> Option<&Case> {
         let mut worst = Scope::ALL.into_iter().filter_map(|scope| self.worst(scope));

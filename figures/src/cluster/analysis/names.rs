@@ -102,6 +102,14 @@ impl<'a> Names<'a> {
         if indices.len() > 4 {
             return self.words.partition.count(indices.len());
         }
+        let found: Vec<_> = indices.iter().filter_map(|index| self.find(*index)).collect();
+        let name = found.first().map_or("", |(dataset, _)| &dataset.name);
+        let has_numbers = !name.is_empty() && self.cluster.database != Database::MongoDb;
+        if has_numbers && found.iter().all(|(dataset, _)| dataset.name == name) {
+            let numbers =
+                listed(found.iter().map(|(_, partition)| partition.number.to_string()), found.len());
+            return format!("{} {numbers} of {name}", self.words.partition.form(found.len()));
+        }
         listed(indices.iter().map(|index| self.partition(*index)), indices.len())
     }
 
@@ -133,6 +141,11 @@ impl<'a> Names<'a> {
             ((weight >> excess) as u64).max(weight.min(1) as u64),
             ((self.total >> excess) as u64).max(1),
         ))
+    }
+
+    /// The label for a replica that can't take over. Redis doesn't show lag: such a replica is loading, or refuses failovers.
+    pub(in crate::cluster) const fn behind(&self) -> &'static str {
+        if matches!(self.cluster.database, Database::Redis) { "can't take over" } else { "behind" }
     }
 
     /// The label for a partition that has replicas left, but too few.

@@ -102,7 +102,7 @@ pub(in crate::cluster) const fn fine_print(database: Database) -> [&'static str;
     match database {
         Database::Kafka => [
             "A write with `acks=all` needs `min.insync.replicas` replicas in sync, or all of them if the topic has fewer. A partition is offline if no in-sync replica is left.",
-            "Not counted: controllers or ZooKeeper, unclean leader elections, and the eligible leader replicas of Kafka 4. The last two can bring an offline partition back.",
+            "Not counted: controllers or ZooKeeper, unclean leader elections, and the eligible leader replicas of Kafka 4. The last two can bring an offline partition back, but an unclean election loses records.",
         ],
         Database::Redis => [
             "A replica takes over only if a majority of the masters with slots is left. Without that majority, the whole cluster stops. With `cluster-require-full-coverage`, it also stops if one slot has no master.",

@@ -1,4 +1,4 @@
-//! The tab "Today": choose what fails, and see what stops.
+//! The tab "Today": the cluster as it is, and what stops if the reader lets something fail.
 
 mod balance;
 mod matrix;
@@ -26,24 +26,14 @@ const MOST_OPTIONS: usize = 1_000;
 
 pub struct Today {
     analysis: Analysis,
-    choice: Choice,
+    /// The failure that the reader imagines. `None` shows the cluster as it is.
+    failure: Option<Domain>,
     shows_all: bool,
-}
-
-enum Choice {
-    /// The smallest failure that stops something, unless something is broken already.
-    Automatic,
-    Nothing,
-    Failure(Domain),
 }
 
 impl Today {
     pub fn new(cluster: &Cluster) -> Self {
-        Today {
-            analysis: Analysis::new(cluster, Rules::default()),
-            choice: Choice::Automatic,
-            shows_all: false,
-        }
+        Today { analysis: Analysis::new(cluster, Rules::default()), failure: None, shows_all: false }
     }
 
     /// The settings that the reader chose, such as the consistency level.
@@ -59,9 +49,7 @@ impl Today {
 
     pub fn use_control(&mut self, cluster: &Cluster, name: &str, value: &str) -> Option<Command> {
         match name {
-            "fail" => {
-                self.choice = self.failure_with_id(cluster, value).map_or(Choice::Nothing, Choice::Failure);
-            }
+            "fail" => self.failure = self.failure_with_id(cluster, value),
             "all-failures" => self.shows_all = !self.shows_all,
             "table" => return tables::download(&self.analysis, &self.analysis.names(cluster), value),
             _ => self.set_rules(cluster, &self.analysis.rules_after(cluster, name, value)?),
@@ -85,18 +73,8 @@ impl Today {
         Some(Domain { scope: Scope::Node, name: String::new(), nodes })
     }
 
-    fn failure(&self) -> Option<&Domain> {
-        match &self.choice {
-            Choice::Failure(domain) => Some(domain),
-            Choice::Automatic if self.analysis.failures.today().is_none() => {
-                self.analysis.weakest_point().map(|case| &case.domain)
-            }
-            Choice::Automatic | Choice::Nothing => None,
-        }
-    }
-
     pub fn bar(&self, cluster: &Cluster) -> Vec<Element> {
-        let (names, chosen) = (self.analysis.names(cluster), self.failure());
+        let (names, chosen) = (self.analysis.names(cluster), self.failure.as_ref());
         let chosen_id = chosen.map(id).unwrap_or_default();
         let choice = |domain: &Domain| {
             option(&id(domain), names.opening(&names.domain(domain)), id(domain) == chosen_id)
@@ -120,7 +98,7 @@ impl Today {
 
     pub fn elements(&self, cluster: &Cluster) -> Vec<Element> {
         let (analysis, names) = (&self.analysis, self.analysis.names(cluster));
-        let failure = self.failure();
+        let failure = self.failure.as_ref();
         let damage = failure.map(|domain| analysis.failures.damage_of(domain)).unwrap_or_default();
         let headline = match failure {
             Some(domain) => analysis.answer(&names, &self.case(cluster, domain, &damage), &damage),
@@ -135,7 +113,28 @@ impl Today {
             .child(picture.element())
             .child(matrix::section(analysis, &names, failure, self.shows_all))
             .child(self.notes(&names));
-        vec![answer, body, self.folds(&names)]
+        vec![self.moment(&names), answer, body, self.folds(&names)]
+    }
+
+    /// Says whether the page shows the real cluster or an imagined failure, and offers the other one.
+    fn moment(&self, names: &Names) -> Element {
+        let (class, label, text, other) = if let Some(domain) = &self.failure {
+            let text = format!(
+                "This is not the real state. You see the cluster as it would be without {}.",
+                names.domain(domain)
+            );
+            ("moment what-if", "What if", text, Some(button("fail", "", "Back to now")))
+        } else {
+            let weakest = self.analysis.weakest_point().map(|case| {
+                button("fail", &id(&case.domain), format!("Try it without {}", names.domain(&case.domain)))
+            });
+            ("moment", "Now", self.analysis.state_today(names), weakest)
+        };
+        let line = tag("div", class)
+            .child(Element::new("b").with_text(label))
+            .child(Element::new("p").with_text(text))
+            .children(other);
+        tag("div", "wrap").child(line)
     }
 
     fn case(&self, cluster: &Cluster, domain: &Domain, damage: &Damage) -> Case {

@@ -72,9 +72,11 @@ impl Picture<'_> {
 
     fn troubles(&self) -> Vec<Trouble> {
         let mut troubles = vec![(0, 0); self.names.cluster.nodes.len()];
+        let failed = self.failure.map_or(&[][..], |failure| &failure.nodes);
         for (index, (_, partition)) in self.names.all_partitions().enumerate() {
             let verdict = self.analysis.failures.verdict(index, self.damage);
-            for replica in partition.replicas.iter().filter(|_| verdict > Verdict::Works) {
+            let replicas = partition.replicas.iter().filter(|_| verdict > Verdict::Works);
+            for replica in replicas.filter(|it| self.analysis.failures.is_short_at(index, it.node, failed)) {
                 let Some(trouble) = troubles.get_mut(replica.node) else { continue };
                 *if verdict == Verdict::Offline { &mut trouble.1 } else { &mut trouble.0 } +=
                     u128::from(partition.weight);
@@ -85,6 +87,11 @@ impl Picture<'_> {
 
     fn has_failed(&self, node: usize) -> bool {
         self.failure.is_some_and(|failure| failure.nodes.binary_search(&node).is_ok())
+    }
+
+    /// True if the node runs, but fails in the reader's what-if.
+    fn is_pretended(&self, node: usize) -> bool {
+        self.has_failed(node) && self.names.cluster.nodes[node].state.is_running()
     }
 
     fn is_down(&self, node: usize) -> bool {
@@ -106,7 +113,12 @@ impl Picture<'_> {
     fn group(&self, group: &Domain, groups: usize, troubles: &[Trouble]) -> Element {
         let is_down = group.nodes.iter().all(|node| self.is_down(*node));
         let title = (group.scope != Scope::Node).then(|| {
-            let name = format!("{}{}", self.names.domain(group), if is_down { " is down" } else { "" });
+            let state = match (is_down, group.nodes.iter().any(|node| self.is_pretended(*node))) {
+                (false, _) => "",
+                (true, false) => " is down",
+                (true, true) => " would be down",
+            };
+            let name = format!("{}{state}", self.names.domain(group));
             let can_fail =
                 self.is_interactive && self.analysis.cases_of(group.scope).any(|case| case.domain == *group);
             let name =
@@ -139,6 +151,7 @@ impl Picture<'_> {
             Element::new("b").with_text(name)
         };
         let detail = match state {
+            _ if self.is_pretended(node) => "would be down".into(),
             NodeState::Down => "down now".into(),
             NodeState::Suspected => "unreachable".into(),
             NodeState::Joining => "joining".into(),
@@ -150,9 +163,7 @@ impl Picture<'_> {
             NodeState::Up if names.words.unit.is_none() => names.share(holding.weight),
             NodeState::Up => COPY.count(holding.replicas as usize),
         };
-        let fails = self.has_failed(node).then(|| tag("span", "visually-hidden").with_text("fails"));
-        let head =
-            tag("div", "name").child(name).children(fails).child(Element::new("small").with_text(detail));
+        let head = tag("div", "name").child(name).child(Element::new("small").with_text(detail));
         if self.is_down(node) {
             return tag("div", "member down").child(head);
         }
@@ -180,7 +191,7 @@ impl Picture<'_> {
             let leader = leader.or_else(|| successor().filter(|_| verdict != Verdict::Offline));
             let role = self.names.words.leader.map(|_| self.role(leader == Some(node)));
             let name = Element::new("span").with_text(self.names.name_of(dataset, partition));
-            Some(self.line(verdict, role, name, if replica.is_in_sync { "" } else { "behind" }))
+            Some(self.line(verdict, role, name, if replica.is_in_sync { "" } else { self.names.behind() }))
         });
         lines.collect()
     }
@@ -238,7 +249,10 @@ impl Picture<'_> {
             _ if self.has_tiles() => vec![
                 entry(tag("i", "tile fine"), words.node.one),
                 entry(tag("i", "tile hit"), "holds data that stops"),
-                entry(tag("i", "tile out"), "down"),
+                entry(
+                    tag("i", "tile out"),
+                    if self.failure.is_some() { "is or would be down" } else { "down" },
+                ),
             ],
             Some(leader) if self.lists_partitions() => {
                 vec![entry(self.role(true), leader.one), entry(self.role(false), words.follower.one)]
