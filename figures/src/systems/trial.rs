@@ -50,8 +50,9 @@ impl Trial {
                 format!("only the playground can simulate {}", system.name)
             }
         };
-        let shown = Trial::read(address).chosen.title();
-        Some(format!("We can’t follow this link: {reason}. You see {shown} instead, so check its settings."))
+        let shown = Trial::read(address).chosen;
+        let shown = if asked == Some(&shown) { "its default settings".into() } else { shown.title() };
+        Some(format!("We can’t follow this link: {reason}. You see {shown} instead."))
     }
 
     /// The inverse of [`read`](Self::read).

@@ -273,3 +273,12 @@ fn stopped_offsets_are_explained_as_stopped_consumer_groups() {
     cluster.datasets[0].name = "__consumer_offsets".into();
     assert_says(&today(&cluster, Some("node.0")), &["consumer groups"], &[]);
 }
+
+#[test]
+fn an_assumed_setting_is_not_enough_to_say_that_nothing_has_stopped() {
+    for (configs, is_known) in [("min.insync.replicas=1", true), ("", false)] {
+        let mut cluster = topic(configs, &["1,2"]);
+        cluster.datasets[0].partitions[0].replicas[1].is_in_sync = false;
+        assert_eq!(today(&cluster, None).contains("No data has stopped"), is_known);
+    }
+}

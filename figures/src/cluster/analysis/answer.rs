@@ -22,7 +22,15 @@ impl Analysis {
 
     /// The nodes that are really down, and whether data has stopped.
     pub(in crate::cluster) fn state_today(&self, names: &Names) -> String {
-        let works = self.is_placed && self.failures.today().is_none();
+        let is_known = match names.cluster.database {
+            Database::MongoDb => false,
+            // With a replica missing, it depends on `min.insync.replicas`.
+            Database::Kafka if !self.health.under_replicated.is_empty() => {
+                names.cluster.datasets.iter().all(|topic| topic.min_in_sync.is_some())
+            }
+            _ => self.is_placed,
+        };
+        let works = is_known && self.failures.today().is_none();
         let works = if works { "No data has stopped." } else { "" };
         conditions::sentences([
             "This is the real state, as far as the output shows it.",
