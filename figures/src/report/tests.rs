@@ -144,7 +144,9 @@ fn warnings_stay_next_to_a_table_that_shows_a_loss() {
 #[test]
 fn mysql_falls_back_even_if_it_waits_for_both_replicas() {
     let mut page = page(&[("system", "mysql")]);
-    page.finish();
+    while page.study.step() == Some(Step::Rule) {
+        page.work();
+    }
     let (both, _) = page.study.rules.iter().find(|(rule, _)| rule.name.starts_with("Both")).unwrap();
     page.go_to(&both.design.address());
     while page.study.review.is_none() {

@@ -97,7 +97,7 @@ impl Analysis {
         )
     }
 
-    /// Good news about nodes must not be taken for good news about racks.
+    /// Warns that surviving any node says nothing about racks.
     fn unknown_domains(&self, names: &Names) -> String {
         let is_unknown =
             |scope: &Scope| self.worst(*scope).is_some_and(|case| case.outlook == Outlook::Unknown);

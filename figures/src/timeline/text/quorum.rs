@@ -5,7 +5,7 @@ use crate::{text::list, timeline::Lane};
 use quorate_core::{
     metrics::Request,
     trace::{Actor, ActorAt, Arrival, DropReason, EventKind, OpAt, Topic, Trace, VersionAt},
-    util::{OrderBy, Unit},
+    util::OrderBy,
 };
 
 /// Explains the latest notable read: one that was stale, found several versions, or found that replicas disagree.
@@ -169,21 +169,19 @@ pub fn too_few(is_timeout: bool, got: u32, need: u32, place: &str) -> String {
 
 /// " in Oregon" for a node in that data centre, and nothing without a node.
 pub fn in_data_centre(trace: &Trace, node: Option<ActorAt>) -> String {
-    let Some(Actor::Node(id)) = node.map(|at| trace.actor(at)) else { return String::new() };
-    let mut data_centres = trace.locations.iter().filter(|location| matches!(location.unit, Unit::Dc(_)));
-    let found = data_centres.find(|location| location.nodes.contains(&id));
+    let found = node.and_then(|at| trace.data_centre(at));
     found.map(|location| format!(" in {}", super::data_centre(trace, location))).unwrap_or_default()
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use quorate_core::{results::Simulation, scenario::parse};
+    use quorate_core::{results::Run, scenario::parse};
 
     #[test]
     fn each_quorum_names_the_data_centre_that_is_gone() {
-        let simulation = Simulation::new(&parse("v=1&s=dc-lost").scenario, 2).unwrap();
-        let trace = simulation.trace();
+        let run = Run::new(parse("v=1&s=dc-lost").scenario);
+        let trace = run.simulations().unwrap().all().unwrap()[2].trace();
         let labels = trace.events.iter().filter_map(|event| match event.what {
             EventKind::Short { op, got, need, among } => {
                 Some(too_few(is_timeout(trace, op, event.at_ns), got, need, &in_data_centre(trace, among)))
