@@ -237,7 +237,39 @@ pub fn is_timeout(trace: &Trace, op: OpAt, at_ns: u64) -> bool {
 }
 
 /// Why a coordinator gave up, in a few words.
-pub fn too_few(is_timeout: bool, got: u32, need: u32) -> String {
+pub fn too_few(is_timeout: bool, got: u32, need: u32, place: &str) -> String {
     let state = if is_timeout { "answered" } else { "reachable" };
-    if got == 0 { format!("needs {need}, none {state}") } else { format!("only {got} of {need} {state}") }
+    if got == 0 {
+        format!("needs {need}{place}, none {state}")
+    } else {
+        format!("only {got} of {need} {state}{place}")
+    }
+}
+
+/// " in Oregon" for a node in that data centre, and nothing without a node.
+pub fn in_data_centre(trace: &Trace, node: Option<ActorAt>) -> String {
+    let found = node.and_then(|at| trace.data_centre(at));
+    found.map(|location| format!(" in {}", super::data_centre(trace, location))).unwrap_or_default()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use quorate_core::{results::Run, scenario::parse};
+
+    #[test]
+    fn each_quorum_names_the_data_centre_that_is_gone() {
+        let run = Run::new(parse("v=1&s=dc-lost").scenario);
+        let trace = run.simulations().unwrap().all().unwrap()[2].trace();
+        let labels = trace.events.iter().filter_map(|event| match event.what {
+            EventKind::Short { op, got, need, among } => {
+                Some(too_few(is_timeout(trace, op, event.at_ns), got, need, &in_data_centre(trace, among)))
+            }
+            _ => None,
+        });
+        assert_eq!(
+            labels.collect::<Vec<_>>(),
+            ["needs 2 in Oregon, none answered", "needs 2 in Oregon, none reachable"]
+        );
+    }
 }
