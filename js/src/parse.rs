@@ -103,7 +103,7 @@ pub struct Odds {
 #[serde(rename_all = "camelCase")]
 pub struct Experiment {
     replication: ReplicationKind,
-    /// The version of the simulated node and client behaviour: `1`, or `2` if the address has `model=2`.
+    /// The version of the simulated node and client behaviour: `1`, unless the address has `model=2` or `model=3`.
     model: String,
     /// One to three sets of rules that are compared on the same script.
     modes: Vec<ModeRules>,

@@ -1,4 +1,4 @@
-//! Cases where version 1 of the simulated nodes and clients behaves unlike real systems, and version 2 (`model=2`) fixes that.
+//! Cases where one version of the simulated nodes and clients behaves unlike real systems, and the next (`model=2`, `model=3`) fixes that.
 
 use quorate_core::{
     consistency::{self, Guarantee, Verdict},
@@ -135,4 +135,17 @@ fn a_client_reads_an_answer_before_it_sends_a_request_due_at_the_same_time() {
     let trace = trace(address);
     assert_eq!(trace.operations[0].end_ns, Some(trace.operations[1].start_ns));
     assert_eq!((last_read(&trace), is_held(&trace, Guarantee::ReadYourWrites)), (Some("1"), Some(true)));
+}
+
+/// n3 gets a snapshot from the second leader, and becomes the third. Then n1 returns with a write that only it has.
+#[test]
+fn a_leader_that_was_restored_from_a_snapshot_knows_where_an_old_leader_diverged() {
+    let writes: Vec<String> = (0..70).map(|n| format!("{}.put.a.{n}", 4 + n * 2)).collect();
+    let address = format!(
+        "v=1&s=planned-transfer&retry=0.10ms&until=1200ms&ack=semi.1&keep=5&do=1.kill.n3_{}_290.cut.n1.n2_292.put.x.old\
+         _310.kill.n1_312.heal_500.put.x.new_520.up.n3_650.kill.n2_850.up.n1_1000.get.x",
+        writes.join("_")
+    );
+    let converged = |model| is_held(&trace(&format!("{address}&model={model}")), Guarantee::Converged);
+    assert_eq!([2, 3].map(converged), [Some(false), Some(true)]);
 }

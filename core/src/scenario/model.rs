@@ -69,9 +69,17 @@ impl Scenario {
     #[must_use]
     pub fn opened(mut self) -> Scenario {
         if matches!(self.experiment.replication, Replication::Leader | Replication::Leaderless) {
-            self.experiment.behaviour = Behaviour::V2;
+            self.experiment.behaviour = Behaviour::V3;
         }
         self
+    }
+
+    /// The example before any edit. It has this scenario's [`Behaviour`], which depends on the age of the link.
+    #[must_use]
+    pub fn unedited(&self) -> Scenario {
+        let mut example = self.preset.scenario();
+        example.experiment.behaviour = self.experiment.behaviour;
+        example
     }
 
     /// The preset that the address starts from.
@@ -82,12 +90,10 @@ impl Scenario {
     /// The topic of the example's headline. `None` once the reader has edited the cluster or the simulation, since the headline
     /// is then about that edit.
     pub fn focus(&self) -> Option<Focus> {
-        let start = self.preset.scenario();
+        let start = self.unedited();
         let is_same_cluster =
             (&self.now, &self.before, &self.other) == (&start.now, &start.before, &start.other);
-        // Accept either `Behaviour`: it depends on whether the example was opened from a link or picked from the list.
-        let is_same_run = |start: &Scenario| self.experiment.is_same_except_time_shown(&start.experiment);
-        let is_same = is_same_cluster && (is_same_run(&start) || is_same_run(&start.opened()));
+        let is_same = is_same_cluster && self.experiment.is_same_except_time_shown(&start.experiment);
         is_same.then_some(self.preset.focus)
     }
 

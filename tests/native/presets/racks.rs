@@ -348,7 +348,7 @@ fn examples_open_a_view_that_suits_them_and_place_all_copies() {
 
 #[test]
 fn hdfs_is_down_to_one_copy_because_of_the_rack_that_failed() {
-    let run = super::run("hdfs-racks");
+    let run = run("hdfs-racks");
     assert!(text::second(&run).starts_with("But 9 of 24 blocks have only one copy left."));
     assert_eq!(text::reasons(&run)[0], "9 blocks have several copies in rack r3.");
 }

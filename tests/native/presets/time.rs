@@ -5,7 +5,7 @@ use quorate_core::{
     consistency::{self, Guarantee},
     metrics::{LAG_CRITICAL_NS, LAG_WARNING_NS, Lag, Leadership},
     results::{Run, Simulation, Theory},
-    scenario::{Edit, Pane, preset},
+    scenario::{Pane, preset},
     trace::{Actor, EventKind, OpKind, Operation, Outcome, Trace},
     util::{NodeId, PartitionId},
 };
@@ -327,12 +327,12 @@ fn write_latency_matches_theory_for_each_k_of_three() {
     assert!(Theory::new(self::run("crash-modes").scenario(), 1).is_none());
 }
 
-/// The page opens examples with `model=2`, so the quoted numbers must hold in that version too.
+/// The page opens examples with the latest `model`, so the quoted numbers must hold in that version too.
 #[test]
 fn examples_give_the_same_answers_in_both_versions_of_behaviour() {
     for preset in preset::ALL.iter().filter(|preset| preset.scenario().shows_time()) {
         let scenario = preset.scenario();
-        let newer = scenario.edited(&Edit::set("model", 2)).expect("an edit");
+        let newer = scenario.clone().opened();
         for mode in 0..scenario.modes().len() {
             let [one, other] =
                 [&scenario, &newer].map(|scenario| Simulation::new(scenario, mode).expect("a simulation"));

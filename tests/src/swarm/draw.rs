@@ -102,7 +102,7 @@ fn behaviour(dice: &mut Dice, nodes: u32, text: &mut String) {
     if dice.chance(50) {
         return;
     }
-    let _ = write!(text, "&model=2&apply=all.{}us", dice.one_of(&[0, 100, 1_000, 10_000]));
+    let _ = write!(text, "&model=3&apply=all.{}us", dice.one_of(&[0, 100, 1_000, 10_000]));
     if dice.chance(20) {
         let _ = write!(text, "_n{}.{}ms", dice.between(1, nodes), dice.between(1, 60));
     }

@@ -164,8 +164,7 @@ impl State {
 
     /// True if the cluster differs from the example's.
     pub fn is_changed(&self) -> bool {
-        let example = self.scenario().preset().scenario();
-        !is_same_cluster(&example, self.scenario()) && !is_same_cluster(&example.opened(), self.scenario())
+        !is_same_cluster(&self.scenario().unedited(), self.scenario())
     }
 
     #[must_use]
@@ -478,7 +477,7 @@ mod tests {
     fn a_view_without_anything_to_show_opens_its_own_example() {
         let start = State::open("v=1&s=quarter&theme=dark");
         let time = start.after(&Action::Show(Show::TIME));
-        assert_eq!(time.scenario().address(), "v=1&s=crash-modes&model=2&theme=dark");
+        assert_eq!(time.scenario().address(), "v=1&s=crash-modes&model=3&theme=dark");
         assert!(time.notice().is_some_and(|notice| notice.contains(start.scenario().preset().title)));
         assert_eq!(time.after(&Action::Seek(Some(1))).notice(), time.notice());
         let back = time.after(&Action::Undo);

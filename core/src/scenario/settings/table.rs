@@ -556,7 +556,7 @@ pub static SETTINGS: &[Setting] = &documented([
     Setting {
         key: "once",
         label: "A retried write",
-        help: "Whether the leader recognizes a write that it already has, so that it takes effect only once. Only with `model=2`.",
+        help: "Whether the leader recognizes a write that it already has, so that it takes effect only once. Only from `model=2` on.",
         default: "on",
         group: "With a leader",
         field: plain!(Mode.leader.is_idempotent: Listed(Switch, &[
@@ -1192,12 +1192,12 @@ pub static SETTINGS: &[Setting] = &documented([
     Setting {
         key: "model",
         label: "Behaviour",
-        help: "Version 2 has clients that act like database drivers, retries that take effect once, and followers that need time to apply their log. Links without it keep version 1.",
+        help: "Version 2 has clients that act like database drivers, retries that take effect once, and followers that need time to apply their log. Version 3 corrects a rare mistake with snapshots. Links without it keep version 1.",
         default: "1",
         group: "Run",
         field: plain!(Scenario.experiment.behaviour: Listed(
             Word::new(),
-            &[("1", "version 1, as in old links"), ("2", "version 2")],
+            &[("1", "version 1, as in old links"), ("2", "version 2"), ("3", "version 3")],
         )),
     },
     Setting {
@@ -1260,7 +1260,7 @@ pub static SETTINGS: &[Setting] = &documented([
     Setting {
         key: "apply",
         label: "Time to apply",
-        help: "How long a follower needs to apply one log entry, on all nodes and on single ones: `all.100us_n2.20ms`. Reads see only what is applied. The timeline uses it only with `model=2`.",
+        help: "How long a follower needs to apply one log entry, on all nodes and on single ones: `all.100us_n2.20ms`. Reads see only what is applied. The timeline uses it only from `model=2` on.",
         default: "all.100us",
         group: "Network and disks",
         field: &Shown(

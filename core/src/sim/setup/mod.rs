@@ -178,7 +178,7 @@ impl<'a> WorldBuilder<'a> {
                 drift_ppm,
             }
         });
-        let (roster, are_requests_last) = (self.roster(), experiment.behaviour() == Behaviour::V2);
+        let (roster, are_requests_last) = (self.roster(), experiment.behaviour() >= Behaviour::V2);
         let mut world = World::new(cast.collect(), network, script, self.texts, are_requests_last);
         for node in roster.changes.iter().filter_map(|change| change.joins) {
             world.note(node, EventKind::Becomes(Standing::Outside));

@@ -92,7 +92,7 @@ impl Replica {
         // the follower's clock for the start instead.
         let lease_start_ns = match self.setup.behaviour {
             Behaviour::V1 => effects.clock_ns(),
-            Behaviour::V2 => sent_ns.cast_signed(),
+            Behaviour::V2 | Behaviour::V3 => sent_ns.cast_signed(),
         };
         let lease_until_ns = match self.setup.rules.fence {
             Fence::Lease(ns) => lease_start_ns.saturating_add(ns.cast_signed()),

@@ -1,6 +1,7 @@
 //! The leader writes its log to disk and sends it to the followers.
 
 use crate::{
+    protocol::Behaviour,
     protocol::leader_follower::{
         Bug, Fence,
         message::{AppendEntries, Body, Snapshot},
@@ -119,9 +120,9 @@ impl Replica {
         let len = |text: TextAt| effects.texts.get(text).len();
         let bytes = values.iter().map(|(key, value)| len(key) + len(value)).sum::<usize>() as u32;
         let mut history = self.log.history.clone();
-        // The follower needs the later timelines too, for the entries after the snapshot. Runs whose members never change leave them
-        // out, so that old links keep their runs.
-        if self.setup.roster.changes.is_empty() {
+        // The follower needs the later timelines too, for the entries after the snapshot. Earlier versions leave them out unless
+        // members change, and old links must keep their runs.
+        if self.setup.behaviour < Behaviour::V3 && self.setup.roster.changes.is_empty() {
             history.cut(position);
         }
         let timelines = history.timelines();
