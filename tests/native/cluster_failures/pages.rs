@@ -282,3 +282,10 @@ fn an_assumed_setting_is_not_enough_to_say_that_nothing_has_stopped() {
         assert_eq!(today(&cluster, None).contains("No data has stopped"), is_known);
     }
 }
+
+#[test]
+fn a_harmless_failure_names_the_nodes_that_must_then_keep_running() {
+    let page = |replicas| today(&topic("min.insync.replicas=2", &[replicas]), Some("node.0"));
+    assert_says(&page("1,2,3"), &["But then no other broker may fail."], &[]);
+    assert_says(&page("1,2,3,4"), &["still takes writes"], &["But then"]);
+}

@@ -1,7 +1,7 @@
 //! The headline for one failure, and for the cluster as it is.
 
 use super::{Analysis, Case, Names, conditions, listed};
-use crate::view::Headline;
+use crate::{cluster::words::Noun, view::Headline};
 use quorate_core::{
     own_cluster::{Availability, Cluster, Damage, Database, Domain, Escalation, Outlook, Scope},
     util::OrderBy,
@@ -232,7 +232,8 @@ impl Analysis {
                     Database::Redis if reason.is_empty() => String::new(),
                     _ => conditions::unseen(names.cluster, &self.rules, count),
                 };
-                let second = [already, reason, self.moved_clients(names, &case.domain), unseen];
+                let margin = self.margin(names, &case.domain);
+                let second = [already, margin, reason, self.moved_clients(names, &case.domain), unseen];
                 headline(format!("Without {name}, {result}"), second)
             }
             Outlook::Stops => headline(
@@ -245,6 +246,30 @@ impl Analysis {
                     already,
                 ],
             ),
+        }
+    }
+
+    /// Names the nodes that must keep running during a harmless failure: all of them, if we can't tell.
+    fn margin(&self, names: &Names, domain: &Domain) -> String {
+        const MAX_STEPS: u64 = 1_000_000;
+        let Noun { one, many } = names.words.node;
+        let is_other = |node: &usize| is_running(names, *node) && !domain.nodes.contains(node);
+        let others: Vec<usize> = (0..names.cluster.nodes.len()).filter(is_other).collect();
+        let steps = self.failures.cost(&domain.nodes) * others.len() as u64 + self.failures.cost(&others);
+        if !self.is_placed || domain.scope == Scope::DataCentre || steps > MAX_STEPS {
+            return format!("Meanwhile, keep all other {many} running.");
+        }
+        let is_needed = |node: &&usize| {
+            let mut failed = [&domain.nodes[..], &[**node]].concat();
+            failed.sort_unstable();
+            !self.failures.damage(&failed).impact.is_none()
+        };
+        let needed: Vec<usize> = others.iter().filter(is_needed).copied().collect();
+        match needed.len() {
+            // No all-clear, because the output doesn't show controllers and other voters.
+            0 => String::new(),
+            count if count == others.len() => format!("But then no other {one} may fail."),
+            _ => format!("But then you can't spare {}.", names.nodes(&needed)),
         }
     }
 

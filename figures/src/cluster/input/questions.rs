@@ -102,7 +102,7 @@ impl Draft {
         let has_replicas = self.cluster.replication_factors.iter().any(|(_, factor)| *factor > 0);
         let text = match self.cluster.database {
             Database::Cassandra if !has_tokens => {
-                "To see what each failure breaks, also paste the output of `nodetool ring`."
+                "The racks often settle whether a failure is safe. For an exact answer, also paste the output of `nodetool ring`."
             }
             Database::Cassandra if has_replicas => {
                 "This ring has too many replicas to compute. Lower a replication factor."
@@ -118,7 +118,7 @@ impl Draft {
             .cluster
             .datasets
             .is_empty()
-            .then(|| [heading("We don't know where the data is"), hint(text)]);
+            .then(|| [heading("This output doesn't say where the data is"), hint(text)]);
         Element::new("section").children(content.into_iter().flatten())
     }
 

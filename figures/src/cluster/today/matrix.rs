@@ -49,7 +49,8 @@ pub(super) fn section(
 ) -> Element {
     let matrix = Matrix::new(analysis, names, chosen);
     let blocks = blocks(analysis, names);
-    let title = if chosen.is_some() { "What if something else fails?" } else { "What if something fails?" };
+    let title =
+        if chosen.is_some() { "What if something else fails instead?" } else { "What if something fails?" };
     let caption = tag("div", "caption")
         .child(Element::new("h2").with_text(title))
         .child(tag("span", "soft").with_text("Choose a row"));
