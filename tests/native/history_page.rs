@@ -183,6 +183,20 @@ fn a_changed_total_can_be_shared() {
 }
 
 #[test]
+fn neither_of_two_totals_is_marked_as_the_wrong_one() {
+    let html = html(&pasted(&format!("{HEADER}1,read,{{a 4 b 5}},0,1\n2,read,{{a 5 b 5}},2,3")));
+    assert!(html.contains("add up to 9.") && !html.contains("class=\"wrong\""));
+}
+
+#[test]
+fn only_guarantees_about_real_time_mark_a_moment() {
+    let mut page = pasted(&format!("{HEADER}1,write,a,0,1,x\n2,write,b,0,1,y\n1,read,,2,3,y\n2,read,,4,5,x"));
+    assert!(html(&page).contains("step 1 is acknowledged"));
+    page.use_control("check", "sequential");
+    assert!(html(&page).contains("Key y: Client 2 wrote b.") && !html(&page).contains("has returned"));
+}
+
+#[test]
 fn each_key_that_failed_can_be_shown() {
     let stale = |key| format!("{key},write,a,0,1,{key}\n{key},write,b,2,3,{key}\n{key},read,a,4,5,{key}\n");
     let mut page = pasted(&format!("{HEADER}{}{}9,write,a,0,1,z", stale("x"), stale("y")));

@@ -1,6 +1,6 @@
 //! Words for the operations of a recording.
 
-use super::{Action, Contradiction, MicroOp, Recording, Step, Value};
+use super::{Action, Contradiction, DataType, MicroOp, Recording, Step, Value};
 use crate::{
     trace::{Outcome, TextAt},
     util::{OrderBy, counted, shortened},
@@ -46,7 +46,13 @@ impl Recording {
         let Some(operation) = self.operations.get(operation as usize) else { return String::new() };
         match &operation.action {
             Action::Read(Value::Unknown) => "read".into(),
-            Action::Read(value) => format!("read {}", self.value_text(value)),
+            Action::Read(value) => {
+                let balances = self.balances(value).filter(|_| self.data_type == DataType::Bank);
+                match balances.and_then(|all| all.iter().map(|it| it.map(i128::from)).sum::<Option<i128>>()) {
+                    Some(total) => format!("read, total {total}"),
+                    None => format!("read {}", self.value_text(value)),
+                }
+            }
             Action::Write(Value::Nil) => "delete".into(),
             Action::Write(value) => format!("write {}", self.value_text(value)),
             Action::Cas { expected, new, matched } => {

@@ -13,7 +13,7 @@ use crate::{
 use quorate_core::{
     consistency::Finding,
     scenario::Scenario,
-    search::{Phase, Property, Question, Report, Story},
+    search::{Failure, Phase, Property, Question, Report, Story},
 };
 
 /// A headline names up to this many kinds of failure.
@@ -153,6 +153,7 @@ fn nothing_found(study: &Study, report: &Report) -> (String, String) {
             "That is not a proof: Quorate tried only {kinds}, between {from} and {to} of one short run."
         )),
         fails_before_writes(study).then(|| "Every failure started before the first write.".into()),
+        untested_crashes(study, report),
         (report.covered_failures() != Some(most)).then(|| reach(report)),
         (tally.untested > 0).then(|| {
             format!(
@@ -164,6 +165,22 @@ fn nothing_found(study: &Study, report: &Report) -> (String, String) {
         (open > 0).then(|| format!("The check could not decide {} more.", counted(open))),
     ];
     (title, second.into_iter().flatten().collect::<Vec<_>>().join(" "))
+}
+
+/// Names the nodes that crash in no story that passed. Often that is the leader, whose crash the reader cares about most.
+fn untested_crashes(study: &Study, report: &Report) -> Option<String> {
+    // Deeper levels don't record which failures their stories have.
+    let levels = Some(&report.levels).filter(|levels| levels.len() == 3 && levels[2].is_complete())?;
+    let combinations = || levels.iter().flat_map(|level| &level.combinations);
+    let has_passed =
+        |index| combinations().any(|(failures, tally)| tally.held > 0 && failures.contains(&index));
+    let names = report.failures.iter().enumerate().filter_map(|(index, failure)| match *failure {
+        Failure::Crash(id) if !has_passed(index) => Some(study.question.base.now().name(id)),
+        _ => None,
+    });
+    let names = names.collect::<Vec<_>>().join(" or ");
+    let passed = counted(report.tally().held);
+    (!names.is_empty()).then(|| format!("None of the {passed} includes a crash of {names}."))
 }
 
 /// True if the guarantee is about keeping writes, but no failure can start after one.

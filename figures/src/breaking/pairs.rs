@@ -68,7 +68,9 @@ pub(super) fn section(question: &Question, report: &Report, can_fail: bool) -> O
     let columns: Vec<&Group> =
         groups.iter().filter(|column| groups.iter().any(|row| count(row, column).all > 0)).collect();
     let picture = triangle(&rows, &columns, count, can_fail);
-    (!rows.is_empty()).then(|| tag("div", "wide").child(Element::new("h2").with_text(title)).child(picture))
+    let legend = tag("p", "soft").with_text("A question mark means not tested, or not decided.");
+    (!rows.is_empty())
+        .then(|| tag("div", "wide").children([Element::new("h2").with_text(title), picture, legend]))
 }
 
 /// One group for each failure, if there are few and they have short names.

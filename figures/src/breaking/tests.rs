@@ -183,6 +183,11 @@ fn finding_nothing_names_the_bounds_and_counts_only_tested_stories() {
 }
 
 #[test]
+fn finding_nothing_names_the_crash_that_was_never_tested() {
+    assert!(html(&searched("cluster=sync")).contains("includes a crash of n1."));
+}
+
+#[test]
 fn a_scenario_without_reads_does_not_test_them() {
     let page = searched("guarantee=fresh-reads&v=1&s=lww-tie&until=10ms&do=none");
     assert_eq!(headline(&page), "No story tested this guarantee");

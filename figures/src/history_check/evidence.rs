@@ -7,7 +7,7 @@ use crate::{
     text::{counted, lower},
 };
 use quorate_core::{
-    recorded::{Action, Contradiction, Edge, Finding, Operation, Recording, Rule, Verdict},
+    recorded::{Action, Contradiction, DataType, Edge, Finding, Operation, Recording, Rule, Verdict},
     trace::{Outcome, TextAt},
 };
 
@@ -45,7 +45,7 @@ impl<'a> Step<'a> {
     fn name_key(&mut self, recording: &Recording) {
         if let Some(key) = words::key_name(recording, self.operation.key) {
             self.label = format!("{key}: {}", self.label);
-            self.detail = format!("Key {key}. {}", self.detail);
+            self.sentence = format!("Key {key}: {}", self.sentence);
         }
     }
 }
@@ -68,6 +68,10 @@ pub(super) fn steps<'a>(recording: &'a Recording, contradiction: &Contradiction)
         for step in &mut steps {
             step.name_key(recording);
         }
+    }
+    // Of two reads with different totals, either may be the wrong one.
+    if recording.data_type == DataType::Bank && steps.len() > 1 {
+        return steps;
     }
     let observers = steps.iter_mut().filter(|step| has_observed(step.operation));
     if let Some(last) = observers.max_by_key(|step| step.operation.start.rank) {
@@ -160,8 +164,11 @@ impl<'a> Evidence<'a> {
         lanes.picture(title, &self.caption(), width)
     }
 
-    /// The last response before the wrong read began.
+    /// The last response before the wrong read began. `None` for the orders that ignore real time.
     fn moment(&self) -> Option<(u64, String)> {
+        if matches!(self.verdict.rule, Rule::Sequential | Rule::Causal) {
+            return None;
+        }
         let is_wrong_read =
             |step: &&Step<'_>| step.is_wrong && matches!(step.operation.action, Action::Read(_));
         let began = self.steps.iter().find(is_wrong_read)?.operation.start.rank;

@@ -51,7 +51,8 @@ fn the_examples_of_elle_get_its_anomalies() {
 fn transactions_get_the_verdicts_that_elle_cli_and_postgres_publish() {
     for (file, expected) in [
         ("elle-cli_list-append-gh-30.edn", "--+++"),
-        ("elle-cli_bank-neg.edn", "++"),
+        // This file has a single read, and doesn't say what the total should be.
+        ("elle-cli_bank-neg.edn", "?+"),
         ("elle-cli_bank-negative-balances.json", "+-"),
         ("postgres_lists_read-committed.edn", "---++"),
         ("postgres_lists_repeatable-read.edn", "--+++"),

@@ -49,6 +49,7 @@ const KNOWN: &[(&str, &str)] = &[
     ("1,txn,[[r_x_0]_[w_x_1]],0,3 2,txn,[[r_x_0]_[w_x_2]],1,2", "---++"),
     ("1,txn,[[r_x_nil]],0,1 2,txn,[[r_x_0]],2,3", "-----"),
     // Bank accounts.
+    ("1,read,{a_5_b_5},0,1", "?+"),
     ("1,read,{a_5_b_5},0,1 2,read,{a_4_b_5},2,3", "-+"),
     ("1,read,{a_5_b_0},0,1 2,read,{a_5_b_nil},2,3", "-+"),
 ];
@@ -67,6 +68,36 @@ fn a_set_that_passes_counts_the_elements_that_nobody_checked() {
     assert!(
         report.verdicts[0].sentence.ends_with("We can't check 1 element acknowledged after that read began.")
     );
+}
+
+#[test]
+fn reads_that_cause_their_own_writes_are_not_causal() {
+    // Each client can only have read the other's write, which follows the other's read.
+    let signs = signs("1,read,a,0,1\n2,read,a,0,1\n1,write,a,2,3\n2,write,a,2,3");
+    assert!(signs.starts_with("--") && !signs.starts_with("--+"), "{signs}");
+}
+
+#[test]
+fn a_wrong_first_read_of_a_bank_does_not_make_the_others_wrong() {
+    let (recording, report) = judged("1,read,{a 4 b 5},0,1\n2,read,{a 4 b 6},2,3\n3,read,{a 5 b 5},4,5");
+    assert_eq!(report.verdicts[0].sentence, "Client 1 found a total of 9, but 2 other reads found 10.");
+    assert_eq!(
+        report.verdicts[0].contradiction().unwrap().steps[0].sentence,
+        "Client 1 read balances that add up to 9."
+    );
+    assert_eq!(recording.label(0), "read, total 9");
+}
+
+#[test]
+fn a_failed_write_that_was_read_is_pointed_out() {
+    let sentence = |text| judged(text).1.verdicts[0].sentence.clone();
+    assert!(
+        sentence("1,write,a,0,1,,fail\n2,read,a,2,3")
+            .ends_with("Line 1 says that a write of this value failed.")
+    );
+    assert!(!sentence("1,write,b,0,1,,fail\n2,read,a,2,3").contains("failed"));
+    assert!(sentence("1,add,7,0,1,,fail\n2,read,[7],2,3").contains("found 7, although adding it failed"));
+    assert!(!sentence("1,add,7,0,1,,fail\n1,add,7,2,3\n2,read,[7],4,5").contains("failed"));
 }
 
 #[test]

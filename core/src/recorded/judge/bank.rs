@@ -1,11 +1,9 @@
 //! Jepsen's bank test. Clients move money between accounts, so every read of all balances must find the same total.
 //! As in Jepsen, only the reads are checked.
 
-use crate::{
-    recorded::{Action, Recording, Rule, Value, Verdict},
-    util::counted,
-};
-use alloc::{format, string::String, vec, vec::Vec};
+use super::plural;
+use crate::recorded::{Action, Recording, Rule, Value, Verdict};
+use alloc::{collections::BTreeMap, format, string::String, vec, vec::Vec};
 
 /// A balance is `None` if it is nil or not a whole number.
 struct Read {
@@ -59,25 +57,42 @@ fn constant_total(recording: &Recording, reads: &[Read]) -> Verdict {
     }
     let total = |read: &Read| read.total().unwrap_or(0);
     let initial = recording.initial.and_then(|text| recording.texts.get(text).parse::<i64>().ok());
-    let expected = initial.map_or_else(|| total(&reads[0]), i128::from);
+    if initial.is_none() && reads.len() == 1 {
+        return Verdict::undecided(rule, "There is only one read, and we don't know the total at the start.");
+    }
+    let usual = usual_read(reads);
+    let expected = initial.map_or_else(|| total(usual), i128::from);
     let mut wrong = reads.iter().filter(|read| total(read) != expected);
     let Some(read) = wrong.next() else {
         return Verdict::passed(rule, format!("Every read found a total of {expected}."));
     };
-    let shown = if initial.is_some() { &[read][..] } else { &[&reads[0], read] };
-    let operations = shown.iter().map(|read| read.operation);
+    let operations = [read.operation].into_iter().chain(initial.is_none().then_some(usual.operation));
     let mut contradiction = recording.contradiction("The total of the balances changed", operations, true);
-    for (step, read) in contradiction.steps.iter_mut().zip(shown) {
+    for step in &mut contradiction.steps {
+        let read = if step.operation == read.operation { read } else { usual };
         step.sentence = format!("{} read balances that add up to {}.", client(recording, read), total(read));
     }
-    let count = match wrong.count() {
-        0 => String::new(),
-        more => format!(" In all, {} reads found a total other than {expected}.", counted(more as u64 + 1)),
+    let wrong = wrong.count() + 1;
+    let count = match wrong {
+        1 => String::new(),
+        _ => format!(" In all, {} found a total other than {expected}.", plural(wrong, "read")),
     };
-    let origin = if initial.is_some() { "it started at" } else { "the first read found" };
+    let origin = match initial {
+        Some(_) => "it started at".into(),
+        None => format!("{} found", plural(reads.len() - wrong, "other read")),
+    };
     let (client, total) = (client(recording, read), total(read));
     let sentence = format!("{client} found a total of {total}, but {origin} {expected}.{count}");
     Verdict::failed(rule, contradiction, sentence)
+}
+
+/// The first read with the most common total. The very first read is no safe reference, because it may be the wrong one.
+fn usual_read(reads: &[Read]) -> &Read {
+    let mut counts = BTreeMap::<_, usize>::new();
+    for read in reads {
+        *counts.entry(read.total()).or_default() += 1;
+    }
+    reads.iter().rev().max_by_key(|read| counts.get(&read.total())).unwrap_or(&reads[0])
 }
 
 fn no_negative_balances(recording: &Recording, reads: &[Read]) -> Verdict {

@@ -1,9 +1,13 @@
 //! Puts a violation of linearizability into words. A specific sentence is used only if the whole history supports it.
 
-use super::plural;
+use super::{
+    plural,
+    precedence::{required, stored},
+};
 use crate::{
     recorded::{Action, DataType, Operation, Recording, Rule, Value, Verdict},
     trace::Outcome,
+    util::counted,
 };
 use alloc::{format, string::String, vec::Vec};
 
@@ -24,6 +28,20 @@ pub(super) fn verdict(recording: &Recording, witness: &[u32], is_shortest: bool)
         recording.contradiction(title, witness.iter().copied(), is_shortest),
         sentence,
     )
+}
+
+/// If no write explains a response, points to a failed write of that value. The system may have applied it all the same.
+pub(super) fn name_failed_write(recording: &Recording, verdict: &mut Verdict) {
+    let Some([step]) = verdict.contradiction().map(|it| &it.steps[..]) else { return };
+    let read = &recording.operations[step.operation as usize];
+    let Some(value) = required(read).filter(|value| **value != Value::Nil) else { return };
+    let writes = || recording.operations.iter().filter(|it| it.key == read.key && stored(it) == Some(value));
+    if let Some(end) =
+        writes().find_map(|it| it.end).filter(|_| writes().all(|it| it.outcome == Outcome::Fail))
+    {
+        let note = format!(" Line {} says that a write of this value failed.", counted(end.line.into()));
+        verdict.sentence += &note;
+    }
 }
 
 /// The value that an operation may have written.

@@ -60,6 +60,9 @@ pub(super) async fn judge(recording: &Recording, pace: &Pace) -> Report {
         }
         verdicts[0] = Verdict { rule: Rule::Linearizable, ..failure };
     }
+    for verdict in &mut verdicts {
+        explanation::name_failed_write(recording, verdict);
+    }
     Report { verdicts, keys: keys.iter().map(|key| key.verdict).collect(), anomalies: Vec::new() }
 }
 

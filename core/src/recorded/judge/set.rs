@@ -6,7 +6,7 @@
 use super::plural;
 use crate::{
     recorded::{Action, Operation, Recording, Rule, Value, Verdict},
-    trace::TextAt,
+    trace::{Outcome, TextAt},
     util::OrderBy,
 };
 use alloc::{collections::BTreeMap, format, string::String, vec, vec::Vec};
@@ -14,6 +14,8 @@ use alloc::{collections::BTreeMap, format, string::String, vec, vec::Vec};
 #[derive(Default)]
 struct Element {
     is_attempted: bool,
+    /// True if an addition did not certainly fail.
+    may_be_added: bool,
     /// The earliest response that proves that the element was added: its rank and its operation.
     known: Option<(u64, u32)>,
     /// Positions among the reads, which are sorted by start.
@@ -40,7 +42,18 @@ pub(super) fn judge(recording: &Recording, indices: &[u32]) -> Vec<Verdict> {
         ];
         return rules.map(|rule| Verdict::undecided(rule, "Nobody read the set.")).into();
     }
-    vec![set.lost(), set.unexpected(), set.duplicates(), set.stale()]
+    let mut verdicts = vec![set.lost(), set.unexpected(), set.duplicates(), set.stale()];
+    let is_unexplained = |it: &Element| it.is_attempted && !it.may_be_added && it.last_present.is_some();
+    if let Some((text, _)) = set.elements.iter().find(|(_, element)| is_unexplained(element)) {
+        let note = format!(
+            " But a read found {}, although adding it failed. These checks allow that.",
+            recording.text(*text)
+        );
+        for verdict in verdicts.iter_mut().filter(|verdict| verdict.is_ok() == Some(true)) {
+            verdict.sentence += &note;
+        }
+    }
+    verdicts
 }
 
 impl Element {
@@ -75,6 +88,7 @@ impl<'a> Set<'a> {
             if let Action::Add(text) = operation.action {
                 let (element, _) = elements.entry(text).or_insert_with(new);
                 element.is_attempted = true;
+                element.may_be_added |= operation.outcome != Outcome::Fail;
                 element.learn(operation.acknowledged(), at);
             }
         }

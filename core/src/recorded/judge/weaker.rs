@@ -173,13 +173,28 @@ impl Judge<'_> {
 
     fn search(&self, rule: Rule, operations: &[u32]) -> Option<Check> {
         let guarantee = if rule == Rule::Causal { Guarantee::Causal } else { Guarantee::Sequential };
-        // This search doesn't count the value that a compare-and-set found as a cause, so it could pass too much.
-        let is_cas = |at: &u32| matches!(self.operation(*at).action, Action::Cas { matched: true, .. });
         match WeakerChecks::new(&history(self.recording, operations)?)?.check(guarantee) {
-            Evidence::Held if rule == Rule::Sequential || !operations.iter().any(is_cas) => Some(Check::Held),
+            Evidence::Held if rule == Rule::Sequential || !self.has_hidden_cause(operations) => {
+                Some(Check::Held)
+            }
             Evidence::First(at) => Some(Check::Failed(at, Method::ALL)),
             _ => None,
         }
+    }
+
+    /// True if the general search would overlook a cause, and so could pass too much. It ignores the value that a compare-and-set
+    /// found, and the writes that began after a read had returned their value.
+    fn has_hidden_cause(&self, operations: &[u32]) -> bool {
+        let initial = self.recording.initial.map_or(Value::Nil, Value::One);
+        let all = || operations.iter().map(|at| self.operation(*at));
+        all().any(|operation| match (&operation.action, operation.acknowledged()) {
+            (Action::Cas { matched, .. }, _) => *matched,
+            (Action::Read(value), Some(end)) if *value != initial => {
+                let mut begun = all().take_while(|write| write.start.rank <= end);
+                !begun.any(|write| write.key == operation.key && stored(write) == Some(value))
+            }
+            _ => false,
+        })
     }
 
     /// Finds a failing part of the history around the position `near`, and shrinks it.
