@@ -80,7 +80,10 @@ fn reads_that_cause_their_own_writes_are_not_causal() {
 #[test]
 fn a_wrong_first_read_of_a_bank_does_not_make_the_others_wrong() {
     let (recording, report) = judged("1,read,{a 4 b 5},0,1\n2,read,{a 4 b 6},2,3\n3,read,{a 5 b 5},4,5");
-    assert_eq!(report.verdicts[0].sentence, "Client 1 found a total of 9, but 2 other reads found 10.");
+    assert_eq!(
+        report.verdicts[0].sentence,
+        "One read found a total of 9, and another found 10. In all, 1 of 3 reads found a total other than 10."
+    );
     assert_eq!(
         report.verdicts[0].contradiction().unwrap().steps[0].sentence,
         "Client 1 read balances that add up to 9."

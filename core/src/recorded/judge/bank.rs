@@ -2,7 +2,10 @@
 //! As in Jepsen, only the reads are checked.
 
 use super::plural;
-use crate::recorded::{Action, Recording, Rule, Value, Verdict};
+use crate::{
+    recorded::{Action, Recording, Rule, Value, Verdict},
+    util::counted,
+};
 use alloc::{collections::BTreeMap, format, string::String, vec, vec::Vec};
 
 /// A balance is `None` if it is nil or not a whole number.
@@ -66,23 +69,32 @@ fn constant_total(recording: &Recording, reads: &[Read]) -> Verdict {
     let Some(read) = wrong.next() else {
         return Verdict::passed(rule, format!("Every read found a total of {expected}."));
     };
-    let operations = [read.operation].into_iter().chain(initial.is_none().then_some(usual.operation));
+    let shown = match initial {
+        Some(_) => &[read][..],
+        None if usual.operation < read.operation => &[usual, read],
+        None => &[read, usual],
+    };
+    let operations = shown.iter().map(|read| read.operation);
     let mut contradiction = recording.contradiction("The total of the balances changed", operations, true);
-    for step in &mut contradiction.steps {
-        let read = if step.operation == read.operation { read } else { usual };
+    for (step, read) in contradiction.steps.iter_mut().zip(shown) {
         step.sentence = format!("{} read balances that add up to {}.", client(recording, read), total(read));
     }
-    let wrong = wrong.count() + 1;
-    let count = match wrong {
-        1 => String::new(),
-        _ => format!(" In all, {} found a total other than {expected}.", plural(wrong, "read")),
+    // The first sentence depends only on the steps, so that a link with just those tells the same story.
+    let mut sentence = match shown {
+        [one, other] => {
+            format!("One read found a total of {}, and another found {}.", total(one), total(other))
+        }
+        _ => format!(
+            "{} found a total of {}, but it started at {expected}.",
+            client(recording, read),
+            total(read)
+        ),
     };
-    let origin = match initial {
-        Some(_) => "it started at".into(),
-        None => format!("{} found", plural(reads.len() - wrong, "other read")),
-    };
-    let (client, total) = (client(recording, read), total(read));
-    let sentence = format!("{client} found a total of {total}, but {origin} {expected}.{count}");
+    if reads.len() > shown.len() {
+        let (wrong, all) = (counted(wrong.count() as u64 + 1), plural(reads.len(), "read"));
+        let count = format!(" In all, {wrong} of {all} found a total other than {expected}.");
+        sentence += &count;
+    }
     Verdict::failed(rule, contradiction, sentence)
 }
 
