@@ -11,13 +11,15 @@ const percent = (share) => `${count(Math.round(share * 100))}%`;
 
 /** One estimate for each way in which a design grows. `settings` describe its cluster to the playground. */
 const estimates = {
-  partitions({ writes, reads, capacity }, hasRegions) {
+  partitions({ writes, reads, capacity }, { hasRegions, isDiskFull }) {
     const work = writes * COPIES + reads;
     const perCopy = Math.max(1, Math.ceil(work / (capacity * MAX_LOAD * COPIES))), nodes = perCopy * COPIES;
+    const disk = `Disk space may need more nodes: each of these stores ${perCopy > 1 ? `1/${count(perCopy)}` : "all"} of your data. `;
     return {
       nodes,
-      title: `${count(nodes)} nodes, each ${percent(work / (nodes * capacity))} busy`,
+      title: `${isDiskFull ? "At least " : ""}${count(nodes)} nodes, each ${percent(work / (nodes * capacity))} busy`,
       text: `That is ${count(perCopy)} in each of three ${hasRegions ? "regions" : "racks"}, with room for one of them to fail. `
+        + (isDiskFull ? disk : "")
         + `Each write goes to ${COPIES} copies and each read to one, which makes ${count(work)} requests per second. `
         + "If reads ask two copies, enter twice as many.",
       settings: `parts=${nodes}&rf=${COPIES}`,
@@ -46,13 +48,13 @@ const outgrown = (load, why) => ({
   text: `It would be ${percent(load)} busy, ${why}. Take a bigger server, or choose another bottleneck in question 1.`,
 });
 
-export function showSize(form, design) {
+export function showSize(form, design, answers) {
   const [title, text] = form.querySelector("[role=status]").children, link = form.querySelector("a");
   const numbers = Object.fromEntries([...form.elements].map((field) => [field.name, field.valueAsNumber]));
   const wrong = form.querySelector("input:invalid");
   const estimate = wrong
     ? { title: "Can’t compute this", text: `Enter a whole number from ${count(+wrong.min)} to ${count(+wrong.max)}.` }
-    : estimates[design.dataset.growth](numbers, Boolean(design.dataset.regions));
+    : estimates[design.dataset.growth](numbers, { hasRegions: Boolean(design.dataset.regions), isDiskFull: answers.need === "disk" });
   title.textContent = estimate.title;
   text.textContent = estimate.text;
   link.hidden = !(estimate.nodes <= MAX_SIMULATED);

@@ -15,7 +15,7 @@ const show = () => {
   for (const design of designs) design.classList.toggle("suggested", design === chosen);
   for (const advice of document.querySelectorAll("[data-team]")) advice.hidden = !suits(advice, answers);
   document.querySelector(".changes").replaceChildren(...changes(answers, chosen));
-  showSize(size, chosen);
+  showSize(size, chosen, answers);
   return chosen;
 };
 

@@ -75,6 +75,7 @@ fn on_phones_the_question_about_racks_begins_with_the_readers_cluster() -> Outco
 fn the_playground_shows_the_load_that_the_chooser_estimates() -> Outcome {
     for (answers, size, load) in [
         ("regions=many&writes=20000&reads=20000", "15 nodes, each 53% busy", "53%"),
+        ("need=disk&regions=many&writes=20000&reads=20000", "At least 15 nodes, each 53% busy", "53%"),
         ("need=reads&read=moment&writes=1000&reads=16000", "4 nodes, each 50% busy", "50%"),
         ("need=nothing&writes=700&reads=1400", "2 nodes, the leader 21% busy", "21%"),
     ] {
