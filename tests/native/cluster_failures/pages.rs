@@ -289,3 +289,51 @@ fn a_harmless_failure_names_the_nodes_that_must_then_keep_running() {
     assert_says(&page("1,2,3"), &["But then no other broker may fail."], &[]);
     assert_says(&page("1,2,3,4"), &["still takes writes"], &["But then"]);
 }
+
+/// One Elasticsearch index. Each row has a shard, a role, a state and, unless it is unassigned, a node's number.
+fn index(rows: &[&str]) -> Cluster {
+    let line = |row: &&str| match row.rsplit_once(' ') {
+        Some((start, node)) if node != "UNASSIGNED" => format!("logs {start} 10.0.0.{node} es{node}\n"),
+        _ => format!("logs {row}\n"),
+    };
+    let lines: Vec<String> = rows.iter().map(line).collect();
+    cluster_in(&format!("index shard prirep state docs store ip node\n{}", lines.concat()))
+}
+
+#[test]
+fn losing_half_of_the_nodes_is_not_called_safe_if_they_may_be_the_voters() {
+    let cluster = index(&["0 p STARTED 1", "0 r STARTED 2", "0 r STARTED 3"]);
+    let warning = "If these 3 nodes are also your only master-eligible nodes, losing 2 can stop all writes";
+    for page in [today(&cluster, None), today(&cluster, Some("node.0.1")), report(&cluster)] {
+        assert_says(&page, &[warning], &[]);
+    }
+    assert_says(&today(&cluster, Some("node.0")), &["must survive too"], &["If these"]);
+    assert_says(&today(&topic("", &["1,2"]), None), &["only controllers, losing 1 can stop"], &[]);
+    let mut cluster = topic("", &["1,2,3"]);
+    cluster.nodes[2].state = NodeState::Down;
+    assert_says(&today(&cluster, Some("node.0")), &["only controllers, losing 2 can stop"], &[]);
+}
+
+#[test]
+fn elasticsearch_gets_the_advice_that_fits_the_state_of_its_copies() {
+    let page = |rows| today(&index(rows), None);
+    assert_says(&page(&["0 p STARTED 1", "0 r UNASSIGNED"]), &["allocation/explain"], &["add replicas"]);
+    assert_says(&page(&["0 p STARTED 1", "0 r INITIALIZING 2"]), &["initializes"], &["fallen behind"]);
+    assert_says(&page(&["0 p STARTED 1", "1 p UNASSIGNED"]), &["No copy has started"], &["Too few"]);
+    assert_says(&page(&["0 p STARTED 1", "1 p STARTED 2"]), &["add replicas"], &["allocation/explain"]);
+}
+
+#[test]
+fn a_mongodb_shard_with_two_members_may_have_an_arbiter() {
+    let shard = |hosts| cluster_in(&format!("shards\n[ {{ _id: 'rs1', host: 'rs1/{hosts}', state: 1 }} ]\n"));
+    assert_says(&today(&shard("a:1,b:1"), Some("node.0")), &["With an arbiter"], &["Only reads"]);
+    assert_says(&today(&shard("a:1,b:1,c:1"), Some("node.0.1")), &["Only reads"], &["With an arbiter"]);
+}
+
+#[test]
+fn a_review_without_racks_does_not_say_that_nothing_needs_a_decision() {
+    let mut cluster = topic("min.insync.replicas=2", &["1,2,3"]);
+    assert_says(&report(&cluster), &["Add the racks."], &["nothing that needs a decision"]);
+    cluster.set_racks([(0, "a"), (1, "b"), (2, "c")]);
+    assert_says(&report(&cluster), &["nothing that needs a decision"], &["Add the racks."]);
+}

@@ -3,9 +3,11 @@
 use super::{Analysis, Case, Names, listed};
 use crate::text::counted;
 use quorate_core::{
-    own_cluster::{Availability, Crowding, Database, Escalation, NodeState, Outlook, Scope},
+    own_cluster::{Availability, Crowding, Database, Escalation, NodeState, Outlook, Replica, Scope},
     quorum::Level,
 };
+
+const EXPLAIN_ALLOCATION: &str = "`_cluster/allocation/explain`";
 
 /// An instruction, and its reason.
 pub(in crate::cluster) type Advice = (String, String);
@@ -56,10 +58,11 @@ impl Analysis {
         let stopped = (0..names.all_partitions().count())
             .filter(|at| self.failures.availability_today(*at) > Availability::Works);
         let stopped: Vec<usize> = stopped.collect();
-        Some((
-            format!("Repair {}.", names.partitions(&stopped)),
-            "Too few replicas are up to date to take writes.".into(),
-        ))
+        let reason = match names.cluster.database {
+            Database::Elasticsearch => format!("No copy has started. {EXPLAIN_ALLOCATION} says why."),
+            _ => "Too few replicas are up to date to take writes.".into(),
+        };
+        Some((format!("Repair {}.", names.partitions(&stopped)), reason))
     }
 
     fn protect(&self, names: &Names) -> Option<Advice> {
@@ -94,12 +97,22 @@ impl Analysis {
         let behind: Vec<usize> =
             (0..names.cluster.nodes.len()).filter(|at| self.health.holdings[*at].behind > 0).collect();
         let who = names.nodes(&behind);
+        let is_unassigned = || {
+            let is_here = |replica: &Replica| case.domain.nodes.contains(&replica.node);
+            names.all_partitions().any(|(_, it)| it.unassigned > 0 && it.replicas.iter().any(is_here))
+        };
         match (names.cluster.database, behind.len()) {
             (Database::Redis, _) if case.escalation == Some(Escalation::NoMajority) => {
                 "Then add masters: a failover needs at least three.".into()
             }
             (Database::Redis, 1..) => {
                 format!("Then check {who}: a replica can't take over while it loads, or with `nofailover`.")
+            }
+            (Database::Elasticsearch, _) if is_unassigned() => {
+                format!("Then ask {EXPLAIN_ALLOCATION} why a replica is unassigned.")
+            }
+            (Database::Elasticsearch, 1..) => {
+                format!("Then check {who}: a copy can't take over while it initializes.")
             }
             (_, 1) => format!("Then find out why {who} has fallen behind."),
             (_, 2..) => format!("Then find out why {who} have fallen behind."),

@@ -312,6 +312,11 @@ impl Analysis {
                 let more = if self.failures.today().offline > 0 { "another " } else { "" };
                 format!("The last replica is gone for {more}{}.", names.amount(offline))
             }
+            // The output hides arbiters, and a set that lists an even number of members often has one.
+            (Database::MongoDb, 0) if names.all_partitions().any(|(_, it)| it.replicas.len() % 2 == 0) => {
+                "Reads from secondaries still work there. With an arbiter, writes with `w: 1` may work too."
+                    .into()
+            }
             (Database::MongoDb, 0) => "Only reads from secondaries still work there.".into(),
             (_, 0) => "Reads still work.".into(),
             (_, offline) if are_among_them => {

@@ -14,9 +14,9 @@ pub(in crate::cluster) fn unseen(cluster: &Cluster, rules: &Rules, failed: usize
                 let count = rules.min_in_sync;
                 format!(" This assumes `min.insync.replicas={count}` where the output doesn't show it.")
             });
-            format!("A majority of the controllers must survive too.{}", assumed.unwrap_or_default())
+            voters(cluster, "controllers", failed) + &assumed.unwrap_or_default()
         }
-        Database::Elasticsearch => "A majority of the master-eligible nodes must survive too.".into(),
+        Database::Elasticsearch => voters(cluster, "master-eligible nodes", failed),
         Database::MongoDb => "A majority of the config servers must survive too. \
              The output doesn't show members that are down, so check `rs.status()`."
             .into(),
@@ -27,6 +27,18 @@ pub(in crate::cluster) fn unseen(cluster: &Cluster, rules: &Rules, failed: usize
         Database::Redis => LOSSY_FAILOVER.into(),
         _ => String::new(),
     }
+}
+
+/// In a small cluster, the nodes with data are often the only voters too. Then half of them must not fail.
+fn voters(cluster: &Cluster, role: &str, failed: usize) -> String {
+    let down = failed + cluster.nodes.iter().filter(|node| !node.state.is_running()).count();
+    if 2 * down < cluster.nodes.len() {
+        return format!("A majority of the {role} must survive too.");
+    }
+    let nodes = Words::of(cluster.database).node.count(cluster.nodes.len());
+    format!(
+        "If these {nodes} are also your only {role}, losing {down} can stop all writes: no majority is left."
+    )
 }
 
 /// The guesses and gaps that every answer depends on.

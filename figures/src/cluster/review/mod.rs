@@ -137,6 +137,8 @@ impl Review {
             let is_unsure = self.analysis.cases.iter().any(|case| case.outlook == Outlook::Unknown);
             paragraphs.push(paper::text(if is_unsure {
                 "This output can't tell what some failures would stop. Find out before you rely on it."
+            } else if self.analysis.racks.is_empty() {
+                "Add the racks. Without them, this review can't tell whether a rack may fail."
             } else {
                 "This output shows nothing that needs a decision."
             }));
