@@ -41,9 +41,20 @@ impl Chosen {
         format!("{} {}", self.system.name, self.version).trim_end().into()
     }
 
-    /// A warning if the settings make writes wait for a follower but can still lose them.
+    /// A warning if the settings can lose writes in a way that a run may not show.
     pub fn caveat(&self) -> Option<&'static str> {
         match self.system.id {
+            "mongodb"
+                if self.get("j") == "false"
+                    && (self.get("w") != "majority" || self.get("wmj") == "false") =>
+            {
+                Some(
+                    "With j: false, real members confirm from memory. If all lose power, the last 100 ms of writes can be lost.",
+                )
+            }
+            "elasticsearch" if self.get("td") == "async" => {
+                Some("With an async translog, a power failure of all copies can lose the last 5 s of writes.")
+            }
             _ if !self.system.has_leader() || self.ack().0 < 2 => None,
             "postgresql" if self.get("fo") == "Patroni" && self.get("sm") == "off" => Some(
                 "Patroni can still promote a standby that a write didn’t wait for. Turn on synchronous_mode as well, and make it strict. Either way, writes hang if no standby is left.",

@@ -9,12 +9,14 @@ use quorate_core::real_systems::System;
 pub(super) const POSTGRESQL_QUERY: &str = "SELECT application_name, sync_state,
   pg_wal_lsn_diff(pg_current_wal_lsn(), flush_lsn) AS missing_bytes
 FROM pg_stat_replication;
+SHOW synchronous_standby_names;
 SHOW synchronous_commit;";
 
-const POSTGRESQL_ANSWERS: [&str; 3] = [
-    "Yes, if no row says `sync` or `quorum`. `missing_bytes` is how much of the log each standby lacks right now. If you promote it, you lose the writes in there.",
-    "Yes, if `synchronous_commit` is `local` or `off`. A session or a role can set this for itself.",
-    "Otherwise no, provided that the failover promotes a standby that confirmed the writes. Patroni makes sure of that only with `synchronous_mode`.",
+pub(super) const POSTGRESQL_ANSWERS: [&str; 4] = [
+    "Yes, if `synchronous_standby_names` is empty. `missing_bytes` is how much of the log each standby lacks right now. If you promote it, you lose the writes in there.",
+    "Yes, if `synchronous_commit` is `local` or `off`. A session, role or database can have its own value, so check as your application too.",
+    "With `remote_write`, yes if the primary and the standby both lose power.",
+    "Otherwise no, provided that the failover promotes a standby that confirmed the writes. Patroni makes sure of that only with `synchronous_mode`. If too few rows say `sync` or `quorum`, commits hang. A commit that you cancel then reports success, and can be lost.",
 ];
 
 pub(super) fn check(system: &System) -> Option<Element> {

@@ -200,3 +200,34 @@ fn beginners_get_a_lesson_and_the_words_of_the_system() {
     assert!(!html("sys=kafka").contains("Here the leader is called"));
     assert!(html("sys=cassandra").contains("../learn/quorums/"));
 }
+
+#[test]
+fn a_lucky_power_failure_is_no_all_clear_for_writes_that_are_confirmed_from_memory() {
+    for (settings, warns) in [
+        ("elasticsearch&set=td.async", true),
+        ("elasticsearch&set=none", false),
+        ("mongodb&set=w.1", true),
+        ("mongodb&set=w.2", true),
+        ("mongodb&set=wmj.false", true),
+        ("mongodb&set=w.2_j.true", false),
+        ("mongodb&set=none", false),
+    ] {
+        let headline = Outcome::new(Trial::read(&format!("sys={settings}&what=power"))).unwrap().headline();
+        assert!(headline.title.ends_with("lost none"), "{settings}: {}", headline.title);
+        assert_eq!(headline.second.contains("the last"), warns, "{settings}: {}", headline.second);
+    }
+}
+
+#[test]
+fn the_check_of_your_own_server_says_yes_for_every_synchronous_commit_that_loses_a_write() {
+    let answers = own_server::POSTGRESQL_ANSWERS.concat();
+    for value in ["off", "local", "remote_write", "on", "remote_apply"] {
+        let mut trial = Trial::read("sys=postgresql&what=remote-write");
+        trial.chosen.set("sc", value).unwrap();
+        let run = Outcome::new(trial).unwrap().runs.remove(0);
+        let loses = run.count(requests::Fate::Lost) > 0;
+        assert_eq!(answers.contains(&format!("`{value}`")), loses, "{value}");
+    }
+    // If the only synchronous standby is down, `pg_stat_replication` is empty, but writes hang and none is lost.
+    assert!(own_server::POSTGRESQL_QUERY.contains("SHOW synchronous_standby_names;"));
+}

@@ -83,7 +83,7 @@ fn details(run: &SystemRun, timeout_ns: u64) -> String {
         )),
         _ => None,
     };
-    // The caveats are about followers that lack a write, so they don't help if every replica lost it.
+    // If every replica lost the write, a caveat either doesn't apply or repeats the reason.
     let caveat = run.system.caveat().filter(|_| run.loss != Some(Loss::UnflushedEverywhere));
     let slowest = || {
         let longest = run.requests.iter().filter_map(wait_ns).max().filter(|ns| *ns >= SLOW_NS)?;
