@@ -37,7 +37,7 @@ pub(super) const ACTIONS: &[(&str, &str, &str)] = &[
     ("concern", "majority", "Show only data that more than half of the nodes have"),
     ("concern", "linearizable", "Before each read, make the leader check that it still leads"),
     ("judge", "followers", "Replace the leader when the followers lose contact with it"),
-    ("judge", "monitor", "Replace the leader only when the monitor loses contact with it"),
+    ("judge", "monitor", "Replace the leader only when a separate monitoring service loses contact with it"),
     ("judge", "both", "Replace the leader only when everyone loses contact with it"),
     ("rejoin", "heal", "Make an old leader drop the writes that the new one lacks"),
     ("rejoin", "out", "Keep an old leader out until it is rebuilt"),

@@ -131,7 +131,7 @@ const fn outcome(own: Price, new: Price, stops_failover: bool) -> &'static str {
     } else if new.refused_reads > own.refused_reads {
         "avoided: a read gets no value"
     } else if stops_failover {
-        "avoided: no failover"
+        "avoided: nobody takes over"
     } else {
         "✓ passed"
     }

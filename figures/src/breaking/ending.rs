@@ -63,9 +63,10 @@ impl Scene<'_> {
         let (cause, detail) = match (lost.why, self.event.what) {
             (LossReason::LeaderLacks { .. }, EventKind::Leads { .. }) => {
                 let old = self.evidence.old_leader(self.event).unwrap_or_default();
+                let heirs = self.evidence.absent_heirs(op, self.event.at_ns);
                 (
                     format!("{node} becomes the new {leader} without {write}"),
-                    format!("{old} From now on, only the data of {node} counts."),
+                    format!("{old}{heirs} From now on, only the data of {node} counts."),
                 )
             }
             (LossReason::LeaderLacks { .. }, EventKind::Acknowledged(_)) => {

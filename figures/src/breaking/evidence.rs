@@ -178,6 +178,24 @@ impl<'a> Evidence<'a> {
         self.trace.events.get(..index)
     }
 
+    /// A sentence, after a space, about the followers that could have taken over with a write if they were running.
+    pub(super) fn absent_heirs(&self, write: OpAt, at_ns: u64) -> String {
+        let events = self.trace.events.iter().take_while(|event| event.at_ns <= at_ns);
+        let received =
+            events.filter(|event| matches!(event.what, EventKind::Received { op, .. } if op == write));
+        let is_down = |node: &ActorAt| self.replay.spans.off.at(*node, at_ns).is_some();
+        let nodes = distinct(received.map(|event| event.actor).filter(is_down));
+        if nodes.is_empty() {
+            return String::new();
+        }
+        let verb = if nodes.len() == 1 { "is" } else { "are" };
+        format!(
+            " {} had received {}, but {verb} down and can’t take over.",
+            self.names(&nodes),
+            self.write(write)
+        )
+    }
+
     /// If this event replaces a leader, says what state the old one is in.
     pub(super) fn old_leader(&self, event: &Event) -> Option<String> {
         let EventKind::Leads { partition, .. } = event.what else { return None };
