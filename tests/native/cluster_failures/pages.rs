@@ -53,8 +53,7 @@ fn a_rack_with_two_brokers_stops_four_partitions() {
     for text in [
         "write to 4 of 9 partitions",
         "3 of them",
-        "Keep broker 2 running.",
-        "spare broker 4 either",
+        "Keep brokers 2 and 4 running.",
         "Rack r2 holds 2 copies of the same data. This affects partitions 1, 3 and 5 of orders.",
     ] {
         assert!(page.contains(text), "{text} in {page}");
@@ -251,7 +250,7 @@ fn the_advice_names_a_cure_that_works() {
         redis(&[("master", "0-8191"), ("master", "8192-16383"), ("slave", "0"), ("slave", "1")]);
     assert_says(&today(&two_masters, None), &["a failover needs at least three"], &["add replicas"]);
     let page = today(&three_redis_shards("slave,nofailover"), None);
-    assert_says(&page, &["nofailover"], &["fallen behind", "only up-to-date copy", "is behind"]);
+    assert_says(&page, &["nofailover"], &["fallen behind", "has an up-to-date copy", "is behind"]);
     let page = today_after(&ring(1, &[]), &[("level", "all")]);
     assert_says(&page, &["Keep every node running.", "lower consistency level"], &["add replicas"]);
 }
@@ -287,5 +286,5 @@ fn an_assumed_setting_is_not_enough_to_say_that_nothing_has_stopped() {
 fn a_harmless_failure_names_the_nodes_that_must_then_keep_running() {
     let page = |replicas| today(&topic("min.insync.replicas=2", &[replicas]), Some("node.0"));
     assert_says(&page("1,2,3"), &["But then no other broker may fail."], &[]);
-    assert_says(&page("1,2,3,4"), &["still takes writes"], &["But then"]);
+    assert_says(&page("1,2,3,4"), &["reads and writes still work"], &["But then"]);
 }

@@ -75,24 +75,17 @@ impl Analysis {
         let changed = self.failures.damage(&[node]).changes.into_iter().map(|(at, _)| at);
         let alone: Vec<usize> = changed.filter(|at| self.failures.members(*at) == [node]).collect();
         let reason = if alone.is_empty() || names.cluster.database == Database::Redis {
-            format!("Without it, {}.", self.harm(names, case))
+            self.harm_sentence(names, case)
         } else {
-            format!("It has the only up-to-date copy of {}.", names.partitions(&alone))
+            format!("Only {} has an up-to-date copy of {}.", names.node(node), names.partitions(&alone))
         };
-        let others: Vec<usize> =
-            harmful().map(|case| case.domain.nodes[0]).filter(|it| *it != node).collect();
-        let others =
-            (!others.is_empty()).then(|| format!(" You can't spare {} either.", names.nodes(&others)));
-        Some((
-            format!("Keep {} running.", names.node(node)),
-            format!("{reason}{} {cure}", others.unwrap_or_default()),
-        ))
+        let needed: Vec<usize> = harmful().map(|case| case.domain.nodes[0]).collect();
+        Some((format!("Keep {} running.", names.nodes(&needed)), format!("{reason} {cure}")))
     }
 
     /// How to make the failure of this node harmless.
     fn cure(&self, names: &Names, case: &Case) -> String {
-        let behind: Vec<usize> =
-            (0..names.cluster.nodes.len()).filter(|at| self.health.holdings[*at].behind > 0).collect();
+        let behind = self.nodes_behind();
         let who = names.nodes(&behind);
         match (names.cluster.database, behind.len()) {
             (Database::Redis, _) if case.escalation == Some(Escalation::NoMajority) => {

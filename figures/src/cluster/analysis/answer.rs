@@ -55,7 +55,14 @@ impl Analysis {
             return headline("Checking every failure…".into(), []);
         }
         if let Some(case) = self.worst(Scope::Node).filter(|case| case.outlook == Outlook::Stops) {
-            let title = if self.needs_every_node() {
+            let behind = self.nodes_behind();
+            let title = if !behind.is_empty() && names.cluster.database == Database::Kafka {
+                let verb = if behind.len() == 1 { "is" } else { "are" };
+                format!(
+                    "{} {verb} behind, and some brokers must not fail",
+                    names.opening(&names.nodes(&behind))
+                )
+            } else if self.needs_every_node() {
                 format!("You can't spare any {node}")
             } else {
                 format!("Not every {node} can fail")
@@ -224,7 +231,7 @@ impl Analysis {
                 headline(format!("Without {name}, writes may fail for more clients"), [already])
             }
             Outlook::Works => {
-                let result = if is_broken { "nothing else stops" } else { "all data still takes writes" };
+                let result = if is_broken { "nothing else stops" } else { "reads and writes still work" };
                 let reason =
                     if self.is_placed { self.takeover(names, &case.domain) } else { Self::why_safe(names) };
                 let unseen = match names.cluster.database {

@@ -108,6 +108,10 @@ impl Analysis {
             && self.cases_of(Scope::Node).all(|case| case.outlook == Outlook::Stops)
     }
 
+    pub(super) fn nodes_behind(&self) -> Vec<usize> {
+        (0..self.health.holdings.len()).filter(|at| self.health.holdings[*at].behind > 0).collect()
+    }
+
     /// The worst among the smallest failures that stop something.
     pub(super) fn weakest_point(&self) -> Option<&Case> {
         let mut worst = Scope::ALL.into_iter().filter_map(|scope| self.worst(scope));

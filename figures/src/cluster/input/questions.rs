@@ -80,7 +80,7 @@ impl Draft {
         let paste = button("paste", "", "Paste more").with("data-paste", "");
         let text = match self.cluster.database {
             Database::Kafka => "Add more topics, a list of racks, or `kafka-log-dirs.sh --describe`.",
-            Database::Cassandra => "Add `nodetool ring` or `nodetool status`.",
+            Database::Cassandra => "`nodetool ring` has the tokens, and `nodetool status` the sizes.",
             Database::Elasticsearch => "Add more indices, or `_cat/nodeattrs`.",
             _ => "Add more output of this cluster, or a list of racks.",
         };

@@ -103,7 +103,7 @@ fn blocks(analysis: &Analysis, names: &Names) -> Vec<Block> {
             (0, true) => format!("no worse than {}", if size == 2 { "each alone" } else { "two" }),
             (0, false) => "too many to check them all".into(),
             (count, true) => {
-                format!("{} worse than {}", counted(count), if size == 2 { "each alone" } else { "any two" })
+                format!("{} dangerous", counted(count))
             }
             (count, false) => format!("at least {} dangerous; too many to check them all", counted(count)),
         };

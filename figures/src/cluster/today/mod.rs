@@ -150,7 +150,10 @@ impl Today {
         let note = |title: &str| Element::new("section").child(Element::new("h2").with_text(title));
         let advice = self.analysis.advice(names).map(|(instruction, reason)| {
             let text = Element::new("p").child(Element::new("b").with_text(instruction));
-            note("Do this first").child(prose(text, &format!(" {reason}")))
+            let runbook = Element::new("a").with("href", "../runbooks/replication-lag/");
+            let runbook = runbook.with("target", "_blank").with_text("What to check if a replica is behind");
+            let runbook = (!self.analysis.nodes_behind().is_empty()).then_some(runbook);
+            note("Do this first").child(prose(text, &format!(" {reason}"))).children(runbook)
         });
         let findings = self.analysis.findings(names).into_iter().map(|finding| {
             let plan =
