@@ -14,12 +14,13 @@ const estimates = {
   partitions({ writes, reads, capacity }, hasRegions) {
     const work = writes * COPIES + reads;
     const perCopy = Math.max(1, Math.ceil(work / (capacity * MAX_LOAD * COPIES))), nodes = perCopy * COPIES;
+    const place = hasRegions ? "region" : "rack";
     return {
       nodes,
       title: `${count(nodes)} nodes, each ${percent(work / (nodes * capacity))} busy`,
-      text: `That is ${count(perCopy)} in each of three ${hasRegions ? "regions" : "racks"}, with room for one of them to fail. `
-        + `Each write goes to ${COPIES} copies and each read to one, which makes ${count(work)} requests per second. `
-        + "If reads ask two copies, enter twice as many.",
+      text: `That is ${count(perCopy)} in each of three ${place}s, with room to lose a whole ${place}. `
+        + `Each write goes to ${COPIES} copies and each read to one, so the nodes do ${count(work)} operations per second. `
+        + "Cassandra at QUORUM reads two copies: for it, enter twice as many reads.",
       settings: `parts=${nodes}&rf=${COPIES}`,
     };
   },

@@ -315,7 +315,7 @@ fn overload(story: &Story, has_retries: bool) -> Headline {
             } else {
                 format!("Every node kept up. The busiest was at {load} load.")
             },
-            format!("99 of 100 requests took at most {p99}."),
+            format!("99 of 100 requests took at most {p99}, not counting the network."),
         );
     }
     let hot = worst.nodes.iter().filter(|node| node.load() > FULL).count();

@@ -12,9 +12,9 @@ FROM pg_stat_replication;
 SHOW synchronous_commit;";
 
 const POSTGRESQL_ANSWERS: [&str; 3] = [
-    "Yes, if no row says `sync` or `quorum`. `missing_bytes` is how much of the log each standby lacks right now. If you promote it, you lose the writes in there.",
-    "Yes, if `synchronous_commit` is `local` or `off`. A session or a role can set this for itself.",
-    "Otherwise no, provided that the failover promotes a standby that confirmed the writes. Patroni makes sure of that only with `synchronous_mode`.",
+    "You can lose writes if no row says `sync` or `quorum`. `missing_bytes` is how much of the log each standby lacks right now. If you promote it, you lose the writes in there.",
+    "You can also lose them if `synchronous_commit` is `local` or `off`. A session or a role can set this for itself.",
+    "Otherwise they are safe, provided that the failover promotes a standby that confirmed the writes. Patroni makes sure of that only with `synchronous_mode`.",
 ];
 
 pub(super) fn check(system: &System) -> Option<Element> {

@@ -184,7 +184,7 @@ impl Page {
             String::new()
         };
         tag("p", "wrap beginners")
-            .with_text("New to this? Start with ")
+            .with_text("This page simulates a failure. New to this? Start with ")
             .child(link)
             .with_text(format!(".{terms}"))
     }

@@ -110,7 +110,7 @@ fn a_lost_write_comes_with_its_reason_and_a_setting_that_prevents_it() {
         assert!(html(&page).contains(text), "{text}");
     }
     page.use_control("remedy", "");
-    assert!(html(&page).contains("lost no confirmed write") && html(&page).contains("during an outage"));
+    assert!(html(&page).contains("lost no confirmed write") && html(&page).contains("During an outage"));
     assert!(!html(&page).contains("Wait for a standby"));
 }
 

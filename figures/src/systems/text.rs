@@ -108,10 +108,12 @@ fn outage(run: &SystemRun) -> Option<String> {
         // If the writes are far apart, we can't tell how long the outage lasted.
         Some(next) if next.at_ns - last.at_ns > 5 * SLOW_NS => "A later write was confirmed.".into(),
         Some(next) => {
+            let count = writes().filter(has_failed).count() as u32;
+            let other = if run.count(Fate::Lost) > 0 { "other " } else { "" };
             format!(
-                "{} got no “ok” during an outage of about {}.",
-                several(writes().filter(has_failed).count() as u32, "write", "writes"),
-                span(next.answered_ns.unwrap_or(next.at_ns) - first.at_ns)
+                "During an outage of about {}, {} got no “ok”.",
+                span(next.answered_ns.unwrap_or(next.at_ns) - first.at_ns),
+                several(count, &format!("{other}write"), &format!("{other}writes")),
             )
         }
         None => match writes().rev().take_while(has_failed).count() {
