@@ -59,7 +59,10 @@ pub(crate) fn runbooks(templates: &Templates, lessons: &[Lesson]) -> Outcome<Vec
 
 fn page(templates: &Templates, folder: &str, slug: &str, text: &Document, place: Value) -> Outcome<Page> {
     let mut sections = text.body.split("\n## ");
-    let summary = markdown::to_html(sections.next().unwrap_or_default(), |name| defined(text, name))?;
+    let html =
+        |markdown| markdown::to_html(markdown, |name| defined(text, name)).map(Value::from_safe_string);
+    let summary = html(sections.next().unwrap_or_default())?;
+    let answer = text.get("short answer").map(html).transpose()?;
     let sections = sections.map(|section| {
         let (title, body) = section.split_once('\n').unwrap_or((section, ""));
         self::section(text, title, body).map_err(|error| format!("{title}: {error}"))
@@ -72,7 +75,8 @@ fn page(templates: &Templates, folder: &str, slug: &str, text: &Document, place:
         title,
         minutes,
         place,
-        summary => Value::from_safe_string(summary),
+        summary,
+        answer,
         sections => sections.collect::<Outcome<Vec<_>>>()?,
     };
     // A lesson uses its own poster. Runbooks list their posters in the front matter.
