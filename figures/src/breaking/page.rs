@@ -231,10 +231,12 @@ impl Page {
         let map = map.map(|(map, cell)| timings::section(map, cell, replay.scenario.now()));
         let picture = replay.picture(replay.window(), (700.0, 460.0), &replay.steps);
         tag("div", "wrap break-main")
-            .child(picture)
+            .child(Element::new("div").child(picture).child(tag("p", "soft").with_text(LEGEND)))
             .child(Element::new("div").child(steps(replay)).children(map.into_iter().flatten()))
     }
 }
+
+const LEGEND: &str = "Time runs downwards. L is a leader, F a follower, and a square a write to disk. A striped bar marks a broken link or a split, and its step says who is cut off.";
 
 fn steps(replay: &Replay) -> Element {
     let step = |(number, step): (usize, &Step)| {

@@ -153,7 +153,7 @@ fn assert_says(page: &str, present: &[&str], absent: &[&str]) {
 fn today_shows_the_real_state_until_the_reader_chooses_a_failure() {
     let mut cluster = topic("min.insync.replicas=3", &["1,2,3"]);
     cluster.set_racks([(0, "a"), (1, "b"), (2, "c")]);
-    let now = ["<b>Now</b>", "No data has stopped.", "Try it without broker 1"];
+    let now = ["<b>Now</b>", "No data has stopped.", "What if we lose broker 1?"];
     let what_if = ["<b>What if</b>", "rack a would be down", "Back to now"];
     assert_says(&today(&cluster, None), &now, &what_if);
     assert_says(&today(&cluster, Some("node.0")), &what_if, &now);

@@ -66,9 +66,9 @@ impl Analysis {
     }
 
     fn protect(&self, names: &Names) -> Option<Advice> {
-        let harmful = || self.cases_of(Scope::Node).filter(|case| case.outlook == Outlook::Stops);
+        let harmful = self.cases_of(Scope::Node).filter(|case| case.outlook == Outlook::Stops);
         let case =
-            harmful().min_by_key(|case| std::cmp::Reverse((case.impact.offline, case.impact.stopped)))?;
+            harmful.min_by_key(|case| std::cmp::Reverse((case.impact.offline, case.impact.stopped)))?;
         let node = case.domain.nodes[0];
         let cure = self.cure(names, case);
         if self.needs_every_node() {
@@ -82,8 +82,7 @@ impl Analysis {
         } else {
             format!("Only {} has an up-to-date copy of {}.", names.node(node), names.partitions(&alone))
         };
-        let needed: Vec<usize> = harmful().map(|case| case.domain.nodes[0]).collect();
-        Some((format!("Keep {} running.", names.nodes(&needed)), format!("{reason} {cure}")))
+        Some((format!("Keep {} running.", names.nodes(&self.needed_nodes())), format!("{reason} {cure}")))
     }
 
     /// How to make the failure of this node harmless.

@@ -67,7 +67,13 @@ impl Analysis {
             } else {
                 format!("Not every {node} can fail")
             };
-            return headline(title, [self.harm_sentence(names, case)]);
+            let needed = self.needed_nodes();
+            let keep = if needed.len() > 1 && !self.needs_every_node() {
+                format!("Keep {} running.", names.nodes(&needed))
+            } else {
+                String::new()
+            };
+            return headline(title, [keep, self.harm_sentence(names, case)]);
         }
         if self.worst(Scope::Node).is_none_or(|case| case.outlook != Outlook::Works) {
             return headline(

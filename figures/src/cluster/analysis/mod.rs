@@ -108,6 +108,12 @@ impl Analysis {
             && self.cases_of(Scope::Node).all(|case| case.outlook == Outlook::Stops)
     }
 
+    /// The nodes whose failure alone stops something.
+    fn needed_nodes(&self) -> Vec<usize> {
+        let harmful = self.cases_of(Scope::Node).filter(|case| case.outlook == Outlook::Stops);
+        harmful.map(|case| case.domain.nodes[0]).collect()
+    }
+
     pub(super) fn nodes_behind(&self) -> Vec<usize> {
         (0..self.health.holdings.len()).filter(|at| self.health.holdings[*at].behind > 0).collect()
     }

@@ -160,7 +160,7 @@ impl Draft {
         };
         let none = self.gaps.racks.then(|| button("no-racks", "", "I don't use racks"));
         Element::new("section")
-            .child(heading(format!("Which rack is each {} in?", node.one)))
+            .child(heading(format!("Which rack is each {} in? (optional)", node.one)))
             .child(hint(source))
             .child(fields)
             .child(tag("div", "buttons").children(guess).children(none))

@@ -61,8 +61,12 @@ pub(in crate::cluster) fn paste_screen(refusal: Option<&Refusal>, has_cluster: b
     let field = paste_box("Output of your cluster", "Paste the output here", SYSTEMS[0].id);
     let names =
         SYSTEMS.iter().map(|system| (system.id, system.name.split([',', ' ']).next().unwrap_or_default()));
-    let columns =
-        tag("div", "wrap intake").child(Element::new("div").children([field, promise(), samples(names)]));
+    let link = Element::new("a").with("href", "../play/#v=1&s=your-racks");
+    let by_hand = Element::new("p")
+        .with_text("No output at hand? ")
+        .child(link.with_text("Enter your nodes and racks"));
+    let ways = Element::new("div").children([field, promise(), samples(names), by_hand]);
+    let columns = tag("div", "wrap intake").child(ways);
     vec![top(title.into(), detail, back), columns.child(side), preview()]
 }
 

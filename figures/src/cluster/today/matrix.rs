@@ -103,7 +103,11 @@ fn blocks(analysis: &Analysis, names: &Names) -> Vec<Block> {
             (0, true) => format!("no worse than {}", if size == 2 { "each alone" } else { "two" }),
             (0, false) => "too many to check them all".into(),
             (count, true) => {
-                format!("{} dangerous", counted(count))
+                format!(
+                    "{} stop more than {}",
+                    counted(count),
+                    if size == 2 { "each alone" } else { "any two of them" }
+                )
             }
             (count, false) => format!("at least {} dangerous; too many to check them all", counted(count)),
         };

@@ -126,7 +126,7 @@ impl Today {
             ("moment what-if", "What if", text, Some(button("fail", "", "Back to now")))
         } else {
             let weakest = self.analysis.weakest_point().map(|case| {
-                button("fail", &id(&case.domain), format!("Try it without {}", names.domain(&case.domain)))
+                button("fail", &id(&case.domain), format!("What if we lose {}?", names.domain(&case.domain)))
             });
             ("moment", "Now", self.analysis.state_today(names), weakest)
         };
