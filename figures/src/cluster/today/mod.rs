@@ -152,7 +152,9 @@ impl Today {
             let text = Element::new("p").child(Element::new("b").with_text(instruction));
             let runbook = Element::new("a").with("href", "../runbooks/replication-lag/");
             let runbook = runbook.with("target", "_blank").with_text("What to check if a replica is behind");
-            let runbook = (!self.analysis.nodes_behind().is_empty()).then_some(runbook);
+            // Redis doesn't print how far its replicas are, only whether they may take over.
+            let lags = names.cluster.database != Database::Redis && !self.analysis.nodes_behind().is_empty();
+            let runbook = lags.then_some(runbook);
             note("Do this first").child(prose(text, &format!(" {reason}"))).children(runbook)
         });
         let findings = self.analysis.findings(names).into_iter().map(|finding| {
