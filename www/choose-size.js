@@ -1,4 +1,5 @@
 // Estimates how many nodes the suggested design needs. The link runs the same numbers in the playground.
+// choose.js calls `showSize`.
 
 const COPIES = 3;
 /** The highest load on a normal day. If a third of the nodes fail, the others still stay below 100%. */
@@ -49,7 +50,7 @@ const outgrown = (load, why) => ({
   text: `It would be ${percent(load)} busy, ${why}. Take a bigger server, or choose another bottleneck in question 1.`,
 });
 
-export function showSize(form, design, answers) {
+function showSize(form, design, answers) {
   const [title, text] = form.querySelector("[role=status]").children, link = form.querySelector("a");
   const numbers = Object.fromEntries([...form.elements].map((field) => [field.name, field.valueAsNumber]));
   const wrong = form.querySelector("input:invalid");

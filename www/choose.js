@@ -1,89 +1,90 @@
 // Finds a design: shows the first one that suits all answers, and keeps the answers in the address.
-import { showSize } from "./choose-size.js";
+// It is not a module, because a module would run after the first paint, and the page would jump.
+{
+  const form = document.querySelector(".questions"), size = document.querySelector(".size");
+  const designs = [...document.querySelectorAll(".result")];
 
-const form = document.querySelector(".questions"), size = document.querySelector(".size");
-const designs = [...document.querySelectorAll(".result")];
+  // An element lists the answers that it suits, for each question that matters to it.
+  const suits = ({ dataset }, answers) =>
+    Object.entries(answers).every(([question, answer]) => !dataset[question] || dataset[question].split(" ").includes(answer));
+  const suggested = (answers) => designs.find((design) => suits(design, answers));
 
-// An element lists the answers that it suits, for each question that matters to it.
-const suits = ({ dataset }, answers) =>
-  Object.entries(answers).every(([question, answer]) => !dataset[question] || dataset[question].split(" ").includes(answer));
-const suggested = (answers) => designs.find((design) => suits(design, answers));
-
-const show = () => {
-  const answers = Object.fromEntries(new FormData(form));
-  const chosen = suggested(answers);
-  for (const design of designs) design.classList.toggle("suggested", design === chosen);
-  for (const advice of document.querySelectorAll("[data-team]")) advice.hidden = !suits(advice, answers);
-  document.querySelector(".changes").replaceChildren(...changes(answers, chosen));
-  showSize(size, chosen, answers);
-  return chosen;
-};
-
-/** For each other design, the first single answer that leads to it. */
-const changes = (answers, chosen) => {
-  const seen = new Set([chosen]);
-  return [...form.querySelectorAll("input:not(:checked)")].flatMap((input) => {
-    const others = { ...answers, [input.name]: input.value }, design = suggested(others);
-    if (seen.has(design)) return [];
-    seen.add(design);
-    const link = Object.assign(document.createElement("a"), { href: address(others), textContent: input.dataset.change });
-    const term = document.createElement("dt"), name = document.createElement("dd");
-    term.append(link);
-    name.append(design.dataset.short);
-    return [term, name];
-  });
-};
-
-const address = (answers) => {
-  const numbers = [...size.elements].filter((field) => field.value !== field.defaultValue).map(({ name, value }) => [name, value]);
-  return `#${new URLSearchParams([...Object.entries(answers), ...numbers])}`;
-};
-
-const read = () => {
-  const fields = new URLSearchParams(location.hash.slice(1));
-  for (const field of size.elements) field.value = fields.get(field.name) ?? field.defaultValue;
-  for (const [question, answer] of fields) {
-    const input = [...form.elements].find(({ name, value }) => name === question && value === answer);
-    if (input) input.checked = true;
-  }
-};
-
-const tell = () => { document.querySelector("output").textContent = show().querySelector("h2").textContent; };
-
-const remember = () => history.replaceState(null, "", address(Object.fromEntries(new FormData(form))));
-
-form.addEventListener("change", () => { remember(); tell(); });
-size.addEventListener("input", () => { remember(); show(); });
-// The picture becomes a cluster that runs. Its program is large, so it loads only now. Until then, and without this script, the
-// link opens the playground.
-document.addEventListener("click", (event) => {
-  const { ctrlKey, metaKey, shiftKey } = event;
-  // Readers also press the buttons in the picture.
-  const link = event.target.closest(".run, [data-run]")?.parentElement.querySelector("[data-run]");
-  if (!link || link.hidden || ctrlKey || metaKey || shiftKey) return;
-  event.preventDefault();
-  run(link);
-});
-
-const run = (link) => {
-  const section = link.parentElement, picture = section.querySelector(".run"), failure = section.querySelector("[role=alert]");
-  const figure = Object.assign(document.createElement("quorate-sim"), { tabIndex: -1 });
-  figure.setAttribute("scenario", link.dataset.run);
-  picture.replaceWith(figure);
-  figure.append(picture);
-  // The figure takes the focus from the link. With a negative tabindex, Tab would later skip all its controls.
-  figure.focus({ preventScroll: true });
-  figure.addEventListener("focusout", () => figure.removeAttribute("tabindex"));
-  link.hidden = failure.hidden = true;
-  const fail = () => {
-    figure.replaceWith(picture);
-    link.hidden = failure.hidden = false;
-    link.focus();
+  const show = () => {
+    const answers = Object.fromEntries(new FormData(form));
+    const chosen = suggested(answers);
+    for (const design of designs) design.classList.toggle("suggested", design === chosen);
+    for (const advice of document.querySelectorAll("[data-team]")) advice.hidden = !suits(advice, answers);
+    document.querySelector(".changes").replaceChildren(...changes(answers, chosen));
+    showSize(size, chosen, answers);
+    return chosen;
   };
-  figure.addEventListener("quorate-error", fail);
-  import("./embed.js").catch(fail);
-};
 
-addEventListener("hashchange", () => { read(); tell(); });
-read();
-show();
+  /** For each other design, the first single answer that leads to it. */
+  const changes = (answers, chosen) => {
+    const seen = new Set([chosen]);
+    return [...form.querySelectorAll("input:not(:checked)")].flatMap((input) => {
+      const others = { ...answers, [input.name]: input.value }, design = suggested(others);
+      if (seen.has(design)) return [];
+      seen.add(design);
+      const link = Object.assign(document.createElement("a"), { href: address(others), textContent: input.dataset.change });
+      const term = document.createElement("dt"), name = document.createElement("dd");
+      term.append(link);
+      name.append(design.dataset.short);
+      return [term, name];
+    });
+  };
+
+  const address = (answers) => {
+    const numbers = [...size.elements].filter((field) => field.value !== field.defaultValue).map(({ name, value }) => [name, value]);
+    return `#${new URLSearchParams([...Object.entries(answers), ...numbers])}`;
+  };
+
+  const read = () => {
+    const fields = new URLSearchParams(location.hash.slice(1));
+    for (const field of size.elements) field.value = fields.get(field.name) ?? field.defaultValue;
+    for (const [question, answer] of fields) {
+      const input = [...form.elements].find(({ name, value }) => name === question && value === answer);
+      if (input) input.checked = true;
+    }
+  };
+
+  const tell = () => { document.querySelector("output").textContent = show().querySelector("h2").textContent; };
+
+  const remember = () => history.replaceState(null, "", address(Object.fromEntries(new FormData(form))));
+
+  form.addEventListener("change", () => { remember(); tell(); });
+  size.addEventListener("input", () => { remember(); show(); });
+  // The picture becomes a cluster that runs. Its program is large, so it loads only now. Until then, and without this script, the
+  // link opens the playground.
+  document.addEventListener("click", (event) => {
+    const { ctrlKey, metaKey, shiftKey } = event;
+    // Readers also press the buttons in the picture.
+    const link = event.target.closest(".run, [data-run]")?.parentElement.querySelector("[data-run]");
+    if (!link || link.hidden || ctrlKey || metaKey || shiftKey) return;
+    event.preventDefault();
+    run(link);
+  });
+
+  const run = (link) => {
+    const section = link.parentElement, picture = section.querySelector(".run"), failure = section.querySelector("[role=alert]");
+    const figure = Object.assign(document.createElement("quorate-sim"), { tabIndex: -1 });
+    figure.setAttribute("scenario", link.dataset.run);
+    picture.replaceWith(figure);
+    figure.append(picture);
+    // The figure takes the focus from the link. With a negative tabindex, Tab would later skip all its controls.
+    figure.focus({ preventScroll: true });
+    figure.addEventListener("focusout", () => figure.removeAttribute("tabindex"));
+    link.hidden = failure.hidden = true;
+    const fail = () => {
+      figure.replaceWith(picture);
+      link.hidden = failure.hidden = false;
+      link.focus();
+    };
+    figure.addEventListener("quorate-error", fail);
+    import("./embed.js").catch(fail);
+  };
+
+  addEventListener("hashchange", () => { read(); tell(); });
+  read();
+  show();
+}
