@@ -21,7 +21,7 @@ use core::ops::Range;
 
 const REDIS_SLOTS: u128 = 16_384;
 
-/// What clients can do with a partition, from best to worst.
+/// The state of a partition as clients see it, from best to worst.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Availability {
     Works,

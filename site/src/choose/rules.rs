@@ -106,7 +106,7 @@ pub(super) struct Design {
     pub care: &'static str,
 }
 
-/// What more nodes do for a design. `www/choose-size.js` has a formula for each.
+/// The benefit of adding nodes to a design. `www/choose-size.js` has a formula for each.
 #[derive(Clone, Copy, IntoStaticStr)]
 #[strum(serialize_all = "lowercase")]
 pub(super) enum Growth {

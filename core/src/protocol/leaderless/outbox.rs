@@ -1,4 +1,4 @@
-//! What nodes and clients share: sending messages, the kinds of timers, and the list of nodes that seem to be down.
+//! Code that nodes and clients both use: sending messages, the kinds of timers, and the list of nodes that seem to be down.
 
 use super::{
     members::Steps,

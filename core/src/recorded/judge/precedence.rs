@@ -1,4 +1,4 @@
-//! Which operations on registers certainly came before which: the order of each client, and each write before its readers.
+//! The known order of operations on registers. Each client keeps its own order, and each write comes before its readers.
 //!
 //! The checks for [sequential](super::sequential) and [causal](super::causal) consistency start from this graph. It leaves out
 //! responses that can't be traced to one write. So a violation in the graph is always real, but a pass may not be.

@@ -119,7 +119,7 @@ enum Check {
 
 #[derive(Clone, Copy)]
 struct Method {
-    /// Whether the general search may run.
+    /// True if the general search may run.
     searches: bool,
     /// Checks causal consistency only for this client.
     client: Option<TextAt>,

@@ -10,7 +10,7 @@ use crate::{
 };
 use alloc::{collections::BTreeMap, vec::Vec};
 
-/// A key and one of its values. `None` stands for all its values.
+/// A key and one of its values. `None` means all its values.
 type Need<'a> = (TextAt, Option<&'a Value>);
 
 /// The writes that may explain an operation's response.
@@ -76,8 +76,8 @@ pub(super) fn is_traceable(recording: &Recording, operations: &[u32]) -> bool {
     })
 }
 
-/// Drops ever smaller blocks of operations as long as the rest `fails`. That function returns `None` to give up. Also returns
-/// whether no single operation can be dropped.
+/// Drops ever smaller blocks of operations as long as the rest `fails`. That function returns `None` to give up. The returned flag
+/// is true if every remaining operation is needed.
 pub(super) async fn shrink(
     recording: &Recording,
     mut operations: Vec<u32>,
