@@ -1,5 +1,5 @@
-// Estimates how many nodes the suggested design needs. The link runs the same numbers in the playground.
-// choose.js calls `showSize`.
+// Estimates how many nodes the suggested design needs, and how long a write across regions takes.
+// choose.js calls `showSize` and `showLatency`.
 
 /** Zones or regions. Each gets the same number of nodes. */
 const PLACES = 3;
@@ -8,6 +8,8 @@ const MIN_REPLICAS = 3;
 const MAX_LOAD = 0.6;
 /** The playground simulates the load of at most this many nodes. */
 const MAX_SIMULATED = 64;
+/** A round trip within a region, and a write to disk, as in the simulated run. */
+const LOCAL_MS = 1, DISK_MS = 1;
 
 const count = (number) => number.toLocaleString("en");
 const percent = (share) => `${count(Math.round(share * 100))}%`;
@@ -59,6 +61,7 @@ const outgrown = (load, why) => ({
   formula: `${why}, so more nodes don’t help. A node should be at most ${percent(MAX_LOAD)} busy.`,
 });
 
+/** Its link runs the same numbers in the playground. */
 function showSize(design, fields, answers) {
   const part = (selector) => design.querySelector(selector);
   const numbers = Object.fromEntries(fields.map((field) => [field.name, field.valueAsNumber]));
@@ -75,4 +78,24 @@ function showSize(design, fields, answers) {
   link.hidden = !estimate.settings || estimate.nodes > MAX_SIMULATED;
   link.hash = `v=1&s=outgrown&cures=none&surge=0&nodes=${estimate.nodes}&${estimate.settings}`
     + `&cap=${numbers.capacity}&rps=${requests}&mix=${mix}ppm`;
+}
+
+/**
+ * The write latency in ms for each region of the leader (rows) and of the client (columns). The leader's region has two of the five
+ * copies, so the nearest other region completes the majority.
+ */
+const writeLatencies = ([ab, ac, bc]) => [[LOCAL_MS, ab, ac], [ab, LOCAL_MS, bc], [ac, bc, LOCAL_MS]].map((trips, leader) => {
+  const nearest = Math.min(...trips.filter((_, region) => region !== leader));
+  return trips.map((toLeader) => toLeader + nearest + DISK_MS);
+});
+
+function showLatency(design, fields) {
+  const rows = writeLatencies(fields.map((field) => field.validity.valid ? field.valueAsNumber : NaN));
+  const range = (times) => times.some(Number.isNaN)
+    ? "?\u00a0ms"
+    : `${[...new Set([Math.min(...times), Math.max(...times)])].map(count).join("–")}\u00a0ms`;
+  const [local, remote] = design.querySelectorAll(".cost dt");
+  local.textContent = range(rows.map((row, leader) => row[leader]));
+  remote.textContent = range(rows.flatMap((row, leader) => row.filter((_, client) => client !== leader)));
+  design.querySelectorAll(".latencies td").forEach((cell, at) => { cell.textContent = range([rows.flat()[at]]); });
 }

@@ -1,7 +1,8 @@
 // Finds a design: shows the first one that suits all answers, and keeps the answers in the address.
 // It is not a module, because a module would run after the first paint, and the page would jump.
 {
-  const form = document.querySelector(".questions"), traffic = [...form.querySelectorAll(".traffic input")];
+  const form = document.querySelector(".questions"), numbers = [...form.querySelectorAll("[type=number]")];
+  const roundTrips = form.querySelector(".round-trips");
   const designs = [...document.querySelectorAll(".result")];
 
   // An element lists the answers that it suits, for each question that matters to it.
@@ -13,8 +14,13 @@
     const answers = Object.fromEntries(new FormData(form));
     const chosen = suggested(answers);
     for (const design of designs) design.classList.toggle("suggested", design === chosen);
-    document.querySelector(".changes").replaceChildren(...changes(answers, chosen));
-    showSize(chosen, traffic, answers);
+    for (const question of form.querySelectorAll("fieldset:has([type=radio])")) {
+      question.hidden = [...question.elements].every(({ name, value }) => suggested({ ...answers, [name]: value }) === chosen);
+    }
+    roundTrips.hidden = !chosen.querySelector(".latencies");
+    document.querySelector(".changes dl").replaceChildren(...changes(answers, chosen));
+    showSize(chosen, [...form.querySelector(".traffic").elements], answers);
+    if (!roundTrips.hidden) showLatency(chosen, [...roundTrips.elements]);
     return chosen;
   };
 
@@ -34,13 +40,19 @@
   };
 
   const address = (answers) => {
-    const isDefault = ([name, value]) => traffic.some((field) => field.name === name && field.defaultValue === value);
+    const isDefault = ([name, value]) => numbers.some((field) => field.name === name && field.defaultValue === value);
     return `#${new URLSearchParams(Object.entries(answers).filter((answer) => !isDefault(answer)))}`;
   };
 
   const read = () => {
     const fields = new URLSearchParams(location.hash.slice(1));
-    for (const field of traffic) field.value = fields.get(field.name) ?? field.defaultValue;
+    // Older links have no question about lost writes. Their answer `read=fast` allowed both old values and lost writes.
+    if (fields.get("read") === "fast") {
+      fields.set("read", "moment");
+      fields.set("loss", "yes");
+    }
+    form.reset();
+    for (const field of numbers) field.value = fields.get(field.name) ?? field.defaultValue;
     for (const [question, answer] of fields) {
       const input = [...form.elements].find(({ name, value }) => name === question && value === answer);
       if (input) input.checked = true;
@@ -48,7 +60,7 @@
   };
 
   const tell = () => {
-    const parts = [...show().querySelectorAll("h2, .nodes > *")];
+    const parts = [...show().querySelectorAll("h2, dt, dd")];
     document.querySelector("output").textContent = parts.map((part) => part.textContent).join(", ");
   };
 

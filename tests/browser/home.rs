@@ -1,5 +1,6 @@
 //! The home page and the page for choosing a design. Both respond before any WebAssembly has loaded.
 
+use quorate_core::{results::RaftRun, scenario::parse};
 use quorate_tests::webdriver::{Outcome, Page, site};
 use serde_json::json;
 
@@ -40,9 +41,10 @@ fn a_design_follows_from_the_answers_and_the_answers_are_in_the_address() -> Out
     let page = open("choose/")?;
     assert_eq!(page.js(title)?, json!(["Partitions by key range, each with a leader"]));
     page.find("[name=read][value=moment]")?.click()?;
-    page.keys("{Tab}{ArrowLeft}")?;
+    page.find("[name=need][value=writes]")?.click()?;
+    page.keys("{ArrowLeft}")?;
     assert_eq!(page.js(title)?, json!(["One leader with read replicas"]));
-    let address = "#regions=1&read=moment&need=reads&ranges=often";
+    let address = "#regions=1&loss=never&need=reads&read=moment&ranges=often";
     assert!(page.url()?.ends_with(address), "{}", page.url()?);
     page.check()?;
     page.check_access()?;
@@ -78,7 +80,64 @@ fn the_design_its_nodes_and_its_write_latency_fit_the_first_screen_of_a_phone() 
     page.go(&format!("{}choose/#regions=many&writes=20000", site()?.url()))?;
     let numbers = "return [...document.querySelectorAll('.suggested dt')]\
                    .filter(number => number.getBoundingClientRect().bottom < 844).map(number => number.textContent)";
-    assert_eq!(page.js(numbers)?, json!(["18 nodes", "72\u{a0}ms", "151\u{a0}ms"]));
+    assert_eq!(page.js(numbers)?, json!(["18 nodes", "72–82\u{a0}ms", "141–221\u{a0}ms"]));
+    Ok(())
+}
+
+#[test]
+fn the_chooser_asks_only_what_changes_its_answer_and_old_links_keep_their_design() -> Outcome {
+    let shown = "const fields = [...document.querySelectorAll('.questions fieldset')].filter(set => set.checkVisibility());\
+                 return [document.querySelector('.suggested').dataset.growth, fields.map(set => set.elements[0].name).join(' ')]";
+    let page = Page::blank()?;
+    for (answers, growth, questions) in [
+        ("regions=many&loss=yes", "regional", "regions writes loss"),
+        ("regions=many&read=moment", "global", "regions writes loss ab"),
+        ("regions=many&read=fast", "regional", "regions writes loss"),
+        ("read=fast&ranges=rarely", "ring", "regions writes need read ranges"),
+        ("need=reads", "replicas", "regions writes need read"),
+        ("need=nothing", "standby", "regions writes need"),
+    ] {
+        page.go(&format!("{}choose/#{answers}", site()?.url()))?;
+        page.wait(answers, &format!("document.querySelector('.suggested').dataset.growth === '{growth}'"))?;
+        assert_eq!(page.js(shown)?, json!([growth, questions]), "{answers}");
+    }
+    Ok(())
+}
+
+/// Simulates Raft with 2 + 2 + 1 copies, starting in the leader's region. Returns the latency of a write from each region.
+fn simulated_writes(round_trips: [[u32; 3]; 3], leader: usize) -> Outcome<Vec<String>> {
+    let nodes =
+        [0, 0, 1, 1, 2].into_iter().zip(1..).map(|(step, id)| (format!("n{id}"), (leader + step) % 3));
+    let clients = (0..3).map(|region| (format!("c{}", region + 1), region));
+    let actors: Vec<_> = clients.chain(nodes).collect();
+    let mut links = Vec::new();
+    for (at, (node, region)) in actors.iter().enumerate().skip(3) {
+        for (other, other_region) in &actors[..at] {
+            links.push(format!("{other}.{node}.const.{}us", round_trips[*region][*other_region] * 500));
+        }
+    }
+    let address = format!(
+        "v=1&repl=raft&nodes=5&clients=3&first=n1&timer=3s.4s&beat=100ms&timeout=2s&until=8s&link={}\
+         &do=2000.put.x.1.c1.n1_4000.put.x.2.c2.n1_6000.put.x.3.c3.n1",
+        links.join("_")
+    );
+    let trace = RaftRun::new(&parse(&address).scenario, None)?.trace;
+    let times = trace.operations.iter().filter_map(|write| Some(write.end_ns? - write.start_ns));
+    Ok(times.map(|ns| format!("{}\u{a0}ms", ns / 1_000_000)).collect())
+}
+
+#[test]
+fn the_choosers_latencies_for_the_readers_round_trips_match_simulated_raft() -> Outcome {
+    let table = "return [...document.querySelectorAll('.latencies tbody tr')]\
+                 .map(row => [...row.querySelectorAll('td')].map(cell => cell.textContent))";
+    for [ab, ac, bc] in [[70, 80, 140], [200, 12, 190], [90, 60, 25], [1, 1, 300]] {
+        let page = open(&format!("choose/#regions=many&ab={ab}&ac={ac}&bc={bc}"))?;
+        let round_trips = [[1, ab, ac], [ab, 1, bc], [ac, bc, 1]];
+        let simulated =
+            (0..3).map(|leader| simulated_writes(round_trips, leader)).collect::<Outcome<Vec<_>>>()?;
+        assert_eq!(page.js(table)?, json!(simulated), "{round_trips:?}");
+        page.check()?;
+    }
     Ok(())
 }
 

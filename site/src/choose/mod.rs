@@ -1,4 +1,4 @@
-//! The page that helps readers choose a design: five questions, a suggestion with its size and costs, and two tables that compare all
+//! The page that helps readers choose a design: a few questions, a suggestion with its size and costs, and two tables that compare all
 //! designs.
 //!
 //! The page's HTML contains every suggestion. `www/choose.js` shows the first one that suits the answers.
@@ -31,7 +31,6 @@ pub(crate) fn page(templates: &Templates) -> Outcome<Page> {
         context! {
             questions => questions.collect::<Vec<_>>(),
             designs => DESIGNS.iter().map(design).collect::<Outcome<Vec<_>>>()?,
-            changes => changes(),
             tables => [
                 context! { title => "All ways to replicate", about => "Replication keeps copies on several nodes. The runs have different networks, so their times are no ranking.", ways => ways(compare::replication()?) },
                 context! { title => "All ways to partition", about => "Partitioning spreads the data over several nodes.", ways => ways(compare::partitioning()?) },
@@ -51,28 +50,6 @@ pub(crate) fn page(templates: &Templates) -> Outcome<Page> {
     })
 }
 
-/// Lists the designs that the reader could get by changing a single answer, each with the first change that leads to it.
-/// `www/choose.js` recomputes the list after each answer.
-fn changes() -> Vec<Value> {
-    let mut seen: Vec<&str> = suggested(START).iter().map(|design| design.title).collect();
-    let mut changes = Vec::new();
-    for (at, question) in QUESTIONS.iter().enumerate() {
-        for answer in question.answers {
-            let mut answers = START;
-            answers[at] = answer.id;
-            let Some(design) = suggested(answers).filter(|design| !seen.contains(&design.title)) else {
-                continue;
-            };
-            seen.push(design.title);
-            let fields =
-                QUESTIONS.iter().zip(answers).map(|(question, answer)| format!("{}={answer}", question.key));
-            let address = format!("#{}", fields.collect::<Vec<_>>().join("&"));
-            changes.push(context! { address, title => answer.change, design => design.short });
-        }
-    }
-    changes
-}
-
 fn design(design: &Design) -> Outcome<Value> {
     let suits = QUESTIONS.iter().zip(design.suits).filter(|(_, suited)| !suited.is_empty()).map(|(question, suited)| {
         let labels = question.answers.iter().filter(|answer| suited.contains(&answer.id)).map(|answer| answer.label);
@@ -83,6 +60,7 @@ fn design(design: &Design) -> Outcome<Value> {
     Ok(context! {
         suits => suits.collect::<Vec<_>>(),
         growth => <&str>::from(design.growth),
+        copies => design.growth.copies_per_region().to_vec(),
         title => design.title,
         short => design.short,
         about => design.about,

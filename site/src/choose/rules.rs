@@ -27,8 +27,9 @@ const fn answer(id: &'static str, label: &'static str, change: &'static str) -> 
     Answer { id, label, change }
 }
 
-/// The questions that select the design. The page also asks for the traffic, which only affects the number of nodes.
-pub(super) const QUESTIONS: [Question; 4] = [
+/// The questions that select the design. The page hides those that don't matter, so a question may only depend on earlier ones.
+/// It also asks for the traffic and the round trips, which only affect the numbers.
+pub(super) const QUESTIONS: [Question; 5] = [
     Question {
         key: "regions",
         title: "Where do your users write from?",
@@ -39,13 +40,12 @@ pub(super) const QUESTIONS: [Question; 4] = [
         ],
     },
     Question {
-        key: "read",
-        title: "May a read return an old value?",
-        hint: "“Never”: every read sees all acknowledged writes.",
+        key: "loss",
+        title: "May an acknowledged write be lost?",
+        hint: "",
         answers: &[
-            answer("never", "Never", "No read may be old"),
-            answer("moment", "For a moment", "Old values are fine for a moment"),
-            answer("fast", "Any time", "Old values are fine"),
+            answer("never", "Never", "No write may be lost"),
+            answer("yes", "Yes, for faster writes", "A write may be lost"),
         ],
     },
     Question {
@@ -60,6 +60,15 @@ pub(super) const QUESTIONS: [Question; 4] = [
         ],
     },
     Question {
+        key: "read",
+        title: "May a read return an old value?",
+        hint: "“Never”: every read sees all acknowledged writes.",
+        answers: &[
+            answer("never", "Never", "No read may be old"),
+            answer("moment", "For a moment", "Old values are fine for a moment"),
+        ],
+    },
+    Question {
         key: "ranges",
         title: "Do you read ranges, like “all orders from May”?",
         hint: "",
@@ -71,12 +80,12 @@ pub(super) const QUESTIONS: [Question; 4] = [
 ];
 
 /// The answers that are selected when the page opens, in question order.
-pub(super) const START: [&str; 4] = ["1", "never", "writes", "often"];
+pub(super) const START: [&str; 5] = ["1", "never", "writes", "never", "often"];
 
 /// A design with its costs.
 pub(super) struct Design {
     /// For each question, the answers that this design suits. An empty list means that the answer does not matter.
-    pub suits: [&'static [&'static str]; 4],
+    pub suits: [&'static [&'static str]; 5],
     pub growth: Growth,
     pub title: &'static str,
     /// The title in a few words, for lists.
@@ -114,6 +123,17 @@ pub(super) enum Growth {
     Standby,
 }
 
+impl Growth {
+    /// The number of copies of a partition in regions A, B and C. Empty for a design in one region.
+    pub(super) fn copies_per_region(self) -> &'static [usize] {
+        match self {
+            Growth::Global => &[2, 2, 1],
+            Growth::Regional => &[3, 3, 3],
+            Growth::Partitions | Growth::Ring | Growth::Replicas | Growth::Standby => &[],
+        }
+    }
+}
+
 /// One cost of a design: a number from a run, and the text that explains it.
 pub(super) struct Cost {
     pub number: String,
@@ -134,9 +154,9 @@ const THREE_ZONES: &str = "v=1&repl=raft&show=raft&nodes=3&racks=3&names=c1.Ann&
 const ZONES_NETWORK: &str = "Simulated with Raft, and round trips of 1\u{a0}ms between zones.";
 
 /// One partition's Raft group, with 2 + 2 + 1 copies in three regions, as in Spanner and in CockroachDB with `SURVIVE REGION
-/// FAILURE`. Ann writes in the leader's region and Ben in the EU. Then the leader's region fails, and Ben writes again.
+/// FAILURE`. Ann writes in the leader's region and Ben in region C. Then the leader's region fails, and Ben writes again.
 const THREE_REGIONS: &str = "v=1&repl=raft&show=raft&nodes=5&clients=2\
-    &names=n1.East1_n2.East2_n3.West1_n4.West2_n5.EU_c1.Ann_c2.Ben\
+    &names=n1.A1_n2.A2_n3.B1_n4.B2_n5.C1_c1.Ann_c2.Ben\
     &link=all.const.35ms_c1.n1.const.500us_c1.n2.const.500us_n1.n2.const.500us_n3.n4.const.500us_c2.n5.const.500us\
     _c1.n5.const.40ms_n1.n5.const.40ms_n2.n5.const.40ms_c2.n1.const.40ms_c2.n2.const.40ms\
     _n3.n5.const.70ms_n4.n5.const.70ms_c2.n3.const.70ms_c2.n4.const.70ms\
@@ -150,31 +170,31 @@ const WRITES_OR_DISK: &[&str] = &["writes", "disk"];
 /// The designs in priority order. The page suggests the first one that suits all answers.
 pub(super) const DESIGNS: [Design; 9] = [
     Design {
-        suits: [SEVERAL, &["never", "moment"], &[], &[]],
+        suits: [SEVERAL, &["never"], &[], &[], &[]],
         growth: Growth::Global,
-        title: "Partitions with five copies, and a majority confirms each write",
-        short: "A majority of all copies confirms each write",
-        about: "No region has more than two of a partition’s five copies. So every write waits for a second region, and losing a region loses no acknowledged write. Put each partition’s leader near its users. If a read may be a few seconds old, it can skip the leader and use the nearest copy.",
+        title: "Consensus across regions, with five copies of each partition",
+        short: "Consensus across regions",
+        about: "Put each partition’s leader near its users. A write waits for three copies, so it survives a region failure. Why five? A crashed leader can then be replaced in its own region.",
         run: THREE_REGIONS,
-        network: "Simulated with Raft, and a leader in the US East. Round trips take 70\u{a0}ms to the US West and 80\u{a0}ms to the EU.",
+        network: "Simulated with Raft and a leader in A. Round trips take 70\u{a0}ms to B and 80\u{a0}ms to C.",
         act: "Watch a region fail",
         costs: || {
             let run = Measurements::new(THREE_REGIONS)?;
             Ok(vec![
-                cost(run.rule(0)?.request(0)?, "per write in the leader’s region"),
-                cost(run.rule(0)?.request(1)?, "from the EU to a leader in the US"),
+                cost(run.rule(0)?.request(0)?, "per write with a local leader"),
+                cost(run.rule(0)?.request(1)?, "with a leader in another region"),
             ])
         },
         systems: "Google Spanner, and CockroachDB with SURVIVE REGION FAILURE.",
         services: "Both exist as a managed service.",
-        care: "Keep each leader near its users. Writes pause for seconds when the leader’s region is lost, and a region that is cut off can neither read nor write. Both systems need clocks that agree within a known bound.",
+        care: "Three copies, one per region, also survive a region failure. Five survive any two crashes too. If a read may be a few seconds old, it can skip the leader and use the nearest copy. Writes pause for seconds when the leader’s region is lost, and a region that is cut off can neither read nor write. Both systems need clocks that agree within a known bound.",
     },
     Design {
-        suits: [SEVERAL, &[], &[], &[]],
+        suits: [SEVERAL, &[], &[], &[], &[]],
         growth: Growth::Regional,
-        title: "Partitions with copies in every region, and the nearest confirms a write",
-        short: "The nearest region confirms a write, which can then be lost",
-        about: "Each region keeps three copies, and gets the others’ writes a moment later. A region that is lost takes its last writes with it. If two regions change the same row at once, one change can be lost too.",
+        title: "Asynchronous replication, with three copies in each region",
+        short: "Asynchronous replication between regions",
+        about: "A write waits only for its own region, so reads elsewhere can be stale. A region that is lost takes its last writes with it. If two regions change the same row at once, one change can be lost too.",
         run: "v=1&s=two-leaders",
         network: "Simulated with two of the regions. Round trips take 4\u{a0}ms within a region and 80\u{a0}ms between them.",
         act: "See a conflict, and ways around it",
@@ -184,7 +204,7 @@ pub(super) const DESIGNS: [Design; 9] = [
         care: "Decide what happens if two regions change the same row.",
     },
     Design {
-        suits: [&[], NEVER_OLD, WRITES_OR_DISK, &["often"]],
+        suits: [&[], &[], WRITES_OR_DISK, NEVER_OLD, &["often"]],
         growth: Growth::Partitions,
         title: "Partitions by key range, each with its own leader and two followers",
         short: "Partitions by key range, each with a leader",
@@ -198,7 +218,7 @@ pub(super) const DESIGNS: [Design; 9] = [
         care: "Watch for new keys that all land in the last partition, such as dates. Add nodes before they are busy, because moving a partition is work too. A transaction over two partitions needs two-phase commit, so keep rows that change together in one.",
     },
     Design {
-        suits: [&[], NEVER_OLD, WRITES_OR_DISK, &[]],
+        suits: [&[], &[], WRITES_OR_DISK, NEVER_OLD, &[]],
         growth: Growth::Partitions,
         title: "Partitions by hash, each with its own leader and two followers",
         short: "Partitions by hash, each with a leader",
@@ -217,7 +237,7 @@ pub(super) const DESIGNS: [Design; 9] = [
         care: "Watch for single keys that are much busier than others. A transaction over two partitions needs two-phase commit, so keep rows that change together in one.",
     },
     Design {
-        suits: [&[], &[], WRITES_OR_DISK, &["often"]],
+        suits: [&[], &[], WRITES_OR_DISK, &[], &["often"]],
         growth: Growth::Partitions,
         title: "Partitions by key range, read from followers",
         short: "Partitions by key range, read from followers",
@@ -237,7 +257,7 @@ pub(super) const DESIGNS: [Design; 9] = [
         care: "Keep rows that belong together in one partition, and watch the replication lag.",
     },
     Design {
-        suits: [&[], &[], WRITES_OR_DISK, &[]],
+        suits: [&[], &[], WRITES_OR_DISK, &[], &[]],
         growth: Growth::Ring,
         title: "A ring without leaders",
         short: "A ring without leaders",
@@ -256,7 +276,7 @@ pub(super) const DESIGNS: [Design; 9] = [
         care: "Run repairs regularly. Of two simultaneous edits to a column, Cassandra and ScyllaDB silently drop one. Don’t count on transactions over several keys: of two writes, only one may arrive.",
     },
     Design {
-        suits: [&[], NEVER_OLD, &["reads"], &[]],
+        suits: [&[], &[], &["reads"], NEVER_OLD, &[]],
         growth: Growth::Replicas,
         title: "One leader, and replicas that apply a write before it is acknowledged",
         short: "One leader with synchronous replicas",
@@ -276,7 +296,7 @@ pub(super) const DESIGNS: [Design; 9] = [
         care: "A replica that crashes stops all writes until you take it out of the list.",
     },
     Design {
-        suits: [&[], &[], &["reads"], &[]],
+        suits: [&[], &[], &["reads"], &[], &[]],
         growth: Growth::Replicas,
         title: "One leader with read replicas",
         short: "One leader with read replicas",
@@ -292,7 +312,7 @@ pub(super) const DESIGNS: [Design; 9] = [
         care: "Send users to the leader right after they changed something. A failover can lose the last writes.",
     },
     Design {
-        suits: [&[], &[], &[], &[]],
+        suits: [&[], &[], &[], &[], &[]],
         growth: Growth::Standby,
         title: "One leader with a standby",
         short: "One leader with a standby",
@@ -325,12 +345,12 @@ fn without(address: &'static str, guarantee: Guarantee, text: &str) -> Outcome<V
 }
 
 /// The design to suggest for these answers.
-pub(super) fn suggested(answers: [&str; 4]) -> Option<&'static Design> {
+pub(super) fn suggested(answers: [&str; 5]) -> Option<&'static Design> {
     DESIGNS.iter().find(|design| design.suits(answers))
 }
 
 impl Design {
-    pub(super) fn suits(&self, answers: [&str; 4]) -> bool {
+    pub(super) fn suits(&self, answers: [&str; 5]) -> bool {
         self.suits.iter().zip(answers).all(|(suited, answer)| suited.is_empty() || suited.contains(&answer))
     }
 }
@@ -339,33 +359,44 @@ impl Design {
 mod tests {
     use super::*;
 
-    fn all_answers() -> impl Iterator<Item = [&'static str; 4]> {
-        let [regions, read, need, ranges] = QUESTIONS.map(|question| question.answers);
-        regions.iter().flat_map(move |regions| {
-            read.iter().flat_map(move |read| {
-                need.iter().flat_map(move |need| {
-                    ranges.iter().map(move |ranges| [regions.id, read.id, need.id, ranges.id])
-                })
-            })
+    fn all_answers() -> Vec<[&'static str; 5]> {
+        (0..QUESTIONS.len())
+            .fold(vec![START], |all, at| all.into_iter().flat_map(|answers| vary(answers, at)).collect())
+    }
+
+    /// These answers, once with each answer to the question at this index.
+    fn vary(mut answers: [&'static str; 5], at: usize) -> impl Iterator<Item = [&'static str; 5]> {
+        QUESTIONS[at].answers.iter().map(move |answer| {
+            answers[at] = answer.id;
+            answers
         })
+    }
+
+    fn title(answers: [&str; 5]) -> &'static str {
+        suggested(answers).expect("a design").short
     }
 
     #[test]
     fn every_combination_of_answers_has_a_design_and_every_design_is_reached() {
-        let reached: Vec<&str> =
-            all_answers().map(|answers| suggested(answers).expect("a design").title).collect();
-        assert_eq!(reached.len(), 4 * 3 * 2 * 2);
+        let reached: Vec<&str> = all_answers().into_iter().map(title).collect();
+        assert_eq!(reached.len(), 2 * 2 * 4 * 2 * 2);
         for design in &DESIGNS {
-            assert!(reached.contains(&design.title), "{} is never suggested", design.title);
+            assert!(reached.contains(&design.short), "{} is never suggested", design.title);
         }
     }
 
-    /// `www/choose.css` hides these two questions.
+    /// Otherwise the form would move under the reader's finger.
     #[test]
-    fn with_several_regions_the_bottleneck_and_ranges_do_not_matter() {
-        let title = |answers| suggested(answers).expect("a design").title;
-        for answers @ [regions, read, ..] in all_answers().filter(|[regions, ..]| *regions == "many") {
-            assert_eq!(title(answers), title([regions, read, "writes", "often"]));
+    fn an_answer_never_hides_an_earlier_question() {
+        let matters = |answers, at| vary(answers, at).any(|other| title(other) != title(answers));
+        for answers in all_answers() {
+            for later in 0..QUESTIONS.len() {
+                for (other, at) in
+                    vary(answers, later).flat_map(|other| (0..later).map(move |at| (other, at)))
+                {
+                    assert_eq!(matters(answers, at), matters(other, at), "{answers:?} and {other:?}");
+                }
+            }
         }
     }
 
@@ -379,8 +410,8 @@ mod tests {
 
     #[test]
     fn writes_across_regions_take_the_stated_round_trips_and_survive_a_lost_region() {
-        let design = suggested(["many", "never", "writes", "often"]).expect("a design");
-        assert!(design.network.contains("70\u{a0}ms to the US West and 80\u{a0}ms to the EU"));
+        let design = suggested(["many", "never", "writes", "never", "often"]).expect("a design");
+        assert!(design.network.contains("70\u{a0}ms to B and 80\u{a0}ms to C"));
         // The client's round trip to the leader, the leader's to the nearest region, and the disk.
         let expected = [1 + 70 + 1, 80 + 70 + 1].map(|ms| format!("{ms}\u{a0}ms"));
         let costs = (design.costs)().expect("the costs");
@@ -393,13 +424,13 @@ mod tests {
 
     #[test]
     fn the_designs_are_those_of_the_literature() {
-        let title = |answers| suggested(answers).expect("a design").short;
         assert_eq!(title(START), "Partitions by key range, each with a leader");
-        assert_eq!(title(["1", "moment", "reads", "often"]), "One leader with read replicas");
-        assert_eq!(title(["1", "fast", "disk", "rarely"]), "A ring without leaders");
+        assert_eq!(title(["1", "never", "reads", "moment", "often"]), "One leader with read replicas");
+        assert_eq!(title(["1", "never", "disk", "moment", "rarely"]), "A ring without leaders");
+        assert_eq!(title(["many", "never", "nothing", "moment", "rarely"]), "Consensus across regions");
         assert_eq!(
-            title(["many", "never", "nothing", "rarely"]),
-            "A majority of all copies confirms each write"
+            title(["many", "yes", "writes", "never", "often"]),
+            "Asynchronous replication between regions"
         );
     }
 }
