@@ -113,6 +113,13 @@ test("Elasticsearch: routing, routing shards and routing partitions", () => {
   same(rows.shard.map(shard), rows.shard);
 });
 
+test("Elasticsearch since 9.4: with one routing shard per shard, the shard is the hash modulo their number", () => {
+  const index = { system: "elasticsearch", keys: ["a", "b", "c", "d", "e", "f"], partitions: 5 };
+  const expected = all("hash", index).map((hash) => String(((Number(hash) % 5) + 5) % 5));
+  assert.deepEqual(all("partition", { ...index, routingNumShards: 5 }), expected);
+  assert.notDeepEqual(all("partition", index), expected);
+});
+
 test("MongoDB: hashes of BSON values, and the first chunks", () => {
   const { bson_type, value, hash64_seed0 } = table("mongodb/hashed_key.csv");
   const types = { int32: "int", int64: "long", binData0: "binData", uuid_subtype4: "uuid", date_ms: "date" };

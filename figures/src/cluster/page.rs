@@ -305,7 +305,7 @@ impl Tool for Page {
                 self.show(Screen::Results(Tab::named(value)?));
                 return Some(Command::Focus(".cluster-tabs [aria-pressed=true]"));
             }
-            "command" => return System::named(value).map(|system| Command::Copy(system.command.into())),
+            "copy-text" => return Some(Command::Copy(value.into())),
             _ => return self.use_with_cluster(name, value),
         }
         Some(HEADLINE)

@@ -22,7 +22,7 @@ use crate::{
 };
 use quorate_core::{
     forecast::Forecast,
-    real_systems::{Chosen, ConfigFile, Incident, SYSTEMS, System, Words, find, primary_status},
+    real_systems::{Chosen, ConfigFile, Incident, SYSTEMS, System, Words, find},
     util::Pace,
 };
 
@@ -64,7 +64,7 @@ impl Tool for Page {
 
     fn use_control(&mut self, name: &str, value: &str) -> Option<Command> {
         match name {
-            "copy-query" => return Some(Command::Copy(primary_status::QUERY.into())),
+            "copy-text" => return Some(Command::Copy(value.into())),
             "check" => {
                 self.server_output = (value == "open").then(String::new);
                 return Some(Command::Focus("h1"));

@@ -42,6 +42,13 @@ pub fn fold(title: &'static str, about: &str, content: Element) -> Element {
     Element::new("details").child(summary).child(content)
 }
 
+/// A command with its Copy button. The control `copy-text` gets the command as its value.
+pub fn copyable(command: &str, label: &'static str) -> Element {
+    // A long command scrolls, so the keyboard must be able to reach it.
+    let text = Element::new("pre").with("tabindex", "0").child(Element::new("code").with_text(command));
+    tag("div", "copyable").child(text).child(button("copy-text", command, label).with("class", "primary"))
+}
+
 pub fn table(sheet: &Sheet) -> Element {
     let heads = sheet.heads.iter().map(|head| Element::new("th").with_text(*head));
     let row = |row: &Vec<String>| {

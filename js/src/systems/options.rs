@@ -46,7 +46,8 @@ pub struct SystemOptions {
     /// For `scylladb`: `murmur3_partitioner_ignore_msb_bits`.
     #[tsify(optional, type = "number")]
     ignore_msb: Option<Value>,
-    /// For `elasticsearch`: `index.number_of_routing_shards`.
+    /// For `elasticsearch`: `index.number_of_routing_shards`. The default is right for indices created by versions 7.0 to 9.3.
+    /// For an index created since 9.4, pass the number of shards.
     #[tsify(optional, type = "number")]
     routing_num_shards: Option<Value>,
     /// For `elasticsearch`: `index.routing_partition_size`. Keys are then `[routing, id]`.

@@ -338,6 +338,8 @@ fn a_topics_cell_counts_offline_partitions_apart_from_those_without_writes() {
     cluster.datasets.push(other);
     let page = today(&cluster, None);
     assert_says(&page, &["</i>2</div>", "</i>17</div>"], &["</i>19</div>"]);
+    let cluster = topic("min.insync.replicas=2", &[&["1,2"; 11][..], &["1"; 2]].concat());
+    assert_says(&today(&cluster, None), &[r#">11</td><td class="sum bad">2</td>"#], &[">13</td>"]);
 }
 
 #[test]
@@ -349,7 +351,8 @@ fn the_first_step_comes_before_the_picture_and_does_not_repeat_the_headline() {
     for text in [
         "Do this first",
         "keep brokers 1 and 2 running.",
-        "If you lose broker 1,",
+        "One more failure can stop writes to 1 of 11 partitions.",
+        "Copy the command",
         "that broker 3 is running",
     ] {
         assert_eq!(answer.matches(text).count(), 1, "{text} in {answer}");
@@ -433,6 +436,44 @@ fn an_assumed_setting_is_not_enough_to_say_that_nothing_has_stopped() {
         cluster.datasets[0].partitions[0].replicas[1].is_in_sync = false;
         assert_eq!(today(&cluster, None).contains("All data can be read and written"), is_known);
     }
+}
+
+#[test]
+fn good_news_that_depends_on_the_assumed_setting_says_so_in_its_headline() {
+    let unless = ", unless min.insync.replicas is 2</h1>";
+    let replicas = ["1,2", "1,3", "4,5"];
+    let cluster = topic("", &replicas);
+    for page in [today(&cluster, None), today(&cluster, Some("node.0")), report(&cluster)] {
+        assert_says(&page, &[unless, "write to 2 of 3 partitions without broker 1."], &[]);
+    }
+    assert_says(&today(&cluster, Some("node.3")), &[unless, "1 of 3 partitions without broker 4."], &[]);
+    let page = today_after(&cluster, &[("min-in-sync", "2"), ("fail", "node.0")]);
+    assert_says(&page, &["write to 2 of 3 partitions</h1>"], &[unless]);
+    assert_says(&today(&topic("min.insync.replicas=1", &replicas), None), &["survives"], &[unless]);
+
+    let mut cluster = topic("", &["1,2,3"]);
+    assert_says(&today(&cluster, None), &["any two brokers, if "], &[unless, "fail already"]);
+    cluster.datasets[0].partitions[0].replicas[1..].iter_mut().for_each(|it| it.is_in_sync = false);
+    assert_says(&today(&cluster, None), &["is 2, writes to the only partition fail already."], &[]);
+}
+
+#[test]
+fn a_cassandra_yes_says_what_one_more_failure_does() {
+    let page =
+        |cluster: &Cluster, level, failure| today_after(cluster, &[("level", level), ("fail", failure)]);
+    let (stops, may_stop, harmless) =
+        ("fail for some data.", "meanwhile, some data may stop.", "Even one more node");
+    let cluster = status(3, "UN");
+    assert_says(&page(&cluster, "local-quorum", "rack.1"), &["Yes", stops], &[harmless]);
+    assert_says(&page(&cluster, "one", "rack.1"), &["Yes", harmless, "Clients use ONE."], &[stops]);
+    assert_says(&page(&cluster, "local-quorum", "node.0"), &["Yes", may_stop], &[harmless]);
+    assert_says(&page(&ring(1, &[]), "local-quorum", "node.0"), &["Yes", stops], &[harmless]);
+    assert_says(&page(&ring(2, &[]), "local-quorum", "dc.0"), &["Yes", harmless], &[stops]);
+    assert_says(
+        &page(&ring(2, &[]), "local-quorum", "node.0"),
+        &["spare 10.0.0.1 and 10.0.0.2."],
+        &[harmless],
+    );
 }
 
 #[test]

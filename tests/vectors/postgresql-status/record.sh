@@ -2,7 +2,7 @@
 # Records the files in this folder from real servers. Run it as a user other than root, with PostgreSQL's programs in PATH:
 #     record.sh QUERY_FILE OUTPUT_FOLDER
 set -eu
-query=$(realpath "$1") out=$(realpath "$2")
+query=$(realpath "$1") out=$(realpath "$2") here=$(dirname "$(realpath "$0")")
 cd "$(mktemp -d)"
 # The servers listen only on sockets in this folder. The port of pgN is 500N.
 export PGHOST=$PWD PGPORT=5001 PGUSER=postgres PGDATABASE=postgres
@@ -15,17 +15,35 @@ setting() { sql -c "ALTER SYSTEM SET $1 = '$2'" -c 'SELECT pg_reload_conf()' >/d
 standbys() { setting synchronous_standby_names "$1"; }
 record() { sleep 1; psql -X -v ON_ERROR_STOP=1 -f "$query" "${@:2}" >"$out/$1.txt"; }
 freeze() { frozen=$(sql -p 500$1 -c 'SELECT pid FROM pg_stat_wal_receiver'); kill -STOP $frozen; }
+add() { pg_basebackup -NR -c fast -D pg$1 -d application_name=pg$1; start $1; }
+# Runs the statements that the page offers.
+fix() { sql -f "$here/fix-$1.sql" >/dev/null; record fixed-$1 -At; }
+write() {
+    sleep 1
+    timeout 5 psql -Xq -c 'INSERT INTO probe DEFAULT VALUES' && result=succeeds || result="hangs (exit code $?)"
+    echo "$1: a write $result" >>"$out/fix.log"
+}
 # Counts a standby's rows after its promotion.
 promote() { pg_ctl -sw -D pg$1 promote; echo "$2: $(sql -p 500$1 -c 'SELECT count(*) FROM t') rows" >>"$out/failover.log"; }
 
 initdb -N -U postgres pg1 >/dev/null
 printf "listen_addresses = ''\nunix_socket_directories = '$PWD'\nwal_level = logical\nshared_buffers = 16MB\n" >>pg1/postgresql.conf
 start 1
-sql -c 'CREATE TABLE t (x int)' -c 'CREATE ROLE app LOGIN' -c 'CREATE DATABASE shop'
+sql -c 'CREATE TABLE t (x int)' -c 'CREATE TABLE probe ()' -c 'CREATE ROLE app LOGIN' -c 'CREATE DATABASE shop'
 record alone -At
 sql -c 'ALTER ROLE ALL SET synchronous_commit = local'; record all-roles -At; sql -c 'ALTER ROLE ALL RESET ALL'
-for n in 2 3; do pg_basebackup -NR -c fast -D pg$n -d application_name=pg$n; start $n; done
+add 2
+record async-one -At
+: >"$out/fix.log"
+fix one
+stop 2; write 'the only standby is down'
+standbys ''; write 'the fix is undone'
+start 2; add 3
 record async -At
+setting synchronous_commit local; record async-local -At
+fix two
+stop 2; write 'one of two standbys is down'
+start 2; sql -c 'ALTER SYSTEM RESET ALL' -c 'SELECT pg_reload_conf()' >/dev/null
 record async-unprivileged -At -U app
 record on-standby -At -p 5002
 

@@ -7,6 +7,8 @@ use quorate_core::{
     quorum::Level,
 };
 
+pub(in crate::cluster) const LIST_BROKERS: &str =
+    "kafka-broker-api-versions.sh --bootstrap-server localhost:9092";
 const EXPLAIN_ALLOCATION: &str = "`_cluster/allocation/explain`";
 
 /// An instruction, and its reason.
@@ -150,8 +152,10 @@ impl Analysis {
             return None;
         }
         let verb = if behind.len() == 1 { "is" } else { "are" };
-        let how = "`kafka-broker-api-versions.sh --bootstrap-server localhost:9092` lists the running brokers. Start one that is missing. If it is there, read its log.";
-        Some((format!("Check that {} {verb} running.", names.nodes(&behind)), how.into()))
+        let how = format!(
+            "`{LIST_BROKERS}` lists the running brokers. Start one that is missing. If it is there, read its log."
+        );
+        Some((format!("Check that {} {verb} running.", names.nodes(&behind)), how))
     }
 
     fn spread(&self, names: &Names) -> Option<Advice> {

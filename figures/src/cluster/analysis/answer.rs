@@ -1,12 +1,13 @@
 //! The headline for one failure, and for the cluster as it is.
 
 use super::{Analysis, Case, Names, changing_node, conditions, listed};
-use crate::{cluster::words::Noun, view::Headline};
+use crate::view::Headline;
 use quorate_core::{
     own_cluster::{Availability, Cluster, Damage, Database, Domain, Escalation, NodeState, Outlook, Scope},
     quorum::Level,
     util::OrderBy,
 };
+use std::cmp::Reverse;
 
 const SURVIVES_TWO: &str = "It also survives losing any two";
 
@@ -39,11 +40,35 @@ impl Analysis {
         } else {
             String::new()
         };
+        let stopped = self.stricter.as_ref().map_or(0, |stricter| stricter.today().stopped);
+        let doubt = if stopped > self.failures.today().stopped {
+            format!("If min.insync.replicas is 2, writes to {} fail already.", names.amount(stopped))
+        } else {
+            String::new()
+        };
         conditions::sentences([
-            "This is the real state, as far as the output shows it.",
+            "This is the state in your output.",
             &Self::down_already(names),
             &works,
+            &doubt,
         ])
+    }
+
+    /// Adds "unless" to good news about this failure, if it is only true for the `min.insync.replicas` that we assume.
+    pub(in crate::cluster) fn unless_stricter(
+        &self,
+        names: &Names,
+        case: Option<&Case>,
+        news: Headline,
+    ) -> Headline {
+        let Some(case) = case.filter(|case| case.stopped_if_stricter > self.failures.today().stopped) else {
+            return news;
+        };
+        let (name, amount) = (names.domain(&case.domain), names.amount(case.stopped_if_stricter));
+        headline(
+            format!("{}, unless min.insync.replicas is 2", news.title),
+            [format!("If it is 2, you can't write to {amount} without {name}."), news.second],
+        )
     }
 
     /// Good news about Cassandra holds for one consistency level.
@@ -71,7 +96,8 @@ impl Analysis {
         }
         if let Some(case) = self.worst(Scope::Node).filter(|case| case.outlook == Outlook::Stops) {
             let behind = self.nodes_behind();
-            let title = if !behind.is_empty() && names.cluster.database == Database::Kafka {
+            let is_lagging = !behind.is_empty() && names.cluster.database == Database::Kafka;
+            let title = if is_lagging {
                 let verb = if behind.len() == 1 { "is" } else { "are" };
                 let needed = self.needed_nodes();
                 let is_spare = |node: usize| !behind.contains(&node) && !needed.contains(&node);
@@ -91,7 +117,12 @@ impl Analysis {
             } else {
                 String::new()
             };
-            return headline(title, [keep, self.harm_sentence(names, case)]);
+            let harm = if is_lagging && needed.len() > 1 {
+                format!("One more failure can stop writes to {}.", names.amount(case.impact.stopped))
+            } else {
+                self.harm_sentence(names, case)
+            };
+            return headline(title, [keep, harm]);
         }
         if let Some(change) = Self::change_in_progress(names) {
             let harm = self.weakest_point().map(|case| self.harm_sentence(names, case));
@@ -127,7 +158,7 @@ impl Analysis {
         let is_safe = |case: &&Case| safe.contains(&names.scope(case.domain.scope).one);
         let largest = self.cases.iter().filter(is_safe).map(|case| case.domain.nodes.len()).max();
         let failed = largest.unwrap_or(1).max(if second.starts_with(SURVIVES_TWO) { 2 } else { 1 });
-        headline(
+        let news = headline(
             format!(
                 "Your cluster survives losing any one {}{}",
                 safe.join(" or ").replacen(" or", ",", safe.len().saturating_sub(2)),
@@ -139,7 +170,9 @@ impl Analysis {
                 conditions::unseen(names.cluster, &self.rules, failed),
                 if self.is_placed { "This covers only the data that you pasted." } else { "" }.into(),
             ],
-        )
+        );
+        let weakest = self.cases.iter().filter(is_safe).min_by_key(|case| Reverse(case.stopped_if_stricter));
+        self.unless_stricter(names, weakest, news)
     }
 
     /// "10.0.0.7 is still joining".
@@ -183,7 +216,10 @@ impl Analysis {
             (Some(pair), _) if pair.impact.stopped > 0 => {
                 format!("If {} fail together, {}.", names.domain(&pair.domain), self.harm(names, &pair))
             }
-            (None, Some(pairs)) if pairs.is_complete => format!("{SURVIVES_TWO} {many}."),
+            (None, Some(pairs)) if pairs.is_complete => {
+                let condition = if self.stricter.is_some() { ", if `min.insync.replicas` is 1" } else { "" };
+                format!("{SURVIVES_TWO} {many}{condition}.")
+            }
             _ => String::new(),
         }
     }
@@ -305,7 +341,7 @@ impl Analysis {
                 };
                 let margin = self.margin(names, &case.domain);
                 let second = [already, margin, reason, self.moved_clients(names, &case.domain), unseen];
-                headline(format!("Without {name}, {result}"), second)
+                self.unless_stricter(names, Some(case), headline(format!("Without {name}, {result}"), second))
             }
             Outlook::Stops => headline(
                 format!("Without {name}, {}", self.harm(names, case)),
@@ -320,27 +356,39 @@ impl Analysis {
         }
     }
 
-    /// Names the nodes that must keep running during a harmless failure: all of them, if we can't tell.
+    /// Says what happens if one more node fails during a harmless failure. Empty if nothing stops even then.
     pub(in crate::cluster) fn margin(&self, names: &Names, domain: &Domain) -> String {
         const MAX_STEPS: u64 = 1_000_000;
-        let Noun { one, many } = names.words.node;
+        let (one, count) = (names.words.node.one, names.cluster.nodes.len());
         let is_other = |node: &usize| is_running(names, *node) && !domain.nodes.contains(node);
-        let others: Vec<usize> = (0..names.cluster.nodes.len()).filter(is_other).collect();
-        let steps = self.failures.cost(&domain.nodes) * others.len() as u64 + self.failures.cost(&others);
-        if !self.is_placed || domain.scope == Scope::DataCentre || steps > MAX_STEPS {
-            return format!("Meanwhile, keep all other {many} running.");
+        let others: Vec<usize> = (0..count).filter(is_other).collect();
+        let visited = if self.is_placed { 0 } else { count as u64 };
+        let steps =
+            (self.failures.cost(&domain.nodes) + visited) * others.len() as u64 + self.failures.cost(&others);
+        let unknown = format!("If one more {one} fails meanwhile, some data may stop.");
+        if steps > MAX_STEPS {
+            return unknown;
         }
-        let is_needed = |node: &&usize| {
-            let mut failed = [&domain.nodes[..], &[**node]].concat();
-            failed.sort_unstable();
-            !self.failures.damage(&failed).impact.is_none()
-        };
-        let needed: Vec<usize> = others.iter().filter(is_needed).copied().collect();
+        // Clients only leave their data centre for the failure that the reader chose.
+        let scope = if self.moved_clients(names, domain).is_empty() { Scope::Node } else { domain.scope };
+        let mut needed = Vec::new();
+        for node in &others {
+            let mut nodes = [&domain.nodes[..], &[*node]].concat();
+            nodes.order();
+            match self.case(names.cluster, Domain { scope, name: String::new(), nodes }).outlook {
+                Outlook::Works => {}
+                Outlook::Unknown => return unknown,
+                Outlook::Stops => needed.push(*node),
+            }
+        }
         match needed.len() {
             // No all-clear, because the output doesn't show controllers and other voters.
             0 => String::new(),
-            count if count == others.len() => format!("But then no other {one} may fail."),
-            _ => format!("But then you can't spare {}.", names.nodes(&needed)),
+            count if count < others.len() => format!("But then you can't spare {}.", names.nodes(&needed)),
+            _ if names.cluster.database == Database::Cassandra => {
+                "If one more node fails meanwhile, reads and writes fail for some data.".into()
+            }
+            _ => format!("But then no other {one} may fail."),
         }
     }
 

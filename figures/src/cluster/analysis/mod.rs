@@ -6,6 +6,7 @@ pub(super) mod conditions;
 mod names;
 mod settings;
 
+pub(super) use advice::LIST_BROKERS;
 pub(super) use names::{Names, listed};
 pub(super) use settings::fine_print;
 
@@ -26,11 +27,35 @@ pub(super) struct Case {
     pub(super) impact: Impact,
     pub(super) escalation: Option<Escalation>,
     pub(super) outlook: Outlook,
+    /// All that takes no writes afterwards if Kafka's `min.insync.replicas` is 2, not the assumed 1. Zero if we don't assume that.
+    pub(super) stopped_if_stricter: u128,
+}
+
+impl Case {
+    /// `unplaced` is the cluster and its racks, if the output doesn't say where the data is.
+    fn new(
+        failures: &Failures,
+        stricter: Option<&Failures>,
+        unplaced: Option<(&Cluster, &[Domain])>,
+        domain: Domain,
+    ) -> Self {
+        let damage = failures.damage_of(&domain);
+        let outlook = match unplaced {
+            Some((cluster, racks)) => failures.outlook(cluster, racks, &domain),
+            None if damage.impact.is_none() => Outlook::Works,
+            None => Outlook::Stops,
+        };
+        let stopped_if_stricter =
+            stricter.map_or(0, |it| it.today().stopped + it.damage_of(&domain).impact.stopped);
+        Case { domain, impact: damage.impact, escalation: damage.escalation, outlook, stopped_if_stricter }
+    }
 }
 
 pub(super) struct Analysis {
     pub(super) rules: Rules,
     pub(super) failures: Rc<Failures>,
+    /// The same with a `min.insync.replicas` of 2, the usual choice, if `failures` only assumes Kafka's default of 1.
+    stricter: Option<Rc<Failures>>,
     pub(super) health: Health,
     pub(super) racks: Vec<Domain>,
     pub(super) hosts: Vec<Domain>,
@@ -46,14 +71,20 @@ pub(super) struct Analysis {
 impl Analysis {
     pub(super) fn new(cluster: &Cluster, rules: Rules) -> Self {
         let failures = Rc::new(Failures::new(cluster, &rules));
+        let is_assumed = cluster.database == Database::Kafka
+            && rules.min_in_sync == 1
+            && cluster.datasets.iter().any(|topic| topic.min_in_sync.is_none());
+        let stricter =
+            is_assumed.then(|| Rc::new(Failures::new(cluster, &Rules { min_in_sync: 2, ..rules.clone() })));
         let is_placed = cluster.datasets.iter().any(|dataset| !dataset.partitions.is_empty());
         let racks = Scope::Rack.domains(cluster);
-        let (shared, domains) = (Rc::clone(&failures), domains(cluster));
+        let (shared, shared_stricter, domains) = (Rc::clone(&failures), stricter.clone(), domains(cluster));
         let unplaced = (!is_placed).then(|| (cluster.clone(), racks.clone()));
         let is_changing = changing_node(cluster).is_some();
         let has_down = cluster.nodes.iter().any(|node| !node.state.is_running());
         let judging = Work::new(async move |pace: &Pace| {
-            let mut cases = judge(&shared, domains, unplaced.as_ref(), pace).await;
+            let mut cases =
+                judge(&shared, shared_stricter.as_deref(), domains, unplaced.as_ref(), pace).await;
             // A write also waits for a range's future replica. Two missing nodes may be its old and its new one.
             for case in
                 cases.iter_mut().filter(|case| is_changing && (has_down || case.domain.nodes.len() > 1))
@@ -65,6 +96,7 @@ impl Analysis {
         let mut analysis = Analysis {
             rules,
             failures,
+            stricter,
             health: Health::of(cluster),
             racks,
             hosts: Scope::Host.domains(cluster),
@@ -103,6 +135,12 @@ impl Analysis {
 
     pub(super) const fn is_searching(&self) -> bool {
         self.searching.is_some()
+    }
+
+    /// Judges any failure, not just those in `cases`.
+    pub(super) fn case(&self, cluster: &Cluster, domain: Domain) -> Case {
+        let unplaced = (!self.is_placed).then_some((cluster, &self.racks[..]));
+        Case::new(&self.failures, self.stricter.as_deref(), unplaced, domain)
     }
 
     pub(super) fn cases_of(&self, scope: Scope) -> impl Iterator<Item = &Case> {
@@ -144,6 +182,7 @@ impl Analysis {
             impact: combination.impact,
             escalation: None,
             outlook: Outlook::Stops,
+            stopped_if_stricter: 0,
         })
     }
 }
@@ -164,24 +203,20 @@ fn domains(cluster: &Cluster) -> Vec<Domain> {
     Scope::ALL.into_iter().flat_map(|scope| scope.domains(cluster)).filter(is_worth_asking).collect()
 }
 
-/// `unplaced` is the cluster and its racks, if the output doesn't say where the data is.
 async fn judge(
     failures: &Failures,
+    stricter: Option<&Failures>,
     domains: Vec<Domain>,
     unplaced: Option<&(Cluster, Vec<Domain>)>,
     pace: &Pace,
 ) -> Vec<Case> {
+    let unplaced = unplaced.map(|(cluster, racks)| (cluster, &racks[..]));
+    let visited = unplaced.map_or(0, |(cluster, _)| cluster.nodes.len() as u64);
+    let passes = 1 + u64::from(stricter.is_some());
     let mut cases = Vec::new();
     for domain in domains {
-        let damage = failures.damage_of(&domain);
-        let outlook = match unplaced {
-            Some((cluster, racks)) => failures.outlook(cluster, racks, &domain),
-            None if damage.impact.is_none() => Outlook::Works,
-            None => Outlook::Stops,
-        };
-        let visited = unplaced.map_or(0, |(cluster, _)| cluster.nodes.len() as u64);
-        pace.steps(failures.cost(&domain.nodes) + visited).await;
-        cases.push(Case { domain, impact: damage.impact, escalation: damage.escalation, outlook });
+        pace.steps(passes * failures.cost(&domain.nodes) + visited).await;
+        cases.push(Case::new(failures, stricter, unplaced, domain));
     }
     cases
 }

@@ -159,11 +159,7 @@ impl<'a> Names<'a> {
 
     /// The label for a partition that has replicas left, but too few.
     pub(in crate::cluster) const fn no_writes(&self) -> &'static str {
-        if matches!(self.cluster.database, Database::Cassandra) {
-            "too few replicas"
-        } else {
-            "no new writes"
-        }
+        if matches!(self.cluster.database, Database::Cassandra) { "too few replicas" } else { "read-only" }
     }
 }
 

@@ -34,7 +34,10 @@ pub(super) fn answer(analysis: &Analysis, names: &Names) -> Headline {
         names.domain(&case.domain)
     );
     let unseen = conditions::unseen(names.cluster, &analysis.rules, 1);
-    Headline { title, second: conditions::sentences([&analysis.harm_sentence(names, case), &unseen]) }
+    let second = conditions::sentences([&analysis.harm_sentence(names, case), &unseen]);
+    let weakest =
+        analysis.cases_of(Scope::Node).min_by_key(|case| std::cmp::Reverse(case.stopped_if_stricter));
+    analysis.unless_stricter(names, weakest, Headline { title, second })
 }
 
 /// Four numbers at most. Those for a year replace others once the reader has entered rates.

@@ -173,7 +173,7 @@ impl<'a> Matrix<'a> {
             Database::Redis | Database::Elasticsearch | Database::Couchbase => &["offline"],
             Database::Cassandra => &["offline", "requests fail"],
             _ if self.has_marks => &["no writes"],
-            _ => &["offline", "no writes"],
+            _ => &["read-only", "offline"],
         }
     }
 
@@ -235,6 +235,7 @@ impl<'a> Matrix<'a> {
             ("result", Outlook::Unknown) => tag("td", "sum").with_text("unknown"),
             ("result", Outlook::Stops) => tag("td", "sum bad").with_text("some data stops"),
             ("offline", _) => self.sum(case.impact.offline, self.analysis.failures.today().offline),
+            ("read-only", _) => self.sum(self.read_only(domain), self.analysis.failures.today().stopped),
             (_, outlook)
                 if outlook == Outlook::Unknown
                     || case.impact.stopped == 0 && self.analysis.may_hide_harm(self.names) =>
@@ -247,6 +248,14 @@ impl<'a> Matrix<'a> {
             .child(Element::new("th").with("scope", "row").child(choose))
             .children(self.cells(domain))
             .children(self.sums().iter().map(sum))
+    }
+
+    /// Unlike `Impact::stopped`, this leaves out what goes offline.
+    fn read_only(&self, domain: &Domain) -> u128 {
+        let failures = &self.analysis.failures;
+        let changes = failures.damage_of(domain).changes;
+        let read_only = changes.iter().filter(|(_, availability)| *availability == Availability::NoWrites);
+        read_only.map(|(at, _)| failures.weight(&[*at])).sum()
     }
 
     fn sum(&self, added: u128, today: u128) -> Element {

@@ -6,17 +6,17 @@ mod picture;
 mod switch_off;
 mod tables;
 
-use super::analysis::{Analysis, Case, Names, fine_print};
+use super::analysis::{Analysis, LIST_BROKERS, Names, fine_print};
 use crate::{
     picture::Element,
     text::capital,
     tool::{
         Command,
-        tags::{button, fold, labelled, option, prose, tag},
+        tags::{button, copyable, fold, labelled, option, prose, tag},
     },
 };
 use quorate_core::{
-    own_cluster::{Cluster, Damage, Database, Domain, Outlook, Rules, Scope},
+    own_cluster::{Cluster, Database, Domain, Rules, Scope},
     util::OrderBy,
 };
 
@@ -97,18 +97,19 @@ impl Today {
         let (analysis, names) = (&self.analysis, self.analysis.names(cluster));
         let failure = self.failure.as_ref();
         let damage = failure.map(|domain| analysis.failures.damage_of(domain)).unwrap_or_default();
-        let (headline, steps) = match failure {
+        let (headline, is_yes) = match failure {
             Some(domain) => {
-                let case = self.case(cluster, domain, &damage);
+                let case = analysis.case(cluster, domain.clone());
                 switch_off::verdict(analysis, &names, &case, analysis.answer(&names, &case, &damage))
             }
-            None => (analysis.overview(&names), None),
+            None => (analysis.overview(&names), false),
         };
         let lede = analysis.lede(cluster, &headline);
         let answer = tag("div", "wrap answer")
             .with("role", "status")
             .child(Element::new("h1").with_text(&headline.title))
             .child(prose(tag("p", "lede"), &lede))
+            .children(is_yes.then(|| switch_off::checklist(analysis, &names)))
             .children(failure.is_none().then(|| self.advice(&names, &lede)).flatten());
         let factor =
             cluster.guesses.replication_factors.then(|| button("input", "", "Set the replication factor"));
@@ -116,7 +117,7 @@ impl Today {
             .children(switch_off::rack_buttons(analysis, &names, failure))
             .children(if has_folded_settings(cluster) { Vec::new() } else { analysis.settings(cluster) })
             .children(factor);
-        let next = tag("div", "wrap").child(choices).children(steps);
+        let next = tag("div", "wrap").child(choices).children(is_yes.then(switch_off::steps));
         let picture = Picture { analysis, names: &names, failure, damage: &damage, is_interactive: true };
         // Next to a rack that is off, "rack1: nothing stops" would read like permission to switch off that one too.
         let has_table = analysis.is_placed || failure.is_none();
@@ -130,10 +131,7 @@ impl Today {
     /// Says whether the page shows the real cluster or an imagined failure, and offers the other one.
     fn moment(&self, names: &Names) -> Element {
         let (class, label, text, other) = if let Some(domain) = &self.failure {
-            let text = format!(
-                "This is not the real state. You see the cluster as it would be without {}.",
-                names.domain(domain)
-            );
+            let text = format!("This is your cluster as it would be without {}.", names.domain(domain));
             ("moment what-if", "What if", text, Some(button("fail", "", "Back to now")))
         } else {
             let weakest = self.analysis.weakest_point().map(|case| {
@@ -148,15 +146,6 @@ impl Today {
         tag("div", "wrap").child(line)
     }
 
-    fn case(&self, cluster: &Cluster, domain: &Domain, damage: &Damage) -> Case {
-        let outlook = match (self.analysis.is_placed, damage.impact.is_none()) {
-            (false, _) => self.analysis.failures.outlook(cluster, &self.analysis.racks, domain),
-            (true, true) => Outlook::Works,
-            (true, false) => Outlook::Stops,
-        };
-        Case { domain: domain.clone(), impact: damage.impact, escalation: damage.escalation, outlook }
-    }
-
     /// Leaves out the sentences that `lede` has said already.
     fn advice(&self, names: &Names, lede: &str) -> Option<Element> {
         let (instruction, reason) = self.analysis.advice(names)?;
@@ -169,7 +158,9 @@ impl Today {
         let lags = !matches!(names.cluster.database, Database::Redis | Database::Cassandra)
             && !self.analysis.nodes_behind().is_empty();
         let note = note("Do this first").with("class", "first-step");
-        Some(note.child(prose(text, &format!(" {reason}"))).children(lags.then_some(runbook)))
+        let command = reason.contains(LIST_BROKERS).then(|| copyable(LIST_BROKERS, "Copy the command"));
+        let reason = format!(" {reason}").replace(&format!("`{LIST_BROKERS}`"), "The command below");
+        Some(note.child(prose(text, &reason)).children(command).children(lags.then_some(runbook)))
     }
 
     fn notes(&self, names: &Names) -> Element {
@@ -201,7 +192,7 @@ impl Today {
             fine_print(database).into_iter().chain([timing]).map(|text| prose(Element::new("p"), text));
         let rules = tag("div", "rules").children(paragraphs).children(settings);
         let folds = tag("div", "wrap")
-            .child(fold("What counts as “no writes”", self.analysis.write_rule(database), rules))
+            .child(fold("When writes stop", self.analysis.write_rule(database), rules))
             .child(fold("Data tables and downloads", "CSV, JSON", tables::element(&self.analysis, names)));
         tag("div", "folds today-folds").child(folds)
     }

@@ -7,7 +7,7 @@ use super::id;
 use crate::{
     cluster::analysis::{Analysis, Case, Names, conditions::sentences},
     picture::Element,
-    tool::tags::{button, prose, tag},
+    tool::tags::{button, copyable, fold, prose, tag},
     view::Headline,
 };
 use quorate_core::{
@@ -18,28 +18,23 @@ use quorate_core::{
 
 const MOST_RACK_BUTTONS: usize = 9;
 
-/// Turns the description of a failure into a yes or a no. Only a yes comes with steps.
-pub(super) fn verdict(
-    analysis: &Analysis,
-    names: &Names,
-    case: &Case,
-    effect: Headline,
-) -> (Headline, Option<Element>) {
+/// Turns the description of a failure into a yes or a no. The flag is true for a yes.
+pub(super) fn verdict(analysis: &Analysis, names: &Names, case: &Case, effect: Headline) -> (Headline, bool) {
     if names.cluster.database != Database::Cassandra {
-        return (effect, None);
+        return (effect, false);
     }
     let action = format!("switch off {} at {}", names.domain(&case.domain), analysis.rules.level.label());
     let explained =
         |title| Headline { title, second: sentences([&format!("{}.", effect.title), &effect.second]) };
     match (case.outlook, Analysis::change_in_progress(names)) {
-        (Outlook::Stops, _) => (explained(format!("No, you can't {action}")), None),
-        (Outlook::Unknown, _) => (explained(format!("It may not be safe to {action}")), None),
-        (Outlook::Works, _) if !analysis.failures.today().is_none() => (effect, None),
+        (Outlook::Stops, _) => (explained(format!("No, you can't {action}")), false),
+        (Outlook::Unknown, _) => (explained(format!("It may not be safe to {action}")), false),
+        (Outlook::Works, _) if !analysis.failures.today().is_none() => (effect, false),
         (Outlook::Works, Some(change)) => {
             let title = format!("Not yet: {change}");
             let second =
                 "Until it is done, some writes need an extra replica. Wait, then paste again.".into();
-            (Headline { title, second }, None)
+            (Headline { title, second }, false)
         }
         (Outlook::Works, None) => {
             let moved = analysis.moved_clients(names, &case.domain);
@@ -47,41 +42,45 @@ pub(super) fn verdict(
                 "Yes, you can {action}{}",
                 if moved.is_empty() { "" } else { ", if its clients move" }
             );
-            let is_quorum = matches!(analysis.rules.level, Level::Quorum | Level::LocalQuorum(_));
-            let works = if is_quorum && names.cluster.replication_factors.len() == 1 {
-                "Reads and writes still work at ONE, QUORUM and their LOCAL forms, but not at ALL."
-            } else {
-                "Reads and writes still work."
-            };
-            let second = sentences([works, &moved, &analysis.margin(names, &case.domain)]);
-            (Headline { title, second }, Some(steps(names)))
+            let margin = analysis.margin(names, &case.domain);
+            let margin = if margin.is_empty() { "Even one more node may fail meanwhile." } else { &margin };
+            (Headline { title, second: sentences([&moved, margin]) }, true)
         }
     }
 }
 
-fn steps(names: &Names) -> Element {
-    let check = format!(
-        "Run `SELECT keyspace_name, replication FROM system_schema.keyspaces;` in cqlsh. Your keyspaces, and `system_auth` if \
-         clients log in, must show `NetworkTopologyStrategy` with {}. If one doesn't, don't switch off yet.",
-        names.replication_factors()
-    );
-    let steps = [
-        ("Check our assumption.", check.as_str()),
-        ("Switch off.", "On each node that goes off, run `nodetool drain`, then stop Cassandra."),
-        (
-            "Be back within 3 hours.",
-            "By default, the other nodes save missed writes only that long. Afterwards, `nodetool status` must say `UN` for every node.",
-        ),
-        (
-            "If it took longer,",
-            "run `nodetool repair --full` on each node that was off. \
-             Finish within `gc_grace_seconds` of switching off (10 days by default), or deleted data can come back.",
-        ),
-    ];
-    let step = |(title, text): (&str, &str)| {
-        prose(Element::new("li").child(Element::new("b").with_text(title)), &format!(" {text}"))
+/// The conditions for a yes that the output can't confirm.
+pub(super) fn checklist(analysis: &Analysis, names: &Names) -> Element {
+    let level = analysis.rules.level;
+    let is_quorum = matches!(level, Level::Quorum | Level::LocalQuorum(_));
+    let levels = if is_quorum && names.cluster.replication_factors.len() == 1 {
+        "ONE, QUORUM or their LOCAL forms, not ALL"
+    } else {
+        level.label()
     };
-    tag("ol", "next-steps").children(steps.map(step))
+    let conditions = [
+        format!("Keyspaces use `NetworkTopologyStrategy` with {}.", names.replication_factors()),
+        format!("Clients use {levels}."),
+        "The other nodes can carry the load.".into(),
+        "You are back within 3 hours, or run a repair.".into(),
+    ];
+    let items = conditions.iter().map(|text| prose(Element::new("li"), text));
+    tag("section", "first-step")
+        .child(Element::new("h2").with_text("Only if"))
+        .child(Element::new("ul").children(items))
+}
+
+pub(super) fn steps() -> Element {
+    let step = |text| prose(Element::new("li"), text);
+    let check = step("Check your keyspaces in cqlsh, and `system_auth` too if clients log in.")
+        .child(copyable("SELECT keyspace_name, replication FROM system_schema.keyspaces;", "Copy the query"));
+    let others = [
+        "On each node that goes off, run `nodetool drain`, then stop Cassandra.",
+        "Start them within 3 hours: by default, the others save missed writes only that long. `nodetool status` must then say `UN` for every node.",
+        "If it took longer, run `nodetool repair --full` on each node that was off. \
+         Finish within `gc_grace_seconds` of switching off (10 days by default), or deleted data can come back.",
+    ];
+    fold("How to switch off", "4 steps", tag("ol", "next-steps").child(check).children(others.map(step)))
 }
 
 /// One button per rack. With many racks, the list "If this fails" has to do.

@@ -14,8 +14,45 @@ pub(super) struct Answer {
     pub(super) title: String,
     pub(super) reasons: Vec<String>,
     pub(super) fixes: Vec<String>,
+    pub(super) remedy: Option<Remedy>,
     /// Exceptions to the title.
     pub(super) conditions: Vec<String>,
+}
+
+/// SQL that makes commits wait for a standby, and the price of that.
+#[derive(Debug)]
+pub(super) struct Remedy {
+    pub(super) warning: String,
+    pub(super) statements: String,
+}
+
+impl Remedy {
+    /// `None` unless we see standbys that would confirm commits. Without them, the statements would stop all writes at once.
+    fn of(status: &Status, findings: &[Finding]) -> Option<Remedy> {
+        let has = |finding| findings.contains(&finding);
+        if has(Finding::HiddenReceivers) || has(Finding::TooFewStandbys) || has(Finding::ToolsConfirm) {
+            return None;
+        }
+        let mut statements = String::new();
+        let mut warning = "Writes will stop whenever too few standbys are up.".to_owned();
+        if has(Finding::Asynchronous) {
+            let list = standby_names(status)?;
+            statements = format!("ALTER SYSTEM SET synchronous_standby_names = 'ANY 1 ({list})';\n");
+            warning = match status.standbys().collect::<Vec<_>>()[..] {
+                [only] => format!(
+                    "With only one standby, writes will stop whenever {} is down, even for a restart. Add a second one first if you can.",
+                    only.name
+                ),
+                _ => "Writes will be slower, and stop whenever all standbys are down.".into(),
+            };
+            warning += " To undo the fix, set the names to `''`.";
+        }
+        if has(Finding::WeakCommit) {
+            statements += "ALTER SYSTEM SET synchronous_commit = on;\n";
+        }
+        (!statements.is_empty())
+            .then(|| Remedy { warning, statements: statements + "SELECT pg_reload_conf();\n" })
+    }
 }
 
 impl Answer {
@@ -37,7 +74,8 @@ impl Answer {
     fn of(status: &Status) -> Answer {
         let findings = status.findings();
         let Some(&first) = findings.first() else { return Answer::safe(status) };
-        let mut answer = Answer { title: title(first).into(), ..Answer::default() };
+        let mut answer =
+            Answer { title: title(first).into(), remedy: Remedy::of(status, &findings), ..Answer::default() };
         answer.reasons.extend(findings.iter().map(|finding| reason(*finding, status)));
         answer.fixes.extend(findings.iter().map(|finding| fix(*finding, status)));
         if first != Finding::NotPrimary && !findings.contains(&Finding::HiddenReceivers) {
@@ -103,7 +141,7 @@ impl Answer {
         if safe.iter().any(|standby| standby.missing_bytes != Some(0)) {
             conditions.push("The log that a synchronous standby lacks is normally not acknowledged yet. That may not hold if a standby has just joined or left, or the settings have just changed. Then wait until it has caught up.".into());
         }
-        Answer { title, reasons, fixes, conditions }
+        Answer { title, reasons, fixes, remedy: None, conditions }
     }
 }
 
@@ -160,17 +198,18 @@ fn fix(finding: Finding, status: &Status) -> String {
     match finding {
         Finding::NotPrimary => "Run the query on the primary.".into(),
         Finding::Asynchronous => {
-            let names = standby_names(status).filter(|_| status.standbys().count() > 1);
-            let step = match (names, status.standbys().count()) {
-                (Some(names), _) => format!("Set `synchronous_standby_names = 'ANY 1 ({names})'`"),
-                (None, 0 | 1) => "You need two standbys in all, so that one can restart. List both in `synchronous_standby_names`, as in `ANY 1 (a, b)`,".into(),
-                (None, _) => "List your standbys in `synchronous_standby_names`".into(),
+            let step = if status.receivers.iter().all(|receiver| receiver.kind == Kind::Tool) {
+                "Add two standbys, so that one can restart, and list them"
+            } else {
+                "List your standbys"
             };
+            // A remedy comes with its own warning.
+            let price = if standby_names(status).is_none() { " Writes then stop if all are down." } else { "" };
             format!(
-                "{step} and reload. Commits then wait for one standby, and hang if all are gone. In a failover, promote the one that is furthest ahead. With Patroni, turn on `synchronous_mode` instead."
+                "{step} in `synchronous_standby_names`.{price} In a failover, promote the one that is furthest ahead. With Patroni, turn on `synchronous_mode` instead."
             )
         }
-        Finding::WeakCommit => "Set `synchronous_commit = on` and reload.".into(),
+        Finding::WeakCommit => "Set `synchronous_commit = on`.".into(),
         Finding::WeakOverride => {
             "If these writes matter, use `ALTER ROLE` or `ALTER DATABASE` to `RESET synchronous_commit`. Then reconnect the clients.".into()
         }

@@ -7,9 +7,9 @@ mod tests;
 
 use crate::{
     picture::Element,
-    tool::tags::{button, fold, prose, tag},
+    tool::tags::{button, copyable, prose, tag},
 };
-use answer::Answer;
+use answer::{Answer, Remedy};
 use quorate_core::real_systems::primary_status::QUERY;
 
 const QUESTION: &str = "Would PostgreSQL lose writes if the primary died now?";
@@ -38,7 +38,6 @@ pub(super) fn screen(output: &str) -> Vec<Element> {
     let top = tag("div", "wrap answer")
         .child(Element::new("h1").with_text(QUESTION))
         .child(tag("p", "lede").with_text(SHORT_ANSWER));
-    let query = Element::new("pre").child(Element::new("code").with_text(QUERY));
     let field = Element::new("textarea")
         .with("data-control", "output")
         .with("data-live", "")
@@ -54,20 +53,17 @@ pub(super) fn screen(output: &str) -> Vec<Element> {
         .child(Element::new("h2").with_text("1. Run one query on your primary"))
         .child(prose(
             Element::new("p"),
-            "It only reads, and you can see it below. Membership in `pg_monitor` is enough to run it.",
+            "It only reads. It needs PostgreSQL 10 or later, and a superuser or `pg_monitor`.",
         ))
-        .child(button("copy-query", "", "Copy the query").with("class", "primary"))
+        .child(copyable(QUERY, "Copy the query"))
         .child(Element::new("h2").with_text("2. Paste its output"))
         .child(field)
         .child(samples);
-    // The query is long. Above the box, it would push the box away from the answer.
-    let more = tag("div", "more").child(fold("Read the query", "PostgreSQL 10 or later", query)).child(
-        Element::new("p").with_text("No server at hand? ").child(button(
-            "check",
-            "",
-            "See a simulated failure",
-        )),
-    );
+    let more = tag("p", "more").with_text("No server at hand? ").child(button(
+        "check",
+        "",
+        "See a simulated failure",
+    ));
     vec![top, tag("div", "wrap own-server").child(steps).child(verdict(output)).child(more)]
 }
 
@@ -77,16 +73,27 @@ fn verdict(output: &str) -> Element {
     if output.trim().is_empty() {
         return element;
     }
-    let Answer { title, reasons, fixes, conditions } = Answer::new(output);
+    let Answer { title, reasons, fixes, remedy, conditions } = Answer::new(output);
     let part = |heading: &'static str, texts: Vec<String>| {
         let items = texts.iter().map(|text| prose(Element::new("li"), text));
         let part = [Element::new("h3").with_text(heading), Element::new("ul").children(items)];
         part.into_iter().filter(move |_| !texts.is_empty())
     };
+    let class = match title.split([':', ',']).next() {
+        Some("No") => "verdict",
+        Some("Yes") => "verdict bad",
+        _ => "verdict unsure",
+    };
+    let remedy = remedy.map(|Remedy { warning, statements }| {
+        let warning = prose(tag("p", "warning"), &warning);
+        let how = Element::new("p").with_text("Run this in psql as a superuser, then check again:");
+        [warning, how, copyable(&statements, "Copy the fix")]
+    });
     element
-        .with("class", "verdict")
+        .with("class", class)
         .child(Element::new("h2").with_text(title))
         .children(reasons.iter().map(|reason| prose(Element::new("p"), reason)))
         .children(part("What to do", fixes))
+        .children(remedy.into_iter().flatten())
         .children(part("Keep in mind", conditions))
 }

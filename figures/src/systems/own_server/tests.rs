@@ -1,15 +1,20 @@
-use super::{Answer, SAMPLES};
+use super::{Answer, SAMPLES, verdict};
 use crate::{picture::to_html, systems::Page, tool::Tool};
 use quorate_core::real_systems::primary_status::{QUERY, Status};
 
-fn recorded(name: &str) -> String {
-    let path = format!("{}/../tests/vectors/postgresql-status/{name}.txt", env!("CARGO_MANIFEST_DIR"));
+fn file(name: &str) -> String {
+    let path = format!("{}/../tests/vectors/postgresql-status/{name}", env!("CARGO_MANIFEST_DIR"));
     std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{path}: {error}"))
 }
 
+fn recorded(name: &str) -> String {
+    file(&format!("{name}.txt"))
+}
+
 fn text(output: &str) -> String {
-    let Answer { title, reasons, fixes, conditions } = Answer::new(output);
-    [vec![title], reasons, fixes, conditions].concat().join("\n")
+    let Answer { title, reasons, fixes, remedy, conditions } = Answer::new(output);
+    let remedy = remedy.map(|remedy| vec![remedy.warning, remedy.statements]).unwrap_or_default();
+    [vec![title], reasons, fixes, remedy, conditions].concat().join("\n")
 }
 
 #[test]
@@ -131,11 +136,32 @@ fn the_address_opens_the_check_but_never_holds_the_output() {
 }
 
 #[test]
-fn an_only_standby_is_not_made_synchronous() {
-    let warns = |senders: &str| {
-        let answer = Answer::new(&format!("quorate1;primary,on,on,default,0;{senders};end;"));
-        answer.fixes[0].starts_with("You need two standbys in all")
-    };
-    assert!(warns("sender,a,,standby,async,0"));
-    assert!(!warns("sender,a,,standby,async,0;sender,b,,standby,async,0"));
+fn the_fix_is_the_one_that_made_real_servers_safe() {
+    for (before, standbys, warning, promoted) in [
+        ("async-one", "one", "stop whenever pg2 is down", "pg2"),
+        ("async-local", "two", "stop whenever all standbys are down", "the standby that is furthest ahead"),
+    ] {
+        let remedy = Answer::new(&recorded(before)).remedy.expect("a fix");
+        assert_eq!(remedy.statements, file(&format!("fix-{standbys}.sql")));
+        assert!(remedy.warning.contains(warning), "{}", remedy.warning);
+        let after = Answer::new(&recorded(&format!("fixed-{standbys}")));
+        assert_eq!(after.title, format!("No, if the failover promotes {promoted}"));
+    }
+}
+
+#[test]
+fn no_statement_is_offered_that_could_stop_all_writes_at_once() {
+    let has_fix = |output: &str| Answer::new(output).remedy.is_some();
+    assert!(has_fix(&recorded("local")));
+    for name in ["alone", "all-roles", "async-unprivileged", "too-few", "first-1-unprivileged"] {
+        assert!(!has_fix(&recorded(name).replace("primary,on,on", "primary,on,local")), "{name}");
+    }
+    assert!(!has_fix(&recorded("async").replace("pg2", "it's")));
+}
+
+#[test]
+fn only_good_news_gets_the_calm_box() {
+    for (name, class) in [("first-1", "verdict"), ("async", "verdict bad"), ("too-few", "verdict unsure")] {
+        assert!(to_html(&verdict(&recorded(name))).contains(&format!("class=\"{class}\"")), "{name}");
+    }
 }
