@@ -29,7 +29,7 @@ async function copy(button) {
   try {
     await navigator.clipboard.writeText(code.textContent);
     button.textContent = "✓ Copied";
-    setTimeout(() => { button.textContent = "Copy"; }, 2000);
+    setTimeout(() => { button.textContent = "Copy this ring"; }, 2000);
   } catch {
     // The browser forbids it. Readers can copy what is selected.
     getSelection().selectAllChildren(code);

@@ -4,7 +4,7 @@ use minijinja::Value;
 use quorate_core::{results::Run, util::NodeId, workload::KeyCloud};
 use quorate_figures::{
     picture::{Palette, to_svg},
-    ring::ring_alone,
+    ring::ring_with_dots,
     text::{list, name},
 };
 
@@ -50,7 +50,7 @@ impl KeyRing {
     }
 
     pub(crate) fn picture(&self, centre: (&str, &str)) -> Value {
-        let ring = ring_alone(&self.run, &self.keys, centre, 400.0).with("role", "img");
+        let ring = ring_with_dots(&self.run, &self.keys, centre, 400.0).with("role", "img");
         Value::from_safe_string(to_svg(&ring, Palette::Page))
     }
 }

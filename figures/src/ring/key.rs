@@ -115,7 +115,11 @@ pub(super) fn walk_outside(run: &Run, geometry: &Geometry) -> Element {
     for step in &followed.walk {
         let turn = reach(step.at);
         let (from, to) = (geometry.at(turn, geometry.band.1 + 2.0), geometry.at(turn, radius - 11.0));
-        if step.is_new {
+        if followed.walk.len() == 1 {
+            // A single copy needs no number.
+            stops.push(turn);
+            marks.push(Element::line(from, geometry.at(turn, radius), Paint::Ink, 2.0));
+        } else if step.is_new {
             copies += 1;
             stops.push(turn);
             marks.push(Element::line(from, to, Paint::Ink, 2.0));

@@ -11,6 +11,7 @@ mod balanced;
 mod band;
 mod caption;
 mod centre;
+mod dots;
 mod emphasis;
 mod frame;
 mod geometry;
@@ -40,6 +41,7 @@ pub use remainders::remainders;
 pub use why::{Phrase, Tone, why, why_text};
 
 pub use centre::centre;
+pub use dots::ring_with_dots;
 pub(crate) use emphasis::hue;
 pub use geometry::{Geometry, Size};
 pub(crate) use key::copy_disc;
@@ -60,7 +62,7 @@ pub fn ring(run: &Run, keys: Option<&KeyCloud>, lit: Option<Part>, size: Size) -
 }
 
 /// The ring in a square, without the followed key, for a page that supplies its own text: `number` and `line` go in the centre.
-pub fn ring_alone(run: &Run, keys: &KeyCloud, (number, line): (&str, &str), side: f64) -> Element {
+pub(crate) fn ring_alone(run: &Run, keys: &KeyCloud, (number, line): (&str, &str), side: f64) -> Element {
     let geometry = Geometry::alone(run, side);
     let bands = layers::bands(run, Some(keys), &geometry);
     let discs = geometry.has_discs.then(|| nodes::discs(run, &geometry));
