@@ -41,10 +41,19 @@ pub(crate) struct StyledCurve {
     pub(crate) band: Vec<(f64, f64)>,
 }
 
+/// A stretch of the x axis that is shaded, such as the time in which a link was down.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Period {
+    pub label: String,
+    pub from: f64,
+    pub to: f64,
+}
+
 pub(crate) struct Curves<'a> {
     pub(crate) shown: Vec<StyledCurve>,
     /// Alert thresholds, drawn as horizontal lines. Each has a label and a y value.
     pub(crate) alerts: &'a [(String, f64)],
+    pub(crate) periods: &'a [Period],
     pub(crate) y: Measure,
     /// The title of the x axis.
     pub(crate) x_title: &'static str,
@@ -97,6 +106,7 @@ impl Curves<'_> {
         let widest = numbers.iter().map(|(_, label)| text_width(label, 13.0, false)).fold(0.0, f64::max);
         let (left, right) = (widest as i32 + 10, size.0 as i32 - EDGE);
         let frame = Frame { left, right, top: top + 10, foot: top + HEIGHT as i32 - 8, most };
+        self.periods.iter().try_for_each(|period| shade(&root, &frame, period))?;
         self.draw_axes(&root, &frame, numbers)?;
         let (x, y) = (0.0..most.0, 0.0..most.1);
         let pixels = (frame.left..frame.right, frame.foot..frame.top);
@@ -165,6 +175,18 @@ impl Frame {
     fn y(&self, value: f64) -> i32 {
         self.foot - (value / self.most.1 * f64::from(self.foot - self.top)) as i32
     }
+}
+
+/// Shades a period. Its label goes into the bottom right corner, if it fits.
+fn shade(root: &Root<'_>, frame: &Frame, period: &Period) -> DrawResult {
+    let (left, right) = (frame.x(period.from), frame.x(period.to).min(frame.right));
+    let corners = [(left, frame.top), (right, frame.top), (right, frame.foot), (left, frame.foot)];
+    root.draw(&Polygon::new(corners, filled(Paint::Well)))?;
+    if text_width(&period.label, 13.0, false) + 12.0 > f64::from(right - left) {
+        return Ok(());
+    }
+    let style = text(13.0, Paint::Ink, HPos::Right, false);
+    draw_text(root, period.label.clone(), (right - 8, frame.foot - 12), style)
 }
 
 /// Draws a curve's legend entry, with a sample of its line. Text in brackets is dropped if it doesn't fit.

@@ -6,4 +6,4 @@ pub(crate) mod curves;
 pub(crate) mod rows;
 pub(crate) mod strip;
 
-pub use curves::Curve;
+pub use curves::{Curve, Period};

@@ -48,7 +48,8 @@ pub fn staleness(findings: &Findings, ask: TrialSettings, at_ns: f64, q: f64, wi
         shown.push(line(seen_ns, seen, Stroke::Dashed, quantile(q, visibility)));
     }
     let sentences = [asked(ask, findings.trials()), seen_at(at_ns, here), visible(q, seen_ns)];
-    let (size, drawn) = Curves { shown, alerts: &[], y: Measure::Share, x_title: AFTER }.draw(width);
+    let (size, drawn) =
+        Curves { shown, alerts: &[], periods: &[], y: Measure::Share, x_title: AFTER }.draw(width);
     Element::svg(size, TITLE.into(), crate::timeline::text::sentences(&sentences)).children(drawn)
 }
 

@@ -74,7 +74,7 @@ pub(super) fn worst(trace: &Trace, spans: &Spans, system: &System) -> Option<Wor
 
 impl WorstLag {
     pub(super) fn chart(&self, width: f64) -> Element {
-        timeline::lag(&self.curves, &[], width)
+        timeline::lag(&self.curves, &[], &[], width)
     }
 
     pub(super) fn sentence(&self, system: &System) -> String {

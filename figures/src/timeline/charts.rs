@@ -2,7 +2,7 @@
 
 use super::{distribution, exposure, lag, latency, player::Playback, text};
 use crate::{
-    chart::Curve,
+    chart::{Curve, Period},
     picture::Element,
     systems::{in_words_of, words},
     view::Section,
@@ -10,7 +10,7 @@ use crate::{
 use quorate_core::{
     metrics::{LAG_CRITICAL_NS, LAG_WARNING_NS, Lag},
     results::Theory,
-    trace::{Actor, ActorAt, Keeps, Outcome},
+    trace::{Actor, ActorAt, Arrival, Keeps, Loss, Message, Outcome, Topic, Trace},
     util::{OrderBy, PartitionId},
 };
 use std::cmp::Reverse;
@@ -40,13 +40,6 @@ pub(super) fn charts(playback: &Playback, width: f64) -> Vec<Section> {
     charts.push(chart(&title, exposure(&curves(exposed), width)));
     charts.extend(lag_chart(playback, playback.until_ns(), width));
     charts
-}
-
-/// The chart of replication lag up to `until_ns`. `None` if no follower ever lags.
-pub(super) fn lag_chart(playback: &Playback, until_ns: u64, width: f64) -> Option<Section> {
-    let (lagging, alerts) = lags(playback, until_ns);
-    let draw = || Section::chart("time-chart", text::LAG, lag(&lagging, &alerts, width), text::LAG.into());
-    (!lagging.is_empty()).then(draw)
 }
 
 /// The latency that theory predicts for writes, for all modes that have a formula.
@@ -105,39 +98,88 @@ fn exposed(playback: &Playback, mode: usize) -> Option<Points> {
     Some(points)
 }
 
-/// The lag curve of each follower, and the alert thresholds. Covers only the first mode and the first operation's partition.
-/// Thresholds far above all curves are left out.
-fn lags(playback: &Playback, until_ns: u64) -> (Vec<Curve>, Vec<(String, f64)>) {
-    let Some(trace) = playback.trace(0) else { return (Vec::new(), Vec::new()) };
+/// The chart of replication lag up to `until_ns`, for the first mode and the first operation's partition. `None` if no follower ever
+/// lags.
+pub(super) fn lag_chart(playback: &Playback, until_ns: u64, width: f64) -> Option<Section> {
+    let trace = playback.trace(0)?;
+    let peak_ns = |lag: &Lag| lag.max_lag_ns(0, trace.end_ns);
+    let mut lags = follower_lags(trace);
+    lags.retain(|lag| peak_ns(lag) > 0);
+    lags.order_by_key(|lag| Reverse(peak_ns(lag)));
+    let worst = lags.first()?;
+    let curves: Vec<Curve> = lags.iter().take(4).map(|lag| lag_curve(trace, lag, until_ns)).collect();
+    // Thresholds far above all curves would flatten them.
+    let alerts: Vec<_> = [("warning", LAG_WARNING_NS), ("critical", LAG_CRITICAL_NS)]
+        .into_iter()
+        .filter(|(_, ns)| *ns <= peak_ns(worst).saturating_mul(4))
+        .map(|(text, ns)| (format!("{text}: {}", text::span(ns)), ns as f64))
+        .collect();
+    let chart = lag(&curves, &alerts, &cuts(trace, worst.follower(), until_ns), width);
+    Some(Section::chart("time-chart", text::LAG, chart, text::LAG.into()))
+}
+
+/// The lag of the nodes that belong to the cluster all the time, in the first operation's partition.
+pub(super) fn follower_lags(trace: &Trace) -> Vec<Lag> {
     let partition = trace.operations.first().map_or(PartitionId(1), |op| op.partition);
     let nodes: Vec<ActorAt> = (0..trace.actors.len() as u16)
         .map(ActorAt)
         .filter(|at| matches!(trace.actor(*at), Actor::Node(_)) && trace.absences(*at).next().is_none())
         .collect();
+    Lag::of(trace, partition, &nodes)
+}
+
+fn lag_curve(trace: &Trace, lag: &Lag, until_ns: u64) -> Curve {
     let length = trace.end_ns as f64 / f64::from(SAMPLES);
-    let lags = Lag::of(trace, partition, &nodes);
-    let mut behind: Vec<&Lag> = lags.iter().filter(|lag| lag.max_lag_ns(0, trace.end_ns) > 0).collect();
-    behind.order_by_key(|lag| Reverse(lag.max_lag_ns(0, trace.end_ns)));
-    let curves: Vec<Curve> = behind
-        .into_iter()
-        .take(4)
-        .map(|lag| {
-            // The last sample ends at `until_ns`, so that the legend agrees with the headline.
-            let point = |at: u32| {
-                let start_ns = (f64::from(at) * length) as u64;
-                let end_ns = until_ns.min((f64::from(at + 1) * length).round() as u64);
-                let lag_ns = (start_ns <= until_ns).then(|| lag.max_lag_ns(start_ns, end_ns));
-                ((f64::from(at) + 0.5) * length, lag_ns.map_or(f64::NAN, |ns| ns as f64))
-            };
-            let points = (0..SAMPLES).map(point).collect();
-            Curve { name: text::actor(trace, lag.follower()), points }
-        })
-        .collect();
-    let most = lags.iter().map(|lag| lag.max_lag_ns(0, trace.end_ns)).max().unwrap_or(0);
-    let alerts = [("warning", LAG_WARNING_NS), ("critical", LAG_CRITICAL_NS)]
-        .into_iter()
-        .filter(|(_, ns)| *ns <= most.saturating_mul(4))
-        .map(|(text, ns)| (format!("{text}: {}", text::span(ns)), ns as f64))
-        .collect();
-    (curves, alerts)
+    // The last sample ends at `until_ns`, so that the legend agrees with the headline.
+    let point = |at: u32| {
+        let start_ns = (f64::from(at) * length) as u64;
+        let end_ns = until_ns.min((f64::from(at + 1) * length).round() as u64);
+        let lag_ns = (start_ns <= until_ns).then(|| lag.max_lag_ns(start_ns, end_ns));
+        ((f64::from(at) + 0.5) * length, lag_ns.map_or(f64::NAN, |ns| ns as f64))
+    };
+    Curve {
+        name: format!("Follower {}", text::actor(trace, lag.follower())),
+        points: (0..SAMPLES).map(point).collect(),
+    }
+}
+
+/// The periods in which a follower was cut off from its leader. Each lasts from the first to the last message that was lost in a row.
+fn cuts(trace: &Trace, follower: ActorAt, until_ns: u64) -> Vec<Period> {
+    let is_cut = |message: &Message| matches!(message.arrival, Arrival::Lost(_, Loss::Cut));
+    let incoming =
+        || trace.messages.iter().filter(|message| message.to == follower && message.sent_ns <= until_ns);
+    let leader =
+        incoming().find(|message| message.topic == Topic::Entries && is_cut(message)).map(|lost| lost.from);
+    let from_leader: Vec<&Message> = incoming().filter(|message| Some(message.from) == leader).collect();
+    let period = |lost: &[&Message]| Period {
+        label: format!("{} is cut off", text::actor(trace, follower)),
+        from: lost[0].sent_ns as f64,
+        to: lost[lost.len() - 1].sent_ns as f64,
+    };
+    from_leader
+        .chunk_by(|one, next| is_cut(one) == is_cut(next))
+        .filter(|row| is_cut(row[0]))
+        .map(period)
+        .collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use quorate_core::{results::Simulation, scenario::parse};
+
+    #[test]
+    fn the_lag_chart_shades_the_time_in_which_a_follower_was_cut_off() {
+        let simulation = Simulation::new(&parse("v=1&s=lag-alert").scenario, 0).expect("it can be simulated");
+        let trace = simulation.trace();
+        let seconds = |name: &str, until_s: u64| -> Vec<(u64, u64)> {
+            let lags = follower_lags(trace);
+            let follower = lags.iter().map(Lag::follower).find(|at| text::actor(trace, *at) == name);
+            let cuts = cuts(trace, follower.expect("it is a follower"), until_s * 1_000_000_000);
+            cuts.iter().map(|cut| ((cut.from / 1e9).round() as u64, (cut.to / 1e9).round() as u64)).collect()
+        };
+        assert_eq!(seconds("n3", 60), [(10, 40)]);
+        assert_eq!(seconds("n3", 25), [(10, 25)]);
+        assert_eq!((seconds("n3", 5), seconds("n2", 60)), (vec![], vec![]));
+    }
 }

@@ -1,19 +1,19 @@
 //! Charts of replication lag over time, and of the number of writes that a single crash would lose.
 
-use crate::chart::curves::{Curve, Curves, LOOKS, Measure, StyledCurve};
+use crate::chart::curves::{Curve, Curves, LOOKS, Measure, Period, StyledCurve};
 use crate::picture::Element;
 
 /// The replication lag of each follower. Both axes are in nanoseconds. `alerts` are horizontal lines with a label and a
-/// height.
-pub fn lag(followers: &[Curve], alerts: &[(String, f64)], width: f64) -> Element {
+/// height, and `cuts` are the periods in which a follower was cut off.
+pub fn lag(followers: &[Curve], alerts: &[(String, f64)], cuts: &[Period], width: f64) -> Element {
     let most = |curve: &Curve| crate::timeline::text::most_lag(&curve.name, highest(curve));
-    over_time(followers, alerts, Measure::Time, crate::timeline::text::LAG, &most, width)
+    over_time(followers, alerts, cuts, Measure::Time, crate::timeline::text::LAG, &most, width)
 }
 
 /// For each mode, the number of acknowledged writes that are on only one node, plotted against time in nanoseconds.
 pub fn exposure(modes: &[Curve], width: f64) -> Element {
     let most = |curve: &Curve| crate::timeline::text::most_exposed(&curve.name, highest(curve));
-    over_time(modes, &[], Measure::Count, crate::timeline::text::EXPOSURE, &most, width)
+    over_time(modes, &[], &[], Measure::Count, crate::timeline::text::EXPOSURE, &most, width)
 }
 
 fn highest(curve: &Curve) -> f64 {
@@ -23,6 +23,7 @@ fn highest(curve: &Curve) -> f64 {
 fn over_time(
     curves: &[Curve],
     alerts: &[(String, f64)],
+    periods: &[Period],
     y: Measure,
     title: &'static str,
     say: &dyn Fn(&Curve) -> String,
@@ -39,7 +40,7 @@ fn over_time(
     let shown: Vec<StyledCurve> = shown.collect();
     let labels: Vec<String> = shown.iter().map(|shown| shown.label.clone()).collect();
     let (size, drawn) =
-        Curves { shown, alerts, y, x_title: crate::timeline::text::TIME_OF_THE_RUN }.draw(width);
+        Curves { shown, alerts, periods, y, x_title: crate::timeline::text::TIME_OF_THE_RUN }.draw(width);
     Element::svg(size, title.into(), crate::timeline::text::sentences(&labels)).children(drawn)
 }
 
@@ -57,7 +58,7 @@ mod tests {
     fn the_chart_names_the_highest_lag_and_each_alert() {
         let followers = [follower("n2", 120.0), follower("n3", 400.0)];
         let alerts = [("alert at 300\u{202f}ms".to_string(), 300e6)];
-        let svg = to_svg(&lag(&followers, &alerts, 416.0), Palette::Light);
+        let svg = to_svg(&lag(&followers, &alerts, &[], 416.0), Palette::Light);
         assert!(
             svg.contains("n3: up to 400\u{202f}ms behind") && svg.contains("alert at 300\u{202f}ms"),
             "{svg}"

@@ -21,8 +21,13 @@ pub fn latency(modes: &[Curve], formulas: &[Curve], width: f64) -> Element {
     }));
     run_on(&mut shown);
     let labels: Vec<String> = shown.iter().map(|shown| shown.label.clone()).collect();
-    let curves =
-        Curves { shown, alerts: &[], y: Measure::Share, x_title: crate::timeline::text::TIME_OF_A_WRITE };
+    let curves = Curves {
+        shown,
+        alerts: &[],
+        periods: &[],
+        y: Measure::Share,
+        x_title: crate::timeline::text::TIME_OF_A_WRITE,
+    };
     let (size, drawn) = curves.draw(width);
     Element::svg(size, crate::timeline::text::LATENCY.into(), crate::timeline::text::sentences(&labels))
         .children(drawn)

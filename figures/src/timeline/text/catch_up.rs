@@ -1,22 +1,20 @@
 //! Headlines about replicas that lag behind or missed writes, and how they catch up.
 
 use super::{Story, actor, label::version, span, violation::written};
-use crate::{text::several, timeline::Lane, view::Headline};
+use crate::{
+    text::several,
+    timeline::{Lane, charts::follower_lags},
+    view::Headline,
+};
 use quorate_core::{
-    metrics::{LAG_CRITICAL_NS, LAG_WARNING_NS, Lag},
-    trace::{Actor, ActorAt, Arrival, EventKind, Loss, StoreReason, VersionAt},
-    util::PartitionId,
+    metrics::{LAG_CRITICAL_NS, LAG_WARNING_NS},
+    trace::{ActorAt, Arrival, EventKind, Loss, StoreReason, VersionAt},
 };
 
 /// A headline about the peak replication lag.
 pub(super) fn lag(story: &Story<'_>) -> Option<Headline> {
     let trace = story.lanes.first()?.trace;
-    let partition = trace.operations.first().map_or(PartitionId(1), |op| op.partition);
-    let actors = (0..trace.actors.len() as u16).map(ActorAt);
-    let nodes: Vec<ActorAt> = actors
-        .filter(|at| matches!(trace.actor(*at), Actor::Node(_)) && trace.absences(*at).next().is_none())
-        .collect();
-    let lags = Lag::of(trace, partition, &nodes);
+    let lags = follower_lags(trace);
     let lags = lags.iter().map(|lag| (lag.max_lag_ns(0, story.until_ns), lag.follower()));
     let (ns, follower) = lags.max().filter(|(ns, _)| *ns > 0)?;
     let is_cut_off = trace.messages.iter().any(|message| {
