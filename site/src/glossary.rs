@@ -31,6 +31,7 @@ pub(crate) fn page(templates: &Templates, terms: &[Term]) -> Outcome<Page> {
             meaning => Value::from_safe_string(meaning),
             synonyms => term.synonyms.as_str(),
             example,
+            lesson,
             poster => poster(lesson)?,
         })
     };

@@ -1556,7 +1556,7 @@ pub static SETTINGS: &[Setting] = &strip_docs_in_wasm([
     },
     Setting {
         key: "mix",
-        label: "Share of writes",
+        label: "Writes among all requests",
         help: "The share of requests that are writes.",
         default: "20pct",
         group: "Hot spots",

@@ -4,7 +4,7 @@ use yew::{platform::spawn_local, prelude::*};
 #[derive(Properties, PartialEq)]
 pub(super) struct CopyLineProps {
     pub(super) name: &'static str,
-    /// The text's label for screen readers.
+    /// What the text is, such as "link".
     pub(super) what: &'static str,
     pub(super) text: String,
     /// True if the button has the focus when the dialog opens.
@@ -34,14 +34,16 @@ pub(super) fn CopyLine(CopyLineProps { name, what, text, is_first }: &CopyLinePr
         })
     };
     let (label, wording) = match *is_copied {
-        None => ("Copy", String::new()),
-        Some(true) => ("✓ Copied", format!("{what} copied")),
-        Some(false) => ("Not allowed", "Your browser doesn’t allow copying. Select the text instead.".into()),
+        None => (format!("Copy {what}"), String::new()),
+        Some(true) => ("✓ Copied".into(), format!("Copied the {what}")),
+        Some(false) => {
+            ("Not allowed".into(), "Your browser doesn’t allow copying. Select the text instead.".into())
+        }
     };
     html! {
         <div class="copy-line">
             <code>{ text }</code>
-            <button type="button" name={*name} aria-label={format!("{label}: {what}")} class={is_first.then_some("first")} {onclick}>{ label }</button>
+            <button type="button" name={*name} class={is_first.then_some("first")} {onclick}>{ label }</button>
             <span class="visually-hidden" role="status">{ wording }</span>
         </div>
     }

@@ -98,7 +98,7 @@ pub(super) fn Share(ShareProps { state, views, on_close }: &ShareProps) -> Html 
                 { for send(example, &link) }
                 <section>
                     <h3>{ "Link" }</h3>
-                    <CopyLine name="copy" what="Link" text={link.clone()} is_first=true />
+                    <CopyLine name="copy" what="link" text={link.clone()} is_first=true />
                     { for moment }
                 </section>
                 { embed_section(&embedding, host_settings(*host, &on_host), &title, &is_frame) }
@@ -134,7 +134,7 @@ fn embed_section(
             <label class="own-title">{ "Title" }<input type="text" name="title" value={(**title).clone()} placeholder="None" maxlength="120" autocomplete="off" oninput={on_title} /></label>
             <div class="switch" role="group" aria-label="Kind of code">{ kind("element", "Script", false) }{ kind("frame", "Iframe", true) }</div>
             <p>{ if **is_frame { "For sites that don’t allow scripts." } else { "If your site doesn’t allow scripts, choose Iframe." } }</p>
-            <CopyLine name="copy-code" what="Code" text={code} />
+            <CopyLine name="copy-code" what="code" text={code} />
         </section>
     }
 }

@@ -8,7 +8,7 @@ use quorate_figures::{
 };
 use yew::{platform::spawn_local, prelude::*};
 
-/// The dialog's picture section: Markdown for a linked image, and download buttons. The picture uses the width and theme in
+/// The dialog's picture section: download buttons, and Markdown for a linked image. The picture uses the width and theme in
 /// `host`.
 pub(super) fn pictures(view: &'static View, results: &Results, link: &str, host: Host) -> Html {
     let scenario = results.run.scenario();
@@ -40,19 +40,14 @@ pub(super) fn pictures(view: &'static View, results: &Results, link: &str, host:
         })
     };
     html! {
-        <>
-            <section>
-                <h3>{ "Picture with a link" }</h3>
-                <p>{ "Markdown for GitHub and others. Download the PNG, and put it next to your text." }</p>
-                <CopyLine name="copy-markdown" what="Markdown" text={markdown(&alt, &format!("{name}.png"), link)} />
-            </section>
-            <section>
-                <h3>{ "Picture" }</h3>
-                <div class="row">
-                    { button("save-svg", "", "Download SVG".into(), false, save_svg) }
-                    { button("save-png", "", "Download PNG".into(), false, save_png) }
-                </div>
-            </section>
-        </>
+        <section>
+            <h3>{ "Picture" }</h3>
+            <div class="row">
+                { button("save-svg", "", "Download SVG".into(), false, save_svg) }
+                { button("save-png", "", "Download PNG".into(), false, save_png) }
+            </div>
+            <p>{ "For GitHub and others, put the PNG next to your text, and link it like this:" }</p>
+            <CopyLine name="copy-markdown" what="Markdown" text={markdown(&alt, &format!("{name}.png"), link)} />
+        </section>
     }
 }
