@@ -4,7 +4,7 @@
 use super::{
     advice,
     fairness::stops_failover,
-    gaps::only_lowers_risk,
+    gaps::{Worth, condition, worth},
     replay::Replay,
     study::{Cure, Study},
     words::{self, failures},
@@ -59,12 +59,13 @@ pub(super) fn section(study: &Study, index: usize, shows_other: bool) -> Element
 
 /// The first cure that passes the whole search. If none does, the first that takes more failures to break than the original.
 pub(super) fn recommended(study: &Study) -> Option<(usize, &Cure)> {
-    let cures =
-        || study.cures.iter().flatten().enumerate().filter(|(_, cure)| !only_lowers_risk(&cure.remedy));
+    let cures = || study.cures.iter().flatten().enumerate();
     let own = fewest_failures(&study.report());
-    let helps = |cure: &Cure| breaking_failures(cure).is_some_and(|count| count > own);
+    let helps = |cure: &Cure| {
+        worth(&cure.remedy) != Worth::Luck && breaking_failures(cure).is_some_and(|count| count > own)
+    };
     cures()
-        .find(|(_, cure)| passes(cure))
+        .find(|(_, cure)| passes(cure) && worth(&cure.remedy) == Worth::Cure)
         .or_else(|| cures().find(|(_, cure)| !study.is_busy() && helps(cure)))
 }
 
@@ -95,6 +96,7 @@ fn recommendation(study: &Study, found: &Replay, (index, cure): (usize, &Cure)) 
     };
     Element::new("div")
         .child(Element::new("h3").child(setting(&cure.remedy.changes)))
+        .children(condition(&cure.remedy).map(|condition| Element::new("p").with_text(condition.text())))
         .child(Element::new("p").with_text(limit))
         .child(Element::new("p").with_text(format!("Price: {}", price(study, found, cure))))
         .child(offers(study, cure, &index.to_string()))
@@ -224,11 +226,14 @@ pub(super) fn others(cure: &Cure, is_busy: bool) -> (&'static str, String) {
         0 if cure.lacks_failover => ("soft", "not tested: no failover in this run".into()),
         0 if !is_complete => ("", format!("{counts}, the rest not tried")),
         0 if !passes(cure) => ("", counts),
-        0 if only_lowers_risk(&cure.remedy) => {
+        0 if worth(&cure.remedy) != Worth::Cure => {
             ("", format!("{counts}, but a story that wasn’t searched may break it"))
         }
-        0 if tally.untested > 0 => ("", format!("✓ {counts}")),
-        0 => ("", format!("✓ all {counts}")),
+        0 => {
+            let all = if tally.untested > 0 { "" } else { "all " };
+            let condition = condition(&cure.remedy).map(|condition| format!(". {}", condition.text()));
+            ("", format!("✓ {all}{counts}{}", condition.unwrap_or_default()))
+        }
     }
 }
 

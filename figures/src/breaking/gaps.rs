@@ -1,38 +1,145 @@
-//! Knows which settings can't keep a guarantee, even if they pass the search. The search varies only the failures, so it misses
-//! stories that need another client, another timeout or a longer run.
+//! Knows from theory what a setting is worth for any requests. The search varies only the failures, so it misses stories that
+//! need another client, another timeout or a longer run. `attacks.rs` tests these rules with random requests.
 
 use quorate_core::{
     consistency::Guarantee::{
-        self, AcknowledgedKept, FreshReads, Linearizable, MonotonicReads, ReadYourWrites,
+        self, AcknowledgedKept, CausalOrder, FreshReads, Linearizable, MonotonicReads, OneWriter,
+        ReadYourWrites,
     },
+    failure_detector::Detector,
     protocol::{
-        leader_follower::{self, Elect, Fence, ReadConcern, Reads},
+        leader_follower::{self, Elect, Fence, Judge, ReadConcern, Reads, Waits},
         leaderless::{self, ReadRepair},
+        multi_leader::{Clock, Overwrite},
         raft::{PreVote, ReadMethod},
     },
     scenario::{Replication, Scenario},
-    search::{Property, Remedy},
+    search::{FailureKind, Property, Question, Remedy},
+    storage::conflict::Conflict,
 };
 
-/// True if the remedy is known to leave a gap. For example, a client's clock can be as wrong as a node's.
-pub(super) fn only_lowers_risk(remedy: &Remedy) -> bool {
-    let base = &remedy.question.base;
-    let has_gap = match remedy.question.property {
-        Property::Guarantee(guarantee @ (Linearizable | FreshReads | MonotonicReads | ReadYourWrites)) => {
-            !protects_reads(base, guarantee)
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Worth {
+    /// It keeps the guarantee, if its `Condition` holds.
+    Cure,
+    /// It survives any single failure, but not every combination.
+    Help,
+    /// It may pass the search, but only because it suits the requests.
+    Luck,
+}
+
+/// An assumption of a cure that the search doesn't test.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Condition {
+    NoLostWrite,
+    ExactClocks,
+    PowerSwitch,
+    LoyalFollowers,
+}
+
+impl Condition {
+    pub(super) const fn text(self) -> &'static str {
+        match self {
+            Condition::NoLostWrite => {
+                "It holds only until a failover loses a write, which this cluster still allows."
+            }
+            Condition::ExactClocks => "It holds only while all clocks are right.",
+            Condition::PowerSwitch => "It needs a power switch that works even when the network doesn’t.",
+            Condition::LoyalFollowers => {
+                "Nodes must say no while they hear from the leader. In etcd’s Raft library, that needs CheckQuorum too."
+            }
         }
-        // The list of in-sync replicas can shrink to the leader alone. Any other node that takes over then lacks writes.
-        Property::Guarantee(AcknowledgedKept) => {
-            remedy.changes.iter().any(|change| change.key == "ack" && change.value == "in-sync")
-                && base.modes().iter().any(|mode| mode.leader.elect != Elect::Safe)
+    }
+}
+
+pub(super) fn worth(remedy: &Remedy) -> Worth {
+    let Question { base, property, bounds, .. } = &remedy.question;
+    let Some(mode) = base.modes().first() else { return Worth::Luck };
+    let conflict = mode.quorum.conflict;
+    let is_cure = match (*property, base.experiment().replication()) {
+        // A client's clock can be as wrong as a node's.
+        _ if remedy.changes.iter().any(|change| change.key == "stamp") => false,
+        // A coordinator has one counter for all its clients, so one client's write can replace another's (Preguiça et al.,
+        // Dotted Version Vectors, 2010).
+        (_, Replication::Leaderless) if conflict == Conflict::Vectors => false,
+        (Property::Guarantee(AcknowledgedKept), Replication::Leader) => {
+            return against_lost_writes(&mode.leader, base.now().replicas());
         }
+        // Whatever the clock, one of two concurrent writes loses.
+        (Property::Guarantee(AcknowledgedKept), Replication::Multi) => conflict != Conflict::Lww,
+        // Without timestamps, a write can lose to the very write that it was meant to replace.
+        (Property::Guarantee(CausalOrder), Replication::Multi) if conflict == Conflict::Lww => {
+            !matches!(mode.multi.clock, Clock::None | Clock::Wall | Clock::Seconds)
+                || mode.multi.overwrite == Overwrite::Always
+        }
+        (Property::Guarantee(OneWriter), Replication::Leader) => stops_old_leader(&mode.leader),
+        (
+            Property::Guarantee(guarantee @ (Linearizable | FreshReads | MonotonicReads | ReadYourWrites)),
+            _,
+        ) => protects_reads(base, guarantee),
         // Without PreVote, a node that was cut off comes back with a higher term (Ongaro's thesis, §9.6).
-        Property::StableLeader => {
-            base.experiment().replication() == Replication::Raft && base.raft().rules.pre_vote == PreVote::Off
-        }
-        _ => false,
+        (Property::StableLeader, Replication::Raft) => base.raft().rules.pre_vote != PreVote::Off,
+        _ => true,
     };
-    has_gap || remedy.changes.iter().any(|change| change.key == "stamp")
+    let trusts_wrong_clock =
+        condition(remedy) == Some(Condition::ExactClocks) && bounds.kinds.contains(&FailureKind::ClockSkew);
+    if is_cure && !trusts_wrong_clock { Worth::Cure } else { Worth::Luck }
+}
+
+pub(super) fn condition(remedy: &Remedy) -> Option<Condition> {
+    let Question { base, property, .. } = &remedy.question;
+    let mode = base.modes().first()?;
+    let (rules, n) = (&mode.leader, base.now().replicas());
+    match (*property, base.experiment().replication()) {
+        (Property::Guarantee(OneWriter), Replication::Leader) => {
+            (rules.fence == Fence::Stonith).then_some(Condition::PowerSwitch).or(Some(Condition::ExactClocks))
+        }
+        (
+            Property::Guarantee(Linearizable | FreshReads | MonotonicReads | ReadYourWrites),
+            Replication::Leader,
+        ) => (against_lost_writes(rules, n) != Worth::Cure).then_some(Condition::NoLostWrite),
+        (Property::Guarantee(_), Replication::Leaderless) => {
+            (mode.quorum.conflict == Conflict::Lww).then_some(Condition::ExactClocks)
+        }
+        (Property::StableLeader, Replication::Raft) => {
+            (!base.raft().rules.checks_quorum).then_some(Condition::LoyalFollowers)
+        }
+        _ => None,
+    }
+}
+
+/// A failover keeps a write only if it must hear from a replica that has it.
+fn against_lost_writes(rules: &leader_follower::Rules, n: u32) -> Worth {
+    let followers = match rules.ack.waits {
+        _ if rules.give_up_ns.is_some() => 0,
+        // The list of in-sync replicas can shrink to the leader alone. Any other node that takes over then lacks writes.
+        Waits::InSync => u32::from(rules.elect == Elect::Safe),
+        Waits::Nothing | Waits::Leader => 0,
+        Waits::Named(_) => 1,
+        Waits::Any(count) | Waits::AnyOf(count, _) | Waits::FirstOf(count, _) => count,
+        Waits::Majority => n / 2,
+        Waits::All => n - 1,
+    };
+    let hears_majority = rules.elect == Elect::Majority
+        || (matches!(rules.fence, Fence::Lease(_)) && rules.judge != Judge::Monitor);
+    match rules.elect {
+        _ if followers == 0 => Worth::Luck,
+        _ if followers + 1 >= n => Worth::Cure,
+        // Without fencing, a follower goes on confirming the writes of a leader that was replaced.
+        _ if rules.fence == Fence::None => Worth::Luck,
+        Elect::Safe => Worth::Cure,
+        Elect::First => Worth::Luck,
+        _ if hears_majority && followers >= n / 2 => Worth::Cure,
+        _ => Worth::Help,
+    }
+}
+
+/// The failover doesn't wait for a lease, so the lease must end before the failure is detected.
+const fn stops_old_leader(rules: &leader_follower::Rules) -> bool {
+    match (rules.fence, rules.detect) {
+        (Fence::Lease(lease_ns), Detector::Timeout(timeout_ns)) => lease_ns < timeout_ns,
+        (fence, _) => matches!(fence, Fence::Stonith),
+    }
 }
 
 /// True if the read settings can keep this guarantee, provided that no write is lost.

@@ -4,6 +4,8 @@
 //! `Replay` is one run, which `story` tells in numbered steps.
 
 mod advice;
+#[cfg(test)]
+mod attacks;
 mod bar;
 mod coverage;
 mod cures;

@@ -2,7 +2,7 @@
 
 use super::{
     fairness::{lacks_failover, with_time_for_failover},
-    gaps::only_lowers_risk,
+    gaps::worth,
     replay::Replay,
     words::strands_writes,
 };
@@ -175,7 +175,7 @@ fn searching(question: Question, report: Rc<RefCell<Report>>) -> Work<Result<Rep
 
 /// Takes the cheapest value of each setting first, so that similar values don't crowd out the other settings.
 fn choose(question: &Question, mut remedies: Vec<Remedy>) -> Vec<Cure> {
-    remedies.order_by_key(only_lowers_risk);
+    remedies.order_by_key(worth);
     let setting = |remedy: &Remedy| remedy.changes.first().map(|change| change.key);
     let mut ranked: Vec<(usize, Remedy)> = Vec::new();
     for remedy in remedies {
