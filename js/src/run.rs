@@ -240,7 +240,7 @@ mod tests {
         for (pane, advice) in
             [(Pane::Load, "call load()"), (Pane::Ranges, "call ranges()"), (Pane::Queries, "call queries()")]
         {
-            for preset in scenario::preset::ALL.iter().filter(|preset| preset.views[0] == pane) {
+            for preset in scenario::preset::all().filter(|preset| preset.views[0] == pane) {
                 let error = result(&format!("s={}", preset.id), "{}").err().unwrap();
                 assert!(error.message.contains(advice), "{}: {error}", preset.id);
             }

@@ -14,7 +14,7 @@ pub(crate) fn page(templates: &Templates) -> Outcome<Page> {
         context! { address, title => preset.title, about => preset.about }
     };
     let group = |topic: &Topic| {
-        let examples = || preset::ALL.iter().filter(|preset| preset.topic == *topic);
+        let examples = || topic.presets().iter();
         Ok(context! {
             title => topic.title(),
             anchor => anchor(topic.title()),
@@ -26,9 +26,9 @@ pub(crate) fn page(templates: &Templates) -> Outcome<Page> {
     Ok(Page {
         path: "examples/".into(),
         title: "Examples".into(),
-        description: format!("{} clusters to open, change and break.", preset::ALL.len()),
+        description: format!("{} clusters to open, change and break.", preset::all().count()),
         posters: ["virtual-nodes", "split-brain", "hot-keys", "quorums"].map(Into::into).into(),
         files: &[],
-        html: templates.fill("examples.html", context! { topics, count => preset::ALL.len() })?,
+        html: templates.fill("examples.html", context! { topics, count => preset::all().count() })?,
     })
 }

@@ -42,7 +42,7 @@ pub(crate) fn page(templates: &Templates, lessons: &[Lesson]) -> Outcome<Page> {
                 crashed.picture((&counted(crashed.moved.into()), &format!("keys moved from {lost} to {heir}"))),
             ],
             count,
-            joined => context! { moved => joined.moved, from, to, others => joined.others(), modulo => KeyRing::new(MODULO)?.moved },
+            joined => context! { moved => joined.moved, from, to, modulo => KeyRing::new(MODULO)?.moved },
             crashed => context! { moved => crashed.moved, from => lost, to => heir, others => crashed.others() },
             path => path::levels(lessons, "")?,
             lesson_count => lessons.len(),

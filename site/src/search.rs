@@ -58,7 +58,7 @@ pub(crate) fn entries(pages: &[Page], lessons: &[Lesson], terms: &[Term]) -> Vec
             "multi-leader",
         )
     });
-    let examples = preset::ALL.iter().map(example);
+    let examples = preset::all().map(example);
     pages.chain(terms.iter().map(term)).chain(examples).chain(systems).chain(with_leaders).collect()
 }
 

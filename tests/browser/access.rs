@@ -27,7 +27,7 @@ const ILLEGIBLE: &str = "
     })";
 
 fn of_racks() -> impl Iterator<Item = &'static Preset> {
-    preset::ALL.iter().filter(|preset| preset.scenario().shows_racks())
+    preset::all().filter(|preset| preset.scenario().shows_racks())
 }
 
 /// Checks every example in one theme and at one width. A run of axe takes a second, so examples with the same views are checked
@@ -37,7 +37,7 @@ fn faultless(width: u32, theme: Theme) -> Outcome {
     reader.width(width)?;
     reader.prefers(theme, true)?;
     let mut seen = BTreeSet::new();
-    for Preset { id, .. } in preset::ALL {
+    for Preset { id, .. } in preset::all() {
         reader.follow_here(&format!("v=1&s={id}"))?;
         let what = |failure| Failure::new(format!("{id} at {width}, {}: {failure:?}", theme.name()));
         reader.check().map_err(what)?;

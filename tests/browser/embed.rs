@@ -257,7 +257,7 @@ fn figures_start_near_the_viewport_without_shifting_the_layout() -> Outcome {
         assert_eq!(post.page.js("return told.length")?, 0);
         let seen = "[performance.getEntriesByType('resource').some(entry => entry.name.includes('wasm')), \
              figure.querySelector('a').checkVisibility(), inside.querySelector('.widget')]";
-        assert_eq!(post.inside(0, seen)?, json!([false, true, null]), "the linked picture stands in for it");
+        assert_eq!(post.inside(0, seen)?, json!([false, true, null]), "the linked picture replaces it");
         let after = "return document.querySelector('#after').offsetTop";
         let top = post.page.js(after)?;
         post.page.js("scrollTo(0, 2500)")?;

@@ -48,14 +48,14 @@ fn arrow_keys_change_the_topic_until_something_is_typed() -> Outcome {
     reader.press("examples")?;
     reader.keys("{ArrowRight}{ArrowRight}")?;
     reader.settle()?;
-    let racks = preset::ALL.iter().filter(|preset| preset.topic == Topic::Racks);
+    let racks = Topic::Racks.presets().iter();
     assert_eq!(reader.js(LISTED)?, json!(racks.map(|preset| preset.id).collect::<Vec<_>>()));
     reader.keys("quorom")?;
     reader.says(".results [role=status]", "No example matches “quorom”.")?;
     reader.check_access()?;
     reader.press("nearest")?;
     reader.settle()?;
-    let quorums = preset::ALL.iter().filter(|preset| preset.topic == Topic::Quorums);
+    let quorums = Topic::Quorums.presets().iter();
     assert_eq!(reader.js(LISTED)?, json!(quorums.map(|preset| preset.id).collect::<Vec<_>>()));
     assert_eq!(reader.focus()?, "search");
     reader.keys("{Escape}")?;

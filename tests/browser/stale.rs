@@ -165,11 +165,11 @@ fn impossible_settings_explain_themselves_and_offer_a_fix() -> Outcome {
     let reader = Reader::blank()?;
     reader.show(&DISK.replace("w=1", "w=4"))?;
     reader.says(".stale-view [role=alert]", "W=4 is more than N=3")?;
-    reader.press("mend")?;
+    reader.press("fix")?;
     reader.says("h1", "No stale reads")?;
     reader.show(&DISK.replace("wars=lnkd-disk", "wars=own&link=all.table.aws-2013"))?;
     reader.says(".stale-view [role=alert]", "Choose a speed")?;
-    reader.press("mend")?;
+    reader.press("fix")?;
     reader.says("h1", "99.9% of reads")?;
     reader.check()
 }

@@ -74,7 +74,7 @@ fn shows(reader: &Reader, state: &State) -> Outcome {
 #[test]
 fn time_examples_match_native_code() -> Outcome {
     let reader = Reader::open("v=1")?;
-    for preset in quorate_core::scenario::preset::ALL {
+    for preset in quorate_core::scenario::preset::all() {
         let state = State::open(&format!("v=1&s={}", preset.id));
         if state.scenario().show() != Show::TIME {
             continue;

@@ -220,7 +220,7 @@ fn leader_follower_runs_are_the_same_everywhere() {
 }
 
 fn runs_of_all_examples_are_the_same_everywhere() {
-    let with_time = preset::ALL.iter().filter(|preset| preset.scenario().shows_time());
+    let with_time = preset::all().filter(|preset| preset.scenario().shows_time());
     let actual: BTreeMap<&str, u64> =
         with_time.map(|preset| (preset.id, digest_over_time(&format!("v=1&s={}", preset.id)))).collect();
     assert_eq!(actual, EXAMPLES_OVER_TIME.iter().copied().collect(), "{actual:#018x?}");
@@ -250,7 +250,7 @@ fn runs_with_several_leaders_are_the_same_everywhere() {
 /// These models compute with floating-point numbers, and must still agree in every bit.
 fn hot_spots_and_ranges_are_the_same_everywhere() {
     let mut digests = Vec::new();
-    for scenario in preset::ALL.iter().map(preset::Preset::scenario) {
+    for scenario in preset::all().map(preset::Preset::scenario) {
         if scenario.shows(Pane::Load) {
             digests.extend(
                 scenario.experiment().cases().iter().map(|case| digest(&LoadRun::new(&scenario, case))),
@@ -263,7 +263,7 @@ fn hot_spots_and_ranges_are_the_same_everywhere() {
 }
 
 fn elections_are_the_same_everywhere() {
-    let examples = preset::ALL.iter().map(preset::Preset::scenario).filter(|it| it.shows(Pane::Raft));
+    let examples = preset::all().map(preset::Preset::scenario).filter(|it| it.shows(Pane::Raft));
     let traces: Vec<_> =
         examples.filter_map(|it| RaftRun::new(&it, None).ok()).map(|run| digest(&run.trace)).collect();
     assert_eq!(digest(&traces), 0x816c_e2bb_c1eb_e4f1, "{:#018x}", digest(&traces));
@@ -284,7 +284,7 @@ fn many_groups_are_the_same_everywhere() {
 
 fn clocks_give_the_same_timestamps_everywhere() {
     let mut digests = Vec::new();
-    for scenario in preset::ALL.iter().map(preset::Preset::scenario).filter(|it| it.shows(Pane::Clocks)) {
+    for scenario in preset::all().map(preset::Preset::scenario).filter(|it| it.shows(Pane::Clocks)) {
         digests.extend([false, true].map(|is_guarded| match scenario.clocks().story {
             ClockStory::Follower => digest(&FollowerRun::new(scenario.clocks(), is_guarded)),
             _ => digest(&ClusterRun::new(scenario.clocks(), is_guarded)),
@@ -295,7 +295,7 @@ fn clocks_give_the_same_timestamps_everywhere() {
 
 fn payments_are_the_same_everywhere() {
     let mut digests = Vec::new();
-    for scenario in preset::ALL.iter().map(preset::Preset::scenario).filter(|it| it.shows(Pane::Commit)) {
+    for scenario in preset::all().map(preset::Preset::scenario).filter(|it| it.shows(Pane::Commit)) {
         let methods = scenario.commit().story.methods().iter();
         digests.extend(methods.map(|method| digest(&PaymentRun::new(&scenario.payment(*method)))));
     }

@@ -148,7 +148,7 @@ fn examples_and_old_links_keep_their_meaning() {
             links.push(address.to_owned());
         }
     }
-    for preset in preset::ALL {
+    for preset in preset::all() {
         let link = format!("v=1&s={}", preset.id);
         if !links.contains(&link) {
             links.push(link);

@@ -81,7 +81,7 @@ fn writes_over_exponential_links_match_order_statistics() {
     let link = Latency::Exponential(10 * MS);
     let hops = Hops::new((&link, Route::default()), (&link, Route::default()));
     for (followers, k) in [(1, 1), (2, 1), (3, 1), (3, 2), (3, 3), (5, 2)] {
-        beside_theory(&quiet(&(followers + 1).to_string(), k, "exp.10ms", 24), &hops, (k, followers));
+        assert_matches_theory(&quiet(&(followers + 1).to_string(), k, "exp.10ms", 24), &hops, (k, followers));
     }
 }
 
@@ -94,12 +94,12 @@ fn writes_over_measured_links_match_order_statistics() {
         let nodes: Vec<String> = (2..=followers + 1).map(|id| format!("d2.r2.n{id}")).collect();
         let address = quiet(&format!("d1.r1.n1_{}", nodes.join("_")), k, "table.aws-2013", 24);
         let address = format!("{address}&names=d1.Virginia_d2.Ireland");
-        beside_theory(&address, &hops, (k, followers));
+        assert_matches_theory(&address, &hops, (k, followers));
     }
 }
 
 /// Simulates 86,000 writes (two seeds, one day each) and compares them with theory.
-fn beside_theory(address: &str, hops: &Hops<'_>, (k, n): (u32, u32)) {
+fn assert_matches_theory(address: &str, hops: &Hops<'_>, (k, n): (u32, u32)) {
     let (mut mean, mut p99, mut count) = (0.0, 0.0, 0);
     for seed in [1, 2] {
         let latencies = writes(&format!("{address}&seed={seed}"));

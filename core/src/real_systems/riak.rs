@@ -33,12 +33,12 @@ pub(super) static RIAK: System = System {
         primaries(
             "pw",
             &[("", "pw")],
-            "How many of the confirmations must come from the replicas themselves, and not from stand-ins.",
+            "How many of the confirmations must come from the replicas themselves, and not from fallback nodes.",
         ),
         primaries(
             "pr",
             &[("", "pr")],
-            "How many of the answers must come from the replicas themselves, and not from stand-ins.",
+            "How many of the answers must come from the replicas themselves, and not from fallback nodes.",
         ),
         SystemSetting {
             key: "am",
@@ -175,7 +175,7 @@ const INCIDENTS: &[Incident] = &[
         title: "An object seems to be missing, with r = 1",
         set: "r.1",
         params: "nodes=5&link=all.const.1ms&disk=all.1ms&timeout=70s&clients=1&until=5s&do=1000.put.x.1.c1.n1_2000.kill.n4_2000.kill.n5_3000.get.x.c1.n2_3100.get.x.c1.n3",
-        outcome: "A node that stands in for a replica answers first. It has nothing yet, so the client gets “not found”. The next read finds the object.",
+        outcome: "A fallback node answers first. It has nothing yet, so the client gets “not found”. The next read finds the object.",
         source: Source {
             title: "Riak KV, riak_kv_get_core.erl, notfound_ok",
             url: "https://github.com/basho/riak_kv/blob/develop/src/riak_kv_get_core.erl",

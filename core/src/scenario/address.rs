@@ -191,7 +191,7 @@ impl Reader {
         preset::find(id).unwrap_or_else(|| {
             let problem =
                 Problem::new(Code::Word, id, "is not an example: the first one is shown").for_field("s");
-            self.report(match closest_word(id, preset::ALL.iter().map(|preset| preset.id)) {
+            self.report(match closest_word(id, preset::all().map(|preset| preset.id)) {
                 Some(id) => problem.suggest(id),
                 None => problem.suggest(preset::first().id),
             });

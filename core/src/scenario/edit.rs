@@ -472,7 +472,7 @@ mod tests {
             Edit::set("p", "5pct"),
             Edit::set("show", "racks"),
         ];
-        for preset in preset::ALL {
+        for preset in preset::all() {
             let mut scenario = preset.scenario();
             for edit in &edits {
                 // The preset with a thousand nodes rejects some edits, which leaves the scenario unchanged.
@@ -486,7 +486,7 @@ mod tests {
 
     #[test]
     fn an_example_keeps_its_subject_until_it_is_changed() {
-        for preset in preset::ALL {
+        for preset in preset::all() {
             let opened = preset::first().scenario().edited(&Edit::Preset(preset)).unwrap();
             let by_link = parse(&alloc::format!("v=1&s={}", preset.id)).scenario;
             assert_eq!([opened.focus(), by_link.focus()], [Some(preset.focus); 2], "{}", preset.id);

@@ -35,7 +35,7 @@ pub struct Operation {
     pub answered_by: Option<ActorAt>,
     /// The log position of a write, or the position up to which a read saw the log.
     pub position: Option<u64>,
-    /// How many times the client retried the request.
+    /// The number of times that the client retried the request.
     pub retries: u32,
 }
 

@@ -27,7 +27,7 @@ const MEASURED: f64 = 0.9;
 #[test]
 fn every_text_in_the_picture_of_an_example_is_legible() {
     let mut faults = Vec::new();
-    for preset in preset::ALL {
+    for preset in preset::all() {
         let results = Results::for_picture(Shared::new(Run::new(preset.scenario())));
         for view in VIEWS.into_iter().filter(|view| preset.views.contains(&view.pane)) {
             for width in WIDTHS {

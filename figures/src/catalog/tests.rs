@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 /// Every view of every example.
 fn examples() -> impl Iterator<Item = (&'static Preset, &'static View, Results)> {
-    preset::ALL.iter().flat_map(|preset| {
+    preset::all().flat_map(|preset| {
         let results = Results::for_picture(Shared::new(Run::new(preset.scenario())));
         let views: Vec<_> = View::shown(results.run.scenario()).collect();
         views.into_iter().map(move |view| (preset, view, results.clone()))

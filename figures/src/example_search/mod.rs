@@ -26,10 +26,7 @@ struct SearchableExample {
 impl Catalogue {
     pub fn new() -> Self {
         Catalogue(
-            preset::ALL
-                .iter()
-                .map(|preset| SearchableExample { preset, keywords: keywords(preset) })
-                .collect(),
+            preset::all().map(|preset| SearchableExample { preset, keywords: keywords(preset) }).collect(),
         )
     }
 
@@ -52,7 +49,7 @@ impl Catalogue {
     pub fn nearest_topic(&self, query: &Query) -> Topic {
         let likeness = |topic: Topic| {
             let entries: Vec<&SearchableExample> =
-                self.0.iter().filter(|entry| entry.preset.topic == topic).collect();
+                self.0.iter().filter(|entry| entry.preset.topic() == topic).collect();
             let of = |entry: &&SearchableExample| -> usize {
                 query
                     .words()
@@ -112,7 +109,7 @@ pub fn keywords(preset: &'static Preset) -> String {
     };
     let group = preset.views.first().and_then(|pane| Entry::of(*pane)).map_or("", |view| view.group.title());
     let cause = if preset.lesson == "read-your-writes" { "lag" } else { "" };
-    [group, cause, preset.topic.title(), preset.lesson, preset.id]
+    [group, cause, preset.topic().title(), preset.lesson, preset.id]
         .into_iter()
         .chain(systems)
         .collect::<Vec<_>>()

@@ -6,12 +6,12 @@ fn found(query: &str) -> Vec<&'static str> {
 
 #[test]
 fn an_empty_query_finds_everything_in_the_order_of_the_list() {
-    assert_eq!(found(" ?"), preset::ALL.iter().map(|preset| preset.id).collect::<Vec<_>>());
+    assert_eq!(found(" ?"), preset::all().map(|preset| preset.id).collect::<Vec<_>>());
 }
 
 #[test]
 fn every_example_is_found_by_its_title_and_id() {
-    for preset in preset::ALL {
+    for preset in preset::all() {
         assert_eq!(found(preset.title).first(), Some(&preset.id));
         assert!(found(preset.id).contains(&preset.id), "{}", preset.id);
     }

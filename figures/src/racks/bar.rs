@@ -339,7 +339,7 @@ mod tests {
 
     #[test]
     fn every_choice_works_and_is_chosen_afterwards() {
-        for preset in preset::ALL.iter().filter(|preset| preset.id != "thousand") {
+        for preset in preset::all().filter(|preset| preset.id != "thousand") {
             let scenario = preset.scenario().edited(&Edit::set("show", "racks")).unwrap();
             for (at, item) in bar(&scenario).into_iter().enumerate() {
                 let BarItem::List { label, choices, chosen } = item else { continue };

@@ -164,8 +164,8 @@ fn draw(check: &Check, (x, y): (f64, f64), (width, height): (f64, f64), note: &s
     let mark = glyph::verdict(check.is_passed, (x + PADDING + 5.0, y + 17.5));
     let space = width - 2.0 * PADDING;
     let is_low = height < HEIGHT;
-    let beside = if is_low { text_width(note, NOTE_SIZE, false) + PADDING } else { 0.0 };
-    let name = fitting(&check.name, NAME_SIZE, true, space - MARK - beside);
+    let note_width = if is_low { text_width(note, NOTE_SIZE, false) + PADDING } else { 0.0 };
+    let name = fitting(&check.name, NAME_SIZE, true, space - MARK - note_width);
     let name = Element::text(x + PADDING + MARK, y + 22.5, name)
         .with("font-size", NAME_SIZE)
         .with("font-weight", "700")

@@ -121,10 +121,10 @@ impl RacksLayout {
         let columns = fits.clamp(1, most).min(sites.len().max(1));
         let rack_width = (width - GAP * (columns as f64 - 1.0)) / columns as f64;
         let count = |site: &Site| nodes_at(racks, *site, self.view).count();
-        let beside = node_columns(rack_width, sites.iter().map(count).max().unwrap_or(0));
-        let node_height = self.node_height(racks, sites, beside.1);
+        let (per_row, node_width) = node_columns(rack_width, sites.iter().map(count).max().unwrap_or(0));
+        let node_height = self.node_height(racks, sites, node_width);
         for row in sites.chunks(columns) {
-            let nodes = |site: &Site| nodes_at(racks, *site, self.view).count().div_ceil(beside.0);
+            let nodes = |site: &Site| nodes_at(racks, *site, self.view).count().div_ceil(per_row);
             let max_nodes = row.iter().map(nodes).max().unwrap_or(0) as f64;
             let height = match self.detail {
                 Detail::Rack => RACK_HEAD + COUNTS + PAD,
@@ -135,7 +135,7 @@ impl RacksLayout {
                 let place = Rect { at: (x, y), size: (rack_width, height) };
                 self.racks.push((*site, place));
                 if self.detail != Detail::Rack {
-                    self.lay_nodes(racks, *site, place, (beside.0, beside.1, node_height));
+                    self.lay_nodes(racks, *site, place, (per_row, node_width, node_height));
                 }
             }
             y += height + GAP;

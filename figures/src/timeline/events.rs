@@ -269,7 +269,7 @@ impl Annotations {
         const PLACES: u32 = 8;
         let view = layout.scale.view;
         let half = window_half(place) + 3.0;
-        let mut beside = |x: f64, from_ns: u64, text: String| {
+        let mut annotate = |x: f64, from_ns: u64, text: String| {
             let label = Label::new(text, (0.0, 0.0), Side::Left).bold().in_paint(Paint::Bad).vital();
             let top = layout.y(from_ns);
             let areas = (0..PLACES)
@@ -284,12 +284,12 @@ impl Annotations {
             let lost_ns = span.value.lost_ns.filter(|ns| (view.from_ns..=view.to_ns).contains(ns));
             if let Some(lost_ns) = lost_ns {
                 let name = crate::timeline::text::operation_name(lane.trace, span.value.op);
-                beside(x, lost_ns, crate::timeline::text::is_lost(&name));
+                annotate(x, lost_ns, crate::timeline::text::is_lost(&name));
             }
             // Label each node only once, even if several of its writes are at risk.
             if span.to_ns == u64::MAX && !told.contains(&span.actor) {
                 told.push(span.actor);
-                beside(x, span.from_ns, crate::timeline::text::only_on(lane.trace, span.actor));
+                annotate(x, span.from_ns, crate::timeline::text::only_on(lane.trace, span.actor));
             }
         }
     }

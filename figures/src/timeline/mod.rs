@@ -54,11 +54,11 @@ pub fn sequence(lanes: &[Lane<'_>], view: View, options: Options, width: f64) ->
     stacked(lanes, lanes.len(), view, options, width)
 }
 
-/// Draws a diagram whose lanes wrap into rows, with at most `beside` lanes per row.
-fn stacked(lanes: &[Lane<'_>], beside: usize, view: View, options: Options, width: f64) -> Element {
+/// Draws a diagram whose lanes wrap into rows, with at most `columns` lanes each.
+fn stacked(lanes: &[Lane<'_>], columns: usize, view: View, options: Options, width: f64) -> Element {
     /// The space between two rows.
     const GAP: f64 = 24.0;
-    let rows = if lanes.is_empty() { vec![lanes] } else { lanes.chunks(beside.max(1)).collect() };
+    let rows = if lanes.is_empty() { vec![lanes] } else { lanes.chunks(columns.max(1)).collect() };
     let (mut size, mut now_ns, mut drawn) = ((0.0, -GAP), 0, Vec::new());
     for lanes in rows {
         let layout = DiagramLayout::new(lanes, view, options, width);

@@ -100,8 +100,8 @@ struct NodeVersions<'a> {
 impl<'a> NodeVersions<'a> {
     fn new(node: ActorAt, held: Vec<&'a Holding>, top: f64) -> Self {
         let own = || held.iter().filter(|holding| holding.hint_for.is_none());
-        let beside = |one: &Holding| own().filter(|other| other.overlaps(one)).count();
-        let most = own().map(|one| beside(one)).max().unwrap_or(0);
+        let overlapping = |one: &Holding| own().filter(|other| other.overlaps(one)).count();
+        let most = own().map(|one| overlapping(one)).max().unwrap_or(0);
         let each = if most > 1 { SIBLING } else { BAR };
         let hints = if held.iter().any(|holding| holding.hint_for.is_some()) { HINT + 2.0 } else { 0.0 };
         let own = most as f64 * each;
@@ -117,8 +117,9 @@ impl<'a> NodeVersions<'a> {
         if holding.hint_for.is_some() {
             return first + self.own + 2.0;
         }
-        let mut beside = self.held.iter().filter(|other| other.hint_for.is_none() && other.overlaps(holding));
-        let place = beside.position(|other| other.version == holding.version).unwrap_or(0);
+        let mut overlapping =
+            self.held.iter().filter(|other| other.hint_for.is_none() && other.overlaps(holding));
+        let place = overlapping.position(|other| other.version == holding.version).unwrap_or(0);
         first + place as f64 * self.each
     }
 }

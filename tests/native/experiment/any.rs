@@ -213,7 +213,7 @@ const SETTINGS: &[(&str, &str)] = &[
     ("modes", "[0-4]"),
 ];
 
-/// List-valued settings, each with regular expressions for an item and its value. `L` stands for any latency.
+/// List-valued settings, each with regular expressions for an item and its value. `L` means any latency.
 const LISTS: [(&str, &str, &str); 4] = [
     ("link", r"all|(n[1-9]|c1|w1)\.n[1-9]", r"L|mix\.30pct\.L\.(70|60)pct\.L"),
     ("skew", "[nc][1-9]", "-?T"),

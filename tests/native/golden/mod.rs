@@ -147,7 +147,7 @@ fn markup_in_keys_and_values_is_escaped_in_merkle_pictures() {
 
 #[test]
 fn pictures_of_all_examples_are_valid_and_small() {
-    for preset in preset::ALL {
+    for preset in preset::all() {
         let run = Run::new(preset.scenario());
         let mut seen = std::collections::BTreeSet::new();
         // The pictures of load and of many groups can be drawn for any address, so only check them for their own examples.

@@ -73,7 +73,7 @@ fn tenths(share: Share) -> String {
 
 #[test]
 fn every_example_is_documented() {
-    for preset in preset::ALL {
+    for preset in preset::all() {
         assert!(
             DOCS.contains(&format!("`{}`", preset.id)),
             "docs/presets.md does not speak of {}",
@@ -85,7 +85,7 @@ fn every_example_is_documented() {
 #[test]
 fn every_example_links_to_a_lesson_that_exists() {
     let lessons = Path::new(env!("CARGO_MANIFEST_DIR")).join("../site/lessons");
-    for preset in preset::ALL {
+    for preset in preset::all() {
         let file = format!("{}.md", preset.lesson);
         assert!(lessons.join(&file).is_file(), "{}: site/lessons has no {file}", preset.id);
     }

@@ -337,7 +337,7 @@ fn three_hundred_nodes_use_ten_racks_and_each_range_three() {
 
 #[test]
 fn examples_open_a_view_that_suits_them_and_place_all_copies() {
-    for preset in preset::ALL {
+    for preset in preset::all() {
         let run = Run::new(preset.scenario());
         assert!(preset.views.iter().any(|view| run.scenario().shows(*view)), "{}", preset.id);
         // Placement must succeed for every cluster that an example shows: the current one, the previous one and the comparison.

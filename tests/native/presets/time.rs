@@ -65,7 +65,7 @@ pub(super) fn outcomes(trace: &Trace) -> Vec<Outcome> {
 
 #[test]
 fn time_examples_open_the_time_view_and_use_every_script_line() {
-    for preset in preset::ALL.iter().filter(|preset| preset.views[0] == Pane::Time) {
+    for preset in preset::all().filter(|preset| preset.views[0] == Pane::Time) {
         let scenario = preset.scenario();
         assert!(scenario.shows_time(), "{}", preset.id);
         assert_eq!(scenario.experiment().ignored_lines(scenario.now()), [], "{}", preset.id);
@@ -330,7 +330,7 @@ fn write_latency_matches_theory_for_each_k_of_three() {
 /// The page opens examples with the latest `model`, so the quoted numbers must hold in that version too.
 #[test]
 fn examples_give_the_same_answers_in_both_versions_of_behaviour() {
-    for preset in preset::ALL.iter().filter(|preset| preset.scenario().shows_time()) {
+    for preset in preset::all().filter(|preset| preset.scenario().shows_time()) {
         let scenario = preset.scenario();
         let newer = scenario.clone().opened();
         for mode in 0..scenario.modes().len() {

@@ -30,7 +30,7 @@ const BROKEN: &[(&str, usize, &str)] = &[
 #[test]
 fn leaderless_examples_violate_exactly_the_listed_guarantees() {
     let mut found = BTreeMap::new();
-    for preset in preset::ALL {
+    for preset in preset::all() {
         let scenario = preset.scenario();
         if scenario.experiment().replication() != Replication::Leaderless {
             continue;

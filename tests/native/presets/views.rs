@@ -10,7 +10,7 @@ use quorate_figures::catalog::VIEWS;
 
 #[test]
 fn every_example_offers_up_to_three_views_that_have_something_to_show() {
-    for preset in preset::ALL {
+    for preset in preset::all() {
         assert!((1..=3).contains(&preset.views.len()), "{}", preset.id);
         for pane in preset.views {
             let scenario = preset.scenario().edited(&Edit::set("show", pane.id())).expect("a view");

@@ -56,7 +56,7 @@ pub(crate) fn Playground(PlaygroundProps { address, spawn_worker }: &PlaygroundP
         let header = header(state, &dispatch, &help);
         html! { <>{ header }{ problems(state.problems(), &dispatch) }{ notice(state, &dispatch) }</> }
     });
-    let is_beside = Entry::shown(state.scenario()).count() > 1;
+    let is_side_by_side = Entry::shown(state.scenario()).count() > 1;
     let props = ViewProps {
         state: state.clone(),
         results: results.clone(),
@@ -77,7 +77,7 @@ pub(crate) fn Playground(PlaygroundProps { address, spawn_worker }: &PlaygroundP
                 <main>
                     <Toolbar views={bundles::shown(state.scenario())} {state} {results} {dispatch} />
                     <ContextProvider<Glossary> context={glossary}>
-                        <div class={classes!("views", is_beside.then_some("beside"))}>{ views(&props) }</div>
+                        <div class={classes!("views", is_side_by_side.then_some("two-columns"))}>{ views(&props) }</div>
                     </ContextProvider<Glossary>>
                 </main>
             </ContextProvider<Instant>>

@@ -74,14 +74,13 @@ impl ViewProps {
     }
 
     /// A figure's assumed width in pixels before measurement. For widgets it must match `figure.css`, or the layout shifts.
-    /// `is_beside` means that a text column sits next to the figure.
-    fn first_width(&self, on_page: u32, is_beside: bool) -> u32 {
+    fn first_width(&self, on_page: u32, has_text_column: bool) -> u32 {
         let Some(widget) = &self.widget else {
             let window = crate::browser::window_size().0 as u32;
             return if (600..900).contains(&window) { window - 48 } else { on_page };
         };
         let inside = widget.width.saturating_sub(38);
-        if is_beside && widget.width >= 562 { (inside - 12) * 57 / 100 } else { inside }
+        if has_text_column && widget.width >= 562 { (inside - 12) * 57 / 100 } else { inside }
     }
 }
 

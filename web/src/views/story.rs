@@ -71,7 +71,7 @@ pub(super) fn obstacle(view: &Entry, Obstacle { reason, fix }: &Obstacle, props:
     html! {
         <section key={view.id()} class={classes!("view", format!("{}-view", view.id()))} aria-label={view.title}>
             <div class="headline">{ heading(props.level, "Nothing to show here") }<p class="second" role="alert">{ reason }</p></div>
-            if props.has_controls() { <div class="row">{ choices("mend", fix.clone(), &props.dispatch) }</div> }
+            if props.has_controls() { <div class="row">{ choices("fix", fix.clone(), &props.dispatch) }</div> }
         </section>
     }
 }

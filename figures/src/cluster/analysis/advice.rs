@@ -17,7 +17,7 @@ pub(in crate::cluster) type Advice = (String, String);
 pub(in crate::cluster) struct Finding {
     pub(in crate::cluster) title: String,
     pub(in crate::cluster) text: String,
-    /// Whether moving replicas would help.
+    /// True if moving replicas would help.
     pub(in crate::cluster) needs_moves: bool,
 }
 

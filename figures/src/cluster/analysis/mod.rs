@@ -27,7 +27,7 @@ pub(super) struct Case {
     pub(super) impact: Impact,
     pub(super) escalation: Option<Escalation>,
     pub(super) outlook: Outlook,
-    /// All that takes no writes afterwards if Kafka's `min.insync.replicas` is 2, not the assumed 1. Zero if we don't assume that.
+    /// The data that would reject writes if Kafka's `min.insync.replicas` were 2. Zero unless we assumed that it is 1.
     pub(super) stopped_if_stricter: u128,
 }
 

@@ -31,7 +31,7 @@ impl Choice {
 
     /// Filters the search results by the chosen topic.
     pub(super) fn listed(&self, found: &[&'static Preset]) -> Vec<&'static Preset> {
-        let is_in = |preset: &&Preset| self.topic.is_none_or(|topic| preset.topic == topic);
+        let is_in = |preset: &&Preset| self.topic.is_none_or(|topic| preset.topic() == topic);
         found.iter().copied().filter(is_in).collect()
     }
 

@@ -100,7 +100,7 @@ pub(super) fn Examples(ExamplesProps { current, draw, dispatch, on_close }: &Exa
             next
         }
     });
-    let placeholder = format!("Search {} examples, such as “lost write” or “Kafka”", preset::ALL.len());
+    let placeholder = format!("Search {} examples, such as “lost write” or “Kafka”", preset::all().count());
     let list =
         listed.iter().map(|preset| option(preset, &query, chosen == Some(*preset), &choice, &choose, &open));
     let controls = (!listed.is_empty()).then_some("found");

@@ -34,11 +34,11 @@ pub(crate) fn QuorumsView(props: &ViewProps) -> Html {
     let width = use_width(&root, props.first_width(1_216, true), state.scenario().text());
     let Ok(quorum) = state.scenario().quorum() else { return Html::default() };
     let is_page = props.widget.is_none();
-    let is_beside = is_page && width >= SIDE_BY_SIDE;
-    let (left, right) = if is_beside { (LEFT, width - LEFT - GAP) } else { (width, width) };
+    let is_side_by_side = is_page && width >= SIDE_BY_SIDE;
+    let (left, right) = if is_side_by_side { (LEFT, width - LEFT - GAP) } else { (width, width) };
     let worst = Shared::new(sets::picture(quorum, f64::from(left.min(560))));
     let figure = html! {
-        <div ref={root} class={classes!("pair", is_beside.then_some("beside"))}>
+        <div ref={root} class={classes!("pair", is_side_by_side.then_some("two-columns"))}>
             <section class="sets"><h2>{ "The worst case" }</h2>{ figure("sets", &worst, text::sets_description(quorum)) }</section>
             if is_page { <section class="matrix"><h2>{ text::matrix_title(quorum) }</h2><Matrix {quorum} width={right.min(760)} dispatch={dispatch.clone()} /><p class="note">{ "Click a cell to choose it." }</p></section> }
         </div>

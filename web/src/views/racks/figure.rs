@@ -33,7 +33,7 @@ pub(super) struct RacksFigureProps {
 }
 
 /// The minimum width at which two clusters are side by side instead of stacked.
-const BESIDE: u32 = 620;
+const SIDE_BY_SIDE: u32 = 620;
 
 /// Draws the racks, with a strip below them that shows which partitions are still available. Supports the mouse and the arrow keys.
 /// If two placements are compared, both clusters are shown.
@@ -41,8 +41,8 @@ const BESIDE: u32 = 620;
 pub(super) fn RacksFigure(props: &RacksFigureProps) -> Html {
     let RacksFigureProps { run, width, view, chosen, highlighted, .. } = props;
     let is_pair = run.racks_other().is_some();
-    let is_beside = is_pair && *width >= BESIDE;
-    let each = if is_beside { (width - 24) / 2 } else { *width };
+    let is_side_by_side = is_pair && *width >= SIDE_BY_SIDE;
+    let each = if is_side_by_side { (width - 24) / 2 } else { *width };
     let still = use_memo((run.clone(), each, *view), |(run, width, view)| {
         let drawn = |racks: &Racks| {
             let still = racks::static_layers(run, racks, *view, f64::from(*width));
@@ -86,7 +86,7 @@ pub(super) fn RacksFigure(props: &RacksFigureProps) -> Html {
     let onfocusin = props.on_highlight.reform(move |event: FocusEvent| light(event.target()));
     let onfocusout = props.on_highlight.reform(|_: FocusEvent| None);
     html! {
-        <div class={classes!("racks-figure", is_beside.then_some("pair"))} onclick={click(props)} oncontextmenu={context_menu(props)} {onpointerover} {onpointerleave} {onfocusin} {onfocusout} onkeydown={keydown(props)}>
+        <div class={classes!("racks-figure", is_side_by_side.then_some("pair"))} onclick={click(props)} oncontextmenu={context_menu(props)} {onpointerover} {onpointerleave} {onfocusin} {onfocusout} onkeydown={keydown(props)}>
             <p class="note hint">{ for run.racks().map(racks::text::hint) }</p>
             { for back }
             { for figure(false) }

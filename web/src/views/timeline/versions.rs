@@ -53,8 +53,8 @@ pub(super) fn Versions(VersionsProps { playback, at_ns, width }: &VersionsProps)
     };
     let option = |at: &TextAt| html! { <option value={at.0.to_string()} selected={*at == key}>{ text::short_key(first.texts.get(*at)) }</option> };
     let select = (keys.len() > 1).then(|| html! { <label class="field"><span class="label">{ "Key" }</span><Select name="key" chosen={key.0.to_string()} {onchange}>{ for keys.iter().map(option) }</Select></label> });
-    let is_beside = playback.mode_count() > 1 && *width >= SIDE_BY_SIDE;
-    let each = if is_beside { (*width - 40) / 2 } else { *width };
+    let is_side_by_side = playback.mode_count() > 1 && *width >= SIDE_BY_SIDE;
+    let each = if is_side_by_side { (*width - 40) / 2 } else { *width };
     let text = first.texts.get(key).to_string();
     let modes = (0..playback.mode_count()).filter_map(|mode| {
         let (trace, spans) = (playback.trace(mode)?, playback.spans(mode)?);
@@ -71,7 +71,7 @@ pub(super) fn Versions(VersionsProps { playback, at_ns, width }: &VersionsProps)
     let content = html! {
         <>
             { for select }
-            <div class={classes!(is_beside.then_some("side-by-side"))}>{ for modes }</div>
+            <div class={classes!(is_side_by_side.then_some("side-by-side"))}>{ for modes }</div>
             { for trees(playback, *at_ns, *width) }
         </>
     };

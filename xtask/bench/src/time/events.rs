@@ -89,15 +89,15 @@ impl Measured {
             ("plain", "JavaScript, no trace", "steps", Some(("traced", Goal::None))),
             ("simjs", "simjs, no trace", "steps", Some(("traced", Goal::None))),
         ];
-        let rest = lines.into_iter().filter_map(|(name, wording, is, beside)| {
+        let rest = lines.into_iter().filter_map(|(name, wording, is, baseline)| {
             let samples = self.of(name)?;
             let takes = time(samples.spread().median);
-            let Some((beside, goal)) = beside else {
+            let Some((baseline, goal)) = baseline else {
                 return Some(row([shown.what, wording, is, &takes, "", "", "", ""]));
             };
-            let ratio = samples.over(self.of(beside)?);
-            let said_beside =
-                lines.iter().find(|(name, ..)| *name == beside).map_or("", |(_, wording, ..)| wording);
+            let ratio = samples.over(self.of(baseline)?);
+            let baseline_wording =
+                lines.iter().find(|(name, ..)| *name == baseline).map_or("", |(_, wording, ..)| wording);
             let quartiles = format!("{} – {}", digits(ratio.lower_quartile), digits(ratio.upper_quartile));
             let ratio_said = format!("{}×", digits(ratio.median));
             Some(row([
@@ -105,7 +105,7 @@ impl Measured {
                 wording,
                 is,
                 &takes,
-                said_beside,
+                baseline_wording,
                 &ratio_said,
                 &quartiles,
                 &goal.text(ratio),

@@ -1,0 +1,77 @@
+//! The examples under "Catching up".
+
+use super::{Focus, Naming, Pane, Preset};
+use crate::consistency::Guarantee;
+
+pub(super) static ALL: &[Preset] = &[
+    Preset {
+        id: "hints",
+        title: "Notes for an absent node",
+        about: "While a node is down, another keeps its writes. The node has them all 27 ms after it returns.",
+        views: &[Pane::Time],
+        focus: Focus::Repair,
+        lesson: "quorums",
+        naming: Naming::Numbers("n"),
+        params: "nodes=3&assign=p1.n1.n2.n3&repl=leaderless&show=time&repair=hint&hint=3h.100.30ms&wait=15ms&link=all.const.4ms&disk=all.1ms&until=150ms&do=2.put.x.1.c1.n1_24.kill.n3_26.put.x.2.c1.n1_46.put.y.1.c1.n1_66.put.z.1.c1.n1_100.up.n3",
+    },
+    Preset {
+        id: "hint-window",
+        title: "Gone too long for hints",
+        about: "Other nodes keep writes for a crashed one, but for only 30 ms. It never gets the later ones, unless replicas compare their data.",
+        views: &[Pane::Time],
+        focus: Focus::Guarantee(Guarantee::Converged),
+        lesson: "quorums",
+        naming: Naming::Numbers("n"),
+        params: "nodes=3&assign=p1.n1.n2.n3&repl=leaderless&show=time&repair=hint&repair2=hint-merkle&hint=30ms.100.20ms&sweep=100ms&wait=15ms&link=all.const.4ms&disk=all.1ms&until=300ms&do=2.put.x.1.c1.n1_4.put.y.1.c1.n1_24.kill.n3_26.put.x.2.c1.n1_90.put.y.2.c1.n1_130.up.n3",
+    },
+    Preset {
+        id: "merkle",
+        title: "Spot the difference, cheaply",
+        about: "Replicas compare hash trees instead of all their data. Seven round trips later they know which two writes are missing.",
+        views: &[Pane::Time],
+        focus: Focus::Repair,
+        lesson: "quorums",
+        naming: Naming::Numbers("n"),
+        params: "nodes=3&assign=p1.n1.n2.n3&repl=leaderless&show=time&repair=merkle&sweep=80ms&wait=15ms&link=all.const.4ms&disk=all.1ms&until=180ms&do=2.put.a.1.c1.n1_4.put.b.1.c1.n1_6.put.c.1.c1.n1_8.put.d.1.c1.n1_10.put.e.1.c1.n1_36.kill.n3_40.put.b.2.c1.n1_42.put.f.1.c1.n1_70.up.n3",
+    },
+    Preset {
+        id: "tombstone",
+        title: "The deletion that came undone",
+        about: "A node was down during a delete. The others forgot the delete too early, so the node brought the value back.",
+        views: &[Pane::Time],
+        focus: Focus::Guarantee(Guarantee::AcknowledgedKept),
+        lesson: "quorums",
+        naming: Naming::Numbers("n"),
+        params: "nodes=3&assign=p1.n1.n2.n3&repl=leaderless&show=time&repair=read&grace=60ms&grace2=1h&wait=15ms&link=all.const.4ms&disk=all.1ms&until=160ms&do=2.put.x.1.c1.n1_24.kill.n3_26.del.x.c1.n1_110.up.n3_114.get.x.c1.n3_140.get.x.c1.n1",
+    },
+    Preset {
+        id: "join",
+        title: "A new follower joins",
+        about: "It gets a snapshot and catches up in 48 ms. Only then do writes wait for it, which makes them slower: it is far away.",
+        views: &[Pane::Time],
+        focus: Focus::MovedData,
+        lesson: "leader-and-followers",
+        naming: Naming::Numbers("n"),
+        params: "nodes=3&repl=leader&show=time&ack=sync&link=all.const.4ms_n1.n3.const.10ms&disk=all.1ms&until=130ms&do=2.put.x.1_24.add.n3_86.put.x.2",
+    },
+    Preset {
+        id: "drain",
+        title: "Retire the leader safely",
+        about: "The leader hands over to a follower before it leaves the cluster. No write is lost.",
+        views: &[Pane::Time],
+        focus: Focus::MovedData,
+        lesson: "leader-and-followers",
+        naming: Naming::Numbers("n"),
+        params: "nodes=3&repl=leader&show=time&ack=sync&link=all.const.4ms&disk=all.1ms&until=110ms&do=2.put.x.1_26.rm.n1_82.put.x.2",
+    },
+    Preset {
+        id: "replace-dead",
+        title: "The new node copies old data",
+        about: "Two of three replicas have a write. One crashes, and its replacement copies from the third. Now a majority has the old value.",
+        views: &[Pane::Time],
+        focus: Focus::Guarantee(Guarantee::FreshReads),
+        lesson: "quorums",
+        naming: Naming::Numbers("n"),
+        params: "nodes=4&assign=p1.n2.n1.n3&repl=leaderless&show=time&repair=none&link=all.const.4ms_n1.n4.const.7ms&disk=all.1ms&until=130ms&do=2.put.x.1.c1.n1_24.lose.n1.n2.1_24.put.x.2.c1.n1_50.crash.n3_60.rm.n3_60.add.n4_96.get.x.c1.n4",
+    },
+];

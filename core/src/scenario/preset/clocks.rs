@@ -1,0 +1,66 @@
+//! The examples under "Clocks and timestamps".
+
+use super::{Focus, Naming, Pane, Preset};
+
+pub(super) static ALL: &[Preset] = &[
+    Preset {
+        id: "commit-wait",
+        title: "Why Spanner waits on purpose",
+        about: "Two clocks disagree, and Ben misses a payment. Waiting 6 ms longer prevents it.",
+        views: &[Pane::Clocks],
+        focus: Focus::Latency,
+        lesson: "clocks",
+        naming: Naming::Numbers("n"),
+        params: "show=clocks",
+    },
+    Preset {
+        id: "broken-bound",
+        title: "A clock breaks its promise",
+        about: "The clock claims to be within 4 ms, but is 10 ms ahead. Commit wait no longer helps.",
+        views: &[Pane::Clocks],
+        focus: Focus::Latency,
+        lesson: "clocks",
+        naming: Naming::Numbers("n"),
+        params: "show=clocks&guard=on&ahead=10ms",
+    },
+    Preset {
+        id: "read-restart",
+        title: "A write from the future",
+        about: "A write has a timestamp in the reader’s future. The read restarts, and finds it.",
+        views: &[Pane::Clocks],
+        focus: Focus::Latency,
+        lesson: "clocks",
+        naming: Naming::Numbers("n"),
+        params: "show=clocks&clocks=restart&ahead=300ms&behind=0&bound=500ms&pause=100ms",
+    },
+    Preset {
+        id: "clock-jump",
+        title: "A clock jumps ahead",
+        about: "A node with a bad clock stops itself, but only after a stale read.",
+        views: &[Pane::Clocks],
+        focus: Focus::Latency,
+        lesson: "clocks",
+        naming: Naming::Numbers("n"),
+        params: "show=clocks&clocks=restart&guard=on&ahead=800ms&behind=0&bound=500ms&pause=100ms",
+    },
+    Preset {
+        id: "causal-reverse",
+        title: "Good clocks, wrong order",
+        about: "Every clock keeps its bound, and a reader still sees the second of two writes without the first.",
+        views: &[Pane::Clocks],
+        focus: Focus::Latency,
+        lesson: "clocks",
+        naming: Naming::Numbers("n"),
+        params: "show=clocks&clocks=reverse&ahead=0&behind=300ms&bound=500ms&pause=100ms",
+    },
+    Preset {
+        id: "follower-read",
+        title: "Read the past, nearby",
+        about: "A follower answers without asking anybody, if the read looks 4.2 seconds into the past.",
+        views: &[Pane::Clocks],
+        focus: Focus::Latency,
+        lesson: "clocks",
+        naming: Naming::Numbers("n"),
+        params: "show=clocks&clocks=follower&guard=on&ahead=0&behind=0&pause=2s",
+    },
+];

@@ -1,0 +1,189 @@
+//! The ready-made examples. Each is an address, written in the same grammar as a shared link.
+//!
+//! To add an example, add a row to the file of its topic. Never change the `params` of an existing one: shared links start from them, and
+//! `v=1` promises that they keep their meaning.
+
+mod catching_up;
+mod clocks;
+mod conflicts;
+mod crashes;
+mod elections;
+mod hot_spots;
+mod leaders;
+mod many_groups;
+mod merging;
+mod moving;
+mod queries;
+mod quorums;
+mod racks;
+mod ranges;
+mod several_leaders;
+mod spreading_data;
+mod stale_reads;
+mod transactions;
+
+use super::{Naming, Pane, Scenario, address};
+use crate::consistency::Guarantee;
+use strum::VariantArray;
+
+/// A ready-made example. Every address describes its scenario as changes to a preset.
+#[derive(Debug, PartialEq, Eq)]
+pub struct Preset {
+    /// The name in an address: `s=ring`.
+    pub id: &'static str,
+    /// The title in the list of examples.
+    pub title: &'static str,
+    /// A sentence about what the example shows. Tests check every figure in that sentence.
+    pub about: &'static str,
+    /// The views that are relevant to the example, best first.
+    pub views: &'static [Pane],
+    /// The subject of the example's headline, as long as the reader has changed nothing.
+    pub focus: Focus,
+    /// The slug of the lesson that explains the example.
+    pub lesson: &'static str,
+    pub(super) naming: Naming,
+    params: &'static str,
+}
+
+/// The topic of an example's headline. Without a focus, the headline reports the worst thing that happened.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Focus {
+    Guarantee(Guarantee),
+    /// The amount of data that moves when the cluster changes.
+    MovedData,
+    /// Each node's share of the data.
+    Balance,
+    /// The data that can still be read and written.
+    Availability,
+    /// Write latency.
+    Latency,
+    /// The time without a leader, and the node that takes over.
+    Failover,
+    /// The lag of the followers.
+    Lag,
+    /// The repair of replicas that missed writes.
+    Repair,
+}
+
+/// The topics in the list of examples, in display order.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, VariantArray)]
+pub enum Topic {
+    SpreadingData,
+    Racks,
+    Leaders,
+    Crashes,
+    StaleReads,
+    Quorums,
+    Conflicts,
+    CatchingUp,
+    SeveralLeaders,
+    Merging,
+    Elections,
+    ManyGroups,
+    Clocks,
+    Transactions,
+    HotSpots,
+    Ranges,
+    Queries,
+    Moving,
+}
+
+/// The key that examples follow unless they choose another one.
+pub(super) const DEFAULT_KEY: &str = "user:42";
+
+impl Topic {
+    /// All topics, in display order.
+    pub const ALL: &'static [Topic] = Topic::VARIANTS;
+
+    /// The topic's examples, in display order.
+    pub const fn presets(self) -> &'static [Preset] {
+        match self {
+            Topic::SpreadingData => spreading_data::ALL,
+            Topic::Racks => racks::ALL,
+            Topic::Leaders => leaders::ALL,
+            Topic::Crashes => crashes::ALL,
+            Topic::StaleReads => stale_reads::ALL,
+            Topic::Quorums => quorums::ALL,
+            Topic::Conflicts => conflicts::ALL,
+            Topic::CatchingUp => catching_up::ALL,
+            Topic::SeveralLeaders => several_leaders::ALL,
+            Topic::Merging => merging::ALL,
+            Topic::Elections => elections::ALL,
+            Topic::ManyGroups => many_groups::ALL,
+            Topic::Clocks => clocks::ALL,
+            Topic::Transactions => transactions::ALL,
+            Topic::HotSpots => hot_spots::ALL,
+            Topic::Ranges => ranges::ALL,
+            Topic::Queries => queries::ALL,
+            Topic::Moving => moving::ALL,
+        }
+    }
+
+    pub const fn title(self) -> &'static str {
+        match self {
+            Topic::SpreadingData => "Spreading data",
+            Topic::Racks => "Racks and regions",
+            Topic::Leaders => "Leaders and followers",
+            Topic::Crashes => "Crashes and failover",
+            Topic::StaleReads => "Lag and stale reads",
+            Topic::Quorums => "Quorums",
+            Topic::Conflicts => "Conflicts",
+            Topic::CatchingUp => "Catching up",
+            Topic::SeveralLeaders => "Several leaders",
+            Topic::Merging => "Merging and CRDTs",
+            Topic::Elections => "Elections and Raft",
+            Topic::ManyGroups => "Many Raft groups",
+            Topic::Clocks => "Clocks and timestamps",
+            Topic::Transactions => "Transactions",
+            Topic::HotSpots => "Hot spots and overload",
+            Topic::Ranges => "Ranges and rebalancing",
+            Topic::Queries => "Queries and indexes",
+            Topic::Moving => "Moving data",
+        }
+    }
+}
+
+/// All presets, in display order.
+pub fn all() -> impl Iterator<Item = &'static Preset> + Clone {
+    Topic::ALL.iter().flat_map(|topic| topic.presets())
+}
+
+/// The preset that an empty address shows.
+pub const fn first() -> &'static Preset {
+    &Topic::ALL[0].presets()[0]
+}
+
+pub fn find(id: &str) -> Option<&'static Preset> {
+    all().find(|preset| preset.id == id)
+}
+
+impl Preset {
+    /// The heading that the example is listed under.
+    pub fn topic(&self) -> Topic {
+        let lists_it = |topic: &&Topic| topic.presets().iter().any(|preset| preset.id == self.id);
+        *Topic::ALL.iter().find(lists_it).unwrap_or(&Topic::ALL[0])
+    }
+
+    pub fn scenario(&'static self) -> Scenario {
+        address::parse_preset(self.params, self.start()).scenario
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::scenario::parse;
+    use alloc::{format, vec};
+
+    #[test]
+    fn every_preset_is_valid_and_its_address_is_only_its_id() {
+        for preset in all() {
+            let parsed = address::parse_preset(preset.params, preset.start());
+            assert_eq!(parsed.problems, vec![], "{}", preset.id);
+            assert_eq!(parsed.scenario.check(), Ok(()), "{}", preset.id);
+            let address = parsed.scenario.address();
+            assert_eq!(address, format!("v=1&s={}", preset.id));
+            assert_eq!(parse(&address).scenario, parsed.scenario);
+        }
+    }
+}

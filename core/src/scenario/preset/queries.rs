@@ -1,0 +1,46 @@
+//! The examples under "Queries and indexes".
+
+use super::{Focus, Naming, Pane, Preset};
+
+pub(super) static ALL: &[Preset] = &[
+    Preset {
+        id: "scatter",
+        title: "One slow partition is enough",
+        about: "1 answer in 100 is slow. So 63% of the queries that ask 100 partitions are slow.",
+        views: &[Pane::Queries],
+        focus: Focus::Latency,
+        lesson: "scatter-queries",
+        naming: Naming::Numbers("n"),
+        params: "show=queries&until=200ms&seed=2",
+    },
+    Preset {
+        id: "stale-index",
+        title: "The index that lags behind",
+        about: "A local index makes every search ask all partitions. A global one can miss a new row.",
+        views: &[Pane::Queries],
+        focus: Focus::Latency,
+        lesson: "scatter-queries",
+        naming: Naming::Numbers("n"),
+        params: "show=queries&until=200ms&query=index",
+    },
+    Preset {
+        id: "orders",
+        title: "Orders by order, or by user?",
+        about: "With the wrong partition key, 45% of the queries ask every partition. With the right one, 5% do.",
+        views: &[Pane::Queries],
+        focus: Focus::Latency,
+        lesson: "scatter-queries",
+        naming: Naming::Numbers("n"),
+        params: "show=queries&until=200ms&query=key",
+    },
+    Preset {
+        id: "stale-map",
+        title: "How routers find a partition",
+        about: "A partition has moved. A service such as etcd tells the routers at once, and gossip takes seconds.",
+        views: &[Pane::Queries],
+        focus: Focus::Latency,
+        lesson: "scatter-queries",
+        naming: Naming::Numbers("n"),
+        params: "show=queries&nodes=6&until=6s&query=routing",
+    },
+];
