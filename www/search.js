@@ -72,12 +72,17 @@ function split(text) {
   return text.toLowerCase().split(/[^\p{L}\p{N}]+/u).filter(Boolean);
 }
 
-/** The entries that have at least half of the words, best first. A word counts more the fewer entries have it. */
-function search(query) {
+/** The start of each word that matters in a query, with a space before it. */
+function startsOf(query) {
   const all = split(query);
   const telling = all.filter((word) => !COMMON.has(word));
   // "adding" also finds "add", but the W of "W + R > N" finds no other words.
-  const starts = (telling.length ? telling : all).map((word) => word.length > 1 ? ` ${word.replace(/(?<=...)(ing|es|s|e)$/, "")}` : ` ${word} `);
+  return (telling.length ? telling : all).map((word) => word.length > 1 ? ` ${word.replace(/(?<=...)(ing|es|s|e)$/, "")}` : ` ${word} `);
+}
+
+/** The entries that have at least half of the words, best first. A word counts more the fewer entries have it. */
+function search(query) {
+  const all = split(query), starts = startsOf(query);
   const weights = entries.map(({ fields }) => starts.map((start) => Math.max(0, ...fields.filter(([text]) => text.includes(start)).map(([, weight]) => weight))));
   const rarities = starts.map((_, word) => Math.log(1 + entries.length / (1 + weights.filter((row) => row[word]).length)));
   const score = (entry, row) => {
@@ -90,6 +95,13 @@ function search(query) {
 }
 
 function row({ kind, title, text, address }) {
-  const parts = [["small", kind], ["strong", title], ["span", text]].map(([tag, textContent]) => make(tag, { textContent }));
+  const parts = [make("small", {}, kind), make("strong", {}, ...highlighted(title)), make("span", {}, ...highlighted(text))];
   return make("li", {}, make("a", { href: new URL(address, import.meta.url) }, ...parts));
+}
+
+/** The text in pieces, with a mark around each word that the reader asked for. */
+function highlighted(text) {
+  const starts = startsOf(field.value);
+  const isAsked = (word) => starts.some((start) => ` ${word.toLowerCase()} `.startsWith(start));
+  return text.split(/([\p{L}\p{N}]+)/u).map((piece) => isAsked(piece) ? make("mark", {}, piece) : piece);
 }
