@@ -36,7 +36,7 @@ pub(super) const QUESTIONS: [Question; 5] = [
         hint: "",
         answers: &[
             answer("1", "One region", "One region is enough"),
-            answer("many", "Several regions", "Users write from several regions"),
+            answer("many", "Three regions", "Users write from several regions"),
         ],
     },
     Question {
@@ -174,7 +174,7 @@ pub(super) const DESIGNS: [Design; 9] = [
         growth: Growth::Global,
         title: "Consensus across regions, with five copies of each partition",
         short: "Consensus across regions",
-        about: "Put each partition’s leader near its users. A write waits for three copies, so it survives a region failure. Why five? A crashed leader can then be replaced in its own region.",
+        about: "Put each partition’s leader near its users. A write waits for three copies, so it survives a region failure. Why five? The leader’s region gets two, so a crashed leader can be replaced in the same region.",
         run: THREE_REGIONS,
         network: "Simulated with Raft and a leader in A. Round trips take 70\u{a0}ms to B and 80\u{a0}ms to C.",
         act: "Watch a region fail",
