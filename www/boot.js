@@ -3,8 +3,7 @@ const root = document.getElementById("app");
 const address = () => (location.hash.length > 1 ? location.hash : location.search);
 let module, generation = 0, good = null, losses = 0;
 
-// Trials of stale reads run in a worker. The page has a single Trusted Types policy, which allows the URL of this worker and no
-// other.
+// Stale-read trials run in a worker. The page has a single Trusted Types policy, which only allows this worker's URL.
 const helper = new URL("worker.js", import.meta.url).href;
 const policy = globalThis.trustedTypes?.createPolicy("quorate", {
   createScriptURL(url) {
@@ -20,18 +19,18 @@ function hire(from) {
 }
 
 document.addEventListener("quorate-good", (event) => { good = event.detail; });
-// The share dialog previews a widget.
+// Load the widget script when the share dialog needs it for its preview.
 document.addEventListener("quorate-embed", () => import("./embed.js"));
 document.addEventListener("quorate-panic", (event) => {
-  // The instance is unusable after a panic, but we still know what it showed.
+  // The instance is unusable after a panic, but the URL still tells us what it was showing.
   const lost = location.href;
   setTimeout(() => again(String(event.detail), lost), 0);
 });
 
-// The links in the help open examples behind it.
+// Links in the help dialog open an example behind it, so close the dialog.
 addEventListener("hashchange", () => document.getElementById("help").close());
 
-// A press can remove or disable its own button. The focus then goes to the headline, which tells the result.
+// Clicking a button can remove or disable it. In that case, move the focus to the headline, which states the result.
 let pressed;
 root.addEventListener("click", ({ target }) => { pressed = target.closest("button"); }, true);
 document.addEventListener("quorate-good", () => setTimeout(() => {
@@ -49,7 +48,7 @@ async function begin(from) {
   module ??= await compile();
   await glue.default({ module_or_path: module });
   await glue.start(root, from, hire);
-  // The program draws in a microtask.
+  // The app renders in a microtask, so wait until that has run.
   setTimeout(() => {
     root.removeAttribute("aria-busy");
     repeatPresses();
@@ -59,7 +58,7 @@ async function begin(from) {
 async function compile() {
   const answer = await fetch(new URL("playground_bg.wasm", import.meta.url));
   if (!answer.ok) throw new Error(`playground_bg.wasm: the server answered ${answer.status}`);
-  // Streaming needs the right content type. Other servers still send the right bytes.
+  // Streaming compilation needs the right content type. If the server gets it wrong, compile from a buffer instead.
   const isWasm = (answer.headers.get("Content-Type") ?? "").startsWith("application/wasm");
   return isWasm ? WebAssembly.compileStreaming(answer) : WebAssembly.compile(await answer.arrayBuffer());
 }

@@ -25,7 +25,7 @@ const partitioned = ({ copies, readCopies = 1, place }) => ({ writes, reads, cap
       + ` = ${count(work)} requests per second. Each node may be ${percent(MAX_LOAD)} busy, which leaves room to lose a ${place}. `
       + `With ${count(nodes)} nodes and evenly spread keys and copies, each is ${percent(work / (nodes * capacity))} busy. `
       + `Each also stores ${percent(copies / nodes)} of your data: add nodes if that doesn’t fit.`,
-    // The playground's load model sends a read to only one copy.
+    // The playground's load model sends each read to a single replica.
     settings: readCopies === 1 && `parts=${nodes}&rf=${copies}`,
   };
 };

@@ -1,11 +1,11 @@
-// Finds a design: shows the first one that suits all answers, and keeps the answers in the address.
-// It is not a module, because a module would run after the first paint, and the page would jump.
+// The design chooser: shows the first design that fits all the answers, and stores the answers in the URL. This is a classic
+// script, because a module would run after the first paint and cause a layout shift.
 {
   const form = document.querySelector(".questions"), numbers = [...form.querySelectorAll("[type=number]")];
   const roundTrips = form.querySelector(".round-trips");
   const designs = [...document.querySelectorAll(".result")];
 
-  // An element lists the answers that it suits, for each question that matters to it.
+  // An element's data attributes list the answers that it accepts. A question without an attribute accepts any answer.
   const suits = ({ dataset }, answers) =>
     Object.entries(answers).every(([question, answer]) => !dataset[question] || dataset[question].split(" ").includes(answer));
   const suggested = (answers) => designs.find((design) => suits(design, answers));
@@ -46,7 +46,7 @@
 
   const read = () => {
     const fields = new URLSearchParams(location.hash.slice(1));
-    // Older links have no question about lost writes. Their answer `read=fast` allowed both old values and lost writes.
+    // Older links predate the question about lost writes. In those, `read=fast` allowed both stale reads and lost writes.
     if (fields.get("read") === "fast") {
       fields.set("read", "moment");
       fields.set("loss", "yes");
@@ -67,11 +67,11 @@
   const remember = () => history.replaceState(null, "", address(Object.fromEntries(new FormData(form))));
 
   form.addEventListener("input", () => { remember(); tell(); });
-  // The picture becomes a cluster that runs. Its program is large, so it loads only now. Until then, and without this script, the
-  // link opens the playground.
+  // A click replaces the static picture with a live cluster. The code is large, so it only loads on demand. Without this script,
+  // the link opens the playground instead.
   document.addEventListener("click", (event) => {
     const { ctrlKey, metaKey, shiftKey } = event;
-    // Readers also press the buttons in the picture.
+    // Readers also click the buttons drawn in the picture, so treat that as a click on the link.
     const link = event.target.closest(".run, [data-run]")?.parentElement.querySelector("[data-run]");
     if (!link || link.hidden || ctrlKey || metaKey || shiftKey) return;
     event.preventDefault();
@@ -84,7 +84,8 @@
     figure.setAttribute("scenario", link.dataset.run);
     picture.replaceWith(figure);
     figure.append(picture);
-    // The figure takes the focus from the link. With a negative tabindex, Tab would later skip all its controls.
+    // Move the focus from the link to the figure. Remove the negative tabindex afterwards, or Tab would skip the figure's
+    // controls.
     figure.focus({ preventScroll: true });
     figure.addEventListener("focusout", () => figure.removeAttribute("tabindex"));
     link.hidden = failure.hidden = true;

@@ -1,5 +1,5 @@
-// The playground has from the start what its program will draw for an empty address. This runs before the page is seen, and
-// remembers what the reader presses until the program is there.
+// The playground's HTML is prerendered for an empty address. This script runs before the first paint, and records the reader's
+// clicks so that they can be replayed once the app has loaded.
 const presses = [];
 
 /** Some buttons have the same name. */
@@ -7,7 +7,7 @@ const buttonsNamed = (name) => [...document.querySelectorAll("#app button")].fil
 
 function remember(event) {
   const button = event.target.closest("button"), name = button?.name;
-  // Links work without the program, and site.js knows these two buttons.
+  // No need to replay these: links work without the app, and site.js handles these two buttons.
   const isDone = event.target.closest("a") || ["search", "theme"].includes(name);
   if (event.target.closest("#app") && !isDone) presses.push([name, buttonsNamed(name).indexOf(button), event]);
 }
@@ -22,10 +22,10 @@ function repeatPresses() {
 }
 
 addEventListener("click", remember);
-// "Share" below the figure of a lesson leads here.
+// The "Share" link below a lesson's figure opens this page with `?share`.
 if (location.search === "?share") {
   history.replaceState(null, "", location.pathname + location.hash);
   presses.push(["share", 0, { bubbles: true }]);
 }
-// Another address has another picture.
+// The prerendered picture is only right for an empty address, so flag any other.
 document.documentElement.classList.toggle("other", (location.hash || location.search).length > 1);

@@ -1,4 +1,4 @@
-// <quorate-sim>, a figure in any page: docs/embedding.md
+// Defines <quorate-sim>, which embeds a figure in any page. See docs/embedding.md.
 const site = new URL(".", import.meta.url);
 const figures = new Set();
 const waiting = new CSSStyleSheet(), style = new CSSStyleSheet();
@@ -11,7 +11,7 @@ waiting.replaceSync(`:host { display: block; min-width: min(100%, 320px); min-he
 [role=alert]:has(+ slot) { padding-top: 2em; }
 ::slotted(*) { align-self: start; }`);
 
-// All figures share one instance.
+// All figures share one wasm instance.
 const load = () => (engine ??= begin().catch((error) => { engine = parts = null; throw error; }));
 
 async function begin() {

@@ -1,6 +1,6 @@
-// The home page. It loads before the page is drawn, so that the first press works at once.
+// The home page's script. It loads before the first paint, so that buttons work immediately.
 
-// Links to what was once the playground's address keep working.
+// The playground used to live at this URL, so redirect old links to it.
 if (/^.v=/.test(location.hash || location.search)) location.replace(`play/${location.search}${location.hash}`);
 
 document.addEventListener("click", ({ target }) => {
@@ -9,7 +9,7 @@ document.addEventListener("click", ({ target }) => {
   if (button?.name === "copy") copy(button);
 });
 
-// Only the browser knows the address of this site, which belongs into the code to copy.
+// Put the site's real URL into the embed snippet. It is only known at run time.
 document.addEventListener("DOMContentLoaded", () => {
   const code = document.querySelector(".code code");
   code.textContent = code.textContent.replaceAll("https://quorate.example/", new URL(".", location));
@@ -31,7 +31,7 @@ async function copy(button) {
     button.textContent = "✓ Copied";
     setTimeout(() => { button.textContent = "Copy this ring"; }, 2000);
   } catch {
-    // The browser forbids it. Readers can copy what is selected.
+    // The browser denied clipboard access. Select the code, so that readers can copy it themselves.
     getSelection().selectAllChildren(code);
   }
 }

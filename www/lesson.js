@@ -1,5 +1,5 @@
-// Brings the figures of a lesson to life. They are complete without it. The program loads when the reader points at a figure,
-// focuses it or touches it. What the reader does before the program is there takes effect as soon as it is.
+// Makes a lesson's figures interactive. They also work as static pictures without this script. The wasm loads when the reader
+// hovers over, focuses or touches a figure. Any input before then is applied once it has loaded.
 const figures = new Map();
 let program, losses = 0;
 
@@ -33,7 +33,7 @@ async function use(figure, control) {
   light(figure.closest("section"));
 }
 
-// After a panic the program is unusable. The next use starts it again, with the figures as the lesson describes them.
+// The wasm instance is unusable after a panic. The next interaction starts a new one and resets the figures.
 document.addEventListener("quorate-panic", () => {
   program = null;
   losses += 1;
@@ -57,7 +57,7 @@ function play(figure, button) {
   if (button.toggleAttribute("data-playing")) requestAnimationFrame(step);
 }
 
-// Pointing at a word in the text highlights its part of the figure. Pressing the word keeps the highlight.
+// Hovering over a word in the text highlights the matching part of the figure. Clicking the word pins the highlight.
 function light(section) {
   const words = [...section.querySelectorAll("button[data-part]")];
   const lit = words.filter((word) => word.matches(":hover, :focus-visible, [aria-pressed=true]")).map((word) => word.dataset.part);
@@ -71,7 +71,7 @@ function press(word) {
 }
 
 for (const figure of document.querySelectorAll("figure.live")) {
-  // If this fails, the next use tries again and tells the reader.
+  // If preloading fails, the next interaction retries and reports any error.
   const prepare = () => open(figure).catch(() => figures.delete(figure));
   for (const name of ["pointerenter", "focusin"]) figure.addEventListener(name, prepare);
   figure.addEventListener("input", ({ target }) => use(figure, target));
@@ -87,7 +87,7 @@ for (const word of document.querySelectorAll("button[data-part]")) {
   }
 }
 
-// Arrow keys would choose the next answer and give the solution away. Here they only move the focus, and Space or Enter chooses.
+// Arrow keys would normally select the next answer and reveal the solution. Here they only move the focus; Space or Enter selects.
 for (const guess of document.querySelectorAll(".guess")) {
   const answers = [...guess.querySelectorAll("input")];
   guess.addEventListener("keydown", (event) => {

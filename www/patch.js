@@ -1,5 +1,5 @@
-// Updates the document to match a tree from a tool. Elements stay in place if they can, so a field keeps its focus and its cursor.
-// In the tree, a text is a string, and an element is [tag, [[name, value], …], children].
+// Patches the DOM to match a tree from a tool. Elements are reused where possible, so a field keeps its focus and cursor. In the
+// tree, text nodes are strings, and elements are [tag, [[name, value], …], children].
 
 const SVG = "http://www.w3.org/2000/svg";
 /** The attributes that each element had in the last tree. The reader may have changed the element since, by opening a fold. */

@@ -1,17 +1,17 @@
-// What all pages share: the theme, the search, and the lessons that a reader has finished. It loads before the page is drawn, so
-// that the chosen colours are there from the start.
+// Code shared by all pages: the theme, search, and the reader's finished lessons. It loads before the first paint, so that the
+// page never flashes in the wrong theme.
 const root = document.documentElement;
 const saved = {
-  // Browsers can forbid storage. Then nothing is remembered.
+  // Browsers can block storage, in which case nothing is saved.
   get(name) { try { return localStorage.getItem(name); } catch { return null; } },
   set(name, value) { try { localStorage.setItem(name, value); } catch { /* see above */ } },
 };
 
-// A link to the playground can have a theme of its own. Without any, the page follows the reader's system.
+// A theme in the URL overrides the saved one. With neither, the page follows the system theme.
 const setTheme = (theme) => theme ? root.dataset.theme = theme : delete root.dataset.theme;
 const applyTheme = () => setTheme(/[#?&]theme=(light|dark)/.exec(location)?.[1] ?? saved.get("theme"));
 applyTheme();
-// The browser can show an old page again, and the reader can choose in another tab.
+// Reapply the theme when the URL changes, the page is restored from the back/forward cache, or another tab changes the theme.
 for (const event of ["hashchange", "pageshow", "storage"]) addEventListener(event, applyTheme);
 
 function changeTheme() {
@@ -22,7 +22,8 @@ function changeTheme() {
   setTheme(chosen);
 }
 
-// Without one of its scripts, a page looks complete but does nothing. Errors of elements don't bubble, so we capture them.
+// If a script fails to load, the page looks fine but does nothing, so warn the reader. Load errors don't bubble, so listen in the
+// capture phase.
 addEventListener("error", ({ target }) => {
   if (!(target instanceof HTMLScriptElement && target.src.startsWith(location.origin))) return;
   if (document.body) reportMissingScript();
@@ -54,7 +55,7 @@ async function openSearch() {
   }
 }
 
-// After the first press, the search loads in the background, so that it still works if the connection drops.
+// Preload the search after the first click or key press, so that it still works if the connection drops.
 const prepareSearch = () => setTimeout(() => import("./search.js").then((search) => search.prepare()).catch(() => {}), 3000);
 for (const event of ["pointerdown", "keydown"]) addEventListener(event, prepareSearch, { once: true });
 
@@ -64,14 +65,14 @@ document.addEventListener("click", ({ target }) => {
   if (name === "search") openSearch();
 });
 document.addEventListener("keydown", (event) => {
-  // The first in the path, because a figure can have fields of its own.
+  // Use the composed path, because the event may come from a field inside a figure's shadow root.
   const isBusy = event.composedPath()[0].matches("input, textarea, select") || document.querySelector("dialog[open]");
   if (event.key !== "/" || isBusy || event.ctrlKey || event.metaKey || event.altKey) return;
   event.preventDefault();
   openSearch();
 });
-// Lessons that the reader has finished have a check mark in all lists, and the next one says where to go on. Elements of our own
-// get their text before the browser draws them, so nothing moves.
+// In lesson lists, finished lessons get a check mark and the first unfinished one is marked as next. A custom element sets its
+// text before it is painted, which avoids a layout shift.
 const finished = new Set(saved.get("lessons")?.split(" ").filter(Boolean));
 let next;
 customElements.define("lesson-note", class extends HTMLElement {

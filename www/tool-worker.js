@@ -1,4 +1,5 @@
-// Runs a tool's program for tool.js. It answers every message with the tool's new elements, and again while long work goes on.
+// Runs a tool's wasm for tool.js. Replies to every message with the tool's new elements, and sends updates during long
+// computations.
 
 const PROGRESS_EVERY_MS = 150;
 let tool, answered = 0, isWorking = false, lastSent = 0;
@@ -25,7 +26,7 @@ async function work() {
   while (tool.work()) {
     hasWorked = true;
     if (performance.now() - lastSent > PROGRESS_EVERY_MS) send({ isBusy: true });
-    // Messages such as "Cancel" can only arrive between two slices.
+    // Yield between slices, so that messages such as "Cancel" can arrive.
     await new Promise((go) => setTimeout(go));
   }
   isWorking = false;
@@ -38,7 +39,7 @@ function send(answer) {
   lastSent = performance.now();
 }
 
-// After a panic, the program is unusable.
+// The wasm instance is unusable after a panic.
 function fail(error) {
   postMessage({ error: String(error) });
   close();

@@ -1,5 +1,5 @@
-// Brings a tool's page to life. The tool runs in a worker. This script sends it what the reader does, and shows its answers.
-// figures/src/tool/mod.rs lists the attributes that matter here.
+// Makes a tool's page interactive. The tool runs in a worker: this script sends it the reader's input and renders its replies. See
+// figures/src/tool/mod.rs for the attributes that this script relies on.
 import { patch } from "./patch.js";
 
 const tool = document.getElementById("tool");
@@ -7,7 +7,7 @@ const failure = document.getElementById("failure");
 const notice = document.getElementById("notice");
 const MAX_FILE_MB = 64;
 
-// The page has a single Trusted Types policy, which allows the URL of this worker and no other.
+// The page has a single Trusted Types policy, which only allows this worker's URL.
 const workerUrl = new URL("tool-worker.js", import.meta.url).href;
 const policy = globalThis.trustedTypes?.createPolicy("quorate", { createScriptURL: () => workerUrl });
 
@@ -35,7 +35,7 @@ function send(message) {
   worker.postMessage(message);
 }
 
-// The next use of a control starts the program again, with the last address.
+// Stops the worker and shows an error. The next interaction restarts the worker with the last address.
 function fail() {
   worker?.terminate();
   worker = tool.ariaBusy = null;
@@ -48,7 +48,7 @@ function show(answer) {
   if (isLatest && !answer.isBusy) tool.ariaBusy = null;
   if (!answer.elements) return;
   failure.hidden = isReady = true;
-  // An answer to an older message would undo what the reader has chosen since.
+  // Ignore replies to older messages, which would undo the reader's more recent input.
   if (isLatest) {
     tool.classList.remove("starting", "other");
     const focused = document.activeElement;
@@ -157,10 +157,10 @@ for (const name of ["pointerover", "focusin"]) {
   });
 }
 
-// Pasted and dropped text. Nothing may leave this tab, so we accept it only after the page has made its last request.
+// Pasted and dropped text must never leave this tab, so we only accept it once the page has made its last network request.
 
 const pasteBox = () => tool.querySelector("[data-paste]");
-// Otherwise site.js would load the search later.
+// Load the search now. Otherwise site.js would fetch it later, possibly after a paste.
 let hasSearch = !pasteBox();
 if (!hasSearch) import("./search.js").then((search) => search.prepare()).catch(() => {}).then(() => { hasSearch = true; });
 
@@ -179,6 +179,6 @@ document.addEventListener("paste", (event) => receive(event, event.clipboardData
 document.addEventListener("drop", (event) => receive(event, event.dataTransfer));
 document.addEventListener("dragover", (event) => { if (pasteBox()) event.preventDefault(); });
 
-// The page comes with the answer for an empty address, which would be wrong for any other.
+// The page is prerendered for an empty address, so flag any other address.
 tool.classList.toggle("other", location.hash.length > 1 && !isLinkToPart());
 start();

@@ -1,12 +1,12 @@
-// Runs the stale-read trials of an address. The page sends the compiled module and the address, and later perhaps "stop". It
-// gets back the number of trials done so far, again and again, and at the end all results, or null if this failed.
+// Runs the stale-read trials for an address. The page sends the compiled module and the address, and may later send "stop". The
+// worker posts the number of completed trials as it goes, and finally the results, or null on failure.
 import init, { Trials } from "./playground.js";
 
 // With three replicas, a slice takes a few dozen milliseconds.
 const SLICE = 1 << 16;
 let isStopped = false;
 
-// Messages from the page can only arrive between two slices.
+// Yields between slices, so that messages from the page can arrive.
 const breath = () => new Promise((go) => setTimeout(go));
 
 async function draw({ module, address }) {

@@ -1,4 +1,4 @@
-//! Simulates the scenarios passed as page addresses, and prints a report for each mode of each scenario.
+//! Simulates the scenarios whose URLs are passed as arguments, and prints a report for each mode of each scenario.
 
 use quorate_core::{consistency, results::Simulation, scenario::parse};
 

@@ -53,7 +53,7 @@
 //!
 //! Putting it all together:
 //!
-//! - [`scenario`]: the reader's settings, and the address that stores them.
+//! - [`scenario`]: the user's settings, and the address that stores them.
 //! - [`results`]: everything that follows from a scenario.
 //! - [`own_cluster`]: a real cluster, read from what its tools print: what each failure breaks, and what a change costs.
 //! - [`real_systems`]: which real systems are modelled, and what is left out of each.

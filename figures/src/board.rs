@@ -14,7 +14,7 @@ use std::rc::Rc;
 /// A view whose figure is a [`Board`] with a player.
 pub struct BoardView {
     pub view: &'static View,
-    /// Draws the figure at a width in pixels. The flag asks for a compact form, for widgets and lessons.
+    /// Draws the figure at a given width in pixels. The flag selects a compact form, for widgets and lessons.
     pub draw: fn(&Results, f64, bool) -> Board,
     pub track: fn(&Results) -> Track,
     /// Tells readers what they can press.
@@ -78,7 +78,7 @@ pub struct Field {
 /// Left, top, width and height.
 pub type Area = [f64; 4];
 
-/// The style of a text.
+/// A text style.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Ink {
     pub(crate) size: f64,
@@ -93,7 +93,7 @@ impl Ink {
     pub(crate) const BAD: Ink = Ink { paint: Paint::Bad, ..Ink::BOLD };
     pub(crate) const TITLE: Ink = Ink { size: 15.0, ..Ink::BOLD };
     pub(crate) const HEADING: Ink = Ink { size: 17.0, ..Ink::BOLD };
-    /// The name of a chart or a row.
+    /// The style for the name of a chart or a row.
     pub(crate) const LABEL: Ink = Ink { size: 13.0, ..Ink::BOLD };
     /// The line height of text.
     pub(crate) const LINE: f64 = 19.0;
@@ -142,7 +142,7 @@ impl Board {
         self.size.1
     }
 
-    /// Invisible buttons to lay over the picture. The first mark and every option are tab stops.
+    /// Invisible buttons to lay over the picture. The first target and every option are tab stops.
     pub fn buttons(&self) -> Element {
         let button = |(at, ([x, y, width, height], target)): (u32, &(Area, Target))| {
             let button = Element::rect((*x, *y), (width.max(1.0), height.max(1.0)))
@@ -207,8 +207,8 @@ impl Board {
         if subtitle.is_empty() { below } else { self.paragraph((x, below + 3.0), width, Ink::SOFT, subtitle) }
     }
 
-    /// Lays out `count` panels side by side, or below each other if they would be narrower than `least`. `draw` gets a panel's
-    /// index, its top left corner and its width, and returns its bottom edge, as this method does.
+    /// Lays out `count` panels side by side, or stacks them if they would be narrower than `least`. `draw` gets a panel's index,
+    /// top left corner and width, and returns the panel's bottom edge. This method returns the overall bottom edge.
     pub(crate) fn columns(
         &mut self,
         (top, width): (f64, f64),

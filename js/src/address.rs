@@ -4,7 +4,7 @@ use quorate_core::util::limit;
 use serde::Deserialize;
 use tsify::Tsify;
 
-/// An address of the playground: the whole URL, its `#fragment`, its `?query`, or only the parameters.
+/// A playground address: the whole URL, its `#fragment`, its `?query`, or just the parameters.
 #[derive(Debug, Deserialize, Tsify)]
 #[serde(try_from = "Value")]
 #[tsify(type = "string")]

@@ -64,7 +64,7 @@ words! {
     }
 }
 
-/// Options that pin down the choices that the real system makes at random.
+/// Options that fix the choices that the real system would make at random.
 #[derive(Default, Deserialize, Tsify)]
 #[serde(rename_all = "camelCase")]
 pub struct Choices {

@@ -197,7 +197,7 @@ impl OrNull<HistoryText> {
 /// The verdict on a history, with its proof. Operations are identified by index.
 #[derive(Default, Serialize, Tsify)]
 pub struct Checked {
-    /// True if the history is linearizable, or for a text, if it keeps every guarantee in `verdicts`. Null if that was not decided.
+    /// True if the history is linearizable or, for text input, if it satisfies every guarantee in `verdicts`. Null if undecided.
     ok: Option<bool>,
     /// An order in which executing the operations one by one gives the same responses. Present only if the history is
     /// linearizable. Omits operations that failed, had no effect or have unknown results.
@@ -214,8 +214,8 @@ pub struct Checked {
     /// reads that no other write can explain.
     #[serde(skip_serializing_if = "Option::is_none")]
     shortest: Option<bool>,
-    /// The result in words. Writes are called w1, w2, …, and reads r1, r2, …, in the order in which they started. For a
-    /// text, this is the sentence of the first verdict that didn't pass.
+    /// The result in words. Writes are called w1, w2, …, and reads r1, r2, …, in the order in which they started. For text input,
+    /// this describes the first failed verdict, or else the first undecided one.
     sentence: String,
     /// Present only if the history was given as text.
     #[serde(skip_serializing_if = "Option::is_none")]

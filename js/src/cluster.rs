@@ -191,7 +191,7 @@ impl Nodes {
     }
 }
 
-/// Checks that a result with `ids` ids of `longest_id` bytes each stays within the size limits.
+/// Checks that a result stays within the size limits, given its number of ids and the longest id's length in bytes.
 pub(crate) fn check_answer(field: &str, ids: u64, longest_id: usize) -> Result<(), ApiError> {
     let (max_ids, max_bytes) = (limit::API_ANSWER_IDS, limit::API_ANSWER_BYTES);
     let cause = if ids > max_ids {

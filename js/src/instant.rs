@@ -16,7 +16,7 @@ pub struct HistoryTime(
 impl HistoryTime {
     const DECIMALS: u32 = 18;
     const LIMIT: u128 = 10_u128.pow(20 + HistoryTime::DECIMALS);
-    /// Every number with this many digits fits into an `i128`.
+    /// Any number with this many digits fits in an `i128`.
     const DIGITS: usize = 37;
 
     /// Parses a decimal number with an optional sign, decimal point and exponent, as printed by JavaScript or Rust.

@@ -15,11 +15,11 @@ use wasm_bindgen::prelude::*;
 /// The result of `load`. All numbers are averages from queueing theory, so counts can have fractions.
 #[derive(Serialize, Tsify)]
 pub struct LoadResult {
-    /// One to three cases that the address compares.
+    /// The cases that the address compares: one to three.
     cases: Vec<LoadCase>,
 }
 
-/// One pattern of traffic and its cures, from the start of the run to the end.
+/// One traffic pattern and the mitigations applied to it, over the whole run.
 #[derive(Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
 pub struct LoadCase {
@@ -28,7 +28,7 @@ pub struct LoadCase {
     /// 180 samples, evenly spaced in time.
     samples: Vec<LoadSample>,
     cures: Vec<LoadCure>,
-    /// One alert per metric, even if it stayed quiet.
+    /// One alert per metric, including those that never fired.
     alerts: Vec<LoadAlert>,
     /// The total number of requests that failed, after any retries.
     failed: f64,
@@ -36,7 +36,7 @@ pub struct LoadCase {
     moved_mb: f64,
 }
 
-/// The cluster at one time.
+/// A snapshot of the cluster.
 #[derive(Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
 pub struct LoadSample {
@@ -49,7 +49,7 @@ pub struct LoadSample {
     nodes: Vec<LoadNode>,
 }
 
-/// One node at one time.
+/// A snapshot of one node.
 #[derive(Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
 pub struct LoadNode {
@@ -65,12 +65,12 @@ pub struct LoadNode {
     lag_seconds: f64,
 }
 
-/// A change that should cool the hot spot.
+/// A mitigation ("cure") that is meant to relieve the hot spot.
 #[derive(Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
 pub struct LoadCure {
     at_seconds: f64,
-    /// The cure as an address writes it, such as `split` or `salt.10`.
+    /// The cure in address syntax, such as `split` or `salt.10`.
     cure: String,
     /// False if the cure was impossible, for example because there is no bigger node.
     applied: bool,
@@ -140,7 +140,7 @@ impl LoadCase {
         };
         let cure = |event: &CureEvent| LoadCure {
             at_seconds: seconds(event.at_ns),
-            // An address writes the time first: `120s.salt.10`.
+            // Strip the time that comes first in address syntax: `120s.salt.10`.
             cure: Cure::words(&[(0, event.cure)]).split_once('.').unwrap_or_default().1.into(),
             applied: event.is_applied,
         };

@@ -105,7 +105,7 @@ pub struct Experiment {
     replication: ReplicationKind,
     /// The version of the simulated node and client behaviour: `1`, unless the address has `model=2` or `model=3`.
     model: String,
-    /// One to three sets of rules that are compared on the same script.
+    /// One to three sets of rules to compare. Each runs the same script.
     modes: Vec<ModeRules>,
     /// General latencies such as `all.exp.2ms`, followed by per-link latencies such as `n1.n2.const.80ms`.
     links: Vec<String>,
@@ -177,7 +177,7 @@ pub struct ScenarioCluster {
     rf: ScenarioCopies,
     /// Kafka's `min.insync.replicas`.
     min_insync: u32,
-    /// The random seed, in decimal digits.
+    /// The random seed, as a decimal string.
     seed: String,
     /// The keys at which ranges are split, if any.
     #[serde(skip_serializing_if = "Option::is_none")]

@@ -66,7 +66,7 @@ pub struct Placed<'a> {
     replicas: Vec<&'a str>,
 }
 
-/// Either kind of options. The member `system` tells them apart.
+/// Either form of the options. The `system` property tells them apart.
 #[derive(Deserialize, Tsify)]
 #[serde(transparent)]
 #[tsify(type = "PlaceOptions | SystemOptions")]

@@ -13,7 +13,7 @@ use serde::Serialize;
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
 
-/// The view draws the same number of queries.
+/// The number of queries to sample. The view shows the same number.
 const SAMPLED_QUERIES: u32 = 20;
 
 /// The result of `queries`.
@@ -29,13 +29,13 @@ pub struct QueriesResult {
     map_stores: Vec<MapUpdate>,
 }
 
-/// Queries that ask many partitions, and wait for the slowest.
+/// Queries that fan out to many partitions and wait for the slowest.
 #[derive(Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
 pub struct ScatterGather {
-    /// The number of partitions that each query asks.
+    /// The number of partitions that each query contacts.
     fanout: u32,
-    /// The probability that at least one of them is slow.
+    /// The probability that at least one of those partitions is slow.
     slow_share: f64,
     /// The latencies of 20 random queries, fastest first.
     latencies_ms: Vec<f64>,
@@ -50,15 +50,15 @@ pub struct IndexSearch {
     found: Vec<u32>,
     /// True if the search missed an acknowledged row.
     stale: bool,
-    /// The number of index partitions that the search asked.
+    /// The number of index partitions that the search contacted.
     asked: usize,
-    /// The number of partitions that it then asked for whole rows.
+    /// The number of partitions that the search then fetched whole rows from.
     fetches: usize,
     /// The time until a write is acknowledged.
     write_ms: f64,
 }
 
-/// The number of partitions that three common queries ask under one partition key.
+/// For one choice of partition key, the number of partitions that each of three common queries touches.
 #[derive(Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
 pub struct PartitionKeyCost {
@@ -66,7 +66,7 @@ pub struct PartitionKeyCost {
     one_order: usize,
     orders_of_user: usize,
     last_week: usize,
-    /// The share of all queries that ask several partitions, from 0 to 1.
+    /// The share of all queries that touch more than one partition, from 0 to 1.
     multi_partition_share: f64,
     /// The number of partitions that last week's orders were written to.
     written: usize,
@@ -103,8 +103,8 @@ words! {
     RouterName = Router { Client, Proxy, AnyNode }
 }
 
-/// Computes how many partitions a query asks and how long it waits, as the "Queries" view does. The result covers all four panels,
-/// even if the address shows only one.
+/// Computes how many partitions a query touches and how long it takes, as the "Queries" view does. The result covers all four
+/// panels, even if the address shows only one.
 ///
 /// ```js
 /// queries("s=scatter").scatter.slowShare.toFixed(2) // → "0.63"

@@ -20,20 +20,20 @@ pub struct RangesResult {
     schemes: Vec<SchemeComparison>,
 }
 
-/// A table that is loaded while its ranges split, merge and move.
+/// One simulation of loading data into a table while its ranges split, merge and move.
 #[derive(Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
 pub struct RangesRun {
     /// The number of ranges at the start.
     presplit: u32,
-    /// The time at which the whole table was loaded. Null if the run ended first.
+    /// The time at which the table finished loading. Null if the run ended first.
     #[tsify(type = "number | null")]
     loaded_at_seconds: Option<f64>,
     /// The ranges at the end of the run, in key order.
     ranges: Vec<TableRange>,
     splits: usize,
     merges: usize,
-    /// Counts only the moves that finished, as does `movedMb`.
+    /// The number of completed moves. `movedMb` also counts only completed moves.
     moves: usize,
     moved_mb: f64,
 }
@@ -42,7 +42,7 @@ pub struct RangesRun {
 #[derive(Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
 pub struct TableRange {
-    /// The share of the whole table that comes before this range, from 0 to 1. Deleted rows still count.
+    /// Where the range starts, as a fraction (0 to 1) of the whole table. Deleted rows still count.
     start: f64,
     /// The node's id, such as `n1`.
     node: String,
@@ -54,8 +54,8 @@ pub struct TableRange {
 #[serde(rename_all = "camelCase")]
 pub struct SchemeComparison {
     scheme: ComparedSchemeName,
-    /// Tokens per node for `ring`, or the number of partitions for `fixed-partitions`. Both are listed three times: with few, with
-    /// the cluster's own number, and with many. Null for other schemes.
+    /// Tokens per node for `ring`, or the number of partitions for `fixed-partitions`. Each of these two schemes is listed three
+    /// times: with a small size, the cluster's own, and a large one. Null for other schemes.
     #[tsify(type = "number | null")]
     size: Option<u32>,
     /// The share of the data that moves when a node joins, from 0 to 1.
@@ -122,7 +122,7 @@ impl RangesRun {
             splits: count(SplitBySize) + count(SplitByLoad) + count(SplitByHand),
             merges: count(Merge),
             moves: count(Move(0.0)),
-            // An empty sum is -0, which JavaScript's `Object.is` tells from 0.
+            // An empty sum is -0, which JavaScript's `Object.is` distinguishes from 0.
             moved_mb: run.moved_mb().abs(),
         }
     }

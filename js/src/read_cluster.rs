@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize, Serializer};
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
 
-/// The output of a cluster's tools, up to 64 MiB.
+/// The output of a cluster's admin tools, up to 64 MiB.
 #[derive(Deserialize, Tsify)]
 #[serde(try_from = "Value")]
 #[tsify(type = "string")]
@@ -28,14 +28,14 @@ impl TryFrom<Value> for ClusterOutput {
     }
 }
 
-/// The first cluster in the text, and what was wrong with the text.
+/// The first cluster found in the text, and any problems with the text.
 #[derive(Serialize, Tsify)]
 pub struct ClusterReading {
     #[serde(flatten)]
     first: RealCluster,
-    /// Further clusters in the same text.
+    /// Any other clusters found in the same text.
     others: Vec<RealCluster>,
-    /// Up to 100, in the order of the text. Everything else was still read.
+    /// Up to 100 problems, in the order they appear. The rest of the text is still parsed.
     problems: Vec<OutputProblem>,
 }
 
@@ -47,10 +47,10 @@ pub struct RealCluster {
     /// `elasticsearch-cat-shards`, `couchbase-bucket-config`, `mongodb-sh-status` or `cockroach-node-status`. Null if nothing was
     /// recognised.
     format: Option<String>,
-    /// An address of the playground with the same nodes, racks and replicas, for `parse` and `render`. Null if the playground can't
-    /// show the layout: it is too large or unknown, or its partitions differ in size.
+    /// A playground address with the same nodes, racks and replicas, for `parse` and `render`. Null if the playground can't show
+    /// the layout: it is too large or unknown, or its partitions differ in size.
     address: Option<String>,
-    /// Put this after `/cluster/#` to check this cluster on the page. Null if it is too large for a link.
+    /// Append this to `/cluster/#` to open the cluster on the site. Null if the cluster is too large for a link.
     link: Option<String>,
     nodes: Vec<RealNode>,
     /// Empty for Cassandra, whose nodes have tokens instead, and for CockroachDB.
@@ -59,7 +59,7 @@ pub struct RealCluster {
     replication_factors: Vec<RealFactor>,
 }
 
-/// A node. Facts that the output doesn't have are null.
+/// A node. Fields that the output doesn't provide are null.
 #[derive(Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
 pub struct RealNode {
@@ -73,9 +73,9 @@ pub struct RealNode {
     /// `up`, `suspected`, `down`, `joining` or `leaving`.
     state: String,
     bytes: Option<u64>,
-    /// CockroachDB's number of replicas on this node.
+    /// For CockroachDB, the number of replicas on this node.
     ranges: Option<u64>,
-    /// CockroachDB's number of leases on this node.
+    /// For CockroachDB, the number of leases on this node.
     leases: Option<u64>,
     /// Cassandra's tokens, in ascending order.
     #[tsify(type = "string[]")]
@@ -86,7 +86,7 @@ struct Token(i128);
 
 impl Serialize for Token {
     fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
-        // WebAssembly formats 64 bits much faster than 128.
+        // In WebAssembly, formatting a 64-bit integer is much faster than formatting a 128-bit one.
         match i64::try_from(self.0) {
             Ok(token) => to.collect_str(&token),
             Err(_) => to.collect_str(&self.0),
@@ -101,15 +101,15 @@ pub struct RealPartition {
     /// The topic, index, bucket or collection. Empty for Redis.
     dataset: String,
     number: u32,
-    /// The number of slots or chunks, otherwise 1.
+    /// The number of slots or chunks in the partition. 1 for systems that have neither.
     weight: u64,
-    /// The first and last slot of each range. Slots without a master form a partition without replicas.
+    /// The first and last slot of each range. Unassigned slots go into an extra partition with no replicas.
     slots: Vec<(u16, u16)>,
     leader: Option<String>,
     replicas: Vec<String>,
     in_sync: Vec<String>,
     min_in_sync: Option<u32>,
-    /// Replicas that have no node.
+    /// The number of replicas that are not assigned to a node.
     unassigned: u32,
     /// The size of one replica.
     bytes: Option<u64>,
@@ -124,21 +124,21 @@ pub struct RealMove {
     slot: Option<u16>,
 }
 
-/// A replication factor. It follows from the effective ownership, if the output has that.
+/// A replication factor. It is derived from the effective ownership, if the output includes that.
 #[derive(Serialize, Tsify)]
 pub struct RealFactor {
     dc: String,
     rf: u32,
-    /// True if the output doesn't give away the factor of every data centre.
+    /// True if the output doesn't determine the replication factor of every data centre.
     guessed: bool,
 }
 
-/// A place where the text is damaged, cut off or not understood.
+/// A place where the text is malformed, truncated or not recognised.
 #[derive(Serialize, Tsify)]
 pub struct OutputProblem {
-    /// From 1.
+    /// The line number, starting at 1.
     line: usize,
-    /// From 1, in characters.
+    /// The column in characters, starting at 1.
     column: usize,
     message: String,
     /// Advice for fixing it.

@@ -213,7 +213,7 @@ impl RouteOptions {
     }
 
     fn rendezvous(&self, names: &[&str]) -> Result<Vec<u32>, ApiError> {
-        /// Starting and finishing a hash takes about as long as hashing this many bytes.
+        /// The fixed cost of computing a hash, expressed as the number of bytes that would take as long to hash.
         const OVERHEAD: usize = 8;
         let keys = self.keys.iter().flat_map(|keys| &keys.0).map(|key| match key {
             Key::Bytes(bytes) => Cow::Borrowed(bytes.as_slice()),
@@ -303,7 +303,7 @@ mod tests {
         read::<RouteOptions>(&options.to_string())?.owners()
     }
 
-    /// The nodes of Envoy's own tests: `127.0.0.1:90` and so on.
+    /// The nodes that Envoy's own tests use: `127.0.0.1:90` and so on.
     fn nodes(count: u32) -> Json {
         (0..count).map(|node| json!({"id": format!("127.0.0.1:{}", 90 + node)})).collect()
     }

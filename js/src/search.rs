@@ -23,30 +23,31 @@ const DAY_MS: u32 = (limit::SIM_NS / MS) as u32;
 const MAX_FAILURES: u32 = limit::SEARCH_FAILURES as u32;
 const DEFAULT_RUNS: u32 = 100_000;
 
-/// The guarantee to break, and how far to look.
+/// The options of `search`: the guarantee to break, and how far to search.
 #[derive(Deserialize, Tsify)]
 #[serde(rename_all = "camelCase")]
 pub struct SearchOptions {
-    /// `acknowledged-kept` by default. `stable-leader` fails if a Raft leader is replaced although it reaches a majority.
-    /// `invariants` are the protocol's own rules. For a payment, the default is `atomic`.
+    /// The guarantee to break: `acknowledged-kept` by default, or `atomic` for a payment. `stable-leader` fails if a Raft leader
+    /// is replaced even though it can reach a majority. `invariants` checks the protocol's own rules.
     #[tsify(optional, type = "GuaranteeName | \"stable-leader\" | \"invariants\" | FaultGuaranteeName")]
     guarantee: Option<String>,
-    /// The kinds of failure to try. `crash` and `link-down` by default, and all kinds for a payment or a move.
+    /// The kinds of failure to try. Defaults to `crash` and `link-down`, or to all kinds for a payment or a data move.
     #[tsify(optional, type = "FailureKindName[] | FaultKindName[]")]
     kinds: Option<Vec<String>>,
-    /// Every story with up to this many failures is tried: 0 to 8, and 2 by default.
+    /// The search tries every story (sequence of failures) with up to this many failures: 0 to 8, and 2 by default.
     #[tsify(optional, type = "number")]
     failures: Option<Integer<0, MAX_FAILURES>>,
-    /// The first instant for a failure, 0 by default.
+    /// The earliest time at which a failure can start, 0 by default.
     #[tsify(optional, type = "number")]
     from_ms: Option<Integer<0, DAY_MS>>,
-    /// The last instant for a failure. The end of the run by default.
+    /// The latest time at which a failure can start. Defaults to the end of the run.
     #[tsify(optional, type = "number")]
     to_ms: Option<Integer<0, DAY_MS>>,
-    /// The time between instants. There can be at most 200 instants. The default is a round time that gives at most 41.
+    /// The interval between the times at which a failure can start. There can be at most 200 such times. Defaults to a round
+    /// interval that gives at most 41.
     #[tsify(optional, type = "number")]
     step_ms: Option<Integer<1, DAY_MS>>,
-    /// How long outages, pauses and delays last, and how far clocks are off. Ten steps by default.
+    /// The duration of outages, pauses and delays, and the size of clock errors. Defaults to ten times `stepMs`.
     #[tsify(optional, type = "number")]
     duration_ms: Option<Integer<1, DAY_MS>>,
     /// The number of random stories that are tried first: 0 to 1,000,000, and 200 by default. They have up to 4 failures, or
@@ -56,7 +57,7 @@ pub struct SearchOptions {
     /// The search gives up after this many simulations: 1 to 10,000,000, and 100,000 by default.
     #[tsify(optional, type = "number")]
     max_runs: Option<Integer<1, 10_000_000>>,
-    /// Chooses the random stories, 1 by default.
+    /// The seed for the random stories, 1 by default.
     #[tsify(optional)]
     seed: Option<Seed>,
 }
@@ -66,32 +67,34 @@ words! {
     FailureKindName = FailureKind {
         Crash, Restart, PowerLoss, Pause, LinkDown, Split, BriefSplit, SlowNode, LostMessage, DelayedMessage, ClockSkew
     }
-    /// A kind of fault in a payment or a move. The old partition refuses `stale-routers`, and serves `unfenced-routers`.
+    /// A kind of fault in a payment or a data move. With `stale-routers`, the old partition rejects requests from outdated
+    /// routers. With `unfenced-routers`, it serves them.
     FaultKindName = FaultKind {
         Crash, Restart, ClosedAccount, LostMessage, DelayedMessage, MissedDeletes, StaleRouters, UnfencedRouters, FullDisk
     }
-    /// A guarantee of a payment (the first three) or of a move.
+    /// A guarantee to check. The first three apply to a payment, and the rest to a data move.
     FaultGuaranteeName = FaultProperty { Atomic, Isolated, NonBlocking, AcknowledgedKept, CorrectReads }
 }
 
-/// The result of a search, and how far it looked.
+/// The result of a search, and how much it covered.
 #[derive(Debug, Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
 pub struct Searched {
-    /// Null if no story that was tried breaks the guarantee. That is not a proof that none does.
+    /// A story that breaks the guarantee, or null if none was found. Null doesn't prove that none exists.
     story: Option<FoundStory>,
-    /// Every story with up to this many failures was tried, for the chosen kinds and instants. Null if not even the run without
-    /// failures was.
+    /// Every story with up to this many failures was tried, for the chosen kinds and times. Null if the search didn't even cover
+    /// the failure-free run.
     covered_failures: Option<u32>,
-    /// The index is the number of failures.
+    /// Statistics indexed by the number of failures.
     levels: Vec<SearchedLevel>,
-    /// The number of simulations. One simulation decides all stories that are known to give the same run.
+    /// The number of simulations. Stories that are known to give the same run share one simulation.
     runs: u32,
     /// The instants at which a failure could start.
     instants: Vec<Nanoseconds>,
 }
 
-/// The stories with the same number of failures. If the search gave up, the endings add up to less than `stories`.
+/// Outcome counts for all stories with the same number of failures. If the search gave up, the counts add up to less than
+/// `stories`.
 #[derive(Debug, Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
 pub struct SearchedLevel {
@@ -100,25 +103,25 @@ pub struct SearchedLevel {
     /// Nothing went wrong, but nothing tested the guarantee either. For example, no write succeeded, so none could be lost.
     untested: Digits,
     violated: Digits,
-    /// The check can't tell. For `acknowledged-kept`, a write is only on nodes that are down.
+    /// Runs that the check couldn't decide. For `acknowledged-kept`, this means that a write exists only on nodes that are down.
     undecided: Digits,
     /// Runs with more than 20,000 steps, which get no verdict.
     too_long: Digits,
 }
 
-/// A story that breaks the guarantee, without any failure or request that it doesn't need.
+/// A story that breaks the guarantee, with all unnecessary failures and requests removed.
 #[derive(Debug, Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
 pub struct FoundStory {
-    /// An address of the playground that replays the story.
+    /// A playground address that replays the story.
     address: String,
     failures: u32,
     /// True if every story with fewer failures was tried.
     is_shortest: bool,
     /// The last step is the violation.
     steps: Vec<FoundStep>,
-    /// The single settings under which this story passes, cheapest first. Other stories may still break the guarantee.
-    /// Empty for a payment or a move, where no settings are tried.
+    /// Settings that each make this story pass on their own, cheapest first. Other stories may still break the guarantee. Empty
+    /// for a payment or a data move, where no settings are tried.
     remedies: Vec<FoundRemedy>,
 }
 
@@ -129,7 +132,7 @@ pub struct FoundStep {
     sentence: String,
 }
 
-/// A setting that prevents a story, and its price.
+/// A setting that prevents the violation, and what it costs.
 #[derive(Debug, Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
 pub struct FoundRemedy {
@@ -139,12 +142,13 @@ pub struct FoundRemedy {
     address: String,
     /// The mean latency of writes without failures. Null if no write succeeds.
     write_latency: Option<Nanoseconds>,
-    /// The writes in the story that get no "ok".
+    /// The number of writes in the story that are not acknowledged.
     refused_writes: u32,
 }
 
 /// Searches for the shortest story that breaks a guarantee. It adds failures to the script of an address, first at random and then
-/// in every combination. Of several modes, it searches the first. It also searches a payment or a data move. The call blocks, so use a worker in a page.
+/// in every combination. If the address compares several modes, only the first is searched. The address can also describe a
+/// payment or a data move. The call blocks, so in a browser, run it in a worker.
 #[wasm_bindgen]
 pub fn search(address: Ts<Address>, options: Option<Ts<SearchOptions>>) -> Answer<Searched> {
     call_at(address, options, Searched::new)
@@ -175,7 +179,7 @@ impl SearchOptions {
     }
 }
 
-/// Looks up a word whose choices depend on the address.
+/// Looks up `name` in `words`. For options whose allowed values depend on the address.
 fn word<T: Copy>(name: &str, field: &str, noun: &str, words: &[(&str, T)]) -> Result<T, ApiError> {
     words.iter().find(|(word, _)| *word == name).map(|(_, value)| *value).ok_or_else(|| {
         let names: Vec<&str> = words.iter().map(|(word, _)| *word).collect();
@@ -282,7 +286,7 @@ mod tests {
         let remedy = story.remedies.iter().find(|remedy| remedy.setting == "ack=sync").unwrap();
         let again = searched(&remedy.address, r#"{"toMs": 30, "failures": 1}"#).unwrap();
         assert_eq!((again.story.is_none(), again.covered_failures), (true, Some(1)));
-        // Most of the 42 single failures stop a synchronous write, and then there is nothing to lose.
+        // Most of the 42 single failures block a synchronous write, which leaves no acknowledged write to lose.
         assert_eq!([&again.levels[1].held, &again.levels[1].untested], [16, 26].map(Digits::from).each_ref());
     }
 

@@ -15,26 +15,26 @@ use wasm_bindgen::prelude::*;
 #[derive(Serialize, Tsify)]
 pub struct Systems(Vec<SystemInfo>);
 
-/// A system that `place` knows.
+/// A system that `place` supports.
 #[derive(Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
 pub struct SystemInfo {
     /// The value for the option `system`.
     id: &'static str,
     name: &'static str,
-    /// The meaning of `hash` in an answer.
+    /// What `hash` means in this system's results.
     hash: &'static str,
-    /// The meaning of `partition` in an answer, in the system's own word.
+    /// What `partition` means in this system's results, in its own terminology.
     partition: &'static str,
     /// How the owner is found, or why it is null.
     owner: &'static str,
-    /// The members of a node that the system reads. Empty if it ignores `nodes`.
+    /// The node properties that the system uses. Empty if it ignores `nodes`.
     #[tsify(type = "string[]")]
     nodes: &'static [&'static str],
     options: Vec<SystemOption>,
-    /// The values for `keyType`. Strings have the first type by default.
+    /// The allowed values of `keyType`. The first is the default for strings.
     key_types: Vec<&'static str>,
-    /// The most columns that a key can have.
+    /// The maximum number of columns in a key.
     columns: u32,
 }
 
@@ -49,7 +49,7 @@ pub struct SystemOption {
     required: bool,
     /// The default, as a string. Null if the option is required, or if its default depends on other options.
     default: Option<&'static str>,
-    /// The allowed strings. Null if there is no such list.
+    /// The allowed values. Null if the option isn't limited to a fixed list.
     values: Option<Vec<&'static str>>,
 }
 

@@ -6,7 +6,8 @@ use quorate_core::results::{Engines, Run};
 use quorate_core::scenario::{self, Scenario};
 use quorate_figures::view::Entry;
 
-/// Parses an address. Fails if the view refuses it, with the view's fix as the hint if that fix is enough.
+/// Parses an address, and fails if the view can't show it. If the view suggests a fix that works, the error's hint is the
+/// corrected address.
 pub(crate) fn checked_scenario(address: Address, view: &Entry) -> Result<Scenario, ApiError> {
     let scenario = scenario::parse(&address.text()?).scenario;
     let check = |scenario: &Scenario| (view.check)(&Run::with(Engines::NONE, scenario.clone()));

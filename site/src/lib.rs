@@ -36,7 +36,7 @@ pub struct Page {
     /// The page's folder, with a trailing slash: `examples/`. The home page has an empty path.
     pub path: String,
     pub title: String,
-    /// A summary for the search, search engines and link previews. For a lesson, this is its short answer.
+    /// A summary for the site's search, search engines and link previews. For a lesson, this is its short answer.
     pub description: String,
     /// The lessons whose posters make up the link preview image.
     pub posters: Vec<String>,

@@ -12,7 +12,7 @@ use quorate_figures::text::glossary::Term;
 use crate::path::Lesson;
 use crate::{Page, markdown};
 
-/// Pages that only list things with entries of their own. They would match nearly every question.
+/// List pages, whose items are already indexed individually. The lists themselves would match nearly every query.
 const LISTS: [&str; 5] = ["", "examples/", "glossary/", "learn/", "tools/"];
 
 /// The entries of the search index: pages, terms, examples and real systems.
@@ -68,7 +68,7 @@ fn bold_words(html: &str) -> String {
     bold.collect::<Vec<_>>().join(" ")
 }
 
-/// Each word of a text once, to keep the index small.
+/// Removes duplicate words from a text, to keep the index small.
 fn distinct_words(text: &str) -> String {
     let text = text.to_lowercase();
     let words: BTreeSet<&str> = text.split(|letter: char| !letter.is_alphanumeric()).collect();

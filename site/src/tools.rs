@@ -45,7 +45,7 @@ const REPORT: ToolPage = ToolPage {
     files: &["tool.css", "paper.css", "report.css"],
 };
 
-/// The list of tools, and all tools except "Real systems", which adds a list to its page.
+/// The tools index, and a page for each tool. "Real systems" is built separately, because its page has an extra list.
 pub(crate) fn pages(templates: &Templates, lessons: &[Lesson]) -> Outcome<Vec<Page>> {
     Ok(vec![
         list(templates, lessons)?,
@@ -78,7 +78,7 @@ pub(crate) struct ToolPage {
 }
 
 impl ToolPage {
-    /// The page with the tool's first state, which readers see while its program loads.
+    /// Renders the page with the tool's initial state, which readers see while its program loads.
     pub(crate) fn showing(&self, tool: &dyn Tool, templates: &Templates) -> Outcome<Page> {
         let live: String = tool.elements().iter().map(to_html).collect();
         Ok(Page {

@@ -1,4 +1,4 @@
-//! The page "Break a guarantee".
+//! The "Break a guarantee" page.
 
 use crate::tool::{catch_copies, choose, copied, open, press, settle, wait_for_headline};
 use quorate_tests::webdriver::Outcome;

@@ -1,4 +1,4 @@
-//! "Check your own cluster", from the paste to the shared link.
+//! The "Check your own cluster" page, from pasting a cluster's output to sharing a link.
 
 use crate::tool::{catch_copies, choose, copied, open, paste, press, settle, wait_for_headline};
 use quorate_tests::webdriver::{Outcome, Page};
@@ -7,7 +7,7 @@ use xtask::serve::server::Site;
 const KAFKA: &str = include_str!("../dumps/kafka/kafka-topics-describe.v4.SYNTHETIC.txt");
 const WITHOUT_RACK: &str = "t write to 4 of 9 partitions";
 
-/// Types the racks of the Kafka sample, and switches off the second one.
+/// Enters rack names for the Kafka sample's brokers, and switches off the second rack.
 fn switch_off_a_rack(page: &Page) -> Outcome {
     press(page, "input", "")?;
     page.find("[data-control=rack-0]")?.click()?;
@@ -32,7 +32,7 @@ fn nothing_is_requested_or_stored_once_a_paste_is_accepted() -> Outcome {
     for tab in ["plan", "report", "today"] {
         press(&page, "tab", tab)?;
     }
-    // Other pages load their search a while after the first key.
+    // Other pages load the search some time after the first key press. Here, even using it must not cause a request.
     page.keys("/")?;
     page.wait("the search", "document.querySelector('dialog[open]')")?;
     page.keys("quorum")?;

@@ -1,4 +1,4 @@
-//! The view "Transactions".
+//! The "Transactions" view.
 
 use quorate_tests::webdriver::Outcome;
 

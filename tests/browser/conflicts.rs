@@ -1,4 +1,4 @@
-//! The views "Several leaders" and "Merging".
+//! The "Several leaders" and "Merging" views.
 
 use quorate_tests::webdriver::Outcome;
 

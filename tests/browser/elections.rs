@@ -1,4 +1,4 @@
-//! The views "Elections", "Many groups" and "Clocks".
+//! The "Elections", "Many groups" and "Clocks" views.
 
 use quorate_tests::webdriver::Outcome;
 

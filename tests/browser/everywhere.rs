@@ -1,4 +1,4 @@
-//! The checks in `tests/everywhere`, as WebAssembly in Chromium.
+//! Runs the checks in `tests/everywhere` as WebAssembly in Chromium.
 
 use base64::{Engine, prelude::BASE64_STANDARD};
 use quorate_tests::webdriver::{Outcome, Page};

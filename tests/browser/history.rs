@@ -1,4 +1,4 @@
-//! "Check a history", from the paste to the shared link.
+//! The "Check a history" page, from pasting a history to sharing a link.
 
 use crate::tool::{catch_copies, choose, copied, open, paste, press, wait_for_headline};
 use quorate_tests::webdriver::Outcome;

@@ -32,7 +32,7 @@ pub(crate) fn allow_clipboard(reader: &Reader) -> Outcome {
     reader.cdp("Browser.grantPermissions", &json!({ "origin": origin, "permissions": permissions })).map(drop)
 }
 
-/// Fails with the first difference only, because the markup is long.
+/// Asserts that two pieces of markup are equal. Reports only the first difference, because the markup is long.
 #[track_caller]
 pub(crate) fn assert_same(here: &Value, there: &Value, what: &str) {
     let (here, there) = (here.as_str().unwrap_or_default(), there.as_str().unwrap_or_default());

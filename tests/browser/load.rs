@@ -1,4 +1,4 @@
-//! The views "Hot spots", "Ranges" and "Queries".
+//! The "Hot spots", "Ranges" and "Queries" views.
 
 use quorate_tests::webdriver::Outcome;
 

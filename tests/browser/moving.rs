@@ -1,4 +1,4 @@
-//! The view "Moving data".
+//! The "Moving data" view.
 
 use quorate_tests::webdriver::Outcome;
 

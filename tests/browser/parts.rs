@@ -47,7 +47,7 @@ fn a_view_that_cannot_be_fetched_can_be_tried_again() -> Outcome {
     Ok(())
 }
 
-/// Changes the name of the build in a file, as if the site had been updated since the page was opened.
+/// Alters the build id in a fetched file, as if the site had been updated since the page was opened.
 fn update(reader: &Reader, file: &str) -> Outcome {
     let source = format!(
         "const get = fetch; fetch = async (url, ...rest) => {{ \

@@ -38,7 +38,7 @@ fn after_a_panic_the_page_explains_and_continues() -> Outcome {
     reader.check_access()?;
     reader.find(".lost button")?.click()?;
     reader.wait("the note to close", "!document.querySelector('.lost')")?;
-    // The console has the panic itself, but no violation of the content security policy.
+    // The console shows the panic, but no content security policy violation.
     let console = reader.console()?;
     assert!(!console.iter().any(|line| line.contains("Content Security Policy")), "{console:?}");
     Ok(())

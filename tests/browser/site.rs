@@ -125,7 +125,7 @@ const SCROLL: &str = "for (let y = 0; y < document.body.scrollHeight; y += inner
 
 const SMALLEST_PHONE: u32 = 320;
 
-/// Checks every page at one width: nothing moves or scrolls sideways, the console stays empty, and axe finds nothing.
+/// Checks every page at one width: no layout shifts, no horizontal scrolling, no console messages, and no axe findings.
 fn all_pages_are_fine(width: u32, theme: Theme) -> Outcome {
     let page = Page::blank()?;
     page.cdp("Page.addScriptToEvaluateOnNewDocument", &json!({ "source": WATCH }))?;
@@ -142,8 +142,8 @@ fn all_pages_are_fine(width: u32, theme: Theme) -> Outcome {
                 .filter(id => id && !id.includes('=') && !document.getElementById(id))";
             assert_eq!(page.js(dead)?, json!([]), "{path} has links to missing headings");
             page.check()?;
-            // Axe is slow. The smallest phones show the same elements as larger ones, and lessons share one template, so they take
-            // turns between the other two widths.
+            // Axe is slow, so skip the smallest phone, which shows the same elements as larger ones. Lessons share one template,
+            // so alternate them between the other two widths.
             let is_turn = !path.starts_with("learn/") || (number % 2 == 0) == (theme == Theme::Light);
             if width != SMALLEST_PHONE && is_turn { page.check_access() } else { Ok(()) }
         };

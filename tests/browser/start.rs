@@ -18,7 +18,7 @@ const DRAWN: &str = "
 #[test]
 fn the_page_has_from_the_start_what_the_program_draws() -> Outcome {
     let reader = Reader::blank()?;
-    // The glossary arrives later and underlines words. A slow machine would capture that too.
+    // Block the glossary. It loads later and underlines terms, which would end up in the capture on a slow machine.
     reader.cdp("Network.enable", &json!({}))?;
     reader.cdp("Network.setBlockedURLs", &json!({ "urls": ["*/glossary.md"] }))?;
     reader.follow("")?;

@@ -33,7 +33,7 @@ pub(crate) fn press(page: &Page, control: &str, value: &str) -> Outcome {
     settle(page)
 }
 
-/// Pastes text on the page, and tries again until the page has loaded enough to accept it.
+/// Pastes text into the page, retrying until the page has loaded enough to accept it.
 pub(crate) fn paste(page: &Page, text: &str) -> Outcome {
     page.js(&format!(
         "window.paste = () => {{
@@ -48,7 +48,7 @@ pub(crate) fn paste(page: &Page, text: &str) -> Outcome {
     settle(page)
 }
 
-/// Makes the page put copied text into `window.copied`, because a browser without a screen has no clipboard.
+/// Redirects copied text to `window.copied`, because a headless browser has no clipboard.
 pub(crate) fn catch_copies(page: &Page) -> Outcome {
     page.js("navigator.clipboard.writeText = async (text) => { window.copied = text; }").map(drop)
 }

@@ -1,4 +1,4 @@
-//! The smaller tools, and what all tools share.
+//! The smaller tools, and behaviour common to all tools.
 
 use crate::tool::{catch_copies, copied, open, settle, wait_for_headline};
 use quorate_tests::webdriver::{Outcome, Page, site};

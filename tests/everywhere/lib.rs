@@ -234,7 +234,7 @@ fn leaderless_runs_are_the_same_everywhere() {
     assert_eq!(actual, LEADERLESS.map(|(_, pinned)| pinned), "{actual:#018x?}");
 }
 
-/// Runs each example as it is, and with random delays and losses.
+/// Runs each example twice: unchanged, and with random delays and message loss.
 fn runs_with_several_leaders_are_the_same_everywhere() {
     const EXAMPLES: &str = "two-leaders same-second fast-clock region-lost local-failover train leader-ring shared-cart \
         likes-twice unique-name same-id home-region ask-first";
@@ -247,7 +247,7 @@ fn runs_with_several_leaders_are_the_same_everywhere() {
     assert_eq!(digest(&digests), 0xe48f_6546_1897_ef64, "{:#018x}", digest(&digests));
 }
 
-/// These models compute with floating-point numbers, and must still agree in every bit.
+/// These models use floating-point arithmetic, but their results must still be bit-identical.
 fn hot_spots_and_ranges_are_the_same_everywhere() {
     let mut digests = Vec::new();
     for scenario in preset::all().map(preset::Preset::scenario) {

@@ -179,7 +179,7 @@ fn examples_and_old_links_keep_their_meaning() {
     );
 }
 
-/// Invalid values with the error code and the suggested correction.
+/// Each entry is (invalid value, error code, suggested correction).
 const WRONG: &[(&str, &str, Option<&str>)] = &[
     ("racks=0", "range", Some("1")),
     ("racks=101", "range", Some("100")),

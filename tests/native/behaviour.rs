@@ -137,7 +137,8 @@ fn a_client_reads_an_answer_before_it_sends_a_request_due_at_the_same_time() {
     assert_eq!((last_read(&trace), is_held(&trace, Guarantee::ReadYourWrites)), (Some("1"), Some(true)));
 }
 
-/// n3 gets a snapshot from the second leader, and becomes the third. Then n1 returns with a write that only it has.
+/// n3 receives a snapshot from the second leader, and then becomes the third leader. Later, n1 returns with a write that no other
+/// node has.
 #[test]
 fn a_leader_that_was_restored_from_a_snapshot_knows_where_an_old_leader_diverged() {
     let writes: Vec<String> = (0..70).map(|n| format!("{}.put.a.{n}", 4 + n * 2)).collect();

@@ -1,4 +1,4 @@
-//! Random histories on clocks that keep or break their bound. The judges know only true times and results.
+//! Random histories on clocks that stay within their error bound, or exceed it. The checkers see only real times and results.
 
 use quorate_core::{
     clocks::{
@@ -17,7 +17,7 @@ const NODES: usize = 5;
 const KEYS: usize = 3;
 const MAX_OFFSET_NS: i64 = 500 * MS;
 
-/// A number from `least` to `most`. Half of the draws are one of the two ends, where mistakes show.
+/// A random number from `least` to `most`. Half of the time it is one of the two extremes, where bugs tend to show.
 fn between(random: &mut Random, least: i64, most: i64) -> i64 {
     match random.below(4) {
         0 => least,
@@ -30,7 +30,7 @@ fn anywhere(random: &mut Random, least: i64, most: i64) -> i64 {
     least + (random.unit() * (most - least) as f64) as i64
 }
 
-/// Forty requests in the order of their start. Delays are up to a tenth of the time that they are spread over.
+/// Forty random requests, sorted by start time and spread over `length_ns`. Each delay is at most a tenth of `length_ns`.
 fn requests(random: &mut Random, from_ns: i64, length_ns: i64) -> Vec<Request> {
     let request = |_| {
         let start_ns = anywhere(random, from_ns, from_ns + length_ns);
@@ -100,7 +100,7 @@ impl Run {
         linearizable(&history).is_ok().expect("a verdict")
     }
 
-    /// Looks for a cycle of dependencies (Adya, 1999). The writes of a key are in the order of their start.
+    /// True if the dependency graph has no cycle (Adya, 1999). Writes to the same key are ordered by start time.
     fn has_serial_order(&self, follows_true_time: bool) -> bool {
         let values: Vec<_> = (0..self.requests.len()).map(|id| self.values(id)).collect();
         let mut later = vec![0_u64; self.requests.len()];
@@ -140,7 +140,8 @@ struct Tally {
     failed: u32,
 }
 
-/// Also checks what holds with any clocks: runs are serializable, and the view's judge raises no false alarm.
+/// Counts the results over all seeds. Also checks what must hold however wrong the clocks are: runs are serializable, and the
+/// view's anomaly detector reports no false positives.
 fn tally(run: impl Fn(&mut Random) -> Run) -> Tally {
     let mut tally = Tally::default();
     for seed in 0..SEEDS {
@@ -160,7 +161,7 @@ fn tally(run: impl Fn(&mut Random) -> Run) -> Tally {
     tally
 }
 
-/// Nodes assume a drift of at most 200 ppm. Some of them poll during the run.
+/// A run with TrueTime, in which nodes assume a drift of at most 200 ppm. Some nodes resynchronise their clocks during the run.
 fn spanner(random: &mut Random, has_commit_wait: bool, drift_ppm: i64) -> Run {
     let clock = |_| Clock {
         offset_ns: between(random, -MS, MS),
@@ -175,7 +176,7 @@ fn spanner(random: &mut Random, has_commit_wait: bool, drift_ppm: i64) -> Run {
     )
 }
 
-/// No two clocks are more than `spread_ns` apart.
+/// A cluster with hybrid logical clocks, in which no two clocks are more than `spread_ns` apart.
 fn hybrid(random: &mut Random, spread_ns: i64, has_restarts: bool) -> Cluster {
     Cluster {
         clocks: (0..NODES).map(|_| Clock::ahead_by(between(random, -spread_ns / 2, spread_ns / 2))).collect(),
@@ -264,7 +265,7 @@ fn a_node_stops_in_time_if_its_clock_drifts_but_not_if_it_jumps() {
             run
         })
     };
-    // Gains 90 ms between two checks, which is less than the margin of 100 ms.
+    // This clock gains 90 ms between checks, which is within the 100 ms margin.
     let drifting = Clock { drift_ppm: 90_000, ..Clock::default() };
     assert_eq!(with(drifting, 10).not_linearizable, 0);
     assert!(with(drifting, 0).not_linearizable > 0);
@@ -273,7 +274,7 @@ fn a_node_stops_in_time_if_its_clock_drifts_but_not_if_it_jumps() {
     );
 }
 
-/// The numbers of follower reads, of reads at the leaseholder, of wrong answers, and of pushed writes.
+/// Returns the counts `[follower reads, leaseholder reads, wrong answers, pushed writes]`.
 fn follower_reads(has_check: bool) -> [usize; 4] {
     let mut counts = [0; 4];
     for seed in 0..SEEDS {

@@ -51,7 +51,7 @@ fn racks<'a>(nodes: &'a [Node], chosen: impl Iterator<Item = usize> + 'a) -> usi
     distinct(chosen.map(|node| &nodes[node].rack)).len()
 }
 
-/// Replicas are placed at random, without regard to racks.
+/// A Kafka cluster whose replicas are placed at random, ignoring racks.
 fn kafka(random: &mut Random, brokers: usize, racks: usize, count: usize, copies: usize) -> Cluster {
     let mut cluster = Cluster::new(Database::Kafka);
     cluster.nodes = (0..brokers).map(|at| node(at, at % racks)).collect();
@@ -132,7 +132,7 @@ fn kafka_files_lead_to_the_promised_cluster_and_obey_the_rules() {
     assert!(possible > 150);
 }
 
-/// The bytes copied and the fullest node's load, for every placement with two copies in different racks.
+/// Enumerates every placement with two replicas in different racks. Returns (bytes copied, bytes on the fullest node) for each.
 fn all_placements(cluster: &Cluster, nodes: &[Node], removed: &[usize]) -> Vec<(u64, u64)> {
     let pairs = (0..nodes.len()).flat_map(|a| (0..a).map(move |b| [a, b]));
     let is_allowed = |pair: &[usize; 2]| {

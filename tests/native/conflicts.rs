@@ -10,7 +10,8 @@ use quorate_core::{
     util::NodeId,
 };
 
-/// The final values on the leaders of `two-leaders`, and which of them stopped replicating: `Foo,Bar,both`.
+/// Runs the `two-leaders` example. Returns each leader's final value and which leaders stopped replicating, such as
+/// `Foo,Bar,both`.
 fn outcome(params: &str) -> String {
     let parsed = parse(&format!("v=1&s=two-leaders&{params}"));
     assert_eq!(parsed.problems, [], "{params}");

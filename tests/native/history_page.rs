@@ -1,4 +1,4 @@
-//! The page "Check a history", driven through its controls.
+//! The "Check a history" page, driven through its controls.
 
 use quorate_core::{
     consistency::linearizability::{Cell, History, Kind},
@@ -29,7 +29,7 @@ fn simulated(seed: u32) -> String {
         history.operations().iter().filter(|op| op.kind == Kind::Write).map(|op| op.value).collect();
     let ms = |ns: u64| format!("{}.{}", ns / 1_000_000, ns / 100_000 % 10);
     let mut csv = "client,action,value,start,end\n".to_owned();
-    // The run ends in the middle of some requests. They matter only if somebody has read their value.
+    // Some requests are still in flight when the run ends. They matter only if somebody has read their value.
     let finished = || history.operations().iter().filter(|op| op.is_done());
     for op in history.operations().iter().filter(|op| {
         finished().any(|other| other.value == op.value) && (op.is_done() || op.kind == Kind::Write)
@@ -172,7 +172,7 @@ fn a_session_guarantee_admits_that_it_ignores_real_time() {
         page.finish();
         (headline(&page), html(&page).contains("go by real time"))
     };
-    // The history of the example "A fast clock wins", which fails this guarantee in the playground.
+    // This history comes from the "A fast clock wins" example, which fails this guarantee in the playground.
     assert_eq!(checked("a"), ("Read your writes: passed if real time is ignored".into(), true));
     assert_eq!(checked("b"), ("Read your writes: passed".into(), false));
 }

@@ -2,7 +2,7 @@
 
 use std::{collections::BTreeSet, fs, path::Path};
 
-/// The packages that a crate names under any `[dependencies]`.
+/// The packages that a crate lists in any of its `[dependencies]` tables.
 fn dependencies(folder: &str) -> BTreeSet<String> {
     let manifest = Path::new(env!("CARGO_MANIFEST_DIR")).join("..").join(folder).join("Cargo.toml");
     let manifest = fs::read_to_string(&manifest).expect("each crate has a manifest");

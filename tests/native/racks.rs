@@ -419,7 +419,7 @@ fn the_headline_says_whether_the_rack_may_be_switched_off() {
     }
 }
 
-/// An address, its headline, and the sentences below the headline.
+/// Each entry is (address, headline, text below the headline).
 const HEADLINES: [(&str, &str, &str); 12] = [
     (
         "v=1&s=rack-loss",

@@ -11,7 +11,8 @@ fn read(file: &str) -> String {
     fs::read_to_string(&path).unwrap_or_else(|error| panic!("{}: {error}", path.display()))
 }
 
-/// Calls `check` with the key, the column name and the cell, for every cell after the key column. Returns their number.
+/// Calls `check` with the key, the column name and the cell, for every cell after the key column. Returns the number of cells
+/// checked.
 fn check_cells(file: &str, key_column: usize, check: impl Fn(&str, &str, &str)) -> usize {
     let text = read(file);
     let rows: Vec<Vec<&str>> = text.lines().map(|line| line.split(',').collect()).collect();
@@ -46,7 +47,7 @@ fn nodes<'a>(case: &'a Value, member: &str) -> Vec<WeightedNode<'a>> {
     items(&case[member]).iter().enumerate().map(node).collect()
 }
 
-/// Pairs of a hash and the index of its node.
+/// Parses a list of (hash, node index) pairs.
 fn hashes_and_owners(pairs: &Value, nodes: &[WeightedNode<'_>]) -> Vec<(u64, usize)> {
     let owner = |name: &Value| nodes.iter().position(|node| name == node.name).unwrap();
     items(pairs).iter().map(|pair| (pair[0].as_str().unwrap().parse().unwrap(), owner(&pair[1]))).collect()

@@ -31,7 +31,7 @@ fn the_slowest_addresses_are_computed_in_slices() {
             slices += 1;
         };
         assert!(slices > 5, "{address}: {slices} slices");
-        // A slice may overrun its budget, because the replicas of all partitions are counted without a break.
+        // A slice may overrun its budget, because the replicas of all partitions are counted without yielding.
         assert!(longest <= SLICE + u64::from(limit::COPIES) / 4, "{address}: a slice of {longest} steps");
         let at_once = State::open(address);
         assert_eq!(Digest::of(&**state.run()), Digest::of(&**at_once.run()), "{address}");

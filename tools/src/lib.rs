@@ -1,6 +1,6 @@
 //! Lets `www/tool-worker.js` call a [`Tool`].
 //!
-//! Each file in `bin/` becomes a program of its own, so a tool's page downloads neither the playground nor the other tools.
+//! Each file in `bin/` is compiled to a separate program, so a tool's page doesn't download the playground or the other tools.
 
 use js_sys::Array;
 use quorate_figures::{
@@ -10,7 +10,7 @@ use quorate_figures::{
 use std::borrow::Cow;
 use wasm_bindgen::prelude::*;
 
-/// Makes a program of a type that implements [`Tool`] and `Default`.
+/// Generates the entry points of a wasm program for a type that implements [`Tool`] and `Default`.
 #[macro_export]
 macro_rules! program {
     ($Page:ty) => {
@@ -42,7 +42,7 @@ impl OpenTool {
         self.0.address()
     }
 
-    /// Returns the name and the arguments of a command for the page, if there is one.
+    /// Handles input from a control. Returns a command for the page to run, if any, as `[name, ...arguments]`.
     pub fn use_control(&mut self, name: &str, value: &str) -> Option<Array> {
         let words = |words: &[&str]| words.iter().map(|&word| JsValue::from(word)).collect();
         Some(match self.0.use_control(name, value)? {
@@ -62,7 +62,8 @@ impl OpenTool {
         self.0.set_today(date);
     }
 
-    /// The page, in a form that a worker can send: a text is a string, and an element is `[tag, [[name, value], …], children]`.
+    /// The page's content in a form that a worker can post. Text nodes are strings, and elements are `[tag, [[name, value], …],
+    /// children]`.
     pub fn elements(&self) -> Array {
         self.0.elements().iter().map(to_array).collect()
     }

@@ -16,8 +16,8 @@ impl From<wasm_split_helpers::SplitLoaderError> for NotLoaded {
     }
 }
 
-/// Defines `async fn $name()`, which loads a value. The build moves the value out of the main program, along with any code that only
-/// it uses. With `in`, it goes into the file of another part.
+/// Defines `async fn $name()`, which loads a value on demand. The build moves the value out of the main program, along with any
+/// code that only it uses. With `in $file`, the value goes into another part's file.
 macro_rules! part {
     ($name:ident: $Type:ty = $part:expr) => {
         part!($name in $name: $Type = $part);

@@ -1,4 +1,4 @@
-// Shows one figure that fills the frame. The URL of the frame says which; we never change it.
+// Shows a single figure that fills the frame. The frame's URL selects the figure, and we never change that URL.
 import "../embed.js";
 
 const figure = document.querySelector("quorate-sim");
@@ -15,7 +15,7 @@ if (location.hash) {
 }
 
 if (parent !== window) {
-  // Any site may embed this frame, so we tell it nothing but a height.
+  // Any site may embed this frame, so we only ever send the parent our height.
   new ResizeObserver(() => {
     parent.postMessage({ type: "quorate-height", height: Math.ceil(figure.getBoundingClientRect().height) }, "*");
   }).observe(figure);

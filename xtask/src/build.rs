@@ -22,7 +22,7 @@ const SMALL_CORE: &str = "profile.release.package.quorate-core.opt-level='z'";
 const WRITERS: &str = "build -q -p quorate-bundle -p quorate-site";
 const PAGE: &str = "quorate.wasm";
 const MODULE: &str = "quorate_js.wasm";
-/// The folder of the site with the programs of the tools.
+/// The site's subfolder for the tools' wasm programs.
 const PROGRAMS: &str = "programs";
 const FIX: &str = "fix the errors above, then build again";
 
@@ -43,15 +43,16 @@ pub fn site_into_dist(site: Option<&str>) -> Outcome {
     write_dist(site)
 }
 
-/// The commands that compile the release builds of the page, the JavaScript module and the tools. The checks that must give the same
-/// results everywhere can be compiled along with the module.
+/// The commands that compile the release builds of the page, the JavaScript module and the tools. With `has_checks`, they also
+/// compile the cross-platform checks in `tests/everywhere`.
 pub fn release_compilers(has_checks: bool) -> [Run; 2] {
     let page = compiler("quorate-web", "release").args(["--features", "split", "--config", SMALL_CORE]);
     let fast = compiler("quorate-js", "release").args(["--package=quorate-tools"]);
     [page, fast.args(has_checks.then_some("--package=quorate-everywhere"))]
 }
 
-/// The command that lints the page and the tools. It has the options of the release build, so that it reuses that build's macros.
+/// The command that lints the page and the tools. It uses the release build's options, so that Cargo can reuse the compiled proc
+/// macros.
 pub fn page_linter() -> Run {
     let lint = Run::cargo(
         "clippy --no-deps -p quorate-web -p quorate-tools --target wasm32-unknown-unknown --release --features split",
@@ -59,7 +60,7 @@ pub fn page_linter() -> Run {
     lint.args(["--config", SMALL_CORE, "--", "-D", "warnings"])
 }
 
-/// Copies the compiled checks to where the tests look for them.
+/// Copies the compiled cross-platform checks to the path where the tests expect them.
 pub fn publish_checks() -> Outcome {
     copy(&wasm("release", "quorate_everywhere.wasm"), &crate::everywhere())
 }
@@ -104,8 +105,8 @@ pub fn pages_for_work(folder: &Path) -> Outcome {
     replace(folder, &staged)
 }
 
-/// Adds the programs of the tools to the output of [`pages_for_work`]. This is a separate step because the other pages can start
-/// without them.
+/// Adds the tools' programs to the output of [`pages_for_work`]. This is a separate step because the other pages can start without
+/// them.
 pub fn tools_for_work(folder: &Path) -> Outcome {
     compiler("quorate-tools", "quick").quietly().map_err(|failure| failure.or_next(FIX))?;
     let (programs, bundling): (Vec<_>, Vec<_>) =
@@ -180,7 +181,7 @@ fn optimize(folder: &Path) -> Outcome {
         .map_err(|failure| failure.or_next("run `npm ci`, which brings the right version of Binaryen"))
 }
 
-/// Shrinks a generated script in place. Scripts that we write by hand stay readable.
+/// Minifies a generated script in place. Hand-written scripts are left readable.
 fn minify(script: &Path) -> Outcome {
     let terser = Run::new(
         "node",

@@ -10,7 +10,6 @@ use crate::run::{Run, all, timed};
 use crate::setup::{self, For};
 use crate::{build, root, size};
 
-/// One check.
 struct Step {
     name: &'static str,
     /// Describes what the step checks.

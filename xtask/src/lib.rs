@@ -30,7 +30,7 @@ pub fn dist() -> PathBuf {
     root().join("dist")
 }
 
-/// The checks of `tests/everywhere`, compiled to WebAssembly.
+/// The path of the checks in `tests/everywhere`, once compiled to WebAssembly.
 pub fn everywhere() -> PathBuf {
     root().join("target/everywhere.wasm")
 }

@@ -9,7 +9,7 @@ use crate::{root, security_policy};
 
 /// The playground's path in the built site. Trunk, by contrast, serves `index.html` unchanged at the root.
 pub const PLAYGROUND: &str = "play/index.html";
-/// The folder with the parts of the page's program that load on demand.
+/// The folder for the parts of the program that load on demand.
 pub const PARTS: &str = "parts";
 /// A placeholder for the HTML that readers see while the program loads. A browser test checks that this HTML matches the
 /// program's first render.

@@ -60,8 +60,8 @@ pub fn join_parts(folder: &Path) -> Outcome {
 
 /// Adds an empty custom section to the main program, named after a hash of all code. Returns the name and the section.
 ///
-/// A tab can stay open while the site is updated. A part of the new build would then overwrite the memory and the function table
-/// of the old program. So every part gets the same section, and the script refuses files without it.
+/// A tab can stay open while the site is updated. Loading a part from the new build would then corrupt the old program's memory
+/// and function table. To prevent that, every part gets the same section, and the loader rejects files without it.
 fn mark_program(program: &Path, parts: &BTreeMap<String, Vec<u8>>) -> Outcome<(String, Vec<u8>)> {
     let code = fs::read(program)
         .map_err(|error| Failure::new(format!("cannot read {}: {error}", program.display())))?;

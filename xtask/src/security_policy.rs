@@ -6,7 +6,7 @@ pub const POLICY: &str = "default-src 'none'; script-src 'self' 'wasm-unsafe-eva
     style-src 'self'; img-src 'self' data: blob:; connect-src 'self'; manifest-src 'self'; base-uri 'none'; \
     form-action 'none'; require-trusted-types-for 'script'; trusted-types quorate";
 
-/// Marks the place for the policy in a page.
+/// The placeholder that the policy replaces in each page.
 const PLACEHOLDER: &str = "<!-- security policy -->";
 
 /// Adds the policy to a page. Fails if the page has tags that the policy would block, because the only symptom in a browser would

@@ -18,7 +18,7 @@ pub struct Tool {
     pub version: String,
     /// Additional options for `cargo install`.
     pub flags: &'static str,
-    /// The installation time on two cores.
+    /// The time to install it on two cores.
     pub takes: &'static str,
 }
 

@@ -9,12 +9,12 @@ pub const HASH_BYTES: u32 = 32;
 /// The cost of making two replicas equal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Cost {
-    /// Comparisons of two hashes, or of two rows.
+    /// The number of comparisons, each between two hashes or two rows.
     pub comparisons: u64,
-    /// Round trips before any rows are sent.
+    /// The number of round trips before any rows are sent.
     pub rounds: u32,
     pub hash_bytes: u64,
-    /// Rows that are sent, in both directions.
+    /// The number of rows sent, in both directions together.
     pub rows: u64,
     pub row_bytes: u64,
 }
@@ -65,7 +65,7 @@ mod tests {
         util::Point,
     };
 
-    /// One row in each of 1,024 leaves.
+    /// Builds 1,024 rows, one per leaf.
     fn rows() -> Vec<Row> {
         let row = |key: u32| Row { key, point: Point(u128::from(key) << 118 | 1), digest: 1, bytes: 50 };
         (0..1_024).map(row).collect()

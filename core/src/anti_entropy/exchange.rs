@@ -9,7 +9,6 @@ pub struct Exchange {
     keys: Vec<ExchangedKey>,
 }
 
-/// A key that is sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ExchangedKey {
     pub leaf: u32,

@@ -24,7 +24,8 @@ pub fn expected_comparisons(depth: u32, leaves: u32) -> f64 {
     1.0 + 2.0 * (0..depth).map(of_level).sum::<f64>()
 }
 
-/// The probability that none of a node's `below` leaves differs, if `differ` leaves differ in the whole tree.
+/// The probability that no leaf under a node differs. The node covers `below` of the tree's `all` leaves, and `differ` leaves
+/// differ in total.
 fn spared(all: u32, below: u32, differ: u32) -> f64 {
     // The result is the same if the two numbers are swapped, so we loop over the smaller one.
     let (few, many) = if below < differ { (below, differ) } else { (differ, below) };

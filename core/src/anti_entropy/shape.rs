@@ -44,8 +44,8 @@ impl fmt::Display for ShapeError {
 }
 
 impl Shape {
-    /// Splits the range `(start, end]` into 2^depth leaves. Equal ends mean the whole ring. `bits` is the width of the hash space
-    /// (1 to 128), and `depth` is 0 to [`limit::TREE_DEPTH`].
+    /// Splits the range `(start, end]` into 2^depth leaves. If `start` equals `end`, the range is the whole ring. `bits` is the
+    /// width of the hash space (1 to 128), and `depth` is 0 to [`limit::TREE_DEPTH`].
     pub fn new(range: (Point, Point), bits: u32, depth: u32) -> Result<Self, ShapeError> {
         let shape = Shape::fitting(range, bits, depth);
         match shape.depth {
@@ -80,7 +80,7 @@ impl Shape {
         1 << self.depth
     }
 
-    /// The number of leaves below a node on this level. A leaf counts itself.
+    /// The number of leaves under a node at this level, or 1 if the node is itself a leaf.
     pub const fn leaves_below(&self, level: u32) -> u32 {
         1 << self.depth.saturating_sub(level)
     }

@@ -22,7 +22,7 @@ pub struct Tree {
     keys: u32,
 }
 
-/// The index of a node in its level, from 0, and its hash.
+/// A tree node, as (zero-based index within its level, hash).
 type NodeHash = (u32, u64);
 
 impl Tree {

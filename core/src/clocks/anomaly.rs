@@ -1,6 +1,6 @@
-//! Finds reads that contradict the order of events in true time. It looks at no clock and no timestamp.
+//! Finds reads that contradict the order of events in true time. Clocks and timestamps are ignored.
 //!
-//! It names the two anomalies that the view explains, and is not a complete check of external consistency.
+//! Only the two anomalies that the "Clocks" view explains are detected. This is not a complete check of external consistency.
 
 use super::cluster::{Action, Request, Response};
 
@@ -8,11 +8,11 @@ use super::cluster::{Action, Request, Response};
 pub enum Anomaly {
     /// A read missed a write that was acknowledged before the read began.
     StaleRead,
-    /// A read saw one write, but missed another that was acknowledged before that one began.
+    /// A read saw a later write but missed an earlier one, which was acknowledged before the later write began.
     CausalReverse,
 }
 
-/// The anomaly of the request at index `read`, if it is a read that got an answer.
+/// The anomaly in the request at index `read`, if any. Only reads that got a response can have one.
 pub fn of_read(requests: &[Request], responses: &[Response], read: usize) -> Option<Anomaly> {
     let (Action::Read(keys), None) = (&requests[read].action, responses[read].failure) else { return None };
     let values = &responses[read].values;

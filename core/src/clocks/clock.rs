@@ -11,9 +11,10 @@ pub struct Clock {
     pub offset_ns: i64,
     /// Microseconds gained per second.
     pub drift_ppm: i64,
-    /// The true time of any one poll. A poll undoes the drift. `None` if the node never polls.
+    /// The true time of one poll of the time servers. Polls repeat every [`POLL_NS`] and reset the accumulated drift. `None` if
+    /// the node never polls.
     pub poll_ns: Option<i64>,
-    /// The true time of a sudden step, and its size.
+    /// A sudden clock jump, as (true time, size), both in ns.
     pub jump: Option<(i64, i64)>,
 }
 

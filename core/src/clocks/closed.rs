@@ -1,17 +1,18 @@
 //! Closed timestamps and follower reads for one key, as in CockroachDB (its RFCs "Follower reads" and "Closed timestamps v2").
 //!
-//! The leaseholder, which is the replica that takes writes, promises to accept no more writes at or below a timestamp. A follower
-//! that has this promise and the log up to it can serve reads there. No step relies on a clock being right.
+//! The leaseholder (the replica that accepts writes) closes a timestamp by promising to accept no more writes at or below it. Once
+//! a follower has this promise and the earlier log entries, it can serve reads at that timestamp. None of this relies on accurate
+//! clocks.
 //!
-//! Left out: changes of leaseholder, the wait for a majority, and the promises that travel with log entries.
+//! Left out: changes of leaseholder, the wait for a majority, and promises that are attached to log entries.
 
 use super::{Clock, MS, Timestamp};
 use crate::util::OrderBy;
 use alloc::vec::Vec;
 
-/// `kv.closed_timestamp.target_duration`: the distance from the leaseholder's clock back to the time that it closes.
+/// How far the closed timestamp trails the leaseholder's clock (`kv.closed_timestamp.target_duration`).
 pub const TARGET_NS: i64 = 3_000 * MS;
-/// `kv.closed_timestamp.side_transport_interval`: the time between two promises.
+/// How often the leaseholder sends a new closed timestamp (`kv.closed_timestamp.side_transport_interval`).
 pub const INTERVAL_NS: i64 = 200 * MS;
 
 /// Says that every write at or below `closed` is among the first `log_length` entries.
@@ -25,7 +26,7 @@ struct Leaseholder {
     /// The timestamps of all writes, in ascending order.
     log: Vec<Timestamp>,
     closed: Timestamp,
-    /// The highest timestamp read or written here.
+    /// The highest timestamp of any read or write on this node.
     highest: Timestamp,
 }
 
@@ -35,7 +36,7 @@ impl Leaseholder {
         Promise { closed: self.closed, log_length: self.log.len() }
     }
 
-    /// Pushes the write above everything that has been closed, read or written.
+    /// Appends a write. If necessary, its timestamp is pushed above the closed timestamp and all earlier reads and writes.
     fn write(&mut self, proposed: Timestamp) {
         self.highest = proposed.max(self.closed.max(self.highest).next());
         self.log.push(self.highest);
@@ -50,7 +51,7 @@ struct Follower {
 }
 
 impl Follower {
-    /// A promise counts only once the log has caught up with it.
+    /// The follower's closed timestamp. A promise takes effect only once the follower has applied all the log entries it covers.
     fn closed(&self) -> Timestamp {
         let usable = self.promises.iter().rfind(|promise| promise.log_length <= self.applied);
         usable.map_or(Timestamp::FIRST, |promise| promise.closed)
@@ -62,17 +63,17 @@ impl Follower {
 pub struct Replicas {
     pub leaseholder: Clock,
     pub follower: Clock,
-    /// The time of one message between the two.
+    /// The one-way message delay between the leaseholder and the follower.
     pub delay_ns: i64,
     /// The time from a log entry's arrival until the follower has applied it.
     pub lag_ns: i64,
-    /// False if the follower serves every read from whatever it has.
+    /// True if the follower checks its closed timestamp before serving a read. If false, it serves every read locally.
     pub has_check: bool,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Outcome {
-    /// The timestamp of each write, after any push.
+    /// The final timestamp of each write, which may be later than the one its client proposed.
     pub log: Vec<Timestamp>,
     pub reads: Vec<Read>,
 }
@@ -84,7 +85,7 @@ pub struct Read {
     pub closed: [Timestamp; 2],
     pub is_local: bool,
     pub latency_ns: i64,
-    /// The number of writes that the answer reflects.
+    /// The number of writes that were visible to the read.
     pub writes_seen: usize,
 }
 
@@ -108,13 +109,13 @@ enum Event {
     Read {
         age_ns: i64,
     },
-    /// A read reaches the leaseholder, unless the follower has served it.
+    /// A forwarded read reaches the leaseholder. Ignored if the follower has already served the read.
     Forwarded,
 }
 
 impl Replicas {
-    /// `writes_ns` has the true start of each write. `reads` has the true start of each read, and how far it looks into the past.
-    /// The outcome lists both in the order of their start.
+    /// Simulates the writes and reads. `writes_ns` lists when each write starts, in true time. Each entry of `reads` is (true
+    /// start time, how far in the past to read). The outcome lists writes and reads in the order in which they started.
     pub fn run(&self, writes_ns: &[i64], reads: &[(i64, i64)]) -> Outcome {
         let mut leaseholder =
             Leaseholder { log: Vec::new(), closed: Timestamp::FIRST, highest: Timestamp::FIRST };
@@ -151,7 +152,8 @@ impl Replicas {
         Outcome { log: leaseholder.log, reads: served }
     }
 
-    /// All events in the order of true time. The promises begin early enough for the follower to have one from the start.
+    /// All events, sorted by true time. The leaseholder starts closing timestamps early enough that the follower already has one
+    /// when the first request starts.
     fn events(&self, writes_ns: &[i64], reads: &[(i64, i64)]) -> Vec<(i64, Event)> {
         let mut events = Vec::new();
         for &at_ns in writes_ns {

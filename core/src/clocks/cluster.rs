@@ -1,9 +1,9 @@
 //! Reads and writes on nodes that keep every version of a value. Each node leads one key, and a read takes a snapshot of several
 //! keys at one timestamp.
 //!
-//! The rules follow sections 4.1 and 4.2 of the Spanner paper, and `pkg/kv/kvserver/uncertainty` in CockroachDB. Replication is a
-//! delay. Left out: transactions that write several keys, changes of leader, and CockroachDB's observed timestamps, which avoid
-//! some restarts.
+//! The rules follow sections 4.1 and 4.2 of the Spanner paper, and `pkg/kv/kvserver/uncertainty` in CockroachDB. Replication is
+//! modelled as a simple delay. Left out: transactions that write several keys, changes of leader, and CockroachDB's observed
+//! timestamps, which avoid some restarts.
 
 use super::{Clock, HybridClock, Timestamp, TrueTime, hybrid::stop_times};
 use alloc::{vec, vec::Vec};
@@ -24,7 +24,7 @@ pub struct Cluster {
     /// One clock per node.
     pub clocks: Vec<Clock>,
     pub timekeeping: Timekeeping,
-    /// True if a write stays hidden until every clock within the bound has passed its timestamp.
+    /// True if a write stays invisible until its timestamp is in the past on every clock that is within its error bound.
     pub has_commit_wait: bool,
     /// The true times, in ascending order, at which nodes with hybrid clocks compare their physical clocks.
     pub checks_ns: Vec<i64>,
@@ -40,17 +40,17 @@ pub struct Request {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Action {
-    /// Writes the node's own key. The value is the index of the request.
+    /// Writes the key that this node leads. The request's index is used as the value.
     Write { replication_ns: i64 },
-    /// Reads the keys of these nodes in parallel. Each comes with the time of one message to or from it.
+    /// Reads several keys in parallel. Each entry is (the node that leads the key, one-way delay to that node in ns).
     Read(Vec<(usize, i64)>),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Failure {
-    /// A node had stopped itself.
+    /// A node that the request needed had shut itself down because its clock was too far off.
     Stopped,
-    /// The request came from a clock that was more than the maximum offset ahead.
+    /// A node refused the request because the sender's clock was ahead by more than the maximum offset.
     Refused,
 }
 
@@ -58,9 +58,9 @@ pub enum Failure {
 pub struct Response {
     pub end_ns: i64,
     pub failure: Option<Failure>,
-    /// The true start and the timestamp of each attempt. Only a read that restarts has more than one.
+    /// Each entry is (true start time, timestamp). There are several attempts only if a read restarts.
     pub attempts: Vec<(i64, Timestamp)>,
-    /// For each key of a read, the index of the write that it returned.
+    /// For each key that was read, the index of the write whose value was returned.
     pub values: Vec<Option<usize>>,
 }
 
@@ -97,7 +97,7 @@ impl Cluster {
         world.responses
     }
 
-    /// The true time at which each node stops itself, if it does.
+    /// For each node, the true time at which it shuts itself down because its clock is too far off, if it ever does.
     pub fn stops_ns(&self) -> Vec<Option<i64>> {
         match self.timekeeping {
             Timekeeping::TrueTime(_) => vec![None; self.clocks.len()],
@@ -128,9 +128,9 @@ struct Version {
 
 #[derive(Clone)]
 struct Node {
-    /// Keeps each new version above all earlier versions and reads. Spanner's leaders need that too.
+    /// Gives each new version a higher timestamp than all earlier versions and reads. Spanner's leaders need this too.
     clock: HybridClock,
-    /// In ascending order of timestamps.
+    /// Sorted by timestamp, oldest first.
     versions: Vec<Version>,
 }
 
@@ -138,12 +138,14 @@ struct Node {
 enum Event {
     Start,
     Acknowledge,
-    /// A read reaches the leader of its `key`th key. `sent` is the sender's clock.
+    /// A read reaches the leader of one of its keys. `key` is an index into the read's keys, and `sent` is the sender's clock
+    /// reading.
     Arrive {
         key: usize,
         sent: Timestamp,
     },
-    /// `uncertain` is the highest version that forces a restart, or [`Timestamp::FIRST`].
+    /// The leader's reply to a read. `uncertain` is the timestamp of the newest version that forces a restart, or
+    /// [`Timestamp::FIRST`] if there is none.
     Reply {
         sent: Timestamp,
         uncertain: Timestamp,
@@ -156,9 +158,9 @@ struct World<'a> {
     stops_ns: Vec<Option<i64>>,
     nodes: Vec<Node>,
     responses: Vec<Response>,
-    /// Each has its true time and the index of its request.
+    /// Pending events. Each entry is (true time, request index, event).
     events: Vec<(i64, usize, Event)>,
-    /// For each read, the number of missing replies and the highest uncertain version so far.
+    /// One entry per request, used only for reads: (number of outstanding replies, highest uncertain timestamp so far).
     progress: Vec<(usize, Timestamp)>,
 }
 
@@ -244,7 +246,8 @@ impl World<'_> {
                 return Err(Failure::Refused);
             }
             if has_restarts {
-                // The limit doesn't move with a restart, or a stream of writes could restart a read for ever.
+                // The uncertainty limit stays fixed across restarts. Otherwise a steady stream of writes could restart a read
+                // forever.
                 limit = Timestamp { wall_ns: first.wall_ns + max_offset_ns, counter: u32::MAX };
             }
         }

@@ -1,6 +1,7 @@
 //! Hybrid logical clocks (Kulkarni et al., Logical Physical Clocks, OPODIS 2014), and CockroachDB's check of clock offsets.
 //!
-//! As in CockroachDB, receiving a message is not an event of its own: it only raises the clock, and the next reading counts up.
+//! As in CockroachDB, receiving a message doesn't count as an event. It only moves the clock forward; the counter is incremented
+//! when the next timestamp is issued.
 
 use super::Clock;
 use alloc::{vec, vec::Vec};
@@ -13,7 +14,7 @@ pub struct Timestamp {
 }
 
 impl Timestamp {
-    /// Before all others.
+    /// Sorts before every other timestamp.
     pub const FIRST: Timestamp = Timestamp::at(i64::MIN);
 
     pub const fn at(wall_ns: i64) -> Self {
@@ -44,13 +45,14 @@ impl HybridClock {
     }
 }
 
-/// A node stops itself at 80% of the maximum offset, so that a drifting clock never reaches it.
+/// A node shuts itself down at 80% of the maximum offset, so that a drifting clock never reaches the maximum.
 pub const fn tolerated_offset_ns(max_offset_ns: i64) -> i64 {
     max_offset_ns * 4 / 5
 }
 
-/// The true time at which each node stops itself: the first check that finds it too far from at least half of the other running
-/// nodes. Measurements are exact here, while real ones are uncertain by half a round trip.
+/// For each node, the true time at which it shuts itself down. That happens at the first check where its clock is too far from the
+/// clocks of at least half the other running nodes. Offsets are measured exactly here; real measurements can be off by half a
+/// round trip.
 pub(super) fn stop_times(clocks: &[Clock], max_offset_ns: i64, checks_ns: &[i64]) -> Vec<Option<i64>> {
     let mut stops = vec![None; clocks.len()];
     for &at_ns in checks_ns {

@@ -1,11 +1,11 @@
-//! How databases order transactions with clocks that are wrong by a known amount, and what fails if a clock is wrong by more.
+//! How databases order transactions when clock error is bounded, and what breaks if a clock exceeds the bound.
 //!
 //! - [`Clock`]: a node's physical clock, which differs from true time.
 //! - [`TrueTime`]: Spanner's intervals, which contain true time.
-//! - [`HybridClock`]: CockroachDB's timestamps, which follow the physical clock and never fall behind a message.
+//! - [`HybridClock`]: CockroachDB's timestamps, which follow the physical clock but never fall behind a received timestamp.
 //! - [`cluster`]: reads and writes with either kind of timestamp, commit wait and read restarts.
-//! - [`closed`]: closed timestamps, which let followers serve reads of the past.
-//! - [`anomaly`]: judges a run from outside, by true time.
+//! - [`closed`]: closed timestamps, which let followers serve historical reads.
+//! - [`anomaly`]: checks a run against true time, as an outside observer.
 //! - [`story`]: the runs that the "Clocks" view shows.
 //!
 //! All times are signed nanoseconds, because a slow clock can show a time before the start of the run.

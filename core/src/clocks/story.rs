@@ -1,4 +1,5 @@
-//! Turns the settings of the "Clocks" view into runs. Ann always writes first, and Ben acts after she has her answer.
+//! Turns the settings of the "Clocks" view into runs. There are two clients: Ann always writes first, and Ben acts after her write
+//! has been acknowledged.
 
 use super::{
     Clock, MS, TrueTime,
@@ -12,9 +13,9 @@ use crate::{
 };
 use alloc::{vec, vec::Vec};
 
-/// The time of a message within a data centre.
+/// The one-way message delay within a data centre.
 pub const NEAR_NS: i64 = MS;
-/// The time of a message between the leaseholder and its distant follower.
+/// The one-way message delay between the leaseholder and its distant follower.
 pub const FAR_NS: i64 = 100 * MS;
 /// CockroachDB's nodes compare clocks once per second.
 const CHECK_NS: i64 = 1_000 * MS;
@@ -26,7 +27,7 @@ pub fn start_ns(options: &ClockOptions) -> i64 {
     10_i64.pow(reach_ns.max(10 * MS).ilog10() + 1)
 }
 
-/// A story on a [`Cluster`]. The last request is the read.
+/// A story simulated on a [`Cluster`]: one or two writes, and a read. The read is the last entry in `requests`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ClusterRun {
     pub cluster: Cluster,
@@ -76,7 +77,7 @@ impl ClusterRun {
         anomaly::of_read(&self.requests, &self.responses, self.requests.len() - 1)
     }
 
-    /// The time from the start of Ann's write to its end.
+    /// The latency of Ann's write.
     pub fn write_ns(&self) -> i64 {
         self.responses[0].end_ns - self.requests[0].start_ns
     }

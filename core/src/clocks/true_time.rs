@@ -1,4 +1,4 @@
-//! TrueTime answers with an interval that contains true time (Corbett et al., Spanner, OSDI 2012, section 3).
+//! TrueTime reports the current time as an interval that contains true time (Corbett et al., Spanner, OSDI 2012, section 3).
 //!
 //! Left out: the time servers, how a node rejects those that lie, and the eviction of nodes with bad clocks.
 
@@ -10,20 +10,20 @@ pub struct Interval {
     pub latest_ns: i64,
 }
 
-/// The error that nodes assume their clocks can have. Nothing forces a [`Clock`] to stay within it.
+/// The error bound that nodes assume for their clocks. Nothing forces a [`Clock`] to stay within it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct TrueTime {
-    /// The uncertainty right after a poll.
+    /// The uncertainty right after the node has polled the time servers.
     pub base_ns: i64,
-    /// The worst drift, in microseconds per second.
+    /// The assumed worst-case drift, in microseconds per second.
     pub drift_ppm: i64,
 }
 
 impl TrueTime {
-    /// The numbers published in 2012.
+    /// The values from the 2012 Spanner paper.
     pub const SPANNER: TrueTime = TrueTime { base_ns: MS, drift_ppm: 200 };
 
-    /// The paper's epsilon: half the width of the interval.
+    /// Half the width of the interval, called epsilon in the Spanner paper.
     pub fn uncertainty_ns(self, clock: &Clock, true_ns: i64) -> i64 {
         self.base_ns + clock.since_poll_ns(true_ns) * self.drift_ppm / 1_000_000
     }
@@ -33,7 +33,8 @@ impl TrueTime {
         Interval { earliest_ns: reading_ns - uncertainty_ns, latest_ns: reading_ns + uncertainty_ns }
     }
 
-    /// Sleeps from `true_ns` until the paper's `TT.after(timestamp)` holds, and returns the true time then.
+    /// Waits from `true_ns` until `timestamp_ns` has definitely passed (`TT.after` in the Spanner paper). Returns the true time at
+    /// which the wait ends.
     pub fn wait_until_after(self, clock: &Clock, timestamp_ns: i64, mut true_ns: i64) -> i64 {
         loop {
             let missing_ns = timestamp_ns - self.now(clock, true_ns).earliest_ns;

@@ -30,9 +30,9 @@ pub enum Guarantee {
     ReadYourWrites,
     /// A client never reads older data than it has already read.
     MonotonicReads,
-    /// A client that has read a write also sees what its writer had written before it.
+    /// A client that has read a write also sees the writer's earlier writes.
     MonotonicWrites,
-    /// A client that has read a write also sees what its writer had read before it.
+    /// A client that has read a write also sees everything that the writer had read before writing it.
     WritesFollowReads,
     /// A client that has read a write also sees everything that happened before it.
     ConsistentPrefix,
@@ -42,11 +42,12 @@ pub enum Guarantee {
     Converged,
     /// No acknowledged write is overwritten by a client that had not seen it.
     SeenFirst,
-    /// Multi-leader only: replicas apply a write after every write that its leader had seen, and none of those writes wins over it.
+    /// Multi-leader only: replicas apply a write after all the writes that its leader had seen, and never let one of those
+    /// override it.
     CausalOrder,
 }
 
-/// Each guarantee in enum order, with its identifier in the JavaScript API and the sentence to show when it held.
+/// Each entry is (guarantee, identifier in the JavaScript API, sentence to show when it held). Entries are in enum order.
 const HELD: [(Guarantee, &str, &str); 16] = [
     (Guarantee::AcknowledgedKept, "acknowledged-kept", "No acknowledged write is lost."),
     (Guarantee::AppliedOnce, "applied-once", "No replica applied a write twice."),
@@ -123,7 +124,7 @@ pub enum Finding {
 /// The event that violated a guarantee.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Violation {
-    /// The time by the history's clock: nanoseconds for a simulated run.
+    /// The time of the violation, in the history's time unit: nanoseconds for a simulated run.
     pub at_ns: u64,
     /// Index of the event in the trace, if there is one.
     pub event: Option<u32>,
@@ -131,7 +132,7 @@ pub struct Violation {
     pub op: Option<OpAt>,
 }
 
-/// Gives a sentence that starts with an article its capital letter. Names such as "n1" stay as they are.
+/// Capitalizes a sentence if it starts with an article. Names such as "n1" stay lowercase.
 pub(super) fn capitalized(mut sentence: String) -> String {
     if sentence.starts_with("the ") || sentence.starts_with("an ") {
         sentence[..1].make_ascii_uppercase();
@@ -154,7 +155,7 @@ impl Verdict {
         if let Finding::Violated(violation) = self.finding { Some(violation) } else { None }
     }
 
-    /// Whether the guarantee held, or `None` if the check could not decide.
+    /// True if the guarantee held. `None` if the check could not decide.
     pub const fn is_ok(&self) -> Option<bool> {
         match self.finding {
             Finding::Held => Some(true),

@@ -54,7 +54,7 @@ pub struct Dot {
     pub replica: ReplicaId,
 }
 
-/// The size of a state in bytes, without compression: 8 per number, 4 per replica id, and texts in UTF-8.
+/// The uncompressed size of a state in bytes: 8 per number, 4 per replica id, and the UTF-8 length of each string.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Footprint {
     /// The size of the value that a reader sees.

@@ -2,8 +2,8 @@ use super::{Crdt, DOT_BYTES, Dot, Footprint, ReplicaId};
 use alloc::{collections::BTreeMap, string::String, vec, vec::Vec};
 use core::iter::successors;
 
-/// A text as a Replicated Growable Array, from Roh, Jeon, Kim and Lee, "Replicated abstract data types" (JPDC, 2011). Ids are
-/// Lamport timestamps, as in Automerge.
+/// A text stored as a Replicated Growable Array, from Roh, Jeon, Kim and Lee, "Replicated abstract data types" (JPDC, 2011). Ids
+/// are Lamport timestamps, as in Automerge.
 ///
 /// Each letter points to the letter that it follows. If several follow the same one, the highest id comes first. Words that are
 /// typed concurrently don't interleave, unless they are typed back to front.

@@ -10,7 +10,7 @@ use alloc::vec::Vec;
 pub enum TextOp {
     Insert(usize, char),
     Delete(usize),
-    /// No edit, because the other party has deleted the same letter.
+    /// A no-op: the result of transforming a deletion when the other party has deleted the same letter.
     Nothing,
 }
 
@@ -23,7 +23,8 @@ impl TextOp {
         }
     }
 
-    /// Adjusts this edit for a text that `other` has already changed. `goes_first` orders insertions at the same position.
+    /// Adjusts this edit so that it can be applied after `other`. `goes_first` breaks ties between insertions at the same
+    /// position.
     const fn after(self, other: TextOp, goes_first: bool) -> TextOp {
         use TextOp::{Delete, Insert, Nothing};
         match (self, other) {

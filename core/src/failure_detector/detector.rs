@@ -54,7 +54,7 @@ impl Detector {
     }
 }
 
-/// A description in a few words, such as `after 500 ms of silence`.
+/// Describes the detector in a few words, such as `after 500 ms of silence`.
 impl fmt::Display for Detector {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (phi, how) = match self {

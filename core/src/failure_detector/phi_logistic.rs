@@ -43,7 +43,7 @@ impl Logistic {
     }
 }
 
-/// The exponent of the approximation, `y` standard deviations from the mean.
+/// The exponent in the logistic approximation, at `y` standard deviations from the mean.
 fn exponent(y: f64) -> f64 {
     y * (1.5976 + 0.070_566 * y * y)
 }

@@ -111,7 +111,7 @@ mod tests {
         ]
     }
 
-    /// True if phi is suspicious by the detector's definition. Only Cassandra requires phi to be strictly above the threshold.
+    /// True if phi has crossed the detector's threshold. Only Cassandra requires phi to be strictly above it.
     fn is_over(detector: Detector, watch: &Watch, at: u64) -> bool {
         let (phi, threshold) = (watch.phi(at), watch.threshold().unwrap());
         if matches!(detector, Detector::PhiExponential(_)) { phi > threshold } else { phi >= threshold }

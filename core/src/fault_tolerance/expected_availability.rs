@@ -70,8 +70,8 @@ impl ExpectedAvailability {
         if all > 0.0 { available / all } else { 0.0 }
     }
 
-    /// The probability that a partition with this layout is available. No two requirements of a level involve the same rack, so
-    /// their probabilities can be multiplied.
+    /// The probability that a partition with this layout is available. A consistency level's requirements involve disjoint sets of
+    /// racks, so their probabilities can be multiplied.
     fn of_kind(&self, kind: &[u32], level: Level, operation: Operation, chances: FailureChances) -> f64 {
         let mut placed = replicas_per_dc::<2>(kind);
         placed.dedup_by(|later, first| {

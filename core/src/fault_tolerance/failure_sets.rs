@@ -24,7 +24,7 @@ pub struct Breaking {
     smallest: Option<Vec<u32>>,
 }
 
-/// The number of sets of failure domains with a given size, and how many of those sets break the operation.
+/// Counts the sets of failure domains of a given size, and those among them that make the operation fail.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct BreakingSets {
     pub size: u32,
@@ -39,7 +39,7 @@ pub enum Counted {
     /// There were too many sets to check them all, so random ones were drawn.
     Estimated {
         samples: u32,
-        /// Samples that break the operation.
+        /// The number of sampled sets that make the operation fail.
         hits: u32,
         /// Lower end of the 95 % confidence interval for the share of breaking sets, from 0 to 1 (Wilson, 1927).
         low: f64,
@@ -50,7 +50,7 @@ pub enum Counted {
 
 /// With up to this many units, we check every subset (at most 4,096).
 const FEW_UNITS: usize = 12;
-/// The number of steps after which a search gives up. They take about ten milliseconds in total.
+/// The number of steps after which a search gives up, equivalent to about ten milliseconds.
 const STEPS: u64 = 4_000_000;
 /// The number of random sets to sample when a search gives up. If checking them is slow, as few as a tenth may be sampled.
 const SAMPLES: u32 = 10_000;

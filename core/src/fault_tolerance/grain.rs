@@ -10,7 +10,7 @@ pub enum Grain {
 }
 
 impl Grain {
-    /// For each node, the index of its unit among the nodes, racks or data centres of the topology.
+    /// For each node, the index of its failure domain (node, rack or data centre) in the topology.
     pub(super) fn units(self, topology: &Topology) -> Vec<u32> {
         let of = |node| match self {
             Grain::Nodes => node,

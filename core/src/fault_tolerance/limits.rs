@@ -29,7 +29,7 @@ pub(super) struct Limits {
 #[derive(Clone, Copy)]
 pub(super) struct Limit<'a> {
     pub(super) spare: u32,
-    /// Each unit with its number of live replicas in this group. The counts add up to more than `spare`.
+    /// Each entry is (unit, number of this group's live replicas in that unit). The counts add up to more than `spare`.
     pub(super) units: &'a [[u32; 2]],
 }
 

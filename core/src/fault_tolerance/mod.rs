@@ -4,10 +4,10 @@
 //! - [`Survival`]: the live replicas of each partition, and how much of the data each level can still read and write
 //!   ([`LevelAvailability`]).
 //! - [`Loads`]: how many replicas and leaders each node and rack carries.
-//! - [`Breaking`]: the sets of nodes, racks or data centres whose loss makes a level fail, counted.
-//! - [`Outage`]: when Redis Cluster stops as a whole.
+//! - [`Breaking`]: counts the sets of nodes, racks or data centres whose loss makes a level fail.
+//! - [`Outage`]: when a whole Redis Cluster goes down.
 //! - [`ExpectedAvailability`]: the expected availability when nodes and racks fail independently.
-//! - [`loss`] and [`RackLoss`]: the probability of losing data for good, depending on how replicas are spread.
+//! - [`loss`] and [`RackLoss`]: the probability of permanent data loss, depending on how replicas are spread.
 //!
 //! The analysis is a snapshot and ignores time: a replica counts as up to date if its node is running. The rack view and the
 //! JavaScript API use it.

@@ -16,7 +16,7 @@ use alloc::vec::Vec;
 pub enum Outage {
     /// Too few masters are running to elect new ones.
     NoMajority { running: u32, masters: u32 },
-    /// No replica of this partition is running, so its slots have no node.
+    /// No replica of this partition is running, so no node serves its slots.
     Uncovered { partition: usize },
 }
 

@@ -2,8 +2,8 @@ use super::{limits::Limit, patterns::Patterns};
 use crate::util::choose;
 use alloc::vec::Vec;
 
-/// The smallest set of failure domains whose loss takes out more replicas than one of the `limits` allows. Ties go to the
-/// first in list order. Exceeding one limit is enough, so we solve each separately. `None` if there are no limits.
+/// The smallest set of failure domains whose loss takes out more replicas than one of the `limits` allows. Ties go to the first in
+/// list order. Exceeding one limit is enough, so we solve each separately. `None` if there are no limits.
 pub(super) fn smallest<'a>(limits: impl Iterator<Item = Limit<'a>>) -> Option<Vec<u32>> {
     let mut best: Option<Vec<u32>> = None;
     for limit in limits {

@@ -29,8 +29,8 @@ pub(super) struct Baseline {
     pub(super) period_ns: u64,
     /// A generous estimate of the time needed for an ordinary failover and for followers to catch up.
     pub(super) failover_ns: u64,
-    /// An upper bound on how long the cluster takes, after a failure or repair, to have a leader again or get stuck. Allows for the
-    /// monitor's backoff of up to 64 timeouts.
+    /// An upper bound on how long the cluster takes to settle after a failure or repair, by either getting a leader or getting
+    /// stuck. Allows for the monitor's backoff of up to 64 timeouts.
     pub(super) settle_ns: u64,
     pub(super) writes_per_s: f64,
     pub(super) source: Source,
@@ -108,7 +108,8 @@ fn times_ns(rules: &Rules, longest_repair_ns: u64) -> [u64; 3] {
     [period_ns, detect_ns, give_up_ns + 3 * lease_ns + rules.answer_ns + rules.silence_ns + lag_ns]
 }
 
-/// Like [`times_ns`]. Nothing is elected, so the time to notice a failed replica counts as one of the other timeouts.
+/// Like [`times_ns`], for leaderless replication. There are no elections, so the time to detect a failed replica counts as one of
+/// the other timeouts.
 fn leaderless_times_ns(rules: &leaderless::Rules, timeout_ns: u64) -> [u64; 3] {
     let gossip_ns = rules.gossip.map_or(0, |gossip| gossip.every_ns);
     [gossip_ns.max(rules.sync_ns), 0, 30 * gossip_ns + 3 * rules.wait_ns + 8 * timeout_ns]

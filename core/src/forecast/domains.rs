@@ -51,7 +51,7 @@ pub(super) fn count(scenario: &Scenario, domain: Domain) -> usize {
     distinct(scenario.now().nodes().iter().map(|node| place(domain, *node))).len()
 }
 
-/// A key that identifies the node's domain of this kind. Nodes with equal keys share a domain.
+/// A key that identifies the node's failure domain of the given kind. Nodes with equal keys are in the same domain.
 fn place(domain: Domain, Node { id, site }: Node) -> (Site, Option<NodeId>) {
     let Site { area, dc, .. } = site;
     match domain {
@@ -84,8 +84,8 @@ impl FailureDomain {
 
 /// All ordered pairs of domains in which the second can fail while the first is being repaired.
 pub(super) struct Pairs<'a> {
-    /// The domain that fails first, the one that fails second, and the cumulative yearly rate of all pairs up to and including
-    /// this one.
+    /// Each entry is (domain that fails first, domain that fails second, cumulative yearly rate of all pairs up to and including
+    /// this one).
     pairs: Vec<(&'a FailureDomain, &'a FailureDomain, f64)>,
 }
 

@@ -1,4 +1,4 @@
-//! Builds a short example run that lets readers watch a failure, with a few writes before and after it.
+//! Builds a short example run that lets users watch a failure, with a few writes before and after it.
 
 use super::{
     domains::FailureDomain,

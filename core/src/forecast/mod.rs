@@ -1,6 +1,6 @@
 //! A one-year forecast: how many acknowledged writes will be lost, and how long writes will be unavailable.
 //!
-//! Readers know how often their servers and racks fail ([`ForecastOptions`](crate::scenario::ForecastOptions)). The effect of a
+//! Users know how often their servers and racks fail ([`ForecastOptions`](crate::scenario::ForecastOptions)). The effect of a
 //! failure depends on the replication rules, so we simulate it at many random instants:
 //!
 //! ```text
@@ -47,7 +47,7 @@ use trial::{Simulator, Trial};
 /// A one-year forecast for a cluster with a leader.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Forecast {
-    /// One row for each kind of failure. Empty if the reader has not said how often anything fails.
+    /// One row for each kind of failure. Empty if the user has not said how often anything fails.
     pub rows: Vec<Row>,
     pub assumptions: Vec<Assumption>,
 }
@@ -71,7 +71,7 @@ pub struct Row {
 pub enum Failure {
     /// The leader, or a domain that contains it, such as its rack.
     WithLeader(Domain),
-    /// A domain that doesn't contain the leader, and the number of such domains.
+    /// A failure domain that doesn't contain the leader. The number says how many such domains there are.
     Other(Domain, u32),
     /// A second failure during the repair of the first.
     TwoAtOnce,
@@ -83,7 +83,7 @@ pub enum Assumption {
     WritesPerSecond(f64, Source),
     /// The failure rate of each domain of this kind.
     Fails(Domain, FailureRate),
-    /// The reader gave no failure rate for this kind of domain, so we assume that it never fails.
+    /// The user gave no failure rate for this kind of domain, so we assume that it never fails.
     NeverFails(Domain),
     /// Failures are independent of each other, and equally likely at any time.
     Independent,
@@ -107,14 +107,14 @@ pub enum Source {
     Guess,
 }
 
-/// Simulated failures per row. Leader failures matter most.
+/// The number of trials for a row that involves the leader, whose failures matter most, or two failures at once.
 const TRIALS: u32 = 60;
 const TRIALS_OF_OTHERS: u32 = 12;
 /// If repairs take up more than this fraction of the time, failures overlap too often for this forecast.
 const MAX_REPAIRS: f64 = 0.1;
 
 impl Forecast {
-    /// Forecasts a year under the rules of one mode. On failure, returns a sentence to show to the user.
+    /// Forecasts one year under the rules of one mode. The error is a message for the user.
     pub fn new(scenario: &Scenario, mode: usize) -> Result<Self, String> {
         at_once(async |pace: &Pace| Self::run(scenario, mode, pace).await)
     }
@@ -236,7 +236,7 @@ impl Simulator<'_> {
     }
 }
 
-/// The fraction of the time that something is being repaired. The error is a sentence for the reader.
+/// The fraction of the time that something is being repaired. The error is a message for the user.
 fn share_in_repair(domains: &[FailureDomain]) -> Result<f64, String> {
     let repairs: f64 = domains.iter().map(FailureDomain::share_down).sum();
     if repairs > MAX_REPAIRS {

@@ -32,7 +32,7 @@ pub(super) struct Probe {
 /// The schedule of failures, repairs and probe writes for one run.
 #[derive(Clone, Debug)]
 pub(super) struct Timeline {
-    /// For each failure and repair: its real time since the first failure, and its simulated time.
+    /// One entry per failure or repair: (real time since the first failure, simulated time).
     changes: Vec<(u64, u64)>,
     /// Sorted by time.
     pub(super) probes: Vec<Probe>,

@@ -19,7 +19,7 @@ use alloc::{
     vec::Vec,
 };
 
-/// The number of keys that a leaderless run writes. Each may be in a partition of its own.
+/// The number of keys that a leaderless run writes. Each key may be in a different partition.
 const KEYS: u32 = limit::SIM_PARTITIONS;
 
 /// The result of a simulated failure.
@@ -171,8 +171,9 @@ pub(super) fn with_writes(
     })
 }
 
-/// The first node that was running at `known_ns`, as a load balancer with health checks would choose it. `None` if the client
-/// keeps track of failed nodes itself. Other clients forget a failure between two probes, so each probe would find it again.
+/// Picks the first node that was running at `known_ns`, like a load balancer with health checks. Returns `None` if the client
+/// tracks failed nodes itself. Other clients forget about a failure between probes, so without this every probe would run into it
+/// again.
 fn coordinator(scenario: &Scenario, faults: &[ScriptLine], known_ns: u64) -> Option<NodeId> {
     let forgets = |mode: &Mode| matches!(mode.quorum.coordinate, Coordinate::Any | Coordinate::Replica);
     if scenario.experiment().replication() != Replication::Leaderless || !scenario.modes().iter().any(forgets)

@@ -33,7 +33,7 @@ impl HashValue {
         self.point
     }
 
-    /// The distance from the function's smallest value.
+    /// The distance of this value from the function's smallest value.
     pub(super) fn offset(self, function: HashFn) -> U256 {
         let offset = U256::from(self.point.0 >> (128 - function.ring_bits()));
         if function.bits() > 128 { offset << 32_u32 | U256::from(self.rest) } else { offset }

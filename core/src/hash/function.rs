@@ -11,7 +11,7 @@ pub enum HashFn {
     /// The token function of Cassandra's `Murmur3Partitioner`: the first half of `MurmurHash.hash3_x64_128`, which treats the
     /// last bytes as signed, plus the partitioner's rules for the smallest token.
     Murmur3Cassandra,
-    /// Murmur3 x64 128 (Appleby, smhasher) with seed 0, first half.
+    /// The first 64 bits of Murmur3 x64 128 (Appleby, smhasher), with seed 0.
     Murmur3X64,
     /// Murmur3 x86 32 (Appleby, smhasher) with seed 0.
     Murmur3X86,
@@ -149,7 +149,7 @@ impl HashFn {
         self.facts().label
     }
 
-    /// A short remark for the reader.
+    /// A short description to show to the user.
     pub const fn note(self) -> &'static str {
         self.facts().note
     }
@@ -205,7 +205,7 @@ impl HashFn {
         }
     }
 
-    /// The bits of a hash as an unsigned number. Only the first 64 for longer hashes.
+    /// The hash as an unsigned number. Longer hashes are truncated to their first 64 bits.
     pub(crate) fn word(self, key: &[u8]) -> u64 {
         (self.point(key).head() ^ u64::from(self.is_signed()) << 63) >> 64_u32.saturating_sub(self.bits())
     }

@@ -1,5 +1,5 @@
-//! The steps from a key to its node, with the real numbers. Systems record them while they compute, so an explanation can't differ
-//! from its answer.
+//! Explains step by step how a key maps to its node, with the actual numbers. Each system records the steps as it computes the
+//! answer, so the explanation always matches the answer.
 
 use super::{Node, hex};
 use crate::{partition::Ring, util::Point};
@@ -8,15 +8,15 @@ use core::fmt::{Arguments, Display};
 
 #[derive(Clone, Debug, Default)]
 pub struct Explanation {
-    /// Only the first key of a request is explained. For all others, no text is formatted.
+    /// True only for the first key of a request. The other keys aren't explained, so no text is formatted for them.
     is_recording: bool,
-    /// The answer as a sentence: the words before the key, and the words after it.
+    /// The answer as a sentence, split into (text before the key, text after the key).
     pub conclusion: (&'static str, String),
-    /// The bytes, the hash, the partition and, if it is known, the node.
+    /// The steps, typically the key's bytes, its hash, its partition and, if known, its node.
     pub steps: Vec<Step>,
     /// The key's partition and its neighbours, in order.
     pub cells: Vec<Cell>,
-    /// The number of all partitions or points.
+    /// The total number of partitions or ring points.
     pub cell_count: usize,
 }
 
@@ -24,7 +24,7 @@ pub struct Explanation {
 pub struct Step {
     pub title: &'static str,
     pub result: String,
-    /// How the result follows from the step before. Code is between backticks.
+    /// How the result follows from the previous step. Backticks mark code.
     pub rule: String,
 }
 
@@ -69,7 +69,7 @@ impl Explanation {
         }
     }
 
-    /// Records the neighbours of cell number `at`. `describe` returns the label and the owner of a cell.
+    /// Records cell `at` and its neighbours. `describe` returns the label and the owner of a cell.
     pub(super) fn cells<'a>(
         &mut self,
         at: usize,
@@ -88,7 +88,7 @@ impl Explanation {
         self.cell_count = count;
     }
 
-    /// Cells for partitions that have a number, but no known owner.
+    /// Like `cells`, for partitions that have a number but no known owner.
     pub(super) fn numbered_cells(&mut self, at: u32, count: u32) {
         self.cells(at as usize, count as usize, &|index| (format!("{index}"), None));
     }
@@ -104,5 +104,5 @@ impl Explanation {
     }
 }
 
-/// The rule for systems that hash a key without changing it.
+/// The explanation for systems that hash a key's bytes unchanged.
 pub(super) const AS_SENT: &str = "The key as the client sends it. Text is UTF-8.";

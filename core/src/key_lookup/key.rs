@@ -4,10 +4,10 @@ use alloc::{format, string::String, vec, vec::Vec};
 use core::ops::RangeInclusive;
 use ethnum::I256;
 
-/// One column, or several for a composite key.
+/// A key: one column, or several if it is composite.
 pub type Key = Vec<Column>;
 
-/// A type, under the name that a system has for it.
+/// A key's data type, with the name that a particular system uses for it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct KeyType {
     pub name: &'static str,
@@ -19,11 +19,11 @@ pub struct KeyType {
 pub enum Encoding {
     /// UTF-8.
     Text,
-    /// Any bytes. As text, they are written in hexadecimal.
+    /// Arbitrary bytes, written in hexadecimal when entered or shown as text.
     Bytes,
     /// A signed number of this many bytes, at most 8.
     Integer(u8),
-    /// A signed or unsigned number of 64 bits, kept in 16 bytes.
+    /// A signed or unsigned 64-bit number, stored in 16 bytes.
     Wide,
     /// A number in as few bytes as possible, at most 32.
     Varint,
@@ -34,10 +34,10 @@ pub enum Encoding {
     /// Milliseconds since 1970.
     Timestamp,
     Null,
-    /// MongoDB's values below and above all others.
+    /// MongoDB's special values, which sort below and above all others.
     MinKey,
     MaxKey,
-    /// A hash value that takes the place of a key, kept in 16 bytes.
+    /// A hash value that is given instead of a key, stored in 16 bytes.
     Hash,
 }
 
@@ -63,7 +63,7 @@ impl KeyType {
         KeyType::new(name, Encoding::Integer(bytes))
     }
 
-    /// Reads a value of this type. The error names the values that are allowed, such as "true or false".
+    /// Parses a value of this type. The error describes the allowed values, such as "true or false".
     pub fn parse(self, text: &str) -> Result<Column, String> {
         let word = text.trim();
         let bytes = match self.encoding {
@@ -87,7 +87,7 @@ impl KeyType {
 }
 
 impl Column {
-    /// The bytes as a signed number. Only the last 16 count.
+    /// Interprets the bytes as a signed number. Only the last 16 bytes are used.
     pub fn integer(&self) -> i128 {
         let sign = self.bytes.first().map_or(0, |first| i128::from(first.cast_signed() >> 7));
         self.bytes.iter().fold(sign, |number, byte| number << 8 | i128::from(*byte))
@@ -104,7 +104,7 @@ pub fn hex(bytes: &[u8]) -> String {
     digits.filter_map(|digit| char::from_digit(digit.into(), 16)).collect()
 }
 
-/// Allows `0x` in front, and spaces and hyphens between the digits.
+/// Parses hexadecimal. Accepts a `0x` prefix, and spaces or hyphens between the digits.
 fn unhex(text: &str) -> Option<Vec<u8>> {
     let digits =
         text.strip_prefix("0x").unwrap_or(text).chars().filter(|letter| !matches!(letter, ' ' | '-'));
@@ -127,7 +127,7 @@ fn signed(text: &str, bytes: usize) -> Result<Vec<u8>, String> {
     Ok(whole(text, -half..=half - 1)?.to_be_bytes()[16 - bytes..].into())
 }
 
-/// The bytes of Java's `BigInteger.toByteArray`.
+/// Encodes a number like Java's `BigInteger.toByteArray`.
 fn varint(text: &str) -> Option<Vec<u8>> {
     let number: I256 = text.parse().ok()?;
     let sign_bits = if number < 0 { number.leading_ones() } else { number.leading_zeros() };

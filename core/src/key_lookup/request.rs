@@ -1,4 +1,4 @@
-//! A question to a system, and its answer.
+//! The request and result types for looking up keys in a system.
 
 use super::{Column, Explanation, Key, Setting, SettingKind, System};
 use crate::{
@@ -12,17 +12,17 @@ use core::fmt::Display;
 #[derive(Clone, Debug)]
 pub struct Request {
     pub system: &'static System,
-    /// Values by [`Setting::id`]. They are checked when the system reads them.
+    /// Each entry is ([`Setting::id`], value). A value is validated when the system reads it.
     pub settings: Vec<(&'static str, String)>,
     pub nodes: Vec<Node>,
-    /// Cassandra's replication factor by data centre. If there is any, it replaces the setting `rf`.
+    /// Cassandra's replication factor per data centre. If not empty, it overrides the `rf` setting.
     pub rf_per_dc: Vec<(String, u32)>,
     pub keys: Vec<Key>,
 }
 
 #[derive(Clone, Debug)]
 pub struct Node {
-    /// For clients and proxies, this is the address as their configuration has it.
+    /// For client libraries and proxies, this is the server's address exactly as it appears in their configuration.
     pub id: Rc<str>,
     /// At least 1.
     pub weight: u32,
@@ -35,21 +35,21 @@ pub struct Node {
 pub struct Lookup {
     /// One per key.
     pub placements: Vec<Placement>,
-    /// How the first key got there.
+    /// How the first key's placement was computed.
     pub explanation: Explanation,
 }
 
-/// Where one key goes, written as the system writes it.
+/// Where one key goes, in the system's own notation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Placement {
     pub hash: String,
-    /// `None` if the system ignores this key, and chooses at random or in turn.
+    /// `None` if the system ignores this key and picks a partition at random or round-robin.
     pub partition: Option<String>,
-    /// The owner comes first. Empty if we can't know it.
+    /// The key's replicas, owner first: node ids, or vnode numbers for Riak if no nodes are listed. Empty if unknown.
     pub replicas: Vec<Rc<str>>,
 }
 
-/// Why a request has no answer.
+/// Why a request was rejected.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Refusal {
     pub field: Field,
@@ -76,7 +76,7 @@ impl Node {
         Node { id: id.into(), weight: 1, tokens: Vec::new(), dc: None, rack: None }
     }
 
-    /// The id without its port, and the port if there is one.
+    /// Splits the id into (host, optional port).
     pub fn address(&self) -> (&str, Option<u16>) {
         let split = self.id.rsplit_once(':').and_then(|(host, port)| Some((host, Some(port.parse().ok()?))));
         split.unwrap_or((&self.id, None))
@@ -128,7 +128,7 @@ impl Request {
         self.value(setting.id) == Some("true")
     }
 
-    /// The nodes, for a system that can't answer without any.
+    /// The request's nodes. Fails if there are none.
     pub(super) fn servers(&self) -> Result<&[Node], Refusal> {
         if self.nodes.is_empty() {
             return Err(Field::Nodes.refuses("List at least one server, such as 10.0.0.1:11211."));
@@ -140,7 +140,8 @@ impl Request {
         Ok(self.servers()?.iter().map(|node| WeightedNode { name: &node.id, weight: node.weight }).collect())
     }
 
-    /// Places each key, and explains the first. `place` gets at least one column, and fails with a sentence about the key.
+    /// Calls `place` for each key, and records an explanation for the first. `place` always gets at least one column. Its error is
+    /// a sentence that says what is wrong with the key.
     pub(super) fn each_key(
         &self,
         mut place: impl FnMut(&[Column], &mut Explanation) -> Result<Placement, &'static str>,

@@ -1,4 +1,4 @@
-//! The description of a system: its words, its settings and its key types.
+//! Describes a system: its terminology, settings and key types.
 
 use super::{Encoding, KeyType, Lookup, Refusal, Request};
 
@@ -7,19 +7,19 @@ use super::{Encoding, KeyType, Lookup, Refusal, Request};
 pub struct System {
     pub id: &'static str,
     pub name: &'static str,
-    /// The meaning of [`Placement::hash`](super::Placement::hash) here.
+    /// What [`Placement::hash`](super::Placement::hash) means in this system.
     pub hash: &'static str,
     /// This system's word for a partition.
     pub partition: &'static str,
-    /// How we know the owner, or why we don't, as a sentence.
+    /// A sentence that explains how a partition's owner is determined, or why it can't be.
     pub owner: &'static str,
     pub settings: &'static [Setting],
     pub nodes: NodeUse,
     /// The first type is the default.
     pub key_types: &'static [KeyType],
-    /// The type for a number whose type isn't given. `None` if the width of the number changes the answer.
+    /// The default type for numeric keys. `None` if the type must be given because the number's width affects the answer.
     pub number_type: Option<KeyType>,
-    /// The most columns that a key can have.
+    /// The maximum number of columns in a key.
     pub columns: usize,
     pub(super) look_up: fn(&Request) -> Result<Lookup, Refusal>,
 }
@@ -38,10 +38,10 @@ impl System {
     }
 }
 
-/// The part of a node that a system reads.
+/// Which properties of the nodes a system uses.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NodeUse {
-    /// A list of nodes isn't enough to tell the owner.
+    /// The nodes are ignored, because a list of them isn't enough to determine the owner.
     Nothing,
     Names,
     Weights,
@@ -50,11 +50,11 @@ pub enum NodeUse {
 
 #[derive(Clone, Copy, Debug)]
 pub struct Setting {
-    /// The name in JavaScript and in addresses.
+    /// The name used in the JavaScript API and in URLs.
     pub id: &'static str,
     pub label: &'static str,
     pub kind: SettingKind,
-    /// `None` if the setting is required. An empty default of a number means that the system computes it.
+    /// `None` if the setting is required. For a numeric setting, an empty string means that the system computes the default.
     pub default: Option<&'static str>,
 }
 
@@ -83,7 +83,7 @@ impl Setting {
         Setting::number("rf", label, 1, crate::util::limit::REPLICAS).or("1")
     }
 
-    /// The first word is the default.
+    /// A setting whose value is one of `words`. The first is the default.
     pub(super) const fn word(id: &'static str, label: &'static str, words: &'static [&'static str]) -> Self {
         Setting { id, label, kind: SettingKind::Word(words), default: Some(words[0]) }
     }

@@ -6,11 +6,11 @@ use strum::{IntoStaticStr, VariantArray};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, VariantArray)]
 #[strum(serialize_all = "kebab-case")]
 pub enum Metric {
-    /// The p99 latency of all requests, as a multiple of that at the start.
+    /// The p99 latency of all requests, as a multiple of its value at the start of the run.
     Latency,
     /// The largest replication lag, in seconds.
     Lag,
-    /// How much more data than the average the fullest node has.
+    /// How far the fullest node's data size is above the average.
     SizeImbalance,
     /// The share of requests that need several partitions.
     MultiPartition,
@@ -25,7 +25,7 @@ pub enum Severity {
 }
 
 impl Metric {
-    /// The values above which there is a warning, and a critical alert.
+    /// The alert thresholds, as [warning, critical].
     pub const fn thresholds(self) -> [f64; 2] {
         match self {
             Metric::Latency => [2.0, 5.0],
@@ -50,7 +50,7 @@ pub struct Alert {
 }
 
 impl LoadRun {
-    /// The p99 latency of every sample, in seconds. Runs of equal samples share one computation.
+    /// The p99 latency of every sample, in seconds. It is computed only once for consecutive identical samples.
     pub fn p99s(&self) -> alloc::vec::Vec<f64> {
         let same = self.samples.chunk_by(|one, next| one == next);
         same.flat_map(|same| core::iter::repeat_n(self.latency_s(&same[0], 0.99), same.len())).collect()

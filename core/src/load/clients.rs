@@ -11,10 +11,10 @@ use alloc::{collections::VecDeque, vec::Vec};
 const BREAKER_THRESHOLD: f64 = 0.5;
 const BREAKER_OPEN_S: f64 = 5.0;
 
-/// The shares of requests that fail, by how their clients find out.
+/// The fractions of requests that fail, broken down by how the client notices the failure.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub(super) struct Failures {
-    /// The queue is full or the node is down, so the error comes at once.
+    /// Rejected immediately, because the queue is full or the node is down.
     pub(super) refused: f64,
     pub(super) timed_out: f64,
 }
@@ -31,9 +31,9 @@ pub(super) struct Clients {
     timeout_s: f64,
     pause_s: f64,
     backoff: Backoff,
-    /// For each attempt, the requests per second that are due in this step and the following ones.
+    /// Indexed by attempt number. Each queue holds the request rates scheduled for this step and the following steps.
     attempts: Vec<VecDeque<f64>>,
-    /// The time for which the circuit breaker stays open.
+    /// The time left until the circuit breaker closes again.
     open_s: f64,
 }
 
@@ -56,7 +56,7 @@ impl Clients {
         if self.open_s > 0.0 { 0.0 } else { self.attempts.iter().filter_map(VecDeque::front).sum() }
     }
 
-    /// Ends the step, and plans the retries. Returns the requests per second that have failed for good.
+    /// Ends the step and schedules retries. Returns the requests per second that have failed permanently.
     pub(super) fn receive(&mut self, failures: Failures, steps_left: usize) -> f64 {
         if self.open_s > 0.0 {
             self.open_s -= self.step_s;

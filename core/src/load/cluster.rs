@@ -19,26 +19,26 @@ pub struct Server {
     pub(super) delay_s: f64,
 }
 
-/// Why a node is in the cluster. Numbers are indices of other servers.
+/// Why a node is in the cluster. A variant's number is the index of another server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Origin {
     Start,
-    /// The script added it, so it gets its share of all partitions.
+    /// The script added this node, so it gets its share of all partitions.
     Joined,
-    /// It took a part of that server's partition.
+    /// The node took over part of the given server's partition.
     SplitOff(usize),
-    /// It is a read replica for that server's partition.
+    /// The node is a read replica for the given server's partition.
     CopyOf(usize),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Status {
     Up,
-    /// It still serves requests while its partitions move away.
+    /// The node is leaving, but still serves requests while its partitions move away.
     Leaving,
-    /// It crashed at this time in ns, and keeps its partitions.
+    /// The node crashed at this time, in ns. It keeps its partitions.
     Down(u64),
-    /// It was declared dead, so its partitions get new replicas.
+    /// The node was declared dead, so its partitions get new replicas.
     Evicted,
     Gone,
 }
@@ -51,21 +51,22 @@ impl Status {
 
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Partition {
-    /// The first position. The partition ends where the next one begins.
+    /// Where the partition starts, as a fraction (0 to 1) of the key space. It ends where the next one starts.
     pub(super) from: f64,
-    /// Indices of servers. The first one that is serving leads.
+    /// Server indices. The first server that is serving requests is the leader.
     pub(super) replicas: Vec<usize>,
     pub(super) reads_from_followers: bool,
 }
 
 pub(super) struct Cluster {
     pub(super) servers: Vec<Server>,
-    /// In the order of their positions.
+    /// Sorted by start position.
     pub(super) partitions: Vec<Partition>,
 }
 
 impl Cluster {
-    /// Deals equal partitions to the nodes in turn. The followers are on the next nodes.
+    /// Creates equal-sized partitions and assigns them to nodes round-robin. Each partition's followers are on the nodes after its
+    /// leader.
     pub(super) fn new(scenario: &Scenario) -> Self {
         let now = scenario.now();
         let mut cluster = Cluster { servers: Vec::new(), partitions: Vec::new() };
@@ -83,7 +84,7 @@ impl Cluster {
         cluster
     }
 
-    /// A node that helps another one is as large as that one.
+    /// Adds a node and returns its index. A node that is added to relieve another gets the same capacity as that node.
     pub(super) fn add(&mut self, id: NodeId, origin: Origin) -> usize {
         let speed = match origin {
             Origin::SplitOff(other) | Origin::CopyOf(other) => self.servers[other].speed,
@@ -112,7 +113,7 @@ impl Cluster {
         self.partitions.get(partition + 1).map_or(1.0, |next| next.from) - self.partitions[partition].from
     }
 
-    /// The replicas that are serving, the leader first.
+    /// The replicas that are serving requests, leader first.
     pub(super) fn serving(&self, partition: usize) -> impl Iterator<Item = usize> + Clone {
         self.partitions[partition].replicas.iter().copied().filter(|at| self.servers[*at].status.is_serving())
     }

@@ -1,4 +1,4 @@
-//! Applies a cure to the busiest node, its busiest partition, or that partition's busiest key.
+//! Applies a cure (a remedy for a hot spot) to the busiest node, its busiest partition, or that partition's busiest key.
 
 use super::{
     cluster::{Origin, Partition},
@@ -8,7 +8,7 @@ use super::{
 use crate::{scenario::Cure, util::distinct};
 use alloc::vec::Vec;
 
-/// The biggest node that money can buy, as a multiple of the original.
+/// The capacity of the largest available node, as a multiple of the original capacity.
 pub const MAX_SPEED: u32 = 4;
 
 /// A cure that was applied.
@@ -18,9 +18,9 @@ pub struct CureEvent {
     pub cure: Cure,
     /// Why the partition was the busiest.
     pub cause: Cause,
-    /// The number of partitions that the keys of a salted key landed on.
+    /// The number of partitions that a salted key was spread over.
     pub partitions: u32,
-    /// False if there was nothing to apply the cure to, such as no bigger node or no key to salt.
+    /// False if the cure couldn't be applied, for example because there is no bigger node or no key to salt.
     pub is_applied: bool,
 }
 
@@ -62,8 +62,8 @@ impl Simulation<'_> {
         Some(event)
     }
 
-    /// Splits a partition in the middle. If it gets the `newest` keys, it splits at the present, and all later keys go to the new
-    /// partition.
+    /// Splits a partition in the middle. If it receives the `newest` keys, it is split at the latest key instead, so all future
+    /// keys go to the new partition.
     fn split(&mut self, server: usize, partition: usize, newest: Option<usize>) {
         let mut position = self.cluster.partitions[partition].from + self.cluster.width(partition) / 2.0;
         if let Some(newest) = newest.map(|at| &mut self.traffic.streams[at]) {
@@ -73,14 +73,15 @@ impl Simulation<'_> {
         self.split_off(server, partition, position);
     }
 
-    /// Gives the keys from `position` on to as many new nodes as the partition has replicas.
+    /// Moves the keys from `position` onwards to new nodes, one for each of the partition's replicas.
     fn split_off(&mut self, server: usize, partition: usize, position: f64) {
         let nodes =
             self.cluster.add_new(self.cluster.partitions[partition].replicas.len(), Origin::SplitOff(server));
         self.cut(partition, position, nodes);
     }
 
-    /// Gives a partition's keys from `from` on to `replicas`. It never makes an empty partition, which no position could name.
+    /// Assigns a partition's keys from position `from` onwards to `replicas`. Never creates an empty partition, because no
+    /// position could identify it.
     fn cut(&mut self, partition: usize, from: f64, replicas: Vec<usize>) {
         let partitions = &mut self.cluster.partitions;
         if from <= partitions[partition].from {

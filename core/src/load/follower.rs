@@ -4,7 +4,8 @@ use alloc::collections::VecDeque;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Backlog {
-    /// Batches of entries, the oldest first: when the first and the last were written in seconds, and their number.
+    /// Batches of entries, oldest first. Each is (write time of its first entry, write time of its last, entry count). Times are
+    /// in seconds.
     batches: VecDeque<(f64, f64, f64)>,
 }
 

@@ -1,16 +1,17 @@
-//! Nodes of limited capacity under minutes of traffic: hot spots and their cures, retries, replication lag and rebalancing.
+//! Simulates minutes of traffic on nodes with limited capacity: hot spots and their cures, retries, replication lag and
+//! rebalancing.
 //!
-//! The simulator in [`sim`](crate::sim) follows every message, which is too slow for a million requests. Here requests are a
-//! fluid: each step computes how many arrive at a node, how many it serves, and how many are left waiting. Queueing theory adds the
-//! random part of the wait. All results are therefore averages, and need no seed.
+//! The simulator in [`sim`](crate::sim) follows every message, which is too slow for a million requests. This module uses a fluid
+//! model instead: each step computes how many requests arrive at a node, how many it serves, and how many are left waiting.
+//! Queueing theory adds the random part of the wait. All results are therefore averages, and need no seed.
 //!
-//! - `traffic` says which keys are asked for, and `cluster` which nodes have them.
-//! - `cures` change both. `mover` copies partitions when nodes join and leave.
-//! - `queue` has the formulas for one node, and `clients` retries what has failed.
-//! - `step` puts it all together. [`LoadRun`] has the results, and `alerts` judges them.
+//! - `traffic` says which keys are requested, and `cluster` says which nodes have them.
+//! - `cures` changes both. `mover` copies partitions when nodes join and leave.
+//! - `queue` has the formulas for one node, and `clients` retries failed requests.
+//! - `step` puts it all together. [`LoadRun`] has the results, and `alerts` checks them against thresholds.
 //!
-//! Not modelled: the network, the time that a cure takes, and what a crash does to a node's queue and log. A node that
-//! was declared dead only returns if the script restarts it.
+//! Not modelled: the network, the time that a cure takes, and what a crash does to a node's queue and log. A node that was
+//! declared dead only returns if the script restarts it.
 
 mod alerts;
 mod clients;
@@ -30,11 +31,11 @@ pub use queue::Queue;
 pub use run::{LoadRun, NodeSample, SAMPLES, Sample};
 pub use traffic::{Cause, LETTERS, WEB_SERVERS};
 
-/// The speed in MB per second at which a node does nothing but send or receive moving data. A slower move takes a proportional
-/// share of its capacity.
+/// The transfer rate, in MB per second, at which moving data uses all of a node's capacity. A slower move uses proportionally
+/// less.
 pub const STREAM_MB_PER_S: f64 = 200.0;
 
-/// The least share of a node's capacity that moves and replication leave for requests.
+/// The minimum share of a node's capacity that is left for requests, however much data it moves or replicates.
 pub(crate) const MIN_FREE: f64 = 0.05;
 
 pub(crate) fn seconds(ns: u64) -> f64 {

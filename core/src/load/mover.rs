@@ -6,7 +6,7 @@ use alloc::vec::Vec;
 
 #[derive(Clone, Copy, Debug)]
 struct Move {
-    /// The partition's first position. Unlike its index, that stays the same if another partition splits.
+    /// The partition's start position. Unlike its index, this doesn't change when another partition splits.
     position: f64,
     /// The server that gives up its replica.
     old: usize,
@@ -19,12 +19,12 @@ struct Move {
 #[derive(Debug, Default)]
 pub(super) struct Mover {
     moves: Vec<Move>,
-    /// True if the cluster has changed since the last search for moves.
+    /// True if the cluster has changed since we last looked for partitions to move.
     pub(super) has_news: bool,
 }
 
 impl Mover {
-    /// Copies up to `budget_mb` in each move. Returns the MB that each server has sent or received.
+    /// Advances each move by up to `budget_mb`. Returns the MB that each server has sent or received.
     pub(super) fn advance(&mut self, cluster: &mut Cluster, size_mb: f64, budget_mb: f64) -> Vec<f64> {
         let mut copied = alloc::vec![0.0; cluster.servers.len()];
         let planned = self.moves.len();
@@ -84,7 +84,7 @@ impl Mover {
         }
     }
 
-    /// Finds a replica of the partition that should move now. Returns its server, the source and the target.
+    /// Finds a replica of the partition that should move now. Returns (server that gives up the replica, source, target).
     fn choose(&self, cluster: &Cluster, counts: &[usize], partition: usize) -> Option<(usize, usize, usize)> {
         let replicas = &cluster.partitions[partition].replicas;
         let is_idle = |at: &usize| self.moves.iter().all(|one| one.source != *at && one.target != *at);
@@ -96,7 +96,7 @@ impl Mover {
         let short: Vec<usize> = candidates.into_iter().filter(is_short).filter(is_idle).collect();
         let leads = |at: usize| cluster.partitions.iter().filter(|one| one.replicas[0] == at).count();
         replicas.iter().find_map(|&old| {
-            // The target takes the role of `old`. If it always took the leader's, it would lead all its partitions.
+            // The target inherits the role of `old`. If it always replaced the leader, it would end up leading all its partitions.
             let suits = |at: &usize| replicas[0] != old || leads(*at) * replicas.len() <= counts[*at];
             let (source, target) = match cluster.servers[old].status {
                 Status::Leaving => (old, emptiest),

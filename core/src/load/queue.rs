@@ -5,10 +5,10 @@
 
 use crate::scenario::ServiceTime;
 
-/// The formulas describe a queue that has had time to settle. That takes ever longer as the load approaches 100%, so they get at
-/// most this load. Beyond it, the backlog dominates anyway.
+/// The load passed to the formulas is capped at this value. They assume a steady state, which takes longer and longer to reach as
+/// the load approaches 100%. Above the cap, the backlog dominates anyway.
 const MAX_LOAD: f64 = 0.99;
-/// An exponential tail is ignored after this many times its mean.
+/// An exponential tail is treated as zero beyond this multiple of its mean.
 const NEGLIGIBLE: f64 = 30.0;
 
 /// The distribution of a node's latency. Times are in seconds.
@@ -16,9 +16,9 @@ const NEGLIGIBLE: f64 = 30.0;
 pub struct Queue {
     service: ServiceTime,
     service_s: f64,
-    /// The time that the node needs for the requests that have piled up.
+    /// The time that the node needs to work through its backlog of requests.
     backlog_s: f64,
-    /// Beyond the backlog, a request waits longer than t with the probability `waits` · exp(−`decay` · t).
+    /// On top of the backlog, a request waits longer than t with probability `waits` · exp(−`decay` · t).
     waits: f64,
     decay: f64,
 }
@@ -34,7 +34,8 @@ impl Queue {
         let (waits, decay) = match service {
             ServiceTime::Random => (all_busy, capacity * (1.0 - load)),
             ServiceTime::Fixed => {
-                // The factor is exact for one worker. With more, waiting is as much rarer as it is with exponential times.
+                // The factor is exact for one worker. With more workers, we scale the probability of waiting by the same ratio as
+                // for exponential service times.
                 let root = fixed_decay(load);
                 let factor = (1.0 - load) / (root + load - 1.0);
                 (factor * all_busy / load, capacity * root)
@@ -49,7 +50,7 @@ impl Queue {
         }
     }
 
-    /// Shortens the random part of the wait, so that it fits into a queue that has `room_s` left.
+    /// Shortens the random part of the wait to fit a queue that has only `room_s` seconds of room left.
     pub(super) fn fit_into(&mut self, room_s: f64) {
         self.decay = self.decay.max(1.0 / room_s);
     }
@@ -63,7 +64,7 @@ impl Queue {
         self.backlog_s + self.waits / self.decay
     }
 
-    /// The mean time in the queue and in service.
+    /// The mean latency: waiting time plus service time.
     pub fn mean_s(&self) -> f64 {
         self.mean_wait_s() + self.service_s
     }
@@ -92,7 +93,8 @@ impl Queue {
     }
 }
 
-/// The probability that a request finds no room, at a node that holds `places` requests and isn't overloaded. Exact for M/M/1/K.
+/// The probability that a request finds the node full, if it has room for `places` requests and isn't overloaded. Exact for
+/// M/M/1/K.
 pub(super) fn full_by_chance(load: f64, places: u32) -> f64 {
     if load >= 1.0 - 1e-9 {
         return 1.0 / f64::from(places + 1);
@@ -110,7 +112,7 @@ fn erlang_c(workers: u32, load: f64) -> f64 {
 
 /// The positive root of load · (exp(x) − 1) = x, by Newton's method on its logarithm.
 fn fixed_decay(load: f64) -> f64 {
-    // The start is above the root, and the function is convex, so every step gets closer.
+    // The initial guess is above the root and the function is convex, so every step gets closer.
     let mut x = -2.0 * libm::log(load);
     for _ in 0..4 {
         x -= (x - libm::log1p(x / load)) / (1.0 - 1.0 / (load + x));

@@ -16,31 +16,32 @@ use crate::{
 };
 use alloc::vec::Vec;
 
-/// The number of samples in a run of any length.
+/// The number of samples in a run, regardless of its length.
 pub const SAMPLES: usize = 180;
-/// Steps per sample if failures feed back into the load. Otherwise one step is exact, because rates stay the same within it.
+/// The number of steps per sample when failures feed back into the load. Otherwise one step is enough, because the rates are
+/// constant within a sample.
 const FINE_STEPS: usize = 10;
 
-/// One node at one time. Rates are per second.
+/// A snapshot of one node. Rates are per second.
 #[derive(Clone, Debug, PartialEq)]
 pub struct NodeSample {
     pub status: Status,
     pub capacity: f64,
-    /// The requests that arrive, including retries.
+    /// Incoming requests, including retries.
     pub requests: f64,
-    /// The writes among them.
+    /// The part of `requests` that consists of writes.
     pub writes: f64,
-    /// The log entries that it receives as a follower, and those that it applies.
+    /// Log entries that the node receives as a follower. `applied` counts the ones it applies.
     pub replicated: f64,
     pub applied: f64,
     pub lag_s: f64,
     pub moving_mb_per_s: f64,
     pub queue: Queue,
-    /// Why its busiest partition is busy.
+    /// Why the node's busiest partition is busy.
     pub cause: Cause,
-    /// The first and last position of that partition, from 0 to 1.
+    /// Where the busiest partition starts and ends, as fractions (0 to 1) of the key space.
     pub keys: (f64, f64),
-    /// The share of all data that it has a replica of.
+    /// The fraction of all data that has a replica on this node.
     pub data_share: f64,
     pub(super) backlog: f64,
     pub(super) failures: Failures,
@@ -66,12 +67,12 @@ impl NodeSample {
         }
     }
 
-    /// All its work, as a share of its capacity. Above 1, it can't keep up.
+    /// The node's total work as a fraction of its capacity. Above 1, it can't keep up.
     pub fn load(&self) -> f64 {
         (self.requests + self.applied) / self.capacity + self.moving_mb_per_s / STREAM_MB_PER_S
     }
 
-    /// True if it neither moves data nor has a log to apply.
+    /// True if the node isn't moving data and has no log entries to apply.
     pub(super) fn has_nothing_pending(&self) -> bool {
         self.moving_mb_per_s == 0.0 && self.lag_s == 0.0
     }
@@ -81,12 +82,12 @@ impl NodeSample {
             .max(self.capacity * MIN_FREE)
     }
 
-    /// The share of its requests that it has time for.
+    /// The fraction of incoming requests that the node has the capacity to serve.
     pub(super) fn served_share(&self) -> f64 {
         (self.free_capacity() / self.requests).min(1.0)
     }
 
-    /// The mean number of requests in its queue. The backlog counts as it is, and Little's law gives the rest.
+    /// The mean queue length: the backlog if there is one, and otherwise an estimate from Little's law.
     pub fn waiting(&self) -> f64 {
         if self.backlog > 0.0 { self.backlog } else { self.requests * self.queue.mean_wait_s() }
     }
@@ -97,28 +98,28 @@ impl NodeSample {
             + self.requests * self.served_share() * (self.queue.mean_s() - self.queue.mean_wait_s())
     }
 
-    /// The share of its requests that fail.
+    /// The fraction of the node's requests that fail.
     pub fn failing(&self) -> f64 {
         self.failures.all()
     }
 
-    /// The requests per second that take longer than `time_s`. One that fails never gets its answer, so it counts too.
+    /// The requests per second that take longer than `time_s`. Failed requests count too, because they never get an answer.
     fn slower_than(&self, time_s: f64) -> f64 {
         let refused = self.failures.refused;
         self.requests * (refused + (1.0 - refused) * self.queue.slower_than(time_s)).max(self.failing())
     }
 }
 
-/// The whole cluster at one time. Rates are per second.
+/// A snapshot of the whole cluster. Rates are per second.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Sample {
-    /// In the order of [`LoadRun::servers`]. Nodes that join later are missing.
+    /// In the same order as [`LoadRun::servers`]. Nodes that haven't joined yet are left out.
     pub nodes: Vec<NodeSample>,
     /// The requests that users make, without retries.
     pub wanted: f64,
-    /// The requests that fail for good, after any retries.
+    /// The requests that fail permanently, after any retries.
     pub failed: f64,
-    /// The requests that reach the database for the busiest key.
+    /// The requests for the busiest key that reach the database.
     pub busiest_key_rate: f64,
     /// The share of requests that need several partitions.
     pub multi_partition_share: f64,
@@ -144,7 +145,7 @@ impl Sample {
         serving().map(NodeSample::load).sum::<f64>() / serving().count().max(1) as f64
     }
 
-    /// How much more data than the average the fullest node has: 0.2 is 20% more.
+    /// How far the fullest node's data size is above the average: 0.2 means 20% above.
     pub fn size_imbalance(&self) -> f64 {
         let shares = || self.nodes.iter().filter(|node| node.status.is_serving()).map(|node| node.data_share);
         let mean = shares().sum::<f64>() / shares().count().max(1) as f64;
@@ -165,10 +166,10 @@ pub struct LoadRun {
     pub until_ns: u64,
     pub timeout_s: f64,
     pub servers: Vec<Server>,
-    /// Each describes the end of its part of the run.
+    /// The run is divided into equal intervals, and each sample is the state at the end of one.
     pub samples: Vec<Sample>,
     pub cures: Vec<CureEvent>,
-    /// The number of requests that failed for good.
+    /// The number of requests that failed permanently.
     pub failed: f64,
     pub moved_mb: f64,
 }
@@ -233,7 +234,7 @@ impl LoadRun {
             if let Some((_, rows)) = bulk.take_if(|(bulk_ns, _)| *bulk_ns <= at_ns) {
                 simulation.commit_bulk(at_ns, rows);
             }
-            // Retries and approvals wait for their time, which the nodes don't show.
+            // Pending retries and approvals don't show up in the nodes' state, so keep stepping even if the nodes have settled.
             if !simulation.is_settled || per_sample > 1 || options.approve_ns.is_some() {
                 simulation.step(at_ns, steps - step);
             }
@@ -248,7 +249,7 @@ impl LoadRun {
         LoadRun { until_ns, timeout_s, servers: simulation.cluster.servers, samples, cures, failed, moved_mb }
     }
 
-    /// The index of the last sample that ends by `at_ns`, or of the first sample.
+    /// The index of the last sample that ends at or before `at_ns`, or 0 if there is none.
     pub fn index_at(&self, at_ns: u64) -> usize {
         ((at_ns.min(self.until_ns) * SAMPLES as u64 / self.until_ns) as usize).saturating_sub(1)
     }
@@ -257,12 +258,12 @@ impl LoadRun {
         &self.samples[self.index_at(at_ns)]
     }
 
-    /// The time at which a sample's part of the run begins.
+    /// The start time of the interval that a sample covers.
     pub const fn start_ns(&self, index: usize) -> u64 {
         self.until_ns * index as u64 / SAMPLES as u64
     }
 
-    /// A quantile of the latency of all requests, in seconds. It is the timeout if too many fail.
+    /// A quantile of the latency of all requests, in seconds. Returns the timeout if too many requests fail.
     pub fn latency_s(&self, sample: &Sample, quantile: f64) -> f64 {
         self.quantile_s(&sample.nodes, sample.unsent, quantile)
     }
@@ -279,7 +280,7 @@ impl LoadRun {
         if allowed == 0.0 || !is_enough(high) {
             return if allowed == 0.0 { 0.0 } else { high };
         }
-        // Halving the logarithm 14 times is exact to 0.2%.
+        // Fourteen bisections on a log scale are accurate to within 0.2%.
         for _ in 0..14 {
             let middle = libm::sqrt(low * high);
             if is_enough(middle) { high = middle } else { low = middle }

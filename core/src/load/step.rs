@@ -1,4 +1,4 @@
-//! Advances a cluster under load by one step of time.
+//! Advances a cluster under load by one time step.
 
 use super::{
     MIN_FREE, STREAM_MB_PER_S,
@@ -17,11 +17,12 @@ use crate::{
 };
 use alloc::vec::Vec;
 
-/// The round trip between a client and a node. It only matters for how long reads can share a request.
+/// The round-trip time between a client and a node. It only affects the window in which reads can be coalesced.
 const ROUND_TRIP_S: f64 = 0.001;
-/// The most rounds in which a step works out how much leaders pass on to their followers.
+/// The maximum number of iterations per step for computing how many writes leaders pass on to their followers.
 const ROUNDS: usize = 8;
-/// The reads and writes per second at which a partition of DynamoDB stops, however much it could borrow.
+/// DynamoDB's hard limits per partition, as (reads per second, writes per second). They apply however much capacity the partition
+/// could borrow.
 const ADAPTIVE_LIMITS: (f64, f64) = (3_000.0, 1_000.0);
 
 /// The new requests per second for one partition.
@@ -31,7 +32,7 @@ pub(super) struct Demand {
     writes: f64,
     pub(super) cause: Cause,
     pub(super) busiest_stream: Option<usize>,
-    /// The requests per second of that stream.
+    /// The requests per second of `busiest_stream`.
     busiest_rate: f64,
 }
 
@@ -93,7 +94,7 @@ impl<'a> Simulation<'a> {
         Clients::new(self.scenario, self.step_s)
     }
 
-    /// Carries out a line of the script. Verbs about messages and single requests have no effect.
+    /// Executes a line of the script. Commands that act on individual messages or requests have no effect.
     pub(super) fn obey(&mut self, at_ns: u64, verb: &Verb) {
         let now = self.scenario.now();
         if let Verb::Add(id) = *verb
@@ -169,7 +170,7 @@ impl<'a> Simulation<'a> {
             surge * (1.0 - writes) * self.traffic.salted / (normal + surge).max(1.0);
     }
 
-    /// The server with the most new requests for its capacity.
+    /// The server with the most new requests relative to its capacity.
     pub(super) fn busiest_server(&self) -> Option<usize> {
         let mut loads = alloc::vec![0.0; self.cluster.servers.len()];
         for (partition, demand) in self.demand.iter().enumerate() {
@@ -231,7 +232,7 @@ impl<'a> Simulation<'a> {
             }
             self.now.failed += self.clients[partition].receive(failures, steps_left);
         }
-        // A salted read asks several keys, but its user sees only one failure.
+        // A read of a salted key queries several keys, but the user sees only one failure.
         let fan_out = self.demand.iter().map(Demand::all).sum::<f64>() / self.now.wanted.max(1.0);
         self.now.failed /= fan_out.max(1.0);
         self.is_settled = nodes == self.now.nodes && nodes.iter().all(NodeSample::has_nothing_pending);
@@ -273,8 +274,8 @@ impl<'a> Simulation<'a> {
                 nodes[leader].writes += sent * demand.write_share();
             }
         }
-        // Followers only get the writes that their leader has time for. That depends on how much it has to apply as a follower
-        // itself, so approach the answer in small steps.
+        // Followers only receive the writes that their leader manages to serve. That in turn depends on how much the leader has to
+        // apply as a follower of other partitions, so we iterate in small steps.
         let mut done: Vec<f64> = nodes.iter().map(NodeSample::served_share).collect();
         let copies =
             self.cluster.partitions.iter().map(|partition| partition.replicas.len()).max().unwrap_or(1);
@@ -302,7 +303,7 @@ impl<'a> Simulation<'a> {
         }
     }
 
-    /// Lets a follower apply its log. An entry costs as much as a request, and comes first.
+    /// Lets a follower apply its log. Applying an entry costs as much as serving a request, and takes priority.
     fn replicate(&mut self, at_ns: u64, at: usize, node: &mut NodeSample) {
         let (experiment, from_s) = (self.scenario.experiment(), seconds(at_ns));
         let apply_ns =
@@ -359,8 +360,8 @@ impl<'a> Simulation<'a> {
     }
 }
 
-/// Lends the capacity that other nodes leave unused to those that are overloaded. The limits are for a whole partition, so
-/// the `readers` that share its reads also share that limit.
+/// Lends unused capacity to overloaded nodes. [`ADAPTIVE_LIMITS`] apply to a whole partition, so the read limit is divided among
+/// the `readers` that serve its reads.
 fn adapt(nodes: &mut [NodeSample], readers: usize) {
     let unused = |node: &NodeSample| {
         if node.status.is_serving() { (node.capacity - node.requests).max(0.0) } else { 0.0 }

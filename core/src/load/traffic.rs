@@ -1,4 +1,4 @@
-//! The keys that clients ask for. A key's position is a fraction of all hash values, or of all keys in their order.
+//! The keys that clients request. A key's position is a fraction (0 to 1) of the hash space, or of the sorted key space.
 
 use crate::{
     hash::HashFn,
@@ -8,11 +8,11 @@ use crate::{
 };
 use alloc::{format, rc::Rc, string::String, vec::Vec};
 
-/// Sorted keys are spread evenly over their first letter. W and X share one place, and so do Y and Z.
+/// The number of equal buckets for sorted keys, one per first letter. W and X share a bucket, and so do Y and Z.
 pub const LETTERS: u32 = 24;
 /// The number of web servers, each with its own cache.
 pub const WEB_SERVERS: f64 = 10.0;
-/// The number of keys that Zipf's law ranks.
+/// The number of keys in the Zipf distribution.
 const ZIPF_KEYS: u32 = 1_000;
 /// The distance between two neighbouring keys.
 pub(super) const NEXT_KEY: f64 = 1e-12;
@@ -22,20 +22,20 @@ pub(super) const NEXT_KEY: f64 = 1e-12;
 pub enum Cause {
     /// No single key stands out.
     ManyKeys,
-    /// One row.
+    /// A single hot row.
     Key(Rc<str>),
     /// One partition key with many rows.
     Tenant(Rc<str>),
-    /// Keys that keep growing, such as timestamps.
+    /// Monotonically increasing keys, such as timestamps.
     Newest,
 }
 
-/// A part of the surge that goes to one position.
+/// The part of a traffic surge that goes to one position in the key space.
 #[derive(Clone, Debug)]
 pub(super) struct Stream {
     pub(super) cause: Cause,
     pub(super) position: f64,
-    /// The shares of the surge's reads and of its writes.
+    /// This stream's share of the surge's reads. `writes` is its share of the writes.
     pub(super) reads: f64,
     pub(super) writes: f64,
 }
@@ -47,7 +47,7 @@ pub(super) struct Traffic {
     pub(super) streams: Vec<Stream>,
     /// The share of the surge that is spread evenly over all keys.
     pub(super) even: f64,
-    /// The share of the surge's reads that ask several keys, because theirs is salted.
+    /// The share of the surge's reads that have to query several keys because their key is salted.
     pub(super) salted: f64,
     pub(super) is_cached: bool,
     pub(super) is_coalesced: bool,
@@ -108,7 +108,7 @@ impl Traffic {
         let letter = |at| letter_at(key, at);
         let letters = f64::from(letter(0)) + (f64::from(letter(1)) + 0.5) / 26.0;
         let place = if letters < 22.0 { letters } else { 22.0 + (letters - 22.0) / 2.0 };
-        // Keys that begin alike are in the order in which they were added.
+        // Keys with the same first two letters are ordered by when they were added.
         place / f64::from(LETTERS) + self.streams.len() as f64 * 2.0 * NEXT_KEY
     }
 
@@ -132,7 +132,7 @@ impl Traffic {
         positions
     }
 
-    /// Spreads everything that consists of many rows over all keys.
+    /// Switches to compound keys: every stream that covers more than one row is spread evenly over all keys.
     pub(super) fn use_compound_keys(&mut self) {
         let is_one_row = |stream: &Stream| matches!(stream.cause, Cause::Key(_));
         self.even +=
@@ -142,8 +142,8 @@ impl Traffic {
 
     /// The reads per second of a stream that reach its node, if the node answers in `latency_s`.
     ///
-    /// A cache and a shared request both let one read through, and absorb all others for a while. Of Poisson arrivals at rate λ,
-    /// λ / (1 + λ · while) get through.
+    /// Caching and request coalescing both let one read through, then absorb all others for some time t. With Poisson arrivals at
+    /// rate λ, reads get through at rate λ / (1 + λ · t).
     pub(super) fn reads_that_arrive(&self, stream: &Stream, mut rate: f64, latency_s: f64) -> f64 {
         if !matches!(stream.cause, Cause::Key(_)) {
             return rate;
@@ -158,7 +158,7 @@ impl Traffic {
     }
 }
 
-/// The name of a product in a sale. All begin with S or T.
+/// The name of a product in a sale. All names begin with S or T.
 fn product(number: u32) -> String {
     let letters = number * 52 / SALE_KEYS;
     format!("{}{}-{number}", char::from(b's' + (letters / 26) as u8), char::from(b'a' + (letters % 26) as u8))

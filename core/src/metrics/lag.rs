@@ -19,7 +19,7 @@ pub struct Lag {
     follower: ActorAt,
     entries: StepFunction<u64>,
     bytes: StepFunction<u64>,
-    /// When the leader committed the oldest entry that the follower has not applied, in ns.
+    /// The time at which the leader committed the oldest entry that the follower has not applied, in ns.
     since: StepFunction<Option<u64>>,
 }
 
@@ -131,8 +131,8 @@ mod tests {
     use super::*;
     use crate::metrics::sample::{P1, Story, story};
 
-    /// Entries 1 to 3 are accepted and committed at 100, 200 and 300. Node 2 applies the first at 150 and the others at 500.
-    /// Node 3 applies none.
+    /// Entries 1 to 3 are accepted and committed at 100, 200 and 300 ns. Node 2 applies the first at 150 ns and the others at 500
+    /// ns. Node 3 applies none.
     fn behind() -> Story {
         let mut story = story(1, 3);
         story.leads(0, 1, 1, 0);

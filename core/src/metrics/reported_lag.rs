@@ -90,9 +90,9 @@ struct Observer<'a> {
     heard_ns: u64,
     /// The time at which the leader accepted each entry, starting at log position 1.
     entries: Vec<u64>,
-    /// The last entry in the follower's log.
+    /// The position of the last entry in the follower's log.
     received: u64,
-    /// The last entry that the follower has applied.
+    /// The position of the last entry that the follower has applied, over time.
     applied: StepFunction<u64>,
     tracker: Tracker,
     reading: StepFunction<Reading>,

@@ -11,7 +11,7 @@ pub struct Requests(Vec<Request>);
 /// How a coordinator handled one operation.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Request {
-    /// The coordinator, and when it started, in ns.
+    /// The coordinator and the time at which it started, in ns.
     pub coordinator: Option<(ActorAt, u64)>,
     /// When enough replicas had answered, in ns.
     pub decided_ns: Option<u64>,
@@ -23,7 +23,7 @@ pub struct Request {
     pub chosen: Vec<VersionAt>,
     /// When the coordinator noticed that replicas had different versions, in ns.
     pub differs_ns: Option<u64>,
-    /// The acknowledgements from non-replicas in a sloppy quorum, as (time counted in ns, sender).
+    /// Acknowledgements from non-replicas in a sloppy quorum. Each entry is (time at which it was counted, in ns; sender).
     pub stand_ins: Vec<(u64, ActorAt)>,
     /// Set if the coordinator gave up: (time in ns, responses received, responses needed).
     pub short: Option<(u64, u32, u32)>,

@@ -30,7 +30,7 @@ pub struct Spans {
     writes: Writes,
     /// The lost acknowledged writes that the checker found, each with the time of its loss. Sorted by operation.
     lost: Vec<(OpAt, u64)>,
-    /// The partition, log position, leader's epoch and operation of each write, sorted in that order.
+    /// One entry per write: (partition, log position, leader's epoch, operation). Sorted.
     entries: Vec<(PartitionId, u64, u64, OpAt)>,
     /// Each operation's 1-based number, such as the 3 in "w3". Writes and reads are numbered separately.
     numbers: Vec<u32>,
@@ -242,7 +242,7 @@ fn numbers(trace: &Trace) -> Vec<u32> {
     trace.operations.iter().map(number).collect()
 }
 
-/// The intervals that are built up while events are read. An interval that is still open ends at `u64::MAX`.
+/// The intervals under construction while the events are read. An interval that is still open ends at `u64::MAX`.
 #[derive(Default)]
 struct Open {
     leads: Vec<Span<LeaderSpan>>,

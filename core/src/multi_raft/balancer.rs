@@ -3,7 +3,7 @@
 use crate::protocol::raft::{ServerId, Servers};
 use alloc::vec::Vec;
 
-/// The balancer moves at most one in this many leaders per heartbeat interval. We chose the pace, so that the moves can be seen.
+/// The balancer moves at most one leader in `PACE` per heartbeat interval. We chose this value so that the moves are easy to see.
 const PACE: usize = 40;
 
 /// A group that has a leader.
@@ -11,11 +11,12 @@ const PACE: usize = 40;
 pub(super) struct LedGroup {
     pub(super) group: usize,
     pub(super) leader: ServerId,
-    /// The followers that could take over at once.
+    /// The followers that could take over immediately.
     pub(super) successors: Servers,
 }
 
-/// Plans the next transfers. Each is a group and its new leader, which leads at least two groups fewer than the old one.
+/// Plans the next leadership transfers, as (group, new leader) pairs. The new leader always leads at least two fewer groups than
+/// the old one.
 pub(super) fn plan(mut groups: Vec<LedGroup>, nodes: usize) -> Vec<(LedGroup, ServerId)> {
     let (mut leaders, mut transfers) = (alloc::vec![0_u32; nodes], Vec::new());
     for group in &groups {

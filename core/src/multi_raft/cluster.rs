@@ -1,7 +1,7 @@
 //! The event loop. As in etcd, a node ticks once per heartbeat interval, and its replicas notice timeouts only then.
 //!
-//! A sleeping replica doesn't tick, so it can't notice that its leader is gone. Instead, nodes send each other signs of life, and
-//! wake the groups that a crash or a restart affects.
+//! A sleeping replica doesn't tick, so it can't notice that its leader is gone. Instead, nodes send each other liveness messages,
+//! and wake the groups that a crash or a restart affects.
 
 use super::{
     Action, GroupRun, NodeSample, PowerChange, Sample, Setup, Traffic,
@@ -20,7 +20,7 @@ use core::mem::take;
 /// Every write is the same, because no replica applies its log.
 const WRITE: Command = Command::numbered(0);
 
-/// Sees a replica and the number of its group after each of its steps.
+/// A callback that runs after each step of a replica, with the group number and the replica.
 pub(super) type Observer<'a> = &'a mut dyn FnMut(usize, &Server);
 
 pub(super) struct Cluster<'a> {
@@ -32,7 +32,7 @@ pub(super) struct Cluster<'a> {
     queue: Queue<Due>,
     now_ns: u64,
     latency_ns: u64,
-    /// For each receiver, the messages from the node that is running.
+    /// Outgoing messages from the node that is currently being simulated, indexed by receiver.
     outbox: Vec<Batch>,
     traffic: Traffic,
     power_changes: Vec<PowerChange>,
@@ -45,7 +45,7 @@ struct Node {
     peers: Vec<Peer>,
 }
 
-/// One node's knowledge of another, from its signs of life.
+/// What one node knows about another from its liveness messages.
 #[derive(Clone, Copy, Default)]
 struct Peer {
     heard_ns: u64,
@@ -63,16 +63,16 @@ struct Group {
 struct Replica {
     server: Server,
     is_asleep: bool,
-    /// The last time that it woke up, won an election or took a write.
+    /// The last time that this replica woke up, won an election or accepted a write.
     active_ns: u64,
 }
 
-/// Everything that one node sends to another at one instant. It arrives together, so coalescing only changes how many network
-/// messages it counts as.
+/// Everything that one node sends to another at one instant. It all arrives together either way, so coalescing only affects how
+/// many network messages we count.
 #[derive(Default)]
 struct Batch {
     envelopes: Vec<Envelope>,
-    /// A sign of life: the number of times that the sender has restarted.
+    /// A liveness message, which carries the number of times that the sender has restarted.
     restarts: Option<u32>,
 }
 
@@ -127,7 +127,7 @@ impl Replica {
 }
 
 impl Group {
-    /// The replica that can take writes.
+    /// The replica that can accept writes.
     fn leader(&self, up: Servers) -> Option<&Replica> {
         let leader = self.replicas.iter().find(|replica| replica.server.id() == self.last_leader)?;
         let has_majority = Membership::of(self.members).is_majority(up);
@@ -139,7 +139,7 @@ impl<'a> Cluster<'a> {
     pub(super) fn run(setup: &'a Setup, observer: Observer<'a>) -> GroupRun {
         let (mut cluster, heartbeat_ns) = (Cluster::new(setup, observer), setup.config.heartbeat_ns);
         cluster.elect_first_leaders();
-        // Nodes tick one after the other in the first half of an interval, so that all replies arrive within it.
+        // Node ticks are staggered over the first half of each interval, so that all replies arrive before the interval ends.
         cluster.latency_ns = (heartbeat_ns / 20).min(1_000_000);
         for node in 0..cluster.nodes.len() {
             cluster
@@ -242,7 +242,7 @@ impl<'a> Cluster<'a> {
         self.flush(node);
     }
 
-    /// Sends a sign of life to every other node. A node that has been silent for an election timeout counts as dead.
+    /// Sends a liveness message to every other node. A node that has been silent for an election timeout counts as dead.
     fn check_peers(&mut self, node: ServerId) {
         let (now_ns, timeout_ns) = (self.now_ns, self.setup.config.rules.timeout_ns[0]);
         for other in (0..self.nodes.len()).filter(|other| *other != node) {
@@ -255,8 +255,8 @@ impl<'a> Cluster<'a> {
         }
     }
 
-    /// Wakes the replicas on `node` that follow `other`. If `other` has restarted, its leaders wake too: without a heartbeat, its
-    /// replicas would start elections.
+    /// Wakes the replicas on `node` whose leader is on `other`. If `other` has restarted, also wakes the leaders on `node` that
+    /// have followers there. Without a heartbeat, those followers would start elections.
     fn wake_for(&mut self, node: ServerId, other: ServerId, has_restarted: bool) {
         let now_ns = self.now_ns;
         for group in 0..self.groups.len() {
@@ -351,8 +351,8 @@ impl<'a> Cluster<'a> {
         }
     }
 
-    /// Runs a handler on the node's replica of a group, if it has one, and puts its messages into the outbox. Disks take no time, so
-    /// the replica gets its messages to itself at once.
+    /// Runs a handler on the node's replica of a group, if it has one, and puts the resulting messages into the outbox. Disk
+    /// writes take no time, so messages that the replica sends to itself are delivered immediately.
     fn step(&mut self, group: usize, node: ServerId, handle: &dyn Fn(&mut Replica)) {
         let Group { replicas, last_leader, .. } = &mut self.groups[group];
         let Some(replica) = replicas.iter_mut().find(|replica| replica.server.id() == node) else { return };

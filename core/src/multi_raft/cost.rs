@@ -12,14 +12,14 @@ pub const VCPUS_PER_REPLICA: f64 = 0.000_4;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Cost {
-    /// Network messages that carry heartbeats or their replies, or say that a node is alive.
+    /// Network messages that carry heartbeats, heartbeat replies or node liveness.
     pub messages: u32,
-    /// The heartbeats and replies that replicas have to handle, however they travel.
+    /// The heartbeats and replies that replicas have to handle, whether or not they are coalesced.
     pub heartbeats: u32,
 }
 
 impl Cost {
-    /// Computes the cost by formula.
+    /// Computes the cost analytically, without a simulation.
     pub fn counted(setup: &Setup) -> Self {
         let (nodes, followers, sleeps) = (setup.nodes, setup.replicas - 1, setup.options.idle_ns.is_some());
         let awake = if sleeps { setup.busy_groups() } else { setup.options.count };
@@ -30,13 +30,14 @@ impl Cost {
         }
         let led_by = |node| awake / nodes + u32::from(node < awake % nodes);
         let pairs: u32 = (0..nodes).map(|node| (led_by(node) * followers).min(nodes - 1)).sum();
-        // Heartbeats share a message with the node's own sign of life. Replies need another one.
+        // Heartbeats travel in the node's liveness message. Replies need a separate message.
         Cost { messages: pairs.max(liveness) + pairs, heartbeats }
     }
 
     /// Measures the cost in a short run. `None` if there are too many groups to simulate.
     pub fn simulated(setup: &Setup) -> Option<Self> {
-        // Idle groups fall asleep in the third interval. The setting only decides when they do, not what they cost afterwards.
+        // Make idle groups fall asleep in the third interval. The idle timeout only affects when they do so, not what they cost
+        // afterwards.
         let idle_ns = setup.options.idle_ns.map(|_| 2 * setup.config.heartbeat_ns);
         let short = setup.with(GroupOptions { idle_ns, ..setup.options });
         let short = Setup { rounds: if idle_ns.is_some() { 4 } else { 1 }, script: Vec::new(), ..short };

@@ -7,9 +7,9 @@ use alloc::vec::Vec;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct GroupRun {
-    /// The setup that was simulated. It may have fewer groups than the reader chose.
+    /// The setup that was simulated. It may have fewer groups than the user chose.
     pub setup: Setup,
-    /// One at time 0, and one at the end of each heartbeat interval.
+    /// One sample at time 0, and one at the end of each heartbeat interval.
     pub samples: Vec<Sample>,
     pub power_changes: Vec<PowerChange>,
 }
@@ -17,11 +17,11 @@ pub struct GroupRun {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Sample {
     pub nodes: Vec<NodeSample>,
-    /// Since the previous sample.
+    /// The traffic since the previous sample.
     pub traffic: Traffic,
 }
 
-/// The groups that a node leads, or was the last to lead.
+/// Counts of the groups that a node leads, or was the last to lead.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct NodeSample {
     pub is_up: bool,
@@ -33,18 +33,18 @@ pub struct NodeSample {
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Traffic {
-    /// Network messages with heartbeats or their replies, and the nodes' own signs of life.
+    /// Network messages that carry heartbeats, heartbeat replies or node liveness.
     pub heartbeat_messages: u32,
     /// Network messages that copy, confirm or commit log entries.
     pub log_messages: u32,
     pub election_messages: u32,
     /// The heartbeats and replies of all groups, before coalescing.
     pub heartbeats: u32,
-    /// Leaders that the balancer told to hand over.
+    /// The number of leadership transfers that the balancer requested.
     pub transfers: u32,
 }
 
-/// A node that crashes or restarts.
+/// A crash or restart of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct PowerChange {
     pub at_ns: u64,
@@ -67,7 +67,7 @@ impl GroupRun {
         index as u64 * self.setup.config.heartbeat_ns
     }
 
-    /// The index of the first sample that is not earlier than `at_ns`, or else of the last one.
+    /// The index of the first sample at or after `at_ns`, or of the last sample if there is none.
     pub fn index_at(&self, at_ns: u64) -> usize {
         at_ns.div_ceil(self.setup.config.heartbeat_ns).min(self.setup.rounds.into()) as usize
     }
@@ -94,7 +94,7 @@ impl Traffic {
         Cost { messages: self.heartbeat_messages, heartbeats: self.heartbeats }
     }
 
-    /// The network messages for heartbeats, log entries and elections.
+    /// The numbers of network messages, as [heartbeats, log replication, elections].
     pub const fn messages(self) -> [u32; 3] {
         [self.heartbeat_messages, self.log_messages, self.election_messages]
     }

@@ -5,17 +5,17 @@ use crate::{
 };
 use alloc::vec::Vec;
 
-/// Everything that decides a run. A node is known by its position in the cluster, which is also its id in every group.
+/// All the inputs of a run. A node is identified by its index in the cluster, which is also its id in every group.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Setup {
     pub options: GroupOptions,
     pub nodes: u32,
-    /// Per group, at most `nodes`.
+    /// The number of replicas per group, at most `nodes`.
     pub replicas: u32,
     pub config: Config,
     /// The length of the run, in heartbeat intervals.
     pub rounds: u32,
-    /// Sorted by time, in nanoseconds.
+    /// Each entry is (time in ns, action). Sorted by time.
     pub script: Vec<(u64, Action)>,
     pub seed: u64,
 }
@@ -29,7 +29,7 @@ pub enum Action {
 }
 
 impl Setup {
-    /// Reads a scenario, and cuts it down to the limits.
+    /// Builds a setup from a scenario, clamping its values to the limits.
     pub fn new(scenario: &Scenario) -> Self {
         let (cluster, experiment) = (scenario.now(), scenario.experiment());
         let nodes = &cluster.nodes()[..cluster.nodes().len().min(limit::GROUP_NODES)];
@@ -64,12 +64,13 @@ impl Setup {
         Setup { options, ..self.clone() }
     }
 
-    /// The number of groups that get a write in every heartbeat interval. They are the first ones.
+    /// The number of groups that get a write in every heartbeat interval. These are the lowest-numbered groups.
     pub fn busy_groups(&self) -> u32 {
         (u64::from(self.options.count) * u64::from(self.options.busy_ppm)).div_ceil(1_000_000) as u32
     }
 
-    /// The nodes of a group, starting with its first leader. The groups of one leader take turns among the other nodes.
+    /// The nodes of a group, starting with its initial leader. Groups with the same leader spread their followers round-robin over
+    /// the other nodes.
     pub(super) fn members(&self, group: u32) -> impl Iterator<Item = ServerId> + use<> {
         let (nodes, followers) = (self.nodes, self.replicas - 1);
         let offsets = (0..followers).map(move |at| 1 + (group / nodes * followers + at) % (nodes - 1));

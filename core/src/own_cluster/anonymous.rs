@@ -1,9 +1,9 @@
-//! Replaces the names in a cluster, so that it can be shown to strangers.
+//! Anonymizes the names in a cluster, so that it can be shared.
 
 use super::{Cluster, Database};
 use alloc::{collections::BTreeMap, format, string::String};
 
-/// Numbers names in the order in which they appear. Equal names stay equal.
+/// Replaces names with numbered aliases, in order of first appearance. The same name always gets the same alias.
 struct Aliases {
     prefix: &'static str,
     numbers: BTreeMap<String, usize>,
@@ -24,7 +24,7 @@ impl Aliases {
 }
 
 impl Cluster {
-    /// Replaces every text. The numbers stay, because the answers depend on them: sizes, slots and tokens.
+    /// Replaces all names with aliases. Sizes, slots and tokens are kept, because the results depend on them.
     pub fn replace_names(&mut self) {
         let (node, id, dataset) = match self.database {
             Database::Kafka => ("", "id-", "topic-"),

@@ -1,4 +1,4 @@
-//! The facts that the reader adds to an output: racks, sizes and replication factors.
+//! The details that the user adds to a tool's output: racks, sizes and replication factors.
 
 use super::{Cluster, Dataset};
 use crate::util::limit;
@@ -25,7 +25,7 @@ impl Cluster {
         }
     }
 
-    /// Fills the gaps with what is known from an earlier reading of the same cluster.
+    /// Fills in missing details from an earlier import of the same cluster.
     pub fn keep_answers(&mut self, earlier: &Cluster) {
         let racks: BTreeMap<&String, _> = earlier.nodes.iter().map(|node| (&node.name, &node.rack)).collect();
         for node in self.nodes.iter_mut().filter(|node| node.rack.is_none()) {
@@ -56,12 +56,12 @@ impl Cluster {
 }
 
 impl Dataset {
-    /// The size of one copy of all partitions, if each has a size.
+    /// The total size of the partitions, counting one replica of each. `None` if any size is unknown.
     pub fn size(&self) -> Option<u64> {
         self.partitions.iter().try_fold(0_u64, |sum, partition| Some(sum.saturating_add(partition.bytes?)))
     }
 
-    /// Spreads the size of one copy over the partitions, by their weights.
+    /// Distributes `bytes`, the size of one copy of the data, over the partitions in proportion to their weights.
     pub fn set_size(&mut self, bytes: Option<u64>) {
         let total: u128 = self.partitions.iter().map(|partition| u128::from(partition.weight)).sum();
         for partition in &mut self.partitions {

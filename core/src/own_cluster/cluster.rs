@@ -1,4 +1,4 @@
-//! The layout of a real cluster, in terms that fit every database.
+//! A database-independent description of a real cluster's layout.
 
 use alloc::{string::String, vec::Vec};
 
@@ -6,7 +6,7 @@ use alloc::{string::String, vec::Vec};
 pub enum Database {
     Kafka,
     Redis,
-    /// Also ScyllaDB, whose `nodetool` prints the same.
+    /// Also covers ScyllaDB, whose `nodetool` output is the same.
     Cassandra,
     Elasticsearch,
     Couchbase,
@@ -19,9 +19,9 @@ pub struct Cluster {
     pub database: Database,
     /// Everything else refers to a node by its index in this list.
     pub nodes: Vec<Node>,
-    /// Empty if the output doesn't say where the data is. Then only the balance is known.
+    /// Empty if the tool's output doesn't say where the data is. In that case, we can only tell how balanced the nodes are.
     pub datasets: Vec<Dataset>,
-    /// Cassandra's replication factor in each data centre. Its partitions follow from this and the nodes' tokens.
+    /// Cassandra's replication factor in each data centre. The partitions are derived from these and the nodes' tokens.
     pub replication_factors: Vec<(String, u32)>,
     pub guesses: Guesses,
 }
@@ -33,7 +33,7 @@ impl Cluster {
     }
 }
 
-/// The facts that neither the output nor the reader has confirmed.
+/// Details that were guessed, and that neither the tool's output nor the user has confirmed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Guesses {
     /// The racks were guessed from the nodes' names.
@@ -49,17 +49,17 @@ pub struct Node {
     pub name: String,
     /// The id that commands need, if it differs from the name. For MongoDB, the name of the node's shard.
     pub id: Option<String>,
-    /// The server. Several nodes may share one.
+    /// The server that the node runs on. Several nodes may share one.
     pub host: Option<String>,
     pub rack: Option<String>,
     pub data_centre: Option<String>,
     pub state: NodeState,
-    /// The size of its data, if the output reports it.
+    /// The size of the node's data, if the tool's output reports it.
     pub bytes: Option<u64>,
-    /// The number of its replicas and of its leaders. Set if the output has only these totals.
+    /// The node's (replica count, leader count). Set if the tool's output has only these totals.
     pub counts: Option<(u64, u64)>,
     pub tokens: Vec<i128>,
-    /// The number of unavailable and of under-replicated ranges. Set if the output has only these totals.
+    /// The node's (unavailable range count, under-replicated range count). Set if the tool's output has only these totals.
     pub ranges_at_risk: Option<(u64, u64)>,
 }
 
@@ -67,7 +67,7 @@ pub struct Node {
 pub enum NodeState {
     #[default]
     Up,
-    /// Some node can't reach it, but the cluster has not agreed that it is down.
+    /// Some other node can't reach this one, but the cluster has not agreed that it is down.
     Suspected,
     Down,
     Joining,
@@ -78,7 +78,7 @@ pub enum NodeState {
     Moving,
 }
 
-/// A topic, index, bucket, collection or keyspace. Redis has one, without a name.
+/// A topic, index, bucket, collection or keyspace. Redis has a single unnamed dataset.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Dataset {
     pub name: String,
@@ -92,18 +92,20 @@ pub struct Dataset {
 /// Data that has one set of replicas: a partition, a shard, a vBucket, a range of tokens, or the slots of one Redis master.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Partition {
-    /// Its number in the database. Partitions without one are counted from 0.
+    /// The partition's number in the database. If the database doesn't number partitions, we number them from 0.
     pub number: u32,
-    /// Its part of the dataset, relative to the others: 1, or a number of slots or chunks, or its part of a ring of 2^32 tokens.
+    /// The partition's relative share of the dataset. Depending on the database, this is 1, a number of slots or chunks, or the
+    /// length of its token range on a ring scaled to 2^32.
     pub weight: u64,
-    /// The Redis slots, as the first and last of each range.
+    /// The Redis slot ranges, each as (first slot, last slot).
     pub slots: Vec<(u16, u16)>,
     /// The size of one replica.
     pub bytes: Option<u64>,
-    /// `None` if it has no leader now, if the output doesn't name it, or if the database has none. A failed Redis master
-    /// stays the leader until a replica takes its slots. An Elasticsearch primary is the leader even while it initializes.
+    /// `None` if the partition currently has no leader, if the output doesn't name one, or if the database is leaderless. A failed
+    /// Redis master stays the leader until a replica takes its slots. An Elasticsearch primary is the leader even while it
+    /// initializes.
     pub leader: Option<usize>,
-    /// In the database's order, with the leader among them.
+    /// All replicas, including the leader, in the order in which the database lists them.
     pub replicas: Vec<Replica>,
     /// Replicas that should exist, but have no node.
     pub unassigned: u32,
@@ -113,15 +115,15 @@ pub struct Partition {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Replica {
     pub node: usize,
-    /// True if it is up to date and can take over.
+    /// True if the replica is up to date and can take over as leader.
     pub is_in_sync: bool,
 }
 
-/// Data that is on its way to another node right now.
+/// Data that is currently being moved to another node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Move {
     pub from: Option<usize>,
     pub to: Option<usize>,
-    /// The Redis slot, because Redis moves one at a time.
+    /// The slot being moved. Only set for Redis, which moves one slot at a time.
     pub slot: Option<u16>,
 }

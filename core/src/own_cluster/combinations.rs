@@ -1,10 +1,11 @@
-//! Finds the pairs and triples of nodes that are dangerous together: they do more harm than any part of them.
+//! Finds the pairs and triples of nodes that are dangerous together: losing all of them does more harm than losing any smaller
+//! subset.
 
 use super::{Availability, Damage, Database, Failures, Impact};
 use crate::util::{OrderBy, Pace};
 use alloc::{collections::BTreeMap, vec::Vec};
 
-/// The number of combinations that are listed. The rest are only counted.
+/// The maximum number of combinations to list. The rest are only counted.
 const MOST_NAMED: usize = 200;
 /// A search gives up after this many steps, which take a few seconds.
 const MOST_STEPS: u64 = 12_000_000;
@@ -13,9 +14,9 @@ const MOST_STEPS: u64 = 12_000_000;
 pub struct Combination {
     /// In ascending order.
     pub nodes: Vec<usize>,
-    /// The harm that needs all of these nodes to fail.
+    /// The harm that occurs only if all these nodes fail.
     pub joint: Impact,
-    /// All the harm that their failure adds.
+    /// The total additional harm if these nodes fail.
     pub impact: Impact,
 }
 
@@ -24,7 +25,7 @@ pub struct Dangerous {
     /// The most harmful combinations, worst first.
     pub worst: Vec<Combination>,
     pub count: u64,
-    /// False if the search gave up. There may then be more, and worse ones.
+    /// False if the search gave up, in which case there may be more combinations, including worse ones.
     pub is_complete: bool,
 }
 
@@ -59,7 +60,7 @@ impl Failures {
         found
     }
 
-    /// Without rules about the whole cluster, only nodes that share a partition can be dangerous together.
+    /// Tries only nodes that share a partition. Unless the database has cluster-wide rules, no others can be dangerous together.
     async fn try_replica_sets(&self, size: usize, found: &mut Dangerous, pace: &Pace, deadline: u64) -> bool {
         for (first, partitions) in self.sets_of_node.iter().enumerate() {
             let mut joint: BTreeMap<[usize; 3], Impact> = BTreeMap::new();
@@ -91,7 +92,7 @@ impl Failures {
             || self.members(partition).len() < self.sets[partition].needed + failures
     }
 
-    /// The worst availability if one of the nodes survives, and the availability if all fail.
+    /// Returns the partition's (worst availability if all but one of `nodes` fail, availability if all of them fail).
     fn availability_around(&self, partition: usize, nodes: &[usize]) -> (Availability, Availability) {
         let after = self.local_availability(partition, |node| nodes.contains(&node));
         if after == Availability::Works {
@@ -122,7 +123,8 @@ impl Failures {
         true
     }
 
-    /// Only for databases in which a partition either works or is offline.
+    /// The outage that occurs only if all of `nodes` fail. Valid only for databases in which a partition either works or is
+    /// offline.
     fn joint_outage(&self, nodes: &[usize], damage: &Damage) -> Impact {
         let mut explained = Vec::new();
         for spared in nodes {
@@ -140,7 +142,7 @@ impl Failures {
     }
 }
 
-/// All pairs or triples of `first` and nodes from `later`. A pair repeats its second node.
+/// All pairs or triples made of `first` and nodes from `later`. A pair is padded to three entries by repeating its second node.
 fn combinations_with(first: usize, later: &[usize], size: usize) -> impl Iterator<Item = [usize; 3]> {
     later.iter().enumerate().flat_map(move |(at, second)| {
         let thirds = if size == 2 { &later[at..=at] } else { &later[at + 1..] };

@@ -14,7 +14,7 @@ pub enum Scope {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Domain {
     pub scope: Scope,
-    /// A rack whose name also occurs in another data centre is called `data centre/rack`.
+    /// The domain's name. If a rack's name also occurs in another data centre, it is qualified as `data centre/rack`.
     pub name: String,
     /// In ascending order.
     pub nodes: Vec<usize>,
@@ -23,7 +23,7 @@ pub struct Domain {
 impl Scope {
     pub const ALL: [Scope; 4] = [Scope::Node, Scope::Host, Scope::Rack, Scope::DataCentre];
 
-    /// The domains of this size, in the order of their first nodes. A node whose place is unknown is in none of them.
+    /// The failure domains at this scope, ordered by their first node. A node whose location is unknown is in none of them.
     pub fn domains(self, cluster: &Cluster) -> Vec<Domain> {
         let mut domains: Vec<Domain> = Vec::new();
         let mut known: BTreeMap<(&str, &str), usize> = BTreeMap::new();

@@ -25,15 +25,15 @@ const REDIS_SLOTS: u128 = 16_384;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Availability {
     Works,
-    /// An up-to-date replica is left, but too few for a write. In Cassandra, reads at the same level fail too.
+    /// At least one up-to-date replica is left, but not enough for a write. In Cassandra, reads at the same level fail too.
     NoWrites,
     Offline,
 }
 
-/// How much data is in trouble, as a sum of [`Partition::weight`].
+/// How much data is affected, as a sum of [`Partition::weight`].
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Impact {
-    /// Takes no writes. This includes what is offline.
+    /// Data that can't be written, including data that is offline.
     pub stopped: u128,
     pub offline: u128,
 }
@@ -53,23 +53,24 @@ impl Impact {
     }
 }
 
-/// A rule about the whole cluster that makes a failure worse.
+/// A cluster-wide rule that makes a failure worse.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Escalation {
     /// No majority is left to promote a replica. Redis then stops altogether.
     NoMajority,
     /// Redis stops altogether, because some slot has no master.
     UncoveredSlots,
-    /// Couchbase doesn't fail over by itself, because some vBucket has no copy left.
+    /// Couchbase doesn't fail over automatically, because some vBucket has no copy left.
     WouldLoseData,
 }
 
-/// The new damage from a failure. Partitions that were broken before only count if they get worse.
+/// The additional damage that a failure causes. Partitions that were already broken count only if they get worse.
 #[derive(Clone, Debug, Default)]
 pub struct Damage {
     pub impact: Impact,
     pub escalation: Option<Escalation>,
-    /// True if everything is offline. Then `changes` lists only the partitions that failed by themselves.
+    /// True if the whole cluster is offline. In that case, `changes` lists only the partitions that would have failed even without
+    /// a cluster-wide rule.
     pub is_total: bool,
     /// The partitions that got worse, in ascending order.
     pub changes: Vec<(usize, Availability)>,
@@ -79,15 +80,15 @@ pub struct Damage {
 pub(super) struct ReplicaSet {
     pub(super) weight: u64,
     pub(super) leader: Option<usize>,
-    /// Its running, up-to-date replicas in [`Failures::members`].
+    /// The partition's running, up-to-date replicas, as a range in [`Failures::members`].
     members: Range<usize>,
     pub(super) needed: usize,
     pub(super) today: Availability,
 }
 
-/// A cluster, indexed so that judging a failure only visits the partitions on the failed nodes.
+/// A cluster, indexed so that evaluating a failure only visits the partitions on the failed nodes.
 ///
-/// Partitions are numbered through all datasets, in their order.
+/// Partitions are numbered consecutively across all datasets, in dataset order.
 #[derive(Clone, Debug)]
 pub struct Failures {
     pub(super) database: Database,
@@ -97,7 +98,7 @@ pub struct Failures {
     pub(super) sets: Vec<ReplicaSet>,
     pub(super) sets_of_node: Vec<Vec<usize>>,
     members: Vec<usize>,
-    /// The running nodes that vote on a failover, and how many of them may fail.
+    /// For each node, whether it is running and votes on failovers. `spare_voters` is the number of voters that may fail.
     is_voter: Vec<bool>,
     spare_voters: Option<usize>,
     total: u128,
@@ -149,7 +150,7 @@ impl Failures {
                 self.sets_of_node[replica.node].push(index);
             }
         }
-        // The output shows that no replica has taken over, whatever the rules would allow.
+        // If the tool's output shows that no replica has taken over, trust it, even if the rules would allow a failover.
         let is_leaderless = match self.database {
             Database::Kafka => leader.is_none(),
             Database::Redis | Database::Couchbase => {
@@ -191,12 +192,12 @@ impl Failures {
         }
     }
 
-    /// The weight of all partitions.
+    /// The total weight of all partitions.
     pub const fn total(&self) -> u128 {
         self.total
     }
 
-    /// The damage that the cluster has already.
+    /// The damage that already exists, before any further failure.
     pub const fn today(&self) -> Impact {
         self.today
     }
@@ -215,7 +216,7 @@ impl Failures {
         self.damage_given(failed, &self.data_centres.needs)
     }
 
-    /// Like [`Failures::damage`], but Cassandra's clients leave a data centre that fails as a whole.
+    /// Like [`Failures::damage`], but assumes that Cassandra's clients switch to another data centre if theirs fails completely.
     pub fn damage_of(&self, domain: &Domain) -> Damage {
         self.damage_given(&domain.nodes, &self.data_centres.needs_without(domain))
     }
@@ -277,8 +278,8 @@ impl Failures {
         (0..self.sets.len()).map(|partition| self.availability(partition, &damage)).collect()
     }
 
-    /// For a partition that has stopped: true if replicas are missing where this node is. With a level that counts by data
-    /// centre, the nodes of a healthy one are not part of the problem. `failed` must be in ascending order.
+    /// True if a stopped partition is short of replicas in this node's part of the cluster. If the consistency level counts
+    /// replicas per data centre, this is false for nodes in a healthy data centre. `failed` must be in ascending order.
     pub fn is_short_at(&self, partition: usize, node: usize, failed: &[usize]) -> bool {
         let needs = &self.data_centres.needs;
         let is_short = |need: &Need| {
@@ -288,8 +289,8 @@ impl Failures {
         needs.is_empty() || needs.iter().any(is_short)
     }
 
-    /// A node of the data centre that has too few replicas: today, or newly after a failure. `None` unless it is exactly one of
-    /// several.
+    /// Finds the data centre that has too few replicas, either now or as a result of `failure`, and returns one of its nodes.
+    /// `None` unless the cluster has several data centres and exactly one is affected.
     pub fn short_data_centre(&self, failure: Option<&Domain>) -> Option<usize> {
         let centres = &self.data_centres;
         if centres.factors.len() < 2 {
@@ -314,14 +315,14 @@ impl Failures {
         self.members(partition).iter().filter(counts).count() >= need.count as usize
     }
 
-    /// About how many steps [`Failures::damage`] takes.
+    /// An estimate of the number of steps that [`Failures::damage`] takes.
     pub fn cost(&self, failed: &[usize]) -> u64 {
         4 + failed.iter().filter_map(|node| self.sets_of_node.get(*node)).map(Vec::len).sum::<usize>() as u64
     }
 
     fn partitions_on(&self, nodes: &[usize]) -> Vec<usize> {
         let all = nodes.iter().filter_map(|node| self.sets_of_node.get(*node)).flatten().copied();
-        // For a rack, marking is quicker than sorting.
+        // For many nodes, such as a whole rack, marking partitions in a table is faster than sorting them.
         if nodes.len() > 3 && self.cost(nodes) > self.sets.len() as u64 / 64 {
             let mut is_touched = vec![false; self.sets.len()];
             all.for_each(|at| is_touched[at] = true);
@@ -350,7 +351,7 @@ impl Failures {
         }
     }
 
-    /// The availability that follows from the partition's own replicas.
+    /// A partition's availability based only on its own replicas, ignoring cluster-wide rules.
     pub(super) fn local_availability(
         &self,
         partition: usize,
@@ -391,7 +392,7 @@ fn needed(database: Database, dataset: &Dataset, partition: &Partition, rules: &
 }
 
 impl NodeState {
-    /// A suspected node doesn't count: nobody should rely on it.
+    /// A suspected node doesn't count as running, because it can't be relied on.
     pub const fn is_running(self) -> bool {
         !matches!(self, NodeState::Down | NodeState::DownWhileJoining | NodeState::Suspected)
     }

@@ -21,14 +21,14 @@ pub struct Holding {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Crowding {
     pub partition: usize,
-    /// An index into [`Scope::domains`]: the domain with most of its replicas.
+    /// The failure domain that holds the most replicas of this partition, as an index into [`Scope::domains`].
     pub domain: usize,
     pub replicas: usize,
     /// True if its data centres have enough domains to spread the replicas further.
     pub is_avoidable: bool,
 }
 
-/// Partitions are numbered through all datasets, in their order.
+/// Partitions are numbered consecutively across all datasets, in dataset order.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Health {
     pub holdings: Vec<Holding>,

@@ -1,7 +1,7 @@
-//! A real cluster as an address of the playground.
+//! Converts a real cluster into a playground address.
 //!
-//! The address has the nodes, their racks, which of them are down, and the replicas of every partition. For Cassandra it has the
-//! tokens, so keys land where they really do. The playground doesn't know replicas that are behind or on the move.
+//! The address contains the nodes, their racks, which of them are down, and the replicas of every partition. For Cassandra it
+//! contains the tokens, so keys land where they really do. The playground can't show replicas that are lagging or being moved.
 
 use super::{Cluster, Database, Node, NodeState, Partition};
 use crate::{
@@ -10,7 +10,7 @@ use crate::{
 };
 use alloc::{collections::BTreeMap, format, string::String, vec::Vec};
 
-/// An address spends at least this many characters on a token or a partition.
+/// Each token or partition takes at least this many characters in an address.
 const CHARS_PER_ITEM: usize = 6;
 
 impl Cluster {
@@ -134,7 +134,7 @@ fn number<K: Ord>(numbers: &mut BTreeMap<K, usize>, key: K, on_new: impl FnOnce(
     })
 }
 
-/// `None` if an address can't hold the name. Then the playground shows the id.
+/// `None` if the name can't be encoded in an address. The playground then shows the id instead.
 fn named(letter: char, id: usize, name: &str) -> Option<String> {
     Text::new(name).ok().map(|name| format!("{letter}{id}.{}", name.escaped()))
 }

@@ -4,7 +4,7 @@ use super::{Cluster, Node};
 use alloc::{collections::BTreeSet, format, string::String, vec::Vec};
 use core::net::Ipv4Addr;
 
-/// A way to find a rack in a name, and whether it is clear enough to believe even if no two nodes share a rack.
+/// Each pattern is (function that extracts a rack from a name, whether to trust it even if no two nodes share a rack).
 type Pattern = (fn(&str) -> Option<String>, bool);
 
 const PATTERNS: [Pattern; 4] = [(labelled, true), (cloud_zone, true), (letter, false), (subnet, false)];
@@ -25,7 +25,7 @@ fn parts(name: &str) -> Vec<&str> {
     name.split(|c: char| !c.is_ascii_alphanumeric()).collect()
 }
 
-/// `rack2`, `r2`, `az1`, `zone-b`
+/// Matches `rack2`, `r2`, `az1` or `zone-b`.
 fn labelled(name: &str) -> Option<String> {
     let parts = parts(name);
     let is_number = |text: &str| text.parse::<u16>().is_ok();
@@ -40,7 +40,7 @@ fn labelled(name: &str) -> Option<String> {
     })
 }
 
-/// `us-east-1b` at AWS, and `europe-west1-b` at Google.
+/// Matches zones such as `us-east-1b` (AWS) and `europe-west1-b` (Google).
 fn cloud_zone(name: &str) -> Option<String> {
     let is_direction =
         |part: &str| ["east", "west", "north", "south", "central"].iter().any(|it| part.starts_with(it));
@@ -51,7 +51,7 @@ fn cloud_zone(name: &str) -> Option<String> {
         .map(|parts| parts.join("-"))
 }
 
-/// `es-a-1`, `db-1b-07`
+/// Matches the `a` in `es-a-1`, or the `1b` in `db-1b-07`.
 fn letter(name: &str) -> Option<String> {
     let is_zone = |part: &&str| matches!(part.as_bytes(), [b'a'..=b'f'] | [b'1'..=b'9', b'a'..=b'f']);
     parts(name).into_iter().find(is_zone).map(Into::into)

@@ -1,4 +1,4 @@
-//! The settings that decide what a failure stops, and that no output shows.
+//! Settings that decide the impact of a failure, but don't appear in any tool's output.
 
 use super::{Cluster, Domain, Partition, Scope};
 use crate::{
@@ -15,7 +15,7 @@ pub struct Rules {
     pub requires_full_coverage: bool,
     /// Cassandra's consistency level. The data centre of a local level is ignored.
     pub level: Level,
-    /// Where Cassandra's clients are. `None` means in every data centre that has replicas.
+    /// The data centre of Cassandra's clients. `None` means that every data centre with replicas has clients.
     pub client_data_centre: Option<String>,
 }
 
@@ -74,7 +74,8 @@ impl DataCentres {
         DataCentres { of_node, factors, needs, can_clients_move }
     }
 
-    /// The needs of the clients that are left. If the domain is their whole data centre, they fail with it or move to another.
+    /// The quorum requirements of the clients that remain after `domain` fails. If their whole data centre fails, clients fail
+    /// with it or move to another.
     pub(super) fn needs_without(&self, domain: &Domain) -> Vec<Need> {
         let mut needs = self.needs.clone();
         if self.can_clients_move && needs.len() > 1 && domain.scope >= Scope::Rack {

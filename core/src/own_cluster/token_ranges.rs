@@ -73,7 +73,7 @@ impl Cluster {
     }
 }
 
-/// For the first range of each set of replicas, the weight of all ranges with that set. `None` for the other ranges.
+/// Gives the first range of each replica set the total weight of all ranges with that set. The other ranges get `None`.
 fn merged_weights<'a>(ring: &Ring, replicas_of: &dyn Fn(usize) -> &'a [u32]) -> Vec<Option<u64>> {
     let mut ranges: Vec<(u64, usize)> =
         (0..ring.len()).map(|range| (set_hash(replicas_of(range)), range)).collect();
@@ -90,7 +90,7 @@ fn merged_weights<'a>(ring: &Ring, replicas_of: &dyn Fn(usize) -> &'a [u32]) -> 
     weights
 }
 
-/// A hash that ignores the order. Among a million sets, two collide with a probability of 3 in 100 million.
+/// An order-independent hash. Among a million sets, the chance of any collision is 3 in 100 million.
 fn set_hash(nodes: &[u32]) -> u64 {
     nodes.iter().fold(0, |sum, node| sum.wrapping_add(xxhash_rust::xxh64::xxh64(&node.to_le_bytes(), 0)))
 }

@@ -10,7 +10,7 @@ pub enum Outlook {
     Works,
     /// It depends on where the replicas are.
     Unknown,
-    /// Some data takes no writes, wherever the replicas are.
+    /// Some data can't be written, wherever the replicas are.
     Stops,
 }
 
@@ -59,7 +59,7 @@ impl Failures {
     }
 }
 
-/// One data centre.
+/// Counts of nodes and racks in one data centre.
 #[derive(Clone, Copy, Default)]
 struct Tally {
     nodes: u32,
@@ -74,7 +74,7 @@ struct Tally {
 struct Bounds {
     /// Every range keeps at least this many.
     fewest: u32,
-    /// No range keeps more.
+    /// No range keeps more than this many.
     most: u32,
     /// Some range keeps no more than this.
     most_of_worst: u32,
@@ -93,7 +93,7 @@ impl Tally {
             )
         };
         let most = (placed - surely_lost).min(self.nodes - self.nodes_out);
-        // A node that is out in a rack that still runs costs its own ranges one more replica.
+        // If a node is down in a rack that is still running, that node's ranges lose one more replica.
         let worst_lost =
             (surely_lost + u32::from(self.racks_hit > self.racks_out)).max(self.nodes_out.min(1));
         let most_of_worst = most.min(placed.saturating_sub(worst_lost));

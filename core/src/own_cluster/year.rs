@@ -1,8 +1,8 @@
-//! The expected downtime and data loss of a year, from failure rates that the reader supplies.
+//! The expected downtime and data loss per year, from failure rates that the user supplies.
 //!
 //! Servers and racks fail independently and come back by themselves. One that fails `rate` times per year of uptime, for `length`
 //! years, is down for the fraction `rate × length / (1 + rate × length)` of the time. The layout is today's, with every replica
-//! up to date. Redis and Couchbase are taken to finish one failover before the next server fails.
+//! up to date. Redis and Couchbase are assumed to finish one failover before the next server fails.
 
 use super::{Cluster, Database, Escalation, Failures, NodeState, Rules, Scope, domain::domain_of_nodes};
 use crate::{
@@ -35,7 +35,7 @@ pub struct Rates {
     pub failover_seconds: f64,
 }
 
-/// Seconds per year in which a key takes no writes, on average over all keys.
+/// Seconds per year during which a key can't be written, averaged over all keys.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Downtime {
     pub too_few_replicas: f64,
@@ -54,7 +54,7 @@ pub struct Year {
     failures: Failures,
     /// For each node, its rack and its server. A node without a host is a server of its own.
     places: Vec<(Option<usize>, usize)>,
-    /// The racks and servers whose failure leaves no majority for a failover, or that stop Couchbase's.
+    /// The racks and servers whose failure prevents a failover, either by leaving no majority or under Couchbase's own rules.
     blocking_racks: Vec<usize>,
     blocking_servers: Vec<usize>,
 }
@@ -124,7 +124,7 @@ impl Year {
         let anywhere = [Need { group: Group::Replicas, count: self.failures.sets[partition].needed as u32 }];
         let levels = &self.failures.data_centres.needs;
         let needs = if levels.is_empty() { &anywhere[..] } else { levels };
-        // The needs are about different data centres, so they fail independently.
+        // Each need concerns a different data centre, so they fail independently.
         let unmet = needs.iter().map(|need| self.chance_unmet(partition, *need, rates, (&racks, &servers)));
         unmet.fold(chance_blocked(rates, racks.len(), servers.len()), either)
     }
@@ -162,7 +162,7 @@ impl Year {
         (racks, servers)
     }
 
-    /// The chance that too few replicas are up, given that the racks and servers in `up` are.
+    /// The probability that too few replicas are up, assuming that the racks and servers in `up` are running.
     fn chance_unmet(&self, partition: usize, need: Need, rates: Rates, up: (&[usize], &[usize])) -> f64 {
         let members = self.failures.members(partition).iter();
         let counted = members.filter(|node| self.failures.data_centres.is_in(need.group, **node));
@@ -208,7 +208,8 @@ impl Year {
     }
 }
 
-/// The distribution that is `if_down` with the chance `down`, and otherwise `if_up`, which is at least as long.
+/// Mixes two distributions: `if_down` with probability `down`, and `if_up` otherwise. `if_up` must be at least as long as
+/// `if_down`.
 fn mix(if_down: &[f64], mut if_up: Vec<f64>, down: f64) -> Vec<f64> {
     for (count, chance) in if_up.iter_mut().enumerate() {
         *chance = *chance * (1.0 - down) + if_down.get(count).map_or(0.0, |chance| chance * down);
@@ -216,7 +217,7 @@ fn mix(if_down: &[f64], mut if_up: Vec<f64>, down: f64) -> Vec<f64> {
     if_up
 }
 
-/// The chance of at least one of two independent events, without losing small chances to rounding.
+/// The probability that at least one of two independent events occurs, computed without losing small values to rounding.
 fn either(one: f64, other: f64) -> f64 {
     one + other - one * other
 }

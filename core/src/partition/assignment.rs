@@ -126,7 +126,8 @@ fn counts(owners: &[u32], nodes: usize) -> Vec<u32> {
     counts
 }
 
-/// The number of partitions each node should own. If they don't divide evenly, the nodes that now own the most keep one more.
+/// The number of partitions each node should own. If they don't divide evenly, the nodes that currently own the most get one
+/// extra.
 fn quotas(owners: &[u32], nodes: usize) -> Vec<u32> {
     let owned = counts(owners, nodes);
     let n = nodes.max(1) as u32;

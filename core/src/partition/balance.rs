@@ -2,7 +2,7 @@
 
 use crate::util::Share;
 
-/// The largest share divided by the average share: 1 if all are equal, 0 without nodes.
+/// The largest share divided by the average share: 1 if all are equal, or 0 if there are no nodes.
 pub fn max_over_mean(shares: &[Share]) -> f64 {
     let largest = shares.iter().map(|share| share.approx()).fold(0.0, f64::max);
     largest * shares.len() as f64

@@ -37,8 +37,8 @@ impl<'a> BoundedLoads<'a> {
             return Vec::new();
         }
         let mut room = vec![self.capacity(keys.len()); ring.ring_nodes().len()];
-        // Where to go on from a token whose node is full. Each walk shortens these paths, so that a hot key can't cause
-        // quadratic work.
+        // For each token, the token to try next if its node is full. Each walk compresses these paths, so that a hot key can't
+        // cause quadratic work.
         let mut onward: Vec<usize> = (0..ring.len()).map(|at| ring.next(at)).collect();
         let place = |key: &Point| {
             let mut passed = ring.successor(*key);

@@ -1,5 +1,5 @@
-//! A directory: a lookup table that names the node of single keys. Any other scheme can place the remaining keys. Services with
-//! many customers use this to give a large one its own node. A lookup vindex in Vitess is such a table.
+//! A directory: a lookup table that maps individual keys to nodes. Any other scheme can place the remaining keys. Multi-tenant
+//! services use this to give a large customer its own node. A lookup vindex in Vitess is such a table.
 //!
 //! Every router needs the table. How it is stored, cached and kept up to date is left out.
 
@@ -13,7 +13,7 @@ pub struct Directory<K> {
 }
 
 impl<K: Ord> Directory<K> {
-    /// Places a key by hand. This replaces an earlier entry for the key.
+    /// Pins a key to a node, replacing any earlier entry for the key.
     pub fn pin(&mut self, key: K, node: NodeId) {
         match self.search(&key) {
             Ok(at) => self.entries[at].1 = node,
@@ -21,7 +21,7 @@ impl<K: Ord> Directory<K> {
         }
     }
 
-    /// The node that the table names for a key, or else the one that `fallback` chooses.
+    /// The node that the key is pinned to, or the result of `fallback` if it isn't pinned.
     pub fn owner(&self, key: &K, fallback: impl FnOnce(&K) -> Option<NodeId>) -> Option<NodeId> {
         self.search(key).ok().map(|at| self.entries[at].1).or_else(|| fallback(key))
     }

@@ -22,8 +22,8 @@ impl RingSize {
     /// Envoy's defaults.
     pub const DEFAULT: RingSize = RingSize { minimum: 1_024, maximum: limit::ENVOY_RING_SIZE };
 
-    /// The number of tokens of each node. The ring grows from its minimum size until the lightest node has a whole number of
-    /// tokens, or until it reaches the maximum. Rounding can add one token to the last node, as it does in Envoy.
+    /// The number of tokens for each node. The ring grows from its minimum size until the node with the lowest weight has a whole
+    /// number of tokens, or until it reaches the maximum. Rounding can add one token to the last node, as it does in Envoy.
     pub fn token_counts(self, nodes: &[WeightedNode<'_>]) -> Vec<u32> {
         let weights = weight_fractions(nodes);
         let lightest = weights.iter().copied().fold(1.0, f64::min);

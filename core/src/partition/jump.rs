@@ -8,7 +8,7 @@
 
 /// The multiplier of the paper's linear congruential generator.
 const MULTIPLIER: u64 = 2_862_933_555_777_941_757;
-/// The number of values that a random draw can have.
+/// The number of possible values of a random draw.
 const DRAWS: u64 = 1 << 31;
 
 /// The 0-based bucket of a hash. Guava allows 1 to 2^31 − 1 buckets. With no buckets, the result is 0.
@@ -46,7 +46,7 @@ mod tests {
         for hash in hashes(100_000) {
             counts[jump_bucket(hash, 10) as usize] += 1;
         }
-        // Five standard deviations are below 500.
+        // The tolerance of 500 is more than five standard deviations.
         assert!(counts.iter().all(|count| count.abs_diff(10_000) < 500), "{counts:?}");
     }
 

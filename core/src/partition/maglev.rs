@@ -1,9 +1,9 @@
 //! Maglev hashing (Eisenbud et al., NSDI 2016, section 3.4): nodes take turns to claim slots of a table, each in its own order of
-//! preference. A key belongs to the node in slot hash mod table size. The shares are almost equal, but a change of the cluster
-//! also moves a few keys between nodes that stay.
+//! preference. A key belongs to the node in slot `hash % table_size`. The shares are almost equal, but adding or removing a node
+//! also moves a few keys between the other nodes.
 //!
-//! We match Envoy's `MAGLEV` load balancer, including weights: see [`Maglev::sorted`]. Localities, priorities and retries are
-//! left out.
+//! We match Envoy's `MAGLEV` load balancer, including weights: see [`Maglev::sorted`]. Localities, priorities and retries are left
+//! out.
 
 use super::weighted_node::{WeightedNode, weight_fractions};
 use crate::util::{OrderBy, limit};
@@ -44,7 +44,7 @@ impl Maglev {
     /// Envoy's default.
     pub const DEFAULT_TABLE_SIZE: u32 = 65_537;
 
-    /// True if `size` is a prime of at most [`limit::MAGLEV_SLOTS`].
+    /// True if `size` is a prime no larger than [`limit::MAGLEV_SLOTS`].
     pub fn allows_table_size(size: u32) -> bool {
         (2..=limit::MAGLEV_SLOTS).contains(&size)
             && (2..=size.isqrt()).all(|factor| !size.is_multiple_of(factor))

@@ -42,7 +42,7 @@ pub use weighted_node::WeightedNode;
 
 #[cfg(test)]
 mod testing {
-    /// The hashes of `count` different keys.
+    /// The hashes of `count` distinct keys.
     pub(super) fn hashes(count: u32) -> impl Iterator<Item = u64> {
         (0..count).map(|key| xxhash_rust::xxh64::xxh64(&key.to_le_bytes(), 0))
     }

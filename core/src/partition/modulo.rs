@@ -28,12 +28,12 @@ impl Modulo {
         &self.nodes
     }
 
-    /// The hash function.
     pub const fn function(&self) -> HashFn {
         self.function
     }
 
-    /// The number of consecutive hash values after which the owners in both clusters repeat. Neither cluster may be empty.
+    /// The period, in consecutive hash values, with which the pair of owners in the two clusters repeats. Neither cluster may be
+    /// empty.
     pub fn period(&self, other: &Modulo) -> u64 {
         let (n, m) = (self.nodes.len() as u64, other.nodes.len() as u64);
         n / gcd(n.into(), m.into()) as u64 * m
@@ -95,7 +95,7 @@ impl Modulo {
     }
 }
 
-/// The only number below lcm(n, m) that is i mod n and j mod m, if there is one.
+/// The unique number below lcm(n, m) that is congruent to i mod n and to j mod m, if there is one.
 fn common_remainder(i: u64, n: u64, j: u64, m: u64) -> Option<u64> {
     let divisor = gcd(n.into(), m.into()) as u64;
     if i % divisor != j % divisor {

@@ -1,8 +1,8 @@
 //! Multi-probe consistent hashing (Appleton and O'Reilly, 2015): each node has one token, and each key is hashed several times.
-//! The probe that lands closest before a token decides. With k probes, the fullest node of a large cluster has about k / (k − 1)
-//! times the average load.
+//! The probe with the shortest clockwise distance to a token determines the owner. With k probes, the fullest node of a large
+//! cluster has about k / (k − 1) times the average load.
 //!
-//! The paper doesn't fix the hash functions, so our owners match no real system. Weights and replicas are left out.
+//! The paper doesn't specify the hash functions, so our results match no real system. Weights and replicas are left out.
 
 use super::{Ring, RingNode};
 use crate::{
@@ -19,10 +19,10 @@ pub struct MultiProbe {
 }
 
 impl MultiProbe {
-    /// The paper's choice. It gives the fullest node 1.05 times the average load.
+    /// The value used in the paper. It gives the fullest node 1.05 times the average load.
     pub const DEFAULT_PROBES: u32 = 21;
 
-    /// A node's token is the XXH64 of its name. 0 probes count as 1.
+    /// A node's token is the XXH64 of its name. A `probes` value of 0 is treated as 1.
     pub fn new(names: &[&str], probes: u32) -> Self {
         let node = |(index, name): (u32, &&str)| {
             RingNode::new(NodeId(index), [HashFn::Xxh64.point(name.as_bytes())])
@@ -30,8 +30,8 @@ impl MultiProbe {
         MultiProbe { ring: Ring::new(64, (0..).zip(names).map(node).collect()), probes: probes.max(1) }
     }
 
-    /// The index of the node that owns a hash, or `None` without nodes. Probe `i` is the XXH64 with seed `i` of the hash's
-    /// little-endian bytes.
+    /// The index of the node that owns a hash, or `None` if there are no nodes. Probe `i` is the XXH64 of the hash's little-endian
+    /// bytes, with seed `i`.
     pub fn owner(&self, hash: u64) -> Option<usize> {
         if self.ring.is_empty() {
             return None;

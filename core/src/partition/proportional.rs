@@ -17,7 +17,7 @@ pub struct Proportional {
 }
 
 impl Proportional {
-    /// Lets the nodes join in list order. `per_node` is clamped to between 1 and [`limit::VNODES`].
+    /// Adds the nodes one by one, in list order. `per_node` is clamped to between 1 and [`limit::VNODES`].
     pub fn new(nodes: &[NodeId], per_node: u32, seed: u64) -> Self {
         let empty = Proportional {
             ring: Ring::new(64, Vec::new()),

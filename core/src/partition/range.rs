@@ -1,7 +1,7 @@
 //! Key ranges: keys stay sorted, and split points divide them into partitions, as in HBase, Bigtable, MongoDB, CockroachDB and
 //! TiKV. Neighbouring keys stay together, so a scan touches few partitions, but a hot spot isn't spread out either.
 //!
-//! Keys are compared byte by byte. A range includes its split point and ends before the next one. The reader chooses the split
+//! Keys are compared byte by byte. A range includes its split point and ends before the next one. The user chooses the split
 //! points. [`ranges`](crate::ranges) simulates ranges that split and merge by themselves.
 
 use super::Assignment;

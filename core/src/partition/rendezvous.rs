@@ -27,7 +27,7 @@ impl Rendezvous {
         Rendezvous { prefixes, longest_prefix, by_name }
     }
 
-    /// The index of the node that owns a key, or `None` without nodes. A key that isn't UTF-8 is hashed byte by byte.
+    /// The index of the node that owns a key, or `None` if there are no nodes. A key that isn't UTF-8 is hashed byte by byte.
     pub fn owner(&self, key: &[u8]) -> Option<usize> {
         let all = 0..self.prefixes.len();
         let [owner] = self.owners_among(key, &[all]);
@@ -40,13 +40,14 @@ impl Rendezvous {
         mur3::murmurhash3_x86_32(&text, 0)
     }
 
-    /// The owner of a key in each of several clusters, which are ranges of the list of nodes. Each score is computed only once.
+    /// The owner of a key in each of several clusters. Each cluster is a range of indices into the node list. Each score is
+    /// computed only once.
     pub(crate) fn owners_among<const N: usize>(
         &self,
         key: &[u8],
         clusters: &[Range<usize>; N],
     ) -> [Option<usize>; N] {
-        // The key stays in place, and each node writes its prefix in front of it.
+        // Copy the key into the buffer once, and write each node's prefix in front of it.
         let mut text = Vec::with_capacity(self.longest_prefix + key.len());
         text.resize(self.longest_prefix, 0);
         match str::from_utf8(key) {
@@ -90,7 +91,7 @@ mod tests {
             assert_eq!(before.owners_among(key.as_bytes(), &[0..4, 1..4]), [Some(from), Some(to)]);
             counts[from] += 1;
         }
-        // Five standard deviations are below 220.
+        // The tolerance of 220 is more than five standard deviations.
         assert!(counts.iter().all(|count| count.abs_diff(2_500) < 220), "{counts:?}");
     }
 

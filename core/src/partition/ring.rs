@@ -213,7 +213,7 @@ impl Ring {
         self.successor_from(self.bucket_start(point), point)
     }
 
-    /// [`successor`](Self::successor) for many points.
+    /// Runs [`successor`](Self::successor) on many points at once.
     fn successors(&self, points: &[Point]) -> Vec<u32> {
         // Splitting the lookup into two short loops lets the processor overlap the memory reads for many points.
         let mut places: Vec<u32> = points.iter().map(|point| self.bucket_start(*point)).collect();

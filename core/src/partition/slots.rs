@@ -1,8 +1,8 @@
-//! Hash slots: a key always belongs to partition hash mod P, and the partitions are assigned to nodes. A change of the cluster
+//! Hash slots: a key always belongs to partition hash mod P, and the partitions are assigned to nodes. Adding or removing a node
 //! moves whole partitions.
 //!
-//! Redis Cluster (16,384 slots, CRC16), Kafka (murmur2), Elasticsearch, Riak and Couchbase all work like this, each with its
-//! own hash function and number of partitions.
+//! Redis Cluster (16,384 slots, CRC16), Kafka (murmur2), Elasticsearch, Riak and Couchbase all work like this, each with its own
+//! hash function and number of partitions.
 
 use super::Assignment;
 use crate::{

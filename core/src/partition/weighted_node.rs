@@ -5,12 +5,12 @@ use alloc::vec::Vec;
 pub struct WeightedNode<'a> {
     /// The text that is hashed. In Envoy, this is `ip:port` by default.
     pub name: &'a str,
-    /// The node's capacity relative to the other nodes. 0 counts as 1.
+    /// The node's capacity relative to the other nodes. A weight of 0 is treated as 1.
     pub weight: u32,
 }
 
 impl<'a> WeightedNode<'a> {
-    /// Nodes with equal weights.
+    /// Creates nodes with equal weights.
     pub fn equal(names: &[&'a str]) -> Vec<Self> {
         names.iter().map(|name| WeightedNode { name, weight: 1 }).collect()
     }

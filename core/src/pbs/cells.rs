@@ -34,7 +34,7 @@ const SHIFT: u32 = 52 - CELL_BITS;
 /// The offset that makes cell numbers start at 0: the shifted bits of 2^15, where the first cell begins.
 const FIRST: u64 = (1023 + 15) << CELL_BITS;
 
-/// Probability 1. All probabilities are in units of 2^-32.
+/// A probability of 1. All probabilities are in units of 2^-32.
 pub(super) const ALL: f64 = 4_294_967_296.0;
 const HALF: f64 = 2_147_483_648.0;
 /// The maximum latency in ns, as in the simulator. Longer latencies are clamped.

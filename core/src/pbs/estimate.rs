@@ -4,7 +4,7 @@ pub(super) const Z: f64 = 1.959_963_984_540_054;
 /// A probability estimated from trials, with its 95% confidence interval.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Estimate {
-    /// The share of trials that were hits.
+    /// The fraction of trials in which the event occurred.
     pub p: f64,
     pub low: f64,
     pub high: f64,

@@ -5,7 +5,7 @@ use alloc::vec::Vec;
 /// A quantile of the trials with its 95% confidence interval, in ns.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Bounds {
-    /// The quantile: the smallest time with at least the requested share of trials at or below it.
+    /// The quantile itself: the smallest time such that at least the requested fraction of trials are at or below it.
     pub value: f64,
     /// The lower bound, or `None` if there are too few trials to compute it.
     pub low: Option<f64>,

@@ -4,7 +4,7 @@ use alloc::{vec, vec::Vec};
 /// The latency of one message between a coordinator and a replica: one distribution or a mixture of several.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Leg {
-    /// Pairs of a weight, in ten-thousandths, and a distribution. Mixtures are not nested.
+    /// The components of the mixture, as (weight in ten-thousandths, distribution). Mixtures are not nested.
     pub(super) parts: Vec<(u32, Latency)>,
     pub(super) route: Route,
 }
@@ -40,11 +40,11 @@ impl Leg {
 /// The latencies of the four messages between a coordinator and each replica, named as in the paper.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Legs {
-    /// The write, to the replica.
+    /// The write request, from coordinator to replica.
     pub w: Leg,
     /// The acknowledgement, back to the coordinator.
     pub a: Leg,
-    /// The read, to the replica.
+    /// The read request, from coordinator to replica.
     pub r: Leg,
     /// The response, back to the coordinator.
     pub s: Leg,
@@ -54,7 +54,7 @@ pub struct Legs {
 }
 
 impl Legs {
-    /// The same latency for all four messages.
+    /// Uses the same latency distribution for all four messages.
     pub fn all(leg: &Leg) -> Self {
         Legs { w: leg.clone(), a: leg.clone(), r: leg.clone(), s: leg.clone(), far_ns: 0 }
     }

@@ -3,7 +3,7 @@ use super::estimate::Z;
 /// The threshold for the normal approximation. It is close enough to the binomial distribution if more than this many trials are
 /// expected beyond the quantile.
 const MANY: f64 = 400.0;
-/// The probability that is left out on either side of a confidence interval.
+/// The tail probability on each side of a confidence interval.
 const SIDE: f64 = 0.025;
 
 /// The 1-based ranks, in a sorted sample, of a quantile and of the ends of its confidence interval.

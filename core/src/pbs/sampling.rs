@@ -91,7 +91,7 @@ impl Sampling {
         quantile(&mut self.write, q)
     }
 
-    /// Like [`finish`](Self::finish), without the latencies.
+    /// Like [`finish`](Self::finish), but omits the read and write latencies.
     pub fn freshness(self) -> Freshness {
         Freshness::new(self.fresh_after)
     }

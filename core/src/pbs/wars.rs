@@ -56,10 +56,10 @@ use super::{Leg, Legs, source::Source};
 use crate::util::Random;
 use alloc::{sync::Arc, vec, vec::Vec};
 
-/// Trials in a batch.
+/// The number of trials in a batch.
 pub(super) const TRIALS: usize = 128;
 
-/// Draws the four latencies.
+/// Draws the four WARS latencies.
 pub(super) struct Sampler {
     write: Draws,
     ack: Draws,
@@ -71,7 +71,8 @@ pub(super) struct Sampler {
     local_replica: Random,
 }
 
-/// One latency distribution with its own random generator, so that a change to one latency leaves the other draws alone.
+/// One latency distribution with its own random generator, so that changing one distribution doesn't affect the draws of the
+/// others.
 struct Draws {
     source: Arc<Source>,
     random: Random,

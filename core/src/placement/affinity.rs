@@ -17,7 +17,7 @@ pub enum AntiAffinity {
 }
 
 impl AntiAffinity {
-    /// Interprets a score of [`anti_affinity`].
+    /// The verdict for an [`anti_affinity`] score.
     pub const fn of(score: u64) -> Self {
         match score {
             0 => AntiAffinity::Perfect,

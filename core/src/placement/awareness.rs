@@ -3,7 +3,7 @@
 //!
 //! - Source: Elasticsearch 7 and `OpenSearch`. `AwarenessAllocationDecider` allows each rack at most the number of copies
 //!   divided by the number of racks, rounded up. `SameShardAllocationDecider` never puts two copies on one node.
-//!   `BalancedShardsAllocator` is only followed in spirit: each copy goes to the node with the fewest shards, and then replicas
+//!   `BalancedShardsAllocator` is only approximated: each copy goes to the node with the fewest shards, and then replicas
 //!   move as long as one can go to a node with at least two fewer.
 //! - The awareness attribute is the rack. If only some nodes have one, the others hold nothing. If none has one, awareness is
 //!   off. A copy that no node may hold stays unassigned, as in a cluster with yellow health.
@@ -63,7 +63,7 @@ struct Nodes {
     /// The rack of each node, or `None` if it must not hold any shard. Without awareness, all nodes count as one rack.
     values: Vec<Option<u32>>,
     shards: Vec<u32>,
-    /// The shard count and index of each node that may hold shards, least loaded first.
+    /// The nodes that may hold shards, as (shard count, node index), least loaded first.
     by_load: BTreeSet<(u32, u32)>,
     /// The maximum number of copies of one shard per rack.
     most: u32,

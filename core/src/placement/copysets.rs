@@ -14,7 +14,6 @@ use super::{Copies, PlacementError, Table};
 use crate::{topology::Topology, util::Random};
 use alloc::{vec, vec::Vec};
 
-/// Copyset replication.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Copysets {
     pub partitions: u32,

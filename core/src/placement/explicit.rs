@@ -1,4 +1,4 @@
-//! A placement that is given as a table: printed by a real cluster, or typed in by the reader. We only check that it is valid.
+//! A placement that is given as a table: printed by a real cluster, or typed in by the user. We only check that it is valid.
 //! A partition whose nodes were all removed has no replicas left, so its data is lost.
 
 use super::{Copies, PlacementError, Table};

@@ -67,7 +67,7 @@ struct Round {
     brokers: Vec<u32>,
     /// The rack of each node. Without racks, each broker counts as a separate rack, so none is skipped because of its rack.
     racks: Vec<u32>,
-    /// The number of racks that need a replica before any gets a second.
+    /// The number of racks that must have a replica before any rack gets a second one.
     rack_count: usize,
     /// The number of positions in `brokers` that each shift skips: one per rack.
     stride: usize,

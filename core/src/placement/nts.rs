@@ -107,8 +107,9 @@ pub struct NetworkWalk<'a> {
 }
 
 impl NetworkWalk<'_> {
-    /// Like [`RingWalk::replicas_from`], given the replicas of the next range. A walk from one token earlier can only choose that
-    /// token's node and those replicas. So this is fast even if a small rack or data centre makes the walks long.
+    /// Like [`RingWalk::replicas_from`], but reuses `next`, the replicas of the following range. A walk that starts one token
+    /// earlier can only choose from those replicas and that token's node. So this is fast even if a small rack or data centre
+    /// makes the walks long.
     pub fn replicas_before(&mut self, at: usize, next: &[u32], replicas: &mut Vec<u32>) {
         replicas.clear();
         self.stamp = next_stamp(self.stamp, [&mut self.nodes, &mut self.racks]);

@@ -1,12 +1,14 @@
-//! The plan of `redis-cli --cluster create`: which nodes become masters, which slots they get, and who replicates them.
+//! The plan that `redis-cli --cluster create` makes: which nodes become masters, which slots they get, and which nodes replicate
+//! them.
 //!
 //! - Source: Redis 7.0.15, `src/redis-cli.c`, `clusterManagerCommandCreate`, `clusterManagerGetAntiAffinityScore` and
 //!   `clusterManagerOptimizeAntiAffinity`.
 //! - Nodes are taken from the hosts in turn. The first ones become masters and get equal ranges of slots. Each master then gets
-//!   the first remaining node on another host as its replica. Here, racks play the role of hosts, and a node without a rack is
-//!   a host of its own.
+//!   the first remaining node on another host as its replica. Here, racks play the role of hosts, and a node without a rack is a
+//!   host of its own.
 //! - An optimiser then swaps replicas at random while any of them shares a host with its master or with another replica of the
-//!   same master. Redis seeds it with the time and we with the scenario, so the results are equally good but not identical.
+//!   same master. Redis seeds it from the clock and we seed it from the scenario, so the results are equally good but not
+//!   identical.
 //! - The number of copies includes the master: `--cluster-replicas 1` means 2 copies. Redis requires at least three masters.
 //! - Left out: everything after the plan, slots and weights set by hand, and data centres.
 

@@ -1,5 +1,5 @@
 //! An ideal rack-aware placement: replicas on different racks, nodes loaded by weight, leaders balanced. Most real systems aim
-//! at this, each with its own quirks. It uses no randomness.
+//! for this, each with its own quirks. It uses no randomness.
 //!
 //! Guaranteed:
 //! - No node holds two replicas of a partition. If there are fewer nodes than replicas, every node holds one.

@@ -26,7 +26,7 @@ impl Table {
         Table { starts, replicas: Vec::with_capacity(partitions * replicas) }
     }
 
-    /// Places each partition on its owner and the next nodes in the list, `rf` nodes in total.
+    /// Places each partition on its owner and the nodes that follow it in the list, `rf` nodes in total.
     pub fn next_in_list(assignment: &Assignment, rf: usize) -> Self {
         let mut table = Table::default();
         for partition in 0..assignment.len() {

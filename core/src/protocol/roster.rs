@@ -1,5 +1,5 @@
-//! Changes of membership without Raft. They happen one at a time and in the order of the script, so every membership has a
-//! number, and messages carry only that number. A change that can't finish holds up the later ones.
+//! Membership changes without Raft. They happen one at a time, in script order, so every membership has a number, and messages
+//! carry only that number. A change that can't finish holds up the later ones.
 
 use crate::{
     scenario::MemberChange,
@@ -8,7 +8,7 @@ use crate::{
 };
 use alloc::vec::Vec;
 
-/// The changes of a run. Empty if the members stay the same.
+/// The membership changes in a run. Empty if the members stay the same.
 #[derive(Clone, Debug, Default)]
 pub struct Roster {
     pub(crate) changes: Vec<MemberChange<ActorAt>>,
@@ -26,7 +26,7 @@ impl Roster {
     }
 }
 
-/// The monitor's position in the roster.
+/// Tracks the monitor's progress through the roster's changes.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Agenda {
     /// The number of changes that the script has asked for so far.

@@ -1,4 +1,4 @@
-//! Six rows on three partitions, a seventh that is written, and a search by colour through a secondary index.
+//! A secondary index example: six rows on three partitions. A seventh row is written, and then a client searches by colour.
 
 use super::ANSWER_NS;
 use crate::{
@@ -9,7 +9,7 @@ use crate::{
 use alloc::vec::Vec;
 
 pub const PARTITIONS: usize = 3;
-/// The number of partitions of an index that is not local.
+/// The number of partitions in a global (non-local) index.
 pub const INDEX_PARTITIONS: usize = 2;
 pub const NEW_ROW: u32 = 7;
 
@@ -18,7 +18,7 @@ pub struct Row {
     pub id: u32,
     pub colour: Colour,
     pub partition: usize,
-    /// The partition of the index that lists the row. In a local index, that is the row's own.
+    /// The index partition that lists the row. In a local index, this is the row's own partition.
     pub index_partition: usize,
     /// False while the row's entry is on its way to the index.
     pub is_indexed: bool,
@@ -29,14 +29,14 @@ pub struct Row {
 pub struct Search {
     pub kind: IndexKind,
     pub rows: Vec<Row>,
-    /// The partitions of the index that the search asks.
+    /// The index partitions that the search queries.
     pub asked: Vec<usize>,
     pub found: Vec<u32>,
-    /// True if a row of that colour was acknowledged, but not found.
+    /// True if the search missed a matching row whose write had been acknowledged.
     pub is_stale: bool,
-    /// The number of partitions that the search must also ask to get whole rows.
+    /// The number of additional partitions that the search must query to fetch the full rows.
     pub fetches: usize,
-    /// The number of partitions that a write changes, and the time until it is acknowledged.
+    /// The number of partitions that a write changes. `write_ns` is the time until it is acknowledged.
     pub written: usize,
     pub write_ns: u64,
 }
@@ -80,7 +80,7 @@ impl Search {
     }
 }
 
-/// The partition of the index that lists a colour. `None` for a local index, where any partition may.
+/// The index partition that lists a colour. `None` for a local index, where any partition may list it.
 fn index_partition(kind: IndexKind, colour: Colour) -> Option<usize> {
     match kind {
         IndexKind::Local => None,

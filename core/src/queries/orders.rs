@@ -14,7 +14,7 @@ const USERS: u32 = 300;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Question {
-    /// One order. The shop knows its number, its user and its date.
+    /// Looks up a single order. The shop knows its number, its user and its date.
     OneOrder,
     OfUser,
     /// A range scan over the last seven days.
@@ -42,7 +42,7 @@ pub struct Plan {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Design {
     pub key: OrderKey,
-    /// In the order of [`MIX`].
+    /// One plan per question, in the order of [`MIX`].
     pub plans: [Plan; 3],
     /// The partitions that last week's orders were written to.
     pub written: Vec<u32>,

@@ -6,13 +6,13 @@ use crate::util::{OrderBy, Random, SECOND_NS};
 use alloc::vec::Vec;
 use strum::{IntoStaticStr, VariantArray};
 
-/// The time of one message.
+/// The one-way latency of a message.
 pub const MESSAGE_NS: u64 = 500_000;
-/// The mean time between two requests of one router for the partition that moved.
+/// The mean interval between one router's requests to the partition that moved.
 pub const REQUEST_GAP_NS: u64 = SECOND_NS / 2;
 const GOSSIP_NS: u64 = SECOND_NS;
 
-/// The party that has the partition map, and sends each request to its node.
+/// The component that holds the partition map, and routes each request to the right node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, VariantArray)]
 #[strum(serialize_all = "kebab-case")]
 pub enum Router {
@@ -23,7 +23,7 @@ pub enum Router {
 }
 
 impl Router {
-    /// The mean number of round trips of a request, in a cluster with one replica per partition.
+    /// The mean number of round trips per request, in a cluster with one replica per partition.
     pub fn round_trips(self, nodes: u32) -> f64 {
         match self {
             Router::Client => 1.0,
@@ -39,7 +39,7 @@ impl Router {
 pub enum MapStore {
     /// A watch delivers the new value.
     Etcd,
-    /// A watch only says that something changed, so the router has to read it.
+    /// A watch only says that something changed, so the router has to read the map again.
     #[strum(serialize = "zookeeper")]
     ZooKeeper,
     /// As in MongoDB: a router reads the map again only after a node has rejected one of its requests.
@@ -48,7 +48,7 @@ pub enum MapStore {
     Gossip,
 }
 
-/// The time that each router takes to learn of a move, in ascending order. Routers that never learn of it are missing.
+/// The time that each router takes to learn of a move, in ascending order. Routers that never learn of it are omitted.
 pub fn learning_times_ns(store: MapStore, routers: u32, is_store_down: bool, seed: u64) -> Vec<u64> {
     let mut random = Random::new(seed, "routing");
     let mut next_request_ns = || (-libm::log(1.0 - random.unit()) * REQUEST_GAP_NS as f64) as u64;
@@ -63,7 +63,7 @@ pub fn learning_times_ns(store: MapStore, routers: u32, is_store_down: bool, see
     times
 }
 
-/// Push-pull gossip, from the first router to all. Each has its own phase within the second.
+/// Simulates push-pull gossip, starting from the first router. Each router gossips once per second, at its own random offset.
 fn gossip(routers: u32, seed: u64) -> Vec<u64> {
     let mut random = Random::new(seed, "gossip");
     let mut phases: Vec<(u64, u32)> =

@@ -5,14 +5,14 @@ use super::ANSWER_NS;
 use crate::util::{OrderBy, Random};
 use alloc::vec::Vec;
 
-/// The shortest and longest time of a slow answer.
+/// The minimum and maximum latency of a slow answer.
 pub const SLOW_NS: (u64, u64) = (40_000_000, 200_000_000);
-/// The standard deviation of the logarithm of a normal answer's time.
+/// The σ of the log-normal latency of answers that aren't slow.
 const SIGMA: f64 = 0.25;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Query {
-    /// The time of each partition's answer, in ns.
+    /// Each partition's response time, in ns.
     pub answers_ns: Vec<u64>,
 }
 
@@ -37,7 +37,7 @@ pub fn queries(count: u32, partitions: u32, slow_ppm: u32, seed: u64) -> Vec<Que
     all.into_iter().map(|(_, query)| query).collect()
 }
 
-/// A normal answer's time is log-normal, by the Box–Muller method. A slow one's is uniform on a logarithmic scale.
+/// Draws a response time. Ordinary answers are log-normal (by the Box–Muller method), and slow ones are log-uniform.
 fn answer_ns(slow_ppm: u32, random: &mut Random) -> u64 {
     let (is_slow, u, v) = (random.below(1_000_000) < slow_ppm, random.unit(), random.unit());
     if is_slow {

@@ -4,12 +4,13 @@ use super::table::Range;
 use crate::util::NodeId;
 use alloc::vec::Vec;
 
-/// A move must take at least this share of the average off the fullest node.
+/// The minimum imbalance worth a move, as a fraction of the average node's load. The load gap between the two nodes must exceed
+/// the range's own load by more than this.
 const MIN_GAIN: f64 = 0.05;
 
-/// Returns the index of a range and its new node. Ranges on nodes that have left come first. Otherwise the fullest node gives the
-/// emptiest the range that evens them out best. If it has no such range, the next fullest node does. `weigh` measures a
-/// range, in bytes or in requests.
+/// Returns the index of the range to move, and its new node. Ranges on nodes that have left move first. Otherwise, picks the range
+/// on the fullest node that best evens it out with the emptiest node. If there is none, tries the next fullest node. `weigh`
+/// measures a range, in bytes or in requests.
 pub(super) fn next_move(
     ranges: &[Range],
     nodes: &[NodeId],
@@ -27,7 +28,7 @@ pub(super) fn next_move(
     let emptiest = (0..nodes.len()).min_by(|a, b| totals[*a].total_cmp(&totals[*b]))?;
     let gap = |at: &usize| owners[*at].map_or(0.0, |owner| totals[owner] - totals[emptiest]);
     let gain = |at: &usize| weights[*at].min(gap(at) - weights[*at]);
-    // With many small ranges, no single one is worth that share. Then the gap between the nodes decides.
+    // Apply the threshold to the gap between the nodes, not to the range: with many small ranges, none would be large enough.
     let needed = MIN_GAIN * totals.iter().sum::<f64>() / nodes.len() as f64;
     let is_worth_it = |at: &usize| gain(at) > 0.0 && gap(at) - weights[*at] > needed;
     let best = || {

@@ -2,16 +2,17 @@ use super::names::NAMES;
 use crate::{scenario::Load, util::letter_at};
 use alloc::vec::Vec;
 
-/// The positions of S and U in the alphabet. A sale is about the products between them, and the giant key is at S.
+/// The positions of S and U in the alphabet. A sale covers the products between them, and the giant key is at S.
 const SALE: (f64, f64) = (18.0 / 26.0, 20.0 / 26.0);
 
-/// The keys of a table. A *position* is a fraction of the way from the first possible key to the last. A *share* is the fraction of
-/// the finished table that comes before a key.
+/// The keys of a table. There are two ways to locate a key, both from 0 to 1. Its *position* is how far it lies from the first
+/// possible key to the last. Its *share* is the fraction of the fully loaded table that comes before it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct KeySpace {
-    /// The share at each of equally spaced positions, from 0 to 1, without the giant key. Empty for timestamps.
+    /// The cumulative fraction of the table at equally spaced positions from 0 to 1, excluding the giant key. Empty for
+    /// timestamps.
     sums: Vec<f64>,
-    /// The share of the table that belongs to one key.
+    /// The fraction of the table that belongs to a single giant key.
     giant: f64,
     has_sale: bool,
 }
@@ -35,7 +36,7 @@ impl KeySpace {
         self.sums.is_empty()
     }
 
-    /// The position of a key that the reader typed: a name, or a month from `01` to `12`.
+    /// The position of a key that the user typed: a name, or a month from `01` to `12`.
     pub fn position_of(&self, key: &str) -> f64 {
         if self.is_time() {
             return f64::from(
@@ -67,19 +68,20 @@ impl KeySpace {
             / NAMES.len() as f64
     }
 
-    /// The shares at which the giant key begins and ends. They are equal if there is none.
+    /// Where the giant key starts and ends, as fractions of the table. The two are equal if there is no giant key.
     pub fn giant_key(&self) -> (f64, f64) {
         let from = self.share_at(SALE.0);
         (from, from + self.giant)
     }
 
-    /// The shares between which the requests of a surge fall. `None` for timestamps, whose requests follow the newest key.
+    /// The interval that a surge's requests hit, as fractions of the table. `None` for timestamps, where requests follow the
+    /// newest key.
     pub(super) fn popular(&self) -> Option<(f64, f64)> {
         let names = if self.has_sale { (self.share_at(SALE.0), self.share_at(SALE.1)) } else { (0.0, 1.0) };
         (!self.is_time()).then_some(names)
     }
 
-    /// The share nearest to `wanted` at which the range `from..to` can split. `None` if the range is a single key.
+    /// The valid split point in `from..to` that is nearest to `wanted`. `None` if the range is a single key.
     pub(super) fn cut_near(&self, wanted: f64, (from, to): (f64, f64)) -> Option<f64> {
         const NARROWEST: f64 = 1e-9;
         let (before, after) = self.giant_key();

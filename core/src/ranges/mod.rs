@@ -1,10 +1,11 @@
-//! A table that is loaded into ranges of keys. Ranges split when they are large or busy, merge when they are small, and move to
-//! even out the nodes, as in Bigtable (Chang et al., OSDI 2006, section 5) and its descendants.
+//! Simulates loading a table that is partitioned into key ranges. Ranges split when they are large or busy, merge when they are
+//! small, and move to balance the nodes, as in Bigtable (Chang et al., OSDI 2006, section 5) and its descendants.
 //!
-//! Data is a fluid here: a range is an interval of shares of the finished table, from 0 to 1. [`KeySpace`] translates these to
-//! keys, and `table` says how much of an interval is stored so far. `balancer` moves ranges, and [`RangeRun`] has the results.
+//! Data is treated as continuous: a range is an interval between 0 and 1, in fractions of the fully loaded table. [`KeySpace`]
+//! translates these to keys, and `table` says how much of an interval is stored so far. `balancer` moves ranges, and [`RangeRun`]
+//! has the results.
 //!
-//! Not modelled: replicas, the pause of a split, and the copy that a merge across two nodes needs.
+//! Not modelled: replicas, the pause during a split, and the copying needed to merge ranges on different nodes.
 
 mod balancer;
 mod key_space;

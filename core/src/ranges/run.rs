@@ -11,25 +11,25 @@ use crate::{
 };
 use alloc::{collections::VecDeque, vec::Vec};
 
-/// The number of steps in a run of any length.
+/// The number of steps in every run, regardless of its duration.
 pub const STEPS: usize = 900;
 /// A range must be busy for this long before it splits.
 const BUSY_NS: u64 = 10 * SECOND_NS;
-/// Two ranges only merge if the result is at most this share of the size at which it would split again.
+/// Two ranges merge only if the result is below this fraction of the split threshold.
 const MERGE_ROOM: f64 = 0.6;
-/// A moving range only splits at this multiple of its limit. Its first half then finishes the move.
+/// A range that is being moved splits only above this multiple of its size limit. Its first half then finishes the move.
 const MOVING_ROOM: f64 = 2.0;
-/// Limits the work for thousands of tiny ranges, because planning a move visits them all.
+/// Caps the work when there are thousands of tiny ranges, because planning each move visits all of them.
 const MOVES_PER_STEP: usize = 8;
 
-/// A range, for as long as it had the same keys and the same node.
+/// A period in the life of a range, during which its keys and its node stayed the same.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Block {
-    /// The first and last share of the table.
+    /// Where the range starts and ends, as fractions (0 to 1) of the table.
     pub keys: (f64, f64),
     pub node: NodeId,
     pub from_ns: u64,
-    /// `None` if it lasted until the end.
+    /// When the block ended. `None` if it lasted until the end of the run.
     pub to_ns: Option<u64>,
 }
 
@@ -53,11 +53,11 @@ pub struct RangeRun {
     pub presplit: u32,
     pub blocks: Vec<Block>,
     pub events: Vec<(u64, RangeEvent)>,
-    /// The MB per second that were written in each step.
+    /// The write throughput in each step, in MB per second.
     pub speeds: Vec<f64>,
     /// The time at which the whole table was loaded.
     pub loaded_ns: Option<u64>,
-    /// The nodes at the end, without those that are leaving.
+    /// The nodes at the end of the run, excluding any that are leaving.
     pub nodes: Vec<NodeId>,
     /// True if a range was still moving when the run ended.
     pub is_moving: bool,
@@ -71,14 +71,14 @@ struct Simulation<'a> {
     now_ns: u64,
     ranges: Vec<Range>,
     contents: Contents,
-    /// Moves to make, one at a time: the first share of a range, and its new node.
+    /// Queued moves, made one at a time. Each entry is (start of the range as a fraction of the table, new node).
     moves: VecDeque<(f64, NodeId)>,
-    /// The MB that the first of them has copied.
+    /// The MB copied so far for the move at the front of the queue.
     copied_mb: f64,
 }
 
 impl RangeRun {
-    /// Runs the scenario with one of its numbers of ranges at the start, given by its index.
+    /// Runs the scenario. `panel` is an index into its list of initial range counts (`presplit`).
     pub fn new(scenario: &Scenario, panel: usize) -> Self {
         let (experiment, options) = (scenario.experiment(), scenario.ranges());
         let mut simulation = Simulation::new(scenario, panel);
@@ -226,7 +226,7 @@ impl<'a> Simulation<'a> {
             RangeChange::Move(_, to) if self.run.nodes.contains(&to) && to != self.ranges[at].node => {
                 self.moves.push_back((self.ranges[at].keys.0, to));
             }
-            // `Contents` remembers only one drop, so a later one must reach at least as far.
+            // `Contents` remembers only one drop, so a later drop must cover at least the same keys.
             RangeChange::Drop(_) if share >= self.contents.dropped => {
                 let edge = if share >= self.ranges[at].keys.1 { share } else { self.ranges[at].keys.0 };
                 let event = RangeEvent::Drop(self.size_mb((0.0, edge)), self.size_mb((edge, share)));
@@ -271,7 +271,7 @@ impl<'a> Simulation<'a> {
         self.run.contents.push(self.contents);
     }
 
-    /// The client sends its rows in one stream, so the node that has most to write sets the pace for all.
+    /// The client sends its rows in one stream, so the node with the most to write limits the overall speed.
     fn write_speed(&self, streaming: &[(NodeId, f64)]) -> f64 {
         if self.run.loaded_ns.is_some() {
             return 0.0;
@@ -317,7 +317,7 @@ impl<'a> Simulation<'a> {
         }
     }
 
-    /// Returns false if the range can't split there.
+    /// Splits the range with index `at`. Returns false if it can't be split there.
     fn split(&mut self, at: usize, share: f64, event: RangeEvent) -> bool {
         let Range { keys, node, .. } = self.ranges[at];
         let cut = self.run.space.cut_near(share, keys).filter(|_| self.ranges.len() < limit::RANGES as usize);
@@ -325,7 +325,8 @@ impl<'a> Simulation<'a> {
             .is_some()
     }
 
-    /// Merges one small range with its neighbour. During the load, only dropped ranges merge, so that a pre-split stays.
+    /// Merges one small range with its neighbour. While the table is loading, only dropped ranges merge, to preserve
+    /// pre-splitting.
     fn merge_one(&mut self) {
         let options = self.scenario.ranges();
         let Some(merge_mb) = options.merge_mb else { return };
@@ -345,7 +346,7 @@ impl<'a> Simulation<'a> {
                 .first_split_mb
                 .filter(|_| self.ranges.len() <= 2 * self.run.nodes.len())
                 .map_or(options.split_mb, |mb| mb.min(options.split_mb));
-            // The result may be its node's only range, and must not split again at once.
+            // The merged range may be the only one on its node, and must not split again at once.
             let has_few =
                 |one: &Range| self.ranges.iter().filter(|range| range.node == one.node).nth(2).is_none();
             smaller_mb < merge_mb.into()
@@ -360,7 +361,7 @@ impl<'a> Simulation<'a> {
         }
     }
 
-    /// Joins a range with the next one, on the node of the larger.
+    /// Merges a range with the next one. The result stays on the larger range's node.
     fn merge(&mut self, at: usize) {
         let (left, right) = (self.ranges[at], self.ranges[at + 1]);
         let node = if self.size_mb(left.keys) >= self.size_mb(right.keys) { left.node } else { right.node };
@@ -401,7 +402,7 @@ impl<'a> Simulation<'a> {
         streaming
     }
 
-    /// Evens out requests while ranges split by load, and bytes otherwise.
+    /// Plans the next move. Balances requests if ranges split by load, and bytes otherwise.
     fn plan_move(&mut self) {
         let is_by_load = self.scenario.ranges().split_rate.is_some() && self.rate((0.0, 1.0)) > 0.0;
         let weigh = |range: &Range| if is_by_load { self.rate(range.keys) } else { self.size_mb(range.keys) };

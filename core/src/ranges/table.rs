@@ -5,27 +5,27 @@ use crate::util::{NodeId, bisect};
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) struct Range {
-    /// The first and last share.
+    /// Where the range starts and ends, as fractions (0 to 1) of the table.
     pub(super) keys: (f64, f64),
     pub(super) node: NodeId,
-    /// The time at which it got these keys and this node.
+    /// When the range's keys or node last changed.
     pub(super) since_ns: u64,
-    /// The time since which it has had too many requests.
+    /// When the range started getting too many requests. `None` if it isn't busy.
     pub(super) busy_since_ns: Option<u64>,
 }
 
-/// How much of the table is stored at one time.
+/// How much of the table is stored at a given moment.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub(super) struct Contents {
     /// The share of the table that has been loaded.
     pub(super) loaded: f64,
-    /// Everything before this share was deleted when `loaded_at_drop` had been loaded.
+    /// The keys before this fraction of the table were deleted. `loaded_at_drop` is the value of `loaded` at that time.
     pub(super) dropped: f64,
     pub(super) loaded_at_drop: f64,
 }
 
 impl Contents {
-    /// The share of the finished table that is stored in `keys`.
+    /// The amount of data stored in `keys`, as a fraction of the fully loaded table.
     pub(super) fn stored(&self, space: &KeySpace, keys: (f64, f64)) -> f64 {
         if space.is_time() {
             return overlap(keys, (self.dropped.min(self.loaded_at_drop), self.loaded));
@@ -55,13 +55,13 @@ fn overlap(one: (f64, f64), other: (f64, f64)) -> f64 {
     (one.1.min(other.1) - one.0.max(other.0)).max(0.0)
 }
 
-/// The share that divides `keys` into halves by some measure, such as bytes.
+/// The point that divides `keys` in half by some measure, such as bytes.
 pub(super) fn median(keys: (f64, f64), measure: &dyn Fn((f64, f64)) -> f64) -> f64 {
     let half = measure(keys) / 2.0;
     bisect(keys.0, keys.1, |cut| measure((keys.0, cut)) >= half)
 }
 
-/// The index of the range that contains a share.
+/// The index of the range that contains the point `share`, a fraction of the table.
 pub(super) fn range_at(ranges: &[Range], share: f64) -> usize {
     ranges.partition_point(|range| range.keys.0 <= share).max(1) - 1
 }

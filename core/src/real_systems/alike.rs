@@ -1,4 +1,4 @@
-//! Finds real systems, and settings for them, that match the reader's rules.
+//! Finds real systems, and settings for them, that match the user's rules.
 
 use super::{Chosen, Protocol, SYSTEMS, System};
 use crate::{

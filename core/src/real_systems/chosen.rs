@@ -13,7 +13,7 @@ use alloc::{
     vec::Vec,
 };
 
-/// A system that the reader chose: its version, and the settings that differ from the defaults.
+/// A system that the user chose: its version, and the settings that differ from the defaults.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Chosen {
     system: &'static System,
@@ -59,7 +59,7 @@ impl Chosen {
                 "With commitlog_sync: periodic, a power failure of all replicas can lose the last 10 s of writes.",
             ),
             _ if !self.system.has_leader() || self.ack().0 < 2 => None,
-            // Patroni can't promote the wrong standby if all have every write.
+            // Patroni can't promote the wrong standby if all standbys have every write.
             "postgresql" if self.ack().0 as usize >= servers => {
                 Some("Writes wait for every standby, so they hang if one is gone.")
             }
@@ -163,10 +163,10 @@ impl Chosen {
         if !self.system.has_leader() || waits(self) {
             return None;
         }
-        // A stronger setting that is already there stays, such as `remote_apply`.
+        // Keep an existing stronger setting, such as `remote_apply`.
         let [durable, applied] =
             [Stage::Durable, Stage::Applied].map(|stage| self.closest_to((2, stage as u32)));
-        // One setting can disable another, as `synchronous_commit = local` does. That takes a second step.
+        // One setting can disable another, as `synchronous_commit = local` does. In that case, a second change is needed.
         let durable = if waits(&durable) { durable } else { durable.closest_to((2, Stage::Durable as u32)) };
         let changes = |other: &Chosen| {
             self.settings().filter(|setting| other.get(setting.key) != self.get(setting.key)).count()
@@ -174,7 +174,7 @@ impl Chosen {
         [durable, applied].into_iter().filter(waits).min_by_key(changes)
     }
 
-    /// The same system with writes that wait for few, some and many replicas. The list may repeat a rule.
+    /// Variants of this system whose writes wait for different numbers of replicas. The list may contain duplicates.
     pub fn waiting_rules(&self) -> Vec<Chosen> {
         if self.system.has_leader() {
             return [1, 0, 2, 3].map(|nodes| self.closest_to((nodes, self.ack().1))).into();
@@ -185,7 +185,7 @@ impl Chosen {
         levels.iter().filter_map(spelled).collect()
     }
 
-    /// The setting that says how many replicas must confirm a write, in a system without a leader.
+    /// The setting for how many replicas must confirm a write, in a leaderless system.
     pub fn write_level(&self) -> Option<&'static SystemSetting> {
         self.settings().find(|setting| setting.key == "w" || self.name(setting) == "required-writes")
     }

@@ -1,4 +1,4 @@
-//! Reads a real system's configuration file, as pasted by the reader: `postgresql.conf`, `my.cnf`, Patroni's YAML and similar
+//! Reads a real system's configuration file, as pasted by the user: `postgresql.conf`, `my.cnf`, Patroni's YAML and similar
 //! formats.
 
 use super::{Chosen, SYSTEMS, System, SystemSetting, Values};
@@ -46,7 +46,7 @@ pub struct ConfigLine {
     pub name: String,
     pub value: String,
     pub effect: LineEffect,
-    /// A sentence for the reader. Empty if there is nothing to explain.
+    /// A sentence for the user. Empty if there is nothing to explain.
     pub note: String,
 }
 
@@ -94,7 +94,8 @@ impl ConfigFile {
         ConfigFile { chosen, lines, kind }
     }
 
-    /// Forgets the lines that a file pasted later overrides. A new version of the same file overrides all of them.
+    /// Drops the lines that are overridden by `later`, a file pasted after this one. A new version of the same file overrides them
+    /// all.
     pub fn drop_lines_replaced_by(&mut self, later: &ConfigFile) {
         if self.chosen.system() == later.chosen.system() {
             let is_set_again = |line: &ConfigLine| later.lines.iter().any(|new| new.name == line.name);
@@ -103,7 +104,7 @@ impl ConfigFile {
     }
 }
 
-/// Settings of a client or a table. The server's file says nothing about them.
+/// Client-side and per-table settings, which don't appear in the server's configuration file.
 const NOT_OF_THE_SERVER: &[&str] = &[
     "acks",
     "enable.idempotence",
@@ -120,7 +121,8 @@ fn is_of_server(setting: &SystemSetting) -> bool {
 const UNFLUSHED: &str = "The run uses 1. With your value, a power failure can lose confirmed writes.";
 const GALERA: &str = "The run uses classic replication, not Galera.";
 
-/// Settings that matter but are fixed in the simulation: the system, the name, the simulated values, and the difference.
+/// Settings that matter but are fixed in the simulation. Each entry is (system, setting, simulated values, note on the
+/// difference).
 const FIXED: &[(&str, &str, &[&str], &str)] = &[
     (
         "postgresql",
@@ -147,7 +149,7 @@ const FIXED: &[(&str, &str, &[&str], &str)] = &[
     ("cassandra", "commitlog_sync_period_in_ms", &["10000"], "Here the period is 10 s."),
 ];
 
-/// Valid values that we don't simulate: the name, the spellings, the nearest simulated value, and the difference.
+/// Valid values that we don't simulate. Each entry is (setting, spellings, nearest simulated value, note on the difference).
 const NEAREST: &[(&str, &[&str], &str, &str)] = &[
     (
         "synchronous_mode",

@@ -1,5 +1,5 @@
-//! How real systems elect leaders. Those that use Raft lend their default settings to our own implementation. The others are only
-//! described, since running Raft under their names would be misleading.
+//! How real systems elect leaders. For systems that use Raft, we run our own implementation with their default settings. The
+//! others are only described, since running Raft under their names would be misleading.
 
 use crate::scenario::Edit;
 use alloc::vec::Vec;
@@ -8,7 +8,7 @@ use alloc::vec::Vec;
 #[derive(Debug)]
 pub struct RaftSettings {
     pub name: &'static str,
-    /// The values of [`KEYS`].
+    /// The value for each of the [`KEYS`].
     values: [&'static str; 8],
 }
 
@@ -50,7 +50,7 @@ pub static SETTINGS: [RaftSettings; 7] = [
 
 #[derive(Debug)]
 pub struct System {
-    /// The name, with the versions that the description holds for.
+    /// The system's name, and the versions that the description applies to.
     pub name: &'static str,
     pub behaviour: &'static str,
     pub source: &'static str,

@@ -20,7 +20,7 @@ pub(super) static HDFS: System = System {
         followers: "other DataNodes",
         partition: "block",
     },
-    // Readers can't paste `hdfs-site.xml`, because we don't read XML.
+    // Users can't paste `hdfs-site.xml`, because we don't read XML.
     file: "",
     settings: &[
         SystemSetting {

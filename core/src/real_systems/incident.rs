@@ -1,4 +1,4 @@
-//! Incidents: scripts of requests and failures that readers can run against a simulated real system.
+//! Incidents: scripts of requests and failures that users can run against a simulated real system.
 
 use super::Source;
 

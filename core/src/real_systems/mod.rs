@@ -1,7 +1,7 @@
 //! Real databases by name: their versions, their own settings, and how Quorate simulates them.
 //!
 //! A [`System`] is a table of settings with their real names and defaults, and a function that turns them into the rules of a
-//! simulated cluster. A [`Chosen`] system is what a reader picks: "PostgreSQL 17 with `synchronous_commit = remote_apply`".
+//! simulated cluster. A [`Chosen`] system is what a user picks: "PostgreSQL 17 with `synchronous_commit = remote_apply`".
 //! In an address, that is `sys=postgresql.17&set=sc.remote-apply`.
 //!
 //! To add a system, copy the file of a similar one and add it to [`SYSTEMS`]. Its page, playground settings and tests are derived

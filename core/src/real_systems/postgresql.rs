@@ -282,7 +282,7 @@ fn behave(chosen: &Chosen, rules: &mut Rules) {
     if has_patroni {
         let ttl_ns = chosen.number("ttl") * 1_000 * MS;
         (rules.detect, rules.judge) = (Detector::Timeout(ttl_ns), Judge::Monitor);
-        // A primary that can't renew its lock steps down after `loop_wait` and `retry_timeout`, however long `ttl` is.
+        // A primary that can't renew its lock steps down within `loop_wait` + `retry_timeout`, even if `ttl` is longer.
         rules.fence = Fence::Lease((ttl_ns - RETRY_TIMEOUT_NS).min(20_000 * MS));
     }
     if is_managed && !matches!(rules.ack.waits, Waits::Nothing | Waits::Leader) {

@@ -10,7 +10,7 @@ use alloc::{
 };
 use core::{fmt, ops::RangeInclusive};
 
-/// A database that readers choose by name.
+/// A database that users choose by name.
 pub struct System {
     /// The system's name in addresses: `sys=postgresql.17`.
     pub id: &'static str,

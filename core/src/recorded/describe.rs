@@ -1,4 +1,4 @@
-//! Words for the operations of a recording.
+//! Describes the operations of a recording in English.
 
 use super::{Action, Contradiction, DataType, MicroOp, Recording, Step, Value};
 use crate::{
@@ -11,7 +11,7 @@ use alloc::{format, string::String, vec::Vec};
 const MAX_ITEMS: usize = 8;
 
 impl Recording {
-    /// A name or a value, cut to a length that fits into a sentence.
+    /// A name or a value, truncated to fit into a sentence.
     pub fn text(&self, text: TextAt) -> String {
         match self.texts.get(text) {
             "" => "\"\"".into(),
@@ -19,7 +19,7 @@ impl Recording {
         }
     }
 
-    /// "3", "nothing" or "[1 2 3]". A long list keeps its end.
+    /// Formats a value as "3", "nothing" or "[1 2 3]". For a long list, only the end is shown.
     pub fn value_text(&self, value: &Value) -> String {
         match value {
             Value::Unknown => "?".into(),
@@ -33,7 +33,7 @@ impl Recording {
         }
     }
 
-    /// "Client 3".
+    /// Formats a client's name: "Client 3".
     pub fn client_text(&self, client: TextAt) -> String {
         match self.texts.get(client) {
             "" => "A client".into(),
@@ -41,7 +41,7 @@ impl Recording {
         }
     }
 
-    /// A short label for a picture, without the client and the key: "write 13", "read 12", "cas 1→2".
+    /// A short label for a diagram, without the client and the key: "write 13", "read 12", "cas 1→2".
     pub fn label(&self, operation: u32) -> String {
         let Some(operation) = self.operations.get(operation as usize) else { return String::new() };
         match &operation.action {
@@ -124,7 +124,7 @@ impl Recording {
         texts.join(", ")
     }
 
-    /// The contradiction between some operations.
+    /// Builds a `Contradiction` from the given operations.
     pub(super) fn contradiction(
         &self,
         title: &'static str,

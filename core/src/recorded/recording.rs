@@ -61,7 +61,7 @@ impl DataType {
     }
 }
 
-/// A history as it was read from a text.
+/// A history parsed from text.
 #[derive(Clone, Debug, Default)]
 pub struct Recording {
     /// `None` if the text doesn't look like a history.
@@ -73,8 +73,8 @@ pub struct Recording {
     pub texts: Texts,
     /// The value of each register or counter at the start, or the total of a bank.
     pub initial: Option<TextAt>,
-    /// The line of the first read that returned nil although its register had a value before, if we let nil match any value.
-    /// That read may be stale, or a write may be lost.
+    /// The line of the first read that returned nil after its register had a value. Set only if nil matches any value. That read
+    /// may be stale, or a write may have been lost.
     pub suspect_nil_line: Option<u32>,
     /// True if every [`Stamp::time_ns`] is known, and the times agree with the order of the events.
     pub is_timed: bool,
@@ -83,15 +83,15 @@ pub struct Recording {
     pub problem_count: usize,
     /// The number of problems that left something out of the history.
     pub skipped_count: usize,
-    /// The assumptions that the verdicts depend on, in sentences for the reader.
+    /// The assumptions that the verdicts depend on, in sentences for the user.
     pub assumptions: Vec<String>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Problem {
-    /// Counted from 1.
+    /// The 1-based line number.
     pub line: u32,
-    /// Names the line itself: "Line 9 has no end. We treat it as a write that may have happened."
+    /// The message, including the line number: "Line 9 has no end. We treat it as a write that may have happened."
     pub sentence: String,
     /// True if the line was left out of the history.
     pub is_skipped: bool,
@@ -100,7 +100,7 @@ pub struct Problem {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Operation {
     pub client: TextAt,
-    /// The empty text if the history has no keys, and for transactions.
+    /// The key. Empty for transactions, and if the history has no keys.
     pub key: TextAt,
     pub action: Action,
     pub outcome: Outcome,
@@ -109,14 +109,14 @@ pub struct Operation {
     pub end: Option<Stamp>,
 }
 
-/// When a request or a response happened, and where the text says so.
+/// When a request or a response happened, and the line that records it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Stamp {
     /// The position in the order of events. The checkers use only this. In Jepsen's formats it is the order of the lines.
     pub rank: u64,
     /// Meaningful only if [`Recording::is_timed`]. The times of a CSV file count as milliseconds.
     pub time_ns: u64,
-    /// Counted from 1.
+    /// The 1-based line number.
     pub line: u32,
 }
 
@@ -143,7 +143,7 @@ pub enum Action {
     Transaction(Vec<MicroOp>),
 }
 
-/// One access of a transaction to a key.
+/// A single access to a key within a transaction.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum MicroOp {
     Read(TextAt, Value),
@@ -153,7 +153,7 @@ pub enum MicroOp {
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Value {
-    /// The result of a read that says nothing.
+    /// The read's result is unknown, so it matches any value.
     Unknown,
     Nil,
     One(TextAt),
@@ -173,7 +173,7 @@ impl Value {
 }
 
 impl Operation {
-    /// The line of the request, and that of the response if it is another.
+    /// The request's line number, and the response's if it is different.
     pub fn lines(&self) -> impl Iterator<Item = u32> + use<> {
         let first = self.start.line;
         [first].into_iter().chain(self.end.map(|end| end.line).filter(|line| *line != first))

@@ -5,7 +5,8 @@ use strum::{IntoStaticStr, VariantArray};
 /// A guarantee that a recorded history can be checked for.
 ///
 /// The first eight are also in [`Guarantee`](crate::consistency::Guarantee), the list for simulated runs. The lists are separate
-/// because neither can check the rest of the other: a recording shows no replicas, and a run has no sets or bank accounts.
+/// because each has guarantees that don't apply to the other: a recording shows no replicas, and a run has no sets or bank
+/// accounts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, VariantArray)]
 #[strum(serialize_all = "kebab-case")]
 pub enum Rule {
@@ -111,7 +112,7 @@ impl Rule {
 pub struct Report {
     /// One for each guarantee that applies to the data type, the main one first. Empty if nothing could be read.
     pub verdicts: Vec<Verdict>,
-    /// The verdict of the first guarantee on each key. Empty for transactions.
+    /// The main guarantee's verdict for each key. Empty for transactions.
     pub keys: Vec<KeyVerdict>,
     /// Elle's names of all anomalies that were found in transactions.
     pub anomalies: Vec<&'static str>,
@@ -158,14 +159,14 @@ pub struct Contradiction {
     pub steps: Vec<Step>,
     /// The cycle of transactions, if there is one. Each edge ends where the next begins.
     pub edges: Vec<Edge>,
-    /// True if the steps are a whole contradiction, and it needs every one of them.
+    /// True if the steps form a complete contradiction, and every one of them is needed.
     pub is_shortest: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Step {
     pub operation: u32,
-    /// "Client 2 wrote 13."
+    /// A description such as "Client 2 wrote 13."
     pub sentence: String,
 }
 
@@ -176,7 +177,7 @@ pub struct Edge {
     pub to: u32,
     /// Elle's name: `ww`, `wr`, `rw` or `realtime`.
     pub kind: &'static str,
-    /// Calls the transactions T1, T2 and so on, in the order of the steps.
+    /// The explanation. It calls the transactions T1, T2 and so on, in the order of the steps.
     pub sentence: String,
 }
 

@@ -6,14 +6,14 @@ use alloc::{vec, vec::Vec};
 pub struct Audit {
     /// Acknowledged writes, including deletes.
     pub writes: u32,
-    /// Answered reads, without the final ones.
+    /// Answered reads, excluding the final read of each row.
     pub reads: u32,
     pub wrong_reads: u32,
-    /// Acknowledged appends that the final reads lack.
+    /// Acknowledged appends that are missing from the final reads.
     pub missing: u32,
-    /// Appends that the final reads have more than once.
+    /// Appends that appear more than once in the final reads.
     pub doubled: u32,
-    /// Rows whose final read has deleted items.
+    /// Rows whose final read contains items that should have been deleted.
     pub undeleted: u32,
 }
 

@@ -1,4 +1,4 @@
-//! The steps of each method, as a coordinator takes them.
+//! The steps that a coordinator takes for each resharding method.
 
 use super::{
     Bug, Ending, MoveRun, Operation, Pause, Phase, ROUTING_NS, Setup, Side, Span, TELLING_NS,
@@ -33,7 +33,7 @@ pub(super) fn run(setup: &Setup) -> MoveRun {
 impl World {
     fn copy_and_capture(&mut self) -> StepResult {
         self.set_up()?;
-        // The stream starts exactly at the snapshot, so every write is in one of the two.
+        // The change stream starts exactly at the snapshot, so every write is in either the snapshot or the stream.
         self.restart_stream(Stream::Recording);
         self.copy()?;
         if self.setup.has(Bug::CapturesLate) {
@@ -98,7 +98,7 @@ impl World {
         self.pursue(Goal::Scanned, u64::MAX).map(|_| ())
     }
 
-    /// Waits until the other side lacks only the writes of the last `lag_ns`.
+    /// Waits until the receiving side is missing at most the last `lag_ns` of writes.
     fn catch_up(&mut self, lag_ns: u64) -> StepResult {
         let rates = self.rates(true);
         let is_hopeless = rates.applying <= rates.writing;
@@ -139,7 +139,8 @@ impl World {
         Ok(differing == 0)
     }
 
-    /// If the last changes take too long, writes go on at the same side, and the next attempt waits for a smaller lag.
+    /// Pauses writes and switches sides. If applying the last changes takes too long, writes resume on the current side, and the
+    /// next attempt waits for a smaller lag.
     fn switch_after_pause(&mut self, phase: Phase) -> StepResult {
         loop {
             self.begin(phase);
@@ -162,7 +163,7 @@ impl World {
         }
     }
 
-    /// Applies the last changes and changes the routing, while writes wait. Returns false if it timed out.
+    /// Applies the last changes and updates the routing, while writes are paused. Returns false if it timed out.
     fn hand_over(&mut self, phase: Phase) -> Result<bool, Ending> {
         let options = self.setup.options;
         let deadline_ns = options.hold_ns.map_or(u64::MAX, |hold_ns| self.now_ns + hold_ns);
@@ -199,7 +200,7 @@ impl World {
         self.wait(DELETE_NS)
     }
 
-    /// Leaves the data where it is, and goes on serving requests for a while.
+    /// Abandons the move: leaves the data where it is, and keeps serving requests for a while.
     fn stop(&mut self, ending: Ending) {
         self.run.ending = ending;
         self.begin(Phase::Stop);

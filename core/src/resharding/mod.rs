@@ -1,8 +1,9 @@
-//! Moves data to another node while clients keep reading and writing it, by one of four methods.
+//! Moves data to another node, by one of four methods, while clients keep reading and writing it.
 //!
-//! Bytes and times follow the given rates, in exact integers. A small sample of rows takes part request by request: it is really
-//! copied, replayed, compared and routed. Each row is a list of the writes that it received, so a missing or doubled write shows.
-//! [`Audit`] reads only what the clients saw. Both sides count as one reliable node, and messages take no time.
+//! Data volumes and times are computed from the given rates, in exact integer arithmetic. A small sample of rows is simulated
+//! request by request: those rows really are copied, replayed, compared and routed. Each row is a list of the writes that it
+//! received, so a missing or duplicated write shows up. [`Audit`] uses only what the clients saw. The old and the new side each
+//! act as one reliable node, and messages take no time.
 
 mod audit;
 mod methods;

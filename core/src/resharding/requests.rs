@@ -1,4 +1,4 @@
-//! The sampled requests: how routers find the right side, and what it does.
+//! The sampled requests: how routers send them to the old or the new side, and how that side serves them.
 
 use super::{
     Bug, Operation, Phase, Reply, Request, Side, Span,
@@ -8,7 +8,7 @@ use super::{
 };
 use crate::scenario::{Method, OldTable};
 
-/// One of this many writes is a delete.
+/// On average, one in this many writes is a delete.
 const WRITES_PER_DELETE: u32 = 6;
 
 #[derive(Clone, Copy, Debug)]
@@ -26,7 +26,7 @@ impl World {
         let [router, key] = [setup.routers, setup.rows].map(|count| self.random.below(count) as usize);
         let operation = match () {
             () if self.random.below(1_000_000) >= setup.writes_ppm => Operation::Read,
-            // Producers only append to Kafka's log.
+            // Kafka's producers only append, and never delete.
             () if setup.options.method != Method::Kafka && self.random.below(WRITES_PER_DELETE) == 0 => {
                 Operation::Delete
             }
@@ -48,7 +48,7 @@ impl World {
         }
     }
 
-    /// Reads through the last router, which never misses a table.
+    /// Reads every sampled row through the last router, which never misses a routing update.
     pub(super) fn read_all_rows(&mut self) {
         for key in 0..self.setup.rows as usize {
             self.serve(Sent {
@@ -60,7 +60,7 @@ impl World {
         }
     }
 
-    /// Gives the current table to all routers except the first `skipped`.
+    /// Sends the current routing table to all routers except the first `skipped`.
     pub(super) fn tell_routers(&mut self, skipped: usize) {
         for table in self.tables.iter_mut().skip(skipped) {
             table.fill(self.owner);

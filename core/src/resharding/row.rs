@@ -25,7 +25,7 @@ impl Row {
         self.version = version;
     }
 
-    /// Adds the items of an older copy, unless they were deleted since. Copying a row twice changes nothing.
+    /// Adds the items of an older copy, unless they have since been deleted. Merging the same copy again changes nothing.
     pub(super) fn merge_older(&mut self, older: &Row) {
         let is_missing = |item: &u32| *item > self.tombstone && !self.items.contains(item);
         let mut items: Vec<u32> = older.items.iter().copied().filter(is_missing).collect();
@@ -37,7 +37,7 @@ impl Row {
 /// A sampled write in the stream of changes.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Change {
-    /// Its place among all changes, as an amount of data.
+    /// The offset in the change stream, as an amount of data.
     pub(super) position: u128,
     pub(super) key: usize,
     pub(super) operation: Operation,

@@ -28,7 +28,7 @@ pub enum Phase {
     Verify,
     CleanUp,
     RollBack,
-    /// The time after a move has been called off.
+    /// The phase after a move has been aborted.
     Stop,
 }
 
@@ -57,13 +57,13 @@ impl Span {
     }
 }
 
-/// A time in which writes wait. With dual writes, it has no length.
+/// A period during which writes are held. With dual writes, its length is zero.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Pause {
     pub span: Span,
-    /// The writes that waited, among all writes.
+    /// The number of writes that were held, counting all traffic and not just the sample.
     pub held: u64,
-    /// The side that serves afterwards. `None` if the switch was called off.
+    /// The side that serves requests after the pause. `None` if the switch was aborted.
     pub switched_to: Option<Side>,
 }
 
@@ -72,7 +72,7 @@ pub struct Pause {
 pub struct Point {
     pub at_ns: u64,
     pub copied: u64,
-    /// Changes that the other side hasn't applied yet.
+    /// Changes that the receiving side hasn't applied yet.
     pub backlog: u64,
 }
 
@@ -104,7 +104,7 @@ pub struct Request {
 /// Sampled requests that went to the wrong node first.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Redirects {
-    /// Redis's ASK, which holds for one request.
+    /// Redis's ASK redirects, each of which applies to a single request.
     pub once: u32,
     /// Redirects that made a router correct its table.
     pub for_good: u32,
@@ -114,22 +114,22 @@ pub struct Redirects {
 pub struct MoveRun {
     pub setup: Setup,
     pub ending: Ending,
-    /// The phases in order, without gaps. A switch that is called off repeats two of them.
+    /// The phases in order, without gaps. If a switch is aborted, the catch-up and switch phases repeat.
     pub phases: Vec<(Phase, Span)>,
     pub points: Vec<Point>,
     pub pauses: Vec<Pause>,
-    /// The time in which the copier was down.
+    /// The period during which the copier was down.
     pub outage: Option<Span>,
-    /// The times in which copying or comparing left too little room for requests.
+    /// The periods during which copying or comparing left too little capacity for requests.
     pub overloads: Vec<Span>,
-    /// The requests that failed then, among all requests.
+    /// The number of requests that failed during overloads, counting all traffic and not just the sample.
     pub refused: u64,
     /// When the old side began to delete its copy.
     pub deleted_ns: Option<u64>,
-    /// The sampled rows that differed. `None` if no comparison was completed.
+    /// The number of sampled rows that differed between the two sides. `None` if no comparison was completed.
     pub differing: Option<u32>,
     pub redirects: Redirects,
-    /// In the order of their replies. The last ones read every sampled row once.
+    /// The sampled requests, in the order of their replies. The history ends with one read of every sampled row.
     pub history: Vec<Request>,
 }
 
@@ -142,7 +142,7 @@ impl MoveRun {
         self.phases.last().map_or(0, |(_, span)| span.to_ns)
     }
 
-    /// The first time that the run was in a phase.
+    /// The first period that the run spent in this phase.
     pub fn phase(&self, phase: Phase) -> Option<Span> {
         self.phases.iter().find(|(other, _)| *other == phase).map(|(_, span)| *span)
     }
@@ -151,7 +151,7 @@ impl MoveRun {
         self.pauses.iter().find(|pause| pause.switched_to == Some(side))
     }
 
-    /// The most changes that ever waited.
+    /// The peak backlog, as a number of changes.
     pub fn most_changes(&self) -> u64 {
         let bytes = self.points.iter().map(|point| point.backlog).max().unwrap_or(0);
         bytes / u64::from(self.setup.options.record_bytes)

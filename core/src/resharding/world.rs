@@ -1,4 +1,4 @@
-//! Lets time pass: data flows at constant rates from one event to the next, and the sample follows.
+//! Advances simulated time. Data flows at constant rates from one event to the next, and the sampled rows are updated to match.
 
 use super::{
     Bug, Ending, MoveRun, Operation, Phase, Point, Redirects, Setup, Side, Span,
@@ -12,7 +12,7 @@ use crate::{
 };
 use alloc::{vec, vec::Vec};
 
-/// Amounts of data are in billionths of a byte, so that bytes per second times nanoseconds is exact.
+/// Converts bytes to an *amount*, in billionths of a byte. In that unit, bytes per second times nanoseconds is exact.
 pub(super) fn amount(bytes: u64) -> u128 {
     u128::from(bytes) * u128::from(SECOND_NS)
 }
@@ -21,7 +21,7 @@ fn bytes(amount: u128) -> u64 {
     u64::try_from(amount / u128::from(SECOND_NS)).unwrap_or(u64::MAX)
 }
 
-/// The time that an amount takes at a rate. `u64::MAX` means never.
+/// The time to transfer `amount` at the given rate. `u64::MAX` means never.
 fn time_ns(amount: u128, bytes_per_s: u64) -> u64 {
     match (amount, bytes_per_s) {
         (0, _) => 0,
@@ -32,11 +32,11 @@ fn time_ns(amount: u128, bytes_per_s: u64) -> u64 {
 
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Goal {
-    /// Only the deadline counts.
+    /// Just wait until the deadline.
     Time,
     /// All data has been copied or compared.
     Scanned,
-    /// At most this amount of changes is waiting.
+    /// The backlog of changes is down to this amount or less.
     Backlog(u128),
 }
 
@@ -57,7 +57,7 @@ pub(super) enum Stream {
     Applying,
 }
 
-/// In bytes per second, except for the requests.
+/// Rates in bytes per second, except `served_requests`, which is in requests per second.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Rates {
     pub(super) served_requests: u64,
@@ -76,15 +76,15 @@ pub(super) struct World {
     pub(super) rows: [Vec<Row>; 2],
     pub(super) snapshot: Vec<Row>,
     pub(super) last_version: u32,
-    /// The side that the current routing table names.
+    /// The side that the current routing table points to.
     pub(super) owner: Side,
-    /// Each router's copy of that table, with one entry per hash slot.
+    /// Each router's copy of the routing table, with one entry per hash slot.
     pub(super) tables: Vec<Vec<Side>>,
     /// When the routers that missed the new table fetch it.
     pub(super) refresh_ns: Option<u64>,
-    /// `Some` while writes wait.
+    /// The writes being held. `None` unless writes are paused.
     pub(super) held: Option<Vec<Sent>>,
-    /// The changes flow from the owner to the other side.
+    /// The change stream, which flows from `owner` to the other side.
     pub(super) stream: Stream,
     pub(super) changes: Vec<Change>,
     pub(super) written: u128,
@@ -161,7 +161,7 @@ impl World {
         self.written - self.progress.applied
     }
 
-    /// The rates while the copier is up, or while it is down.
+    /// The current rates, given whether the copier is up.
     pub(super) fn rates(&self, is_up: bool) -> Rates {
         let (setup, record) = (&self.setup, u64::from(self.setup.options.record_bytes));
         let (is_kafka, speed) = (setup.options.method == Method::Kafka, setup.copy_bytes_per_s());
@@ -189,7 +189,7 @@ impl World {
         self.pursue(Goal::Time, self.now_ns + ns).map(|_| ())
     }
 
-    /// Runs until the goal is reached, or the deadline. Returns true in the first case.
+    /// Runs until the goal or the deadline is reached. Returns true if the goal was reached.
     pub(super) fn pursue(&mut self, goal: Goal, deadline_ns: u64) -> Result<bool, Ending> {
         loop {
             self.handle_events();
@@ -228,7 +228,7 @@ impl World {
         }
     }
 
-    /// The last checkpoint before the crash. The others make no difference.
+    /// The time of the last checkpoint before the crash. No other checkpoint matters.
     fn checkpoint_ns(&self) -> Option<u64> {
         self.crash_ns.map(|crash_ns| crash_ns.saturating_sub(1) / CHECKPOINT_NS * CHECKPOINT_NS)
     }
@@ -251,7 +251,7 @@ impl World {
         }
     }
 
-    /// The new node has to store the copy, and the changes that wait to be applied.
+    /// The time until the new node's disk is full. It has to store both the copy and the changes that are waiting to be applied.
     fn time_to_fill_disk_ns(&self, rates: Rates) -> u64 {
         let is_filling = self.owner == Side::Old && matches!(self.phase, Phase::Copy | Phase::CatchUp);
         let Some(space_mb) = self.setup.options.space_mb.filter(|_| is_filling) else { return u64::MAX };
@@ -269,7 +269,7 @@ impl World {
         }
     }
 
-    /// Spreads the sampled requests over a time in which no rate changes.
+    /// Advances to `to_ns`, spreading the sampled requests over the period. The rates stay constant throughout.
     fn pass_stretch(&mut self, to_ns: u64, rates: Rates) {
         let (span, count) = (Span { from_ns: self.now_ns, to_ns }, self.setup.requests);
         for index in 0..if self.setup.rate == 0 { 0 } else { count } {
@@ -331,7 +331,7 @@ impl World {
             && change.position <= self.progress.applied
         {
             let row = &mut self.rows[self.owner.other() as usize][change.key];
-            // After a crash, some changes come a second time.
+            // After a crash, some changes are delivered a second time.
             if change.version > row.version || self.setup.has(Bug::ReplaysTwice) {
                 row.apply(change.operation, change.version);
             }

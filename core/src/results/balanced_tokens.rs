@@ -54,7 +54,7 @@ struct Newcomer {
     id: NodeId,
     site: Site,
     token_count: u32,
-    /// The tokens that the reader chose, if any.
+    /// The tokens that the user chose, if any.
     given: Option<Vec<Point>>,
 }
 

@@ -47,7 +47,7 @@ impl Customers {
     }
 }
 
-/// A function from a customer's rank to one of `nodes`.
+/// Returns a function that maps a customer's rank to one of `nodes`.
 fn by_hash(cluster: &Cluster, nodes: &[NodeId]) -> impl Fn(u32) -> Option<NodeId> {
     let names: Vec<String> = nodes.iter().map(|node| cluster.name(*node)).collect();
     let scheme = Rendezvous::new(&names.iter().map(String::as_str).collect::<Vec<_>>());
@@ -58,7 +58,7 @@ fn zipf_shares(count: u32) -> Vec<u32> {
     let sizes = (1..=u64::from(count)).map(|rank| (1 << 40) / rank);
     let total: u64 = sizes.clone().sum();
     let mut shares: Vec<u32> = sizes.map(|size| (size * 1_000_000 / total) as u32).collect();
-    // Rounding down loses less than 1 ppm per customer. The largest customers get it back, which keeps the order.
+    // Rounding down loses less than 1 ppm per customer. Give the remainder to the largest customers, which preserves the order.
     let lost = 1_000_000 - shares.iter().sum::<u32>();
     for share in shares.iter_mut().take(lost as usize) {
         *share += 1;

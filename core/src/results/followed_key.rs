@@ -9,7 +9,7 @@ use crate::{
 };
 use alloc::vec::Vec;
 
-/// The key that the reader follows, before and after the change shown.
+/// The key that the user follows, before and after the change shown.
 #[derive(Clone, Debug)]
 pub struct FollowedKey {
     pub value: HashValue,

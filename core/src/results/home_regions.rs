@@ -14,9 +14,9 @@ use alloc::{
 /// Where the writes to a user's key come from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Locality {
-    /// Always from the key's home.
+    /// Always from the key's home region.
     AtHome,
-    /// One user in four has moved to another data centre, but their key's home stays the same.
+    /// One user in four has moved to another data centre, but their key's home region stays the same.
     Moved,
     /// From all data centres in turn.
     Shared,
@@ -40,7 +40,7 @@ impl HomeComparison {
     pub const WRITES: usize = 48;
     /// The time from one write to the next. Users take turns.
     pub const INTERVAL_MS: usize = 5;
-    /// Each key is first written at its home. The load starts once those writes have spread.
+    /// When the load starts. Before that, each key is written once in its home region, and those writes have time to replicate.
     const START_MS: usize = 10_000;
 
     /// Runs both designs on the cluster and network of `scenario`, with a generated script. `None` if a write gets no response.
@@ -97,7 +97,7 @@ mod tests {
     use super::*;
     use crate::scenario::parse;
 
-    /// Conflicts and milliseconds per write, first with several leaders, then with one home.
+    /// Returns (conflicts, mean write latency in ms), first for multi-leader replication and then for one home region per key.
     fn costs(address: &str, locality: Locality) -> [(u32, u64); 2] {
         let both = HomeComparison::new(&parse(address).scenario, locality).unwrap();
         [both.several_leaders, both.one_home].map(|cost| (cost.conflicts, cost.mean_latency_ns / 1_000_000))

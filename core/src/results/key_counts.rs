@@ -1,4 +1,4 @@
-//! Counts the reader's keys: how many each node owns, and how many moved.
+//! Counts the user's keys: how many each node owns, and how many moved.
 
 use super::Run;
 use crate::{
@@ -11,7 +11,7 @@ use crate::{
 use alloc::{vec, vec::Vec};
 
 impl Run {
-    /// The ring positions of all generated keys. Empty if the reader supplied their own keys.
+    /// The ring positions of all generated keys. Empty if the user supplied their own keys.
     pub fn generated_keys(&self) -> KeyCloud {
         let mut cloud = KeyCloud::default();
         let Keys::Generated(generated) = self.scenario().keys() else { return cloud };

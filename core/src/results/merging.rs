@@ -86,7 +86,7 @@ pub struct Merging {
 impl Merging {
     pub fn new(options: &MergingOptions) -> Self {
         let mut merging = Merging::in_sync(Document::start(), options.syncs);
-        // The first two timestamps belong to the milk and the eggs.
+        // Timestamps 0 and 1 belong to the cart's initial items, milk and eggs.
         for (time, edit) in (2..).zip(&options.edits) {
             match edit {
                 OfflineEdit::Sync => {

@@ -223,7 +223,7 @@ impl PartitionLayout {
         if is_redis { fault_tolerance::masters(&self.table) } else { Vec::new() }
     }
 
-    /// The further failures that would block any operation in `asked`, given the nodes that are already `down`.
+    /// The additional failures that would block any operation in `asked`, given the nodes that are already `down`.
     pub fn breaking(&self, grain: Grain, asked: &[(Level, Operation)], down: &[bool]) -> Breaking {
         let cluster = (&self.topology, &self.table, &self.copies);
         Breaking::with_voters(cluster, &self.masters(), grain, asked, down)

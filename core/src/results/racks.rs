@@ -1,4 +1,4 @@
-//! The rack view: which partitions are still available after the failures the reader chose.
+//! The rack view: which partitions are still available after the failures the user chose.
 //!
 //! This is a static snapshot. All failures happen at once, every running replica counts as up to date, and the first running
 //! replica is the leader.
@@ -20,7 +20,7 @@ pub struct Racks {
     layout: Arc<PartitionLayout>,
     cluster: Cluster,
     level: Level,
-    /// The read and write consistency levels, if the reader set either one separately.
+    /// The read and write consistency levels, if the user set either one separately.
     split: Option<[Level; 2]>,
     down: Vec<bool>,
     survival: Survival,
@@ -254,7 +254,7 @@ impl Racks {
         self.further_failure_sets.as_ref()
     }
 
-    /// The partition of the key that the reader follows.
+    /// The partition of the key that the user follows.
     pub const fn followed(&self) -> Option<usize> {
         self.followed
     }

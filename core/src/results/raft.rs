@@ -14,19 +14,19 @@ use alloc::{rc::Rc, string::String, vec::Vec};
 #[derive(Clone, Debug)]
 pub struct RaftRun {
     pub trace: Trace,
-    /// Each server's states, with the time at which each began.
+    /// Each server's states, each with the time at which it began.
     states: Vec<Vec<(u64, ServerState)>>,
     /// The decisions of all servers in order, with their times.
     pub events: Vec<(u64, ServerId, Event)>,
     /// The committed entries in order, each with the time at which its leader committed it.
     pub committed: Vec<(u64, Entry)>,
-    /// The first safety property that was broken, and when. The run ends there.
+    /// The first safety violation and its time. The run ends there.
     pub breach: Option<(u64, Breach)>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ServerState {
-    /// `None` while the server is off. The other fields then show its disk.
+    /// `None` while the server is off, in which case the other fields show what is on its disk.
     pub role: Option<Role>,
     pub term: u64,
     pub commit_index: u64,
@@ -36,7 +36,7 @@ pub struct ServerState {
 }
 
 impl RaftRun {
-    /// The error is a sentence for the reader. Tests can pass `bug` to plant a bug.
+    /// Runs the scenario. The error is a sentence for the user. Tests can pass `bug` to inject a protocol bug.
     pub fn new(scenario: &Scenario, bug: Option<Bug>) -> Result<Self, String> {
         let (mut world, until_ns) = (raft_world(scenario, bug)?, scenario.experiment().until_ns());
         let mut recorder = Recorder::new(scenario);
@@ -60,7 +60,7 @@ impl RaftRun {
         (0..self.states.len()).collect()
     }
 
-    /// A server's place in the trace.
+    /// The actor that represents a server in the trace.
     pub fn actor(&self, id: ServerId) -> ActorAt {
         let clients = self.trace.actors.iter().filter(|actor| matches!(actor, Actor::Client(_)));
         ActorAt((clients.count() + id) as u16)
@@ -86,7 +86,7 @@ impl RaftRun {
 struct Recorder {
     states: Vec<Vec<(u64, ServerState)>>,
     events: Vec<(u64, ServerId, Event)>,
-    /// The number of each server's events that are in `events`.
+    /// For each server, how many of its events have been copied to `events`.
     event_counts: Vec<usize>,
     commit_times: Vec<u64>,
     safety: Safety,

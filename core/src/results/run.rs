@@ -15,7 +15,7 @@ use crate::{
 use alloc::{sync::Arc, vec::Vec};
 
 /// Everything computed from a scenario: the rings before and after the change shown, what moved between them, and the racks and
-/// simulations if the reader chose those views.
+/// simulations if the user chose those views.
 #[derive(Clone, Debug)]
 pub struct Run {
     scenario: Scenario,

@@ -1,5 +1,5 @@
-//! Runs every partitioning scheme on the same nodes, and measures how much data moves, how even the load is, and how much a
-//! router must remember.
+//! Runs every partitioning scheme on the same nodes, and measures how much data moves, how even the load is, and how much state a
+//! router needs.
 //!
 //! Hash mod N and the rings use the cluster's hash function. Weights, failures, replicas, and balanced or hand-picked tokens are
 //! ignored.
@@ -17,7 +17,8 @@ use alloc::{string::String, vec, vec::Vec};
 use core::ops::Range;
 use strum::VariantArray;
 
-/// The number of keys in the rows of the directory, jump hash, rendezvous hashing and bounded loads. The other rows need no keys.
+/// The number of keys sampled to score the directory, jump hash, rendezvous hashing and bounded loads. The other schemes need no
+/// keys.
 ///
 /// Jump hash and rendezvous hashing are perfectly even in theory. By chance alone, their fullest node in this sample is about 1%
 /// above the average with 4 nodes, and 12% with 64.
@@ -84,7 +85,7 @@ pub fn compare_schemes(cluster: &Cluster) -> Vec<SchemeScore> {
 
     let mut scores = vec![trial.modulo(cluster.hash())];
     scores.extend([1, cluster.vnodes(), MANY_TOKENS].map(|tokens| trial.ring(cluster.hash(), tokens)));
-    // With one partition more than nodes, one node has twice the load of the others.
+    // With one more partition than there are nodes, one node has twice the load of the others.
     scores.extend(
         [trial.count + 1, cluster.parts(), MANY_PARTITIONS].map(|parts| trial.fixed_partitions(parts)),
     );
@@ -101,7 +102,7 @@ pub fn compare_schemes(cluster: &Cluster) -> Vec<SchemeScore> {
     scores
 }
 
-/// The nodes that every scheme runs on. The lists end with the node that joins.
+/// The nodes that every scheme runs on. The last entry in `ids` and `names` is the node that joins.
 struct Trial<'a> {
     ids: Vec<NodeId>,
     names: Vec<&'a str>,
@@ -110,13 +111,14 @@ struct Trial<'a> {
 }
 
 impl Trial<'_> {
-    /// The nodes before any change, after the join, and after the first node has left, as ranges of the lists.
+    /// Index ranges into `ids` for the three clusters: before any change, after the join, and after the first node has left.
     const fn clusters(&self) -> [Range<usize>; 3] {
         let count = self.count as usize;
         [0..count, 0..count + 1, 1..count]
     }
 
-    /// `moved` has the shares that move on join and on leave. `shares` has one item per node.
+    /// Builds a score. `moved` holds the fractions that move when a node joins and when one leaves. `shares` has one item per
+    /// node.
     fn score(
         &self,
         scheme: ComparedScheme,
@@ -136,7 +138,7 @@ impl Trial<'_> {
         }
     }
 
-    /// Scores equally large items, such as keys or slots. Each has an owner in all three clusters, as an index into the lists.
+    /// Scores equal-sized items, such as keys or slots. Each has an owner in all three clusters, given as an index into `ids`.
     fn score_items(
         &self,
         scheme: ComparedScheme,
@@ -292,7 +294,7 @@ mod tests {
         compare_schemes(scenario.now())
     }
 
-    /// The moved shares and the fullest node in the first row of a scheme.
+    /// Returns [moved on join, moved on leave, load of the fullest node] from a scheme's first row.
     fn numbers(scores: &[SchemeScore], scheme: ComparedScheme) -> [u32; 3] {
         let score = scores.iter().find(|score| score.scheme == scheme).unwrap();
         [score.moved_on_join_ppm, score.moved_on_leave_ppm, score.fullest_ppm]

@@ -28,7 +28,7 @@ pub struct Simulation {
 }
 
 impl Simulation {
-    /// Runs a single-leader or leaderless scenario. The error is a sentence for the reader.
+    /// Runs a single-leader or leaderless scenario. The error is a sentence for the user.
     pub fn new(scenario: &Scenario, mode: usize) -> Result<Self, String> {
         at_once(async |pace: &Pace| Self::run(scenario, mode, pace).await)
     }
@@ -43,7 +43,8 @@ impl Simulation {
         Ok(Simulation { mode, trace }.named(scenario.now()))
     }
 
-    /// Runs the first mode with one leader, to compare it with Raft. Unlike `new`, this needs no leaderless protocol.
+    /// Runs the first mode with a single leader, to compare it with Raft. Unlike `new`, this doesn't pull in the leaderless
+    /// protocol.
     pub fn with_one_leader(scenario: &Scenario) -> Result<Self, String> {
         let trace =
             Self::world(scenario, 0, None)?.at_most(limit::RAFT_STEPS).run(scenario.experiment().until_ns());
@@ -226,7 +227,7 @@ impl Simulations {
         self.all().ok()?.iter().filter_map(|simulation| simulation.next_leader_ns(crash_ns)).max()
     }
 
-    /// One simulation per mode, or an error message for the reader.
+    /// One simulation per mode, or an error message for the user.
     pub fn all(&self) -> Result<&[Simulation], &str> {
         self.all.as_deref().map_err(String::as_str)
     }

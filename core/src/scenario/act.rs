@@ -59,7 +59,7 @@ impl Verb {
         grammar::verb::write_verb(self)
     }
 
-    /// Advice for the reader if this verb is used in a leaderless cluster. `None` if the verb doesn't need a leader.
+    /// Advice for the user if this verb is used in a leaderless cluster. `None` if the verb doesn't need a leader.
     const fn needs_leader(&self) -> Option<&'static str> {
         Some(match self {
             Verb::Cas(..) | Verb::Increment(..) => "use put instead",
@@ -113,7 +113,7 @@ impl Verb {
             | Verb::Loss(a, b, _)
             | Verb::Duplicate(a, b, _) => nodes(&[a, b]),
             Verb::Split(groups) => groups.iter().flat_map(|ends| nodes(&[ends])).collect(),
-            // A node that joins during the run is not in the cluster, and may also leave again.
+            // A node that is added or removed during the run need not be in the initial cluster, so it is not listed.
             Verb::Heal(None) | Verb::Add(_) | Verb::Remove(_) => Vec::new(),
             Verb::Skew(peer, _) => nodes(&[&[*peer]]),
             Verb::Lose(from, to, _) | Verb::Delay(from, to, _, _) => nodes(&[&[*from, *to]]),

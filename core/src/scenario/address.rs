@@ -14,7 +14,7 @@
 //! Some fields have several variants, marked by a digit after the key:
 //!
 //! - `nodes0` is the number of nodes before the change shown. Without it, `nodes` counts for both, or else the preset.
-//! - `nodes2` belongs to the cluster that the reader compares with. Without it, that cluster is like the one shown.
+//! - `nodes2` belongs to the cluster that the user compares with. Without it, that cluster is like the one shown.
 //! - `ack` is a rule of all modes that run side by side. `ack2` and `ack3` override it for one mode, and add that mode if it
 //!   does not exist yet.
 //! - `load2` and `load3` belong to the second and third hot spot of a comparison.

@@ -6,16 +6,16 @@ use strum::{IntoStaticStr, VariantArray};
 pub struct ClockOptions {
     pub story: ClockStory,
     pub safeguard: Safeguard,
-    /// The error of n1's clock, which is fast.
+    /// How far n1's clock is ahead of true time.
     pub ahead_ns: u64,
-    /// The error of n2's clock, which is slow.
+    /// How far n2's clock is behind true time.
     pub behind_ns: u64,
-    /// The error that nodes allow for: TrueTime's uncertainty, or the maximum offset between hybrid clocks.
+    /// The clock error that nodes assume: `TrueTime`'s uncertainty, or the maximum offset between hybrid clocks.
     pub bound_ns: u64,
     pub replication_ns: u64,
-    /// The time from the answer to Ann's write until Ben's request.
+    /// The time between the response to Ann's write and Ben's request.
     pub pause_ns: u64,
-    /// The distance into the past at which a follower read looks.
+    /// How far in the past a follower read's timestamp is.
     pub age_ns: u64,
 }
 
@@ -39,7 +39,7 @@ pub enum ClockStory {
     Wait,
     /// Hybrid logical clocks and read restarts.
     Restart,
-    /// Two writes that a reader sees in the wrong order, despite restarts.
+    /// A reader sees two writes in the wrong order, despite read restarts.
     Reverse,
     /// Closed timestamps and follower reads.
     Follower,
@@ -51,7 +51,7 @@ pub enum ClockStory {
 pub enum Safeguard {
     Off,
     On,
-    /// Two runs, to compare.
+    /// Runs the story with and without the safeguard, for comparison.
     Both,
 }
 

@@ -36,7 +36,7 @@ impl CommitOptions {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, VariantArray)]
 #[strum(serialize_all = "kebab-case")]
 pub enum CommitStory {
-    /// Two-phase commit next to a saga, with the same faults.
+    /// Compares two-phase commit with a saga, under the same faults.
     Both,
     TwoPhase,
     Saga,
@@ -49,7 +49,7 @@ pub enum CommitStory {
 }
 
 impl CommitStory {
-    /// Empty for the stories about isolation.
+    /// The commit methods that the story runs. Empty for the stories about isolation.
     pub const fn methods(self) -> &'static [Method] {
         match self {
             CommitStory::Both => &[Method::TwoPhase, Method::Saga],

@@ -1,4 +1,4 @@
-//! The values of all settings that neither an example nor an address changes. Shared links rely on them.
+//! The default for every setting, used unless an example or an address overrides it. Shared links rely on these values.
 //!
 //! Simulations start from `Experiment::start`, and each protocol from its `Rules::DEFAULT`.
 

@@ -1,4 +1,4 @@
-//! Every change that the reader can make to a [`Scenario`]. Sliders, buttons and the JavaScript module all go through
+//! Every change that the user can make to a [`Scenario`]. Sliders, buttons and the JavaScript module all go through
 //! [`Scenario::edited`], so limits and error messages are the same everywhere. Edits of the script are in `script_edit`.
 
 use super::{
@@ -17,7 +17,7 @@ use alloc::{
     vec::Vec,
 };
 
-/// One action by the reader. If it changes the cluster, the previous cluster becomes "before", and the page shows what moved.
+/// One action by the user. If it changes the cluster, the previous cluster becomes "before", and the page shows what moved.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Edit {
     /// Starts over from a preset. Keeps the theme and the text size.
@@ -94,7 +94,7 @@ impl Edit {
 }
 
 impl Scenario {
-    /// Returns the scenario after an edit. The error is a sentence for the reader.
+    /// Returns the scenario after an edit. The error is a sentence for the user.
     pub fn edited(&self, edit: &Edit) -> Result<Scenario, String> {
         let mut next = self.clone();
         match edit {
@@ -394,7 +394,7 @@ impl Cluster {
     }
 }
 
-/// Formats a problem as an error message for the reader, without a full stop.
+/// Formats a problem as an error message for the user, without a full stop.
 pub(super) fn refusal(problem: &Problem) -> String {
     let Problem { field, value, message, .. } = problem;
     let name = Setting::find(field).map_or(field.as_str(), |(setting, _)| setting.label);

@@ -1,6 +1,6 @@
 use strum::{IntoStaticStr, VariantArray};
 
-/// The reader's inputs to the one-year forecast.
+/// The user's inputs to the one-year forecast.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ForecastOptions {
     pub(super) failures: FailureRates,
@@ -32,7 +32,7 @@ pub enum Domain {
     Region,
 }
 
-/// The failure rate of each kind of domain. `None` if the reader hasn't set a rate.
+/// The failure rate of each kind of domain. `None` if the user hasn't set a rate.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct FailureRates(pub(super) [Option<FailureRate>; 4]);
 

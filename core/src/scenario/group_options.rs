@@ -1,17 +1,17 @@
-//! The settings of the "Many groups" view. It also uses Raft's timeouts, heartbeat interval, PreVote and check of the quorum.
+//! The settings of the "Many groups" view. It also uses Raft's timeouts, heartbeat interval, `PreVote` and `CheckQuorum` settings.
 
 use super::Scenario;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct GroupOptions {
     pub count: u32,
-    /// The share of the groups that get writes all the time, in parts per million.
+    /// The fraction of groups that receive writes continuously, in parts per million.
     pub busy_ppm: u32,
-    /// If true, the heartbeats from one node to another share a message.
+    /// If true, all heartbeats from one node to another are coalesced into one message.
     pub coalesces: bool,
     /// A group falls asleep after this long without a write. `None` keeps all groups awake.
     pub idle_ns: Option<u64>,
-    /// If true, leaders hand over until all nodes lead equally many groups.
+    /// If true, leadership is transferred until every node leads the same number of groups.
     pub balances: bool,
 }
 

@@ -9,7 +9,7 @@ use alloc::vec::Vec;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Keys {
     Generated(Generated),
-    /// Keys from the reader's own file. They never leave the browser, so the scenario has only their count and a digest.
+    /// Keys from the user's own file. They never leave the browser, so the scenario has only their count and a digest.
     Attached(Attachment),
 }
 
@@ -51,7 +51,7 @@ impl Keys {
         }
     }
 
-    /// True if the keys are available. Keys from a file aren't available until the reader opens it.
+    /// True if the keys are available. Keys from a file aren't available until the user opens it.
     pub fn are_known(&self, user_keys: Option<&UserKeys>) -> bool {
         match self {
             Keys::Generated(_) => true,

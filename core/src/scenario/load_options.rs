@@ -1,14 +1,14 @@
-//! The settings of the "Hot spots" view: how much traffic there is, how much a node can serve, and what is done about it.
+//! The settings of the "Hot spots" view: how much traffic there is, how much a node can serve, and which remedies are applied.
 
 use super::{Load, Text, grammar};
 use crate::util::SECOND_NS;
 use alloc::{string::String, vec::Vec};
 use strum::{IntoStaticStr, VariantArray};
 
-/// One of up to three problems that the view shows side by side. Other views use only the `load` of the first.
+/// One of up to three hot-spot cases that the view shows side by side. Other views use only the first case's `load`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Case {
-    /// The keys that the surge asks for. Normal traffic is spread evenly over all keys.
+    /// The keys that the traffic surge hits. Normal traffic is spread evenly over all keys.
     pub load: Load,
     /// Requests per second on top of the normal traffic.
     pub surge: u32,
@@ -31,7 +31,7 @@ pub enum KeyLayout {
     Sorted,
 }
 
-/// A change that may cool a hot spot. It applies to whichever node, partition or key is the busiest at the time.
+/// A change that may relieve a hot spot. It applies to whichever node, partition or key is the busiest at the time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Cure {
     /// Doubles the node's capacity.
@@ -42,11 +42,11 @@ pub enum Cure {
     Split,
     /// Spreads the key's writes over this many keys. Each read has to ask them all.
     Salt(u32),
-    /// Puts something with many values, such as a sensor's id, into the partition key.
+    /// Adds a high-cardinality column, such as a sensor id, to the partition key.
     Compound,
-    /// Each web server keeps what it has read for a second.
+    /// Each web server caches its reads for one second.
     Cache,
-    /// Reads of the same key share one request while it is under way.
+    /// Concurrent reads of the same key share one in-flight request.
     Coalesce,
     /// Gives the key a partition of its own, on new nodes.
     Isolate,
@@ -55,7 +55,7 @@ pub enum Cure {
 }
 
 impl Cure {
-    /// The value of the setting `cures`.
+    /// Formats the cures as the value of the `cures` setting.
     pub fn words(cures: &[(u64, Cure)]) -> String {
         grammar::load::write_cures(cures)
     }
@@ -66,18 +66,18 @@ pub struct LoadOptions {
     /// Normal traffic, in requests per second.
     pub rate: u32,
     pub surge_from_ns: u64,
-    /// `None` if the surge lasts until the end of the run.
+    /// The duration of the surge. `None` if it lasts until the end of the run.
     pub surge_ns: Option<u64>,
     /// The share of requests that are writes.
     pub writes_ppm: u32,
-    /// The reader's own keys, each with its number of requests, for [`Load::Listed`].
+    /// The user's own keys, each with its number of requests, for [`Load::Listed`].
     pub counts: Vec<(Text, u32)>,
     /// Requests per second that a node of normal weight can serve.
     pub capacity: u32,
     /// The number of requests that a node works on at the same time.
     pub workers: u32,
     pub service: ServiceTime,
-    /// The most requests that can wait at a node, which then serves them even if their clients have given up. With `None`, a node
+    /// The maximum queue length at a node. Queued requests are served even if their clients have given up. With `None`, a node
     /// drops requests that have timed out.
     pub queue: Option<u32>,
     pub backoff: Backoff,
@@ -85,11 +85,11 @@ pub struct LoadOptions {
     pub bulk: Option<(u64, u32)>,
     /// The size of all data in MB, without replicas.
     pub size_mb: u32,
-    /// The speed of each copy between two nodes, in MB per second.
+    /// The speed of each data transfer between two nodes, in MB per second.
     pub move_mb_per_s: u32,
-    /// A node that takes this long to answer a heartbeat is removed. `None` leaves that decision to a person.
+    /// A node that takes this long to answer a heartbeat is removed. `None` leaves that decision to an operator.
     pub evict_ns: Option<u64>,
-    /// The time at which a person allows data to move. `None` if nobody has to.
+    /// The time at which an operator approves moving data. `None` if no approval is needed.
     pub approve_ns: Option<u64>,
 }
 
@@ -120,13 +120,13 @@ impl LoadOptions {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, VariantArray)]
 #[strum(serialize_all = "kebab-case")]
 pub enum ServiceTime {
-    /// Exponentially distributed, as in an M/M/c queue.
+    /// Service times are exponentially distributed, as in an M/M/c queue.
     Random,
-    /// The same for every request, as in an M/D/c queue.
+    /// Every request has the same service time, as in an M/D/c queue.
     Fixed,
 }
 
-/// How clients protect a node whose requests fail.
+/// How clients back off from a node when their requests to it fail.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, VariantArray)]
 #[strum(serialize_all = "kebab-case")]
 pub enum Backoff {

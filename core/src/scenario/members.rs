@@ -1,5 +1,5 @@
-//! Reads the lines `add` and `rm` of a script as changes of membership, for replication with a leader, without one, or with
-//! several. A node whose first such line is `add` is listed among the nodes, but starts outside the cluster.
+//! Turns a script's `add` and `rm` lines into membership changes, for leader-based, leaderless and multi-leader replication. If
+//! the first such line for a node is `add`, the node is in the node list but starts outside the cluster.
 
 use super::{Cluster, Experiment, Mode, Replication, SchemeKind, Verb};
 use crate::{
@@ -15,11 +15,11 @@ pub struct MemberChange<Id = NodeId> {
     pub line: usize,
     pub joins: Option<Id>,
     pub leaves: Option<Id>,
-    /// True if the node that leaves is down. It then never restarts, and its data is gone.
+    /// True if the leaving node is down. In that case it never restarts, and its data is gone.
     pub is_dead: bool,
 }
 
-/// The changes of membership that a script asks for, in order.
+/// The membership changes that a script asks for, in order.
 #[derive(Clone, Debug, Default)]
 pub struct MemberPlan {
     pub changes: Vec<MemberChange>,
@@ -32,14 +32,14 @@ impl MemberPlan {
         self.changes.iter().any(|change| change.joins == Some(id))
     }
 
-    /// True if the node was down when a line before this one removed it.
+    /// True if a script line before `line` removed the node while it was down.
     pub(crate) fn is_gone(&self, id: NodeId, line: usize) -> bool {
         self.changes.iter().any(|change| change.is_dead && change.leaves == Some(id) && change.line < line)
     }
 }
 
 impl Experiment {
-    /// Empty for Raft, Hot spots and Ranges, which read these lines themselves.
+    /// The script's membership changes. Empty for Raft, "Hot spots" and "Ranges", which interpret `add` and `rm` lines themselves.
     pub fn member_plan(&self, cluster: &Cluster) -> MemberPlan {
         let mut plan = MemberPlan::default();
         if matches!(self.replication, Replication::Single | Replication::Raft) {
@@ -144,7 +144,7 @@ impl Experiment {
     }
 }
 
-/// The rule of a mode that has no procedure for changing members here.
+/// Names the feature of `mode`, if any, for which Quorate can't simulate membership changes.
 fn unsupported(mode: &Mode, replication: Replication) -> Option<&'static str> {
     let rules = &mode.leader;
     Some(match replication {

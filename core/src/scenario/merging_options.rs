@@ -38,7 +38,7 @@ pub enum OfflineEdit {
 }
 
 impl OfflineEdit {
-    /// The value of the setting `edits`.
+    /// Formats the edits as a value for the `edits` setting.
     pub fn words(edits: &[OfflineEdit]) -> String {
         grammar::merging::write_edits(edits)
     }

@@ -1,4 +1,4 @@
-//! Everything that the reader can choose. A [`Scenario`] determines the whole page, and an address determines the scenario.
+//! Everything that the user can choose. A [`Scenario`] determines the whole page, and an address determines the scenario.
 //!
 //! - [`Scenario`], [`Cluster`] and [`Keys`] are plain data and always valid.
 //! - [`Edit`] is the only way to change them.

@@ -46,7 +46,7 @@ pub struct Scenario {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, IntoStaticStr, VariantArray)]
 #[strum(serialize_all = "kebab-case")]
 pub enum Theme {
-    /// Follows the theme of the reader's operating system.
+    /// Follows the theme of the user's operating system.
     #[default]
     Auto,
     Light,
@@ -74,7 +74,7 @@ impl Scenario {
         self
     }
 
-    /// The example before any edit. It has this scenario's [`Behaviour`], which depends on the age of the link.
+    /// The example before any edits. It keeps this scenario's [`Behaviour`], which depends on how old the link is.
     #[must_use]
     pub fn unedited(&self) -> Scenario {
         let mut example = self.preset.scenario();
@@ -87,7 +87,7 @@ impl Scenario {
         self.preset
     }
 
-    /// The topic of the example's headline. `None` once the reader has edited the cluster or the simulation, since the headline
+    /// The topic of the example's headline. `None` once the user has edited the cluster or the simulation, since the headline
     /// is then about that edit.
     pub fn focus(&self) -> Option<Focus> {
         let start = self.unedited();
@@ -115,23 +115,23 @@ impl Scenario {
                 == Cluster { token_rule: *token_rule, departures: departures.clone(), ..self.now.clone() }
     }
 
-    /// The cluster that the reader chose for comparison.
+    /// The cluster that the user chose for comparison.
     pub const fn other(&self) -> Option<&Cluster> {
         self.other.as_ref()
     }
 
-    /// The views that the reader chose. Some may be unavailable: see [`shows`](Self::shows).
+    /// The views that the user chose. Some may be unavailable: see [`shows`](Self::shows).
     pub const fn show(&self) -> Show {
         self.show
     }
 
-    /// True if the view is on the page, either by the reader's choice or as a fallback for an otherwise empty page.
+    /// True if the view is on the page, either by the user's choice or as a fallback for an otherwise empty page.
     pub fn shows(&self, pane: Pane) -> bool {
         match pane {
             Pane::Ring => self.shows_ring(),
             Pane::Racks => self.shows_racks(),
             Pane::Time => self.shows_time(),
-            // Several leaders and Raft have views of their own, which replace the timeline.
+            // Multi-leader replication and Raft have their own views, which replace the timeline.
             Pane::Leaders if self.show.has_time() && self.experiment.replication == Replication::Multi => {
                 true
             }
@@ -148,7 +148,7 @@ impl Scenario {
         is_chosen && matches!(self.now.scheme(), SchemeKind::Ring | SchemeKind::Mod)
     }
 
-    /// True if the rack view is shown, either because the reader chose it or because the page would otherwise be empty.
+    /// True if the rack view is shown, either because the user chose it or because the page would otherwise be empty.
     pub fn shows_racks(&self) -> bool {
         let mut others = Pane::VARIANTS.iter().filter(|pane| **pane != Pane::Racks);
         self.show.has_racks() || !others.any(|pane| self.shows(*pane))
@@ -236,7 +236,7 @@ impl Scenario {
         &self.keys
     }
 
-    /// The key that the reader chose to follow.
+    /// The key that the user chose to follow.
     pub const fn pick(&self) -> &Text {
         &self.pick
     }

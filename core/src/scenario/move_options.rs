@@ -7,21 +7,21 @@ use strum::{IntoStaticStr, VariantArray};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct MoveOptions {
     pub method: Method,
-    /// The changes per second that the other side can apply.
+    /// The number of changes per second that the receiving side can apply.
     pub replay_rate: u32,
-    /// The lag at which the switch begins.
+    /// The cutover begins once the replication lag has dropped to this value.
     pub cutover_ns: u64,
-    /// A switch is called off if the last changes take longer than this.
+    /// The cutover is aborted if applying the final changes takes longer than this.
     pub hold_ns: Option<u64>,
     pub verification: Verification,
-    /// The size of a row, and of a change.
+    /// The size of one row or one change record.
     pub record_bytes: u32,
-    /// When the copier crashes.
+    /// The time at which the copying process crashes.
     pub crash_ns: Option<u64>,
-    /// If true, deletes during the copy never reach the new side.
+    /// If true, deletes made during the copy never reach the target.
     pub misses_deletes: bool,
     pub old_table: OldTable,
-    /// The free disk space on the new side. `None` is always enough.
+    /// The free disk space on the target. `None` means unlimited.
     pub space_mb: Option<u32>,
 }
 
@@ -43,7 +43,7 @@ impl MoveOptions {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, VariantArray)]
 #[strum(serialize_all = "kebab-case")]
 pub enum Method {
-    /// A snapshot, change data capture, and a short pause of writes.
+    /// A snapshot, then change data capture, then a brief pause in writes.
     Capture,
     /// Dual writes and a backfill, from one cluster to another.
     Dual,
@@ -53,7 +53,7 @@ pub enum Method {
     Kafka,
 }
 
-/// When the two copies are compared, relative to the switch.
+/// When the source and the target are compared, relative to the cutover.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, VariantArray)]
 #[strum(serialize_all = "kebab-case")]
 pub enum Verification {
@@ -62,14 +62,14 @@ pub enum Verification {
     Never,
 }
 
-/// The fault in which a quarter of the routers misses the new routing table for a minute.
+/// A fault in which a quarter of the routers keep using the old routing table for a minute.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, VariantArray)]
 #[strum(serialize_all = "kebab-case")]
 pub enum OldTable {
     None,
-    /// The old partition refuses their requests.
+    /// The old partition rejects requests from the stale routers.
     Fenced,
-    /// The old partition serves them.
+    /// The old partition serves requests from the stale routers.
     Unfenced,
 }
 

@@ -2,7 +2,7 @@ use crate::util::{ClientId, NodeId, Unit};
 use alloc::{format, string::String};
 use core::fmt;
 
-/// Anything that the reader can name.
+/// Anything that the user can name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Nameable {
     Unit(Unit),

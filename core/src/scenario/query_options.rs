@@ -6,13 +6,13 @@ use strum::{IntoStaticStr, VariantArray};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct QueryOptions {
     pub panels: Vec<QueryPanel>,
-    /// The number of partitions that a query asks.
+    /// The number of partitions that a query is sent to.
     pub fanout: u32,
     /// The probability that a partition answers slowly.
     pub slow_ppm: u32,
-    /// The indexes to compare.
+    /// The kinds of index to compare.
     pub indexes: Vec<IndexKind>,
-    /// The time that an entry needs to reach an index on another partition.
+    /// The time it takes for an entry to reach an index on another partition.
     pub index_lag_ns: u64,
     /// The colour to search for.
     pub find: Colour,
@@ -51,7 +51,7 @@ pub enum QueryPanel {
     Scatter,
     /// Secondary indexes.
     Index,
-    /// How the partition key decides which partitions a query asks.
+    /// How the partition key determines which partitions a query is sent to.
     Key,
     /// How a request finds its partition.
     Routing,
@@ -66,7 +66,7 @@ pub enum IndexKind {
     Global,
     /// A global index that is partitioned by the hash of the colour, while the rows stay sorted.
     Hashed,
-    /// A second table with whole rows, by colour. A write waits for both tables.
+    /// A second table that holds full rows, keyed by colour. A write waits for both tables.
     Table,
 }
 
@@ -83,9 +83,9 @@ pub enum Colour {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, VariantArray)]
 #[strum(serialize_all = "kebab-case")]
 pub enum OrderKey {
-    /// The hash of the order's number.
+    /// The hash of the order id.
     Order,
-    /// The hash of the user's number.
+    /// The hash of the user id.
     User,
     /// Ranges of dates.
     Date,

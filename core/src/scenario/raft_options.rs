@@ -1,4 +1,4 @@
-//! The settings of Raft and of the "Elections" view. Raft also uses `beat`, `keep` and `once` of the first mode.
+//! The settings for Raft and the "Elections" view. Raft also uses the first mode's `beat`, `keep` and `once` settings.
 
 use super::{Scenario, Verb};
 use crate::{
@@ -10,12 +10,12 @@ use alloc::{format, string::String, vec::Vec};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RaftOptions {
     pub rules: Rules,
-    /// Both may name nodes that have left the cluster, which then don't count.
+    /// This list and `witnesses` may include nodes that have left the cluster. Those nodes are ignored.
     pub learners: Vec<NodeId>,
     pub witnesses: Vec<NodeId>,
     /// The earlier of the two instants at which the logs are shown. `None` lets the view choose.
     pub earlier_ns: Option<u64>,
-    /// If true, semi-synchronous replication runs the same script next to Raft.
+    /// If true, the same script also runs under semi-synchronous replication, for comparison with Raft.
     pub has_rival: bool,
 }
 
@@ -34,7 +34,7 @@ impl Scenario {
         &self.raft
     }
 
-    /// Checks that Raft can be simulated. The error is a sentence for the reader.
+    /// Checks that Raft can be simulated. The error is a sentence for the user.
     pub fn check_raft(&self) -> Result<(), String> {
         if self.now.nodes().len() > limit::RAFT_SERVERS {
             return Err(format!("Raft is simulated with at most {} servers", limit::RAFT_SERVERS));
@@ -48,7 +48,7 @@ impl Scenario {
         Ok(())
     }
 
-    /// The positions of these nodes in the cluster.
+    /// Converts node ids to a set of Raft servers, which are numbered by their position in the cluster.
     pub fn raft_servers(&self, ids: &[NodeId]) -> Servers {
         let nodes = self.now.nodes().iter().take(limit::RAFT_SERVERS).enumerate();
         nodes.filter(|(_, node)| ids.contains(&node.id)).map(|(at, _)| at).collect()
@@ -66,7 +66,7 @@ impl Scenario {
         Membership { learners, ..Membership::of(self.raft_servers(&members).except(learners)) }
     }
 
-    /// Unless the reader chose it, a third of the shortest election timeout.
+    /// The heartbeat interval. Defaults to a third of the minimum election timeout.
     pub fn raft_heartbeat_ns(&self) -> u64 {
         match self.modes()[0].leader.beat_ns {
             0 => self.raft.rules.timeout_ns[0] / 3,

@@ -6,23 +6,23 @@ use alloc::{string::String, vec::Vec};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RangeOptions {
-    /// The number of ranges that the empty table starts with. Two numbers are compared side by side.
+    /// The number of ranges that the empty table starts with. If there are two values, they are compared side by side.
     pub presplit: Vec<u32>,
-    /// A larger range splits.
+    /// A range splits when it grows beyond this size.
     pub split_mb: u32,
-    /// A lower limit for a node's only range, so that a new table spreads sooner.
+    /// A smaller split threshold for a node's only range, so that a new table spreads out sooner.
     pub first_split_mb: Option<u32>,
-    /// A smaller range merges with a neighbour.
+    /// A range smaller than this merges with a neighbour.
     pub merge_mb: Option<u32>,
-    /// A range with more requests per second splits.
+    /// A range splits when it gets more than this many requests per second.
     pub split_rate: Option<u32>,
-    /// The fastest that the client can send data, in MB per second.
+    /// The maximum rate at which the client can send data, in MB per second.
     pub ingest_mb_per_s: u32,
-    /// True if nothing splits or moves by itself during the surge.
+    /// True if automatic splits and moves are disabled during the surge.
     pub is_frozen_in_surge: bool,
-    /// The reader's own changes, each with its time in ns, in chronological order.
+    /// The user's own changes, each with its time in ns, in chronological order.
     pub changes: Vec<(u64, RangeChange)>,
-    /// Customers that a directory places by hand: their rank by size, from 1, and their node.
+    /// Customers that the directory pins to a node. Each entry is (the customer's 1-based rank by size, node).
     pub pins: Vec<(u32, NodeId)>,
 }
 
@@ -42,7 +42,7 @@ impl RangeOptions {
     }
 }
 
-/// A change by hand. Each names a position between the first and the last possible key, in ppm.
+/// A manual change to the ranges. Each variant holds a position in the key space, in ppm.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RangeChange {
     /// Starts a new range at the position.
@@ -55,7 +55,7 @@ pub enum RangeChange {
 }
 
 impl RangeChange {
-    /// The value of the setting `ops`.
+    /// Formats the changes as a value for the `ops` setting.
     pub fn words(changes: &[(u64, RangeChange)]) -> String {
         grammar::load::write_range_changes(changes)
     }

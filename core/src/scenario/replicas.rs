@@ -1,6 +1,6 @@
 use crate::util::{DcId, IdMap, limit};
 
-/// The replication factor, as the reader wrote it.
+/// The replication factor, as the user wrote it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Replicas {
     /// A single replication factor. Some placements apply it per data centre, and others treat it as the total.

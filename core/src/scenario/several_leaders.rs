@@ -8,8 +8,8 @@ use crate::{
 use alloc::{format, string::String};
 
 impl Scenario {
-    /// The index of an actor's data centre. A client shares the data centre of the first node that its requests specify. If they
-    /// specify no node, the first client is in the first data centre, the second client in the second, and so on.
+    /// The index of an actor's data centre. A client is in the same data centre as the first node that its requests name. If they
+    /// name no node, the first client is in the first data centre, the second client in the second, and so on.
     pub fn dc_index(&self, actor: Actor) -> usize {
         let dcs = self.now.dcs();
         let of_node = |id| self.now.site(id).and_then(|site| dcs.iter().position(|dc| *dc == site.dc));
@@ -25,7 +25,7 @@ impl Scenario {
         }
     }
 
-    /// Checks the limits for a run with several leaders. The error is a sentence for the reader.
+    /// Checks the limits for a run with several leaders. The error is a sentence for the user.
     pub fn check_several_leaders(&self) -> Result<(), String> {
         if self.experiment.load() != Load::None {
             return Err("several leaders have no background load yet: set it to none".into());

@@ -1,4 +1,4 @@
-//! The views on the page, and which of them the reader chose.
+//! The views on the page, and which of them the user chose.
 
 use crate::util::Named;
 use alloc::{string::String, vec::Vec};
@@ -30,7 +30,7 @@ pub enum Pane {
     Ranges,
     /// Hot spots: nodes with more requests than they can serve.
     Load,
-    /// Queries that ask many partitions.
+    /// Queries that fan out to many partitions.
     Queries,
     /// Data that moves to another node while clients write.
     Moving,

@@ -14,7 +14,7 @@ impl StalenessOptions {
     pub(super) const START: StalenessOptions =
         StalenessOptions { latencies: None, failure_ppm: 10_000, trials: 100_000 };
 
-    /// The source of the latencies, or `None` if the reader hasn't chosen one.
+    /// The source of the latencies, or `None` if the user hasn't chosen one.
     pub const fn latencies(&self) -> Option<LatencySource> {
         self.latencies
     }
@@ -34,7 +34,7 @@ impl StalenessOptions {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LatencySource {
     Model(Model),
-    /// The links of this scenario.
+    /// The latencies of this scenario's own links.
     OwnLinks,
 }
 

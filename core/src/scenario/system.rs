@@ -11,7 +11,7 @@ impl Scenario {
         let Some(chosen) = self.modes()[0].system.clone() else { return };
         for (key, value) in settings_of(&chosen) {
             if let Some((setting, variant)) = Setting::find(key) {
-                // Values that don't fit this cluster are skipped: the reader's own choice takes precedence.
+                // Values that don't fit this cluster are skipped: the user's own choice takes precedence.
                 let _ = setting.read(self, variant, &value);
             }
         }

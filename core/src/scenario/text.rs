@@ -2,7 +2,7 @@ use crate::util::limit;
 use alloc::string::{String, ToString};
 use core::{fmt, fmt::Write};
 
-/// A short text that the reader typed, such as the name of a node or a key: 1 to 32 bytes of UTF-8 without control
+/// A short text that the user typed, such as the name of a node or a key: 1 to 32 bytes of UTF-8 without control
 /// characters.
 ///
 /// In an address, letters and digits stay as they are and every other byte becomes `-HH`: `user:bob` is written as

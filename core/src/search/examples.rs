@@ -1,4 +1,4 @@
-//! Ready-made clusters to search. Their runs are tiny, so that two failures take seconds in a browser.
+//! Ready-made clusters to search. Their runs are tiny, so a search with two failures takes only seconds in a browser.
 
 use super::{
     Bounds,
@@ -17,12 +17,12 @@ pub struct Example {
     pub label: &'static str,
     /// The address of the scenario, without `v=1&`.
     pub params: &'static str,
-    /// The first and the last instant for failures, and the step between instants.
+    /// When failures can start, as [first instant, last instant, step].
     pub window_ms: [u64; 3],
-    /// How long pauses and delays last, and how far clocks are off.
+    /// The duration of pauses and delays, and the size of clock errors.
     pub duration_ms: u64,
     pub kinds: &'static [FailureKind],
-    /// The properties that this script can put to the test. The first is the point of the example.
+    /// The properties that this script can test. The first is the one that the example is meant to demonstrate.
     pub properties: &'static [Property],
 }
 
@@ -40,7 +40,7 @@ impl Example {
         let base = self.scenario();
         let [from_ns, to_ns, step_ns] = self.window_ms.map(|ms| ms * MS);
         let (mut kinds, duration_ns) = (Vec::from(self.kinds), self.duration_ms * MS);
-        // A coordinator sends a write to all replicas at once. Without splits, W = 1 would look as durable as W = 3.
+        // A coordinator sends a write to all replicas at once. Without network splits, W = 1 would look as durable as W = 3.
         if property == KEPT
             && base.experiment().replication() == Replication::Leaderless
             && !kinds.contains(&Split)
@@ -59,7 +59,7 @@ const MONOTONIC: Property = Property::Guarantee(Guarantee::MonotonicReads);
 const ONE_WRITER: Property = Property::Guarantee(Guarantee::OneWriter);
 const LINEARIZABLE: Property = Property::Guarantee(Guarantee::Linearizable);
 
-/// One write, and a follower that is far from the leader.
+/// Builds a failover example with one write, and a follower that is far from the leader.
 macro_rules! failover {
     ($id:literal, $label:literal, $rules:literal) => {
         Example {

@@ -1,7 +1,8 @@
 //! Tries every story with a given number of failures.
 //!
-//! Stories grow in the order of time. Neighbouring instants that give the same run form a [`Class`]. Only its earliest story is
-//! extended, and each result counts for every story in its class. So the tallies are those of a search without reductions.
+//! Failures are added in chronological order. Stories whose neighbouring start times give the same run form a [`Class`]. Only the
+//! earliest story in a class is extended, and each result counts for the whole class. So the tallies are the same as without this
+//! reduction.
 
 use super::{
     Ending, Level, Searcher, Story, TimedFailure,
@@ -12,7 +13,7 @@ use super::{
 use crate::util::{OrderBy, Task};
 use alloc::{boxed::Box, collections::BTreeMap, string::String, vec, vec::Vec};
 
-/// Indices of an instant and a failure. A story's choices are strictly ascending.
+/// A failure and its start time, both as indices. A story's choices are in strictly ascending order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 struct Choice {
     instant: usize,
@@ -21,15 +22,15 @@ struct Choice {
 
 /// Stories with the same failures that lead to the same run.
 struct Class {
-    /// The earliest story, and its run.
+    /// The choices of the earliest story in the class. `trial` is that story's run.
     choices: Vec<Choice>,
     trial: Trial,
-    /// The last choice of the stories in the class, and how many end with it.
+    /// The stories in the class, grouped by their last choice. Each entry is (last choice, number of stories).
     members: Vec<(Option<Choice>, u64)>,
 }
 
 impl Class {
-    /// The number of stories in the class that can go on with `next`.
+    /// The number of stories in the class that can be extended with `next`.
     fn stories_before(&self, next: Choice) -> u64 {
         self.members.iter().filter(|(last, _)| *last < Some(next)).map(|(_, stories)| stories).sum()
     }
@@ -39,7 +40,8 @@ impl Class {
 type Witnesses = BTreeMap<Vec<usize>, Vec<Choice>>;
 
 impl Searcher<'_> {
-    /// Returns a violating story with `count` failures. Of all combinations, it has the one that the most timings break.
+    /// Tries all stories with `count` failures and returns a violating one. It picks the combination of failures that has the most
+    /// violating timings.
     pub(super) async fn try_level(&self, count: usize) -> Result<Option<Vec<TimedFailure>>, String> {
         let stories = count_stories(&self.catalogue, self.instants.len(), count);
         self.progress.borrow_mut().levels.push(Level { stories, ..Level::default() });
@@ -76,7 +78,7 @@ impl Searcher<'_> {
         })
     }
 
-    /// Adds one failure to a class, at every instant that is left.
+    /// Extends a class with one more failure, trying every remaining instant.
     async fn extend(
         &self,
         parent: &Class,
@@ -106,7 +108,7 @@ impl Searcher<'_> {
             }
             let choices = [parent.choices.as_slice(), &[choice]].concat();
             let trial = self.simulate(&self.failures(&choices)).await?;
-            // A hash only saves the work of extending a story, so the last level needs none.
+            // Hashing only helps to avoid extending equivalent stories, so the last level skips it.
             let is_extended = choices.len() < count;
             let hash = is_extended
                 .then(|| fingerprint(&self.catalogue[failure], &trial.trace, &self.question.bounds))

@@ -32,7 +32,7 @@ pub enum FailureKind {
 }
 
 impl FailureKind {
-    /// The name in a list of what was searched.
+    /// The label to use when listing the kinds of failure that were searched.
     pub const fn label(self) -> &'static str {
         match self {
             FailureKind::Crash => "crashes",
@@ -50,7 +50,7 @@ impl FailureKind {
     }
 }
 
-/// One thing that goes wrong. Its recovery is part of it. Durations are in ns.
+/// One thing that goes wrong, including any recovery from it. Durations are in ns.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Failure {
     /// The process is killed, and stays down.
@@ -61,19 +61,19 @@ pub enum Failure {
     PowerLoss(NodeId, u64),
     Pause(NodeId, u64),
     LinkDown(NodeId, NodeId),
-    /// The first group can't reach the second, which has everyone else.
+    /// A network split. The second group holds all actors that aren't in the first.
     Split(Ends, Ends),
     /// A split that heals after this time.
     BriefSplit(Ends, Ends, u64),
     /// Every message to the node takes this much longer.
     SlowNode(NodeId, u64),
-    /// The next message is number 1.
+    /// The `nth` message on the link is lost. The next one to be sent is number 1.
     LostMessage {
         from: Peer,
         to: Peer,
         nth: u32,
     },
-    /// Later messages can overtake it.
+    /// The `nth` message on the link is delayed, so later messages can overtake it.
     DelayedMessage {
         from: Peer,
         to: Peer,
@@ -84,7 +84,7 @@ pub enum Failure {
     ClockSkew(Peer, i64),
 }
 
-/// A failure and its start. Stories list them in ascending order.
+/// A failure and its start time. A story lists these in ascending order.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct TimedFailure {
     pub at_ns: u64,
@@ -108,13 +108,13 @@ impl Failure {
         }
     }
 
-    /// True if it never ends, so a story has it at most once.
+    /// True if the failure never ends, so it can occur at most once in a story.
     pub const fn is_permanent(&self) -> bool {
         use Failure::{ClockSkew, Crash, LinkDown, SlowNode, Split};
         matches!(self, Crash(_) | LinkDown(..) | Split(..) | SlowNode(..) | ClockSkew(..))
     }
 
-    /// True if it happens to this actor, or to one of its links.
+    /// True if the failure affects this actor or one of its links.
     pub(super) fn involves(&self, peer: Peer) -> bool {
         match self {
             Failure::Crash(id)
@@ -138,7 +138,7 @@ impl Failure {
             Failure::PowerLoss(id, _) => Verb::Crash(Unit::Node(id)),
             Failure::Pause(id, ns) => Verb::Pause(id, Some(ns)),
             Failure::LinkDown(one, other) => Verb::Cut(vec![Peer::Node(one)], vec![Peer::Node(other)], false),
-            // The rest comes first, so that it gets the monitor if another setting adds one.
+            // List `rest` first, so that the monitor ends up in that group if another setting adds a monitor.
             Failure::Split(side, rest) => Verb::Split(vec![rest, side]),
             Failure::BriefSplit(side, rest, _) => Verb::Cut(side, rest, false),
             Failure::SlowNode(id, ns) => Verb::Slow(id, ns),

@@ -59,10 +59,10 @@ use core::cell::RefCell;
 use question::count_stories;
 use trial::Trial;
 
-/// A level with this many stories is not started, so that no tally can overflow.
+/// The exhaustive search stops before a level with this many stories, so that no tally can overflow.
 const MAX_STORIES: u64 = 1 << 60;
 
-/// Searches for the shortest story that breaks the question's property. The error is a sentence for the reader.
+/// Searches for the shortest story that breaks the question's property. The error is a sentence for the user.
 ///
 /// Whenever `pace` pauses the search, `progress` has everything that is known so far. To cancel, drop the future.
 pub async fn search(question: &Question, progress: &RefCell<Report>, pace: &Pace) -> Result<Report, String> {

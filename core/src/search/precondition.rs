@@ -7,7 +7,7 @@ use crate::{
     trace::{Actor, EventKind, OpKind, Operation, Outcome, Trace},
 };
 
-/// Only requests that succeed count.
+/// What must happen in a run for it to test a property. Only successful requests count.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Precondition {
     Write,
@@ -19,13 +19,13 @@ pub enum Precondition {
     ReadAfterOwnWrite,
     /// A client reads a key that was written, and then reads it again.
     SecondRead,
-    /// A write succeeds, and at least two nodes run at the end.
+    /// A write succeeds, and at least two nodes are up at the end.
     WriteAndTwoNodes,
     Leader,
 }
 
 impl Property {
-    /// `None` if every run tests the property.
+    /// The property's precondition, or `None` if every run tests the property.
     pub const fn precondition(self) -> Option<Precondition> {
         use Guarantee as G;
         Some(match self {
@@ -76,7 +76,7 @@ impl Property {
     }
 }
 
-/// The number of nodes that run at the end.
+/// The number of nodes that are up at the end of the run.
 fn running_nodes(trace: &Trace) -> usize {
     let is_running = |actor: &&Actor| {
         let mut events = trace.events.iter().rev().filter(|event| trace.actor(event.actor) == **actor);

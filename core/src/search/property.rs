@@ -5,8 +5,8 @@ use crate::consistency::Guarantee;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Property {
     Guarantee(Guarantee),
-    /// A Raft leader stays in office while no failure touches it and a majority. This is about availability, not safety
-    /// (Ongaro's thesis, §9.6).
+    /// A Raft leader remains leader as long as it and a majority are unaffected by failures. This is about availability, not
+    /// safety (Ongaro's thesis, §9.6).
     StableLeader,
     /// The protocol's own rules hold after every step, such as Raft's one leader per term. Only a bug breaks them.
     Invariants,

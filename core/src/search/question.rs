@@ -18,7 +18,7 @@ pub struct Question {
     pub base: Scenario,
     pub property: Property,
     pub bounds: Bounds,
-    /// Chooses the random stories. The runs themselves use the seed of `base`.
+    /// The seed for choosing random stories. The runs themselves use the seed of `base`.
     pub seed: u64,
     /// Only for tests: it has no effect without the feature `bugs`.
     pub bug: Option<PlantedBug>,
@@ -39,25 +39,25 @@ pub struct Bounds {
     pub kinds: Vec<FailureKind>,
     /// Every story with up to this many failures is tried.
     pub failures: usize,
-    /// Failures start at `from_ns`, and every `step_ns` up to and including `to_ns`.
+    /// Failures can start at `from_ns`, and then every `step_ns` up to and including `to_ns`.
     pub from_ns: u64,
     pub to_ns: u64,
     pub step_ns: u64,
-    /// How long outages, pauses and delays last, and how far clocks are off.
+    /// The duration of outages, pauses and delays, and the size of clock errors.
     pub duration_ns: u64,
-    /// A lost or delayed message is one of the next `messages` on its link.
+    /// Only the next `messages` messages on a link can be lost or delayed.
     pub messages: u32,
-    /// The number of runs for random stories, and the most failures in one of them.
+    /// The number of runs to spend on random stories.
     pub random_runs: u64,
     pub random_failures: usize,
     /// The search gives up after this many runs. Shrinking doesn't count.
     pub max_runs: u64,
-    /// A run with more simulator steps is too long, and gets no verdict.
+    /// A run that takes more simulator steps than this counts as too long, and gets no verdict.
     pub max_steps: u64,
 }
 
 impl Bounds {
-    /// Up to two crashes and broken links, at round instants over the whole run.
+    /// The default bounds: up to two failures (crashes or broken links), at round instants spread over the whole run.
     pub fn of(base: &Scenario) -> Self {
         let until_ns = base.experiment().until_ns();
         let mut round_steps = (0..15).flat_map(|power| [1, 2, 5].map(|digit| digit * 10_u64.pow(power)));
@@ -140,7 +140,8 @@ impl Question {
 /// Counts the stories with exactly `count` failures. A permanent failure happens at one instant or not at all. Any other failure
 /// can happen at each instant.
 pub(super) fn count_stories(failures: &[Failure], instants: usize, count: usize) -> u64 {
-    // `ways[size]` counts the stories of that size among the failures so far. Sizes go down, so a pass adds its failure only once.
+    // `ways[size]` counts the stories of that size, using the failures seen so far. Iterate from large sizes to small, so that
+    // each pass adds its failure only once.
     let mut ways = vec![0_u64; count + 1];
     ways[0] = 1;
     for failure in failures {

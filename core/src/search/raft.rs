@@ -1,5 +1,5 @@
-//! Judges runs of Raft. Their traces don't show the followers' logs, so the checks of [`consistency`] can only judge what clients
-//! saw. Everything else needs the states of the servers.
+//! Judges Raft runs. Their traces don't show the followers' logs, so the checks in [`consistency`] can only judge what clients
+//! saw. All other checks need the servers' states.
 
 use super::{
     PlantedBug, Property, Question,
@@ -62,7 +62,7 @@ fn invariants(run: &RaftRun) -> (Finding, String) {
     )
 }
 
-/// A write is lost if a leader of a later term than its acknowledgement lacks it.
+/// A write counts as lost if it was acknowledged in one term, and the leader of a later term doesn't have it.
 fn acknowledged_kept(run: &RaftRun) -> (Finding, String) {
     let trace = &run.trace;
     for event in &trace.events {
@@ -92,7 +92,7 @@ fn acknowledged_kept(run: &RaftRun) -> (Finding, String) {
     }
 }
 
-/// True if no server that runs at the end has one of the acknowledged writes.
+/// True if some acknowledged write is missing from every server that is up at the end.
 fn has_stranded_write(run: &RaftRun) -> bool {
     let is_available = |op| {
         let is_there = |id| {
@@ -144,7 +144,7 @@ fn is_lost_between(trace: &Trace, message: &Message, pair: [NodeId; 2]) -> bool 
     matches!(message.arrival, Arrival::Lost(..)) && is_end(message.from) && is_end(message.to)
 }
 
-/// True if a script line can keep two nodes from working together, in any other way than by losing a message.
+/// True if a script line can disrupt this pair of nodes other than by losing messages.
 fn disturbs(scenario: &Scenario, verb: &Verb, pair: [NodeId; 2]) -> bool {
     let has = |peer: &Peer| pair.map(Peer::Node).contains(peer);
     match verb {

@@ -1,8 +1,9 @@
 //! Guided random search. A story grows one failure at a time, and each failure is aimed at an event of the run so far: it hits
-//! that event's actor just before or just after it. Heartbeats are rarely chosen, because most of a run is heartbeats.
+//! that event's actor just before or just after the event. Heartbeats are rarely chosen, because they make up most of a run.
 //!
-//! Every other story is a chase: each failure hits a node just before one of the next turning points, such as an election that it
-//! wins. Bugs like figure 8 of the Raft paper need several such hits in a row, which independent choices almost never make.
+//! Every second story is a "chase": each failure hits a node just before one of the next turning points, such as winning an
+//! election. Bugs like the one in figure 8 of the Raft paper need several such hits in a row, which independent choices almost
+//! never produce.
 
 use super::{Searcher, TimedFailure, shrink::drop_failures, trial::peer};
 use crate::{
@@ -28,7 +29,7 @@ impl Searcher<'_> {
             if start.is_violated() || self.is_out_of_runs() {
                 break;
             }
-            // An empty story is a new one, so switch between chases and ordinary stories.
+            // Alternate between chases and ordinary stories whenever a new story starts.
             is_chase ^= story.is_empty();
             let Some(next) =
                 self.aim(last_trace.as_ref().unwrap_or(&start.trace), &story, is_chase, &mut random)
@@ -104,7 +105,7 @@ fn is_notable(trace: &Trace, event: &Event) -> bool {
     }
 }
 
-/// True if a node takes over, or is about to pass on a write or its commit.
+/// True if a node becomes leader, or is about to replicate a write or announce its commit.
 const fn is_turning_point(event: &Event) -> bool {
     matches!(event.what, EventKind::Leads { .. } | EventKind::Accepted { .. } | EventKind::Applied { .. })
 }

@@ -1,7 +1,7 @@
-//! Decides when a failure can start one instant later without changing anything, whatever fails afterwards.
+//! Decides when a failure can start one instant later without changing the run, regardless of later failures.
 //!
-//! Swapping two nodes with the same settings is not such a reduction. The protocols break ties by node number, and Raft servers
-//! draw their own timeouts, so the mirror image of a harmless story can break a guarantee.
+//! We don't use symmetry between identically configured nodes as a reduction. The protocols break ties by node number, and Raft
+//! servers draw their own timeouts, so the mirror image of a harmless story can break a guarantee.
 
 use super::{Bounds, Failure, FailureKind, trial::peer};
 use crate::{
@@ -11,8 +11,8 @@ use crate::{
 };
 use core::ops::Range;
 
-/// True if a failure of the network does the same at both ends of `period`, because no message uses its links in between.
-/// `trace` is the run without this failure.
+/// True if a network failure has the same effect whether it begins at the start or the end of `period`, because no message uses
+/// its links in between. `trace` is the run without this failure.
 pub(super) fn is_idle(failure: &Failure, trace: &Trace, period: Range<u64>) -> bool {
     use FailureKind::{DelayedMessage, LinkDown, LostMessage, Split};
     let is_hit = |message: &Message| {
@@ -59,7 +59,7 @@ pub(super) fn fingerprint(failure: &Failure, trace: &Trace, bounds: &Bounds) -> 
     for event in &trace.events {
         match event.what {
             EventKind::Acted(_) => {}
-            // The crash keeps its place among the events, because the checks depend on their order.
+            // Preserve the crash's position among the events, because the checks depend on their order.
             EventKind::Killed
                 if peer(trace.actor(event.actor)) == Peer::Node(*id)
                     && failure.kind() == FailureKind::Crash =>

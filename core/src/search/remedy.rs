@@ -18,11 +18,12 @@ use alloc::{
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Change {
     pub key: &'static str,
-    /// In address syntax.
+    /// The new value, in address syntax.
     pub value: String,
 }
 
-/// Changes under which the story passes. Other stories may still break the property: search [`question`](Self::question) to see.
+/// Setting changes that make the story pass. Other stories may still break the property: search [`question`](Self::question) to
+/// find out.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Remedy {
     pub changes: Vec<Change>,
@@ -33,19 +34,19 @@ pub struct Remedy {
     pub price: Price,
 }
 
-/// The cost of a cluster's settings.
+/// The cost of a cluster's settings, in latency and unsuccessful requests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Price {
-    /// The mean latency of the question's script without the failures. `None` if no such request succeeds.
+    /// The mean write latency when the question's script runs without failures. `None` if no write succeeds.
     pub write_ns: Option<u64>,
     pub read_ns: Option<u64>,
-    /// The requests in the story that get no "ok": they fail, time out, or still wait when the run ends.
+    /// The number of writes in the story that get no "ok": they fail, time out, or are still pending when the run ends.
     pub refused_writes: usize,
     pub refused_reads: usize,
 }
 
 impl Price {
-    /// The price of a question's own settings, to compare remedies with.
+    /// The price of the question's original settings, as a baseline for remedies.
     pub fn of(question: &Question, story: &Story) -> Result<Price, String> {
         Ok(Price::new(&Trial::new(question, &[])?.trace, &story.trace))
     }
@@ -78,7 +79,7 @@ pub async fn remedies(question: &Question, story: &Story, pace: &Pace) -> Vec<Re
     .await
 }
 
-/// The changes of two settings that make a story pass, where neither does alone. Cheapest first.
+/// The pairs of changes that make a story pass when neither change does on its own. Cheapest first.
 pub async fn remedy_pairs(question: &Question, story: &Story, pace: &Pace) -> Vec<Remedy> {
     let enough = remedies(question, story, pace).await;
     let mut singles = changes(&question.base);
@@ -108,7 +109,8 @@ async fn try_all(
     found
 }
 
-/// `None` if the changes don't help, don't fit the cluster, or refuse requests even without a failure.
+/// Tries the changes on the story. Returns `None` if they don't help, don't fit the cluster, or make fewer requests succeed in a
+/// run without failures.
 async fn try_changes(
     question: &Question,
     story: &Story,
@@ -135,9 +137,9 @@ async fn try_changes(
     })
 }
 
-/// True if the story still goes wrong after the end of its run, as when a long lease only delays the failover.
+/// True if the story still fails in a longer run, for example because a long lease only delays the failover.
 async fn is_postponed(question: &Question, story: &Story, pace: &Pace) -> bool {
-    /// Longer than any time among the values that are tried.
+    /// Longer than any duration among the setting values that we try.
     const LONGER_NS: u64 = 5_000_000_000;
     let until = format!("{}ns", question.base.experiment().until_ns() + LONGER_NS);
     let Ok(base) = question.base.edited(&Edit::set("until", until)) else { return false };
@@ -145,7 +147,7 @@ async fn is_postponed(question: &Question, story: &Story, pace: &Pace) -> bool {
     longer.is_ok_and(|trial| matches!(trial.finding, Finding::Violated(_)))
 }
 
-/// Every other value that the playground offers for the settings that can affect a guarantee.
+/// All alternative values that the playground offers, for each setting that can affect a guarantee.
 fn changes(base: &Scenario) -> Vec<Change> {
     let keys: &[&str] = match base.experiment().replication() {
         Replication::Single | Replication::Leader => {

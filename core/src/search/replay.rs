@@ -1,4 +1,4 @@
-//! Replays any scenario with the judge of a search, for example to draw another timing of a story.
+//! Replays any scenario and judges it as the search would, for example to draw a story with different timing.
 
 use super::{Question, TimedFailure, failure::with_failures, trial::Trial};
 use crate::{consistency::Finding, scenario::Scenario, trace::Trace};

@@ -9,11 +9,12 @@ pub struct Report {
     pub phase: Phase,
     /// The failures that the search chooses from.
     pub failures: Vec<Failure>,
-    /// The random stories. Some may be the same.
+    /// The tally of the random stories, which may include duplicates.
     pub random: Tally,
     /// The levels that were started. The index is the number of failures.
     pub levels: Vec<Level>,
-    /// The number of simulations, without shrinking. One simulation decides all stories that are known to give the same run.
+    /// The number of simulations run, excluding those for shrinking. One simulation covers all stories that are known to give the
+    /// same run.
     pub runs: u64,
     /// The shortest story so far.
     pub story: Option<Story>,
@@ -41,7 +42,7 @@ pub struct Level {
     pub undecided_story: Option<Vec<TimedFailure>>,
 }
 
-/// Numbers of stories, by their ending.
+/// Story counts for each verdict.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Tally {
     pub held: u64,
@@ -85,7 +86,7 @@ impl Report {
         })
     }
 
-    /// Every story with up to this many failures was tried. `None` if not even the run without failures was.
+    /// The highest number of failures for which every story was tried. `None` if even the failure-free run wasn't tried.
     pub fn covered_failures(&self) -> Option<usize> {
         self.levels.iter().take_while(|level| level.is_complete()).count().checked_sub(1)
     }

@@ -1,5 +1,5 @@
-//! Makes a story easy to follow. In the end no single failure or request can be left out: the story is 1-minimal, in the terms of
-//! delta debugging (Zeller and Hildebrandt, 2002).
+//! Shrinks a story so that it is easy to follow. Afterwards, no single failure or request can be removed: in delta debugging
+//! terms, the story is 1-minimal (Zeller and Hildebrandt, 2002).
 
 use super::{Failure, Question, Story, TimedFailure, Timings, trial::Trial};
 use crate::{
@@ -19,14 +19,14 @@ pub(super) async fn shrink(
     loop {
         draft.drop_clients().await?;
         let timings = draft.centre().await?;
-        // At its new times, the story may need fewer requests. That changes the map.
+        // With its new timing, the story may need fewer requests. Dropping any makes `timings` out of date.
         if !draft.drop_requests().await? {
             return Ok(Story { timings, ..Story::new(&draft.question, draft.failures)? });
         }
     }
 }
 
-/// Removes failures until the story needs each of them.
+/// Removes failures until every remaining one is necessary.
 pub(super) async fn drop_failures(
     question: &Question,
     mut failures: Vec<TimedFailure>,
@@ -59,8 +59,8 @@ struct Draft<'a> {
 }
 
 impl Draft<'_> {
-    /// Takes a variant if it violates the property and needs all its failures. A variant that needs fewer is about another
-    /// script, and would contradict what the search says about this one.
+    /// Accepts a variant of the story if it violates the property and needs all its failures. A variant that needs fewer failures
+    /// tells us about a different script, and would contradict what the search reports for this one.
     async fn adopt(&mut self, question: Question, failures: Vec<TimedFailure>) -> Result<bool, String> {
         let is_good = Trial::paced(&question, &failures, self.pace).await?.is_violated()
             && needless_failure(&question, &failures, self.pace).await?.is_none();
@@ -84,7 +84,7 @@ impl Draft<'_> {
         Ok(self.question.base.experiment().script().len() < count)
     }
 
-    /// Removes the clients that send nothing, and numbers the others from 1.
+    /// Removes the clients that send nothing, and renumbers the others from 1.
     async fn drop_clients(&mut self) -> Result<(), String> {
         let mut script = self.question.base.experiment().script().to_vec();
         let mut used: Vec<ClientId> = Vec::new();
@@ -107,7 +107,8 @@ impl Draft<'_> {
         Ok(())
     }
 
-    /// Moves the failures to the middle of the violating timings. Returns the map for the first and the last one.
+    /// Moves each failure to the middle of the range of times that cause a violation. Returns the timing map for the first and
+    /// last failures.
     async fn centre(&mut self) -> Result<Option<Timings>, String> {
         let Some(last) = self.failures.len().checked_sub(1) else { return Ok(None) };
         for between in 1..last {

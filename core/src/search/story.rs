@@ -1,4 +1,4 @@
-//! A story that breaks a property, and its steps in words.
+//! A story that breaks a property, and a description of its steps.
 
 use super::{
     Question, TimedFailure, Timings,
@@ -17,7 +17,7 @@ use alloc::{format, string::String, vec::Vec};
 pub struct Story {
     /// The question's scenario, without the requests and clients that the story doesn't need.
     pub base: Scenario,
-    /// In the order of time.
+    /// The failures, in chronological order.
     pub failures: Vec<TimedFailure>,
     /// `base` plus `failures`. Its address replays the story.
     pub scenario: Scenario,
@@ -25,7 +25,7 @@ pub struct Story {
     pub violation: Violation,
     /// The check's explanation of the violation.
     pub sentence: String,
-    /// `None` without failures, and until the story is shrunk.
+    /// The timing map. `None` if the story has no failures or hasn't been shrunk yet.
     pub timings: Option<Timings>,
 }
 
@@ -43,12 +43,12 @@ impl Story {
         Ok(Story { base, failures, scenario, trace, violation, sentence, timings: None })
     }
 
-    /// The same requests with other failures, such as those of a cell in [`Timings`].
+    /// The same scenario with different failures, such as those of a cell in [`Timings`].
     pub fn with_failures(&self, failures: &[TimedFailure]) -> Scenario {
         with_failures(&self.base, failures)
     }
 
-    /// The failures, the answers to clients and the changes of leader up to the violation, and then the violation.
+    /// The failures, client responses and leader changes that lead up to the violation, followed by the violation itself.
     pub fn steps(&self) -> Vec<StoryStep> {
         let cluster = self.scenario.now();
         let failures = self.failures.iter().map(|timed| (timed.at_ns, timed.failure.text(cluster)));
@@ -64,7 +64,7 @@ impl Story {
     }
 }
 
-/// Names of nodes keep their case.
+/// Turns a phrase into a sentence. Capitalizes a leading "the", but never a node's name.
 fn sentence(text: &str) -> String {
     text.strip_prefix("the ").map_or_else(|| format!("{text}."), |rest| format!("The {rest}."))
 }

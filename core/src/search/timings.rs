@@ -1,18 +1,19 @@
-//! The map of timings: when do a story's failures break the property?
+//! The timing map, which shows the start times at which a story's failures break the property.
 
 use super::{Ending, Failure, Question, TimedFailure, trial::Trial};
 use crate::util::{OrderBy, Pace};
 use alloc::{string::String, vec::Vec};
 use core::cmp::Reverse;
 
-/// The endings of a story when one or two of its failures start at every instant. Its other failures keep their times.
+/// A story's verdict for every possible start time of one or two of its failures. The other failures keep their times.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Timings {
-    /// The failure that moves from row to row, then the one that moves from column to column. With one axis, there is one column.
+    /// The failure whose start time varies by row, then the one that varies by column. If there is only one, the map has a single
+    /// column.
     pub axes: Vec<Failure>,
     /// The instants of each axis.
     pub instants: Vec<u64>,
-    /// Row by row.
+    /// The verdicts, in row-major order.
     pub cells: Vec<Ending>,
     /// The row and column of the story itself.
     pub chosen: [usize; 2],
@@ -20,7 +21,7 @@ pub struct Timings {
 }
 
 impl Timings {
-    /// Moves the failures at the indices in `moving`.
+    /// Builds the map by varying the start times of the failures whose indices are in `moving`.
     pub(super) async fn new(
         question: &Question,
         story: &[TimedFailure],
@@ -50,7 +51,7 @@ impl Timings {
         if self.axes.len() < 2 { 1 } else { self.instants.len() }
     }
 
-    /// The ending at a row and column.
+    /// The verdict at a row and column.
     pub fn at(&self, [row, column]: [usize; 2]) -> Option<Ending> {
         (row < self.instants.len() && column < self.columns())
             .then(|| self.cells.get(row * self.columns() + column).copied())?
@@ -76,20 +77,20 @@ impl Timings {
         (0..self.instants.len()).flat_map(move |row| (0..columns).map(move |column| [row, column]))
     }
 
-    /// The violating cells, best first: far from the edge of the violating area, then at round times.
+    /// The violating cells, best first. Prefers cells far from the edge of the violating area, and then round times.
     pub(super) fn ranked(&self) -> Vec<[usize; 2]> {
         let margins = self.margins();
         let widest = margins.iter().copied().max().unwrap_or(0);
         let mut cells: Vec<_> = self.places().zip(margins).filter(|(_, margin)| *margin > 0).collect();
         cells.order_by_key(|(cell, margin)| {
             let roundness: u32 = cell.iter().take(self.axes.len()).map(|at| self.roundness(*at)).sum();
-            // A round time is worth a quarter of the margin.
+            // Give up at most a quarter of the widest margin to get a rounder time.
             Reverse(((*margin).min(widest - widest / 4), roundness, *margin))
         });
         cells.into_iter().map(|(cell, _)| cell).collect()
     }
 
-    /// For each cell, the number of moves to one that doesn't violate or is off the map. A diagonal move counts as one.
+    /// For each cell, the distance to the nearest cell that is non-violating or outside the map. A diagonal step counts as 1.
     fn margins(&self) -> Vec<usize> {
         let mut margins: Vec<usize> = self
             .cells
@@ -99,7 +100,7 @@ impl Timings {
         let columns = self.columns();
         let neighbours: &[[isize; 2]] =
             if columns == 1 { &[[-1, 0]] } else { &[[-1, -1], [-1, 0], [-1, 1], [0, -1]] };
-        // The two passes of a distance transform (Rosenfeld and Pfaltz, 1966). Reversing the cells turns the map around.
+        // The two passes of a distance transform (Rosenfeld and Pfaltz, 1966). Reversing the cells rotates the map by 180°.
         for _ in 0..2 {
             for [row, column] in self.places() {
                 let margin = |[up, left]: &[isize; 2]| {

@@ -11,7 +11,7 @@ use crate::{
 };
 use alloc::{format, string::String};
 
-/// The verdict of one run on the property.
+/// A run's verdict on the property.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Ending {
     Held,
@@ -20,11 +20,11 @@ pub enum Ending {
     Violated,
     /// The check can't tell, for example because every node that has a write is down.
     Undecided,
-    /// The run reached the limit of steps.
+    /// The run reached the step limit.
     TooLong,
 }
 
-/// A judged run.
+/// A run and its verdict.
 pub(super) struct Trial {
     pub(super) trace: Trace,
     pub(super) finding: Finding,

@@ -22,8 +22,8 @@ type Key = u128;
 
 /// Children per node of the heap.
 const BELOW: usize = 4;
-/// The bit layout of a key: the slot ends at `SLOT_BITS`, the sequence number ends at `COUNT_END`, and the time starts at
-/// `LOW_BITS`.
+/// The bit layout of a key, from low to high: the slot ends at `SLOT_BITS`, the sequence number ends at `COUNT_END`, and the time
+/// starts at `LOW_BITS`.
 const SLOT_BITS: u32 = 28;
 const COUNT_END: u32 = 63;
 const LOW_BITS: u32 = 64;

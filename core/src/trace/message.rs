@@ -123,11 +123,11 @@ pub enum Topic {
     /// A candidate asks for a vote.
     RequestVote,
     VoteRefused,
-    /// A message about a change of membership.
+    /// A message about a membership change.
     Members,
-    /// A node sends all data of a partition to its future replica.
+    /// A node streams all of a partition's data to a future replica.
     Stream,
-    /// The future replica has stored that data.
+    /// A future replica confirms that it has stored the streamed data.
     Streamed,
 }
 

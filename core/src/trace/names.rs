@@ -60,7 +60,7 @@ impl<'a> Names<'a> {
         format!("{} ({})", self.op(at), self.request(at))
     }
 
-    /// Names an operation by what it did, for readers who don't see the numbers: "the write x=3".
+    /// Describes an operation by what it did rather than by its number: "the write x=3".
     pub fn in_words(&self, at: OpAt) -> String {
         let Some(operation) = self.trace.operations.get(at.at()) else { return String::new() };
         let key = self.trace.texts.get(operation.key);

@@ -28,7 +28,8 @@ pub struct Trace {
     pub has_pipeline: bool,
     /// All versions that were written. Empty if replicas keep a log.
     pub versions: Versions,
-    /// The first replicas of each partition in a leaderless run, including those that never got a message. Not part of the digest.
+    /// The initial replicas of each partition in a leaderless run, including those that never got a message. Not part of the
+    /// digest.
     pub replicas: Vec<(PartitionId, Vec<ActorAt>)>,
     pub operations: Vec<Operation>,
     pub messages: Vec<Message>,
@@ -36,7 +37,7 @@ pub struct Trace {
     pub events: Vec<Event>,
     /// The network splits, in order of start time. Not part of the digest.
     pub splits: Vec<NetworkSplit>,
-    /// Each node that joins or leaves, its new standing, and the time. An index of the events, so not part of the digest.
+    /// The membership changes, as (node, new status, time). This only indexes the events, so it is not part of the digest.
     pub standings: Vec<(ActorAt, Standing, u64)>,
     /// The number of simulation steps taken. Each run has a step limit.
     pub steps: u64,
@@ -137,13 +138,13 @@ impl Trace {
         }
     }
 
-    /// An actor's place in the cluster at an instant.
+    /// An actor's membership status at a given time.
     pub fn standing(&self, at: ActorAt, at_ns: u64) -> Standing {
         let last = self.standings.iter().rfind(|(node, _, since_ns)| *node == at && *since_ns <= at_ns);
         last.map_or(Standing::Member, |(_, standing, _)| *standing)
     }
 
-    /// The periods before a node has joined and after it has left, as (from, to) in nanoseconds.
+    /// The periods before a node joins and after it leaves, as (from, to) in nanoseconds.
     pub fn absences(&self, at: ActorAt) -> impl Iterator<Item = (u64, u64)> {
         let since = |wanted| {
             self.standings

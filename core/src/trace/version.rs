@@ -50,7 +50,7 @@ impl Version {
     }
 }
 
-/// All versions of a run. Nodes store and send only indices into this list, because versions never change.
+/// All versions created in a run. Versions never change, so nodes store and send only indices into this list.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Versions {
     all: Vec<Version>,

@@ -1,4 +1,4 @@
-//! The partition that stores an account. It carries out one order at a time, and saves the result before it replies.
+//! The partition that stores an account. It handles one order at a time, and persists the result before replying.
 
 use super::{
     AMOUNT, ANN, Answer, BEN, Bug, Change, Lock, MS, Message, Method, Order, Party, Request,
@@ -10,7 +10,7 @@ use alloc::vec::Vec;
 pub(super) struct Account {
     is_closed: bool,
     is_saving: bool,
-    /// Orders that arrived while it was saving.
+    /// Orders that arrived while the partition was writing to disk.
     inbox: Vec<(Party, Order)>,
     /// The reply to each order so far. A repeated order gets the same reply, and changes nothing.
     replies: Vec<(Order, bool)>,
@@ -32,7 +32,7 @@ impl World<'_> {
         if let Some(is_yes) = state.reply_to(order).filter(|_| !forgets) {
             return self.reply(account, from, order, is_yes);
         }
-        // Only a late "prepare" can follow an abort, and nobody waits for its reply.
+        // Ignore orders after an abort. They can only be a late "prepare", and nobody is waiting for the reply.
         if state.reply_to(Order::Abort).is_some() && !self.setup.has_bug(Bug::ForgetsAbort) {
             return;
         }
@@ -69,7 +69,7 @@ impl World<'_> {
             }
         }
         match order {
-            // The promise keeps the lock until the decision arrives.
+            // A prepared partition holds the lock until the decision arrives.
             Order::Prepare => {}
             Order::Transfer => [ANN, BEN].into_iter().for_each(|account| self.unlock(account)),
             _ => self.unlock(account),

@@ -1,5 +1,5 @@
-//! The coordinator. It logs what it is about to do, does it once the record is safe, and logs the result. So the last record is
-//! enough to go on after a crash.
+//! The coordinator. It logs what it is about to do, acts once that record is durable, and then logs the result. So the last record
+//! is all it needs to recover from a crash.
 
 use super::{
     ANN, Answer, BEN, Bug, Event, MS, Message, Method, Order, Party, Record,
@@ -11,11 +11,11 @@ const TIMEOUT_NS: u64 = 25 * MS;
 /// The time that the next step of a saga spends in a queue.
 const QUEUE_NS: u64 = 11 * MS;
 
-/// The memory of one server. A crash erases it.
+/// One coordinator server's in-memory state. A crash erases it.
 #[derive(Default)]
 pub(super) struct Coordinator {
     pub(super) is_in_charge: bool,
-    /// The record that it acts on. `None` before the payment, and while it waits for its log.
+    /// The record that the coordinator is acting on. `None` before the payment starts, and while a log write is pending.
     record: Option<Record>,
     replies: [Option<bool>; 2],
     /// Identifies the timers that are still valid.
@@ -28,7 +28,7 @@ impl Coordinator {
     }
 }
 
-/// The order that each account gets after a record.
+/// The order to send to each account once a record has been logged.
 const fn orders(method: Method, record: Record) -> [Option<Order>; 2] {
     match (record, method) {
         (Record::Begin, Method::TwoPhase) => [Some(Order::Prepare); 2],
@@ -59,7 +59,7 @@ impl World<'_> {
         }
     }
 
-    /// `None` while replies are missing.
+    /// The record to log after `record`, or `None` if some replies are still missing.
     fn next_record(&self, server: usize, record: Record) -> Option<Record> {
         let (method, replies) = (self.setup.method, self.coordinators[server].replies);
         let is_refused = replies.contains(&Some(false));
@@ -110,7 +110,7 @@ impl World<'_> {
         }
     }
 
-    /// Takes charge. `last` is the last record of the log.
+    /// Takes over as coordinator. `last` is the last record in the log.
     pub(super) fn recover(&mut self, server: usize, last: Option<Record>) {
         self.run.events.push((self.now_ns, server, Event::Recovers(last)));
         self.coordinators[server].reset(true, last);

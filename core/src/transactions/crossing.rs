@@ -6,14 +6,15 @@ use alloc::vec::Vec;
 pub const ACCOUNTS: u32 = 1_000;
 pub const PAYMENTS: u32 = 10_000;
 
-/// 1 − 1/S. Wherever the payer is, the payee is in the same partition once in S times.
+/// The expected fraction of cross-partition payments: 1 − 1/S for S partitions, since the payee shares the payer's partition with
+/// probability 1/S.
 pub fn expected_share(partitions: u32) -> f64 {
     1.0 - 1.0 / f64::from(partitions.max(1))
 }
 
-/// Draws [`PAYMENTS`] payments, and counts the ones that cross partitions. Accounts form groups of `group_size`, such as the
-/// customers of one shop. A group is placed at random, as a hash of its key would. `related_percent` of the payments stay in the
-/// payer's group, and the others go to any account.
+/// Simulates [`PAYMENTS`] random payments and counts those that cross partitions. Accounts form groups of `group_size`, such as
+/// the customers of one shop. Each group is placed on a random partition, as if by hashing its key. `related_percent` of the
+/// payments stay within the payer's group, and the rest go to any account.
 pub fn count(partitions: u32, group_size: u32, related_percent: u32, seed: u64) -> u32 {
     let (mut random, group_size) = (Random::new(seed, "crossing payments"), group_size.max(1));
     let homes: Vec<u32> =

@@ -30,7 +30,7 @@ pub enum Action {
     RollBack,
 }
 
-/// The number of a transaction, and its next action.
+/// A transaction's number and its next action.
 pub type Step = (usize, Action);
 
 pub const DIRTY_READ: &[Step] = &[
@@ -73,14 +73,14 @@ pub enum Effect {
 pub struct Interleaving {
     /// The effect of each step, and the committed balances after it.
     pub effects: Vec<(Effect, [i32; 2])>,
-    /// The transactions by number, and then one that reads both rows at the end.
+    /// The transactions in order of their numbers, followed by a final one that reads both rows.
     pub history: Vec<Transaction>,
 }
 
 struct Version {
     balance: i32,
     writer: usize,
-    /// Times are indexes of steps.
+    /// The index of the step that wrote this version. `committed` is a step index too.
     written: u32,
     committed: Option<u32>,
 }

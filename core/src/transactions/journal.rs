@@ -1,4 +1,4 @@
-//! The coordinator's log, on one disk or in a Raft group, and what a crash does to it.
+//! The coordinator's log, kept on one disk or in a Raft group, and how a crash affects it.
 
 use super::{
     Bug, Event, LostMessage, MS, Record, Setup,
@@ -11,7 +11,7 @@ use crate::{
 use alloc::vec::Vec;
 use strum::VariantArray;
 
-/// The timeouts are far shorter than real ones, so that an election fits into the picture.
+/// The timeouts are far shorter than real ones, so that an election fits in the diagram.
 const CONFIG: Config = Config {
     rules: Rules { timeout_ns: [20 * MS, 40 * MS], ..Rules::DEFAULT },
     heartbeat_ns: 8 * MS,
@@ -20,26 +20,26 @@ const CONFIG: Config = Config {
 };
 const LINK_NS: u64 = 2 * MS;
 
-/// One server's part of the log.
+/// One server's copy of the log.
 #[derive(Default)]
 pub(super) struct Journal {
     /// Counts crashes.
     pub(super) life: u32,
     is_down: bool,
-    /// The last record on the disk of a coordinator without replicas.
+    /// The last record on disk, if the coordinator is not replicated.
     last: Option<Record>,
-    /// `None` without replicas, and while the server is down.
+    /// The Raft server. `None` if the coordinator is not replicated, or while this server is down.
     server: Option<Server>,
     disk: Disk,
-    /// The latest revision that is on its way to the disk, and when it will be there.
+    /// The latest revision being flushed to disk, and the time at which that flush completes.
     flushing: (u64, u64),
     tick_ns: u64,
-    /// The term in which this server took charge, and the last index that it has acted on.
+    /// The term in which this server took over as coordinator, and the last log index that it has acted on.
     charge: (u64, u64),
 }
 
 impl Journal {
-    /// A Raft group has elected server 0 before the run begins.
+    /// Creates each server's initial journal. In a Raft group, server 0 is elected leader before the run begins.
     pub(super) fn start(setup: &Setup) -> Vec<Journal> {
         if setup.servers() == 1 {
             return alloc::vec![Journal::default()];
@@ -74,7 +74,7 @@ fn boot(setup: &Setup, id: usize, disk: Disk, now_ns: u64) -> Server {
     Server::new(id, CONFIG, disk, Random::new(setup.seed ^ now_ns, label), now_ns)
 }
 
-/// Raft only stores commands, so the record travels as the number of the operation.
+/// Raft only stores commands, so we encode the record as the command's operation number.
 const fn command(record: Record) -> Command {
     Command::numbered(record as u32)
 }
@@ -172,7 +172,7 @@ impl World<'_> {
                 ));
             }
         }
-        // A timer that is already set fires early enough, and sets the next one.
+        // Skip this if a pending timer will fire early enough, because that timer schedules the next one.
         if journal.tick_ns <= now_ns || server.next_tick_ns() < journal.tick_ns {
             journal.tick_ns = server.next_tick_ns().max(now_ns);
             jobs.push((journal.tick_ns, Job::Tick));
@@ -190,7 +190,7 @@ impl World<'_> {
         };
         let is_hasty = self.setup.has_bug(Bug::ActsWithoutMajority);
         let safe = if is_hasty { journal.disk.log.last().index } else { server.commit_index() };
-        // A new leader knows which records are committed only once an entry of its own term is.
+        // A new leader can't tell which records are committed until it has committed an entry from its own term.
         if server.log().position(safe).is_none_or(|position| position.term != server.term()) {
             return;
         }

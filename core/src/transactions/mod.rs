@@ -1,10 +1,10 @@
 //! Transactions: Ann pays Ben, and their accounts are in different partitions.
 //!
-//! [`PaymentRun`] sends the payment message by message, with two-phase commit (Gray, "Notes on Data Base Operating Systems", 1978),
-//! with a saga (Garcia-Molina and Salem, SIGMOD 1987), or without either. The coordinator keeps its log on one disk, or in a Raft
-//! group. [`crossing`] counts how often a payment needs any of this. [`interleaving`] runs transactions at the same time.
+//! [`PaymentRun`] simulates the payment message by message, with two-phase commit (Gray, "Notes on Data Base Operating Systems",
+//! 1978), with a saga (Garcia-Molina and Salem, SIGMOD 1987), or with neither. The coordinator keeps its log on one disk, or in a
+//! Raft group. [`crossing`] counts how often a payment spans partitions. [`interleaving`] runs transactions concurrently.
 //!
-//! Left out: partitions that crash, clients that retry, and a second payment that could cause a deadlock.
+//! Not modelled: partitions that crash, clients that retry, and a second payment that could cause a deadlock.
 
 mod account;
 mod coordinator;

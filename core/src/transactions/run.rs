@@ -42,7 +42,7 @@ pub enum Answer {
 pub enum Message {
     Pay,
     Order(Order),
-    /// True for yes.
+    /// A partition's reply to an order. The flag is true for "yes".
     Reply(Order, bool),
     Answer(Answer),
 }
@@ -71,7 +71,7 @@ pub struct Delivery {
     pub message: Message,
     pub sent_ns: u64,
     pub arrives_ns: u64,
-    /// True if the network drops it. A message also has no effect if its receiver is down.
+    /// True if the network drops the message. A message also has no effect if its receiver is down.
     pub is_lost: bool,
 }
 
@@ -80,9 +80,9 @@ pub struct Delivery {
 pub enum Event {
     Crashes,
     Restarts,
-    /// It takes charge after a restart or an election, and finds this record at the end of the log.
+    /// The server takes over after a restart or an election, and finds this record at the end of the log.
     Recovers(Option<Record>),
-    /// The record is safe: on disk, or on a majority of disks.
+    /// The record is durable: it is on disk, or on a majority of disks.
     Logs(Record),
 }
 
@@ -100,14 +100,14 @@ pub struct Change {
     pub balance: i32,
 }
 
-/// Somebody else's request. It needs the account's lock, but only for an instant.
+/// Another client's request. It needs the account's lock, but only for an instant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Request {
     pub account: usize,
-    /// True if it closes the account. Otherwise it only reads the balance.
+    /// True if the request closes the account. Otherwise it only reads the balance.
     pub closes: bool,
     pub arrives_ns: u64,
-    /// When it was served, and the balance that it saw.
+    /// When the request was served, and the balance that it saw.
     pub served: Option<(u64, i32)>,
 }
 
@@ -117,19 +117,19 @@ pub enum Ending {
     Paid,
     /// Neither account ever changed.
     NotPaid,
-    /// Ann's account changed, and changed back.
+    /// Ann's account was debited and then refunded.
     Undone,
-    /// A partition has promised, and still waits for the decision.
+    /// A partition has voted yes, and is still waiting for the decision.
     Blocked,
     /// Only one account has changed.
     Halfway,
 }
 
-/// All lists are in the order of time.
+/// The record of one simulated payment. All lists are in chronological order.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct PaymentRun {
     pub deliveries: Vec<Delivery>,
-    /// The time, the server and the event.
+    /// Each entry is (time, server, event).
     pub events: Vec<(u64, usize, Event)>,
     /// When the network lost a log entry, and the server that had sent it.
     pub lost_entry: Option<(u64, usize)>,
@@ -141,7 +141,7 @@ pub struct PaymentRun {
 }
 
 impl PaymentRun {
-    /// A shorter run is the beginning of a longer one.
+    /// Simulates the payment. With the same setup, a shorter run is a prefix of a longer one.
     pub fn new(setup: &Setup) -> Self {
         let is_two_phase = setup.method == Method::TwoPhase;
         World::run(setup, PaymentRun { until_ns: setup.until_ns, is_two_phase, ..PaymentRun::default() })
@@ -178,14 +178,14 @@ impl PaymentRun {
             .filter(|request| request.served.is_none_or(|(at_ns, _)| at_ns > request.arrives_ns))
     }
 
-    /// The start and the end of the time during which others could see that the money was in neither account.
+    /// The period (start, end) during which other clients could see that the money was in neither account.
     pub fn gap_ns(&self) -> Option<(u64, u64)> {
         let from_ns = self.changes.first().filter(|_| !self.is_two_phase)?.at_ns;
         let to_ns = self.changes.get(1).map_or(self.until_ns, |change| change.at_ns);
         (to_ns > from_ns).then_some((from_ns, to_ns))
     }
 
-    /// The first answer that reached the client, and when.
+    /// The first answer that reached the client, and its arrival time.
     pub fn answer(&self) -> Option<(u64, Answer)> {
         self.deliveries.iter().find_map(|delivery| match delivery.message {
             Message::Answer(answer) if !delivery.is_lost && delivery.arrives_ns <= self.until_ns => {

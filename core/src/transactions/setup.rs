@@ -13,7 +13,7 @@ pub const AMOUNT: i32 = 100;
 pub enum Method {
     TwoPhase,
     Saga,
-    /// One step after the other, with no log and no undo.
+    /// The steps run one after the other, with no log and no undo.
     Steps,
     /// Both accounts are in one partition, so there is no coordinator.
     Local,
@@ -22,7 +22,7 @@ pub enum Method {
 }
 
 impl Method {
-    /// True if the coordinator keeps a log, and repeats its requests until it has an answer.
+    /// True if the coordinator keeps a log, and retries its requests until it gets a reply.
     pub const fn has_log(self) -> bool {
         matches!(self, Method::TwoPhase | Method::Saga)
     }
@@ -38,31 +38,31 @@ pub enum LostMessage {
     Reply,
     /// The decision for Ben's partition, or the undo for Ann's.
     Decision,
-    /// A replicated coordinator's log entry, to both of its followers.
+    /// A replicated coordinator's log entry, on its way to both followers.
     LogEntry,
     /// The request to Ben's partition is not lost, but arrives after the coordinator's timeout.
     LateRequest,
 }
 
-/// A time during which one of the coordinator's servers is down.
+/// A period during which one of the coordinator's servers is down.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Outage {
     pub server: usize,
     pub from_ns: u64,
-    /// `None` if it never restarts.
+    /// When the server restarts. `None` if it never does.
     pub to_ns: Option<u64>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Setup {
     pub method: Method,
-    /// If true, a coordinator with a log is a Raft group of three. Server 0 leads it at first.
+    /// If true, a coordinator that keeps a log runs as a three-server Raft group. Server 0 is the initial leader.
     pub is_replicated: bool,
     pub outages: Vec<Outage>,
     /// The time at which each owner asks to close their account. A closed account refuses every change.
     pub closes_ns: [Option<u64>; 2],
     pub lost: Option<LostMessage>,
-    /// Until this time, the network loses, repeats and delays messages at random.
+    /// Until this time, the network loses, duplicates and delays messages at random.
     pub unreliable_ns: u64,
     pub until_ns: u64,
     pub seed: u64,
@@ -79,7 +79,7 @@ impl Setup {
     }
 }
 
-/// A mistake that tests can plant, to prove that they find it.
+/// A bug that tests can inject, to prove that they would catch it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, VariantArray)]
 pub enum Bug {
     /// The coordinator acts on a record before it is on disk.
@@ -89,11 +89,11 @@ pub enum Bug {
     /// A recovering coordinator commits if its log has no decision.
     PresumesCommit,
     CommitsOnOneYes,
-    /// A partition that has promised aborts when it gets tired of waiting.
+    /// A partition that has voted yes aborts on its own after a timeout.
     BreaksPromise,
     /// A partition that has aborted still accepts a late "prepare".
     ForgetsAbort,
-    /// A partition carries out a repeated step of a saga again.
+    /// A partition executes a saga step again when it receives a duplicate.
     RepeatsStep,
     ReadsIgnoreLocks,
 }

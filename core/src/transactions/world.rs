@@ -1,4 +1,4 @@
-//! The event loop, the network, and the requests of other people.
+//! The event loop, the network, and requests from other clients.
 
 use super::{
     ANN, BEN, Delivery, LostMessage, MS, Message, Method, Order, Party, PaymentRun, Record, Setup,
@@ -10,25 +10,25 @@ use alloc::vec::Vec;
 pub(super) const DISK_NS: u64 = 3 * MS;
 const START_NS: u64 = 2 * MS;
 const LATE_NS: u64 = 40 * MS;
-/// Each account gets one other request in this time, on average.
+/// The mean interval between other clients' requests to each account.
 const REQUEST_GAP_US: u32 = 14_000;
 
 pub(super) enum Task {
     Pay,
     Deliver(Party, Party, Message),
-    /// A request for an account. True if it closes the account.
+    /// Another client's request to an account. The flag is true if the request closes the account.
     Request(usize, bool),
     /// A partition's disk has saved the result of an order.
     Saved(usize, Party, Order, bool),
     LosePatience(usize),
     Power(usize, bool),
     Raft(usize, usize, raft::Message),
-    /// A job for a server. It is dropped if the server has crashed since, which changes the number.
+    /// A job for a server, as (server, crash count, job). The job is dropped if the server has crashed since it was scheduled.
     Server(usize, u32, Job),
 }
 
 pub(super) enum Job {
-    /// Timers of the coordinator. They are dropped if it has moved on, which changes the number.
+    /// `Act` and `TimeOut` are timers that hold the coordinator's `round`. They are ignored if the round has changed since.
     Act(u32),
     TimeOut(u32),
     Append(Record),
@@ -44,7 +44,7 @@ pub(super) struct World<'a> {
     pub(super) accounts: [Account; 2],
     pub(super) journals: Vec<Journal>,
     pub(super) coordinators: [Coordinator; 3],
-    /// The next task is last.
+    /// Pending tasks, sorted so that the next one to run is at the end.
     queue: Vec<(u64, Task)>,
     pub(super) lost: Option<LostMessage>,
     network: Random,
@@ -148,7 +148,7 @@ impl<'a> World<'a> {
         };
         let is_chosen = self.lost.take_if(|lost| Some(*lost) == kind).is_some();
         let is_late = to == ben && self.lost.take_if(|lost| *lost == LostMessage::LateRequest).is_some();
-        // The client sends only once, so its link never repeats a message.
+        // The client sends only once, so its link never duplicates a message.
         let is_repeated = from != Party::Client && self.misbehaves();
         for _ in 0..=u8::from(is_repeated) {
             let delay_ns = self.delay_ns(if from == ben || to == ben { 4 * MS } else { 3 * MS });

@@ -27,13 +27,13 @@ pub const COPIES_EACH: u32 = 100;
 pub const QUORUM_REPLICAS: u32 = 100;
 /// A node's weight, as a percentage of a normal node's.
 pub const WEIGHT_PERCENT: u32 = 10_000;
-/// Keys, whether generated or from the reader's file.
+/// Keys, whether generated or from the user's file.
 pub const KEYS: u32 = 1_000_000;
 /// Bytes per string in an address, such as a name, a key or a prefix.
 pub const TEXT_BYTES: usize = 32;
-/// Bytes per key in the reader's file.
+/// Bytes per key in the user's file.
 pub const KEY_BYTES: usize = 65_536;
-/// Bytes of all keys in the reader's file.
+/// Total bytes of all keys in the user's file.
 pub const ATTACHMENT_BYTES: usize = 128 * 1024 * 1024;
 /// Characters in an address, both compressed and decompressed.
 pub const ADDRESS_CHARS: usize = 65_536;
@@ -42,11 +42,11 @@ pub const PROBLEMS: usize = 16;
 /// Characters in an uncompressed address. Longer addresses are compressed.
 pub const UNCOMPRESSED_CHARS: usize = 1_500;
 
-/// Bytes of a real cluster's output. `nodetool ring` prints 30 MB for 1,000 nodes with 256 tokens each.
+/// Bytes of pasted output from a real cluster. `nodetool ring` prints 30 MB for 1,000 nodes with 256 tokens each.
 pub const PASTE_BYTES: usize = 64 * 1024 * 1024;
 /// Nodes in a real cluster.
 pub const PASTED_NODES: usize = 2_000;
-/// Replicas of all token ranges in a real cluster.
+/// Total replicas across all token ranges of a real cluster.
 pub const PASTED_REPLICAS: usize = 8_000_000;
 /// Bytes per name in a real cluster.
 pub const NAME_BYTES: usize = 255;
@@ -55,7 +55,7 @@ pub const NAME_BYTES: usize = 255;
 pub const COMPARED_NODES: usize = 64;
 /// Customers that share a cluster.
 pub const CUSTOMERS: u32 = 1_000;
-/// Buckets of jump hash. Guava counts them in a signed 32-bit integer.
+/// Buckets for jump hash. Guava stores the count in a signed 32-bit integer.
 pub const JUMP_BUCKETS: u32 = 0x7fff_ffff;
 /// Slots in a Maglev table, as in Envoy.
 pub const MAGLEV_SLOTS: u32 = 5_000_011;
@@ -94,7 +94,7 @@ pub const TRIALS: core::ops::RangeInclusive<u32> = 1_000..=10_000_000;
 pub const FAILURES: core::ops::RangeInclusive<u32> = 1..=1_000;
 /// The duration of a failure, in ns: from a second to 30 days.
 pub const REPAIR_NS: core::ops::RangeInclusive<u64> = 1_000_000_000..=2_592_000_000_000_000;
-/// Writes per second that the reader can enter for a forecast.
+/// Writes per second that the user can enter for a forecast.
 pub const WRITES_PER_S: u32 = 1_000_000;
 /// The shortest period of anything that repeats, such as heartbeats, in ns.
 pub const MIN_PERIOD_NS: u64 = 100_000;
@@ -134,7 +134,7 @@ pub const HISTORY_OPERATIONS: usize = 100_000;
 pub const HISTORY_TEXT_BYTES: usize = 16 * 1024 * 1024;
 /// Bytes of a recorded history, as pasted.
 pub const RECORDING_BYTES: usize = 128 * 1024 * 1024;
-/// Operations of a recorded history.
+/// Operations per recorded history.
 pub const RECORDING_OPERATIONS: usize = 500_000;
 /// Steps of the linearizability search, about a second of work. A history that needs more is reported as not decided.
 pub const HISTORY_STEPS: u64 = 200_000_000;
@@ -150,7 +150,7 @@ pub const TREE_DEPTH: u32 = 20;
 /// Heartbeat intervals that an accrual failure detector remembers.
 pub const PHI_WINDOW: usize = 1_000;
 
-/// Nodes per list in a call of the JavaScript API.
+/// Nodes per list in a JavaScript API call.
 pub const API_NODES: u32 = 10_000;
 /// Tokens per node in the API.
 pub const API_VNODES: u32 = 100_000;
@@ -175,7 +175,7 @@ pub const API_SITE_BYTES: usize = 1 << 20;
 pub const API_ANSWER_IDS: u64 = 10_000_000;
 /// Bytes of all ids per result.
 pub const API_ANSWER_BYTES: u64 = 256 * 1024 * 1024;
-/// Events of a simulated run per result.
+/// Simulation events per API result.
 pub const API_EVENTS: u64 = 500_000;
 
 /// Trials per staleness simulation. All results are kept, at 24 bytes each.
@@ -185,31 +185,31 @@ pub const STALENESS_DRAWS: u32 = 20_000_000;
 /// Points in time at which one call computes staleness.
 pub const STALENESS_INSTANTS: u32 = 10_000;
 
-/// Requests per second, of a whole cluster or of one node.
+/// Requests per second, for a whole cluster or a single node.
 pub const REQUESTS_PER_S: u32 = 10_000_000;
 /// Requests that a node works on at the same time.
 pub const WORKERS: u32 = 256;
-/// Retries per request in the view of hot spots, which follows each attempt separately.
+/// Retries per request in the "Hot spots" view, which tracks each attempt separately.
 pub const LOAD_RETRIES: u32 = 10;
-/// Work for all runs in the view of hot spots, in rough steps of a few nanoseconds.
+/// Total work for all runs in the "Hot spots" view, in steps of a few nanoseconds each.
 pub const LOAD_WORK: u64 = 20_000_000;
 /// Cures per hot spot.
 pub const CURES: usize = 8;
 /// Read replicas that one cure adds.
 pub const READ_REPLICAS: u32 = 8;
-/// Keys that salting makes of one.
+/// Sub-keys that salting can split one key into.
 pub const SALTS: u32 = 1_000;
-/// Items in a list that the reader writes by hand, such as keys with their counts.
+/// Items in a list that the user writes by hand, such as keys with their counts.
 pub const LIST_ITEMS: usize = 100;
 /// The size of all data, in MB: one petabyte.
 pub const DATA_MB: u32 = 1 << 30;
 /// The speed at which data is loaded or moved, in MB per second.
 pub const MB_PER_S: u32 = 100_000;
-/// Ranges of a table that splits by itself.
+/// Ranges in a table that splits automatically.
 pub const RANGES: u32 = 2_048;
-/// Partitions that one query asks, and routers that share a partition map.
+/// Partitions that one query fans out to. Also limits the routers that share a partition map.
 pub const FANOUT: u32 = 1_000;
-/// Every error, bound and delay in the "Clocks" view.
+/// Any clock error, error bound or delay in the "Clocks" view.
 pub const CLOCK_NS: u64 = 10_000_000_000;
 /// The length of a run in the "Transactions" view. In a longer one, the messages would be too close to tell apart.
 pub const PAYMENT_NS: core::ops::RangeInclusive<u64> = 40_000_000..=300_000_000;
@@ -229,34 +229,34 @@ pub const RAFT_LINES: usize = 100;
 /// Steps per Raft run. Safety is checked after each one.
 pub const RAFT_STEPS: u64 = 50_000;
 
-/// The nodes in a cluster that is searched for a story. The number of network splits doubles with each.
+/// Nodes in a searched cluster. Each extra node doubles the number of possible network splits.
 pub const SEARCH_NODES: usize = 9;
-/// The clients in a cluster that is searched.
+/// Clients in a searched cluster.
 pub const SEARCH_CLIENTS: usize = 4;
-/// The lines in a script that is searched. With the failures, it stays within [`RAFT_LINES`].
+/// Lines in a searched script. Even with the failures added, the script stays within [`RAFT_LINES`].
 pub const SEARCH_LINES: usize = 60;
-/// The failures in one story.
+/// Failures per story.
 pub const SEARCH_FAILURES: usize = 8;
-/// The instants at which a failure can start.
+/// Instants at which a failure can start, per search.
 pub const SEARCH_INSTANTS: u64 = 200;
-/// How many of the next messages on a link a search can choose from.
+/// Upcoming messages per link that a search can choose to drop or delay.
 pub const SEARCH_MESSAGES: u32 = 4;
 /// Raft's election timeout: from a millisecond to an hour.
 pub const ELECTION_NS: core::ops::RangeInclusive<u64> = 1_000_000..=3_600_000_000_000;
 /// Raft groups in the "Many groups" view. Large numbers are counted, not simulated.
 pub const GROUPS: u32 = 100_000;
-/// Nodes that share those groups.
+/// Nodes in the "Many groups" view.
 pub const GROUP_NODES: usize = 12;
-/// Replicas of one of those groups.
+/// Replicas per Raft group in the "Many groups" view.
 pub const GROUP_SIZE: u32 = 7;
-/// Simulated replicas of all groups.
+/// Total simulated replicas across all Raft groups.
 pub const GROUP_REPLICAS: u32 = 3_000;
 /// Heartbeat intervals in a run with many groups.
 pub const GROUP_ROUNDS: u64 = 300;
-/// Simulated replicas times heartbeat intervals.
+/// Simulated replicas × heartbeat intervals, in a run with many groups.
 pub const GROUP_STEPS: u64 = 150_000;
 /// Edits made to the two offline copies.
 pub const OFFLINE_EDITS: usize = 60;
 
-/// The changes of membership in one run without Raft. Each one needs a placement of its own.
+/// Membership changes per run, except with Raft. Each change requires a new replica placement.
 pub const MEMBER_CHANGES: usize = 8;

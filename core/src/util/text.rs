@@ -21,7 +21,7 @@ pub fn shortened(value: &str) -> String {
     }
 }
 
-/// The place in the alphabet of a key's byte at index `at`, from 0 to 25. Other bytes count as A or Z, and a missing one as A.
+/// The alphabet position (0 to 25) of the key's byte at index `at`. Non-letters count as A or Z, and a missing byte counts as A.
 pub(crate) fn letter_at(key: &str, at: usize) -> u8 {
     key.as_bytes().get(at).map_or(0, |byte| byte.to_ascii_lowercase().clamp(b'a', b'z') - b'a')
 }

@@ -1,8 +1,8 @@
-//! Names a change of a setting twice: by what it does, in everyday words, and by its technical name.
+//! Describes a setting change in two ways: by what it does, in everyday words, and by its technical name.
 
 use quorate_core::scenario::{Control, Setting};
 
-/// The key, the value, and what the change does.
+/// Each entry is (key, value, what the change does).
 #[rustfmt::skip]
 pub(super) const ACTIONS: &[(&str, &str, &str)] = &[
     ("ack", "off", "Say “ok” before the write is on any disk"),
@@ -104,7 +104,7 @@ pub(super) fn action(key: &str, value: &str) -> Option<String> {
     }
 }
 
-/// The field's term for a change. Most settings already have it as their label in the playground.
+/// The technical term for a change. For most settings, this is their label in the playground.
 pub(super) fn technical_name(key: &str, value: &str) -> String {
     let term = match (key, value) {
         ("ack", "async") => "Asynchronous replication",
@@ -142,7 +142,7 @@ fn label(key: &str, value: &str) -> String {
     format!("{}: {}", setting.map_or(key, |setting| setting.label), choice.unwrap_or(value))
 }
 
-/// The action, or the technical name of a setting that the search never changes.
+/// The everyday description of a change. Falls back to the technical name for settings that the search never changes.
 pub(super) fn name(key: &str, value: &str) -> String {
     action(key, value).unwrap_or_else(|| technical_name(key, value))
 }

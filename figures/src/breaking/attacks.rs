@@ -1,4 +1,4 @@
-//! Attacks every setting that `gaps` trusts with what the search doesn't vary: requests, clients, latencies and seeds.
+//! Stress-tests every setting that `gaps` trusts, by varying what the search keeps fixed: requests, clients, latencies and seeds.
 
 use super::{
     gaps::{Condition, Worth, condition, worth},
@@ -16,7 +16,7 @@ const SCRIPTS: u64 = 60;
 const STORIES_PER_SCRIPT: usize = 12;
 const RUN_MS: u32 = 200;
 
-/// The settings that prevent the story which the page finds.
+/// The remedies for the story that the page finds at this address.
 fn remedies_at(address: &str) -> Vec<Remedy> {
     let question = Query::read(address).question();
     at_once(async |pace| {
@@ -28,7 +28,7 @@ fn remedies_at(address: &str) -> Vec<Remedy> {
     })
 }
 
-/// The same cluster with other latencies, and two clients that use one key through any node.
+/// The same cluster with different latencies, and two clients that access one key through random nodes.
 fn with_random_requests(base: &Scenario, seed: u64, random: &mut Random) -> Scenario {
     let nodes = base.now().nodes().len() as u32;
     let mut at_ms = 0;
@@ -54,7 +54,7 @@ fn with_random_requests(base: &Scenario, seed: u64, random: &mut Random) -> Scen
     base.edited_together(&settings.map(|(key, value)| Edit::set(key, value))).expect("a valid script")
 }
 
-/// Returns a run with at most this many failures that breaks the guarantee, although the remedy's condition holds.
+/// Looks for a run with at most `failures` failures that breaks the guarantee even though the remedy's condition holds.
 fn attack(remedy: &Remedy, failures: u32) -> Option<String> {
     let mut random = Random::new(1, "attack");
     (0..SCRIPTS).find_map(|seed| {
@@ -91,7 +91,7 @@ fn addresses() -> Vec<String> {
             .iter()
             .map(|property| format!("guarantee={}&cluster={}", property.name(), example.id))
     });
-    // The reader gets here by using a setting that only helps.
+    // The reader reaches these questions after applying a setting that is only a partial fix.
     let second_steps = ["async", "no-fencing"]
         .map(|id| format!("guarantee=acknowledged-kept&cluster={id}&set=ack.remote-write"));
     questions.chain(second_steps).collect()
@@ -113,6 +113,6 @@ fn what_we_recommend_survives_random_requests_everywhere() {
         }
     }
     assert!(broken.is_empty(), "{}", broken.join("\n"));
-    // Attacks that never broke anything would prove nothing.
+    // If the attacks never broke anything, this test would prove nothing.
     assert!(trusted > 60 && caught > 30, "{trusted} trusted, {caught} caught");
 }

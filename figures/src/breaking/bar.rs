@@ -1,4 +1,4 @@
-//! The question: a guarantee and a cluster.
+//! The bar where the reader chooses a guarantee and a cluster.
 
 use super::{
     advice,

@@ -1,5 +1,5 @@
-//! "What would have prevented it?": one recommended setting, and a fold with all that were tried.
-//! Each is tried on the story first, and then on all other stories.
+//! The section "What would have prevented it?": one recommended setting, and a collapsible list of all the settings tried. Each is
+//! tested on the story first, and then on all other stories.
 
 use super::{
     advice,
@@ -22,7 +22,8 @@ pub(super) fn chosen(study: &Study, index: usize) -> Option<&Cure> {
     cures.get(index).or(cures.first())
 }
 
-/// The settings are always tried on the story that the search found. `shows_other` is true while the page shows another timing.
+/// Renders the section. It is always about the story that the search found, even while the page shows a different timing
+/// (`shows_other`).
 pub(super) fn section(study: &Study, index: usize, shows_other: bool) -> Element {
     let Some(found) = &study.found else { return Element::new("section") };
     let text = |text: &str| Element::new("div").child(Element::new("p").with_text(text));
@@ -57,7 +58,8 @@ pub(super) fn section(study: &Study, index: usize, shows_other: bool) -> Element
         .children(comparison)
 }
 
-/// The first cure that passes the whole search. If none does, the first that takes more failures to break than the original.
+/// The first cure that passes the whole search. Failing that, the first that takes more failures to break than the original
+/// settings.
 pub(super) fn recommended(study: &Study) -> Option<(usize, &Cure)> {
     let cures = || study.cures.iter().flatten().enumerate();
     let own = fewest_failures(&study.report());
@@ -69,7 +71,7 @@ pub(super) fn recommended(study: &Study) -> Option<(usize, &Cure)> {
         .or_else(|| cures().find(|(_, cure)| !study.is_busy() && helps(cure)))
 }
 
-/// True if the search with this cure was complete, could have failed, and left nothing open.
+/// True if the search with this cure finished, really tested the guarantee, and found no violating or undecided stories.
 fn passes(cure: &Cure) -> bool {
     cure.others.as_ref().is_some_and(|report| {
         let tally = report.tally();
@@ -102,7 +104,8 @@ fn recommendation(study: &Study, found: &Replay, (index, cure): (usize, &Cure)) 
         .child(offers(study, cure, &index.to_string()))
 }
 
-/// Without an index, the button applies the cure that is chosen in the table.
+/// The button that applies a cure, and a link to replay it. If `index` is empty, the button applies the cure selected in the
+/// table.
 fn offers(study: &Study, cure: &Cure, index: &str) -> Element {
     tag("div", "offers")
         .child(button(
@@ -113,7 +116,7 @@ fn offers(study: &Study, cure: &Cure, index: &str) -> Element {
         .child(Element::new("a").with("href", cure.replay.link()).with_text("Play the story with it"))
 }
 
-/// Says which story the section is about, and leads back to it.
+/// Says which story the section is about, and offers a button to return to that story.
 fn original(study: &Study, found: &Replay) -> Element {
     let report = study.report();
     let failures = report.story.iter().flat_map(|story| &story.failures);
@@ -187,7 +190,8 @@ fn picture(found: &Replay, cure: &Cure, shows_other: bool) -> Element {
     ))
 }
 
-/// A story only gets a tick if the setting didn't take away the request or the failover that went wrong.
+/// Describes how the story ends with a new setting. It gets a tick only if the setting didn't simply prevent the request or
+/// failover that went wrong.
 const fn outcome(own: Price, new: Price, stops_failover: bool) -> &'static str {
     if new.refused_writes > own.refused_writes {
         "avoided: a write gets no “ok”"
@@ -200,7 +204,7 @@ const fn outcome(own: Price, new: Price, stops_failover: bool) -> &'static str {
     }
 }
 
-/// The class and the text of a cell.
+/// The CSS class and text of the table cell that shows how a cure did on all other stories.
 pub(super) fn others(cure: &Cure, is_busy: bool) -> (&'static str, String) {
     let Some(report) = &cure.others else {
         return ("soft", if is_busy { "searching…" } else { "not tried" }.into());
@@ -221,7 +225,7 @@ pub(super) fn others(cure: &Cure, is_busy: bool) -> (&'static str, String) {
     let counts =
         [format!("{} passed", counted(tally.held))].into_iter().chain(rest).collect::<Vec<_>>().join(", ");
     match tally.violated {
-        // The search stops at the fewest failures that break the guarantee, so its count is not that of all stories.
+        // The search stops at the fewest failures that break the guarantee, so its tally doesn't cover all stories.
         1.. => ("bad", format!("✗ still fails with {}", failures(fewest_failures(report)))),
         0 if cure.lacks_failover => ("soft", "not tested: no failover in this run".into()),
         0 if !is_complete => ("", format!("{counts}, the rest not tried")),

@@ -12,7 +12,7 @@ pub(super) struct Ending {
     pub(super) step: Step,
     /// The requests that the violation is about.
     pub(super) causes: Vec<OpAt>,
-    /// The request that this step tells, so that it needs no step of its own.
+    /// The request that this step already describes, and which therefore needs no step of its own.
     pub(super) tells: Option<OpAt>,
 }
 
@@ -35,7 +35,7 @@ impl Ending {
             let mut ending =
                 scene.ending(&sentence, replay.verdict.clone(), violation.op.into_iter().collect());
             ending.step.at_ns = violation.at_ns;
-            // The sentence doesn't tell the event itself, so the story has to.
+            // The sentence doesn't describe the event itself, so include that event in the earlier steps.
             ending.step.event += 1;
             ending
         }))
@@ -148,7 +148,7 @@ impl Scene<'_> {
         self.ending(&sentence, detail.unwrap_or_default(), Vec::new())
     }
 
-    /// A read that missed a write which was acknowledged, or which an earlier read had returned.
+    /// Describes a read that missed a write, although that write had been acknowledged or returned by an earlier read.
     fn old_read(&self, rule: Guarantee, op: OpAt) -> Option<Ending> {
         let evidence = &self.evidence;
         let read = Some(evidence.trace.operation(op)).filter(|read| read.kind == OpKind::Get)?;

@@ -39,7 +39,7 @@ impl<'a> Evidence<'a> {
         }
     }
 
-    /// "x=1"
+    /// Formats a write: "x=1".
     pub(super) fn write(&self, op: OpAt) -> String {
         match text::operation_name(self.trace, op) {
             name if name.contains(' ') => format!("“{name}”"),
@@ -47,7 +47,7 @@ impl<'a> Evidence<'a> {
         }
     }
 
-    /// "The client reads x=1", "Ann reads x and finds nothing"
+    /// Describes a read: "The client reads x=1" or "Ann reads x and finds nothing".
     pub(super) fn read(&self, op: OpAt) -> String {
         let read = self.trace.operation(op);
         let who = self.subject(read.client);
@@ -57,8 +57,8 @@ impl<'a> Evidence<'a> {
         }
     }
 
-    /// The nodes that have stored a write in these events, even if they lost it again. `None` if the trace doesn't tell: a snapshot
-    /// may have carried it, and Raft's followers don't report single entries.
+    /// The nodes that stored a write during these events, even if they later lost it. `None` if the trace doesn't show this: a
+    /// snapshot may have carried the write, and Raft followers don't report individual entries.
     fn holders(&self, write: OpAt, events: &[Event]) -> Option<Vec<ActorAt>> {
         let mut nodes = Vec::new();
         for event in events {
@@ -108,7 +108,7 @@ impl<'a> Evidence<'a> {
         self.trace.standings.is_empty().then_some(replicas)
     }
 
-    /// A sentence, after a space, about those of the nodes that stand in for replicas in a sloppy quorum. Empty if none does.
+    /// A sentence, with a leading space, that says which of `nodes` are stand-ins in a sloppy quorum. Empty if there are none.
     fn stand_ins(&self, op: OpAt, nodes: &[ActorAt]) -> String {
         let is_stand_in = |node: &ActorAt| self.replicas(op).is_some_and(|replicas| !replicas.contains(node));
         let stand_ins: Vec<ActorAt> = nodes.iter().copied().filter(is_stand_in).collect();
@@ -144,7 +144,7 @@ impl<'a> Evidence<'a> {
         }
     }
 
-    /// True if a read returned a version with a later timestamp than that of a write.
+    /// True if `read` returned a version with a later timestamp than `write`.
     fn has_later_timestamp(&self, read: OpAt, write: OpAt) -> bool {
         let requests = &self.replay.spans.requests;
         let clock_us = |version| self.trace.versions.get(version).clock_us;
@@ -153,7 +153,7 @@ impl<'a> Evidence<'a> {
             .is_some_and(|(made, read)| read.chosen.iter().any(|found| clock_us(*found) > clock_us(made)))
     }
 
-    /// Says so if this event stops a leader.
+    /// If this event stops a leader, returns a sentence saying that the node was the leader. Otherwise empty.
     pub(super) fn role_of_stopped(&self, event: &Event) -> String {
         let stops = matches!(event.what, EventKind::Killed | EventKind::Crashed | EventKind::Paused);
         let mut leads = self.replay.spans.leads.all().iter().filter(|lead| lead.actor == event.actor);
@@ -178,7 +178,7 @@ impl<'a> Evidence<'a> {
         self.trace.events.get(..index)
     }
 
-    /// A sentence, after a space, about the followers that could have taken over with a write if they were running.
+    /// A sentence, with a leading space, about the followers that received a write but can't take over because they are down.
     pub(super) fn absent_heirs(&self, write: OpAt, at_ns: u64) -> String {
         let events = self.trace.events.iter().take_while(|event| event.at_ns <= at_ns);
         let received =

@@ -1,4 +1,5 @@
-//! Could a check have failed? A run that ends before the failover never has two leaders. The page shows no tick for such runs.
+//! Decides whether a check could have failed at all. For example, a run that ends before the failover can never have two leaders.
+//! The page shows no tick for such runs.
 
 use super::replay::Replay;
 use quorate_core::{
@@ -9,10 +10,10 @@ use quorate_core::{
     util::Unit,
 };
 
-/// A run is made longer for a slow failover, but by no more than this many times its length.
+/// A run can be extended for a slow failover, but by at most this multiple of its length.
 const MAX_EXTENSION: u64 = 2;
 
-/// Gives `changed` as much time after a failover as it would have with the settings of `original`.
+/// Extends the run of `changed`, so that as much time remains after a failover as with the `original` settings.
 pub(super) fn with_time_for_failover(original: &Scenario, changed: Question) -> Question {
     let until_ns = original.experiment().until_ns();
     let longer = || {
@@ -32,7 +33,7 @@ fn lasting(base: &Scenario, until_ns: u64) -> Option<Scenario> {
     base.edited(&Edit::set("until", format!("{until_ns}ns"))).ok()
 }
 
-/// When a new leader takes over, if the first one crashes at `crash_ns`. Only for a cluster whose monitor replaces the leader.
+/// The time at which a new leader takes over if the first one crashes at `crash_ns`. Applies only if a monitor handles failover.
 fn failover_ns(question: &Question, base: &Scenario, crash_ns: u64) -> Option<u64> {
     if base.experiment().replication() != Replication::Leader {
         return None;
@@ -58,7 +59,7 @@ pub(super) fn lacks_failover(question: &Question) -> bool {
             .all(|crash_ns| failover_ns(question, base, crash_ns).is_none())
 }
 
-/// True if only `before` has a failover, and keeping the leader isn't the goal.
+/// True if `before` has a failover but `after` doesn't, unless the property itself is about keeping the same leader.
 pub(super) fn stops_failover(before: &Replay, after: &Replay) -> bool {
     let has_failover = |replay: &Replay| replay.spans.leads.all().iter().any(|lead| lead.value.epoch > 1);
     has_failover(before) && !has_failover(after) && before.property != Property::StableLeader

@@ -1,5 +1,5 @@
-//! Knows from theory what a setting is worth for any requests. The search varies only the failures, so it misses stories that
-//! need another client, another timeout or a longer run. `attacks.rs` tests these rules with random requests.
+//! Rates settings from theory, for arbitrary requests. The search varies only the failures, so it misses stories that need another
+//! client, a different timeout or a longer run. `attacks.rs` tests these ratings with random requests.
 
 use quorate_core::{
     consistency::Guarantee::{
@@ -20,15 +20,15 @@ use quorate_core::{
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Worth {
-    /// It keeps the guarantee, if its `Condition` holds.
+    /// The setting upholds the guarantee, provided that its `Condition` holds.
     Cure,
-    /// It survives any single failure, but not every combination.
+    /// The guarantee survives any single failure, but not every combination.
     Help,
-    /// It may pass the search, but only because it suits the requests.
+    /// The setting may pass the search, but only because it happens to suit these particular requests.
     Luck,
 }
 
-/// An assumption of a cure that the search doesn't test.
+/// An assumption that a cure relies on, but that the search doesn't test.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Condition {
     NoLostWrite,
@@ -108,11 +108,11 @@ pub(super) fn condition(remedy: &Remedy) -> Option<Condition> {
     }
 }
 
-/// A failover keeps a write only if it must hear from a replica that has it.
+/// Rates the rules against lost writes. A write survives a failover only if the election has to hear from a replica that has it.
 fn against_lost_writes(rules: &leader_follower::Rules, n: u32) -> Worth {
     let followers = match rules.ack.waits {
         _ if rules.give_up_ns.is_some() => 0,
-        // The list of in-sync replicas can shrink to the leader alone. Any other node that takes over then lacks writes.
+        // The in-sync set can shrink to just the leader. Any other node that takes over is then missing writes.
         Waits::InSync => u32::from(rules.elect == Elect::Safe),
         Waits::Nothing | Waits::Leader => 0,
         Waits::Named(_) => 1,
@@ -134,7 +134,8 @@ fn against_lost_writes(rules: &leader_follower::Rules, n: u32) -> Worth {
     }
 }
 
-/// The failover doesn't wait for a lease, so the lease must end before the failure is detected.
+/// True if the old leader is stopped before a failover, by STONITH or by a lease. Failover doesn't wait for a lease, so the
+/// lease must expire before the failure is detected.
 const fn stops_old_leader(rules: &leader_follower::Rules) -> bool {
     match (rules.fence, rules.detect) {
         (Fence::Lease(lease_ns), Detector::Timeout(timeout_ns)) => lease_ns < timeout_ns,
@@ -155,10 +156,10 @@ fn protects_reads(scenario: &Scenario, guarantee: Guarantee) -> bool {
 }
 
 fn with_leader(rules: &leader_follower::Rules, guarantee: Guarantee) -> bool {
-    // A leader that was replaced answers reads until it finds out.
+    // A deposed leader keeps answering reads until it learns that it was replaced.
     let asks_current_leader = rules.concern == ReadConcern::Linearizable
         || (rules.reads == Reads::Leader && rules.fence == Fence::Stonith);
-    // A client's position says nothing about the writes of other clients.
+    // A client's log position says nothing about other clients' writes.
     let keeps_session = rules.reads == Reads::Position || rules.is_causal;
     asks_current_leader || (keeps_session && matches!(guarantee, MonotonicReads | ReadYourWrites))
 }
@@ -166,7 +167,7 @@ fn with_leader(rules: &leader_follower::Rules, guarantee: Guarantee) -> bool {
 fn with_quorums(rules: &leaderless::Rules, n: u32, guarantee: Guarantee) -> bool {
     let writes_back = rules.repair.read == ReadRepair::Blocking;
     if rules.read_level.is_some() || rules.write_level.is_some() {
-        // Levels replace W and R, so only the search can tell whether the quorums overlap.
+        // Consistency levels override W and R, so only the search can tell whether the quorums overlap.
         return !rules.is_sloppy && (writes_back || matches!(guarantee, FreshReads | ReadYourWrites));
     }
     let (w, r) = if rules.is_sloppy { (rules.primary_w, rules.primary_r) } else { (rules.w, rules.r) };

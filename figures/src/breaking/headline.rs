@@ -1,4 +1,5 @@
-//! The answer in two lines. It never calls a cluster safe, and calls a story the shortest only if all shorter ones were tried.
+//! The two-line answer at the top of the page. It never calls a cluster safe, and only calls a story the shortest if all shorter
+//! ones were tried.
 
 use super::{
     replay::Replay,
@@ -114,7 +115,7 @@ fn found(study: &Study, report: &Report, story: &Story, replay: &Replay) -> (Str
     (title, second)
 }
 
-/// True if something is wrong in a scenario before the search adds to it.
+/// True if the scenario already has failures before the search adds any.
 fn has_failures(scenario: &Scenario) -> bool {
     let experiment = scenario.experiment();
     experiment.script().iter().any(|line| !is_client_request(&line.verb))
@@ -167,9 +168,10 @@ fn nothing_found(study: &Study, report: &Report) -> (String, String) {
     (title, second.into_iter().flatten().collect::<Vec<_>>().join(" "))
 }
 
-/// Names the nodes that crash in no story that passed. Often that is the leader, whose crash the reader cares about most.
+/// Names the nodes whose crash doesn't appear in any passing story. That is often the leader, whose crash matters most to the
+/// reader.
 fn untested_crashes(study: &Study, report: &Report) -> Option<String> {
-    // Deeper levels don't record which failures their stories have.
+    // Levels with more than two failures don't record the failures of passing stories.
     let levels = Some(&report.levels).filter(|levels| levels.len() == 3 && levels[2].is_complete())?;
     let combinations = || levels.iter().flat_map(|level| &level.combinations);
     let has_passed =
@@ -183,14 +185,15 @@ fn untested_crashes(study: &Study, report: &Report) -> Option<String> {
     (!names.is_empty()).then(|| format!("None of the {passed} includes a crash of {names}."))
 }
 
-/// True if the guarantee is about keeping writes, but no failure can start after one.
+/// True if the guarantee is about keeping writes, but no failure can start after a write.
 fn fails_before_writes(study: &Study) -> bool {
     let requests = study.calm.iter().flat_map(|calm| &calm.trace.operations);
     let first_ns = requests.filter(|op| op.kind.is_write()).map(|op| op.start_ns).min();
     words::strands_writes(study.question.property) && first_ns > Some(study.question.bounds.to_ns)
 }
 
-/// A crashed node keeps its disk, so the check doesn't call its writes lost. For a client, they are gone all the same.
+/// The headline for writes that exist only on nodes that are down. The check doesn't count them as lost, because a crashed node
+/// keeps its disk, but clients still can't read them.
 fn stranded(study: &Study, report: &Report) -> (String, String) {
     let count = report.levels.iter().take_while(|level| level.tally.undecided == 0).count();
     let cause = match count {

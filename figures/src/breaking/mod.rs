@@ -1,7 +1,7 @@
-//! The page "Break a guarantee": it searches for the fewest failures that break a guarantee, and tells them as a story.
+//! The "Break a guarantee" page. It searches for the fewest failures that break a guarantee, and presents them as a story.
 //!
-//! A `Query` is what the reader asked, and all of it is in the address. A `Study` runs [`quorate_core::search`] in slices. A
-//! `Replay` is one run, which `story` tells in numbered steps.
+//! A `Query` is what the reader asked, and is stored entirely in the address. A `Study` runs [`quorate_core::search`] in time
+//! slices. A `Replay` is one run, which `story` describes in numbered steps.
 
 mod advice;
 #[cfg(test)]

@@ -24,7 +24,7 @@ use quorate_core::{
 pub struct Page {
     query: Query,
     pub(super) study: Study,
-    /// The row and column that the reader chose in the map of timings, and the run there.
+    /// The row and column that the reader selected in the timing map.
     cell: Option<[usize; 2]>,
     other_timing: Option<Replay>,
     /// The index of the cure that is replayed.
@@ -93,7 +93,7 @@ impl Tool for Page {
             }
             _ => {
                 *self = Page::new(self.follow_up(name, value)?);
-                // The button that was pressed is gone.
+                // The pressed button no longer exists, so move the focus.
                 return Some(FOCUS_START);
             }
         }
@@ -192,8 +192,8 @@ impl Page {
         Some(query)
     }
 
-    /// Replays the story with the timing in `cell`. While the search runs, there is no map yet, so the cell is only remembered.
-    /// Afterwards, a cell that is not in the map is forgotten.
+    /// Replays the story with the timing in `cell`. While the search is running there is no map yet, so this only remembers the
+    /// cell. Once there is a map, a cell outside it is discarded.
     fn show_timing(&mut self, cell: Option<[usize; 2]>) {
         let report = self.study.report();
         self.other_timing = report.story.as_ref().zip(cell).and_then(|(story, cell)| {

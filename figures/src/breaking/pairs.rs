@@ -1,4 +1,4 @@
-//! The triangle of all pairs of failures, whose boxes fill up as the search goes on.
+//! A triangular grid with one box per pair of failures. The boxes fill up as the search progresses.
 
 use crate::{
     picture::{Element, Paint},
@@ -11,19 +11,19 @@ use quorate_core::{
     util::distinct,
 };
 
-/// With more failures than this, each box is a pair of kinds.
+/// With more failures than this, each box represents a pair of failure kinds instead.
 const MAX_GROUPS: usize = 6;
 const WIDTH: f64 = 570.0;
 const LEFT: f64 = 150.0;
 const ROW: f64 = 40.0;
 
-/// The failures in one row and column, as indices into the report's list.
+/// The failures that share a row and a column of the grid, as indices into the report's list.
 struct Group {
     label: String,
     members: Vec<usize>,
 }
 
-/// The stories of one box.
+/// The story counts for one box.
 #[derive(Default)]
 struct Count {
     all: u64,
@@ -73,7 +73,7 @@ pub(super) fn section(question: &Question, report: &Report, can_fail: bool) -> O
         .then(|| tag("div", "wide").children([Element::new("h2").with_text(title), picture, legend]))
 }
 
-/// One group for each failure, if there are few and they have short names.
+/// One group per failure. `None` unless there are only a few failures and all have short labels.
 fn singles(cluster: &Cluster, failures: &[Failure]) -> Option<Vec<Group>> {
     let group = |(index, failure): (usize, &Failure)| {
         let label = match *failure {

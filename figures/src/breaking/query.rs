@@ -65,7 +65,7 @@ impl Query {
         }
     }
 
-    /// Asks for `property` if the cluster's requests can put it to the test, and otherwise for one that they can.
+    /// Creates a query for `property` if the cluster's requests can test it. Otherwise picks a property that they can test.
     pub(super) fn of(cluster: Cluster, property: Option<Property>) -> Self {
         let offered = match &cluster {
             Cluster::Example(example) => example.properties.to_vec(),
@@ -76,7 +76,7 @@ impl Query {
         Query { property, cluster, changes: Vec::new(), failures: USUAL_FAILURES, has_all_kinds: false }
     }
 
-    /// Moves to another example if this one can't put the property to the test.
+    /// Changes the property. Switches to another example if the current one can't test it.
     pub(super) fn with_property(&self, property: Property) -> Self {
         let tests_it = |example: &&Example| example.properties.contains(&property);
         match self.cluster {
@@ -132,7 +132,8 @@ impl Query {
             bounds.kinds = distinct(FailureKind::words().into_iter().map(|(_, kind)| kind));
         }
         if self.failures > USUAL_FAILURES {
-            // Each further failure multiplies the stories by the number of instants, so deeper searches use fewer.
+            // Each extra failure multiplies the number of stories by the number of instants, so deeper searches use fewer
+            // instants.
             let instants = if self.failures == 3 { 12 } else { 6 };
             bounds.step_ns *= bounds.instants().len().div_ceil(instants).max(1) as u64;
         }
@@ -140,7 +141,7 @@ impl Query {
         if self.changes.is_empty() { question } else { with_time_for_failover(&self.original(), question) }
     }
 
-    /// `view` has further fields, which say how the answer is shown.
+    /// The address of this query. `view` adds fields that control how the answer is shown.
     pub(super) fn address(&self, view: impl IntoIterator<Item = String>) -> String {
         let mut fields = vec![format!("guarantee={}", self.property.name())];
         if let Cluster::Example(example) = self.cluster {

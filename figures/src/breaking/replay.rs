@@ -1,4 +1,4 @@
-//! One run, judged by one guarantee, and its picture.
+//! One run, checked against one guarantee, and its diagram.
 
 use super::story::{self, Step};
 use crate::{
@@ -61,7 +61,7 @@ impl Replay {
         (if first_ns > 3 * margin_ns { first_ns - margin_ns } else { 0 }, to_ns)
     }
 
-    /// Draws the run twice, for wide screens and for phones, with the numbers of `steps`.
+    /// Draws the run twice, for wide screens and for phones, and marks it with the step numbers.
     pub(super) fn picture(&self, (from_ns, to_ns): (u64, u64), size: (f64, f64), steps: &[Step]) -> Element {
         let label = self.violation().map(|_| match self.property {
             Property::Guarantee(guarantee) => timeline::text::broken(guarantee),

@@ -1,4 +1,4 @@
-//! Tells a run as a few steps of one sentence each: the failures, the requests that matter, new leaders, and the violation.
+//! Describes a run as a few one-sentence steps: the failures, the relevant requests, new leaders, and the violation.
 //!
 //! It reads only the script, the trace and the verdict, so it works for every protocol.
 
@@ -34,14 +34,14 @@ impl Step {
     }
 }
 
-/// With more requests than this, a story has only those that the violation is about.
+/// With more requests than this, a story mentions only those involved in the violation.
 const FEW_REQUESTS: usize = 4;
-/// A story with fewer steps than this also tells how its write began, if it has only one.
+/// If a story has fewer steps than this and only one write, it also describes how that write began.
 const SHORT: usize = 5;
 const MAX_FAULTS: usize = 12;
 const MAX_LEADERS: usize = 2;
 
-/// The steps up to the violation, which is the last one. Without a violation, the steps of the whole run.
+/// The steps of the story, ending with the violation. If there is no violation, they cover the whole run.
 pub(super) fn tell(replay: &Replay) -> Vec<Step> {
     let evidence = Evidence::new(replay);
     let ending = Ending::new(&evidence);
@@ -66,7 +66,7 @@ pub(super) fn tell(replay: &Replay) -> Vec<Step> {
 
 struct Teller<'a> {
     evidence: Evidence<'a>,
-    /// The index of the first event that is not told.
+    /// The index of the first event that the story leaves out.
     end: usize,
 }
 
@@ -87,7 +87,7 @@ impl Teller<'_> {
         })
     }
 
-    /// Clocks that are wrong from the start.
+    /// The steps for clocks that are wrong from the start.
     fn clocks(&self) -> Vec<Step> {
         let scenario = &self.evidence.replay.scenario;
         let skews = scenario.experiment().skews().filter(|(_, ns)| *ns != 0);
@@ -111,7 +111,7 @@ impl Teller<'_> {
                         return self.message_fault(line);
                     }
                     let fault = words::fault(replay.scenario.now(), &self.without_idle_monitor(&line.verb));
-                    // The picture doesn't number a single client.
+                    // If there is only one client, the diagram doesn't show its number.
                     let is_single = replay.scenario.experiment().clients() == 1;
                     if is_single { fault.replace(" c1 on ", " the client on ") } else { fault }
                 }
@@ -132,7 +132,7 @@ impl Teller<'_> {
         self.events().filter_map(step).take(MAX_FAULTS).collect()
     }
 
-    /// Raft elects its own leaders, so a reader needn't know which side of a split the monitor is on.
+    /// Removes the monitor from a network split in a Raft run. Raft elects its own leaders, so the monitor's side doesn't matter.
     fn without_idle_monitor(&self, verb: &Verb) -> Verb {
         let mut verb = verb.clone();
         if let Verb::Split(groups) = &mut verb
@@ -145,7 +145,7 @@ impl Teller<'_> {
         verb
     }
 
-    /// Tells a lost or late message at the time when it is sent, and says which message it is.
+    /// The step for a lost or delayed message. It appears at the time the message was sent, and says which message it was.
     fn message_fault(&self, line: &ScriptLine) -> Option<Step> {
         let (from, to, nth, fate) = match line.verb {
             Verb::Lose(from, to, nth) => (from, to, nth, "gets lost".into()),
@@ -159,7 +159,7 @@ impl Teller<'_> {
         let (message, _) = later.nth(nth.checked_sub(1)? as usize)?;
         let (index, event) = self.find(EventKind::Sent(message))?;
         let mut about = words::with_articles(&text::note(trace, &self.evidence.replay.spans, message).title);
-        // The picture doesn't number versions.
+        // The diagram doesn't show version numbers.
         if let Some(version) = trace.message(message).version {
             about = about.replace(
                 &text::version(trace, version),
@@ -169,7 +169,7 @@ impl Teller<'_> {
         Some(Step::new(index, event, &format!("{about}, but the message {fate}"), String::new()))
     }
 
-    /// The requests to tell, in the order in which they began.
+    /// The requests to mention, in the order in which they began.
     fn requests(&self, ending: Option<&Ending>) -> Vec<OpAt> {
         let started = self.events().filter_map(|(_, event)| match event.what {
             EventKind::Invoked(op) => Some(op),
@@ -205,7 +205,7 @@ impl Teller<'_> {
         Some(Step { start_ns: request.start_ns, ..step })
     }
 
-    /// A write whose client has no answer by the end of the story.
+    /// The step for a write that is still unanswered at the end of the story.
     fn unanswered_write(&self, op: OpAt) -> Option<Step> {
         let evidence = &self.evidence;
         if let Some((index, event)) = self.find(EventKind::Acknowledged(op)) {

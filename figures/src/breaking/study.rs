@@ -1,4 +1,5 @@
-//! The long work of the page: the search, then the settings that prevent its story, then a search with each of them.
+//! The page's long-running work: the main search, then finding settings that prevent its story, then a new search with each of
+//! those settings.
 
 use super::{
     fairness::{lacks_failover, with_time_for_failover},
@@ -23,11 +24,11 @@ pub(super) struct Study {
     /// Why the question can't be searched.
     pub(super) refusal: Option<String>,
     pub(super) was_cancelled: bool,
-    /// The run without added failures. It is there once the search has ended.
+    /// The run without added failures. `None` until the search has ended.
     pub(super) calm: Option<Replay>,
     /// The story, once the search has ended.
     pub(super) found: Option<Replay>,
-    /// If nothing was found: a shortest story that leaves an acknowledged write only on nodes that are down.
+    /// If no violation was found, a shortest story that leaves an acknowledged write only on nodes that are down.
     pub(super) stranded: Option<Replay>,
     /// `None` until the settings have been tried.
     pub(super) cures: Option<Vec<Cure>>,
@@ -41,16 +42,16 @@ pub(super) struct Study {
 pub(super) struct Cure {
     pub(super) remedy: Remedy,
     pub(super) replay: Replay,
-    /// The search with this remedy. `None` until it has ended.
+    /// The result of searching again with this remedy. `None` until that search has ended.
     pub(super) others: Option<Report>,
-    /// True if that search can't show what a failover does.
+    /// True if the search with this remedy can't show what a failover does.
     pub(super) lacks_failover: bool,
 }
 
 enum Task {
     Search(Work<Result<Report, String>>),
     Remedies(Work<Vec<Remedy>>),
-    /// Searches with the cure at this index.
+    /// Repeats the search with the cure at this index.
     Check(usize, Work<Result<Report, String>>),
 }
 
@@ -88,7 +89,7 @@ impl Study {
         self.task.is_some()
     }
 
-    /// Stops all work, and keeps what is known.
+    /// Stops all work, but keeps the results so far.
     pub(super) fn cancel(&mut self) {
         if self.is_searching() {
             self.was_cancelled = true;
@@ -173,7 +174,8 @@ fn searching(question: Question, report: Rc<RefCell<Report>>) -> Work<Result<Rep
     Work::new(async move |pace: &Pace| search(&question, &report, pace).await)
 }
 
-/// Takes the cheapest value of each setting first, so that similar values don't crowd out the other settings.
+/// Chooses the cures to show. The cheapest value of each setting comes first, so that similar values don't crowd out other
+/// settings.
 fn choose(question: &Question, mut remedies: Vec<Remedy>) -> Vec<Cure> {
     remedies.order_by_key(worth);
     let setting = |remedy: &Remedy| remedy.changes.first().map(|change| change.key);

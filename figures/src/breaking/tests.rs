@@ -105,7 +105,8 @@ fn using_a_setting_searches_again_with_it() {
     assert_ne!(Query::read(&page.address()).base(), Query::read("cluster=async").base());
 }
 
-/// The page once the settings are known, with a made-up search for each: the number of failures that break it, if any do.
+/// A page whose cures are known, each with a fake search result. `breaks` gives the number of failures that break each cure, or
+/// `None` if it holds.
 fn with_searches(address: &str, breaks: [Option<usize>; 4]) -> Page {
     let mut page = searched(address);
     while page.study.cures.is_none() {

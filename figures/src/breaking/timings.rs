@@ -1,4 +1,5 @@
-//! "When does it happen?": the map of all timings of a story's failures. Sliders do the same as the map, for the keyboard.
+//! The section "When does it happen?": a map of all timings of a story's failures. Sliders offer the same choice to keyboard
+//! users.
 
 use super::words::sentence_case;
 use crate::{
@@ -14,7 +15,7 @@ use quorate_core::{
 
 const WIDTH: f64 = 380.0;
 const TOP: f64 = 22.0;
-/// Neighbouring cells with the same ending share a press target, so that a row has about this many.
+/// Neighbouring cells with the same verdict share a click target, so that a row has about this many targets.
 const TARGETS: usize = 10;
 
 pub(super) fn section(map: &Timings, cell: [usize; 2], cluster: &Cluster) -> Element {
@@ -52,7 +53,7 @@ fn time(map: &Timings, instant: usize) -> String {
 }
 
 fn picture(map: &Timings, chosen: [usize; 2], summary: String, names: &[String]) -> Element {
-    // A map with one failure is drawn as one row. Turning a cell twice gives the same cell.
+    // A map with one failure is transposed, so that it is drawn as one row. `turn` is its own inverse.
     let is_strip = map.axes.len() < 2;
     let turn = |[row, column]: [usize; 2]| if is_strip { [column, row] } else { [row, column] };
     let [rows, columns] = turn([map.instants.len(), map.columns()]);
@@ -95,7 +96,7 @@ fn picture(map: &Timings, chosen: [usize; 2], summary: String, names: &[String])
         (left - 8.0, TOP + 11.0, 0, "end"),
         (left - 8.0, TOP + height, last, "end"),
     ];
-    // The sliders name both failures. The map repeats the one that runs across, if there is room.
+    // The sliders already name both failures. The map also labels its horizontal axis if there is room.
     let across = names
         .last()
         .map(|name| format!("{} →", sentence_case(name)))

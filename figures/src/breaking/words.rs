@@ -1,4 +1,4 @@
-//! The words for guarantees and failures.
+//! The wording for guarantees and failures.
 
 use crate::{
     text::{capital, counted, decimal},
@@ -14,7 +14,7 @@ pub(super) struct Words {
     pub(super) promise: &'static str,
     /// Completes "Two failures …".
     pub(super) harm: &'static str,
-    /// Says that the guarantee held, and can go on with "in 100 stories".
+    /// Says that the guarantee held. May be followed by "in 100 stories".
     pub(super) relief: &'static str,
 }
 
@@ -78,7 +78,7 @@ pub(super) fn strands_writes(property: Property) -> bool {
     property == Guarantee::AcknowledgedKept.into()
 }
 
-/// The failures within the bounds: "crashes and broken links".
+/// Names the kinds of failure that the bounds allow: "crashes and broken links".
 pub(super) fn kinds(bounds: &Bounds) -> String {
     let labels: Vec<&str> = bounds.kinds.iter().map(|kind| kind.label()).collect();
     match labels.as_slice() {

@@ -206,7 +206,7 @@ fn text(element: &Element, (x, y): Point, anchor: &str) -> Drawn {
     Drawn::Text(wording, [left, foot - size * 0.7, left + width, foot + size * 0.15])
 }
 
-/// The commands of a path with their numbers.
+/// Splits a path into its commands and their numeric arguments.
 fn commands(data: &str) -> Vec<(char, Vec<f64>)> {
     let starts = data.match_indices(|letter: char| letter.is_ascii_alphabetic());
     starts

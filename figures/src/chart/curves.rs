@@ -41,7 +41,7 @@ pub(crate) struct StyledCurve {
     pub(crate) band: Vec<(f64, f64)>,
 }
 
-/// A stretch of the x axis that is shaded, such as the time in which a link was down.
+/// A shaded interval on the x axis, such as the period when a link was down.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Period {
     pub label: String,
@@ -130,7 +130,7 @@ impl Curves<'_> {
         let level = |y: i32, style: ShapeStyle| PathElement::new([(frame.left, y), (frame.right, y)], style);
         for (at, label) in numbers {
             let y = frame.y(at);
-            // The label of an alert is above its line, and no grid line may run through it.
+            // An alert's label sits above its line, so skip any grid line that would run through the label.
             if !self.alerts.iter().any(|(_, alert)| (0..18).contains(&(frame.y(*alert) - y))) {
                 root.draw(&level(y, hairline()))?;
             }

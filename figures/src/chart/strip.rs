@@ -1,4 +1,4 @@
-//! Flat charts that are stacked on one time axis, so that the reader can compare them at a glance.
+//! Strip charts: low charts stacked on a shared time axis, so that the reader can compare them at a glance.
 
 use crate::{
     board::{Board, Ink},
@@ -7,7 +7,7 @@ use crate::{
 };
 use quorate_core::util::SECOND_NS;
 
-/// A horizontal time axis, and the present time on it.
+/// A horizontal time axis, and the current time on it.
 #[derive(Clone, Copy)]
 pub(crate) struct TimeAxis {
     pub(crate) left: f64,
@@ -44,7 +44,7 @@ impl TimeAxis {
         self.left + self.width * at_ns.min(self.until_ns) as f64 / self.until_ns as f64
     }
 
-    /// Draws the times below `top`, and returns their bottom edge.
+    /// Draws the tick labels below `top`, and returns their bottom edge.
     pub(crate) fn labels(&self, board: &mut Board, top: f64) -> f64 {
         let ((unit_ns, unit), ticks) = ticks(self.until_ns, (self.width / 85.0) as u64 + 1);
         for tick_ns in ticks {
@@ -55,7 +55,7 @@ impl TimeAxis {
         top + 22.0
     }
 
-    /// Marks the present time between two heights, unless the run is over.
+    /// Marks the current time with a line from `top` to `bottom`, unless the run is over.
     pub(crate) fn now(&self, board: &mut Board, top: f64, bottom: f64) {
         if self.at_ns < self.until_ns {
             board.add(Element::line(
@@ -67,8 +67,8 @@ impl TimeAxis {
         }
     }
 
-    /// Draws the grid of a strip, and a curve up to the present for each series of equally spaced values. A single series on a
-    /// linear scale is drawn as an area.
+    /// Draws a strip's grid, and one curve per series of equally spaced values, up to the current time. A single series on a
+    /// linear scale is drawn as a filled area.
     pub(crate) fn strip(
         &self,
         board: &mut Board,
@@ -117,7 +117,7 @@ impl TimeAxis {
 }
 
 impl Scale {
-    /// A linear scale that ends at a round number, at least `least`.
+    /// A linear scale that fits `values`, and ends at a round number no smaller than `least`.
     pub(crate) fn fitting(values: impl IntoIterator<Item = f64>, least: f64) -> Scale {
         let most = values.into_iter().fold(least, f64::max);
         let power = libm::pow(10.0, libm::floor(libm::log10(most)));

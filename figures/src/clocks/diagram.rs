@@ -1,4 +1,5 @@
-//! Draws the steps of a story from top to bottom. True times and timestamps share one axis, so a clock's error is a distance.
+//! Draws the steps of a story from top to bottom. True times and timestamps share one axis, so a clock's error shows up as a
+//! distance.
 
 use super::panel::{Bar, Look, Panel, Step, Unit};
 use crate::{
@@ -7,9 +8,9 @@ use crate::{
     timeline::marks,
 };
 
-/// The height of a step's marks with their labels.
+/// The height of a step's marks, including their labels.
 const LANE: f64 = 68.0;
-/// From this width on, a step's text is to the left of its marks.
+/// At this width or more, a step's text goes to the left of its marks.
 const WIDE: f64 = 540.0;
 
 /// The part of the time axis that all panels show.
@@ -117,7 +118,7 @@ struct Lane<'a> {
     board: &'a mut Board,
     axis: Axis,
     y: f64,
-    /// The line at the first step's timestamp.
+    /// The vertical guide line at the first step's timestamp.
     guide: Option<(f64, Paint)>,
 }
 
@@ -166,7 +167,7 @@ impl Lane<'_> {
         };
         let plate = Element::rect((left, self.y + 22.0), ((right - left).max(1.0), 20.0));
         self.board.add(plate.with("fill", fill).with("stroke", stroke));
-        // The label goes into the widest part of the bar that neither the line nor the timestamp crosses.
+        // Put the label in the widest part of the bar that isn't crossed by the guide line or the timestamp.
         let (mut from, mut to) = (left + 3.0, right - 3.0);
         let guide = self.guide.filter(|(x, _)| (left..right).contains(x));
         if let Some((x, paint)) = guide {
@@ -187,7 +188,7 @@ impl Lane<'_> {
         }
     }
 
-    /// Draws a label near `x`, inside the axis and off the line if there is room.
+    /// Draws a label near `x`, keeping it within the axis and, if there is room, clear of the guide line.
     fn label(&mut self, x: f64, baseline: f64, ink: Ink, text: &str) {
         let (width, axis) = (ink.width(text), self.axis);
         let fit = |left: f64| left.min(axis.left + axis.width - width).max(axis.left);

@@ -51,7 +51,8 @@ pub(super) fn panel(options: &ClockOptions, has_check: bool) -> Panel {
         unit.time(read.timestamp.wall_ns),
         if read.is_local { "at once".into() } else { format!("after {latency}") },
     );
-    // Ann had her "ok" at the true time that Ben asks about, so only a push can have hidden her write.
+    // Ann's write was already acknowledged at the true time that Ben asks about, so it can only be hidden if its timestamp was
+    // pushed forward.
     let is_hidden = is_exact && read.writes_seen == 0 && options.age_ns <= options.pause_ns;
     let (is_good, verdict) = match (is_exact, read.writes_seen) {
         _ if is_hidden => (Some(false), balance_verdict(true)),

@@ -1,4 +1,5 @@
-//! The "Clocks" view. Each story turns a run into a few steps in words and marks, and `diagram.rs` draws the steps of any story.
+//! The "Clocks" view. Each story turns a run into a few steps, each with text and marks. `diagram.rs` draws the steps for all
+//! stories.
 
 mod diagram;
 mod follower;

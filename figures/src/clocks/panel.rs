@@ -14,14 +14,14 @@ pub(super) const ANN: Paint = Paint::Hue(2);
 pub(super) const BEN: Paint = Paint::Hue(3);
 pub(super) const CLEO: Paint = Paint::Ink;
 
-/// The two sides of the timestamp of Ann's payment.
+/// Labels for the balance before and after Ann's payment.
 pub(super) const BALANCES: [&str; 2] = ["← balance $0", "balance $100 →"];
 
 pub(super) struct Panel {
     pub(super) title: &'static str,
-    /// The first step's timestamp is drawn as a line through all of them.
+    /// The steps. The first one's timestamp is drawn as a guide line through all of them.
     pub(super) steps: Vec<Step>,
-    /// The meaning of a timestamp to the left and to the right of that line.
+    /// Labels for the timestamps to the left and to the right of the guide line.
     pub(super) sides: [&'static str; 2],
     /// `None` if the result is neither good nor bad.
     pub(super) is_good: Option<bool>,
@@ -40,7 +40,7 @@ pub(super) struct Step {
 }
 
 pub(super) struct Bar {
-    /// `None` if the bar covers all of the past.
+    /// The start of the bar. `None` if it extends indefinitely into the past.
     pub(super) from_ns: Option<i64>,
     pub(super) to_ns: i64,
     pub(super) look: Look,
@@ -97,12 +97,12 @@ impl Unit {
     }
 }
 
-/// A duration. Waits end one nanosecond late, which this drops.
+/// Formats a duration, rounded down to a microsecond. This hides the extra nanosecond at the end of each wait.
 pub(crate) fn length(ns: i64) -> String {
     if ns < 1_000 { "0\u{202f}ms".into() } else { duration_ns(ns as u64 / 1_000 * 1_000) }
 }
 
-/// "n1’s clock is 3 ms ahead."
+/// Describes a node's clock error: "n1’s clock is 3 ms ahead."
 pub(super) fn error_of(node: usize, options: &ClockOptions) -> String {
     let (ns, side) = if node == 0 { (options.ahead_ns, "ahead") } else { (options.behind_ns, "behind") };
     let error = if ns == 0 { "right".into() } else { format!("{} {side}", length(ns as i64)) };

@@ -54,7 +54,7 @@ struct Description {
     title: &'static str,
     /// The example whose settings suit the story.
     example: &'static str,
-    /// The first two are in the bar.
+    /// The story's settings. The first two appear in the toolbar.
     settings: &'static [&'static str],
     panel: fn(&ClockOptions, bool) -> Panel,
     why: [&'static str; 2],

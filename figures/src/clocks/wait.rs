@@ -108,7 +108,7 @@ pub(super) fn panel(options: &ClockOptions, has_wait: bool) -> Panel {
     }
 }
 
-/// Draws Spanner's bound over three polls, and the wait that follows from it. Returns the bottom edge.
+/// Draws Spanner's error bound over three polling intervals, and the resulting commit wait. Returns the bottom edge.
 pub(super) fn sawtooth(board: &mut Board, options: &ClockOptions, area: (f64, f64)) -> f64 {
     const POINTS: i64 = 180;
     let (clock, until_ns) = (Clock { poll_ns: Some(0), ..Clock::default() }, 3 * POLL_NS);

@@ -30,13 +30,13 @@ enum Screen {
 #[derive(Default)]
 pub struct Page {
     screen: Screen,
-    /// Everything that was pasted about this cluster. It never enters the address.
+    /// All text that was pasted for this cluster. It is never included in the address.
     text: String,
-    /// Keeps its clusters only if there are several.
+    /// The result of parsing the text. It keeps its clusters only if there are several.
     reading: Reading,
     refusal: Option<Refusal>,
     draft: Option<Draft>,
-    /// The field of the address that the cluster came from, until the reader changes the cluster.
+    /// The address field that the cluster was loaded from. Cleared when the reader changes the cluster.
     origin: Option<String>,
     /// `None` until the results are first shown.
     tabs: Option<Tabs>,
@@ -119,7 +119,8 @@ impl Page {
         }
     }
 
-    /// The results name their assumptions, so they come first. But the reader must see lines that could not be read.
+    /// Goes straight to the results, since they state their own assumptions. Stays on the questions if some lines couldn't be
+    /// parsed, because the reader must see those.
     fn skip_questions(&mut self) {
         if self.screen == Screen::Questions && self.reading.problems.is_empty() {
             self.show(Screen::Results(Tab::Today));
@@ -136,7 +137,7 @@ impl Page {
         }
     }
 
-    /// Reads the earlier text again with more output after it, and keeps the answers.
+    /// Appends more output to the earlier text and parses it again, keeping the reader's answers.
     fn append(&mut self, more: &str) {
         let (earlier, tabs) = (self.draft.take(), self.tabs.take());
         let text = format!("{}\n$ # the next paste\n{more}", self.text.trim_end_matches('\n'));
@@ -170,7 +171,7 @@ impl Page {
         }
     }
 
-    /// The controls that need a cluster.
+    /// Handles the controls that need a cluster.
     fn use_with_cluster(&mut self, name: &str, value: &str) -> Option<Command> {
         let place = self.place();
         let draft = self.draft.as_mut()?;
@@ -226,13 +227,13 @@ fn overlap(old: &Cluster, new: &Cluster) -> bool {
         && new.nodes.iter().any(|node| old.nodes.iter().any(|known| known.name == node.name))
 }
 
-/// The reader's choices refer to nodes and datasets by their index.
+/// True if nodes and datasets have the same indices in both clusters. The reader's choices refer to them by index.
 fn keeps_indices(old: &Cluster, new: &Cluster) -> bool {
     old.nodes.iter().map(|node| &node.name).eq(new.nodes.iter().map(|node| &node.name))
         && old.datasets.iter().zip(&new.datasets).all(|(old, new)| old.name == new.name)
 }
 
-/// Every answer depends on these. Only the plan doesn't name the guesses itself.
+/// The caveats that apply to every answer. Guesses are listed only on the plan tab, because the other tabs mention them already.
 fn caveats(tab: Tab, draft: &Draft) -> Element {
     let cluster = &draft.cluster;
     let caveats = [

@@ -1,4 +1,4 @@
-//! Links and files. The reader decides what goes into them, because they contain the cluster.
+//! Sharing by link or file. These contain the cluster's details, so the reader decides what goes into them.
 
 use crate::{
     picture::Element,
@@ -10,7 +10,7 @@ use crate::{
 };
 use quorate_core::own_cluster::{Cluster, Database, saved};
 
-/// The question that is open under the bar.
+/// The state of the sharing prompt below the toolbar.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 pub(super) enum Sharing {
     #[default]

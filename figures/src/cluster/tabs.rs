@@ -40,7 +40,7 @@ pub(super) struct Tabs {
     planner: Option<Planner>,
     review: Option<Review>,
     rules: Rules,
-    /// The last value of the control "If this fails", so that a new `today` can take it over.
+    /// The last value of the "If this fails" control, so that it can be restored when `today` is rebuilt.
     failure: Option<String>,
     /// True if the cluster has changed since a tab was last opened.
     pub(super) is_stale: bool,
@@ -73,7 +73,7 @@ impl Tabs {
         }
     }
 
-    /// A large cluster only knows its racks after some work, so this is repeated after each slice.
+    /// Reapplies the chosen failure. A large cluster's racks are only known after some work, so this runs after each slice.
     fn restore_failure(&mut self, cluster: &Cluster) {
         if let Some((today, failure)) = self.today.as_mut().zip(self.failure.as_ref()) {
             today.use_control(cluster, "fail", failure);

@@ -107,7 +107,7 @@ impl Words {
     }
 }
 
-/// A node in a sentence. A bare number gets its noun: "broker 2", but "10.0.0.1:6379".
+/// A node's name for use in a sentence. Numeric names get a noun in front: "broker 2", but "10.0.0.1:6379".
 pub fn node_name(cluster: &Cluster, node: usize) -> String {
     let name = cluster.nodes.get(node).map_or("", |node| &node.name);
     if name.bytes().all(|byte| byte.is_ascii_digit()) {
@@ -130,7 +130,7 @@ pub fn partition_name(database: Database, dataset: &Dataset, partition: &Partiti
     }
 }
 
-/// Cassandra and Elasticsearch print sizes in powers of 1,024. The same unit here gives the reader the same numbers.
+/// Formats a size. Uses powers of 1,024 for Cassandra and Elasticsearch, so that the numbers match their own output.
 pub(super) fn size(database: Database, bytes: u128) -> String {
     if !matches!(database, Database::Cassandra | Database::Elasticsearch) {
         return decimal_size(bytes.try_into().unwrap_or(u64::MAX)).replace(' ', "\u{a0}");

@@ -7,7 +7,7 @@ use quorate_core::{
     transactions::{BEN, Ending, Event, MS, Method, Record, Setup, interleaving::Isolation},
 };
 
-/// The setting that closes each account.
+/// For each account, the key of the setting that closes it.
 pub(super) const CLOSES: [&str; 2] = ["ann-closes", "ben-closes"];
 
 fn set(label: &str, key: &str, value: &str) -> Choice {
@@ -28,7 +28,7 @@ fn worst_crash(scenario: &Scenario) -> Choice {
     set("Crash it halfway", "crash", &format!("{at_ns}ns"))
 }
 
-/// A coordinator without replicas is faster, so the same crash would come too late to matter.
+/// Removes the coordinator's replicas and crashes it. The crash time is recomputed, because the coordinator is now faster.
 fn crash_alone(scenario: &Scenario) -> Choice {
     let edit = Edit::set("standby", "off");
     let crash = worst_crash(scenario.edited(&edit).as_ref().unwrap_or(scenario));
@@ -75,7 +75,7 @@ pub(super) fn account(scenario: &Scenario, payment: &Payment, account: usize) ->
 pub(super) fn suggestions(scenario: &Scenario) -> Vec<Choice> {
     let (options, payments) = (scenario.commit(), Payment::all(scenario));
     let Some(payment) = payments.first() else {
-        // Each comes with the strongest level that lets it through.
+        // Show each anomaly at the strongest isolation level that allows it.
         let (label, story, isolation) = match options.story {
             CommitStory::DirtyRead => ("Show a lost update", "lost-update", "committed"),
             CommitStory::LostUpdate => ("Show write skew", "write-skew", "snapshot"),

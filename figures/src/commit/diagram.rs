@@ -21,7 +21,7 @@ use quorate_core::{
 
 const AXIS: f64 = 30.0;
 const HEIGHT: f64 = 480.0;
-/// Half the width of a lock.
+/// Half the width of a lock's bar.
 const LOCK: f64 = 8.0;
 /// Below this width, the client has no lifeline.
 const WIDE: f64 = 480.0;
@@ -36,13 +36,13 @@ pub(super) struct Diagram<'a> {
     payment: &'a Payment,
     left: f64,
     width: f64,
-    /// The height of time 0.
+    /// The y position of time 0.
     top: f64,
     until_ns: u64,
     labels: Labels,
 }
 
-/// Draws the time up to `shown_ns`, of a run that lasts `until_ns`. Returns the bottom edge.
+/// Draws a run of length `until_ns`, up to `shown_ns`. Returns the bottom edge.
 pub(super) fn draw(
     board: &mut Board,
     (scenario, payment): (&Scenario, &Payment),
@@ -224,7 +224,7 @@ impl Diagram<'_> {
         }
     }
 
-    /// The ends of a message's arrow so far. `None` if the client has no lifeline for it.
+    /// The endpoints of a message's arrow at the instant shown. `None` if it needs the client's lifeline and that isn't drawn.
     fn ends(&self, delivery: &Delivery) -> Option<[(f64, f64); 2]> {
         if !self.has_client() && [delivery.from, delivery.to].contains(&Party::Client) {
             return None;
@@ -259,7 +259,7 @@ impl Diagram<'_> {
         self.labels.avoid((left, y), (right, y));
     }
 
-    /// The only message between coordinators that is drawn.
+    /// Draws the lost log entry. No other messages between coordinators are drawn.
     fn lost_entry(&mut self) {
         let Some((at_ns, sender)) = self.payment.run.lost_entry else { return };
         let from = (self.x(Party::Server(sender)), self.y(at_ns));
@@ -342,7 +342,7 @@ impl Diagram<'_> {
         }
     }
 
-    /// Says what the long bars mean.
+    /// Adds labels that explain the long bars.
     fn explain(&mut self) {
         let (payment, run) = (self.payment, &self.payment.run);
         if let Some((from_ns, to_ns)) = run.gap_ns().filter(|_| payment.gap_ns() > 5 * MS) {
@@ -357,7 +357,7 @@ impl Diagram<'_> {
             run.events.iter().find(|it| matches!(it.2, Event::Recovers(_))).map_or(u64::MAX, |it| it.0);
         let is_waiting = |to_ns: Option<u64>| to_ns.is_none_or(|to_ns| to_ns > back);
         let (from, to) = (self.y(crash_ns), self.y(back));
-        // A partition that hasn't promised may still abort alone.
+        // A partition that hasn't voted yes can still abort on its own.
         if payment.setup.method == Method::TwoPhase
             && run.locks.len() == 2
             && run.locks.iter().any(|it| is_waiting(it.to_ns))
@@ -443,7 +443,7 @@ impl Diagram<'_> {
     }
 
     fn label_changes(&mut self) {
-        // On a phone, there is no room between two locks. The verdict has the balances.
+        // On a phone, there is no room between two locks. The verdict shows the balances anyway.
         if self.payment.setup.method == Method::TwoPhase && !self.has_client() {
             return;
         }
@@ -492,7 +492,7 @@ fn lock_bar(board: &mut Board, [x, y, width, height]: Area) {
     board.add(hatch((x, y), (width, height)));
 }
 
-/// Explains the marks that these payments have. Returns the bottom edge.
+/// Draws a legend for the marks that appear in these payments. Returns the bottom edge.
 pub(super) fn legend(board: &mut Board, payments: &[Payment], (mut y, width): (f64, f64)) -> f64 {
     let any = |test: fn(&Payment) -> bool| payments.iter().any(test);
     let items = [

@@ -1,4 +1,4 @@
-//! Two transactions at the same time, step by step, and a table of what each isolation level lets through.
+//! Shows two concurrent transactions step by step, and a table of the anomalies that each isolation level allows.
 
 use super::payment::{NAMES, headline};
 use crate::{
@@ -90,7 +90,7 @@ impl Story {
         }
     }
 
-    /// For each step: its transaction, its effect, its text, and the committed balances afterwards.
+    /// Yields (transaction, effect, text, committed balances afterwards) for each step.
     fn rows(&self) -> impl Iterator<Item = (usize, Effect, String, String)> {
         let has_two = self.kind == CommitStory::WriteSkew;
         self.steps.iter().zip(&self.run.effects).map(move |((who, action), (effect, [first, second]))| {
@@ -113,7 +113,7 @@ impl Story {
         Sheet { heads: &["Who", "Step", "Committed balance"], rows: rows.collect() }
     }
 
-    /// Draws the first `shown` steps, and the verdict if `shown` is more than that. Returns the bottom edge.
+    /// Draws the first `shown` steps, plus the verdict if `shown` exceeds the number of steps. Returns the bottom edge.
     pub(super) fn draw(&self, board: &mut Board, shown: usize, (x, top): (f64, f64), width: f64) -> f64 {
         let title = format!("Isolation level: {}", LEVELS[self.level as usize]);
         let mut y = board.heading((x, top + 2.0), width, &title, self.about) + 12.0;
@@ -153,7 +153,7 @@ impl Story {
         board.verdict((x, y + 10.0), width, Some(self.anomaly.is_none()), self.verdict())
     }
 
-    /// Runs every story at every level. Returns the bottom edge.
+    /// Draws the outcome of every story at every isolation level. Returns the bottom edge.
     pub(super) fn draw_levels(&self, board: &mut Board, (x, top): (f64, f64), width: f64) -> f64 {
         let about = "Each cell is a run, judged by a checker. Press one to see it";
         let mut y = board.heading((x, top + 2.0), width, "What each level lets through", about) + 12.0;

@@ -1,4 +1,4 @@
-//! The "Transactions" view. A payment is a sequence diagram with its locks. A story about isolation is a list of steps.
+//! The "Transactions" view. It draws a payment as a sequence diagram with locks, and an isolation example as a list of steps.
 
 mod choices;
 mod crossing;

@@ -1,4 +1,4 @@
-//! One payment, and what happened to it in words.
+//! A simulated payment, and the texts that describe its outcome.
 
 use crate::{
     text::{amount::duration_ns, several},
@@ -33,7 +33,7 @@ impl Payment {
         Payment { run: PaymentRun::new(&setup), setup }
     }
 
-    /// The payments that a scenario shows. None in a story about isolation.
+    /// The payments that a scenario shows. Empty if the story is about isolation.
     pub(crate) fn all(scenario: &Scenario) -> Vec<Self> {
         scenario
             .commit()
@@ -76,7 +76,7 @@ impl Payment {
             && !self.run.events.iter().any(|it| matches!(it.2, Event::Recovers(_)))
     }
 
-    /// True if the coordinator crashed after both promises had reached it, and before it sent a decision.
+    /// True if the coordinator crashed after receiving both yes votes, but before sending a decision.
     pub(super) fn crashed_with_promises(&self) -> bool {
         self.event_ns(Event::Crashes).is_some_and(|crash_ns| {
             let promises = self.sent(Message::Reply(Order::Prepare, true));
@@ -91,7 +91,7 @@ impl Payment {
         self.event_ns(Event::Logs(decision)).or(self.event_ns(Event::Recovers(Some(decision)))).is_some()
     }
 
-    /// True if no partition has promised, refused or changed anything.
+    /// True if no partition has voted, refused or changed any data.
     fn is_untouched(&self) -> bool {
         let is_refusal = |it: &Delivery| matches!(it.message, Message::Reply(_, false));
         let has_begun = self.setup.method == Method::Local || self.run.deliveries.iter().any(is_refusal);
@@ -114,7 +114,7 @@ impl Payment {
         }
     }
 
-    /// Says what came of the setting that loses a log entry.
+    /// Describes the effect of losing a log entry, if the scenario asks for that.
     pub(super) fn lost_entry(&self) -> Option<String> {
         if self.setup.lost != Some(LostMessage::LogEntry) || !self.setup.method.has_log() {
             return None;

@@ -57,7 +57,7 @@ pub static BOARD: BoardView = BoardView {
     hint: "Press a vertical line to cause a fault. Drag a crash to another time.",
 };
 
-/// The least width of a panel that has another one next to it.
+/// The minimum width of a panel when panels are side by side.
 const PANEL: f64 = 420.0;
 const SHORT_NS: u64 = 60 * MS;
 
@@ -316,7 +316,7 @@ fn busy_ns(Payment { run, .. }: &Payment) -> u64 {
     (times.max().unwrap_or(0) + 10 * MS).max(20 * MS).min(run.until_ns)
 }
 
-/// On a narrow page, readers choose one of the two methods. Returns the bottom edge.
+/// Draws the tabs that switch between the two methods on a narrow page. Returns the bottom edge.
 fn tabs(board: &mut Board, scenario: &Scenario, width: f64) -> f64 {
     let each = width / 2.0 - 5.0;
     for (x, method, word) in [(1.0, Method::TwoPhase, "two-phase"), (each + 9.0, Method::Saga, "saga")] {

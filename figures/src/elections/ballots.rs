@@ -16,21 +16,21 @@ use quorate_core::{
     trace::{Arrival, EventKind, Message, MessageAt, Topic},
 };
 
-/// Later elections get no marks, because they would cover each other.
+/// The maximum number of candidacies to mark. More marks would overlap.
 const MAX_CANDIDACIES: usize = 60;
 
 /// One run of a server's election timer.
 pub(super) struct Timeout {
     pub(super) server: ServerId,
     pub(super) from_ns: u64,
-    /// By the server's own clock.
+    /// The length of the timeout, measured by the server's own clock.
     pub(super) length_ns: u64,
     /// When it ran out, or was stopped by a message or a crash.
     pub(super) to_ns: u64,
     pub(super) has_run_out: bool,
 }
 
-/// The timeouts that ran out, and those that lost the race against one of them.
+/// The timeouts that expired, and the ones that were still running when another server's expired.
 pub(super) fn timeouts(story: &Story) -> Vec<Timeout> {
     let mut all: Vec<Timeout> = Vec::new();
     for &(at_ns, server, event) in &story.run.events {
@@ -38,7 +38,8 @@ pub(super) fn timeouts(story: &Story) -> Vec<Timeout> {
             all.iter_mut().rfind(|open| open.server == server).filter(|open| open.to_ns == u64::MAX)
             && matches!(event, Event::Waits(_) | Event::Campaigns(..) | Event::Leads(_))
         {
-            // A clock may drift, but a won pre-vote and a handover come much sooner than any timeout.
+            // Two thirds allows for clock drift. A campaign after a successful pre-vote or a handover starts much sooner than
+            // that.
             open.has_run_out =
                 matches!(event, Event::Campaigns(..)) && at_ns - open.from_ns >= open.length_ns * 2 / 3;
             open.to_ns = at_ns;
@@ -69,14 +70,14 @@ pub(super) fn timeouts(story: &Story) -> Vec<Timeout> {
     all
 }
 
-/// A triangle. It is hollow for a real election, and dashed for a pre-vote.
+/// The mark for a candidate: a triangle that is hollow for a real election, and dashed for a pre-vote.
 pub(super) fn candidate((x, y): (f64, f64), is_pre_vote: bool) -> Element {
     let outline =
         Path::default().to((x, y - 13.0)).line((x + 12.0, y + 9.0)).line((x - 12.0, y + 9.0)).close();
     let shape =
         Element::path(outline.0, Paint::Paper).with("stroke", Paint::Lead).with("stroke-width", "1.6");
     let shape = if is_pre_vote { shape.with("stroke-dasharray", "3 2") } else { shape };
-    // A drawn question mark, since a letter this small would be hard to read.
+    // Draw the question mark as a path, because text this small would be hard to read.
     let hook = Path::default().to((x - 2.4, y - 2.0)).arc(2.4, true, true, (x, y + 0.6)).line((x, y + 2.6));
     let mark = Element::path(hook.0, Paint::None).with("stroke", Paint::Lead).with("stroke-width", "1.6");
     Element::group()
@@ -160,7 +161,7 @@ impl Diagram<'_> {
         }
     }
 
-    /// Notes where a lease runs out although its holder still leads.
+    /// Marks where a lease expires while its holder is still the leader.
     pub(super) fn lease_ends(&mut self, story: &Story, id: ServerId) {
         let rate = 1_000_000 + i64::from(story.scenario.experiment().drift_ppm(story.node(id)));
         let states = story.run.history(id);
@@ -184,7 +185,7 @@ impl Diagram<'_> {
         }
     }
 
-    /// Names each change of membership at the leader that committed it.
+    /// Labels each membership change on the lifeline of the leader that committed it.
     pub(super) fn changes(&mut self, story: &Story) {
         let mut before = story.scenario.first_membership();
         for (at_ns, after) in story.changes() {
@@ -211,7 +212,7 @@ pub(super) fn has_passed(story: &Story, pre_vote: &Candidacy) -> bool {
     next.is_some_and(|next| next.campaign == Campaign::Election)
 }
 
-/// Votes from one side share a line, which starts at the farthest voter.
+/// True if no voter on this side of the candidate is farther away. Votes from one side share a line, which starts there.
 fn is_farthest_vote(story: &Story, vote: &Message) -> bool {
     let (trace, order) = (story.trace(), layout::order(story));
     let column = |actor| order.iter().position(|id| Some(*id) == server(trace, actor));
@@ -229,7 +230,7 @@ fn is_farthest_vote(story: &Story, vote: &Message) -> bool {
     !is_pre_vote(vote) && !trace.messages.iter().any(is_farther)
 }
 
-/// The messages that explain the run: requests for votes, votes, new entries, and those that made a leader step down.
+/// The messages that explain the run: vote requests, votes, new entries, and any message that made a leader step down.
 pub(super) fn messages(story: &Story) -> Vec<&Message> {
     let trace = story.trace();
     let mut deposing = Vec::new();

@@ -38,7 +38,7 @@ fn event(story: &Story, label: String, at_ns: u64, verb: &str) -> Option<Choice>
     Some(Choice::new(label, until.into_iter().chain([Edit::AddLine(line)]).collect::<Vec<_>>()))
 }
 
-/// Other timeouts can lead to more elections. So the run gets time for three of them after its last fault.
+/// A choice that reshuffles the timeouts. That can cause more elections, so it leaves time for three after the last fault.
 fn shuffle(story: &Story) -> Choice {
     let (scenario, rules) = (&story.scenario, story.scenario.raft().rules);
     let needed_ns = (story.last_fault_ns() + rules.loyalty_ns() + 3 * rules.timeout_ns[1]).min(limit::SIM_NS);
@@ -74,7 +74,7 @@ fn split_or_heal(story: &Story, side: Servers, at_ns: u64) -> Option<Choice> {
     )
 }
 
-/// At the end of a run, new events go after it, and the run gets longer.
+/// The control bar. If the player is at the end of the run, new events are added after the end, which extends the run.
 pub(super) fn bar(story: &Story, at_ns: u64) -> Vec<BarItem> {
     let at_ns = snap_ns(at_ns, story.end_ns());
     let setting = match Ending::of(story) {
@@ -102,7 +102,7 @@ pub(super) fn bar(story: &Story, at_ns: u64) -> Vec<BarItem> {
     buttons.chain(setting.map(|key| BarItem::Setting(key.into()))).chain([systems(&story.scenario)]).collect()
 }
 
-/// The settings of real systems. Choosing one stretches the script, so that the story stays about the same.
+/// A list of real systems' settings. Choosing one rescales the script's times, so that the story stays about the same.
 fn systems(scenario: &Scenario) -> BarItem {
     let apply = |system: &RaftSettings| scenario.edited_together(&system.edits()).ok();
     let choice = |system: &RaftSettings| {
@@ -211,7 +211,7 @@ fn power(story: &Story, id: ServerId, at_ns: u64) -> Option<Choice> {
     event(story, format!("{action} {}", story.name(id)), at_ns, &format!("{verb}.{}", story.node(id)))
 }
 
-/// A server at an instant. Its choices happen at that instant too.
+/// The press target for a server at `at_ns`. Its choices take effect at that time.
 pub(super) fn of_server(story: &Story, id: ServerId, at_ns: u64) -> Target {
     let (state, name, node) = (story.run.state(id, at_ns), story.name(id), story.node(id));
     let role = match state.role {
@@ -258,7 +258,7 @@ pub(super) fn of_server(story: &Story, id: ServerId, at_ns: u64) -> Target {
     Target::new(title, fact, choices.into_iter().flatten().collect())
 }
 
-/// The gap to the right of the servers in `side`.
+/// The press target for the gap to the right of the servers in `side`.
 pub(super) fn of_gap(story: &Story, side: Servers, at_ns: u64) -> Target {
     let others = story.run.servers().except(side);
     let fact = format!("{} on the left, {} on the right.", story.names(side), story.names(others));
@@ -315,7 +315,7 @@ pub(super) fn of_entry(story: &Story, entry: &Entry, word: &str, at_ns: u64) -> 
     Target { repeat: Some(repeat(entry.position)), ..target }
 }
 
-/// The tab of one of the two instants. `key` is the setting that holds it.
+/// The press target for a tab on the time axis, which marks when the logs are shown. `key` is the setting that holds its time.
 pub(super) fn of_tab(story: &Story, key: &'static str, at_ns: u64) -> Target {
     let step_ns = event_ns(story.end_ns(), story.end_ns()) / 10;
     let times = [at_ns.saturating_sub(step_ns), (at_ns + step_ns).min(story.end_ns())];

@@ -1,4 +1,5 @@
-//! The diagram over time: lifelines, leaders, faults and messages. It reads only a trace, so it can also draw Raft's rival.
+//! Draws lifelines, leaders, faults and messages over time. It needs only a trace, so it can also draw the semi-synchronous run
+//! that Raft is compared with.
 
 use super::{
     labels::{Label, Labels, Place, Rank},
@@ -16,7 +17,7 @@ use quorate_core::{
     trace::{Arrival, EventKind, Loss, Message, NetworkSplit, Style, Topic, Trace},
 };
 
-/// Later messages are left out, because they would only clutter the picture.
+/// The maximum number of arrows. Later messages are left out, because they would only clutter the picture.
 const MAX_ARROWS: usize = 120;
 /// The height of a tab on the time axis.
 pub(super) const TAB: f64 = 20.0;
@@ -29,7 +30,7 @@ pub(super) struct Diagram<'a> {
     pub(super) labels: Labels,
     /// The marks on lifelines. They are drawn last, on top of the arrows.
     symbols: Vec<(ServerId, f64, Option<Element>)>,
-    /// The middle of each wall, and when it is there.
+    /// The walls that show network splits. Each entry is (x position, split).
     walls: Vec<(f64, &'a NetworkSplit)>,
 }
 
@@ -108,7 +109,7 @@ impl<'a> Diagram<'a> {
         let is_cut =
             |pair: &&[ServerId]| side(pair[0]).zip(side(pair[1])).is_some_and(|(one, other)| one != other);
         let middle = |pair: &[ServerId]| layout.x(pair[0]) * 0.55 + layout.x(pair[1]) * 0.45;
-        // A wall would also seem to stop the messages of servers that the split doesn't concern.
+        // Draw a wall only for a two-way split that involves every server. Otherwise it would seem to block unaffected messages.
         let is_wall = !split.is_one_way && layout.order.iter().all(|id| side(*id).is_some());
         let xs: Vec<f64> =
             layout.order.windows(2).filter(|pair| is_wall && is_cut(pair)).map(middle).collect();
@@ -145,7 +146,8 @@ impl<'a> Diagram<'a> {
         }
     }
 
-    /// Puts a mark on a lifeline, a little lower if it would cover another one. Returns its place, or `None` if there is no room.
+    /// Puts a mark on a lifeline, moving it down a little to avoid other marks. Returns its position, or `None` if there is no
+    /// room.
     pub(super) fn symbol(
         &mut self,
         id: ServerId,
@@ -187,12 +189,12 @@ impl<'a> Diagram<'a> {
         }
     }
 
-    /// A server also reads its own snapshot when it restarts.
+    /// True if a snapshot loaded at `at_ns` came from the leader. A server also loads its own snapshot when it restarts.
     fn is_snapshot_arriving(&self, id: ServerId, at_ns: u64) -> bool {
         !self.events(id).any(|event| event == (at_ns, EventKind::Restarted))
     }
 
-    /// Draws a bar for as long as a server believes that it leads.
+    /// Draws a bar for each period in which a server believes it is the leader.
     pub(super) fn reigns(&mut self, id: ServerId, has_terms: bool) {
         let (x, mut since_ns) = (self.layout.x(id), None);
         let mut bars = Vec::new();
@@ -237,7 +239,7 @@ impl<'a> Diagram<'a> {
         }
     }
 
-    /// Draws messages between servers. Those that a server sends together share one line to each side.
+    /// Draws messages between servers. Messages that a server sends together share one line in each direction.
     pub(super) fn messages(&mut self, messages: &[&Message]) {
         let is_together = |one: &&Message, other: &&Message| {
             (one.from, one.sent_ns, one.topic) == (other.from, other.sent_ns, other.topic)
@@ -303,7 +305,7 @@ impl<'a> Diagram<'a> {
         }
     }
 
-    /// Draws the marks and the words, and then the axis with a tab at each instant. The first is the instant shown.
+    /// Draws the marks, the labels, and the axis with a tab for each of `instants`. The first is the player's current time.
     pub(super) fn finish(mut self, instants: &[u64]) {
         let layout = self.layout;
         for (at, at_ns) in instants.iter().enumerate().rev() {
@@ -337,7 +339,7 @@ pub(super) fn tab_area(layout: &Layout, at_ns: u64) -> Area {
     [layout.left + 1.0, layout.y(at_ns) - TAB / 2.0, AXIS - 1.0, TAB]
 }
 
-/// The tab of the instant shown is filled, and that of the earlier one is outlined.
+/// Draws a tab on the time axis: filled for the player's current time, and outlined for the earlier instant.
 pub(super) fn tab(board: &mut Board, [x, y, width, height]: Area, text: &str, is_now: bool) {
     let (fill, edge, paint) = if is_now {
         (Paint::Accent, Paint::Accent, Paint::Paper)

@@ -1,5 +1,5 @@
-//! Decides what the headline is about. A wrong answer comes first, then a cluster that can't commit at the end. Otherwise it is the
-//! last notable event, which is usually the one that the reader has just added.
+//! Decides what the headline is about. A wrong answer has priority, then a cluster that can't commit at the end of the run.
+//! Otherwise the headline covers the last notable event, which is usually the one that the reader just added.
 
 use super::story::{Candidacy, Outage, Story, Write, server};
 use quorate_core::{
@@ -19,7 +19,7 @@ pub(super) enum Ending<'a> {
     Leaderless(&'a Outage),
     /// A candidate lost because it lacked entries.
     Refused(&'a Candidacy),
-    /// A leader took a write that was never committed.
+    /// A leader accepted a write that was never committed.
     Stranded(&'a Write),
     /// A server that couldn't hear a healthy leader deposed it with a higher term.
     Disturbed(&'a Outage, ServerId),
@@ -70,7 +70,7 @@ impl<'a> Ending<'a> {
     }
 }
 
-/// Prefers an increment, because only there the reader can see the difference.
+/// A write that was committed twice. Prefers an increment, because the reader can see its duplicate in the value.
 fn repeated(story: &Story) -> Option<&Write> {
     let committed = || story.writes.iter().filter(|write| write.committed_ns.is_some());
     let repeats = committed()
@@ -78,7 +78,7 @@ fn repeated(story: &Story) -> Option<&Write> {
     repeats.min_by_key(|write| story.trace().operation(write.op).kind != OpKind::Increment)
 }
 
-/// A failover counts from its fault, so that anything that happens during it is more recent.
+/// The ending for an outage. A failover is dated from its fault, so that any event during the failover counts as more recent.
 fn recovery<'a>(story: &'a Story, outage: &'a Outage) -> Timed<'a> {
     let Outage { from_ns, leader, term, end } = *outage;
     if story.run.events.contains(&(from_ns, leader, Event::StepsDown(term, StepDown::Removed))) {

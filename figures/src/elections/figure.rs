@@ -20,7 +20,7 @@ use quorate_core::{
     util::distinct,
 };
 
-/// From this width on, the logs are next to the diagram.
+/// The minimum width for showing the logs next to the diagram.
 const WIDE: f64 = 880.0;
 const GAP: f64 = 44.0;
 
@@ -135,7 +135,7 @@ fn raft(board: &mut Board, story: &Story, layout: &Layout, instants: &[u64], is_
     legend.note(&format!("F: starts as a follower. {}Heartbeats are hidden.", clients(story)))
 }
 
-/// Introduces the clients, who have no lines of their own.
+/// A sentence that introduces the clients, because they have no lifelines.
 fn clients(story: &Story) -> String {
     let trace = story.trace();
     let clients = distinct(trace.operations.iter().map(|op| op.client));
@@ -186,7 +186,7 @@ fn leader_bar((x, y): Point) -> Element {
     Element::rect((x - 4.0, y - 8.0), (8.0, 16.0)).with("fill", Paint::Lead)
 }
 
-/// Divides lifelines and the gaps between them into stretches of time, so that a press says both where and when.
+/// Divides the lifelines and the gaps between them into time slices, so that a press selects both a place and a time.
 fn press_targets(board: &mut Board, story: &Story, layout: &Layout) {
     let (step_ns, reach) = ((layout.step_ns() / 2).max(1), (layout.pitch / 3.0).min(24.0));
     for at_ns in (1..=story.end_ns() / step_ns).map(|step| step * step_ns) {
@@ -249,7 +249,7 @@ fn all_logs(
     legend.note(&format!("No-op: an entry without data. Each new leader adds one.{replaced}"))
 }
 
-/// Marks with their meanings, in rows.
+/// A legend, laid out in rows.
 struct Legend<'a> {
     board: &'a mut Board,
     left: f64,

@@ -1,6 +1,6 @@
-//! Finds free places for the words in the diagram. A label that fits nowhere is left out: the data tables have everything.
+//! Finds free space for the diagram's labels. A label that doesn't fit is left out, since the data tables have everything.
 //!
-//! Places are chosen for the whole run at once, so nothing moves during playback.
+//! Positions are chosen for the whole run at once, so nothing moves during playback.
 
 use super::layout::{AXIS, Layout};
 use crate::{
@@ -10,7 +10,7 @@ use crate::{
 use quorate_core::util::OrderBy;
 
 const LINE: f64 = 16.0;
-/// The most labels that are tried. A picture has no room for more.
+/// The maximum number of labels to try to place. A picture has no room for more.
 const MAX_LABELS: usize = 150;
 
 #[derive(Default)]
@@ -29,12 +29,12 @@ pub(super) struct Label {
     pub(super) point: (f64, f64),
     pub(super) place: Place,
     pub(super) ink: Ink,
-    /// Several wordings, the best first. A wording may have several lines.
+    /// Alternative wordings, best first. Each may have several lines.
     pub(super) wordings: Vec<String>,
     pub(super) target: Option<Target>,
 }
 
-/// The order in which labels choose their places.
+/// The priority of a label. Labels are placed in this order.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Rank {
     Problem,
@@ -54,7 +54,7 @@ pub(super) enum Place {
     BelowLeft,
     Above,
     Below,
-    /// Like `Left`, but nowhere else, since a number on the other side would seem to belong to the neighbour.
+    /// Like `Left`, but with no fallback, because a number on the other side would seem to belong to the neighbouring lifeline.
     OnlyLeft,
     OnlyRight,
 }
@@ -71,7 +71,7 @@ impl Label {
         Label { rank, at_ns, point, place, ink: Ink { size: 13.0, ..ink }, wordings, target: None }
     }
 
-    /// The possible areas of a wording, the best first.
+    /// The candidate areas for a wording, best first.
     fn areas(&self, wording: &str) -> Vec<Area> {
         let width = wording.lines().map(|line| self.ink.width(line)).fold(0.0, f64::max);
         let ((x, y), height) = (self.point, LINE * wording.lines().count() as f64);
@@ -127,7 +127,7 @@ impl Labels {
         self.taken.push(area);
     }
 
-    /// Asks labels to keep off a vertical or almost horizontal line.
+    /// Registers a vertical or almost horizontal line that labels should avoid.
     pub(super) fn avoid(&mut self, from: (f64, f64), to: (f64, f64)) {
         let pieces = if (from.0 - to.0).abs() < 1.0 { 1 } else { 6 };
         let point = |piece: u32| {
@@ -179,7 +179,7 @@ impl Labels {
                 let hits = |others: &[Area]| others.iter().any(|other| touches(*area, *other));
                 is_inside(*area) && !hits(&self.taken) && (may_cover_lines || !hits(&self.lines))
             };
-            // Cover as little as possible.
+            // If the label has to cover lines, use only its shortest wording.
             let shortest = label.wordings.len() - 1;
             let mut wordings = label.wordings[if may_cover_lines { shortest } else { 0 }..].iter();
             wordings

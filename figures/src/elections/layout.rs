@@ -1,4 +1,4 @@
-//! Places lifelines and instants. Servers on the same side of the first network split are neighbours.
+//! Computes the positions of lifelines and times. Servers on the same side of the first network split are adjacent.
 
 use super::story::Story;
 use crate::timeline::{round_step, text::Unit};
@@ -12,7 +12,7 @@ const HEAD: f64 = 76.0;
 pub(super) struct Layout {
     pub(super) left: f64,
     pub(super) right: f64,
-    /// The heights of time 0 and of the end of the run.
+    /// The y positions of time 0 and of the end of the run.
     pub(super) top: f64,
     pub(super) bottom: f64,
     pub(super) until_ns: u64,
@@ -67,7 +67,7 @@ impl Layout {
         unit(self.until_ns)
     }
 
-    /// A time as a number in the unit of the axis, with about three digits.
+    /// Formats a time in the axis's unit, with about three digits.
     pub(super) fn number(&self, ns: u64) -> String {
         let digits = self.unit().number(self.until_ns, 0).len() as u32;
         self.unit().number(ns, 3_u32.saturating_sub(digits))
@@ -90,7 +90,7 @@ pub(super) fn order(story: &Story) -> Vec<ServerId> {
     order
 }
 
-/// Raft's usual timeouts are easiest to read in milliseconds.
+/// The unit of the time axis. Raft's usual timeouts are easiest to read in milliseconds.
 pub(super) fn unit(until_ns: u64) -> Unit {
     if (10_000_000..2_000_000_000).contains(&until_ns) { Unit::Ms } else { Unit::of(until_ns) }
 }

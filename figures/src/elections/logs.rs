@@ -18,7 +18,7 @@ use quorate_core::{
     trace::{Actor, Keeps},
 };
 
-/// Longer logs show only their last rows.
+/// The maximum number of rows. Longer logs show only their last entries.
 const MAX_ROWS: u64 = 9;
 const ROW: f64 = 31.0;
 /// The width of the column of indexes.
@@ -33,7 +33,7 @@ pub(super) struct Logs<'a> {
     pub(super) is_now: bool,
 }
 
-/// Neighbouring terms have different hues. Term 1 isn't blue, because leaders are.
+/// The hue of a term. Consecutive terms differ. Term 1 isn't blue, because blue marks leaders.
 pub(super) const fn hue(term: u64) -> Paint {
     Paint::Hue((term % 6) as u8 + 1)
 }
@@ -49,7 +49,7 @@ pub(super) fn badge(story: &Story, id: ServerId, at_ns: u64, point: (f64, f64)) 
     }
 }
 
-/// A word for a server that isn't an ordinary voter.
+/// "outside", "learner" or "witness". `None` for an ordinary voter.
 pub(super) fn standing(story: &Story, id: ServerId, at_ns: u64) -> Option<&'static str> {
     let membership = story.membership(id, at_ns);
     match () {
@@ -59,7 +59,7 @@ pub(super) fn standing(story: &Story, id: ServerId, at_ns: u64) -> Option<&'stat
     }
 }
 
-/// Describes a change of membership, at length and in a word.
+/// A long and a short label for a membership change.
 pub(super) fn change(story: &Story, before: Membership, after: Membership) -> [String; 2] {
     let (added, removed) = (after.voters.except(before.voters), before.voters.except(after.voters));
     let learners = after.learners.except(before.learners);
@@ -76,7 +76,7 @@ pub(super) fn change(story: &Story, before: Membership, after: Membership) -> [S
     [format!("{}\n{verb}{}", story.names(servers), if servers.len() == 1 { "s" } else { "" }), short]
 }
 
-/// An entry in a word.
+/// A one-word label for a log entry.
 pub(super) fn contents(story: &Story, state: &ServerState, entry: &Entry) -> String {
     match entry.payload {
         Payload::Empty => "no-op".into(),
@@ -221,7 +221,7 @@ impl Logs<'_> {
         board.targets.push((area, target));
     }
 
-    /// The entry that this server had at the same index before.
+    /// The entry that this server previously had at the same index, if any.
     pub(super) fn replaced(&self, id: ServerId, entry: &Entry) -> Option<String> {
         let earlier = self.story.run.history(id).iter().filter(|(from_ns, _)| *from_ns <= self.at_ns);
         earlier.rev().find_map(|(_, state)| {

@@ -1,4 +1,4 @@
-//! Writes and reads in the diagram, at the server that took them.
+//! Draws each write and read at the server that accepted it.
 
 use super::{
     choices,
@@ -22,7 +22,7 @@ pub(super) fn check_mark(point: (f64, f64)) -> Element {
     marks::ringed(ring, check, Paint::Ink)
 }
 
-/// A write with its client, who has no line of their own: "Ann: x=1".
+/// Labels a write with its client's name, because clients have no lifelines: "Ann: x=1".
 fn signed(trace: &Trace, op: OpAt) -> String {
     format!("{}: {}", trace.name(trace.operation(op).client), operation(trace, op))
 }
@@ -80,7 +80,7 @@ impl Diagram<'_> {
         }
     }
 
-    /// Shows reads with their results, and the requests that no server took.
+    /// Draws reads with their results, and the requests that no server accepted.
     pub(super) fn other_requests(&mut self, stale_reads: &[OpAt]) {
         let trace = self.trace;
         for (op, request) in (0..).map(OpAt).zip(&trace.operations) {

@@ -1,4 +1,4 @@
-//! The facts of a Raft run that the picture and the texts are about.
+//! The facts about a Raft run that the picture and the texts are built from.
 
 use crate::{text::short_key, timeline::text::is_client_request, view::Results};
 use core::ops::Range;
@@ -16,7 +16,7 @@ pub(crate) struct Story {
     pub(crate) run: RaftRun,
     pub(crate) candidacies: Vec<Candidacy>,
     pub(crate) writes: Vec<Write>,
-    /// The times after the first election in which no leader could commit.
+    /// The periods after the first election in which no leader could commit.
     pub(super) outages: Vec<Outage>,
     /// When servers were paused, and when they ran again.
     pauses: Vec<(ServerId, Range<u64>)>,
@@ -25,7 +25,7 @@ pub(crate) struct Story {
     pub(super) rival: Option<Rival>,
 }
 
-/// One attempt of a server to become the leader.
+/// One attempt by a server to become the leader.
 pub(crate) struct Candidacy {
     pub(crate) server: ServerId,
     pub(crate) at_ns: u64,
@@ -37,7 +37,7 @@ pub(crate) struct Candidacy {
     pub(crate) won_ns: Option<u64>,
 }
 
-/// A write that a leader appended to its log. A retry makes another one.
+/// A write that a leader appended to its log. Each retry is a separate `Write`.
 pub(crate) struct Write {
     pub(crate) op: OpAt,
     pub(super) server: ServerId,
@@ -49,14 +49,14 @@ pub(crate) struct Write {
 #[derive(Clone, Copy)]
 pub(super) struct Outage {
     pub(super) from_ns: u64,
-    /// The leader before it, and its term.
+    /// The last leader before the outage, and its term.
     pub(super) leader: ServerId,
     pub(super) term: u64,
     /// When a leader could commit again, and which one.
     pub(super) end: Option<(u64, ServerId)>,
 }
 
-/// The same script with semi-synchronous replication.
+/// A run of the same script with semi-synchronous replication, for comparison with Raft.
 pub(super) struct Rival {
     pub(super) simulation: Simulation,
     /// The acknowledged writes that it lost.
@@ -91,7 +91,8 @@ impl Story {
         results.get::<Result<Story, String>>()?.as_ref().ok()
     }
 
-    /// The rival starts with Raft's first leader. Its monitor waits as long as the most impatient Raft server.
+    /// Runs the script with semi-synchronous replication, starting with Raft's first leader. The monitor's timeout equals the
+    /// shortest Raft election timeout.
     fn run_rival(&self) -> Result<Rival, String> {
         let first = self.winners().next().map_or(0, |winner| winner.server);
         let heartbeat_ns = self.scenario.raft_heartbeat_ns();
@@ -102,7 +103,7 @@ impl Story {
             Edit::set("first", self.node(first)),
             Edit::set("beat", format!("{heartbeat_ns}ns")),
             Edit::set("answer", format!("{heartbeat_ns}ns")),
-            // Raft's clients keep looking for a leader, so these do too.
+            // Raft's clients keep looking for a leader, so let these clients retry too.
             Edit::set("retry", format!("{}.{heartbeat_ns}ns", self.scenario.experiment().retries().max(5))),
             Edit::set("detect", format!("timeout.{}ns", self.scenario.raft().rules.timeout_ns[0])),
         ];
@@ -232,7 +233,7 @@ impl Story {
         write.committed_ns.is_none() && (is_replaced || !self.reaches_majority(write.server, write.at_ns))
     }
 
-    /// The voters that had a write at some time.
+    /// The voters that had the write in their log at any point.
     pub(super) fn holders(&self, write: &Write) -> Servers {
         let had_it =
             |id: &ServerId| self.run.history(*id).iter().any(|(_, state)| state.log.has(write.position));

@@ -12,7 +12,7 @@ use quorate_core::{
     util::OrderBy,
 };
 
-/// A question as a title, and its answer.
+/// A question, used as a title, and its answer.
 pub(super) type Answer = (String, String);
 
 /// A time in whole milliseconds, unless it is very short.
@@ -180,7 +180,7 @@ fn never_led(story: &Story) -> (String, String) {
     }
 }
 
-/// The title of a run that ended before it could show who leads next.
+/// The title for a run that ended before the next leader was elected.
 fn cut_short(story: &Story) -> String {
     let role = |id| story.run.state(id, story.end_ns()).role;
     let is_asking = |id| matches!(role(id), Some(Role::Candidate | Role::PreCandidate));

@@ -113,7 +113,7 @@ fn track(results: &Results) -> Track {
         });
         let marks: Vec<Mark> = faults.chain(leaders).collect();
         let states = story.run.servers().iter().flat_map(|id| story.run.history(id).windows(2));
-        // A lease that is renewed is no step.
+        // A lease renewal doesn't count as a step.
         let changes =
             states.filter(|pair| pair[0].1.lease_until_ns == pair[1].1.lease_until_ns).map(|pair| pair[1].0);
         (changes.chain(marks.iter().map(|mark| mark.at_ns)).collect(), marks)

@@ -77,8 +77,8 @@ fn title(forecast: &Forecast) -> String {
     }
 }
 
-/// Describes the failure that loses the most writes per year or, failing that, causes the most downtime. Also mentions the worst
-/// rare failure, if it loses writes.
+/// Describes the failure that loses the most writes per year or, if none loses any, causes the most downtime. Also mentions the
+/// worst rare failure, if it loses writes.
 fn worst(forecast: &Forecast, words: Words) -> String {
     let most = |is_rare: bool, cost: fn(&Row) -> f64| {
         let rows = forecast.rows.iter().filter(|row| row.is_rare() == is_rare && cost(row) > 0.0);

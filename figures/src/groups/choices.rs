@@ -17,7 +17,8 @@ pub(super) fn sleep(setup: &Setup, sleeps: bool) -> Edit {
     Edit::set("idle", if sleeps { format!("{}ns", idle_ns(setup)) } else { "never".into() })
 }
 
-/// Crashes or restarts a node at the start of a heartbeat interval. At the end of the run, it goes earlier, so that its effect shows.
+/// A choice that crashes or restarts a node at the start of a heartbeat interval. At the end of the run, it picks an earlier time
+/// so that the effect is visible.
 fn power(outcome: &Outcome, node: usize, turns_on: bool, at_ns: u64) -> Option<Choice> {
     let (heartbeat_ns, until_ns) = (outcome.setup.config.heartbeat_ns, outcome.until_ns());
     let at_ns = match outcome.run.power_changes.last() {

@@ -20,7 +20,7 @@ use quorate_core::{
     scenario::{Edit, GroupOptions},
 };
 
-/// The columns: a name, whether heartbeats are coalesced, and whether idle groups sleep.
+/// The columns. Each entry is (name, whether heartbeats are coalesced, whether idle groups sleep).
 const METHODS: [(&str, bool, bool); 4] =
     [("Separate", false, false), ("Coalesced", true, false), ("Sleeping", false, true), ("Both", true, true)];
 const EXPLANATIONS: [&str; 4] = [
@@ -30,7 +30,7 @@ const EXPLANATIONS: [&str; 4] = [
     "coalesced and sleeping",
 ];
 const COUNTS: [u32; 5] = [10, 100, 1_000, 10_000, 100_000];
-/// From this width on, the name of a row is at its left and each number is next to its bar.
+/// The minimum width for putting each row's name on its left, and each number next to its bar.
 const WIDE: f64 = 1_000.0;
 
 pub(super) struct Row {
@@ -45,7 +45,7 @@ impl Row {
     }
 }
 
-/// The setup with another number of groups and another way to send heartbeats.
+/// A copy of `setup` with a different group count and heartbeat method.
 pub(super) fn variant(setup: &Setup, count: u32, coalesces: bool, sleeps: bool) -> Setup {
     let idle_ns = sleeps.then(|| choices::idle_ns(setup));
     setup.with(GroupOptions { count, coalesces, idle_ns, ..setup.options })
@@ -116,7 +116,7 @@ pub(super) fn draw(board: &mut Board, outcome: &Outcome, top: f64, width: f64) -
     y
 }
 
-/// `length` is the bar's share of the longest one.
+/// Draws a cell. `length` is the bar's length as a fraction of the longest bar.
 fn cell(board: &mut Board, setup: &Setup, (row, at): (&Row, usize), length: f64, area: Area, is_wide: bool) {
     let ([x, y, width, height], (name, coalesces, sleeps)) = (area, METHODS[at]);
     let chosen = variant(setup, row.groups, coalesces, sleeps);

@@ -14,7 +14,7 @@ use crate::{
 pub(super) const HEARTBEATS: Paint = Paint::Hue(2);
 const MESSAGES: [(Paint, &str); 3] =
     [(HEARTBEATS, "heartbeats"), (Paint::Hue(3), "writes and logs"), (Paint::Hue(4), "elections")];
-/// The least and the most room for the names of nodes.
+/// The minimum and maximum width for node names.
 const NAMES: [f64; 2] = [40.0, 64.0];
 const CHART: f64 = 96.0;
 
@@ -50,7 +50,7 @@ pub(super) fn draw(
     axis.now(board, top, floor);
     let top = board.heading((left, floor + 14.0), width, "Messages per second", "");
     let top = legend(board, (left, top + 2.0), &MESSAGES) + 12.0;
-    // The traffic in a sample belongs to the interval before it.
+    // Skip the first sample: each sample holds the traffic of the interval that precedes it.
     let values: Vec<_> = run.samples[1..].iter().map(|sample| sample.traffic.messages()).collect();
     let scale = Scale::fitting(values.iter().map(|all| per_second(&run.setup, all.iter().sum())), 10.0);
     TimeAxis { at_ns: axis.until_ns, ..axis }.strip(board, (top, CHART), scale, &[]);
@@ -60,7 +60,7 @@ pub(super) fn draw(
     axis.labels(board, top + CHART)
 }
 
-/// Names the crashes and restarts so far, as far as there is room. Returns the bottom edge.
+/// Labels the crashes and restarts so far, skipping labels that don't fit. Returns the bottom edge.
 fn events(board: &mut Board, outcome: &Outcome, axis: &TimeAxis, top: f64) -> f64 {
     let (changes, mut free) = (&outcome.run.power_changes, axis.left - NAMES[0]);
     for change in changes.iter().filter(|change| change.at_ns <= axis.at_ns) {
@@ -75,7 +75,7 @@ fn events(board: &mut Board, outcome: &Outcome, axis: &TimeAxis, top: f64) -> f6
     if changes.is_empty() { top } else { top + 18.0 }
 }
 
-/// Stacks three areas up to the present, with one step per heartbeat interval. `unit` is the height of a value of 1.
+/// Draws three stacked areas up to the time shown, with one step per heartbeat interval. `unit` is the height of a value of 1.
 fn stack(
     board: &mut Board,
     outcome: &Outcome,
@@ -86,7 +86,7 @@ fn stack(
 ) {
     let x = |index| axis.x(outcome.run.time_ns(index).min(axis.at_ns));
     let shown = &values[..outcome.run.index_at(axis.at_ns)];
-    // Each area reaches down to the floor, and the lower ones cover it.
+    // Each area extends down to the baseline, and the lower layers are painted over it.
     for layer in (0..3).rev().filter(|layer| shown.iter().any(|value| value[*layer] > 0)) {
         let (mut path, mut index) = (Path::default().to((axis.left, floor)), 0);
         for same in shown.chunk_by(|one, next| one == next) {

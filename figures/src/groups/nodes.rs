@@ -16,7 +16,7 @@ pub(super) const fn counts(node: NodeSample) -> [u32; 3] {
     [node.awake, node.asleep, node.leaderless]
 }
 
-/// The most groups that any node has during the run.
+/// The largest number of groups that any node has during the run.
 pub(super) fn most_groups(outcome: &Outcome) -> u32 {
     let nodes = outcome.run.samples.iter().flat_map(|sample| &sample.nodes);
     nodes.map(|node| node.leaders() + node.leaderless).fold(1, u32::max)
@@ -94,7 +94,7 @@ struct Pile {
 }
 
 impl Pile {
-    /// The grid with the largest squares that has room for `most` of them.
+    /// The grid with the largest squares that still fits `most` squares.
     fn fitting(most: u32, width: f64, room: f64) -> Self {
         let with = |pitch: u32| {
             let across = (width as u32 / pitch).clamp(1, most);
@@ -103,7 +103,7 @@ impl Pile {
         (3..=44).rev().map(with).find(|pile| pile.height <= room).unwrap_or_else(|| with(2))
     }
 
-    /// Returns the top edge. A row of squares is one dashed line, so that a thousand groups stay a small picture.
+    /// Draws the pile and returns its top edge. Each row of squares is one dashed line, which keeps the SVG small.
     fn draw(&self, board: &mut Board, (middle, floor): (f64, f64), counts: [u32; 3]) -> f64 {
         let gap = if self.pitch > 12.0 { 2.0 } else { 1.0 };
         let (side, mut next) = (self.pitch - gap, 0);

@@ -115,7 +115,7 @@ const SYSTEMS: [[&str; 5]; 3] = [
 
 /// Everything that the view computes once per scenario.
 pub(super) struct Outcome {
-    /// As the reader chose it. The run may have fewer groups.
+    /// The setup that the reader chose. The run may simulate fewer groups.
     pub(super) setup: Setup,
     pub(super) run: GroupRun,
     pub(super) costs: Vec<costs::Row>,
@@ -156,7 +156,7 @@ impl Outcome {
     }
 }
 
-/// Turns a number per heartbeat interval into one per second.
+/// Converts a count per heartbeat interval to a rate per second.
 pub(super) fn per_second(setup: &Setup, count: u32) -> f64 {
     f64::from(count) * 1e9 / setup.config.heartbeat_ns as f64
 }
@@ -228,7 +228,7 @@ fn draw(results: &Results, width: f64, is_compact: bool) -> Board {
     board
 }
 
-/// Draws a line of colours with their meanings. Returns its bottom edge.
+/// Draws a one-line colour legend. Returns its bottom edge.
 pub(super) fn legend(board: &mut Board, (mut x, top): (f64, f64), items: &[(Paint, &str)]) -> f64 {
     for (paint, label) in items {
         board.add(Element::rect((x, top + 4.0), (11.0, 11.0)).with("fill", *paint));

@@ -3,14 +3,14 @@
 
 use quorate_core::util::OrderBy;
 
-/// On an axis that is to scale, no bar is narrower, and no gap between an end and a later start.
+/// The minimum width of a bar, and of the gap between an end and a later start, on an axis that is to scale.
 const MIN_BAR: f64 = 8.0;
 const MIN_GAP: f64 = 2.0;
 /// The share of the width that shows what happened before the first and after the last marked operation.
 const MARGIN: f64 = 0.08;
 
 pub(super) struct Axis {
-    /// Times and their x positions, both ascending. The axis is linear between two neighbours.
+    /// (time, x position) pairs, ascending in both. The axis is linear between consecutive pairs.
     knots: Vec<(u64, f64)>,
     pub(super) is_to_scale: bool,
 }
@@ -52,7 +52,7 @@ impl Axis {
         (time(self.knots.first()), time(self.knots.last()))
     }
 
-    /// Times outside the window are at its edge.
+    /// The x position of a time. Times outside the window are clamped to its edges.
     pub(super) fn x(&self, time: u64) -> f64 {
         let next = self.knots.partition_point(|(known, _)| *known < time);
         match (next.checked_sub(1).and_then(|at| self.knots.get(at)), self.knots.get(next)) {
@@ -64,7 +64,7 @@ impl Axis {
         }
     }
 
-    /// The times that may get a label: round ones if the axis is to scale, or else those of the marked operations.
+    /// Candidate times for labels: round times if the axis is to scale, or else the starts and ends of the marked operations.
     pub(super) fn ticks(&self, spans: &[(u64, Option<u64>)], most: u64) -> Vec<u64> {
         if !self.is_to_scale {
             let is_marked =

@@ -18,11 +18,11 @@ const PADDING: f64 = 12.0;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TransactionBox {
-    /// The box is called T1, T2 and so on.
+    /// The number in the box's name: T1, T2 and so on.
     pub number: usize,
-    /// Its client and its line in the file.
+    /// The transaction's client, and its line in the file.
     pub origin: String,
-    /// Its reads and appends. Those that take part in the contradiction are true.
+    /// The transaction's reads and appends. The flag is true for those involved in the contradiction.
     pub actions: Vec<(String, bool)>,
     /// The arrow to the next box. From the last box, it leads to the first.
     pub arrow: Option<Arrow>,
@@ -51,7 +51,7 @@ pub fn cycle(boxes: &[TransactionBox], title: &str, description: &str, width: f6
 }
 
 impl TransactionBox {
-    /// The box and its lower edge.
+    /// Draws the box. Also returns its bottom edge.
     fn element(&self, top: f64, width: f64) -> (Element, f64) {
         let (left, right) = (LEFT + PADDING, width - 1.0 - PADDING);
         let title = format!("T{}", self.number);
@@ -90,7 +90,7 @@ impl TransactionBox {
         if self.arrow.is_some() {
             return (group, bottom);
         }
-        // Without an arrow, the box itself is the step.
+        // There is no arrow to carry the step number, so put it on the box.
         (
             group.with("data-step", self.number.to_string()).child(badge(
                 (13.0, top + 18.0),
@@ -103,7 +103,7 @@ impl TransactionBox {
 }
 
 impl Arrow {
-    /// The arrow with its label, and where it ends.
+    /// Draws the arrow and its label. Also returns the y position where it ends.
     fn element(&self, number: usize, leads_back: bool, top: f64, width: f64) -> (Element, f64) {
         let (left, ink) = (SPINE + 22.0, if leads_back { Paint::Bad } else { Paint::Ink });
         let mut texts = Vec::new();

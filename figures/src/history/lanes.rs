@@ -1,5 +1,5 @@
-//! A window of a history, with a lane for each client. A few operations are large and numbered. All others are small and grey, and
-//! share one path per lane, so the picture stays small however many there are.
+//! Draws a time window of a history, with a lane for each client. A few operations are large and numbered. The rest are small and
+//! grey, and share one path per lane, which keeps the SVG small however many there are.
 
 use super::{axis::Axis, badge, bold, label};
 use crate::{
@@ -18,7 +18,7 @@ const NOTE: f64 = 22.0;
 /// Clients without a marked operation get a lane only while there are fewer lanes than this.
 const LANES: usize = 5;
 
-/// When a client's operation ran. Without an end, it may take effect at any later time.
+/// When a client's operation ran. If it has no end, it may take effect at any time after its start.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Span {
     pub client: u32,
@@ -34,7 +34,7 @@ pub struct Mark {
     pub label: String,
     /// True for the operation that can't be explained.
     pub is_wrong: bool,
-    /// When it takes effect, in an order that explains the history.
+    /// When the operation takes effect, in an ordering that explains the history.
     pub effect: Option<u64>,
 }
 
@@ -93,7 +93,7 @@ impl Lanes<'_> {
             .child(label((0.0, bottom - 2.0), note, 12.0, Paint::Soft))
     }
 
-    /// The axis must show the marked operations, or the whole history if there are none.
+    /// The time spans that the axis must show: those of the marked operations, or the whole history if none are marked.
     fn spans(&self) -> Vec<(u64, Option<u64>)> {
         if self.marks.is_empty() {
             let times = || self.others.iter().flat_map(|span| [Some(span.start), span.end]).flatten();
@@ -133,7 +133,7 @@ impl Lanes<'_> {
     ) -> usize {
         let mut marks: Vec<&Mark> = self.marks.iter().filter(|mark| mark.span.client == client).collect();
         marks.order_by_key(|mark| mark.span.start);
-        // For each row, where its last bar ends, and its last label below a bar.
+        // Each entry is one row's (right end of the last bar, right end of the last label below a bar).
         let mut rows: Vec<(f64, f64)> = Vec::new();
         for mark in marks {
             let from = axis.x(mark.span.start);
@@ -154,7 +154,7 @@ impl Lanes<'_> {
         rows.len()
     }
 
-    /// The other operations of a client. Those less than a pixel apart are joined.
+    /// Draws a client's unmarked operations. Operations less than a pixel apart are merged.
     fn background(&self, client: u32, axis: &Axis, middle: f64) -> Element {
         let window = axis.window();
         let mut spans: Vec<&Span> =
@@ -235,7 +235,7 @@ fn moment(x: f64, text: &str, bottom: f64, width: f64) -> Element {
     Element::group().child(line).child(text.with("text-anchor", anchor))
 }
 
-/// Joins the instants at which the operations take effect.
+/// A line that joins the instants at which the operations take effect.
 fn order_line(bars: &[Bar<'_>], axis: &Axis) -> Option<Element> {
     let mut points: Vec<(usize, (f64, f64))> = bars
         .iter()

@@ -11,9 +11,9 @@ use quorate_core::{
     trace::{Outcome, TextAt},
 };
 
-/// The number of operations of an order that are shown at once.
+/// The number of operations per page when the reader steps through a valid ordering.
 pub(super) const ORDER_PAGE: usize = 8;
-/// A longer contradiction is complete only in its download.
+/// The maximum number of steps shown. The download has all of them.
 const MAX_STEPS: usize = 30;
 /// The number of operations in the picture of a verdict without steps.
 const OVERVIEW: usize = 60;
@@ -50,7 +50,7 @@ impl<'a> Step<'a> {
     }
 }
 
-/// All steps of a contradiction. In a cycle, a step is an arrow, together with the transaction that it leaves.
+/// All steps of a contradiction. In a cycle, each step is a transaction and its outgoing arrow.
 pub(super) fn steps<'a>(recording: &'a Recording, contradiction: &Contradiction) -> Vec<Step<'a>> {
     if !contradiction.edges.is_empty() {
         let step = |(number, edge): (usize, &Edge)| {
@@ -87,7 +87,7 @@ fn has_observed(operation: &Operation) -> bool {
     observes && operation.acknowledged().is_some()
 }
 
-/// A page of an order. Each operation takes effect as early as it can: after its start, and after the one before it.
+/// One page of a valid ordering. Each operation takes effect as early as possible: after it starts, and after the previous one.
 fn order_steps<'a>(recording: &'a Recording, order: &[u32], from: usize) -> Vec<Step<'a>> {
     let has_keys = recording.keys().len() > 1;
     let effects = order.iter().scan(0, |effect, index| {
@@ -164,7 +164,7 @@ impl<'a> Evidence<'a> {
         lanes.picture(title, &self.caption(), width)
     }
 
-    /// The last response before the wrong read began. `None` for the orders that ignore real time.
+    /// The last response before the incorrect read began. `None` for sequential and causal consistency, which ignore real time.
     fn moment(&self) -> Option<(u64, String)> {
         if matches!(self.verdict.rule, Rule::Sequential | Rule::Causal) {
             return None;

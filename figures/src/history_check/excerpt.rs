@@ -1,4 +1,4 @@
-//! A few lines of the history's text: those of the steps, or those with problems.
+//! An excerpt of the history's text: the lines that the steps refer to, or the lines with problems.
 
 use super::{evidence::Evidence, source::Checked, words};
 use crate::{
@@ -10,15 +10,15 @@ use crate::{
 };
 use quorate_core::recorded::Format;
 
-/// The number of lines to show if there are no steps, and of problems.
+/// The number of lines to show if there are no steps, and the maximum number of problems to list.
 const FIRST_LINES: u32 = 12;
 const MAX_PROBLEMS: usize = 20;
 
-/// The number of a CSV file's header, if it has one.
+/// The line number of a CSV file's header, if it has one.
 pub(super) fn header(Checked { source, recording, .. }: &Checked) -> Option<u32> {
     let mut lines = (1..).zip(source.text.lines()).filter(|_| recording.format == Some(Format::Csv));
     let (number, _) = lines.find(|(_, line)| !line.trim_ascii().is_empty() && !line.starts_with('#'))?;
-    // A header has no times.
+    // Unlike an operation, which has timestamps, a header contains no numbers.
     let is_header = !source.text.lines().nth(number as usize - 1)?.split([',', ';', '\t']).any(is_number);
     is_header.then_some(number)
 }

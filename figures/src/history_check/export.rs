@@ -18,12 +18,12 @@ use quorate_core::{
 };
 use std::cell::Cell;
 
-/// A longer contradiction gets no link, because checking it again could take long.
+/// A contradiction with more steps gets no link, because checking it again could be slow.
 const MAX_LINKED_STEPS: usize = 30;
 const WIDTH: f64 = 776.0;
 const MARGIN: f64 = 24.0;
 
-/// The lines of these steps with their numbers, after the header of a CSV file.
+/// The source lines of these steps, with line numbers. For a CSV file, the header comes first.
 fn lines<'a>(checked: &'a Checked, steps: &[Step<'_>]) -> impl Iterator<Item = (u32, &'a str)> + use<'a> {
     let mut wanted: Vec<u32> =
         steps.iter().flat_map(|step| step.operation.lines()).chain(header(checked)).collect();
@@ -31,8 +31,8 @@ fn lines<'a>(checked: &'a Checked, steps: &[Step<'_>]) -> impl Iterator<Item = (
     (1..).zip(checked.source.text.lines()).filter(move |(number, _)| wanted.binary_search(number).is_ok())
 }
 
-/// A link with the lines of the contradiction and no other operation, or the reason why there can't be one. Alone, the lines must
-/// fail in the same way. Otherwise the link would show another problem, such as a read of a value that nobody wrote.
+/// A link that contains only the lines of the contradiction, or the reason why there can't be one. Those lines must fail in the
+/// same way on their own. Otherwise the link would show a different problem, such as a read of a value that nobody wrote.
 pub(super) fn link(evidence: &Evidence<'_>) -> Result<String, &'static str> {
     const TOO_LONG: &str = "The lines of this contradiction are too long for a link.";
     let (checked, rule) = (evidence.checked, rule_id(evidence.verdict.rule));
@@ -67,7 +67,7 @@ fn tells_the_same(again: &Verdict, first: &Verdict) -> bool {
     let story = |verdict: &Verdict| {
         verdict.contradiction().map(|it| (verdict.rule, it.title, it.anomaly, it.steps.len()))
     };
-    // The first sentence may go on about lines that were left out.
+    // The original sentence may be longer, because it can also mention lines that were left out.
     story(again) == story(first) && first.sentence.starts_with(&again.sentence)
 }
 
@@ -96,7 +96,7 @@ fn text(evidence: &Evidence<'_>) -> Option<String> {
     Some(parts.join("\n") + "\n")
 }
 
-/// The picture between its headline and its steps, so that it can be understood on its own.
+/// The picture with its headline above and its steps below, so that it can be understood on its own.
 fn poster(evidence: &Evidence<'_>) -> Element {
     let (title, sentence) = words::headline(evidence.checked, evidence.verdict);
     let mut sheet = Sheet { parts: Vec::new(), bottom: MARGIN - 8.0 };

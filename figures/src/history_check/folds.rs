@@ -1,4 +1,4 @@
-//! The folds below the verdict: problems with the text, the meaning of the guarantee, and the settings for reading.
+//! The collapsible sections below the verdict: problems in the input, the meaning of the guarantee, and the parser settings.
 
 use super::{
     excerpt,

@@ -18,15 +18,15 @@ const FOCUS_HEADLINE: Command = Command::Focus("h1");
 pub struct Page {
     /// The last history that had any operations.
     whole: Option<Checked>,
-    /// The same history with only one key, if the reader chose one.
+    /// The same history filtered to a single key, if the reader chose one.
     one_key: Option<Checked>,
-    /// The last text, if it had no operations.
+    /// The last input, if it was rejected for having no operations.
     refused: Option<Checked>,
     job: Option<Job>,
     is_pasting: bool,
     /// The id of the guarantee that the reader chose, or empty.
     rule: String,
-    /// The position in the order from which operations are shown, if they are.
+    /// The index of the first operation shown from the valid ordering. `None` if the ordering isn't shown.
     order_from: Option<usize>,
     sharing: Sharing,
 }
@@ -34,7 +34,7 @@ pub struct Page {
 struct Job {
     work: Work<Checked>,
     address: String,
-    /// Known once the text has been read.
+    /// The number of operations, once the text has been parsed.
     operations: Rc<Cell<Option<usize>>>,
     is_for_one_key: bool,
 }
@@ -63,7 +63,7 @@ impl Page {
         Some(())
     }
 
-    /// A small history is done after the first slice, so the reader never sees its progress.
+    /// Starts a job and runs its first slice of work. That finishes a small history, so the progress screen never appears.
     fn start(&mut self, job: Job) {
         self.job = Some(job);
         self.work();

@@ -1,4 +1,4 @@
-//! The screen with the verdict, and the one that shows while the check runs.
+//! The verdict screen, and the progress screen shown while the check runs.
 
 use super::{
     evidence::{Evidence, Step},
@@ -22,7 +22,7 @@ use quorate_core::{
 
 const MAX_KEYS: usize = 12;
 
-/// The question that is open under "Copy link".
+/// The state of the confirmation prompt below "Copy link".
 #[derive(Clone, Copy, Default)]
 pub(super) enum Sharing {
     #[default]
@@ -38,7 +38,8 @@ fn answer(title: String, detail: String) -> Element {
         .child(tag("p", "lede").with_text(detail))
 }
 
-/// Has the same structure as [`screen`], so that the headline keeps the focus and is read aloud when the verdict arrives.
+/// The progress screen. It has the same structure as [`screen`], so that the headline keeps the focus and is read aloud when the
+/// verdict arrives.
 pub(super) fn progress(operations: Option<usize>) -> Vec<Element> {
     let (title, detail) = match operations {
         None => ("Reading the history".into(), "Step 1 of 2."),
@@ -50,7 +51,7 @@ pub(super) fn progress(operations: Option<usize>) -> Vec<Element> {
     vec![Element::new("div"), answer(title, format!("{detail} Nothing leaves this tab.")), controls]
 }
 
-/// `evidence` is about `whole`, or about one of its keys.
+/// The verdict screen. `evidence` is about either `whole` or one of its keys.
 pub(super) fn screen(whole: &Checked, evidence: &Evidence<'_>, sharing: Sharing) -> Vec<Element> {
     let (title, detail) = words::headline(evidence.checked, evidence.verdict);
     let label = format!("{title}: a picture of the operations");
@@ -98,7 +99,8 @@ fn bar(whole: &Checked, verdict: &Verdict) -> Element {
     tag("div", "tool").child(tag("div", "wrap history-bar").children(controls))
 }
 
-/// The first problem with the text, preferring one that left something out. Otherwise, a warning if there was nothing to check.
+/// The first problem in the input, preferring one that caused something to be skipped. If there are no problems, warns if there
+/// was nothing to check.
 fn caveat(Checked { recording, .. }: &Checked) -> Option<Element> {
     let Some(problem) = recording.problems.iter().find(|it| it.is_skipped).or(recording.problems.first())
     else {
@@ -127,7 +129,7 @@ const fn is_blind(action: &Action) -> bool {
 
 fn order_buttons(evidence: &Evidence<'_>) -> Vec<Element> {
     let Finding::Passed { order } = &evidence.verdict.finding else { return Vec::new() };
-    // A disabled button would lose the focus.
+    // Use `aria-disabled`, because a disabled button would lose the focus.
     let turn = |value, label, is_at_end: bool| {
         button("order", value, label).with("aria-disabled", is_at_end.to_string())
     };
@@ -199,7 +201,7 @@ fn question(sharing: Sharing, evidence: &Evidence<'_>) -> Option<Element> {
     }
 }
 
-/// The class and the sign of a verdict.
+/// The CSS class and the symbol for a verdict.
 const fn look(is_ok: Option<bool>) -> (&'static str, &'static str) {
     match is_ok {
         Some(true) => ("passed", "✓"),

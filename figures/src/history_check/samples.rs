@@ -1,4 +1,4 @@
-//! Small histories to try. Quorate's simulator recorded the two about followers, and a test keeps them equal to its runs.
+//! Small sample histories. The two about followers were recorded by Quorate's simulator, and a test checks that they still match.
 
 pub(super) struct Sample {
     pub(super) id: &'static str,

@@ -1,4 +1,4 @@
-//! Where a history came from, how it is read, and the addresses that describe both.
+//! Where a history came from, how it is parsed, and how both are encoded in an address.
 
 use super::samples::{self, Sample};
 use quorate_core::recorded::{DataType, Options, Recording, Report, Rule, Verdict, judge, read};
@@ -9,7 +9,7 @@ use std::{cell::Cell, rc::Rc};
 pub(super) enum Origin {
     Sample(&'static Sample),
     Link,
-    /// This text must never get into the address.
+    /// Pasted text, which must never end up in the address.
     Pasted,
 }
 
@@ -67,7 +67,7 @@ impl Source {
         Some(source)
     }
 
-    /// An empty value lets the reader of the format decide.
+    /// Sets a parser option. An empty value lets the parser decide.
     pub(super) fn set_option(&mut self, name: &str, value: &str) {
         let (options, value) = (&mut self.options, value.trim_ascii());
         match name {
@@ -106,7 +106,7 @@ impl Source {
         }
     }
 
-    /// Sets `operations` as soon as the text has been read.
+    /// Parses and checks the history. Sets `operations` as soon as parsing is done.
     pub(super) async fn check(self, operations: &Cell<Option<usize>>, pace: &Pace) -> Checked {
         let recording = read(&self.text, &self.options, pace).await;
         operations.set(Some(recording.operations.len()));
@@ -116,8 +116,8 @@ impl Source {
 }
 
 impl Checked {
-    /// The verdict on the guarantee with this id. Without one, a verdict that failed, or else the main one. Isolation levels imply
-    /// each other, so there the weakest that failed says the most.
+    /// The verdict for the guarantee with id `rule`. Falls back to a failed verdict, and then to the main one. For isolation
+    /// levels it picks the weakest that failed, because that implies that the stronger ones fail too.
     pub(super) fn verdict(&self, rule: &str) -> Option<&Verdict> {
         let verdicts = &self.report.verdicts;
         let mut failed = verdicts.iter().filter(|verdict| verdict.is_ok() == Some(false));

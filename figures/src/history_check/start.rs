@@ -1,4 +1,4 @@
-//! The screen before there is a history: the box to paste into, and the formats that it takes.
+//! The start screen: a box to paste a history into, and the supported formats.
 
 use super::{excerpt, samples::SAMPLES, source::Checked};
 use crate::{

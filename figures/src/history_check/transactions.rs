@@ -35,7 +35,7 @@ pub(super) fn boxes(
         actions.extend(
             (all.len() > MAX_ACTIONS).then(|| (format!("and {} more", all.len() - MAX_ACTIONS), false)),
         );
-        // The last arrow leads back to the top, which is true only if the whole cycle is drawn.
+        // The last arrow leads back to the top, so draw it only if the whole cycle is shown.
         let is_drawn = at + 1 < steps.len() || steps.len() == edges.len();
         TransactionBox {
             number: step.number,
@@ -75,7 +75,7 @@ fn action(recording: &Recording, micro_op: &MicroOp) -> String {
     }
 }
 
-/// True if two accesses are of the kind that an edge from the first one's transaction to the second one's needs.
+/// True if `first` and `second` conflict in the way that `edge` describes, such as a write and a read of its value for `wr`.
 fn conflicts(edge: &Edge, first: &MicroOp, second: &MicroOp) -> bool {
     use MicroOp::{Append, Read, Write};
     match (edge.kind, first, second) {

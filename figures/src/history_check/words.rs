@@ -43,7 +43,7 @@ pub(super) fn headline(checked: &Checked, verdict: &Verdict) -> (String, String)
     let (rule, sentence) = (verdict.rule.title(), &verdict.sentence);
     let operations = recording.operations.len();
     match &verdict.finding {
-        // A line that was left out may be the write that explains the response.
+        // A skipped line may contain the write that explains the response.
         Finding::Failed(_) if recording.skipped_count > 0 => {
             (format!("{rule}: failed, but we could not read the whole history"), sentence.clone())
         }
@@ -86,7 +86,7 @@ pub(super) fn headline(checked: &Checked, verdict: &Verdict) -> (String, String)
     }
 }
 
-/// Plain words that fit every anomaly of one of Elle's classes, followed by Elle's name.
+/// Describes one of Elle's anomaly classes in plain words, followed by Elle's name for it.
 pub(super) fn anomaly(name: &str) -> String {
     let class = name.trim_end_matches("-realtime");
     let plain = match class {
@@ -107,7 +107,7 @@ pub(super) fn anomaly(name: &str) -> String {
     format!("{plain}{} ({name})", if class == name { "" } else { " if real time counts" })
 }
 
-/// A guarantee as the subject of a sentence. Titles such as "No lost elements" need quotation marks there.
+/// A guarantee's name as the subject of a sentence. Names such as "No lost elements" get quotation marks.
 fn check_name(rule: Rule) -> String {
     let title = rule.title();
     let is_noun = ["ability", "consistency", "isolation"].iter().any(|end| title.ends_with(end));
@@ -148,7 +148,7 @@ pub(super) fn lines_of(operation: &Operation) -> String {
     lines(&operation.lines().collect::<Vec<_>>())
 }
 
-/// When an operation ran, and where the text says so.
+/// Says when an operation ran, and which lines of the input record it.
 pub(super) fn when(recording: &Recording, operation: &Operation) -> String {
     let start = milliseconds(operation.start.time_ns);
     let time = match operation.end.filter(|_| operation.outcome != Outcome::Unknown) {

@@ -12,7 +12,7 @@ use quorate_core::{
     util::{Named, NodeId, SECOND_NS, limit},
 };
 
-/// The patterns in the bar: label, `load`, and the layout that makes it hot.
+/// The load patterns offered in the bar. Each entry is (label, value of `load`, key layout that causes a hot spot).
 const PATTERNS: [(&str, &str, KeyLayout); 7] = [
     ("One celebrity", "celebrity.100pct", KeyLayout::Hashed),
     ("One busy range", "sale", KeyLayout::Sorted),
@@ -23,12 +23,13 @@ const PATTERNS: [(&str, &str, KeyLayout); 7] = [
     ("Your own keys", "listed", KeyLayout::Hashed),
 ];
 
-/// The suffix of a case's settings.
+/// The suffix of a case's setting keys, as in `cures2`.
 pub(super) fn suffix(case: usize) -> &'static str {
     ["", "2", "3"][case]
 }
 
-/// The cures of the first case, with `step` in place of the last ones. If there are none, it comes a little after the surge.
+/// The first case's cures, with the last step replaced by `step`. If there are no cures yet, `step` is applied shortly after the
+/// surge starts.
 pub(super) fn with_last_step(scenario: &Scenario, step: &[Cure]) -> Vec<(u64, Cure)> {
     let (until_ns, from_ns) = (scenario.experiment().until_ns(), scenario.load().surge_from_ns);
     let cures = &scenario.experiment().cases()[0].cures;
@@ -42,7 +43,7 @@ pub(super) fn set_cures(label: impl Into<String>, case: usize, cures: &[(u64, Cu
     Choice::new(label, [Edit::set(&format!("cures{}", suffix(case)), Cure::words(cures))])
 }
 
-/// The changes that end a retry storm.
+/// Choices that end a retry storm.
 pub(super) fn against_retries(scenario: &Scenario) -> Vec<Choice> {
     let all = [
         ("Don’t retry", "retry", "0.100ms"),
@@ -70,7 +71,7 @@ pub(super) fn cures_for(story: &Story, case: usize, cause: &Cause, at_ns: u64) -
     all.filter(|_| story.case.cures.len() < limit::CURES).map(with).collect()
 }
 
-/// Choices that move or remove the cures at one time.
+/// Choices that move or remove the cures applied at `at_ns`.
 pub(super) fn of_step(story: &Story, case: usize, at_ns: u64) -> Vec<Choice> {
     let step_ns = story.run.until_ns / 18;
     let step = crate::text::amount::duration_ns(step_ns);
@@ -108,7 +109,7 @@ pub(crate) fn add_node(scenario: &Scenario, at_ns: u64) -> Choice {
     Choice::new(format!("Add {}", scenario.now().name(id)), [Edit::AddLine(line)])
 }
 
-/// True if the question is whether the cluster recovers from a surge that ends.
+/// True if the scenario is about whether the cluster recovers after a temporary surge.
 fn is_about_retries(scenario: &Scenario) -> bool {
     scenario.load().surge_ns.is_some()
         && (scenario.load().queue.is_some() || scenario.experiment().retries() > 0)

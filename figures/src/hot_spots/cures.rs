@@ -1,4 +1,4 @@
-//! The words for each cure: its names, why it helped or didn't, and its price.
+//! Texts for each cure: its names, why it did or didn't help, and its cost.
 
 use super::story::{Effect, Story};
 use crate::text::{amount::rounded, capital, several};
@@ -8,11 +8,11 @@ use quorate_core::{
 };
 
 pub(super) struct Words {
-    /// Its label on the time axis.
+    /// The cure's label on the time axis.
     pub(super) mark: &'static str,
-    /// Its name in a sentence.
+    /// The cure's name in a sentence.
     pub(super) noun: &'static str,
-    /// Its button.
+    /// The label of the cure's button.
     pub(super) action: String,
     pub(super) price: String,
 }
@@ -92,7 +92,7 @@ pub(super) fn verdict(story: &Story, step: &[CureEvent]) -> String {
     format!("{} {effect}.", capital(noun(step)))
 }
 
-/// Says why a cure had the effect that it had, if there is more to say than its numbers.
+/// Explains a cure's effect, if there is anything to add to the numbers.
 pub(super) fn reason(story: &Story, event: &CureEvent, writes_ppm: u32) -> Option<String> {
     let (effect, after) = (story.effect(event), story.after(event));
     let has_helped = matches!(effect, Effect::Cured | Effect::Eased | Effect::NotNeeded);

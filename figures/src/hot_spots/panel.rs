@@ -17,7 +17,7 @@ use quorate_core::{
     util::SECOND_NS,
 };
 
-/// The highest load for each colour but the last.
+/// The upper load limit for each colour except the last.
 const LEVELS: [f64; 6] = [0.25, 0.5, 0.75, FULL, 1.5, 2.0];
 const ROW: f64 = 19.0;
 
@@ -25,7 +25,7 @@ pub(super) fn heat(load: f64) -> Paint {
     Paint::Heat(LEVELS.iter().filter(|level| load > **level + 1e-9).count() as u8)
 }
 
-/// Draws the key to the colours, and returns its bottom edge.
+/// Draws the colour legend, and returns its bottom edge.
 pub(super) fn legend(board: &mut Board, scenario: &Scenario, width: f64, is_compact: bool) -> f64 {
     let row = if is_compact && has_partition_rows(scenario) { "partition" } else { "node" };
     let title = format!(
@@ -78,7 +78,7 @@ impl Panel<'_> {
         if self.is_compact { y } else { self.verdicts((x, y + 4.0), width) }
     }
 
-    /// Names the events above the rows. A label that would touch its neighbour goes one line up, or is left out.
+    /// Labels the events above the rows. A label that would touch its neighbour moves up one line, or is left out.
     fn event_labels(&mut self, axis: TimeAxis, top: f64) -> f64 {
         let story = &self.stories[self.case];
         let (mut ends, mut placed) = ([f64::NEG_INFINITY; 2], Vec::new());
@@ -115,7 +115,7 @@ impl Panel<'_> {
             let line = |paint, width| {
                 Element::line((axis.x(event.at_ns), top), (axis.x(event.at_ns), bottom), paint, width)
             };
-            // The paper below keeps the line visible on dark red.
+            // A wider line in the background colour keeps this one visible on dark red.
             self.board.add(line(Paint::Paper, 3.0));
             self.board.add(if event.is_cure {
                 line(Paint::Ink, 2.0)
@@ -132,7 +132,7 @@ impl Panel<'_> {
         let shown = (SAMPLES as u64 * self.at_ns.min(axis.until_ns) / axis.until_ns) as usize;
         for (row, server) in rows.iter().copied().enumerate() {
             let y = top + height * row as f64;
-            // Until it splits, a partition fills the row of its other half too.
+            // Before a split, the parent partition also fills the row of the half that will split off.
             let parent = rows[..row]
                 .last()
                 .copied()
@@ -176,7 +176,7 @@ impl Panel<'_> {
         );
     }
 
-    /// Draws a stretch of time in which a node kept its colour.
+    /// Draws a period in which a node's colour doesn't change.
     fn cell(&mut self, area: [f64; 4], server: usize, node: &NodeSample, (from_ns, to_ns): (u64, u64)) {
         let story = &self.stories[self.case];
         let (name, [x, y, width, height]) = (&story.labels[server], area);
@@ -228,7 +228,7 @@ impl Panel<'_> {
         self.board.targets.push((area, Target::new(title, text::fact(story, node), choices)));
     }
 
-    /// Draws the strips that have something to show. Panels side by side get the same ones, on the same scales.
+    /// Draws the strips that have something to show. Side-by-side panels get the same strips, with the same scales.
     fn strips(&mut self, axis: TimeAxis, x: f64, mut y: f64) -> f64 {
         type Value = fn(&Sample) -> f64;
         let (stories, story) = (self.stories, &self.stories[self.case]);
@@ -256,7 +256,7 @@ impl Panel<'_> {
         }
         let now = story.run.index_at(self.at_ns);
         let worst_s = story.p99s[..=now].iter().copied().fold(0.0, f64::max);
-        // Below rows named p1 to p12, beginners take "p99" for another partition.
+        // Below rows named p1 to p12, beginners would mistake "p99" for another partition.
         let title = if self.is_compact { "Slowest 1% of requests" } else { "p99 latency" };
         let latency = |p99_s: f64| {
             if p99_s >= story.run.timeout_s {

@@ -19,7 +19,7 @@ use quorate_core::{
 
 /// The size of a log entry. It only scales the replicated bytes.
 const ENTRY_MB: f64 = 1.0 / 1_024.0;
-/// The time that a client needs for a write that waits for no follower: two messages and a disk.
+/// The latency of a write that doesn't wait for a follower: two messages and a disk write.
 const WRITE_S: f64 = 0.004;
 
 pub(super) fn all(scenario: &Scenario, stories: &[Story], width: f64) -> Vec<Section> {
@@ -69,7 +69,7 @@ fn alerts(story: &Story) -> Section {
     }
 }
 
-/// Says what these common alerts don't show.
+/// Says what the four common alerts fail to reveal.
 fn missed(story: &Story, alerts: &[Alert; 4]) -> String {
     let worst = &story.run.samples[story.worst()];
     let ((name, node), average) = (story.busiest(worst), whole_percent(worst.mean_load()));

@@ -6,9 +6,9 @@ use quorate_core::{
     scenario::{Case, Cure, KeyLayout, Load, Scenario},
 };
 
-/// A load counts as too much only above this, so that rounding can't make a node that is exactly full look overloaded.
+/// The overload threshold. It is slightly above 1, so that rounding can't make a node at exactly full load look overloaded.
 pub(super) const FULL: f64 = 1.005;
-/// Above this load, a node has too little time to spare for its queue to drain, so a cure doesn't count as one.
+/// A cure succeeds only if it gets the load down to this level. Above it, a node has too little spare capacity to drain its queue.
 pub(super) const COOL: f64 = 0.95;
 
 /// One case and its run.
@@ -62,7 +62,7 @@ impl Story {
         self.run.at(self.run.until_ns)
     }
 
-    /// The index of the last sample in which a node has the highest load of the run.
+    /// The index of the last sample in which a node reaches the run's peak load.
     pub(super) fn worst(&self) -> usize {
         let peak = self.run.samples.iter().map(Sample::peak_load).fold(0.0, f64::max);
         self.run.samples.iter().rposition(|sample| sample.peak_load() >= peak * 0.999).unwrap_or(0)
@@ -72,7 +72,7 @@ impl Story {
         self.run.samples[self.worst()].peak_load() > FULL
     }
 
-    /// The sample just before the next cure, or at the end of the surge.
+    /// The sample that shows a cure's result: just before the next cure, or at the end of the surge.
     pub(super) fn after(&self, cure: &CureEvent) -> &Sample {
         let next_ns = self.run.cures.iter().map(|next| next.at_ns).find(|at_ns| *at_ns > cure.at_ns);
         let end_ns = if self.surge_end_ns > cure.at_ns { self.surge_end_ns } else { self.run.until_ns };
@@ -83,7 +83,7 @@ impl Story {
         Effect::of(self.run.at(cure.at_ns).peak_load(), self.after(cure).peak_load())
     }
 
-    /// The cures, in groups that were applied at the same time.
+    /// The cures, grouped by the time at which they were applied.
     pub(super) fn steps(&self) -> impl DoubleEndedIterator<Item = &[CureEvent]> {
         self.run.cures.chunk_by(|one, next| one.at_ns == next.at_ns)
     }

@@ -36,7 +36,7 @@ const CANDIDATES: [&[Cure]; 12] = [
 ];
 const ROW: f64 = 41.0;
 
-/// The results of all candidates. Empty if the scenario isn't about a lasting hot spot, or is too large to run that often.
+/// The results of all candidate cures. Empty if the scenario has no lasting hot spot, or is too large to run once per cure.
 pub(super) struct Trials(pub(super) Vec<Trial>);
 
 pub(super) struct Trial {

@@ -119,7 +119,7 @@ fn stories(results: &Results) -> Shared<Vec<Story>> {
     results.shared().unwrap_or_else(|| Shared::new(Story::all(results.run.scenario())))
 }
 
-/// Lessons and widgets don't show the trials, so they only run when something asks for them.
+/// Passes the trials to `read`. They run only on demand, because lessons and widgets don't show them.
 fn with_trials<T>(results: &Results, read: impl FnOnce(&Trials) -> T) -> T {
     let spare = OnceCell::new();
     read(

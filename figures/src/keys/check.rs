@@ -1,4 +1,4 @@
-//! The command that asks the real system the same question.
+//! Builds a command that checks our answer against the real system.
 
 use super::question::Question;
 use quorate_core::key_lookup::{Column, Encoding, KeyType, Request, hex};
@@ -106,7 +106,7 @@ pub(super) fn check(question: &Question, request: &Request) -> Check {
     Check { command, note }
 }
 
-/// A key as the reader typed it and as it was read, to be written in several languages.
+/// A key, both as typed and as parsed, for formatting as a literal in several languages.
 struct Literals<'a> {
     columns: Vec<(&'a (KeyType, String), &'a Column)>,
 }
@@ -116,7 +116,7 @@ impl Literals<'_> {
         &self.columns[0].1.bytes
     }
 
-    /// A hash can't be sent in place of its key.
+    /// The key to send in a header. If the reader entered a hash, this is a placeholder, because the key is unknown.
     fn header(&self) -> &[u8] {
         if self.columns[0].1.encoding == Encoding::Hash { b"my_key" } else { self.bytes() }
     }
@@ -195,7 +195,7 @@ fn mysql(text: &str, column: &Column) -> String {
     }
 }
 
-/// Quotes bytes for Bash. A link can contain any key, so a copied command must never run a part of it.
+/// Quotes bytes for Bash. A link can contain any key, so no part of the key may be executed when the command is run.
 pub(super) fn shell(bytes: &[u8]) -> String {
     match str::from_utf8(bytes) {
         Ok(text) if !text.contains(char::is_control) => format!("'{}'", text.replace('\'', r"'\''")),
@@ -219,7 +219,7 @@ fn escaped(bytes: &[u8], prefix: &str) -> String {
     })
 }
 
-/// A string in Python or JavaScript.
+/// A string literal for Python or JavaScript.
 fn string(text: &str) -> String {
     let letter = |letter: char| match letter {
         '"' | '\\' => format!("\\{letter}"),

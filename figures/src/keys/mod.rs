@@ -1,5 +1,5 @@
-//! The page "Where does this key go?": one key's way through a real system, the traps where clients disagree, and Pinterest's IDs.
-//! All answers come from [`quorate_core::key_lookup`].
+//! The "Where does this key go?" page: one key's path through a real system, the traps where clients disagree, and Pinterest's
+//! IDs. All answers come from [`quorate_core::key_lookup`].
 
 mod check;
 mod form;

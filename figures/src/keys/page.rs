@@ -131,7 +131,7 @@ impl Page {
     }
 }
 
-/// Adds quotes to a text that could be mistaken for a number, or whose ends can't be seen.
+/// Adds quotes if a text could be mistaken for a number, or if it would be unclear where it starts and ends.
 pub(super) fn quoted(text: &str) -> String {
     let is_plain = !text.is_empty() && !text.contains(char::is_whitespace) && text.parse::<i128>().is_err();
     if is_plain { shortened(text) } else { format!("“{}”", shortened(text)) }

@@ -1,10 +1,10 @@
-//! A small picture of the key's way: its hash, its partition among the neighbours, and the nodes.
+//! A small picture of the key's path: its hash, its partition and the neighbouring ones, and the nodes.
 
 use crate::picture::{Element, Paint, text_width};
 use crate::text::{counted, lower};
 use quorate_core::key_lookup::{Cell, Explanation, Lookup, Node, Placement, Request};
 
-/// Room at the left for the numbers of the steps.
+/// The left margin, which holds the step numbers.
 const LEFT: f64 = 32.0;
 const GAP: f64 = 4.0;
 const HEIGHT: f64 = 36.0;
@@ -13,7 +13,7 @@ const NODES_TOP: f64 = 164.0;
 const FONT_SIZE: f64 = 14.0;
 const CAPTION_SIZE: f64 = 13.0;
 
-/// The picture for wide screens and for narrow ones. There is none if the key has no partition to show.
+/// A wide and a narrow version of the picture. Empty if the key has no partition to show.
 pub(super) fn pictures(request: &Request, lookup: &Lookup, headline: &str) -> Vec<Element> {
     let (explanation, placement) = (&lookup.explanation, &lookup.placements[0]);
     if explanation.cells.is_empty() {
@@ -31,7 +31,7 @@ fn shown_nodes<'a>(nodes: &'a [Node], placement: &Placement, most: usize) -> Vec
     if placement.replicas.is_empty() {
         return Vec::new();
     }
-    // Three short names also fit on a narrow screen.
+    // If the names are short, one more fits, even on a narrow screen.
     let most = if nodes.iter().all(|node| node.id.len() <= 9) { most + 1 } else { most };
     let others = nodes.iter().map(|node| &node.id).filter(|id| !placement.replicas.contains(id));
     let chosen: Vec<_> = placement.replicas.iter().chain(others).take(most).collect();
@@ -63,7 +63,7 @@ impl Picture<'_> {
         let key_x = self.span(at - first, cells.len()).middle();
         let steps = &self.explanation.steps;
         let cell_step = steps.len() - usize::from(!nodes.is_empty());
-        // ScyllaDB's shards are inside a node, and don't lead to it.
+        // ScyllaDB's shards are inside a node, so draw no line from a shard to the nodes.
         let from = all[at].owner.as_ref().map(|_| key_x);
         let height = if nodes.is_empty() { CELLS_TOP + 60.0 } else { NODES_TOP + 60.0 };
         let title = "The key’s partition and its neighbours".into();
@@ -82,7 +82,7 @@ impl Picture<'_> {
         Span(LEFT + at as f64 * pitch, pitch - GAP)
     }
 
-    /// The result of the step that leads to the cell.
+    /// Draws the intermediate result, such as the hash, that selects the key's cell.
     fn source(&self, step: usize, key_x: f64) -> Element {
         let source = &self.explanation.steps[step - 1];
         let text = &format!("{} {}", lower(source.title), source.result);
@@ -136,7 +136,7 @@ impl Picture<'_> {
     }
 }
 
-/// Fill, border and text.
+/// The fill, border and text colours of a highlighted box.
 const CHOSEN: [Paint; 3] = [Paint::Lead, Paint::Lead, Paint::OnLead];
 const PLAIN: [Paint; 3] = [Paint::Well, Paint::Line, Paint::Ink];
 
@@ -165,7 +165,7 @@ fn boxed(span: Span, top: f64, text: &str, [fill, border, ink]: [Paint; 3]) -> [
 }
 
 fn caption(span: Span, top: f64, text: &str) -> Element {
-    // Neighbours mostly differ in their host, not in their port.
+    // Neighbouring nodes usually differ by host rather than by port.
     let host = text.rsplit_once(':').map_or(text, |(host, _)| host);
     let text = if text_width(text, CAPTION_SIZE, false) > span.1 { host } else { text };
     let label = fitted(text, span.1, CAPTION_SIZE, true);

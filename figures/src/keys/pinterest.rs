@@ -24,7 +24,7 @@ const REASONS: [(&str, &str); 2] = [
 ];
 
 pub(super) fn section(text: &str) -> Element {
-    // People copy the whole link to a Pin.
+    // People often paste a Pin's whole URL.
     let digits = text.trim().trim_end_matches('/').rsplit('/').next().unwrap_or_default();
     let decoded = digits.parse().ok().and_then(PinterestId::decode);
     let result = match decoded {

@@ -1,4 +1,4 @@
-//! Everything that the reader entered, as text. It may be invalid: the page then says why.
+//! Everything that the reader entered, as text. If it is invalid, the page says why.
 
 use quorate_core::{
     key_lookup::{
@@ -7,9 +7,9 @@ use quorate_core::{
     util::counted,
 };
 
-/// The limit for each field. A longer text is kept with one character more, and refused.
+/// The maximum length of a field. Longer input is cut to one character over the limit, so that it still gets rejected.
 const FIELD_CHARS: usize = 4_000;
-/// The page answers while the reader types, so it allows less than the JavaScript module.
+/// These limits are lower than the JavaScript module's, because the page answers on every keystroke.
 const MAX_NUMBER: u32 = 100_000;
 const MAX_NODES: usize = 100;
 const MAX_WEIGHT: u32 = 1_000;
@@ -18,11 +18,11 @@ const EXAMPLE_PIN: &str = "241294492511762325";
 
 pub(super) struct Question {
     pub system: &'static System,
-    /// At least one.
+    /// The key's columns. Never empty.
     pub columns: Vec<(KeyType, String)>,
     /// One value per setting of the system.
     pub settings: Vec<String>,
-    /// Nodes separated by commas: a name, and then its weight or its tokens.
+    /// A comma-separated list of nodes. Each is a name followed by a weight or tokens.
     pub nodes: String,
     /// The ID in the section about Pinterest.
     pub pin: String,
@@ -79,7 +79,7 @@ impl Question {
         address.finish()
     }
 
-    /// Sets a field of the address, which is also the name of its control.
+    /// Sets a field. `name` is both its key in the address and the name of its control.
     pub(super) fn set(&mut self, name: &str, value: &str) {
         let text: String = value.chars().take(FIELD_CHARS + 1).collect();
         let position = |names: &[&str]| names.iter().position(|known| *known == name);
@@ -105,7 +105,7 @@ impl Question {
         }
     }
 
-    /// The example of another system, with the reader's key if that system can take it.
+    /// Switches to another system's example, keeping the reader's key if it is valid there.
     pub(super) fn switched(&self, system: &'static System) -> Self {
         let mut next = Question { pin: self.pin.clone(), ..Question::example(system) };
         let (key_type, text) = &self.columns[0];
@@ -194,7 +194,7 @@ fn node(entry: &str, node_use: NodeUse) -> Result<Node, Refusal> {
     }
 }
 
-/// Links leave out the values of the example, so these must never change.
+/// A setting's value in the example. Links omit these values, so they must never change.
 fn example_value(system: &System, setting: &Setting) -> &'static str {
     match (setting.id, setting.default) {
         ("partitions", None | Some("1")) if system.partition == "partition" => "12",

@@ -22,15 +22,15 @@ struct Trap {
     title: &'static str,
     cause: &'static str,
     sides: [Side; 2],
-    /// The word before an answer.
+    /// The noun in front of an answer, such as "partition".
     unit: &'static str,
-    /// The key to try, made from the reader's.
+    /// Derives the key to try from the reader's key.
     key: fn(&str) -> String,
-    /// A key on which the sides disagree, for when they agree on the reader's.
+    /// A key on which the two sides disagree. Used if they agree on the reader's key.
     spare_key: &'static str,
-    /// The key type and the prefix of the numbered keys that are counted.
+    /// The key type and prefix of the numbered sample keys that are used to count disagreements.
     sample: (Option<&'static str>, &'static str),
-    /// Completes "… of 1,000".
+    /// The name of the sample keys, which follows "… of 1,000".
     sample_name: &'static str,
     cost: &'static str,
     fix: &'static str,

@@ -54,7 +54,7 @@ pub(super) fn bar(run: &RuleRun) -> Vec<BarItem> {
         .collect()
 }
 
-/// A list of the keys, if the run has several.
+/// A list for choosing a key, if the run has several.
 fn keys(run: &RuleRun) -> Option<BarItem> {
     let keys = distinct(run.merges.all.iter().map(|merge| merge.key));
     let chosen = keys.iter().position(|key| Some(*key) == run.key).filter(|_| keys.len() > 1)?;

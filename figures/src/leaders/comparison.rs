@@ -33,14 +33,14 @@ pub struct RuleRun {
     pub(super) key: Option<TextAt>,
     /// The data centre of each actor.
     dcs: Vec<usize>,
-    /// The time and the new leader of each takeover.
+    /// Each takeover as (time, new leader).
     pub(super) takeovers: Vec<(u64, ActorAt)>,
 }
 
 /// The most important thing that happened in a run.
 pub(super) enum Ending<'a> {
     Halted(ActorAt, VersionAt),
-    /// Only nodes that were removed have this acknowledged write.
+    /// An acknowledged write exists only on nodes that were removed.
     TakenAway(VersionAt),
     ClaimedTwice([VersionAt; 2]),
     Miscounted {

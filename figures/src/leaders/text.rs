@@ -152,7 +152,7 @@ fn claimed_twice(run: &RuleRun, both: [VersionAt; 2]) -> (String, String) {
     )
 }
 
-/// The title for a conflict with an edit that arrived only after its whole data centre had gone down and returned.
+/// The title for a conflict in which an edit was delayed because its whole data centre went down and came back.
 fn outage(run: &RuleRun) -> Option<String> {
     let (merges, events) = (&run.merges.all, &run.trace().events);
     merges.iter().filter(|merge| !merge.rivals.is_empty()).find_map(|merge| {

@@ -11,7 +11,7 @@ const ROW: f64 = 46.0;
 const BOX: f64 = 30.0;
 const SIZE: f64 = 15.0;
 
-/// The newest of `known` and all versions of the read's key that were acknowledged before the read began.
+/// The newest version of the read's key that was acknowledged before the read began, or `known` if that is newer.
 fn newest_before(trace: &Trace, read: &Operation, known: Option<VersionAt>) -> Option<VersionAt> {
     let acknowledged = trace.messages.iter().filter_map(|message| {
         let write = trace.operation(message.op?);
@@ -50,7 +50,7 @@ pub(super) fn answers(scene: &Scene, width: f64) -> Option<Element> {
         picture = picture.child(bold(text(at + 1, HEAD - 18.0, &scene.name(*id), Paint::Ink)));
     }
     picture = picture.child(bold(text(servers.len() + 1, HEAD - 18.0, "Result", Paint::Ink)));
-    // The newest version that any client has been told of so far. Older versions are drawn as outlines.
+    // The newest version that any client has seen so far. Older versions are drawn as outlines.
     let mut newest: Option<VersionAt> = None;
     let mut words = Vec::new();
     for (row, (at, read)) in reads.iter().enumerate() {

@@ -1,4 +1,4 @@
-//! The numbers of the lesson about clocks. If a figure compares two runs, they describe the one with the safeguard.
+//! The placeholders for the lesson about clocks. If a figure compares two runs, they describe the one with the safeguard.
 
 use super::{Scene, numbers::Number};
 use crate::clocks::{length, wait::wait_ns};

@@ -1,4 +1,4 @@
-//! The numbers of the lesson about transactions. If a figure compares two payments, they describe the first.
+//! The placeholders for the lesson about transactions. If a figure compares two payments, they describe the first.
 
 use super::{Scene, numbers::Number};
 use crate::{

@@ -1,4 +1,4 @@
-//! The numbers of the lesson about Raft.
+//! The placeholders for the lesson about Raft.
 
 use super::{Scene, numbers::Number};
 use crate::elections::{story::Story, text::time};

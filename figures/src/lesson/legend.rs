@@ -14,7 +14,7 @@ use crate::{
 /// The height of a mark. Marks are centred on y = 0.
 const HEIGHT: f64 = 26.0;
 
-/// Legend entries for timelines: mark, width and text.
+/// Legend entries for timelines. Each entry is (mark, width, text).
 const OVER_TIME: [(Mark, f64, &str); 15] = [
     (Mark::Client, 28.0, "client"),
     (Mark::Leader, 24.0, "leader: takes the writes"),

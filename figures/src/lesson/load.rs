@@ -1,4 +1,4 @@
-//! The numbers and controls of lessons about hot spots and queries.
+//! The placeholders and controls for lessons about hot spots and queries.
 
 use super::{
     Scene,
@@ -16,7 +16,7 @@ use quorate_core::{
     scenario::{Edit, Pane, QueryOptions},
 };
 
-/// Numbers about load describe the end of the run.
+/// Placeholders about load take their values from the end of the run.
 pub(super) static NUMBERS: &[Number] = &[
     Number {
         name: "busiest",
@@ -102,7 +102,7 @@ fn options(scene: &Scene) -> Option<&QueryOptions> {
     scene.scenario().shows(Pane::Queries).then(|| scene.scenario().queries())
 }
 
-/// A button that takes the figure's cures away, or brings them back.
+/// A button that removes the figure's cures, or restores them.
 pub(super) fn cure(moment: &Moment<'_>) -> Option<Widget> {
     let (start, now) = (moment.start.setting("cures"), moment.now.scenario().setting("cures"));
     let (label, cures) =

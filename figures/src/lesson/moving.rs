@@ -1,4 +1,4 @@
-//! The numbers of the lesson and the runbook about moving data.
+//! The placeholders for the lesson and the runbook about moving data.
 
 use super::{Scene, numbers::Number};
 use crate::moving::{

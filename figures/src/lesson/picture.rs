@@ -17,7 +17,7 @@ use crate::{
 };
 use quorate_core::{scenario::Pane, util::NodeId};
 
-/// The wide and narrow widths of a figure's picture in pixels, excluding margins.
+/// The widths of a picture's wide and narrow versions in pixels, excluding margins.
 const WIDE: f64 = 600.0;
 const NARROW: f64 = 296.0;
 const RING: f64 = 360.0;

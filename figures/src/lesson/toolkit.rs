@@ -81,7 +81,7 @@ pub static CHANGES: Toolkit = Toolkit {
     legend: |_, _| None,
 };
 
-/// For the build, which writes the figures of all lessons.
+/// The toolkit for the site build, which renders the figures of all lessons.
 pub static EVERYTHING: Toolkit = Toolkit {
     views: &VIEWS,
     diagrams: |scene, width, has_upkeep| {
@@ -96,7 +96,7 @@ pub static EVERYTHING: Toolkit = Toolkit {
     ..REPLICATION
 };
 
-/// Identifies a toolkit without linking in its code. Each scope includes the ones before it, except `Load` and those after it.
+/// Identifies a toolkit without linking in its code. Up to `Conflicts`, each scope includes the earlier ones. Later scopes don't.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Scope {
     Partitioning,

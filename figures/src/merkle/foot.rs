@@ -55,7 +55,7 @@ struct Columns {
     is_wide: bool,
     /// The right edge of the key.
     key: f64,
-    /// The left edge of each replica's versions, and their width.
+    /// The left edge of each replica's column of versions, and the column width.
     sides: [f64; 2],
     side: f64,
 }

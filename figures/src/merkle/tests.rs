@@ -18,7 +18,7 @@ fn samples() -> Vec<Sample> {
     ]
 }
 
-/// The content, left edge, right edge and baseline of every text.
+/// Every text in the picture, as (content, left edge, right edge, baseline).
 fn texts(picture: &Element) -> Vec<(String, f64, f64, f64)> {
     let of = |element: &&Element| {
         let Some(Node::Text(content)) = element.nodes().first() else { return None };

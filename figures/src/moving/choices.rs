@@ -20,14 +20,14 @@ pub(super) fn miss_deletes() -> Choice {
 }
 
 fn crash_in(span: Span) -> Option<Choice> {
-    // Half a minute after a checkpoint, so that the lost work shows.
+    // Crash half a minute after a checkpoint, so that the lost work is visible.
     let at_ns = span.from_ns.midpoint(span.to_ns) / (60 * SECOND_NS) * (60 * SECOND_NS) + 30 * SECOND_NS;
     let at_ns =
         if (span.from_ns..span.to_ns).contains(&at_ns) { at_ns } else { span.from_ns + span.ns() / 4 };
     (at_ns <= limit::SIM_NS).then(|| set("Crash the copier", "copier", &format!("{at_ns}ns")))
 }
 
-/// "10 s behind". A lag longer than the copy means that the switch doesn't wait at all.
+/// Formats a lag: "10 s behind". If the lag is at least as long as the copy phase, the switch doesn't wait for catch-up at all.
 pub(super) fn lag(story: &Story, lag_ns: u64) -> String {
     if lag_ns >= story.phase_ns(Phase::Copy) {
         "no catch-up".into()
@@ -66,7 +66,7 @@ pub(super) fn bar(story: &Story) -> Vec<BarItem> {
     ["size", "rps", "move", last].map(|key| BarItem::Setting(key.into())).into()
 }
 
-/// Cures for what went wrong, or else things that can go wrong.
+/// Suggests fixes for whatever went wrong or, if nothing did, faults to try.
 pub(super) fn suggestions(story: &Story) -> Vec<Choice> {
     let (run, setup, options) = (&story.run, &story.run.setup, story.options());
     let is_capture = options.method == Method::Capture;

@@ -1,4 +1,4 @@
-//! The role of each side over time, drawn as a lane. Time may run across or down.
+//! Draws the role of each side of a move (old and new) over time, as a lane. Time may run horizontally or vertically.
 
 use crate::{
     board::{Board, Ink},
@@ -15,7 +15,7 @@ pub(super) const ON_SERVING: Ink = Ink { paint: Paint::OnLead, ..Ink::LABEL };
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Role {
     Serves,
-    /// Serves the keys that it has at the time.
+    /// Serves only the keys that it currently holds.
     ServesPart,
     Receives,
     Follows,
@@ -23,7 +23,7 @@ pub(super) enum Role {
     Stopped,
 }
 
-/// Turns a time and a height in the lane, from 0 to 1, into a point of the picture.
+/// Maps a time and a height within the lane (0 to 1) to a point in the picture.
 pub(super) type Place<'a> = &'a dyn Fn(u64, f64) -> (f64, f64);
 
 pub(super) fn roles(run: &MoveRun, side: Side) -> Vec<(Role, Span)> {
@@ -65,7 +65,7 @@ pub(super) fn clipped(span: Span, window: Span) -> Option<Span> {
     (from_ns < to_ns).then_some(Span { from_ns, to_ns })
 }
 
-/// The area below a value that changes linearly between the points of a run.
+/// The path of the area under a curve, interpolated linearly between the run's points.
 pub(super) fn area(run: &MoveRun, span: Span, place: Place<'_>, value: &dyn Fn(&Point) -> f64) -> String {
     let mut path = Path::default().to(place(span.from_ns, 0.0));
     for pair in run.points.windows(2) {
@@ -112,7 +112,7 @@ pub(super) fn draw(board: &mut Board, run: &MoveRun, side: Side, window: Span, p
     }
 }
 
-/// Draws a lane from left to right, and writes each role into it as far as there is room.
+/// Draws a lane from left to right, and labels each role where there is room.
 pub(super) fn draw_across(
     board: &mut Board,
     run: &MoveRun,

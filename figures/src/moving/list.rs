@@ -1,4 +1,4 @@
-//! The narrow picture. Time runs down: the phases are a list, with the two lanes at its left.
+//! The narrow version of the picture. Time runs down: the phases form a list, with the two lanes on its left.
 
 use super::{choices, lanes, story::Story, text, timeline::hatched};
 use crate::{
@@ -9,7 +9,7 @@ use quorate_core::resharding::{Ending, Phase, Side, Span};
 
 const LANE: f64 = 26.0;
 const LEFT: f64 = 2.0 * LANE + 22.0;
-/// The height that the phases share by their length. A phase takes more if its text needs it.
+/// The height that is divided among the phases in proportion to their duration. A phase gets more if its text needs it.
 const SHARED_HEIGHT: f64 = 260.0;
 
 /// Returns the bottom edge.

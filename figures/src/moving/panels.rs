@@ -11,7 +11,7 @@ use quorate_core::{
     scenario::Method,
 };
 
-/// Draws a panel at a time of the run, given its top left corner and its width. Returns its bottom edge.
+/// Draws a panel, given the time shown, its top left corner and its width. Returns its bottom edge.
 type Panel = fn(&mut Board, &Story, u64, (f64, f64), f64) -> f64;
 
 const ROW: f64 = 26.0;

@@ -5,7 +5,7 @@ use quorate_core::{
     util::SECOND_NS,
 };
 
-/// The lags at which readers can compare the switch.
+/// The replication lags at which to switch over, in seconds, for the reader to compare.
 const LAGS_S: [u64; 4] = [1, 10, 60, 3_600];
 
 /// Everything that the view computes once per scenario.
@@ -13,9 +13,9 @@ pub(crate) struct Story {
     pub(crate) run: MoveRun,
     pub(crate) audit: Audit,
     pub(super) scenario: Scenario,
-    /// Lags in ns, each with the pause that it causes if the switch is never called off.
+    /// Each entry is (lag at the switch, resulting write pause) in ns, assuming that the switch is never aborted.
     pub(super) pauses: Vec<(u64, u64)>,
-    /// The same move with missed deletes, if that ends in a rollback and this one doesn't.
+    /// The same move but with missed deletes, if that ends in a rollback and this run doesn't.
     pub(super) rollback: Option<MoveRun>,
 }
 
@@ -71,7 +71,8 @@ impl Story {
         labels[side as usize]
     }
 
-    /// A move can take seconds or months. So the player's time means a share of the run, and this converts it.
+    /// Converts player time to run time. A move can take seconds or months, so the player's range is scaled to cover the whole
+    /// run.
     pub(super) fn run_ns(&self, player_ns: u64) -> u64 {
         let until_ns = self.scenario.experiment().until_ns();
         (u128::from(player_ns.min(until_ns)) * u128::from(self.run.until_ns()) / u128::from(until_ns)) as u64
@@ -82,7 +83,7 @@ impl Story {
         scaled.div_ceil(self.run.until_ns().into()) as u64
     }
 
-    /// The length of the first such phase, or 0.
+    /// The duration of the first occurrence of `phase`, or 0 if there is none.
     pub(crate) fn phase_ns(&self, phase: Phase) -> u64 {
         self.run.phase(phase).map_or(0, Span::ns)
     }

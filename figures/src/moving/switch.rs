@@ -1,4 +1,4 @@
-//! The pause of writes, magnified. On the axis of the whole move, it would be thinner than a pixel.
+//! A magnified view of the write pause. On the axis of the whole move, it would be thinner than a pixel.
 
 use super::{
     lanes::{HEIGHT, ON_SERVING},
@@ -45,8 +45,8 @@ pub(super) fn draw(board: &mut Board, story: &Story, pause: &Pause, axis: &TimeA
     bottom
 }
 
-/// Draws a line for each step of the pause. The last step is named at the right, and the others below each other at the left.
-/// Returns the bottom edge.
+/// Draws a line for each step of the pause. The last step's label is on the right, and the others are stacked on the left. Returns
+/// the bottom edge.
 fn steps(board: &mut Board, story: &Story, pause: &Pause, axis: &TimeAxis, top: f64) -> f64 {
     let (steps, third) = (text::steps(story, pause), axis.width / 3.0);
     let (mut x, mut bottom) = (axis.left + third, top);

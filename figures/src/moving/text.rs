@@ -14,10 +14,10 @@ use quorate_core::{
     util::SECOND_NS,
 };
 
-/// From this length on, a pause counts as a problem: many clients would time out.
+/// A pause of at least this length counts as a problem, because many clients would time out.
 const LONG_PAUSE_NS: u64 = 5 * SECOND_NS;
 
-/// A time in its largest fitting unit: "550 ms", "28 min", "9 days".
+/// Formats a duration in the largest unit that fits: "550 ms", "28 min", "9 days".
 pub(crate) fn length(ns: u64) -> String {
     let minutes = ns as f64 / 60e9;
     match minutes as u64 {
@@ -58,7 +58,7 @@ pub(super) fn phase_name(story: &Story, phase: Phase) -> &'static str {
     }
 }
 
-/// The length of a phase. It is empty for the time after the move, which is only there to be seen.
+/// A phase's duration as text. Empty for the period after the move, whose length is arbitrary.
 pub(super) fn phase_length(story: &Story, (phase, span): (Phase, Span)) -> String {
     let is_over = phase == Phase::Stop || (phase, story.options().method) == (Phase::CleanUp, Method::Redis);
     match (phase, span.ns()) {
@@ -72,7 +72,7 @@ pub(super) fn pause_in(story: &Story, span: Span) -> Option<&Pause> {
     story.run.pauses.iter().find(|pause| pause.span == span && span.ns() > 0)
 }
 
-/// The steps of a pause that took any time, with their lengths in ns.
+/// The steps of a pause with their durations in ns, omitting steps that took no time.
 pub(super) fn steps(story: &Story, pause: &Pause) -> Vec<(&'static str, u64)> {
     let [store, tell] = match story.options().method {
         Method::Kafka => ["change the leader", "tell the brokers"],
@@ -133,7 +133,7 @@ pub(super) fn differing(story: &Story) -> String {
     several(story.run.differing.unwrap_or(0), "sampled row", "sampled rows")
 }
 
-/// The worst thing that happened comes first. The other things that clients noticed follow.
+/// The headline states the worst thing that happened, followed by anything else that clients noticed.
 pub(super) fn headline(story: &Story) -> Headline {
     let (run, damage) = (&story.run, damage(story));
     let is_about_failures = damage.is_none() && run.ending == Ending::Moved && run.refused > 0;
@@ -171,7 +171,7 @@ fn difference(story: &Story) -> String {
     }
 }
 
-/// Explains the worst thing that happened, where the description of the method doesn't.
+/// Explains the worst thing that happened, unless the method's description already does.
 pub(super) fn cause(story: &Story) -> Option<&'static str> {
     let (run, options) = (&story.run, story.options());
     let is_capture = options.method == Method::Capture;

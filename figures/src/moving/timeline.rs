@@ -1,4 +1,5 @@
-//! The wide picture. Time runs across: the phases, a lane for each side, and the changes that wait.
+//! The wide version of the picture. Time runs left to right. It shows the phases, a lane for each side, and the backlog of
+//! changes.
 
 use super::{
     choices,
@@ -22,7 +23,7 @@ const MARGIN: f64 = 114.0;
 const STAYING_HEIGHT: f64 = 21.0;
 const BACKLOG_HEIGHT: f64 = 56.0;
 
-/// Texts that are drawn last, on paper, so that no line crosses them. Each has the point at which it ends.
+/// Texts that are drawn last, on a solid background, so that no line crosses them. Each entry is (ink, right end, text).
 type Notes = Vec<(Ink, (f64, f64), String)>;
 
 /// Puts labels into rows, so that none overlap.
@@ -89,8 +90,8 @@ pub(super) fn draw(board: &mut Board, story: &Story, at_ns: u64, width: f64) -> 
     }
 }
 
-/// Names each phase above its part of a line. Its length follows the name, or goes below the line if that saves room. Returns the
-/// height of the line, and the bottom edge.
+/// Labels each phase above its segment of a horizontal line. The duration follows the name, or goes below the line if that saves
+/// room. Returns the line's y position and the bottom edge.
 fn phases(board: &mut Board, story: &Story, axis: &TimeAxis) -> (f64, f64) {
     let (mut rows, mut labels) = (Rows::new(axis.left + axis.width), Vec::new());
     for (number, &(phase, span)) in (1..).zip(&story.run.phases) {
@@ -100,7 +101,7 @@ fn phases(board: &mut Board, story: &Story, axis: &TimeAxis) -> (f64, f64) {
         let (name_width, length_width) = (Ink::LABEL.width(&name), Ink::LABEL.width(&length) + 5.0);
         let is_stacked = (length_width..name_width + length_width + 12.0).contains(&(right - left));
         let width = if is_stacked { name_width } else { name_width + length_width };
-        // The label of a short phase ends with the phase, which leaves room for the next one.
+        // Right-align a short phase's label with the end of the phase, to leave room for the next label.
         let is_short = right - left < width + 8.0;
         let (x, row) = rows.place(if is_short { (right - width - 4.0).max(0.0) } else { left + 4.0 }, width);
         labels.push(([x, row, width], (is_short, is_stacked), name, length));
@@ -175,7 +176,8 @@ pub(super) fn hatched(board: &mut Board, [x, y, width, height]: [f64; 4]) {
     board.add(hatch((x, y), (width, height)));
 }
 
-/// The half of the old partition that doesn't move. It covers the line of the switch, which doesn't affect it.
+/// Draws the half of the old partition that doesn't move. It hides the line that marks the switch, since the switch doesn't affect
+/// it.
 fn staying_half(board: &mut Board, axis: &TimeAxis, top: f64) {
     const LABEL: &str = "stays on p3";
     let width = axis.x(axis.at_ns.min(axis.until_ns)) - axis.left;
@@ -248,7 +250,7 @@ fn backlog(board: &mut Board, notes: &mut Notes, story: &Story, axis: &TimeAxis,
     floor
 }
 
-/// Lets readers drag the switch between the end of the copy and the time when no change is left.
+/// Draws a handle for dragging the switch between the end of the copy phase and the time when the backlog is empty.
 fn handle(board: &mut Board, story: &Story, axis: &TimeAxis, bottom: f64) {
     let (run, writes) = (&story.run, story.run.setup.writes_per_s());
     let gain = u64::from(story.options().replay_rate).saturating_sub(writes);

@@ -66,7 +66,7 @@ pub static VIEW: View = View {
 pub static BOARD: BoardView =
     BoardView { view: &VIEW, draw, track, hint: "Press a phase to go there, or to add a fault." };
 
-/// Below this width in pixels, time runs down.
+/// Below this width in pixels, the time axis is vertical.
 const WIDE: f64 = 600.0;
 
 const MODEL: &str = "Sizes and times follow from your rates. A sample of 64 rows is copied, compared and routed request by request. It gets 60 requests in every step, however short, so it shows what can happen, but not how often. We chose these times: 2 minutes to set up, 180 ms to change the routing, 120 ms to announce it, and the time to clean up. Comparing is twice as fast as copying. At 200 MB/s, copying takes all of a node’s time, and requests that don’t fit fail. Left out: replicas and their failures, transactions, clients that time out, and a table that grows. Changes are replayed as operations. If whole rows flowed back instead, they could damage the old copy too.";

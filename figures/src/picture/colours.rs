@@ -35,7 +35,7 @@ pub enum Paint {
     Hue(u8),
     /// Text on a node's hue.
     OnHue(u8),
-    /// The load of a node, from 0 (idle) to 6. From 4 on, it is more than the node can serve.
+    /// The load of a node, from 0 (idle) to 6. At 4 and above, the node is overloaded.
     Heat(u8),
 }
 

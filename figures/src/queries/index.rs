@@ -1,4 +1,5 @@
-//! The same rows under different indexes. The reader is at the top and the writer at the bottom, so that one can count arrows.
+//! Shows the same rows under different indexes. The reader is at the top and the writer at the bottom, so that arrows are easy to
+//! count.
 
 use crate::{
     board::{Board, Ink, Target},
@@ -148,7 +149,7 @@ impl Diagram<'_> {
         self.board.paragraph((self.left + 18.0, y), self.width - 18.0, Ink::SOFT, &cost(search))
     }
 
-    /// Draws a client with its request on its left, and a menu that changes the colour.
+    /// Draws a client, with its request on the left and a menu for choosing the colour in the request.
     fn client(&mut self, (x, y): (f64, f64), verb: &str, object: &str, key: &str) {
         let text = format!("{verb} {object}");
         self.board.add(marks::role(Actor::Client(ClientId(1)), Keeps::Log, false, false, (x, y)));
@@ -205,7 +206,7 @@ impl Diagram<'_> {
         self.entries(at, (self.column(at, INDEX_PARTITIONS).0 + 7.0, top + 38.0));
     }
 
-    /// Lists the rows of each colour. An entry that is still on its way is a dashed red box.
+    /// Lists the index entries: the rows that have each colour. An entry that hasn't arrived yet is a dashed red box.
     fn entries(&mut self, at: usize, (x, mut y): (f64, f64)) {
         for (word, colour) in Colour::words() {
             let rows = || {

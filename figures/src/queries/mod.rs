@@ -1,4 +1,4 @@
-//! The "Queries" view. Each of its four panels has a file with its picture and its headline.
+//! The "Queries" view. Each of its four panels has its own file, with the panel's picture and headline.
 
 pub(crate) mod index;
 mod orders;

@@ -1,4 +1,4 @@
-//! Three partition keys for the same orders, and the partitions that each query asks.
+//! Compares three partition keys for the same table of orders, showing which partitions each query touches.
 
 use crate::{
     board::{Board, Ink, Target},

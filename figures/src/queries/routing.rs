@@ -17,7 +17,7 @@ use quorate_core::{
     util::Named,
 };
 
-/// A store's name, and how routers learn from it.
+/// The name of a partition map store, and how routers get updates from it.
 const fn describe(store: MapStore) -> (&'static str, &'static str) {
     match store {
         MapStore::Etcd => ("etcd", "A watch sends the new map."),

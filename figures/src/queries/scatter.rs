@@ -106,7 +106,7 @@ fn dots(board: &mut Board, queries: &[Query], at_ns: u64, (left, top): (f64, f64
             Ink::SOFT.centred((x, top - 6.0), &ms.to_string())
         });
     }
-    // A line of almost no length with round ends is a dot. That way, all dots of a colour share one path.
+    // A very short line with round caps renders as a dot, so all dots of a colour can share one path.
     let (mut fast, mut late) = (Path::default(), Path::default());
     let mut last = Vec::new();
     for (row, query) in queries.iter().enumerate() {

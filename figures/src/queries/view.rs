@@ -66,7 +66,7 @@ pub static BOARD: BoardView =
 
 struct Description {
     title: &'static str,
-    /// The first two are in the bar.
+    /// The panel's settings. The first two appear in the bar.
     settings: &'static [&'static str],
     why: &'static str,
     model: &'static str,

@@ -57,7 +57,7 @@ fn headline(scenario: &Scenario) -> Headline {
         .unwrap_or_else(|| Headline { title: wording(text::headline), second: wording(text::second) })
 }
 
-/// The headline if W + R > N, but a sloppy quorum takes away the guarantee.
+/// The headline for when W + R > N, but a sloppy quorum voids the guarantee.
 pub(crate) fn sloppy_headline(scenario: &Scenario) -> Option<Headline> {
     let quorum = scenario.quorum().ok()?;
     (quorum.is_strong() && has_stand_ins(scenario, quorum.n())).then(|| Headline {
@@ -66,7 +66,7 @@ pub(crate) fn sloppy_headline(scenario: &Scenario) -> Option<Headline> {
     })
 }
 
-/// True if stand-ins can confirm so much of a request that reads and writes need not meet.
+/// True if fallback nodes can supply so many of the acknowledgements that reads and writes may not overlap.
 fn has_stand_ins(scenario: &Scenario, n: u32) -> bool {
     scenario.modes().first().map(|mode| &mode.quorum).is_some_and(|rules| {
         let has_spare_nodes = scenario.now().nodes().len() as u32 > n || rules.shares_stand_ins;

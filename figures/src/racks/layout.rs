@@ -55,7 +55,7 @@ pub struct RacksLayout {
     pub(super) racks: Vec<(Site, Rect)>,
     /// Nodes by their index in the cluster.
     pub(super) nodes: Vec<(u32, Rect)>,
-    /// Chips: node index, partition index, position.
+    /// Each entry is (node index, partition index, position).
     pub(super) chips: Vec<(u32, usize, Rect)>,
     /// The number of copies whose chips didn't fit.
     pub(super) chipless_copies: u32,

@@ -12,7 +12,7 @@ use quorate_core::{
     util::{SECOND_NS, limit},
 };
 
-/// The choices in a range's menu. At the end of the run, the change goes a little earlier, so that it shows.
+/// The choices in a range's menu. At the end of the run, a change is applied a little earlier, so that its effect is visible.
 pub(super) fn of_range(
     scenario: &Scenario,
     run: &RangeRun,
@@ -55,7 +55,7 @@ pub(super) fn bar(scenario: &Scenario, at_ns: u64) -> Vec<BarItem> {
     settings.into_iter().chain([systems(scenario), BarItem::Button(add_node(scenario, at_ns))]).collect()
 }
 
-/// The real system whose thresholds the scenario has, if any.
+/// The real system whose thresholds match the scenario's, if any.
 pub(super) fn chosen_system(scenario: &Scenario) -> Option<&'static RangeDefaults> {
     let options = scenario.ranges();
     ranges::ALL.iter().find(|system| {
@@ -64,7 +64,7 @@ pub(super) fn chosen_system(scenario: &Scenario) -> Option<&'static RangeDefault
     })
 }
 
-/// A list that sets the thresholds of a real system.
+/// A list of real systems. Choosing one applies its thresholds.
 fn systems(scenario: &Scenario) -> BarItem {
     let known: Vec<&RangeDefaults> = ranges::ALL.iter().filter(|system| system.split_mb.is_some()).collect();
     let choice = |label: String, [split, first, merge, rate]: [Option<u32>; 4]| {

@@ -1,4 +1,4 @@
-//! Draws one run: the ranges over time, the speed of the load next to them, and their sizes below.
+//! Draws one run: the ranges over time, the import speed next to them, and their sizes below.
 
 use super::{choices, text};
 use crate::{
@@ -20,7 +20,7 @@ const LEFT: f64 = 30.0;
 /// The width of the column with the speed and the notes.
 const SIDE: f64 = 86.0;
 const SIZES: f64 = 72.0;
-/// With more ranges, they are too narrow to press.
+/// The maximum number of ranges that can be pressed. With more, they are too narrow.
 const MAX_TARGETS: usize = 100;
 
 pub(super) struct Panel<'a> {
@@ -28,7 +28,7 @@ pub(super) struct Panel<'a> {
     pub(super) scenario: &'a Scenario,
     pub(super) run: &'a RangeRun,
     pub(super) at_ns: u64,
-    /// The area of the blocks.
+    /// The rectangle in which the blocks are drawn.
     pub(super) left: f64,
     pub(super) width: f64,
     pub(super) top: f64,
@@ -67,7 +67,8 @@ impl Panel<'_> {
         self.top + self.height * at_ns.min(self.at_ns) as f64 / self.run.until_ns as f64
     }
 
-    /// The left edge and the width of a range, with a gap to its neighbours if there is room. A giant key has no width of its own.
+    /// The left edge and the width of a range, leaving a gap to its neighbours if there is room. A single giant key would have
+    /// zero width, so it gets a fixed one.
     fn span(&self, block: &Block) -> (f64, f64) {
         let (left, width) = (self.x(block.keys.0), self.x(block.keys.1) - self.x(block.keys.0));
         match width {
@@ -102,7 +103,7 @@ impl Panel<'_> {
         }
     }
 
-    /// Draws rectangles with one path for each node, so that a thousand ranges stay a small picture.
+    /// Draws rectangles as one path per node, which keeps the SVG small even with a thousand ranges.
     fn fill(&mut self, areas: &[(NodeId, [f64; 4])]) {
         for node in distinct(areas.iter().map(|(node, _)| *node)) {
             let path = areas
@@ -175,7 +176,7 @@ impl Panel<'_> {
         self.board.add(Element::group().children(labels));
     }
 
-    /// The events up to the present that are far enough apart for their notes.
+    /// The events up to the time shown, skipping any whose note would overlap the previous one.
     fn events(&self) -> Vec<(u64, [String; 2], bool)> {
         let mut events = text::events(self.scenario, self.run);
         events.retain(|(at_ns, ..)| *at_ns <= self.at_ns && *at_ns < self.run.until_ns);

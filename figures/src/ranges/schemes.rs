@@ -21,7 +21,7 @@ use std::cell::RefCell;
 const CUSTOMERS: u32 = 50;
 
 thread_local! {
-    /// The last comparison. It takes longer than the rest of the view, and most edits leave the cluster as it is.
+    /// Caches the last comparison. It is slower to compute than the rest of the view, and most edits don't change the cluster.
     static LAST: RefCell<Option<(Cluster, Sheet)>> = const { RefCell::new(None) };
 }
 
@@ -117,7 +117,7 @@ pub(super) fn systems() -> Section {
     }
 }
 
-/// The share of each node if customers of very different sizes are hashed, or placed by a directory.
+/// Shows each node's share of the data when customers of very different sizes are placed by hash, or by a directory.
 pub(super) fn customers(scenario: &Scenario, width: f64) -> Section {
     let (cluster, pins) = (scenario.now(), &scenario.ranges().pins);
     let customers = Customers::new(cluster, CUSTOMERS, pins);

@@ -21,7 +21,7 @@ pub(super) fn is_giant(run: &RangeRun, block: &Block) -> bool {
     block.keys.0 >= from && block.keys.1 <= to
 }
 
-/// The key at a share of the table: two letters, or a date in a year of 30-day months.
+/// The key at a given fraction (0 to 1) of the table: two letters, or a date in a year of 30-day months.
 pub(super) fn key(run: &RangeRun, share: f64) -> String {
     let position = run.space.position_at(share) + 1e-9;
     if run.space.is_time() {
@@ -64,7 +64,7 @@ pub(super) fn range(scenario: &Scenario, run: &RangeRun, block: &Block, at_ns: u
     (title, format!("{} on {}{requests}.", size(run.size_mb(block, at_ns)), scenario.now().name(block.node)))
 }
 
-/// The events that get a line across the picture: their time, a note in two lines, and whether the line is solid.
+/// The events that get a line across the picture. Each entry is (time, two-line note, whether the line is solid).
 pub(super) fn events(scenario: &Scenario, run: &RangeRun) -> Vec<(u64, [String; 2], bool)> {
     let (options, mut events) = (scenario.load(), Vec::new());
     events.extend(run.loaded_ns.map(|ns| (ns, ["loaded".into(), String::new()], true)));

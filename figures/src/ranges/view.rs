@@ -74,7 +74,7 @@ pub static VIEW: View = View {
 pub static BOARD: BoardView =
     BoardView { view: &VIEW, draw, track, hint: "Press a range to split, merge or move it." };
 
-/// The most times that the data may be larger than a range. Halves can be half as large, and must still fit the limit.
+/// The maximum ratio of table size to split size. A split leaves ranges half full, so there can be twice this many ranges.
 pub(super) const MAX_SPLITS: u32 = limit::RANGES / 2;
 
 const MODEL: &str = "Keys are spread like the names of 885,455 Python packages, or evenly over a year. A node writes 100 MB/s, and the slowest sets the pace. One range moves at a time, which slows both of its nodes. Ranges only merge after the import. Left out: replicas, crashes, a balancer that knows which nodes are larger, the pause of a split, and the copy that a merge across two nodes needs.";

@@ -1,4 +1,5 @@
-//! The conclusions of a review: the headline, the four numbers, the dangerous pairs and the decision.
+//! The conclusions of a review: the headline, the four key figures, the server pairs that must not fail together, and the
+//! decision.
 
 use super::{
     changes::Change,
@@ -27,7 +28,7 @@ pub(super) fn headline(design: &Design, review: &Review) -> Headline {
     };
     let (losing, stopping): (Vec<_>, Vec<_>) = harmful(Domain::Node).partition(|case| case.loses_writes());
     let sites: Vec<_> = harmful(Domain::Dc).collect();
-    // With two sites, the majority of the failover service is in one of them unless it has a third.
+    // With two sites, one of them holds the failover service's majority, unless the service also runs in a third site.
     let needs_third_site = sites.is_empty() && design.sites.len() == 2 && design.chosen.system().has_leader();
     let (title, examples) = if !losing.is_empty() {
         (format!("A crash of {} can lose writes", who(&losing)), losing)
@@ -79,7 +80,7 @@ fn names(design: &Design, cases: &[&Case]) -> Vec<String> {
     cases.iter().map(|case| subject(design, case)).collect()
 }
 
-/// The large numbers. Those per year are left out if the reader gave no failure rates.
+/// The key figures, which are shown in large type. Yearly figures are left out if the reader gave no failure rates.
 pub(super) fn numbers(design: &Design, review: &Review) -> Vec<(String, String)> {
     let times = review.write_times;
     let typical = format!("for a typical write. 99% finish within {}.", milliseconds(times.p99_ns));
@@ -113,7 +114,7 @@ fn yearly_loss(review: &Review) -> (String, String) {
     (number, format!("lost in an average year{detail}"))
 }
 
-/// The smallest number of crashes that loses a write, up to two.
+/// The key figure for how many crashes it takes to lose a write. Only single crashes and pairs are considered.
 fn weakest(design: &Design, review: &Review) -> (String, String) {
     let alone = review.cases.iter().filter(|case| case.domain == Domain::Node && case.loses_writes());
     let alone: Vec<_> = alone.collect();
@@ -130,7 +131,7 @@ fn weakest(design: &Design, review: &Review) -> (String, String) {
     (several(pairs.len() as u32, "pair", "pairs"), meaning)
 }
 
-/// Names the pairs that lose writes, and those that stop them.
+/// Lists the server pairs whose failure loses writes, and those whose failure stops writes.
 pub(super) fn pairs(design: &Design, review: &Review) -> Option<String> {
     let who = |has_effect: fn(&Case) -> bool| {
         let pairs: Vec<_> = review.pairs.iter().filter(|pair| has_effect(pair)).collect();
@@ -152,7 +153,7 @@ pub(super) fn pairs(design: &Design, review: &Review) -> Option<String> {
     (!review.pairs.is_empty()).then(|| format!("{lose} {stop}"))
 }
 
-/// The indices of the changes to propose: the best, and the best for a number that the first leaves as it is.
+/// The indices of the changes to propose: the best one, and the best one for a metric that the first doesn't improve.
 pub(super) fn proposals(review: &Review, study: &Study) -> Vec<usize> {
     let helps = |(_, after): &(Change, Review)| savings(review, after).map(|saving| saving >= LEAST_GAIN);
     let Some(best) = study.helpful.first().map(helps) else { return Vec::new() };
@@ -160,7 +161,7 @@ pub(super) fn proposals(review: &Review, study: &Study) -> Vec<usize> {
     [0].into_iter().chain(study.helpful.iter().map(helps).position(adds)).collect()
 }
 
-/// Describes how a change moves the numbers of a review.
+/// Describes how a change affects a review's results.
 pub(super) fn effect(review: &Review, after: &Review) -> String {
     let compare = |what: &str, saving: f64, text: fn(&Review) -> String| {
         let (before, after) = (text(review), text(after));

@@ -6,7 +6,7 @@ use super::{
 };
 use quorate_core::real_systems::Chosen;
 
-/// A design that differs in one thing.
+/// A variant of the design with a single change.
 #[derive(Clone, Debug)]
 pub(super) struct Change {
     /// An instruction, such as "Add a server in Ireland".
@@ -14,14 +14,14 @@ pub(super) struct Change {
     pub(super) design: Design,
 }
 
-/// The rules of the simulator that can change what a failure does to writes.
+/// The simulator rules that can change how a failure affects writes.
 const RULES_FOR_WRITES: &[&str] = &[
     "ack", "lag", "giveup", "minrep", "store", "detect", "elect", "rejoin", "flush", "silence", "isr", "w",
     "wl", "pw", "sloppy", "fsync", "sync",
 ];
 
 impl Design {
-    /// The other rules for how many replicas a write waits for, each named by its rule.
+    /// Variants with the other waiting rules (how many replicas a write waits for), each named after its rule.
     pub(super) fn waiting_rules(&self) -> Vec<Change> {
         let mut names = vec![words::waiting_rule(self)];
         let is_new = |rule: &Change| {
@@ -34,7 +34,8 @@ impl Design {
         designs.map(|design| Change { name: words::waiting_rule(&design), design }).filter(is_new).collect()
     }
 
-    /// Each offered value of each setting that matters to writes, and one more server in each site.
+    /// All variants with a single change: each offered value of each setting that affects writes, and an extra server in each
+    /// site.
     pub(super) fn single_changes(&self) -> Vec<Change> {
         let matters = |rules: Vec<&str>| rules.iter().any(|rule| RULES_FOR_WRITES.contains(rule));
         let mut changes = Vec::new();
@@ -65,7 +66,7 @@ impl Design {
         let server = self.unused_name();
         design.sites[site].servers.push(server.clone());
         let mut name = format!("Add a server in {}", self.sites[site].name);
-        // A standby only helps if writes may wait for it.
+        // The new standby only helps if it is listed as one that writes can wait for.
         let standbys = words::setting_value(self, "ssn");
         if let Some(list) = standbys.strip_suffix(')').filter(|list| !list.contains('*'))
             && design.set("ssn", &format!("{list}, {server})")).is_ok()
@@ -75,7 +76,7 @@ impl Design {
         Change { name, design }
     }
 
-    /// Changes a setting. Standbys have the reader's names, which the simulator doesn't know.
+    /// Changes a setting. Translates the reader's standby names to node ids, because the simulator doesn't know those names.
     pub(super) fn set(&mut self, key: &str, value: &str) -> Result<(), String> {
         if key != "ssn" {
             return self.chosen.set(key, value);

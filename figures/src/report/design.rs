@@ -12,17 +12,17 @@ use quorate_core::{
     util::NodeId,
 };
 
-/// A real system on servers in sites. Its address extends that of a [`Trial`]:
+/// A real system, deployed on servers in one or more sites. Its address extends that of a [`Trial`]:
 /// `…&title=orders&sites=Frankfurt.pg1.s1_Ireland.s2&far=1.2.rtt.24ms.28ms.36ms&disk=1ms`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Design {
     pub(super) title: String,
     pub(super) chosen: Chosen,
-    /// Its failure rate for racks applies to sites.
+    /// The forecast inputs. The rack failure rate is used for sites.
     pub(super) numbers: Numbers,
-    /// The first server of the first site leads.
+    /// The first server of the first site is the leader.
     pub(super) sites: Vec<Site>,
-    /// The latency between two sites, with the lower index first. Other sites are as close as two servers in one site.
+    /// The latencies between pairs of sites, lower index first. Unlisted pairs have the same latency as servers within a site.
     pub(super) distances: Vec<([usize; 2], String)>,
     pub(super) disk: String,
 }
@@ -38,7 +38,7 @@ const EXAMPLE: &str = "sys=postgresql.17&set=ssn.any-1-n2-n3_rewind.on&fail=node
     &link=all.rtt.1500us.2500us.4ms&title=orders-20database&sites=Frankfurt.pg1.s1_Ireland.s2&far=1.2.rtt.24ms.28ms.36ms";
 
 impl Design {
-    /// Reads an address. Without a system, it is the example.
+    /// Parses an address. If it names no system, returns the example design.
     pub fn read(address: &str) -> Design {
         let address = address.trim_start_matches(['#', '?']);
         let address = if field(address, "sys").is_some() { address } else { EXAMPLE };
@@ -65,7 +65,7 @@ impl Design {
         design
     }
 
-    /// The cluster of the page of real systems. Its racks become sites.
+    /// Converts the cluster from the real-systems page to a design. Its racks become sites.
     pub(super) fn of_trial(trial: &Trial) -> Design {
         let servers = (1..=required_servers(&trial.chosen).unwrap_or(3)).map(|number| format!("n{number}"));
         let rack = |number: usize, servers| Site { name: format!("Rack {number}"), servers };
@@ -94,7 +94,7 @@ impl Design {
         format!("sys={system}&set={settings}{}&{}", self.numbers.write(), join("&", fields))
     }
 
-    /// The same design without the title and the reader's names.
+    /// The same design without its title or any names that the reader entered.
     pub(super) fn anonymous(&self) -> Design {
         let mut ids = (1..).map(|number| format!("n{number}"));
         let site = |(at, site): (usize, &Site)| Site {
@@ -169,7 +169,7 @@ impl Design {
         if names.is_empty() { "none".into() } else { names }
     }
 
-    /// A replica on every server, in the form that the system's placement expects.
+    /// The replication factor that puts a replica on every server, in the form that the system's placement expects.
     fn replicas(&self) -> String {
         if (self.chosen.system().cluster)(&self.chosen).contains(&("place", "nts".into())) {
             return join(
@@ -197,13 +197,13 @@ impl Design {
     }
 }
 
-/// The number of servers, if the system or its settings decide it.
+/// The number of servers, if the system or its settings require a specific number.
 pub(super) fn required_servers(chosen: &Chosen) -> Option<usize> {
     let cluster = (chosen.system().cluster)(chosen);
     cluster.iter().find(|(key, _)| ["nodes", "rf"].contains(key))?.1.parse().ok()
 }
 
-/// Something that never fails still has a repair time, so that the review can say what its failure would do.
+/// Parses a failure rate. A rate of "never" keeps its repair time, so that the review can still say what a failure would do.
 fn rate([often, long]: &[String; 2]) -> Result<FailureRate, String> {
     let scenario = parsed(&format!("fail=node.{}.{long}", if often == NEVER { "1" } else { often }))?;
     let rate = scenario.forecast().failures().of(Domain::Node).ok_or("This is not a failure rate.")?;

@@ -104,7 +104,7 @@ fn distances(design: &Design) -> Vec<Element> {
         let label = format!("From {} to {}", design.sites[one].name, design.sites[other].name);
         rows.push(field(&format!("far {one}.{other}"), &label, design.distance([one, other])));
     }
-    // These come from the page of real systems.
+    // Per-link latencies carried over from the real-systems page.
     let own = LINKS.iter().zip(&design.numbers.links).filter(|(_, latency)| latency.is_some());
     rows.extend(own.map(|((_, control, label), latency)| field(control, label, latency.as_deref())));
     rows
@@ -155,7 +155,8 @@ pub(super) fn edited(design: &Design, control: &str, value: &str) -> Result<Desi
     }
 }
 
-/// Keeps the waiting rule as far as possible. If the system has fewer servers, the last ones go.
+/// Switches systems, keeping the waiting rule if possible. If the new system needs fewer servers, removes them from the largest
+/// sites.
 fn switch_system(design: &mut Design, id: &str) -> Result<(), String> {
     let system = find(id).filter(|system| SYSTEMS.contains(system)).ok_or("We don’t know this system.")?;
     design.chosen = design.chosen.like(system);

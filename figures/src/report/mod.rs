@@ -1,7 +1,8 @@
-//! A design review on one page: what a real system on the reader's servers survives, and what that costs.
+//! A one-page design review: which failures a real system survives on the reader's servers, and at what cost.
 //!
-//! A [`Design`] is what the reader enters. `quorate_core::forecast::review` simulates it, its other waiting rules, and every
-//! design that differs in one thing. The [`Page`] writes the results on a sheet of paper.
+//! A [`Design`] is what the reader enters. `quorate_core::forecast::review` simulates it, along with its alternative waiting rules
+//! (how many replicas a write waits for) and every variant with a single change. The [`Page`] lays out the results as a printable
+//! sheet.
 
 mod answer;
 mod changes;
@@ -18,8 +19,8 @@ pub use page::Page;
 
 use crate::{picture::Element, systems::Trial};
 
-/// The link from the page of real systems, which carries the system, its settings and the reader's numbers over. `None` if the
-/// system can't be reviewed.
+/// The link from the real-systems page to a review. It carries over the system, its settings and the reader's numbers. `None` if
+/// the system can't be reviewed.
 pub(crate) fn link(trial: &Trial) -> Option<Element> {
     let href = format!("../report/#{}", Design::of_trial(trial).address());
     let link = Element::new("a").with("href", href).with_text("Write a design review");

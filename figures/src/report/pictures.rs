@@ -1,4 +1,4 @@
-//! The two pictures of a review: the cluster, and the time per write.
+//! The two pictures in a review: the cluster, and the write latency.
 
 use super::{design::Design, words::milliseconds};
 use crate::{
@@ -31,7 +31,7 @@ pub(super) fn cluster(design: &Design) -> Element {
 const WIDTH: f64 = 400.0;
 const ROW_HEIGHT: f64 = 30.0;
 
-/// One row for each waiting rule: its name, its times, and whether it is the chosen one.
+/// Draws one row per waiting rule. Each entry of `rows` is (name, latencies, whether it is the chosen rule).
 pub(super) fn write_times(rows: &[(String, WriteTimes, bool)]) -> Element {
     let left = rows.iter().map(|(name, ..)| text_width(name, 14.0, true)).fold(0.0, f64::max) + 14.0;
     let bottom = ROW_HEIGHT * rows.len() as f64;
@@ -73,7 +73,7 @@ pub(super) fn write_times(rows: &[(String, WriteTimes, bool)]) -> Element {
         .children(rows.iter().enumerate().flat_map(row))
 }
 
-/// A round distance between ticks, so that at most five reach `longest_ns`.
+/// A round tick interval that covers `longest_ns` in at most five steps.
 fn tick_ns(longest_ns: u64) -> u64 {
     let mut steps = (5..17).flat_map(|power| [1, 2, 5].map(|digit| digit * 10_u64.pow(power)));
     steps.find(|step| 5 * step >= longest_ns).unwrap_or(longest_ns)

@@ -1,4 +1,4 @@
-//! Writes a review on its sheet.
+//! Lays out a review as a printable sheet.
 
 use super::{
     answer::{self, NO_RATES},
@@ -43,7 +43,7 @@ pub(super) fn sheet(design: &Design, study: &Study, date: &str) -> Element {
         Some(Ok(review)) => review,
     };
     let rules = rules(design, review, study);
-    // With more rows than fit, the comparison comes last, so that it moves to the second page and the assumptions don't.
+    // If the rows don't fit on one page, put the comparison last, so that it moves to the second page instead of the assumptions.
     let failures = failure_rows(design, review);
     let is_long = failures.len() + rules.len() > 8 || design.sites.len() > 2;
     paper::sheet([
@@ -261,7 +261,7 @@ fn clients(design: &Design, scenario: &Scenario) -> String {
     format!("Clients are next to {site}, never fail, and {route}")
 }
 
-/// The median round trips.
+/// The median round-trip times.
 fn distances(design: &Design) -> Vec<String> {
     let median = |latency: &str| {
         let times = scenario::latency(latency).map(|latency| round_trips(&latency)).unwrap_or_default();

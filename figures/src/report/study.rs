@@ -12,7 +12,7 @@ use quorate_core::{
 use std::collections::VecDeque;
 
 pub(super) struct Study {
-    /// The review of the design itself, or why there is none. `None` until it is computed.
+    /// The review of the unchanged design, or the reason it failed. `None` until it is computed.
     pub(super) review: Option<Result<Review, String>>,
     /// The other waiting rules that work on this cluster.
     pub(super) rules: Vec<(Change, Review)>,
@@ -60,7 +60,7 @@ impl Study {
         self.queue.front().map(|(step, _)| *step)
     }
 
-    /// The reviews that are done, and the number known so far.
+    /// The number of finished reviews, and the total number known so far.
     pub(super) fn progress(&self) -> [usize; 2] {
         [self.done, self.done + self.queue.len()]
     }
@@ -101,7 +101,7 @@ impl Study {
                 self.helpful.push((change, review));
                 self.helpful.order_by(|one, other| gain(own, &other.1).total_cmp(&gain(own, &one.1)));
             }
-            // A variant in which writes fail all the time is no alternative.
+            // Drop variants that don't help, or in which writes always fail.
             _ => {}
         }
     }
@@ -129,8 +129,8 @@ fn start(design: Design, step: Step) -> Work<Result<Review, String>> {
     })
 }
 
-/// The share of lost writes that a change saves, plus the share of downtime. A number that gets worse counts against it. Slower
-/// writes count a little, so that they break a tie.
+/// Scores a change: the fraction of lost writes that it prevents, plus the fraction of downtime. Regressions count as negative.
+/// Slower writes carry a small penalty, which breaks ties.
 fn gain(before: &Review, after: &Review) -> f64 {
     let medians = [before, after]
         .map(|review| Estimate { mean: review.write_times.median_ns as f64, ..Estimate::default() });
@@ -139,7 +139,7 @@ fn gain(before: &Review, after: &Review) -> f64 {
     lost + minutes + 0.1 * saving(medians[0], medians[1], 0.0).min(0.0) + operator
 }
 
-/// The shares of lost writes and of downtime that a change saves.
+/// The fractions by which a change reduces lost writes and downtime.
 pub(super) fn savings(before: &Review, after: &Review) -> [f64; 2] {
     [
         saving(before.lost_per_year(), after.lost_per_year(), 0.0),
@@ -147,7 +147,7 @@ pub(super) fn savings(before: &Review, after: &Review) -> [f64; 2] {
     ]
 }
 
-/// Between −1 and 1. Zero if the difference is below `least`, or could be chance.
+/// The relative improvement, from −1 to 1. Zero if the difference is below `least`, or could be due to chance.
 fn saving(before: Estimate, after: Estimate, least: f64) -> f64 {
     let saved = before.mean - after.mean;
     let is_real = saved.abs() > least.max(2.0 * libm::hypot(before.error, after.error));

@@ -15,7 +15,7 @@ use quorate_core::{
     util::NodeId,
 };
 
-/// The example after some changes, with the review of the design itself.
+/// The example page after applying `controls`, with the design's own review already computed.
 fn page(controls: &[(&str, &str)]) -> Page {
     let mut page = Page::default();
     for (name, value) in controls {
@@ -46,7 +46,7 @@ fn the_year_of_the_example_agrees_with_a_rough_calculation() {
     let mut page = page(&[]);
     page.finish();
     let own = review(&page);
-    // Patroni waits 30 s, and 2 s for answers. Without Frankfurt, s2 has no standby for an hour.
+    // Patroni waits 30 s, plus 2 s for responses. While Frankfurt is down, s2 has no standby for an hour.
     assert_near(own.minutes_per_year().mean, 2.0 * 32.0 / 60.0 + 60.0 / 5.0, 0.02);
     // A write needs 12 ms to reach Ireland. It is acknowledged after a round trip to s1 and a disk write.
     assert_near(own.lost_per_year().mean, 400.0 * (0.012 - 0.0015 - 0.001) / 5.0, 0.15);
@@ -68,7 +68,7 @@ fn the_year_of_the_example_agrees_with_a_rough_calculation() {
 fn applying_a_proposal_gives_the_promised_numbers() {
     let mut page = page(&[("system", "cassandra"), ("set w", "QUORUM")]);
     page.finish();
-    // A majority is in Frankfurt.
+    // Frankfurt has a majority of the servers.
     assert_near(review(&page).minutes_per_year().mean, 60.0 / 5.0, 0.03);
     let promised = page.study.helpful[0].1.clone();
     assert!(promised.lost_per_year().mean < review(&page).lost_per_year().mean);

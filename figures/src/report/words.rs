@@ -96,7 +96,7 @@ pub(super) fn milliseconds(ns: u64) -> String {
     format!("{} ms", if ms < 9.95 { tenths(ms) } else { rounded(ms) })
 }
 
-/// Two significant digits at most, because the trials don't give more.
+/// Formats a number with at most two significant digits, because the trials aren't more precise than that.
 pub(super) fn roughly(number: f64) -> String {
     rounded(crate::forecast::number::two_digits(number))
 }

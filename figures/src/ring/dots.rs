@@ -40,11 +40,11 @@ fn owner(ring: &Ring, key: Point) -> NodeId {
     ring.node_at(ring.successor(key))
 }
 
-/// A dot's angle is its key's place on the ring. Its distance from the centre means nothing, and only keeps the dots apart.
+/// Draws a dot per key, at the key's angle on the ring. The radius has no meaning, and only keeps the dots apart.
 fn dots(keys: impl Iterator<Item = Point>, geometry: &Geometry, paint: Paint) -> Element {
     let dot = |path: Path, key: Point| {
         let (x, y) = geometry.at(key.turn(), geometry.taken.0 + (key.head() % 251) as f64 / 250.0 * LANE);
-        // With round caps, a closed path of no length is a dot.
+        // With round caps, a zero-length closed path renders as a dot.
         path.to((libm::round(x), libm::round(y))).close()
     };
     Element::path(keys.fold(Path::default(), dot).0, Paint::None)

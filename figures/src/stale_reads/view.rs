@@ -66,7 +66,7 @@ pub static VIEW: View = View {
     },
 };
 
-/// The headline, once there are trials.
+/// The headline. `None` until the trials have run.
 fn answer(results: &Results) -> Option<Headline> {
     let TrialResults { question, findings } = results.get::<TrialResults>()?;
     Some(quorums::sloppy_headline(results.run.scenario()).unwrap_or_else(|| Headline {

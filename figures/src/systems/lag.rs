@@ -17,7 +17,7 @@ const MISLEADING_NS: u64 = 2_000_000_000;
 #[derive(Clone, Debug)]
 pub(super) struct WorstLag {
     curves: Vec<Curve>,
-    /// The sample where the reported lag is furthest from the actual lag, as time, actual lag and reported lag.
+    /// The sample where the reported lag is furthest from the actual lag, as (time, actual lag, reported lag).
     misleading: Option<(u64, u64, Option<u64>)>,
     gauge: &'static str,
     follower: String,
@@ -37,7 +37,8 @@ pub(super) fn worst(trace: &Trace, spans: &Spans, system: &System) -> Option<Wor
     let nodes: Vec<ActorAt> = nodes.filter(is_candidate).collect();
     let lags = Lag::of(trace, partition, &nodes);
     let instants = || (0..=SAMPLES).map(|at| trace.end_ns * u64::from(at) / u64::from(SAMPLES));
-    // Lag needs a running leader. Once it is down, it reports nothing, and a write that only it had is lost rather than late.
+    // Lag is only meaningful while the leader is running. A stopped leader reports nothing, and its unreplicated writes are lost
+    // rather than late.
     let has_leader = |at_ns: &u64| {
         let begun = spans
             .leads

@@ -3,7 +3,7 @@
 use crate::text::{read_round_trips, round_trips};
 use quorate_core::scenario::{self, Scenario, parse};
 
-/// The links between the three servers: their ends in an address, the name of their field, and its label.
+/// The links between the three servers. Each entry is (endpoints in address syntax, form field name, label).
 pub(crate) const LINKS: [(&str, &str, &str); 3] = [
     ("n1.n2", "year n1.n2", "Between n1 and n2"),
     ("n1.n3", "year n1.n3", "Between n1 and n3"),
@@ -19,7 +19,7 @@ pub struct Numbers {
     /// The number of racks that the three servers are in.
     pub(crate) rack_count: String,
     pub(crate) writes: String,
-    /// The median, the 95th and the 99th percentile of a round trip.
+    /// The median, 95th and 99th percentile round-trip times.
     pub(crate) latency: [String; 3],
     /// The latency of each of [`LINKS`], such as `rtt.80ms.90ms.120ms`, if it differs from `latency`.
     pub(crate) links: [Option<String>; 3],

@@ -40,7 +40,7 @@ pub(super) struct SystemRun {
     /// True if an acknowledged write was replaced by a client that had not seen it, as with last write wins.
     pub(super) has_discarded_write: bool,
     pub(super) lag: Option<WorstLag>,
-    /// The leaders, each with the start and end of its leadership in ns.
+    /// Each entry is (leader's name, start of its leadership, end of its leadership), with times in ns.
     pub(super) leaders: Vec<(String, u64, u64)>,
 }
 

@@ -35,7 +35,8 @@ pub struct Page {
     refusal: Option<(String, String)>,
     /// Why the page doesn't show what its link asked for.
     link_problem: Option<String>,
-    /// The configuration files that the reader pasted, oldest first. They outlive changes of controls, to keep their warnings.
+    /// The configuration files that the reader pasted, oldest first. They are kept when settings change, so that their warnings
+    /// remain.
     files: Vec<ConfigFile>,
     /// The one-year forecast from the reader's numbers. `None` until it is computed.
     year: Option<ForecastTexts>,
@@ -165,7 +166,7 @@ impl Page {
         *self = Page { files, ..Page::of(trial) };
     }
 
-    /// Qualifies the headline if the systems in it don't follow the pasted files.
+    /// A warning for the headline if the simulation doesn't fully match the pasted files.
     fn paste_warning(&self) -> Option<Element> {
         let Trial { chosen, other, .. } = &self.trial;
         let is_shown = |file: &&ConfigFile| {
@@ -233,7 +234,7 @@ impl Page {
             .map(|setting| format!("`{} = {}`", safer.name(setting), safer.get(setting.key)))
             .collect();
         let follower = now.system().words.follower;
-        // PostgreSQL's caveat is about Patroni, and the top of the page already has it in plain words.
+        // Collapse PostgreSQL's caveat: it is about Patroni, and the top of the page already explains it.
         let caveat = safer.caveat(SERVERS);
         let (folded, shown) = if now.system().id == "postgresql" { (caveat, None) } else { (None, caveat) };
         let text = format!(
@@ -297,7 +298,7 @@ impl Page {
             section = section.child(fold("Settings without effect here", &names, list));
         }
         if !chosen.system().file.is_empty() {
-            // The report says which lines are used, so it only holds until a setting changes.
+            // The report on a pasted file says which lines are used, so it is only valid until a setting changes.
             let file = self.files.last().filter(|file| file.chosen == *chosen);
             section = section.child(paste(chosen.system(), file));
         }
@@ -422,7 +423,7 @@ fn compared_with(system: &System) -> Option<&'static System> {
     SYSTEMS.iter().find(is_like).copied()
 }
 
-/// The work of forecasting a year, if the reader has said how often things fail.
+/// The task that computes the one-year forecast, if the reader has entered failure rates.
 fn forecasting(trial: &Trial) -> Option<Work<ForecastTexts>> {
     let scenario = trial.numbers.has_failures().then(|| trial.year().ok())??;
     Some(Work::new(async move |pace: &Pace| {

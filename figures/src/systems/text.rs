@@ -11,7 +11,7 @@ use crate::{
 
 /// Responses slower than this are worth mentioning.
 pub(super) const SLOW_NS: u64 = 1_000_000_000;
-/// Warnings are about the usual cluster, even if an incident needs only two of its servers.
+/// The cluster size that warnings assume, even if an incident uses only two servers.
 pub(super) const SERVERS: usize = 3;
 
 pub(super) fn headline(outcome: &Outcome) -> Headline {
@@ -46,7 +46,7 @@ fn comparison(run: &SystemRun, other: &SystemRun) -> String {
     sentences.join(" ")
 }
 
-/// If every replica lost the write, a caveat either doesn't apply or repeats the reason.
+/// The system's caveat. `None` if every replica lost the write, because it would then be irrelevant or repeat the reason.
 fn caveat(run: &SystemRun) -> Option<&'static str> {
     run.system.caveat(SERVERS).filter(|_| run.loss != Some(Loss::UnflushedEverywhere))
 }

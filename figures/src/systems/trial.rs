@@ -37,7 +37,7 @@ impl Trial {
         if value("set").is_some() { trial } else { trial.with_incident(incident.id) }
     }
 
-    /// Tells the reader if [`read`](Self::read) has to replace the system or the settings of this address.
+    /// A message for the reader if [`read`](Self::read) can't use this address's system or settings and has to replace them.
     pub(crate) fn problem(address: &str) -> Option<String> {
         let address = address.trim_start_matches(['#', '?']);
         let Parsed { scenario, problems, .. } = parse_systems(address);
@@ -151,7 +151,7 @@ fn incident(system: &'static System, id: &str) -> &'static Incident {
     incidents.find(|incident| incident.id == id).unwrap_or(first)
 }
 
-/// The playground's parser handles the systems and their settings.
+/// Parses the systems and their settings with the playground's parser.
 fn parse_systems(address: &str) -> Parsed {
     let known = ["sys", "set", "sys2", "set2"]
         .into_iter()

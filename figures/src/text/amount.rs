@@ -8,7 +8,7 @@ pub(crate) fn rounded(number: f64) -> String {
     counted(libm::round(number.max(0.0) / step as f64) as u64 * step)
 }
 
-/// A fraction in whole per cent. A small one is never rounded to nothing.
+/// A fraction as a whole percentage. Small values are shown as "under 1%" rather than 0%.
 pub(crate) fn whole_percent(fraction: f64) -> String {
     match libm::round(fraction * 100.0) as u64 {
         0 if fraction > 1e-6 => "under 1%".into(),
@@ -16,12 +16,12 @@ pub(crate) fn whole_percent(fraction: f64) -> String {
     }
 }
 
-/// A number with one decimal below 10, and none from there on.
+/// Formats a number with one decimal below 10, and with none otherwise.
 pub(crate) fn short(number: f64) -> String {
     if number < 9.95 { decimal(libm::round(number * 10.0) as u64, 1) } else { rounded(number) }
 }
 
-/// A time in seconds: "4.6 ms", "17 ms", "4 s", "7 min 32 s".
+/// Formats a duration given in seconds: "4.6 ms", "17 ms", "4 s", "7 min 32 s".
 pub(crate) fn duration(seconds: f64) -> String {
     let whole = libm::round(seconds) as u64;
     match (whole / 60, whole % 60) {
@@ -36,7 +36,7 @@ pub(crate) fn duration_ns(ns: u64) -> String {
     duration(ns as f64 / 1e9)
 }
 
-/// A size in MB: "256 MB", "2.5 GB".
+/// Formats a size given in MB: "256 MB", "2.5 GB".
 pub(crate) fn size(mb: f64) -> String {
     let units = [(1_048_576.0, "TB"), (1_024.0, "GB"), (1.0, "MB")];
     let (unit, name) = units

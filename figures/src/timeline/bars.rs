@@ -16,14 +16,14 @@ use quorate_core::{metrics::Span, util::OrderBy};
 
 /// Half the width of the hatched window in which writes can be lost.
 pub(super) const WINDOW: f64 = 30.0;
-/// The distances by which lifelines and leader bars extend above the start of the time axis.
+/// How far the lifelines and the leader bars, respectively, extend above the start of the time axis.
 const ABOVE: (f64, f64) = (14.0, 10.0);
 const WAIT: f64 = 6.0;
 /// The spacing between a client's waiting bars.
 const SLOT: f64 = 8.5;
 const SLOTS: usize = 5;
 
-/// All bars of a lane up to a time, in drawing order.
+/// Draws all of a lane's bars up to `until_ns`, back to front.
 pub(super) fn bars(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout, until_ns: u64) -> Element {
     Element::group()
         .children(windows(lane, layout, place, until_ns))
@@ -34,7 +34,7 @@ pub(super) fn bars(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout, 
         .children(pauses(lane, layout, place, until_ns))
 }
 
-/// Top, bottom, and whether the interval continues after the current time.
+/// A bar's vertical extent, as (top, bottom, whether it continues past the current time).
 type Stretch = (f64, f64, bool);
 
 /// The vertical extent of intervals up to a time. Intervals that touch are merged.
@@ -192,8 +192,8 @@ pub(super) fn learns_outcome(lane: &Lane<'_>, op: OpAt) -> bool {
     op.end_ns.is_some() && op.outcome != Outcome::Unknown
 }
 
-/// The time from which a client can no longer expect a response, in nanoseconds: when its node crashes, or else when the client
-/// gives up. `None` if a response arrives, or could still arrive after the run ends.
+/// The time from which a client can no longer expect a response, in nanoseconds: when its node crashes, or otherwise when the
+/// client gives up. `None` if a response arrives, or could still arrive after the run ends.
 pub(super) fn in_vain_since_ns(lane: &Lane<'_>, span: &Span<OpAt>) -> Option<u64> {
     if learns_outcome(lane, span.value) {
         return None;

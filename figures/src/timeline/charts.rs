@@ -42,7 +42,7 @@ pub(super) fn charts(playback: &Playback, width: f64) -> Vec<Section> {
     charts
 }
 
-/// The latency that theory predicts for writes, for all modes that have a formula.
+/// The theoretical write latency curve of each mode that has a formula for it.
 fn formulas(playback: &Playback) -> Vec<Curve> {
     /// The number of points per curve, and the tail probability at which a curve is cut off.
     const STEPS: u32 = 48;
@@ -108,7 +108,7 @@ pub(super) fn lag_chart(playback: &Playback, until_ns: u64, width: f64) -> Optio
     lags.order_by_key(|lag| Reverse(peak_ns(lag)));
     let worst = lags.first()?;
     let curves: Vec<Curve> = lags.iter().take(4).map(|lag| lag_curve(trace, lag, until_ns)).collect();
-    // Thresholds far above all curves would flatten them.
+    // Leave out thresholds far above all curves, because the larger scale would flatten the curves.
     let alerts: Vec<_> = [("warning", LAG_WARNING_NS), ("critical", LAG_CRITICAL_NS)]
         .into_iter()
         .filter(|(_, ns)| *ns <= peak_ns(worst).saturating_mul(4))
@@ -118,7 +118,7 @@ pub(super) fn lag_chart(playback: &Playback, until_ns: u64, width: f64) -> Optio
     Some(Section::chart("time-chart", text::LAG, chart, text::LAG.into()))
 }
 
-/// The lag of the nodes that belong to the cluster all the time, in the first operation's partition.
+/// The replication lag of each node that is a member for the whole run, in the first operation's partition.
 pub(super) fn follower_lags(trace: &Trace) -> Vec<Lag> {
     let partition = trace.operations.first().map_or(PartitionId(1), |op| op.partition);
     let nodes: Vec<ActorAt> = (0..trace.actors.len() as u16)
@@ -143,7 +143,7 @@ fn lag_curve(trace: &Trace, lag: &Lag, until_ns: u64) -> Curve {
     }
 }
 
-/// The periods in which a follower was cut off from its leader. Each lasts from the first to the last message that was lost in a row.
+/// The periods in which a follower was cut off from its leader. Each spans one series of consecutive lost messages.
 fn cuts(trace: &Trace, follower: ActorAt, until_ns: u64) -> Vec<Period> {
     let is_cut = |message: &Message| matches!(message.arrival, Arrival::Lost(_, Loss::Cut));
     let incoming =

@@ -206,7 +206,7 @@ impl Annotations {
                     | EventKind::Leads { .. }
             )
         });
-        // A dead node doesn't start to leave: it is removed.
+        // Don't mark a node as leaving if it is down. It is simply removed.
         let marked = marked.filter(|event| {
             event.what != EventKind::Becomes(Standing::Leaving)
                 || lane.spans.off.at(event.actor, event.at_ns).is_none()
@@ -331,7 +331,7 @@ impl Annotations {
         space: &mut LabelSpace,
         pass: Pass,
     ) {
-        /// Labels may cover message lines only up to this many messages. With more, they would hide too much.
+        /// Labels may cover message lines only if there are at most this many messages. With more, they would hide too much.
         const FEW: usize = 120;
         let is_quiet = place.messages.len() <= FEW;
         let mut shipped = IdSet::default();

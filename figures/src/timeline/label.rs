@@ -4,7 +4,7 @@
 use super::marks::boxed;
 use crate::picture::{Element, Paint, Path, text_width};
 
-/// Left, top, right and bottom edge.
+/// A rectangle, as `[left, top, right, bottom]`.
 pub(super) type Area = [f64; 4];
 type Point = (f64, f64);
 
@@ -15,7 +15,7 @@ pub(super) struct LabelSpace {
     edges: Area,
     /// The areas of marks and of labels already placed.
     taken: Vec<Area>,
-    /// The lines of messages, each as its upper and lower end point.
+    /// The message lines, each as (upper end, lower end).
     lines: Vec<(Point, Point)>,
     /// Lifelines and hatched data-loss windows. A label covers them only if it fits nowhere else.
     columns: Vec<Area>,

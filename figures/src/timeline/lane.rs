@@ -35,6 +35,6 @@ pub struct Options {
     pub hides_epochs: bool,
     /// Adds a legend below the diagram.
     pub has_legend: bool,
-    /// The operation to highlight with all its messages, and the number of its lane.
+    /// The operation to highlight along with its messages, as (lane number, operation).
     pub chosen: Option<(u8, OpAt)>,
 }

@@ -17,9 +17,9 @@ use quorate_core::trace::{Message, OpAt, Topic};
 
 /// A gridline's label is hidden within this distance of the current-time line.
 const NEAR_NOW: f64 = 25.0;
-/// The width of the pressable area along a message.
+/// The width of the clickable area along a message.
 const PRESS: f64 = 12.0;
-/// The maximum number of pressable operations per lane.
+/// The maximum number of clickable operations per lane.
 const MAX_OPERATIONS: usize = 60;
 
 fn pairs<'a, 'b>(
@@ -141,7 +141,7 @@ fn belongs(lane: &Lane<'_>, message: &Message, op: OpAt) -> bool {
         && known.position.is_some_and(|position| (first..=last).contains(&position))
 }
 
-/// Press targets for messages and operations that have started by the current time. Omitted if there are too many messages.
+/// Click targets for messages and operations that have started by the current time. Omitted if there are too many messages.
 pub fn press_targets(lanes: &[Lane<'_>], layout: &DiagramLayout) -> Element {
     let mut layer = Element::group().with("class", "hits");
     if !layout.is_detailed {

@@ -16,7 +16,7 @@ pub struct DiagramLayout {
     pub size: (f64, f64),
     /// The current time in nanoseconds. Nothing after it is drawn.
     pub now_ns: u64,
-    /// True if each message has a label and can be pressed. False if there are too many messages for that.
+    /// True if every message is labelled and clickable. False if there are too many messages for that.
     pub is_detailed: bool,
     /// True if messages that didn't affect a client are drawn in the background.
     pub(super) is_busy: bool,
@@ -28,7 +28,7 @@ pub struct DiagramLayout {
     pub(super) gutter: f64,
     /// The vertical position of names and roles.
     pub(super) names: f64,
-    /// The vertical position of the names of data centres, if there are several.
+    /// The y position of the data centre names, if there is more than one data centre.
     pub(super) data_centres: Option<f64>,
     pub(super) lanes: Vec<LaneLayout>,
     /// Areas that labels must leave free, because something else is drawn over the diagram.
@@ -50,7 +50,7 @@ pub(super) struct LaneLayout {
     pub(super) messages: Vec<(MessageAt, Option<f64>)>,
 }
 
-/// The maximum number of labelled, pressable messages across all lanes.
+/// The maximum number of labelled, clickable messages across all lanes.
 pub(super) const MAX_DETAILED: usize = 400;
 /// The minimum height per message in a lane. Any less, and the messages would merge into a black area.
 const MIN_GAP: f64 = 3.0;
@@ -150,12 +150,12 @@ impl DiagramLayout {
         self.data_centres.unwrap_or(names) - 18.0
     }
 
-    /// The vertical position of a time.
+    /// Converts a time to a y position.
     pub fn y(&self, at_ns: u64) -> f64 {
         self.scale.y(at_ns)
     }
 
-    /// The time at a vertical position, in nanoseconds.
+    /// Converts a y position to a time in nanoseconds.
     pub fn instant(&self, y: f64) -> u64 {
         let view = self.scale.view;
         let share = ((y - self.scale.top) / view.height).clamp(0.0, 1.0);

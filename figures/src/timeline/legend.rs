@@ -30,7 +30,7 @@ pub(super) fn height(lanes: &[Lane<'_>], left: f64, width: f64) -> f64 {
 
 type Entry = (Mark, f64, &'static str);
 
-/// The legend entries for leader–follower replication: mark, width and text.
+/// The legend for leader–follower replication. Each entry is (mark, width, text).
 const OF_LOGS: [Entry; 9] = [
     (Mark::Call, 32.0, "request"),
     (Mark::OneWay, 32.0, "sent without waiting"),

@@ -35,7 +35,7 @@ const ARRIVES: f64 = 6.0;
 const AT_RING: f64 = 9.0;
 const AT_CROSS: f64 = 7.0;
 const AT_WALL: f64 = 13.0;
-/// The fraction of its line that is drawn for a message lost in the network.
+/// If the network loses a message, only this fraction of its line is drawn.
 const HALFWAY: f64 = 0.5;
 
 impl Line {

@@ -82,7 +82,7 @@ fn house((x, y): Point) -> Element {
     Element::new("path").with("d", roof.line((x - 13.0, y + 11.0)).line((x - 13.0, y - 4.0)).close().0)
 }
 
-/// Adds a ring with a check to the paths.
+/// The mark for an acknowledged write. Appends its circle to `rings` and its check mark to `checks`.
 pub(crate) fn acknowledged(rings: Path, checks: Path, (x, y): Point) -> (Path, Path) {
     let rings = circle(rings, (x, y), 7.5);
     let checks = checks.to((x - 3.6, y + 0.3)).line((x - 1.0, y + 3.0)).line((x + 3.8, y - 2.6));

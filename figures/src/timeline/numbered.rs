@@ -1,4 +1,4 @@
-//! The sequence diagram of one run, with numbers that refer to the steps of a story.
+//! The sequence diagram of one run, with numbered badges that match the steps of the accompanying explanation.
 
 use super::{
     DiagramLayout, Lane, Options, View, annotations, background, current_time,
@@ -11,7 +11,7 @@ use quorate_core::trace::ActorAt;
 type Point = (f64, f64);
 
 const RADIUS: f64 = 11.0;
-/// Where a number may go, relative to its event, in order of preference.
+/// Candidate positions for a step's number, relative to its event, in order of preference.
 const OFFSETS: [Point; 6] =
     [(-26.0, 0.0), (26.0, 0.0), (-26.0, 24.0), (26.0, 24.0), (-26.0, 48.0), (26.0, 48.0)];
 
@@ -19,7 +19,7 @@ const OFFSETS: [Point; 6] =
 pub(crate) struct StepMark {
     pub(crate) actor: ActorAt,
     pub(crate) at_ns: u64,
-    /// True if the step belongs on a wall that starts at this time.
+    /// True if the step is about the network, so its number goes on the wall that starts at this time.
     pub(crate) is_about_network: bool,
     /// A label for a step in which something goes wrong. Such a step is drawn in red.
     pub(crate) violation: Option<&'static str>,
@@ -74,7 +74,7 @@ fn centres(layout: &DiagramLayout, steps: &[StepMark]) -> Vec<Point> {
     centres
 }
 
-/// A label below a number, which runs towards the middle of the picture.
+/// A label below a step's number. The text extends towards the middle of the picture.
 fn label(text: &str, (x, y): Point, width: f64) -> Label {
     let (x, side) = if x > width / 2.0 { (x + RADIUS, Side::Right) } else { (x - RADIUS, Side::Left) };
     Label::new(text, (x, y + RADIUS + 17.0), side).bold().in_paint(Paint::Bad)

@@ -33,7 +33,7 @@ pub(super) fn work(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout, 
     Element::path(bars.0, Paint::Paper).with("stroke", Paint::Lead).with("stroke-width", "1.5")
 }
 
-/// Keeps labels off the bars of [`work`].
+/// Keeps labels off the bars that [`work`] draws.
 pub(super) fn reserve_work(
     lane: &Lane<'_>,
     layout: &DiagramLayout,

@@ -36,7 +36,7 @@ const MAX_ROWS: usize = 400;
 /// The smallest distance between two gridlines.
 const GRIDLINE_GAP: f64 = 48.0;
 const S: u64 = 1_000_000_000;
-/// The round step sizes of one second or more, in seconds.
+/// Round step sizes for steps of a second or more, in seconds.
 const LONG: [u64; 19] = [
     1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1_800, 3_600, 7_200, 10_800, 21_600, 43_200, 86_400, 864_000,
 ];
@@ -65,7 +65,7 @@ impl Scale {
         self.view.height / (rows as f64 + ENDS)
     }
 
-    /// The vertical position of a time. Times outside the view are clamped to it.
+    /// Converts a time to a y position. Times outside the view are clamped.
     pub(super) fn y(&self, at_ns: u64) -> f64 {
         let at_ns = at_ns.clamp(self.view.from_ns, self.view.to_ns);
         if let Some(rows) = &self.rows {
@@ -79,7 +79,7 @@ impl Scale {
         self.top + self.share(at_ns) * self.view.height
     }
 
-    /// The vertical position of a time on a true scale. It can be outside the view.
+    /// Converts a time to a y position on a true (linear) scale. The result can be outside the view.
     pub(super) fn height_of(&self, at_ns: f64) -> f64 {
         let length = (self.view.to_ns - self.view.from_ns) as f64;
         self.top + (at_ns - self.view.from_ns as f64) / length * self.view.height

@@ -209,7 +209,8 @@ fn in_a_busy_run_only_the_replica_that_a_client_waited_for_is_in_the_foreground(
     assert!(far(0) < Some("n4".into()) && far(1) >= Some("n4".into()), "{:?}", matter(1));
 }
 
-/// The walls and links in the first mode. A wall is given by the actors to its left, and a link by the actors at its ends.
+/// Describes the network splits in the first mode. A wall is listed as the actors to its left, and a link as the actors at its
+/// ends.
 fn walls(address: &str) -> Vec<String> {
     let playback = Playback::new(&Run::new(parse(address).scenario)).expect("time").expect("a simulation");
     let lanes = playback.lanes();

@@ -9,7 +9,8 @@ use std::collections::BTreeMap;
 
 /// Why a guarantee was not tested, in a few words. `None` if it was tested.
 pub(super) fn reason(trace: &Trace, verdict: &Verdict) -> Option<&'static str> {
-    // The answer to an increment or a compare-and-set reveals a value too, and must fit into the order of all operations.
+    // The response to an increment or a compare-and-set also reveals a value, so it constrains the order of operations as a read
+    // does.
     let has_revealing_write = || {
         let mut answered = trace.operations.iter().filter(|op| op.done_ns().is_some());
         answered.any(|op| matches!(op.kind, OpKind::Cas | OpKind::Increment))
@@ -34,7 +35,7 @@ pub(super) fn reason(trace: &Trace, verdict: &Verdict) -> Option<&'static str> {
     if needs_reads && verdict.finding == Finding::Held { of_reads(trace) } else { None }
 }
 
-/// Why the reads of a run test nothing. `None` if a read was answered after a write to its key began.
+/// Why a run's reads don't test any guarantee. `None` if a read was answered after a write to its key began.
 pub(super) fn of_reads(trace: &Trace) -> Option<&'static str> {
     let mut first_write_ns = BTreeMap::new();
     for write in trace.operations.iter().filter(|op| op.kind.is_write()) {

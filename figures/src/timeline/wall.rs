@@ -1,5 +1,5 @@
-//! Draws each network split as a wall between the lifelines that it separates. If only some links are down, a wall would also
-//! seem to cut off other nodes. Then a dashed line joins the two ends instead.
+//! Draws each network split as a wall between the lifelines that it separates. If only some links are down, a wall would seem to
+//! cut off other nodes too, so a dashed line joins the link's two ends instead.
 
 use super::{
     label::{Area, Label, Side},
@@ -26,7 +26,7 @@ pub(super) struct Wall {
     pub(super) from_ns: u64,
     to_ns: u64,
     name: String,
-    /// For a broken or repaired link: the positions of the lifelines that it concerns, from left to right. Empty for a wall.
+    /// For a broken or repaired link, the x positions of the lifelines at its ends, from left to right. Empty for a wall.
     pub(super) ends: Vec<f64>,
 }
 
@@ -60,7 +60,7 @@ pub(super) fn walls(trace: &Trace, columns: &[ActorAt], xs: &[f64]) -> Vec<Wall>
         let is_member = |actor: &ActorAt| group(split, *actor).is_some();
         let members: Vec<ActorAt> = columns.iter().copied().filter(is_member).collect();
         let gaps = || members.windows(2).filter(|pair| split.separates(pair[0], pair[1]));
-        // A wall is on the left of the first actor of the next group.
+        // Put each wall just left of the first actor in the next group.
         let x = |pair: &[ActorAt]| {
             let left = columns.iter().take_while(|actor| **actor != pair[1]).last().unwrap_or(&pair[0]);
             f64::midpoint(xs[left.at()], xs[pair[1].at()])
@@ -88,7 +88,7 @@ fn is_crossed(trace: &Trace, xs: &[f64], wall: &Wall) -> bool {
     })
 }
 
-/// The line where a link breaks, and the line where it is repaired. The second one takes no time.
+/// The two lines that mark when a link breaks and when it is repaired. The second has zero duration.
 fn link(trace: &Trace, split: &NetworkSplit, x: f64, ends: Vec<f64>) -> [Wall; 2] {
     let side = |group: &Vec<ActorAt>| {
         group.iter().map(|actor| text::actor(trace, *actor)).collect::<Vec<_>>().join(", ")
@@ -130,7 +130,7 @@ impl Wall {
         let label =
             Label::new(&self.name, (0.0, 0.0), Side::Left).sized(13.0).bold().in_paint(self.paint()).vital();
         if !self.ends.is_empty() {
-            // Above or below the line first, then next to it.
+            // Prefer a position above or below the line to one next to it.
             let places = label.around([left + 2.0 * DOT, top - 1.0, right - 2.0 * DOT, foot + 1.0]);
             return Some((self.from_ns, places.into_iter().rev().collect()));
         }

@@ -22,7 +22,7 @@ pub use work::Work;
 use crate::picture::Element;
 
 pub trait Tool {
-    /// Shows what an address describes. The address is the part of the URL after `#`, and may be empty or nonsense.
+    /// Shows the state that an address describes. The address is the part of the URL after `#`, and may be empty or malformed.
     fn go_to(&mut self, address: &str);
 
     fn address(&self) -> String;
@@ -35,10 +35,10 @@ pub trait Tool {
         false
     }
 
-    /// Tells the tool the date, in words, because it has no clock.
+    /// Gives the tool today's date as display text, because the tool has no clock.
     fn set_today(&mut self, _date: &str) {}
 
-    /// Everything between the header and the footer of the site.
+    /// Renders everything between the site's header and footer.
     fn elements(&self) -> Vec<Element>;
 
     /// Does all remaining work at once.

@@ -10,7 +10,7 @@ pub fn sheet(parts: impl IntoIterator<Item = Element>) -> Element {
     tag("article", "paper").children(parts)
 }
 
-/// The top line with the title and the date, and the answer below it.
+/// The report's header: a line with the title and the date, and the headline result below it.
 pub fn head(title: &str, date: &str, answer: &Headline) -> Element {
     let top = tag("p", "top").children([title, date].map(|text| Element::new("span").with_text(text)));
     let answer = tag("div", "wrap answer")
@@ -20,7 +20,7 @@ pub fn head(title: &str, date: &str, answer: &Headline) -> Element {
     Element::new("div").child(top).child(answer)
 }
 
-/// A row of up to four large numbers, each with the rest of its sentence.
+/// A row of up to four large numbers, each given as (number, caption).
 pub fn numbers(numbers: impl IntoIterator<Item = (String, String)>) -> Element {
     let number = |(number, meaning)| {
         Element::new("li")
@@ -53,7 +53,7 @@ pub fn list(items: impl IntoIterator<Item = String>) -> Element {
     Element::new("ul").children(items.into_iter().map(|item| prose(Element::new("li"), &item)))
 }
 
-/// A cell of a [`table`]. Marks and words carry the meaning, so that it survives a black-and-white printer.
+/// A cell of a [`table`]. Symbols and words carry the meaning, so that it still reads in black and white.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Cell {
     Plain(String),
@@ -61,9 +61,9 @@ pub enum Cell {
     Good(String),
     /// Shown in red, with a cross.
     Bad(String),
-    /// Aligned to the right, like the head of its column.
+    /// Right-aligned, as is its column header.
     Number(String),
-    /// Left out on paper.
+    /// A link, which is hidden in print.
     Link {
         label: String,
         href: String,
@@ -75,7 +75,7 @@ pub enum Cell {
 pub struct Row {
     pub name: String,
     pub cells: Vec<Cell>,
-    /// True if the whole row is in bold, and the names of the other rows are not.
+    /// True to set the whole row in bold. The other rows' names then lose their bold.
     pub is_chosen: bool,
 }
 
@@ -85,7 +85,8 @@ impl Row {
     }
 }
 
-/// `heads` includes the column of names. On a phone, each row becomes a block, and each cell repeats the head of its column.
+/// `heads` has the column headers, including one for the row names. On a phone, each row becomes a block, and each cell repeats
+/// its column header.
 pub fn table(heads: &[&str], rows: &[Row]) -> Element {
     let class = |column: usize| {
         let mut cells = rows.iter().filter_map(|row| row.cells.get(column.checked_sub(1)?));
@@ -125,7 +126,7 @@ impl Cell {
     }
 }
 
-/// The last line: where the numbers come from, and a link as (label, URL) that is also printed.
+/// The report's footer: where the numbers come from, and an optional link as (label, URL). The link also appears in print.
 pub fn foot(origin: &str, link_to: Option<(&str, &str)>) -> Element {
     tag("p", "origin")
         .with_text(format!("{origin} "))

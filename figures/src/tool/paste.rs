@@ -1,5 +1,5 @@
-//! The parts of a tool that reads pasted text: the box, the text with its line numbers, and the question before a link is made.
-//! They use the controls `paste`, `read`, `sample` and `share`.
+//! Shared elements for tools that read pasted text: the paste box, the line-numbered listing, and the prompt shown before sharing
+//! a link. They use the controls `paste`, `read`, `sample` and `share`.
 
 use super::{
     Command,
@@ -12,7 +12,7 @@ use crate::{
 
 const LINE_CHARS: usize = 160;
 
-/// The band at the top of a screen that asks for input.
+/// The banner at the top of an input screen.
 pub fn top(title: String, detail: &str, actions: impl IntoIterator<Item = Element>) -> Element {
     let answer = tag("div", "wrap answer")
         .with("role", "status")
@@ -21,7 +21,7 @@ pub fn top(title: String, detail: &str, actions: impl IntoIterator<Item = Elemen
     tag("div", "intake-top").child(answer).child(tag("div", "wrap actions").children(actions))
 }
 
-/// `label` names the field for screen readers. `sample` is the value of the button "Try a sample".
+/// The field to paste into. `label` names it for screen readers. `sample` is the value that the "Try a sample" button sends.
 pub fn paste_box(label: &'static str, prompt: &'static str, sample: &str) -> Element {
     let field = Element::new("textarea")
         .with("data-control", "paste")
@@ -44,7 +44,7 @@ pub fn paste_box(label: &'static str, prompt: &'static str, sample: &str) -> Ele
     tag("div", "paste-box").child(field).child(prompt.child(buttons)).child(read)
 }
 
-/// It also takes what is dropped or pasted on a screen without a paste box.
+/// A file picker. On a screen without a paste box, it also receives anything dropped or pasted.
 pub fn open_file() -> Element {
     let input = tag("input", "visually-hidden")
         .with("type", "file")
@@ -85,7 +85,8 @@ pub fn listed_line(class: &'static str, number: usize, text: &str, notes: &[Stri
 
 pub const FOCUS_QUESTION: Command = Command::Focus(".sharing button");
 
-/// Asks what may go into a link. "Cancel" follows the choices, and sends `cancel` to the control `share`.
+/// Asks the reader what to include in a shared link. A "Cancel" button follows the choices, and sends `cancel` to the `share`
+/// control.
 pub fn sharing_question(
     question: &'static str,
     detail: &str,

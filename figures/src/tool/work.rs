@@ -1,7 +1,7 @@
 use quorate_core::util::{Pace, Task};
 use std::task::{Context, Poll, Waker};
 
-/// Steps in one slice of work: about 30 ms.
+/// The number of steps in one slice of work, which takes about 30 ms.
 const SLICE: u64 = 100_000;
 
 /// A long computation that a tool advances one slice at a time. Dropping it cancels the computation.

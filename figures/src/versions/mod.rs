@@ -109,7 +109,7 @@ impl<'a> NodeVersions<'a> {
         NodeVersions { node, held, top, height, each, own }
     }
 
-    /// The top of a version. Hints are below the node's own versions.
+    /// The y position of the top of a version's bar. Hints go below the node's own versions.
     fn y(&self, holding: &Holding) -> f64 {
         let hints = self.held.iter().any(|other| other.hint_for.is_some());
         let all = self.own + if hints { HINT + 2.0 } else { 0.0 };

@@ -34,7 +34,7 @@ pub enum BarItem {
         value: String,
         stops: &'static [&'static str],
     },
-    /// A list to choose from. A choice may change several settings at once.
+    /// A drop-down list. One choice may change several settings at once.
     List {
         label: String,
         chosen: usize,
@@ -132,8 +132,7 @@ impl Section {
 pub struct Model {
     /// Says in a sentence or two what is simulated, and what is left out.
     pub summary: String,
-    /// The real systems that behave like the model. Each pair has a system's name and version, and a description of what is
-    /// modelled.
+    /// The real systems that behave like the model. Each entry is (system name and version, what is modelled).
     pub systems: Vec<(String, String)>,
 }
 
@@ -182,7 +181,7 @@ impl DataTable {
         DataTable { title: title.into(), sheet, row_count, file_name: file_name.into(), csv, notation: None }
     }
 
-    /// A table that is already complete. The page shows its first rows.
+    /// Wraps a sheet whose rows are all computed already. The page shows only the first rows.
     pub fn of_sheet(title: &str, file_name: &str, all: Sheet) -> Self {
         let sheet = Sheet { heads: all.heads, rows: all.rows.iter().take(200).cloned().collect() };
         DataTable {

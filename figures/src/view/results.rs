@@ -45,7 +45,7 @@ impl Results {
         self.added.iter().find_map(|result| result.0.downcast_ref())
     }
 
-    /// Like [`get`](Self::get), for callers that keep the result.
+    /// Like [`get`](Self::get), but returns a shared pointer that the caller can keep.
     pub fn shared<T: Any>(&self) -> Option<Shared<T>> {
         self.added.iter().find_map(|result| Rc::clone(&result.0).downcast().ok()).map(Shared)
     }

@@ -13,16 +13,16 @@ use tsify::Tsify;
 #[serde(rename_all = "camelCase")]
 pub struct CheckTextOptions {
     text: HistoryFile,
-    /// Recognized from the text by default.
+    /// The file format. Detected from the text by default.
     #[tsify(optional)]
     format: Option<HistoryFormat>,
-    /// Recognized from the operations by default.
+    /// The data type. Detected from the operations by default.
     #[tsify(optional)]
     data_type: Option<HistoryDataType>,
-    /// The value of each register or counter at the start, or the total of a bank.
+    /// The initial value of each register or counter. For a bank, the total balance.
     #[tsify(optional)]
     initial: Option<HistoryText>,
-    /// True if a read of nil from a register says nothing. True by default for EDN and JSON, as in Knossos.
+    /// If true, a register read that returns nil matches any value. True by default for EDN and JSON, as in Knossos.
     #[tsify(optional)]
     nil_matches_anything: Option<bool>,
 }
@@ -57,7 +57,7 @@ pub enum HistoryFormat {
     Csv,
 }
 
-/// `list-append` and `rw-register` are Elle's transactions.
+/// The data type that a history operates on. `list-append` and `rw-register` are Elle's transactional workloads.
 #[derive(Clone, Copy, Deserialize, Tsify)]
 #[serde(rename_all = "kebab-case")]
 pub enum HistoryDataType {
@@ -80,21 +80,22 @@ pub struct TextReport {
     format: Option<&'static str>,
     #[tsify(type = "HistoryDataType")]
     data_type: &'static str,
-    /// The number of operations that were read.
+    /// The number of operations that were parsed.
     operations: usize,
-    /// One for each guarantee that applies to the data type, the main one first. Empty if nothing could be read.
+    /// One verdict per guarantee that applies to the data type, the main one first. Empty if nothing could be parsed.
     verdicts: Vec<HistoryVerdict>,
-    /// Elle's names of the anomalies that were found in transactions.
+    /// The anomalies found in transactions, named as in Elle.
     anomalies: Vec<&'static str>,
     /// The assumptions that the verdicts depend on.
     assumptions: Vec<String>,
-    /// Up to 100, sorted by line.
+    /// Up to 100 problems found in the text, sorted by line.
     problems: Vec<HistoryProblem>,
 }
 
 #[derive(Serialize, Tsify)]
 pub struct HistoryVerdict {
-    /// Such as `linearizable`, `read-your-writes`, `counter-bounds`, `no-lost-elements` or `snapshot-isolation`.
+    /// The guarantee's name, such as `linearizable`, `read-your-writes`, `counter-bounds`, `no-lost-elements` or
+    /// `snapshot-isolation`.
     guarantee: &'static str,
     /// Null if the check could not decide.
     ok: Option<bool>,
@@ -107,21 +108,21 @@ pub struct HistoryVerdict {
 #[derive(Serialize, Tsify)]
 pub struct HistoryContradiction {
     title: &'static str,
-    /// Elle's name of the anomaly, such as `G-single`. Only for transactions.
+    /// Elle's name for the anomaly, such as `G-single`. Only for transactions.
     anomaly: Option<&'static str>,
     /// Null for transactions.
     key: Option<String>,
     steps: Vec<HistoryStep>,
     /// The cycle of transactions, if there is one.
     edges: Vec<HistoryEdge>,
-    /// True if the steps are a whole contradiction, and it needs every one of them.
+    /// True if the steps are a minimal contradiction: they suffice on their own, and none can be removed.
     shortest: bool,
 }
 
-/// An operation of a contradiction.
+/// One of the operations in a contradiction.
 #[derive(Serialize, Tsify)]
 pub struct HistoryStep {
-    /// The lines of its request and its response, counted from 1.
+    /// The 1-based line numbers of its request and its response.
     lines: Vec<u32>,
     sentence: String,
 }

@@ -173,7 +173,7 @@ words! {
     /// tree comparison (`sweep`), the node's own disk after a restart, or a `stream` to a new replica.
     StoredWhy = StoreReason { Write, Repair, Hint, Sweep, Disk, Stream }
 
-    /// A node's place in the cluster. Only a `member` and a node that is `leaving` count as replicas.
+    /// A node's membership state. Only `member` and `leaving` nodes count as replicas.
     NodeStanding = Standing { Outside, Joining, Member, Leaving, Left }
 
     /// Why a node no longer has a version: another one has replaced it, it was an old tombstone (`purged`), or it was not on disk when

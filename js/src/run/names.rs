@@ -32,10 +32,10 @@ strings! {
     ActorName(Actor);
     /// A partition such as `p1`.
     RunPartition(PartitionId);
-    /// Nanoseconds in decimal digits. Times are counted from the start of the run.
+    /// Nanoseconds, as a decimal string. Times are measured from the start of the run.
     Nanoseconds(u64);
-    /// A whole number in decimal digits, because it may exceed 2^53.
+    /// An unsigned integer, as a decimal string because it may exceed 2^53.
     Digits(u64);
-    /// A whole number in decimal digits that may be negative.
+    /// A signed integer, as a decimal string.
     SignedDigits(i64);
 }

@@ -6,13 +6,13 @@ use quorate_core::key_lookup::{Column, Encoding, Key, KeyType, System};
 use serde::Deserialize;
 use tsify::Tsify;
 
-/// A value in a key. Any type can be written as a string: bytes in hexadecimal, and dates in milliseconds since 1970.
+/// One column of a key. Any type can be given as a string: bytes in hexadecimal, and dates in milliseconds since 1970.
 #[derive(Deserialize, Tsify)]
 #[serde(transparent)]
 #[tsify(type = "string | number | bigint | boolean | null | Uint8Array")]
 pub struct KeyValue(Value);
 
-/// A value with its own type, which replaces `keyType`.
+/// A value with an explicit type, which overrides `keyType`.
 #[derive(Deserialize, Tsify)]
 pub struct TypedValue {
     #[serde(rename = "type")]
@@ -29,7 +29,7 @@ pub struct SystemKey(Value);
 
 pub(super) struct KeyReader {
     system: &'static System,
-    /// One type for all columns, or one per column. Empty if the values decide.
+    /// One type for all columns, or one per column. Empty if the types are inferred from the values.
     types: Vec<KeyType>,
 }
 
@@ -67,7 +67,7 @@ impl KeyReader {
             Value::Bool(_) => system.type_with(Encoding::Boolean),
             Value::Null => system.type_with(Encoding::Null),
             _ if value.number().is_none() => system.key_types.first().copied(),
-            // A BigInt would lose digits as a double.
+            // A `BigInt` would lose precision as a double, so prefer a 64-bit integer type.
             Value::Odd(_) => system.number_type.map(|number| match number.encoding {
                 Encoding::Double => system.type_with(Encoding::Integer(8)).unwrap_or(number),
                 _ => number,

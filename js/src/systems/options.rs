@@ -1,4 +1,4 @@
-//! `place({ system })`: its options become a request to the core, and the answer becomes rows.
+//! Implements `place({ system })`: converts the options to a request for the core crate, and its answer to rows.
 
 use super::keys::{KeyReader, SystemKey, column};
 use crate::cluster::check_answer;
@@ -25,7 +25,7 @@ pub struct SystemOptions {
     /// Up to 1,000,000 keys.
     #[tsify(type = "SystemKey[]")]
     keys: UpToAMillion<SystemKey>,
-    /// The type of all keys, or of each column of a composite key. By default, it follows from the value.
+    /// The type of all keys, or of each column of a composite key. Inferred from the value by default.
     #[tsify(optional, type = "string | string[]")]
     key_type: Option<Value>,
     /// Up to 1,000 nodes. A string is short for `{ id }`.
@@ -59,7 +59,7 @@ pub struct SystemOptions {
     /// For `riak`.
     #[tsify(optional, type = "string")]
     bucket_type: Option<Value>,
-    /// For `riak`: the algorithm that gives partitions to nodes.
+    /// For `riak`: the algorithm that assigns partitions to nodes.
     #[tsify(optional, type = "string")]
     claim: Option<Value>,
     /// For `vitess`.
@@ -94,7 +94,7 @@ pub struct SystemOptions {
 /// A node of a real system.
 #[derive(Deserialize, Tsify)]
 pub struct SystemNode {
-    /// Its name. For clients, proxies and Redis, this is `host:port` as the configuration has it.
+    /// The node's name. For clients, proxies and Redis, this is `host:port` exactly as written in the configuration.
     id: String,
     /// The weight in the system's configuration: 1 to 1,000,000, and 1 by default.
     #[tsify(optional)]
@@ -111,11 +111,11 @@ pub struct SystemNode {
 /// One row per key, in the same order.
 pub struct SystemPlacements(Vec<Placement>);
 
-/// Where a real system puts one key. `systems()` says what the members mean in each system.
+/// Where a real system puts one key. `systems()` says what each property means in each system.
 #[derive(Serialize, Tsify)]
 pub struct SystemPlaced<'a> {
     hash: &'a str,
-    /// The slot, token, shard, vBucket or keyspace id. Null if the system doesn't choose by this key.
+    /// The slot, token, shard, vBucket or keyspace id. Null if the system doesn't use this key to pick one.
     partition: Option<&'a str>,
     /// Null if it depends on the state of the cluster, or on nodes that you didn't list.
     owner: Option<&'a str>,
@@ -185,7 +185,7 @@ fn each<T, U>(
     items.into_iter().enumerate().map(item).collect()
 }
 
-/// The value of an option as the core reads it, or `None` to use the default.
+/// Converts an option's value to the string that the core crate expects. `None` means the default.
 fn setting(system: &System, id: &str, value: Option<Value>) -> Result<Option<String>, ApiError> {
     let Some(setting) = system.setting(id) else {
         if value.is_none() || matches!(id, "rf" | "partitions") {

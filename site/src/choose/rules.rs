@@ -93,7 +93,7 @@ pub(super) struct Design {
     pub about: &'static str,
     /// The address of a run that demonstrates the design.
     pub run: &'static str,
-    /// The network of that run, in one sentence. The latencies hold only for it.
+    /// Describes that run's network in one sentence. The quoted latencies apply only to that network.
     pub network: &'static str,
     /// The call to action for the run, such as "Crash the leader".
     pub act: &'static str,
@@ -109,17 +109,17 @@ pub(super) struct Design {
 #[derive(Clone, Copy, IntoStaticStr)]
 #[strum(serialize_all = "lowercase")]
 pub(super) enum Growth {
-    /// They share reads and writes. A partition has three copies.
+    /// The nodes share reads and writes. Each partition has three replicas.
     Partitions,
-    /// Like `Partitions`, but a read asks two copies.
+    /// Like `Partitions`, but each read goes to two replicas.
     Ring,
     /// A partition has five copies, spread over three regions.
     Global,
     /// A partition has three copies in each of three regions.
     Regional,
-    /// They share only the reads.
+    /// The nodes share only the reads.
     Replicas,
-    /// They only wait to take over.
+    /// The extra nodes do no work, and only wait to take over.
     Standby,
 }
 
@@ -333,8 +333,8 @@ pub(super) const DESIGNS: [Design; 9] = [
     },
 ];
 
-/// The cost of a design that gives up `guarantee`: its write latency, with `text` as the catch. Fails unless the run's first rule
-/// really violates that guarantee.
+/// The cost of a design that gives up `guarantee`: its write latency, with `text` describing the downside. Fails unless the run's
+/// first rule really violates that guarantee.
 fn without(address: &'static str, guarantee: Guarantee, text: &str) -> Outcome<Vec<Cost>> {
     let run = Measurements::new(address)?;
     let first = run.rule(0)?;
@@ -364,7 +364,7 @@ mod tests {
             .fold(vec![START], |all, at| all.into_iter().flat_map(|answers| vary(answers, at)).collect())
     }
 
-    /// These answers, once with each answer to the question at this index.
+    /// Yields one copy of `answers` for each possible answer to question `at`.
     fn vary(mut answers: [&'static str; 5], at: usize) -> impl Iterator<Item = [&'static str; 5]> {
         QUESTIONS[at].answers.iter().map(move |answer| {
             answers[at] = answer.id;
@@ -385,7 +385,7 @@ mod tests {
         }
     }
 
-    /// Otherwise the form would move under the reader's finger.
+    /// Hiding an earlier question would shift the form just as the reader taps it.
     #[test]
     fn an_answer_never_hides_an_earlier_question() {
         let matters = |answers, at| vary(answers, at).any(|other| title(other) != title(answers));
@@ -412,7 +412,8 @@ mod tests {
     fn writes_across_regions_take_the_stated_round_trips_and_survive_a_lost_region() {
         let design = suggested(["many", "never", "writes", "never", "often"]).expect("a design");
         assert!(design.network.contains("70\u{a0}ms to B and 80\u{a0}ms to C"));
-        // The client's round trip to the leader, the leader's to the nearest region, and the disk.
+        // Each latency is the client's round trip to the leader, plus the leader's round trip to the nearest region, plus a disk
+        // write.
         let expected = [1 + 70 + 1, 80 + 70 + 1].map(|ms| format!("{ms}\u{a0}ms"));
         let costs = (design.costs)().expect("the costs");
         assert_eq!(costs.into_iter().map(|cost| cost.number).collect::<Vec<_>>(), expected);

@@ -6,7 +6,7 @@ use quorate_core::{
     util::{Pace, Random, at_once},
 };
 
-/// Each database's rule, written out without an index.
+/// A naive implementation of each database's availability rule, without an index.
 fn availabilities(cluster: &Cluster, rules: &Rules, failed: &[usize]) -> Vec<Availability> {
     let is_down = |node: usize| cluster.nodes[node].state == NodeState::Down;
     let is_up = |node: usize| !is_down(node) && !failed.contains(&node);

@@ -1,4 +1,4 @@
-//! Compares our verdicts on failures in a real cluster with brute force, real Redis states and a simulated year.
+//! Compares our failure analysis of real clusters with brute force, with states captured from Redis, and with a simulated year.
 
 mod brute_force;
 mod pages;
@@ -22,7 +22,8 @@ fn cluster_in(text: &str) -> Cluster {
     read(text).clusters.remove(0).cluster
 }
 
-/// Six to eight nodes in four racks and two data centres. Unless it is healthy, some nodes are down and some replicas behind.
+/// A cluster of six to eight nodes in four racks and two data centres. Unless `is_healthy`, some nodes are down and some replicas
+/// lag.
 fn random_cluster(database: Database, seed: u64, is_healthy: bool) -> Cluster {
     let mut random = Random::new(seed, "cluster");
     let mut cluster = Cluster::new(database);

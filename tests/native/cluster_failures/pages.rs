@@ -79,7 +79,7 @@ fn the_report_has_no_year_until_the_reader_enters_rates() {
     }
 }
 
-/// One topic with one partition for each list of brokers.
+/// A Kafka cluster with one topic. Each entry of `partitions` lists the brokers of one partition.
 fn topic(configs: &str, partitions: &[&str]) -> Cluster {
     let line = |(at, brokers): (usize, &&str)| {
         format!(
@@ -180,7 +180,7 @@ fn today_shows_the_real_state_until_the_reader_chooses_a_failure() {
     );
 }
 
-/// Three nodes and three replicas in each data centre. The nodes are numbered from 0.
+/// A Cassandra ring with three nodes and three replicas in each data centre. Nodes are numbered from 0.
 fn ring(data_centres: usize, down: &[usize]) -> Cluster {
     let line = |node: usize| {
         let status = if down.contains(&node) { "Down" } else { "Up" };
@@ -372,7 +372,7 @@ fn an_initializing_primary_is_drawn_as_a_primary_that_is_offline() {
     assert_says(&page, &[">P</i><span>logs 0</span><small>offline"], &[]);
 }
 
-/// Each line has the flags of a Redis node, and either its master's line number or its slots.
+/// A Redis cluster. Each entry is (a node's flags, its slots or its master's line number).
 fn redis(nodes: &[(&str, &str)]) -> Cluster {
     let line = |(at, (flags, detail)): (usize, &(&str, &str))| {
         let (master, slots) =
@@ -483,7 +483,7 @@ fn a_harmless_failure_names_the_nodes_that_must_then_keep_running() {
     assert_says(&page("1,2,3,4"), &["reads and writes still work"], &["But then"]);
 }
 
-/// One Elasticsearch index. Each row has a shard, a role, a state and, unless it is unassigned, a node's number.
+/// One Elasticsearch index. Each row lists a shard, role, state and node number. Unassigned shards have no node number.
 fn index(rows: &[&str]) -> Cluster {
     let line = |row: &&str| match row.rsplit_once(' ') {
         Some((start, node)) if node != "UNASSIGNED" => format!("logs {start} 10.0.0.{node} es{node}\n"),

@@ -7,7 +7,8 @@ use std::collections::BTreeSet;
 
 const YEARS: f64 = 400.0;
 
-/// Lets things fail and return at random, and reports each state with its length in years. Also reports what has just failed.
+/// Simulates random failures and recoveries. For each state, `observe` gets what is down, how long the state lasts in years, and
+/// which outage has just begun, if any.
 fn simulate(outages: &[Outage], mut observe: impl FnMut(&[bool], f64, Option<usize>)) {
     let mut random = Random::new(1, "year");
     let mut draw = |mean: f64| -(1.0 - random.unit()).ln() * mean;
@@ -42,7 +43,7 @@ fn assert_close(formula: f64, simulated: f64) {
 fn the_formula_for_downtime_agrees_with_a_simulation() {
     let server = Outage { per_year: 20.0, seconds: 150_000.0 };
     let rates = Rates { server, rack: Outage { per_year: 8.0, seconds: 100_000.0 }, failover_seconds: 0.0 };
-    // The simulation has no failovers, which Redis's and Couchbase's majorities depend on.
+    // Skip Redis and Couchbase: their majorities depend on failovers, which the simulation doesn't model.
     for database in
         PLACED.into_iter().filter(|database| !matches!(database, Database::Redis | Database::Couchbase))
     {

@@ -2,13 +2,13 @@ use super::dumps;
 use quorate_core::own_cluster::{read::read, saved};
 use std::collections::BTreeSet;
 
-/// A linear congruential generator.
+/// A pseudo-random number below `bound`, from a linear congruential generator.
 pub(super) fn below(state: &mut u64, bound: usize) -> usize {
     *state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
     (*state >> 33) as usize % bound
 }
 
-/// A saved file is validated when it is opened. So a cluster that survives saving has no dangling index and no absurd number.
+/// Saved files are validated on opening, so a cluster that can be saved and reopened has no dangling indices or absurd numbers.
 fn check(text: &str) {
     let reading = read(text);
     assert!(!reading.clusters.is_empty() || !reading.problems.is_empty(), "{text}");
@@ -56,7 +56,7 @@ fn mutated(text: &str, other: &str, state: &mut u64) -> String {
     text
 }
 
-/// One dump of each form, because the many Redis dumps differ only in their content.
+/// One dump per format, because the many Redis dumps differ only in their content.
 fn forms() -> Vec<String> {
     let is_form = |name: &str| !name.contains("redis/") || name.contains("migrating-source");
     dumps().into_iter().filter(|(name, _)| is_form(name)).map(|(_, text)| text).collect()
@@ -83,7 +83,7 @@ fn a_cut_invents_no_node_and_no_token_without_a_warning() {
             facts.collect::<BTreeSet<_>>()
         };
         let all = facts(&text);
-        // A name that is cut where it first appears looks like any other name.
+        // If a name is truncated at its first occurrence, the parser can't tell it from a complete name.
         let is_start_of_a_name =
             |fact: &String| fact.starts_with('e') && all.iter().any(|name| name.starts_with(fact));
         for at in 0..text.len() {

@@ -30,14 +30,14 @@ fn dumps() -> Vec<(String, String)> {
     paths.into_iter().map(|path| (path.clone(), dump(&path))).collect()
 }
 
-/// The only cluster in a text without problems.
+/// Parses a text that must contain exactly one cluster and no problems.
 fn cluster(text: &str) -> Cluster {
     let mut reading = read(text);
     assert_eq!((reading.clusters.len(), &reading.problems[..]), (1, &[][..]), "{text}");
     reading.clusters.remove(0).cluster
 }
 
-/// Each partition as `dataset number: replicas`. `*` marks the leader, `!` a replica that is behind, and `?` one without a node.
+/// Formats each partition as `dataset number: replicas`. `*` marks the leader, `!` a lagging replica, and `?` an unassigned one.
 fn layout(cluster: &Cluster) -> Vec<String> {
     let row = |name: &str, partition: &Partition| {
         let replicas = partition.replicas.iter().map(|replica| {

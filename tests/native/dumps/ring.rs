@@ -8,7 +8,7 @@ use quorate_core::{
 };
 use std::{collections::BTreeSet, fmt::Write};
 
-/// `nodetool ring`, padded as Cassandra pads it. A node's place is its data centre and its rack.
+/// Generates `nodetool ring` output, with the same padding as Cassandra. `places` has each node's (data centre, rack).
 pub(super) fn ring(places: &[(usize, usize)], tokens: usize, state: &mut u64) -> String {
     let mut text = String::new();
     for data_centre in places.iter().map(|place| place.0).collect::<BTreeSet<_>>() {

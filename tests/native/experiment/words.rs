@@ -8,7 +8,7 @@ use quorate_core::{
 
 const LEADER: &str = "v=1&s=cassandra-racks&repl=leader";
 
-/// Fields as a person may write them, with their canonical form.
+/// Each entry is (a field as a person might write it, its canonical form).
 const SAID: &[(&str, &str)] = &[
     ("ack=remote-write.1", "ack=remote-write"),
     ("ack=remote-apply.n02", "ack=remote-apply.n2"),
@@ -127,7 +127,7 @@ fn with(field: &str) -> String {
     }
 }
 
-/// Invalid values with the error code, a part of the message, and the suggested correction.
+/// Each entry is (invalid value, error code, part of the message, suggested correction).
 const WRONG: &[(&str, &str, &str, Option<&str>)] = &[
     ("repl=rafft", "word", "multi, raft", Some("raft")),
     ("repl=leder", "word", "single, leader", Some("leader")),

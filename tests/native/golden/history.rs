@@ -9,7 +9,7 @@ use quorate_figures::{
     picture::{Palette, to_svg},
 };
 
-/// An operation in short form: process, kind, value, expected value, start, end.
+/// An operation, as (process, kind, value, expected value, start, end).
 type Short = (&'static str, Kind, &'static str, &'static str, u64, Option<u64>);
 
 const EXPLAINED: [Short; 7] = [

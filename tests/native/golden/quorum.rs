@@ -11,7 +11,7 @@ pub(crate) type Draw = fn(Quorum, f64) -> Element;
 
 pub(crate) const PICTURES: [(&str, Draw); 2] = [("matrix", matrix::picture), ("sets", sets::picture)];
 
-/// One golden picture: its name, (N, W, R), drawing function, width and palette.
+/// One golden picture, as (name, (N, W, R), drawing function, width, palette).
 type Row = (&'static str, (u32, u32, u32), Draw, f64, Palette);
 
 const ROWS: [Row; 11] = [

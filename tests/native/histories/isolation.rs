@@ -71,7 +71,7 @@ fn textbook_anomalies_get_their_names() {
     }
 }
 
-/// Every ordered selection of the numbers below `count`.
+/// All permutations of all subsets of `0..count`.
 fn sequences(count: usize) -> Vec<Vec<usize>> {
     let (mut all, mut next) = (vec![Vec::new()], 0);
     while let Some(start) = all.get(next).cloned() {
@@ -81,7 +81,7 @@ fn sequences(count: usize) -> Vec<Vec<usize>> {
     all
 }
 
-/// Runs the transactions one at a time, in every order, and with every choice of the unknown ones.
+/// Brute force: runs the transactions serially in every order, both with and without each one whose outcome is unknown.
 fn is_serializable(history: &[Transaction], intervals: &[Interval]) -> bool {
     let is_timely = |order: &&Vec<usize>| {
         let is_reversed = |a: usize, b: usize| intervals[b].1.is_some_and(|end| end < intervals[a].0);
@@ -108,7 +108,7 @@ fn is_serializable(history: &[Transaction], intervals: &[Interval]) -> bool {
     })
 }
 
-/// Interleaves accesses to two lists with no isolation at all. Some reads are old, and a few are scrambled.
+/// Interleaves accesses to two lists with no isolation at all. Some reads are stale, and a few are scrambled.
 fn wild_history(random: &mut Random) -> Vec<Transaction> {
     let mut history = vec![short(""); 2 + random.below(3) as usize];
     let mut lists = [Vec::new(), Vec::new()];
@@ -196,7 +196,8 @@ fn registers_fail_only_if_the_lists_behind_them_do() {
     assert!(failures.iter().all(|count| *count > 500), "{failures:?}");
 }
 
-/// Tries every order of commits, and for each transaction every snapshot that has all earlier writes to the keys that it writes.
+/// Checks snapshot isolation by brute force. Tries every commit order and, for each transaction, every snapshot that includes all
+/// earlier writes to the keys it writes.
 fn has_snapshots(history: &[Transaction]) -> bool {
     let appends = |at: &usize| history[*at].accesses.iter().filter(|it| matches!(it, Access::Append(..)));
     let key_of = |(Access::Append(key, _) | Access::Read(key, _)): &Access| *key;
@@ -231,7 +232,7 @@ fn snapshot_isolation_allows_exactly_the_cycles_with_adjacent_anti_dependencies(
                 }
             }
         }
-        // A last transaction reads everything, so the order of all writes is known.
+        // Add a final transaction that reads everything, so that the order of all writes is known.
         let accesses = (0..)
             .zip(lists)
             .map(|(key, list)| Access::Read(key, BTreeSet::from_iter(list).into_iter().collect()));
@@ -250,7 +251,7 @@ fn snapshot_isolation_allows_exactly_the_cycles_with_adjacent_anti_dependencies(
 fn anomalies_are_named_as_a_search_through_all_cycles_names_them() {
     let (mut random, mut seen, cycles) = (Random::new(0, "cycles"), BTreeSet::new(), sequences(4));
     for _ in 0..10_000 {
-        // Each of four transactions may read each key and then write it. Its element is its own number.
+        // Each of four transactions may read each key and then append its own number to it.
         let orders = [(); 3].map(|()| {
             let mut order = vec![0, 1, 2, 3];
             random.shuffle(&mut order);

@@ -1,4 +1,4 @@
-//! Histories that are read from text: the formats, damaged text, and counters and sets compared with brute force.
+//! Tests histories parsed from text: the supported formats, malformed input, and counter and set verdicts against brute force.
 
 use super::known::text;
 use quorate_core::{
@@ -174,7 +174,7 @@ fn damaged_text_never_panics() {
     }
 }
 
-/// Up to seven overlapping operations as CSV. `action` gets the row's number.
+/// Up to seven overlapping operations as CSV. `action` is called with each row's number.
 fn random_rows(random: &mut Random, mut action: impl FnMut(&mut Random, u32) -> String) -> String {
     (0..2 + random.below(6)).fold(String::new(), |mut text, row| {
         let (start, outcome) =

@@ -1,4 +1,5 @@
-//! Sequential and causal consistency of recorded histories: verdicts and contradictions compared with brute force, and long histories.
+//! Tests the sequential and causal consistency checks on recorded histories. Compares their verdicts and contradictions with brute
+//! force, and also runs them on long histories.
 
 use super::recorded::judged;
 use quorate_core::{
@@ -48,7 +49,8 @@ fn verdict(report: &Report, rule: Rule) -> &Verdict {
     report.verdicts.iter().find(|verdict| verdict.rule == rule).expect("registers are checked for this rule")
 }
 
-/// Tries every order in which each row comes after its bitset in `before`. Only the responses of `viewer` count, if it is given.
+/// True if some order of the rows explains the responses. `before[i]` is the bitset of rows that must precede row `i`. If `viewer`
+/// is given, only that client's responses are checked.
 fn has_order(rows: &[Row], before: &[u32], viewer: Option<u32>) -> bool {
     let (mut next, mut seen) = (vec![(0u32, [0; 3])], BTreeSet::new());
     while let Some((done, values)) = next.pop() {
@@ -67,7 +69,7 @@ fn has_order(rows: &[Row], before: &[u32], viewer: Option<u32>) -> bool {
     false
 }
 
-/// Tries every choice of a write for the rows from `at` on.
+/// Checks causal consistency by brute force. For each row from `at` on, tries every write that it could have read from.
 fn is_causal(rows: &[Row], before: &[u32], at: usize) -> bool {
     let Some(row) = rows.get(at) else {
         return rows
@@ -85,7 +87,7 @@ fn is_causal(rows: &[Row], before: &[u32], at: usize) -> bool {
     })
 }
 
-/// Tries every choice of the operations with an unknown outcome.
+/// True if `rule` holds for some choice of which operations with an unknown outcome took effect.
 fn holds(rule: Rule, rows: &[Row]) -> bool {
     let unknown: Vec<_> = rows.iter().filter(|row| row.outcome == "info" && row.stored.is_some()).collect();
     (0..1 << unknown.len()).any(|choice: u32| {
@@ -97,7 +99,7 @@ fn holds(rule: Rule, rows: &[Row]) -> bool {
     })
 }
 
-/// Drops a row, and those that may have found its value.
+/// Removes a row and, transitively, every row that may have read its value.
 fn without(rows: &[Row], at: usize) -> Vec<Row> {
     let mut rest = rows.to_vec();
     let mut dropped = vec![rest.remove(at)];
@@ -107,7 +109,8 @@ fn without(rows: &[Row], at: usize) -> Vec<Row> {
     rest
 }
 
-/// Runs the operations on one store, with a few wrong reads. Each client then gets its own clock, so real time says little.
+/// Runs random operations on one store, with a few stale reads. Each client has its own clock, so timestamps say little about the
+/// real order.
 fn random_rows(random: &mut Random, count: u32, is_tidy: bool) -> Vec<Row> {
     let (keys, clients) = (1 + random.below(3), 2 + random.below(2 + count / 5));
     let (mut written, mut rows) = ([vec![0], vec![0], vec![0]], Vec::new());
@@ -137,7 +140,8 @@ fn random_rows(random: &mut Random, count: u32, is_tidy: bool) -> Vec<Row> {
     rows
 }
 
-/// Checks that a contradiction fails alone and needs each step. Returns whether it claims that.
+/// Checks that a verdict's contradiction violates the guarantee on its own and, if it claims to be minimal, that it needs every
+/// step. Returns whether it makes that claim.
 fn is_minimal(found: &Verdict, rows: &[Row]) -> bool {
     let Some(contradiction) = found.contradiction() else { return false };
     let steps: Vec<Row> = contradiction.steps.iter().map(|step| rows[step.operation as usize]).collect();
@@ -204,8 +208,8 @@ fn a_shuffled_sequential_history_passes() {
     }
 }
 
-/// Ten clients use five keys. They write to one log, and read from followers that lag but have the client's own writes. Now and then
-/// a write times out, and its client gets a new name.
+/// Ten clients use five keys. They write to one log, and read from followers that lag but have the client's own writes.
+/// Occasionally a write times out, and its client continues under a new name.
 fn lagging_followers(count: u32) -> Vec<Row> {
     let mut random = Random::new(0, "followers");
     let (mut log, mut applied, mut rows) = (vec![[0; 5]], [0; 10], Vec::new());

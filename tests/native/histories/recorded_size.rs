@@ -1,4 +1,4 @@
-//! Long histories of each data type, from a store that is correct until it forgets everything near the end.
+//! Long histories of each data type, from a store that behaves correctly until it loses all its data near the end.
 
 use super::recorded::judged;
 use quorate_core::{
@@ -19,7 +19,7 @@ struct Store {
 }
 
 impl Store {
-    /// Executes a random operation, and returns it as its response shows it.
+    /// Executes a random operation, and returns the text of its response.
     fn execute(&mut self) -> String {
         self.count += 1;
         let (count, is_read) = (self.count, self.random.below(2) == 0);
@@ -116,7 +116,7 @@ fn many_timeouts_do_not_hide_a_stale_read() {
     }
     let (recording, report) = judged(&(text + "0,read,old,9000,9001"));
     assert_eq!(report.verdicts[0].contradiction().unwrap().steps.len(), 3);
-    // The checks of weaker guarantees didn't have to help.
+    // The linearizability check finds the violation by itself, without falling back on weaker guarantees.
     assert!(matches!(linearizable(&recording.history().unwrap()).proof, Proof::Witness { .. }));
 }
 

@@ -1,4 +1,4 @@
-//! Small recorded histories whose verdicts are known, and the hierarchy of the guarantees on random ones.
+//! Tests small recorded histories with known verdicts. On random histories, checks that stronger guarantees imply weaker ones.
 
 use super::recorded::judged;
 use quorate_core::{recorded::Verdict, util::Random};
@@ -11,9 +11,9 @@ pub(super) fn signs(text: &str) -> String {
     judged(text).1.verdicts.iter().map(sign).collect()
 }
 
-/// CSV with spaces between the rows, and underscores for spaces.
+/// Each entry is (history, expected signs). The history is CSV in which a space ends a row and an underscore stands for a space.
 const KNOWN: &[(&str, &str)] = &[
-    // The write of client 2 is later in real time, but may come first in the system's order.
+    // Client 2's write is later in real time, but may come first in the system's order.
     ("1,write,a,0,1 2,write,b,2,3 2,read,a,4,5", "-++-++++"),
     ("1,write,a,0,1 2,write,b,2,3 2,read,a,4,5 3,read,z,6,7", "----++++"),
     ("1,write,a,0,1 1,write,b,2,3 1,read,a,4,5", "-----+++"),
@@ -140,7 +140,7 @@ fn random_history(random: &mut Random) -> String {
 
 #[test]
 fn verdicts_respect_the_hierarchy() {
-    // A client of its own that reads a value from nowhere fails the stronger checks, so the session checks have to run.
+    // An extra client reads a value that nobody wrote. That fails the stronger checks, which forces the session checks to run.
     const STRANGER: &str = "9,read,z,50,51,other\n";
     let (mut random, mut failures) = (Random::new(0, "hierarchy"), [0; 8]);
     for _ in 0..3_000 {

@@ -4,7 +4,7 @@ use quorate_core::{
     trace::Outcome,
 };
 
-/// An operation: kind, value, expected value, whether the expected value matched, and whether it got a response.
+/// An operation, as (kind, value, expected value, whether the expected value matched, whether it got a response).
 type Act = (Kind, &'static str, &'static str, bool, bool);
 
 const REGISTER: [Act; 6] = [

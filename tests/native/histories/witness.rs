@@ -10,7 +10,7 @@ fn makes(op: &HistoryOp, value: Cell) -> bool {
     op.kind.is_write() && op.matched && op.value == value && op.expected != value
 }
 
-/// Removes one operation from a witness, along with any operations that need a value that is no longer written as a result.
+/// Removes one operation from a witness, along with any operations that are then left reading a value that nobody writes.
 fn without(history: &History, at: usize) -> Vec<u32> {
     let operations = history.operations();
     let mut left: Vec<usize> = (0..operations.len()).filter(|other| *other != at).collect();

@@ -8,7 +8,7 @@ use quorate_core::{
     util::{NodeId, Random, limit},
 };
 
-/// Each line has a setting and its values.
+/// Settings common to both models. Each line is a setting's name, followed by the values to try.
 const SHARED: &str = "
     load none uniform sequential sale zipf.1 zipf.1000 tenants.1 tenants.50 listed celebrity.0 celebrity.30pct celebrity.100pct
     surge 0 1 2000 7500 10000000
@@ -63,7 +63,7 @@ impl Generator {
         words[self.random.below(words.len() as u32) as usize]
     }
 
-    /// Up to eight events. `N` becomes a node, and `P` a position.
+    /// Generates up to eight events from `words`, replacing `N` with a random node and `P` with a random position.
     fn events(&mut self, words: &str) -> String {
         let mut tenths: Vec<u64> = (0..self.random.below(9)).map(|_| self.random.below(10).into()).collect();
         tenths.sort_unstable();
@@ -78,7 +78,7 @@ impl Generator {
     }
 }
 
-/// Random settings from `SHARED` and `own`, a script, and a list of `words` as the value of `list`.
+/// Generates random settings from `SHARED` and `own`, plus a script. The setting named `list` gets events drawn from `words`.
 fn random_settings(seed: u64, own: &str, list: &str, words: &str) -> String {
     let mut random = Random::new(seed, "load invariants");
     let nodes = [1, 2, 3, 4, 4, 5, 6, 12][random.below(8) as usize];
@@ -158,7 +158,7 @@ fn check_ranges(settings: &str) {
         settings,
     );
 
-    // The ranges tile the keys at every instant if each change replaces ranges by others with the same total width.
+    // The ranges always cover the whole key space, provided that each change preserves their total width.
     let mut widths = std::collections::BTreeMap::from([(0, -1.0)]);
     for block in &run.blocks {
         let width = block.keys.1 - block.keys.0;
@@ -282,7 +282,7 @@ fn a_new_node_gets_its_share_of_partitions_and_a_leaving_node_ends_empty() {
 
 #[test]
 fn a_new_node_gets_its_share_of_ranges_and_a_leaving_node_ends_empty() {
-    // The giant key fills one node, so the four others share the rest.
+    // The giant key fills one node, so the other four share the rest.
     for (load, share) in [("uniform", 0.2), ("sequential", 0.2), ("celebrity.40pct", 0.15)] {
         let share_of = |script: &str, id: u32| {
             let settings =

@@ -1,5 +1,5 @@
-//! Checks the fluid models of load and of key ranges against independent sources: queueing theory, a simulator that follows every
-//! request, SimPy, and the simulator of the timeline. Random addresses check the invariants of both models.
+//! Checks the fluid models of load and key ranges against independent sources: queueing theory, a per-request simulator, SimPy,
+//! and the timeline simulator. Also checks the invariants of both models on random addresses.
 
 mod invariants;
 mod requests;

@@ -1,7 +1,6 @@
-//! Compares the fluid model with a simulator that follows every single request to one node. The simulator shares only the settings
-//! with the model.
+//! Compares the fluid model with a simulator that tracks every request to a single node. The two share nothing but their settings.
 //!
-//! Like the model, it assumes that a node with `queue=auto` answers in time if it begins a request in time.
+//! Like the model, the simulator assumes that with `queue=auto`, a request that starts before its timeout also finishes before it.
 
 use super::{ONE_NODE, assert_near, run, scenario, steady_ms};
 use quorate_core::{
@@ -18,14 +17,14 @@ use std::{
 /// The round trip between a client and the node. Only coalesced reads depend on it.
 const ROUND_TRIP_NS: u64 = 1_000_000;
 
-/// The counts of one second.
+/// Statistics for one second of a run.
 #[derive(Clone, Copy, Default)]
 struct Second {
     /// Requests that reached the node, including retries.
     sent: f64,
-    /// Requests that failed for good.
+    /// Requests that failed and won't be retried.
     failed: f64,
-    /// The wait of the last request in the queue.
+    /// The waiting time of the last request in the queue.
     wait_s: f64,
 }
 
@@ -36,7 +35,7 @@ struct Simulator {
     workers: BinaryHeap<Reverse<u64>>,
     /// The time at which each waiting request will begin.
     queue: VecDeque<u64>,
-    /// The time and the number of each planned retry.
+    /// Scheduled retries, as (time, attempt number).
     retries: BinaryHeap<Reverse<(u64, u32)>>,
     seconds: Vec<Second>,
     latencies_ns: Vec<u64>,
@@ -91,7 +90,7 @@ impl Simulator {
         (-mean_ns * (1.0 - self.random.unit()).ln()) as u64
     }
 
-    /// Returns the time at which the client gets an answer or gives up. The queue is in order of arrival, so that is known at once.
+    /// Returns the time at which the client gets an answer or gives up. The queue is FIFO, so this time is known in advance.
     fn send(&mut self, now: u64, attempt: u32) -> u64 {
         let (options, deadline) = (self.scenario.load(), now + self.scenario.experiment().timeout_ns());
         let (limit, service) = (options.queue, options.service);
@@ -160,7 +159,7 @@ fn assert_means_agree(
     assert_near(model, simulated, tolerance, what);
 }
 
-/// The first second after `from` in which `holds` is true must be the same in both runs, give or take `tolerance` seconds.
+/// Asserts that `holds` first becomes true at the same time in both runs, within `tolerance` seconds. Starts looking at `from`.
 #[track_caller]
 fn assert_times_agree(runs: &[Vec<Second>; 2], from: usize, tolerance: usize, holds: fn(&Second) -> bool) {
     let [model, simulated] =
@@ -201,7 +200,7 @@ fn requests_in_a_short_full_queue_do_not_time_out() {
     }
 }
 
-/// One node of the example `retry-storm`.
+/// The load on one node in the `retry-storm` example.
 const BURST: &str = "rps=700&surge=600&lasts=20s";
 
 #[test]
@@ -230,7 +229,7 @@ fn caches_and_shared_reads_let_the_same_number_of_reads_through() {
         ("cache", 0, 10, 0.05),
         ("cache", 0, 2_000, 0.03),
         ("coalesce", 0, 200, 0.03),
-        // The model lets too few through, because it assumes that a shared read can wait behind reads of the same key.
+        // The model lets too few reads through, because it assumes that a coalesced read can queue behind reads of the same key.
         ("coalesce", 0, 2_000, 0.18),
         ("coalesce", 500, 2_000, 0.18),
     ] {

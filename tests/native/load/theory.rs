@@ -4,7 +4,7 @@ use super::{assert_near, steady_ms};
 use quorate_core::util::bisect;
 
 const RATES: [u32; 5] = [300, 500, 700, 800, 900];
-/// The model finds quantiles by a search with this precision.
+/// The precision of the model's search for quantiles.
 const SEARCH: f64 = 0.002;
 
 fn load(rate: u32) -> f64 {
@@ -104,7 +104,7 @@ fn several_workers_with_fixed_times_are_close_to_m_d_c() {
         let waiting: f64 = lengths.iter().enumerate().map(|(length, share)| length as f64 * share).sum();
         let (mean, tail) = steady_ms(rate, workers as u32, "fixed");
         assert_near(mean, c + waiting / load, 0.02, &format!("M/D/{workers} mean at {rate}"));
-        // At low loads, the model's p99 is too short.
+        // At low loads, the model underestimates p99.
         let tolerance = if rate < 700 { 0.1 } else { 0.05 };
         assert_near(tail, c + p99(c, waits_longer), tolerance, &format!("M/D/{workers} p99 at {rate}"));
     }

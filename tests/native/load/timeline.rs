@@ -1,4 +1,4 @@
-//! Compares the fluid model with the simulator of the timeline, which follows every message.
+//! Compares the fluid model with the timeline simulator, which simulates every message.
 
 use super::{assert_near, run, scenario};
 use quorate_core::{
@@ -17,7 +17,7 @@ fn trace(settings: &str) -> Trace {
 fn a_slow_follower_falls_behind_equally_in_both_simulators() {
     for apply in ["25ms", "40ms", "100ms"] {
         let shared = format!("nodes=3&until=18s&apply=all.100us_n3.{apply}");
-        // Clients of the timeline alternate between writes and reads.
+        // The timeline's clients alternate between writes and reads.
         let trace = trace(&format!("{shared}&load=uniform&arrive=every.10ms"));
         let fluid = run(&format!("{shared}&parts=1&surge=0&rps=100&mix=50pct"));
         let followers = [2, 3].map(|id| trace.place(Actor::Node(NodeId(id))).unwrap());
@@ -35,7 +35,7 @@ fn a_slow_follower_falls_behind_equally_in_both_simulators() {
     }
 }
 
-/// A client that waits for each write is the same as one worker that is never idle.
+/// A client that sends one write at a time is equivalent to a single worker that is never idle.
 #[test]
 fn waiting_for_a_distant_follower_cuts_250_writes_per_second_to_12() {
     for (ack, slow, expected) in [("async", "", 250.0), ("sync", "&do=0.slow.n1.80ms", 11.9)] {

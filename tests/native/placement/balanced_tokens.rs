@@ -164,7 +164,7 @@ fn a_data_centre_with_fewer_racks_than_replicas_refuses_more_nodes() {
         let (mut allocator, mut random) = (TokenAllocator::new(64, 3), Random::new(1, "test"));
         racks.iter().map(|rack| allocator.join(site(*rack), 16, &mut random).is_refused).collect::<Vec<_>>()
     };
-    // The first node of a rack may always join.
+    // The first node in a rack is always allowed to join.
     assert_eq!(joined(&[1, 2, 1, 3, 1]), [false, false, true, false, false]);
     assert_eq!(joined(&[1, 1, 1, 1]), [false; 4]);
 }

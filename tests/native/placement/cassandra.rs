@@ -136,7 +136,7 @@ fn taken_in_dc(met: &[u32], sites: &[(u32, u32)], dc: u32, rf: usize) -> Vec<u32
     taken
 }
 
-/// The data centre and rack of each node, its tokens, and the number of copies per data centre.
+/// A tuple of (data centre and rack per node, tokens per node, replicas per data centre).
 type Cluster = (Vec<(u32, u32)>, Vec<Vec<u16>>, Vec<u32>);
 
 fn clusters() -> impl Strategy<Value = Cluster> {

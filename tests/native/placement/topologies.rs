@@ -49,7 +49,7 @@ pub(crate) fn even_sites(dcs: u32, racks: u32, nodes: u32) -> Vec<(u32, u32)> {
     sites.flat_map(|site| vec![site; nodes as usize]).collect()
 }
 
-/// The number of different racks that have a replica.
+/// The number of distinct racks that hold a replica.
 pub(crate) fn racks(topology: &Topology, replicas: &[u32]) -> usize {
     let mut racks: Vec<u32> = replicas.iter().map(|node| topology.rack_of(*node)).collect();
     racks.sort_unstable();

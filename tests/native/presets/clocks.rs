@@ -1,4 +1,4 @@
-//! The examples about clocks.
+//! Tests the clock examples.
 
 use super::{page, the_document_says, the_page_says};
 

@@ -1,4 +1,4 @@
-//! The examples about transactions.
+//! Tests the transaction examples.
 
 use super::{page, picture, the_document_says, the_page_says};
 

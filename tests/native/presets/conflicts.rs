@@ -99,7 +99,7 @@ fn changing_an_example_changes_its_outcome() {
         ("shared-cart&conflict=crdt-set", "merged into “bread, eggs”"),
         ("adding-likes&syncs=2", "merge,18,There are 11 too many\nLikes,CRDT,7"),
         ("milk&edits=a.remove.milk_b.add.milk", "the new milk stayed in"),
-        // Two items with a tag of 12 bytes each, and the milk with its tag.
+        // The two remaining items have a 12-byte tag each. The 16 bytes are the removed milk and its tag.
         ("milk", "OR-Set,Adding wins,\"bread, eggs\",9,24,16"),
     ] {
         assert!(page(example).contains(shown), "{example}: {}", page(example));

@@ -1,4 +1,4 @@
-//! The examples of Raft.
+//! Tests the Raft examples.
 
 use super::{page, picture, the_page_says};
 use quorate_core::{results::Run, scenario::parse};

@@ -1,4 +1,4 @@
-//! The examples of many Raft groups.
+//! Tests the examples with multiple Raft groups.
 
 use super::{page, run, the_document_says, the_page_says};
 use quorate_core::multi_raft::{GroupRun, Setup};

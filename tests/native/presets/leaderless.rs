@@ -31,7 +31,7 @@ fn happened(trace: &Trace, about: impl Fn(&EventKind, &Names<'_>) -> Option<Stri
     found.collect()
 }
 
-/// The versions that nodes stored for this reason.
+/// The versions that nodes stored for the reason `how`.
 fn stored(trace: &Trace, how: StoreReason) -> Vec<String> {
     happened(trace, |what, names| match *what {
         EventKind::Stored { version, why, .. } if why == how => Some(names.version(version)),

@@ -1,4 +1,4 @@
-//! The examples of hot spots, ranges and queries.
+//! Tests the examples about hot spots, ranges and queries.
 
 use super::{page, run, the_page_says};
 use quorate_core::{

@@ -1,4 +1,4 @@
-//! Nodes that join, leave and replace each other during a run: the examples, and what the checks make of such runs.
+//! Tests the examples in which nodes join, leave or are replaced during a run, and the verdicts on such runs.
 
 use super::{page, the_document_says, the_page_says};
 use quorate_core::{

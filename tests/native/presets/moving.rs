@@ -1,4 +1,4 @@
-//! The examples of moving data. Times are checked against formulas, not against recorded values.
+//! Tests the data migration examples. Times are checked against formulas, not against recorded values.
 
 use super::{page, picture, the_document_says, the_page_says};
 use quorate_core::{
@@ -6,7 +6,7 @@ use quorate_core::{
     scenario::parse,
 };
 
-/// The seconds that 200 GB take at 120 MB/s.
+/// The time to copy 200 GB at 120 MB/s, in seconds.
 const COPY_S: f64 = 204_800.0 / 120.0;
 
 #[track_caller]

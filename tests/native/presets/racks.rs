@@ -57,7 +57,7 @@ fn off(run: &Run) -> Vec<Unit> {
     run.scenario().now().off().collect()
 }
 
-/// A percentage with three digits: `22.1`, `0.49`.
+/// A percentage with three digits, such as `22.1` or `0.49`.
 fn three_digits(share: Share) -> String {
     let hundredths = share.scaled(10_000);
     if hundredths < 100 { format!("0.{hundredths:02}") } else { tenths(share) }

@@ -18,7 +18,7 @@ fn listed(shares: &[Share]) -> String {
     format!("{} and {last}", first.join(", "))
 }
 
-/// True if `goes` accepts every moved range. It receives the names of the old and the new owner.
+/// True if `goes` returns true for every moved range, given the names of its old and new owners.
 fn all_move(run: &Run, goes: impl Fn(&str, &str) -> bool) -> bool {
     let name = |id| {
         let scenario = run.scenario();

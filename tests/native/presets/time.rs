@@ -1,4 +1,4 @@
-//! Examples of runs over time: write latency, failovers, lost writes, violated guarantees, and settings that prevent them.
+//! Tests the timeline examples: write latency, failovers, lost writes, violated guarantees, and the settings that prevent them.
 
 use super::{run, the_document_says, the_page_says};
 use quorate_core::{
@@ -42,7 +42,7 @@ pub(super) fn broken(trace: &Trace) -> Vec<Guarantee> {
         .collect()
 }
 
-/// The time in ms and the node's number for each time a node became leader.
+/// Every leader change, as (time in ms, number of the new leader).
 fn leads(trace: &Trace) -> Vec<(u64, u32)> {
     let leads = trace.events.iter().filter_map(|event| match (event.what, trace.actor(event.actor)) {
         (EventKind::Leads { .. }, Actor::Node(id)) => Some((event.at_ns / MS, id.0)),

@@ -1,4 +1,4 @@
-//! The views that an example offers.
+//! Tests which views each example offers.
 
 use super::run;
 use quorate_core::{

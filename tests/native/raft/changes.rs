@@ -1,4 +1,4 @@
-//! Changes of membership.
+//! Tests Raft membership changes.
 
 use super::{
     cluster::{BASIC, Cluster, S1, S2, S3, S4, S5, voters, with_bug, with_rules},
@@ -77,7 +77,7 @@ fn section_4_2_2_a_removed_leader_does_not_count_itself_and_leaves_after_the_com
     assert_eq!((cluster.leaders().len(), cluster[S1].term()), (1, 1));
 }
 
-/// S2 needs the vote of S1, and can't get it. So S1 has to lead once more.
+/// S2 needs S1's vote but can't get it, so S1 has to become leader again to finish removing itself.
 fn s1_finishes_its_removal(mut cluster: Cluster) {
     assert!(change(&mut cluster, S1, &[S2]));
     cluster.in_flight.clear();
@@ -113,7 +113,7 @@ fn section_4_2_3_followers_of_a_live_leader_ignore_a_removed_server() {
     }
 }
 
-/// S1 has appended the change from S1, S2 and S3 to S1, S4 and S5.
+/// A cluster in joint consensus: S1 has appended a membership change from {S1, S2, S3} to {S1, S4, S5}.
 fn joint_cluster() -> Cluster {
     let (old, new) = (voters(&[S1, S2, S3]), voters(&[S1, S4, S5]));
     let mut cluster = Cluster::with_members(5, old, BASIC).led_by_s1();

@@ -24,14 +24,14 @@ fn section_6_2_a_leader_without_a_majority_steps_down() {
     }
 }
 
-/// Otherwise n2 sends the client to n1, which knows no leader. The client then tries the next server, which is n2.
+/// If n2 remembered its leader, the client would loop: n2 redirects it to n1, which knows no leader, so it tries n2 again.
 #[test]
 fn section_6_2_a_removed_server_forgets_its_leader() {
     let run = simulate("nodes=3&first=n1&until=3s&do=100.rm.n2_300.rm.n1_1500.put.x.1");
     assert!(is_answered(&run, 0));
 }
 
-/// The first request times out just as the client is about to ask n3. The second must start there.
+/// The first request times out just as the client is about to try n3. The second request must start with n3.
 #[test]
 fn section_6_2_a_timeout_does_not_skip_a_server_that_was_never_asked() {
     let run = simulate(
@@ -40,7 +40,7 @@ fn section_6_2_a_timeout_does_not_skip_a_server_that_was_never_asked() {
     assert!(!is_answered(&run, 0) && is_answered(&run, 1));
 }
 
-/// The answer to the increment is lost, and the client tries again after the leader has crashed.
+/// The counter's final value after the response to an increment is lost, and the client retries once the leader has crashed.
 fn counter_after_a_retry(options: &str) -> String {
     let script = "90.lose.n1.c1_100.incr.x_150.crash.n1_160.crash.n2_170.up.n2_2000.get.x";
     let run = simulate(&format!("nodes=3&first=n1&timeout=600ms&retry=3&until=3s&{options}&do={script}"));
@@ -92,7 +92,7 @@ fn section_6_4_a_new_leader_commits_an_entry_before_it_answers_reads() {
     }
 }
 
-/// A majority has answered a heartbeat of S1 at time 0.
+/// A cluster in which S1 holds a lease, because a majority answered its heartbeat at time 0.
 fn leased_cluster(bug: Option<Bug>) -> Cluster {
     let config = Config { bug, ..with_rules(Rules { reads: ReadMethod::Lease, ..Rules::DEFAULT }) };
     let mut cluster = Cluster::new(3, config).led_by_s1();
@@ -132,7 +132,7 @@ fn section_6_4_1_a_transfer_ends_the_lease() {
     }
 }
 
-/// n1 is cut off with a lease of 2 s. Right after its successor has written, a client reads from n1.
+/// Cuts off n1 while it holds a 2 s lease, then reads from it right after the new leader has committed a write.
 fn read_from_a_slow_leader(drift_ppm: i32) -> Option<String> {
     let fields = format!("nodes=3&first=n1&read=lease&lease=2s&clients=2&drift=n1.{drift_ppm}&until=4s");
     let fields = format!("{fields}&do=100.put.x.old_200.cut.n1.n2-n3");

@@ -1,4 +1,5 @@
-//! Steps servers message by message. Disks take no time, and a message waits until a test delivers or drops it.
+//! A test cluster that advances one message at a time. Disks take no time, and a message stays in flight until the test delivers
+//! or drops it.
 
 use super::MS;
 use quorate_core::{
@@ -33,7 +34,7 @@ pub(super) fn voters(ids: &[ServerId]) -> Membership {
     Membership::of(ids.iter().copied().collect())
 }
 
-/// A write that differs from all writes with another number.
+/// A write that is unique to `number`.
 pub(super) fn command(number: u32) -> Command {
     let request = ClientRequest {
         kind: OpKind::Increment,
@@ -64,7 +65,7 @@ pub(super) struct Cluster {
     pub(super) in_flight: Vec<Envelope>,
     pub(super) delivered: Vec<Envelope>,
     pub(super) events: Vec<(ServerId, Event)>,
-    /// The numbers of the reads that may be answered.
+    /// The ids of the reads that are ready to be answered.
     pub(super) reads: Vec<u64>,
     safety: Safety,
     breach: Option<Breach>,
@@ -87,7 +88,7 @@ impl Cluster {
         Cluster::with_disks(vec![Disk { log: Log::new(membership), ..Disk::default() }; count], config)
     }
 
-    /// Each log is given as the terms of its entries.
+    /// Creates a cluster with the given logs. Each log is a list of its entries' terms.
     pub(super) fn with_logs(term: u64, logs: &[&[u64]], config: Config) -> Self {
         let disk = |terms: &&[u64]| {
             let mut log = Log::new(Membership::of((0..logs.len()).collect()));
@@ -124,7 +125,7 @@ impl Cluster {
         self
     }
 
-    /// Lets a server take one step. Without a planted bug, the step must be safe.
+    /// Runs one step on a server. The step must not violate safety, unless a bug was planted.
     pub(super) fn act<T>(&mut self, id: ServerId, step: impl FnOnce(&mut Server) -> T) -> T {
         let result = step(self.servers[id].at(self.now_ns));
         self.breach = self.breach.or(self.safety.observe(&self.servers[id]).err());
@@ -145,7 +146,7 @@ impl Cluster {
         self.act(envelope.to, |server| server.receive(envelope.from, envelope.message));
     }
 
-    /// Delivers the chosen messages in order, including those that are sent meanwhile. The others stay in flight.
+    /// Delivers the chosen messages in order, including any that are sent in the process. The others stay in flight.
     pub(super) fn deliver(&mut self, is_chosen: impl Fn(&Envelope) -> bool) {
         while let Some(at) = self.in_flight.iter().position(&is_chosen) {
             let envelope = self.in_flight.remove(at);
@@ -163,7 +164,8 @@ impl Cluster {
         self.in_flight.clear();
     }
 
-    /// Drops all messages in flight, and lets a candidate ask these voters. Returns true if it won. Its entries stay in flight.
+    /// Drops all messages in flight, then has `candidate` request votes from `voters`. Returns true if it wins. Any entries that
+    /// it then sends stay in flight.
     pub(super) fn campaign(&mut self, candidate: ServerId, voters: &[ServerId]) -> bool {
         self.in_flight.clear();
         self.act(candidate, Server::time_out);
@@ -181,7 +183,7 @@ impl Cluster {
         self.act(id, |server| server.propose(command(number)))
     }
 
-    /// Lets time pass for all servers. Only the `connected` ones hear from each other.
+    /// Advances time on all servers. Only the `connected` ones can reach each other.
     pub(super) fn run(&mut self, ms: u64, connected: &[ServerId]) {
         for _ in 0..ms {
             self.now_ns += MS;

@@ -126,13 +126,13 @@ fn section_3_8_the_commit_index_is_recovered_after_all_servers_restart() {
 #[test]
 fn section_3_8_a_write_is_not_acknowledged_before_a_majority_has_it_on_disk() {
     let run = simulate("nodes=3&first=n1&disk=all.30ms_n1.1ms&until=500ms&do=200.put.x.1");
-    // Four messages of 1 ms, and a follower's disk.
+    // The request takes four 1 ms messages, plus one disk write on a follower.
     assert_eq!(run.trace.operations[0].done_ns(), Some(234 * MS));
 }
 
 #[test]
 fn section_3_10_a_successor_catches_up_and_then_takes_over() {
-    // Followers ignore other candidates under this rule, but not a successor.
+    // With `checks_quorum`, followers ignore vote requests, except from the target of a leadership transfer.
     let mut cluster =
         Cluster::new(3, with_rules(Rules { checks_quorum: true, ..Rules::DEFAULT })).led_by_s1();
     cluster.propose(S1);

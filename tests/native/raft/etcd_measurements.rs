@@ -8,14 +8,14 @@ fn rows(name: &str) -> Vec<Value> {
     super::rows("vectors/etcd-raft/measured.json", name)
 }
 
-/// etcd's default settings, on one machine. n1 leads first.
+/// Simulates a cluster with etcd's default settings on one machine. n1 is the first leader.
 fn like_etcd(pre_vote: bool, seed: u64, fields: &str) -> RaftRun {
     let pre_vote = if pre_vote { "on" } else { "off" };
     let settings = "timer=1s.2s&beat=100ms&check-quorum=on&link=all.const.200us&first=n1";
     simulate(&format!("{settings}&prevote={pre_vote}&seed={seed}&{fields}"))
 }
 
-/// Spreads the failures of 200 runs evenly over an election timeout.
+/// Failure times for 200 runs, spread evenly over one election timeout.
 fn failure_times_ms() -> impl Iterator<Item = (u64, u64)> {
     (0..200).map(|seed| (seed, 1_000 + seed * 5 + seed / 40))
 }
@@ -49,7 +49,7 @@ fn a_returning_follower_disturbs_the_leader_as_in_etcd() {
         let measured = |name: &str| row[name].as_u64().unwrap() - row["term_before"].as_u64().unwrap();
         let ours = |id, ms| run.state(id, ms * MS).term - 1;
         assert_eq!(ours(0, 6_999), measured("majority_term_after_6s"));
-        // Six seconds have room for three to six timeouts.
+        // Three to six election timeouts fit into six seconds.
         let terms = if row["pre_vote"] == true { 0..=0 } else { 3..=6 };
         assert!(terms.contains(&ours(1, 6_999)) && terms.contains(&measured("isolated_term_after_6s")));
         assert_eq!(

@@ -10,7 +10,7 @@ use quorate_core::{
 };
 use std::{collections::BTreeMap, fmt::Write, rc::Rc};
 
-/// In these scenarios, every message must be the same.
+/// The scenarios in which our messages must match etcd's exactly.
 const SAME_MESSAGES: [&str; 10] = [
     "campaign",
     "campaign_learner_must_vote",
@@ -24,7 +24,8 @@ const SAME_MESSAGES: [&str; 10] = [
     "snapshot_succeed_via_app_resp",
 ];
 
-/// etcd applies a change of membership later than we do. So the messages differ, but the servers must end in the same state.
+/// The scenarios in which only the final state must match. The messages differ, because etcd applies membership changes later than
+/// we do.
 const SAME_OUTCOME: [&str; 4] = [
     "confchange_v1_add_single",
     "confchange_v2_add_double_auto",
@@ -38,7 +39,7 @@ const TICK_NS: u64 = MS;
 struct Node {
     server: Server,
     clock_ns: u64,
-    /// Messages leave only when the scenario lets the node handle its "Ready".
+    /// Outgoing messages, held until the scenario has the node process its `Ready`.
     outbox: Vec<(ServerId, Message)>,
 }
 
@@ -51,16 +52,16 @@ struct Replay {
     proposals: Vec<String>,
     /// The messages that the current command has sent, in etcd's notation.
     sent: Vec<String>,
-    /// The last line of each kind in which etcd has described each server.
+    /// The latest state line that etcd printed, by server and kind of line.
     states: BTreeMap<(ServerId, &'static str), String>,
 }
 
-/// The numbers in a text, such as `(1,2,3)`.
+/// Extracts the numbers from a string such as `(1,2,3)`.
 fn numbers(text: &str) -> impl Iterator<Item = u64> {
     text.split(|letter: char| !letter.is_ascii_digit()).filter_map(|digits| digits.parse().ok())
 }
 
-/// etcd counts servers from 1.
+/// Parses server ids. etcd numbers its servers from 1.
 fn ids(text: &str) -> impl Iterator<Item = ServerId> {
     numbers(text).map(|number| number as usize - 1)
 }
@@ -73,7 +74,7 @@ fn option<'a>(line: &'a str, name: &str) -> &'a str {
     line.split(' ').find_map(|word| word.strip_prefix(name)?.strip_prefix('=')).unwrap_or("")
 }
 
-/// Removes the parts of a message that ours don't have.
+/// Strips the fields that our messages don't have from an etcd message.
 fn normalize(message: &str) -> String {
     let end = if message.contains("MsgAppResp") { " Commit:" } else { " VotersOutgoing:" };
     let message = message.split(end).next().unwrap();
@@ -174,7 +175,8 @@ impl Replay {
         self.act(id, Server::tick);
     }
 
-    /// `v2` adds a voter and `r2` removes it. etcd uses joint consensus for several at once.
+    /// Proposes a membership change: `v2` adds server 2 as a voter, and `r2` removes it. etcd uses joint consensus for several
+    /// changes at once.
     fn change(&mut self, leader: ServerId, changes: &str, is_joint: bool) {
         let before = self.nodes[leader].server.log().membership();
         let named: Servers = ids(changes).collect();
@@ -203,7 +205,7 @@ impl Replay {
         }
     }
 
-    /// The number of rounds is limited, because servers with a bug may never fall silent.
+    /// Exchanges messages for a fixed number of rounds, because buggy servers may never stop sending.
     fn stabilize(&mut self, ids: &[ServerId]) {
         for _ in 0..50 {
             for id in ids {

@@ -96,7 +96,7 @@ fn figure_3_7_c(bug: Option<Bug>) -> Cluster {
         Body::Append { previous, .. } if envelope.to == S3 => previous.index == 1,
         _ => envelope.to <= S2,
     });
-    // The first message to S3 is still in flight. Its refusal makes the leader send the older entry.
+    // The first message to S3 is still in flight. When S3 rejects it, the leader sends the older entry.
     let probe = cluster.in_flight.iter().position(|envelope| envelope.to == S3).unwrap();
     let probe = cluster.in_flight.remove(probe);
     cluster.hand_over(probe);
@@ -140,7 +140,7 @@ fn figure_3_7_an_entry_of_the_current_term_commits_the_older_one() {
     assert!(!s5_wins(&mut cluster));
 }
 
-/// S3 has missed three entries, and the leader has compacted two of them.
+/// A cluster in which S3 has missed three entries, and the leader has compacted two of them.
 fn compacted_cluster() -> Cluster {
     let mut cluster = Cluster::new(3, BASIC).led_by_s1();
     for _ in 0..3 {

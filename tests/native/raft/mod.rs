@@ -22,7 +22,7 @@ use serde_json::Value;
 
 const MS: u64 = 1_000_000;
 
-/// Simulates an address, given without its version and protocol.
+/// Simulates an address. `fields` omits the version and the protocol.
 fn simulate(fields: &str) -> RaftRun {
     let parsed = parse(&format!("v=1&repl=raft&{fields}"));
     assert!(parsed.problems.is_empty(), "{:?}", parsed.problems);
@@ -48,14 +48,14 @@ fn is_answered(run: &RaftRun, op: usize) -> bool {
     run.trace.operations[op].done_ns().is_some()
 }
 
-/// A list in a JSON file, given the file's path in `tests`.
+/// Reads the array named `list` from a JSON file. `path` is relative to `tests`.
 fn rows(path: &str, list: &str) -> Vec<Value> {
     let rows = serde_json::from_str::<Value>(&read(path)).unwrap()[list].as_array().unwrap().clone();
     assert!(!rows.is_empty(), "{path} has no {list}");
     rows
 }
 
-/// Reads a file, given its path in `tests`.
+/// Reads a file. `path` is relative to `tests`.
 fn read(path: &str) -> String {
     std::fs::read_to_string(std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join(path)).unwrap()
 }

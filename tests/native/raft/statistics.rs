@@ -1,4 +1,5 @@
-//! Compares simulated elections with chapter 9 of Ongaro's thesis. As there, all timers start together and disks take no time.
+//! Compares simulated elections with chapter 9 of Ongaro's thesis. As in the thesis, all timers start together and disks take no
+//! time.
 
 use super::{MS, rows, simulate, winners};
 
@@ -36,7 +37,7 @@ fn section_9_4_elections_across_a_continent_take_as_long_as_in_the_thesis() {
     let settings = "timer=300ms.600ms&link=all.uniform.30ms.40ms";
     let rows = rows("papers/raft_election_times.json", "rows");
     for up in 3..=5 {
-        // Most elections are short, and simulating the time after them would be wasted.
+        // Most elections end quickly, so avoid simulating the idle time that follows.
         let time_ms = |seed| {
             [700, 2_000, 20_000].iter().find_map(|ms| election_ms(settings, 5, up, seed, *ms)).unwrap()
         };

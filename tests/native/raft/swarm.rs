@@ -1,4 +1,4 @@
-//! A short run of the random clusters. `cargo xtask swarm --family raft` does a long one.
+//! A short swarm test of random Raft clusters. `cargo xtask swarm --family raft` runs a long one.
 
 use quorate_core::{
     protocol::raft::{Bug, Event, Payload, Property, StepDown},
@@ -40,7 +40,7 @@ fn random_clusters_are_safe_and_recover() {
     }
 }
 
-/// The checks that must notice a bug together, and a seed at which they do.
+/// The checks that a bug must fail in a single run, and a seed that produces such a run.
 fn expected_finding(bug: Bug) -> (&'static [Check], u64) {
     const TWO_LEADERS: &[Check] = &[Check::Breach(Property::ElectionSafety), Check::OneLeaderPerTerm];
     const LOST_ENTRY: &[Check] = &[Check::Breach(Property::LeaderCompleteness), Check::CommittedKept];
@@ -60,7 +60,7 @@ fn expected_finding(bug: Bug) -> (&'static [Check], u64) {
     }
 }
 
-/// The search starts at the known seed. If runs have changed, it takes longer, and prints the seed to use from now on.
+/// The search starts at the known seed. If that seed no longer finds the bug, the test tries later ones and prints a replacement.
 #[test]
 fn each_planted_bug_is_found_by_the_check_that_it_breaks() {
     for (name, bug) in Bug::words() {

@@ -1,4 +1,4 @@
-//! PostgreSQL's incidents and timeouts. Settings go by their short names: `ssn` is `synchronous_standby_names`, `wst` is
+//! Tests PostgreSQL's incidents and timeouts. Setting names are abbreviated: `ssn` is `synchronous_standby_names`, `wst` is
 //! `wal_sender_timeout`, and `sm` is Patroni's `synchronous_mode`.
 
 use super::{Check, acknowledged_and_lost, answers, differs_at_the_end, run};

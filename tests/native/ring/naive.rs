@@ -28,7 +28,7 @@ impl NaiveRing {
         NaiveRing { bits, nodes }
     }
 
-    /// The core's ring for the same nodes.
+    /// Builds a core `Ring` with the same nodes.
     pub(crate) fn ring(&self) -> Ring {
         let points =
             |tokens: &[u128]| tokens.iter().map(|token| point(*token, self.bits)).collect::<Vec<_>>();
@@ -79,7 +79,7 @@ impl NaiveRing {
         near.chain([0, greatest, anywhere]).collect()
     }
 
-    /// The number of values that each node owns, in list order, counted token by token.
+    /// The number of hash values that each node owns, in list order, counted token by token.
     pub(crate) fn owned(&self) -> Vec<Count> {
         let mut owned = vec![Count::ZERO; self.nodes.len()];
         let mut cuts: Vec<u128> = self.tokens().into_iter().map(|(token, _)| token).collect();
@@ -198,7 +198,7 @@ pub(crate) fn are_same(left: &[Moved], right: &[Moved]) -> bool {
     }
 }
 
-/// The number of values in all ranges.
+/// The total number of hash values in the ranges.
 pub(crate) fn total(ranges: &[Moved], bits: u32) -> Count {
     ranges.iter().map(|range| length(range.start, range.end, bits)).sum()
 }

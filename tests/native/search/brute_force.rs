@@ -1,4 +1,4 @@
-//! A second search without any reduction. It writes its own script lines, and runs and judges them as the playground does.
+//! A brute-force reference search with no pruning. It generates its own scripts, and runs and checks them as the playground does.
 
 use super::{MS, question, run};
 use quorate_core::{
@@ -11,10 +11,10 @@ use quorate_core::{
 };
 use std::collections::BTreeMap;
 
-/// The verb that starts a failure, the one that ends it, and whether a story can have it again.
+/// A failure, as (script command that starts it, command that ends it, whether it can recur in a story).
 type Lines = (String, Option<String>, bool);
 
-/// The failures of a cluster with three nodes or fewer, in the order in which they run at the same instant.
+/// All possible failures in a cluster of up to three nodes, in the order in which simultaneous failures are applied.
 fn catalogue(question: &Question) -> Vec<Lines> {
     let experiment = question.base.experiment();
     let named = |letter, count| (1..=count).map(|id| format!("{letter}{id}")).collect::<Vec<_>>();
@@ -77,7 +77,7 @@ fn catalogue(question: &Question) -> Vec<Lines> {
     kinds.filter(|kind| question.bounds.kinds.contains(kind)).flat_map(of_kind).collect()
 }
 
-/// The verdicts of the playground, which doesn't ask whether a guarantee was tested.
+/// The verdicts as the playground reports them, regardless of whether the run tested each guarantee.
 pub(super) fn endings(scenario: &Scenario) -> Vec<(Guarantee, Ending)> {
     judged(scenario).1
 }
@@ -98,7 +98,7 @@ fn judged(scenario: &Scenario) -> (Trace, Vec<(Guarantee, Ending)>) {
     (trace, verdicts.iter().map(|verdict| (verdict.rule, ending(verdict.is_ok()))).collect())
 }
 
-/// For each guarantee, the tallies of all stories with no failure, with one, and with two.
+/// For each guarantee, tallies the outcomes of all stories with zero, one and two failures.
 fn brute_force(question: &Question) -> BTreeMap<Guarantee, [Tally; 3]> {
     let (bounds, catalogue) = (&question.bounds, catalogue(question));
     let instants = (bounds.from_ns / MS..=bounds.to_ns / MS).step_by((bounds.step_ns / MS) as usize);
@@ -117,7 +117,7 @@ fn brute_force(question: &Question) -> BTreeMap<Guarantee, [Tally; 3]> {
             script.push(format!("{ms}.{start}"));
             script.extend(end.iter().map(|end| format!("{}.{end}", ms + bounds.duration_ns / MS)));
         }
-        // `heal` restores a link however often it was cut, so cut it again for a failure that lasts longer.
+        // `heal` restores a link no matter how many times it was cut, so redo any cut that should still be in effect.
         let duration_ms = bounds.duration_ns / MS;
         for (ms, _) in
             story.iter().filter(|(_, (_, end, _))| end.as_ref().is_some_and(|end| end.starts_with("heal")))
@@ -137,7 +137,7 @@ fn brute_force(question: &Question) -> BTreeMap<Guarantee, [Tally; 3]> {
         for (guarantee, ending) in endings {
             use Guarantee::{FreshReads, Linearizable, MonotonicReads, ReadYourWrites};
             let is_tested = Property::from(guarantee).is_tested_by(&trace);
-            // These checks see only what clients see, so they can't fail without their precondition.
+            // These checks rely only on what clients observe, so they can only fail in a run that tests them.
             let needs_it = matches!(guarantee, FreshReads | Linearizable | MonotonicReads | ReadYourWrites);
             assert!(is_tested || !needs_it || ending != Ending::Violated, "{guarantee:?} {script:?}");
             let ending = if ending == Ending::Held && !is_tested { Ending::Untested } else { ending };
@@ -147,7 +147,7 @@ fn brute_force(question: &Question) -> BTreeMap<Guarantee, [Tally; 3]> {
     tallies
 }
 
-/// Compares the tallies of every guarantee. Returns the length of each shortest story.
+/// Checks that both searches give the same tallies. Returns the length of the shortest story that violates each guarantee.
 fn compare(example: &str, kinds: &[FailureKind], [from, to, step]: [u64; 3]) -> Vec<Option<usize>> {
     let mut question = question(example, "invariants");
     let bounds = &mut question.bounds;

@@ -1,4 +1,4 @@
-//! Every planted bug of the four protocols, with the question from `bugs.txt` that finds it.
+//! Checks that the search finds every planted bug in the four protocols, using the questions in `bugs.txt`.
 
 use super::{MS, run};
 use quorate_core::{

@@ -1,4 +1,4 @@
-//! The search for payments and data moves: known answers, counts, and every planted bug.
+//! Tests the fault search on payments and data migrations: known answers, story counts, and every planted bug.
 
 use quorate_core::{
     resharding::{self, Audit, MoveRun},
@@ -57,7 +57,8 @@ fn no_two_faults_break_the_atomicity_of_two_phase_commit() {
     let pairs = 82 * (41 + 41 + 4) + 41 * (41 + 4) + 41 * 4;
     assert_eq!(report.levels.iter().map(|level| level.stories).collect::<Vec<_>>(), [1, 168, pairs]);
     assert_eq!((story, report.covered_failures()), (None, Some(2)));
-    // A crash for good before 22 ms leaves the payment blocked or not begun. A restart before 8 ms finds no payment.
+    // A permanent crash before 22 ms leaves the payment blocked or not started. After a restart before 8 ms, there is no payment
+    // to recover.
     assert_eq!(report.levels[1].tally.undecided, 12 + 5);
 }
 
@@ -122,7 +123,7 @@ fn a_search_pauses_gives_up_and_refuses_the_wrong_property() {
     }
 }
 
-/// The example, the property, the kinds of fault, and the number of faults that the bug needs.
+/// A tuple of (example, property, fault kinds, number of faults needed to trigger the bug).
 type Case = (&'static str, FaultProperty, &'static [FaultKind], usize);
 
 fn assert_found(bug: PlantedBug, (example, property, kinds, faults): Case) {
@@ -161,7 +162,7 @@ fn every_planted_bug_of_a_move_is_found() {
             Bug::ReplaysTwice => ("reshard&verify=never", &[Restart], 1),
             Bug::IgnoresVersion => ("reshard", &[StaleRouters], 1),
             Bug::NoWayBack => ("reshard", &[], 0),
-            // The counts are only equal if every row with a missed delete is written again.
+            // The row counts only match if every row whose delete was missed is later rewritten.
             Bug::CountsRows => ("reshard&verify=before&seed=2", &[MissedDeletes], 1),
             Bug::BackfillOverwrites => ("reshard&how=dual&verify=never", &[], 0),
             // A sampled write must hit a key that has moved, while its slot is still open.

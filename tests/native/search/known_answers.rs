@@ -1,5 +1,5 @@
-//! The textbook answer for each cluster. Each answer comes with the setting that prevents it, so that a check that always
-//! fails can't pass.
+//! Checks that the search finds the textbook failure for each cluster. Each test also tries the setting that prevents the failure,
+//! to rule out a checker that always reports a violation.
 
 use super::{question, run, story};
 use quorate_core::{
@@ -40,7 +40,7 @@ fn asynchronous_failover_loses_a_write() {
 #[test]
 fn semi_synchronous_replication_loses_a_write_with_two_crashes() {
     let mut question = question("semi-sync", "acknowledged-kept");
-    // The far follower must miss the write, so the leader has to die before it sends the write again.
+    // The distant follower must miss the write, so the leader has to crash before it resends it.
     question.base = question.base.edited(&Edit::set("do", "2.put.x.1_7.lose.n1.n3")).unwrap();
     question.bounds.kinds = vec![FailureKind::Crash];
     let kinds: Vec<_> = story(&question).failures.iter().map(|timed| timed.failure.kind()).collect();
@@ -136,13 +136,13 @@ fn a_lease_on_a_slow_clock_serves_a_stale_read() {
     let question = question("lease-drift", "fresh-reads");
     let story = story(&question);
     assert_eq!(story.failures[0].failure.kind(), FailureKind::Split);
-    // A lease allows for a clock that is less than 10% slow.
+    // A lease tolerates a clock that runs less than 10% slow.
     for drift in ["none", "n1.-99000"] {
         assert!(survives(&with(&question, "drift", drift), 1), "{drift}");
         let scenario = story.scenario.edited(&Edit::set("drift", drift)).unwrap();
         let (trace, finding, _) = question.judge(&scenario).unwrap();
         let [write, read] = &trace.operations[..] else { panic!("a write and a read") };
-        // The read still reaches the old leader after the write is acknowledged. Only the end of the lease stops it.
+        // The read still reaches the old leader after the write is acknowledged. Only the expired lease prevents a stale read.
         assert!(write.outcome == Outcome::Ok && write.end_ns < Some(read.start_ns), "{drift}");
         assert_eq!((finding, read.answered_by), (Finding::Held, None), "{drift}");
     }

@@ -79,7 +79,7 @@ fn the_map_of_timings_is_what_its_links_show_and_the_story_is_away_from_the_edge
     assert_eq!(map.failures(map.chosen), story.failures);
     for cell in (0..32).flat_map(|row| (0..32).map(move |column| [row, column])) {
         let ending = ending(&story.with_failures(&map.failures(cell)), Guarantee::AcknowledgedKept);
-        // The playground doesn't tell untested runs from those that passed.
+        // The playground doesn't distinguish untested runs from runs that passed.
         let mapped = map.at(cell).map(|it| if it == Ending::Untested { Ending::Held } else { it });
         assert_eq!(mapped, Some(ending));
         if cell.iter().zip(map.chosen).all(|(at, chosen)| at.abs_diff(chosen) <= 2) {
@@ -112,7 +112,8 @@ fn a_remedy_has_a_price_and_may_help_only_against_this_story() {
     let remedy = |name| &found[names(&found).iter().position(|known| known == name).unwrap()];
     let [own, one, both] =
         [Price::of(&question, &story).unwrap(), remedy("ack=semi.1").price, remedy("ack=semi.2").price];
-    // The leader ships at 15 ms. Then come the round trip to a follower, its disk, and the way back to the client.
+    // The leader sends the write at 15 ms. Add the round trip to a follower, the follower's disk write, and the response to the
+    // client.
     assert_eq!(
         [own, one, both].map(|price| price.write_ns),
         [10, 13 + 8 + 2 + 4, 13 + 24 + 2 + 4].map(|ms| Some(ms * MS))
@@ -124,7 +125,7 @@ fn a_remedy_has_a_price_and_may_help_only_against_this_story() {
 
 #[test]
 fn a_setting_that_only_postpones_the_violation_is_no_remedy() {
-    // The first follower to answer leads before the run ends. Waiting for the other answers takes longer.
+    // With `elect=first`, failover finishes before the run ends. Waiting for the other followers only delays it past the end.
     let mut question = question("semi-sync", "acknowledged-kept");
     let edits = [Edit::set("elect", "first"), Edit::set("until", "50ms")];
     question.base = question.base.edited_together(&edits).unwrap();

@@ -1,4 +1,4 @@
-//! Every two-phase commit is atomic, and it blocks only without a coordinator.
+//! Checks that two-phase commit is always atomic, and only blocks while there is no coordinator.
 
 use quorate_core::{
     transactions::{Bug, Ending, MS, Method, Outage, PaymentRun, Setup, crossing},
@@ -42,7 +42,8 @@ fn a_crash_blocks_from_the_first_prepare_to_the_decision_unless_the_log_comes_ba
             assert_eq!(judge(&setup, &run), Ok(()), "{setup:?}");
             run.ending()
         };
-        // By hand: "prepare" leaves at 8 ms, and "commit" is on disk at 22 ms. With replicas, "commit" leaves for them at 23 ms.
+        // Worked out by hand: "prepare" is sent at 8 ms, and "commit" is on disk at 22 ms. A replicated coordinator sends "commit"
+        // to its replicas at 23 ms.
         let decided = |at_ms: u64| if crash_ns > at_ms * MS { Ending::Paid } else { Ending::NotPaid };
         let is_open = 8 * MS < crash_ns && crash_ns <= 22 * MS;
         assert_eq!(ending(false, None), if is_open { Ending::Blocked } else { decided(22) }, "{crash_ns}");
@@ -71,7 +72,7 @@ fn random_pairs_cross_partitions_as_often_as_the_formula_says() {
             f64::from(total) / f64::from(10 * crossing::PAYMENTS)
         };
         assert!((crossing::expected_share(partitions) - expected).abs() < 1e-12);
-        // Four standard deviations of 100,000 payments are at most 0.0064.
+        // With 100,000 payments, four standard deviations are at most 0.0064.
         assert!((share(1, 0) - expected).abs() < 0.0064, "{partitions}");
         assert!((share(4, 90) - expected / 10.0).abs() < 0.0064, "{partitions}");
     }

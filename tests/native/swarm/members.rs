@@ -1,16 +1,16 @@
-//! Nodes join, leave and replace each other under random faults, and no acknowledged write goes missing.
+//! Checks that no acknowledged write is lost when nodes join, leave or are replaced under random faults.
 
 use quorate_tests::swarm::members::{BUGS, try_seed};
 
 #[test]
 fn changes_of_membership_keep_every_promise() {
-    // In the last seed, a leader hands over to a node that leaves before it hears of that.
+    // In the last seed, the leader hands over to a node that leaves before it learns of the handover.
     for seed in (0..1_500).chain([25_130]) {
         assert_eq!(try_seed(seed, None), Ok(()), "seed {seed}");
     }
 }
 
-/// `cargo xtask swarm --family members --bug NAME` finds such seeds.
+/// To find new seeds for this test, run `cargo xtask swarm --family members --bug NAME`.
 #[test]
 fn every_planted_bug_makes_a_read_miss_a_write() {
     let seeds: [u64; BUGS.len()] = [96, 72, 31, 37, 136, 23];

@@ -1,4 +1,4 @@
-//! Random moves of data, and the bugs that they have to find.
+//! Swarm tests of data migrations, and the planted bugs that they must find.
 
 use quorate_core::{
     resharding::{Bug, Ending, MoveRun, Phase, Setup},

@@ -18,7 +18,7 @@ pub(super) struct Clients<'a> {
     accepted: BTreeMap<OpAt, (usize, usize)>,
 }
 
-/// The writes that a client knew of before an operation.
+/// For each client, the writes that it knew about.
 type Known = BTreeMap<ActorAt, BTreeSet<OpAt>>;
 
 impl<'a> Clients<'a> {
@@ -161,7 +161,8 @@ impl<'a> Clients<'a> {
         })
     }
 
-    /// True if the client had read this version and then another. Logged versions have an order of their own.
+    /// True if the client had already read this version, and then read a different one. Skips versions that a leader accepted,
+    /// because the log orders those.
     fn goes_back(&self, read: OpAt) -> bool {
         let version = |read: OpAt| match self.returned[&read][..] {
             [only] if only.is_none_or(|write| !self.accepted.contains_key(&write)) => Some(only),

@@ -33,7 +33,8 @@ pub(super) struct Step {
 /// The search gives up after this many states.
 const MAX_STATES: usize = 20_000;
 
-/// True if the steps can be put into an order that respects `is_before` and explains every response. Tries every order.
+/// True if the steps can be put into an order that respects `is_before` and explains every response. Tries every order, and
+/// returns `None` if there are too many.
 pub(super) fn exists(steps: &[Step], is_before: impl Fn(usize, usize) -> bool) -> Option<bool> {
     if steps.len() > 64 {
         return None;

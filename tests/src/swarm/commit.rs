@@ -1,5 +1,5 @@
-//! Random payments with crashes, closed accounts and an unreliable network. The judge sees only messages, locks, balances and other
-//! people's requests. It never looks at the coordinator's log.
+//! Random payments with crashes, closed accounts and an unreliable network. The judge sees only messages, locks, balances and
+//! unrelated requests to the same accounts. It never looks at the coordinator's log.
 
 use quorate_core::{
     transactions::{
@@ -8,7 +8,7 @@ use quorate_core::{
     util::Random,
 };
 
-/// Faults end long before this.
+/// The length of a run. All faults end long before this.
 const UNTIL_NS: u64 = 900 * MS;
 
 pub fn draw(seed: u64, bug: Option<Bug>) -> Setup {

@@ -15,7 +15,7 @@ use std::{collections::BTreeSet, fmt::Debug};
 
 const ITEMS: [&str; 3] = ["a", "b", "c"];
 
-/// An operation that each type reads in its own way. Sets of operations are bit masks.
+/// An operation, which each CRDT interprets in its own way. Sets of operations are stored as bit masks.
 #[derive(Clone, Copy)]
 struct Op {
     bit: u32,
@@ -159,9 +159,9 @@ fn edit_text(text: &mut Rga, op: &Op) {
     }
 }
 
-/// RGA as its paper has it: operations on one list, where an insertion skips all letters with a higher id.
+/// RGA as described in its paper: operations apply to a single list, and an insertion skips over letters with a higher id.
 fn text(ops: &[Op]) -> String {
-    // Each letter has its id, its insertion, and the set of its deletions.
+    // Each entry is (the letter's id, the operation that inserted it, the set of operations that deleted it).
     let mut list: Vec<(Dot, Op, u32)> = Vec::new();
     let mut clocks: Vec<(Op, u64)> = Vec::new();
     for op in ops {

@@ -1,7 +1,8 @@
-//! Random clusters whose members change while nodes crash and links fail, with one leader, without one, and with several.
+//! Random clusters whose membership changes while nodes crash and links fail. Covers single-leader, leaderless and multi-leader
+//! replication.
 //!
-//! Every key is written once. The judge sees only what clients asked and were told, and when nodes joined and left. All faults end
-//! halfway through the run, and clients then read every key again.
+//! Every key is written once. The judge sees only the clients' requests and responses, and when nodes joined and left. All faults
+//! end halfway through the run, and clients then read every key again.
 
 use quorate_core::{
     consistency::{self, Guarantee},
@@ -36,7 +37,7 @@ enum Kind {
     Multi,
 }
 
-/// Times in milliseconds.
+/// The time at which all faults end. This and `LAST_READS` are in milliseconds.
 const CALM: u32 = 300;
 const LAST_READS: u32 = 900;
 const KEYS: u32 = 8;
@@ -65,7 +66,7 @@ impl Dice {
     }
 }
 
-/// The settings of a cluster with this many nodes, and how many more nodes than necessary a read asks.
+/// Picks random settings for a cluster of `nodes` nodes. Also returns how many more replicas a read queries than it needs to.
 fn rules(kind: Kind, nodes: u32, dice: &mut Dice) -> (String, u32) {
     match kind {
         Kind::Leader => {
@@ -102,7 +103,7 @@ fn draw(seed: u64) -> Case {
         let (old, choice) = (dice.pick(&members), dice.below(6));
         let (removes, adds) = (choice > 1, choice < 4 || members.len() == 3);
         if removes && old != 1 && dice.below(4) == 0 {
-            // The first node can reach only the one that leaves, and then crashes.
+            // Cut n1 off from every node except the one that is leaving, then crash n1.
             let others: Vec<String> =
                 members.iter().filter(|id| ![1, old].contains(id)).map(|id| format!("n{id}")).collect();
             lines.push((at.saturating_sub(30), format!("cut.n1.{}", others.join("-"))));
@@ -193,7 +194,8 @@ fn run(case: &Case, bug: Option<Bug>) -> Result<Trace, String> {
 }
 
 fn judge(case: &Case, trace: &Trace) -> Result<(), String> {
-    // A leader's election waits for the followers that have every write, so not even a dead node may cost one.
+    // An election waits for the followers that have every write, so with a leader, even removing a dead node must not lose a
+    // write.
     let keeps_writes = case.kind == Kind::Leader || case.dead <= case.spare;
     let answered = || trace.operations.iter().filter(|operation| operation.outcome == Outcome::Ok);
     for read in answered().filter(|operation| !operation.kind.is_write()) {
@@ -209,7 +211,7 @@ fn judge(case: &Case, trace: &Trace) -> Result<(), String> {
             return Err(format!("answered-too-early: {key}"));
         }
     }
-    // A dead node can block an election for good, or an earlier change that needs it.
+    // A dead node can permanently block an election, or an earlier membership change that depends on it.
     if case.dead == 0 || (case.kind == Kind::Leaderless && case.changes == 1) {
         for (node, ..) in &trace.standings {
             let stays = case.members.iter().any(|id| trace.actor(*node) == Actor::Node(NodeId(*id)));
@@ -232,7 +234,8 @@ fn judge(case: &Case, trace: &Trace) -> Result<(), String> {
     failed.map_or(Ok(()), |verdict| Err(format!("verdict: {}", verdict.sentence)))
 }
 
-/// The error names the broken promise, and ends with the address of the run. The seed's remainder by 3 chooses the replication.
+/// Runs and checks a seed. `seed % 3` selects the kind of replication. An error names the violated guarantee and ends with the
+/// run's address.
 pub fn try_seed(seed: u64, bug: Option<Bug>) -> Result<(), String> {
     let case = draw(seed);
     run(&case, bug).and_then(|trace| judge(&case, &trace)).map_err(|why| format!("{why} in {}", case.address))

@@ -1,7 +1,7 @@
-//! Moves data by a random method, with random rates and faults at random instants.
+//! Migrates data with a random method, random rates and randomly timed faults.
 //!
-//! The judge sees only the clients' requests and replies, with their times. It doesn't replay them as the page's audit does.
-//! Instead, it asks for each read which writes it must contain, and which it must not.
+//! The judge sees only the clients' requests and replies, with their times. Unlike the page's audit, it doesn't replay them.
+//! Instead, it works out which writes each read must and must not contain.
 
 use quorate_core::{
     resharding::{Audit, Bug, Ending, MoveRun, Operation, Reply, Request, Setup, Side},
@@ -48,7 +48,7 @@ pub fn draw(seed: u64, bug: Option<Bug>) -> Setup {
         seed,
         bug,
     };
-    // A random instant of the whole run would almost never fall into a switch, so choose the phase first.
+    // A uniformly random crash time would almost never hit the switchover, so choose the phase first.
     if random.below(4) > 0 {
         let (_, span) = pick(random, &MoveRun::new(&setup).phases);
         let within = (span.ns() as f64 * random.unit()) as u64;
@@ -57,10 +57,11 @@ pub fn draw(seed: u64, bug: Option<Bug>) -> Setup {
     setup
 }
 
-/// Fails if a read lacks or doubles an acknowledged write, or has one that nobody made. Returns true if it has deleted items.
+/// Fails if a read omits or duplicates an acknowledged write, or returns an item that was never written. Returns true if the read
+/// includes deleted items.
 fn judge_read(history: &[Request], index: usize, items: &[u32]) -> Result<bool, String> {
     let read = &history[index];
-    // Requests that were answered in the same nanosecond are ordered by their place in the history.
+    // Requests that were answered in the same nanosecond are ordered by their index in the history.
     let is_earlier = |(at, write): &(usize, &Request)| {
         write.key == read.key
             && write.reply == Reply::Acknowledged
@@ -100,7 +101,7 @@ pub fn judge(run: &MoveRun) -> Result<(), String> {
             return Err(format!("a final read failed: {request:?}"));
         }
     }
-    // Missed deletes may show until a comparison has found them.
+    // Rows whose deletes were missed may stay visible until verification finds them.
     let is_faulty = options.misses_deletes && matches!(options.method, Method::Capture | Method::Dual);
     let is_unchecked =
         is_faulty && run.switch_to(Side::New).is_some() && options.verification != Verification::Before;

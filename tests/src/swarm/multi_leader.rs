@@ -1,6 +1,7 @@
-//! Random clusters with several leaders: random edits, splits, crashes and message orders, followed by a quiet time.
+//! Random multi-leader clusters: random edits, network splits, crashes and message orders, followed by a quiet period.
 //!
-//! Each rule must keep its guarantees. A second judge computes the final values from the writes alone, without version vectors.
+//! Each conflict rule must meet its guarantees. A second judge computes the final values from the writes alone, without version
+//! vectors.
 
 use quorate_core::{
     consistency::{self, Guarantee},
@@ -13,7 +14,7 @@ use quorate_core::{
 };
 use std::collections::BTreeSet;
 
-/// Consecutive seeds take turns with the rules.
+/// Generates an address from a seed. Consecutive seeds cycle through the conflict rules.
 pub fn address(seed: u64) -> String {
     let rules = Conflict::words();
     let (word, rule) = rules[seed as usize % rules.len()];
@@ -70,7 +71,7 @@ fn write(random: &mut Random, rule: Conflict) -> String {
     }
 }
 
-/// The error names the failure, and has the address that reproduces it.
+/// Runs and checks a seed. An error names the failure and includes the address that reproduces it.
 pub fn try_seed(seed: u64, bug: Option<Bug>) -> Result<(), String> {
     let address = address(seed);
     let parsed = parse(&address);
@@ -82,7 +83,7 @@ pub fn try_seed(seed: u64, bug: Option<Bug>) -> Result<(), String> {
     judge(simulation.trace(), simulation.mode()).map_err(|failure| format!("{failure} {address}"))
 }
 
-/// A write, with the writes that its leader had applied and the value that it had then.
+/// A write, along with the writes that its leader had already applied and the value that it replaced.
 struct Write<'a> {
     version: &'a Version,
     value: &'a str,
@@ -143,7 +144,7 @@ fn judge(trace: &Trace, mode: &Mode) -> Result<(), String> {
     }
 }
 
-/// The final value. `None` for rules where this judge only checks that the nodes agree.
+/// The expected final value. `None` for rules where this judge only checks that the nodes agree.
 fn expected(mode: &Mode, writes: &[Write<'_>], heads: &[&Write<'_>]) -> Option<String> {
     let mut values: Vec<&str> =
         heads.iter().map(|head| head.value).filter(|value| !value.is_empty()).collect();

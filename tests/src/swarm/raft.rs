@@ -1,7 +1,7 @@
-//! Random Raft clusters: a busy time full of failures, followed by a quiet time in which the cluster has to recover.
+//! Random Raft clusters: a busy period full of failures, followed by a quiet period in which the cluster has to recover.
 //!
-//! [`try_seed`] turns a seed into an address, and judges its run from the recorded states of the servers. So it doesn't rely on the
-//! checks in core. Those are reported too, as [`Check::Breach`].
+//! [`try_seed`] turns a seed into an address, and judges the run from the servers' recorded states, so it doesn't depend on the
+//! checks in core. Violations that core finds are reported too, as [`Check::Breach`].
 
 mod draw;
 mod judge;
@@ -32,7 +32,8 @@ pub fn address(seed: u64) -> String {
     Plan::new(seed, None).address(QUIET_MS)
 }
 
-/// Elections can fail many times in a row by chance. So a cluster that hasn't recovered runs again, with a longer quiet time.
+/// Runs and checks a seed. Elections can fail many times in a row by chance, so a cluster that hasn't recovered is rerun with a
+/// longer quiet period.
 pub fn try_seed(seed: u64, bug: Option<Bug>) -> Result<RaftRun, Failure> {
     let plan = Plan::new(seed, bug);
     match try_address(plan.address(QUIET_MS), bug, plan.must_recover) {

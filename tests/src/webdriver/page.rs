@@ -8,7 +8,7 @@ use xtask::serve::server::{Server, Site};
 
 use super::{Failure, Outcome, Session};
 
-/// The default window, as on a laptop: width and height in CSS pixels.
+/// The default window width and height in CSS pixels, typical of a laptop.
 const WIDE: (u32, u32) = (1280, 900);
 /// The window height to use when a test only sets the width.
 const HEIGHT: u32 = 900;
@@ -21,7 +21,7 @@ pub enum Theme {
 }
 
 impl Theme {
-    /// The name in CSS and in file names.
+    /// The theme's name, as used in CSS and file names.
     pub fn name(self) -> &'static str {
         match self {
             Self::Light => "light",
@@ -73,7 +73,7 @@ impl Page {
         Ok(page)
     }
 
-    /// Loads the playground with another fragment, as if its link had been opened again.
+    /// Loads the playground with a different fragment, as if the reader had opened a new link.
     pub fn show(&self, fragment: &str) -> Outcome {
         let hash = if fragment.is_empty() { "" } else { "#" };
         self.go("about:blank")?;

@@ -93,7 +93,7 @@ impl Session {
             "browserName": name,
             "goog:chromeOptions": options,
             "goog:loggingPrefs": { "browser": "ALL" },
-            // By default, a script may take 30 s, which is too short on a busy machine. The request's own timeout ends a hang.
+            // Disable the default 30 s script timeout, which is too short on a busy machine. The HTTP timeout still catches hangs.
             "timeouts": { "script": null },
         }}});
         let opened = http::call(driver.port, "POST", "/session", Some(&wanted))?;
@@ -230,7 +230,7 @@ impl Session {
         Ok(())
     }
 
-    /// Saves the whole page as a PNG file, including what is below the window.
+    /// Saves the whole page as a PNG file, including the part below the viewport.
     pub fn screenshot_of_page(&self, file: &Path) -> Outcome {
         let shot = self.cdp("Page.captureScreenshot", &json!({ "captureBeyondViewport": true }))?;
         fs::write(file, base64::engine::general_purpose::STANDARD.decode(text(&shot["data"])?)?)?;
@@ -266,7 +266,7 @@ impl Element<'_> {
         self.post("click", &json!({})).map(drop)
     }
 
-    /// Focuses the element and types a text.
+    /// Focuses the element and types `text`.
     pub fn type_keys(&self, text: &str) -> Outcome {
         self.post("value", &json!({ "text": text })).map(drop)
     }

@@ -53,7 +53,7 @@ pub(crate) fn window_size() -> (f64, f64) {
     root.map_or((1280.0, 800.0), |root| (root.client_width().into(), root.client_height().into()))
 }
 
-/// Scrolls just far enough to show an element.
+/// Scrolls just far enough to bring an element into view.
 pub(crate) fn scroll_to(id: &str) {
     let options = web_sys::ScrollIntoViewOptions::new();
     options.set_block(web_sys::ScrollLogicalPosition::Nearest);
@@ -71,7 +71,7 @@ pub(crate) fn click(selector: &str) {
     }
 }
 
-/// True while a dialog covers the page.
+/// True while a modal dialog is open.
 pub(crate) fn has_open_dialog() -> bool {
     document().query_selector("dialog[open]").ok().flatten().is_some()
 }

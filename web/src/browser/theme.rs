@@ -25,7 +25,7 @@ fn set(root: &Element, name: &str, value: Option<&str>) {
     };
 }
 
-/// True if the page has dark colours.
+/// True if the page is using the dark theme.
 pub(crate) fn is_dark() -> bool {
     let root = document().document_element();
     if let Some(chosen) = root.and_then(|root| root.get_attribute("data-theme")) {

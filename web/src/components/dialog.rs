@@ -29,7 +29,7 @@ pub(crate) struct DialogButtonProps {
     pub(crate) name: &'static str,
     #[prop_or_default]
     pub(crate) class: &'static str,
-    /// The name of the button for screen readers.
+    /// The button's accessible name.
     pub(crate) title: &'static str,
     pub(crate) label: Html,
     /// Renders the dialog when it opens. Receives the handler for the `close` event.

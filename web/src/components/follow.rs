@@ -17,7 +17,7 @@ use yew::prelude::*;
 pub(crate) struct FollowProps {
     pub(crate) run: Shared<Run>,
     pub(crate) dispatch: Dispatch,
-    /// Shows only the text field.
+    /// If true, only the text field is shown.
     #[prop_or_default]
     pub(crate) is_brief: bool,
 }

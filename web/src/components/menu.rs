@@ -190,7 +190,7 @@ fn entry(
     html! { <form {onsubmit}>{ field(label, name, "text", typed.unwrap_or(value)) }<button type="submit">{ does }</button></form> }
 }
 
-/// The value of the input that `selector` finds in a form.
+/// The value of the form's input that matches `selector`.
 pub(crate) fn value_of(form: &Element, selector: &str) -> Option<String> {
     let input = form.query_selector(selector).ok().flatten()?;
     Some(input.dyn_into::<HtmlInputElement>().ok()?.value())
@@ -233,7 +233,7 @@ fn weigh(weight: &str, unit: Unit) -> Result<Edit, String> {
     Ok(Edit::Weigh(id, weight))
 }
 
-/// Places a menu or tooltip next to a point, but within the window.
+/// Positions a menu or tooltip next to a point, keeping it inside the window.
 pub(crate) fn place_popup(menu: &HtmlElement, (at_x, at_y): (f64, f64)) {
     let style = menu.style();
     let Some(parent) = menu.offset_parent() else { return };
@@ -247,7 +247,7 @@ pub(crate) fn place_popup(menu: &HtmlElement, (at_x, at_y): (f64, f64)) {
     let _ = style.set_property("top", &(px(y) + "px"));
 }
 
-/// A callback that powers a unit off if any of its nodes is running, and on otherwise.
+/// A callback that powers a unit off if any of its nodes is running, and powers it on otherwise.
 pub(crate) fn power_toggle(dispatch: &Dispatch, run: &Shared<Run>) -> Callback<Unit> {
     let run = run.clone();
     dispatch.reform(move |unit: Unit| {

@@ -11,7 +11,7 @@ use quorate_figures::{
 };
 use yew::prelude::*;
 
-/// An open menu, and the position of the click in the window.
+/// Identifies the open menu, and where in the window the user clicked.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct RunMenuAt {
     pub(crate) subject: Subject,

@@ -77,7 +77,7 @@ fn placement_of(word: &str) -> Option<PlacementKind> {
     PlacementKind::words().into_iter().find(|(known, _)| *known == word).map(|(_, placement)| placement)
 }
 
-/// The placements to choose from. They depend on whether the cluster has a ring.
+/// The placement drop-down. Its options depend on whether the cluster has a ring.
 fn placements(cluster: &Cluster, chosen: Option<PlacementKind>) -> Html {
     let is_ring = cluster.scheme() == SchemeKind::Ring;
     let option = |system: &PlacementModel| {

@@ -52,7 +52,7 @@ impl Panel<'_> {
         self.results.run.scenario()
     }
 
-    /// A click handler for an edit.
+    /// A click handler that applies an edit.
     fn on_click(&self, edit: Edit) -> Callback<MouseEvent> {
         on_click(self.dispatch, Action::Edit(edit))
     }
@@ -237,7 +237,7 @@ fn labelled(name: &'static str, label: &str, content: Html) -> Html {
     html! { <div class={classes!("field", name)} role="group" aria-label={label.to_owned()}><span class="label">{ label }</span><div class="row">{ content }</div></div> }
 }
 
-/// A drop-down of values. The current value is added if it is missing.
+/// A drop-down of values. The current value is added if it isn't among them.
 fn list(
     panel: &Panel<'_>,
     setting: &Setting,
@@ -253,7 +253,7 @@ fn list(
     html! { <Select name={setting.key} label={setting.label} chosen={now.to_owned()} {onchange}>{ for other }{ for choices.iter().map(option) }</Select> }
 }
 
-/// A number with minus and plus buttons.
+/// A number input with minus and plus buttons.
 fn stepper(
     panel: &Panel<'_>,
     (name, label): (&'static str, &str),

@@ -1,4 +1,4 @@
-//! Adds and removes nodes and racks, and powers them on and off.
+//! Controls for adding and removing nodes and racks, and for powering them on and off.
 
 use super::{Panel, labelled};
 use crate::components::form_elements::button;

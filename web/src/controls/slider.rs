@@ -6,7 +6,7 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// A slider over a list of values. The whole drag is one undo step.
+/// A slider that picks from a list of values. A whole drag counts as one undo step.
 pub(super) fn slider(
     panel: &Panel<'_>,
     (name, label): (&'static str, &str),

@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct LazyDialogProps {
-    /// Draws the dialog once it has loaded.
+    /// Renders the dialog once its code has loaded.
     pub(crate) content: Callback<&'static Dialogs, Html>,
     pub(crate) on_close: Callback<Event>,
 }

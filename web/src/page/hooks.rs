@@ -107,7 +107,7 @@ pub(super) fn use_results(state: &Shared<State>) -> Results {
     (*results).clone()
 }
 
-/// The part that is highlighted in all views, and the callback that changes it.
+/// Returns the picture part that is highlighted across all views, and a callback that changes it.
 #[hook]
 pub(super) fn use_highlight(state: &Shared<State>) -> (Option<Part>, Callback<Option<Part>>) {
     let highlighted = use_state_eq(|| None::<Part>);

@@ -53,8 +53,8 @@ trait UseControl {
 
 type OpenFigure = fn(Element, bool) -> Result<Box<dyn UseControl>, String>;
 
-/// The scope of the code to download for a figure. Scopes that include each other share one download, so this is the widest of
-/// them that any figure on the page needs.
+/// Picks which code bundle to download for a figure. Nested scopes share one download, so for those this returns the widest scope
+/// that any figure on the page needs.
 fn scope_of(figure: &Element) -> Scope {
     let is_own = |scope: &Scope| figure.get_attribute("data-scope") == Some(format!("{scope:?}"));
     if let Some(scope) = [Scope::Load, Scope::Consensus, Scope::Changes].into_iter().find(is_own) {

@@ -120,7 +120,7 @@ fn use_address(state: &Shared<State>, dispatch: &Dispatch) {
             None
         } else if last_place == place(state) {
             // Edits replace the current history entry after a short delay, unless the reader has navigated away by then. After a
-            // panic, the timer of the old instance may still write the last address.
+            // panic, the old instance's timer may still write the previous address, which doesn't count as navigating.
             let fragment = browser::fragment();
             Some(Timeout::new(250, move || {
                 let now = browser::fragment();

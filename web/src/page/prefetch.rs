@@ -5,8 +5,8 @@ use quorate_core::scenario::{Pane, Scenario};
 use quorate_figures::view::Entry;
 use yew::{platform::spawn_local, prelude::*};
 
-/// When the page is idle, prefetches the parts that are one click away. Nothing is prefetched until the reader interacts with the
-/// page.
+/// When the page is idle, prefetches the code for anything that is one click away. Nothing is prefetched until the reader
+/// interacts with the page.
 #[hook]
 pub(super) fn use_prefetch(scenario: &Scenario) {
     /// The delay before prefetching, so that whatever the reader just requested loads first.

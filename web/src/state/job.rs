@@ -10,7 +10,7 @@ use std::{
 pub struct Job {
     planned: State,
     pace: Rc<Pace>,
-    /// `None` once the job has finished.
+    /// The remaining work, or `None` once the job has finished.
     work: RefCell<Option<Task<'static, State>>>,
 }
 
@@ -28,7 +28,7 @@ impl Job {
         Job { planned, pace, work: RefCell::new(Some(work)) }
     }
 
-    /// Computes one more slice. Returns the state after the final slice.
+    /// Computes one more slice. Returns the new state once the last slice is done.
     pub fn advance(&self) -> Option<State> {
         let mut work = self.work.borrow_mut();
         let Poll::Ready(state) = work.as_mut()?.as_mut().poll(&mut Context::from_waker(Waker::noop())) else {

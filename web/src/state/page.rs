@@ -33,7 +33,7 @@ pub struct State {
     parts: u32,
 }
 
-/// A run that is still to be computed.
+/// A run that hasn't been computed yet.
 #[derive(Clone, Debug)]
 struct PendingRun {
     scenario: Scenario,
@@ -60,9 +60,9 @@ pub enum Action {
     CountKeys(Shared<UserKeys>),
     Undo,
     Redo,
-    /// Returns to the example as it was before any edits.
+    /// Discards all edits and restores the original example.
     Reset,
-    /// Loads an address that the user typed or followed.
+    /// Loads an address that the user typed or reached through a link.
     Load(String),
     /// Applies the suggested fix for an invalid address field. The number is an index into [`State::problems`].
     UseHint(usize),
@@ -264,7 +264,7 @@ impl State {
         ));
     }
 
-    /// True if a view suits the example, or can at least show the cluster as the reader has edited it.
+    /// True if a view suits the example, or is at least able to show the reader's edited cluster.
     pub fn can_show(&self, view: &Entry) -> bool {
         let is_suitable = self.scenario().preset().views.contains(&view.pane);
         is_suitable || (self.is_changed() && (view.check)(&self.run).is_ok())

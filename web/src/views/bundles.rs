@@ -150,7 +150,7 @@ pub(crate) fn component(pane: Pane) -> Option<(&'static View, Option<Draw>, &'st
     LOADED.with_borrow(|loaded| loaded.iter().find_map(find))
 }
 
-/// A view, if it has loaded.
+/// Looks up a view. `None` if it hasn't loaded yet.
 pub(crate) fn find(pane: Pane) -> Option<&'static View> {
     component(pane).map(|(view, ..)| view)
 }

@@ -56,7 +56,7 @@ pub(crate) struct ViewProps {
     pub(crate) dispatch: Dispatch,
     /// The HTML heading level: 1 for `h1`, and so on.
     pub(crate) level: u8,
-    /// The part that is highlighted in this view or in another.
+    /// The picture part that is highlighted, whether from this view or another.
     pub(crate) highlighted: Option<Part>,
     pub(crate) on_highlight: Callback<Option<Part>>,
     /// Starts a web worker for stale-read trials. Without it they run on the main thread.

@@ -11,7 +11,7 @@ use yew::prelude::*;
 
 const MAX: usize = 100;
 
-/// The script of the run. Each line has a button that removes it.
+/// Lists the lines of the run's script, each with a remove button.
 pub(super) fn script(scenario: &Scenario, at_ns: u64, requests: Vec<Choice>, dispatch: &Dispatch) -> Html {
     let lines = scenario.experiment().script();
     let idle = scenario.experiment().ignored_lines(scenario.now());

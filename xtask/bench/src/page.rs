@@ -7,7 +7,7 @@ use crate::case::Spread;
 use crate::report::{aligned, digits, row};
 
 const PRESETS: [&str; 3] = ["ring", "cassandra-256", "thousand"];
-/// The edits to measure. Each has its name in `edits.js`, and a flag that is true if the edit rehashes all tokens.
+/// The edits to measure. Each entry is (name in `edits.js`, whether the edit rehashes all tokens).
 const EDITS: [(&str, bool); 3] = [("remove a node", false), ("add a node", false), ("another hash", true)];
 
 /// Runs the benchmark and returns its section of `docs/benchmarks.md`.

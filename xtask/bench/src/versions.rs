@@ -63,7 +63,7 @@ fn npm() -> Outcome<impl Fn(&str) -> String> {
     })
 }
 
-/// The processor and the number of cores, if the system provides them.
+/// The processor model and core count, if the system reports them.
 fn machine() -> String {
     let cores = std::thread::available_parallelism().map_or(1, usize::from);
     let info = fs::read_to_string("/proc/cpuinfo").unwrap_or_default();

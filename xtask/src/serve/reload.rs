@@ -26,12 +26,12 @@ struct Builds {
     tools: u32,
 }
 
-/// The builds, and a condition variable that wakes page connections when they change.
+/// The build counts, and a condition variable that wakes the pages' connections when a count changes.
 #[derive(Clone, Debug, Default)]
 pub struct Reloads(Arc<(Mutex<Builds>, Condvar)>);
 
 impl Reloads {
-    /// Reloads all open pages, except tools.
+    /// Reloads all open pages, except the tools' pages.
     pub fn reload(&self) {
         self.announce(|builds| builds.pages += 1);
     }

@@ -145,7 +145,7 @@ impl Server {
         format!("http://{}{}", self.address, self.prefix)
     }
 
-    /// The number of files that were requested so far.
+    /// The number of files requested so far.
     pub fn requests(&self) -> usize {
         self.requests.load(Ordering::Relaxed)
     }

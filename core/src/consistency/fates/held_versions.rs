@@ -7,7 +7,8 @@ use alloc::{vec, vec::Vec};
 /// The versions that remain at the end of a run, and when the other versions disappeared.
 #[derive(Debug)]
 pub(in crate::consistency) struct HeldVersions {
-    /// For each key, the versions that any node has, running or not. Hints count too, but nodes that have left don't.
+    /// For each key, the versions stored on any node, running or not. This includes hints, but not nodes that have left the
+    /// cluster.
     held: IdMap<Vec<VersionAt>, TextAt>,
     /// Like `held`, but only for running nodes.
     reachable: IdMap<Vec<VersionAt>, TextAt>,

@@ -20,7 +20,7 @@ pub struct Fates {
     /// Writes that a leader accepted but never acknowledged, and that are gone at the end. No client was told that they
     /// succeeded.
     pub dropped: Vec<Lost>,
-    /// Acknowledged writes that end up only on stopped nodes. They are lost unless one of these nodes comes back.
+    /// Acknowledged writes that end up only on stopped nodes. They are lost unless one of these nodes restarts.
     pub unreachable: Vec<OpAt>,
 }
 
@@ -41,7 +41,7 @@ pub struct Lost {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LossReason {
-    /// The node chose the write of another leader.
+    /// The node resolved a conflict in favour of another leader's write.
     Conflict,
     /// The node became leader although it lacked the write.
     LeaderLacks { since_ns: u64 },

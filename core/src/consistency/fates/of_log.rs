@@ -30,7 +30,7 @@ pub(super) fn fates(trace: &Trace) -> Fates {
 #[derive(Clone, Debug, Default)]
 struct Write {
     is_tracked: bool,
-    /// Log positions at which leaders put the write. There are several if the client retried.
+    /// The log positions at which leaders appended the write. There can be several if the client retried.
     positions: Vec<u64>,
     acknowledged_ns: Option<u64>,
     /// The record of the loss. Set only while the write is missing from every relevant log.
@@ -58,7 +58,7 @@ impl Fold<'_> {
                     write.positions.push(position);
                 }
                 self.track(op, partition);
-                // A node that accepts a write while nobody leads counts as the leader from then on.
+                // If a node accepts a write while there is no leader, it counts as the leader from then on.
                 let leader = self.moment.latest_leader(partition).copied();
                 if leader == self.leaders.get(partition).copied() {
                     self.review(op, event);

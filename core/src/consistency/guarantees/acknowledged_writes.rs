@@ -1,4 +1,4 @@
-//! No acknowledged write is lost. [`Fates`](crate::consistency::Fates) defines what that means.
+//! Checks that no acknowledged write is lost. [`Fates`](crate::consistency::Fates) defines when a write counts as lost.
 
 use super::{Counterexample, Judgement, Nodes, Undecided};
 use crate::consistency::Violation;

@@ -1,5 +1,5 @@
 //! Each write is applied once, even if its client had to send it again ("exactly once" in Kafka, "retryable writes" in MongoDB).
-//! Otherwise a counter counts twice, and an old value may replace a newer one.
+//! Otherwise an increment could be applied twice, or an old value could replace a newer one.
 
 use super::{Counterexample, Judgement, Nodes, Undecided};
 use crate::{

@@ -26,8 +26,8 @@ pub(super) fn judge(clients: &Clients<'_>) -> Judgement {
     if has_lost_values(clients) {
         return undecided("a read returned several values at once, or a computed value");
     }
-    // If a value was written more than once, first assume that the read saw the latest of those writes. If that fails, allow for
-    // any of them.
+    // If a value was written more than once, first assume that the read saw the latest of those writes. If that fails, make no
+    // assumption about which one it saw.
     match is_causal(clients, clients.history, true) {
         Some(true) => return Ok(None),
         Some(false) if !reads.iter().all(|read| has_one_writer(clients, read)) => {}

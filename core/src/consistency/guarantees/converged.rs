@@ -214,7 +214,7 @@ fn replicas(trace: &Trace) -> IdMap<Vec<ActorAt>, TextAt> {
         let partition = trace.operation(version.op).partition;
         let nodes = replicas.get_or_default(version.key);
         if !trace.standings.is_empty() {
-            // Former replicas got writes too, but need not converge.
+            // Nodes that used to be replicas also received writes, but they don't have to converge.
             nodes.clear();
         }
         for node in placed.iter().filter(|(of, _)| *of == partition).flat_map(|(_, nodes)| nodes) {

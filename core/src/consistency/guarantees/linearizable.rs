@@ -12,7 +12,7 @@ pub(super) fn judge(clients: &Clients<'_>) -> Judgement {
         Proof::Undecided => return Err(Undecided(found.sentence.clone())),
         Proof::Witness { operations, .. } => operations,
     };
-    // If the search for the first violation hit its limit, fall back to the last operation of the witness.
+    // If the search for the first violation hit its limit, fall back to the last of the contradictory operations.
     let op = clients.unexplained.or(operations.last().copied());
     let sentence = siblings(clients, operations).unwrap_or_else(|| found.sentence.clone());
     Ok(op.map(|op| clients.violation(op, sentence)))

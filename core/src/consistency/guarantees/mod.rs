@@ -91,7 +91,7 @@ struct Nodes<'a> {
 type JudgeClients = fn(&Clients<'_>) -> Judgement;
 type JudgeNodes = fn(&Nodes<'_>) -> Judgement;
 
-/// The guarantees that are checked against the responses clients received, from strongest to weakest.
+/// The guarantees that are checked against the responses that clients received, from strongest to weakest.
 const OF_CLIENTS: [(Guarantee, JudgeClients); 9] = [
     (Guarantee::Linearizable, linearizable::judge),
     (Guarantee::Sequential, sequential::judge),

@@ -1,7 +1,8 @@
 //! Monotonic reads: a client never reads an older version of a key than it has already read (Terry et al., Session Guarantees for
 //! Weakly Consistent Replicated Data, PDIS 1994).
 //!
-//! Without a log, concurrent writes have no order. But a client that reads a, b and a again went back, whichever came first.
+//! Without a log, concurrent writes have no order. But a client that reads a, then b, then a again has gone back in time,
+//! whichever write came first.
 
 use super::{
     Clients, Counterexample,
@@ -27,17 +28,19 @@ pub(super) fn judge(clients: &Clients<'_>) -> Option<Counterexample> {
     })
 }
 
-/// Follows each client from version to version. It covers reads that returned one version, which no leader logged.
+/// Detects a client that moves on from a version and later reads it again. Only considers reads that returned a single version
+/// that is not in any leader's log.
 #[derive(Default)]
 struct Changes<'a> {
-    /// By process and key: the first read of each version that the process hasn't left yet.
+    /// For each (process, key), the first read of each version that the process hasn't yet moved on from.
     current: IdMap<Vec<&'a AnsweredRead>, (TextAt, TextAt)>,
-    /// By process and version: the first read that returned another version afterwards.
+    /// For each (process, version), the first later read that returned a different version.
     left: IdMap<Option<&'a AnsweredRead>, (TextAt, u32)>,
 }
 
 impl<'a> Changes<'a> {
-    /// Takes the reads in the order of their ends. If the client had left this read's version, returns the read that left it.
+    /// If the client had already moved on from this read's version, returns the read with which it did so. Call this for each read
+    /// in order of end time.
     fn went_back(&mut self, versions: &Versions, read: &'a AnsweredRead) -> Option<u32> {
         let [version] = read.versions[..] else { return None };
         if versions.all[version as usize].logged.is_some() {

@@ -1,4 +1,4 @@
-//! Monotonic writes: whoever has read a write also sees what its writer had written before it, or something newer (Terry et al.,
+//! Monotonic writes: a client that has read a write also sees the writer's earlier writes, or something newer (Terry et al.,
 //! Session Guarantees for Weakly Consistent Replicated Data, PDIS 1994).
 
 use super::{

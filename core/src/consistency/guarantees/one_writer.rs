@@ -95,8 +95,8 @@ impl Reigns {
             EventKind::Resumed => self.set_ready(node, None, true),
             EventKind::LeaseEnded(partition) => {
                 self.set_ready(node, Some(partition), false);
-                // Discard this leader's overlaps. It may have noticed the expiry only when a request arrived, in which case it
-                // would have refused earlier writes too.
+                // Discard this leader's overlaps. It may not have noticed that its lease had expired until a request arrived, in
+                // which case it would have refused earlier writes too.
                 self.overlaps.retain(|overlap| (overlap.old, overlap.partition) != (node, partition));
             }
             _ => {}

@@ -49,7 +49,8 @@ impl ProgramOrder {
         program
     }
 
-    /// Orders a step after the latest steps that its process had finished. Earlier steps are covered by transitivity.
+    /// Orders a step after the latest steps that its process had finished before the step began. Earlier steps are covered by
+    /// transitivity.
     fn follow(&mut self, step: u32, began: Instant, finished: &mut Vec<Finished>) {
         let before = finished.iter().filter(|other| other.ended < began);
         let latest = before.map(|other| other.began).max().unwrap_or(Instant::START);

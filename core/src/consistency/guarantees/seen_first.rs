@@ -61,7 +61,8 @@ fn seen(trace: &Trace, state: &HeldVersions) -> Result<Vec<bool>, Undecided> {
                 continue;
             }
             let of = versions.get(at);
-            // Skip versions that are already marked. Most versions that this writer knew were already reached through newer ones.
+            // Skip versions that are already marked. Most of the versions known to this writer have already been reached through
+            // newer ones.
             next.extend(
                 all.iter().copied().filter(|other| !seen[other.at()] && of.knows(versions.get(*other))),
             );

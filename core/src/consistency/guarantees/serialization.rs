@@ -94,7 +94,7 @@ struct Search<'a> {
     options: Vec<u32>,
 }
 
-/// True if some order explains the steps. `None` if the search hit its limit.
+/// True if the steps can be put in an order that explains every response. `None` if the search hit its limit.
 pub(super) fn is_explained(steps: &Steps, initial: u32, work: &mut Work) -> Option<bool> {
     let mut search = Search::new(steps, initial, work);
     let mut visited = Visited::new(search.done.len() + search.states.len().div_ceil(2));
@@ -236,7 +236,7 @@ impl<'a> Search<'a> {
         row
     }
 
-    /// Lists the steps that could come next. The one that began first is tried first.
+    /// Records a choice point with the steps that could run next. They are tried in the order in which they began.
     fn push_choice(&mut self) {
         let options = self.options.len();
         self.options.extend(self.ready.iter().copied().filter(|step| {

@@ -1,4 +1,4 @@
-//! The guarantees below linearizability, for recorded histories that may be too large for some of the checks.
+//! Checks guarantees that are weaker than linearizability on recorded histories, which may be too large for some of the checks.
 
 use super::{
     Clients, OF_CLIENTS,
@@ -14,15 +14,15 @@ use crate::{
 };
 use alloc::{string::String, vec::Vec};
 
-/// Pairs of a read and a write of the same value. Each takes four bytes.
+/// The maximum number of (read, write) pairs with the same key and value. Each pair takes four bytes.
 const MAX_PAIRS: usize = 10_000_000;
 
 pub(crate) struct WeakerChecks<'a>(Clients<'a>);
 
 pub(crate) enum Evidence {
     Held,
-    /// The read returned a version that is older than the one that `newer` wrote. `older` is
-    /// the latest write of the value that it returned.
+    /// The read returned an older version than the one written by `newer`. `older` is the latest write of the value that the read
+    /// returned.
     Missed {
         read: u32,
         newer: u32,
@@ -34,7 +34,7 @@ pub(crate) enum Evidence {
 }
 
 impl<'a> WeakerChecks<'a> {
-    /// `None` if values are written so often that reads can't be matched to writes.
+    /// Returns `None` if the same values are written so often that there are too many ways to match reads to writes.
     pub(crate) fn new(history: &'a History) -> Option<Self> {
         let mut values: Vec<_> =
             history.operations().iter().map(|op| (op.key, op.value, op.kind == Kind::Read)).collect();
@@ -48,8 +48,8 @@ impl<'a> WeakerChecks<'a> {
             .then(|| WeakerChecks(Clients::new(history, (linear, None), None)))
     }
 
-    /// The session guarantees would order writes by real time here, so `recorded` has its own check for them. The searches for an
-    /// order take quadratic time.
+    /// Checks one guarantee. The searches for a valid order take quadratic time. The session guarantees are checked in `recorded`
+    /// instead, because the checks here would order writes by real time.
     pub(crate) fn check(&self, guarantee: Guarantee) -> Evidence {
         let Clients { history, versions, .. } = &self.0;
         match guarantee {

@@ -9,7 +9,7 @@ pub enum Model {
     Register,
     /// A value that also supports compare-and-set and increments.
     CasRegister,
-    /// A text that can be read, written and appended to. It starts empty.
+    /// A string that can be read, written and appended to. It starts empty.
     Kv,
 }
 

@@ -9,7 +9,6 @@ pub enum Cell {
     Text(TextAt),
 }
 
-/// The kind of an operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Kind {
     Read,
@@ -65,7 +64,7 @@ pub struct HistoryOp {
     /// False if a compare-and-set didn't find the expected value. True for everything else, including operations without a
     /// response.
     pub matched: bool,
-    /// Start time, by the history's clock.
+    /// The start time, in the history's time unit.
     pub start: u64,
     /// Time of the response, if there was one.
     pub end: Option<u64>,

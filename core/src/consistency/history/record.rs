@@ -134,7 +134,7 @@ impl History {
         self.push_unlimited(new)
     }
 
-    /// For callers that have a limit of their own.
+    /// Adds an operation without checking the limit on the history's size, for callers that enforce their own limit.
     pub(crate) fn push_unlimited(&mut self, new: &NewOperation<'_>) -> Result<(), HistoryError> {
         if new.end.is_some_and(|end| end < new.start) {
             return Err(HistoryError::EndsBeforeStart);
@@ -212,12 +212,12 @@ impl History {
         self.initial
     }
 
-    /// The texts of keys, values and processes.
+    /// The interned strings for keys, values and processes.
     pub const fn texts(&self) -> &Texts {
         &self.texts
     }
 
-    /// True if times are in nanoseconds, so that sentences can say how much later something happened.
+    /// True if times are in nanoseconds, so that explanations can say how much later something happened.
     pub const fn is_in_ns(&self) -> bool {
         self.is_in_ns
     }

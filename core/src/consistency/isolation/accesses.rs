@@ -7,10 +7,10 @@ use alloc::{collections::BTreeMap, vec::Vec};
 #[derive(Default)]
 pub(super) struct Key<'a> {
     pub(super) name: u32,
-    /// In the order of the history, so the writes of a transaction are next to each other.
+    /// Sorted in history order, so the writes of each transaction are adjacent.
     pub(super) writes: Vec<Write>,
     pub(super) reads: Vec<Read<'a>>,
-    /// Indexes into `writes`, sorted by element. Aborted writes come last, because a client may have repeated them.
+    /// Indices into `writes`, sorted by element. Aborted writes come last, because a client may have retried them.
     by_element: Vec<usize>,
 }
 
@@ -50,7 +50,7 @@ pub(super) fn by_key(history: &[Transaction]) -> Vec<Key<'_>> {
     keys.into_values().collect()
 }
 
-/// Marks the committed transactions. One with an unknown outcome counts if somebody read one of its writes.
+/// Marks the committed transactions. A transaction with an unknown outcome counts as committed if any of its writes was read.
 pub(super) fn committed(history: &[Transaction], keys: &[Key<'_>]) -> Vec<bool> {
     let mut is_committed: Vec<bool> = history.iter().map(|it| it.status == Status::Committed).collect();
     for key in keys {
@@ -75,7 +75,8 @@ impl<'a> Key<'a> {
         self.reads.iter().min_by_key(|read| core::cmp::Reverse(read.list.len()))
     }
 
-    /// Every element that was read, with a reader. Prefixes of the longest read add nothing, and are skipped.
+    /// Every element that was read, paired with a transaction that read it. Reads that are a prefix of the longest read add
+    /// nothing, so they are skipped.
     fn distinct_elements(&self) -> impl Iterator<Item = (usize, u32)> {
         let longest = self.longest_read();
         let others =
@@ -96,7 +97,7 @@ impl<'a> Key<'a> {
         self.writes.get(read.writes_before).copied().filter(|write| write.writer == read.reader)
     }
 
-    /// The reads that show what other transactions did: those before the reader's first write to the key.
+    /// The reads that happen before their transaction's first write to the key, and so reflect only other transactions' writes.
     pub(super) fn external_reads(&self) -> impl Iterator<Item = &Read<'a>> {
         self.reads.iter().filter(|read| self.own_earlier(read).is_none())
     }

@@ -15,8 +15,8 @@ use alloc::{
     vec::Vec,
 };
 
-/// The number of edges that a search may follow. Only the search for G-single can run out before it has a cycle. The search for
-/// cycles without adjacent anti-dependencies then finds one, so no verdict depends on this limit.
+/// The maximum number of edges that a search may follow. Only the G-single search can hit this limit before finding a cycle. In
+/// that case, the search for cycles without adjacent anti-dependencies still finds one, so no verdict depends on the limit.
 const MAX_STEPS: u64 = 4_000_000;
 
 /// A kind of cycle.
@@ -43,7 +43,7 @@ pub(super) async fn find(graph: &Graph, found: &mut Witnesses, pace: &Pace) {
         let components = Walk { graph, shape: ANY, has_real_time }.components(ALL);
         pace.steps(components.len() as u64).await;
         if components.iter().any(|component| *component + 1 == components.len()) {
-            // Every state is a component of its own.
+            // Every component has just one state, so there is no cycle.
             continue;
         }
         for shape in SHAPES {
@@ -55,7 +55,8 @@ pub(super) async fn find(graph: &Graph, found: &mut Witnesses, pace: &Pace) {
     }
 }
 
-/// The graph as a search for one shape sees it. A state is twice a node, plus one if no anti-dependency may follow.
+/// A view of the graph for finding cycles of one shape. A state is encoded as `2 * node`, plus 1 if the next edge must not be an
+/// anti-dependency.
 struct Walk<'a> {
     graph: &'a Graph,
     shape: Shape,
@@ -74,7 +75,8 @@ impl<'a> Walk<'a> {
             && (self.has_real_time || !kind.needs_real_time())
     }
 
-    /// The state after an edge, if the edge is of one of these kinds or just passes time.
+    /// The state reached by following an edge, or `None` if the edge isn't allowed. Besides `kinds`, this allows edges out of a
+    /// junction and, if real time counts, real-time edges.
     fn follow(&self, state: usize, edge: &Edge, kinds: &[DependencyKind]) -> Option<usize> {
         let Some(kind) = edge.kind else { return Some(2 * edge.to + state % 2) };
         let is_allowed = self.is_one_of(kind, kinds) || (kind == RealTime && self.has_real_time);
@@ -164,14 +166,15 @@ struct Visit<'a> {
 
 struct Search<'w, 'a> {
     walk: &'w Walk<'a>,
-    /// Visits of earlier rounds don't count, so that a round costs only as much as it explores.
+    /// The latest visit to each state. Visits from earlier rounds are ignored instead of cleared, so a round's cost depends only
+    /// on the states it explores.
     visits: Vec<Option<Visit<'a>>>,
     round: usize,
     steps: u64,
 }
 
 impl<'a> Search<'_, 'a> {
-    /// The shortest cycle that starts with an edge, if it has at most `longest` dependencies.
+    /// The shortest cycle that starts with the given edge, or `None` if there is none with at most `longest` dependencies.
     fn cycle(
         &mut self,
         (start, edge, next): (usize, &'a Edge, usize),
@@ -204,7 +207,7 @@ impl<'a> Search<'_, 'a> {
         None
     }
 
-    /// Follows the visits back to the start, and joins the edges through junctions.
+    /// Rebuilds the cycle by following the visits back to the start. A path through junctions becomes a single dependency.
     fn trace_back(&self, start: usize) -> Vec<Dependency> {
         let (mut cycle, mut state, mut arrival) = (Vec::new(), start, None);
         while let Some(Visit { parent, edge, .. }) = self.visits[state] {
@@ -230,8 +233,9 @@ impl<'a> Search<'_, 'a> {
     }
 }
 
-/// A search without adjacent anti-dependencies may pass a transaction twice: once after an anti-dependency, and once not. The part
-/// that starts after the anti-dependency is then such a cycle too.
+/// Shortens a cycle so that no transaction appears twice. The search for cycles without adjacent anti-dependencies can reach a
+/// transaction both through an anti-dependency and through another edge. The loop that starts after the anti-dependency is then a
+/// cycle of the same kind.
 fn without_repeats(mut cycle: Vec<Dependency>) -> Vec<Dependency> {
     loop {
         let mut seen = BTreeMap::new();

@@ -1,7 +1,7 @@
 //! Adya's direct serialization graph. An edge says that one transaction must come before another.
 //!
-//! Where many transactions come before many others, the edges pass through an extra node, a junction. That keeps the size of the
-//! graph linear.
+//! When many transactions must come before many others, the edges pass through an extra node, called a junction. This keeps the
+//! size of the graph linear.
 
 use super::{DependencyKind, Interval, accesses::Write};
 use crate::util::OrderBy;
@@ -10,14 +10,14 @@ use alloc::{vec, vec::Vec};
 #[derive(Clone, Copy)]
 pub(super) struct Edge {
     pub(super) to: usize,
-    /// `None` for an edge that leaves a junction. It continues the edge that led there.
+    /// `None` for an edge out of a junction, which continues the edge that led into the junction.
     pub(super) kind: Option<DependencyKind>,
     pub(super) key: u32,
     pub(super) earlier: Option<u32>,
     pub(super) later: Option<u32>,
 }
 
-/// The edges that leave each transaction, followed by those of the junctions.
+/// Adjacency lists: the outgoing edges of each transaction, followed by those of each junction.
 pub(super) struct Graph(pub(super) Vec<Vec<Edge>>);
 
 impl Edge {
@@ -31,7 +31,8 @@ impl Graph {
         Graph(vec![Vec::new(); transactions])
     }
 
-    /// Adds an edge from a transaction, with the element that it wrote or read, to a later write.
+    /// Adds an edge from transaction `from` to the transaction of a later write. `earlier` is the element that `from` wrote or
+    /// read.
     pub(super) fn add(
         &mut self,
         kind: DependencyKind,
@@ -59,8 +60,8 @@ impl Graph {
 
     /// Adds an edge from each source to each write. `writes` must be sorted by writer.
     ///
-    /// A source that is also a writer can't use the junction, which would lead back to it. The first such source gets its own
-    /// edges. Any further one is a lost update, and gets only the edge to the first.
+    /// A source that is also a writer can't use the junction, because that would create a path back to itself. The first such
+    /// source gets direct edges instead. Any others indicate a lost update, and only get an edge to the first.
     pub(super) fn add_all(
         &mut self,
         kind: DependencyKind,
@@ -89,7 +90,8 @@ impl Graph {
         }
     }
 
-    /// Adds a chain with a junction for each commit. A transaction enters it at its end, and is reached from before its start.
+    /// Adds real-time order as a chain of junctions, one per commit. Each transaction has an edge to the junction for its own
+    /// commit, and an edge from the last junction before its start.
     pub(super) fn add_real_time(&mut self, intervals: &[Interval], is_committed: &[bool]) {
         let committed = || intervals.iter().zip(is_committed).enumerate().filter(|(_, (_, is))| **is);
         let mut ends: Vec<(u64, usize)> =

@@ -10,9 +10,10 @@ use alloc::{vec, vec::Vec};
 
 /// The order of a key's writes.
 struct Order {
-    /// The write of each element of the longest read.
+    /// For each element of the longest read, the write that appended it.
     seen: Vec<Write>,
-    /// The position in `seen` of each of the key's writes. The others come after `seen`, in an unknown order.
+    /// The position in `seen` of each of the key's writes. Writes without a position come after all of `seen`, in an unknown
+    /// order.
     positions: Vec<Option<usize>>,
 }
 

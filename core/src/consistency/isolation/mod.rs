@@ -33,15 +33,15 @@ pub struct Transaction {
 pub enum Status {
     Committed,
     Aborted,
-    /// It counts as committed if somebody has read one of its writes. Its own reads are ignored.
+    /// The outcome is unknown. The transaction counts as committed if any of its writes was read. Its own reads are ignored.
     Unknown,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Access {
-    /// A key, and an element that no other write appends to that key.
+    /// An append, as (key, element). No other write may append the same element to that key.
     Append(u32, u32),
-    /// A key, and the list that it held.
+    /// A read, as (key, the list that was returned).
     Read(u32, Vec<u32>),
 }
 
@@ -79,7 +79,7 @@ pub enum Object {
     Register,
 }
 
-/// When a transaction began, and when its client learned that it had committed.
+/// The time span of a transaction, as (start time, time at which its client learned of the commit).
 pub type Interval = (u64, Option<u64>);
 
 /// Returns the first kind of anomaly that a history of lists has, or `Ok` if it is serializable.
@@ -94,7 +94,8 @@ pub fn check(history: &[Transaction]) -> Result<(), Finding> {
 /// Finds a witness for each kind of anomaly, sorted by [`Phenomenon`]. If a history has cycles of a severe kind, those of a milder
 /// kind may go unreported.
 ///
-/// `intervals` has one item per transaction, or none to ignore real time. Real time is used only if there is no cycle without it.
+/// `intervals` has one entry per transaction; leave it empty to ignore real time. Real time is used only if there is no cycle
+/// without it.
 pub async fn analyze(
     history: &[Transaction],
     object: Object,

@@ -1,5 +1,5 @@
-//! Recovers a part of the order of a register's writes. The initial state comes first. A transaction's write comes after the value
-//! that it read. And if real time counts, a write comes after those that had been committed when its transaction began.
+//! Recovers a partial order of a register's writes. The initial state comes first, and a transaction's write comes after the value
+//! that it read. If real time counts, a write also comes after all writes that had committed before its transaction began.
 
 use super::{
     DependencyKind, Interval,
@@ -34,7 +34,7 @@ pub(super) fn add_key(key: &Key<'_>, is_committed: &[bool], intervals: &[Interva
     }
 }
 
-/// The start of each write, sorted, with the write that ends first among those that start then or later.
+/// Each entry is (a write's start time, the earliest-ending write that starts at or after that time). Sorted by start time.
 struct Successors(Vec<(u64, Write)>);
 
 impl Successors {

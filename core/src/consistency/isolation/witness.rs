@@ -1,25 +1,26 @@
 use super::Anomaly;
 use alloc::vec::Vec;
 
-/// An anomaly as Elle distinguishes them.
+/// A kind of anomaly, as classified by Elle.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Phenomenon {
     /// A read returned an element that nobody wrote.
     GarbageRead,
     DuplicateElements,
-    /// A cycle of writes.
+    /// A cycle of write-write dependencies.
     G0,
-    /// The second transaction read a write of the first, which was aborted.
+    /// The second transaction read a write from the first transaction, which aborted.
     G1a,
-    /// The second transaction read a write of the first, which wasn't its last to the key.
+    /// The second transaction read an intermediate write from the first, which later wrote the key again.
     G1b,
-    /// Neither of two reads is a prefix of the other.
+    /// Two reads of a list disagree: neither is a prefix of the other.
     IncompatibleOrder,
-    /// The second transaction read an element of the first, but not the one that the first had appended just before.
+    /// The second transaction saw an element appended by the first, but not the element that the first had appended just before
+    /// it.
     ReorderedWrites,
     /// A transaction read its own later write.
     FutureRead,
-    /// A cycle of writes and reads.
+    /// A cycle of write-write and write-read dependencies.
     G1c,
     /// A transaction's read doesn't end with its own last write.
     Internal,
@@ -31,19 +32,19 @@ pub enum Phenomenon {
     GSingle,
     /// The first transaction read a list and appended to it, and the second appended in between. A special case of `GSingle`.
     InterruptedUpdate,
-    /// A cycle with several anti-dependencies, and no two of them in a row.
+    /// A cycle with several anti-dependencies, no two of which are adjacent.
     GNonadjacent,
     /// A cycle with two anti-dependencies in a row. Snapshot isolation allows only these (Cerone and Gotsman, PODC 2016).
     G2Item,
 }
 
-/// Shows that a history has an anomaly.
+/// Evidence that a history has an anomaly.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Witness {
     pub phenomenon: Phenomenon,
     /// Indexes into the history. For a cycle, each transaction must come before the next, and the last before the first.
     pub transactions: Vec<usize>,
-    /// The key and the element that an anomaly without a cycle is about.
+    /// The key involved in an anomaly that isn't a cycle. `element` is the element involved.
     pub key: Option<u32>,
     pub element: Option<u32>,
     pub cycle: Vec<Dependency>,
@@ -57,7 +58,7 @@ pub struct Dependency {
     pub from: usize,
     pub to: usize,
     pub kind: DependencyKind,
-    /// Meaningless for real time.
+    /// Unused for real-time dependencies.
     pub key: u32,
     /// The element that `from` wrote, or the last one that it read.
     pub earlier: Option<u32>,
@@ -69,18 +70,18 @@ pub struct Dependency {
 pub enum DependencyKind {
     /// The later transaction wrote after the earlier one's write.
     Write,
-    /// The later one read the earlier one's write.
+    /// The later transaction read the earlier one's write.
     Read,
-    /// An anti-dependency: the earlier one's read missed the later one's write.
+    /// An anti-dependency: the earlier transaction's read missed the later one's write.
     Anti,
     /// An anti-dependency on a register, known only because the value that was read had been committed before `to` began.
     AntiByTime,
-    /// The earlier one ended before the later one began.
+    /// The earlier transaction ended before the later one began.
     RealTime,
 }
 
 impl DependencyKind {
-    /// Elle's name.
+    /// The name that Elle uses for this.
     pub const fn name(self) -> &'static str {
         match self {
             DependencyKind::Write => "ww",
@@ -100,7 +101,7 @@ impl DependencyKind {
 }
 
 impl Phenomenon {
-    /// `None` for a fuzzy read, which is always a part of another anomaly.
+    /// The corresponding textbook anomaly. `None` for a fuzzy read, which is always part of another anomaly.
     pub(super) const fn anomaly(self) -> Option<Anomaly> {
         Some(match self {
             Phenomenon::G1a | Phenomenon::G1b => Anomaly::DirtyRead,
@@ -121,7 +122,7 @@ impl Witness {
         self.cycle.iter().any(|dependency| dependency.kind.needs_real_time())
     }
 
-    /// Elle's name of the anomaly. Elle has none for a garbage read.
+    /// Elle's name for the anomaly. Garbage reads have no name in Elle.
     pub fn name(&self) -> &'static str {
         let either = |plain, timed| if self.needs_real_time() { timed } else { plain };
         match self.phenomenon {

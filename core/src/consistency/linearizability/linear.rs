@@ -42,7 +42,7 @@ pub enum Proof {
 }
 
 impl Linear {
-    /// Whether the history is linearizable, or `None` if the check could not decide.
+    /// True if the history is linearizable. `None` if the check could not decide.
     pub const fn is_ok(&self) -> Option<bool> {
         match self.proof {
             Proof::Order(_) => Some(true),
@@ -81,8 +81,8 @@ pub fn linearizable(history: &History) -> Linear {
     Linear { sentence: sentence::of_order(&HistoryNames::new(history), &order), proof: Proof::Order(order) }
 }
 
-/// Like [`linearizable`] for a history with one key, but with a limit of its own and without a witness: that is left empty. Also
-/// returns the number of steps that it took.
+/// Like [`linearizable`], but for a history with one key and with a custom step limit. Any witness is left empty. Also returns the
+/// number of steps taken.
 pub(crate) fn decide(history: &History, max_steps: u64) -> (Proof, u64) {
     let mut work = Work { steps: max_steps, ..Work::new(history) };
     let part = KeyHistory::new(history, &(0..history.operations().len() as u32).collect::<Vec<_>>());
@@ -143,7 +143,8 @@ pub(super) fn solve(part: &KeyHistory, work: &mut Work) -> SearchResult {
     by_zones(part).or_else(|| with_unanswered_writes(part, work)).unwrap_or_else(|| by_search(part, work))
 }
 
-/// For registers with many unanswered writes: a short search usually finds an order, and the sweep often shows that there is none.
+/// Handles registers with many unanswered writes. Tries a short search, which usually finds an order. If that is inconclusive,
+/// tries the sweep, which can often show that no order exists.
 fn with_unanswered_writes(part: &KeyHistory, work: &mut Work) -> Option<SearchResult> {
     const MANY: usize = 8;
     const QUICK_STEPS: u64 = 1_000_000;

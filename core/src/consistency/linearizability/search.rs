@@ -94,7 +94,7 @@ pub(super) fn by_search(part: &KeyHistory, work: &mut Work) -> SearchResult {
     explore(part, work).0
 }
 
-/// Returns the result and how far the search got: the rank of the latest end of an operation that blocked it.
+/// Runs the search. Returns the result and how far it got, as the end rank of the latest operation that it got stuck on.
 pub(super) fn explore(part: &KeyHistory, work: &mut Work) -> (SearchResult, u32) {
     let mut search = Search::new(part, work);
     let mut deepest = 0;

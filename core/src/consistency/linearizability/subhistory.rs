@@ -150,11 +150,11 @@ impl KeyHistory {
     }
 }
 
-/// The time in which the kept operations run. It lets a few operations of a long history be checked quickly.
+/// The time span of the kept operations. Focusing on it makes it quick to check a few operations from a long history.
 struct Window {
     start: u32,
     end: u32,
-    /// For each value, the first start among its writes that ended before the window.
+    /// For each value, the earliest start of any write of that value that ended before the window.
     first_writes: BTreeMap<u32, u32>,
 }
 
@@ -173,7 +173,8 @@ impl Window {
         Window { start, end, first_writes }
     }
 
-    /// Everything before the window is optional, so the first write of a value can replace any later one there.
+    /// True if the operation can affect the window. All operations before the window are optional, so there the first write of a
+    /// value can stand in for any later write of it.
     fn is_affected_by(&self, entry: &RankedOperation) -> bool {
         match entry.transition {
             Transition::Write(value) | Transition::Swap(_, value) if entry.ret < self.start => {
@@ -295,7 +296,7 @@ impl Work {
         self.bytes = self.bytes.saturating_sub(bytes);
     }
 
-    /// Lets an attempt spend at most this many of the remaining steps. It frees its memory when it ends.
+    /// Runs `attempt` with a budget of at most `steps`, taken from the remaining steps. Its memory is freed when it ends.
     pub(super) fn attempt<T>(&mut self, steps: u64, attempt: impl FnOnce(&mut Work) -> T) -> T {
         let (reserve, bytes) = (self.steps.saturating_sub(steps), self.bytes);
         self.steps -= reserve;

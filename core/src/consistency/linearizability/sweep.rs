@@ -1,9 +1,9 @@
-//! Refutes histories with many unanswered writes. The [`search`](super::search) is slow on those, because it tries every subset
-//! of these writes before it gives up.
+//! Shows that a history with many unanswered writes is not linearizable. The [`search`](super::search) is slow on such histories,
+//! because it tries every subset of these writes before it gives up.
 //!
-//! The sweep looks only at the operations just before the point where the search got stuck. It goes through their events once,
-//! and carries along all possible configurations. An unanswered write may take effect any number of times, so there are no subsets
-//! to try. That can hide a violation but never invents one, so the sweep can't prove that a history is linearizable.
+//! The sweep looks only at the operations just before the point where the search got stuck. It makes one pass over their events,
+//! tracking all possible configurations. It lets an unanswered write take effect any number of times, so there are no subsets to
+//! try. That can hide a violation but never invents one, so the sweep can't prove that a history is linearizable.
 
 use super::{
     search::{events, slots},
@@ -15,12 +15,13 @@ use alloc::{collections::BTreeSet, vec, vec::Vec};
 /// The state of the key, and one bit for each slot whose pending operation has been executed.
 type Configuration = (u32, u64);
 
-/// The numbers of operations to examine, one attempt after the other.
+/// The number of operations to examine in the first attempt and in the second.
 const WINDOWS: [usize; 2] = [64, 512];
 /// Storing a configuration takes about as long as this many steps of the search.
 const STEPS_EACH: u64 = 8;
 
-/// Looks for a violation among the last operations that began before `rank`, whatever the others did. Returns the suspects.
+/// Looks for a violation among the last operations that began before `rank`, regardless of what the other operations did. Returns
+/// the operations that may be involved.
 pub(super) fn refute_near(part: &KeyHistory, rank: u32, work: &mut Work) -> Option<Vec<u32>> {
     let earlier = (0..).zip(&part.entries).filter(|(_, entry)| entry.must && entry.call < rank);
     let mut earlier: Vec<(u32, &RankedOperation)> = earlier.collect();
@@ -33,7 +34,7 @@ pub(super) fn refute_near(part: &KeyHistory, rank: u32, work: &mut Work) -> Opti
         }
         is_refuted(part.relaxed(&is_kept, work), work).then_some((window, older))
     })?;
-    // The reader of a proof wants to see where an old value came from.
+    // Include the write of each value that was read, so that the proof shows where an old value came from.
     let writer = |(_, entry): &(u32, &RankedOperation)| {
         let (Transition::Is(value) | Transition::Swap(value, _)) = entry.transition else { return None };
         window.iter().chain(older).find(|(_, other)| other.transition == Transition::Write(value))
@@ -41,7 +42,7 @@ pub(super) fn refute_near(part: &KeyHistory, rank: u32, work: &mut Work) -> Opti
     Some(window.iter().chain(window.iter().filter_map(writer)).map(|(place, _)| *place).collect())
 }
 
-/// False if the sweep gets through, or runs out of steps.
+/// True if the sweep finds a violation. False if it reaches the end without one, or runs out of steps.
 fn is_refuted(mut part: KeyHistory, work: &mut Work) -> bool {
     let mut unanswered: Vec<(u32, Transition)> =
         part.entries.iter().filter(|it| it.ret == NEVER).map(|it| (it.call, it.transition)).collect();
@@ -70,7 +71,7 @@ fn is_refuted(mut part: KeyHistory, work: &mut Work) -> bool {
     false
 }
 
-/// The configurations after the end of the operation in the slot `due`.
+/// The configurations that are possible after the operation in slot `due` has ended.
 fn pass_end(
     before: BTreeSet<Configuration>,
     (due, must): (u64, bool),
@@ -116,7 +117,7 @@ mod tests {
         let transitions =
             [Transition::Is(a), Transition::IsNot(a), Transition::Write(a), Transition::Swap(a, b)];
         let transition = transitions[random.below(4) as usize];
-        // All ranks differ.
+        // This keeps all ranks distinct.
         let call = 64 * (1 + random.below(20)) + at;
         let is_answered = transition.is_pure() || random.below(2) == 0;
         let ret = if is_answered { call + 32 + 64 * random.below(5) } else { NEVER };

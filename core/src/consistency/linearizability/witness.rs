@@ -9,7 +9,7 @@ use alloc::{collections::BTreeMap, vec, vec::Vec};
 /// The step budget for shortening a witness, in total and per attempt. A longer proof is better than a long wait.
 const ALL: u64 = limit::HISTORY_STEPS / 4;
 const EACH: u64 = ALL / 8;
-/// With more suspects than this, checking half of them costs too much.
+/// Above this number of suspect operations, it is too expensive to check half of them at once.
 const MANY_SUSPECTS: usize = 2_048;
 
 /// Reduces the suspects to a small set that is contradictory whatever the other operations did. Also returns whether every
@@ -56,7 +56,7 @@ impl Shortening<'_> {
         (0..).zip(&self.kept).filter(|(_, kept)| **kept).map(|(place, _)| place).collect()
     }
 
-    /// The search got stuck at the last suspects, so among many suspects a short tail is usually enough.
+    /// If there are many suspects, tries to keep only the last few. That is usually enough, because the search got stuck on them.
     fn keep_tail(&mut self, work: &mut Work) {
         let places = self.places();
         let mut length = 64;

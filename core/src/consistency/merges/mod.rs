@@ -34,7 +34,7 @@ pub struct Merge {
 }
 
 impl Merge {
-    /// The letters of a text CRDT's value, each with the leader that inserted it. The trace records only whole values, so this
+    /// The characters of a text CRDT's value, each with the leader that inserted it. The trace records only whole values, so this
     /// method replays the edits.
     pub fn letters(&self, trace: &Trace) -> Vec<(char, ActorAt)> {
         let mut states: Vec<(VersionAt, Rga)> = Vec::new();
@@ -161,7 +161,8 @@ impl Merges {
             .collect()
     }
 
-    /// The first acknowledged write that only removed nodes have, and the event in which the last of them left.
+    /// The first acknowledged write that exists only on nodes that were removed, and the event at which the last of those nodes
+    /// left.
     pub fn taken_away(&self, trace: &Trace) -> Option<(VersionAt, u32)> {
         self.stranded(trace).into_iter().find_map(|at| {
             let (origin, number) = trace.versions.get(at).dot;
@@ -175,7 +176,7 @@ impl Merges {
         })
     }
 
-    /// Finds two writes that both claimed something that only one may have: the same auto-increment id, or a successful
+    /// Finds two writes that both claimed something exclusive: they got the same auto-increment id, or both won the same
     /// compare-and-set.
     pub fn double_claim(trace: &Trace) -> Option<[VersionAt; 2]> {
         let kind = |at: VersionAt| trace.operation(trace.versions.get(at).op).kind;

@@ -1,5 +1,5 @@
-//! Finds a run for the playground that shows what a case says. The averages of a case come from runs that skip time, so each
-//! example is a new run, and is checked against them.
+//! Finds an example run that illustrates a `Case` in the playground. A case's averages come from runs that skip time, so each
+//! example is simulated separately and then checked against those averages.
 
 use super::{Case, Reviewer};
 use crate::{
@@ -18,18 +18,18 @@ use alloc::vec::Vec;
 const US: u64 = 1_000;
 /// The number of writes before the failure, and again after it.
 const WRITES: u64 = 16;
-/// A larger loss is shown with writes that are further apart than the real ones.
+/// The most lost writes that an example aims to show. If the real loss is larger, the example spaces its writes further apart.
 const MOST_LOST: f64 = 8.0;
-/// A run ends after the first of these times, or after the second if the first takes too many steps.
+/// The limit on a run's length after the crash, and a shorter limit to fall back on if the run takes too many steps.
 const LONGEST_NS: [u64; 2] = [5_400 * SECOND_NS, 300 * SECOND_NS];
 const ATTEMPTS: u32 = 30;
 
-/// The plan of an example run.
+/// The timing of an example run.
 #[derive(Clone, Copy)]
 #[expect(clippy::struct_field_names, reason = "the suffix is the unit")]
 struct Plan {
     crash_ns: u64,
-    /// The time between two writes before the crash, and after it.
+    /// The interval between writes, as [before the crash, after the crash].
     gaps_ns: [u64; 2],
     /// The time from the last write to the crash.
     lead_ns: u64,
@@ -37,7 +37,7 @@ struct Plan {
 }
 
 impl Reviewer<'_> {
-    /// `None` if no attempt agrees with the case.
+    /// Finds an example run for the case. Returns `None` if no attempt matches the case's averages.
     pub(super) async fn example(&self, case: &Case, down: Downtime<'_>) -> Option<Scenario> {
         let wanted = if case.loses_writes() { case.row.lost.mean.clamp(1.0, MOST_LOST) } else { 0.0 };
         let mut random = Random::new(0, "example");
@@ -75,7 +75,8 @@ impl Reviewer<'_> {
         let mut part_of = |ns: u64| ((random.unit() * ns as f64) as u64).next_multiple_of(US);
         let crash_ns =
             (WRITES + 1) * gaps_ns[0] + baseline.period_ns.next_multiple_of(US) + part_of(baseline.period_ns);
-        // With a leader, a write that may wait out the pause would hide it. Without one, the timeout causes the pause.
+        // With a leader, a long client timeout would let writes wait out the outage and hide it, so use a short one. Without a
+        // leader, the timeout is what causes the outage, so keep it.
         let usual_ns = self.scenario.experiment().timeout_ns();
         let timeout_ns = if baseline.leader.is_some() { gaps_ns[1].min(usual_ns) } else { usual_ns };
         let slowest_ns = baseline.slowest_ns.max(case.degraded_ns.unwrap_or(0));
@@ -86,7 +87,7 @@ impl Reviewer<'_> {
     fn scenario_of(&self, plan: Plan, down: Downtime<'_>) -> Scenario {
         let Plan { crash_ns, gaps_ns: [before_ns, after_ns], lead_ns, timeout_ns } = plan;
         let before = (0..WRITES).rev().map(|number| crash_ns - lead_ns - number * before_ns);
-        // Some timeouts only begin with the first write that waits, so that one comes at once.
+        // Some timeouts don't start until a write is waiting, so send the first write right after the crash.
         let after = (0..WRITES).map(|number| crash_ns + US + number * after_ns);
         let starts: Vec<u64> = before.chain(after).collect();
         let until_ns = crash_ns + WRITES * after_ns + timeout_ns;
@@ -98,7 +99,7 @@ impl Reviewer<'_> {
     }
 }
 
-/// True if the writes that failed after the crash cover about the case's outage, or the whole run if that is shorter.
+/// True if the writes that failed after the crash span roughly the case's outage, or the whole run if that is shorter.
 fn has_pause(trace: &Trace, plan: Plan, case: &Case) -> bool {
     let has_failed = |write: &&Operation| write.start_ns > plan.crash_ns && write.done_ns().is_none();
     let failed = trace.operations.iter().filter(has_failed).count() as f64;

@@ -1,4 +1,4 @@
-//! Measures the time per write, as the client sees it.
+//! Measures write latency as the client sees it.
 
 use super::{Depth, Reviewer};
 use crate::{
@@ -21,7 +21,7 @@ pub struct WriteTimes {
 }
 
 const WRITES_PER_RUN: usize = 500;
-/// Leaves 20 writes above the 99.9th percentile.
+/// Enough runs to get 20 writes above the 99.9th percentile.
 const RUNS: u64 = 40;
 
 impl Reviewer<'_> {
@@ -35,7 +35,7 @@ impl Reviewer<'_> {
         Ok(WriteTimes { median_ns: at(500), p99_ns: at(990), p999_ns: at(999), writes: times.len() as u32 })
     }
 
-    /// The median after the cluster has reacted to a failure. `None` if most writes fail.
+    /// The median write latency once the cluster has reacted to a failure. `None` if most writes fail.
     pub(super) async fn degraded_ns(&self, down: Downtime<'_>) -> Result<Option<u64>, String> {
         let at_ns = self.baseline.period_ns;
         let crashes = down.nodes.iter().map(|id| ScriptLine { at_ns, verb: Verb::Crash(Unit::Node(*id)) });
@@ -44,7 +44,7 @@ impl Reviewer<'_> {
         Ok(times.get(WRITES_PER_RUN / 2).copied())
     }
 
-    /// The times of the acknowledged writes in one run. Writes arrive at random, at about the cluster's rate.
+    /// The latencies of the acknowledged writes in one run. Writes arrive at random, at about the cluster's write rate.
     async fn measure(&self, from_ns: u64, faults: Vec<ScriptLine>, seed: u64) -> Result<Vec<u64>, String> {
         let write_ns = self.baseline.write_ns as f64;
         let gap_ns = (1e9 / self.baseline.writes_per_s).clamp(write_ns / 20.0, 10.0 * write_ns);

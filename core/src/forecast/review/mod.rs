@@ -1,7 +1,7 @@
-//! The numbers of a design review: how long writes take, and what each named failure costs.
+//! Computes the numbers for a design review: write latency, and the cost of each specific failure.
 //!
 //! A [`Forecast`](super::Forecast) has one row for each kind of failure. A review uses the same trials, but has one [`Case`] for
-//! each node and each data centre, and also works without a leader. It follows one partition, with a replica on every node.
+//! each node and each data centre, and also supports leaderless clusters. It simulates one partition with a replica on every node.
 
 mod example;
 mod latency;
@@ -25,9 +25,9 @@ use alloc::{string::String, vec::Vec};
 #[derive(Clone, Debug, PartialEq)]
 pub struct Review {
     pub write_times: WriteTimes,
-    /// First each node, then each data centre.
+    /// One case per node, followed by one per data centre.
     pub cases: Vec<Case>,
-    /// Each pair of nodes, crashing at the same instant. Pairs have no rate, and don't count towards the year.
+    /// One case for each pair of nodes crashing at the same instant. These cases don't count towards the yearly totals.
     pub pairs: Vec<Case>,
     /// How often a second failure begins during a repair.
     pub overlaps_per_year: f64,
@@ -35,19 +35,19 @@ pub struct Review {
     pub overlap: Option<Row>,
 }
 
-/// The failure of some nodes at the same instant.
+/// A failure in which one or more nodes go down at the same instant.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Case {
     pub domain: Domain,
     pub nodes: Vec<NodeId>,
     pub rate: FailureRate,
-    /// Its rate leaves out the failures that overlap, if [`Review::overlap`] counts them.
+    /// The effect of this failure. The row's yearly rate excludes overlapping failures if [`Review::overlap`] counts them.
     pub row: Row,
-    /// The median time per write once writes have resumed, until the repair.
+    /// The median write latency in the period after writes resume and before the repair.
     pub degraded_ns: Option<u64>,
 }
 
-/// How often nodes and data centres fail. A rate of zero still gives the case, but nothing per year.
+/// How often nodes and data centres fail. With a rate of zero, the case is still simulated but adds nothing to the yearly totals.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Rates {
     pub node: FailureRate,
@@ -56,23 +56,24 @@ pub struct Rates {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Depth {
-    /// Few trials, enough to tell which changes to a design deserve more.
+    /// Runs only a few trials, enough to tell which design changes deserve a closer look.
     Rough,
     Year,
-    /// Also the pairs, the example runs and the degraded write times.
+    /// Also computes node pairs, example runs and degraded write latencies.
     Details,
 }
 
-/// Writes around a failure are at least this many per write latency, so that a few trials can't miss a short window of loss.
+/// The minimum number of writes to send per mean write latency around a failure. This keeps a small number of trials from missing
+/// a short window in which writes are lost.
 const PROBES_PER_WRITE: f64 = 5.0;
 
 impl Review {
-    /// Reviews the first mode of a scenario. The error is a sentence for the reader.
+    /// Reviews the first mode of a scenario. The error is a message for the user.
     pub async fn run(scenario: &Scenario, rates: Rates, depth: Depth, pace: &Pace) -> Result<Self, String> {
         let kinds = [(Domain::Node, rates.node), (Domain::Dc, rates.dc)];
         let baseline = Baseline::measure(scenario, 0, &kinds, pace).await?;
         let mut domains = domains::of(scenario, &baseline, &kinds);
-        // Without a rate, a data centre with one node adds nothing to the failure of that node.
+        // Skip single-node data centres that have no failure rate: the node's own case already covers them.
         domains.retain(|it| domain(it) == Domain::Node || it.nodes.len() > 1 || it.rate.times > 0);
         share_in_repair(&domains)?;
         let probes_per_s = baseline.writes_per_s.max(PROBES_PER_WRITE * 1e9 / baseline.write_ns as f64);
@@ -96,7 +97,7 @@ impl Review {
         Ok(Review { write_times, cases, pairs, overlaps_per_year: overlaps.per_year(), overlap })
     }
 
-    /// The rows that add up to a year.
+    /// The rows that make up the yearly totals.
     pub fn rows(&self) -> impl Iterator<Item = &Row> {
         self.cases.iter().map(|case| &case.row).chain(&self.overlap)
     }
@@ -105,12 +106,12 @@ impl Review {
         Estimate::sum(self.rows().map(Row::lost_per_year))
     }
 
-    /// Minutes without writes. A lower bound if the review [needs an operator](Self::needs_operator).
+    /// Minutes of write downtime per year. This is only a lower bound if the review [needs an operator](Self::needs_operator).
     pub fn minutes_per_year(&self) -> Estimate {
         Estimate::sum(self.rows().map(Row::minutes_per_year))
     }
 
-    /// True if writes don't always resume by themselves after a failure that has a rate.
+    /// True if writes don't always resume by themselves after some failure with a non-zero rate.
     pub fn needs_operator(&self) -> bool {
         self.rows().any(|row| row.is_stuck && row.per_year > 0.0)
     }
@@ -121,7 +122,7 @@ impl Case {
         self.row.lost.mean > 0.0
     }
 
-    /// True if writes wait for the repair, or longer.
+    /// True if writes stay unavailable until the repair, or longer.
     pub fn stops_writes(&self) -> bool {
         self.row.is_stuck || self.row.outage_ns.mean >= 0.9 * self.rate.repair_ns as f64
     }
@@ -138,14 +139,14 @@ const fn domain(failing: &FailureDomain) -> Domain {
 struct Reviewer<'a> {
     scenario: &'a Scenario,
     baseline: &'a Baseline,
-    /// The baseline with the write rate of the probes.
+    /// A copy of the baseline that uses the probe write rate, which may be higher than the real one.
     dense: &'a Baseline,
     depth: Depth,
     pace: &'a Pace,
 }
 
 impl<'a> Reviewer<'a> {
-    /// Every simulator starts with the same random numbers, so two designs differ by their rules and not by luck.
+    /// Every simulator starts from the same seed, so differences between two designs come from their rules, not from chance.
     fn simulator(&self, baseline: &'a Baseline) -> Simulator<'a> {
         let random = Random::new(self.scenario.now().seed(), "review");
         Simulator { scenario: self.scenario, mode: 0, baseline, random, pace: self.pace }
@@ -169,11 +170,11 @@ impl<'a> Reviewer<'a> {
     async fn trials(&self, down: Downtime<'_>) -> Result<Vec<Trial>, String> {
         let mut simulator = self.simulator(self.dense);
         let short_ns = self.dense.failover_ns;
-        // If a short run gives the same answer as the careful one, all further trials are short.
+        // If a short run gives the same answer as a full one, use short runs for the remaining trials.
         let short = self.simulator(self.dense).fail_for(&[down], short_ns).await?;
         let first = simulator.fail(&[down]).await?;
         let bounded = |trial: Trial| {
-            // Nobody knows when an operator steps in, so we count only the time until the repair.
+            // We can't know when an operator would step in, so we count only the time until the repair.
             let most_ns = if trial.is_stuck { down.to_ns as f64 } else { f64::MAX };
             Trial { outage_ns: trial.outage_ns.min(most_ns), ..trial }
         };
@@ -192,7 +193,7 @@ impl<'a> Reviewer<'a> {
         Ok(trials)
     }
 
-    /// Losses vary most from trial to trial, so a failure that loses writes gets more trials.
+    /// The number of lost writes varies most between trials, so a failure that loses writes gets more trials.
     fn trials_needed(&self, so_far: &[Trial]) -> usize {
         match self.depth {
             Depth::Rough => 5,

@@ -1,5 +1,5 @@
-//! Cassandra: `Murmur3Partitioner` and `RandomPartitioner`, with keys serialized as in CQL's native protocol. Replicas need the
-//! tokens of the nodes, because a new node chooses them partly at random.
+//! Cassandra: `Murmur3Partitioner` and `RandomPartitioner`, with keys serialized as in CQL's native protocol. To find a key's
+//! replicas we must be given the nodes' tokens, because a new node chooses its tokens partly at random.
 
 use crate::{
     hash::HashFn,
@@ -89,7 +89,7 @@ pub(super) const OWNER_RULE: &str =
 pub(super) enum Partitioner {
     Murmur3,
     Random,
-    /// Not in Cassandra: the tokens of a driver that takes Murmur3 from a library.
+    /// Not a real Cassandra partitioner: the tokens that a driver computes if it uses a standard Murmur3 library.
     StandardMurmur3,
 }
 

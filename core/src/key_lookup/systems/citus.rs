@@ -1,4 +1,5 @@
-//! Citus: PostgreSQL's 32-bit hash in equal ranges, and the round robin of `create_shards.c`.
+//! Citus: splits the values of PostgreSQL's 32-bit hash into equal ranges, and assigns them to nodes round-robin
+//! (`create_shards.c`).
 
 use super::{lookup3, postgresql::POSTGRESQL};
 use crate::{

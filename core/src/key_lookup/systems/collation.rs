@@ -20,8 +20,8 @@ pub(super) fn utf8mb4_general_ci(character: char) -> u16 {
     }
 }
 
-/// The characters whose weight differs from their code. Each run has its first and last code, the distance between its codes, the
-/// first weight, and 1 if the weight rises with the code.
+/// The characters whose weight differs from their code point, grouped into runs. Each entry is (first code point, last code point,
+/// step between code points, first weight, 1 if the weight increases with the code point and 0 otherwise).
 #[rustfmt::skip]
 const RUNS: &[(u16, u16, u16, u16, u16)] = &[
     (0x0061, 0x007a, 1, 0x0041, 1), (0x00b5, 0x00b5, 1, 0x039c, 0), (0x00c0, 0x00c5, 1, 0x0041, 0),

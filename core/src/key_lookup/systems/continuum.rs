@@ -13,7 +13,7 @@ pub(super) struct Continuum<'a> {
 }
 
 impl<'a> Continuum<'a> {
-    /// `points` must return at least one point for some server.
+    /// `points` must return at least one point for at least one server.
     pub(super) fn new(servers: &'a [Node], points: &dyn Fn(&Node) -> Vec<u32>) -> Self {
         let ring_node = |(id, server)| {
             RingNode::new(NodeId(id), points(server).into_iter().map(point).collect::<Vec<_>>())
@@ -42,7 +42,7 @@ impl<'a> Continuum<'a> {
     }
 }
 
-/// Concludes with the server of a placement, and passes the placement on.
+/// Ends the explanation by naming the placement's server, and returns the placement unchanged.
 pub(super) fn sent(subject: &'static str, placement: Placement, explain: &mut Explanation) -> Placement {
     explain.conclude(subject, format_args!("to {}", placement.owner().unwrap_or_default()));
     placement

@@ -1,5 +1,6 @@
-//! Kafka's producers choose the partition, and they don't agree: the Java client 4.0 (`BuiltInPartitioner.partitionForKey`) and
-//! librdkafka 2.0 (`rdkafka_msg.c`). Numbers are serialized as Java's `IntegerSerializer` and `LongSerializer` do it.
+//! In Kafka, the producer chooses the partition, and different clients choose differently. This covers the Java client 4.0
+//! (`BuiltInPartitioner.partitionForKey`) and librdkafka 2.0 (`rdkafka_msg.c`). Numbers are serialized as by Java's
+//! `IntegerSerializer` and `LongSerializer`.
 
 use crate::{
     hash::HashFn,
@@ -60,7 +61,8 @@ fn look_up(request: &Request, subject: &'static str, partitioner: &str) -> Resul
     })
 }
 
-/// The hash, the number that is divided, and a sentence if the two differ.
+/// Returns (hash, the non-negative value used for the modulo, a phrase that explains the conversion). The phrase is empty if the
+/// two numbers are equal.
 fn hash(partitioner: &str, key: &Column, explain: &mut Explanation) -> (i64, u32, &'static str) {
     let word = |function: HashFn| function.word(&key.bytes) as u32;
     let (name, hash, positive, note) = if partitioner.starts_with("murmur2") {

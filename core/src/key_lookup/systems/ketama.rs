@@ -1,5 +1,5 @@
 //! Ketama in two memcached clients: libmemcached 1.1.4 (`hosts.cc`), which PHP and pylibmc use, and uhashring 2.5. They differ in
-//! the names that they hash, and in how they round. Bytes are signed where C's `char` is signed on x86.
+//! the names that they hash, and in how they round. Where the C code uses `char`, we treat bytes as signed, as on x86.
 
 use super::continuum::{Continuum, sent, total_weight};
 use crate::{
@@ -82,7 +82,7 @@ fn libmemcached(request: &Request) -> Result<Lookup, Refusal> {
 }
 
 fn continuum<'a>(servers: &'a [Node], mode: &str, function: &str) -> Continuum<'a> {
-    // Adding a server with a weight turns the weighted points on, but doesn't change the hash of the keys.
+    // Adding a server with a weight switches to weighted ring points, but doesn't change how keys are hashed.
     let is_weighted = matches!(mode, "weighted" | "spy") || servers.iter().any(|server| server.weight > 1);
     let total = total_weight(servers) as f32;
     Continuum::new(servers, &|server| {
@@ -111,7 +111,7 @@ fn uhashring(request: &Request) -> Result<Lookup, Refusal> {
         explain.step("Hash", hash, "The first 4 bytes of their MD5, low byte first.");
         let naming =
             "Its points are hashes of `name-0`, `name-1` and so on, with the name exactly as you wrote it.";
-        // A key that hits a point belongs to the next one.
+        // A key whose hash equals a ring point belongs to the next point.
         let placement = continuum.place(hash, hash.wrapping_add(1), naming, explain);
         Ok(sent("uhashring sends", placement, explain))
     })
@@ -131,7 +131,8 @@ fn md5_words(bytes: &[u8]) -> [u32; 4] {
     [0, 32, 64, 96].map(|shift| (digest >> shift) as u32)
 }
 
-/// The functions of libhashkit. The lower half of a 64-bit FNV only depends on the lower halves of its constants.
+/// The hash functions of libhashkit. A 64-bit FNV can be computed in 32 bits here, because the lower half of the hash depends only
+/// on the lower halves of its constants.
 fn digest(function: &str, bytes: &[u8]) -> u32 {
     let signed = bytes.iter().map(|byte| i32::from(byte.cast_signed()).cast_unsigned());
     let (basis, prime) =

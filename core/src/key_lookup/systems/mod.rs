@@ -1,4 +1,4 @@
-//! One file per system. Each names its source, and the tests compare it with answers of the real code.
+//! One file per system. Each file cites its source, and the tests compare its results with those of the real implementation.
 
 mod cassandra;
 mod citus;

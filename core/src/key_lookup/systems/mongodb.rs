@@ -74,7 +74,7 @@ fn hash(column: &Column, explain: &mut Explanation) -> Result<i64, &'static str>
     Ok(hash)
 }
 
-/// The number that MongoDB sorts a type by, and the bytes of the value.
+/// Returns (MongoDB's sort rank for the value's type, the value's bytes).
 fn bson(column: &Column) -> (i32, Vec<u8>) {
     let bytes = &column.bytes[..];
     let (len, number) = (bytes.len() as u32, column.integer() as i64);
@@ -95,7 +95,8 @@ fn bson(column: &Column) -> (i32, Vec<u8>) {
     }
 }
 
-/// `safeNumberLongForHash` saturates as Rust does, but keeps an old overflow at exactly 2^63.
+/// Converts a double like MongoDB's `safeNumberLongForHash`. It saturates like a Rust cast, except that exactly 2^63 overflows to
+/// `i64::MIN` for historical reasons.
 fn truncated(double_bits: u64) -> i64 {
     const TWO_TO_THE_63: u64 = 9_223_372_036_854_775_808_f64.to_bits();
     if double_bits == TWO_TO_THE_63 { i64::MIN } else { f64::from_bits(double_bits) as i64 }

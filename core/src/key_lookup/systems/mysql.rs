@@ -1,5 +1,6 @@
-//! `PARTITION BY [LINEAR] KEY` and `[LINEAR] HASH`, as MariaDB 10.11 computes them in `sql_partition.cc`. It inherited them from
-//! MySQL, which we didn't run. The collations of the Unicode Collation Algorithm are left out, including MySQL 8's default.
+//! `PARTITION BY [LINEAR] KEY` and `[LINEAR] HASH`, as MariaDB 10.11 computes them in `sql_partition.cc`. MariaDB inherited both
+//! from MySQL, but we haven't tested against MySQL itself. Collations based on the Unicode Collation Algorithm are left out,
+//! including MySQL 8's default.
 
 use super::collation;
 use crate::key_lookup::{

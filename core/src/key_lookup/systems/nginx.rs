@@ -73,7 +73,7 @@ fn by_weight(hash: u32, servers: &[Node], total: u64, explain: &mut Explanation)
     placement
 }
 
-/// Each point is the CRC-32 of the host, a zero, the port, and the previous point.
+/// Each point is the CRC-32 of the host, a zero byte, the port and the previous point.
 fn points(server: &Node) -> Vec<u32> {
     let (host, port) = match (server.id.strip_prefix("unix:"), server.id.rsplit_once(':')) {
         (Some(path), _) => (path, ""),

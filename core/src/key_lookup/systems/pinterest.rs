@@ -24,9 +24,9 @@ pub(super) const PINTEREST: System = System {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct PinterestId {
     pub shard: u32,
-    /// The table. 1 is a Pin.
+    /// Identifies the table. Type 1 is a Pin.
     pub type_id: u32,
-    /// The row in that table of the shard.
+    /// Identifies the row within that table on the shard.
     pub local_id: u64,
 }
 
@@ -36,7 +36,7 @@ impl PinterestId {
     pub const LOCAL_BITS: u32 = 36;
     pub const RULE: &str = "A Pinterest ID is a whole number below 2^62, such as 241294492511762325.";
 
-    /// Returns `None` if one of the two reserved bits is set.
+    /// Returns `None` if either of the two reserved bits is set.
     pub fn decode(id: u64) -> Option<Self> {
         let shard = id >> (Self::TYPE_BITS + Self::LOCAL_BITS);
         (shard >> Self::SHARD_BITS == 0).then_some(PinterestId {

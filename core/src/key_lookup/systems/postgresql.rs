@@ -57,7 +57,7 @@ fn look_up(request: &Request) -> Result<Lookup, Refusal> {
     })
 }
 
-/// `hash_combine64`.
+/// PostgreSQL's `hash_combine64`.
 const fn combine(row: u64, column: u64) -> u64 {
     row ^ column.wrapping_add(0x49a0_f4dd_15e5_a8e3).wrapping_add(row << 54).wrapping_add(row >> 7)
 }

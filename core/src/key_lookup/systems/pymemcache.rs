@@ -44,7 +44,7 @@ fn look_up(request: &Request) -> Result<Lookup, Refusal> {
     })
 }
 
-/// Each key is hashed once per server.
+/// Rejects requests that would take too long, given that each key is hashed once per server.
 fn check_work(request: &Request, names: &[&str]) -> Result<(), Refusal> {
     let name_bytes: u64 = names.iter().map(|name| name.len() as u64 + 1).sum();
     let key_bytes: u64 = request.keys.iter().flatten().map(|column| column.bytes.len() as u64).sum();

@@ -54,7 +54,8 @@ fn look_up(request: &Request) -> Result<Lookup, Refusal> {
         let cell = |slot| (format!("{slot}"), plan.table.replicas(master_of(slot)).first().map(node));
         explain.cells(slot, SLOTS, &cell);
         explain.conclude("Redis Cluster keeps", format_args!("in slot {slot}, on {master}"));
-        // If a replica shares a host with its master or another replica, redis-cli swaps replicas at random.
+        // If a replica shares a host with its master or another replica, redis-cli swaps replicas at random, so only the master is
+        // known.
         let known = if plan.score == 0 { group } else { &group[..1] };
         Ok(Placement::new(hash, slot).on(known.iter().map(node)))
     })

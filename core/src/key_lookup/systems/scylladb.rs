@@ -1,5 +1,5 @@
-//! The shard, or CPU core, that serves a token inside a node of `ScyllaDB`: `shard_id_from_token` in its Python driver 3.29. Tokens
-//! and replicas are Cassandra's. Tables with tablets are left out, because they keep their own map.
+//! Finds the shard (CPU core) that serves a token within a `ScyllaDB` node, like `shard_id_from_token` in its Python driver 3.29.
+//! Tokens and replicas work as in Cassandra. Tables with tablets are left out, because they keep their own map.
 
 use super::cassandra::{self, CASSANDRA, OWNER_RULE, Partitioner, RF, STRATEGY};
 use crate::key_lookup::{Lookup, Placement, Refusal, Request, Setting, System};

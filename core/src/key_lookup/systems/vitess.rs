@@ -76,7 +76,7 @@ fn number(column: &Column, explain: &mut Explanation) -> Result<[u8; 8], &'stati
     Ok(bytes)
 }
 
-/// A number of equal shards. Their boundaries have one byte, or two for more than 256 shards.
+/// The number of equal-sized shards. Shard boundaries are one byte long, or two bytes if there are more than 256 shards.
 struct Shards(u64);
 
 impl Shards {
@@ -84,7 +84,7 @@ impl Shards {
         if self.0 <= 256 { 8 } else { 16 }
     }
 
-    /// The last shard that starts at or before these first two bytes of an id.
+    /// The shard that contains an id, given the id's first two bytes.
     fn of(&self, prefix: u16) -> u64 {
         let prefix = u64::from(prefix) >> (16 - self.bits());
         ((prefix + 1) * self.0 - 1) >> self.bits()

@@ -14,16 +14,16 @@ use core::cmp::Reverse;
 
 /// Balancing stops after looking at this many replicas, which takes about a second.
 const BALANCING_BUDGET: u64 = 150_000_000;
-/// Looking at a replica is much less work than a step of [`Pace`].
+/// The number of replicas examined per [`Pace`] step. Examining one is much less work than a step.
 const LOOKS_PER_STEP: u64 = 16;
 
-/// The needs of one partition.
+/// The placement requirements of one partition.
 pub(super) struct Demand<'a> {
     pub today: &'a [Replica],
     pub size: u64,
     pub copies: usize,
     pub rack_limit: usize,
-    /// It stays where it is, and only adds to the load.
+    /// True if the partition must stay where it is. It still counts towards its nodes' load.
     pub is_pinned: bool,
 }
 
@@ -53,7 +53,7 @@ pub(super) struct Assignment<'a> {
     /// The partitions on each node that may move.
     partitions: Vec<Vec<usize>>,
     loads: Vec<u128>,
-    /// The nodes that may receive data, each after its load.
+    /// The nodes that may receive data, as (load, node) pairs.
     by_load: BTreeSet<(u128, usize)>,
 }
 
@@ -99,7 +99,7 @@ impl<'a> Assignment<'a> {
         }
     }
 
-    /// True if the rules allow a replica on `node`, if the one on `leaving` goes.
+    /// True if the rules allow a replica on `node`, assuming that the replica on `leaving` is removed.
     fn fits(&self, partition: usize, node: usize, leaving: Option<usize>) -> bool {
         let nodes = &self.replicas[partition];
         let freed = self.roster.rack_mates(node, leaving.as_slice());
@@ -123,7 +123,7 @@ impl<'a> Assignment<'a> {
         self.loads[node] = load;
     }
 
-    /// Evens the load. Unless it `may_copy_more`, it only revises choices that cost nothing extra.
+    /// Evens out the load. Unless `may_copy_more` is set, it only makes moves that need no extra copying.
     pub(super) async fn balance(&mut self, may_copy_more: bool, pace: &Pace) {
         let total: u128 = self.by_load.iter().map(|(load, _)| load).sum();
         let mean = total / self.by_load.len().max(1) as u128;
@@ -133,7 +133,7 @@ impl<'a> Assignment<'a> {
         while self.balancing_round(may_copy_more, tolerance, &mut budget, pace).await {}
     }
 
-    /// Relieves the fullest node, again and again, until no node can give anything. Returns true if a replica moved.
+    /// Repeatedly moves a replica off the fullest node, until no move helps. Returns true if a replica moved.
     async fn balancing_round(
         &mut self,
         may_copy_more: bool,
@@ -163,7 +163,8 @@ impl<'a> Assignment<'a> {
         has_moved
     }
 
-    /// The cheapest replica whose move brings two nodes closer together, as its position in the list of `from`.
+    /// Finds the cheapest replica to move that narrows the load gap between two nodes. Returns its index in
+    /// `self.partitions[from]`.
     fn best_move(&self, from: usize, to: usize, may_copy_more: bool) -> Option<usize> {
         let gap = self.loads[from] - self.loads[to];
         let moves = self.partitions[from].iter().enumerate().filter_map(|(at, partition)| {
@@ -173,7 +174,7 @@ impl<'a> Assignment<'a> {
                 return None;
             }
             let cost = demand.effort(to) as i8 - demand.effort(from) as i8;
-            // An extra copy must take at least a quarter of its size off the fuller node.
+            // A move that needs an extra copy must lower the higher load by at least a quarter of the replica's size.
             let is_worth_it = cost <= 0 || may_copy_more && size + size / 4 <= gap;
             is_worth_it.then_some((cost, gap.abs_diff(2 * size), at))
         });

@@ -6,14 +6,14 @@ use alloc::vec::Vec;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Change {
     pub remove: Vec<usize>,
-    /// In a plan, these nodes are numbered after today's.
+    /// The nodes to add. In a plan, they are numbered after the existing nodes.
     pub add: Vec<Node>,
-    /// The number of copies, with the leader. For Cassandra it applies to each data centre that has copies today.
+    /// The number of copies, including the leader. For Cassandra, it applies to each data centre that already has copies.
     pub copies: Option<usize>,
     /// Limits `copies` to one dataset.
     pub dataset: Option<usize>,
     pub rack_rule: RackRule,
-    /// Copies more than necessary, so that all nodes hold about the same amount.
+    /// If true, the plan copies more data than necessary, so that all nodes end up with about the same amount.
     pub evens_load: bool,
 }
 
@@ -21,7 +21,7 @@ pub struct Change {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum RackRule {
     OnePerRack,
-    /// One, or more if there are too few racks.
+    /// One copy per rack, or more if there are too few racks.
     #[default]
     Spread,
     Ignore,
@@ -44,7 +44,7 @@ pub enum Obstacle {
     TooManyCopies {
         most: usize,
     },
-    /// There are enough racks, but the planner found no way to give each shard its nodes from different ones.
+    /// There are enough racks, but the planner found no way to put each shard's nodes in different racks.
     UnevenRacks,
     /// Kafka would refuse every write with `acks=all`.
     BelowMinInSync {

@@ -12,7 +12,7 @@ const KAFKA_SERVER: &str = "--bootstrap-server localhost:9092";
 pub struct Runbook<'a> {
     pub cluster: &'a Cluster,
     pub plan: &'a Plan,
-    /// Kafka's throttle.
+    /// Kafka's replication throttle.
     pub bytes_per_second: Option<u64>,
 }
 
@@ -89,13 +89,13 @@ impl Runbook<'_> {
         format!("redis-cli -h {} -p {}", quoted(host), quoted(port))
     }
 
-    /// A new node makes up its id when it starts, so the shell has to ask it.
+    /// A new node generates its id when it starts, so the shell command has to query it.
     fn redis_id(&self, node: usize) -> String {
         let ask = || format!("\"$({} cluster myid)\"", self.redis_cli(node));
         self.plan.nodes[node].id.as_deref().map_or_else(ask, quoted)
     }
 
-    /// The node through which `redis-cli` finds the cluster. It should be there from the first step to the last.
+    /// The node that `redis-cli` connects to. It should stay in the cluster from the first step to the last.
     fn redis_entry(&self) -> String {
         let leaves = |node: usize| self.plan.actions().any(|action| *action == Action::Leave { node });
         let mut running =
@@ -139,7 +139,7 @@ impl Runbook<'_> {
     }
 
     fn redis_leave(&self, node: usize) -> String {
-        // By now, only the nodes of the result are sure to be in the cluster.
+        // At this point, only the nodes in `plan.after` are sure to be in the cluster.
         let entry = self.plan.after.nodes.iter().find(|node| node.state == NodeState::Up);
         let (entry, id) = (quoted(entry.map_or("", |node| &node.name)), self.redis_id(node));
         if self.plan.nodes[node].state == NodeState::Up {
@@ -214,7 +214,7 @@ fn printable(text: &str) -> String {
     text.chars().filter(|letter| !letter.is_control()).collect()
 }
 
-/// One word for a POSIX shell.
+/// Quotes a string as a single word for a POSIX shell.
 fn quoted(word: &str) -> String {
     if !word.is_empty() && word.bytes().all(|byte| byte.is_ascii_alphanumeric() || b".:-_".contains(&byte)) {
         word.into()

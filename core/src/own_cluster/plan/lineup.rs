@@ -23,7 +23,7 @@ pub(super) fn nodes_of(partition: &Partition) -> Vec<usize> {
     replicas.iter().map(|replica| replica.node).collect()
 }
 
-/// Today's shards. Nodes that hold no data are in none, so they are free for any use.
+/// The current shards. Nodes that hold no data belong to no shard, so they are available as spares.
 fn shards_today(cluster: &Cluster) -> Vec<Shard> {
     let partitions = cluster.datasets.iter().flat_map(|dataset| &dataset.partitions);
     let mut is_taken = vec![false; cluster.nodes.len()];
@@ -105,13 +105,14 @@ fn drop_surplus(roster: &Roster, members: &mut Vec<usize>, copies: usize) {
     }
 }
 
-/// The number of pairs that share a rack.
+/// The number of pairs of nodes that share a rack.
 fn clashes(roster: &Roster, members: &[usize]) -> usize {
     (0..members.len()).map(|at| roster.rack_mates(members[at], &members[..at])).sum()
 }
 
 impl Lineup<'_> {
-    /// Gives a shard the spare that fits best. A master goes to the rack with the fewest masters, because they vote.
+    /// Adds the best-placed spare node to a shard. A new master comes from the rack with the fewest masters, because masters vote
+    /// in failovers.
     fn recruit(&mut self, shard: usize) {
         let masters = self.shards.iter().filter_map(|shard| shard.members.first().copied());
         let members = &self.shards[shard].members;

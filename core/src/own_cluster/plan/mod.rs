@@ -1,7 +1,7 @@
-//! Plans a change to a real cluster: removing and adding nodes, another number of copies, or another rack rule.
+//! Plans a change to a real cluster: adding or removing nodes, or changing the number of copies or the rack rule.
 //!
-//! Databases move data in three ways, and each has its planner: replica by replica (`partitions`), between shards with nodes of
-//! their own (`shards`), or by the rule of a token ring (`ring`). All nodes are assumed to have the same capacity.
+//! Databases move data in three ways, and each has its own planner: replica by replica (`partitions`), between shards with
+//! dedicated nodes (`shards`), or as a token ring dictates (`ring`). All nodes are assumed to have the same capacity.
 
 mod assignment;
 mod change;

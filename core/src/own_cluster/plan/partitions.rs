@@ -67,7 +67,7 @@ pub(super) async fn plan(cluster: &Cluster, change: &Change, pace: &Pace) -> Res
     Ok(Plan { skipped: skipped.collect(), ..roster.into_plan(cluster, datasets, steps.collect()) })
 }
 
-/// An Elasticsearch primary has no data to send while it initializes, and a move doesn't cure that.
+/// The leader, if it has data to send. An Elasticsearch primary has none while it initializes, and moving it doesn't help.
 fn started_leader(database: Database, partition: &Partition) -> Option<usize> {
     let has_started = |node: &usize| replica_on(partition, *node).is_some_and(|replica| replica.is_in_sync);
     partition.leader.filter(|node| database != Database::Elasticsearch || has_started(node))
@@ -92,7 +92,7 @@ fn entries<'a>(cluster: &'a Cluster, roster: &Roster) -> Vec<Entry<'a>> {
     entries
 }
 
-/// The mean of the known sizes, to balance the partitions whose size is unknown.
+/// The mean of the known partition sizes. Balancing uses it for partitions whose size is unknown.
 fn typical_size(entries: &[Entry]) -> Option<u64> {
     let sizes = || entries.iter().filter_map(|entry| entry.partition.bytes);
     sizes().map(u128::from).sum::<u128>().checked_div(sizes().count() as u128).map(|mean| mean as u64)
@@ -146,8 +146,8 @@ fn differs(partition: &Partition, nodes: &[usize]) -> bool {
     nodes.len() != partition.replicas.len() || newcomers(partition, nodes).next().is_some()
 }
 
-/// Keeps today's order, with new replicas last. The first replica is the preferred leader. If that one goes, or if the load is
-/// to be evened, the in-sync node that leads the fewest partitions comes first.
+/// Keeps the current replica order, with new replicas last. The first replica is the preferred leader. If it is removed, or if
+/// `evens_load` is set, the in-sync node that leads the fewest partitions comes first.
 fn order_replicas(roster: &Roster, entries: &[Entry], replicas: &mut [Vec<usize>], evens_load: bool) {
     let first = |entry: &Entry| entry.partition.replicas.first().map(|replica| replica.node);
     let mut leads = vec![0_usize; roster.nodes.len()];
@@ -175,7 +175,7 @@ fn order_replicas(roster: &Roster, entries: &[Entry], replicas: &mut [Vec<usize>
     }
 }
 
-/// A partition after its move. Replicas that lag today still do, because a move doesn't cure that.
+/// A partition after its move. Replicas that were lagging still lag, because a move doesn't fix that.
 fn reassigned(database: Database, entry: &Entry, nodes: &[usize]) -> Partition {
     let today = entry.partition;
     let replica =

@@ -13,7 +13,7 @@ use crate::{
 };
 use alloc::{collections::BTreeMap, vec::Vec};
 
-/// Each step places the whole ring again, so this limits the number of steps times the number of tokens.
+/// The limit on steps × tokens, because each step recomputes the placement of the whole ring.
 const MOST_RANGES: usize = 30_000_000;
 
 struct Placement {
@@ -28,7 +28,7 @@ impl Placement {
         Ok(Placement { table: table.ok_or(Obstacle::DataOffline)?, ring })
     }
 
-    /// The replicas of a range of `finer`, a ring that has at least this one's tokens.
+    /// The replicas of a range in `finer`, which must contain all of this ring's tokens.
     fn replicas(&self, finer: &Ring, range: usize) -> &[u32] {
         self.table.replicas(self.ring.len() - 1 - self.ring.successor(finer.token(range)))
     }
@@ -65,8 +65,9 @@ pub(super) async fn plan(today: &Cluster, change: &Change, pace: &Pace) -> Resul
     Ok(plan)
 }
 
-/// Dead nodes go first, because they block other streams. Nodes join before others leave, so that no disk fills up on the way.
-/// A lower factor comes before these and a higher one after, so that they stream less.
+/// Orders the steps. Dead nodes are removed first, because they block other streams. Nodes join before others leave, so that no
+/// disk fills up along the way. The replication factor is lowered before these steps, or raised after them, so that they stream
+/// less data.
 fn purposes(today: &Cluster, change: &Change, roster: &Roster) -> Vec<Purpose> {
     let factors =
         || today.replication_factors.iter().map(|(_, factor)| *factor as usize).filter(|it| *it > 0);
@@ -133,7 +134,7 @@ fn apply(purpose: Purpose, roster: &Roster, cluster: &mut Cluster) {
     }
 }
 
-/// The part of the ring that streams from one node to another, out of 2^64.
+/// For each (sender, receiver) pair, the length of the token ranges streamed. The whole ring is 2^64.
 async fn streams(
     purpose: Purpose,
     roster: &Roster,
@@ -183,13 +184,13 @@ fn source(purpose: Purpose, roster: &Roster, old: &[u32], new: &[u32], to: usize
     }
 }
 
-/// The bytes of one copy of the whole ring.
+/// The size in bytes of one copy of all data on the ring.
 fn density(cluster: &Cluster) -> Option<u128> {
     let partitions = cluster.datasets.iter().flat_map(|dataset| &dataset.partitions);
     partitions.map(|partition| partition.bytes.map(u128::from)).sum()
 }
 
-/// The size of a part of the ring, given out of 2^32.
+/// The size in bytes of a part of the ring. A `weight` of 2^32 is the whole ring.
 fn bytes(density: Option<u128>, weight: u64) -> Option<u64> {
     density.map(|density| u64::try_from((density * u128::from(weight)) >> 32).unwrap_or(u64::MAX))
 }

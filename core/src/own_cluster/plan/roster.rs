@@ -7,9 +7,9 @@ use alloc::{collections::BTreeMap, vec, vec::Vec};
 pub(super) struct Roster {
     pub nodes: Vec<Node>,
     pub is_removed: Vec<bool>,
-    /// The number of each node's rack.
+    /// The rack number of each node.
     pub racks: Vec<usize>,
-    /// The nodes that stay and are up.
+    /// The nodes that may receive data: they are up and stay in the cluster.
     pub targets: Vec<usize>,
     /// The number of targets in each rack that has any.
     rack_sizes: Vec<usize>,
@@ -37,12 +37,12 @@ impl Roster {
         !self.nodes[node].state.is_running()
     }
 
-    /// The number of these nodes in the same rack as `node`.
+    /// Counts how many of `nodes` are in the same rack as `node`.
     pub(super) fn rack_mates(&self, node: usize, nodes: &[usize]) -> usize {
         nodes.iter().filter(|other| self.racks[**other] == self.racks[node]).count()
     }
 
-    /// The most copies that one rack may hold of a partition with this many.
+    /// The maximum number of copies per rack, for a partition with `copies` copies in total.
     pub(super) fn rack_limit(&self, rule: RackRule, copies: usize) -> Result<usize, Obstacle> {
         let racks = self.rack_sizes.len();
         let room = |limit: usize| self.rack_sizes.iter().map(|size| limit.min(*size)).sum::<usize>();
@@ -54,7 +54,8 @@ impl Roster {
         }
     }
 
-    /// Completes a plan. `datasets` is the result, and refers to this roster. Removed nodes are dropped once they are empty.
+    /// Builds the finished plan. `datasets` is the layout after the change, with this roster's node indices. Removed nodes are
+    /// dropped if they are empty.
     pub(super) fn into_plan(self, today: &Cluster, mut datasets: Vec<Dataset>, steps: Vec<Step>) -> Plan {
         let partitions = || datasets.iter().flat_map(|dataset| &dataset.partitions);
         let is_sized = partitions().all(|partition| partition.bytes.is_some() || partition.weight == 0);
@@ -95,7 +96,8 @@ impl Roster {
     }
 }
 
-/// Numbers each rack after its first node. A node with neither a rack nor a server is a rack of its own.
+/// The rack number of each node, which is the index of the rack's first node. A node with neither a rack nor a server counts as
+/// its own rack.
 fn rack_numbers(nodes: &[Node]) -> Vec<usize> {
     let mut first_nodes = BTreeMap::new();
     let numbers =

@@ -17,7 +17,7 @@ use core::cmp::Reverse;
 
 const REDIS_SLOTS: u64 = 16_384;
 
-/// Slots or chunks that move between two shards, and their bytes.
+/// For each (source, target) pair of shards: the number of slots or chunks that move, and their size in bytes.
 type Reshards = BTreeMap<(usize, usize), (u64, Option<u64>)>;
 
 pub(super) async fn plan(cluster: &Cluster, change: &Change, pace: &Pace) -> Result<Plan, Obstacle> {
@@ -100,7 +100,7 @@ fn master(shard: &Shard) -> usize {
     shard.members.first().or(shard.today.first()).copied().unwrap_or(0)
 }
 
-/// One partition for each shard, also for those that hold nothing of this dataset.
+/// Returns one partition per shard, even for shards that hold none of this dataset.
 fn by_shard(dataset: &Dataset, shard_today: &[Option<usize>], shards: usize) -> Vec<Partition> {
     let mut partitions = vec![Partition { bytes: Some(0), ..Partition::default() }; shards];
     for partition in dataset.partitions.iter().filter(|partition| partition.weight > 0) {
@@ -125,7 +125,8 @@ fn staff(partition: Partition, shard: &Shard, database: Database, roster: &Roste
     Partition { leader, replicas: replicas.collect(), ..partition }
 }
 
-/// The weight of each shard after the change. Without `evens_load` no remaining shard gives anything, so the least moves.
+/// The weight of each shard after the change. Unless `evens_load` is set or a shard is added, remaining shards keep all their
+/// data, so that as little as possible moves.
 fn quotas(shards: &[Shard], partitions: &[Partition], evens_load: bool) -> Vec<u64> {
     let mut left = partitions.iter().fold(0_u64, |sum, partition| sum.saturating_add(partition.weight));
     let mut staffed: Vec<usize> = (0..shards.len()).filter(|at| !shards[*at].members.is_empty()).collect();
@@ -200,7 +201,7 @@ fn free_step(purpose: Purpose, actions: impl Iterator<Item = Action>) -> Step {
 
 fn replicate_step(shards: &[Shard], sizes: &[Option<u64>]) -> Step {
     let mut actions = Vec::new();
-    // The shards with the fewest nodes are in the most danger.
+    // The shards with the fewest nodes are most at risk.
     let mut order: Vec<usize> = (0..shards.len()).collect();
     order.order_by_key(|at| (shards[*at].today.is_empty(), shards[*at].today.len()));
     for (shard, size) in order.into_iter().map(|at| (&shards[at], sizes[at])) {
@@ -225,7 +226,7 @@ fn reshard_step(shards: &[Shard], reshards: Reshards) -> Step {
     Step { purpose: Purpose::Reshard, actions: actions.collect(), traffic }
 }
 
-/// The traffic of commands that run one after the other, each with its bytes and the number of nodes that receive them.
+/// The traffic of commands that run one after another. Each command is (bytes, number of receiving nodes).
 fn one_by_one(mut commands: impl Iterator<Item = (Option<u64>, u64)>) -> Option<Traffic> {
     commands.try_fold(Traffic::default(), |traffic, (bytes, copies)| {
         Some(Traffic {

@@ -1,4 +1,4 @@
-//! A plan: its steps, what they copy, and the cluster that they lead to.
+//! A plan: its steps, the data they copy, and the resulting cluster.
 
 use crate::own_cluster::{Cluster, Node};
 use alloc::{collections::BTreeMap, vec::Vec};
@@ -7,9 +7,9 @@ use alloc::{collections::BTreeMap, vec::Vec};
 pub struct Plan {
     /// Today's nodes, followed by the new ones. The steps refer to this list.
     pub nodes: Vec<Node>,
-    /// In the order in which to run them.
+    /// The steps, in execution order.
     pub steps: Vec<Step>,
-    /// The result. It lacks the removed nodes, so its nodes have other indices.
+    /// The cluster after the change. Removed nodes are gone, so its node indices differ from those in `nodes`.
     pub after: Cluster,
     /// The load of each node of `after`: bytes if `is_sized`, and otherwise the summed weight of its partitions.
     pub loads: Vec<u64>,
@@ -39,14 +39,14 @@ impl Plan {
 pub struct Skipped {
     pub dataset: usize,
     pub partition: usize,
-    /// It is being moved already. Otherwise it has no replica to copy from.
+    /// True if the partition was skipped because it is already being moved. False if it has no replica to copy from.
     pub is_moving: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Step {
     pub purpose: Purpose,
-    /// Each with the bytes that it copies, if they are known.
+    /// Each entry is (action, bytes copied if known).
     pub actions: Vec<(Action, Option<u64>)>,
     /// `None` if a size is unknown.
     pub traffic: Option<Traffic>,
@@ -54,11 +54,11 @@ pub struct Step {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Purpose {
-    /// New replicas for partitions that are down to one in-sync replica, or to fewer than writes need.
+    /// Adds replicas to partitions that have only one in-sync replica left, or too few to accept writes.
     Rescue,
     /// The moves that the change requires.
     Reassign,
-    /// Moves that only even the load.
+    /// Moves whose only purpose is to even out the load.
     Balance,
     Replicate,
     Failover,
@@ -75,7 +75,7 @@ pub enum Purpose {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Action {
-    /// Gives a partition other replicas. For Kafka, the first is the preferred leader.
+    /// Assigns a new list of replicas to a partition. For Kafka, the first is the preferred leader.
     Reassign {
         dataset: usize,
         partition: usize,
@@ -103,7 +103,7 @@ pub enum Action {
     Leave {
         node: usize,
     },
-    /// Token ranges, and their part of the ring in millionths.
+    /// Streams token ranges between two nodes. `millionths` is their share of the ring.
     Stream {
         from: usize,
         to: usize,
@@ -119,7 +119,7 @@ pub struct Traffic {
 }
 
 impl Traffic {
-    /// The traffic of transfers that run at the same time, each as sender, receiver and bytes.
+    /// The traffic of transfers that run in parallel. Each transfer is (sender, receiver, bytes).
     pub(super) fn of(transfers: impl IntoIterator<Item = (usize, usize, Option<u64>)>) -> Option<Self> {
         let mut traffic = Traffic::default();
         let mut links = BTreeMap::new();

@@ -26,13 +26,13 @@ const WHOLE: u64 = 10_000;
 #[derive(Default)]
 pub(super) struct Nodetool<'a> {
     outputs: Vec<Output<'a>>,
-    /// True if the next row can belong to the last output.
+    /// True if the next row may continue the most recent output.
     is_open: bool,
     data_centre: &'a str,
     is_new_table: bool,
     /// True if the "Owns" column ignores replicas.
     is_ownership_raw: bool,
-    /// The token above a table of the ring, until the table reaches it. It is the table's last.
+    /// The token printed above a `nodetool ring` table, which is also the table's last token. Cleared when its row is reached.
     last_token: Option<&'a str>,
     cut_tables: Vec<&'a str>,
 }
@@ -67,7 +67,7 @@ fn ring_row<'a, 'w>(line: &Line<'a, 'w>) -> Result<Option<Row<'a, 'w>>, Flaw<'a>
         return Ok(None);
     };
     let [address, racks @ .., status] = start else { return Ok(None) };
-    // A rack of 12 characters or more runs into the status.
+    // A rack name of 12 characters or more runs into the status column.
     let Some(attached) = ["Up", "Down", "?"].iter().find_map(|it| status.strip_suffix(it)) else {
         return Ok(None);
     };
@@ -142,7 +142,7 @@ fn span<'a>(line: &Line<'a, '_>, words: &[&'a str]) -> &'a str {
 }
 
 impl<'a> Nodetool<'a> {
-    /// Reads the lines around the rows.
+    /// Reads headings and other lines that aren't table rows.
     fn heading(&mut self, line: &Line<'a, '_>) -> bool {
         match line.words {
             ["Datacenter:", name @ ..] => {
@@ -158,7 +158,7 @@ impl<'a> Nodetool<'a> {
     }
 
     fn add(&mut self, row: &Row<'a, '_>) -> Result<(), Flaw<'a>> {
-        // WebAssembly reads 64 bits much faster than 128.
+        // In WebAssembly, parsing an `i64` is much faster than parsing an `i128`.
         let token = |text: &'a str| text.parse::<i64>().map(i128::from).or_else(|_| number("a token", text));
         let token = row.token.map(token).transpose()?;
         let is_new_table = core::mem::take(&mut self.is_new_table);
@@ -249,7 +249,7 @@ impl<'a> Reader<'a> for Nodetool<'a> {
 }
 
 impl Output<'_> {
-    /// The effective ownership of a data centre adds up to its replication factor.
+    /// Infers each data centre's replication factor, which is the sum of its nodes' effective ownership.
     fn finish(mut self) -> Recognised {
         let cluster = &mut self.draft.cluster;
         let mut sums: BTreeMap<&str, (Option<u64>, u64)> = BTreeMap::new();
@@ -275,7 +275,7 @@ impl Output<'_> {
     }
 }
 
-/// Orders the tokens, and assumes the usual three replicas where the output doesn't give the factor away.
+/// Sorts the tokens, and assumes the usual three replicas if the output doesn't reveal the replication factor.
 fn complete(cluster: &mut Cluster) {
     let mut sizes: BTreeMap<&str, u32> = BTreeMap::new();
     for node in &mut cluster.nodes {

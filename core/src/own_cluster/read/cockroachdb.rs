@@ -25,7 +25,7 @@ fn cells(line: &str, separator: char) -> Vec<&str> {
     cells.take(100).map(|cell| cell.trim_matches([' ', '"'])).collect()
 }
 
-/// The data centre and the rack in tiers such as `region=us-east1,az=b`, which go from large to small.
+/// Sets a node's data centre and rack from a locality such as `region=us-east1,az=b`. Its tiers go from largest to smallest.
 fn locate(node: &mut Node, locality: &str) {
     let tiers: Vec<(&str, &str)> = locality.split(',').filter_map(|tier| tier.split_once('=')).collect();
     let find = |keys: &[&str]| {

@@ -53,7 +53,7 @@ fn chain<'a>(row: &Value<'a>, servers: &[usize]) -> Result<Vec<Option<usize>>, F
     row.items.iter().take(limit::COPIES_EACH as usize).map(node).collect()
 }
 
-/// During a rebalance, `forward` is the row that the vBucket will have.
+/// During a rebalance, `forward` is the vBucket's row in the future map.
 fn vbucket<'a>(
     row: &Value<'a>,
     forward: Option<&Value<'a>>,

@@ -9,7 +9,7 @@ const MAX_DEPTH: usize = 32;
 const MAX_VALUES: usize = 3_000_000;
 
 pub(super) struct Value<'a> {
-    /// Its key in the object around it. Empty in a list.
+    /// This value's key in the enclosing object. Empty for list items.
     pub(super) key: &'a str,
     /// A string without its quotes, a number, or the opening bracket.
     pub(super) text: &'a str,
@@ -35,12 +35,12 @@ impl<'a> Value<'a> {
 
 pub(super) struct Document<'a> {
     pub(super) value: Value<'a>,
-    /// The position after the last part that made sense, if the document is incomplete.
+    /// If the document is incomplete, the position just after the last part that could be parsed.
     pub(super) broken_at: Option<&'a str>,
     pub(super) rest: &'a str,
 }
 
-/// Prompts and log lines also start with `[`, but continue with a word.
+/// True if the text starts with a document. Prompts and log lines may also start with `[`, but a word follows it.
 pub(super) fn starts(text: &str) -> bool {
     text.starts_with('{')
         || text.strip_prefix('[').is_some_and(|rest| rest.trim_ascii_start().starts_with(['{', '[']))
@@ -68,7 +68,7 @@ impl<'a> Parser<'a> {
         self.rest.trim_ascii_start().strip_prefix(sign).map(|rest| self.rest = rest).is_some()
     }
 
-    /// An object, a list or the arguments of a call. The next sign must be its opening bracket.
+    /// Parses an object, a list or the arguments of a call. The next character, ignoring whitespace, must be the opening bracket.
     fn container(&mut self, depth: usize) -> Value<'a> {
         let (text, rest) = self.rest.trim_ascii_start().split_at(1);
         self.rest = rest;
@@ -114,7 +114,7 @@ impl<'a> Parser<'a> {
         Some(value)
     }
 
-    /// A string, or a bare word that is followed by a sign, and so can't have been cut off.
+    /// Parses a string or a bare word. A bare word must be followed by a delimiter, which shows that it wasn't cut off.
     fn scalar(&mut self) -> Option<&'a str> {
         let text = self.rest.trim_ascii_start();
         if let Some(quote @ (b'"' | b'\'' | b'`')) = text.bytes().next() {

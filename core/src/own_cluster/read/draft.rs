@@ -1,4 +1,4 @@
-//! A cluster that is being read, and how several outputs become one cluster.
+//! A cluster under construction, and the merging of several outputs into one cluster.
 
 use super::{Flaw, Format, MAX_CLUSTERS, Recognised, words::clipped};
 use crate::{
@@ -10,7 +10,7 @@ use xxhash_rust::xxh64::xxh64;
 
 pub(super) struct Draft<'a> {
     pub(super) cluster: Cluster,
-    /// The hash comes first because comparing it is much faster than comparing addresses, which start alike.
+    /// Keyed by (hash, name). Comparing hashes is much faster than comparing addresses, which share long prefixes.
     nodes: BTreeMap<(u64, &'a str), usize>,
 }
 
@@ -61,7 +61,7 @@ pub(super) fn renumber(dataset: &mut Dataset, indices: &[usize]) {
     }
 }
 
-/// Joins the outputs that have a node in common. Where they differ, the later one is right.
+/// Merges outputs that have a node in common. Where they disagree, the later one wins.
 pub(super) fn joined(outputs: impl IntoIterator<Item = Recognised>) -> Vec<Recognised> {
     let mut unions: Vec<Union> = Vec::new();
     for output in outputs.into_iter().filter(|output| !output.cluster.nodes.is_empty()) {

@@ -1,6 +1,6 @@
 //! `_cat/shards` of Elasticsearch and OpenSearch, as a table or as JSON.
 //!
-//! Cells can be empty, and a paste may lose the alignment. So a word goes to the next column that can hold such a word.
+//! Cells can be empty, and a paste may lose its alignment. So each word is assigned to the next column in which it would be valid.
 
 use super::{
     Flaw, Flaws, Format, Line, MAX_OUTPUTS, Reader, Recognised, Value,
@@ -25,7 +25,7 @@ enum Column {
     DatasetSize,
     Ip,
     Node,
-    /// Why a shard is unassigned. Empty for most others.
+    /// The reason why a shard is unassigned. Usually empty for assigned shards.
     Unassigned,
     Other,
 }
@@ -78,7 +78,7 @@ fn size(word: &str) -> Option<u64> {
     words::size(amount, unit)
 }
 
-/// The columns, if these names include the three that the layout needs.
+/// Maps header names to columns. Returns `None` if any of the three required columns is missing.
 fn columns<'a>(names: impl Iterator<Item = &'a str>) -> Option<Vec<Column>> {
     let columns: Vec<Column> = names.take(100).map(Column::named).collect();
     [Index, Shard, Node].iter().all(|needed| columns.contains(needed)).then_some(columns)
@@ -144,7 +144,7 @@ impl<'a> CatShards<'a> {
         self.outputs.last_mut().map_or(Ok(()), |output| output.add(index, shard, row))
     }
 
-    /// True if the row's node is the start of another node's name on the same server.
+    /// True if the row's node name looks truncated: it is a prefix of another node's name on the same server.
     fn has_cut_name(&self, row: &Row) -> bool {
         let nodes = self.outputs.last().map_or(&[][..], |output| &output.draft.cluster.nodes);
         let (name, ip) = (row.get(Node), Some(row.get(Ip)));

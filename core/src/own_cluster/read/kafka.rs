@@ -23,7 +23,7 @@ pub(super) struct Topics<'a> {
 struct Topic<'a> {
     name: &'a str,
     id: Option<&'a str>,
-    /// The number of commands before it.
+    /// The number of shell commands that precede this topic in the paste.
     output: usize,
     partition_count: Option<usize>,
     min_in_sync: Option<u32>,
@@ -31,7 +31,7 @@ struct Topic<'a> {
     rows: Vec<Row<'a>>,
 }
 
-/// The brokers are still lists such as "1,2,3".
+/// A partition's row, with the brokers still as unparsed lists such as "1,2,3".
 struct Row<'a> {
     number: u32,
     leader: Option<&'a str>,
@@ -132,7 +132,7 @@ impl<'a> Row<'a> {
         for broker in brokers(self.replicas) {
             add_replica(&mut partition, draft.node(broker)?, brokers(self.in_sync).any(|it| it == broker));
         }
-        // An eligible replica would lead if it ran.
+        // If the partition has no leader, its eligible replicas must be down, or one of them would lead.
         let is_stopped =
             |broker: &&str| self.leader.is_none() && brokers(self.eligible).any(|it| it == *broker);
         for broker in brokers(self.offline).chain(brokers(self.replicas).filter(is_stopped)) {
@@ -194,8 +194,8 @@ impl<'a> Reader<'a> for Topics<'a> {
     }
 }
 
-/// The index of each cluster's first topic, and the number of topics. Brokers' numbers don't identify a cluster, but a topic with
-/// two different ids must be in two clusters.
+/// The index of each cluster's first topic, followed by the total number of topics. Broker ids don't identify a cluster, but a
+/// topic name with two different ids must come from two clusters.
 fn cluster_starts(topics: &[Topic]) -> Vec<usize> {
     let mut starts = vec![0];
     let mut ids = BTreeMap::new();
@@ -273,7 +273,8 @@ fn order_brokers(cluster: &mut Cluster) {
     cluster.datasets.iter_mut().for_each(|dataset| renumber(dataset, &indices));
 }
 
-/// The output doesn't say which brokers run. But an in-sync replica of a partition without a leader would lead if it ran.
+/// The output doesn't say which brokers are running. But if a partition has no leader, its in-sync replicas must be down, or one
+/// of them would lead.
 fn mark_dead_brokers(cluster: &mut Cluster) {
     let partitions = || cluster.datasets.iter().flat_map(|dataset| &dataset.partitions);
     for partition in partitions().filter(|partition| partition.leader.is_none()) {

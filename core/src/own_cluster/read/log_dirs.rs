@@ -4,7 +4,7 @@ use super::{Value, words::scaled};
 use crate::own_cluster::{Cluster, Database};
 use alloc::collections::BTreeMap;
 
-/// The largest replica of each partition, by topic and number.
+/// The size of each partition's largest replica, keyed by (topic, partition number).
 #[derive(Default)]
 pub(super) struct Sizes<'a>(BTreeMap<(&'a str, u32), u64>);
 
@@ -21,7 +21,7 @@ impl<'a> Sizes<'a> {
         true
     }
 
-    /// Returns the number of partitions that got a size.
+    /// Sets the sizes of the cluster's partitions, and returns how many were set.
     pub(super) fn assign(&self, cluster: &mut Cluster) -> usize {
         let mut count = 0;
         for dataset in cluster.datasets.iter_mut().filter(|_| cluster.database == Database::Kafka) {

@@ -26,9 +26,10 @@ use alloc::{boxed::Box, vec::Vec};
 use document::Value;
 use problem::{Flaw, Flaws};
 
-/// More clusters than this in one paste are ignored.
+/// The maximum number of clusters per paste.
 const MAX_CLUSTERS: usize = 8;
-/// Each output of a command takes some memory until all are joined. Further ones are read as a part of the last.
+/// Limits memory use, since all command outputs are kept until they are merged. Further outputs are treated as part of the last
+/// one.
 const MAX_OUTPUTS: usize = 5_000;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -67,13 +68,13 @@ pub struct Reading {
     pub clusters: Vec<Recognised>,
     /// In the order of the text. Only the first hundred are kept.
     pub problems: Vec<Problem>,
-    /// Lines that were understood and deserve a look, such as a node that is down. They have no hint.
+    /// Lines that were understood but deserve attention, such as a node that is down. Unlike problems, they have no hint.
     pub remarks: Vec<Problem>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Recognised {
-    /// If several outputs describe the cluster, the one that says the most.
+    /// If several outputs describe the cluster, this is the format of the most informative one.
     pub format: Format,
     pub cluster: Cluster,
 }
@@ -99,7 +100,7 @@ pub fn read_as_printed(text: &str) -> Reading {
     scan.finish(&plain)
 }
 
-/// The number of nodes that got a rack, and of partitions that got a size.
+/// Counts the nodes that were assigned a rack and the partitions that were assigned a size.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Supplement {
     pub racks: usize,
@@ -118,7 +119,7 @@ pub fn supplement(cluster: &mut Cluster, text: &str) -> Supplement {
 }
 
 struct Line<'a, 'w> {
-    /// Without the space around it.
+    /// The line, without leading or trailing whitespace.
     text: &'a str,
     /// Never empty.
     words: &'w [&'a str],
@@ -132,17 +133,18 @@ trait Reader<'a> {
         Ok(false)
     }
 
-    /// The same for an object or list at any depth of a document.
+    /// Like `line`, but for an object or list at any depth of a document.
     fn value(&mut self, _value: &Value<'a>, _flaws: &mut Flaws<'a>) -> Result<bool, Flaw<'a>> {
         Ok(false)
     }
 
-    /// True if the output in progress has parts that say nothing about the layout, and are ignored without a message.
+    /// True if unrecognised lines should be skipped silently, because the current output has parts that are unrelated to the
+    /// layout.
     fn ignores_the_unknown(&self) -> bool {
         false
     }
 
-    /// A shell prompt: the following lines are the output of this command.
+    /// Called for a shell prompt. The lines that follow are this command's output.
     fn command(&mut self, _command: &'a str) {}
 
     fn finish(self: Box<Self>, flaws: &mut Flaws<'a>) -> Vec<Recognised>;
@@ -153,7 +155,7 @@ struct Scan<'a> {
     sizes: log_dirs::Sizes<'a>,
     flaws: Flaws<'a>,
     words: Vec<&'a str>,
-    /// The lines that no reader took, and whether each directly follows another one.
+    /// The lines that no reader accepted, each with a flag that is true if it directly follows another such line.
     unknown: Vec<(&'a str, bool)>,
     is_skipping: bool,
 }

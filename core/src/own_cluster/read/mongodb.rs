@@ -1,6 +1,7 @@
-//! `sh.status()`, as mongosh and the older `mongo` shell print it.
+//! `sh.status()`, as printed by mongosh and the older `mongo` shell.
 //!
-//! A partition is the chunks that one shard has of one collection. The output doesn't name the primaries or the members' health.
+//! A partition here is all the chunks of one collection on one shard. The output doesn't show the primaries or the members'
+//! health.
 
 use super::{
     Flaw, Flaws, Format, Line, MAX_OUTPUTS, Reader, Recognised, Value,
@@ -21,7 +22,7 @@ const MAX_MEMBERS: usize = 50;
 pub(super) struct ShardingStatus<'a> {
     outputs: Vec<Output<'a>>,
     is_open: bool,
-    /// In the older shell's output, the last line that could name a collection.
+    /// For the older shell's output: the most recent line that looked like a collection name.
     collection: &'a str,
     is_counting_chunks: bool,
 }
@@ -54,7 +55,7 @@ impl<'a> ShardingStatus<'a> {
 }
 
 impl<'a> Output<'a> {
-    /// The hosts are `set/host:port,host:port`.
+    /// `hosts` has the form `set/host:port,host:port`.
     fn add_shard(&mut self, shard: &'a str, hosts: &'a str, is_draining: bool) -> Result<(), Flaw<'a>> {
         let mut partition = Partition { number: self.shards.len() as u32, weight: 1, ..Partition::default() };
         for member in hosts
@@ -107,7 +108,8 @@ impl<'a> Output<'a> {
         {
             flaws.excerpt(shard, "No database follows the shards, so the end of the output may be missing.");
         }
-        // A database's primary shard has its unsharded collections. It gets a dataset if no chunk already shows that it has data.
+        // Unsharded collections live on their database's primary shard. Add a dataset for them, unless that shard already has
+        // chunks of the database.
         for (collection, chunks) in &self.chunks {
             let database = collection.split('.').next().unwrap_or_default();
             if self.databases.get(database).is_some_and(|primary| chunks.contains_key(primary)) {

@@ -10,9 +10,9 @@ const COPY_AGAIN: &str = "Copy the output again, without editing it.";
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Problem {
-    /// From 1.
+    /// 1-based.
     pub line: usize,
-    /// From 1, in characters.
+    /// 1-based, counted in characters.
     pub column: usize,
     pub message: String,
     pub hint: &'static str,
@@ -77,7 +77,7 @@ pub(super) struct Flaws<'a> {
 }
 
 impl<'a> Flaws<'a> {
-    /// Always returns true, which tells the scan that the line had a reader.
+    /// Records a flaw. Always returns true, which tells the scan that a reader handled the line.
     pub(super) fn add(&mut self, flaw: Flaw<'a>) -> bool {
         if self.problems.len() < MAX_PROBLEMS {
             self.problems.push(flaw);
@@ -97,7 +97,7 @@ impl<'a> Flaws<'a> {
         }
     }
 
-    /// A sign that only a part of the output was pasted. No line is damaged, but every answer needs a warning.
+    /// Records that only part of the output seems to have been pasted. No line is damaged, but every result needs a warning.
     pub(super) fn excerpt(&mut self, at: &'a str, message: &str) {
         if !core::mem::replace(&mut self.is_excerpt, true) {
             self.remarks.insert(0, Flaw::new(at, message, ""));
@@ -112,7 +112,7 @@ impl<'a> Flaws<'a> {
         !self.problems.is_empty()
     }
 
-    /// The problems and the remarks.
+    /// Works out line and column numbers. Returns (problems, remarks).
     pub(super) fn located(self, text: &str) -> (Vec<Problem>, Vec<Problem>) {
         (located(self.problems, text), located(self.remarks, text))
     }

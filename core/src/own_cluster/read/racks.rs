@@ -20,9 +20,9 @@ const RACK_ATTRIBUTES: [&str; 7] =
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Source {
-    /// The reader says that these are racks.
+    /// The user entered these lines as a list of racks.
     List,
-    /// Lines that no format took. They may be pieces of wrapped lines, so only clear shapes count.
+    /// Lines that no format recognised. They may be fragments of wrapped lines, so only unambiguous patterns count.
     Leftovers,
 }
 
@@ -53,7 +53,7 @@ pub(super) fn assign<'a>(
 struct RackList<'a, 'c> {
     database: Database,
     source: Source,
-    /// The nodes that each name, server and id means.
+    /// Maps each name, server and id to the nodes that it refers to.
     nodes: BTreeMap<&'c str, Vec<usize>>,
     racks: BTreeMap<&'c str, &'a str>,
     /// A broker's settings give its id and its rack on separate lines, in any order.

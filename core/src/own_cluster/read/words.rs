@@ -1,4 +1,4 @@
-//! Words that many formats have: numbers, sizes, addresses and shell prompts.
+//! Parses words that are common to many formats: numbers, sizes, addresses and shell prompts.
 
 use super::{Flaw, Line};
 use crate::util::limit;
@@ -33,7 +33,7 @@ pub(super) fn plain(text: &str) -> Cow<'_, str> {
     Cow::Owned(plain + rest)
 }
 
-/// Appends the words of a line. No format has more than a Redis master with every slot on the move.
+/// Appends the words of a line, up to a limit. The longest valid line is that of a Redis master that is migrating every slot.
 pub(super) fn split<'a>(line: &'a str, words: &mut Vec<&'a str>) {
     words.extend(line.split_ascii_whitespace().take(40_000));
 }
@@ -64,7 +64,7 @@ pub(super) fn is_filtered(command: &str) -> bool {
         && tools.split([' ', '|']).any(|word| matches!(word, "grep" | "egrep" | "head" | "tail"))
 }
 
-/// Rules, Markdown fences, and what Kafka's tools say before their output.
+/// True for horizontal rules, Markdown fences, and the preamble that Kafka's tools print.
 pub(super) fn is_decoration(line: &str) -> bool {
     let starts = ["```", "Querying brokers for log", "Received log directory"];
     line.bytes().all(|byte| byte.is_ascii_punctuation() || byte == b' ')
@@ -83,7 +83,7 @@ pub(super) fn clipped(name: &str) -> &str {
     &name[..name.floor_char_boundary(limit::NAME_BYTES)]
 }
 
-/// A name that may be missing.
+/// Returns `None` for an empty word. Long names are truncated.
 pub(super) fn name(word: &str) -> Option<String> {
     (!word.is_empty()).then(|| clipped(word).into())
 }
@@ -96,7 +96,8 @@ pub(super) fn host(address: &str) -> &str {
     }
 }
 
-/// A decimal number such as "66.67" or "1,5", multiplied by `unit` and rounded. At most 2^50, a petabyte, so that sums have room.
+/// Parses a decimal number such as "66.67" or "1,5", multiplies it by `unit` and rounds it. The limit is 2^50 (a petabyte), so
+/// that sums don't overflow.
 pub(super) fn scaled(decimal: &str, unit: u64) -> Option<u64> {
     let (whole, fraction) = decimal.split_once(['.', ',']).unwrap_or((decimal, ""));
     if !is_digits(whole) || whole.len() > 18 || fraction.len() > 9 {
@@ -108,7 +109,7 @@ pub(super) fn scaled(decimal: &str, unit: u64) -> Option<u64> {
     u64::try_from((parts + divisor / 2) / divisor).ok().filter(|value| *value <= 1 << 50)
 }
 
-/// A size as a reader types it, such as "40 GB" or "1,500 MB". A bare number is in gigabytes.
+/// Parses a size typed by the user, such as "40 GB" or "1,500 MB". A bare number is in gigabytes.
 pub fn typed_size(text: &str) -> Option<u64> {
     let (amount, unit) = text.split_at(text.find(|c: char| c.is_ascii_alphabetic()).unwrap_or(text.len()));
     let has_thousands = amount.trim().rsplit_once(',').is_some_and(|(_, last)| last.len() >= 3);

@@ -1,4 +1,4 @@
-//! A cluster with the reader's answers, as a file or as a link.
+//! Saves a cluster, including the details that the user has entered, as a file or a link.
 //!
 //! The file is text with one record per line, and the link is the same text compressed. Version 1 must stay readable for ever.
 //!
@@ -11,7 +11,7 @@
 //! end
 //! ```
 //!
-//! `-` is an empty field, and lists have commas. A replica that is behind ends in `!`. Cassandra's partitions are left out,
+//! `-` is an empty field, and lists are comma-separated. A replica that is behind ends in `!`. Cassandra's partitions are left out,
 //! because they follow from the tokens.
 
 mod parse;
@@ -23,7 +23,7 @@ use alloc::{format, string::String};
 use core::fmt;
 
 const MAGIC: &str = "quorate-cluster";
-/// The most text that a link may expand to.
+/// The maximum size of a link's text after decompression.
 const LINK_TEXT_BYTES: usize = 1 << 20;
 
 const DATABASES: [(Database, &str); 7] = [
@@ -100,7 +100,7 @@ pub fn from_link(value: &str) -> Result<Cluster, OpenError> {
 }
 
 impl Database {
-    /// Its name in files and in the JavaScript module.
+    /// The identifier used in files and in the JavaScript module.
     pub fn id(self) -> &'static str {
         word_for(&DATABASES, &self)
     }

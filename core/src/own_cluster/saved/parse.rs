@@ -1,4 +1,4 @@
-//! Anybody can write a file or a link, so everything that the answers rely on is checked here.
+//! Files and links are untrusted input, so this parser validates everything that the analysis relies on.
 
 use super::{DATABASES, MAGIC, OpenError, STATES};
 use crate::{

@@ -4,7 +4,7 @@
 //! This is what Cassandra does by default since version 4.0. The rules are those of `dht/tokenallocator` in apache/cassandra 4.0
 //! to 5.0, with two differences:
 //!
-//! - Cassandra draws random tokens without a seed, and decides ties by the order of a heap. Here the caller brings a random
+//! - Cassandra draws random tokens without a seed, and breaks ties by the order of a heap. Here the caller supplies a random
 //!   number generator, and ties go to the first token clockwise.
 //! - Cassandra refuses to start some nodes, see [`Joined::is_refused`]. Here they get random tokens.
 

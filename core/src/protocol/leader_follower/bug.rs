@@ -11,7 +11,7 @@ pub enum Bug {
     PromoteLeastFar,
     /// Replicas accept messages from any epoch.
     NoEpochCheck,
-    /// A follower keeps confirming the old leader's entries after it has promised to stop.
+    /// A follower keeps confirming the old leader's entries after promising to reject them.
     BreakPromise,
     /// A restarted node forgets its epoch and its promise to reject the old leader.
     ForgetEpoch,
@@ -31,14 +31,14 @@ pub enum Bug {
     ServeBehind,
     /// The leader stops waiting for a slow follower before the controller has recorded that it is no longer in sync.
     DropBeforeRecorded,
-    /// The confirmations of a node that is still joining count, although it can't be elected yet.
+    /// Confirmations from a node that is still joining count towards the quorum, although it can't be elected yet.
     CountNewcomer,
-    /// The members change before enough of the new ones have every committed write.
+    /// The membership switches over before enough of the new members have every committed write.
     SwitchEarly,
 }
 
 impl Bug {
-    /// The bugs that show without a change of membership.
+    /// The bugs that can appear without a membership change.
     pub const ALL: [Bug; 14] = [
         Bug::AcknowledgeBeforePersisting,
         Bug::ConfirmBeforePersisting,

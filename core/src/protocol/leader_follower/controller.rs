@@ -43,7 +43,7 @@ struct Partition {
     last_leader: Option<ActorAt>,
     /// Incremented each time this record changes.
     version: u64,
-    /// The number of the last proposal handled from this epoch's leader.
+    /// The sequence number of the last proposal that was handled from the current epoch's leader.
     last_proposal: u32,
     /// The controller's session with each replica, in replica order.
     sessions: Vec<Session>,
@@ -150,7 +150,7 @@ impl Controller {
         }
     }
 
-    /// Sets a timer for the end of a node's session.
+    /// Sets a timer for when a node's session expires.
     fn watch(&self, group: usize, place: usize, effects: &mut Effects) {
         if let Some(at_ns) = self.partitions[group].sessions[place].watch.suspects_at() {
             let token = (place as u64) << 16 | group as u64;

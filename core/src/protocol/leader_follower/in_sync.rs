@@ -53,7 +53,7 @@ pub struct InSyncRules {
     pub min: u32,
     /// The detector that the controller uses to declare a silent node dead: `broker.session.timeout.ms`.
     pub session: Detector,
-    /// If no in-sync replica is running, an out-of-sync replica is promoted: `unclean.leader.election.enable`.
+    /// If true and no in-sync replica is running, an out-of-sync replica is promoted: `unclean.leader.election.enable`.
     pub is_unclean: bool,
     /// True if the controller also tracks out-of-sync replicas that have every acknowledged write:
     /// `eligible.leader.replicas.version=1`.
@@ -109,7 +109,7 @@ pub(super) struct InSync {
     is_registered: bool,
     /// The in-sync set that this leader has proposed, until the controller answers.
     proposal: Option<Vec<ActorAt>>,
-    /// The number of the last proposal.
+    /// The sequence number of the latest proposal.
     proposals: u32,
     /// The end of the log when this replica became leader.
     start: u64,
@@ -120,10 +120,10 @@ pub(super) struct InSync {
 #[derive(Clone, Copy, Debug)]
 struct CatchUp {
     follower: ActorAt,
-    /// When the follower was last caught up, or `None` if it hasn't been since this leader took over.
+    /// When the follower was last caught up, or `None` if it hasn't caught up since this leader took over.
     caught_up_ns: Option<u64>,
-    /// An earlier end position of the leader's log, and when it was recorded. Once the follower reaches that position, it counts
-    /// as caught up as of that time.
+    /// An earlier end of the leader's log, as (position, time recorded). Once the follower reaches that position, it counts as
+    /// caught up as of that time.
     mark: (u64, u64),
 }
 
@@ -459,7 +459,7 @@ impl Replica {
     }
 }
 
-/// The number of replicas that must be in sync, capped at the total number of replicas.
+/// The minimum number of in-sync replicas, capped at the total number of replicas.
 fn required(rules: &InSyncRules, leader: &Leader) -> usize {
     (rules.min as usize).min(leader.followers().len() + 1)
 }

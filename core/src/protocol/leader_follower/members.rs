@@ -6,12 +6,12 @@
 //!     │────── Change ────────▶│───── snapshot, then the log ────▶│ doesn't count yet
 //!     │                       │◀──────────── Confirm ────────────│
 //!     │                       │ writes now need enough old members and enough new ones
-//!     │◀───── Ready ──────────│ enough new members have all that is committed
+//!     │◀───── Ready ──────────│ enough new members have every committed write
 //!     │────── Members ───────▶│ only the new members count, for writes, reads and elections
 //! ```
 //!
-//! The middle phase is joint consensus (Ongaro's dissertation, Stanford 2014, section 4.3), with the monitor as the one record of
-//! the members. A leader that has to leave hands over first. Left out: a snapshot takes no longer than any other message.
+//! The middle phase is joint consensus (Ongaro's dissertation, Stanford 2014, section 4.3), with the monitor as the sole authority
+//! on membership. A leader that has to leave hands over first. Left out: a snapshot takes no longer than any other message.
 
 use super::{
     Setup,
@@ -21,7 +21,7 @@ use super::{
 use crate::trace::ActorAt;
 
 impl Setup {
-    /// The members of a partition after `done` changes.
+    /// The members of a partition after `done` membership changes.
     pub(super) fn members(&self, group: usize, done: usize) -> impl Iterator<Item = ActorAt> + '_ {
         self.groups[group].nodes.iter().copied().filter(move |node| self.roster.has(*node, done))
     }
@@ -36,7 +36,7 @@ impl Replica {
         self.setup.roster.has_left(self.me, self.changes_done)
     }
 
-    /// Learns that `done` changes are complete.
+    /// Handles the announcement that `done` membership changes are complete.
     pub(super) fn on_members(&mut self, done: usize, effects: &mut Effects) {
         if done <= self.changes_done {
             return;
@@ -50,7 +50,7 @@ impl Replica {
         }
     }
 
-    /// A node that has left only tells clients to go elsewhere.
+    /// A node that has left the cluster does nothing but tell clients to go elsewhere.
     pub(super) fn on_message_after_leaving(&self, from: ActorAt, body: &Body, effects: &mut Effects) {
         if let Body::Request { op, .. } = *body {
             self.send(from, Body::Refused { op, leader: None }, effects);

@@ -22,11 +22,11 @@ pub struct Rules {
     /// The maximum lag before a follower drops out of the in-sync set. 0 means 30 s if writes wait for the in-sync replicas, and
     /// no in-sync tracking otherwise. See [`InSyncRules`](super::InSyncRules).
     pub lag_ns: u64,
-    /// See [`InSyncRules::has_eligible`](super::InSyncRules). Only with in-sync replicas.
+    /// See [`InSyncRules::has_eligible`](super::InSyncRules). Applies only with in-sync replicas.
     pub has_eligible_replicas: bool,
     /// The failure detector that decides when a follower suspects its leader.
     pub detect: Detector,
-    /// Decides whether the leader has failed.
+    /// Which actors decide whether the leader has failed.
     pub judge: Judge,
     pub fence: Fence,
     pub elect: Elect,
@@ -271,7 +271,7 @@ pub enum Reads {
 }
 
 impl Reads {
-    /// True if clients regularly check which replicas are running.
+    /// True if clients periodically check which replicas are running.
     pub(super) const fn is_monitored(self) -> bool {
         matches!(self, Reads::Followers | Reads::FollowersFirst | Reads::LeaderFirst)
     }
@@ -281,7 +281,7 @@ impl Reads {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, VariantArray)]
 #[strum(serialize_all = "kebab-case")]
 pub enum Judge {
-    /// All followers that answer.
+    /// The leader is considered failed if all followers that answer suspect it.
     Followers,
     /// The monitor alone. The leader must check in with it regularly, just as Patroni's leader renews a key in etcd.
     ///
@@ -290,7 +290,7 @@ pub enum Judge {
     /// A slow write doesn't trigger this. Instead, the leader checks every [`Rules::give_up_ns`] that its followers are
     /// connected, as Patroni does every `loop_wait`.
     Monitor,
-    /// The monitor and all followers that answer, as with Orchestrator.
+    /// The monitor and all followers that answer must agree, as with Orchestrator.
     Both,
 }
 

@@ -14,7 +14,7 @@ pub struct Setup {
     pub rules: Rules,
     /// The partitions that are simulated.
     pub groups: Vec<Members>,
-    /// The nodes that join or leave. If there are any, there is only one partition.
+    /// The nodes that join or leave. Membership changes are only supported with a single partition.
     pub roster: Roster,
     /// The follower that writes wait for with [`Waits::Named`].
     pub named_standby: Option<ActorAt>,
@@ -25,7 +25,7 @@ pub struct Setup {
     /// The monitor, if there is one. Without it there are no failovers.
     pub monitor: Option<ActorAt>,
     pub clients: Vec<ActorAt>,
-    /// The time that each actor takes to apply one log entry as a follower.
+    /// For each actor, the time it takes to apply one log entry as a follower.
     pub apply_ns: Vec<u64>,
     /// Each client's lowest-latency replica, indexed by partition and then by client.
     pub nearest: Vec<Vec<ActorAt>>,
@@ -36,7 +36,7 @@ pub struct Setup {
     /// The pause before each retry.
     pub retry_wait_ns: u64,
     pub seed: u64,
-    /// A planted bug. Only tests use it.
+    /// An injected bug. Only tests use it.
     pub bug: Option<Bug>,
 }
 
@@ -108,7 +108,7 @@ impl Setup {
             || self.in_sync.is_some()
     }
 
-    /// True if replicas use entries before they reach the disk.
+    /// True if replicas act on entries before the entries reach the disk.
     pub(super) const fn is_in_memory(&self) -> bool {
         self.in_sync.is_some() || !matches!(self.rules.store, Store::Disk)
     }

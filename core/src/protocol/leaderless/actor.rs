@@ -6,7 +6,7 @@ use crate::{
 };
 use alloc::{boxed::Box, rc::Rc, string::String};
 
-/// An actor of leaderless replication: a node, a client, or the monitor if members change.
+/// An actor in leaderless replication: a node, a client, or the monitor that runs membership changes.
 #[derive(Clone, Debug)]
 pub struct Leaderless(Kind);
 

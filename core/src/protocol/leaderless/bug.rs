@@ -1,5 +1,5 @@
-//! Bugs that tests plant in the protocol, to see whether the checkers and the random searches find them. Outside tests they need
-//! the `bugs` feature.
+//! Bugs that tests inject into the protocol, to see whether the checkers and the random searches find them. Outside tests, they
+//! need the `bugs` feature.
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Bug {
@@ -27,14 +27,14 @@ pub enum Bug {
     PurgeAtOnce,
     /// Writes don't go to pending replicas.
     SkipPending,
-    /// Writes go to pending replicas, but wait for no more confirmations than usual.
+    /// Writes go to pending replicas, but the number of required confirmations isn't raised.
     KeepQuorum,
-    /// A coordinator finishes a request with the replicas that it started with, even if it learns that they have changed.
+    /// A coordinator finishes a request with its original replicas, even if it learns that the replica set has changed.
     KeepReplicas,
 }
 
 impl Bug {
-    /// The bugs that show without a change of membership.
+    /// The bugs that can appear without a membership change.
     pub const ALL: [Bug; 11] = [
         Bug::CountTwice,
         Bug::AcknowledgeEarly,

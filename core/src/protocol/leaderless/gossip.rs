@@ -1,7 +1,7 @@
 //! Gossip: nodes exchange heartbeats, and use them to tell which nodes are running.
 //!
 //! ```text
-//!   n1 ──all heartbeats it knows──────────────▶ n2     once per round, with a random node that is up, and at times with one
+//!   n1 ──all heartbeats it knows──────────────▶ n2     once per round, with a random node that is up, and sometimes with one
 //!   n1 ◀──newer ones, and which ones it lacks── n2     that is down
 //!   n1 ──those─────────────────────────────────▶ n2
 //! ```

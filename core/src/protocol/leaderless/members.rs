@@ -1,16 +1,16 @@
-//! Nodes join, leave and replace each other, after Cassandra's bootstrap, decommission and replacement. In each partition that is
-//! affected, one replica gives up its place and a *pending* replica takes it:
+//! Nodes join, leave and replace each other, modelled on Cassandra's bootstrap, decommission and replacement. In each affected
+//! partition, a *pending* replica takes over from an outgoing one:
 //!
-//! 1. Writes also go to the pending replica, and wait for one more confirmation. Reads don't ask it.
-//! 2. The replica that gives up its place streams its data to the pending one.
-//! 3. Once that is stored, the two swap places. The old replica is the first to know.
+//! 1. Writes also go to the pending replica, and wait for one extra confirmation. Reads don't use it.
+//! 2. The outgoing replica streams its data to the pending one.
+//! 3. Once that data is stored, the pending replica takes over. The outgoing replica learns this first.
 //!
-//! Every message says which step its sender knows of. So a coordinator that is out of date either hears of it from the old
-//! replica, or has a quorum without that replica, which is also a quorum of the new ones. W + R > N holds throughout. Cassandra
-//! up to 5.0 spreads the steps by gossip instead, and waits 30 seconds for the news to arrive.
+//! Every message carries the latest step that its sender knows. So an out-of-date coordinator either learns of the change from the
+//! outgoing replica, or reaches a quorum without it, which is also a quorum of the new replicas. W + R > N holds throughout.
+//! Cassandra up to 5.0 spreads the steps by gossip instead, and waits 30 seconds for them to propagate.
 //!
-//! A dead node can't stream, so one survivor does. If that survivor missed a write, fewer than W replicas have it from then on,
-//! and a quorum read can be stale until a repair.
+//! A dead node can't stream, so one surviving replica does. If that replica missed a write, fewer than W replicas have it from
+//! then on, and a quorum read can be stale until a repair.
 //!
 //! Left out: a stream takes no longer than any other message, old replicas never delete their data (`nodetool cleanup`), and read
 //! repair skips pending replicas.
@@ -27,8 +27,8 @@ use crate::{
 };
 use alloc::{rc::Rc, vec::Vec};
 
-/// A partition's progress through the changes of membership. Each change has three steps: a replica is pending, it has taken its
-/// place, and all partitions are done.
+/// A partition's progress through the membership changes. Each change has three steps: a new replica is pending, it has taken
+/// over, and all partitions are done.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Step(u32);
 
@@ -46,12 +46,12 @@ impl Step {
     }
 }
 
-/// The latest steps that one actor knows of. They survive a restart.
+/// The latest membership steps that one actor knows about. They survive a restart.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Steps {
     /// The step that all partitions have reached.
     pub(super) all: Step,
-    /// The partitions that are one step ahead, because their pending replica has taken its place.
+    /// The partitions that are one step ahead, because their pending replica has already taken over.
     ahead: Vec<u16>,
 }
 
@@ -60,7 +60,7 @@ impl Steps {
         if self.ahead.contains(&group) { self.all.next() } else { self.all }
     }
 
-    /// Returns true if the step was news.
+    /// Records a partition's step. Returns true if it is newer than the one already known.
     pub(super) fn learn(&mut self, group: u16, step: Step) -> bool {
         if step <= self.of(group) {
             return false;
@@ -76,13 +76,13 @@ impl Steps {
 }
 
 impl Setup {
-    /// A partition and its replicas at a step.
+    /// A partition and its replicas as of the given step.
     pub(super) fn group(&self, group: u16, step: Step) -> Option<&Group> {
         let later = step.next().changes_done().checked_sub(1).and_then(|at| self.later_groups.get(at));
         later.unwrap_or(&self.groups).get(usize::from(group))
     }
 
-    /// The replica that is giving up its place, and the pending replica. `None` if the partition isn't moving at this step.
+    /// Returns (outgoing replica, pending replica), or `None` if the partition isn't moving at this step.
     pub(super) fn swap(&self, group: u16, step: Step) -> Option<(ActorAt, ActorAt)> {
         let (old, new) =
             (self.group(group, step).filter(|_| step.is_pending())?, self.group(group, step.next())?);
@@ -98,7 +98,7 @@ impl Setup {
     }
 }
 
-/// The operator, who starts one change after the other, and repeats the orders until they are carried out.
+/// Plays the operator: starts membership changes one at a time, and repeats each order until it is carried out.
 #[derive(Clone, Debug)]
 pub(super) struct Monitor {
     setup: Rc<Setup>,
@@ -144,7 +144,7 @@ impl Monitor {
         let step = self.steps.all;
         for group in 0..self.setup.groups.len() as u16 {
             let Some((old, _)) = self.setup.swap(group, self.steps.of(group)) else { continue };
-            // Survivors take turns, because some may be down too.
+            // Try a different surviving replica on each attempt, because some of them may be down too.
             let nodes = self.setup.group(group, step).into_iter().flat_map(|group| &group.nodes);
             let survivor = nodes.filter(|node| **node != old).cycle().nth(self.attempts).copied();
             match if change.is_dead { survivor } else { Some(old) } {
@@ -186,8 +186,8 @@ impl Monitor {
         }
     }
 
-    /// Takes the next step for all partitions, and tells everyone. A lost announcement isn't repeated: any later message has the
-    /// news.
+    /// Advances all partitions to the next step, and broadcasts it. A lost announcement isn't resent, because every later message
+    /// carries the step.
     fn announce(&mut self, effects: &mut Effects) {
         self.steps.learn(0, self.steps.of(0).next());
         for to in self.setup.nearest_nodes(self.me).iter().chain(&self.setup.clients) {

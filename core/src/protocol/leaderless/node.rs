@@ -78,7 +78,7 @@ impl Node {
     }
 
     pub(super) fn on_message(&mut self, from: ActorAt, message: Message, effects: &mut Effects) {
-        // Once the pending replica has the data, it takes its place.
+        // Once a pending replica has received the data, it becomes a full replica.
         let step = if let Body::Streamed(step) = message.body {
             step.next().max(message.step)
         } else {
@@ -237,7 +237,7 @@ impl Parts<'_> {
                 }
                 replica.confirm(from, Body::Streamed(step), out);
             }
-            // The monitor is the last actor.
+            // The monitor is last in the list of actors.
             _ => out.send(ActorAt(replica.setup.dcs.len() as u16 - 1), about, Body::Members),
         }
     }

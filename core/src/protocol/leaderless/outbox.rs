@@ -12,7 +12,7 @@ use alloc::{collections::VecDeque, vec::Vec};
 
 pub(super) type Effects = crate::sim::Effects<Message>;
 
-/// The output of an actor. Messages to itself go to its own queue, everything else to the simulator.
+/// Routes an actor's messages: those addressed to itself go to its own queue, and the rest to the simulator.
 pub(super) struct Outbox<'a> {
     pub(super) me: ActorAt,
     pub(super) steps: &'a Steps,

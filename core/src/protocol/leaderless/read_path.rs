@@ -15,7 +15,7 @@ use crate::{
 use alloc::vec::Vec;
 
 impl Coordinator {
-    /// Starts a read, unless too few replicas can be reached.
+    /// Starts a read, unless too few replicas are reachable.
     pub(super) fn read(&mut self, mut job: Job, out: &mut Outbox<'_>) {
         self.stand_in_for_suspects(&mut job);
         let can_be_asked = job.check_quorum(|replica| self.can_be_asked(replica));
@@ -53,8 +53,8 @@ impl Coordinator {
         replicas.filter(is_useful).collect()
     }
 
-    /// Asks just enough replicas: the first for the value, the others for a digest. [`Speculate::Always`] adds one replica. It
-    /// also asks two replicas for the value, unless the read already involves every available replica.
+    /// Asks just enough replicas: the first for the value, the others for a digest. With [`Speculate::Always`], asks one extra
+    /// replica, and requests the value from two of them unless every available replica is being asked.
     fn ask_few(&mut self, job: &mut Job, is_each: bool, out: &mut Outbox<'_>) {
         // Cassandra never speculates at EACH_QUORUM.
         let speculate = if is_each { Speculate::Never } else { self.setup.rules.speculate };
@@ -216,7 +216,6 @@ impl Coordinator {
         }
     }
 
-    /// Responds to the client.
     fn respond(&mut self, place: usize, newest: VersionSet, out: &mut Outbox<'_>) {
         let job = &mut self.jobs[place];
         job.is_answered = true;

@@ -210,7 +210,7 @@ impl Replica {
         effects.note(EventKind::Dropped { partition, version, why: DropReason::Purged });
     }
 
-    /// The node stops. Versions that are not on disk are lost, and the versions they replaced reappear.
+    /// Handles the node stopping. Versions that are not on disk are lost, and the versions they replaced reappear.
     pub(super) fn on_stop(&mut self, is_flushed: bool, effects: &mut Effects) {
         if is_flushed {
             if self.setup.rules.sync_ns > 0 {

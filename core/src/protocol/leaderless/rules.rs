@@ -177,6 +177,6 @@ pub struct Hints {
 }
 
 impl Hints {
-    /// The window of three hours is Cassandra's `max_hint_window`.
+    /// The three-hour window is Cassandra's `max_hint_window`.
     pub const DEFAULT: Hints = Hints { window_ns: 10_800 * SECOND, most: 10_000, every_ns: SECOND };
 }

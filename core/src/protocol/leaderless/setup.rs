@@ -39,7 +39,7 @@ pub struct Setup {
     /// The pause before each retry.
     pub retry_wait_ns: u64,
     pub seed: u64,
-    /// A planted bug. Only tests use it.
+    /// A deliberately injected bug. Only tests use it.
     pub bug: Option<Bug>,
 }
 
@@ -51,7 +51,7 @@ pub struct Group {
     pub nodes: Vec<ActorAt>,
     /// All other nodes, in the order in which they stand in for a replica.
     pub others: Vec<ActorAt>,
-    /// The replica count of each data centre that holds this partition.
+    /// Each entry is (data centre, replica count), for the data centres that hold this partition.
     pub replicas_per_dc: Vec<(u32, u32)>,
 }
 

@@ -121,7 +121,7 @@ impl Coordinator {
         }
     }
 
-    /// A write timed out. Replicas that were silent and have no stand-in get hints.
+    /// Handles a write timeout. Stores hints for the replicas that didn't answer and have no stand-in.
     ///
     /// In a cluster with gossip, these hints satisfy level `Any`, as in Cassandra's `StorageProxy.mutate`.
     pub(super) fn on_write_timeout(&mut self, mut job: Job, version: VersionAt, out: &mut Outbox<'_>) {

@@ -51,7 +51,8 @@ impl Machine for MultiLeader {
         }
     }
 
-    /// A client's token is the operation that timed out. A node's token is one of the constants, or else the receiver of a batch.
+    /// For a client, `token` is the operation that timed out. For a node, it is a timer constant such as `BEAT`, or else the node
+    /// that a batch is due to be sent to.
     fn on_timer(&mut self, token: u64, effects: &mut Effects) {
         match self {
             Self::Client(client) => client.on_timeout(OpAt(token as u32), effects),

@@ -13,7 +13,7 @@ use alloc::{rc::Rc, string::String, vec::Vec};
 
 #[derive(Clone, Debug)]
 pub(super) struct Cell {
-    /// The changes that no other change has seen. Two or more heads mean a conflict.
+    /// The changes that no other change causally follows. Two or more heads mean a conflict.
     pub(super) heads: Vec<Rc<Change>>,
     /// The changes that the conflict rule has kept.
     pub(super) kept: Vec<Rc<Change>>,

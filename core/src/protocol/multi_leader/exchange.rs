@@ -59,7 +59,8 @@ impl Node {
         }
     }
 
-    /// True if a node of this data centre waits for its first batch, which it needs even if there are no changes.
+    /// True if this node is the leader and `node` is joining its data centre. A joining node needs a first batch, even an empty
+    /// one.
     fn is_joining(&self, node: ActorAt) -> bool {
         self.is_leader() && self.local_nodes(Standing::Joining).any(|other| other == node)
     }
@@ -135,7 +136,7 @@ impl Node {
         self.acknowledge(effects);
     }
 
-    /// Acknowledges the writes that enough followers have.
+    /// Acknowledges each pending write that has reached enough followers.
     pub(super) fn acknowledge(&mut self, effects: &mut Effects) {
         for (call, change) in core::mem::take(&mut self.unacknowledged) {
             let copies = self.local_peers().filter(|peer| change.is_in(&self.links[peer.at()].confirmed));

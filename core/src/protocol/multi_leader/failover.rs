@@ -20,7 +20,7 @@ impl Node {
         self.leaders[self.dc].node == self.me
     }
 
-    /// The other members of this data centre, without those that are joining or leaving.
+    /// The other members of this data centre, excluding any that are joining or leaving.
     pub(super) fn local_peers(&self) -> impl Iterator<Item = ActorAt> {
         self.local_nodes(Standing::Member)
     }
@@ -57,7 +57,7 @@ impl Node {
             self.ship(effects);
         }
         if self.is_leader() {
-            // After a failover, heartbeats also tell clients and other data centres who leads.
+            // After a failover, heartbeats also announce the new leader to clients and other data centres.
             let epoch = self.leaders[self.dc].epoch;
             let others = (0..self.links.len() as u16)
                 .map(ActorAt)

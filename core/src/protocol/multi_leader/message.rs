@@ -33,7 +33,8 @@ pub enum Message {
         ticket: u64,
         is_yes: bool,
     },
-    /// The sender asks its leader whether it may leave the cluster. This also makes the receiver lead after a handover.
+    /// Asks the leader for permission to leave the cluster. After a handover, this also tells the receiver that it is the new
+    /// leader.
     Leaving(Leader),
     /// The leader's answer to `Leaving`.
     Released,

@@ -37,7 +37,7 @@ pub struct Node {
     pub(super) applied: VersionVector<ActorAt>,
     /// One link per actor.
     pub(super) links: Vec<Link>,
-    /// Each actor's place in the cluster, as far as this node knows.
+    /// Each actor's membership status, as far as this node knows.
     pub(super) standings: Vec<Standing>,
     pub(super) is_up: bool,
     /// See [`Rules::is_strict`](super::Rules::is_strict).
@@ -51,7 +51,7 @@ pub struct Node {
     latest: Timestamp,
     /// The highest auto-increment id so far.
     last_id: u64,
-    /// The attempts that have arrived, so that a request duplicated by the network counts once.
+    /// The request attempts received so far, so that a request duplicated by the network counts only once.
     attempts: Vec<(OpAt, u32)>,
     pub(super) flushing: VecDeque<DiskWrite>,
 }

@@ -13,7 +13,7 @@ pub struct Rules {
     /// If true, a leader stops replicating when another leader inserts a row that already exists locally, or changes one that
     /// doesn't.
     pub is_strict: bool,
-    /// Data centres take turns with auto-increment ids, as with `auto_increment_offset`.
+    /// If true, data centres generate interleaved auto-increment ids, as with `auto_increment_offset`.
     pub interleaves_ids: bool,
 }
 
@@ -62,7 +62,8 @@ pub enum Clock {
     Seconds,
     /// One more than the highest timestamp that the leader has seen (Lamport, 1978).
     Lamport,
-    /// The latest time that the leader has seen on any clock, and a counter (Kulkarni et al., "Logical Physical Clocks", 2014).
+    /// The latest time that the leader has seen on any clock, plus a logical counter (Kulkarni et al., "Logical Physical Clocks",
+    /// 2014).
     Hybrid,
     /// The number of times the value has changed, as in CouchDB.
     Edits,
@@ -99,7 +100,7 @@ pub enum Deletes {
 /// A bug that tests inject to prove that the checks find it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, VariantArray)]
 pub enum Bug {
-    /// Values are joined in the order of their arrival.
+    /// Values are merged in the order in which they arrive.
     MergesInArrivalOrder,
     /// A set forgets removed items before every replica has heard of the removal.
     DropsTombstonesEarly,
@@ -107,6 +108,6 @@ pub enum Bug {
     MissesLoops,
     /// A batch leaves out changes that were sent before, although they may not have arrived.
     SkipsUnconfirmed,
-    /// A node leaves before another has its changes.
+    /// A node leaves the cluster before any other node has its changes.
     LeavesAtOnce,
 }

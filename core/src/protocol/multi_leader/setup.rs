@@ -38,8 +38,8 @@ pub struct Leader {
 }
 
 impl Leader {
-    /// Lets any other leader win if this is `node`, which says that it doesn't lead. It may have left the cluster without
-    /// learning that it was chosen in a handover.
+    /// Call this when `node` says that it isn't the leader. If we thought it was, resets the epoch so that any other leader wins.
+    /// The node may have left the cluster without learning that a handover chose it.
     pub(super) fn give_up_if(&mut self, node: ActorAt) {
         if self.node == node {
             self.epoch = 0;
@@ -65,7 +65,7 @@ impl Setup {
         first.filter(|_| self.conflict == Conflict::Home).map(|(_, dc)| *dc)
     }
 
-    /// The number of followers that must have a write before the leader of this many nodes acknowledges it.
+    /// The number of followers that must have a write before the leader acknowledges it, in a data centre with `nodes` nodes.
     pub(super) fn required_followers(&self, nodes: usize) -> usize {
         let count = match self.waits {
             Waits::Nothing | Waits::Leader => 0,

@@ -24,9 +24,9 @@ pub enum Packet {
     Response(OpAt, Reply),
     /// The server can't take the request, and names the leader if it knows one.
     Redirect(OpAt, Option<ServerId>),
-    /// The operator asks for this membership. The number counts their orders, so that a late packet can't undo a newer one.
+    /// The membership that the operator wants. Orders are numbered, so that a late packet can't undo a newer one.
     Wanted(u32, Membership),
-    /// The leader has committed the membership of this order.
+    /// The leader has committed the membership requested by the order with this number.
     Reached(u32),
     Transfer(ServerId),
 }
@@ -101,7 +101,7 @@ impl Machine for Raft {
         }
     }
 
-    /// Raft's invariants are about all servers together: see [`Safety`](super::Safety).
+    /// Raft's invariants span all servers, so [`Safety`](super::Safety) checks them instead.
     fn check(&self) -> Result<(), String> {
         Ok(())
     }

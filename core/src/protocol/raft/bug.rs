@@ -1,6 +1,6 @@
 use strum::{IntoStaticStr, VariantArray};
 
-/// A mistake that tests can plant, to prove that the checks find it. Real implementations have made most of these.
+/// A bug that tests can inject, to prove that the checks find it. Most of these have occurred in real implementations.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, VariantArray)]
 #[strum(serialize_all = "kebab-case")]
 pub enum Bug {
@@ -13,7 +13,7 @@ pub enum Bug {
     CommitsOldTerm,
     /// A follower checks the index of the previous entry, but not its term (§3.5).
     SkipsTermCheck,
-    /// A follower cuts its log after the new entries, even if the message is late and nothing conflicts.
+    /// A follower truncates its log after the new entries, even if the message is late and nothing conflicts.
     AlwaysTruncates,
     /// A server votes and confirms entries before they are on disk (§3.8).
     AnswersBeforeFlush,

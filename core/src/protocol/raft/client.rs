@@ -12,9 +12,9 @@ pub struct Client {
     me: ActorAt,
     /// The server to ask next.
     target: ServerId,
-    /// Oldest first.
+    /// The calls still in progress, oldest first.
     open: Vec<Call>,
-    /// The number of timers that were started.
+    /// The number of timers started so far. Also serves as the latest timer's token.
     timers: u64,
 }
 
@@ -24,7 +24,7 @@ struct Call {
     request: ClientRequest,
     retries: u32,
     asked: ServerId,
-    /// The timer that ends this attempt, and the one that ends a pause.
+    /// The tokens of two timers: `timeout` ends this attempt, and `pause` ends the wait before the request is resent.
     timeout: Option<u64>,
     pause: Option<u64>,
     was_redirected: bool,
@@ -110,7 +110,7 @@ impl Client {
         }
     }
 
-    /// Without a reply, the outcome is unknown: the entry may be committed later.
+    /// Completes a call. Without a reply, the outcome is unknown: the entry may still be committed later.
     fn finish(&mut self, at: usize, reply: Option<(ActorAt, Reply)>, effects: &mut Effects) {
         let Call { op, request, retries, .. } = self.open.remove(at);
         let (answered_by, reply) = reply.unzip();

@@ -62,7 +62,7 @@ impl Log {
         self.entries[..self.count_until(index)].last().filter(|entry| entry.position.index == index)
     }
 
-    /// `None` beyond the end of the log, and before the end of the snapshot.
+    /// The position of the entry at `index`. `None` if `index` is past the end of the log or before the snapshot's last entry.
     pub fn position(&self, index: u64) -> Option<Position> {
         let last = self.snapshot.last;
         self.entry(index).map(|entry| entry.position).or((last.index == index).then_some(last))
@@ -72,14 +72,14 @@ impl Log {
         self.position(position.index) == Some(position)
     }
 
-    /// The last position at which this log could agree with a log that has `other`. Skips whole terms, not single entries.
+    /// The last position at which this log could match a log that contains `other`. Skips whole terms, not single entries.
     pub(super) fn last_candidate(&self, other: Position) -> Position {
         let positions = self.entries[..self.count_until(other.index)].iter().map(|entry| entry.position);
         let mut positions = [self.snapshot.last].into_iter().chain(positions);
         positions.rfind(|own| own.term <= other.term && own.index <= other.index).unwrap_or_default()
     }
 
-    /// The membership that holds at `index`, and the index of the entry that has it.
+    /// The membership in effect at `index`, and the index of its entry (or the snapshot's last index, if it was compacted).
     pub fn membership_at(&self, index: u64) -> (u64, Membership) {
         let latest =
             self.entries[..self.count_until(index)].iter().rev().find_map(|entry| match entry.payload {
@@ -89,7 +89,7 @@ impl Log {
         latest.unwrap_or((self.snapshot.last.index, self.snapshot.membership))
     }
 
-    /// The latest membership. It holds whether it is committed or not (§4.1).
+    /// The latest membership. It is in effect whether or not it is committed (§4.1).
     pub fn membership(&self) -> Membership {
         self.membership_at(u64::MAX).1
     }
@@ -98,7 +98,7 @@ impl Log {
         self.entries.truncate(self.count_until(index));
     }
 
-    /// Replaces the entries up to `index` with the data that they led to.
+    /// Replaces the entries up to `index` with a snapshot of the resulting data.
     pub(super) fn compact(&mut self, index: u64, store: Rc<Store>) {
         let Some(last) = self.position(index) else { return };
         let membership = self.membership_at(index).1;

@@ -1,6 +1,6 @@
-//! The members of a cluster, and its majorities.
+//! Cluster membership, and what counts as a majority.
 
-/// A server's position in the list of all servers, below 32.
+/// A server's index in the list of all servers. Always less than 32.
 pub type ServerId = usize;
 
 /// A set of servers.
@@ -58,13 +58,13 @@ impl FromIterator<ServerId> for Servers {
     }
 }
 
-/// The cluster's configuration, as the thesis calls it.
+/// The cluster's voters and learners. Ongaro's Raft thesis calls this a "configuration".
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Membership {
     pub voters: Servers,
     /// The voters before the change, during joint consensus. Empty at all other times.
     pub old_voters: Servers,
-    /// Servers that get the log, but don't count.
+    /// Servers that receive the log, but don't count towards a majority.
     pub learners: Servers,
 }
 

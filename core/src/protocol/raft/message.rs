@@ -4,7 +4,7 @@ use alloc::vec::Vec;
 /// A message from one server to another.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Message {
-    /// The sender's term. A request for a pre-vote, and a yes to it, have the term that the election would have.
+    /// The sender's term. Pre-vote requests and granted pre-votes instead carry the term of the proposed election.
     pub term: u64,
     pub body: Body,
 }
@@ -25,17 +25,17 @@ pub enum Body {
         entries: Vec<Entry>,
         commit_index: u64,
     },
-    /// The follower's log is the same as the leader's up to `index`, and on disk.
+    /// The follower's log matches the leader's up to `index`, and those entries are on disk.
     Appended {
         index: u64,
     },
-    /// The follower lacks the leader's entry at `index`. The logs can agree at `hint` at most.
+    /// The follower lacks the leader's entry at `index`. `hint` is the last position at which the logs could match.
     Mismatch {
         index: u64,
         hint: Position,
     },
     Snapshot(Snapshot),
-    /// `round` counts the leader's heartbeats, and `sent_ns` is by its own clock. The reply repeats both.
+    /// `round` numbers the leader's heartbeats, and `sent_ns` is the send time on the leader's clock. The reply echoes both.
     Heartbeat {
         commit_index: u64,
         round: u64,
@@ -56,7 +56,7 @@ pub enum Body {
 pub enum Campaign {
     PreVote,
     Election,
-    /// The leader wants this election, so its followers need not stay loyal.
+    /// The leader requested this election, so followers may vote even if they have heard from it recently.
     Transfer,
 }
 

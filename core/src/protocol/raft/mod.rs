@@ -1,11 +1,11 @@
 //! Raft: servers elect a leader, and an entry of its log is committed once a majority has it.
 //!
-//! [`Server`] is the algorithm alone. It does no I/O, so tests can drive it message by message. [`Raft`] puts it into the
-//! simulator, with a disk, a key-value [`Store`] and clients. [`Safety`] watches all servers from outside.
+//! [`Server`] is the pure algorithm. It does no I/O, so tests can drive it message by message. [`Raft`] runs it in the simulator,
+//! with a disk, a key-value [`Store`] and clients. [`Safety`] watches all servers from outside.
 //!
 //! Section numbers refer to Ongaro's thesis, "Consensus: Bridging Theory and Practice" (2014). Where the thesis leaves a choice,
-//! the messages are those of etcd: heartbeats of their own, and refusals that say where to look next. Unlike in etcd, a change of
-//! membership takes effect as soon as it is in the log. Left out: flow control, and sending a snapshot in pieces.
+//! we follow etcd: heartbeats are separate messages, and a rejected append carries a hint about where to retry. Unlike in etcd, a
+//! membership change takes effect as soon as it is in the log. Left out: flow control, and sending a snapshot in chunks.
 
 mod actor;
 mod bug;

@@ -15,7 +15,7 @@ use alloc::{format, rc::Rc, vec::Vec};
 pub struct Node {
     setup: Setup,
     id: ServerId,
-    /// The state that a restart finds.
+    /// The state that survives a restart.
     disk: Disk,
     starts: u32,
     /// `None` while the node is off.
@@ -29,17 +29,17 @@ struct Process {
     server: Server,
     store: Store,
     applied_index: u64,
-    /// The server's revision that is on disk, and the one that is being written.
+    /// `flushed` is the revision of the server's state that is on disk. `flushing` is the revision being written.
     flushed: u64,
     flushing: Option<(u64, Disk)>,
-    /// Messages that wait until a revision is on disk.
+    /// Outgoing messages, each held back until its revision is on disk.
     held: Vec<(u64, ServerId, Message)>,
     /// Requests that still need an answer from this node.
     writes: Vec<OpAt>,
     reads: Vec<Command>,
     /// The number of the operator's newest order.
     latest_order: u32,
-    /// The earliest timer that is running.
+    /// The time at which the earliest pending timer fires.
     timer_ns: u64,
     last_run_ns: u64,
 }
@@ -134,11 +134,11 @@ impl Node {
         self.run(effects, |_, _| {});
     }
 
-    /// Runs a handler, and then everything that follows from it.
+    /// Runs a handler, then applies committed entries and carries out the server's outputs.
     fn run(&mut self, effects: &mut Effects, handle: impl FnOnce(&mut Process, &mut Effects)) {
         let Some(process) = &mut self.process else { return };
         process.server.at(effects.now_ns());
-        // Compact a little later than applying, so that observers have seen the entries as committed.
+        // Compact slightly after applying, so that observers get to see the entries as committed.
         if effects.now_ns() > process.last_run_ns {
             process.compact_if_due(&self.setup);
         }
@@ -214,7 +214,7 @@ impl Process {
         }
     }
 
-    /// Sends the messages that need not wait any longer. Returns true if the server received one from itself.
+    /// Sends the held messages that no longer have to wait for the disk. Returns true if the server received one from itself.
     fn release(&mut self, setup: &Setup, effects: &mut Effects) -> bool {
         let mut has_received = false;
         for (_, to, message) in self.held.extract_if(.., |(revision, ..)| *revision <= self.flushed) {

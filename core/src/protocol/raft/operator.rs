@@ -1,7 +1,7 @@
 use super::{Membership, Packet, Setup, actor::Effects};
 use crate::sim::Order;
 
-/// The person who adds and removes servers. They ask all servers, again and again, until a leader has made the change.
+/// The person who adds and removes servers. They keep asking all servers until a leader has made the change.
 #[derive(Clone, Debug)]
 pub struct Operator {
     setup: Setup,
@@ -29,7 +29,7 @@ impl Operator {
         self.wanted = Membership { learners: learners.without(id), ..Membership::of(voters) };
         self.orders += 1;
         self.is_reached = false;
-        // Orders with the same time make one change.
+        // Orders given at the same instant are combined into one change.
         if !core::mem::replace(&mut self.has_timer, true) {
             effects.timer(0, 0);
         }

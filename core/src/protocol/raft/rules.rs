@@ -6,13 +6,13 @@ pub struct Rules {
     /// The shortest and the longest election timeout.
     pub timeout_ns: [u64; 2],
     pub pre_vote: PreVote,
-    /// If true, a leader steps down when it hears from no majority (§6.2), and its followers ignore candidates (§4.2.3).
+    /// If true, a leader steps down when it stops hearing from a majority (§6.2), and its followers ignore candidates (§4.2.3).
     pub checks_quorum: bool,
     pub reads: ReadMethod,
-    /// 0 means nine tenths of the shortest election timeout.
+    /// The length of the leader's lease. 0 means 90% of the shortest election timeout.
     pub lease_ns: u64,
     pub change: ChangeMethod,
-    /// The most entries in one message.
+    /// The maximum number of entries per message.
     pub batch: u32,
 }
 
@@ -21,20 +21,20 @@ pub struct Rules {
 #[strum(serialize_all = "kebab-case")]
 pub enum PreVote {
     Off,
-    /// The others agree if its log is up to date and they hear from no leader.
+    /// Servers grant a pre-vote if the candidate's log is up to date and they haven't heard from a leader recently.
     On,
-    /// They look only at its log. etcd's library does this without `CheckQuorum`.
+    /// Servers check only the candidate's log. etcd's library does this when `CheckQuorum` is off.
     LogOnly,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, VariantArray)]
 #[strum(serialize_all = "kebab-case")]
 pub enum ReadMethod {
-    /// ReadIndex: the leader first asks a majority whether it still leads (§6.4).
+    /// `ReadIndex`: the leader first confirms with a majority that it is still the leader (§6.4).
     Index,
     /// The leader answers at once while its lease lasts (§6.4.1).
     Lease,
-    /// The leader answers at once, without any proof.
+    /// The leader answers at once, without checking that it is still the leader.
     Leader,
     /// Any server answers from its own data.
     Stale,

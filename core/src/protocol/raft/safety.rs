@@ -19,16 +19,16 @@ pub enum Property {
     StateMachineSafety,
 }
 
-/// A property that a server broke.
+/// A violation of a safety property.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Breach {
     pub property: Property,
     pub server: ServerId,
-    /// The term for election safety, and the index of the entry for all others.
+    /// Where the violation occurred: the term for election safety, or the entry's index for the other properties.
     pub place: u64,
 }
 
-/// Remembers everything that any server has shown so far.
+/// Checks the safety properties against all server states observed so far.
 #[derive(Clone, Debug, Default)]
 pub struct Safety {
     leaders: IdMap<ServerId, u64>,
@@ -76,7 +76,7 @@ impl Safety {
         Ok(())
     }
 
-    /// By induction, it is enough that equal positions have the same contents and the same predecessor.
+    /// Checks log matching. By induction, it is enough that entries at the same position have the same contents and predecessor.
     fn logs_match(&mut self, server: &Server) -> Result<(), u64> {
         let mut previous = server.log().snapshot.last;
         for &Entry { position, payload } in &server.log().entries {

@@ -5,7 +5,7 @@ use crate::trace::ActorAt;
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Setup {
     pub(crate) config: Config,
-    /// The servers follow each other in the list of actors, starting at `first_server`.
+    /// The servers are consecutive in the list of actors, starting at `first_server`.
     pub(crate) servers: Servers,
     pub(crate) first_server: ActorAt,
     pub(crate) membership: Membership,

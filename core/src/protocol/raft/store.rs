@@ -13,7 +13,7 @@ use alloc::string::ToString;
 pub struct Command {
     pub client: ActorAt,
     pub op: OpAt,
-    /// The oldest operation that the client still waits for. Its session can forget all earlier ones.
+    /// The oldest operation that the client is still waiting for. Its session can forget all earlier ones.
     pub oldest_open: OpAt,
     pub request: ClientRequest,
 }
@@ -38,7 +38,7 @@ impl Command {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Reply {
-    /// The value of the key afterwards.
+    /// The key's value after the command.
     pub value: Option<TextAt>,
     /// False if a compare-and-set didn't find the expected value.
     pub matched: bool,
@@ -57,7 +57,7 @@ pub(super) struct Session {
 }
 
 impl Store {
-    /// The reply that a command got when it was applied, if its session still knows.
+    /// The reply that a command got when it was applied, if its session still has it.
     pub(super) fn earlier_reply(&self, command: &Command) -> Option<Reply> {
         self.sessions.get(command.client)?.replies.get(command.op).copied()
     }

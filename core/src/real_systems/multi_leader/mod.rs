@@ -1,6 +1,6 @@
-//! Systems with several leaders. Their incidents are changes to the example `two-leaders`.
+//! Multi-leader systems. Their incidents are variations on the `two-leaders` example.
 //!
-//! Cassandra also takes writes in every data centre, but has no leaders, so it is in the main list.
+//! Cassandra also accepts writes in every data centre, but it is leaderless, so it is in the main list.
 
 mod crdts;
 mod documents;
@@ -25,7 +25,7 @@ pub static MULTI_LEADER: &[&System] = &[
     &crdts::YJS,
 ];
 
-/// The two edits of `two-leaders` in Cassandra, with one replica in each data centre.
+/// The two edits from the `two-leaders` example, run on Cassandra with one replica in each data centre.
 pub const CASSANDRA_IN_TWO_DCS: &str = "v=1&s=crash-modes&modes=1&model=2&sys=cassandra&nodes=d1.r1.n1_d2.r2.n2&names=d1.Paris_d2.New-20York_c1.Ann_c2.Ben&rf=d1.1_d2.1&wl=one&link=all.const.2ms_n1.n2.const.40ms&until=110ms&at=end&do=9.put.title.Bar.c2.n2_13.put.title.Foo.c1.n1";
 
 /// Each system's manual, in the same order as `MULTI_LEADER`.

@@ -1,24 +1,24 @@
-//! Judges whether a real PostgreSQL primary would lose acknowledged writes, from the output of [`QUERY`].
+//! Determines from the output of [`QUERY`] whether a real PostgreSQL primary could lose acknowledged writes.
 //!
-//! The rules are those of the manual's section "Synchronous Replication". The query can't see the failover tool, the settings of
-//! standbys, or a `SET synchronous_commit` in another session.
+//! The rules come from the "Synchronous Replication" section of the manual. The query can't see the failover tool, the standbys'
+//! settings, or a `SET synchronous_commit` in another session.
 
 use crate::util::limit;
 use alloc::{string::String, vec::Vec};
 
-/// Returns a single value, so that every client prints it alike: records end with `;`, and `,` separates their fields.
-/// It needs PostgreSQL 10 or later.
+/// The query returns a single value, so that every client prints it the same way. Records end with `;`, and `,` separates their
+/// fields. It needs PostgreSQL 10 or later.
 pub const QUERY: &str = include_str!("query.sql");
 
-/// The query itself doesn't contain this text, so readers may paste it along with its output.
+/// Marks the start of the output. The query itself doesn't contain this text, so users may paste the query too.
 const START: &str = "quorate1;";
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Status {
     is_primary: bool,
     has_fsync: bool,
-    /// The server's `synchronous_commit`, or that of `ALTER ROLE ALL`, which replaces it in every session. `None` if the session
-    /// that ran the query had its own value.
+    /// The server's `synchronous_commit`, unless `ALTER ROLE ALL` overrides it for every session. `None` if the session that ran
+    /// the query had its own value.
     pub commit: Option<Commit>,
     /// The number of confirmations that `synchronous_standby_names` requires.
     pub required: usize,
@@ -26,7 +26,7 @@ pub struct Status {
     pub overrides: Vec<Override>,
 }
 
-/// The values of `synchronous_commit`, from the weakest.
+/// The values of `synchronous_commit`, weakest first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Commit {
     Off,
@@ -40,12 +40,12 @@ pub enum Commit {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Receiver {
     pub name: String,
-    /// Empty for a Unix socket.
+    /// The receiver's network address. Empty for a Unix socket.
     pub address: String,
     pub kind: Kind,
     /// True if its confirmations count for commits: `sync_state` is `sync` or `quorum`.
     pub is_synchronous: bool,
-    /// The bytes of log that are not on its disk yet.
+    /// The number of log bytes that the receiver doesn't have on disk yet.
     pub missing_bytes: Option<u64>,
 }
 
@@ -66,7 +66,7 @@ pub struct Override {
     pub commit: Commit,
 }
 
-/// A reason why the answer is not "no writes are lost".
+/// A reason why we can't say that no writes would be lost.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Finding {
     NotPrimary,
@@ -74,21 +74,21 @@ pub enum Finding {
     Asynchronous,
     /// The server's `synchronous_commit` is `local` or `off`.
     WeakCommit,
-    /// The same for a role or a database.
+    /// A role or a database sets `synchronous_commit` to `local` or `off`.
     WeakOverride,
-    /// Receivers that can't be promoted are enough to confirm a commit.
+    /// A commit can be confirmed solely by receivers that can't be promoted.
     ToolsConfirm,
     NoFsync,
     HiddenReceivers,
     HiddenCommit,
-    /// Commits hang, and the standbys that confirmed earlier ones may be gone.
+    /// Too few standbys are connected, so commits hang. The standbys that confirmed earlier commits may be gone.
     TooFewStandbys,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Unreadable {
     NotTheOutput,
-    /// The output starts well, but is cut off or was changed.
+    /// The start of the output is valid, but the rest is truncated or altered.
     Damaged,
 }
 
@@ -129,7 +129,7 @@ impl Status {
         Some(status)
     }
 
-    /// Proven risks come first, then open questions. Without findings, every acknowledged write is on a synchronous standby.
+    /// Lists proven risks first, then open questions. If the list is empty, every acknowledged write is on a synchronous standby.
     pub fn findings(&self) -> Vec<Finding> {
         if !self.is_primary {
             return [Finding::NotPrimary].into();
@@ -182,7 +182,7 @@ impl Status {
 }
 
 impl Commit {
-    /// An override keeps the spelling that it was given, such as `false`.
+    /// Accepts alternative spellings such as `false`, because PostgreSQL stores an override as it was written.
     fn read(word: &str) -> Option<Commit> {
         match word {
             "off" | "false" | "no" | "0" => Some(Commit::Off),

@@ -79,7 +79,7 @@ fn constant_total(recording: &Recording, reads: &[Read]) -> Verdict {
     for (step, read) in contradiction.steps.iter_mut().zip(shown) {
         step.sentence = format!("{} read balances that add up to {}.", client(recording, read), total(read));
     }
-    // The first sentence depends only on the steps, so that a link with just those tells the same story.
+    // The first sentence depends only on the contradiction's steps, so a link that contains just those steps shows the same text.
     let mut sentence = match shown {
         [one, other] => {
             format!("One read found a total of {}, and another found {}.", total(one), total(other))
@@ -98,7 +98,7 @@ fn constant_total(recording: &Recording, reads: &[Read]) -> Verdict {
     Verdict::failed(rule, contradiction, sentence)
 }
 
-/// The first read with the most common total. The very first read is no safe reference, because it may be the wrong one.
+/// The first read with the most common total. We can't just use the very first read, because it may be the incorrect one.
 fn usual_read(reads: &[Read]) -> &Read {
     let mut counts = BTreeMap::<_, usize>::new();
     for read in reads {

@@ -1,18 +1,20 @@
-//! Causal memory (Ahamad et al., Distributed Computing 9, 1995): for each client, one order of all writes explains what that client
-//! saw, and keeps every cause before its effects.
+//! Causal memory (Ahamad et al., Distributed Computing 9, 1995): for each client, there is an order of all writes that explains
+//! what the client saw, and keeps every cause before its effects.
 //!
 //! With unique values this needs no search (Bouajjani, Enea, Guerraoui and Hamza, On Verifying Causal Consistency, POPL 2017). We
-//! build each client's order from its end, in linear time. Placing a read of the client blocks all other writes of the key until
-//! its own write is placed. Placing anything else blocks nothing, so the reads wait until nothing else can be placed.
+//! build each client's order backwards, in linear time. Placing one of the client's reads blocks all other writes to that key
+//! until the write it read is placed. Placing any other operation blocks nothing, so reads are deferred until nothing else can be
+//! placed.
 
 use super::precedence::{Decision, Precedence, Source};
 use crate::{trace::TextAt, util::Pace};
 use alloc::{collections::BTreeSet, vec, vec::Vec};
 
-/// Limits the number of clients times the number of edges.
+/// The upper bound on the work, measured as clients × edges.
 const MAX_WORK: usize = 600_000_000;
 
-/// Checks the view of one client, or of all. Also returns the client whose view has no order.
+/// Checks the view of the client `only`, or of every client. On a violation, also returns the client whose view has no valid
+/// order.
 pub(super) async fn check(
     graph: &Precedence,
     only: Option<TextAt>,
@@ -48,7 +50,7 @@ struct View<'a> {
     ready: Vec<u32>,
     /// The client's ready reads, including its compare-and-sets.
     reads: Vec<u32>,
-    /// For each key, the write that must be placed next, and the ready writes that wait for it.
+    /// For each key: (the write that must be placed next, the ready writes that are waiting for it).
     keys: Vec<(Option<Source>, Vec<u32>)>,
     placed: usize,
 }
@@ -90,7 +92,7 @@ impl<'a> View<'a> {
         if has_guessed { Decision::Undecided } else { Decision::Violated(last_read) }
     }
 
-    /// True if the operation fits before the reads that are placed. `source` is given for the client's own reads.
+    /// True if the operation can go before the reads placed so far. `source` is set only for the client's own reads.
     fn is_allowed(&self, at: u32, source: Option<Source>) -> bool {
         let node = &self.graph.nodes[at as usize];
         let value = if node.is_write { Some(Source::Write(at)) } else { source };

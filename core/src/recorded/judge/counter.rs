@@ -1,5 +1,5 @@
-//! Counters, as Jepsen's `checker/counter` judges them. A read must include every addition that was acknowledged before it began,
-//! and may include any other that began before it ended. Unlike Jepsen, we also allow negative amounts.
+//! Checks counters like Jepsen's `checker/counter`. A read must include every addition that was acknowledged before it began, and
+//! may include any other addition that began before it ended. Unlike Jepsen, we also allow negative amounts.
 
 use crate::{
     recorded::{Action, Operation, Recording, Rule, Value, Verdict},
@@ -11,7 +11,7 @@ use alloc::{format, vec::Vec};
 /// A contradiction lists at most this many additions.
 const MAX_ADDITIONS: usize = 5;
 
-/// The sums of the negative and of the positive amounts up to each time.
+/// Running totals, sorted by time. Each entry is (time, [sum of negative amounts, sum of positive amounts]).
 struct Sums(Vec<(u64, [i128; 2])>);
 
 impl Sums {

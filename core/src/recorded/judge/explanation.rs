@@ -1,4 +1,4 @@
-//! Puts a violation of linearizability into words. A specific sentence is used only if the whole history supports it.
+//! Explains a linearizability violation in English. A specific explanation is used only if the whole history supports it.
 
 use super::{
     plural,
@@ -30,7 +30,7 @@ pub(super) fn verdict(recording: &Recording, witness: &[u32], is_shortest: bool)
     )
 }
 
-/// If no write explains a response, points to a failed write of that value. The system may have applied it all the same.
+/// If no write explains a response, points out a failed write of that value, since the system may have applied it anyway.
 pub(super) fn name_failed_write(recording: &Recording, verdict: &mut Verdict) {
     let Some([step]) = verdict.contradiction().map(|it| &it.steps[..]) else { return };
     let read = &recording.operations[step.operation as usize];
@@ -61,7 +61,7 @@ fn of_last_read(recording: &Recording, witness: &[&Operation]) -> Option<Explana
     let end = read.acknowledged()?;
     let is_initial = *value == recording.initial.map_or(Value::Nil, Value::One);
     let writers = recording.operations.iter().filter(|it| it.key == read.key && written(it) == Some(value));
-    // The time by which every write that the read may have returned was over. 0 means the initial value.
+    // Find the time by which every write that the read could have returned had finished. The initial value counts as time 0.
     let ends = writers.filter(|it| it.start.rank <= end).map(|it| it.acknowledged().unwrap_or(u64::MAX));
     let subject = format!("{} read {}", recording.client_text(read.client), recording.value_text(value));
     let Some(settled) = ends.chain(is_initial.then_some(0)).max() else {

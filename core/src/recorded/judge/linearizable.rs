@@ -9,19 +9,19 @@ use crate::{
 };
 use alloc::{borrow::Cow, format, vec, vec::Vec};
 
-/// Every key first gets this many steps per operation, so that a hard key can't hide an easy violation in another.
+/// The first pass gives each key this many steps per operation, so that a hard key can't hide an easy violation in another key.
 const QUICK_STEPS: u64 = 2_000;
-/// The steps for all keys that need more, and a smaller budget for when another key has already failed.
+/// The total step budget for the keys that the first pass didn't decide. The next constant applies if a key has already failed.
 const HARD_STEPS: u64 = 8 * limit::HISTORY_STEPS;
 const HARD_STEPS_AFTER_FAILURE: u64 = limit::HISTORY_STEPS / 2;
-/// The number of failed keys that compete for the shortest contradiction.
+/// The maximum number of failed keys to search for the shortest contradiction.
 const MAX_WITNESSES: usize = 3;
 
 struct Key {
     verdict: KeyVerdict,
-    /// Only the relevant ones.
+    /// The key's operations, excluding any that had no effect and no result.
     operations: Vec<u32>,
-    /// An order that explains them, if one was found.
+    /// An order that explains the operations, if one was found.
     order: Vec<u32>,
 }
 
@@ -47,7 +47,7 @@ pub(super) async fn judge(recording: &Recording, pace: &Pace) -> Report {
     if recording.data_type != DataType::Lock {
         verdicts.extend(weaker::judge(recording, verdicts[0].is_ok() == Some(true), pace).await);
     }
-    // A linearizable history keeps every weaker guarantee.
+    // Linearizability implies every weaker guarantee, so violating one of those also violates linearizability.
     let weaker_failure = verdicts.iter().find(|verdict| verdict.is_ok() == Some(false));
     if let Some(mut failure) = weaker_failure.filter(|_| verdicts[0].is_ok().is_none()).cloned() {
         let name = failure.contradiction().filter(|it| it.is_shortest).and_then(|it| it.key);
@@ -55,7 +55,7 @@ pub(super) async fn judge(recording: &Recording, pace: &Pace) -> Report {
             key.verdict.is_ok = Some(false);
         }
         if let Finding::Failed(contradiction) = &mut failure.finding {
-            // With real time, fewer operations may be enough.
+            // Linearizability also uses real-time order, so it may have a shorter contradiction.
             contradiction.is_shortest &= failure.rule == Rule::FreshReads;
         }
         verdicts[0] = Verdict { rule: Rule::Linearizable, ..failure };
@@ -67,7 +67,7 @@ pub(super) async fn judge(recording: &Recording, pace: &Pace) -> Report {
 }
 
 impl Key {
-    /// Returns the number of steps that it took.
+    /// Searches for a valid order. Returns the number of steps used.
     async fn search(&mut self, recording: &Recording, max_steps: u64, pace: &Pace) -> u64 {
         let Some(history) = history(recording, &self.operations) else { return 0 };
         let (proof, steps) = decide(&history, max_steps);
@@ -142,8 +142,8 @@ pub(super) fn relevant(recording: &Recording, mut operations: Vec<u32>) -> Vec<u
 }
 
 impl Recording {
-    /// The same operations as input for the checkers in [`consistency`](crate::consistency). `None` if the data type
-    /// has additions, transfers or transactions.
+    /// Converts the recording to input for the checkers in [`consistency`](crate::consistency). `None` if the data type has
+    /// additions, transfers or transactions.
     pub fn history(&self) -> Option<History> {
         history(self, &(0..self.operations.len() as u32).collect::<Vec<_>>())
     }

@@ -1,4 +1,4 @@
-//! Runs the checkers that apply to a recording, and puts their results into words.
+//! Runs the checkers that apply to a recording, and describes their results in English.
 
 mod bank;
 mod causal;
@@ -60,7 +60,7 @@ pub async fn judge(recording: &Recording, pace: &Pace) -> Report {
     report
 }
 
-/// Judges each key on its own. For each guarantee, the first key that failed speaks for all, or else the first undecided one.
+/// Checks each key separately. For each guarantee, reports the first key that failed or, if none did, the first undecided key.
 async fn per_key(recording: &Recording, judge: impl Fn(&[u32]) -> Vec<Verdict>, pace: &Pace) -> Report {
     let severity = |verdict: &Verdict| verdict.is_ok().map_or(1, |is_ok| if is_ok { 0 } else { 2 });
     let mut report = Report::default();

@@ -1,7 +1,7 @@
-//! The known order of operations on registers. Each client keeps its own order, and each write comes before its readers.
+//! The known order of operations on registers: each client's operations are in program order, and each write precedes its readers.
 //!
 //! The checks for [sequential](super::sequential) and [causal](super::causal) consistency start from this graph. It leaves out
-//! responses that can't be traced to one write. So a violation in the graph is always real, but a pass may not be.
+//! responses that can't be traced to a single write. So a violation in the graph is always real, but a pass may not be.
 
 use crate::{
     recorded::{Action, Operation, Recording, Value},
@@ -9,10 +9,10 @@ use crate::{
 };
 use alloc::{collections::BTreeMap, vec::Vec};
 
-/// Limits the comparisons between overlapping operations of one client.
+/// The maximum number of comparisons between overlapping operations of the same client.
 const MAX_WORK: usize = 10_000_000;
 
-/// The write whose value an operation found.
+/// The write whose value an operation observed.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Source {
     Initial,
@@ -28,10 +28,10 @@ pub(super) enum Decision {
     Undecided,
 }
 
-/// An operation. If its outcome is unknown and nobody saw its effect, it neither writes nor has a source.
+/// An operation. If its outcome is unknown and nobody saw its effect, it doesn't count as a write and has no source.
 pub(super) struct Node {
     pub(super) client: TextAt,
-    /// Counted from 0.
+    /// The 0-based index of the key.
     pub(super) key: usize,
     pub(super) is_acknowledged: bool,
     pub(super) is_write: bool,
@@ -56,7 +56,7 @@ pub(super) fn stored(operation: &Operation) -> Option<&Value> {
     }
 }
 
-/// The value that an operation finds if it takes effect.
+/// The value that an operation must have observed if it took effect.
 pub(super) const fn required(operation: &Operation) -> Option<&Value> {
     match &operation.action {
         Action::Read(value) | Action::Cas { expected: value, matched: true, .. } => Some(value),
@@ -65,7 +65,8 @@ pub(super) const fn required(operation: &Operation) -> Option<&Value> {
 }
 
 impl Precedence {
-    /// Fails with a decision if an operation found a value that nobody wrote, or if too many operations of a client overlap.
+    /// Builds the graph. Returns `Err` if an operation observed a value that nobody wrote, or if too many of a client's operations
+    /// overlap.
     pub(super) fn new(recording: &Recording, relevant: &[u32]) -> Result<Self, Decision> {
         let operations: Vec<_> = relevant.iter().map(|at| &recording.operations[*at as usize]).collect();
         let (mut keys, mut nodes) = (BTreeMap::new(), Vec::new());
@@ -116,7 +117,7 @@ impl Precedence {
         Ok(())
     }
 
-    /// Puts each operation after the latest ones that its client had finished. The earlier ones follow by transitivity.
+    /// Orders each operation after the latest ones that its client had finished. Earlier ones follow by transitivity.
     fn add_program_order(&mut self, operations: &[&Operation]) -> Option<()> {
         let (mut clients, mut work) = (BTreeMap::<TextAt, Vec<(u32, u64)>>::new(), MAX_WORK);
         for (at, (operation, node)) in (0..).zip(operations.iter().zip(&mut self.nodes)) {

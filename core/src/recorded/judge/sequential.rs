@@ -1,20 +1,20 @@
 //! Sequential consistency (Lamport, IEEE Transactions on Computers, 1979) when each read can be traced to its write.
 //!
-//! Only the order of each key's writes is unknown, but finding it is NP-complete (Gibbons and Korach, Testing Shared Memories, SIAM
-//! Journal on Computing 26, 1997). We execute the operations in the order of their starts, each after everything that it waits for.
-//! A write waits until the key's value has been read by all its readers. If operations wait for each other in a cycle, we reverse the
-//! latest guess about two writes that the cycle relies on (Ginsberg, Dynamic Backtracking, JAIR 1, 1993). A cycle that relies on no
-//! guess is a violation.
+//! Only the order of each key's writes is unknown, but finding it is NP-complete (Gibbons and Korach, Testing Shared Memories,
+//! SIAM Journal on Computing 26, 1997). We execute the operations in order of start time, each after everything that it waits for.
+//! A write waits until all readers of the key's current value have run. If operations wait for each other in a cycle, the cycle
+//! may rely on guesses about the order of two writes, and we reverse the latest such guess (Ginsberg, Dynamic Backtracking, JAIR
+//! 1, 1993). A cycle that relies on no guess is a violation.
 
 use super::precedence::{Decision, Precedence, Source};
 use crate::util::{OrderBy, Pace};
 use alloc::{vec, vec::Vec};
 
-/// The search may take this many steps, and some more for each operation.
+/// The search is limited to this many steps, plus `STEPS_PER_OPERATION` per operation.
 const BASE_STEPS: usize = 200_000;
 const STEPS_PER_OPERATION: usize = 1_000;
 
-/// Puts a write after an `earlier` one, as long as the guesses hold.
+/// Requires a write to come after the write `earlier`, as long as all of `guesses` hold.
 #[derive(Clone)]
 struct Constraint {
     earlier: usize,
@@ -35,22 +35,24 @@ enum State {
     Done,
 }
 
-/// The first events are the operations. Then each value has an event for its end, which comes after all its readers.
+/// The search orders events. The operations are numbered first, followed by one end event per value, which must come after all
+/// readers of that value.
 ///
-/// A compare-and-set directly follows the write that it found. So only blind writes need an order.
+/// A compare-and-set directly follows the write that it observed, so only blind writes need to be ordered.
 struct Search<'a> {
     graph: &'a Precedence,
     predecessors: Vec<Vec<usize>>,
-    /// For each blind write, the end of its value, or of the last compare-and-set that builds on it.
+    /// For each blind write, the end event of its value, or of the last compare-and-set that builds on it.
     ends: Vec<Option<usize>>,
     constraints: Vec<Vec<Constraint>>,
     guesses: Vec<Guess>,
     states: Vec<State>,
     /// The last blind write of each key.
     latest: Vec<Option<usize>>,
-    /// Each event waits for the next. The number counts its predecessors and constraints that are done.
+    /// A stack of events, each waiting for the next. Each entry is (event, number of its predecessors and constraints that are
+    /// done).
     waiting: Vec<(usize, usize)>,
-    /// The executed events, each with the earlier `latest` of its key and with `next` at that time.
+    /// The undo log. Each entry is (executed event, its key's previous `latest`, `next` at that time).
     done: Vec<(usize, Option<usize>, usize)>,
     /// The operation that we are trying to execute.
     next: usize,
@@ -82,7 +84,7 @@ pub(super) async fn check(graph: &Precedence, pace: &Pace) -> Decision {
 }
 
 impl<'a> Search<'a> {
-    /// Fails with a compare-and-set that replaced the same value as another.
+    /// If two compare-and-sets replaced the same value, returns the index of the second as an error.
     fn new(graph: &'a Precedence) -> Result<Self, usize> {
         let count = graph.nodes.len();
         let events = 2 * count + graph.keys;
@@ -132,7 +134,8 @@ impl<'a> Search<'a> {
         self.ends[event].map(|_| self.graph.nodes[event].key)
     }
 
-    /// Executes `next` after all that it waits for. If that runs into a cycle, returns where the cycle starts in `waiting`.
+    /// Executes `next`, after everything that it waits for. On finding a cycle, returns the index in `waiting` where the cycle
+    /// starts.
     fn execute_next(&mut self) -> Option<usize> {
         self.waiting.push((self.next, 0));
         while let Some((event, passed)) = self.waiting.pop() {
@@ -178,7 +181,7 @@ impl<'a> Search<'a> {
             self.constraints[later].push(Constraint { earlier, guesses: vec![self.guesses.len()] });
             self.guesses.push(Guess { earlier, later, dependents: vec![later] });
         }
-        // These steps also stand for memory that stays in use.
+        // Charge extra steps for the memory that stays in use.
         self.steps += 50 * guesses.len();
         guesses.order();
         guesses.dedup();

@@ -1,8 +1,8 @@
 //! The four session guarantees (Terry et al., PDIS 1994) for recorded registers.
 //!
-//! A recorded system need not order its writes by real time. So a value counts as older than another only if the other's writer
-//! could know about it, through its own operations or through values that it had read. Every violation found here is therefore also
-//! a violation of sequential consistency.
+//! A recorded system need not order its writes by real time. So value A counts as older than value B only if B's writer could have
+//! known about A, through its own operations or through values that it had read. Every violation found here is therefore also a
+//! violation of sequential consistency.
 
 use super::precedence::{Source, required, stored};
 use crate::{
@@ -12,12 +12,12 @@ use crate::{
 };
 use alloc::{collections::BTreeMap, vec, vec::Vec};
 
-/// Limits the entries of all clocks together.
+/// The maximum total number of entries in all vector clocks.
 const MAX_ENTRIES: usize = 5_000_000;
-/// Limits the comparisons for each guarantee.
+/// The maximum number of comparisons per guarantee.
 const MAX_WORK: usize = 20_000_000;
 
-/// For each client, a rank. The operations that the client finished before that rank are in the past.
+/// A vector clock that maps each client to a rank. It covers the operations that the client finished before that rank.
 type Clock = BTreeMap<TextAt, u64>;
 
 /// A read that returned a value older than the write `newer`.
@@ -25,30 +25,31 @@ type Clock = BTreeMap<TextAt, u64>;
 pub(super) struct StaleRead {
     pub(super) read: u32,
     pub(super) newer: u32,
-    /// For monotonic writes and writes follow reads: a write that the reader had seen, and whose writer knew `newer`.
+    /// Set for the monotonic-writes and writes-follow-reads guarantees: a write that the reader had seen, and whose writer knew
+    /// about `newer`.
     pub(super) seen: Option<u32>,
 }
 
-/// A client knows a write since the response to the operation `by`.
+/// Records that a client learned of `write` at rank `since`, from the response to the operation `by`.
 struct Known {
     since: u64,
     write: u32,
     by: u32,
 }
 
-/// Operations are indices into the relevant ones, which are sorted by start.
+/// Tracks what each client knew. Operations are identified by their index among the relevant operations, sorted by start.
 pub(super) struct Sessions<'a> {
     operations: Vec<&'a Operation>,
-    /// Starts and acknowledgements in order: the rank, whether it is an acknowledgement, and the operation.
+    /// Starts and acknowledgements, in order. Each entry is (rank, is it an acknowledgement?, operation).
     events: Vec<(u64, bool, u32)>,
     sources: Vec<Option<Source>>,
-    /// True if an operation found a value that can't be traced to one write that had begun.
+    /// True if an operation observed a value that can't be traced to exactly one write that had already begun.
     pub(super) is_ambiguous: bool,
-    /// The past of each write.
+    /// The causal past of each write.
     pasts: Vec<Clock>,
-    /// For each write, when each client first knew it.
+    /// For each write, when each client first learned of it.
     learned: Vec<Clock>,
-    /// By client and key, sorted by time.
+    /// The writes that each client made to each key, sorted by time. `read` holds the writes that it read.
     written: BTreeMap<(TextAt, TextAt), Vec<Known>>,
     read: BTreeMap<(TextAt, TextAt), Vec<Known>>,
 }
@@ -133,7 +134,7 @@ impl<'a> Sessions<'a> {
         Some(())
     }
 
-    /// True if `newer` certainly came after `older`. `None` if the work runs out.
+    /// True if `newer` definitely came after `older`. `None` if the work budget runs out.
     fn follows(&self, mut newer: u32, older: u32, work: &mut usize) -> Option<bool> {
         let learned = &self.learned[older as usize];
         loop {
@@ -142,7 +143,7 @@ impl<'a> Sessions<'a> {
             if learned.iter().any(|(client, since)| past.get(client).is_some_and(|rank| since < rank)) {
                 return Some(true);
             }
-            // A compare-and-set follows the write that it found.
+            // A compare-and-set follows the write that it observed.
             match self.sources[newer as usize] {
                 Some(Source::Write(found)) if found == older => return Some(true),
                 Some(Source::Write(found)) if found < newer => newer = found,
@@ -151,7 +152,7 @@ impl<'a> Sessions<'a> {
         }
     }
 
-    /// The first violation. Without one, the error is true if the check got to the end.
+    /// Returns the first violation. Otherwise returns `Err(true)` if the check finished, or `Err(false)` if it ran out of budget.
     pub(super) fn first_violation(&self, rule: Rule) -> Result<StaleRead, bool> {
         let is_own = matches!(rule, Rule::ReadYourWrites | Rule::MonotonicReads);
         // For each client, the latest write that it has read from each writer.
@@ -181,7 +182,8 @@ impl<'a> Sessions<'a> {
         Err(true)
     }
 
-    /// A client's knowledge of a key before a rank, from the first write that is newer than `older`. `None` if the work runs out.
+    /// The writes to a key that a client knew of before the rank `before`, starting at the first one that is newer than `older`.
+    /// `None` if the work budget runs out.
     fn missed(
         &self,
         rule: Rule,
@@ -204,7 +206,7 @@ impl<'a> Sessions<'a> {
                 first_read = first_read.min(known.since);
                 continue;
             }
-            // A client that reads a, b and a again went back, whichever write came first.
+            // A client that reads a, then b, then a again has gone back in time, whichever write came first.
             let is_back =
                 rule == Rule::MonotonicReads && first_read < self.operations[known.by as usize].start.rank;
             if is_back || self.follows(known.write, older, work)? {

@@ -1,7 +1,7 @@
-//! Sets that only grow, as Jepsen's `checker/set` and `checker/set-full` judge them.
+//! Checks grow-only sets like Jepsen's `checker/set` and `checker/set-full`.
 //!
 //! An element is known once its addition is acknowledged or a read has returned it. If a read that begins after that misses it,
-//! the element is stale. It is lost if no read that begins later still returns it.
+//! the element is stale. If no later read returns it either, it is lost.
 
 use super::plural;
 use crate::{
@@ -14,11 +14,11 @@ use alloc::{collections::BTreeMap, format, string::String, vec, vec::Vec};
 #[derive(Default)]
 struct Element {
     is_attempted: bool,
-    /// True if an addition did not certainly fail.
+    /// True if some attempt to add the element may have succeeded.
     may_be_added: bool,
-    /// The earliest response that proves that the element was added: its rank and its operation.
+    /// The earliest response that proves the element was added, as (rank, operation).
     known: Option<(u64, u32)>,
-    /// Positions among the reads, which are sorted by start.
+    /// The last read that returned the element, and the last that didn't, as indices into the reads sorted by start.
     last_present: Option<usize>,
     last_absent: Option<usize>,
     /// A read that returned the element twice.
@@ -61,7 +61,7 @@ impl Element {
         self.known = self.known.into_iter().chain(end.map(|end| (end, operation))).min();
     }
 
-    /// Reads must be noted from the last to the first. `present_since` is the earliest read so far that has the element.
+    /// Call this for the reads in reverse order. `present_since` is the earliest read so far that returned the element.
     fn note_read(&mut self, position: usize, present_since: &mut usize) {
         self.last_present.get_or_insert(position);
         if *present_since == position {
@@ -109,7 +109,7 @@ impl<'a> Set<'a> {
         &self.recording.operations[at as usize]
     }
 
-    /// The elements that a read missed although they were known, each with the operation that made it known and that read.
+    /// The known elements that a read missed. Each entry is (element, operation that made it known, read that missed it).
     fn missed(&self, only_lost: bool) -> Vec<(TextAt, u32, u32)> {
         let missed = self.elements.iter().filter_map(|(text, element)| {
             let ((known_since, by), read) = (element.known?, self.reads[element.last_absent?]);
@@ -154,7 +154,7 @@ impl<'a> Set<'a> {
         )
     }
 
-    /// " from key 3", if there are keys.
+    /// Text such as " from key 3", or an empty string if the history has no keys.
     fn place(&self) -> String {
         let key = self
             .reads

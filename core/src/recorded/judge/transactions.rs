@@ -1,4 +1,4 @@
-//! Isolation levels, by the anomalies that each forbids in Elle's `consistency_model`.
+//! Checks isolation levels. Each is defined by the anomalies that it forbids in Elle's `consistency_model`.
 
 use super::plural;
 use crate::{
@@ -37,7 +37,7 @@ pub(super) async fn judge(recording: &Recording, object: Object, pace: &Pace) ->
     let intervals: Vec<Interval> =
         recording.operations.iter().map(|it| (it.start.rank, it.acknowledged())).collect();
     let mut witnesses = analyze(&history, object, &intervals, pace).await;
-    // The cycle that contains it tells the same story with its edges.
+    // Drop interrupted updates, because the cycle that contains one already shows the same problem.
     witnesses.retain(|witness| witness.phenomenon != Phenomenon::InterruptedUpdate);
     let words = Words { recording, object };
     let verdict = |(level, rule): (usize, Rule)| {
@@ -65,7 +65,8 @@ fn weakest_violated(witness: &Witness) -> usize {
     }
 }
 
-/// A headline with the textbook's name, if the cycle has that shape. Elle's classes are wider: not every G2-item is a write skew.
+/// A headline with the anomaly's textbook name, if the cycle has that shape. Elle's classes are broader: not every G2-item is a
+/// write skew.
 fn textbook_title(witness: &Witness) -> Option<&'static str> {
     use DependencyKind::{Anti, AntiByTime, Read, RealTime};
     let mut cycle: Vec<(DependencyKind, u32)> = witness.cycle.iter().map(|it| (it.kind, it.key)).collect();

@@ -1,4 +1,4 @@
-//! The guarantees that a register may still keep when it isn't linearizable.
+//! The weaker guarantees that a register may still satisfy when it isn't linearizable.
 
 use super::{
     causal,
@@ -17,16 +17,17 @@ use crate::{
 };
 use alloc::{format, string::String, vec::Vec};
 
-/// Repeated values need the general search for an order, which takes quadratic time. It gets at most this many operations.
+/// The maximum number of operations for the general search, which takes quadratic time. That search is needed if values repeat.
 const MAX_SEARCHED: usize = 2_000;
-/// While a contradiction shrinks, parts up to this size get every check. Larger ones get only the check that failed.
+/// While shrinking a contradiction, run every check on subsets up to this size. On larger ones, run only the check that failed.
 const SMALL: usize = 64;
-/// Limits the operations of all parts that are checked while one contradiction shrinks.
+/// The maximum total number of operations to check while shrinking one contradiction.
 const SHRINK_WORK: usize = 1_500_000;
-/// A longer result of the general search is mostly repeated writes, so we name only the operation that failed.
+/// If the general search finds a contradiction longer than this, we name only the operation that failed. The rest is mostly
+/// repeated writes.
 const MAX_SEARCHED_STEPS: usize = 30;
 
-/// Each guarantee with the sentence for when it held.
+/// Each guarantee, with the sentence to show if it holds.
 const RULES: [(Rule, &str); 7] = [
     (Rule::Sequential, "One order explains every response if real time is ignored."),
     (Rule::Causal, "No client saw anything that contradicts what it could know."),
@@ -44,7 +45,7 @@ const RULES: [(Rule, &str); 7] = [
 ];
 
 pub(super) async fn judge(recording: &Recording, is_linearizable: bool, pace: &Pace) -> Vec<Verdict> {
-    // Strings that are appended to have no versions, so only the order can be judged.
+    // Appended strings have no distinct versions, so only the order of operations can be checked.
     let rules = if recording.data_type == DataType::KeyValue { &RULES[..1] } else { &RULES };
     if is_linearizable {
         return rules
@@ -97,7 +98,7 @@ pub(super) async fn judge(recording: &Recording, is_linearizable: bool, pace: &P
     verdicts
 }
 
-/// Fresh reads depend on real time, so only linearizability implies them.
+/// True if `stronger` implies `weaker`. Fresh reads depend on real time, so only linearizability implies them.
 const fn implies(stronger: Rule, weaker: Rule) -> bool {
     use Rule::{Causal, MonotonicReads, MonotonicWrites, ReadYourWrites, Sequential, WritesFollowReads};
     matches!(
@@ -182,8 +183,8 @@ impl Judge<'_> {
         }
     }
 
-    /// True if the general search would overlook a cause, and so could pass too much. It ignores the value that a compare-and-set
-    /// found, and the writes that began after a read had returned their value.
+    /// True if the general search would miss a causal dependency, and so might wrongly pass the history. That search ignores the
+    /// value that a compare-and-set observed, and any write that began after a read had returned its value.
     fn has_hidden_cause(&self, operations: &[u32]) -> bool {
         let initial = self.recording.initial.map_or(Value::Nil, Value::One);
         let all = || operations.iter().map(|at| self.operation(*at));
@@ -221,7 +222,7 @@ impl Judge<'_> {
 
     async fn shrink(&self, rule: Rule, operations: Vec<u32>, method: Method) -> (Vec<u32>, bool) {
         let mut work = SHRINK_WORK;
-        // A part without a verdict may be a shorter contradiction.
+        // A subset that the check couldn't decide might be a shorter contradiction.
         let mut is_in_doubt = false;
         let fails = async |part: &[u32]| {
             let method = if part.len() <= SMALL { Method::ALL } else { method };
@@ -239,7 +240,7 @@ impl Judge<'_> {
         (steps, is_minimal)
     }
 
-    /// The words depend only on the steps, so that a link with just those tells the same story.
+    /// Builds the failing verdict. Its text depends only on `steps`, so a link that contains just those steps shows the same text.
     async fn failed(&self, rule: Rule, steps: &[u32], is_minimal: bool) -> Verdict {
         let sessions =
             (self.recording.data_type != DataType::KeyValue).then(|| Sessions::new(self.recording, steps));
@@ -314,7 +315,7 @@ impl Judge<'_> {
         &self.recording.operations[at as usize]
     }
 
-    /// "client 3", for the middle of a sentence.
+    /// Formats a client's name for use in mid-sentence: "client 3".
     fn client(&self, client: TextAt) -> String {
         let mut text = self.recording.client_text(client);
         text[..1].make_ascii_lowercase();

@@ -1,7 +1,7 @@
-//! Shrinks a history that violates a guarantee to operations that are all needed (Zeller and Hildebrandt, Simplifying and Isolating
-//! Failure-Inducing Input, IEEE Transactions on Software Engineering, 2002).
+//! Shrinks a history that violates a guarantee until every remaining operation is needed (Zeller and Hildebrandt, Simplifying and
+//! Isolating Failure-Inducing Input, IEEE Transactions on Software Engineering, 2002).
 //!
-//! Dropping a write also drops every operation that may have found its value. Otherwise the rest would fail for a new reason.
+//! Dropping a write also drops every operation that may have observed its value. Otherwise the rest would fail for a new reason.
 
 use super::precedence::{required, stored};
 use crate::{
@@ -10,7 +10,7 @@ use crate::{
 };
 use alloc::{collections::BTreeMap, vec::Vec};
 
-/// A key and one of its values. `None` means all its values.
+/// The writes that an operation depends on, identified by (key, value). A value of `None` means all writes to the key.
 type Need<'a> = (TextAt, Option<&'a Value>);
 
 /// The writes that may explain an operation's response.
@@ -30,7 +30,7 @@ fn supplies(operation: &Operation) -> impl Iterator<Item = Need<'_>> {
     [stored(operation), None].into_iter().filter(move |_| is_write).map(|value| (operation.key, value))
 }
 
-/// The operations by their needs, as positions in `operations`.
+/// Groups the operations by their needs, as indices into `operations`.
 fn by_need<'a>(recording: &'a Recording, operations: &[u32]) -> BTreeMap<Need<'a>, Vec<usize>> {
     let mut by_need = BTreeMap::<_, Vec<usize>>::new();
     for (at, operation) in operations.iter().enumerate() {
@@ -41,7 +41,7 @@ fn by_need<'a>(recording: &'a Recording, operations: &[u32]) -> BTreeMap<Need<'a
     by_need
 }
 
-/// Drops the operations at some positions, and those that depend on them.
+/// Drops the operations at the `dropped` indices, and all operations that depend on them.
 pub(super) fn without(recording: &Recording, operations: &[u32], mut dropped: Vec<usize>) -> Vec<u32> {
     let mut dependents = by_need(recording, operations);
     let mut kept: Vec<Option<u32>> = operations.iter().copied().map(Some).collect();
@@ -54,7 +54,7 @@ pub(super) fn without(recording: &Recording, operations: &[u32], mut dropped: Ve
     kept.into_iter().flatten().collect()
 }
 
-/// The operations around a position, and the writes that they found.
+/// The operations within `radius` of `center`, plus the writes that they observed.
 pub(super) fn around(recording: &Recording, operations: &[u32], center: usize, radius: usize) -> Vec<u32> {
     let near = center.saturating_sub(radius)..operations.len().min(center + radius);
     let needs = by_need(recording, &operations[near.clone()]);
@@ -76,8 +76,8 @@ pub(super) fn is_traceable(recording: &Recording, operations: &[u32]) -> bool {
     })
 }
 
-/// Drops ever smaller blocks of operations as long as the rest `fails`. That function returns `None` to give up. The returned flag
-/// is true if every remaining operation is needed.
+/// Drops smaller and smaller blocks of operations, as long as the remainder still `fails`. `fails` returns `None` to give up. The
+/// returned flag is true if every remaining operation is needed.
 pub(super) async fn shrink(
     recording: &Recording,
     mut operations: Vec<u32>,

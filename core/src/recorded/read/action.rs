@@ -24,7 +24,7 @@ pub(super) enum Verb {
 }
 
 impl Verb {
-    /// An error completes a sentence that starts with "Line 9".
+    /// Parses an operation's name. The error text completes a sentence such as "Line 9 …".
     pub(super) fn parse(name: &str) -> Result<Verb, String> {
         Ok(match name.to_ascii_lowercase().as_str() {
             "read" | "r" | "get" | "final-read" | "strong-read" => Verb::Read,

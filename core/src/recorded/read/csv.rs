@@ -1,4 +1,4 @@
-//! A table with one operation per line. The header is optional, and the columns may be in any order if it is there.
+//! Reads CSV with one operation per line. The header is optional. With a header, the columns may be in any order.
 
 use super::{
     action::Verb,
@@ -12,7 +12,7 @@ use crate::{
 use alloc::{format, string::String, vec, vec::Vec};
 use csv_core::{ReadFieldResult, Reader, ReaderBuilder};
 
-/// The names that each column may have, in the order of a file without a header.
+/// The accepted names for each column. A file without a header must use this column order.
 const COLUMNS: [&[&str]; 7] = [
     &["client", "process", "thread"],
     &["action", "kind", "f", "op", "operation"],

@@ -1,4 +1,4 @@
-//! Recognizes the data type from the operations, and applies the conventions of the checker that the format belongs to.
+//! Infers the data type from the operations, and applies the conventions of the checker whose format the file uses.
 
 use super::Options;
 use crate::{
@@ -52,7 +52,7 @@ fn is_bank(recording: &Recording) -> bool {
         || (actions().all(|action| matches!(action, Action::Read(_))) && actions().any(reads_map))
 }
 
-/// Leaves out the operations that the data type doesn't have.
+/// Removes the operations that the data type doesn't support.
 pub(super) fn conform(recording: &mut Recording) {
     let (data_type, none) = (recording.data_type, recording.texts.intern(""));
     for mut operation in core::mem::take(&mut recording.operations) {
@@ -99,7 +99,7 @@ fn fits(action: &Action, data_type: DataType, recording: &Recording) -> bool {
     }
 }
 
-/// Decides what a register history leaves open, and tells the reader.
+/// Fills in details that a register history doesn't state, such as the initial value, and lists these assumptions for the user.
 pub(super) fn assume(recording: &mut Recording, options: &Options) {
     recording.initial = options.initial.as_ref().map(|initial| recording.texts.intern(initial));
     if recording.data_type == DataType::RwRegister && options.initial.is_none() {
@@ -131,7 +131,7 @@ fn forget_nil_reads(recording: &mut Recording) -> bool {
     reads.map(|read| read.action = Action::Read(Value::Unknown)).count() > 0
 }
 
-/// The first read of nil that began after a response had shown that its register has a value.
+/// The line of the first nil read that began after a response had shown that the register has a value.
 fn suspect_nil_line(recording: &Recording) -> Option<u32> {
     let mut filled_since = BTreeMap::new();
     for operation in &recording.operations {
@@ -152,13 +152,13 @@ fn suspect_nil_line(recording: &Recording) -> Option<u32> {
     None
 }
 
-/// True if a transaction read this value, none wrote it, and none found a key without a value.
+/// True if some transaction read this value, none wrote it, and none found a key empty.
 fn transactions_start_with(recording: &Recording, value: TextAt) -> bool {
     let is_read = |op: &MicroOp| matches!(op, MicroOp::Read(_, Value::One(it)) if *it == value);
     let contradicts = |op: &MicroOp| {
         matches!(op, MicroOp::Read(_, Value::Nil)) || matches!(op, MicroOp::Write(_, it) if *it == value)
     };
-    // A shared link to a read of a value from nowhere has only that transaction.
+    // Don't guess from a single transaction: it may come from a shared link that shows a read of a value nobody wrote.
     recording.operations.len() > 1
         && micro_ops(recording).any(is_read)
         && !micro_ops(recording).any(contradicts)

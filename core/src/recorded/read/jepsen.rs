@@ -65,7 +65,7 @@ pub(super) async fn read_maps(text: &str, recording: &mut Recording, pace: &Pace
     pairing.finish();
 }
 
-/// Reads the lines of a log that have an event, and ignores the others.
+/// Reads the log lines that contain an event, and ignores the others.
 pub(super) async fn read_log(text: &str, recording: &mut Recording, pace: &Pace) {
     let mut pairing = Pairing::new(recording);
     for (line, text) in (1..).zip(text.lines()) {
@@ -161,7 +161,7 @@ impl<'r> Pairing<'r> {
         let client = self.recording.texts.intern(event.process);
         let Process { pending, last_response } = self.processes.remove(&client).unwrap_or_default();
         let process = if let Some(outcome) = event.outcome {
-            // Without its request, we only know that an operation began after the previous one of its process.
+            // If the request is missing, we only know that the operation began after its process's previous one.
             let request = pending.unwrap_or_else(|| {
                 let previous = last_response.unwrap_or(Stamp { rank: 0, time_ns: 0, line: 0 });
                 self.begin(event, client, Stamp { line: event.line, ..previous })
@@ -184,7 +184,7 @@ impl<'r> Pairing<'r> {
 
     fn try_begin(&mut self, event: &Event<'_, '_>, client: TextAt, start: Stamp) -> Result<Request, String> {
         let verb = match Verb::parse(event.name) {
-            // Tests name their transactions freely.
+            // Jepsen tests use arbitrary names for transactions, so go by the value.
             Err(_) | Ok(Verb::Read | Verb::Write) if is_transaction(event.value) => Verb::Transaction,
             verb => verb?,
         };

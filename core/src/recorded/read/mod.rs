@@ -1,4 +1,4 @@
-//! Reads a history from text. It never fails: a line that makes no sense becomes a [`Problem`].
+//! Reads a history from text. This never fails: a line that can't be parsed becomes a [`Problem`].
 
 mod action;
 mod csv;
@@ -10,15 +10,15 @@ use super::{Action, DataType, Format, Problem, Recording};
 use crate::util::{OrderBy, Pace, counted, limit};
 use alloc::{format, string::String};
 
-/// Settings that override what [`read`] would recognize.
+/// Settings that override what [`read`] would infer.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Options {
     pub format: Option<Format>,
     pub data_type: Option<DataType>,
     /// The value of each register or counter at the start, or the total of a bank.
     pub initial: Option<String>,
-    /// True if a read of nil from a register says nothing. By default it does in EDN and JSON, as in Knossos. In the other formats
-    /// it means that the register had no value.
+    /// If true, a read of nil from a register matches any value. This is the default for EDN and JSON, as in Knossos. In the other
+    /// formats, nil means by default that the register had no value.
     pub nil_matches_anything: Option<bool>,
 }
 
@@ -49,7 +49,8 @@ pub async fn read(text: &str, options: &Options, pace: &Pace) -> Recording {
     recording
 }
 
-/// The first line that clearly belongs to a format decides. A table is the last resort, because many lines have four commas.
+/// Detects the format from the first line that clearly belongs to one. CSV is the last resort, because many lines have four
+/// commas.
 fn recognize(text: &str) -> Option<Format> {
     let lines = || text.lines().filter(|line| !line.trim_ascii_start().starts_with(';')).take(10_000);
     let jepsen = lines().find_map(|line| {
@@ -94,7 +95,7 @@ impl Recording {
         self.note(line, false, || format!("Line {line} has no end. We treat it as {meaning}."));
     }
 
-    /// True if there is no room for the operation in this line. That is noted as a problem.
+    /// True if the history has hit the limit on operations. If so, records a problem at `line`.
     fn is_full(&mut self, line: u32) -> bool {
         let is_full = self.operations.len() > limit::RECORDING_OPERATIONS;
         if is_full {

@@ -1,5 +1,5 @@
-//! One parser for EDN, Clojure's data format, and for JSON, which is nearly a part of it. It returns one value at a time, so the
-//! caller can go on after a damaged line. Escapes stay as they are, because values are only compared.
+//! One parser for both EDN (Clojure's data format) and JSON, which is almost a subset of it. It returns one value at a time, so
+//! the caller can continue after a malformed line. Escapes aren't decoded, because values are only compared.
 
 use alloc::{format, string::String, vec::Vec};
 
@@ -41,7 +41,7 @@ impl<'a> Node<'a> {
     }
 }
 
-/// It only ever stops at ASCII signs, so its slices are valid text.
+/// The parser only ever stops at ASCII characters, so its slices are valid UTF-8.
 #[derive(Clone)]
 pub(super) struct Parser<'a> {
     text: &'a str,
@@ -62,7 +62,7 @@ impl<'a> Parser<'a> {
         self.text.as_bytes().get(self.at + ahead).copied()
     }
 
-    /// Skips spaces, commas, comments and tags such as `#jepsen.history.Op`. Returns the next sign.
+    /// Skips spaces, commas, comments and tags such as `#jepsen.history.Op`. Returns the next byte.
     pub(super) fn peek(&mut self) -> Option<u8> {
         loop {
             match self.byte(0)? {
@@ -84,7 +84,7 @@ impl<'a> Parser<'a> {
         self.at += self.text[self.at..].find('\n').unwrap_or(self.text.len() - self.at);
     }
 
-    /// The next value, or `None` if it is damaged or cut off.
+    /// The next value, or `None` if it is malformed or truncated.
     pub(super) fn value(&mut self) -> Option<Node<'a>> {
         self.nested(0)
     }

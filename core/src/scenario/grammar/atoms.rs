@@ -1,6 +1,6 @@
 //! Splits values into items (`a_b`) and items into atoms (`x.y.z`).
 //!
-//! If an atom is invalid, the suggested fix covers the whole value, so that the reader can copy it unchanged.
+//! If an atom is invalid, the suggested fix covers the whole value, so that the user can copy it unchanged.
 
 use crate::{
     scenario::{Code, Problem},

@@ -1,6 +1,6 @@
 //! Latencies of links, in the field `link`: `all.exp.2ms`, `n1.n2.lognormal.500us.80pct`.
 //!
-//! Latency can also be given as round-trip percentiles, which readers are more likely to know. `rtt.2ms.8ms.40ms` gives the
+//! Latency can also be given as round-trip percentiles, which users are more likely to know. `rtt.2ms.8ms.40ms` gives the
 //! median, p95 and p99. These are halved to one-way times and written back as `pct.1ms.4ms.20ms`.
 
 use super::{

@@ -1,4 +1,4 @@
-//! The lists of the views "Hot spots" and "Ranges", such as `cures=70s.split_120s.salt.10`.
+//! Address syntax for the lists in the "Hot spots" and "Ranges" views, such as `cures=70s.split_120s.salt.10`.
 
 use super::{
     NONE,
@@ -122,7 +122,7 @@ pub(in crate::scenario) fn write_range_changes(changes: &[(u64, RangeChange)]) -
     })
 }
 
-/// Reads `swift.2000_dan.5`.
+/// Reads keys with their request counts: `swift.2000_dan.5`.
 pub(in crate::scenario) fn read_counts(value: &str) -> Result<Vec<(Text, u32)>, Problem> {
     read_list(value, limit::LIST_ITEMS, |atoms| {
         Ok((atoms.read(("a key", "x"), text)?, count(atoms, u32::MAX)?))
@@ -133,7 +133,7 @@ pub(in crate::scenario) fn write_counts(counts: &[(Text, u32)]) -> String {
     write_list(counts, |(key, count)| format!("{}.{count}", key.escaped()))
 }
 
-/// Reads `60s.500000`, or `none`.
+/// Reads a large transaction's commit time and row count, such as `60s.500000`, or `none`.
 pub(in crate::scenario) fn read_bulk(value: &str) -> Result<Option<(u64, u32)>, Problem> {
     Ok(read_list(value, 1, |atoms| Ok((atoms.read(TIME, any_time)?, count(atoms, u32::MAX)?)))?.pop())
 }
@@ -142,7 +142,7 @@ pub(in crate::scenario) fn write_bulk(bulk: Option<(u64, u32)>) -> String {
     write_list(bulk.as_slice(), |(at_ns, rows)| format!("{}.{rows}", write_time(*at_ns)))
 }
 
-/// Reads `8` or `1_8`.
+/// Reads one or two initial range counts: `8` or `1_8`.
 pub(in crate::scenario) fn read_presplit(value: &str) -> Result<Vec<u32>, Problem> {
     let counts = read_list(value, 2, |atoms| count(atoms, limit::RANGES))?;
     Ok(if counts.is_empty() { [1].into() } else { counts })
@@ -152,7 +152,7 @@ pub(in crate::scenario) fn write_presplit(counts: &[u32]) -> String {
     write_list(counts, u32::to_string)
 }
 
-/// Reads `1.n4_7.n3`.
+/// Reads pairs of a customer's rank and the node it is pinned to: `1.n4_7.n3`.
 pub(in crate::scenario) fn read_pins(value: &str) -> Result<Vec<(u32, NodeId)>, Problem> {
     read_list(value, limit::LIST_ITEMS, |atoms| Ok((count(atoms, limit::CUSTOMERS)?, node(atoms)?)))
 }

@@ -1,4 +1,4 @@
-//! Address syntax for the page's views, the consistency level, and the digest of the reader's own keys.
+//! Address syntax for the page's views, the consistency level, and the digest of the user's own keys.
 
 use super::{
     NONE, Strictness,

@@ -1,4 +1,4 @@
-//! The values of Raft's settings.
+//! Address syntax for Raft's settings.
 
 use super::{
     NONE,

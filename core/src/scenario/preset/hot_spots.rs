@@ -2,7 +2,7 @@
 
 use super::{Focus, Naming, Pane, Preset};
 
-/// Builds the params of a hot spot among twelve partitions, each on its own node.
+/// Builds the params for a hot-spot example with twelve partitions, each on its own node.
 macro_rules! twelve {
     ($rest:literal) => {
         concat!("show=load&nodes=12&parts=12&rf=1&hash=md5&until=180s&timeout=4s&", $rest)

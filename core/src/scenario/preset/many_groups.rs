@@ -2,7 +2,7 @@
 
 use super::{Focus, Naming, Pane, Preset};
 
-/// Builds the params of many Raft groups on five nodes, with the timeouts of CockroachDB 24.
+/// Builds the params for an example with many Raft groups on five nodes, using CockroachDB 24's timeouts.
 macro_rules! groups {
     ($rest:literal) => {
         concat!("show=groups&nodes=5&timer=2s.4s&beat=1s&prevote=on&check-quorum=on&until=30s", $rest)

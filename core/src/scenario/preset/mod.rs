@@ -37,7 +37,7 @@ pub struct Preset {
     pub about: &'static str,
     /// The views that are relevant to the example, best first.
     pub views: &'static [Pane],
-    /// The subject of the example's headline, as long as the reader has changed nothing.
+    /// The subject of the example's headline, as long as the user has changed nothing.
     pub focus: Focus,
     /// The slug of the lesson that explains the example.
     pub lesson: &'static str,

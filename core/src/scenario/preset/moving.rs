@@ -2,7 +2,7 @@
 
 use super::{Focus, Naming, Pane, Preset};
 
-/// Builds the params of an example that moves 200 GB, while 2,000 writes come in per second.
+/// Builds the params for an example that moves 200 GB while handling 2,000 writes per second.
 macro_rules! moving {
     ($rest:literal) => {
         concat!("show=moving&until=100s&size=204800&move=120&rps=4000&mix=50pct&cap=50000", $rest)

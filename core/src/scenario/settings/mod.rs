@@ -172,7 +172,7 @@ mod tests {
     use crate::scenario::preset;
     use alloc::vec::Vec;
 
-    /// A row with the key of an earlier row could never be set. That includes keys with a digit, such as `rf2`.
+    /// A row that repeats an earlier row's key could never be set. This also applies to keys with a digit suffix, such as `rf2`.
     #[test]
     fn no_two_settings_share_a_key() {
         for setting in SETTINGS {

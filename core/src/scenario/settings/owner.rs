@@ -100,7 +100,7 @@ impl Owner for Mode {
     }
 }
 
-/// `surge` belongs to the first case. `surge2` and `surge3` belong to the others, and add them if necessary.
+/// `surge` sets the first case. `surge2` and `surge3` set the second and third, adding them if necessary.
 impl Owner for Case {
     const VARIANTS: &'static [&'static str] = &["", "2", "3"];
 
@@ -122,7 +122,7 @@ impl Owner for Case {
     }
 }
 
-/// Settings of generated keys have no effect if the reader uses their own keys.
+/// Settings of generated keys have no effect if the user uses their own keys.
 impl Owner for Generated {
     const VARIANTS: &'static [&'static str] = &[""];
 

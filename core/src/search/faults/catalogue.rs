@@ -1,4 +1,4 @@
-//! The faults of a payment and of a move, and the instants at which they can start.
+//! The faults that can hit a payment or a data move, and the instants at which they can start.
 
 use super::FaultQuestion;
 use crate::{
@@ -15,22 +15,22 @@ use strum::{IntoStaticStr, VariantArray};
 pub enum FaultKind {
     /// The coordinator of a payment crashes for good.
     Crash,
-    /// The coordinator of a payment, or the copier of a move, crashes and restarts.
+    /// A payment's coordinator, or a move's copying process, crashes and restarts.
     Restart,
     ClosedAccount,
     LostMessage,
     DelayedMessage,
     MissedDeletes,
-    /// Routers miss the switch, and the old partition refuses their requests.
+    /// Routers miss the cutover, and the old partition rejects their requests.
     StaleRouters,
-    /// Routers miss the switch, and the old partition serves them.
+    /// Routers miss the cutover, and the old partition still serves their requests.
     UnfencedRouters,
     FullDisk,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Fault {
-    /// 0 for a fault without a time, such as the loss of the first request.
+    /// The start time. 0 for a fault that has none, such as the loss of the first request.
     pub at_ns: u64,
     row: &'static Row,
 }
@@ -47,7 +47,7 @@ struct Row {
 enum Value {
     Word(&'static str),
     Instant,
-    /// An instant, and this `downtime`.
+    /// An instant, together with this value for the `downtime` setting.
     Outage(&'static str),
     HalfOfTheData,
 }
@@ -78,7 +78,8 @@ static ROWS: [Row; 14] = {
     ]
 };
 
-/// Each phase of a move gets up to this many instants, because a switch is thousands of times shorter than a copy.
+/// The maximum number of instants per phase of a move. Each phase gets its own, because the cutover is thousands of times shorter
+/// than the copy.
 const INSTANTS_PER_PHASE: u64 = 8;
 
 impl Fault {
@@ -127,7 +128,8 @@ impl FaultQuestion {
 }
 
 impl Row {
-    /// True if the fault can happen with this method, and `base` doesn't use its setting yet. `payment` is `None` for a move.
+    /// True if the fault is possible with this method, and `base` doesn't already use the fault's setting. `payment` is `None` for
+    /// a move.
     fn fits(&self, base: &Scenario, payment: Option<Method>) -> bool {
         let (commit, moving) = (base.commit(), base.moving());
         let Some(method) = payment else {

@@ -15,18 +15,18 @@ use strum::{IntoStaticStr, VariantArray};
 pub enum FaultProperty {
     /// A payment changes both accounts or neither. A blocked payment and an unfinished saga are undecided.
     Atomic,
-    /// Nobody can see half a payment.
+    /// Nobody can observe a half-completed payment.
     Isolated,
     /// No account is still locked when the run ends.
     NonBlocking,
-    /// After a move, the rows have every acknowledged write exactly once, and nothing that was deleted.
+    /// After a move, the rows reflect every acknowledged write exactly once, and no deleted data has come back.
     AcknowledgedKept,
     /// During a move, every read returns exactly the writes that were acknowledged before it.
     CorrectReads,
 }
 
 impl FaultProperty {
-    /// The properties of the payment and of the move that a scenario shows.
+    /// The properties that apply to the payment or move shown in a scenario.
     pub fn of(scenario: &Scenario) -> Vec<FaultProperty> {
         let has_payment = scenario.shows(Pane::Commit) && !scenario.commit().story.methods().is_empty();
         let fits =
@@ -39,14 +39,14 @@ impl FaultProperty {
     }
 }
 
-/// The ending of a run, and its violation.
+/// A run's verdict, and the step that violated the property, if any.
 type Judgement = (Ending, Option<StoryStep>);
 
 fn violated(at_ns: u64, sentence: impl Into<String>) -> Judgement {
     (Ending::Violated, Some(StoryStep { at_ns, sentence: sentence.into() }))
 }
 
-/// A run that doesn't put the property to the test is undecided.
+/// `Held` if the run tested the property, otherwise `Undecided`.
 const fn held_if(is_tested: bool) -> Judgement {
     (if is_tested { Ending::Held } else { Ending::Undecided }, None)
 }
@@ -93,7 +93,8 @@ fn judge_atomicity(run: &PaymentRun, method: Method) -> Judgement {
     }
 }
 
-/// Without locks, half a payment is visible whether or not somebody looks. Under two-phase commit, only the readers can tell.
+/// Without locks, a half-completed payment counts as visible even if nobody reads it. With two-phase commit, only actual reads can
+/// reveal a violation.
 fn judge_isolation(run: &PaymentRun) -> Judgement {
     let reads = || run.requests.iter().filter_map(|request| request.served);
     let first_new_ns = reads().filter(|(_, balance)| *balance != BALANCE).map(|(ns, _)| ns).min();

@@ -1,8 +1,9 @@
-//! The search for payments and for data moves. These models have no script: each fault is a setting, so a story has at most one
-//! value for each of them.
+//! Searches for faults that break a payment or a data move. These models have no script. Instead, each fault is a setting, so a
+//! story has at most one value per setting.
 //!
-//! That leaves few enough stories to simulate them all, fewest faults first. So a story needs no shrinking: the search returns the
-//! one with the roundest times among the shortest. Finding nothing proves nothing about other instants or random seeds.
+//! That leaves few enough stories to simulate them all, starting with the fewest faults. No shrinking is needed: among the
+//! shortest stories, the search returns the one with the roundest times. Finding nothing proves nothing about other instants or
+//! random seeds.
 
 mod catalogue;
 mod check;
@@ -24,10 +25,11 @@ const STEPS_PER_RUN: u64 = 1_000;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FaultQuestion {
-    /// Its own faults are part of every story, and don't count. Of two payments, only the first is searched.
+    /// The scenario to add faults to. Any faults it already has are part of every story, but aren't counted. If it has two
+    /// payments, only the first is searched.
     pub base: Scenario,
     pub property: FaultProperty,
-    /// Kinds that can't happen in `base` are left out.
+    /// The kinds of fault to try. Kinds that can't happen in `base` are skipped.
     pub kinds: Vec<FaultKind>,
     /// Every story with up to this many faults is tried.
     pub faults: usize,
@@ -38,7 +40,7 @@ pub struct FaultQuestion {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FaultStory {
-    /// In the order of time. No story with fewer faults breaks the property.
+    /// The faults, in chronological order. No story with fewer faults breaks the property.
     pub faults: Vec<Fault>,
     /// The question's scenario plus `faults`. Its address replays the story.
     pub scenario: Scenario,
@@ -46,7 +48,7 @@ pub struct FaultStory {
 }
 
 impl FaultQuestion {
-    /// Up to two faults of any kind.
+    /// Creates a question that allows up to two faults of any kind.
     pub fn new(base: Scenario, property: FaultProperty) -> Self {
         let kinds = FaultKind::VARIANTS.to_vec();
         FaultQuestion { base, property, kinds, faults: 2, max_runs: 1_000_000, bug: None }
@@ -59,7 +61,7 @@ impl FaultQuestion {
         pace: &Pace,
     ) -> Result<Option<FaultStory>, String> {
         let settings = self.faults_by_setting()?;
-        // A payment gets all the time that it can have, so that a slow one doesn't count as blocked.
+        // Run a payment for as long as possible, so that a slow one doesn't count as blocked.
         let base = if self.property.is_about_payments() {
             self.base.edited(&Edit::set("until", format!("{}ns", limit::PAYMENT_NS.end())))?
         } else {
@@ -93,7 +95,7 @@ impl FaultQuestion {
 }
 
 impl FaultStory {
-    /// The faults and the violation, in the order of time.
+    /// The faults and the violation, in chronological order.
     pub fn steps(&self) -> Vec<StoryStep> {
         let step = |fault: &Fault| StoryStep { at_ns: fault.at_ns, sentence: fault.sentence().into() };
         let mut steps: Vec<StoryStep> =
@@ -133,7 +135,7 @@ fn choices(subset: Vec<&[Fault]>) -> impl Iterator<Item = Vec<Fault>> {
     })
 }
 
-/// The number of zeros at the end of the times.
+/// Scores how round the faults' start times are, by counting their trailing zeros.
 fn roundness(faults: &[Fault]) -> usize {
     faults.iter().map(|fault| catalogue::units().filter(|ns| fault.at_ns.is_multiple_of(*ns)).count()).sum()
 }

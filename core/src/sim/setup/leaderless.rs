@@ -42,7 +42,8 @@ impl<'a> LeaderlessWorld<'a> {
     fn new(scenario: &'a Scenario, rules: &Rules) -> Result<Self, String> {
         check_levels(scenario, rules)?;
         let mut builder = WorldBuilder::new(scenario, None)?.with_monitor_for_changes();
-        // On a ring, the tokens of nodes that join later split ranges. So the partitions are the ranges of all nodes.
+        // On a ring, a node that joins later splits existing ranges. So we derive the partitions from the tokens of all nodes,
+        // including those that haven't joined yet.
         let absent =
             if scenario.now().scheme() == SchemeKind::Ring { Vec::new() } else { newcomers(&builder) };
         builder.placement = Some(ReplicaPlacement::new(scenario, &absent)?);
@@ -66,7 +67,7 @@ fn check_levels(scenario: &Scenario, rules: &Rules) -> Result<(), String> {
     Ok(())
 }
 
-/// The end of the error message, if leaderless replication can't use the level.
+/// If leaderless replication can't use the level, returns the last part of the error message.
 fn why_refused(level: Option<Level>, is_read: bool) -> Option<String> {
     let level = level?;
     let why = match level {
@@ -122,7 +123,7 @@ fn groups_by_membership(
     with_all_nodes: &ReplicaPlacement,
 ) -> Result<Vec<Vec<Group>>, String> {
     let mut absent = newcomers(builder);
-    // A replacement takes over the tokens of the old node. Each pair is the tokens' first owner and their owner now.
+    // A replacement node takes over the old node's tokens. Each entry is (original owner, current owner).
     let mut heirs: Vec<(NodeId, NodeId)> = Vec::new();
     let mut all: Vec<Vec<Group>> = Vec::new();
     loop {

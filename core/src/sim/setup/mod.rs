@@ -45,7 +45,7 @@ struct WorldBuilder<'a> {
     plan: MemberPlan,
 }
 
-/// The nodes that hold each partition, and the ring that the layout was made from.
+/// The nodes that hold each partition, and the ring that this layout was derived from.
 struct ReplicaPlacement {
     layout: PartitionLayout,
     ring: Arc<ClusterRing>,
@@ -98,7 +98,7 @@ impl<'a> WorldBuilder<'a> {
         })
     }
 
-    /// Adds a monitor if there is none yet and the members change.
+    /// Adds a monitor if the membership changes during the run and there isn't one yet.
     fn with_monitor_for_changes(mut self) -> Self {
         if !self.plan.changes.is_empty() && self.actor_at(Actor::Monitor).is_none() {
             self.actors.push(Actor::Monitor);

@@ -52,7 +52,7 @@ impl WorldBuilder<'_> {
         }
     }
 
-    /// The same fault for every node in a unit.
+    /// Applies the same fault to every node in a failure domain.
     fn fault_each(&self, unit: Unit, fault: impl Fn(NodeId) -> Fault) -> Vec<Step> {
         let nodes = self.scenario.now().nodes().iter().filter(|node| node.is_in(unit));
         nodes.map(|node| Step::Fault(fault(node.id))).collect()

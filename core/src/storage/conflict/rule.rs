@@ -57,7 +57,7 @@ impl Conflict {
         !matches!(self, Conflict::Lww | Conflict::Siblings | Conflict::Vectors | Conflict::Merge)
     }
 
-    /// True if values can be incremented. They can't if the rule treats them as texts or lists.
+    /// True if values can be incremented. False for rules that treat values as text or lists.
     pub const fn can_count(self) -> bool {
         !matches!(self, Conflict::Merge | Conflict::Union | Conflict::CrdtSet | Conflict::CrdtText)
     }
@@ -143,7 +143,7 @@ mod tests {
 
     const RULES: [Conflict; 4] = [Conflict::Lww, Conflict::Siblings, Conflict::Vectors, Conflict::Merge];
 
-    /// The texts and versions of a test.
+    /// The texts and versions used in a test.
     #[derive(Default)]
     struct Table {
         texts: Texts,

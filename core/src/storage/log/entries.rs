@@ -31,7 +31,7 @@ impl Log {
         self.base
     }
 
-    /// The data that the compacted entries produced.
+    /// The key-value state after applying all compacted entries.
     pub const fn base_values(&self) -> &Values {
         &self.base_values
     }

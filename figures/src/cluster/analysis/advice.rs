@@ -22,7 +22,7 @@ pub(in crate::cluster) struct Finding {
 }
 
 impl Analysis {
-    /// The most urgent measure.
+    /// The most urgent action to take.
     pub(in crate::cluster) fn advice(&self, names: &Names) -> Option<Advice> {
         self.bring_back(names)
             .or_else(|| self.restore(names))
@@ -93,7 +93,7 @@ impl Analysis {
         Some((format!("Keep {} running.", names.nodes(&needed)), format!("{reason} {cure}")))
     }
 
-    /// How to make the failure of this node harmless.
+    /// Explains how to make this node's failure harmless.
     fn cure(&self, names: &Names, case: &Case) -> String {
         let behind = self.nodes_behind();
         let who = names.nodes(&behind);
@@ -128,7 +128,7 @@ impl Analysis {
         }
     }
 
-    /// The only topic that can't spare a replica, or else "each topic".
+    /// Names the topic that can't afford to lose a replica, if there is exactly one. Otherwise returns "each topic".
     fn weak_topic(&self, names: &Names) -> String {
         let mut weak = names.cluster.datasets.iter().filter(|topic| {
             let needed = topic.min_in_sync.unwrap_or(self.rules.min_in_sync) as usize;
@@ -140,12 +140,14 @@ impl Analysis {
         }
     }
 
-    /// A broker that is behind, but endangers nothing yet. During a reassignment, new replicas are behind on purpose.
+    /// Advice for a broker that is lagging but doesn't put any data at risk yet. Skipped during a reassignment, when new replicas
+    /// are expected to lag.
     fn catch_up(&self, names: &Names) -> Option<Advice> {
         self.check_brokers(names).filter(|_| self.health.moving.is_empty())
     }
 
-    /// In Kafka's output, a broker that is down looks like one that is behind.
+    /// Advises checking that lagging brokers are running. In Kafka's output, a broker that is down looks the same as one that is
+    /// lagging.
     fn check_brokers(&self, names: &Names) -> Option<Advice> {
         let behind = self.nodes_behind();
         if names.cluster.database != Database::Kafka || behind.is_empty() {

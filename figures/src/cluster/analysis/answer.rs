@@ -16,7 +16,7 @@ impl Analysis {
         Names::new(cluster, self.failures.total())
     }
 
-    /// The line below a headline, with the doubts that apply to every answer.
+    /// The line below a headline, including the caveats that apply to every answer.
     pub(in crate::cluster) fn lede(&self, cluster: &Cluster, headline: &Headline) -> String {
         let too_few = conditions::too_few_replicas(cluster, &self.rules);
         let ranges = Self::ranges_at_risk(&self.names(cluster)).filter(|report| *report != headline.title);
@@ -24,11 +24,11 @@ impl Analysis {
         conditions::sentences([&headline.second, &ranges, &too_few, &conditions::guesses(cluster)])
     }
 
-    /// The nodes that are really down, and whether all data is available.
+    /// Says which nodes are actually down, and whether all data is available.
     pub(in crate::cluster) fn state_today(&self, names: &Names) -> String {
         let is_known = match names.cluster.database {
             Database::MongoDb => false,
-            // With a replica missing, it depends on `min.insync.replicas`.
+            // With a replica missing, availability depends on `min.insync.replicas`.
             Database::Kafka if !self.health.under_replicated.is_empty() => {
                 names.cluster.datasets.iter().all(|topic| topic.min_in_sync.is_some())
             }
@@ -54,7 +54,7 @@ impl Analysis {
         ])
     }
 
-    /// Adds "unless" to good news about this failure, if it is only true for the `min.insync.replicas` that we assume.
+    /// Adds an "unless" clause to good news about this failure, if the news depends on our assumed `min.insync.replicas`.
     pub(in crate::cluster) fn unless_stricter(
         &self,
         names: &Names,
@@ -71,7 +71,7 @@ impl Analysis {
         )
     }
 
-    /// Good news about Cassandra holds for one consistency level.
+    /// For Cassandra, a suffix such as " at QUORUM", because good news holds only for one consistency level. Otherwise empty.
     pub(in crate::cluster) fn at_level(&self, names: &Names) -> String {
         match names.cluster.database {
             Database::Cassandra => format!(" at {}", self.rules.level.label()),
@@ -79,7 +79,7 @@ impl Analysis {
         }
     }
 
-    /// The answer while the reader has not chosen a failure.
+    /// The headline to show until the reader chooses a failure.
     pub(in crate::cluster) fn overview(&self, names: &Names) -> Headline {
         let node = names.words.node.one;
         if !self.failures.today().is_none() {
@@ -111,7 +111,7 @@ impl Analysis {
                 format!("Some {} must not fail", names.words.node.many)
             };
             let needed = self.needed_nodes();
-            // Unless a node is down, the advice says this.
+            // If no node is down, the advice already says this.
             let keep = if needed.len() > 1 && !self.needs_every_node() && self.bring_back(names).is_some() {
                 format!("Keep {} running.", names.nodes(&needed))
             } else {
@@ -175,7 +175,7 @@ impl Analysis {
         self.unless_stricter(names, weakest, news)
     }
 
-    /// "10.0.0.7 is still joining".
+    /// Describes a membership change in progress: "10.0.0.7 is still joining".
     pub(in crate::cluster) fn change_in_progress(names: &Names) -> Option<String> {
         let node = changing_node(names.cluster)?;
         let verb = match names.cluster.nodes[node].state {
@@ -187,7 +187,7 @@ impl Analysis {
         Some(format!("{} is still {verb}", names.node(node)))
     }
 
-    /// Warns that surviving any node says nothing about racks.
+    /// Warns that surviving any single node failure doesn't mean surviving a rack failure.
     fn unknown_domains(&self, names: &Names) -> String {
         let is_unknown =
             |scope: &Scope| self.worst(*scope).is_some_and(|case| case.outlook == Outlook::Unknown);
@@ -201,7 +201,8 @@ impl Analysis {
         })
     }
 
-    /// Two racks can't both have a majority of a range's replicas, so the failure of one of them stops the range.
+    /// True if a Cassandra cluster with one data centre has exactly two racks and needs a quorum. The racks can't both hold a
+    /// majority of a range's replicas, so losing one of them makes the range unavailable.
     fn needs_majority_of_two_racks(&self, cluster: &Cluster) -> bool {
         let [one, other] = &self.racks[..] else { return false };
         cluster.database == Database::Cassandra
@@ -224,7 +225,7 @@ impl Analysis {
         }
     }
 
-    /// "you can't write to 4 of 9 partitions".
+    /// Describes the impact of a failure: "you can't write to 4 of 9 partitions".
     pub(in crate::cluster) fn harm(&self, names: &Names, case: &Case) -> String {
         let (impact, today) = (case.impact, self.failures.today());
         let more = |before: u128| if before > 0 { "another " } else { "" };
@@ -262,7 +263,8 @@ impl Analysis {
         )
     }
 
-    /// `EACH_QUORUM` fails for all clients, even if only one data centre is the cause.
+    /// Names the data centre that has too few replicas left. `EACH_QUORUM` fails for all clients, even if only one data centre is
+    /// the cause.
     fn cause_elsewhere(&self, names: &Names, failure: Option<&Domain>) -> String {
         let place = self.short_data_centre(names, failure).filter(|_| !self.is_local(names));
         place.map(|name| format!("Too few replicas are left in {name}.")).unwrap_or_default()
@@ -335,7 +337,7 @@ impl Analysis {
                 let reason =
                     if self.is_placed { self.takeover(names, &case.domain) } else { Self::why_safe(names) };
                 let unseen = match names.cluster.database {
-                    // Losing only replicas needs no failover.
+                    // No failover is needed if only replicas are lost.
                     Database::Redis if reason.is_empty() => String::new(),
                     _ => conditions::unseen(names.cluster, &self.rules, count),
                 };
@@ -356,7 +358,7 @@ impl Analysis {
         }
     }
 
-    /// Says what happens if one more node fails during a harmless failure. Empty if nothing stops even then.
+    /// Says what happens if one more node fails on top of a harmless failure. Empty if everything still works.
     pub(in crate::cluster) fn margin(&self, names: &Names, domain: &Domain) -> String {
         const MAX_STEPS: u64 = 1_000_000;
         let (one, count) = (names.words.node.one, names.cluster.nodes.len());
@@ -369,7 +371,7 @@ impl Analysis {
         if steps > MAX_STEPS {
             return unknown;
         }
-        // Clients only leave their data centre for the failure that the reader chose.
+        // Clients switch to another data centre only for the failure that the reader chose.
         let scope = if self.moved_clients(names, domain).is_empty() { Scope::Node } else { domain.scope };
         let mut needed = Vec::new();
         for node in &others {
@@ -382,7 +384,7 @@ impl Analysis {
             }
         }
         match needed.len() {
-            // No all-clear, because the output doesn't show controllers and other voters.
+            // Don't give an all-clear, because the output doesn't show controllers and other voters.
             0 => String::new(),
             count if count < others.len() => format!("But then you can't spare {}.", names.nodes(&needed)),
             _ if names.cluster.database == Database::Cassandra => {
@@ -392,7 +394,7 @@ impl Analysis {
         }
     }
 
-    /// The harm that a count of stopped partitions doesn't show.
+    /// Describes effects that the count of unavailable partitions doesn't show.
     fn kafka_effects(names: &Names, domain: &Domain, damage: &Damage) -> String {
         if names.cluster.database != Database::Kafka {
             return String::new();
@@ -431,7 +433,7 @@ impl Analysis {
                 let more = if self.failures.today().offline > 0 { "another " } else { "" };
                 format!("The last replica is gone for {more}{}.", names.amount(offline))
             }
-            // The output hides arbiters, and a set that lists an even number of members often has one.
+            // The output omits arbiters, and a replica set that lists an even number of members often has one.
             (Database::MongoDb, 0) if names.all_partitions().any(|(_, it)| it.replicas.len() % 2 == 0) => {
                 "Reads from secondaries still work there. With an arbiter, writes with `w: 1` may work too."
                     .into()
@@ -500,7 +502,8 @@ impl Analysis {
         }
     }
 
-    /// Trouble in one data centre can hide new trouble in another, unless the reader says where the clients are.
+    /// True if an existing outage in one data centre could mask a new one in another, because the reader hasn't said where the
+    /// clients are.
     pub(in crate::cluster) fn may_hide_harm(&self, names: &Names) -> bool {
         !self.failures.today().is_none() && !self.whose_clients(names).is_empty()
     }

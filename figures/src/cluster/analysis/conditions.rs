@@ -29,7 +29,7 @@ pub(in crate::cluster) fn unseen(cluster: &Cluster, rules: &Rules, failed: usize
     }
 }
 
-/// In a small cluster, the nodes with data are often the only voters too. Then half of them must not fail.
+/// Warns that a majority of voters must survive too. In a small cluster, the data nodes are often the only voters.
 fn voters(cluster: &Cluster, role: &str, failed: usize) -> String {
     let down = failed + cluster.nodes.iter().filter(|node| !node.state.is_running()).count();
     if 2 * down < cluster.nodes.len() {
@@ -41,7 +41,7 @@ fn voters(cluster: &Cluster, role: &str, failed: usize) -> String {
     )
 }
 
-/// The guesses and gaps that every answer depends on.
+/// Describes the guesses and missing facts that affect every answer.
 pub(in crate::cluster) fn guesses(cluster: &Cluster) -> String {
     let guessed = match (cluster.guesses.racks, cluster.guesses.replication_factors) {
         (true, true) => "The racks and the replication factor are guesses.",
@@ -58,7 +58,8 @@ pub(in crate::cluster) fn guesses(cluster: &Cluster) -> String {
     }
 }
 
-/// The verdicts follow recent Kafka brokers, which cap `min.insync.replicas` at the number of replicas.
+/// Warns about topics with fewer replicas than `min.insync.replicas`. The verdicts follow recent Kafka brokers, which cap that
+/// setting at the number of replicas.
 pub(in crate::cluster) fn too_few_replicas(cluster: &Cluster, rules: &Rules) -> String {
     let has_too_few = |topic: &&Dataset| {
         let needed = topic.min_in_sync.unwrap_or(rules.min_in_sync) as usize;

@@ -1,4 +1,4 @@
-//! Everything that the tabs "Today" and "Report" know about a cluster's failures, and the sentences that both use.
+//! The failure analysis behind the "Today" and "Report" tabs, and the sentences that both tabs use.
 
 mod advice;
 mod answer;
@@ -19,10 +19,10 @@ use quorate_core::{
 };
 use std::rc::Rc;
 
-/// A failure of one domain or of several nodes, and what it adds to today's trouble.
+/// The failure of one domain or several nodes, and its impact on top of any existing problems.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Case {
-    /// Several nodes have the scope of one node, and no name.
+    /// The part that fails. A set of several nodes uses `Scope::Node` and has no name.
     pub(super) domain: Domain,
     pub(super) impact: Impact,
     pub(super) escalation: Option<Escalation>,
@@ -32,7 +32,7 @@ pub(super) struct Case {
 }
 
 impl Case {
-    /// `unplaced` is the cluster and its racks, if the output doesn't say where the data is.
+    /// `unplaced` holds the cluster and its racks if the pasted output doesn't say where the data is.
     fn new(
         failures: &Failures,
         stricter: Option<&Failures>,
@@ -54,14 +54,15 @@ impl Case {
 pub(super) struct Analysis {
     pub(super) rules: Rules,
     pub(super) failures: Rc<Failures>,
-    /// The same with a `min.insync.replicas` of 2, the usual choice, if `failures` only assumes Kafka's default of 1.
+    /// Like `failures`, but with `min.insync.replicas` at 2, the usual choice. Present only if `failures` had to assume Kafka's
+    /// default of 1.
     stricter: Option<Rc<Failures>>,
     pub(super) health: Health,
     pub(super) racks: Vec<Domain>,
     pub(super) hosts: Vec<Domain>,
-    /// Every running node, shared host, rack and data centre, in that order. Empty until they are all judged.
+    /// One case for each running node, shared host, rack and data centre, in that order. Empty until all have been evaluated.
     pub(super) cases: Vec<Case>,
-    /// The dangerous pairs, then the triples, as they become known.
+    /// The dangerous pairs of nodes, then the dangerous triples, added as they are found.
     pub(super) dangerous: Vec<Dangerous>,
     pub(super) is_placed: bool,
     judging: Option<Work<Vec<Case>>>,
@@ -85,7 +86,8 @@ impl Analysis {
         let judging = Work::new(async move |pace: &Pace| {
             let mut cases =
                 judge(&shared, shared_stricter.as_deref(), domains, unplaced.as_ref(), pace).await;
-            // A write also waits for a range's future replica. Two missing nodes may be its old and its new one.
+            // A write also waits for a range's pending replica. If two nodes are missing, they may be the range's old and new
+            // replicas.
             for case in
                 cases.iter_mut().filter(|case| is_changing && (has_down || case.domain.nodes.len() > 1))
             {
@@ -106,7 +108,7 @@ impl Analysis {
             judging: Some(judging),
             searching: None,
         };
-        // A small cluster is done at once, so that its page doesn't flicker.
+        // Finish a small cluster immediately, so that the page doesn't flicker.
         for _ in 0..if cluster.nodes.len() <= 12 { 3 } else { 1 } {
             analysis.work();
         }
@@ -137,7 +139,7 @@ impl Analysis {
         self.searching.is_some()
     }
 
-    /// Judges any failure, not just those in `cases`.
+    /// Evaluates any failure, not just those in `cases`.
     pub(super) fn case(&self, cluster: &Cluster, domain: Domain) -> Case {
         let unplaced = (!self.is_placed).then_some((cluster, &self.racks[..]));
         Case::new(&self.failures, self.stricter.as_deref(), unplaced, domain)
@@ -147,18 +149,18 @@ impl Analysis {
         self.cases.iter().filter(move |case| case.domain.scope == scope)
     }
 
-    /// The most harmful failure of this size, or the first of several.
+    /// The most harmful failure in this scope. In a tie, the first one wins.
     pub(super) fn worst(&self, scope: Scope) -> Option<&Case> {
         self.cases_of(scope).min_by_key(|case| std::cmp::Reverse((case.outlook, case.impact)))
     }
 
-    /// True if there are several nodes, and the failure of any one stops something.
+    /// True if there are several nodes, and losing any one of them causes an outage.
     fn needs_every_node(&self) -> bool {
         self.cases_of(Scope::Node).count() > 1
             && self.cases_of(Scope::Node).all(|case| case.outlook == Outlook::Stops)
     }
 
-    /// The nodes whose failure alone stops something.
+    /// The nodes that are single points of failure.
     fn needed_nodes(&self) -> Vec<usize> {
         let harmful = self.cases_of(Scope::Node).filter(|case| case.outlook == Outlook::Stops);
         harmful.map(|case| case.domain.nodes[0]).collect()
@@ -168,7 +170,7 @@ impl Analysis {
         (0..self.health.holdings.len()).filter(|at| self.health.holdings[*at].behind > 0).collect()
     }
 
-    /// The worst among the smallest failures that stop something.
+    /// The smallest failure that causes an outage. If there are several, the worst one.
     pub(super) fn weakest_point(&self) -> Option<&Case> {
         let mut worst = Scope::ALL.into_iter().filter_map(|scope| self.worst(scope));
         worst.find(|case| case.outlook == Outlook::Stops)
@@ -187,7 +189,8 @@ impl Analysis {
     }
 }
 
-/// A Cassandra node that is joining, leaving or moving. Meanwhile, writes need extra replicas (`ConsistencyLevel.blockForWrite`).
+/// A Cassandra node that is joining, leaving or moving. While it does, writes need extra replicas
+/// (`ConsistencyLevel.blockForWrite`).
 pub(super) fn changing_node(cluster: &Cluster) -> Option<usize> {
     let found = cluster.nodes.iter().position(|node| node.state.is_changing());
     found.filter(|_| cluster.database == Database::Cassandra)

@@ -1,4 +1,4 @@
-//! Names the parts of one cluster in sentences.
+//! Formats the names of a cluster's nodes, racks and partitions for use in sentences.
 
 use crate::{
     cluster::words::{Noun, Words, node_name, partition_name},
@@ -52,7 +52,7 @@ impl<'a> Names<'a> {
         }
     }
 
-    /// Capitalizes our own nouns at the start of a text, but never somebody's name.
+    /// Capitalizes the first word of a text if it is one of our own nouns. Names from the cluster keep their case.
     pub(in crate::cluster) fn opening(&self, text: &str) -> String {
         let mut nouns =
             Scope::ALL.into_iter().map(|scope| self.scope(scope)).flat_map(|noun| [noun.one, noun.many]);
@@ -67,7 +67,7 @@ impl<'a> Names<'a> {
         datasets.flat_map(|dataset| dataset.partitions.iter().map(move |partition| (dataset, partition)))
     }
 
-    /// Finds a partition by its number through all datasets.
+    /// Finds a partition by its index, counting across all datasets.
     pub(in crate::cluster) fn find(&self, mut index: usize) -> Option<(&'a Dataset, &'a Partition)> {
         for dataset in &self.cluster.datasets {
             if let Some(partition) = dataset.partitions.get(index) {
@@ -93,7 +93,8 @@ impl<'a> Names<'a> {
         }
     }
 
-    /// Names a few partitions, and counts many. Token ranges have no names that an operator would know.
+    /// Lists partitions by name if there are only a few, and otherwise counts them. Token ranges have no names that an operator
+    /// would recognise.
     pub(in crate::cluster) fn partitions(&self, indices: &[usize]) -> String {
         if self.words.unit.is_none() {
             let found = indices.iter().filter_map(|index| self.find(*index));
@@ -152,12 +153,13 @@ impl<'a> Names<'a> {
         format!("replication factor {}", listed(factors.iter().map(factor), factors.len()))
     }
 
-    /// The label for a replica that can't take over. Redis doesn't show lag: such a replica is loading, or refuses failovers.
+    /// The label for a replica that can't take over. Redis doesn't report lag, so there it means that the replica is loading or
+    /// has failover disabled.
     pub(in crate::cluster) const fn behind(&self) -> &'static str {
         if matches!(self.cluster.database, Database::Redis) { "can't take over" } else { "behind" }
     }
 
-    /// The label for a partition that has replicas left, but too few.
+    /// The label for a partition that still has replicas, but too few to accept writes.
     pub(in crate::cluster) const fn no_writes(&self) -> &'static str {
         if matches!(self.cluster.database, Database::Cassandra) { "too few replicas" } else { "read-only" }
     }

@@ -22,7 +22,8 @@ const LEVELS: [Level; 8] = [
 ];
 
 impl Analysis {
-    /// The rules after the reader has used a control. `None` if the control or its value is not one of these settings.
+    /// The updated rules after the reader changes a control. `None` if the control isn't one of these settings, or the value is
+    /// invalid.
     pub(in crate::cluster) fn rules_after(
         &self,
         cluster: &Cluster,
@@ -97,7 +98,7 @@ impl Analysis {
     }
 }
 
-/// When a write works, and what the output can't show.
+/// Two notes: what a write needs in order to succeed, and what the output can't show.
 pub(in crate::cluster) const fn fine_print(database: Database) -> [&'static str; 2] {
     match database {
         Database::Kafka => [

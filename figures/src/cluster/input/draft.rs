@@ -1,4 +1,4 @@
-//! The cluster that was read, and the reader's answers to the questions about it.
+//! The cluster parsed from the pasted text, and the reader's answers to the questions about it.
 
 use super::listing::Listing;
 use crate::{cluster::words::Words, text::several};
@@ -17,14 +17,14 @@ pub(in crate::cluster) struct Draft {
     pub(super) gaps: Gaps,
     pub(super) guessed_racks: Option<Vec<String>>,
     pub(super) reply: Option<Reply>,
-    /// True if the text is a sample, so that a paste must replace it.
+    /// True if the text is a sample, in which case a paste replaces it.
     pub(in crate::cluster) is_sample: bool,
 }
 
-/// The facts that the output lacks. They stay the same while the reader answers, so that no field disappears.
+/// The facts that are missing from the output. This doesn't change as the reader answers, so that no form field disappears.
 pub(super) struct Gaps {
     pub(super) racks: bool,
-    /// Indices of datasets.
+    /// The indices of the datasets whose size is missing.
     pub(super) sizes: Vec<usize>,
     pub(super) min_in_sync: Vec<usize>,
 }
@@ -129,12 +129,13 @@ impl Draft {
         }
     }
 
-    /// The datasets that need a size, but have no field of their own.
+    /// The datasets that need a size, but have no form field of their own.
     pub(super) fn other_datasets(&self) -> Vec<usize> {
         self.gaps.sizes.iter().skip(super::questions::SIZE_FIELDS).copied().collect()
     }
 
-    /// Kafka's operators know the size of a partition, and all others the size of a dataset.
+    /// The factor from the size that the user entered to the dataset's total size. For Kafka, the user enters the size of one
+    /// partition.
     pub(super) fn parts_per_size(&self, dataset: usize) -> u64 {
         let partitions = self.cluster.datasets[dataset].partitions.len().max(1);
         if self.cluster.database == Database::Kafka { partitions as u64 } else { 1 }

@@ -1,5 +1,5 @@
-//! The pasted text with its line numbers, and a note under each line that needs a look. Of a long text, only the start and the
-//! lines with notes are shown.
+//! Shows the pasted text with line numbers, and a note under each line that needs attention. For a long text, only the start and
+//! the lines with notes are shown.
 
 use super::heading;
 use crate::{

@@ -1,4 +1,4 @@
-//! The screen after a paste: what was read at the left, and questions about the rest at the right.
+//! The screen after a paste: the parsed data on the left, and questions about missing facts on the right.
 
 use super::{
     Draft, heading,
@@ -17,7 +17,7 @@ use quorate_core::{
 };
 use std::collections::BTreeSet;
 
-/// A larger cluster gets one box for all racks.
+/// With more nodes than this, all racks are entered in a single text box.
 const RACK_FIELDS: usize = 12;
 pub(super) const SIZE_FIELDS: usize = 6;
 const FACTOR_FIELDS: usize = 20;
@@ -27,7 +27,7 @@ impl Draft {
         !self.gaps.sizes.is_empty()
     }
 
-    /// The main button leads to the tab `next`.
+    /// Renders the screen. The main button opens the `next` tab.
     pub(in crate::cluster) fn elements(&self, has_other_clusters: bool, next: Tab) -> Vec<Element> {
         let other = has_other_clusters.then(|| button("clusters", "", "Choose another cluster"));
         let restart = button("restart", "", "Paste something else");
@@ -75,7 +75,7 @@ impl Draft {
         [pasted, read, trouble(&self.cluster)].into_iter().flatten().collect::<Vec<_>>().join(" ")
     }
 
-    /// Takes a paste anywhere on this screen.
+    /// The "Paste more" button. It also handles a paste anywhere on this screen.
     fn more(&self) -> Element {
         let paste = button("paste", "", "Paste more").with("data-paste", "");
         let text = match self.cluster.database {
@@ -113,7 +113,7 @@ impl Draft {
             }
             _ => "The output lists the nodes, but none of their data. Paste all of it.",
         };
-        // The section is always there, so that the fields after it keep their place.
+        // Always render the section, so that the fields after it keep their position.
         let content = self
             .cluster
             .datasets

@@ -14,7 +14,7 @@ use quorate_core::{
     util::{OrderBy, shortened},
 };
 
-/// Why the last paste, file or link gave no cluster.
+/// Why no cluster could be read from the last paste, file or link.
 pub(in crate::cluster) struct Refusal {
     title: &'static str,
     detail: String,
@@ -71,7 +71,7 @@ pub(in crate::cluster) fn paste_screen(refusal: Option<&Refusal>, has_cluster: b
 }
 
 fn command(system: &System) -> Element {
-    // A line must not break between the dashes of an option.
+    // Prevent a line break between the two dashes of a command-line option.
     let unbroken =
         |code: Element, word: &str| code.child(Element::new("span").with_text(word)).with_text(" ");
     let text = Element::new("div")

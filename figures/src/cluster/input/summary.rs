@@ -10,7 +10,7 @@ fn partitions(cluster: &Cluster) -> impl Iterator<Item = &Partition> {
     cluster.datasets.iter().flat_map(|dataset| &dataset.partitions)
 }
 
-/// The data, counted in the unit that the output itself has.
+/// Says how much data the cluster has, in the unit that the output uses.
 fn contents(cluster: &Cluster) -> Option<String> {
     let words = Words::of(cluster.database);
     let (noun, count) = match cluster.database {
@@ -43,7 +43,7 @@ pub(super) fn title(cluster: &Cluster) -> String {
     format!("{} with {}{contents}", words.database, words.node.count(cluster.nodes.len()))
 }
 
-/// The most urgent thing that the output shows, if there is one.
+/// The most urgent problem in the output, if there is one.
 pub(super) fn trouble(cluster: &Cluster) -> Option<String> {
     in_state(cluster, NodeState::Down, "down")
         .or_else(|| in_state(cluster, NodeState::DownWhileJoining, "down"))
@@ -53,7 +53,7 @@ pub(super) fn trouble(cluster: &Cluster) -> Option<String> {
         .or_else(|| one_server(cluster))
 }
 
-/// A node at the start of a sentence. Only a noun gets a capital letter, never a name.
+/// Names a node at the start of a sentence. Only a noun is capitalized, never the node's name.
 pub(super) fn subject(cluster: &Cluster, node: usize) -> String {
     let name = node_name(cluster, node);
     if name == cluster.nodes[node].name { name } else { capital(&name) }

@@ -1,4 +1,4 @@
-//! For each system, the command to run and an invented sample of its output.
+//! For each system, the command to run and a made-up sample of its output.
 
 pub(in crate::cluster) struct System {
     pub(in crate::cluster) id: &'static str,
@@ -7,7 +7,7 @@ pub(in crate::cluster) struct System {
     pub(in crate::cluster) sample: &'static str,
     /// The sample's answers to the questions.
     pub(in crate::cluster) answers: &'static [(&'static str, &'static str)],
-    /// Words that suggest this system in a text that can't be read.
+    /// Keywords that suggest this system when a text can't be parsed.
     pub(in crate::cluster) clues: &'static [&'static str],
 }
 

@@ -1,4 +1,4 @@
-//! Sizes, durations and lists of nodes, as the plan words them.
+//! Formats sizes, durations and lists of nodes for the plan.
 
 use crate::{
     cluster::words::{Words, size},

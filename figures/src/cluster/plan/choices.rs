@@ -15,7 +15,7 @@ pub(super) const RACK_RULES: [(RackRule, &str, &str); 3] = [
     (RackRule::Ignore, "ignore", "Ignore racks"),
 ];
 
-/// The typed name and rack of a new node. Quorate chooses any that are missing.
+/// The name and rack that the reader typed for a new node. Quorate fills in whichever is missing.
 #[derive(Clone, Debug, Default)]
 pub(super) struct NewNode {
     name: Option<String>,
@@ -31,7 +31,7 @@ pub(super) struct Choices {
     pub dataset: Option<usize>,
     pub rack_rule: RackRule,
     is_rule_chosen: bool,
-    /// Until the reader decides, the load is evened only if there are new nodes, which would otherwise stay empty.
+    /// Whether to rebalance the load. By default, we do so only if there are new nodes, which would otherwise stay empty.
     evens_load: Option<bool>,
 }
 
@@ -43,7 +43,7 @@ impl Choices {
             .filter(|it| it.moves.is_empty())
             .map(|it| it.replicas.len() + it.unassigned as usize)
             .max();
-        // A cluster that has a rack for each copy shouldn't lose that unasked.
+        // If the cluster has enough racks for one replica per rack, keep that rule by default.
         let is_strict = Some(racks.len()) >= copies && !has_shards(cluster.database);
         let rack_rule = if is_strict { RackRule::OnePerRack } else { RackRule::Spread };
         Choices {
@@ -67,7 +67,7 @@ impl Choices {
         }
     }
 
-    /// Applies a control, named without its prefix. Returns false if it is none of the choices.
+    /// Applies a control, given its name without the prefix. Returns false if the control isn't one of these choices.
     pub(super) fn set(&mut self, cluster: &Cluster, name: &str, value: &str) -> bool {
         let (name, index) =
             name.split_once(':').map_or((name, None), |(name, at)| (name, at.parse::<usize>().ok()));
@@ -115,7 +115,7 @@ impl Choices {
         }
     }
 
-    /// A new node goes to the rack that has the fewest nodes left.
+    /// The nodes to add. By default, each goes to the rack with the fewest remaining nodes.
     fn new_nodes(&self, cluster: &Cluster) -> Vec<Node> {
         let stays =
             |node: &&usize| !self.remove.contains(node) && cluster.nodes[**node].state != NodeState::Down;

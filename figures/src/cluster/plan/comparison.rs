@@ -1,4 +1,4 @@
-//! Compares today's cluster with the result of a plan: how much data takes no writes after the worst failure of each kind.
+//! Compares today's cluster with the result of a plan, by how much data becomes unwritable after the worst failure of each kind.
 
 use super::Proposal;
 use crate::{
@@ -13,10 +13,10 @@ use quorate_core::{
     util::Pace,
 };
 
-/// Pairs are left out if trying them all takes more steps than this.
+/// Skip pairs of failures if trying them all would take more steps than this.
 const MOST_STEPS_FOR_PAIRS: u64 = 3_000_000;
 
-/// The weight of the data that takes no writes, including what takes none already.
+/// The weight of the unwritable data, today and after the plan. Includes data that was already unwritable before the failure.
 #[derive(Clone, Copy)]
 pub(super) struct Row {
     pub today: u128,
@@ -49,7 +49,7 @@ impl Comparison {
             if !old_domains.is_empty() && (is_telling(scope, &old_domains) || is_telling(scope, &new_domains))
             {
                 let today = worst(&old, old_domains.into_iter().map(|it| it.nodes), pace).await;
-                // A node whose place is unknown fails on its own.
+                // A node with an unknown location is its own failure domain.
                 let alone = (0..after.nodes.len())
                     .filter(|at| !new_domains.iter().any(|it| it.nodes.binary_search(at).is_ok()));
                 let failures =
@@ -90,7 +90,8 @@ impl Comparison {
     }
 }
 
-/// `None` if no replica can catch up. For that, its node must be up, and so must a node to copy from.
+/// The cluster once its lagging replicas have caught up, or `None` if none can. A replica can catch up only if its node and an
+/// in-sync node are both up.
 fn after_catching_up(cluster: &Cluster) -> Option<Cluster> {
     let is_up = |replica: &Replica| cluster.nodes[replica.node].state == NodeState::Up;
     let mut result = None;
@@ -109,7 +110,7 @@ fn after_catching_up(cluster: &Cluster) -> Option<Cluster> {
     result
 }
 
-/// A host with one node says nothing new, and neither does the only rack or data centre.
+/// True if this scope is worth showing. It isn't if every host has just one node, or if there is only one rack or data centre.
 fn is_telling(scope: Scope, domains: &[Domain]) -> bool {
     match scope {
         Scope::Node => true,

@@ -36,7 +36,7 @@ pub(super) fn bar(planner: &Planner, cluster: &Cluster) -> Vec<Element> {
     ]
 }
 
-/// A labelled list of numbers, after an entry for none of them.
+/// A labelled drop-down list of numbers. The first entry, `none`, selects no number.
 fn numbers(
     control: &'static str,
     label: &'static str,
@@ -137,7 +137,7 @@ pub(super) fn new_nodes(planner: &Planner, cluster: &Cluster) -> Vec<Element> {
     ]
 }
 
-/// Cassandra has no such choices: the ring decides.
+/// The controls for the placement rules. Cassandra has none, because the ring determines placement.
 pub(super) fn rules(planner: &Planner, cluster: &Cluster) -> Vec<Element> {
     if cluster.database == Database::Cassandra || cluster.datasets.is_empty() {
         return Vec::new();

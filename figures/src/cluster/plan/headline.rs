@@ -91,7 +91,7 @@ pub(super) fn of_proposal(proposal: Proposal) -> Answer {
     }
 }
 
-/// The reasons for the moves of a plan in which the reader has chosen no change.
+/// Explains why a plan moves data although the reader hasn't asked for any change.
 fn purpose(proposal: Proposal) -> String {
     let Proposal { cluster, change, plan, .. } = proposal;
     let falls = |count: fn(&Cluster, &Partition) -> usize| {
@@ -120,7 +120,8 @@ fn missing_copies(cluster: &Cluster, partition: &Partition) -> usize {
     down.count() + partition.unassigned as usize
 }
 
-/// The copies in a rack that has one already. Without a rack, a node's server counts as its rack.
+/// The number of replicas in a rack that already has another replica of the partition. If a node has no rack, its host counts as
+/// its rack.
 fn crowded_copies(cluster: &Cluster, partition: &Partition) -> usize {
     let nodes = partition.replicas.iter().map(|replica| &cluster.nodes[replica.node]);
     let racks = nodes
@@ -128,7 +129,7 @@ fn crowded_copies(cluster: &Cluster, partition: &Partition) -> usize {
     partition.replicas.len() - racks.collect::<BTreeSet<_>>().len()
 }
 
-/// If lagging replicas add to the harm of the failure that the answer names, this gives the result without them.
+/// If lagging replicas make the headline's failure worse, describes the result once they have caught up.
 fn catching_up(proposal: Proposal) -> String {
     let (database, comparison) = (proposal.cluster.database, proposal.comparison);
     let rows = || comparison.scopes.iter().zip(&comparison.caught_up);
@@ -152,7 +153,8 @@ fn catching_up(proposal: Proposal) -> String {
     ])
 }
 
-/// Bad news comes first: what doesn't work at all, and what gets worse. Otherwise, the largest failure that is harmless.
+/// Says how safe the result is. Bad news comes first: what doesn't work at all, and what gets worse. Otherwise, names the largest
+/// harmless failure.
 fn safety(proposal: Proposal) -> String {
     let Proposal { cluster, comparison, .. } = proposal;
     let amount = |row: &Row| comparison.amount(cluster.database, row.after);
@@ -177,7 +179,7 @@ fn safety(proposal: Proposal) -> String {
     }
 }
 
-/// If the headline calls a failure harmless, this says what isn't, and what the good news depends on.
+/// If the headline calls a failure harmless, says which failures are not, and what the good news depends on.
 fn risks(proposal: Proposal) -> String {
     let Proposal { plan, comparison, .. } = proposal;
     let (database, rows) = (plan.after.database, &comparison.scopes);

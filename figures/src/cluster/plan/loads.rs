@@ -1,4 +1,4 @@
-//! The bars of data per node after the change.
+//! The bar chart of data per node after the change.
 
 use super::{Proposal, amounts::node_list};
 use crate::{

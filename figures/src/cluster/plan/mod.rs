@@ -34,13 +34,14 @@ enum State {
     Misnamed(String),
 }
 
-/// Every method must get the cluster that [`Planner::new`] or [`Planner::renew`] got. The names of its controls start with `plan-`.
+/// The state of the tab. Every method must be given the same cluster as [`Planner::new`] or [`Planner::renew`]. All control names
+/// start with `plan-`.
 pub struct Planner {
     choices: Choices,
     change: Change,
     rules: Rules,
     megabytes_per_second: Option<u64>,
-    /// Narrows the list of nodes to remove.
+    /// The search text that filters the list of nodes to remove.
     filter: String,
     state: State,
 }
@@ -81,7 +82,7 @@ impl Planner {
         self.state = State::Unplanned;
     }
 
-    /// Sets the rules by which today and the result are judged.
+    /// Sets the rules used to evaluate both today's cluster and the planned one.
     pub fn set_rules(&mut self, rules: &Rules) {
         if self.rules != *rules {
             self.rules = rules.clone();
@@ -98,7 +99,7 @@ impl Planner {
             name if self.choices.set(cluster, name, value) => {
                 self.change = self.choices.change(cluster);
                 self.state = State::Unplanned;
-                // A small plan is ready after one slice, so the page doesn't flicker.
+                // A small plan finishes in one slice, so run one now to avoid flicker.
                 self.work(cluster);
             }
             name => return run::export(self.proposal(cluster)?, name, value),
@@ -140,7 +141,7 @@ impl Planner {
         Some(Proposal { cluster, change: &self.change, plan, comparison, bytes_per_second })
     }
 
-    /// The controls for the bar.
+    /// The controls for the toolbar.
     pub fn bar(&self, cluster: &Cluster) -> Vec<Element> {
         controls::bar(self, cluster)
     }
@@ -148,7 +149,7 @@ impl Planner {
     /// The headline and everything below it.
     pub fn elements(&self, cluster: &Cluster) -> Vec<Element> {
         let proposal = self.proposal(cluster);
-        // Sections without content are empty, not missing, so that the fields after them keep their focus.
+        // Render empty sections rather than omitting them, so that the fields after them keep their focus.
         let section = |class, content: fn(Proposal) -> Vec<Element>| {
             tag("section", class).children(proposal.map(content).unwrap_or_default())
         };

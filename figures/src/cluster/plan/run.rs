@@ -84,7 +84,7 @@ fn step(proposal: Proposal, at: usize) -> Element {
 }
 
 fn excerpt(mut lines: impl Iterator<Item = String>, shown: usize) -> Element {
-    // A line must not break between the dashes of an option.
+    // Prevent a line break between the two dashes of a command-line option.
     let word = |code: Element, word: &str| {
         if word.starts_with('-') {
             code.child(Element::new("span").with_text(word))
@@ -101,7 +101,7 @@ fn text(lines: impl IntoIterator<Item = String>) -> String {
     lines.into_iter().map(|line| line + "\n").collect()
 }
 
-/// Answers the buttons that copy or download something.
+/// Handles the copy and download buttons.
 pub(super) fn export(proposal: Proposal, control: &str, value: &str) -> Option<Command> {
     let (runbook, steps) = (proposal.runbook(), &proposal.plan.steps);
     let at = value.parse::<usize>().unwrap_or(0);

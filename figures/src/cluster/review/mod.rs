@@ -53,7 +53,7 @@ impl Review {
         &self.analysis.rules
     }
 
-    /// Takes over the settings that the reader chose on another tab.
+    /// Adopts the settings that the reader chose on another tab.
     pub fn set_rules(&mut self, cluster: &Cluster, rules: &Rules) {
         if rules != self.rules() {
             self.analysis = Analysis::new(cluster, rules.clone());

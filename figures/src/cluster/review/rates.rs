@@ -1,4 +1,4 @@
-//! The failure rates that the reader enters, and the year that follows from them.
+//! The failure rates that the reader enters, and the yearly forecast based on them.
 
 use crate::{
     picture::Element,
@@ -42,7 +42,7 @@ pub(super) struct Entries([String; FIELDS.len()]);
 pub(super) struct Forecast {
     pub(super) downtime: Option<Downtime>,
     pub(super) losses_per_year: Option<f64>,
-    /// The duration whose halving saves most downtime, and the seconds per year that then remain.
+    /// The duration that would save the most downtime if halved, and the remaining downtime in seconds per year.
     pub(super) best_lever: Option<(Field, f64)>,
 }
 
@@ -170,7 +170,7 @@ pub(super) fn time(seconds: f64) -> String {
     unit.map_or_else(|| "under 1 s".into(), |(_, unit, name)| format!("{} {name}", short(seconds / unit)))
 }
 
-/// How often data is lost, as a number and the rest of its sentence.
+/// Says how often data is lost, as (number, rest of the sentence).
 pub(super) fn losses(per_year: f64) -> (String, String) {
     let event = "some data loses its last copy";
     match per_year {

@@ -1,4 +1,4 @@
-//! The answer, the four numbers and the table of failures in the report.
+//! The report's answer, its four key figures, and its table of failures.
 
 use super::rates::{Forecast, losses, time};
 use crate::{
@@ -40,7 +40,7 @@ pub(super) fn answer(analysis: &Analysis, names: &Names) -> Headline {
     analysis.unless_stricter(names, weakest, Headline { title, second })
 }
 
-/// Four numbers at most. Those for a year replace others once the reader has entered rates.
+/// Up to four key figures. Once the reader has entered failure rates, yearly figures replace some of the others.
 pub(super) fn numbers(analysis: &Analysis, names: &Names, forecast: Forecast) -> Vec<(String, String)> {
     let downtime = forecast
         .downtime
@@ -104,7 +104,7 @@ pub(super) fn summary(analysis: &Analysis, names: &Names) -> String {
     format!("{}{racks}{}.{unknown}", words.node.count(cluster.nodes.len()), data.unwrap_or_default())
 }
 
-/// The setting that the output doesn't show, as a sentence.
+/// A sentence that states the value we use for a setting that the output doesn't show.
 pub(super) fn setting(cluster: &Cluster, rules: &Rules) -> Option<String> {
     match cluster.database {
         Database::Kafka if cluster.datasets.iter().any(|topic| topic.min_in_sync.is_none()) => {
@@ -151,7 +151,8 @@ pub(super) fn failures(analysis: &Analysis, names: &Names) -> Element {
     paper::table(&["Failure", "Dangerous", "For example", "Writes", "Goes offline"], &rows)
 }
 
-/// A combination only counts if it does more harm than its parts. With a dangerous part, the others are still not harmless.
+/// True if a failure of fewer than `size` nodes already causes an outage. A combination is only listed if it does more harm than
+/// its parts, so in that case unlisted combinations aren't necessarily harmless.
 fn has_smaller_danger(analysis: &Analysis, size: usize) -> bool {
     analysis.cases_of(Scope::Node).any(|case| case.outlook == Outlook::Stops)
         || analysis.dangerous.iter().take(size - 2).any(|found| found.count > 0)

@@ -16,7 +16,7 @@ use quorate_core::{
 use std::cmp::Reverse;
 
 const MOST_BARS: usize = 12;
-/// The bars at each end of a longer list.
+/// The number of bars shown at each end of a list that is too long to show in full.
 const EXTREMES: usize = 4;
 
 pub(super) fn sections(analysis: &Analysis, names: &Names) -> Vec<Element> {

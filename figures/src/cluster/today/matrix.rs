@@ -15,10 +15,10 @@ use std::{cmp::Reverse, collections::BTreeMap, ops::Range};
 
 const MOST_PARTITION_COLUMNS: usize = 12;
 const MOST_DATASET_COLUMNS: usize = 4;
-/// The rows of one kind after "Show more".
+/// The maximum number of rows per kind of failure, after the reader presses "Show more".
 const MOST_ROWS: usize = 100;
 
-/// The partitions that a column is about.
+/// The partitions that a column covers.
 struct Column {
     name: String,
     partitions: Range<usize>,
@@ -166,7 +166,7 @@ impl<'a> Matrix<'a> {
         Matrix { analysis, names, chosen: chosen.map(id), columns, has_marks }
     }
 
-    /// The columns after those of the partitions.
+    /// The headings of the summary columns, which follow the partition columns.
     fn sums(&self) -> &'static [&'static str] {
         match self.names.cluster.database {
             _ if !self.analysis.is_placed => &["result"],
@@ -250,7 +250,7 @@ impl<'a> Matrix<'a> {
             .children(self.sums().iter().map(sum))
     }
 
-    /// Unlike `Impact::stopped`, this leaves out what goes offline.
+    /// The weight of the data that becomes read-only. Unlike `Impact::stopped`, this excludes data that goes offline.
     fn read_only(&self, domain: &Domain) -> u128 {
         let failures = &self.analysis.failures;
         let changes = failures.damage_of(domain).changes;

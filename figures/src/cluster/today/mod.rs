@@ -1,4 +1,4 @@
-//! The tab "Today": the cluster as it is, and what stops if the reader lets something fail.
+//! The "Today" tab: the cluster's current state, and what would stop working after a failure that the reader chooses.
 
 mod balance;
 mod matrix;
@@ -22,12 +22,12 @@ use quorate_core::{
 
 pub(super) use picture::Picture;
 
-/// The most choices of one kind in the list of failures. The picture and the table offer others.
+/// The maximum number of entries per kind in the list of failures. Others can be chosen from the picture or the table.
 const MOST_OPTIONS: usize = 1_000;
 
 pub struct Today {
     analysis: Analysis,
-    /// The failure that the reader imagines. `None` shows the cluster as it is.
+    /// The hypothetical failure that the reader chose. `None` shows the cluster as it is.
     failure: Option<Domain>,
     shows_all: bool,
 }
@@ -119,7 +119,7 @@ impl Today {
             .children(factor);
         let next = tag("div", "wrap").child(choices).children(is_yes.then(switch_off::steps));
         let picture = Picture { analysis, names: &names, failure, damage: &damage, is_interactive: true };
-        // Next to a rack that is off, "rack1: nothing stops" would read like permission to switch off that one too.
+        // While one rack is shown as down, "rack1: nothing stops" would read like permission to switch off rack1 as well.
         let has_table = analysis.is_placed || failure.is_none();
         let body = tag("div", "wrap today")
             .child(picture.element())
@@ -128,7 +128,7 @@ impl Today {
         vec![self.moment(&names), answer, next, body, self.folds(&names)]
     }
 
-    /// Says whether the page shows the real cluster or an imagined failure, and offers the other one.
+    /// Says whether the page shows the real cluster or a hypothetical failure, and offers to switch.
     fn moment(&self, names: &Names) -> Element {
         let (class, label, text, other) = if let Some(domain) = &self.failure {
             let text = format!("This is your cluster as it would be without {}.", names.domain(domain));
@@ -146,7 +146,7 @@ impl Today {
         tag("div", "wrap").child(line)
     }
 
-    /// Leaves out the sentences that `lede` has said already.
+    /// The "Do this first" note, without any sentences that already appear in `lede`.
     fn advice(&self, names: &Names, lede: &str) -> Option<Element> {
         let (instruction, reason) = self.analysis.advice(names)?;
         let reason: String =
@@ -154,7 +154,7 @@ impl Today {
         let text = Element::new("p").child(Element::new("b").with_text(instruction));
         let runbook = Element::new("a").with("href", "../runbooks/replication-lag/");
         let runbook = runbook.with("target", "_blank").with_text("Other causes of lag");
-        // Redis doesn't print how far its replicas are, only whether they may take over. Cassandra prints neither.
+        // Redis doesn't print replica lag, only whether a replica may take over. Cassandra prints neither.
         let lags = !matches!(names.cluster.database, Database::Redis | Database::Cassandra)
             && !self.analysis.nodes_behind().is_empty();
         let note = note("Do this first").with("class", "first-step");
@@ -202,7 +202,8 @@ fn note(title: &str) -> Element {
     Element::new("section").child(Element::new("h2").with_text(title))
 }
 
-/// Redis's setting only decides how much stops. The others decide whether anything does, so they are next to the answer.
+/// True if the settings go in a collapsed section. Redis's setting only affects the size of an outage. Other systems' settings
+/// decide whether there is one at all, so they appear next to the answer.
 fn has_folded_settings(cluster: &Cluster) -> bool {
     cluster.database == Database::Redis
 }

@@ -1,4 +1,4 @@
-//! Draws the cluster without its failed nodes. Larger clusters get less detail per node.
+//! Draws the cluster, with its failed nodes marked as down. Larger clusters get less detail per node.
 
 use super::id;
 use crate::{
@@ -26,11 +26,11 @@ pub(in crate::cluster) struct Picture<'a> {
     pub(in crate::cluster) names: &'a Names<'a>,
     pub(in crate::cluster) failure: Option<&'a Domain>,
     pub(in crate::cluster) damage: &'a Damage,
-    /// A picture for paper has no buttons, and doesn't list partitions.
+    /// False for a printed picture, which has no buttons and doesn't list partitions.
     pub(in crate::cluster) is_interactive: bool,
 }
 
-/// The weight of a node's partitions that take no writes, and of those that are offline.
+/// The weights of a node's partitions, as (unwritable, offline).
 type Trouble = (u128, u128);
 
 impl Picture<'_> {
@@ -51,7 +51,7 @@ impl Picture<'_> {
             .children(self.is_interactive.then(|| self.legend()))
     }
 
-    /// Racks, or else shared servers, or else data centres. The nodes that are in none form a group without a name.
+    /// Groups the nodes by rack, or failing that by shared host, or by data centre. Any remaining nodes form an unnamed group.
     fn groups(&self) -> Vec<Domain> {
         let (cluster, hosts) = (self.names.cluster, &self.analysis.hosts);
         let mut groups = match &self.analysis.racks[..] {
@@ -89,7 +89,7 @@ impl Picture<'_> {
         self.failure.is_some_and(|failure| failure.nodes.binary_search(&node).is_ok())
     }
 
-    /// True if the node runs, but fails in the reader's what-if.
+    /// True if the node is actually running, but is down in the reader's hypothetical failure.
     fn is_pretended(&self, node: usize) -> bool {
         self.has_failed(node) && self.names.cluster.nodes[node].state.is_running()
     }

@@ -1,7 +1,7 @@
 //! Answers "Can I switch this off?" for Cassandra with yes or no, and lists the steps.
 //!
-//! The steps follow Cassandra's documentation on hints, repair and tombstones. Other databases get no plain yes,
-//! because their output hides controllers or other voters.
+//! The steps follow Cassandra's documentation on hints, repair and tombstones. Other databases never get a plain yes, because
+//! their output doesn't show controllers or other voters.
 
 use super::id;
 use crate::{
@@ -18,7 +18,7 @@ use quorate_core::{
 
 const MOST_RACK_BUTTONS: usize = 9;
 
-/// Turns the description of a failure into a yes or a no. The flag is true for a yes.
+/// Turns a headline about a failure's effect into a yes-or-no answer. The returned flag is true for yes.
 pub(super) fn verdict(analysis: &Analysis, names: &Names, case: &Case, effect: Headline) -> (Headline, bool) {
     if names.cluster.database != Database::Cassandra {
         return (effect, false);
@@ -49,7 +49,7 @@ pub(super) fn verdict(analysis: &Analysis, names: &Names, case: &Case, effect: H
     }
 }
 
-/// The conditions for a yes that the output can't confirm.
+/// The conditions that a "yes" depends on but that the pasted output can't confirm.
 pub(super) fn checklist(analysis: &Analysis, names: &Names) -> Element {
     let level = analysis.rules.level;
     let is_quorum = matches!(level, Level::Quorum | Level::LocalQuorum(_));
@@ -83,7 +83,7 @@ pub(super) fn steps() -> Element {
     fold("How to switch off", "4 steps", tag("ol", "next-steps").child(check).children(others.map(step)))
 }
 
-/// One button per rack. With many racks, the list "If this fails" has to do.
+/// One button per rack. `None` if there are many racks, in which case the reader uses the "If this fails" list.
 pub(super) fn rack_buttons(analysis: &Analysis, names: &Names, chosen: Option<&Domain>) -> Option<Element> {
     if names.cluster.database != Database::Cassandra
         || !(2..=MOST_RACK_BUTTONS).contains(&analysis.racks.len())

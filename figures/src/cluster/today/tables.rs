@@ -41,7 +41,7 @@ pub(super) fn download(analysis: &Analysis, names: &Names, file_name: &str) -> O
     Some(Command::Download { file_name: file_name.into(), text })
 }
 
-/// The first rows of a table, and how many it has.
+/// The first `most` rows of a table, and its total row count.
 fn sheet(analysis: &Analysis, names: &Names, name: &str, most: usize) -> Option<(Sheet, usize)> {
     Some(match name {
         "nodes" => (nodes(analysis, names, most), names.cluster.nodes.len()),

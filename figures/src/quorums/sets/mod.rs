@@ -1,6 +1,6 @@
-//! Shows a write set and a read set in the worst case, where they overlap least. Copies are discs in a row, filled if they have the
-//! write. The write set has a solid outline with sharp corners, and the read set has a dashed, rounded outline. The text below says
-//! how many copies are in both, or that the sets don't overlap.
+//! Shows a write set and a read set in the worst case, where they overlap least. Copies are discs in a row, filled if they have
+//! the write. The write set has a solid outline with sharp corners, and the read set has a dashed, rounded outline. The text below
+//! says how many copies are in both, or that the sets don't overlap.
 //!
 //! If there is no space for a disc per copy, copies that belong to the same sets share a box that shows their count.
 

@@ -93,7 +93,8 @@ pub fn breaks(racks: &Racks) -> String {
 
 /// Warns that a ring with few tokens has fewer dangerous pairs than a real one. `None` if the placement uses no tokens.
 fn effect_of_tokens(racks: &Racks) -> Option<String> {
-    /// In larger clusters, 16 tokens per node leave many pairs harmless: about half of them with 120 nodes.
+    /// Up to this size, nearly every pair is dangerous with 16 tokens per node. In larger clusters, many pairs are harmless: about
+    /// half of them at 120 nodes.
     const MAX_NODES: usize = 30;
     let cluster = racks.cluster();
     let has_tokens = cluster.scheme() == SchemeKind::Ring && cluster.placement().walks_ring();

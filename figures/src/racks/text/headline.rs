@@ -47,7 +47,7 @@ pub fn headline(run: &Run) -> String {
     moved.unwrap_or_else(|| safety(racks))
 }
 
-/// The verdict as a headline. A plain "Yes" leaves out what is down, to fit on one line next to the picture that shows it.
+/// The verdict as a one-line headline. A plain "Yes" doesn't say what is down, because the picture shows that.
 fn short_verdict(racks: &Racks) -> String {
     if is_in_trouble(racks) || is_lucky(racks) {
         verdict(racks)

@@ -32,7 +32,7 @@ pub fn reasons(run: &Run) -> Vec<String> {
 fn spread(racks: &Racks) -> Option<String> {
     let (cluster, sites) = (racks.cluster(), racks.cluster().sites());
     let crowded = sites.iter().max_by_key(|site| {
-        // A rack that is down explains more than one that is running.
+        // Prefer a rack that is down, because it explains more than one that is running.
         let shared = racks.shared_in(**site);
         (shared > 0 && cluster.is_off(Unit::Rack(site.rack)), shared)
     })?;

@@ -76,8 +76,8 @@ pub fn asked(ask: TrialSettings, trials: u32) -> String {
     format!("N={}, R={}, W={}, {} trials", ask.n(), ask.r(), ask.w(), counted(trials.into()))
 }
 
-/// The paper's times until 99.9% of reads see a write (table 4), for quorums that don't overlap: model, [n, r, w], and the
-/// time in hundredths of a millisecond.
+/// The paper's times until 99.9% of reads see a write (table 4), for quorums that don't overlap. Each entry is (model, `[n, r,
+/// w]`, time in hundredths of a millisecond).
 const PUBLISHED: [(Model, [u32; 3], u32); 5] = [
     (Model::LnkdSsd, [3, 1, 1], 185),
     (Model::LnkdDisk, [3, 1, 2], 4_330),

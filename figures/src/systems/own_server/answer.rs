@@ -1,4 +1,4 @@
-//! Puts the status of a primary into words.
+//! Describes the status of a PostgreSQL primary.
 
 use crate::text::{amount::decimal_size, counted, several};
 use quorate_core::real_systems::primary_status::{
@@ -15,11 +15,11 @@ pub(super) struct Answer {
     pub(super) reasons: Vec<String>,
     pub(super) fixes: Vec<String>,
     pub(super) remedy: Option<Remedy>,
-    /// Exceptions to the title.
+    /// Caveats to the answer in the title.
     pub(super) conditions: Vec<String>,
 }
 
-/// SQL that makes commits wait for a standby, and the price of that.
+/// SQL that makes commits wait for a standby, and a warning about the cost.
 #[derive(Debug)]
 pub(super) struct Remedy {
     pub(super) warning: String,
@@ -27,7 +27,8 @@ pub(super) struct Remedy {
 }
 
 impl Remedy {
-    /// `None` unless we see standbys that would confirm commits. Without them, the statements would stop all writes at once.
+    /// `None` unless the output shows standbys that would confirm commits. Without them, the SQL would immediately block all
+    /// writes.
     fn of(status: &Status, findings: &[Finding]) -> Option<Remedy> {
         let has = |finding| findings.contains(&finding);
         if has(Finding::HiddenReceivers) || has(Finding::TooFewStandbys) || has(Finding::ToolsConfirm) {
@@ -223,7 +224,7 @@ fn fix(finding: Finding, status: &Status) -> String {
     }
 }
 
-/// Says how much of the log each standby lacks.
+/// Says how far behind each standby is in the log.
 fn positions(status: &Status) -> String {
     let position = |standby: &Receiver| {
         let name = name(status, standby);
@@ -262,7 +263,7 @@ fn standby_names(status: &Status) -> Option<String> {
     (!names.is_empty()).then(|| names.join(", "))
 }
 
-/// Standbys often share the default name `walreceiver`. Their addresses then tell them apart.
+/// A standby's name. Standbys often share the default name `walreceiver`, in which case their addresses tell them apart.
 fn name(status: &Status, receiver: &Receiver) -> String {
     let is_shared = status.receivers.iter().filter(|other| other.name == receiver.name).count() > 1;
     if is_shared && !receiver.address.is_empty() {

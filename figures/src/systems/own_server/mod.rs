@@ -67,7 +67,7 @@ pub(super) fn screen(output: &str) -> Vec<Element> {
     vec![top, tag("div", "wrap own-server").child(steps).child(verdict(output)).child(more)]
 }
 
-/// The element is there even if it is empty, so that screen readers announce the answer.
+/// The element for the answer. It is present even when empty, so that screen readers announce the answer when it appears.
 fn verdict(output: &str) -> Element {
     let element = Element::new("div").with("role", "status");
     if output.trim().is_empty() {

@@ -129,7 +129,7 @@ fn repair_first(playback: &Playback) -> Option<Choice> {
     is_new.then(|| Choice::new(format!("Repair replicas every {}", span(20 * MS)), edits))
 }
 
-/// Suggests `READER_IN_OREGON` while its example is unchanged.
+/// Suggests `READER_IN_OREGON` if the three-region example is open and unedited.
 fn reader_in_oregon(playback: &Playback) -> Option<Choice> {
     let example = playback.focus().map(|_| playback.run().scenario().preset().id)?;
     let fields = READER_IN_OREGON.strip_prefix("v=1&s=")?.strip_prefix(example)?.strip_prefix('&')?;

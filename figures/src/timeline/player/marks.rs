@@ -18,7 +18,7 @@ pub struct Mark {
 /// The kinds of marks, from least to most important. If not all labels fit, the more important marks are labelled first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum MarkKind {
-    /// Enough replicas have a write.
+    /// A write has reached enough replicas to be committed.
     Committed,
     /// A client sends a request.
     Request,

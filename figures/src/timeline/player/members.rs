@@ -1,4 +1,4 @@
-//! The menu actions that change the members of the cluster during a run.
+//! The menu actions that change cluster membership during a run.
 
 use crate::{text::short, view::Choice};
 use quorate_core::{
@@ -6,7 +6,7 @@ use quorate_core::{
     util::NodeId,
 };
 
-/// Offers to remove a node, to replace it, and to add another next to it. Leaves out changes that would be ignored.
+/// The menu actions that remove a node, replace it, or add another in the same rack. Omits actions that would have no effect.
 pub fn member_choices(scenario: &Scenario, id: NodeId, at_ns: u64) -> Vec<Choice> {
     let (name, new) = (short(&scenario.now().name(id)), scenario.now().next_id());
     let Some(site) = scenario.now().site(id) else { return Vec::new() };

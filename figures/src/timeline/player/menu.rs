@@ -12,7 +12,7 @@ use crate::{
 };
 use quorate_core::trace::{Actor, ActorAt, MessageAt, Moment, OpAt};
 
-/// The actor, message or operation that the menu belongs to. The first number is the mode.
+/// The actor, message or operation that the menu belongs to. In each variant, the first number identifies the mode.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Subject {
     Actor(usize, ActorAt),

@@ -1,6 +1,6 @@
 //! Playback speed, and the step size of the slider.
 
-/// The speed in eighths of the normal speed, and its label.
+/// A playback speed, as (eighths of the normal speed, label).
 pub type Speed = (u32, &'static str);
 
 pub const SPEEDS: [Speed; 8] =
@@ -11,7 +11,7 @@ pub const SPEEDS: [Speed; 8] =
 const WHOLE_MS: f64 = 12_000.0;
 /// Frame times are capped at this many milliseconds. After a longer pause, playback continues instead of jumping ahead.
 const LATEST_MS: f64 = 250.0;
-/// How long each step is shown in reduced-motion mode, in milliseconds at normal speed.
+/// The duration of each step in reduced-motion mode, in milliseconds at normal speed.
 const STEP_MS: f64 = 600.0;
 
 /// The simulated nanoseconds that elapse during a frame of `frame_ms`.
@@ -20,7 +20,7 @@ pub fn elapsed_ns(until_ns: u64, eighths: u32, frame_ms: f64) -> f64 {
     until_ns as f64 / WHOLE_MS * frame_ms * f64::from(eighths) / 8.0
 }
 
-/// How long each step is shown in reduced-motion mode, in milliseconds at the given speed.
+/// The duration of each step in reduced-motion mode, in milliseconds at the given speed.
 pub fn step_ms(eighths: u32) -> f64 {
     STEP_MS * 8.0 / f64::from(eighths.max(1))
 }

@@ -11,13 +11,13 @@ pub struct Track {
     /// The times at which something happens, ignoring heartbeats and other upkeep.
     steps: Vec<u64>,
     marks: Vec<Mark>,
-    /// True if the view has a few stages instead of a clock. The player then jumps from one to the next.
+    /// True if the view shows a few discrete stages instead of continuous time. The player then jumps from one to the next.
     pub has_stages: bool,
-    /// `Some` if the player's time is scaled to a run of another length.
+    /// Set if the displayed times are rescaled, because the run's actual length differs from the track's.
     scale: Option<Scale>,
 }
 
-/// The true length of a run in ns, and how to write its times.
+/// A run's actual length in nanoseconds, and the function that formats its times.
 type Scale = (u64, fn(u64) -> String);
 
 impl Track {
@@ -37,7 +37,7 @@ impl Track {
         }
     }
 
-    /// Labels the track as a run of `length_ns`, for views whose runs find their own length.
+    /// Rescales the displayed times to a run of `length_ns`. For views in which the simulation decides how long a run lasts.
     #[must_use]
     pub fn scaled_to(self, length_ns: u64, write: fn(u64) -> String) -> Self {
         Track { scale: Some((length_ns, write)), ..self }
@@ -68,7 +68,7 @@ impl Track {
         self.steps.partition_point(|step| *step <= at_ns)
     }
 
-    /// "52 ms of 56 ms", or "2 of 3".
+    /// Formats the player's position: "52 ms of 56 ms", or "2 of 3".
     pub fn position(&self, at_ns: u64) -> String {
         if self.has_stages {
             format!("{} of {}", self.stage(at_ns), self.steps.len())

@@ -60,7 +60,7 @@ pub fn headline(playback: &Playback, until_ns: u64) -> Headline {
         .unwrap_or_else(|| latency::headline(&story))
 }
 
-/// The mode to show if only one fits: the first mode that the run's final headline mentions.
+/// The mode to show if there is room for only one: the first that the run's final headline mentions.
 pub fn headline_mode(playback: &Playback) -> usize {
     let title = headline(playback, playback.until_ns()).title;
     playback.lanes().iter().position(|lane| title.starts_with(&format!("“{}”", lane.title))).unwrap_or(0)
@@ -118,7 +118,8 @@ impl Story<'_> {
             alike => self.in_modes(alike, title.clone()),
         };
         let held = modes().filter(|mode| self.passed(*mode, rule).is_some());
-        // A mode often keeps a guarantee by not acknowledging a write. Without that price, it would look like a free cure.
+        // A mode often upholds a guarantee by not acknowledging a write. Mention that cost, or the mode would look like a free
+        // fix.
         let name = |other: &Lane<'_>| {
             let facts = other.spans.facts(other.trace, self.until_ns);
             let price = match self.failed_writes(other).saturating_sub(self.failed_writes(lane)) {

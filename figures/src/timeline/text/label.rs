@@ -183,8 +183,8 @@ pub fn is_lost(op: &str) -> String {
     format!("{op} is lost")
 }
 
-/// The label for an operation without a result: "no answer", or "unknown" after a timeout, because the write may still have been
-/// saved.
+/// The label for an operation without a result: "no answer", or "unknown" after a timeout, because the write may still have taken
+/// effect.
 pub fn no_answer(op: &str, has_timed_out: bool) -> String {
     format!("{op}: {}", if has_timed_out { "unknown" } else { "no answer" })
 }

@@ -20,7 +20,7 @@ fn has_stepped_down(trace: &Trace, node: ActorAt, during_ns: RangeInclusive<u64>
     own.any(|event| matches!(event.what, EventKind::StepsDown { .. }))
 }
 
-/// Describes the latest change of membership up to `until_ns`.
+/// Describes the latest membership change up to `until_ns`.
 pub fn changed_members(trace: &Trace, until_ns: u64) -> Option<Headline> {
     let past = || {
         trace

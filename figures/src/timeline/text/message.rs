@@ -10,7 +10,7 @@ use quorate_core::trace::{Arrival, Keeps, Loss, Message, MessageAt, Style, Topic
 /// The tooltip of a message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Note {
-    /// "n1 sends x=1 to n2".
+    /// Who sends what to whom, such as "n1 sends x=1 to n2".
     pub title: String,
     pub sent: String,
     /// The time of arrival, or "never".
@@ -112,7 +112,7 @@ fn row_of(trace: &Trace, message: &Message) -> (&'static str, &'static str) {
     }
 }
 
-/// "n1 sends x=1 to n2".
+/// Summarises a message: "n1 sends x=1 to n2".
 pub(super) fn about(trace: &Trace, spans: &Spans, message: &Message) -> String {
     let carried = carried(trace, spans, message);
     let mut texts = String::new();

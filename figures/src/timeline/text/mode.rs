@@ -57,7 +57,7 @@ pub fn titles(scenario: &Scenario) -> Vec<(String, String)> {
     titles.iter().map(|(title, what)| (in_words_of(words, title), in_words_of(words, what))).collect()
 }
 
-/// The settings that the reader changed: `synchronous_commit = off`.
+/// Lists the settings that the reader changed, such as `synchronous_commit = off`.
 fn changes(chosen: &Chosen) -> String {
     let is_changed = |setting: &&SystemSetting| chosen.get(setting.key) != chosen.default(setting);
     let changed = chosen.settings().filter(is_changed);
@@ -226,7 +226,7 @@ fn ship(ns: u64) -> (String, String) {
     (title, "from the leader to its followers".into())
 }
 
-/// "n2, n3 and n4".
+/// Lists the standbys by name: "n2, n3 and n4".
 fn names(standbys: Standbys) -> String {
     list(&standbys.iter().map(|id| id.to_string()).collect::<Vec<_>>())
 }
@@ -263,7 +263,7 @@ pub fn mode(ack: Ack) -> (String, String) {
 /// A statistic shown in a lane's header, such as "9 ms per write".
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Fact {
-    /// "9 ms", "2 of 3", "1 lost".
+    /// The value, such as "9 ms", "2 of 3" or "1 lost".
     pub number: String,
     /// The caption after the number, such as "per write". Empty if the number needs none.
     pub what: &'static str,

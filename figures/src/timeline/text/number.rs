@@ -67,12 +67,12 @@ pub fn span(ns: u64) -> String {
     format!("{}\u{202f}{}", unit.number(ns, 1), unit.symbol())
 }
 
-/// An instant of a run, exact to the microsecond: "35.25 ms", "30 s".
+/// Formats a point in time to the microsecond: "35.25 ms", "30 s".
 pub fn instant(ns: u64) -> String {
     time_text(ns).replace(' ', "\u{202f}")
 }
 
-/// An instant of a run with fewer digits: "47.5 ms", "2.098 s".
+/// Formats a point in time with fewer digits: "47.5 ms", "2.098 s".
 pub fn short_instant(ns: u64) -> String {
     let step = if ns < 1_000_000_000 { 100_000 } else { 1_000_000 };
     instant((ns + step / 2) / step * step)

@@ -97,7 +97,7 @@ pub(super) fn no_leader(lane: &Lane<'_>, until_ns: u64) -> Option<String> {
 
 /// "was switched off" if the monitor fenced the node at `at_ns`, and otherwise "crashed".
 pub(super) fn how_stopped(lane: &Lane<'_>, node: ActorAt, at_ns: u64) -> &'static str {
-    // The monitor cuts the power at the instant at which it promotes another node.
+    // The monitor powers a node off at the same instant as it promotes another.
     let mut promotions = lane.trace.messages.iter().filter(|message| message.topic == Topic::Promotion);
     let is_fenced = promotions.any(|promotion| promotion.sent_ns == at_ns && promotion.to != node);
     if is_fenced { "was switched off" } else { "crashed" }

@@ -71,7 +71,8 @@ pub fn tally(playback: &Playback, mode: usize) -> (String, bool) {
     }
 }
 
-/// Explains a table that seems to contradict the textbooks, in which causal consistency implies the session guarantees.
+/// A note for when causal consistency held but a session guarantee failed. That seems to contradict the textbooks, where the first
+/// implies the second.
 pub fn real_time_note(playback: &Playback) -> Option<&'static str> {
     use Guarantee::{Causal, MonotonicReads, MonotonicWrites, ReadYourWrites, WritesFollowReads};
     let is_puzzling = |mode| {

@@ -7,8 +7,7 @@ use quorate_core::{
     trace::{EventKind, Outcome, Style, Topic, Trace},
 };
 
-/// For each message topic, texts that describe the request, the reply and their purpose. An empty request or reply text falls
-/// back to the default.
+/// Each entry is (topic, request text, reply text, purpose). An empty request or reply text falls back to the default.
 const TOPICS: [(Topic, &str, &str, &str); 14] = [
     (Topic::Entries, "", "", "Each DataNode passes the write on to the next one."),
     (Topic::Confirm, "", "", "This DataNode and all later ones have the write."),

@@ -122,7 +122,8 @@ fn holders(lane: &Lane<'_>, write: OpAt, until_ns: u64) -> Vec<ActorAt> {
     stored.map(|event| event.actor).collect()
 }
 
-/// Explains a stale read that W + R > N doesn't prevent: the write was counted on nodes that are not replicas at the time of the read.
+/// Explains a stale read that W + R > N doesn't prevent: the write's quorum included nodes that are not replicas at the time of
+/// the read.
 pub(super) fn gap_in_quorum(lane: &Lane<'_>, read: OpAt) -> Option<String> {
     let (trace, write) = (lane.trace, lane.spans.requests.get(read)?.missed?);
     let name = operation_name(trace, write);
@@ -141,7 +142,7 @@ pub(super) fn gap_in_quorum(lane: &Lane<'_>, read: OpAt) -> Option<String> {
     ))
 }
 
-/// Tells the steps that led to a [`StaleCopy`].
+/// Describes the steps that led to a [`StaleCopy`].
 fn before_stale_copy(lane: &Lane<'_>, read: OpAt) -> Option<[String; 2]> {
     let StaleCopy { newcomer, source, write } = stale_copy(lane, read)?;
     let (trace, name) = (lane.trace, operation_name(lane.trace, write));
@@ -156,7 +157,7 @@ fn before_stale_copy(lane: &Lane<'_>, read: OpAt) -> Option<[String; 2]> {
     })
 }
 
-/// The replicas whose answers a coordinator had when it answered a read.
+/// The replicas that had responded by the time the coordinator answered a read.
 pub(crate) fn answering_replicas(lane: &Lane<'_>, read: OpAt) -> Vec<ActorAt> {
     let decided_ns = lane.spans.requests.get(read).and_then(|request| request.decided_ns);
     decided_ns.into_iter().flat_map(|ns| answers(lane, read, ns)).map(|answer| answer.replica).collect()
@@ -246,7 +247,7 @@ pub fn too_few(is_timeout: bool, got: u32, need: u32, place: &str) -> String {
     }
 }
 
-/// " in Oregon" for a node in that data centre, and nothing without a node.
+/// A suffix that names a node's data centre, such as " in Oregon". Empty if `node` is `None`.
 pub fn in_data_centre(trace: &Trace, node: Option<ActorAt>) -> String {
     let found = node.and_then(|at| trace.data_centre(at));
     found.map(|location| format!(" in {}", super::data_centre(trace, location))).unwrap_or_default()

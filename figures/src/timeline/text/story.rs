@@ -48,7 +48,7 @@ pub(super) fn leader(lane: &Lane<'_>, partition: PartitionId, at_ns: u64) -> Opt
     now.next().map(|span| (span.actor, span.from_ns))
 }
 
-/// The longest total time, in ns, that any partition had no leader, up to `until_ns`.
+/// The total time without a leader up to `until_ns`, in nanoseconds, for the worst-affected partition.
 pub(super) fn leaderless_ns(lane: &Lane<'_>, until_ns: u64) -> u64 {
     let partitions = distinct(lane.spans.leads.all().iter().map(|span| span.value.partition));
     let without = |partition: PartitionId| {

@@ -1,4 +1,4 @@
-//! Data tables of the time page. The `_exact` ones are for download and have exact numbers.
+//! The data tables of the time page. The `_exact` variants are for download, and don't round their numbers.
 
 use super::{event, instant, label::actor, story, story::leaderless_ns};
 use crate::{

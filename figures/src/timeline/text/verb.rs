@@ -112,7 +112,7 @@ fn end(cluster: &Cluster, peer: Peer) -> String {
     }
 }
 
-/// A rate in ppm as a percentage.
+/// Formats a rate in parts per million as a percentage.
 fn rate(ppm: u32) -> String {
     format!("{}%", f64::from(ppm) / 1e4)
 }

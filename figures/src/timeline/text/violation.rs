@@ -60,7 +60,7 @@ fn anomaly(lane: &Lane<'_>, rule: Guarantee, op: OpAt) -> Option<Headline> {
     Some(Headline { title, second: second.into() })
 }
 
-/// "an acknowledged write", "3 acknowledged writes"
+/// Counts the lost writes in words: "an acknowledged write", "3 acknowledged writes".
 pub(super) fn lost_writes(lane: &Lane<'_>, until_ns: u64) -> String {
     match lane.spans.lost(until_ns).count() {
         0 | 1 => "an acknowledged write".into(),
@@ -194,7 +194,7 @@ fn how_overwritten(lane: &Lane<'_>, op: OpAt) -> String {
     format!("The two writes {why}, and only one value was kept.")
 }
 
-/// Names the node that answered a read while missing the latest write.
+/// Names the node that served a read without having the latest write.
 fn who_lagged(lane: &Lane<'_>, read: OpAt) -> Option<String> {
     let read = lane.trace.operation(read);
     let node = read.answered_by.filter(|_| lane.trace.keeps == Keeps::Log)?;

@@ -1,5 +1,5 @@
-//! Draws the settings and the script of a run. Each run uses only a few kinds of failure, so that rare sequences of one kind get
-//! their chance (Groce et al., "Swarm Testing", 2012).
+//! Generates a run's random settings and script. Each run uses only a few kinds of failure, which makes rare sequences of one kind
+//! more likely (Groce et al., "Swarm Testing", 2012).
 
 use crate::swarm::draw::Dice;
 use quorate_core::{
@@ -15,7 +15,7 @@ pub(super) const QUIET_MS: u32 = 120;
 pub(super) struct Plan {
     settings: String,
     script: Vec<String>,
-    /// False if Raft doesn't promise that the cluster recovers.
+    /// False if Raft doesn't guarantee that this cluster recovers.
     pub(super) must_recover: bool,
 }
 
@@ -55,14 +55,14 @@ struct Generator {
     dice: Dice,
     nodes: u32,
     script: Vec<String>,
-    /// True for each node that is a voter after the changes so far. `None` until the script names it.
+    /// Whether each node is a voter after the membership changes so far. `None` until a change mentions the node.
     is_voter: Vec<Option<bool>>,
-    /// This node is never removed, and is neither a learner nor a witness. So someone can always lead.
+    /// A node that is never removed and is never a learner or witness, so that some node can always become leader.
     anchor: u32,
 }
 
 impl Plan {
-    /// Some failures aim at the leader. A planted `bug` can change who that is, and so the script.
+    /// Some failures target the current leader, so the script depends on `bug`, which can change who is elected.
     pub(super) fn new(seed: u64, bug: Option<Bug>) -> Self {
         let mut dice = Dice::new(seed, "raft");
         let hunts_leaders = dice.chance(8);
@@ -81,16 +81,17 @@ impl Plan {
             generator.failures(&faults);
         }
         let has_changes = generator.is_voter.iter().any(Option::is_some);
-        // A witness can't pass on its entries, and a change can need any node. In other runs, a minority may stay down.
+        // A witness can't pass on its entries, and a membership change may need any node, so such runs restart every node. In
+        // other runs, a minority may stay down.
         generator.repair(!has_changes && learners.is_empty() && witnesses.is_empty());
-        // A removed server that doesn't know it can depose every leader, unless the others ignore it (§4.2.3).
+        // A server that doesn't know it was removed can keep deposing leaders, unless the others ignore it (§4.2.3).
         let is_disruptable = ["prevote=off", "check-quorum=off"].iter().all(|word| settings.contains(word));
         let must_recover = !(has_changes && is_disruptable) || settings.contains("read=lease");
         Plan { settings, script: generator.script, must_recover }
     }
 
-    /// The quiet time ends with a read of each key. The writes before them let the client find the leader.
-    /// It is a new client, so no earlier order to lose a message applies to it.
+    /// Builds the address. The quiet period ends with a few writes, which let the client find the leader, and then a read of each
+    /// key. These come from a new client, so that no pending `lose` fault affects them.
     pub(super) fn address(&self, quiet_ms: u32) -> String {
         let probes =
             [(3, "put.z.1"), (4, "put.z.2"), (5, "put.z.3"), (6, "put.z.4"), (8, "get.x"), (8, "get.y")];
@@ -160,7 +161,7 @@ impl Generator {
         self.script.push(format!("{}.{line}", at_ms.min(BUSY_MS - 1)));
     }
 
-    /// Requests come in bursts, which leave several entries uncommitted when a leader fails.
+    /// Generates requests in bursts, so that several entries are still uncommitted when a leader fails.
     fn requests(&mut self) {
         let mut at_ms = 0;
         for number in 1..=self.dice.between(4, 18) {
@@ -193,8 +194,8 @@ impl Generator {
         }
     }
 
-    /// Cuts off each new leader at its election, or shortly after. Random times rarely hit these moments, but figure 3.7 needs
-    /// three in a row. To find the next leader, this simulates the script so far.
+    /// Cuts off each new leader as it is elected, or shortly after. Random failures rarely hit these moments, and figure 3.7 needs
+    /// three such hits in a row. To find the next leader, this simulates the script so far.
     fn hunt_leaders(&mut self, settings: &str, bug: Option<Bug>) {
         let (removes, transfers) = (self.nodes == 4 && self.dice.chance(70), self.dice.chance(20));
         let mut after_us = 0;
@@ -211,7 +212,7 @@ impl Generator {
             let (one, other) = self.sides(leader);
             let mut lines = vec![(0, "heal".into()), (0, format!("get.x.c2.n{leader}"))];
             if transfers {
-                // The old leader doesn't hear of its successor, and is asked for a value that the successor has written.
+                // The old leader doesn't learn of its successor, and then gets a read for a key that the successor has written.
                 let successor = leader % self.nodes + 1;
                 lines.push((10, format!("transfer.p1.n{successor}")));
                 lines.push((10, format!("cut1.{other}.{one}")));
@@ -224,7 +225,7 @@ impl Generator {
                 format!("{}us.{line}", (at_us + u64::from(*ms) * 1_000).min(u64::from(BUSY_MS - 1) * 1_000))
             }));
             if removes && round == 0 {
-                // A leader removes itself last. So the next leader may begin with another server than this one did.
+                // A leader removes itself last, so the next leader may start by removing a different server than this one did.
                 self.is_voter.fill(Some(true));
                 (0..4).for_each(|_| self.change((at_us / 1_000) as u32 + 1));
             }
@@ -288,7 +289,7 @@ impl Generator {
         }
     }
 
-    /// Divides the nodes in two. `node` is on the first side, often alone.
+    /// Splits the nodes into two groups. `node` is in the first group, often alone.
     fn sides(&mut self, node: u32) -> (String, String) {
         let (percent, opponent) = (*self.dice.one_of(&[0, 50]), node % self.nodes + 1);
         let (one, other): (Vec<u32>, Vec<u32>) =

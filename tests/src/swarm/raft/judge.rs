@@ -12,24 +12,24 @@ use std::collections::BTreeMap;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Check {
-    /// Core's own check found this property broken.
+    /// The checker in core reported a violation of this property.
     Breach(Property),
     OneLeaderPerTerm,
     /// All servers commit the same entries, and later leaders have them.
     CommittedKept,
-    /// Every acknowledged write was committed before its client heard so.
+    /// Every acknowledged write was committed before the client got the acknowledgement.
     AcknowledgedKept,
     Linearizable,
-    /// The run ends before its limit of steps.
+    /// The run finishes within its step limit.
     Finishes,
-    /// After the quiet time, the cluster has the wanted members, they agree, and clients get answers.
+    /// After the quiet period, the cluster has the expected members, the members agree, and clients get answers.
     Recovers,
 }
 
-/// The brute-force judge tries every order, so it only gets keys with at most this many operations.
+/// The brute-force judge tries every order, so it only checks keys with at most this many operations.
 const BRUTE_FORCE_OPERATIONS: usize = 7;
 
-/// A client may need this long to ask all servers in turn.
+/// The time that a client may need to try every server in turn.
 const SEARCH_NS: u64 = 150_000_000;
 
 /// The checks that failed, each with its reason. Recovery is only judged if all others passed.
@@ -81,7 +81,7 @@ fn one_leader_per_term(run: &RaftRun) -> Result<(), String> {
     })
 }
 
-/// The first time that a server showed an entry as committed.
+/// A committed entry, and when a server first reported it as committed.
 struct Commit {
     at_ns: u64,
     term: u64,
@@ -136,7 +136,7 @@ fn acknowledged_kept(run: &RaftRun, commits: &BTreeMap<u64, Commit>) -> Result<(
     })
 }
 
-/// Core's checker finds an order, and a second judge verifies it. For short histories, that judge also searches by itself.
+/// Core's checker finds a valid order, and a second judge verifies it. For short histories, that judge also does its own search.
 fn is_linearizable(scenario: &Scenario, run: &RaftRun) -> Result<(), String> {
     let mut history = History::of_trace(&run.trace);
     let part = |history: &History, keeps: &dyn Fn(usize) -> bool| {
@@ -169,7 +169,7 @@ fn has_repeated_write(run: &RaftRun) -> bool {
         .any(|(_, entry)| matches!(entry.payload, Payload::Command(command) if !seen.insert(command.op)))
 }
 
-/// The members after all changes in the script.
+/// The expected membership after all changes in the script.
 fn wanted_membership(scenario: &Scenario) -> Membership {
     scenario.experiment().script().iter().fold(scenario.first_membership(), |before, line| {
         let (Verb::Add(id) | Verb::Remove(id)) = line.verb else { return before };

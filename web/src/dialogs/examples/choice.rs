@@ -1,13 +1,13 @@
 use quorate_core::scenario::{Preset, Topic};
 use std::iter::once;
 
-/// The search text, and the topic and example that the reader chose.
+/// The reader's search text, selected topic and selected example.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Choice {
     pub(super) typed: String,
-    /// `None` means all topics.
+    /// The selected topic, or `None` for all topics.
     pub(super) topic: Option<Topic>,
-    /// `None` means the first example in the list.
+    /// The selected example, or `None` for the first one in the list.
     pub(super) preset: Option<&'static Preset>,
 }
 

@@ -218,7 +218,7 @@ fn option(
     }
 }
 
-/// The topics, each with the number of examples that match.
+/// Renders the topics, each with its number of matching examples.
 fn topics(choice: &Choice, found: &[&'static Preset], choose: &Callback<Choice>) -> Html {
     let topic = |topic: Option<Topic>| {
         let (id, title) = topic.map_or(("all", "All"), |topic| (topic.title(), topic.title()));

@@ -19,7 +19,7 @@ pub(super) struct PreviewProps {
     pub(super) on_open: Callback<&'static Preset>,
 }
 
-/// The chosen example with its picture.
+/// Shows the selected example and its picture.
 #[component]
 pub(super) fn Preview(PreviewProps { preset, draw, on_open }: &PreviewProps) -> Html {
     let drawn = use_state(|| None::<(&'static Preset, SharedElement)>);

@@ -16,7 +16,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Blob, ClipboardEvent, FileList, HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
 use yew::{platform::spawn_local, prelude::*};
 
-/// The file formats to choose from: id, label and format.
+/// The file formats on offer. Each entry is (id, label, format).
 const FORMATS: [(&str, &str, Format); 3] = [
     ("lines", "One key per line", Format::Lines),
     ("csv", "CSV: first column", Format::Csv { has_header: false }),
@@ -112,7 +112,7 @@ fn first(files: Option<FileList>, chosen: Format) -> Option<(Blob, Format)> {
 #[derive(Clone, Debug, PartialEq)]
 enum Reading {
     Idle,
-    /// The fraction read so far, and the number of keys.
+    /// Holds the fraction of the file read so far, and the number of keys found.
     InProgress(f64, usize),
     Failed(String),
 }
@@ -213,7 +213,7 @@ fn progress(reading: &Reading, cancel: &Callback<MouseEvent>) -> Html {
     }
 }
 
-/// Shows the number of keys and the lines that couldn't be used.
+/// Shows how many keys were read, and which lines were invalid.
 fn report(own: &UserKeys) -> Html {
     let first: Vec<String> = (0..3)
         .filter_map(|at| own.key(at))

@@ -4,7 +4,7 @@ use yew::{platform::spawn_local, prelude::*};
 #[derive(Properties, PartialEq)]
 pub(super) struct CopyLineProps {
     pub(super) name: &'static str,
-    /// What the text is, such as "link".
+    /// A short name for the text, such as "link".
     pub(super) what: &'static str,
     pub(super) text: String,
     /// True if the button has the focus when the dialog opens.

@@ -143,7 +143,7 @@ fn input(target: Option<EventTarget>) -> Option<HtmlInputElement> {
     target?.dyn_into().ok()
 }
 
-/// The scenario with the theme that was chosen for sharing.
+/// A copy of the scenario with the theme chosen for sharing.
 fn with_theme(scenario: &Scenario, theme: Theme) -> Scenario {
     scenario.edited(&Edit::set("theme", theme.id())).unwrap_or_else(|_| scenario.clone())
 }

@@ -1,4 +1,4 @@
-//! Lets readers drag a tab along the time axis of a board.
+//! Lets readers drag a handle along a board's time axis.
 
 use super::target_of;
 use crate::{components::Dispatch, state::Action, views::player::PlayerAction};
@@ -11,10 +11,10 @@ use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// A pointer has to move this many pixels before a press becomes a drag.
+/// The distance in pixels that the pointer must move before a press becomes a drag.
 const SLACK: i32 = 3;
 
-/// The handlers for the element around the picture.
+/// Event handlers for the picture's container element.
 pub(super) struct Drag {
     pub(super) start: Callback<PointerEvent>,
     pub(super) follow: Callback<PointerEvent>,
@@ -23,7 +23,7 @@ pub(super) struct Drag {
 
 #[hook]
 pub(super) fn use_drag(board: &Shared<Board>, dispatch: &Dispatch, player: &Callback<PlayerAction>) -> Drag {
-    // The handle, and the position along its axis at which the pointer went down.
+    // The handle being dragged, and the pointer's starting position along the drag axis.
     let held = use_mut_ref(|| None::<(Handle, i32)>);
     let start = {
         let (held, board) = (held.clone(), board.clone());
@@ -42,7 +42,7 @@ pub(super) fn use_drag(board: &Shared<Board>, dispatch: &Dispatch, player: &Call
             {
                 return;
             }
-            // The capture also keeps the final click from opening the tab's menu.
+            // Capturing the pointer also stops the click at the end of the drag from opening the handle's menu.
             _ = picture.set_pointer_capture(event.pointer_id());
             let bounds = picture.get_bounding_client_rect();
             let edge = if handle.is_across { bounds.left() } else { bounds.top() };

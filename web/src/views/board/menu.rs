@@ -17,7 +17,7 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub(super) struct TargetMenuProps {
     pub(super) target: Shared<Target>,
-    /// The position in the window.
+    /// The menu's position in the window.
     pub(super) point: (f64, f64),
     pub(super) dispatch: Dispatch,
     pub(super) on_close: Callback<()>,
@@ -26,7 +26,7 @@ pub(super) struct TargetMenuProps {
 #[component]
 pub(super) fn TargetMenu(TargetMenuProps { target, point, dispatch, on_close }: &TargetMenuProps) -> Html {
     let root = use_popup(target.clone(), *point);
-    // Rejected input stays in the field, next to the reason.
+    // Keep rejected input in the field, and show the error next to it.
     let refused = use_state(|| None::<(String, String)>);
     let (typed, reason) = (*refused).clone().unzip();
     let dispatch = {

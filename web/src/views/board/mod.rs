@@ -114,7 +114,7 @@ fn target_of(event: &Event) -> Option<usize> {
 /// the player.
 fn keydown(event: &KeyboardEvent, press: &Callback<(usize, (f64, f64))>, on_action: &Callback<PlayerAction>) {
     let Some(element) = event.target_dyn_into::<Element>() else { return };
-    // In a widget, a slider for a setting is next to the player, and needs its own arrow keys.
+    // In a widget, a setting's slider sits next to the player and needs the arrow keys for itself.
     let is_setting = element.tag_name() == "INPUT" && matches!(element.closest(".player"), Ok(None));
     if is_setting || event.ctrl_key() || event.meta_key() || event.alt_key() || keys::takes_keys(&element) {
         return;

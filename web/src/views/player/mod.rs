@@ -35,7 +35,7 @@ pub(super) struct PlayerProps {
     pub(super) track: Shared<Track>,
     pub(super) at_ns: u64,
     pub(super) playing: PlayerState,
-    /// Shows only the slider and the play button. The shortcuts for the other controls still work.
+    /// If true, only the slider and play button are shown. The shortcuts for the other controls still work.
     #[prop_or_default]
     pub(super) is_brief: bool,
 }
@@ -133,7 +133,7 @@ fn Toolbar(ToolbarProps { playing }: &ToolbarProps) -> Html {
     }
 }
 
-/// The button that plays and pauses.
+/// The play/pause button.
 fn play(playing: &PlayerState, tabindex: &'static str, onclick: Callback<MouseEvent>) -> Html {
     let (word, drawn) = if playing.is_playing { ("Pause", PAUSE) } else { ("Play", FORWARD) };
     html! { <button type="button" name="play" class="primary" {tabindex} {onclick}>{ icon(drawn, "currentColor") }<span>{ word }</span></button> }

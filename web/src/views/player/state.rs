@@ -44,7 +44,7 @@ pub(crate) enum PlayerAction {
     Seek(u64),
     /// Moves to the next or previous step.
     Step(bool),
-    /// Moves a short way in time, as the arrow keys do.
+    /// Skips a little forward or back, as the arrow keys do.
     Nudge(bool),
     /// Jumps to the next or previous notable moment marked on the slider.
     Mark(bool),
@@ -168,7 +168,7 @@ impl Animation {
     /// Advances playback by one frame of `ms` milliseconds. Returns the new time in nanoseconds, or `None` if it is unchanged.
     fn frame(&mut self, at_ns: u64, ms: f64) -> Option<u64> {
         if self.prefers_reduced_motion || self.track.has_stages {
-            // A stage changes the whole picture, so show it three times as long as a step.
+            // Each stage changes the whole picture, so show it for three times as long as a normal step.
             self.rest += if self.track.has_stages { ms / 3.0 } else { ms };
             if self.rest < step_ms(self.eighths) {
                 return None;

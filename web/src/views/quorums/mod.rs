@@ -21,7 +21,7 @@ use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// The minimum width at which the two pictures are side by side.
+/// The minimum width for showing the two pictures side by side.
 const SIDE_BY_SIDE: u32 = 900;
 /// The width of the left picture in the side-by-side layout, and the gap between the pictures.
 const LEFT: u32 = 400;
@@ -60,7 +60,7 @@ fn Matrix(MatrixProps { quorum, width, dispatch }: &MatrixProps) -> Html {
     let (quorum, root) = (*quorum, use_node_ref());
     let moves = use_memo((), |()| Cell::new(false));
     {
-        // After an arrow key, the focus moves to the new cell as soon as it is rendered.
+        // After an arrow key press, move the focus to the new cell as soon as it is rendered.
         let (root, moves) = (root.clone(), moves.clone());
         use_effect_with(quorum, move |_| {
             let chosen =

@@ -20,7 +20,7 @@ pub(super) struct RacksFigureProps {
     pub(super) view: racks::View,
     /// The partition whose replicas are outlined.
     pub(super) chosen: Option<usize>,
-    /// The part that is highlighted in this view or in another.
+    /// The picture part that is highlighted, whether from this view or another.
     pub(super) highlighted: Option<Part>,
     pub(super) on_highlight: Callback<Option<Part>>,
     /// Called with a partition's index when it is clicked.
@@ -32,7 +32,7 @@ pub(super) struct RacksFigureProps {
     pub(super) on_zoom: Callback<Option<Unit>>,
 }
 
-/// The minimum width at which two clusters are side by side instead of stacked.
+/// The minimum width for showing two clusters side by side instead of stacked.
 const SIDE_BY_SIDE: u32 = 620;
 
 /// Draws the racks, with a strip below them that shows which partitions are still available. Supports the mouse and the arrow keys.

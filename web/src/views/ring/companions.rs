@@ -20,7 +20,7 @@ pub(crate) struct Companions {
     pub(super) on_highlight: Callback<Option<Part>>,
 }
 
-/// Renders two blocks: the followed key's path (shown below the ring), and each node's share.
+/// Renders two blocks: the path of the key that the user follows (shown below the ring), and each node's share of the ring.
 pub(crate) fn companions(props: Companions) -> [Html; 2] {
     let (run, dispatch) = (props.run.clone(), props.dispatch.clone());
     [

@@ -20,7 +20,7 @@ pub(super) struct RingFigureProps {
     pub(super) size: (u32, u32),
     /// If true, the ring shows the followed key and its replicas.
     pub(super) has_key: bool,
-    /// The part that is highlighted in this view or in another.
+    /// The picture part that is highlighted, whether from this view or another.
     pub(super) highlighted: Option<Part>,
     pub(super) on_highlight: Callback<Option<Part>>,
     pub(super) on_menu: Callback<MenuAt>,

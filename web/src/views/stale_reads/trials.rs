@@ -23,7 +23,6 @@ const MIN_TRIALS: u32 = 1_000;
 /// Milliseconds between two updates of the progress bar.
 const PROGRESS_MS: f64 = 100.0;
 
-/// The state of the trials.
 pub(super) struct TrialsState {
     /// The latest results. While trials are running, these may still be for the previous settings.
     pub(super) done: Option<Shared<TrialResults>>,

@@ -59,7 +59,7 @@ pub(super) fn keydown(
             }
             true
         }
-        // Leave Space and Enter to activate the focused element.
+        // Let Space and Enter activate the focused element.
         " " | "Enter" if is_pressed => false,
         "ArrowLeft" | "ArrowUp" | "ArrowRight" | "ArrowDown" if part.is_some() => walk(
             part.map(|(_, element)| element).as_ref(),

@@ -29,7 +29,7 @@ pub(super) struct VersionsProps {
 
 /// The maximum number of keys offered in the key selector.
 const KEYS: usize = 50;
-/// The minimum width at which two modes are side by side.
+/// The minimum width for showing two modes side by side.
 const SIDE_BY_SIDE: u32 = 900;
 
 /// Shows which nodes have which version of a key, and the Merkle trees that two replicas would compare. Only for leaderless

@@ -7,7 +7,7 @@ use crate::case::Spread;
 use crate::page::{browser, milliseconds, no_browser, quartiles, verdict};
 use crate::report::{aligned, row};
 
-/// The cases to measure: description, address, part to click, and time budget in milliseconds.
+/// The cases to measure. Each entry is (description, address, part to click, time budget in milliseconds).
 const SHOWN: [(&str, &str, &str, f64); 8] = [
     ("three-hundred, a rack", "s=three-hundred", "r5", 16.0),
     ("10,000 partitions, a rack", "s=rack-blind&parts=10000&compare=none", "r2", 16.0),
@@ -19,8 +19,8 @@ const SHOWN: [(&str, &str, &str, f64); 8] = [
     ("kafka-racks, a node", "s=kafka-racks", "n5", 8.0),
 ];
 const SCRIPT: &str = concat!(include_str!("../../timing.js"), include_str!("../../clicks.js"));
-/// The actions to measure: name in `clicks.js`, label in the table, and an optional time budget in milliseconds. Only hovering
-/// has its own budget, which applies to all cases.
+/// The actions to measure. Each entry is (name in `clicks.js`, label in the table, optional time budget in milliseconds). Only
+/// hovering has its own budget, which applies to all cases.
 const ACTS: [(&str, &str, Option<f64>); 3] =
     [("off", "switch off", None), ("on", "switch on", None), ("point", "point at", Some(4.0))];
 

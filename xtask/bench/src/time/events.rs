@@ -28,7 +28,7 @@ pub(crate) fn report() -> Outcome<String> {
     Ok(format!("### Simulation\n\n{table}\n"))
 }
 
-/// Nanoseconds per step for each contestant, and the numbers of steps and events in our run.
+/// Each contestant's nanoseconds per step, and the step and event counts of our run.
 struct Measured {
     all: Vec<Samples>,
     steps: f64,

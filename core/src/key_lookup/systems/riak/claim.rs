@@ -1,5 +1,6 @@
-//! Riak's claim, which gives each partition to a node: `riak_core_membership_claim`. We cover a new cluster, where all nodes join
-//! the first one in one plan. Nodes are sorted by name, and each function returns the index of each partition's owner.
+//! Riak's claim algorithm, which assigns each partition to a node (`riak_core_membership_claim`). We model only a new cluster,
+//! where all other nodes join the first node in a single cluster plan. Nodes are sorted by name, and each function returns the
+//! index of each partition's owner.
 
 use crate::{
     key_lookup::Node,
@@ -15,7 +16,8 @@ pub(super) fn round_robin(nodes: &[&Node], size: usize) -> Vec<usize> {
     turns(nodes).into_iter().cycle().take(size).collect()
 }
 
-/// Round robin. If the last round is too short for the spacing, it takes turns away from the rounds before it.
+/// Assigns partitions round-robin. If the last round is too short to satisfy the spacing, it is lengthened by skipping some nodes
+/// in earlier rounds.
 pub(super) fn sequential(nodes: &[&Node], size: usize) -> Vec<usize> {
     let (rounds, rest) = (size / nodes.len(), size % nodes.len());
     let missing = SPACING.saturating_sub(rest);
@@ -32,9 +34,10 @@ pub(super) fn sequential(nodes: &[&Node], size: usize) -> Vec<usize> {
     owners
 }
 
-/// Riak's default. Each new node takes its share from the first node, starting with its turns in a cluster of four.
+/// Riak's default algorithm. Each new node takes its share of partitions from the first node, starting with those it would own in
+/// a round-robin cluster of four.
 pub(super) fn version_2(nodes: &[&Node], size: usize) -> Vec<usize> {
-    // With enough nodes, Riak checks the spacing after the first new node, finds it broken, and starts over.
+    // With enough nodes, Riak finds the spacing violated after adding the first new node, and starts over with a sequential claim.
     if nodes.len() >= SPACING {
         return sequential(nodes, size);
     }
@@ -48,8 +51,8 @@ pub(super) fn version_2(nodes: &[&Node], size: usize) -> Vec<usize> {
         let turn = turns.iter().position(|other| *other == node).unwrap_or(0);
         let candidates = (turn..turn + SPACING).flat_map(|start| (start..start + size).step_by(SPACING));
         let share = size / nodes.len();
-        // Of two spare partitions, the first node keeps one. The other goes to the node that comes first in an Erlang `dict`,
-        // which orders atoms by the last four bits of their names.
+        // If two partitions are left over, the first node keeps one. The other goes to the node that comes first in an Erlang
+        // `dict`, which orders atoms by the last four bits of their names.
         let slot = |at: usize| nodes[at].id.bytes().last().map(|byte| byte % 16);
         let is_next = is_spare && (node == 2 || slot(1) < slot(2));
         let (mut taken, mut last) = (0, None);
@@ -62,7 +65,8 @@ pub(super) fn version_2(nodes: &[&Node], size: usize) -> Vec<usize> {
                 (taken, last) = (taken + 1, Some(at));
             }
         }
-        // A second attempt finds nothing, because every partition is now close to one of this node's.
+        // If the node is still short of its share, a second pass would find nothing: every partition is now too close to one of
+        // its own.
         if taken < share {
             return sequential(nodes, size);
         }
@@ -77,7 +81,7 @@ pub(super) fn locations(nodes: &[&Node]) -> Vec<Vec<usize>> {
     distinct(nodes.iter().map(|node| node.rack.as_deref())).into_iter().map(members).collect()
 }
 
-/// The order of one round. Locations take turns, the largest first.
+/// The order of the nodes within one round. Locations take turns, starting with the largest.
 fn turns(nodes: &[&Node]) -> Vec<usize> {
     let mut locations = locations(nodes);
     locations.order_by_key(|members| Reverse((members.len(), members.last().map(|at| &nodes[*at].id))));

@@ -1,5 +1,5 @@
-//! Riak KV: `chash.erl` in `riak_core`. The replicas are the vnodes of the preference list, numbered from 0. If nodes are
-//! listed, the claim of a new cluster turns these numbers into names.
+//! Riak KV: `chash.erl` in `riak_core`. The replicas are the vnodes of the preference list, numbered from 0. If the request lists
+//! nodes, we run the claim algorithm for a new cluster to map these numbers to node names.
 
 mod claim;
 mod search;
@@ -68,7 +68,7 @@ fn look_up(request: &Request) -> Result<Lookup, Refusal> {
     })
 }
 
-/// The node of each partition. Empty if no nodes are listed.
+/// The owner of each partition. Empty if the request lists no nodes.
 fn owners(request: &Request, size: usize) -> Result<Vec<&Node>, Refusal> {
     let algorithm = request.text(&CLAIM)?;
     let mut nodes: Vec<&Node> = request.nodes.iter().collect();

@@ -1,5 +1,6 @@
-//! Version 4 of Riak's claim, for a new cluster: `riak_core_claim_swapping` and `riak_core_claim_binring_alg`. It is a local search
-//! for a ring in which neighbours differ in node and location. The order of the attempts decides ties, so it must not change.
+//! Version 4 of Riak's claim algorithm, for a new cluster: `riak_core_claim_swapping` and `riak_core_claim_binring_alg`. It is a
+//! local search for a ring in which neighbouring partitions are on different nodes and in different locations. Ties depend on the
+//! order in which edits are tried, so that order must not change.
 
 use super::claim::{SPACING, locations};
 use crate::{key_lookup::Node, util::OrderBy};
@@ -8,13 +9,13 @@ use alloc::vec::Vec;
 /// The default of `target_location_n_val`.
 const LOCATION_SPACING: usize = 3;
 
-/// A location, and a position among its nodes.
+/// A node, as (location index, index within that location).
 type Member = (usize, usize);
-/// Conflicts between locations, and then between nodes. Closer pairs count more.
+/// Penalties for nearby partitions that share a location or a node, as [location penalty, node penalty]. Closer pairs count more.
 type Conflicts = [isize; 2];
 const NONE: Conflicts = [0, 0];
 
-/// The search takes seconds beyond these limits.
+/// Beyond these limits, the search would take seconds.
 pub(super) const MOST_NODES: usize = 16;
 pub(super) const MOST_PARTITIONS: usize = 256;
 
@@ -29,7 +30,7 @@ pub(super) fn version_4(nodes: &[&Node], size: usize) -> Vec<usize> {
         counts.iter().enumerate().flat_map(|(location, count)| (0..*count).map(move |at| (location, at)));
     let mut members: Vec<Member> = all.collect();
     members.order_by_key(|&(location, at)| (at, nodes.len() - counts[location], location));
-    // The locations with the fewest partitions get those that are left over.
+    // Leftover partitions go to the locations that have the fewest.
     let mut extras = members.clone();
     extras.order_by_key(|&(location, at)| (size / nodes.len() * counts[location] + at, location));
     extras.truncate(size % nodes.len());
@@ -40,7 +41,7 @@ pub(super) fn version_4(nodes: &[&Node], size: usize) -> Vec<usize> {
 #[derive(Clone, Copy)]
 enum Edit {
     Swap(usize, usize),
-    /// Moves the first partition in front of the second.
+    /// Moves the partition at the first index to just before the one at the second index.
     Move(usize, usize),
 }
 
@@ -49,7 +50,7 @@ struct Search {
 }
 
 impl Search {
-    /// Repeats a good round, and then fits it to the size by removing or inserting nodes.
+    /// Builds a ring by repeating a conflict-free order of the nodes, then removing or inserting entries until there are `size`.
     fn solve(&self, members: &[Member], extras: &[Member], size: usize) -> Vec<Member> {
         let round = self.round(members);
         let best = |rings: &mut dyn Iterator<Item = Vec<Member>>| {
@@ -67,7 +68,8 @@ impl Search {
         self.polish(best(&mut [shrunk, grown].into_iter()))
     }
 
-    /// An order of all nodes. Placeholders in locations of their own are added until it has no conflicts.
+    /// Orders the nodes for one round. Dummy nodes, each in its own location, are added temporarily until the order has no
+    /// conflicts.
     fn round(&self, members: &[Member]) -> Vec<Member> {
         let mut padded = members.to_vec();
         loop {
@@ -90,7 +92,7 @@ impl Search {
         }
     }
 
-    /// Makes the first edit that helps, again and again. Riak gives up early if there are many conflicts.
+    /// Repeatedly applies the first edit that reduces conflicts. Like Riak, gives up early if there are many conflicts.
     fn polish(&self, mut ring: Vec<Member>) -> Vec<Member> {
         let [locations, nodes] = self.total(&ring).map(isize::unsigned_abs);
         let only_nodes = locations + nodes >= ring.len();
@@ -110,7 +112,7 @@ impl Search {
         }
     }
 
-    /// How an edit would change the conflicts. The ring is left as it was.
+    /// The change in conflicts that an edit would cause. Leaves the ring unchanged.
     fn change(&self, ring: &mut [Member], edit: Edit) -> Conflicts {
         let (before, after) = match edit {
             Edit::Swap(one, other) => {
@@ -150,7 +152,7 @@ impl Search {
     }
 }
 
-/// All swaps, and then the moves from the shortest to the longest. Riak leaves out the very shortest.
+/// Lists all swaps, then all moves from shortest to longest. Like Riak, omits the shortest moves.
 fn edits(size: usize) -> Vec<Edit> {
     let pairs = || (0..size).flat_map(|from| (0..size).map(move |to| (from, to)));
     let is_move = |&(from, to): &(usize, usize)| {

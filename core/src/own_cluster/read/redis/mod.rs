@@ -1,4 +1,4 @@
-//! Redis Cluster and Valkey. Both `cluster nodes` and `cluster shards` list members, and this module makes clusters of them.
+//! Redis Cluster and Valkey. Both `cluster nodes` and `cluster shards` list members, and this module groups them into clusters.
 
 mod nodes;
 mod shards;
@@ -29,10 +29,10 @@ struct Member<'a> {
     refuses_failover: bool,
     master: Option<&'a str>,
     slots: Vec<(u16, u16)>,
-    /// A slot with the ids of its old and its new master.
+    /// Each entry is (slot, old master's id, new master's id).
     migrations: Vec<(u16, &'a str, &'a str)>,
     is_from_shards: bool,
-    /// The number of commands before it.
+    /// The number of shell commands that precede this member in the paste.
     output: usize,
 }
 
@@ -45,7 +45,7 @@ pub(super) struct Redis<'a> {
 }
 
 impl<'a> Redis<'a> {
-    /// A later view of a member replaces the earlier one. Migrations add up, because each node only shows its own.
+    /// A later entry for a member replaces the earlier one. Migrations accumulate, because each node shows only its own.
     fn add(&mut self, mut member: Member<'a>) -> Result<(), Flaw<'a>> {
         member.output = self.commands;
         member.slots = coalesced(member.slots);
@@ -71,7 +71,7 @@ impl<'a> Redis<'a> {
         None
     }
 
-    /// The cluster of each member. A master whose slots are taken starts the next cluster.
+    /// The cluster number of each member. A master that claims slots already taken may start a new cluster.
     fn cluster_numbers(&self, flaws: &mut Flaws<'a>) -> Vec<usize> {
         let mut numbers = vec![None; self.members.len()];
         let mut unread: usize = self.members.iter().map(|member| slot_count(&member.slots)).sum();
@@ -228,7 +228,7 @@ fn coalesced(mut ranges: Vec<(u16, u16)>) -> Vec<(u16, u16)> {
     ranges
 }
 
-/// One partition for each master with slots, and one without replicas for the slots that nobody has.
+/// One partition per master that owns slots. Unassigned slots go into an extra partition with no replicas.
 fn partitions_by_owner(owners: &[Option<usize>]) -> BTreeMap<Option<usize>, Partition> {
     let mut partitions: BTreeMap<Option<usize>, Partition> = BTreeMap::new();
     let mut first = 0;
@@ -254,7 +254,8 @@ fn in_slot_order(partitions: BTreeMap<Option<usize>, Partition>) -> Vec<Partitio
     partitions
 }
 
-/// A node is named by its address. A forgotten node has none, or shares it with its successor, so it also gets the start of its id.
+/// Names each node by its address. A stale node may have no address, or share one with its replacement. The first characters of
+/// the id then tell them apart.
 fn named_nodes(members: &[&Member]) -> Vec<Node> {
     let mut uses: BTreeMap<_, usize> = BTreeMap::new();
     for member in members {

@@ -88,8 +88,8 @@ impl Replica {
                 self.request_catch_up(effects);
             }
         }
-        // Start the lease at the heartbeat's send time, so that expiry depends only on the leader's clock. `Behaviour::V1` uses
-        // the follower's clock for the start instead.
+        // Start the lease at the heartbeat's send time, so that expiry depends only on the leader's clock. `Behaviour::V1` starts
+        // it by the follower's clock instead.
         let lease_start_ns = match self.setup.behaviour {
             Behaviour::V1 => effects.clock_ns(),
             Behaviour::V2 | Behaviour::V3 => sent_ns.cast_signed(),

@@ -32,7 +32,7 @@ use alloc::vec::Vec;
 #[derive(Clone, Debug)]
 #[expect(clippy::struct_excessive_bools, reason = "each can change without the others")]
 pub(super) struct Follower {
-    /// Detects that the leader has failed. `None` while the leader is unknown.
+    /// The failure detector for the leader. `None` while the leader is unknown.
     watch: Option<Watch>,
     suspects: bool,
     /// When this replica started following. `None` once it has heard from its leader.
@@ -43,15 +43,15 @@ pub(super) struct Follower {
     session: Option<u32>,
     /// Entries that arrived after a gap, with their positions.
     out_of_order: Vec<(u64, Entry)>,
-    /// The end of the log at the last catch-up request. There is no second request until the log has grown or several
-    /// heartbeats have passed.
+    /// The log's last position when the latest catch-up request was sent. The request isn't repeated until the log has grown or
+    /// several heartbeats have passed.
     requested_at_head: Option<u64>,
     /// The number of heartbeats since the last catch-up request, used to pace retries.
     heartbeats_since_request: u32,
     repeated_requests: u32,
     /// The last time, by the leader's clock, at which this follower's data was known to be up to date.
     fresh_as_of_ns: Option<i64>,
-    /// The leader's watermark that this follower must reach next to advance `fresh_as_of_ns`.
+    /// The next watermark from the leader. Reaching it advances `fresh_as_of_ns`.
     next_watermark: Option<Watermark>,
     /// The leader runs a different version of the storage engine, and this follower can't read its log.
     is_incompatible: bool,
@@ -113,8 +113,8 @@ impl Replica {
         self.start_reporting(effects);
     }
 
-    /// Decides whether to accept a message from this leader. If its epoch is older than ours, tells it the current epoch. If its
-    /// epoch is newer, starts following it.
+    /// Decides whether to accept a message from this leader. If the leader's epoch is older than ours, replies with the current
+    /// epoch. If it is newer, starts following that leader.
     fn is_from_leader(&mut self, from: ActorAt, epoch: u64, effects: &mut Effects) -> bool {
         if self.setup.rules.fence == Fence::None {
             return self.is_from_unfenced(from, effects);

@@ -13,7 +13,7 @@ use core::mem;
 
 impl Replica {
     /// Applies the entries that are on disk, or those up to the high watermark. Does nothing unless the log is in sync with the
-    /// leader's or this follower is about to lead.
+    /// leader's or this follower is about to become leader.
     pub(in crate::protocol::leader_follower) fn apply_as_follower(&mut self, effects: &mut Effects) {
         let (apply_ns, last, applied) = (self.setup.apply_ns(self.me), self.applicable(), self.applied);
         let Some(follower) = self.as_follower() else { return };

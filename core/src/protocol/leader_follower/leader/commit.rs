@@ -83,7 +83,7 @@ impl Replica {
         }
     }
 
-    /// Works out which entries a majority has, and tells the followers if their reads depend on it.
+    /// Advances the last position that a majority has, and tells the followers about it if their reads depend on it.
     fn raise_majority_index(&mut self, effects: &mut Effects) {
         let Role::Leader(leader) = &self.role else { return };
         if !self.setup.tracks_majority() {

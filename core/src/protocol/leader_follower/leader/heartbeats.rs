@@ -1,4 +1,4 @@
-//! The leader's heartbeats, and the leases that it gets in return from its followers or from the monitor.
+//! The leader's heartbeats, and the leases that its followers or the monitor grant in return.
 
 use crate::{
     protocol::{

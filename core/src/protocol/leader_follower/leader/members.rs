@@ -1,4 +1,4 @@
-//! The leader's part in a [change of membership](crate::protocol::leader_follower::members).
+//! The leader's role in a [membership change](crate::protocol::leader_follower::members).
 
 use super::Leader;
 use crate::{
@@ -13,7 +13,7 @@ use crate::{
 use alloc::vec::Vec;
 
 impl Leader {
-    /// The highest position that enough of the members after `done` changes have, per `rules.ack`.
+    /// The highest position confirmed by enough members to satisfy `rules.ack`. Uses the membership after `done` changes.
     pub(super) fn confirmed_by_members(&self, setup: &Setup, done: usize) -> u64 {
         let is_member =
             |progress: &&Progress| setup.roster.has(progress.follower, done) || setup.has(Bug::CountNewcomer);
@@ -34,7 +34,8 @@ impl Replica {
         self.setup.roster.changes.get(self.changes_done)?.joins
     }
 
-    /// Starts the change that follows the first `done`. The monitor repeats the order until the change is complete.
+    /// Starts the next membership change, given that `done` changes are complete. The monitor repeats its order until the change
+    /// is complete.
     pub(crate) fn on_change(&mut self, done: usize, effects: &mut Effects) {
         self.on_members(done, effects);
         let (newcomer, is_current) = (self.newcomer(), done == self.changes_done);
@@ -51,7 +52,8 @@ impl Replica {
         self.advance_change(effects);
     }
 
-    /// Enters the joint phase once the new node has caught up, and tells the monitor once the old members aren't needed.
+    /// Enters the joint consensus phase once the new node has caught up. Tells the monitor once the old members are no longer
+    /// needed.
     pub(super) fn advance_change(&mut self, effects: &mut Effects) {
         let (newcomer, done) = (self.newcomer(), self.changes_done);
         let Role::Leader(leader) = &mut self.role else { return };

@@ -87,7 +87,7 @@ pub(super) struct Leader {
     deadlines: VecDeque<u64>,
     timers: Timers,
     handover: Option<Handover>,
-    /// Set during a change of membership: the position that a new node must reach before it counts.
+    /// During a membership change, the log position that a new node must reach before it counts towards quorums.
     goal: Option<u64>,
     has_lease: bool,
     /// True if the leader refused the last write because too few followers were connected.
@@ -101,7 +101,7 @@ pub(super) struct Leader {
     logged_pages: Vec<bool>,
 }
 
-/// The leader's lease and status with the monitor. Used if [`Rules::judge`](super::Rules::judge) is the monitor.
+/// The leader's lease and its status with the monitor. Used if [`Rules::judge`](super::Rules::judge) is the monitor.
 #[derive(Clone, Copy, Debug, Default)]
 struct Registration {
     /// The end of the lease.
@@ -202,7 +202,7 @@ impl Leader {
         }
     }
 
-    /// True if the followers that are connected can confirm a write, per `rules.ack`.
+    /// True if enough followers are connected to confirm a write under `rules.ack`.
     fn has_enough_connected(&self, setup: &Setup, me: ActorAt, now_ns: u64) -> bool {
         let since_ns = now_ns.saturating_sub(setup.silence_ns());
         let mut connected = self.followers.iter().filter(|progress| progress.has_reported_since(since_ns));
@@ -226,7 +226,7 @@ impl Leader {
         self.followers.iter().filter(answered).count() >= needed
     }
 
-    /// The standbys listed in the rules that are connected, in list order. As in PostgreSQL's `syncrep.c`, a follower counts only
+    /// The connected standbys, in the order in which the rules list them. As in PostgreSQL's `syncrep.c`, a follower counts only
     /// after it has been sent everything it lacked and has reported its log.
     fn connected_standbys(&self, setup: &Setup, now_ns: u64) -> Vec<Progress> {
         let since_ns = now_ns.saturating_sub(setup.silence_ns());
@@ -336,7 +336,7 @@ impl Replica {
         }
     }
 
-    /// Handles the news of a higher epoch, which means that another leader has taken over or is about to.
+    /// Handles the discovery of a higher epoch, which means that another leader has taken over or is about to.
     pub(super) fn on_newer_epoch(&mut self, epoch: u64, effects: &mut Effects) {
         let is_fenced = self.setup.rules.fence != Fence::None && !self.setup.has(Bug::NoEpochCheck);
         if !is_fenced || epoch <= self.epoch {

@@ -91,7 +91,7 @@ impl Replica {
         }
     }
 
-    /// True if enough followers are connected for a write, per `rules.min_followers`.
+    /// True if enough followers are connected to accept a write, according to `rules.min_followers`.
     fn check_followers(&mut self, effects: &mut Effects) -> bool {
         let Some(MinFollowers { count, lag_ns }) = self.setup.rules.min_followers else { return true };
         let (partition, since_ns) = (self.partition, effects.now_ns().saturating_sub(lag_ns));

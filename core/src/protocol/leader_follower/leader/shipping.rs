@@ -109,8 +109,8 @@ impl Replica {
         self.send(to, Body::AppendEntries(Box::new(entries)), effects);
     }
 
-    /// Sends a snapshot, followed by the rest of the log. The snapshot is of the current data, or else of the data before the
-    /// oldest entry in the log.
+    /// Sends a snapshot, followed by the rest of the log. With `is_current`, the snapshot has the current data. Otherwise it has
+    /// the data as of just before the oldest entry in the log.
     fn send_snapshot(&mut self, to: ActorAt, is_current: bool, effects: &mut Effects) {
         let (position, values) = if is_current {
             (self.applied, self.values.clone())
@@ -120,8 +120,8 @@ impl Replica {
         let len = |text: TextAt| effects.texts.get(text).len();
         let bytes = values.iter().map(|(key, value)| len(key) + len(value)).sum::<usize>() as u32;
         let mut history = self.log.history.clone();
-        // The follower needs the later timelines too, for the entries after the snapshot. Earlier versions leave them out unless
-        // members change, and old links must keep their runs.
+        // The follower also needs the later timelines, for the entries after the snapshot. Behaviours before V3 omit them unless
+        // the membership changes. We keep that, so that old shared links still replay the same run.
         if self.setup.behaviour < Behaviour::V3 && self.setup.roster.changes.is_empty() {
             history.cut(position);
         }
@@ -148,7 +148,7 @@ impl Replica {
         if is_fenced && epoch > self.epoch {
             return self.on_newer_epoch(epoch, effects);
         }
-        // A node that is about to join asks again, after the monitor has told the leader about it.
+        // Ignore an unknown node. If it is about to join, it will ask again after the monitor has told the leader about it.
         if self.progress(from).is_none() {
             return;
         }

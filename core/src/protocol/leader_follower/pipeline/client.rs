@@ -42,7 +42,7 @@ struct OpenRead {
     op: OpAt,
     request: ClientRequest,
     block: Block,
-    /// The nodes that are left to try. Empty until the NameNode has answered.
+    /// The nodes left to try, starting with the one being asked. Empty until the NameNode has answered.
     locations: Vec<ActorAt>,
     backoff: Backoff,
 }

@@ -8,7 +8,7 @@ use alloc::vec::Vec;
 #[derive(Clone, Debug)]
 pub(super) struct Downstream {
     pub(super) next: ActorAt,
-    /// The nodes after `next`.
+    /// The pipeline nodes downstream of `next`.
     rest: Vec<ActorAt>,
     is_from_client: bool,
     /// True once `next` and all nodes in `rest` are connected.
@@ -42,7 +42,7 @@ impl Downstream {
         );
     }
 
-    /// Sends the packets up to `last` that this connection has not carried yet.
+    /// Sends the packets up to `last` that haven't been sent on this connection yet.
     pub(super) fn send_upto(&mut self, last: u64, log: &Log, block: &Block, effects: &mut Effects) {
         self.send_range(self.sent + 1, last, log, block, effects);
         self.sent = last;

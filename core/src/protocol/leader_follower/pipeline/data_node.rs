@@ -275,7 +275,7 @@ impl BlockReplica {
         }
     }
 
-    /// Appends a record, unless an earlier pipeline has delivered it.
+    /// Appends a record, unless an earlier pipeline has already delivered it.
     fn store(&mut self, position: u64, mut entry: Entry, effects: &mut Effects) {
         if position <= self.log.head() {
             return;

@@ -93,7 +93,7 @@ pub(in super::super) enum Reply {
 }
 
 impl PipelineMessage {
-    /// The message's topic, style, operation, positions and size, for the trace.
+    /// Describes the message for the trace, as (topic, style, operation, positions, size).
     pub(in super::super) fn label(&self) -> (Topic, Style, Option<OpAt>, [u64; 2], u32) {
         let plain = |topic, style| (topic, style, None, [0; 2], 0);
         let about = |topic, style, op, position| (topic, style, Some(op), [position; 2], 0);

@@ -43,7 +43,8 @@ impl Server {
         is_safe
     }
 
-    /// An earlier leader may have left a change that this one has never seen. Committing an entry rules that change out.
+    /// True if a change may start. An earlier leader may have begun a change that this one never saw. Committing an entry in the
+    /// current term ensures that such a change can't take effect.
     fn can_change(&self) -> bool {
         let (index, membership) = self.log().membership_at(u64::MAX);
         let is_established = self.has_committed_in_term() || self.has_bug(Bug::ChangesTooEarly);

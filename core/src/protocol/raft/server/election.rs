@@ -1,4 +1,4 @@
-//! Elections (§3.4), the check of the candidate's log (§3.6.1), and PreVote (§9.6).
+//! Elections (§3.4), the election restriction (§3.6.1), and `PreVote` (§9.6).
 
 use super::{Event, Output, Refusal, Role, Server};
 use crate::protocol::raft::{Body, Bug, Campaign, Message, Position, PreVote, ServerId, Servers};
@@ -8,7 +8,7 @@ impl Server {
     pub fn time_out(&mut self) {
         match self.config.rules.pre_vote {
             _ if self.role == Role::Leader => {}
-            // It forgets the silent leader, or it would send clients there for ever.
+            // Forget the silent leader, or this server would redirect clients to it forever.
             _ if !self.can_lead() => {
                 self.leader = None;
                 self.restart_election_timer();
@@ -21,7 +21,7 @@ impl Server {
     /// A server that is being removed may still be needed as leader, until its removal is committed (§4.2.2).
     pub(super) fn can_lead(&self) -> bool {
         let (index, latest) = self.log().membership_at(u64::MAX);
-        // The membership before the latest is always committed, even if a restart has made the server forget that.
+        // The previous membership is always committed, even if the server forgot that when it restarted.
         let committed =
             if index > self.commit_index { self.log().membership_at(index - 1).1 } else { latest };
         let voters = latest.all_voters().and(committed.all_voters());

@@ -22,7 +22,7 @@ impl Server {
             let hint = self.log().last_candidate(previous);
             return self.send(leader, Body::Mismatch { index: previous.index, hint });
         }
-        // Only a conflict removes entries. This message may be older than the entries that follow them.
+        // Remove entries only on a conflict. This may be a delayed message, and the log may already have newer entries.
         let known = entries.iter().take_while(|entry| self.log().has(entry.position)).count();
         if known < entries.len() || self.has_bug(Bug::AlwaysTruncates) {
             let log = &mut self.write().log;

@@ -16,30 +16,31 @@ pub(super) struct Leadership {
     pub(super) round: u64,
     /// Each waiting read, with the round of heartbeats that has to confirm it.
     pub(super) reads: Vec<(u64, u64)>,
-    /// A successor is elected without waiting for the lease, and its order to start may arrive at any time.
+    /// Set once the leader has told a successor to start an election. That message may arrive at any time, and the successor
+    /// doesn't wait for the lease to expire.
     pub(super) has_given_up_lease: bool,
     /// The server that is to take over, and when to stop trying.
     transfer: Option<(ServerId, u64)>,
-    /// The servers that answered since the last check for a majority.
+    /// The servers that have answered since the last quorum check.
     heard: Servers,
     heartbeat_ns: u64,
     quorum_check_ns: Option<u64>,
 }
 
-/// The leader's knowledge of one server.
+/// The leader's view of one server's replication progress.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Progress {
     pub(super) match_index: u64,
     next_index: u64,
     flow: Flow,
-    /// The last heartbeat that the server answered, and the end of the lease that its answer backs.
+    /// The last heartbeat round that the server answered. That answer supports the leader's lease until `lease_until_ns`.
     pub(super) round: u64,
     pub(super) lease_until_ns: u64,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 enum Flow {
-    /// The leader is looking for the last entry that both have, with one message at a time.
+    /// The leader is searching, one message at a time, for the last entry that both logs share.
     #[default]
     Probing,
     /// A probe or a snapshot is on its way.
@@ -80,7 +81,8 @@ impl Server {
         self.leadership.of(id).match_index
     }
 
-    /// Starts the timeouts again. Call it if the server wasn't ticked for a while, so that it doesn't blame others for the silence.
+    /// Restarts the timeouts. Call this if the server wasn't ticked for a while, so that it doesn't mistake its own pause for
+    /// silence from other servers.
     pub fn restart_timers(&mut self) {
         if self.role != Role::Leader {
             self.restart_election_timer();
@@ -137,7 +139,7 @@ impl Server {
         self.leadership.round += 1;
         self.leadership.heartbeat_ns = self.now_ns + self.config.heartbeat_ns;
         for to in self.followers().iter() {
-            // The follower may have other entries after the match.
+            // Beyond the match index, the follower's entries may differ from ours.
             let commit_index = self.commit_index.min(self.leadership.of(to).match_index);
             self.send(
                 to,
@@ -174,7 +176,7 @@ impl Server {
         }
     }
 
-    /// Sends the next entries. Without any, the message still tells the commit index, and finds out if earlier ones were lost.
+    /// Sends the next entries. Even an empty message carries the commit index, and reveals whether earlier entries were lost.
     fn send_entries(&mut self, to: ServerId) {
         let (log, is_witness, last_index) =
             (&self.disk.log, self.config.witnesses.has(to), self.last_index_for(to));
@@ -213,7 +215,7 @@ impl Server {
         able.iter().map(|id| self.leadership.of(id).match_index).max().unwrap_or(0)
     }
 
-    /// The progress of a server that has just answered. `None` if this server doesn't lead, or the other is no member.
+    /// The progress of a server that has just answered. `None` if this server isn't the leader, or `from` isn't a member.
     fn hear(&mut self, from: ServerId) -> Option<&mut Progress> {
         self.leadership.heard = self.leadership.heard.with(from);
         self.leadership.progress.get_mut(from).filter(|_| self.role == Role::Leader)
@@ -257,7 +259,7 @@ impl Server {
         let next_index = match progress.flow {
             Flow::Streaming if index > progress.match_index => 0,
             Flow::Probing | Flow::Waiting if index + 1 == progress.next_index => index.min(candidate + 1),
-            // The answer is to an older message.
+            // This is a reply to an older message.
             _ => return,
         };
         (progress.next_index, progress.flow) = (next_index.max(progress.match_index + 1), Flow::Probing);
@@ -268,7 +270,7 @@ impl Server {
         let (last_index, lease_ns) = (self.log().last().index, self.config.rules.lease_ns());
         let Some(progress) = self.hear(from) else { return };
         progress.round = progress.round.max(round);
-        // The follower became loyal after the heartbeat was sent, so count from the sending.
+        // The follower's promise not to vote began after the heartbeat was sent, so it is safe to count from the send time.
         progress.lease_until_ns = progress.lease_until_ns.max(sent_ns + lease_ns);
         if progress.flow == Flow::Waiting {
             progress.flow = Flow::Probing;
@@ -279,7 +281,7 @@ impl Server {
         self.release_reads();
     }
 
-    /// Returns true if more entries are committed now. In that case, all followers are told.
+    /// Returns true if the commit index advanced, in which case all followers are notified.
     fn advance_commit_index(&mut self) -> bool {
         let index = self.electorate().agreed(|id| self.leadership.of(id).match_index);
         // A later leader could still replace an entry of an earlier term, even if a majority has it (figure 3.7).
@@ -295,7 +297,7 @@ impl Server {
         true
     }
 
-    /// Until then, a new leader doesn't know which entries are committed.
+    /// True once an entry of the current term is committed. Until then, a new leader doesn't know which entries are committed.
     pub(super) fn has_committed_in_term(&self) -> bool {
         self.log().has(Position { term: self.term(), index: self.commit_index })
     }

@@ -22,7 +22,7 @@ use crate::util::Random;
 use alloc::{rc::Rc, vec::Vec};
 use leader::Leadership;
 
-/// The settings of a cluster that never change.
+/// The cluster settings that never change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Config {
     pub rules: Rules,
@@ -43,7 +43,7 @@ pub struct Disk {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Role {
     Follower,
-    /// Asks whether it could win an election.
+    /// The server is asking whether it could win an election.
     PreCandidate,
     Candidate,
     Leader,
@@ -58,14 +58,14 @@ pub enum Output {
     Event(Event),
 }
 
-/// A decision that explains a run. The algorithm doesn't depend on these.
+/// A decision made by a server, recorded to explain the run. The algorithm doesn't depend on these events.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Event {
-    /// The election timeout starts again, with this length in nanoseconds.
+    /// The election timer restarts, with this timeout in nanoseconds.
     Waits(u64),
     /// The server asks for votes in this term.
     Campaigns(Campaign, u64),
-    /// The server has decided on a request for its vote. Without a refusal, it said yes.
+    /// The server has answered a vote request. `refusal` is `None` if it granted the vote.
     Ballot {
         candidate: ServerId,
         term: u64,
@@ -84,13 +84,13 @@ pub enum Refusal {
     AlreadyVoted,
     /// The candidate's log is less up to date.
     LogBehind,
-    /// It has heard from a leader recently, or is the leader.
+    /// The voter has heard from a leader recently, or is the leader itself.
     HasLeader,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StepDown {
-    /// It learned of a newer term from this server.
+    /// The leader learned of a newer term from the given server.
     NewerTerm(ServerId),
     NoMajority,
     Removed,
@@ -106,7 +106,7 @@ pub struct Server {
     commit_index: u64,
     role: Role,
     leader: Option<ServerId>,
-    /// The servers that said yes and no in the current campaign.
+    /// The servers that granted their vote in the current campaign. The next field holds those that refused.
     granted: Servers,
     refused: Servers,
     /// Only used while the server leads.
@@ -142,7 +142,7 @@ impl Server {
         if server.has_bug(Bug::ForgetsVote) {
             server.disk.voted_for = None;
         }
-        // It may have backed a lease just before it stopped.
+        // The server may have been supporting a leader's lease just before it stopped.
         if config.rules.reads == ReadMethod::Lease && server.disk.term > 0 {
             server.loyal_until_ns = now_ns + config.rules.loyalty_ns();
         }
@@ -175,12 +175,12 @@ impl Server {
         &self.disk.log
     }
 
-    /// The state that belongs on disk.
+    /// The state that must be written to disk.
     pub const fn disk(&self) -> &Disk {
         &self.disk
     }
 
-    /// Grows whenever [`disk`](Self::disk) changes.
+    /// A counter that increases whenever [`disk`](Self::disk) changes.
     pub const fn revision(&self) -> u64 {
         self.revision
     }
@@ -195,7 +195,7 @@ impl Server {
         self
     }
 
-    /// The time at which [`tick`](Self::tick) has something to do.
+    /// The next time at which [`tick`](Self::tick) has work to do.
     pub fn next_tick_ns(&self) -> u64 {
         if self.role == Role::Leader { self.leadership.next_tick_ns() } else { self.election_ns }
     }
@@ -212,7 +212,7 @@ impl Server {
         if let Body::RequestVote { campaign, last } = body {
             return self.on_request_vote(from, term, campaign, last);
         }
-        // This answer is about a term that hasn't begun.
+        // A granted pre-vote carries a term that hasn't begun yet, so don't adopt that term.
         if let Body::Vote { is_pre_vote: true, is_granted: true } = body {
             if term == self.term() + 1 {
                 self.on_vote(from, true, true);
@@ -243,7 +243,7 @@ impl Server {
         }
     }
 
-    /// Replaces the log up to `index`, which must be committed, with the data at that point.
+    /// Replaces the log up to `index`, which must be committed, with a snapshot of the data at that point.
     pub fn compact(&mut self, index: u64, store: Rc<Store>) {
         self.write().log.compact(index, store);
     }
