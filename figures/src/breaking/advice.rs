@@ -28,7 +28,7 @@ pub(super) const ACTIONS: &[(&str, &str, &str)] = &[
     ("reads", "sticky", "Keep each client on the same follower"),
     ("reads", "nearest", "Send each read to the nearest node"),
     ("reads", "bounded.2s", "Don’t read from a node that is more than 2 s behind"),
-    ("reads", "position", "Read only from a node that has the client’s own writes"),
+    ("reads", "position", "Read only from a node that has everything the client has written or read"),
     ("reads", "window.2s", "After a client writes, send its reads to the leader for 2 s"),
     ("reads", "followers", "Send every read to a follower"),
     ("reads", "followers-first", "Read from the leader only if no follower is available"),

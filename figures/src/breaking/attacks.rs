@@ -1,7 +1,7 @@
 //! Stress-tests every setting that `gaps` trusts, by varying what the search keeps fixed: requests, clients, latencies and seeds.
 
 use super::{
-    gaps::{Condition, Worth, condition, worth},
+    gaps::{Condition, Worth, conditions, worth},
     query::Query,
 };
 use quorate_core::{
@@ -75,7 +75,7 @@ fn attack(remedy: &Remedy, failures: u32) -> Option<String> {
             let (trace, finding, sentence) = question.judge(&scenario).expect("a run");
             let is_excused = || {
                 let fates = fates(&trace);
-                condition(remedy) == Some(Condition::NoLostWrite)
+                conditions(remedy).contains(&Condition::NoLostWrite)
                     && fates.lost.len() + fates.dropped.len() > 0
             };
             (matches!(finding, Finding::Violated(_)) && !is_excused())

@@ -4,7 +4,7 @@
 use super::{
     advice,
     fairness::stops_failover,
-    gaps::{Worth, condition, worth},
+    gaps::{Condition, Worth, conditions, worth},
     replay::Replay,
     study::{Cure, Study},
     words::{self, failures},
@@ -15,7 +15,7 @@ use crate::{
     timeline::text::span,
     tool::tags::{button, fold, tag},
 };
-use quorate_core::search::{Change, Price, Report};
+use quorate_core::search::{Change, Price, Remedy, Report};
 
 pub(super) fn chosen(study: &Study, index: usize) -> Option<&Cure> {
     let cures = study.cures.as_ref()?;
@@ -98,7 +98,11 @@ fn recommendation(study: &Study, found: &Replay, (index, cure): (usize, &Cure)) 
     };
     Element::new("div")
         .child(Element::new("h3").child(setting(&cure.remedy.changes)))
-        .children(condition(&cure.remedy).map(|condition| Element::new("p").with_text(condition.text())))
+        .children(
+            conditions(&cure.remedy)
+                .into_iter()
+                .map(|condition| Element::new("p").with_text(condition.text())),
+        )
         .child(Element::new("p").with_text(limit))
         .child(Element::new("p").with_text(format!("Price: {}", price(study, found, cure))))
         .child(offers(study, cure, &index.to_string()))
@@ -156,7 +160,7 @@ fn choices(study: &Study, found: &Replay, chosen: &Cure, shows_other: bool) -> E
         let name = Element::new("label").child(radio).child(setting(&cure.remedy.changes));
         let (own, new) = (study.price.unwrap_or(cure.remedy.price), cure.remedy.price);
         let cells = [
-            ("", outcome(own, new, stops_failover(found, &cure.replay)).into()),
+            ("", outcome(own, new, found, &cure.replay).into()),
             others(cure, study.is_busy()),
             ("", price(study, found, cure)),
         ];
@@ -192,13 +196,15 @@ fn picture(found: &Replay, cure: &Cure, shows_other: bool) -> Element {
 
 /// Describes how the story ends with a new setting. It gets a tick only if the setting didn't simply prevent the request or
 /// failover that went wrong.
-const fn outcome(own: Price, new: Price, stops_failover: bool) -> &'static str {
+fn outcome(own: Price, new: Price, found: &Replay, cured: &Replay) -> &'static str {
     if new.refused_writes > own.refused_writes {
         "avoided: a write gets no “ok”"
     } else if new.refused_reads > own.refused_reads {
         "avoided: a read gets no value"
-    } else if stops_failover {
+    } else if stops_failover(found, cured) {
         "avoided: nobody takes over"
+    } else if !cured.property.is_tested_by(&cured.trace) {
+        "not tested: the story no longer gets that far"
     } else {
         "✓ passed"
     }
@@ -235,14 +241,26 @@ pub(super) fn others(cure: &Cure, is_busy: bool) -> (&'static str, String) {
         }
         0 => {
             let all = if tally.untested > 0 { "" } else { "all " };
-            let condition = condition(&cure.remedy).map(|condition| format!(". {}", condition.text()));
-            ("", format!("✓ {all}{counts}{}", condition.unwrap_or_default()))
+            let conditions: Vec<_> = conditions(&cure.remedy).into_iter().map(Condition::text).collect();
+            let stop = if conditions.is_empty() { "" } else { ". " };
+            ("", format!("✓ {all}{counts}{stop}{}", conditions.join(" ")))
         }
     }
 }
 
 fn fewest_failures(report: &Report) -> usize {
     report.levels.iter().take_while(|level| level.tally.violated == 0).count()
+}
+
+/// "write" or "read", if the remedy makes that request wait for all replicas.
+fn needs_every_node(remedy: &Remedy) -> Option<&'static str> {
+    let replicas = remedy.question.base.now().replicas();
+    remedy.changes.iter().find_map(|change| match (change.key, change.value.as_str()) {
+        ("ack", value) if value == "sync" || value == format!("semi.{}", replicas - 1) => Some("write"),
+        ("w", value) if value.parse() == Ok(replicas) => Some("write"),
+        ("r", value) if value.parse() == Ok(replicas) => Some("read"),
+        _ => None,
+    })
 }
 
 fn price(study: &Study, found: &Replay, cure: &Cure) -> String {
@@ -252,15 +270,21 @@ fn price(study: &Study, found: &Replay, cure: &Cure) -> String {
         Some(format!("A {request} takes {} instead of {}.", span(new), span(own)))
     };
     let is_refused = new.refused_writes + new.refused_reads > own.refused_writes + own.refused_reads;
-    let keeps_siblings =
-        cure.remedy.changes.iter().any(|change| change.key == "conflict" && change.value == "siblings");
+    let conflict = cure.remedy.changes.iter().find(|change| change.key == "conflict");
+    let merging = conflict.and_then(|change| match change.value.as_str() {
+        "siblings" | "vectors" => Some("A read can return several values, which your code must merge."),
+        "merge" => Some("It suits only values that can be combined, such as sets."),
+        _ => None,
+    });
     let costs = [
         slower("write", (own.write_ns, new.write_ns)),
         slower("read", (own.read_ns, new.read_ns)),
         stops_failover(found, &cure.replay)
             .then(|| "No failover in this story, so writes may have to wait.".into()),
-        is_refused.then(|| "Fewer requests succeed during failures.".into()),
-        keeps_siblings.then(|| "A read can return several values, which your code must merge.".into()),
+        needs_every_node(&cure.remedy)
+            .map(|request| format!("While any one node is down, no {request} succeeds."))
+            .or_else(|| is_refused.then(|| "Fewer requests succeed during failures.".into())),
+        merging.map(Into::into),
     ];
     match costs.into_iter().flatten().collect::<Vec<_>>().join(" ") {
         costs if !costs.is_empty() => costs,

@@ -35,6 +35,7 @@ pub(super) enum Condition {
     ExactClocks,
     PowerSwitch,
     LoyalFollowers,
+    MajorityElects,
 }
 
 impl Condition {
@@ -45,6 +46,9 @@ impl Condition {
             }
             Condition::ExactClocks => "It holds only while all clocks are right.",
             Condition::PowerSwitch => "It needs a power switch that works even when the network doesn’t.",
+            Condition::MajorityElects => {
+                "It works only because the next leader must then hear from more than half of the nodes. A lease alone doesn’t save the write."
+            }
             Condition::LoyalFollowers => {
                 "Nodes must say no while they hear from the leader. In etcd’s Raft library, that needs CheckQuorum too."
             }
@@ -81,31 +85,43 @@ pub(super) fn worth(remedy: &Remedy) -> Worth {
         (Property::StableLeader, Replication::Raft) => base.raft().rules.pre_vote != PreVote::Off,
         _ => true,
     };
-    let trusts_wrong_clock =
-        condition(remedy) == Some(Condition::ExactClocks) && bounds.kinds.contains(&FailureKind::ClockSkew);
+    let trusts_wrong_clock = conditions(remedy).contains(&Condition::ExactClocks)
+        && bounds.kinds.contains(&FailureKind::ClockSkew);
     if is_cure && !trusts_wrong_clock { Worth::Cure } else { Worth::Luck }
 }
 
-pub(super) fn condition(remedy: &Remedy) -> Option<Condition> {
+pub(super) fn conditions(remedy: &Remedy) -> Vec<Condition> {
     let Question { base, property, .. } = &remedy.question;
-    let mode = base.modes().first()?;
+    let Some(mode) = base.modes().first() else { return Vec::new() };
     let (rules, n) = (&mode.leader, base.now().replicas());
-    match (*property, base.experiment().replication()) {
+    let (has_lease, has_switch) = (matches!(rules.fence, Fence::Lease(_)), rules.fence == Fence::Stonith);
+    let candidates = match (*property, base.experiment().replication()) {
         (Property::Guarantee(OneWriter), Replication::Leader) => {
-            (rules.fence == Fence::Stonith).then_some(Condition::PowerSwitch).or(Some(Condition::ExactClocks))
+            vec![(has_switch, Condition::PowerSwitch), (has_lease, Condition::ExactClocks)]
+        }
+        (Property::Guarantee(AcknowledgedKept), Replication::Leader) => {
+            let is_added = remedy.changes.iter().any(|change| change.key == "fence");
+            vec![(has_lease && is_added, Condition::MajorityElects)]
         }
         (
             Property::Guarantee(Linearizable | FreshReads | MonotonicReads | ReadYourWrites),
             Replication::Leader,
-        ) => (against_lost_writes(rules, n) != Worth::Cure).then_some(Condition::NoLostWrite),
+        ) => {
+            let trusts_leader = rules.reads == Reads::Leader && rules.concern != ReadConcern::Linearizable;
+            vec![
+                (against_lost_writes(rules, n) != Worth::Cure, Condition::NoLostWrite),
+                (has_switch && trusts_leader, Condition::PowerSwitch),
+            ]
+        }
         (Property::Guarantee(_), Replication::Leaderless) => {
-            (mode.quorum.conflict == Conflict::Lww).then_some(Condition::ExactClocks)
+            vec![(mode.quorum.conflict == Conflict::Lww, Condition::ExactClocks)]
         }
         (Property::StableLeader, Replication::Raft) => {
-            (!base.raft().rules.checks_quorum).then_some(Condition::LoyalFollowers)
+            vec![(!base.raft().rules.checks_quorum, Condition::LoyalFollowers)]
         }
-        _ => None,
-    }
+        _ => Vec::new(),
+    };
+    candidates.into_iter().filter_map(|(applies, condition)| applies.then_some(condition)).collect()
 }
 
 /// Rates the rules against lost writes. A write survives a failover only if the election has to hear from a replica that has it.

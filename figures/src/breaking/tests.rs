@@ -130,15 +130,26 @@ fn with_searches(address: &str, breaks: [Option<usize>; 4]) -> Page {
 #[test]
 fn the_first_setting_that_passes_the_whole_search_is_recommended() {
     let index = |page: &Page| cures::recommended(&page.study).map(|(index, _)| index);
-    let mut cured = with_searches("cluster=async", [Some(1), Some(2), None, None]);
-    assert_eq!(index(&cured), Some(2));
+    // Two settings wait for both followers, and the other two for one.
+    let mut cured = with_searches("cluster=async", [Some(1), None, None, None]);
+    assert_eq!(index(&cured), Some(1));
     assert!(html(&cured).contains("the search found nothing with up to two failures"));
-    cured.use_control("apply", "2");
-    assert!(cured.address().contains("set=ack.remote-apply"), "{}", cured.address());
-    let helped = with_searches("cluster=async", [Some(1), Some(2), Some(2), Some(1)]);
-    assert_eq!(index(&helped), Some(1));
+    assert!(html(&cured).contains("While any one node is down, no write succeeds."));
+    cured.use_control("apply", "1");
+    assert!(cured.address().contains("set=ack.sync"), "{}", cured.address());
+    assert_eq!(index(&with_searches("cluster=async", [Some(1), Some(1), None, None])), None);
+    let helped = with_searches("cluster=async", [Some(1), Some(1), Some(2), Some(2)]);
+    assert_eq!(index(&helped), Some(2));
     assert!(html(&helped).contains("This only helps: two failures can still"));
     assert_eq!(index(&with_searches("cluster=async", [Some(1); 4])), None);
+}
+
+#[test]
+fn a_lease_is_not_said_to_save_writes_by_itself() {
+    let page = with_searches("cluster=semi-sync", [None; 4]);
+    let mut cures = page.study.cures.iter().flatten();
+    let lease = cures.find(|cure| cure.remedy.changes[0].key == "fence").expect("a lease");
+    assert!(cures::others(lease, false).1.ends_with("A lease alone doesn’t save the write."));
 }
 
 #[test]

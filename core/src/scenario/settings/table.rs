@@ -393,7 +393,7 @@ pub static SETTINGS: &[Setting] = &strip_docs_in_wasm([
         field: plain!(Mode.leader.reads: Listed(Custom(rule::read_reads, rule::write_reads), &[
             ("leader", "the leader"), ("any", "any replica"), ("sticky", "always the same follower"),
             ("nearest", "the nearest replica"), ("bounded.2s", "any at most 2 s behind"),
-            ("position", "any that has the client’s own writes"),
+            ("position", "any that has all the client wrote or read"),
             ("window.2s", "the leader for 2 s after a write"), ("followers", "any follower"),
             ("followers-first", "any follower, else the leader"),
             ("leader-first", "the leader, else any follower"),
