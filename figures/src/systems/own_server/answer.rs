@@ -19,6 +19,12 @@ pub(super) struct Answer {
     pub(super) conditions: Vec<String>,
 }
 
+const RELOAD: &str = "SELECT pg_reload_conf();\n";
+/// Lets commits go on without a standby.
+pub(super) const UNDO: &str = "ALTER SYSTEM SET synchronous_standby_names = '';\nSELECT pg_reload_conf();\n";
+/// A healthy standby is rarely further behind than this.
+const FAR_BEHIND_BYTES: u64 = 1_000_000;
+
 /// SQL that makes commits wait for a standby, and a warning about the cost.
 #[derive(Debug)]
 pub(super) struct Remedy {
@@ -41,18 +47,20 @@ impl Remedy {
             statements = format!("ALTER SYSTEM SET synchronous_standby_names = 'ANY 1 ({list})';\n");
             warning = match status.standbys().collect::<Vec<_>>()[..] {
                 [only] => format!(
-                    "With only one standby, writes will stop whenever {} is down, even for a restart. Add a second one first if you can.",
+                    "Add a second standby first. With only one, writes stop whenever {} is down, even for a restart.",
                     only.name
                 ),
                 _ => "Writes will be slower, and stop whenever all standbys are down.".into(),
             };
-            warning += " To undo the fix, set the names to `''`.";
         }
         if has(Finding::WeakCommit) {
             statements += "ALTER SYSTEM SET synchronous_commit = on;\n";
         }
-        (!statements.is_empty())
-            .then(|| Remedy { warning, statements: statements + "SELECT pg_reload_conf();\n" })
+        if status.standbys().all(|standby| standby.missing_bytes.is_none_or(|bytes| bytes > FAR_BEHIND_BYTES))
+        {
+            warning.insert_str(0, "Don’t run this yet: commits would hang until a standby has caught up. ");
+        }
+        (!statements.is_empty()).then(|| Remedy { warning, statements: statements + RELOAD })
     }
 }
 
@@ -103,8 +111,9 @@ impl Answer {
         let (safe, others): (Vec<&Receiver>, Vec<&Receiver>) =
             status.standbys().partition(|standby| standby.is_synchronous);
         let (choice, reason) = if status.has_spare_standbys() {
+            // After a restart, the received position alone falls back to the start of the WAL segment.
             let reason = format!(
-                "Each commit waits for any {} of {}. So compare `pg_last_wal_receive_lsn()` on all of them after the crash.",
+                "Each commit waits for any {} of {}. After a crash, let them finish replaying, and compare `greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn())`.",
                 status.required,
                 names(status, status.synchronous(), "and"),
             );
@@ -114,9 +123,13 @@ impl Answer {
             (names(status, safe.iter().copied(), "or"), reason)
         };
         let mut title = format!("No, if the failover promotes {choice}");
+        let is_behind = |standby: &&Receiver| standby.missing_bytes != Some(0);
+        if safe.iter().all(is_behind) {
+            title += " after it has caught up";
+        }
         let mut reasons = vec![reason, positions(status)];
         let mut fixes = vec![if others.is_empty() && !status.has_spare_standbys() {
-            "If you have a standby that isn’t connected now, check that your failover tool won’t promote it."
+            "A standby that isn’t connected now can lack writes. But if it has only just left, it may have writes that the others lack. So compare their positions before you promote one."
                 .into()
         } else {
             "Check that your failover tool follows this rule. Patroni guarantees it only with `synchronous_mode`."
@@ -139,7 +152,7 @@ impl Answer {
         let mut conditions = vec![
             "A write can still be lost if its table is unlogged, its session turns `synchronous_commit` to `local` or `off`, or you cancel its commit.".into(),
         ];
-        if safe.iter().any(|standby| standby.missing_bytes != Some(0)) {
+        if safe.iter().any(is_behind) {
             conditions.push("The log that a synchronous standby lacks is normally not acknowledged yet. That may not hold if a standby has just joined or left, or the settings have just changed. Then wait until it has caught up.".into());
         }
         Answer { title, reasons, fixes, remedy: None, conditions }
@@ -162,7 +175,7 @@ const fn title(finding: Finding) -> &'static str {
 fn reason(finding: Finding, status: &Status) -> String {
     match finding {
         Finding::NotPrimary => "Only the primary knows which standbys it waits for.".into(),
-        Finding::Asynchronous => "Commits don’t wait for a standby, because `synchronous_standby_names` is empty. Until a standby has a write, usually milliseconds later, a failover loses it.".into(),
+        Finding::Asynchronous => "Commits don’t wait for a standby, because `synchronous_standby_names` is empty. A failover loses the commits that haven’t reached the standby yet, usually those of the last milliseconds.".into(),
         Finding::WeakCommit if status.commit == Some(Commit::Off) => {
             "With `synchronous_commit = off`, commits wait for neither a standby nor the primary’s own disk.".into()
         }

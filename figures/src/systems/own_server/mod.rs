@@ -7,9 +7,9 @@ mod tests;
 
 use crate::{
     picture::Element,
-    tool::tags::{button, copyable, prose, tag},
+    tool::tags::{button, copyable, fold, prose, tag},
 };
-use answer::{Answer, Remedy};
+use answer::{Answer, Remedy, UNDO};
 use quorate_core::real_systems::primary_status::QUERY;
 
 const QUESTION: &str = "Would PostgreSQL lose writes if the primary died now?";
@@ -53,9 +53,9 @@ pub(super) fn screen(output: &str) -> Vec<Element> {
         .child(Element::new("h2").with_text("1. Run one query on your primary"))
         .child(prose(
             Element::new("p"),
-            "It only reads. It needs PostgreSQL 10 or later, and a superuser or `pg_monitor`.",
+            "It only reads three settings and the state of your standbys. It needs PostgreSQL 10 or later, and the role `pg_monitor` or a superuser.",
         ))
-        .child(copyable(QUERY, "Copy the query"))
+        .child(button("copy-text", QUERY, "Copy the query").with("class", "primary"))
         .child(Element::new("h2").with_text("2. Paste its output"))
         .child(field)
         .child(samples);
@@ -64,7 +64,10 @@ pub(super) fn screen(output: &str) -> Vec<Element> {
         "",
         "See a simulated failure",
     ));
-    vec![top, tag("div", "wrap own-server").child(steps).child(verdict(output)).child(more)]
+    let query =
+        output.trim().is_empty().then(|| tag("pre", "query").child(Element::new("code").with_text(QUERY)));
+    let side = Element::new("div").child(verdict(output)).children(query);
+    vec![top, tag("div", "wrap own-server").child(steps).child(side).child(more)]
 }
 
 /// The element for the answer. It is present even when empty, so that screen readers announce the answer when it appears.
@@ -86,8 +89,10 @@ fn verdict(output: &str) -> Element {
     };
     let remedy = remedy.map(|Remedy { warning, statements }| {
         let warning = prose(tag("p", "warning"), &warning);
-        let how = Element::new("p").with_text("Run this in psql as a superuser, then check again:");
-        [warning, how, copyable(&statements, "Copy the fix")]
+        let how = Element::new("p")
+            .with_text("If you accept that, run this in psql as a superuser, and check again:");
+        let undo = fold("If writes hang", "Stop waiting for standbys", copyable(UNDO, "Copy these lines"));
+        [warning, how, copyable(&statements, "Copy the fix"), undo]
     });
     element
         .with("class", class)

@@ -160,6 +160,16 @@ fn no_statement_is_offered_that_could_stop_all_writes_at_once() {
 }
 
 #[test]
+fn standbys_that_are_all_behind_get_no_plain_no_and_no_fix_without_a_warning() {
+    let answer = |required, state| {
+        Answer::new(&format!("quorate1;primary,on,on,default,{required};sender,a,,standby,{state};end;"))
+    };
+    assert_eq!(answer(1, "quorum,64232").title, "No, if the failover promotes a after it has caught up");
+    let warns = |state| answer(0, state).remedy.expect("a fix").warning.starts_with("Don’t run this yet");
+    assert!(warns("async,96300000") && !warns("async,112"));
+}
+
+#[test]
 fn only_good_news_gets_the_calm_box() {
     for (name, class) in [("first-1", "verdict"), ("async", "verdict bad"), ("too-few", "verdict unsure")] {
         assert!(to_html(&verdict(&recorded(name))).contains(&format!("class=\"{class}\"")), "{name}");
