@@ -23,13 +23,22 @@ pub struct Cluster {
     pub datasets: Vec<Dataset>,
     /// Cassandra's replication factor in each data centre. The partitions are derived from these and the nodes' tokens.
     pub replication_factors: Vec<(String, u32)>,
+    /// True if Cassandra's output proves that replicas are placed without regard to racks, as by `SimpleStrategy`.
+    pub ignores_racks: bool,
     pub guesses: Guesses,
 }
 
 impl Cluster {
     pub fn new(database: Database) -> Self {
         let (nodes, datasets, replication_factors) = (Vec::new(), Vec::new(), Vec::new());
-        Cluster { database, nodes, datasets, replication_factors, guesses: Guesses::default() }
+        Cluster {
+            database,
+            nodes,
+            datasets,
+            replication_factors,
+            ignores_racks: false,
+            guesses: Guesses::default(),
+        }
     }
 }
 

@@ -53,7 +53,7 @@ impl Cluster {
         let row = |(id, node): (u32, &&Node)| {
             node.tokens.iter().fold(format!("n{id}"), |row, token| row + &format!(".{token}"))
         };
-        (fits && !factors.is_empty())
+        (fits && !factors.is_empty() && !self.ignores_racks)
             .then(|| format!("tokens={}&rf={}", list((1..).zip(nodes).map(row), "_"), factors.join("_")))
     }
 

@@ -29,7 +29,7 @@ impl Cluster {
 
     /// The replicas of each range, from the last range to the first.
     pub(super) fn replicas_by_range(&self, ring: &Ring) -> Option<Table> {
-        let topology = topology(&self.nodes);
+        let topology = topology(self);
         let factor =
             |name: &str| self.replication_factors.iter().find(|(dc, _)| dc == name).map_or(0, |(_, rf)| *rf);
         let copies =
@@ -127,11 +127,12 @@ pub(super) fn ring(nodes: &[Node]) -> Ring {
     Ring::new(if is_murmur3 { 64 } else { 128 }, (1..).zip(nodes).map(ring_node).collect())
 }
 
-fn topology(nodes: &[Node]) -> Topology {
+/// Without racks, `NetworkTopologyStrategy` places the replicas of a data centre as `SimpleStrategy` does.
+fn topology(cluster: &Cluster) -> Topology {
     let mut topology = Topology::new();
-    for (id, node) in (1..).zip(nodes) {
+    for (id, node) in (1..).zip(&cluster.nodes) {
         let dc = topology.dc(node.data_centre.as_deref().unwrap_or_default());
-        let rack = topology.rack(dc, node.rack.as_deref());
+        let rack = topology.rack(dc, if cluster.ignores_racks { Some("") } else { node.rack.as_deref() });
         topology.push(Member { id: NodeId(id), rack, weight: 100, is_fenced: false });
     }
     topology

@@ -45,7 +45,7 @@ impl Failures {
             let tally = &mut tallies[self.data_centres.of_node[node] as usize];
             tally.nodes += 1;
             tally.nodes_out += u32::from(is_out(node));
-            tally.lacks_a_rack |= cluster.nodes[node].rack.is_none();
+            tally.may_share_racks |= cluster.ignores_racks || cluster.nodes[node].rack.is_none();
         }
         for rack in racks.iter().filter(|rack| rack.scope == Scope::Rack) {
             let members = || rack.nodes.iter().copied().filter(is_member);
@@ -67,7 +67,7 @@ struct Tally {
     racks: u32,
     racks_hit: u32,
     racks_out: u32,
-    lacks_a_rack: bool,
+    may_share_racks: bool,
 }
 
 /// Bounds on the replicas left in one data centre.
@@ -83,7 +83,7 @@ struct Bounds {
 impl Tally {
     fn bounds(&self, factor: u32) -> Bounds {
         let placed = factor.min(self.nodes);
-        let (most_lost, surely_lost) = if self.lacks_a_rack {
+        let (most_lost, surely_lost) = if self.may_share_racks {
             (self.nodes_out, 0)
         } else {
             let repeats = placed.saturating_sub(self.racks);

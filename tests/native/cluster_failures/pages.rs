@@ -339,7 +339,7 @@ fn a_topics_cell_counts_offline_partitions_apart_from_those_without_writes() {
     let page = today(&cluster, None);
     assert_says(&page, &["</i>2</div>", "</i>17</div>"], &["</i>19</div>"]);
     let cluster = topic("min.insync.replicas=2", &[&["1,2"; 11][..], &["1"; 2]].concat());
-    assert_says(&today(&cluster, None), &[r#">11</td><td class="sum bad">2</td>"#], &[">13</td>"]);
+    assert_says(&today(&cluster, None), &[r#">11</td><td class="sum bad">2</td>"#], &[r#"sum bad">13<"#]);
 }
 
 #[test]
@@ -455,6 +455,35 @@ fn good_news_that_depends_on_the_assumed_setting_says_so_in_its_headline() {
     assert_says(&today(&cluster, None), &["any two brokers, if "], &[unless, "fail already"]);
     cluster.datasets[0].partitions[0].replicas[1..].iter_mut().for_each(|it| it.is_in_sync = false);
     assert_says(&today(&cluster, None), &["is 2, writes to the only partition fail already."], &[]);
+}
+
+#[test]
+fn shares_that_rule_out_rack_awareness_get_no_yes_for_a_rack() {
+    let cluster = |racks: [usize; 6], shares: [u32; 6], has_tokens| {
+        let line = |node: usize| match (racks[node], shares[node]) {
+            (rack, share) if has_tokens => {
+                format!("10.0.0.{node}  r{rack}  Up  Normal  1 GiB  {share}.00%  {node}000000000000000000\n")
+            }
+            (rack, share) => format!(
+                "UN  10.0.0.{node}  1 GiB  16  {share}.0%  aaaaaaaa-bbbb-cccc-dddd-{node:012}  r{rack}\n"
+            ),
+        };
+        cluster_in(&format!("Datacenter: dc1\n====\n{}", (0..6).map(line).collect::<Vec<_>>().concat()))
+    };
+    let (racks, simple, aware) = ([1, 1, 2, 2, 3, 3], [70, 50, 50, 40, 40, 50], [70, 30, 50, 50, 40, 60]);
+    for (has_tokens, title) in [(false, "<h1>It may not be safe"), (true, "<h1>No, you can")] {
+        let cluster_with = |shares| cluster(racks, shares, has_tokens);
+        assert_says(&today(&cluster_with(simple), Some("rack.0")), &[title, "probably uses"], &["Yes"]);
+        assert_says(&today(&cluster_with(simple), Some("node.0")), &["Yes"], &["have <code>Network"]);
+        assert_says(&today(&cluster_with(aware), Some("rack.0")), &["Yes"], &["probably uses"]);
+    }
+    // With two racks, one of them must have two of the three replicas.
+    assert!(!cluster([1, 1, 1, 2, 2, 2], simple, false).ignores_racks);
+}
+
+#[test]
+fn a_node_with_unknown_status_counts_as_down() {
+    assert_says(&today(&status(3, "?N"), Some("rack.1")), &["<h1>No, you can"], &[]);
 }
 
 #[test]

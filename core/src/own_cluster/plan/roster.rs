@@ -88,6 +88,7 @@ impl Roster {
             nodes: remaining.iter().map(node_after).collect(),
             datasets,
             replication_factors: today.replication_factors.clone(),
+            ignores_racks: today.ignores_racks,
             guesses: today.guesses,
         };
         let undrained = remaining.iter().copied().filter(|node| self.is_removed[*node]).collect();

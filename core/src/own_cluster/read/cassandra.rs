@@ -76,7 +76,7 @@ fn ring_row<'a, 'w>(line: &Line<'a, 'w>) -> Result<Option<Row<'a, 'w>>, Flaw<'a>
     let rack = &rack[..rack.len() - if attached.is_empty() { 0 } else { status.len() - attached.len() }];
     match rest {
         [load @ .., owns, token] if !load.is_empty() && is_share(owns) => {
-            let (is_down, mode) = (status.ends_with("Down"), mode.as_bytes()[0]);
+            let (is_down, mode) = (!status.ends_with("Up"), mode.as_bytes()[0]);
             Ok(Some(Row {
                 format: Format::NodetoolRing,
                 address,
@@ -114,7 +114,8 @@ fn status_row<'a, 'w>(line: &Line<'a, 'w>) -> Result<Option<Row<'a, 'w>>, Flaw<'
     if rack.is_empty() {
         return Err(Flaw::ends_early(line.text));
     }
-    let (is_down, id) = (matches!(status, b'D' | b'X'), if *id == "null" { "" } else { id });
+    // `?` means that the node is not among the live ones (`Status.java`).
+    let (is_down, id) = (status != b'U', if *id == "null" { "" } else { id });
     Ok(Some(Row {
         format: Format::NodetoolStatus,
         address,
@@ -253,7 +254,7 @@ impl Output<'_> {
     fn finish(mut self) -> Recognised {
         let cluster = &mut self.draft.cluster;
         let mut sums: BTreeMap<&str, (Option<u64>, u64)> = BTreeMap::new();
-        for (node, share) in cluster.nodes.iter().zip(self.shares) {
+        for (node, share) in cluster.nodes.iter().zip(self.shares.iter().copied()) {
             let (sum, nodes) =
                 sums.entry(node.data_centre.as_deref().unwrap_or_default()).or_insert((Some(0), 0));
             (*sum, *nodes) = (sum.zip(share).map(|(sum, share)| sum + share), *nodes + 1);
@@ -271,8 +272,24 @@ impl Output<'_> {
         if cluster.replication_factors.iter().all(|(_, factor)| *factor == 0) {
             cluster.replication_factors.clear();
         }
+        cluster.ignores_racks = ignores_racks(cluster, &self.shares);
         self.draft.finish(self.format)
     }
+}
+
+/// With at least as many racks as replicas, `NetworkTopologyStrategy` puts no range twice into a rack. So a rack that owns more
+/// than 100% proves that another strategy is in use.
+fn ignores_racks(cluster: &Cluster, shares: &[Option<u64>]) -> bool {
+    cluster.replication_factors.iter().any(|(data_centre, factor)| {
+        let mut racks: BTreeMap<Option<&str>, u64> = BTreeMap::new();
+        for (node, share) in cluster.nodes.iter().zip(shares) {
+            if node.data_centre.as_deref().unwrap_or_default() == data_centre && !node.state.is_joining() {
+                // Each share may have been rounded up.
+                *racks.entry(node.rack.as_deref()).or_default() += share.unwrap_or(0).saturating_sub(5);
+            }
+        }
+        racks.len() >= *factor as usize && racks.values().any(|share| *share > WHOLE)
+    })
 }
 
 /// Sorts the tokens, and assumes the usual three replicas if the output doesn't reveal the replication factor.

@@ -107,7 +107,8 @@ impl<'a> Fields<'a> {
         let guesses = self.list(Some)?;
         let [racks, replication_factors, layout] =
             ["racks", "factors", "layout"].map(|it| guesses.contains(&it));
-        Some(Cluster { guesses: Guesses { racks, replication_factors, layout }, ..cluster })
+        let ignores_racks = guesses.contains(&"simple");
+        Some(Cluster { ignores_racks, guesses: Guesses { racks, replication_factors, layout }, ..cluster })
     }
 
     fn node(&mut self) -> Option<Node> {

@@ -16,8 +16,12 @@ pub fn to_file(cluster: &Cluster) -> String {
         let _ = writeln!(file, "{}", fields.join(" "));
     };
     let guesses = &cluster.guesses;
-    let guesses =
-        [(guesses.racks, "racks"), (guesses.replication_factors, "factors"), (guesses.layout, "layout")];
+    let guesses = [
+        (guesses.racks, "racks"),
+        (guesses.replication_factors, "factors"),
+        (guesses.layout, "layout"),
+        (cluster.ignores_racks, "simple"),
+    ];
     add(&[MAGIC, "1", cluster.database.id(), &list(guesses.iter().filter(|it| it.0).map(|it| it.1))]);
     for (data_centre, factor) in &cluster.replication_factors {
         add(&["factor", &escaped(data_centre), &factor.to_string()]);

@@ -155,7 +155,7 @@ impl Analysis {
         }
         let verb = if behind.len() == 1 { "is" } else { "are" };
         let how = format!(
-            "`{LIST_BROKERS}` lists the running brokers. Start one that is missing. If it is there, read its log."
+            "`{LIST_BROKERS}` lists the running brokers. If a broker is missing, start it. If it is listed, look for `ReplicaFetcher` errors in its log."
         );
         Some((format!("Check that {} {verb} running.", names.nodes(&behind)), how))
     }

@@ -103,7 +103,7 @@ impl Analysis {
                 let is_spare = |node: usize| !behind.contains(&node) && !needed.contains(&node);
                 let has_spare = (0..names.cluster.nodes.len()).any(is_spare);
                 let others =
-                    if has_spare { "some brokers must not fail" } else { "no other broker may fail" };
+                    if has_spare { "some brokers must not fail" } else { "you can't spare any other" };
                 format!("{} {verb} down or behind, and {others}", names.opening(&names.nodes(&behind)))
             } else if self.needs_every_node() {
                 format!("You can't spare any {node}")
@@ -158,6 +158,7 @@ impl Analysis {
         let is_safe = |case: &&Case| safe.contains(&names.scope(case.domain.scope).one);
         let largest = self.cases.iter().filter(is_safe).map(|case| case.domain.nodes.len()).max();
         let failed = largest.unwrap_or(1).max(if second.starts_with(SURVIVES_TWO) { 2 } else { 1 });
+        let is_cassandra = names.cluster.database == Database::Cassandra;
         let news = headline(
             format!(
                 "Your cluster survives losing any one {}{}",
@@ -166,6 +167,7 @@ impl Analysis {
             ),
             [
                 second,
+                if self.is_placed && is_cassandra { Self::why_safe(names) } else { String::new() },
                 moves.into(),
                 conditions::unseen(names.cluster, &self.rules, failed),
                 if self.is_placed { "This covers only the data that you pasted." } else { "" }.into(),
@@ -558,6 +560,7 @@ impl Analysis {
 
     fn why_safe(names: &Names) -> String {
         match names.cluster.database {
+            Database::Cassandra if names.cluster.ignores_racks => String::new(),
             Database::Cassandra => {
                 format!("This assumes `NetworkTopologyStrategy` with {}.", names.replication_factors())
             }

@@ -44,6 +44,9 @@ fn voters(cluster: &Cluster, role: &str, failed: usize) -> String {
 /// Describes the guesses and missing facts that affect every answer.
 pub(in crate::cluster) fn guesses(cluster: &Cluster) -> String {
     let guessed = match (cluster.guesses.racks, cluster.guesses.replication_factors) {
+        _ if cluster.ignores_racks => {
+            "A rack owns more than 100%, so some replicas share a rack. This keyspace probably uses `SimpleStrategy`."
+        }
         (true, true) => "The racks and the replication factor are guesses.",
         (true, false) => "The racks are guessed from the names.",
         (false, true) => "The output doesn't show the replication factor, so it is a guess.",

@@ -58,8 +58,9 @@ pub(super) fn checklist(analysis: &Analysis, names: &Names) -> Element {
     } else {
         level.label()
     };
+    let strategy = if names.cluster.ignores_racks { "" } else { "`NetworkTopologyStrategy` with " };
     let conditions = [
-        format!("Keyspaces use `NetworkTopologyStrategy` with {}.", names.replication_factors()),
+        format!("Your keyspaces have {strategy}{}, `system_auth` too.", names.replication_factors()),
         format!("Clients use {levels}."),
         "The other nodes can carry the load.".into(),
         "You are back within 3 hours, or run a repair.".into(),
@@ -72,7 +73,7 @@ pub(super) fn checklist(analysis: &Analysis, names: &Names) -> Element {
 
 pub(super) fn steps() -> Element {
     let step = |text| prose(Element::new("li"), text);
-    let check = step("Check your keyspaces in cqlsh, and `system_auth` too if clients log in.")
+    let check = step("Run this in cqlsh. If a keyspace that you use has fewer replicas or another strategy, don't switch off yet. `system_auth` counts if clients log in.")
         .child(copyable("SELECT keyspace_name, replication FROM system_schema.keyspaces;", "Copy the query"));
     let others = [
         "On each node that goes off, run `nodetool drain`, then stop Cassandra.",
