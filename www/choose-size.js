@@ -4,6 +4,8 @@
 /** Zones or regions. Each gets the same number of nodes. */
 const PLACES = 3;
 const MIN_REPLICAS = 3;
+/** A leader and 15 read replicas, which is the limit of Amazon RDS and Aurora. */
+const MAX_REPLICAS = 16;
 /** The highest load on a normal day. If a third of the nodes fail, the others still stay below 100%. */
 const MAX_LOAD = 0.6;
 /** The playground simulates the load of at most this many nodes. */
@@ -15,9 +17,11 @@ const count = (number) => number.toLocaleString("en");
 const percent = (share) => `${count(Math.round(share * 100))}%`;
 
 /** The estimate for a partitioned design. A write goes to all `copies`, and a read to `readCopies` of them. */
-const partitioned = ({ copies, readCopies = 1, place }) => ({ writes, reads, capacity }) => {
+const partitioned = ({ copies, readCopies = 1, place }) => ({ writes, reads, capacity }, isDiskFull) => {
   const work = writes * copies + reads * readCopies;
-  const perPlace = Math.ceil(Math.max(copies, work / (capacity * MAX_LOAD)) / PLACES), nodes = perPlace * PLACES;
+  // With one node per copy, each would still store all the data.
+  const fewest = isDiskFull ? 2 * copies : copies;
+  const perPlace = Math.ceil(Math.max(fewest, work / (capacity * MAX_LOAD)) / PLACES), nodes = perPlace * PLACES;
   return {
     nodes,
     text: `${count(perPlace)} in each of three ${place}s`,
@@ -40,6 +44,9 @@ const estimates = {
     const room = capacity * MAX_LOAD - writes;
     if (room <= 0) return outgrown(writes / capacity, "Every replica must apply every write");
     const nodes = Math.max(MIN_REPLICAS, Math.ceil(reads / room));
+    if (nodes > MAX_REPLICAS) {
+      return { title: "Too many replicas", text: `One leader would have to feed ${count(nodes - 1)}. Take bigger servers, or choose “Writes” to partition the data.` };
+    }
     return {
       nodes,
       text: "More nodes help only with reads",
@@ -50,14 +57,14 @@ const estimates = {
   },
   standby({ writes, reads, capacity }) {
     const load = (writes + reads) / capacity, why = "The leader answers every request";
-    if (load > MAX_LOAD) return outgrown(load, why);
+    if (load > MAX_LOAD) return outgrown(load, why, reads > writes && writes < capacity * MAX_LOAD ? "Reads" : "Writes");
     return { nodes: 2, text: "a leader and its standby", formula: `${why}, so it is ${percent(load)} busy.`, settings: "parts=1&rf=2" };
   },
 };
 
-const outgrown = (load, why) => ({
+const outgrown = (load, why, bottleneck = "Writes") => ({
   title: "Too busy",
-  text: `One leader would be ${percent(load)} busy. Take a bigger server, or choose “Writes” as your bottleneck.`,
+  text: `One leader would be ${percent(load)} busy. Take a bigger server, or choose “${bottleneck}” as your bottleneck.`,
   formula: `${why}, so more nodes don’t help. A node should be at most ${percent(MAX_LOAD)} busy.`,
 });
 
@@ -66,10 +73,10 @@ function showSize(design, fields, answers) {
   const part = (selector) => design.querySelector(selector);
   const numbers = Object.fromEntries(fields.map((field) => [field.name, field.valueAsNumber]));
   const wrong = fields.find((field) => !field.validity.valid);
+  const isDiskFull = answers.need === "disk" && !design.dataset.regions;
   const estimate = wrong
     ? { title: "? nodes", text: `Enter a whole number from ${count(+wrong.min)} to ${count(+wrong.max)}.` }
-    : estimates[design.dataset.growth](numbers);
-  const isDiskFull = answers.need === "disk" && !design.dataset.regions;
+    : estimates[design.dataset.growth](numbers, isDiskFull);
   part(".nodes dt").textContent = estimate.title ?? `${isDiskFull ? "At least " : ""}${count(estimate.nodes)} nodes`;
   part(".nodes dd").textContent = estimate.text;
   part(".assumption").textContent = wrong ? "" : `We assume that one node can do ${count(numbers.capacity)} requests per second: measure yours.`;

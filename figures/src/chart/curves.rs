@@ -185,8 +185,9 @@ fn shade(root: &Root<'_>, frame: &Frame, period: &Period) -> DrawResult {
     if text_width(&period.label, 13.0, false) + 12.0 > f64::from(right - left) {
         return Ok(());
     }
-    let style = text(13.0, Paint::Ink, HPos::Right, false);
-    draw_text(root, period.label.clone(), (right - 8, frame.foot - 12), style)
+    // Lag rises during the period, so the upper left is free.
+    let place = (left + 8, frame.top + (frame.foot - frame.top) / 5);
+    draw_text(root, period.label.clone(), place, text(13.0, Paint::Ink, HPos::Left, false))
 }
 
 /// Draws a curve's legend entry, with a sample of its line. Text in brackets is dropped if it doesn't fit.
