@@ -2,7 +2,7 @@
 
 use super::{SYSTEMS, System, brief, heading};
 use crate::{
-    picture::Element,
+    picture::{Element, Paint},
     text::list,
     tool::{
         paste::{paste_box, promise, samples, top},
@@ -67,7 +67,11 @@ pub(in crate::cluster) fn paste_screen(refusal: Option<&Refusal>, has_cluster: b
         .child(link.with_text("Enter your nodes and racks"));
     let ways = Element::new("div").children([field, promise(), samples(names), by_hand]);
     let columns = tag("div", "wrap intake").child(ways);
-    vec![top(title.into(), detail, back), columns.child(side)]
+    vec![top(title.into(), detail, back), columns.child(side), preview()]
+}
+
+fn icon(view_box: &'static str) -> Element {
+    Element::new("svg").with("viewBox", view_box).with("aria-hidden", "true")
 }
 
 fn command(system: &System) -> Element {
@@ -102,6 +106,41 @@ fn comparison(nearest: &[&System]) -> Element {
         .child(heading("The nearest formats"))
         .child(tag("ul", "commands").children(nearest.iter().map(with_sample)))
         .child(tag("p", "hint").child(button("restart", "", "Show all commands")))
+}
+
+fn preview() -> Element {
+    let outline = |data: &str, paint| Element::path(data.into(), Paint::None).with("stroke", paint);
+    let racks = |leaders: &str| {
+        let cells: Vec<String> =
+            (0..9).map(|at| format!("M{} {}h34v17h-34z", 16 + at / 3 * 51, 17 + at % 3 * 22)).collect();
+        icon("0 0 168 96")
+            .child(outline("M10 10h46v76H10zM61 10h46v76H61zM112 10h46v76h-46z", Paint::Edge))
+            .child(outline(&cells.concat(), Paint::Lead))
+            .child(Element::path(leaders.into(), Paint::Lead))
+    };
+    let failure = racks("M67 17h34v17H67zM118 39h34v17h-34z")
+        .child(Element::path("M12 12h42v72H12z".into(), Paint::Paper))
+        .child(outline("M22 37l22 22m0-22L22 59", Paint::Bad));
+    let plan = icon("0 0 168 96")
+        .child(Element::path("M10 20h92v18H10zM102 56h56v18h-56z".into(), Paint::Lead))
+        .child(Element::path("M30 74l72-18v18z".into(), Paint::Line))
+        .child(outline("M102 20h40v18h-40M102 8v80", Paint::Ink));
+    let items = [
+        (failure, "What stops when a node or a rack fails"),
+        (
+            racks("M16 17h34v17H16zM67 39h34v17H67zM118 61h34v17h-34z"),
+            "Copies that share a rack, and full nodes",
+        ),
+        (plan, "A plan to add or remove nodes, in GB and minutes"),
+    ];
+    let item = |(picture, text): (Element, &str)| {
+        Element::new("li").child(picture).child(Element::new("b").with_text(text))
+    };
+    tag("section", "preview").child(
+        tag("div", "wrap")
+            .child(heading("What you will see"))
+            .child(Element::new("ul").children(items.map(item))),
+    )
 }
 
 pub(in crate::cluster) fn choice(clusters: &[Recognised]) -> Vec<Element> {
