@@ -1,4 +1,4 @@
-// Defines <quorate-sim>, which embeds a figure in any page. See docs/embedding.md.
+// Defines <quorate-sim>. See docs/embedding.md.
 const site = new URL(".", import.meta.url);
 const figures = new Set();
 const waiting = new CSSStyleSheet(), style = new CSSStyleSheet();

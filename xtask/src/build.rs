@@ -15,7 +15,7 @@ use crate::run::{Run, all, timed};
 use crate::setup::{self, For};
 use crate::{dist, module, root};
 
-/// Optimizes core for size, which cuts the page's download by 80 KB. Not used for the JavaScript module, which needs speed.
+/// Optimizes core for size, which cuts the page by 80 KB and each tool by a sixth. Not used for the JavaScript module, which needs speed.
 const SMALL_CORE: &str = "profile.release.package.quorate-core.opt-level='z'";
 
 /// Cargo arguments to build the two native programs that generate the site.
@@ -46,9 +46,10 @@ pub fn site_into_dist(site: Option<&str>) -> Outcome {
 /// The commands that compile the release builds of the page, the JavaScript module and the tools. With `has_checks`, they also
 /// compile the cross-platform checks in `tests/everywhere`.
 pub fn release_compilers(has_checks: bool) -> [Run; 2] {
-    let page = compiler("quorate-web", "release").args(["--features", "split", "--config", SMALL_CORE]);
-    let fast = compiler("quorate-js", "release").args(["--package=quorate-tools"]);
-    [page, fast.args(has_checks.then_some("--package=quorate-everywhere"))]
+    let page =
+        compiler("quorate-web", "release").args(["--package=quorate-tools", "--features=quorate-web/split"]);
+    let fast = compiler("quorate-js", "release");
+    [page.args(["--config", SMALL_CORE]), fast.args(has_checks.then_some("--package=quorate-everywhere"))]
 }
 
 /// The command that lints the page and the tools. It uses the release build's options, so that Cargo can reuse the compiled proc

@@ -87,37 +87,37 @@ const BUDGETS: [Budget; 22] = [
         what: "real systems",
         files: &["programs/systems.js", "programs/systems_bg.wasm"],
         goal: 300_000,
-        limit: 561_000,
+        limit: 460_000,
     },
     Budget {
         what: "your own cluster",
         files: &["programs/cluster.js", "programs/cluster_bg.wasm"],
         goal: 300_000,
-        limit: 330_000,
+        limit: 292_000,
     },
     Budget {
         what: "histories",
         files: &["programs/history.js", "programs/history_bg.wasm"],
         goal: 300_000,
-        limit: 208_000,
+        limit: 187_000,
     },
     Budget {
         what: "keys",
         files: &["programs/keys.js", "programs/keys_bg.wasm"],
         goal: 300_000,
-        limit: 153_000,
+        limit: 137_000,
     },
     Budget {
         what: "break a guarantee",
         files: &["programs/break.js", "programs/break_bg.wasm"],
         goal: 300_000,
-        limit: 626_000,
+        limit: 513_000,
     },
     Budget {
         what: "design review",
         files: &["programs/report.js", "programs/report_bg.wasm"],
         goal: 300_000,
-        limit: 476_000,
+        limit: 390_000,
     },
 ];
 
