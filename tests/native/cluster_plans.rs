@@ -359,3 +359,15 @@ fn a_plan_with_good_news_says_what_it_costs_and_depends_on() {
         assert!(html.contains(text), "{text} in {html}");
     }
 }
+
+#[test]
+fn a_plan_keeps_simple_strategy() {
+    let mut cluster = Cluster { ignores_racks: true, ..cassandra(&mut Random::new(1, "simple"), 9, 3, 16) };
+    cluster.place_token_ranges();
+    let planned = plan(&cluster, &Change { copies: Some(2), ..Change::default() }).expect("a plan");
+    let racks_of =
+        |partition: &Partition| racks(&planned.after.nodes, partition.replicas.iter().map(|it| it.node));
+    assert!(partitions(&planned.after).any(|partition| racks_of(partition) == 1));
+    let commands = Runbook { cluster: &cluster, plan: &planned, bytes_per_second: None }.commands(0).concat();
+    assert!(commands.contains("{'class': 'SimpleStrategy', 'replication_factor': 2}"), "{commands}");
+}

@@ -1,6 +1,6 @@
 use super::{PLACED, cluster_in, random_cluster};
 use quorate_core::{
-    own_cluster::{Cluster, Dataset, Domain, Failures, NodeState, Rules, Scope, saved},
+    own_cluster::{Cluster, Dataset, Domain, Failures, NodeState, Rules, Scope, read::read, saved},
     quorum::Level,
 };
 use quorate_figures::{
@@ -477,8 +477,44 @@ fn shares_that_rule_out_rack_awareness_get_no_yes_for_a_rack() {
         assert_says(&today(&cluster_with(simple), Some("node.0")), &["Yes"], &["have <code>Network"]);
         assert_says(&today(&cluster_with(aware), Some("rack.0")), &["Yes"], &["probably uses"]);
     }
+    assert_says(&today(&cluster(racks, simple, true), None), &["switch to Network"], &["Plan the moves"]);
     // With two racks, one of them must have two of the three replicas.
     assert!(!cluster([1, 1, 1, 2, 2, 2], simple, false).ignores_racks);
+}
+
+#[test]
+fn even_shares_can_rule_out_rack_awareness_too() {
+    let line = |node: i64| {
+        format!("10.0.0.{node}  r{}  Up  Normal  1 GiB  50.00%  {}\n", node / 2, (node - 3) * (i64::MAX / 3))
+    };
+    let cluster =
+        cluster_in(&format!("Datacenter: dc1\n====\n{}", (0..6).map(line).collect::<Vec<_>>().concat()));
+    assert!(cluster.ignores_racks);
+    assert_says(&today(&cluster, Some("rack.0")), &["<h1>No, you can"], &[]);
+}
+
+#[test]
+fn simple_strategy_across_data_centres_gets_no_verdict() {
+    let text = |shares: [u32; 4]| {
+        let line = |node: usize| {
+            format!(
+                "UN  10.0.0.{node}  1 GiB  16  {}.0%  aaaaaaaa-bbbb-cccc-dddd-{node:012}  r{node}\n",
+                shares[node]
+            )
+        };
+        format!("Datacenter: a\n====\n{}{}Datacenter: b\n====\n{}{}", line(0), line(1), line(2), line(3))
+    };
+    let reading = read(&text([62, 70, 80, 88]));
+    assert!(reading.clusters.is_empty() && reading.problems[0].message.contains("SimpleStrategy"));
+    assert_eq!(read(&text([40, 60, 100, 100])).clusters.len(), 1);
+}
+
+#[test]
+fn two_nodes_down_in_different_racks_are_a_problem_now() {
+    let mut cluster = status(3, "DN");
+    assert_says(&today(&cluster, None), &[], &["Right now"]);
+    cluster.nodes[0].state = NodeState::Down;
+    assert_says(&today(&cluster, None), &["<h1>Right now, LOCAL_QUORUM may be failing for some data"], &[]);
 }
 
 #[test]

@@ -190,10 +190,14 @@ impl Runbook<'_> {
         let factor =
             |(name, factor): &(String, u32)| format!("'{}': {factor}", printable(name).replace('\'', "''"));
         let factors: Vec<String> = after.iter().filter(|(_, factor)| *factor > 0).map(factor).collect();
-        let statement = format!(
-            "ALTER KEYSPACE MY_KEYSPACE WITH replication = {{'class': 'NetworkTopologyStrategy', {}}};",
-            factors.join(", ")
-        );
+        // Changing the strategy as well would give existing replicas to other nodes.
+        let options = match &after[..] {
+            [(_, factor)] if self.cluster.ignores_racks => {
+                format!("'SimpleStrategy', 'replication_factor': {factor}")
+            }
+            _ => format!("'NetworkTopologyStrategy', {}", factors.join(", ")),
+        };
+        let statement = format!("ALTER KEYSPACE MY_KEYSPACE WITH replication = {{'class': {options}}};");
         let mut commands = vec![
             "# For each keyspace that uses this strategy:".into(),
             "cqlsh <<'END'".into(),

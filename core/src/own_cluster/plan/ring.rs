@@ -40,6 +40,7 @@ pub(super) async fn plan(today: &Cluster, change: &Change, pace: &Pace) -> Resul
     let mut cluster = Cluster {
         nodes: roster.nodes.clone(),
         replication_factors: today.replication_factors.clone(),
+        ignores_racks: today.ignores_racks,
         ..Cluster::new(today.database)
     };
     check(today, change, &roster, purposes.len())?;

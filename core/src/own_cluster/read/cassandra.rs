@@ -241,7 +241,11 @@ impl<'a> Reader<'a> for Nodetool<'a> {
         if self.is_new_table && self.last_token.is_none() && !self.data_centre.is_empty() {
             flaws.excerpt(self.data_centre, "The output ends before the nodes of this data centre.");
         }
-        let mut clusters = joined(self.outputs.into_iter().map(Output::finish));
+        let judged = self
+            .outputs
+            .into_iter()
+            .filter_map(|output| output.finish().map_err(|flaw| flaws.add(flaw)).ok());
+        let mut clusters = joined(judged);
         for found in &mut clusters {
             complete(&mut found.cluster);
         }
@@ -249,9 +253,9 @@ impl<'a> Reader<'a> for Nodetool<'a> {
     }
 }
 
-impl Output<'_> {
+impl<'a> Output<'a> {
     /// Infers each data centre's replication factor, which is the sum of its nodes' effective ownership.
-    fn finish(mut self) -> Recognised {
+    fn finish(mut self) -> Result<Recognised, Flaw<'a>> {
         let cluster = &mut self.draft.cluster;
         let mut sums: BTreeMap<&str, (Option<u64>, u64)> = BTreeMap::new();
         for (node, share) in cluster.nodes.iter().zip(self.shares.iter().copied()) {
@@ -265,6 +269,10 @@ impl Output<'_> {
             let is_whole = sum.abs_diff(factor * WHOLE) <= 5 * nodes && 5 * nodes < WHOLE / 2;
             (is_whole && factor <= nodes.min(limit::COPIES_EACH.into())).then_some(factor as u32)
         };
+        let total = self.shares.iter().copied().sum::<Option<u64>>();
+        // A total of 100% may be the raw ownership that old versions print.
+        let has_total = total.and_then(|total| factor(total, self.shares.len() as u64)) > Some(1);
+        let is_uneven = sums.values().any(|(sum, nodes)| sum.and_then(|sum| factor(sum, *nodes)).is_none());
         let factors = sums
             .into_iter()
             .filter_map(|(name, (sum, nodes))| Some((String::from(name), factor(sum?, nodes)?)));
@@ -272,14 +280,26 @@ impl Output<'_> {
         if cluster.replication_factors.iter().all(|(_, factor)| *factor == 0) {
             cluster.replication_factors.clear();
         }
-        cluster.ignores_racks = ignores_racks(cluster, &self.shares);
-        self.draft.finish(self.format)
+        cluster.ignores_racks =
+            has_overfull_rack(cluster, &self.shares) || fits_only_without_racks(cluster, &self.shares);
+        match self.data_centres.first() {
+            Some(name)
+                if self.data_centres.len() > 1 && (cluster.ignores_racks || has_total && is_uneven) =>
+            {
+                Err(Flaw::new(
+                    name,
+                    "This keyspace probably uses SimpleStrategy, which ignores data centres. Losing one can take data offline, and we can’t tell how much.",
+                    "Run nodetool status with the name of a keyspace that uses NetworkTopologyStrategy.",
+                ))
+            }
+            _ => Ok(self.draft.finish(self.format)),
+        }
     }
 }
 
 /// With at least as many racks as replicas, `NetworkTopologyStrategy` puts no range twice into a rack. So a rack that owns more
 /// than 100% proves that another strategy is in use.
-fn ignores_racks(cluster: &Cluster, shares: &[Option<u64>]) -> bool {
+fn has_overfull_rack(cluster: &Cluster, shares: &[Option<u64>]) -> bool {
     cluster.replication_factors.iter().any(|(data_centre, factor)| {
         let mut racks: BTreeMap<Option<&str>, u64> = BTreeMap::new();
         for (node, share) in cluster.nodes.iter().zip(shares) {
@@ -290,6 +310,25 @@ fn ignores_racks(cluster: &Cluster, shares: &[Option<u64>]) -> bool {
         }
         racks.len() >= *factor as usize && racks.values().any(|share| *share > WHOLE)
     })
+}
+
+/// True if the tokens give these shares only if racks are ignored. With evenly spaced tokens, no rack is overfull either way.
+fn fits_only_without_racks(cluster: &Cluster, shares: &[Option<u64>]) -> bool {
+    const MAX_TOKENS: usize = 1_000;
+    let fits = |ignores_racks| {
+        let mut ring = Cluster { ignores_racks, ..cluster.clone() };
+        complete(&mut ring);
+        ring.place_token_ranges();
+        let partitions = || ring.datasets.iter().flat_map(|dataset| &dataset.partitions);
+        let total: u128 = partitions().map(|partition| u128::from(partition.weight)).sum();
+        shares.iter().enumerate().all(|(node, share)| {
+            let own = partitions().filter(|partition| partition.replicas.iter().any(|it| it.node == node));
+            let own: u128 = own.map(|partition| u128::from(partition.weight)).sum();
+            share.is_some_and(|share| (own * u128::from(WHOLE) / total.max(1)).abs_diff(share.into()) <= 10)
+        })
+    };
+    let tokens: usize = cluster.nodes.iter().map(|node| node.tokens.len()).sum();
+    (1..=MAX_TOKENS).contains(&tokens) && fits(true) && !fits(false)
 }
 
 /// Sorts the tokens, and assumes the usual three replicas if the output doesn't reveal the replication factor.

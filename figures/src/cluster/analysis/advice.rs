@@ -162,6 +162,10 @@ impl Analysis {
 
     fn spread(&self, names: &Names) -> Option<Advice> {
         let case = self.weakest_point()?;
+        if names.cluster.ignores_racks {
+            let risk = "That gives replicas to other nodes, so reads can miss data until a full repair has ended. Don't run `nodetool cleanup` before that.";
+            return Some(("Plan a switch to NetworkTopologyStrategy.".into(), risk.into()));
+        }
         let scope = names.scope(case.domain.scope);
         let is_about_masters =
             names.cluster.database == Database::Redis && case.escalation == Some(Escalation::NoMajority);

@@ -91,6 +91,9 @@ impl Analysis {
                 ["Until that is repaired, the failure of any node may stop more data.".into()],
             );
         }
+        if let Some(trouble) = self.unplaced_trouble(names) {
+            return trouble;
+        }
         if self.is_judging() {
             return headline("Checking every failure…".into(), []);
         }
@@ -139,6 +142,23 @@ impl Analysis {
             );
         }
         self.good_news(names)
+    }
+
+    /// Warns if the Cassandra nodes that are down may already be too many, although we can't say for which data.
+    fn unplaced_trouble(&self, names: &Names) -> Option<Headline> {
+        if self.is_placed || names.cluster.database != Database::Cassandra {
+            return None;
+        }
+        let nothing = Domain { scope: Scope::Node, name: String::new(), nodes: Vec::new() };
+        let verb = match self.case(names.cluster, nothing).outlook {
+            Outlook::Stops => "fails",
+            Outlook::Unknown if !Self::down_already(names).is_empty() => "may be failing",
+            _ => return None,
+        };
+        Some(headline(
+            format!("Right now, {} {verb} for some data", self.rules.level.label()),
+            [Self::unknown(names)],
+        ))
     }
 
     /// The overview of a cluster that survives the failure of any node.

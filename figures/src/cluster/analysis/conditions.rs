@@ -45,7 +45,7 @@ fn voters(cluster: &Cluster, role: &str, failed: usize) -> String {
 pub(in crate::cluster) fn guesses(cluster: &Cluster) -> String {
     let guessed = match (cluster.guesses.racks, cluster.guesses.replication_factors) {
         _ if cluster.ignores_racks => {
-            "A rack owns more than 100%, so some replicas share a rack. This keyspace probably uses `SimpleStrategy`."
+            "The nodes' shares show that replicas ignore racks. This keyspace probably uses `SimpleStrategy`."
         }
         (true, true) => "The racks and the replication factor are guesses.",
         (true, false) => "The racks are guessed from the names.",

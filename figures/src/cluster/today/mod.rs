@@ -165,8 +165,8 @@ impl Today {
 
     fn notes(&self, names: &Names) -> Element {
         let findings = self.analysis.findings(names).into_iter().map(|finding| {
-            let plan =
-                finding.needs_moves.then(|| button("tab", "plan", "Plan the moves").with("class", "primary"));
+            let plan = (finding.needs_moves && !names.cluster.ignores_racks)
+                .then(|| button("tab", "plan", "Plan the moves").with("class", "primary"));
             note(&finding.title).child(prose(Element::new("p"), &finding.text)).children(plan)
         });
         let racks = self.analysis.racks.is_empty().then(|| {

@@ -60,28 +60,30 @@ pub(super) fn checklist(analysis: &Analysis, names: &Names) -> Element {
     };
     let strategy = if names.cluster.ignores_racks { "" } else { "`NetworkTopologyStrategy` with " };
     let conditions = [
-        format!("Your keyspaces have {strategy}{}, `system_auth` too.", names.replication_factors()),
         format!("Clients use {levels}."),
         "The other nodes can carry the load.".into(),
         "You are back within 3 hours, or run a repair.".into(),
     ];
+    let keyspaces = format!(
+        "Your keyspaces have {strategy}{}, `system_auth` too. Check in cqlsh:",
+        names.replication_factors()
+    );
+    let query = copyable("SELECT keyspace_name, replication FROM system_schema.keyspaces;", "Copy the query");
     let items = conditions.iter().map(|text| prose(Element::new("li"), text));
     tag("section", "first-step")
         .child(Element::new("h2").with_text("Only if"))
-        .child(Element::new("ul").children(items))
+        .child(Element::new("ul").child(prose(Element::new("li"), &keyspaces).child(query)).children(items))
 }
 
 pub(super) fn steps() -> Element {
     let step = |text| prose(Element::new("li"), text);
-    let check = step("Run this in cqlsh. If a keyspace that you use has fewer replicas or another strategy, don't switch off yet. `system_auth` counts if clients log in.")
-        .child(copyable("SELECT keyspace_name, replication FROM system_schema.keyspaces;", "Copy the query"));
-    let others = [
+    let steps = [
         "On each node that goes off, run `nodetool drain`, then stop Cassandra.",
         "Start them within 3 hours: by default, the others save missed writes only that long. `nodetool status` must then say `UN` for every node.",
         "If it took longer, run `nodetool repair --full` on each node that was off. \
          Finish within `gc_grace_seconds` of switching off (10 days by default), or deleted data can come back.",
     ];
-    fold("How to switch off", "4 steps", tag("ol", "next-steps").child(check).children(others.map(step)))
+    fold("How to switch off", "3 steps", tag("ol", "next-steps").children(steps.map(step)))
 }
 
 /// One button per rack. `None` if there are many racks, in which case the reader uses the "If this fails" list.
