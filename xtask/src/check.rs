@@ -38,12 +38,17 @@ const QUICK: Step =
     Step { name: "quick", claim: "format and native tests, except the slow ones", next: GOLDEN, work: quick };
 
 /// The slow tests, which try every small case or draw millions of samples. They account for most of the test time.
-const SLOW: [&str; 10] = [
+const SLOW: [&str; 15] = [
     "_everywhere",
     "::small::",
     "experiment::random::",
     "histories::guarantees::",
+    "histories::recorded_orders::",
     "papers::",
+    "raft::statistics::",
+    "report::tests::",
+    "search::brute_force::",
+    "search::bugs::",
     "slices::",
     "swarm::",
     "match_order_statistics",
