@@ -24,7 +24,7 @@ pub(crate) fn entries(pages: &[Page], lessons: &[Lesson], terms: &[Term]) -> Vec
             return entry(kind, &page.title, &page.description, &page.path, &bold_words(&page.html));
         };
         let title = format!("{}. {}", document.get("pattern").unwrap_or_default(), page.title);
-        let entry = entry("Lesson", &title, &page.description, &page.path, "");
+        let entry = entry("Lesson", &title, &page.description, &format!("{}#short-answer", page.path), "");
         context! { body => distinct_words(&markdown::to_text(&document.body)), ..entry }
     });
     let term = |term: &Term| {

@@ -40,7 +40,7 @@ fn the_search_answers_whole_questions() -> Outcome {
         field.clear()?;
         field.type_keys(question)?;
         let is_near_the_top =
-            format!("document.querySelector('#search li:nth-child(-n+3) [href$=\"/{answer}\"]')");
+            format!("document.querySelector('#search li:nth-child(-n+3) [href*=\"/{answer}\"]')");
         page.wait(question, &is_near_the_top)?;
     }
     Ok(())

@@ -280,7 +280,7 @@ fn thirty_seconds_of_lag_are_a_warning_but_not_critical() {
     assert_eq!(lag.lag_ns(45_000 * MS), 0);
     the_page_says(
         "lag-alert",
-        "cut off for 30 seconds. Its lag passes the warning at 10 seconds but never becomes critical",
+        "cut off for 30 seconds. Its lag sets off the 10-second warning, but never becomes critical",
     );
 }
 

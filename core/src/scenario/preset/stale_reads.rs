@@ -17,7 +17,7 @@ pub(super) static ALL: &[Preset] = &[
     Preset {
         id: "lag-alert",
         title: "30 seconds of replication lag",
-        about: "A follower is cut off for 30 seconds. Its lag passes the warning at 10 seconds but never becomes critical.",
+        about: "A follower is cut off for 30 seconds. Its lag sets off the 10-second warning, but never becomes critical.",
         views: &[Pane::Time],
         focus: Focus::Lag,
         lesson: "read-your-writes",

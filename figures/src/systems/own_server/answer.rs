@@ -47,7 +47,7 @@ impl Remedy {
             statements = format!("ALTER SYSTEM SET synchronous_standby_names = 'ANY 1 ({list})';\n");
             warning = match status.standbys().collect::<Vec<_>>()[..] {
                 [only] => format!(
-                    "Add a second standby first. With only one, writes stop whenever {} is down, even for a restart.",
+                    "If you go on with only one standby, writes stop whenever {} is down, even for a restart.",
                     only.name
                 ),
                 _ => "Writes will be slower, and stop whenever all standbys are down.".into(),
@@ -214,6 +214,8 @@ fn fix(finding: Finding, status: &Status) -> String {
         Finding::Asynchronous => {
             let step = if status.receivers.iter().all(|receiver| receiver.kind == Kind::Tool) {
                 "Add two standbys, so that one can restart, and list them"
+            } else if status.standbys().count() == 1 {
+                "Add a second standby, so that one can restart, and list both"
             } else {
                 "List your standbys"
             };

@@ -53,7 +53,7 @@ pub(super) fn screen(output: &str) -> Vec<Element> {
         .child(Element::new("h2").with_text("1. Run one query on your primary"))
         .child(prose(
             Element::new("p"),
-            "It only reads three settings and the state of your standbys. It needs PostgreSQL 10 or later, and the role `pg_monitor` or a superuser.",
+            "It only reads settings and the state of your standbys. It needs PostgreSQL 10 or later, and the role `pg_monitor` or a superuser.",
         ))
         .child(button("copy-text", QUERY, "Copy the query").with("class", "primary"))
         .child(Element::new("h2").with_text("2. Paste its output"))
@@ -90,7 +90,7 @@ fn verdict(output: &str) -> Element {
     let remedy = remedy.map(|Remedy { warning, statements }| {
         let warning = prose(tag("p", "warning"), &warning);
         let how = Element::new("p")
-            .with_text("If you accept that, run this in psql as a superuser, and check again:");
+            .with_text("To make commits wait, run this in psql as a superuser, and check again:");
         let undo = fold("If writes hang", "Stop waiting for standbys", copyable(UNDO, "Copy these lines"));
         [warning, how, copyable(&statements, "Copy the fix"), undo]
     });
