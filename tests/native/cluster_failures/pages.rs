@@ -4,8 +4,9 @@ use quorate_core::{
     quorum::Level,
 };
 use quorate_figures::{
-    cluster::{review::Review, today::Today},
+    cluster::{Page, review::Review, today::Today},
     picture::{Element, to_html},
+    tool::Tool,
 };
 
 fn html(elements: &[Element]) -> String {
@@ -504,8 +505,9 @@ fn simple_strategy_across_data_centres_gets_no_verdict() {
         };
         format!("Datacenter: a\n====\n{}{}Datacenter: b\n====\n{}{}", line(0), line(1), line(2), line(3))
     };
-    let reading = read(&text([62, 70, 80, 88]));
-    assert!(reading.clusters.is_empty() && reading.problems[0].message.contains("SimpleStrategy"));
+    let mut page = Page::default();
+    page.use_control("paste", &text([62, 70, 80, 88]));
+    assert_says(&html(&page.elements()), &["judge this keyspace", "uses SimpleStrategy"], &["survives"]);
     assert_eq!(read(&text([40, 60, 100, 100])).clusters.len(), 1);
 }
 

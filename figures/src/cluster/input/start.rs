@@ -27,6 +27,12 @@ impl Refusal {
     }
 
     pub(in crate::cluster) fn unrecognised(text: &str, reading: &Reading) -> Self {
+        if let Some(problem) =
+            reading.problems.iter().find(|problem| problem.message.contains("SimpleStrategy"))
+        {
+            let detail = format!("{} {}", problem.message, problem.hint);
+            return Refusal { title: "We can't judge this keyspace", detail, nearest: Vec::new() };
+        }
         let start = text[..text.floor_char_boundary(20_000)].to_ascii_lowercase();
         let mut nearest: Vec<&System> = SYSTEMS.iter().collect();
         nearest.order_by_key(|system| {
