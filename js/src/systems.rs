@@ -22,9 +22,9 @@ pub struct SystemInfo {
     /// The value for the option `system`.
     id: &'static str,
     name: &'static str,
-    /// What `hash` means in this system's results.
+    /// The meaning of `hash` in this system's results.
     hash: &'static str,
-    /// What `partition` means in this system's results, in its own terminology.
+    /// The meaning of `partition` in this system's results, in its own terms.
     partition: &'static str,
     /// How the owner is found, or why it is null.
     owner: &'static str,

@@ -7,7 +7,7 @@ use super::{Encoding, KeyType, Lookup, Refusal, Request};
 pub struct System {
     pub id: &'static str,
     pub name: &'static str,
-    /// What [`Placement::hash`](super::Placement::hash) means in this system.
+    /// The meaning of [`Placement::hash`](super::Placement::hash) in this system.
     pub hash: &'static str,
     /// This system's word for a partition.
     pub partition: &'static str,
@@ -38,7 +38,7 @@ impl System {
     }
 }
 
-/// Which properties of the nodes a system uses.
+/// The node properties that a system needs to place a key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NodeUse {
     /// The nodes are ignored, because a list of them isn't enough to determine the owner.

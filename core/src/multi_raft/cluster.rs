@@ -45,7 +45,7 @@ struct Node {
     peers: Vec<Peer>,
 }
 
-/// What one node knows about another from its liveness messages.
+/// One node's view of another, based on its liveness messages.
 #[derive(Clone, Copy, Default)]
 struct Peer {
     heard_ns: u64,

@@ -104,7 +104,7 @@ pub struct Request {
 /// Sampled requests that went to the wrong node first.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Redirects {
-    /// Redis's ASK redirects, each of which applies to a single request.
+    /// Redis's ASK redirects. Each applies to a single request.
     pub once: u32,
     /// Redirects that made a router correct its table.
     pub for_good: u32,

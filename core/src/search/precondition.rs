@@ -7,7 +7,7 @@ use crate::{
     trace::{Actor, EventKind, OpKind, Operation, Outcome, Trace},
 };
 
-/// What must happen in a run for it to test a property. Only successful requests count.
+/// A run tests a property only if it meets this condition. Only successful requests count.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Precondition {
     Write,

@@ -66,7 +66,7 @@ pub(crate) fn sloppy_headline(scenario: &Scenario) -> Option<Headline> {
     })
 }
 
-/// True if fallback nodes can supply so many of the acknowledgements that reads and writes may not overlap.
+/// True if a read can miss a write because fallback nodes count towards the quorums.
 fn has_stand_ins(scenario: &Scenario, n: u32) -> bool {
     scenario.modes().first().map(|mode| &mode.quorum).is_some_and(|rules| {
         let has_spare_nodes = scenario.now().nodes().len() as u32 > n || rules.shares_stand_ins;

@@ -87,7 +87,7 @@ fn is_causal(rows: &[Row], before: &[u32], at: usize) -> bool {
     })
 }
 
-/// True if `rule` holds for some choice of which operations with an unknown outcome took effect.
+/// Tries each operation with an unknown outcome as applied and as not applied. True if `rule` holds for any combination.
 fn holds(rule: Rule, rows: &[Row]) -> bool {
     let unknown: Vec<_> = rows.iter().filter(|row| row.outcome == "info" && row.stored.is_some()).collect();
     (0..1 << unknown.len()).any(|choice: u32| {

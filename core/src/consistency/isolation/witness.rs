@@ -32,7 +32,7 @@ pub enum Phenomenon {
     GSingle,
     /// The first transaction read a list and appended to it, and the second appended in between. A special case of `GSingle`.
     InterruptedUpdate,
-    /// A cycle with several anti-dependencies, no two of which are adjacent.
+    /// A cycle with several anti-dependencies, but never two in a row.
     GNonadjacent,
     /// A cycle with two anti-dependencies in a row. Snapshot isolation allows only these (Cerone and Gotsman, PODC 2016).
     G2Item,

@@ -26,7 +26,7 @@ pub struct Rules {
     pub has_eligible_replicas: bool,
     /// The failure detector that decides when a follower suspects its leader.
     pub detect: Detector,
-    /// Which actors decide whether the leader has failed.
+    /// The actors that decide whether the leader has failed.
     pub judge: Judge,
     pub fence: Fence,
     pub elect: Elect,

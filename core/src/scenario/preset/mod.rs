@@ -1,7 +1,7 @@
 //! The ready-made examples. Each is an address, written in the same grammar as a shared link.
 //!
-//! To add an example, add a row to the file of its topic. Never change the `params` of an existing one: shared links start from them, and
-//! `v=1` promises that they keep their meaning.
+//! To add an example, add a row to the file of its topic. Never change the `params` of an existing one: shared links start from
+//! them, and `v=1` promises that they keep their meaning.
 
 mod catching_up;
 mod clocks;

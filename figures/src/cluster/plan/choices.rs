@@ -31,7 +31,7 @@ pub(super) struct Choices {
     pub dataset: Option<usize>,
     pub rack_rule: RackRule,
     is_rule_chosen: bool,
-    /// Whether to rebalance the load. By default, we do so only if there are new nodes, which would otherwise stay empty.
+    /// The user's choice to rebalance the load. If `None`, we rebalance only when nodes are added, so that they don't stay empty.
     evens_load: Option<bool>,
 }
 
