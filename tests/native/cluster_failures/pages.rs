@@ -264,7 +264,7 @@ fn only_a_cassandra_rack_that_is_safe_to_switch_off_gets_a_yes_and_steps() {
     );
     let page = today(&healthy, Some("rack.1"));
     assert_says(&page, &yes, &[">works<"]);
-    assert_says(&page, &["with replication factor 3,", "the replication factor, so it is a guess."], &[]);
+    assert_says(&page, &["with replication factor 3.", "the replication factor, so it is a guess."], &[]);
     for (cluster, level, title) in [
         (healthy, "all", "<h1>No, you can"),
         (status(3, "DN"), "local-quorum", "<h1>No, you can"),
@@ -358,7 +358,7 @@ fn the_first_step_comes_before_the_picture_and_does_not_repeat_the_headline() {
     ] {
         assert_eq!(answer.matches(text).count(), 1, "{text} in {answer}");
     }
-    assert_says(picture, &["<span>1 copy</span><small>behind"], &[]);
+    assert_says(picture, &["<span>1 copy</span><small>not in sync"], &[]);
     cluster.datasets[0].min_in_sync = Some(1);
     assert_says(
         &today(&cluster, None),
@@ -491,6 +491,7 @@ fn even_shares_can_rule_out_rack_awareness_too() {
     let cluster =
         cluster_in(&format!("Datacenter: dc1\n====\n{}", (0..6).map(line).collect::<Vec<_>>().concat()));
     assert!(cluster.ignores_racks);
+    assert!(saved::from_file(&saved::to_file(&cluster)).expect("our own file").ignores_racks);
     assert_says(&today(&cluster, Some("rack.0")), &["<h1>No, you can"], &[]);
 }
 
@@ -505,9 +506,12 @@ fn simple_strategy_across_data_centres_gets_no_verdict() {
         };
         format!("Datacenter: a\n====\n{}{}Datacenter: b\n====\n{}{}", line(0), line(1), line(2), line(3))
     };
-    let mut page = Page::default();
-    page.use_control("paste", &text([62, 70, 80, 88]));
-    assert_says(&html(&page.elements()), &["judge this keyspace", "uses SimpleStrategy"], &["survives"]);
+    // Three replicas, and one.
+    for shares in [[62, 70, 80, 88], [27, 26, 24, 23]] {
+        let mut page = Page::default();
+        page.use_control("paste", &text(shares));
+        assert_says(&html(&page.elements()), &["judge this keyspace", "uses SimpleStrategy"], &["survives"]);
+    }
     assert_eq!(read(&text([40, 60, 100, 100])).clusters.len(), 1);
 }
 
@@ -517,6 +521,18 @@ fn two_nodes_down_in_different_racks_are_a_problem_now() {
     assert_says(&today(&cluster, None), &[], &["Right now"]);
     cluster.nodes[0].state = NodeState::Down;
     assert_says(&today(&cluster, None), &["<h1>Right now, LOCAL_QUORUM may be failing for some data"], &[]);
+}
+
+#[test]
+fn a_no_says_if_another_data_centre_is_failing_already() {
+    let line = |node: usize| {
+        let state = if node < 3 { "UN" } else { "DN" };
+        format!("{state}  10.0.0.{node}  1 GiB  16  100.0%  aaaaaaaa-bbbb-cccc-dddd-{node:012}  r{node}\n")
+    };
+    let [a, b] = [0..3, 3..6].map(|nodes| nodes.map(line).collect::<Vec<_>>().concat());
+    let cluster = cluster_in(&format!("Datacenter: a\n====\n{a}Datacenter: b\n====\n{b}"));
+    assert_says(&today(&cluster, Some("node.0")), &["Right now, LOCAL_QUORUM fails", "Clients in"], &[]);
+    assert_says(&today(&cluster, None), &["replace it instead"], &[]);
 }
 
 #[test]

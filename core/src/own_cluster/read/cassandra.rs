@@ -3,7 +3,7 @@
 use super::{
     Flaw, Flaws, Format, Line, MAX_OUTPUTS, Reader, Recognised,
     draft::{Draft, joined},
-    problem::COPY_ALL,
+    problem::{COPY_ALL, OTHER_KEYSPACE},
     words::{self, clipped, host, is_digits, name, number, scaled},
 };
 use crate::{
@@ -270,8 +270,7 @@ impl<'a> Output<'a> {
             (is_whole && factor <= nodes.min(limit::COPIES_EACH.into())).then_some(factor as u32)
         };
         let total = self.shares.iter().copied().sum::<Option<u64>>();
-        // A total of 100% may be the raw ownership that old versions print.
-        let has_total = total.and_then(|total| factor(total, self.shares.len() as u64)) > Some(1);
+        let has_total = total.and_then(|total| factor(total, self.shares.len() as u64)) >= Some(1);
         let is_uneven = sums.values().any(|(sum, nodes)| sum.and_then(|sum| factor(sum, *nodes)).is_none());
         let factors = sums
             .into_iter()
@@ -289,7 +288,7 @@ impl<'a> Output<'a> {
                 Err(Flaw::new(
                     name,
                     "This keyspace probably uses SimpleStrategy, which ignores data centres. Losing one can take data offline, and we can’t tell how much.",
-                    "Run nodetool status with the name of a keyspace that uses NetworkTopologyStrategy.",
+                    OTHER_KEYSPACE,
                 ))
             }
             _ => Ok(self.draft.finish(self.format)),

@@ -6,6 +6,8 @@ use alloc::{format, string::String, vec::Vec};
 const MAX_PROBLEMS: usize = 100;
 
 pub(super) const COPY_ALL: &str = "Copy the whole output, or save it to a file and open that.";
+pub(super) const OTHER_KEYSPACE: &str =
+    "Run nodetool status with the name of a keyspace that uses NetworkTopologyStrategy.";
 const COPY_AGAIN: &str = "Copy the output again, without editing it.";
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -16,6 +18,13 @@ pub struct Problem {
     pub column: usize,
     pub message: String,
     pub hint: &'static str,
+}
+
+impl Problem {
+    /// True if the output was read, but its keyspace can't be judged.
+    pub fn is_about_keyspace(&self) -> bool {
+        self.hint == OTHER_KEYSPACE
+    }
 }
 
 /// A problem whose position is still a slice of the paste, so that readers need not count lines.

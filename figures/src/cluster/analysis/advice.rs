@@ -8,7 +8,7 @@ use quorate_core::{
 };
 
 pub(in crate::cluster) const LIST_BROKERS: &str =
-    "kafka-broker-api-versions.sh --bootstrap-server localhost:9092";
+    "kafka-broker-api-versions.sh --bootstrap-server localhost:9092 | grep 'id:'";
 const EXPLAIN_ALLOCATION: &str = "`_cluster/allocation/explain`";
 
 /// An instruction, and its reason.
@@ -41,7 +41,14 @@ impl Analysis {
         let down: Vec<usize> = (0..names.cluster.nodes.len()).filter(is_needed).collect();
         let is_certain = down.iter().all(|node| names.cluster.nodes[*node].state != NodeState::Suspected);
         let state = if is_certain { "down" } else { "down or unreachable" };
-        let reason = format!("The output shows {} as {state}.", if down.len() == 1 { "it" } else { "them" });
+        let pronoun = if down.len() == 1 { "it" } else { "them" };
+        let warning = match names.cluster.database {
+            Database::Cassandra => {
+                " After 3 hours, a node also needs a repair. After `gc_grace_seconds` (10 days by default), replace it instead, or deleted data can come back."
+            }
+            _ => "",
+        };
+        let reason = format!("The output shows {pronoun} as {state}.{warning}");
         (!down.is_empty()).then(|| (format!("Bring back {}.", names.nodes(&down)), reason))
     }
 

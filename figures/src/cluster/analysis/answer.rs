@@ -1,15 +1,11 @@
-//! The headline for one failure, and for the cluster as it is.
+//! The headline for one failure, and the sentences that it shares with the overview.
 
-use super::{Analysis, Case, Names, changing_node, conditions, listed};
+use super::{Analysis, Case, Names, conditions, listed};
 use crate::view::Headline;
 use quorate_core::{
-    own_cluster::{Availability, Cluster, Damage, Database, Domain, Escalation, NodeState, Outlook, Scope},
-    quorum::Level,
+    own_cluster::{Availability, Cluster, Damage, Database, Domain, Escalation, Outlook, Scope},
     util::OrderBy,
 };
-use std::cmp::Reverse;
-
-const SURVIVES_TWO: &str = "It also survives losing any two";
 
 impl Analysis {
     pub(in crate::cluster) fn names<'a>(&self, cluster: &'a Cluster) -> Names<'a> {
@@ -22,36 +18,6 @@ impl Analysis {
         let ranges = Self::ranges_at_risk(&self.names(cluster)).filter(|report| *report != headline.title);
         let ranges = ranges.map(|report| report + ".").unwrap_or_default();
         conditions::sentences([&headline.second, &ranges, &too_few, &conditions::guesses(cluster)])
-    }
-
-    /// Says which nodes are actually down, and whether all data is available.
-    pub(in crate::cluster) fn state_today(&self, names: &Names) -> String {
-        let is_known = match names.cluster.database {
-            Database::MongoDb => false,
-            // With a replica missing, availability depends on `min.insync.replicas`.
-            Database::Kafka if !self.health.under_replicated.is_empty() => {
-                names.cluster.datasets.iter().all(|topic| topic.min_in_sync.is_some())
-            }
-            _ => self.is_placed,
-        };
-        let works = is_known && self.failures.today().is_none();
-        let works = if works {
-            format!("All data can be read and written{}.", self.at_level(names))
-        } else {
-            String::new()
-        };
-        let stopped = self.stricter.as_ref().map_or(0, |stricter| stricter.today().stopped);
-        let doubt = if stopped > self.failures.today().stopped {
-            format!("If min.insync.replicas is 2, writes to {} fail already.", names.amount(stopped))
-        } else {
-            String::new()
-        };
-        conditions::sentences([
-            "This is the state in your output.",
-            &Self::down_already(names),
-            &works,
-            &doubt,
-        ])
     }
 
     /// Adds an "unless" clause to good news about this failure, if the news depends on our assumed `min.insync.replicas`.
@@ -75,174 +41,6 @@ impl Analysis {
     pub(in crate::cluster) fn at_level(&self, names: &Names) -> String {
         match names.cluster.database {
             Database::Cassandra => format!(" at {}", self.rules.level.label()),
-            _ => String::new(),
-        }
-    }
-
-    /// The headline to show until the reader chooses a failure.
-    pub(in crate::cluster) fn overview(&self, names: &Names) -> Headline {
-        let node = names.words.node.one;
-        if !self.failures.today().is_none() {
-            return self.trouble_today(names);
-        }
-        if let Some(report) = Self::ranges_at_risk(names) {
-            return headline(
-                report,
-                ["Until that is repaired, the failure of any node may stop more data.".into()],
-            );
-        }
-        if let Some(trouble) = self.unplaced_trouble(names) {
-            return trouble;
-        }
-        if self.is_judging() {
-            return headline("Checking every failure…".into(), []);
-        }
-        if let Some(case) = self.worst(Scope::Node).filter(|case| case.outlook == Outlook::Stops) {
-            let behind = self.nodes_behind();
-            let is_lagging = !behind.is_empty() && names.cluster.database == Database::Kafka;
-            let title = if is_lagging {
-                let verb = if behind.len() == 1 { "is" } else { "are" };
-                let needed = self.needed_nodes();
-                let is_spare = |node: usize| !behind.contains(&node) && !needed.contains(&node);
-                let has_spare = (0..names.cluster.nodes.len()).any(is_spare);
-                let others =
-                    if has_spare { "some brokers must not fail" } else { "you can't spare any other" };
-                format!("{} {verb} down or behind, and {others}", names.opening(&names.nodes(&behind)))
-            } else if self.needs_every_node() {
-                format!("You can't spare any {node}")
-            } else {
-                format!("Some {} must not fail", names.words.node.many)
-            };
-            let needed = self.needed_nodes();
-            // If no node is down, the advice already says this.
-            let keep = if needed.len() > 1 && !self.needs_every_node() && self.bring_back(names).is_some() {
-                format!("Keep {} running.", names.nodes(&needed))
-            } else {
-                String::new()
-            };
-            let harm = if is_lagging && needed.len() > 1 {
-                format!("One more failure can stop writes to {}.", names.amount(case.impact.stopped))
-            } else {
-                self.harm_sentence(names, case)
-            };
-            return headline(title, [keep, harm]);
-        }
-        if let Some(change) = Self::change_in_progress(names) {
-            let harm = self.weakest_point().map(|case| self.harm_sentence(names, case));
-            let risk = "Until it is done, some writes need an extra replica, and a failure can interrupt its streaming.";
-            return headline(
-                format!("{}, so keep every node running", names.opening(&change)),
-                [harm.unwrap_or_else(|| risk.into()), "Wait, then paste again.".into()],
-            );
-        }
-        if self.worst(Scope::Node).is_none_or(|case| case.outlook != Outlook::Works) {
-            return headline(
-                format!("This output can't tell whether every {node} may fail"),
-                [Self::unknown(names)],
-            );
-        }
-        self.good_news(names)
-    }
-
-    /// Warns if the Cassandra nodes that are down may already be too many, although we can't say for which data.
-    fn unplaced_trouble(&self, names: &Names) -> Option<Headline> {
-        if self.is_placed || names.cluster.database != Database::Cassandra {
-            return None;
-        }
-        let nothing = Domain { scope: Scope::Node, name: String::new(), nodes: Vec::new() };
-        let verb = match self.case(names.cluster, nothing).outlook {
-            Outlook::Stops => "fails",
-            Outlook::Unknown if !Self::down_already(names).is_empty() => "may be failing",
-            _ => return None,
-        };
-        Some(headline(
-            format!("Right now, {} {verb} for some data", self.rules.level.label()),
-            [Self::unknown(names)],
-        ))
-    }
-
-    /// The overview of a cluster that survives the failure of any node.
-    fn good_news(&self, names: &Names) -> Headline {
-        let safe = Scope::ALL.into_iter().filter(|scope| {
-            self.worst(*scope).is_some_and(|case| case.outlook == Outlook::Works) && *scope != Scope::Host
-        });
-        let safe: Vec<&str> = safe.map(|scope| names.scope(scope).one).collect();
-        let second = match self.weakest_point() {
-            Some(case) => self.harm_sentence(names, case),
-            None if self.is_placed => self.worst_pair(names),
-            None => conditions::sentences([&Self::why_safe(names), &self.unknown_domains(names)]),
-        };
-        let moves = self.cases_of(Scope::Rack).chain(self.cases_of(Scope::DataCentre));
-        let moves = moves.take(20).any(|case| !self.moved_clients(names, &case.domain).is_empty());
-        let moves = if moves { "If a whole data centre fails, its clients must use another." } else { "" };
-        let is_safe = |case: &&Case| safe.contains(&names.scope(case.domain.scope).one);
-        let largest = self.cases.iter().filter(is_safe).map(|case| case.domain.nodes.len()).max();
-        let failed = largest.unwrap_or(1).max(if second.starts_with(SURVIVES_TWO) { 2 } else { 1 });
-        let is_cassandra = names.cluster.database == Database::Cassandra;
-        let news = headline(
-            format!(
-                "Your cluster survives losing any one {}{}",
-                safe.join(" or ").replacen(" or", ",", safe.len().saturating_sub(2)),
-                self.at_level(names)
-            ),
-            [
-                second,
-                if self.is_placed && is_cassandra { Self::why_safe(names) } else { String::new() },
-                moves.into(),
-                conditions::unseen(names.cluster, &self.rules, failed),
-                if self.is_placed { "This covers only the data that you pasted." } else { "" }.into(),
-            ],
-        );
-        let weakest = self.cases.iter().filter(is_safe).min_by_key(|case| Reverse(case.stopped_if_stricter));
-        self.unless_stricter(names, weakest, news)
-    }
-
-    /// Describes a membership change in progress: "10.0.0.7 is still joining".
-    pub(in crate::cluster) fn change_in_progress(names: &Names) -> Option<String> {
-        let node = changing_node(names.cluster)?;
-        let verb = match names.cluster.nodes[node].state {
-            NodeState::Joining => "joining",
-            NodeState::DownWhileJoining => "joining and is down",
-            NodeState::Leaving => "leaving",
-            _ => "moving",
-        };
-        Some(format!("{} is still {verb}", names.node(node)))
-    }
-
-    /// Warns that surviving any single node failure doesn't mean surviving a rack failure.
-    fn unknown_domains(&self, names: &Names) -> String {
-        let is_unknown =
-            |scope: &Scope| self.worst(*scope).is_some_and(|case| case.outlook == Outlook::Unknown);
-        Scope::ALL.into_iter().find(is_unknown).map_or_else(String::new, |scope| {
-            let warning = if scope == Scope::Rack && self.needs_majority_of_two_racks(names.cluster) {
-                "But losing a rack stops some data, for at least one of your two racks.".into()
-            } else {
-                format!("But losing a {} may stop some data.", names.scope(scope).one)
-            };
-            format!("{warning} {}", Self::unknown(names))
-        })
-    }
-
-    /// True if a Cassandra cluster with one data centre has exactly two racks and needs a quorum. The racks can't both hold a
-    /// majority of a range's replicas, so losing one of them makes the range unavailable.
-    fn needs_majority_of_two_racks(&self, cluster: &Cluster) -> bool {
-        let [one, other] = &self.racks[..] else { return false };
-        cluster.database == Database::Cassandra
-            && matches!(self.rules.level, Level::Quorum | Level::LocalQuorum(_) | Level::EachQuorum)
-            && one.nodes.len() + other.nodes.len() == cluster.nodes.len()
-            && Scope::DataCentre.domains(cluster).len() == 1
-    }
-
-    pub(in crate::cluster) fn worst_pair(&self, names: &Names) -> String {
-        let many = names.words.node.many;
-        match (self.combinations(2).next(), self.dangerous.first()) {
-            (Some(pair), _) if pair.impact.stopped > 0 => {
-                format!("If {} fail together, {}.", names.domain(&pair.domain), self.harm(names, &pair))
-            }
-            (None, Some(pairs)) if pairs.is_complete => {
-                let condition = if self.stricter.is_some() { ", if `min.insync.replicas` is 1" } else { "" };
-                format!("{SURVIVES_TWO} {many}{condition}.")
-            }
             _ => String::new(),
         }
     }
@@ -276,7 +74,7 @@ impl Analysis {
     }
 
     /// `QUORUM fails`, or `LOCAL_QUORUM fails in dc1` if the clients in other data centres don't notice.
-    fn level_fails(&self, names: &Names, failure: Option<&Domain>) -> String {
+    pub(super) fn level_fails(&self, names: &Names, failure: Option<&Domain>) -> String {
         let place = self.short_data_centre(names, failure).filter(|_| self.is_local(names));
         format!(
             "{} fails{}",
@@ -287,45 +85,13 @@ impl Analysis {
 
     /// Names the data centre that has too few replicas left. `EACH_QUORUM` fails for all clients, even if only one data centre is
     /// the cause.
-    fn cause_elsewhere(&self, names: &Names, failure: Option<&Domain>) -> String {
+    pub(super) fn cause_elsewhere(&self, names: &Names, failure: Option<&Domain>) -> String {
         let place = self.short_data_centre(names, failure).filter(|_| !self.is_local(names));
         place.map(|name| format!("Too few replicas are left in {name}.")).unwrap_or_default()
     }
 
     fn short_data_centre<'a>(&self, names: &Names<'a>, failure: Option<&Domain>) -> Option<&'a str> {
         names.cluster.nodes[self.failures.short_data_centre(failure)?].data_centre.as_deref()
-    }
-
-    fn trouble_today(&self, names: &Names) -> Headline {
-        let today = self.failures.today();
-        if let Some(escalation) = self.failures.escalation_today() {
-            let reason = match escalation {
-                Escalation::NoMajority => "No majority of the masters is running.",
-                _ => "Some slots have no running master, and by default Redis then refuses all keys.",
-            };
-            let doubt = "If it is running, the output is incomplete or out of date.";
-            return headline("By this output, the cluster is down".into(), [reason.into(), doubt.into()]);
-        }
-        let case = match names.cluster.database {
-            Database::Cassandra => format!("{} for", self.level_fails(names, None)),
-            _ => "you can't write to".into(),
-        };
-        let offline = match today.offline {
-            0 => String::new(),
-            all if all == today.stopped => "Reads fail too.".into(),
-            some => format!("Reads fail too for {}.", names.amount(some)),
-        };
-        let stopped = (0..names.all_partitions().count())
-            .filter(|at| self.failures.availability_today(*at) > Availability::Works);
-        let stopped: Vec<usize> = stopped.collect();
-        let which = match stopped.len() {
-            1..=4 if names.words.unit.is_some() => format!("This affects {}.", names.partitions(&stopped)),
-            _ => String::new(),
-        };
-        headline(
-            format!("Right now, {case} {}", names.amount(today.stopped)),
-            [which, offline, self.cause_elsewhere(names, None), self.whose_clients(names)],
-        )
     }
 
     pub(in crate::cluster) fn answer(&self, names: &Names, case: &Case, damage: &Damage) -> Headline {
@@ -340,16 +106,14 @@ impl Analysis {
             return self.trouble_today(names);
         }
         let already = match self.failures.today().stopped {
-            0 => String::new(),
-            stopped => {
-                format!("Writes to {} fail already. {}", names.amount(stopped), self.whose_clients(names))
-                    .trim_end()
-                    .into()
-            }
+            0 => self.unplaced_trouble(names).map(|trouble| format!("{}.", trouble.title)),
+            stopped => Some(format!("Writes to {} fail already.", names.amount(stopped))),
         };
+        let already = already.map(|already| conditions::sentences([&already, &self.whose_clients(names)]));
+        let already = already.unwrap_or_default();
         match case.outlook {
             Outlook::Unknown => {
-                headline(format!("Without {name}, some data may stop"), [Self::unknown(names)])
+                headline(format!("Without {name}, some data may stop"), [already, Self::unknown(names)])
             }
             Outlook::Works if self.may_hide_harm(names) => {
                 headline(format!("Without {name}, writes may fail for more clients"), [already])
@@ -421,11 +185,12 @@ impl Analysis {
         if names.cluster.database != Database::Kafka {
             return String::new();
         }
-        let (mut loses_records, mut stops_groups) = (false, false);
+        let (mut loses_records, mut stops_groups, mut stops_producers) = (false, false, false);
         for (index, (topic, partition)) in names.all_partitions().enumerate() {
             let Ok(at) = damage.changes.binary_search_by_key(&index, |(at, _)| *at) else { continue };
             let is_left = |node| is_running(names, node) && domain.nodes.binary_search(&node).is_err();
             stops_groups |= topic.name == "__consumer_offsets";
+            stops_producers |= topic.name == "__transaction_state";
             loses_records |= topic.allows_unclean_election
                 && damage.changes[at].1 == Availability::Offline
                 && partition.replicas.iter().any(|replica| is_left(replica.node));
@@ -435,6 +200,11 @@ impl Analysis {
             if loses_records { unclean } else { "" },
             if stops_groups {
                 "Some consumer groups can't commit their offsets, whatever topic they read."
+            } else {
+                ""
+            },
+            if stops_producers {
+                "Some transactional producers stop, whatever topic they write to."
             } else {
                 ""
             },
@@ -530,7 +300,7 @@ impl Analysis {
         !self.failures.today().is_none() && !self.whose_clients(names).is_empty()
     }
 
-    fn whose_clients(&self, names: &Names) -> String {
+    pub(super) fn whose_clients(&self, names: &Names) -> String {
         let is_mixed = self.is_local(names) && self.rules.client_data_centre.is_none();
         if is_mixed && self.cases_of(Scope::DataCentre).next().is_some() {
             "This covers clients in every data centre. Choose yours under “Clients in”.".into()
@@ -558,27 +328,12 @@ impl Analysis {
         }
     }
 
-    /// The ranges that CockroachDB itself reports as broken.
-    pub(in crate::cluster) fn ranges_at_risk(names: &Names) -> Option<String> {
-        let reports = || names.cluster.nodes.iter().filter_map(|node| node.ranges_at_risk);
-        let unavailable = reports().map(|(count, _)| count).fold(0, u64::saturating_add);
-        let under_replicated = reports().map(|(_, count)| count).fold(0, u64::saturating_add);
-        let (count, state) = if unavailable > 0 {
-            (unavailable, "unavailable")
-        } else {
-            (under_replicated, "under-replicated")
-        };
-        let verb = if count == 1 { "is" } else { "are" };
-        (count > 0)
-            .then(|| format!("Right now, {} {verb} {state}", names.words.partition.count(count as usize)))
-    }
-
     /// "If you lose broker 1, 2 of 9 partitions go offline."
     pub(in crate::cluster) fn harm_sentence(&self, names: &Names, case: &Case) -> String {
         format!("If you lose {}, {}.", names.domain(&case.domain), self.harm(names, case))
     }
 
-    fn why_safe(names: &Names) -> String {
+    pub(super) fn why_safe(names: &Names) -> String {
         match names.cluster.database {
             Database::Cassandra if names.cluster.ignores_racks => String::new(),
             Database::Cassandra => {
@@ -590,7 +345,7 @@ impl Analysis {
         }
     }
 
-    fn down_already(names: &Names) -> String {
+    pub(super) fn down_already(names: &Names) -> String {
         let down = (0..names.cluster.nodes.len()).filter(|node| !is_running(names, *node));
         let count = down.clone().count();
         match count {
@@ -599,16 +354,17 @@ impl Analysis {
         }
     }
 
-    fn unknown(names: &Names) -> String {
-        let down = Self::down_already(names);
+    pub(super) fn unknown(names: &Names) -> String {
+        conditions::sentences([&Self::down_already(names), &Self::placement_is_missing(names)])
+    }
+
+    pub(super) fn placement_is_missing(names: &Names) -> String {
         let hint = if names.cluster.database == Database::Cassandra {
             " To find out, add `nodetool ring` under “Change the input”."
         } else {
             ""
         };
-        format!("{down} The output doesn't say where each {} is.{hint}", names.words.partition.one)
-            .trim_start()
-            .into()
+        format!("The output doesn't say where each {} is.{hint}", names.words.partition.one)
     }
 }
 
@@ -616,7 +372,7 @@ fn is_running(names: &Names, node: usize) -> bool {
     names.cluster.nodes.get(node).is_some_and(|node| node.state.is_running())
 }
 
-fn headline(title: String, sentences: impl IntoIterator<Item = String>) -> Headline {
+pub(super) fn headline(title: String, sentences: impl IntoIterator<Item = String>) -> Headline {
     let sentences: Vec<String> = sentences.into_iter().filter(|sentence| !sentence.is_empty()).collect();
     Headline { title, second: sentences.join(" ") }
 }

@@ -4,6 +4,7 @@ mod advice;
 mod answer;
 pub(super) mod conditions;
 mod names;
+mod overview;
 mod settings;
 
 pub(super) use advice::LIST_BROKERS;

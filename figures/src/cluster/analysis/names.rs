@@ -156,7 +156,12 @@ impl<'a> Names<'a> {
     /// The label for a replica that can't take over. Redis doesn't report lag, so there it means that the replica is loading or
     /// has failover disabled.
     pub(in crate::cluster) const fn behind(&self) -> &'static str {
-        if matches!(self.cluster.database, Database::Redis) { "can't take over" } else { "behind" }
+        match self.cluster.database {
+            Database::Redis => "can't take over",
+            // Kafka's output doesn't say whether the broker is down or only slow.
+            Database::Kafka => "not in sync",
+            _ => "behind",
+        }
     }
 
     /// The label for a partition that still has replicas, but too few to accept writes.

@@ -27,9 +27,7 @@ impl Refusal {
     }
 
     pub(in crate::cluster) fn unrecognised(text: &str, reading: &Reading) -> Self {
-        if let Some(problem) =
-            reading.problems.iter().find(|problem| problem.message.contains("SimpleStrategy"))
-        {
+        if let Some(problem) = reading.problems.iter().find(|problem| problem.is_about_keyspace()) {
             let detail = format!("{} {}", problem.message, problem.hint);
             return Refusal { title: "We can't judge this keyspace", detail, nearest: Vec::new() };
         }

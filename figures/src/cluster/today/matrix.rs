@@ -196,7 +196,7 @@ impl<'a> Matrix<'a> {
             .with("scope", "col")
             .child(tag("span", "visually-hidden").with_text("Failure"));
         let sums = self.sums().iter().map(|name| {
-            let name = if *name == "result" { "if it fails" } else { name };
+            let name = if *name == "result" { "effect of its failure" } else { name };
             tag("th", "sum").with("scope", "col").with_text(name)
         });
         Element::new("thead")

@@ -11,7 +11,7 @@ use crate::{
     view::Headline,
 };
 use quorate_core::{
-    own_cluster::{Database, Domain, Outlook},
+    own_cluster::{Database, Domain, Outlook, Scope},
     quorum::Level,
     util::OrderBy,
 };
@@ -59,17 +59,25 @@ pub(super) fn checklist(analysis: &Analysis, names: &Names) -> Element {
         level.label()
     };
     let strategy = if names.cluster.ignores_racks { "" } else { "`NetworkTopologyStrategy` with " };
+    let place =
+        analysis.rules.client_data_centre.as_ref().map(|name| format!(", and connect only to {name}"));
     let conditions = [
-        format!("Clients use {levels}."),
-        "The other nodes can carry the load.".into(),
-        "You are back within 3 hours, or run a repair.".into(),
+        Some(format!("Clients use {levels}{}.", place.unwrap_or_default())),
+        (Scope::DataCentre.domains(names.cluster).len() > 1).then(|| {
+            "Lightweight transactions (`IF …`) use LOCAL_SERIAL. The default, SERIAL, needs a majority across all data centres.".into()
+        }),
+        matches!(level, Level::One | Level::LocalOne(_)).then(|| {
+            "Nothing needs a quorum. Lightweight transactions do, and so do logins since Cassandra 4.1.".into()
+        }),
+        Some("The other nodes can carry the load.".into()),
+        Some("You are back before the hints run out (3 hours by default), or run a repair.".into()),
     ];
     let keyspaces = format!(
-        "Your keyspaces have {strategy}{}, `system_auth` too. Check in cqlsh:",
+        "Your own keyspaces and `system_auth` have {strategy}{}. Check in cqlsh:",
         names.replication_factors()
     );
     let query = copyable("SELECT keyspace_name, replication FROM system_schema.keyspaces;", "Copy the query");
-    let items = conditions.iter().map(|text| prose(Element::new("li"), text));
+    let items = conditions.iter().flatten().map(|text| prose(Element::new("li"), text));
     tag("section", "first-step")
         .child(Element::new("h2").with_text("Only if"))
         .child(Element::new("ul").child(prose(Element::new("li"), &keyspaces).child(query)).children(items))

@@ -1,0 +1,258 @@
+//! The headline for the cluster as it is, before the reader chooses a failure.
+
+use super::{Analysis, Case, Names, answer::headline, changing_node, conditions};
+use crate::view::Headline;
+use quorate_core::{
+    own_cluster::{Availability, Cluster, Database, Domain, Escalation, NodeState, Outlook, Scope},
+    quorum::Level,
+};
+use std::cmp::Reverse;
+
+const SURVIVES_TWO: &str = "It also survives losing any two";
+
+impl Analysis {
+    /// Says which nodes are actually down, and whether all data is available.
+    pub(in crate::cluster) fn state_today(&self, names: &Names) -> String {
+        let is_known = match names.cluster.database {
+            Database::MongoDb => false,
+            // With a replica missing, availability depends on `min.insync.replicas`.
+            Database::Kafka if !self.health.under_replicated.is_empty() => {
+                names.cluster.datasets.iter().all(|topic| topic.min_in_sync.is_some())
+            }
+            _ => self.is_placed,
+        };
+        let works = is_known && self.failures.today().is_none();
+        let works = if works {
+            format!("All data can be read and written{}.", self.at_level(names))
+        } else {
+            String::new()
+        };
+        let stopped = self.stricter.as_ref().map_or(0, |stricter| stricter.today().stopped);
+        let doubt = if stopped > self.failures.today().stopped {
+            format!("If min.insync.replicas is 2, writes to {} fail already.", names.amount(stopped))
+        } else {
+            String::new()
+        };
+        conditions::sentences([
+            "This is the state in your output.",
+            &Self::down_already(names),
+            &works,
+            &doubt,
+        ])
+    }
+
+    /// The headline to show until the reader chooses a failure.
+    pub(in crate::cluster) fn overview(&self, names: &Names) -> Headline {
+        let node = names.words.node.one;
+        if !self.failures.today().is_none() {
+            return self.trouble_today(names);
+        }
+        if let Some(report) = Self::ranges_at_risk(names) {
+            return headline(
+                report,
+                ["Until that is repaired, the failure of any node may stop more data.".into()],
+            );
+        }
+        if let Some(trouble) = self.unplaced_trouble(names) {
+            return trouble;
+        }
+        if self.is_judging() {
+            return headline("Checking every failure…".into(), []);
+        }
+        if let Some(case) = self.worst(Scope::Node).filter(|case| case.outlook == Outlook::Stops) {
+            let behind = self.nodes_behind();
+            let is_lagging = !behind.is_empty() && names.cluster.database == Database::Kafka;
+            let title = if is_lagging {
+                let verb = if behind.len() == 1 { "is" } else { "are" };
+                let needed = self.needed_nodes();
+                let is_spare = |node: usize| !behind.contains(&node) && !needed.contains(&node);
+                let has_spare = (0..names.cluster.nodes.len()).any(is_spare);
+                let others =
+                    if has_spare { "some brokers must not fail" } else { "you can't spare any other" };
+                format!("{} {verb} down or behind, and {others}", names.opening(&names.nodes(&behind)))
+            } else if self.needs_every_node() {
+                format!("You can't spare any {node}")
+            } else {
+                format!("Some {} must not fail", names.words.node.many)
+            };
+            let needed = self.needed_nodes();
+            // If no node is down, the advice already says this.
+            let keep = if needed.len() > 1 && !self.needs_every_node() && self.bring_back(names).is_some() {
+                format!("Keep {} running.", names.nodes(&needed))
+            } else {
+                String::new()
+            };
+            let harm = if is_lagging && needed.len() > 1 {
+                format!("One more failure can stop writes to {}.", names.amount(case.impact.stopped))
+            } else {
+                self.harm_sentence(names, case)
+            };
+            return headline(title, [keep, harm]);
+        }
+        if let Some(change) = Self::change_in_progress(names) {
+            let harm = self.weakest_point().map(|case| self.harm_sentence(names, case));
+            let risk = "Until it is done, some writes need an extra replica, and a failure can interrupt its streaming.";
+            return headline(
+                format!("{}, so keep every node running", names.opening(&change)),
+                [harm.unwrap_or_else(|| risk.into()), "Wait, then paste again.".into()],
+            );
+        }
+        if self.worst(Scope::Node).is_none_or(|case| case.outlook != Outlook::Works) {
+            return headline(
+                format!("This output can't tell whether every {node} may fail"),
+                [Self::unknown(names)],
+            );
+        }
+        self.good_news(names)
+    }
+
+    /// Warns if the Cassandra nodes that are down may already be too many, although we can't say for which data.
+    pub(super) fn unplaced_trouble(&self, names: &Names) -> Option<Headline> {
+        if self.is_placed || names.cluster.database != Database::Cassandra {
+            return None;
+        }
+        let nothing = Domain { scope: Scope::Node, name: String::new(), nodes: Vec::new() };
+        let verb = match self.case(names.cluster, nothing).outlook {
+            Outlook::Stops => "fails",
+            Outlook::Unknown if !Self::down_already(names).is_empty() => "may be failing",
+            _ => return None,
+        };
+        Some(headline(
+            format!("Right now, {} {verb} for some data", self.rules.level.label()),
+            [self.whose_clients(names), Self::placement_is_missing(names)],
+        ))
+    }
+
+    /// The overview of a cluster that survives the failure of any node.
+    fn good_news(&self, names: &Names) -> Headline {
+        let safe = Scope::ALL.into_iter().filter(|scope| {
+            self.worst(*scope).is_some_and(|case| case.outlook == Outlook::Works) && *scope != Scope::Host
+        });
+        let safe: Vec<&str> = safe.map(|scope| names.scope(scope).one).collect();
+        let second = match self.weakest_point() {
+            Some(case) => self.harm_sentence(names, case),
+            None if self.is_placed => self.worst_pair(names),
+            None => conditions::sentences([&Self::why_safe(names), &self.unknown_domains(names)]),
+        };
+        let moves = self.cases_of(Scope::Rack).chain(self.cases_of(Scope::DataCentre));
+        let moves = moves.take(20).any(|case| !self.moved_clients(names, &case.domain).is_empty());
+        let moves = if moves { "If a whole data centre fails, its clients must use another." } else { "" };
+        let is_safe = |case: &&Case| safe.contains(&names.scope(case.domain.scope).one);
+        let largest = self.cases.iter().filter(is_safe).map(|case| case.domain.nodes.len()).max();
+        let failed = largest.unwrap_or(1).max(if second.starts_with(SURVIVES_TWO) { 2 } else { 1 });
+        let is_cassandra = names.cluster.database == Database::Cassandra;
+        let news = headline(
+            format!(
+                "Your cluster survives losing any one {}{}",
+                safe.join(" or ").replacen(" or", ",", safe.len().saturating_sub(2)),
+                self.at_level(names)
+            ),
+            [
+                second,
+                if self.is_placed && is_cassandra { Self::why_safe(names) } else { String::new() },
+                moves.into(),
+                conditions::unseen(names.cluster, &self.rules, failed),
+                if self.is_placed { "This covers only the data that you pasted." } else { "" }.into(),
+            ],
+        );
+        let weakest = self.cases.iter().filter(is_safe).min_by_key(|case| Reverse(case.stopped_if_stricter));
+        self.unless_stricter(names, weakest, news)
+    }
+
+    /// Describes a membership change in progress: "10.0.0.7 is still joining".
+    pub(in crate::cluster) fn change_in_progress(names: &Names) -> Option<String> {
+        let node = changing_node(names.cluster)?;
+        let verb = match names.cluster.nodes[node].state {
+            NodeState::Joining => "joining",
+            NodeState::DownWhileJoining => "joining and is down",
+            NodeState::Leaving => "leaving",
+            _ => "moving",
+        };
+        Some(format!("{} is still {verb}", names.node(node)))
+    }
+
+    /// Warns that surviving any single node failure doesn't mean surviving a rack failure.
+    fn unknown_domains(&self, names: &Names) -> String {
+        let is_unknown =
+            |scope: &Scope| self.worst(*scope).is_some_and(|case| case.outlook == Outlook::Unknown);
+        Scope::ALL.into_iter().find(is_unknown).map_or_else(String::new, |scope| {
+            let warning = if scope == Scope::Rack && self.needs_majority_of_two_racks(names.cluster) {
+                "But losing a rack stops some data, for at least one of your two racks.".into()
+            } else {
+                format!("But losing a {} may stop some data.", names.scope(scope).one)
+            };
+            format!("{warning} {}", Self::unknown(names))
+        })
+    }
+
+    /// True if a Cassandra cluster with one data centre has exactly two racks and needs a quorum. The racks can't both hold a
+    /// majority of a range's replicas, so losing one of them makes the range unavailable.
+    fn needs_majority_of_two_racks(&self, cluster: &Cluster) -> bool {
+        let [one, other] = &self.racks[..] else { return false };
+        cluster.database == Database::Cassandra
+            && matches!(self.rules.level, Level::Quorum | Level::LocalQuorum(_) | Level::EachQuorum)
+            && one.nodes.len() + other.nodes.len() == cluster.nodes.len()
+            && Scope::DataCentre.domains(cluster).len() == 1
+    }
+
+    pub(in crate::cluster) fn worst_pair(&self, names: &Names) -> String {
+        let many = names.words.node.many;
+        match (self.combinations(2).next(), self.dangerous.first()) {
+            (Some(pair), _) if pair.impact.stopped > 0 => {
+                format!("If {} fail together, {}.", names.domain(&pair.domain), self.harm(names, &pair))
+            }
+            (None, Some(pairs)) if pairs.is_complete => {
+                let condition = if self.stricter.is_some() { ", if `min.insync.replicas` is 1" } else { "" };
+                format!("{SURVIVES_TWO} {many}{condition}.")
+            }
+            _ => String::new(),
+        }
+    }
+
+    pub(super) fn trouble_today(&self, names: &Names) -> Headline {
+        let today = self.failures.today();
+        if let Some(escalation) = self.failures.escalation_today() {
+            let reason = match escalation {
+                Escalation::NoMajority => "No majority of the masters is running.",
+                _ => "Some slots have no running master, and by default Redis then refuses all keys.",
+            };
+            let doubt = "If it is running, the output is incomplete or out of date.";
+            return headline("By this output, the cluster is down".into(), [reason.into(), doubt.into()]);
+        }
+        let case = match names.cluster.database {
+            Database::Cassandra => format!("{} for", self.level_fails(names, None)),
+            _ => "you can't write to".into(),
+        };
+        let offline = match today.offline {
+            0 => String::new(),
+            all if all == today.stopped => "Reads fail too.".into(),
+            some => format!("Reads fail too for {}.", names.amount(some)),
+        };
+        let stopped = (0..names.all_partitions().count())
+            .filter(|at| self.failures.availability_today(*at) > Availability::Works);
+        let stopped: Vec<usize> = stopped.collect();
+        let which = match stopped.len() {
+            1..=4 if names.words.unit.is_some() => format!("This affects {}.", names.partitions(&stopped)),
+            _ => String::new(),
+        };
+        headline(
+            format!("Right now, {case} {}", names.amount(today.stopped)),
+            [which, offline, self.cause_elsewhere(names, None), self.whose_clients(names)],
+        )
+    }
+
+    /// The ranges that CockroachDB itself reports as broken.
+    pub(in crate::cluster) fn ranges_at_risk(names: &Names) -> Option<String> {
+        let reports = || names.cluster.nodes.iter().filter_map(|node| node.ranges_at_risk);
+        let unavailable = reports().map(|(count, _)| count).fold(0, u64::saturating_add);
+        let under_replicated = reports().map(|(_, count)| count).fold(0, u64::saturating_add);
+        let (count, state) = if unavailable > 0 {
+            (unavailable, "unavailable")
+        } else {
+            (under_replicated, "under-replicated")
+        };
+        let verb = if count == 1 { "is" } else { "are" };
+        (count > 0)
+            .then(|| format!("Right now, {} {verb} {state}", names.words.partition.count(count as usize)))
+    }
+}
