@@ -86,7 +86,7 @@ pub(super) static MONGODB: System = System {
                 ),
                 (
                     "true",
-                    "Requests are in a session. A secondary waits until it has what the client has seen.",
+                    "Requests are in a session. A secondary waits until it has what the client has seen. Across a failover, this needs majority for both readConcern and w.",
                 ),
             ]),
             help: "",
@@ -198,7 +198,7 @@ static INCIDENTS: &[Incident] = &[
         title: "A causally consistent session reads from a secondary",
         set: "rp.secondary_cc.true",
         params: "nodes=3&link=all.const.1ms&disk=all.1ms&apply=all.50ms&timeout=5s&until=3s&do=1000.put.x.1_1010.get.x",
-        outcome: "The secondary waits until it has applied the client’s write, and then returns it.",
+        outcome: "The secondary waits until it has applied the client’s write, and then returns it. Across a failover, this holds only if readConcern and w are both majority.",
         source: Source {
             title: "MongoDB manual, Read Isolation, Consistency, and Recency",
             url: "https://www.mongodb.com/docs/manual/core/read-isolation-consistency-recency/",
@@ -209,7 +209,7 @@ static INCIDENTS: &[Incident] = &[
         title: "A client reads its own write from a follower",
         set: "rp.secondary",
         params: "nodes=3&link=all.const.1ms&disk=all.1ms&apply=all.50ms&timeout=5s&until=3s&do=1000.put.x.1_1010.get.x_2000.get.x",
-        outcome: "Since 8.0, a majority only has to save the write. A secondary may apply it a little later, so the first read misses it.",
+        outcome: "A secondary may not have applied the write yet, so the first read misses it. Since 8.0, this can happen even on a secondary that confirmed the write.",
         source: Source {
             title: "MongoDB manual, Write Concern",
             url: "https://www.mongodb.com/docs/manual/reference/write-concern/",

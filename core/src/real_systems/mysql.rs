@@ -160,7 +160,7 @@ static INCIDENTS: &[Incident] = &[
         title: "The old source comes back with extra writes",
         set: "",
         params: super::postgresql::OLD_PRIMARY,
-        outcome: "Once somebody attaches the old source as a replica, it keeps a write that no other server has: an errant transaction.",
+        outcome: "Once somebody attaches the old source as a replica, it keeps a write that no other server has: an errant transaction. Semi-synchronous replication doesn’t prevent this, so rebuild the old source.",
         source: Source {
             title: "Orchestrator 3.0.13, Errant transactions",
             url: "https://github.com/openark/orchestrator/releases/tag/v3.0.13",

@@ -215,7 +215,7 @@ static INCIDENTS: &[Incident] = &[
         title: "The old primary comes back with extra writes",
         set: "",
         params: OLD_PRIMARY,
-        outcome: "The old primary has a write that the new primary lacks, so it can’t become its standby. It needs pg_rewind, or a new copy.",
+        outcome: "The old primary has a write that the new primary lacks, so it can’t become its standby. It needs pg_rewind, or a new copy. A synchronous standby doesn’t prevent this.",
         source: Source {
             title: "PostgreSQL manual, pg_rewind",
             url: "https://www.postgresql.org/docs/current/app-pgrewind.html",

@@ -94,10 +94,13 @@ impl Rule {
                 "Snapshot isolation",
                 "Each transaction reads from one snapshot, and concurrent transactions don't write the same key.",
             ),
-            Rule::ReadCommitted => ("Read committed", "Transactions see only committed data."),
-            Rule::ReadUncommitted => {
-                ("Read uncommitted", "Transactions don't overwrite each other in a cycle.")
+            Rule::ReadCommitted => {
+                ("Read committed", "Transactions see only committed data, and agree on its order.")
             }
+            Rule::ReadUncommitted => (
+                "Read uncommitted",
+                "Transactions don't overwrite each other in a cycle, and read only what was written.",
+            ),
             Rule::ConstantTotal => (
                 "Constant total",
                 "Transfers only move money, so the balances always add up to the same total.",

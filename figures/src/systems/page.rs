@@ -238,7 +238,7 @@ impl Page {
         let caveat = safer.caveat(SERVERS);
         let (folded, shown) = if now.system().id == "postgresql" { (caveat, None) } else { (None, caveat) };
         let text = format!(
-            "With {}, this run loses nothing. Each write then takes at least one more round trip. {} ",
+            "With {}, this run loses no confirmed write. Each write then takes at least one more round trip. {} ",
             list(&changes),
             shown.unwrap_or_default()
         );

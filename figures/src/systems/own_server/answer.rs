@@ -30,6 +30,8 @@ const FAR_BEHIND_BYTES: u64 = 1_000_000;
 pub(super) struct Remedy {
     pub(super) warning: String,
     pub(super) statements: String,
+    /// True if commits would depend on a single standby. The better cure is to add another one first.
+    pub(super) is_last_resort: bool,
 }
 
 impl Remedy {
@@ -47,7 +49,7 @@ impl Remedy {
             statements = format!("ALTER SYSTEM SET synchronous_standby_names = 'ANY 1 ({list})';\n");
             warning = match status.standbys().collect::<Vec<_>>()[..] {
                 [only] => format!(
-                    "If you go on with only one standby, writes stop whenever {} is down, even for a restart.",
+                    "After you run this, writes stop whenever {} is down, even for a restart.",
                     only.name
                 ),
                 _ => "Writes will be slower, and stop whenever all standbys are down.".into(),
@@ -60,7 +62,8 @@ impl Remedy {
         {
             warning.insert_str(0, "Don’t run this yet: commits would hang until a standby has caught up. ");
         }
-        (!statements.is_empty()).then(|| Remedy { warning, statements: statements + RELOAD })
+        let is_last_resort = has(Finding::Asynchronous) && status.standbys().count() == 1;
+        (!statements.is_empty()).then(|| Remedy { warning, statements: statements + RELOAD, is_last_resort })
     }
 }
 

@@ -44,7 +44,7 @@ pub(super) fn screen(output: &str) -> Vec<Element> {
         .with("aria-label", "Output of the query")
         .with("placeholder", "Nothing leaves this tab.")
         .with("spellcheck", "false")
-        .with("rows", "3")
+        .with("rows", "7")
         .with_text(output);
     let samples = tag("div", "samples")
         .child(tag("span", "soft").with_text("Or try a sample:"))
@@ -87,18 +87,26 @@ fn verdict(output: &str) -> Element {
         Some("Yes") => "verdict bad",
         _ => "verdict unsure",
     };
-    let remedy = remedy.map(|Remedy { warning, statements }| {
-        let warning = prose(tag("p", "warning"), &warning);
-        let how = Element::new("p")
-            .with_text("To make commits wait, run this in psql as a superuser, and check again:");
-        let undo = fold("If writes hang", "Stop waiting for standbys", copyable(UNDO, "Copy these lines"));
-        [warning, how, copyable(&statements, "Copy the fix"), undo]
-    });
     element
         .with("class", class)
         .child(Element::new("h2").with_text(title))
         .children(reasons.iter().map(|reason| prose(Element::new("p"), reason)))
         .children(part("What to do", fixes))
-        .children(remedy.into_iter().flatten())
+        .children(remedy.iter().flat_map(steps_of))
         .children(part("Keep in mind", conditions))
+}
+
+/// The statements that make commits wait, with their price and the way back.
+fn steps_of(Remedy { warning, statements, is_last_resort }: &Remedy) -> Vec<Element> {
+    let steps = [
+        Element::new("p")
+            .with_text("To make commits wait, run this in psql as a superuser, and check again."),
+        prose(tag("p", "warning"), warning),
+        copyable(statements, "Copy the statements"),
+        fold("If writes hang", "Stop waiting for standbys", copyable(UNDO, "Copy these lines")),
+    ];
+    if *is_last_resort {
+        return vec![fold("If you can’t add a standby", "", Element::new("div").children(steps))];
+    }
+    steps.into()
 }
