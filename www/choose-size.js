@@ -25,7 +25,7 @@ const partitioned = ({ copies, readCopies = 1, place }) => ({ writes, reads, cap
   return {
     nodes,
     text: `${count(perPlace)} in each of three ${place}s`,
-    reason: `Each write goes to ${copies} copies, and a node may be ${percent(MAX_LOAD)} busy. `,
+    reason: `Each write goes to ${copies} copies, and a node should be at most ${percent(MAX_LOAD)} busy. `,
     formula: `${count(writes)} writes × ${copies} copies + ${count(reads)} reads${readCopies > 1 ? ` × ${readCopies} copies` : ""}`
       + ` = ${count(work)} requests per second. Each node may be ${percent(MAX_LOAD)} busy, which leaves room to lose a ${place}. `
       + `With ${count(nodes)} nodes and evenly spread keys and copies, each is ${percent(work / (nodes * capacity))} busy. `

@@ -22,7 +22,7 @@ function repeatPresses() {
 }
 
 addEventListener("click", remember);
-// The "Share" link below a lesson's figure opens this page with `?share`.
+// Links on the home page and below a lesson's figure open the "Share" dialog with `?share`.
 if (location.search === "?share") {
   history.replaceState(null, "", location.pathname + location.hash);
   presses.push(["share", 0, { bubbles: true }]);

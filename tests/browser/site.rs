@@ -47,6 +47,16 @@ fn the_search_answers_whole_questions() -> Outcome {
 }
 
 #[test]
+fn the_search_opens_a_lesson_at_its_short_answer() -> Outcome {
+    let page = open("learn/")?;
+    page.keys("/")?;
+    page.wait("the search", "document.querySelector('#search[open]')")?;
+    page.find("#search input")?.type_keys("Which key is hot?")?;
+    page.find("#search [href*='/hot-keys/']")?.click()?;
+    page.wait("the answer", "document.querySelector('.short-answer')?.open")
+}
+
+#[test]
 fn a_lesson_is_finished_when_the_reader_reaches_its_end() -> Outcome {
     let page = open("learn/")?;
     let notes =

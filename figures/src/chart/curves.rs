@@ -44,7 +44,8 @@ pub(crate) struct StyledCurve {
 /// A shaded interval on the x axis, such as the period when a link was down.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Period {
-    pub label: String,
+    /// The longest label first. The first one that fits is shown.
+    pub labels: Vec<String>,
     pub from: f64,
     pub to: f64,
 }
@@ -182,12 +183,11 @@ fn shade(root: &Root<'_>, frame: &Frame, period: &Period) -> DrawResult {
     let (left, right) = (frame.x(period.from), frame.x(period.to).min(frame.right));
     let corners = [(left, frame.top), (right, frame.top), (right, frame.foot), (left, frame.foot)];
     root.draw(&Polygon::new(corners, filled(Paint::Well)))?;
-    if text_width(&period.label, 13.0, false) + 12.0 > f64::from(right - left) {
-        return Ok(());
-    }
+    let fits = |label: &&String| text_width(label, 13.0, false) + 12.0 <= f64::from(right - left);
+    let Some(label) = period.labels.iter().find(fits) else { return Ok(()) };
     // Lag rises during the period, so the upper left is free.
     let place = (left + 8, frame.top + (frame.foot - frame.top) / 5);
-    draw_text(root, period.label.clone(), place, text(13.0, Paint::Ink, HPos::Left, false))
+    draw_text(root, label.clone(), place, text(13.0, Paint::Ink, HPos::Left, false))
 }
 
 /// Draws a curve's legend entry, with a sample of its line. Text in brackets is dropped if it doesn't fit.

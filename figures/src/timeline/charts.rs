@@ -151,8 +151,9 @@ fn cuts(trace: &Trace, follower: ActorAt, until_ns: u64) -> Vec<Period> {
     let leader =
         incoming().find(|message| message.topic == Topic::Entries && is_cut(message)).map(|lost| lost.from);
     let from_leader: Vec<&Message> = incoming().filter(|message| Some(message.from) == leader).collect();
+    let cut_off = format!("{} is cut off", text::actor(trace, follower));
     let period = |lost: &[&Message]| Period {
-        label: format!("{} is cut off", text::actor(trace, follower)),
+        labels: vec![format!("{cut_off} from leader {}", text::actor(trace, lost[0].from)), cut_off.clone()],
         from: lost[0].sent_ns as f64,
         to: lost[lost.len() - 1].sent_ns as f64,
     };
