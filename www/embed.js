@@ -156,8 +156,7 @@ class QuorateSim extends HTMLElement {
   }
 
   async #check() {
-    await 0;
-    this.#mounted?.errors().forEach((error) => this.#tell(error));
+    (await this.#mounted?.errors())?.forEach((error) => this.#tell(error));
   }
 
   #tell(detail) {

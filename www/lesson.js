@@ -1,30 +1,47 @@
 // Makes a lesson's figures interactive. They also work as static pictures without this script. The wasm loads when the reader
 // hovers over, focuses or touches a figure. Any input before then is applied once it has loaded.
-const figures = new Map();
-let program, losses = 0;
+import { patch } from "./patch.js";
 
-const load = () => (program ??= begin().catch((error) => { program = null; throw error; }));
+const figures = new Map(), programs = new Map();
+let losses = 0;
 
-async function begin() {
-  const glue = await import(losses ? `./playground.js?g=${losses}` : "./playground.js");
-  await glue.default();
-  return glue;
+// Calls `make` once for each key. A failure isn't remembered, so the next call tries again.
+function once(results, key, make) {
+  if (!results.has(key)) results.set(key, make(key).catch((error) => { results.delete(key); throw error; }));
+  return results.get(key);
 }
 
-function open(figure) {
-  if (!figures.has(figure)) figures.set(figure, load().then(({ LiveFigure }) => LiveFigure.open(figure, losses > 0)));
-  return figures.get(figure);
+async function load(scope) {
+  try {
+    const glue = await import(`./programs/lesson-${scope}.js${losses ? `?g=${losses}` : ""}`);
+    await glue.default();
+    return glue;
+  } catch (error) {
+    // Browsers remember a failed import, so the next one needs another URL.
+    losses += 1;
+    throw error;
+  }
 }
+
+const open = (figure) => once(figures, figure, async ({ dataset }) => {
+  const live = (await once(programs, dataset.scope.toLowerCase(), load)).open();
+  live.go_to(dataset.figure);
+  if (!live.address()) throw new Error("The site was updated, and doesn't know this figure any more");
+  return live;
+});
 
 async function use(figure, control) {
   const name = control.dataset.control, { value } = control;
   figure.ariaBusy = "true";
   try {
-    (await open(figure)).use_control(name, value);
+    const live = await open(figure);
+    live.use_control(name, value);
+    patch(figure, live.elements());
+    labelPlayer(figure);
   } catch (error) {
-    figures.delete(figure);
+    if (error instanceof WebAssembly.RuntimeError) restart();
     const status = figure.querySelector("[role=status]");
-    status.textContent = "This could not be loaded. Reload the page to try again.";
+    status.textContent = "This could not be loaded. Try again, or reload the page.";
     status.scrollIntoView({ block: "nearest" });
     throw error;
   } finally {
@@ -33,12 +50,12 @@ async function use(figure, control) {
   light(figure.closest("section"));
 }
 
-// The wasm instance is unusable after a panic. The next interaction starts a new one and resets the figures.
-document.addEventListener("quorate-panic", () => {
-  program = null;
+// A wasm instance is unusable after a panic. The next interaction starts a new one, and its figure starts over.
+function restart() {
   losses += 1;
+  programs.clear();
   figures.clear();
-});
+}
 
 // Starts or stops the player, which moves the slider through the run.
 function play(figure, button) {
@@ -51,10 +68,17 @@ function play(figure, button) {
       slider.value = value;
       use(figure, slider);
     }
-    if (value === slider.max) button.removeAttribute("data-playing");
-    else requestAnimationFrame(step);
+    if (value !== slider.max) return requestAnimationFrame(step);
+    button.removeAttribute("data-playing");
+    labelPlayer(figure);
   };
   if (button.toggleAttribute("data-playing")) requestAnimationFrame(step);
+  labelPlayer(figure);
+}
+
+function labelPlayer(figure) {
+  const button = figure.querySelector("[data-play]");
+  if (button) button.textContent = button.hasAttribute("data-playing") ? "Pause" : "Play";
 }
 
 // Hovering over a word in the text highlights the matching part of the figure. Clicking the word pins the highlight.
@@ -72,7 +96,7 @@ function press(word) {
 
 for (const figure of document.querySelectorAll("figure.live")) {
   // If preloading fails, the next interaction retries and reports any error.
-  const prepare = () => open(figure).catch(() => figures.delete(figure));
+  const prepare = () => open(figure).catch(() => {});
   for (const name of ["pointerenter", "focusin"]) figure.addEventListener(name, prepare);
   figure.addEventListener("input", ({ target }) => use(figure, target));
   figure.addEventListener("click", ({ target }) => {

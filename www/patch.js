@@ -1,4 +1,4 @@
-// Patches the DOM to match a tree from a tool. Elements are reused where possible, so a field keeps its focus and cursor. In the
+// Patches the DOM to match a tree from a tool or a lesson. Elements are reused where possible, so a field keeps its focus and cursor. In the
 // tree, text nodes are strings, and elements are [tag, [[name, value], …], children].
 
 const SVG = "http://www.w3.org/2000/svg";
@@ -36,6 +36,8 @@ function update(element, [tag, list, children], typing) {
   else if (before !== content(element) && element !== typing && element.type !== "file") element.value = element.defaultValue;
 }
 
-const attributes = (element) => new Map([...element.attributes].filter(({ name }) => name !== "open").map(({ name, value }) => [name, value]));
+/** Attributes that say what the reader did. No tree has them. */
+const READERS = ["open", "data-playing"];
+const attributes = (element) => new Map([...element.attributes].filter(({ name }) => !READERS.includes(name)).map(({ name, value }) => [name, value]));
 /** What a field was told to show. If this stays the same, the field keeps what the reader typed, even if it was invalid. */
 const content = (field) => field.defaultValue === undefined ? "" : `${field.dataset.control}=${field.defaultValue}`;

@@ -445,6 +445,17 @@ fn changing_the_scenario_attribute_loads_it_or_fires_an_error() -> Outcome {
 }
 
 #[test]
+fn a_ring_can_turn_into_a_timeline() -> Outcome {
+    let post = Post::open(&figure(0, SCENARIOS[0], "loading=eager")?)?;
+    post.wait_for("ready", 1)?;
+    post.page.js("document.querySelector('#f0').scenario = 'v=1&s=crash-modes&until=200ms'")?;
+    post.wait_for("change", 1)?;
+    assert_eq!(post.told("change")?[1], "v=1&s=crash-modes&until=200ms");
+    assert_eq!(post.page.js("return told.some(([name]) => name === 'error')")?, false);
+    post.page.check()
+}
+
+#[test]
 fn scripts_can_create_move_and_remove_figures() -> Outcome {
     let body = format!("<div id=a>{}</div><div id=b></div>", figure(0, SCENARIOS[0], "loading=eager")?);
     let post = Post::open(&body)?;

@@ -43,15 +43,61 @@ fn a_press_before_the_program_is_there_is_not_lost() -> Outcome {
 #[test]
 fn someone_who_only_reads_does_not_load_the_program() -> Outcome {
     let page = open("consistent-hashing")?;
-    let programs = "return performance.getEntriesByType('resource').filter(({ name }) => /playground|parts/.test(name)).length";
+    let programs = "return performance.getEntriesByType('resource').filter(({ name }) => /playground|programs/.test(name)).length";
     page.js("scrollTo(0, document.body.scrollHeight / 2)")?;
     page.settle()?;
     assert_eq!(page.js(programs)?, 0);
     page.js(&format!("{JOIN}.dispatchEvent(new PointerEvent('pointerenter'))"))?;
     page.wait(
         "the program",
-        "performance.getEntriesByType('resource').some(({ name }) => name.includes('playground_bg'))",
+        "performance.getEntriesByType('resource').some(({ name }) => name.includes('lesson-partitioning_bg'))",
     )
+}
+
+#[test]
+fn a_figure_that_cannot_be_fetched_can_be_tried_again() -> Outcome {
+    let page = open("consistent-hashing")?;
+    let press = format!("{JOIN}.querySelector('[data-control=\"remove D\"]').click()");
+    let says = |words| format!("{JOIN}.querySelector('[role=status]').textContent.includes('{words}')");
+    page.cdp("Network.enable", &json!({}))?;
+    page.cdp("Network.setBlockedURLs", &json!({ "urls": ["*/programs/*"] }))?;
+    page.js(&press)?;
+    page.wait("the message", &says("could not be loaded"))?;
+    page.cdp("Network.setBlockedURLs", &json!({ "urls": [] }))?;
+    page.js(&press)?;
+    page.wait("the change", &says("D left"))
+}
+
+#[test]
+fn every_lesson_can_redraw_its_figures() -> Outcome {
+    let use_all = "for (const figure of document.querySelectorAll('figure.live')) { \
+          const control = figure.querySelector('[data-control]'); \
+          control?.dispatchEvent(new Event(control.matches('button') ? 'click' : 'input', { bubbles: true })); }";
+    let index = Page::blank()?;
+    index.go(&format!("{}learn/", site()?.url()))?;
+    let lessons = index.js("return [...new Set([...document.links].map((link) => link.href))].filter((url) => /learn\\/[^#]+\\/$/.test(url))")?;
+    let lessons: Vec<&str> =
+        lessons.as_array().into_iter().flatten().filter_map(|url| url.as_str()).collect();
+    assert!(lessons.len() >= 25, "{lessons:?}");
+    for url in lessons {
+        index.go(url)?;
+        index.js(use_all)?;
+        index.wait(url, "!document.querySelector('figure[aria-busy]')")?;
+        assert_eq!(
+            index.js("return document.body.textContent.includes('could not be loaded')")?,
+            false,
+            "{url}"
+        );
+    }
+    index.check()
+}
+
+#[test]
+fn the_first_press_on_play_keeps_playing() -> Outcome {
+    let page = open("leader-and-followers")?;
+    page.js("window.play = document.querySelector('[data-play]'); window.slider = play.parentElement.querySelector('input'); play.click()")?;
+    page.wait("the start", "slider.getAttribute('value') !== slider.max")?;
+    page.wait("the end", "slider.getAttribute('value') === slider.max && !play.hasAttribute('data-playing')")
 }
 
 #[test]

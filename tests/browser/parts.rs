@@ -106,3 +106,38 @@ fn dialogs_that_cannot_be_fetched_can_be_tried_again() -> Outcome {
     reader.press("load")?;
     reader.says("dialog[open]", "Embed")
 }
+
+/// The wasm files that the page has fetched, in alphabetical order.
+fn fetched(reader: &Reader) -> Outcome<serde_json::Value> {
+    reader.js("return performance.getEntriesByType('resource').map(({ name }) => name.split('/').pop()) \
+         .filter((name) => name.endsWith('.wasm')).sort()")
+}
+
+#[test]
+fn a_ring_needs_no_other_settings_or_examples() -> Outcome {
+    let reader = Reader::open("v=1&s=ring&vnodes=8&theme=dark")?;
+    assert_eq!(fetched(&reader)?, json!(["playground.wasm", "playground_bg.wasm"]));
+    Ok(())
+}
+
+#[test]
+fn a_view_or_link_waits_for_the_other_settings() -> Outcome {
+    for is_link in [false, true] {
+        let reader = Reader::blank()?;
+        block(&reader, &["parts/vocabulary.wasm"])?;
+        reader.follow("v=1&s=quarter")?;
+        if is_link {
+            reader.js("location.hash = 'v=1&s=crash-modes'")?;
+        } else {
+            reader.press("more-views")?;
+            reader.find("button[name=view][value=time]")?.click()?;
+        }
+        reader.says(".working", "could not be loaded")?;
+        reader.find(".ring-view svg")?;
+        block(&reader, &[])?;
+        reader.press("load")?;
+        reader.wait("the timeline", "document.querySelector('.time-view .figures svg')")?;
+        reader.shows_example("crash-modes")?;
+    }
+    Ok(())
+}

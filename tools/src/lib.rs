@@ -1,6 +1,6 @@
-//! Lets `www/tool-worker.js` call a [`Tool`].
+//! Lets `www/tool-worker.js` and `www/lesson.js` call a [`Tool`].
 //!
-//! Each file in `bin/` is compiled to a separate program, so a tool's page doesn't download the playground or the other tools.
+//! Each file in `bin/` is compiled to a separate program, so a tool or a lesson doesn't download the playground or the others.
 
 use js_sys::Array;
 use quorate_figures::{
@@ -10,13 +10,13 @@ use quorate_figures::{
 use std::borrow::Cow;
 use wasm_bindgen::prelude::*;
 
-/// Generates the entry points of a wasm program for a type that implements [`Tool`] and `Default`.
+/// Generates the entry points of a wasm program from an expression that creates a [`Tool`].
 #[macro_export]
 macro_rules! program {
-    ($Page:ty) => {
+    ($tool:expr) => {
         #[wasm_bindgen::prelude::wasm_bindgen]
         pub fn open() -> $crate::OpenTool {
-            $crate::OpenTool::new(Box::new(<$Page>::default()))
+            $crate::OpenTool::new(Box::new($tool))
         }
 
         fn main() {}

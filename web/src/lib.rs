@@ -17,3 +17,5 @@ mod parts;
 pub mod state;
 #[cfg(target_arch = "wasm32")]
 mod views;
+#[cfg(target_arch = "wasm32")]
+mod vocabulary;

@@ -9,6 +9,10 @@ use yew::{platform::spawn_local, prelude::*};
 /// The error for a part that could not be fetched. Loading the part again retries the fetch.
 pub(crate) struct NotLoaded;
 
+/// The message that readers see when a part could not be fetched.
+pub(crate) const NOT_LOADED: &str =
+    "This could not be loaded. Are you still online? If so, the site may have been updated: reload the page.";
+
 #[cfg(feature = "split")]
 impl From<wasm_split_helpers::SplitLoaderError> for NotLoaded {
     fn from(_: wasm_split_helpers::SplitLoaderError) -> Self {
@@ -18,11 +22,25 @@ impl From<wasm_split_helpers::SplitLoaderError> for NotLoaded {
 
 /// Defines `async fn $name()`, which loads a value on demand. The build moves the value out of the main program, along with any
 /// code that only it uses. With `in $file`, the value goes into another part's file.
+///
+/// A part loads after [`vocabulary`](crate::vocabulary), and leaves out what that has (see `xtask/src/parts.rs`). Parts marked
+/// `first` don't wait for it.
 macro_rules! part {
     ($name:ident: $Type:ty = $part:expr) => {
         part!($name in $name: $Type = $part);
     };
     ($name:ident in $file:ident: $Type:ty = $part:expr) => {
+        part!(@define $name in $file: $Type = $part);
+        async fn $name() -> Result<&'static $Type, crate::parts::NotLoaded> {
+            crate::vocabulary::load().await?;
+            $name::$name().await
+        }
+    };
+    (first $name:ident in $file:ident: $Type:ty = $part:expr) => {
+        part!(@define $name in $file: $Type = $part);
+        use self::$name::$name;
+    };
+    (@define $name:ident in $file:ident: $Type:ty = $part:expr) => {
         #[allow(unsafe_code, clippy::unused_async, reason = "the splitter writes the first, and without it nothing waits")]
         mod $name {
             use super::*;
@@ -40,7 +58,6 @@ macro_rules! part {
                 Ok(&PART)
             }
         }
-        use self::$name::$name;
     };
 }
 pub(crate) use part;

@@ -1,6 +1,6 @@
 // Does the work of `wasm-opt -O1` for each file, in place. Usage: node optimize.mjs <file.wasm>…
 //
-// Binaryen needs two seconds to start, and the page has ninety modules, so one process does them all. Higher levels take longer,
+// Binaryen needs two seconds to start, and the page has hundreds of modules, so one process does them all. Higher levels take longer,
 // and their result compresses no better.
 import { readFileSync, writeFileSync } from "node:fs";
 

@@ -13,13 +13,18 @@ use crate::page::PARTS;
 
 /// The name of the part that the playground loads at startup.
 const PLAYGROUND: &str = "playground";
+/// The name of the part with all settings and examples. It loads before all other parts, except the playground.
+const VOCABULARY: &str = "vocabulary";
 /// The subfolder of [`PARTS`] with self-contained parts, for pages that don't load the playground.
 const ALONE: &str = "alone";
+/// The script that the splitter writes to load modules. We use `parts.js` instead.
+pub const SPLITTER_SCRIPT: &str = "__wasm_split.js";
 /// The statement in wasm-bindgen's script that receives the main program, just before it starts.
 const STARTING: &str = "wasmModule = module;";
 
-/// Packs each part into one wasm file, which stores each required module as a custom section. The playground's version omits
-/// modules that it has already loaded. Widgets and lessons use a complete version from the `alone` folder.
+/// Packs each part into one wasm file, which stores each required module as a custom section. It omits the modules of parts
+/// that load earlier: the vocabulary and the playground. Widgets don't load the playground, so they have versions of
+/// their own in the `alone` folder.
 pub fn join_parts(folder: &Path) -> Outcome {
     let parts = folder.join(PARTS);
     let mut files: BTreeMap<String, Vec<u8>> = BTreeMap::new();
@@ -35,27 +40,40 @@ pub fn join_parts(folder: &Path) -> Outcome {
         .map_err(|error| Failure::new(format!("cannot create {}: {error}", parts.display())))?;
     let (build, mark) = mark_program(&folder.join("playground_bg.wasm"), &files)?;
     let needs = |file: &str, part: &str| file.split('-').any(|other| other == part);
-    for part in files.keys().filter(|name| !name.contains('-')) {
-        let modules = || files.iter().filter(|(file, _)| needs(file, part));
-        write(&parts.join(format!("{ALONE}/{part}.wasm")), [joined(modules()), mark.clone()].concat())?;
-        let new = modules().filter(|(file, _)| part == PLAYGROUND || !needs(file, PLAYGROUND));
-        write(&parts.join(format!("{part}.wasm")), [joined(new), mark.clone()].concat())?;
+    let names: Vec<&str> = files.keys().map(String::as_str).filter(|name| !name.contains('-')).collect();
+    for part in &names {
+        let without = |earlier: &[&str]| {
+            let is_new = |file: &str| needs(file, part) && !earlier.iter().any(|other| needs(file, other));
+            let new = files.iter().enumerate().filter(|(_, (file, _))| is_new(file));
+            let modules: Vec<(usize, &[u8])> = new.map(|(id, (_, module))| (id, &module[..])).collect();
+            [joined(&modules), mark.clone()].concat()
+        };
+        let file = format!("{part}.wasm");
+        if [PLAYGROUND, VOCABULARY].contains(part) {
+            write(&parts.join(file), without(&[]))?;
+        } else {
+            write(&parts.join(ALONE).join(&file), without(&[VOCABULARY]))?;
+            write(&parts.join(file), without(&[VOCABULARY, PLAYGROUND]))?;
+        }
     }
     let path = folder.join("playground.js");
-    let mut script = read(&path)?;
-    for file in files.keys() {
-        let fetched = format!("fetch(new URL(\"./{PARTS}/{file}.wasm\", import.meta.url))");
-        script = script.replace(&fetched, &format!("section(\"{file}\")")).replace(
-            &format!("__wasm_split_load_{file} = wrapAsyncCb("),
-            &format!("__wasm_split_load_{file} = inPart(\"{file}\", "),
-        );
-    }
+    let script = read(&path)?;
     if !script.contains(STARTING) {
         return Err(Failure::new(format!("{} does not contain `{STARTING}`", path.display()))
             .or_next("after an update of wasm-bindgen, correct STARTING in xtask/src/parts.rs"));
     }
+    write(&path, with_loader(&script, &build, &names))
+}
+
+/// Makes wasm-bindgen's script use our loader, `parts.js`. The splitter's own would fetch each module by itself.
+fn with_loader(script: &str, build: &str, parts: &[&str]) -> String {
     let script = script.replace(STARTING, "wasmModule = ofThisBuild(module);");
-    write(&path, format!("{script}const BUILD = \"{build}\";\n{LOADING}"))
+    let is_import = |line: &&str| line.starts_with("import * as ") && line.contains(SPLITTER_SCRIPT);
+    let (imports, rest): (Vec<&str>, Vec<&str>) = script.lines().partition(is_import);
+    let names = imports.iter().filter_map(|line| line.split(' ').nth(3));
+    let aliases: Vec<String> = names.map(|name| format!("const {name} = loaders;")).collect();
+    let constants = format!("const BUILD = {build:?}, PARTS = {parts:?};");
+    [&rest.join("\n"), &constants, include_str!("parts.js"), &aliases.join("\n")].join("\n")
 }
 
 /// Adds an empty custom section to the main program, named after a hash of all code. Returns the name and the section.
@@ -73,9 +91,16 @@ fn mark_program(program: &Path, parts: &BTreeMap<String, Vec<u8>>) -> Outcome<(S
     Ok((build, mark))
 }
 
-fn joined<'a>(modules: impl Iterator<Item = (&'a String, &'a Vec<u8>)>) -> Vec<u8> {
-    let sections = modules.flat_map(|(name, module)| section(name, module));
-    b"\0asm\x01\0\0\0".iter().copied().chain(sections).collect()
+/// Packs modules into one file: a section "module" for each, and a section "ids" that tells them apart.
+fn joined(modules: &[(usize, &[u8])]) -> Vec<u8> {
+    let ids: Vec<String> = modules.iter().map(|(id, _)| id.to_string()).collect();
+    let sections = modules.iter().flat_map(|(_, module)| section("module", module));
+    b"\0asm\x01\0\0\0"
+        .iter()
+        .copied()
+        .chain(sections)
+        .chain(section("ids", ids.join(" ").as_bytes()))
+        .collect()
 }
 
 /// Encodes a custom section.
@@ -94,35 +119,22 @@ fn section(name: &str, payload: &[u8]) -> Vec<u8> {
     [vec![0], number(content.len()), content].concat()
 }
 
-/// JavaScript that fetches a packed part and extracts its modules. One `file` variable is enough, because a part's loader
-/// requests all of its modules before its first `await`. Loading a part again retries a failed fetch.
-const LOADING: &str = r#"let file, hasPlayground = false;
-function inPart(name, load) {
-    return wrapAsyncCb(async () => {
-        file = fetch(new URL(`./parts/${hasPlayground || name === "playground" ? "" : "alone/"}${name}.wasm`, import.meta.url))
-            .then(async (answer) => ofThisBuild(await WebAssembly.compile(await answer.arrayBuffer())));
-        file.catch(() => {});
-        await load();
-        hasPlayground ||= name === "playground";
-    });
-}
-function ofThisBuild(module) {
-    if (WebAssembly.Module.customSections(module, BUILD).length) return module;
-    throw new Error("The site was updated. Reload the page");
-}
-async function section(name) {
-    return new Response(WebAssembly.Module.customSections(await file, name)[0]);
-}
-"#;
-
 #[cfg(test)]
 mod tests {
-    use super::joined;
+    use super::{joined, with_loader};
 
     #[test]
     fn a_section_has_its_length_its_name_and_the_module() {
-        let module = joined([("ab".to_owned(), vec![7; 200])].iter().map(|(name, module)| (name, module)));
-        assert_eq!(module[8..14], [0, 0xcb, 1, 2, b'a', b'b']);
-        assert_eq!(module.len(), 8 + 3 + 203);
+        let part = joined(&[(12, &[7; 200])]);
+        assert_eq!(part[8..18], *b"\0\xcf\x01\x06module");
+        assert_eq!(part[218..], *b"\0\x06\x03ids12");
+    }
+
+    #[test]
+    fn the_script_gets_our_loader_instead_of_the_splitters() {
+        let script =
+            with_loader("import * as import1 from \"./__wasm_split.js\"\nlet wasm;", "b", &["racks"]);
+        assert!(script.starts_with("let wasm;\nconst BUILD = \"b\", PARTS = [\"racks\"];"));
+        assert!(script.ends_with("const import1 = loaders;"));
     }
 }

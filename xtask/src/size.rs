@@ -16,32 +16,39 @@ struct Budget {
     limit: usize,
 }
 
-const BUDGETS: [Budget; 22] = [
+const BUDGETS: [Budget; 24] = [
     Budget {
         what: "the page with a ring",
         files: &["boot.js", "playground.js", "playground_bg.wasm", "parts/playground.wasm"],
         goal: 250_000,
-        limit: 439_000,
+        limit: 356_000,
     },
     Budget {
         what: "a widget with a ring",
         files: &[EMBED, "playground.js", "playground_bg.wasm"],
         goal: 220_000,
-        limit: 330_000,
+        limit: 245_000,
     },
-    Budget { what: "timeline", files: &["parts/timeline.wasm"], goal: 270_000, limit: 407_000 },
-    Budget { what: "quorums and stale reads", files: &["parts/quorums.wasm"], goal: 300_000, limit: 75_000 },
+    Budget { what: "all settings and examples", files: &[VOCABULARY], goal: 300_000, limit: 92_000 },
+    Budget { what: "timeline", files: &[VOCABULARY, "parts/timeline.wasm"], goal: 270_000, limit: 492_000 },
+    Budget {
+        what: "timeline in a widget",
+        files: &[VOCABULARY, "parts/alone/widget_timeline.wasm"],
+        goal: 270_000,
+        limit: 428_000,
+    },
+    Budget { what: "quorums and stale reads", files: &["parts/quorums.wasm"], goal: 300_000, limit: 68_000 },
     Budget {
         what: "several leaders and merging",
         files: &["parts/leaders.wasm"],
         goal: 300_000,
-        limit: 190_000,
+        limit: 181_000,
     },
     Budget {
         what: "hot spots, ranges, queries and moving data",
         files: &["parts/load.wasm"],
         goal: 300_000,
-        limit: 190_000,
+        limit: 182_000,
     },
     Budget {
         what: "elections, groups and clocks",
@@ -49,45 +56,50 @@ const BUDGETS: [Budget; 22] = [
         goal: 300_000,
         limit: 295_000,
     },
-    Budget { what: "transactions", files: &["parts/changes.wasm"], goal: 300_000, limit: 113_000 },
-    Budget { what: "racks", files: &["parts/racks.wasm"], goal: 300_000, limit: 124_000 },
-    Budget { what: "dialogs", files: &["parts/dialogs.wasm"], goal: 300_000, limit: 60_000 },
+    Budget { what: "transactions", files: &["parts/changes.wasm"], goal: 300_000, limit: 111_000 },
+    Budget { what: "racks", files: &["parts/racks.wasm"], goal: 300_000, limit: 115_000 },
+    Budget { what: "dialogs", files: &["parts/dialogs.wasm"], goal: 300_000, limit: 58_000 },
     Budget {
         what: "lessons on conflicts",
-        files: &["parts/alone/lessons.wasm"],
+        files: &["programs/lesson-conflicts.js", "programs/lesson-conflicts_bg.wasm"],
         goal: 300_000,
-        limit: 603_000,
+        limit: 381_000,
     },
     Budget {
         what: "lessons on partitioning",
-        files: &["parts/alone/partitioning.wasm"],
+        files: &["programs/lesson-partitioning.js", "programs/lesson-partitioning_bg.wasm"],
         goal: 300_000,
-        limit: 253_000,
+        limit: 325_000,
     },
     Budget {
         what: "lessons on replication",
-        files: &["parts/alone/replication.wasm"],
+        files: &["programs/lesson-replication.js", "programs/lesson-replication_bg.wasm"],
         goal: 300_000,
-        limit: 527_000,
+        limit: 523_000,
     },
-    Budget { what: "lessons on load", files: &["parts/alone/capacity.wasm"], goal: 300_000, limit: 290_000 },
+    Budget {
+        what: "lessons on load",
+        files: &["programs/lesson-load.js", "programs/lesson-load_bg.wasm"],
+        goal: 300_000,
+        limit: 363_000,
+    },
     Budget {
         what: "lessons on consensus",
-        files: &["parts/alone/agreement.wasm"],
+        files: &["programs/lesson-consensus.js", "programs/lesson-consensus_bg.wasm"],
         goal: 300_000,
-        limit: 395_000,
+        limit: 469_000,
     },
     Budget {
         what: "lessons on transactions",
-        files: &["parts/alone/changing.wasm"],
+        files: &["programs/lesson-changes.js", "programs/lesson-changes_bg.wasm"],
         goal: 300_000,
-        limit: 203_000,
+        limit: 315_000,
     },
     Budget {
         what: "real systems",
         files: &["programs/systems.js", "programs/systems_bg.wasm"],
         goal: 300_000,
-        limit: 460_000,
+        limit: 456_000,
     },
     Budget {
         what: "your own cluster",
@@ -99,13 +111,13 @@ const BUDGETS: [Budget; 22] = [
         what: "histories",
         files: &["programs/history.js", "programs/history_bg.wasm"],
         goal: 300_000,
-        limit: 187_000,
+        limit: 184_000,
     },
     Budget {
         what: "keys",
         files: &["programs/keys.js", "programs/keys_bg.wasm"],
         goal: 300_000,
-        limit: 137_000,
+        limit: 134_000,
     },
     Budget {
         what: "break a guarantee",
@@ -117,12 +129,13 @@ const BUDGETS: [Budget; 22] = [
         what: "design review",
         files: &["programs/report.js", "programs/report_bg.wasm"],
         goal: 300_000,
-        limit: 390_000,
+        limit: 388_000,
     },
 ];
 
 /// The script that other sites include to embed widgets. Its size limit is in bytes, uncompressed.
 const EMBED: &str = "embed.js";
+const VOCABULARY: &str = "parts/vocabulary.wasm";
 const EMBED_LIMIT: usize = 6_144;
 
 struct Size {

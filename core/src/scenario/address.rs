@@ -8,7 +8,7 @@
 //!
 //! The fields that choose a real system come first, because they determine many other settings: `sys=postgresql.17&set=sc.off`.
 //!
-//! An address starts from a preset and lists only what differs from it, in the order of [`SETTINGS`]. Reading never fails: a
+//! An address starts from a preset and lists only what differs from it, in the order of [`SETTINGS`](super::SETTINGS). Reading never fails: a
 //! field that is wrong becomes a [`Problem`] and keeps the value of the preset.
 //!
 //! Some fields have several variants, marked by a digit after the key:
@@ -20,10 +20,10 @@
 //! - `load2` and `load3` belong to the second and third hot spot of a comparison.
 
 use super::{
-    Code, Preset, Problem, Scenario, compressed,
+    Code, Preset, Problem, Scenario, Vocabulary, compressed,
     grammar::{RESERVED, value::one_of},
     preset,
-    settings::{SETTINGS, Setting},
+    settings::Setting,
     system,
 };
 use crate::util::{closest_word, limit};
@@ -47,28 +47,34 @@ pub struct Parsed {
 
 /// Reads a whole URL, its `#fragment`, its `?query`, or only the params.
 pub fn parse(address: &str) -> Parsed {
-    let mut reader = Reader::default();
-    let (params, origin) = params_of(address);
-    reader.origin = origin;
-    let unpacked = reader.unpacked(params);
-    let fields = reader.fields(&unpacked);
-    let mut scenario = reader.preset(&fields).scenario();
-    reader.apply(&fields, &mut scenario);
-    Parsed { scenario, problems: reader.into_problems() }
+    Vocabulary::FULL.parse(address)
+}
+
+impl Vocabulary {
+    /// Like [`parse`], but settings and examples outside this vocabulary count as unknown.
+    pub fn parse(&'static self, address: &str) -> Parsed {
+        let (params, origin) = params_of(address);
+        Reader::new(self, origin).parse(params)
+    }
+
+    /// Reads an address only if this vocabulary understands every field of it.
+    pub fn read(&'static self, address: &str) -> Option<Scenario> {
+        let parsed = Reader::new(self, Origin::Fragment).parse(params_of(address).0);
+        parsed.problems.is_empty().then_some(parsed.scenario)
+    }
 }
 
 /// Applies a preset's params to the base scenario shared by all presets.
 pub(super) fn parse_preset(params: &str, mut scenario: Scenario) -> Parsed {
-    let mut reader = Reader::default();
+    let mut reader = Reader::new(scenario.vocabulary, Origin::Fragment);
     let fields = reader.fields(params);
     reader.apply(&fields, &mut scenario);
     Parsed { scenario, problems: reader.into_problems() }
 }
 
-#[derive(Clone, Copy, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, PartialEq, Eq)]
 enum Origin {
     /// Every unknown key is reported.
-    #[default]
     Fragment,
     /// Unknown keys are ignored, because other sites add parameters such as `utm_source`.
     Query,
@@ -88,8 +94,8 @@ fn params_of(address: &str) -> (&str, Origin) {
 
 type Field<'a> = (&'a str, &'a str);
 
-#[derive(Default)]
 struct Reader {
+    vocabulary: &'static Vocabulary,
     origin: Origin,
     problems: Vec<Problem>,
     /// The number of problems left unreported after reaching `limit::PROBLEMS`.
@@ -97,6 +103,18 @@ struct Reader {
 }
 
 impl Reader {
+    const fn new(vocabulary: &'static Vocabulary, origin: Origin) -> Self {
+        Reader { vocabulary, origin, problems: Vec::new(), more: 0 }
+    }
+
+    fn parse(mut self, params: &str) -> Parsed {
+        let unpacked = self.unpacked(params);
+        let fields = self.fields(&unpacked);
+        let mut scenario = self.preset(&fields).scenario_in(self.vocabulary);
+        self.apply(&fields, &mut scenario);
+        Parsed { scenario, problems: self.into_problems() }
+    }
+
     fn report(&mut self, problem: Problem) {
         if self.problems.len() < limit::PROBLEMS { self.problems.push(problem) } else { self.more += 1 }
     }
@@ -120,10 +138,11 @@ impl Reader {
             self.report(Problem::new(Code::TooLong, params, message));
             return "".into();
         }
-        let Some(packed) = params.split('&').find_map(|field| field.strip_prefix("z=")) else {
+        let packed = params.split('&').find_map(|field| field.strip_prefix("z="));
+        let Some((packed, unpack)) = packed.zip(self.vocabulary.unpack) else {
             return params.into();
         };
-        match compressed::unpack(packed) {
+        match unpack(packed) {
             Ok(params) => params.into(),
             Err(error) => {
                 self.report(Problem::new(Code::Long, packed, error.to_string()).for_field("z"));
@@ -138,7 +157,7 @@ impl Reader {
         let mut fields = Vec::new();
         for field in params.split('&').filter(|field| !field.is_empty()) {
             let (key, value) = field.split_once('=').unwrap_or((field, ""));
-            if !is_known(key) {
+            if !is_known(self.vocabulary, key) {
                 self.report_unknown(key, value);
             } else if seen.contains(&key) {
                 self.report(
@@ -166,7 +185,7 @@ impl Reader {
         }
         let problem =
             Problem::new(Code::UnknownField, value, "is not a setting and is ignored").for_field(key);
-        self.report(match closest_word(key, known_keys()) {
+        self.report(match closest_word(key, known_keys(self.vocabulary)) {
             Some(known) => problem.suggest(known),
             None => problem,
         });
@@ -188,10 +207,10 @@ impl Reader {
         let Some(id) = value_of(fields, "s") else {
             return preset::first();
         };
-        preset::find(id).unwrap_or_else(|| {
+        self.vocabulary.preset(id).unwrap_or_else(|| {
             let problem =
                 Problem::new(Code::Word, id, "is not an example: the first one is shown").for_field("s");
-            self.report(match closest_word(id, preset::all().map(|preset| preset.id)) {
+            self.report(match closest_word(id, self.vocabulary.presets().map(|preset| preset.id)) {
                 Some(id) => problem.suggest(id),
                 None => problem.suggest(preset::first().id),
             });
@@ -201,8 +220,8 @@ impl Reader {
 
     /// Applies the settings of an address to its preset. A value with a problem is reported and changes nothing.
     fn apply(&mut self, fields: &[Field<'_>], scenario: &mut Scenario) {
-        let (of_clusters, others) = by_owner();
-        for (setting, variant) in system::KEYS.iter().filter_map(|key| Setting::find(key)) {
+        let (of_clusters, others) = by_owner(self.vocabulary);
+        for (setting, variant) in system::KEYS.iter().filter_map(|key| self.vocabulary.setting(key)) {
             if let Some(value) = value_of(fields, setting.key) {
                 // Problems are reported below, when the system's settings are read again.
                 let _ = setting.read(scenario, variant, value);
@@ -239,21 +258,27 @@ impl Reader {
 }
 
 /// Splits the settings into cluster settings, which come first in an address, and the rest.
-fn by_owner() -> (Vec<&'static Setting>, Vec<&'static Setting>) {
-    SETTINGS.iter().partition(|setting| setting.is_of_cluster())
+fn by_owner(vocabulary: &Vocabulary) -> (Vec<&'static Setting>, Vec<&'static Setting>) {
+    vocabulary.settings().iter().partition(|setting| setting.is_of_cluster())
 }
 
 fn value_of<'a>(fields: &[Field<'a>], key: &str) -> Option<&'a str> {
     fields.iter().find(|(known, _)| *known == key).map(|(_, value)| *value)
 }
 
-fn known_keys() -> impl Iterator<Item = &'static str> {
-    ["v", "s", "z", COMPARE].into_iter().chain(SETTINGS.iter().map(|setting| setting.key))
+fn known_keys(vocabulary: &Vocabulary) -> impl Iterator<Item = &'static str> {
+    let packed = vocabulary.unpack.map(|_| "z");
+    ["v", "s"]
+        .into_iter()
+        .chain(packed)
+        .chain([COMPARE])
+        .chain(vocabulary.settings().iter().map(|setting| setting.key))
 }
 
 /// True if the key is valid in an address. The suffix `1` (first mode only) is allowed only in edits.
-fn is_known(key: &str) -> bool {
-    known_keys().any(|known| known == key) || Setting::find(key).is_some_and(|(_, variant)| variant != "1")
+fn is_known(vocabulary: &Vocabulary, key: &str) -> bool {
+    known_keys(vocabulary).any(|known| known == key)
+        || vocabulary.setting(key).is_some_and(|(_, variant)| variant != "1")
 }
 
 fn check_characters(value: &str) -> Option<Problem> {
@@ -287,9 +312,9 @@ impl Scenario {
     /// The uncompressed address: the preset, then each setting whose value isn't already implied by the fields before it.
     pub fn params(&self) -> String {
         let params = format!("v=1&s={}", self.preset.id);
-        let mut writer = Writer { scenario: self, params, read: self.preset.scenario() };
-        let (of_clusters, others) = by_owner();
-        for (setting, variant) in system::KEYS.iter().filter_map(|key| Setting::find(key)) {
+        let mut writer = Writer { scenario: self, params, read: self.example() };
+        let (of_clusters, others) = by_owner(self.vocabulary);
+        for (setting, variant) in system::KEYS.iter().filter_map(|key| self.vocabulary.setting(key)) {
             if writer.write(setting, variant) {
                 writer.read.adopt_system();
             }
@@ -324,7 +349,7 @@ impl Scenario {
             }
         }
         // Likewise, `load2` implies a second case, unless the example has even more.
-        if implied_cases > self.preset.scenario().experiment.cases.len() {
+        if implied_cases > self.example().experiment.cases.len() {
             writer.params = writer.params.replacen(&format!("&cases={implied_cases}"), "", 1);
         }
         if in_preset > count || implied < count {

@@ -6,6 +6,7 @@ use super::{
     ClockOptions, Cluster, CommitOptions, Experiment, ForecastOptions, Generated, GroupOptions, Keys,
     LoadOptions, MergingOptions, MoveOptions, PlacementKind, Preset, QueryOptions, RackLayout, RaftOptions,
     RangeOptions, Replicas, Scenario, SchemeKind, Show, StalenessOptions, Text, TextSize, Theme, TokenRule,
+    Vocabulary,
 };
 use crate::{
     hash::HashFn,
@@ -18,7 +19,7 @@ use super::preset::DEFAULT_KEY;
 
 impl Preset {
     /// The base scenario, before a preset's params are applied.
-    pub(super) fn start(&'static self) -> Scenario {
+    pub(super) fn start(&'static self, vocabulary: &'static Vocabulary) -> Scenario {
         let cluster = Cluster {
             naming: self.naming,
             nodes: (1..=3).map(|id| RackLayout::ONE.node(NodeId(id))).collect(),
@@ -42,6 +43,7 @@ impl Preset {
         };
         let text = |text| Text::new(text).expect("a preset's texts are short and plain");
         Scenario {
+            vocabulary,
             preset: self,
             before: cluster.clone(),
             now: cluster,

@@ -3,8 +3,8 @@
 
 use super::{
     Cluster, Code, Departure, Generated, Keys, Nameable, Node, PlacementKind, Preset, Problem, Replicas,
-    Scenario, SchemeKind, ScriptLine, Text, TokenRule, grammar::tokens::within_token_limit,
-    settings::Setting, system,
+    Scenario, SchemeKind, ScriptLine, Text, TokenRule, Vocabulary, grammar::tokens::within_token_limit,
+    system,
 };
 use crate::{
     quorum::Quorum,
@@ -99,7 +99,9 @@ impl Scenario {
         let mut next = self.clone();
         match edit {
             Edit::Preset(preset) => {
-                next = Scenario { theme: self.theme, text: self.text, ..preset.scenario().opened() };
+                let known = self.vocabulary.preset(preset.id).ok_or("there is no such example")?;
+                let example = known.scenario_in(self.vocabulary).opened();
+                next = Scenario { theme: self.theme, text: self.text, ..example };
             }
             Edit::Set(key, value) => next.set(key, value)?,
             Edit::SetItem(key, item, value) => next.set_item(key, item, value.as_deref())?,
@@ -143,15 +145,16 @@ impl Scenario {
     }
 
     fn set(&mut self, key: &str, value: &str) -> Result<(), String> {
-        let Some((setting, variant)) = Setting::find(key) else {
+        let vocabulary = self.vocabulary;
+        let Some((setting, variant)) = vocabulary.setting(key) else {
             return Err(format!("there is no setting {key}"));
         };
         let before = self.now.clone();
         let is_shown = setting.is_of_cluster() && variant.is_empty();
         let hiding = OVERRIDDEN_BY.iter().filter(|(hidden, _)| *hidden == setting.key);
-        let resets = hiding.filter_map(|(_, key)| Some((Setting::find(key)?.0, "none")));
+        let resets = hiding.filter_map(|(_, key)| Some((vocabulary.setting(key)?.0, "none")));
         for (setting, value) in [(setting, value)].into_iter().chain(resets) {
-            let refused = |problem: Problem| refusal(&problem.for_field(setting.key));
+            let refused = |problem: Problem| refusal(vocabulary, &problem.for_field(setting.key));
             setting.read(self, variant, value).map_err(refused)?;
             // Update the comparison cluster too, so that the two clusters differ only in their placement.
             if is_shown && self.other.is_some() {
@@ -395,9 +398,9 @@ impl Cluster {
 }
 
 /// Formats a problem as an error message for the user, without a full stop.
-pub(super) fn refusal(problem: &Problem) -> String {
+pub(super) fn refusal(vocabulary: &Vocabulary, problem: &Problem) -> String {
     let Problem { field, value, message, .. } = problem;
-    let name = Setting::find(field).map_or(field.as_str(), |(setting, _)| setting.label);
+    let name = vocabulary.setting(field).map_or(field.as_str(), |(setting, _)| setting.label);
     if problem.code == Code::Range && message.starts_with("must be") {
         return format!("{name} {message}. You entered {value}");
     }

@@ -13,6 +13,7 @@
 //! - [`parse`] reads an address and [`Scenario::address`] writes one. Fields that cannot be read become [`Problem`]s; the
 //!   others still load.
 //! - [`preset`] has the ready-made examples that addresses start from.
+//! - A [`Vocabulary`] selects settings and examples, so that a program can leave out the others.
 
 mod act;
 mod address;
@@ -49,6 +50,7 @@ mod show;
 mod staleness_options;
 mod system;
 mod text;
+mod vocabulary;
 
 pub use crate::workload::Attachment;
 pub use address::{Parsed, parse};
@@ -80,3 +82,4 @@ pub use settings::{Control, SETTINGS, Setting};
 pub use show::{Pane, Show};
 pub use staleness_options::{LatencySource, StalenessOptions};
 pub use text::{Text, TextError};
+pub use vocabulary::Vocabulary;

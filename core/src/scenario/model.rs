@@ -3,7 +3,7 @@
 use super::{
     ClockOptions, Cluster, CommitOptions, Experiment, Focus, ForecastOptions, GroupOptions, Keys,
     LoadOptions, MergingOptions, Mode, MoveOptions, Pane, Preset, QueryOptions, RaftOptions, RangeOptions,
-    Replication, SchemeKind, Show, StalenessOptions, Text, preset,
+    Replication, SchemeKind, Show, StalenessOptions, Text, Vocabulary, preset,
 };
 use crate::{
     protocol::Behaviour,
@@ -16,6 +16,7 @@ use strum::{IntoStaticStr, VariantArray};
 /// All the settings that the user chose. Always valid, because presets, links and edits are validated.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Scenario {
+    pub(super) vocabulary: &'static Vocabulary,
     pub(super) preset: &'static Preset,
     pub(super) now: Cluster,
     pub(super) before: Cluster,
@@ -74,10 +75,16 @@ impl Scenario {
         self
     }
 
+    /// The scenario of the preset that the address starts from.
+    #[must_use]
+    pub fn example(&self) -> Scenario {
+        self.preset.scenario_in(self.vocabulary)
+    }
+
     /// The example before any edits. It keeps this scenario's [`Behaviour`], which depends on how old the link is.
     #[must_use]
     pub fn unedited(&self) -> Scenario {
-        let mut example = self.preset.scenario();
+        let mut example = self.example();
         example.experiment.behaviour = self.experiment.behaviour;
         example
     }

@@ -38,13 +38,13 @@ impl Scenario {
         if self.experiment.script.len() >= limit::SCRIPT_LINES {
             return Err(format!("there can be at most {} events: remove one first", limit::SCRIPT_LINES));
         }
-        self.experiment.insert_line(normalized(line)?);
+        self.experiment.insert_line(self.normalized(line)?);
         Ok(())
     }
 
     /// Replaces the script line at `at`. The line keeps its position unless its time changes.
     fn alter(&mut self, at: usize, line: &ScriptLine) -> Result<(), String> {
-        let line = normalized(line)?;
+        let line = self.normalized(line)?;
         let old = self.experiment.line_mut(at)?;
         if old.at_ns == line.at_ns {
             *old = line;
@@ -53,6 +53,11 @@ impl Scenario {
             self.experiment.insert_line(line);
         }
         Ok(())
+    }
+
+    fn normalized(&self, line: &ScriptLine) -> Result<ScriptLine, String> {
+        let normalize = self.vocabulary.normalize.ok_or("there is no setting do")?;
+        normalize(line).map_err(|problem| refusal(self.vocabulary, &problem.for_field("do")))
     }
 }
 
@@ -69,8 +74,4 @@ impl Experiment {
         let at = self.script.partition_point(|other| other.at_ns <= line.at_ns);
         self.script.insert(at, line);
     }
-}
-
-fn normalized(line: &ScriptLine) -> Result<ScriptLine, String> {
-    ScriptLine::read(&line.line()).map_err(|problem| refusal(&problem.for_field("do")))
 }

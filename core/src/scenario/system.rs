@@ -1,4 +1,4 @@
-use super::{SETTINGS, Scenario, preset, settings::Setting};
+use super::{SETTINGS, Scenario, Vocabulary, preset, settings::Setting};
 use crate::real_systems::{Chosen, Protocol, SystemSetting};
 use alloc::{string::String, vec::Vec};
 
@@ -10,7 +10,7 @@ impl Scenario {
     pub(super) fn adopt_system(&mut self) {
         let Some(chosen) = self.modes()[0].system.clone() else { return };
         for (key, value) in settings_of(&chosen) {
-            if let Some((setting, variant)) = Setting::find(key) {
+            if let Some((setting, variant)) = self.vocabulary.setting(key) {
                 // Values that don't fit this cluster are skipped: the user's own choice takes precedence.
                 let _ = setting.read(self, variant, &value);
             }
@@ -49,7 +49,7 @@ impl Chosen {
 
 /// Builds a scenario that runs the chosen system on a small cluster.
 fn simulated(chosen: &Chosen) -> Scenario {
-    let mut scenario = preset::first().start();
+    let mut scenario = preset::first().start(Vocabulary::FULL);
     scenario.experiment.modes[0].choose(chosen.clone());
     scenario.adopt_system();
     scenario

@@ -10,7 +10,7 @@ use crate::{
 };
 use quorate_core::{
     results::Run,
-    scenario::{Edit, Pane, Replication, ScriptLine, Verb, preset},
+    scenario::{Edit, Pane, Replication, ScriptLine, Verb},
 };
 
 pub static ENTRY: Entry = Entry {
@@ -68,7 +68,8 @@ fn check(run: &Run) -> Result<(), Obstacle> {
         Err(why) => cannot(&why),
         Ok(()) => return Ok(()),
     };
-    let fix = preset::find("raft").map(|example| Choice::new("Open an example", [Edit::Preset(example)]));
+    let example = run.scenario().vocabulary().preset("raft");
+    let fix = example.map(|example| Choice::new("Open an example", [Edit::Preset(example)]));
     Err(Obstacle { reason, fix })
 }
 

@@ -93,7 +93,7 @@ fn check(run: &Run) -> Result<(), Obstacle> {
         () if LoadRun::work(run.scenario()) * experiment.cases().len() as u64 > limit::LOAD_WORK => (
             "This would take too long to simulate. Use fewer partitions, copies, events, or requests at a time.",
             "Start from an example",
-            Edit::Preset(preset::find("celebrity").unwrap_or(preset::first())),
+            Edit::Preset(run.scenario().vocabulary().preset("celebrity").unwrap_or(preset::first())),
         ),
         () => return Ok(()),
     };

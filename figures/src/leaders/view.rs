@@ -12,7 +12,7 @@ use crate::{
 };
 use quorate_core::{
     results::Run,
-    scenario::{Edit, Pane, Replication, ScriptLine, Verb, preset},
+    scenario::{Edit, Pane, Replication, ScriptLine, Verb},
 };
 
 pub static ENTRY: Entry = Entry {
@@ -94,8 +94,8 @@ fn check(run: &Run) -> Result<(), Obstacle> {
         Err(why) => cannot(&why),
         Ok(()) => return Ok(()),
     };
-    let fix =
-        preset::find("two-leaders").map(|example| Choice::new("Open an example", [Edit::Preset(example)]));
+    let example = run.scenario().vocabulary().preset("two-leaders");
+    let fix = example.map(|example| Choice::new("Open an example", [Edit::Preset(example)]));
     Err(Obstacle { reason, fix })
 }
 

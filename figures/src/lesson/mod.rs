@@ -13,7 +13,7 @@
 //! reader changes something. It defaults to the view's headline.
 //!
 //! [`Figure::html`] writes the figure into the page when the site is built, so it shows without JavaScript. `www/lesson.js` then
-//! loads the WebAssembly, which updates the figure when the reader uses a control. A page with figures needs `www/lesson.css` and
+//! loads a [`LiveFigure`], which updates the figure when the reader uses a control. A page with figures needs `www/lesson.css` and
 //! `www/lesson.js`. Words in the text can highlight part of a figure, as in `<button data-part="n2">`, if both are in the same
 //! `<section>`.
 
@@ -25,6 +25,7 @@ pub mod controls;
 mod elections;
 mod fields;
 mod legend;
+mod live;
 mod load;
 mod modulo;
 mod moving;
@@ -39,13 +40,11 @@ pub mod toolkit;
 mod words;
 
 pub use fields::Fields;
+pub use live::LiveFigure;
 pub use question::Question;
 pub use scene::Scene;
 
-use crate::{
-    picture::{Element, to_html},
-    view::Entry,
-};
+use crate::picture::{Element, to_html};
 use controls::{Look, Moment, Used, Widget};
 use picture::{NAMED, Wish};
 use quorate_core::{
@@ -73,10 +72,10 @@ pub struct Figure {
 impl Figure {
     /// Builds a figure from the fields of its block. The error names the invalid field.
     pub fn new(fields: &Fields) -> Result<Self, String> {
-        Figure::with(&toolkit::EVERYTHING, fields)
+        Figure::with(Scope::of(&parse(fields.needed("scenario")?).scenario).toolkit(), fields)
     }
 
-    pub fn with(toolkit: &'static toolkit::Toolkit, fields: &Fields) -> Result<Self, String> {
+    fn with(toolkit: &'static toolkit::Toolkit, fields: &Fields) -> Result<Self, String> {
         fields.only(&["scenario", "picture", "headline", "after", "centre", "controls"])?;
         let parsed = parse(fields.needed("scenario")?);
         if let Some(problem) = parsed.problems.first() {
@@ -117,8 +116,7 @@ impl Figure {
     /// The figure as HTML. `data-figure` holds its fields, so that the browser can rebuild it.
     pub fn html(&self) -> String {
         let figure = Element::new("figure").with("class", "live").with("data-figure", self.fields.text());
-        let scope = Entry::shown(self.start.scenario()).map(|view| Scope::of(view.pane)).max();
-        let figure = figure.with("data-scope", format!("{:?}", scope.unwrap_or(Scope::Conflicts)));
+        let figure = figure.with("data-scope", format!("{:?}", Scope::of(self.start.scenario())));
         to_html(&figure.children(self.elements(&self.start, None)))
     }
 

@@ -1,10 +1,10 @@
 //! The placeholders that a lesson can use: "{moved} of 1,000 keys moved". Their values come from the figure's run, so text and
 //! figure always agree.
 //!
-//! To add a placeholder, add a line to [`ALL`]. Those about load and queries are in `load.rs`, and those about consensus in
+//! To add a placeholder, add a line to `KEYS` or `REPLICATION`. Those about load and queries are in `load.rs`, and those about consensus in
 //! `elections.rs` and `clocks.rs`. Transactions have `commit.rs`.
 
-use super::{Scene, argument, clocks, commit, elections, load, moving};
+use super::{Scene, argument};
 use crate::{
     leaders::Comparison,
     stale_reads::TrialResults,
@@ -27,9 +27,8 @@ pub struct Number {
     pub(super) value: fn(&Scene, &str) -> Option<String>,
 }
 
-/// Requests are named as in the picture: `w1` is the first write, and `r2` the second read. `w1 in 2` is the first write under the
-/// second rule.
-pub static ALL: &[Number] = &[
+/// Placeholders about keys and servers. Every figure has them.
+static KEYS: &[Number] = &[
     Number {
         name: "key",
         about: "the key that the reader follows",
@@ -109,6 +108,11 @@ pub static ALL: &[Number] = &[
         about: "how many pairs of servers stop something if they crash together",
         value: |scene, _| Some(count(scene.run().racks()?.failure_sets()?.pairs?.breaking as u32)),
     },
+];
+
+/// Requests are named as in the picture: `w1` is the first write, and `r2` the second read. `w1 in 2` is the first write under the
+/// second rule.
+pub(super) static REPLICATION: &[Number] = &[
     Number {
         name: "time of ",
         about: "how long a client waited for a request",
@@ -266,20 +270,18 @@ pub static ALL: &[Number] = &[
     },
 ];
 
-fn all() -> impl Iterator<Item = &'static Number> {
-    [ALL, load::NUMBERS, moving::NUMBERS, elections::NUMBERS, clocks::NUMBERS, commit::NUMBERS]
-        .into_iter()
-        .flatten()
+fn all(scene: &Scene) -> impl Iterator<Item = &'static Number> + use<> {
+    KEYS.iter().chain(scene.toolkit.numbers.iter().copied().flatten())
 }
 
 /// The value of a placeholder. `None` if the name is unknown, or if the run has no such value.
 pub fn value(scene: &Scene, name: &str) -> Option<String> {
-    all().find_map(|number| (number.value)(scene, argument(number.name, name)?))
+    all(scene).find_map(|number| (number.value)(scene, argument(number.name, name)?))
 }
 
 /// Like [`value`], but fails with an error that lists the valid names.
 pub(super) fn find(scene: &Scene, name: &str) -> Result<String, String> {
-    let names = || all().map(|number| number.name.trim_end()).collect::<Vec<_>>().join(", ");
+    let names = || all(scene).map(|number| number.name.trim_end()).collect::<Vec<_>>().join(", ");
     value(scene, name).ok_or_else(|| format!("this run has no “{name}”. There are {}", names()))
 }
 

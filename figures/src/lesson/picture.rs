@@ -10,7 +10,6 @@ use super::{
 use crate::{
     picture::{Element, Paint, measure::wrapped},
     quorums::sets,
-    racks::racks_alone,
     ring::{self, Size},
     text::counted,
     timeline::{self, DiagramLayout, Options, player::Playback, text::span},
@@ -37,7 +36,7 @@ type Draw = fn(&Scene, f64) -> Vec<Element>;
 /// The pictures that a figure can ask for by name. The default is the picture of the figure's view.
 pub(super) static NAMED: &[(&str, Draw)] = &[
     ("answers", |scene, width| answers(scene, width).into_iter().collect()),
-    ("heartbeats", |scene, width| (scene.toolkit.diagrams)(scene, width, true)),
+    ("heartbeats", |scene, width| (scene.toolkit.sequences)(scene, width, true)),
     ("latency", |scene, width| latency(scene).iter().map(|bars| bars.draw(width)).collect()),
     ("remainders", |scene, width| ring::remainders(scene.run(), width).into_iter().collect()),
     ("ranges", |scene, width| ranges(scene, width).into_iter().collect()),
@@ -76,24 +75,8 @@ pub(super) fn pictures(scene: &Scene, wish: &Wish<'_>) -> Vec<Element> {
         (None, Some(view)) if view.pane == Pane::Ring => {
             return rings(scene, wish).into_iter().chain([keys()]).collect();
         }
-        (None, Some(view))
-            if matches!(
-                view.pane,
-                Pane::Time
-                    | Pane::Leaders
-                    | Pane::Ranges
-                    | Pane::Load
-                    | Pane::Queries
-                    | Pane::Moving
-                    | Pane::Clocks
-                    | Pane::Raft
-                    | Pane::Commit
-            ) =>
-        {
-            |scene, width| (scene.toolkit.diagrams)(scene, width, false)
-        }
-        (None, Some(view)) if view.pane == Pane::Racks => {
-            |scene, width| racks_alone(scene.run(), width).into_iter().collect()
+        (None, Some(view)) if view.pane == Pane::Time => {
+            |scene, width| (scene.toolkit.sequences)(scene, width, false)
         }
         _ => |scene, width| {
             scene.view().and_then(|view| (view.picture)(&scene.results, width)).into_iter().collect()

@@ -1,4 +1,4 @@
-use super::toolkit::{EVERYTHING, Toolkit};
+use super::toolkit::{Scope, Toolkit};
 use crate::{
     Shared,
     picture::{Paint, Part},
@@ -30,7 +30,7 @@ pub(super) struct KeyCount {
 
 impl Scene {
     pub fn new(run: Run) -> Self {
-        Scene::with(&EVERYTHING, run)
+        Scene::with(Scope::of(run.scenario()).toolkit(), run)
     }
 
     pub(super) fn with(toolkit: &'static Toolkit, run: Run) -> Self {

@@ -1,104 +1,100 @@
 //! The code that a lesson's figures need. It comes in several sets, so that a lesson about the ring doesn't download a simulator.
 
-use super::{Scene, picture};
-use crate::{
-    catalog::VIEWS, clocks, commit, elections, groups, hot_spots, leaders, merging, moving, picture::Element,
-    queries, quorums, racks, ranges, ring, stale_reads, timeline, view::View,
+use super::{
+    Scene,
+    numbers::{self, Number},
+    picture,
 };
-use quorate_core::{results::Engines, scenario::Pane};
+use crate::{
+    clocks, commit, elections, groups, hot_spots, leaders, lesson, merging, moving,
+    picture::Element,
+    queries, quorums,
+    racks::{self, racks_alone},
+    ranges, ring, stale_reads, timeline,
+    view::{Entry, View},
+};
+use quorate_core::{
+    results::Engines,
+    scenario::{Pane, Scenario},
+};
 
 pub struct Toolkit {
     /// The toolkit's views, in page order.
     pub(super) views: &'static [&'static View],
     pub(super) engines: Engines,
-    /// Draws a run over time at a width in pixels. The flag adds heartbeats.
-    pub(super) diagrams: fn(&Scene, f64, bool) -> Vec<Element>,
+    /// The placeholders that texts can use, in addition to those about keys and servers.
+    pub(super) numbers: &'static [&'static [Number]],
+    /// Draws the messages of a run at a width in pixels. The flag adds heartbeats.
+    pub(super) sequences: fn(&Scene, f64, bool) -> Vec<Element>,
     pub(super) legend: fn(&Scene, bool) -> Option<Element>,
 }
 
-pub static PARTITIONING: Toolkit = Toolkit {
-    views: &[&racks::VIEW, &ring::VIEW],
-    engines: Engines::RACKS,
-    diagrams: |_, _, _| Vec::new(),
+/// A view as a lesson shows it: with the compact form of its board as the picture.
+macro_rules! compact {
+    ($view:ident) => {
+        View {
+            picture: |results, width| {
+                let draw = const { $view::BOARD.draw };
+                Some(draw(results, width, true).picture($view::ENTRY.title))
+            },
+            ..$view::VIEW.bare()
+        }
+    };
+}
+
+const EMPTY: Toolkit = Toolkit {
+    views: &[],
+    engines: Engines::NONE,
+    numbers: &[],
+    sequences: |_, _, _| Vec::new(),
     legend: |_, _| None,
 };
 
+pub static PARTITIONING: Toolkit = Toolkit {
+    views: &[
+        &View { picture: |results, width| racks_alone(&results.run, width), ..racks::VIEW.bare() },
+        &ring::VIEW.bare(),
+    ],
+    engines: Engines::RACKS,
+    ..EMPTY
+};
+
 pub static REPLICATION: Toolkit = Toolkit {
-    views: &[&timeline::VIEW, &quorums::VIEW, &stale_reads::VIEW, &racks::VIEW, &ring::VIEW],
-    engines: Engines::ALL,
-    diagrams: picture::sequences,
+    views: &[
+        &View { picture: |_, _| None, ..timeline::VIEW.bare() },
+        &quorums::VIEW.bare(),
+        &stale_reads::VIEW.bare(),
+    ],
+    engines: Engines::SIMULATOR,
+    numbers: &[numbers::REPLICATION],
+    sequences: picture::sequences,
     legend: picture::sequence_legend,
 };
 
 pub static CONFLICTS: Toolkit = Toolkit {
-    views: &[
-        &timeline::VIEW,
-        &leaders::VIEW,
-        &merging::VIEW,
-        &quorums::VIEW,
-        &stale_reads::VIEW,
-        &racks::VIEW,
-        &ring::VIEW,
-    ],
-    diagrams: |scene, width, has_upkeep| match leaders::Comparison::of(&scene.results) {
-        Some(_) => vec![(leaders::BOARD.draw)(&scene.results, width, true).picture(leaders::ENTRY.title)],
-        None => picture::sequences(scene, width, has_upkeep),
-    },
-    ..REPLICATION
+    views: &[&compact!(leaders), &merging::VIEW.bare()],
+    numbers: &[numbers::REPLICATION],
+    ..EMPTY
 };
 
 pub static LOAD: Toolkit = Toolkit {
-    views: &[&hot_spots::VIEW, &ranges::VIEW, &queries::VIEW, &moving::VIEW],
-    engines: Engines::NONE,
-    diagrams: |scene, width, _| {
-        let shown = [&hot_spots::BOARD, &ranges::BOARD, &queries::BOARD, &moving::BOARD]
-            .into_iter()
-            .filter(|board| scene.scenario().shows(board.view.pane));
-        shown.map(|board| (board.draw)(&scene.results, width, true).picture(board.view.title)).collect()
-    },
-    legend: |_, _| None,
+    views: &[&compact!(hot_spots), &compact!(ranges), &compact!(queries), &compact!(moving)],
+    numbers: &[lesson::load::NUMBERS, lesson::moving::NUMBERS],
+    ..EMPTY
 };
 
 pub static CONSENSUS: Toolkit = Toolkit {
-    views: &[&elections::VIEW, &groups::VIEW, &clocks::VIEW],
-    diagrams: |scene, width, _| {
-        let shown = [&elections::BOARD, &groups::BOARD, &clocks::BOARD]
-            .into_iter()
-            .filter(|board| scene.scenario().shows(board.view.pane));
-        shown.map(|board| (board.draw)(&scene.results, width, true).picture(board.view.title)).collect()
-    },
-    engines: Engines::NONE,
-    legend: |_, _| None,
+    views: &[&compact!(elections), &groups::VIEW.bare(), &compact!(clocks)],
+    numbers: &[lesson::elections::NUMBERS, lesson::clocks::NUMBERS],
+    ..EMPTY
 };
 
-pub static CHANGES: Toolkit = Toolkit {
-    views: &[&commit::VIEW],
-    diagrams: |scene, width, _| {
-        let shown = [&commit::BOARD].into_iter().filter(|board| scene.scenario().shows(board.view.pane));
-        shown.map(|board| (board.draw)(&scene.results, width, true).picture(board.view.title)).collect()
-    },
-    engines: Engines::NONE,
-    legend: |_, _| None,
-};
+pub static CHANGES: Toolkit =
+    Toolkit { views: &[&compact!(commit)], numbers: &[lesson::commit::NUMBERS], ..EMPTY };
 
-/// The toolkit for the site build, which renders the figures of all lessons.
-pub static EVERYTHING: Toolkit = Toolkit {
-    views: &VIEWS,
-    diagrams: |scene, width, has_upkeep| {
-        let toolkit = match scene.view().map(|view| Scope::of(view.pane)) {
-            Some(Scope::Load) => &LOAD,
-            Some(Scope::Consensus) => &CONSENSUS,
-            Some(Scope::Changes) => &CHANGES,
-            _ => &CONFLICTS,
-        };
-        (toolkit.diagrams)(scene, width, has_upkeep)
-    },
-    ..REPLICATION
-};
-
-/// Identifies a toolkit without linking in its code. Up to `Conflicts`, each scope includes the earlier ones. Later scopes don't.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Scope {
+/// Identifies a toolkit without linking in its code. Each has a program in `tools/src/bin`, such as `lesson-load.rs`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Scope {
     Partitioning,
     Replication,
     Conflicts,
@@ -108,7 +104,12 @@ pub enum Scope {
 }
 
 impl Scope {
-    pub const fn of(pane: Pane) -> Self {
+    /// The scope of the first view that a scenario shows.
+    pub(super) fn of(scenario: &Scenario) -> Self {
+        Scope::of_view(Entry::shown(scenario).next().map_or(Pane::Ring, |entry| entry.pane))
+    }
+
+    const fn of_view(pane: Pane) -> Self {
         match pane {
             Pane::Ring | Pane::Racks => Scope::Partitioning,
             Pane::Time | Pane::Quorum | Pane::Stale => Scope::Replication,
@@ -118,23 +119,30 @@ impl Scope {
             Pane::Commit => Scope::Changes,
         }
     }
+
+    /// The toolkit that the browser downloads. The site is built with the same one, so a text can't use a number that it lacks.
+    pub(super) fn toolkit(self) -> &'static Toolkit {
+        match self {
+            Scope::Partitioning => &PARTITIONING,
+            Scope::Replication => &REPLICATION,
+            Scope::Conflicts => &CONFLICTS,
+            Scope::Load => &LOAD,
+            Scope::Consensus => &CONSENSUS,
+            Scope::Changes => &CHANGES,
+        }
+    }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::catalog::VIEWS;
 
     #[test]
     fn each_toolkit_has_the_views_of_its_scope() {
-        for (scope, toolkit) in [
-            (Scope::Partitioning, &PARTITIONING),
-            (Scope::Replication, &REPLICATION),
-            (Scope::Conflicts, &CONFLICTS),
-        ] {
-            assert!(VIEWS.iter().filter(|view| Scope::of(view.pane) <= scope).eq(toolkit.views), "{scope:?}");
+        for scope in VIEWS.map(|view| Scope::of_view(view.pane)) {
+            let wanted = VIEWS.iter().map(|view| view.pane).filter(|pane| Scope::of_view(*pane) == scope);
+            assert!(wanted.eq(scope.toolkit().views.iter().map(|view| view.pane)), "{scope:?}");
         }
-        assert!(VIEWS.iter().filter(|view| Scope::of(view.pane) == Scope::Load).eq(LOAD.views));
-        assert!(VIEWS.iter().filter(|view| Scope::of(view.pane) == Scope::Consensus).eq(CONSENSUS.views));
-        assert!(VIEWS.iter().filter(|view| Scope::of(view.pane) == Scope::Changes).eq(CHANGES.views));
     }
 }

@@ -78,7 +78,7 @@ pub(super) fn follower(name: &str, at: (f64, f64)) -> Element {
 }
 
 fn letter((x, y): (f64, f64), name: &str, paint: Paint) -> Element {
-    let letter: String = name.chars().take(1).flat_map(char::to_uppercase).collect();
+    let letter: String = name.chars().take(1).map(|first| first.to_ascii_uppercase()).collect();
     Element::text(x, y, letter).with("font-weight", "700").with("text-anchor", "middle").with("fill", paint)
 }
 

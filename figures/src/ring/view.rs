@@ -24,20 +24,10 @@ pub static ENTRY: Entry = Entry {
     },
 };
 
-pub static VIEW: View = FULL;
+/// The view for widgets, without the texts and controls that only the page shows.
+pub static IN_WIDGETS: View = View { announcement: VIEW.announcement, ..VIEW.bare() };
 
-/// A stripped-down ring view for widgets. Leaving out the texts and controls that only the page shows saves 6 KB of download.
-pub static IN_WIDGETS: View = View {
-    controls: |_| Vec::new(),
-    bar: |_| Vec::new(),
-    why: |_| Vec::new(),
-    suggestions: |_| Vec::new(),
-    key_figure: |_, _| None,
-    tables: |_| Vec::new(),
-    ..FULL
-};
-
-const FULL: View = View {
+pub static VIEW: View = View {
     entry: &ENTRY,
     add_results: |results| results,
     controls: |scenario| {

@@ -89,7 +89,8 @@ fn check(run: &Run) -> Result<(), Obstacle> {
     quorums::check_counts(run.scenario())?;
     StalenessQuestion::new(run.scenario()).map(drop).map_err(|why| {
         let start = StalenessQuestion::START;
-        let fix = Choice::new(format!("Use {}", text::label(start)), [Edit::set("wars", start.id())]);
+        let label = text::label_in(run.scenario().vocabulary(), start);
+        let fix = Choice::new(format!("Use {label}"), [Edit::set("wars", start.id())]);
         Obstacle { reason: cannot(&why), fix: Some(fix) }
     })
 }

@@ -41,7 +41,9 @@ pub fn capital(text: &str) -> String {
 pub fn lower(title: &str) -> String {
     let mut letters = title.chars();
     match (letters.next(), letters.clone().next()) {
-        (Some(first), Some(' ' | 'a'..='z')) => first.to_lowercase().chain(letters).collect(),
+        (Some(first), Some(' ' | 'a'..='z')) => {
+            [first.to_ascii_lowercase()].into_iter().chain(letters).collect()
+        }
         _ => title.into(),
     }
 }

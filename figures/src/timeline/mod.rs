@@ -45,7 +45,7 @@ pub use layers::{annotations, background, current_time, highlight, press_targets
 pub use layout::DiagramLayout;
 pub(crate) use numbered::{StepMark, numbered};
 pub(crate) use scale::round_step;
-pub use view::{ENTRY, VIEW};
+pub use view::{ENTRY, IN_WIDGETS, VIEW};
 
 use super::picture::Element;
 

@@ -32,6 +32,10 @@ pub static ENTRY: Entry = Entry {
     check,
 };
 
+/// The view for widgets, without the texts and controls that only the page shows.
+pub static IN_WIDGETS: View =
+    View { announcement: VIEW.announcement, key_figure: VIEW.key_figure, ..VIEW.bare() };
+
 pub static VIEW: View = View {
     entry: &ENTRY,
     add_results: |results| {

@@ -98,6 +98,23 @@ impl Entry {
 }
 
 impl View {
+    /// The view with only its results, headline and picture. A program that uses nothing else doesn't link the code of the rest.
+    #[must_use]
+    pub const fn bare(&self) -> View {
+        View {
+            controls: |_| Vec::new(),
+            bar: |_| Vec::new(),
+            why: |_| Vec::new(),
+            suggestions: |_| Vec::new(),
+            announcement: |_| String::new(),
+            key_figure: |_, _| None,
+            sections: |_, _| Vec::new(),
+            model: |_| Model::default(),
+            tables: |_| Vec::new(),
+            ..*self
+        }
+    }
+
     /// The picture as an SVG file, `width` pixels wide.
     pub fn svg(&self, results: &Results, width: f64, palette: Palette) -> Option<String> {
         let picture = (self.picture)(results, width)?;

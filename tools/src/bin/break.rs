@@ -1,1 +1,1 @@
-quorate_tools::program!(quorate_figures::breaking::Page);
+quorate_tools::program!(quorate_figures::breaking::Page::default());

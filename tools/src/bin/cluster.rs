@@ -1,1 +1,1 @@
-quorate_tools::program!(quorate_figures::cluster::Page);
+quorate_tools::program!(quorate_figures::cluster::Page::default());

@@ -1,1 +1,1 @@
-quorate_tools::program!(quorate_figures::history_check::Page);
+quorate_tools::program!(quorate_figures::history_check::Page::default());

@@ -1,1 +1,1 @@
-quorate_tools::program!(quorate_figures::keys::Page);
+quorate_tools::program!(quorate_figures::keys::Page::default());

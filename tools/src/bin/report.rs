@@ -1,1 +1,1 @@
-quorate_tools::program!(quorate_figures::report::Page);
+quorate_tools::program!(quorate_figures::report::Page::default());

@@ -1,1 +1,1 @@
-quorate_tools::program!(quorate_figures::systems::Page);
+quorate_tools::program!(quorate_figures::systems::Page::default());

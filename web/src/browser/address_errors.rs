@@ -1,7 +1,4 @@
-use quorate_core::{
-    scenario::{self, Problem},
-    util::Named,
-};
+use quorate_core::{scenario::Problem, util::Named};
 use serde::Serialize;
 use wasm_bindgen::JsValue;
 
@@ -15,9 +12,9 @@ struct AddressError {
     hint: Option<String>,
 }
 
-/// Returns an error object for each invalid parameter in an address.
-pub(crate) fn address_errors(address: &str) -> Vec<JsValue> {
-    scenario::parse(address).problems.into_iter().filter_map(|problem| detail(problem).ok()).collect()
+/// Converts the problems of an address to error objects.
+pub(crate) fn address_errors(problems: Vec<Problem>) -> impl Iterator<Item = JsValue> {
+    problems.into_iter().filter_map(|problem| detail(problem).ok())
 }
 
 fn detail(problem: Problem) -> Result<JsValue, serde_wasm_bindgen::Error> {

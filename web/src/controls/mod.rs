@@ -199,7 +199,7 @@ fn control(panel: &Panel<'_>, key: &str) -> Html {
     if let Some((_, special)) = custom {
         return special(panel);
     }
-    let Some((setting, _)) = Setting::find(key) else { return Html::default() };
+    let Some((setting, _)) = panel.scenario().vocabulary().setting(key) else { return Html::default() };
     let now = panel.scenario().setting(key);
     let edit = {
         let key = key.to_owned();

@@ -4,7 +4,7 @@ use crate::{
         form_elements::{button, forward_click},
         use_modal,
     },
-    parts::use_loading,
+    parts::{NOT_LOADED, use_loading},
 };
 use yew::prelude::*;
 
@@ -44,7 +44,7 @@ fn Failure(FailureProps { retry, on_close }: &FailureProps) -> Html {
     let (dialog, close) = use_modal();
     html! {
         <dialog ref={dialog} class="quorate" aria-labelledby="failure" onclose={on_close}>
-            <p id="failure">{ "This could not be loaded. Are you still online? If so, the site may have been updated: reload the page." }</p>
+            <p id="failure">{ NOT_LOADED }</p>
             <div class="row">
                 { button("load", "primary", "Try again".into(), false, forward_click(retry)) }
                 { button("close", "", "Close".into(), false, forward_click(&close)) }

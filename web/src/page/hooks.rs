@@ -6,9 +6,13 @@ use crate::{
     components::Dispatch,
     state::{Action, Job, State},
     views::{are_loaded, bundles::shared_results},
+    vocabulary::{self, Waiting},
 };
 use gloo_timers::callback::Timeout;
-use quorate_core::results::Engines;
+use quorate_core::{
+    results::Engines,
+    scenario::{Pane, Show},
+};
 use quorate_figures::{Shared, picture::Part, view::Results};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -19,12 +23,16 @@ use yew::prelude::*;
 struct Page {
     shown: Shared<State>,
     job: Option<Shared<Job>>,
+    /// An action that has to wait until the full vocabulary has loaded.
+    waiting: Option<Shared<Action>>,
 }
 
 enum Step {
     Act(Action),
     /// Reports that a job has ended. The state is `None` if the reader cancelled the job.
     End(Shared<Job>, Option<Shared<State>>),
+    /// Reports that the full vocabulary has loaded.
+    Resume,
 }
 
 impl Reducible for Page {
@@ -32,17 +40,35 @@ impl Reducible for Page {
 
     fn reduce(self: Rc<Self>, step: Step) -> Rc<Self> {
         match step {
+            Step::Act(action) if !is_possible(&action) => {
+                Rc::new(Page { waiting: Some(Shared::new(action)), ..(*self).clone() })
+            }
             Step::Act(action) => self.after(&action),
+            Step::Resume => match self.waiting.clone() {
+                Some(action) => self.after(&action),
+                None => self,
+            },
             // Ignore the result if a newer job has replaced this one.
             Step::End(job, _) if self.job.as_ref() != Some(&job) => self,
             Step::End(_, state) => {
-                Rc::new(Page { shown: state.unwrap_or_else(|| self.shown.clone()), job: None })
+                let shown = state.unwrap_or_else(|| self.shown.clone());
+                Rc::new(Page { shown, job: None, waiting: self.waiting.clone() })
             }
         }
     }
 }
 
+/// False if the action needs settings or examples that haven't loaded yet.
+fn is_possible(action: &Action) -> bool {
+    match action {
+        Action::Load(address) => vocabulary::can_open(address),
+        Action::Show(show) => *show == Show::only(Pane::Ring) || vocabulary::loaded().is_full(),
+        _ => true,
+    }
+}
+
 impl Page {
+    /// Applies an action. It replaces the one that is waiting, if any, since the reader has moved on.
     fn after(self: Rc<Self>, action: &Action) -> Rc<Self> {
         let is_playing = matches!(action, Action::Seek(_));
         if is_playing && self.job.is_some() {
@@ -53,10 +79,11 @@ impl Page {
         if !is_playing {
             browser::start_edit();
         }
-        let job = Job::new(self.job.as_ref().map_or(&*self.shown, |job| job.planned()), action);
+        let before = self.job.as_ref().map_or(&*self.shown, |job| job.planned());
+        let job = Job::new(&before.with_vocabulary(vocabulary::loaded()), action);
         Rc::new(match job.advance() {
-            Some(state) => Page { shown: Shared::new(state), job: None },
-            None => Page { shown: self.shown.clone(), job: Some(Shared::new(job)) },
+            Some(state) => Page { shown: Shared::new(state), job: None, waiting: None },
+            None => Page { shown: self.shown.clone(), job: Some(Shared::new(job)), waiting: None },
         })
     }
 }
@@ -66,7 +93,10 @@ impl Page {
 pub(super) fn use_page(address: &str) -> (Shared<State>, Dispatch, Html) {
     let page = use_reducer({
         let address = address.to_string();
-        move || Page { shown: Shared::new(State::with(Engines::NONE, &address)), job: None }
+        move || {
+            let state = State::with(vocabulary::loaded(), Engines::NONE, &address);
+            Page { shown: Shared::new(state), job: None, waiting: None }
+        }
     });
     let dispatcher = page.dispatcher();
     let dispatch = {
@@ -87,7 +117,11 @@ pub(super) fn use_page(address: &str) -> (Shared<State>, Dispatch, Html) {
         let key = core::ptr::from_ref(&**job) as usize;
         html! { <Progress {key} job={job.clone()} has_picture={are_loaded(page.shown.run())} {on_end} /> }
     });
-    (page.shown.clone(), dispatch, progress.unwrap_or_default())
+    let waiting = page.waiting.as_ref().map(|_| {
+        let on_load = Callback::from(move |()| dispatcher.dispatch(Step::Resume));
+        html! { <Waiting {on_load} /> }
+    });
+    (page.shown.clone(), dispatch, progress.or(waiting).unwrap_or_default())
 }
 
 /// Memoizes the state, ignoring changes to the current instant. Components that use the result don't re-render during playback.

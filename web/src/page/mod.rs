@@ -2,7 +2,6 @@
 
 mod header;
 mod hooks;
-mod lesson;
 mod playground;
 mod prefetch;
 mod problems;

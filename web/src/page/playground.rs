@@ -33,7 +33,7 @@ pub(crate) struct PlaygroundProps {
 }
 
 pub(super) fn start(root: Element, props: PlaygroundProps) {
-    bundles::add(&bundles::PLAYGROUND);
+    bundles::add_playground();
     yew::Renderer::<Playground>::with_root_and_props(root, props).render();
 }
 

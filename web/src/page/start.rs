@@ -6,29 +6,34 @@ use crate::{
     browser,
     parts::part,
     views::{Command, Controls, SpawnWorker},
+    vocabulary,
 };
-use js_sys::Function;
+use js_sys::{Array, Function, Promise};
 use quorate_figures::Shared;
 use std::cell::RefCell;
 use wasm_bindgen::prelude::*;
+use wasm_bindgen_futures::future_to_promise;
 use web_sys::Element;
 use yew::AppHandle;
 
 /// Dispatches an event on panic. The wasm instance is then unusable, so `www/boot.js` or `www/embed.js` starts a new one.
-pub(super) fn announce_panics() {
+fn announce_panics() {
     yew::set_custom_panic_hook(Box::new(|info| {
         browser::announce(&browser::document(), "quorate-panic", &info.to_string().into());
     }));
 }
 
-part!(load_playground in playground: fn(Element, PlaygroundProps) = playground::start);
+const MISSING: &str = "A part of the program is missing.";
+
+part!(first load_playground in playground: fn(Element, PlaygroundProps) = playground::start);
 
 /// Starts the playground in `root`. Called by `www/boot.js`. `spawn_worker` takes an address, and either returns a worker for its
 /// stale-read trials or throws.
 #[wasm_bindgen]
 pub async fn start(root: Element, address: String, spawn_worker: Option<Function>) -> Result<(), String> {
     announce_panics();
-    let start = load_playground().await.map_err(|_| "A part of the program is missing.")?;
+    let start = load_playground().await.map_err(|_| MISSING)?;
+    vocabulary::load_for(&address).await.map_err(|_| MISSING)?;
     let spawn_worker: Option<SpawnWorker> = spawn_worker.map(Shared::new);
     start(root, PlaygroundProps { address, spawn_worker });
     Ok(())
@@ -69,9 +74,15 @@ impl Mounted {
         self.update(|props| (props.title, props.controls) = attributes(&props.host));
     }
 
-    /// One `quorate-error` event payload for each invalid parameter in the address.
-    pub fn errors(&self) -> Vec<JsValue> {
-        browser::address_errors(&self.props.borrow().address)
+    /// Resolves to one `quorate-error` event payload for each invalid parameter in the address.
+    pub fn errors(&self) -> Promise {
+        let address = self.props.borrow().address.clone();
+        future_to_promise(async move {
+            // Without the full vocabulary, valid settings would look unknown. The widget itself reports that it is missing.
+            let parsed = vocabulary::load_for(&address).await.map(|()| vocabulary::loaded().parse(&address));
+            let problems = parsed.map(|parsed| parsed.problems).unwrap_or_default();
+            Ok(browser::address_errors(problems).collect::<Array>().into())
+        })
     }
 
     pub fn play(&self) {

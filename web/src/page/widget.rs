@@ -10,6 +10,7 @@ use crate::{
     },
     state::{Action, State},
     views::{Command, Controls, ViewProps, Widget as WidgetOptions, are_loaded, views},
+    vocabulary::{self, Waiting},
 };
 use quorate_core::scenario::Problem;
 use quorate_figures::Shared;
@@ -36,6 +37,17 @@ pub(crate) struct WidgetProps {
 /// The widget that other sites embed: a picture, a short text, the most useful control, and a link to the playground.
 #[component]
 pub(crate) fn Widget(props: &WidgetProps) -> Html {
+    let is_open = use_state(|| vocabulary::can_open(&props.address));
+    if *is_open {
+        return html! { <OpenWidget ..props.clone() /> };
+    }
+    let on_load = Callback::from(move |()| is_open.set(true));
+    html! { <section class="quorate widget waiting"><Waiting {on_load} /></section> }
+}
+
+/// A widget that has the vocabulary for its first address.
+#[component]
+fn OpenWidget(props: &WidgetProps) -> Html {
     let WidgetProps { address, load_count, host, site, title, controls, command } = props;
     let (present, dispatch, progress) = use_page(address);
     let state = use_without_instant(&present);

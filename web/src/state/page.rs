@@ -1,6 +1,8 @@
 use quorate_core::{
     results::{Engines, Run},
-    scenario::{Attachment, Edit, Keys, PlacementKind, Problem, Scenario, SchemeKind, Show, parse},
+    scenario::{
+        Attachment, Edit, Keys, Parsed, PlacementKind, Problem, Scenario, SchemeKind, Show, Vocabulary,
+    },
     util::{Pace, at_once},
     workload::UserKeys,
 };
@@ -75,12 +77,13 @@ pub enum Action {
 impl State {
     /// Creates the state for an address. Parse errors are collected in [`Self::problems`].
     pub fn open(address: &str) -> Self {
-        State::with(Engines::ALL, address)
+        State::with(Vocabulary::FULL, Engines::ALL, address)
     }
 
-    /// Opens an address with only the given engines. The page starts with none, and [`Action::AddPart`] adds them as they load.
-    pub fn with(engines: Engines, address: &str) -> Self {
-        let parsed = parse(address);
+    /// Opens an address with only some of the program. The page starts without engines, and [`Action::AddPart`] adds them as they
+    /// load.
+    pub fn with(vocabulary: &'static Vocabulary, engines: Engines, address: &str) -> Self {
+        let parsed = vocabulary.parse(address);
         State {
             run: Shared::new(Run::with(engines, parsed.scenario)),
             plan: None,
@@ -94,6 +97,24 @@ impl State {
             replays: 0,
             parts: 0,
         }
+    }
+
+    /// Lets later actions use a vocabulary that has loaded since the state was opened.
+    #[must_use]
+    pub fn with_vocabulary(&self, vocabulary: &'static Vocabulary) -> State {
+        let mut next = self.clone();
+        if vocabulary.is_full() && !self.scenario().vocabulary().is_full() {
+            let widen = |scenario: &Scenario| scenario.clone().with_vocabulary(vocabulary);
+            next.set_run(widen(self.scenario()));
+            next.past = Rc::new(self.past.iter().map(widen).collect());
+            next.future = Rc::new(self.future.iter().map(widen).collect());
+            next.parts += 1;
+        }
+        next
+    }
+
+    fn parse(&self, address: &str) -> Parsed {
+        self.scenario().vocabulary().parse(address)
     }
 
     pub const fn run(&self) -> &Shared<Run> {
@@ -246,7 +267,7 @@ impl State {
 
     fn reset(&mut self) {
         self.drag = None;
-        let example = self.scenario().preset().scenario().opened();
+        let example = self.scenario().example().opened();
         self.set_scenario(with(&LOOK, self.scenario(), example));
     }
 
@@ -257,7 +278,7 @@ impl State {
         };
         let left = self.scenario().preset().title;
         self.drag = None;
-        self.set_scenario(with(&LOOK[1..], self.scenario(), parse(view.example).scenario.opened()));
+        self.set_scenario(with(&LOOK[1..], self.scenario(), self.parse(view.example).scenario.opened()));
         self.notice = Some(format!(
             "“{left}” has nothing to show in the view {}, so this is another example. Undo brings the last one back.",
             view.title
@@ -347,7 +368,7 @@ impl State {
     }
 
     fn load(&mut self, address: &str) {
-        let parsed = parse(address);
+        let parsed = self.parse(address);
         self.problems = parsed.problems;
         self.drag = None;
         self.set_scenario(parsed.scenario);
@@ -362,7 +383,7 @@ impl State {
         let params =
             params.split('&').filter(|field| field.split('=').next() != Some(problem.field.as_str()));
         let params = params.collect::<Vec<_>>().join("&");
-        let parsed = parse(&format!("{params}&{}={hint}", problem.field));
+        let parsed = self.parse(&format!("{params}&{}={hint}", problem.field));
         self.set_scenario(parsed.scenario);
     }
 }

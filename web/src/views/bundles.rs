@@ -1,8 +1,12 @@
 //! Defines the groups of views that load together, and tracks which have loaded. The ring is always available.
 
 use super::{
-    Draw, board, draw_with, quorums::QuorumsView, racks::RacksView, ring::RingView,
-    stale_reads::StaleReadsView, timeline::TimelineView,
+    Draw, board, draw_with,
+    quorums::QuorumsView,
+    racks::RacksView,
+    ring::RingView,
+    stale_reads::StaleReadsView,
+    timeline::{IN_WIDGETS, ON_PAGE},
 };
 use crate::{
     controls::{self, Special},
@@ -18,7 +22,7 @@ use quorate_figures::{
     queries, quorums, racks, ranges, ring, stale_reads, timeline,
     view::{Entry, Results, View},
 };
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use yew::platform::spawn_local;
 
 /// A group of views, and the code that only they need.
@@ -36,7 +40,7 @@ static FIRST: ViewBundle = ViewBundle {
 };
 
 /// The playground's version of the ring, which has more text and controls.
-pub(crate) static PLAYGROUND: ViewBundle = ViewBundle {
+static PLAYGROUND: ViewBundle = ViewBundle {
     views: &[(&ring::VIEW, Some(draw_with::<RingView>))],
     controls: &controls::PLAYGROUND,
     engines: Engines::NONE,
@@ -44,8 +48,15 @@ pub(crate) static PLAYGROUND: ViewBundle = ViewBundle {
 
 part!(
     timeline_part in timeline: ViewBundle = ViewBundle {
-        views: &[(&timeline::VIEW, Some(draw_with::<TimelineView>))],
+        views: &[(&timeline::VIEW, Some(|props, _| ON_PAGE.draw(props)))],
         controls: &controls::TIMELINE,
+        engines: Engines::SIMULATOR,
+    }
+);
+part!(
+    widget_timeline_part in widget_timeline: ViewBundle = ViewBundle {
+        views: &[(&timeline::IN_WIDGETS, Some(|props, _| IN_WIDGETS.draw(props)))],
+        controls: &[],
         engines: Engines::SIMULATOR,
     }
 );
@@ -90,8 +101,11 @@ part!(
 );
 part!(
     consensus_part in consensus: ViewBundle = ViewBundle {
-        views: &[(&elections::VIEW, Some(|props, _| board::draw(&elections::BOARD, props))), (&groups::VIEW, Some(|props, _| board::draw(&groups::BOARD, props))),
-(&clocks::VIEW, Some(|props, _| board::draw(&clocks::BOARD, props)))],
+        views: &[
+            (&elections::VIEW, Some(|props, _| board::draw(&elections::BOARD, props))),
+            (&groups::VIEW, Some(|props, _| board::draw(&groups::BOARD, props))),
+            (&clocks::VIEW, Some(|props, _| board::draw(&clocks::BOARD, props))),
+        ],
         controls: &controls::LATENCY,
         engines: Engines::NONE,
     }
@@ -106,12 +120,14 @@ part!(
 
 thread_local! {
     static LOADED: RefCell<Vec<&'static ViewBundle>> = RefCell::new(vec![&FIRST]);
+    static HAS_PLAYGROUND: Cell<bool> = const { Cell::new(false) };
 }
 
 /// Loads the part that contains a view.
 pub(crate) async fn load(pane: Pane) -> Result<&'static ViewBundle, NotLoaded> {
     let part = match pane {
-        Pane::Time => timeline_part().await?,
+        Pane::Time if HAS_PLAYGROUND.get() => timeline_part().await?,
+        Pane::Time => widget_timeline_part().await?,
         Pane::Quorum | Pane::Stale => quorums_part().await?,
         Pane::Leaders | Pane::Merging => leaders_part().await?,
         Pane::Ranges | Pane::Load | Pane::Queries | Pane::Moving => load_part().await?,
@@ -124,8 +140,14 @@ pub(crate) async fn load(pane: Pane) -> Result<&'static ViewBundle, NotLoaded> {
     Ok(part)
 }
 
+/// Switches from the views of widgets to those of the playground.
+pub(crate) fn add_playground() {
+    HAS_PLAYGROUND.set(true);
+    add(&PLAYGROUND);
+}
+
 /// Registers a loaded part. If an earlier part provides the same view, the new part's version takes precedence.
-pub(crate) fn add(part: &'static ViewBundle) {
+fn add(part: &'static ViewBundle) {
     LOADED.with_borrow_mut(|loaded| {
         if !loaded.iter().any(|other| std::ptr::eq(*other, part)) {
             loaded.insert(0, part);

@@ -4,7 +4,7 @@ use crate::{
         Dispatch,
         form_elements::{button, forward_click},
     },
-    parts::use_loading,
+    parts::{NOT_LOADED, use_loading},
     state::Action,
 };
 use quorate_core::scenario::Pane;
@@ -24,7 +24,7 @@ pub(super) fn Loading(LoadingProps { pane, dispatch }: &LoadingProps) -> Html {
     match use_loading(move || load(pane), on_load) {
         Some(retry) => html! {
             <section class="view loading" role="alert">
-                <p>{ "This view could not be loaded. Are you still online? If so, the site may have been updated: reload the page." }</p>
+                <p>{ NOT_LOADED }</p>
                 { button("load", "primary", "Try again".into(), false, forward_click(&retry)) }
             </section>
         },

@@ -8,21 +8,18 @@ use std::path::Path;
 
 use wasm_bindgen_cli_support::Bindgen;
 use wasm_split_cli_support::{Options, transform};
-use xtask::failure::{Failure, Outcome, read, write};
-use xtask::page::PARTS;
+use xtask::failure::{Failure, Outcome};
+use xtask::{page::PARTS, parts::SPLITTER_SCRIPT};
 
 use crate::{PAGE, generate};
 
-/// The file name that the wasm splitter gives to its script for fetching parts.
-const LOADER: &str = "__wasm_split.js";
-
-/// Writes the parts, and a script that loads them.
+/// Writes the main program with its script, and the modules of the parts. `xtask/src/parts.rs` adds the code that loads them.
 pub(crate) fn write_parts(wasm: &Path, folder: &Path) -> Outcome {
     let cannot = |what: &str, path: &Path, error: &dyn std::fmt::Display| {
         Failure::new(format!("cannot {what} {}: {error:#}", path.display()))
     };
     let program = fs::read(wasm).map_err(|error| cannot("read", wasm, &error))?;
-    let (first, loader) = (folder.join("first.wasm"), folder.join(LOADER));
+    let (first, loader) = (folder.join("first.wasm"), folder.join(SPLITTER_SCRIPT));
     let mut options = Options::new(&program);
     options.output_dir = folder;
     options.main_out_path = &first;
@@ -33,16 +30,12 @@ pub(crate) fn write_parts(wasm: &Path, folder: &Path) -> Outcome {
     })?;
     // Keep the linker's (lld) exports, because the other parts import them.
     generate(Bindgen::new().keep_lld_exports(true), &first, folder, PAGE)?;
-    let script = folder.join(format!("{PAGE}.js"));
-    let mut loading = read(&loader)?;
     fs::create_dir_all(folder.join(PARTS)).map_err(|error| cannot("create", &folder.join(PARTS), &error))?;
     for (file, parts) in files(split.prefetch_map.iter().collect()) {
         let (old, new) = (format!("{file}.wasm"), format!("{PARTS}/{}.wasm", parts.join("-")));
         let old_path = folder.join(&old);
         fs::rename(&old_path, folder.join(&new)).map_err(|error| cannot("rename", &old_path, &error))?;
-        loading = loading.replace(&format!("\"./{old}\""), &format!("\"./{new}\""));
     }
-    write(&script, with_loader(&read(&script)?, &loading))?;
     [first, loader]
         .iter()
         .try_for_each(|file| fs::remove_file(file).map_err(|error| cannot("remove", file, &error)))
@@ -57,44 +50,4 @@ fn files<'a>(needed: BTreeMap<&'a String, &'a Vec<String>>) -> BTreeMap<&'a str,
         }
     }
     files
-}
-
-/// Inlines the part loader into the script from wasm-bindgen. That way, when the page re-imports the script after a panic, the
-/// new instance also gets a fresh loader.
-fn with_loader(script: &str, loader: &str) -> String {
-    let is_import = |line: &&str| line.starts_with("import ") && line.contains(LOADER);
-    let name_of = |line: &str| line.split(' ').nth(3).map(str::to_owned);
-    let imports: Vec<String> = script.lines().filter(is_import).filter_map(name_of).collect();
-    let function_of = |line: &str| line.strip_prefix("export const ")?.split(' ').next().map(str::to_owned);
-    let functions: Vec<String> = loader.lines().filter_map(function_of).collect();
-    let rest = script.lines().filter(|line| !is_import(line)).map(str::to_owned);
-    let loader = loader.lines().filter(|line| !line.starts_with("import ")).map(|line| {
-        line.replace("export const ", "const ")
-            // Use this script's wasm instance.
-            .replace("initSync(undefined, undefined)", "wasm")
-            // Avoid streaming instantiation, which fails if the server sends wasm with the wrong content type.
-            .replace("instantiateStreaming(src,", "instantiate(await (await src).arrayBuffer(),")
-    });
-    let objects = imports.iter().map(|name| format!("const {name} = {{ {} }};", functions.join(", ")));
-    rest.chain(loader).chain(objects).flat_map(|line| [line, "\n".into()]).collect()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::with_loader;
-
-    #[test]
-    fn the_loader_becomes_part_of_the_script() {
-        let script = "import * as import1 from \"./__wasm_split.js\"\nlet wasm;\n";
-        let loader = "import { initSync } from \"./main.js\";\n\
-            const { memory } = initSync(undefined, undefined);\n\
-            export const load_a = () => WebAssembly.instantiateStreaming(src, imports);\n";
-        assert_eq!(
-            with_loader(script, loader),
-            "let wasm;\n\
-            const { memory } = wasm;\n\
-            const load_a = () => WebAssembly.instantiate(await (await src).arrayBuffer(), imports);\n\
-            const import1 = { load_a };\n"
-        );
-    }
 }

@@ -18,11 +18,11 @@ mod quorums;
 mod racks;
 mod ranges;
 mod several_leaders;
-mod spreading_data;
+pub(super) mod spreading_data;
 mod stale_reads;
 mod transactions;
 
-use super::{Naming, Pane, Scenario, address};
+use super::{Naming, Pane, Scenario, Vocabulary, address};
 use crate::consistency::Guarantee;
 use strum::VariantArray;
 
@@ -145,16 +145,16 @@ impl Topic {
 
 /// All presets, in display order.
 pub fn all() -> impl Iterator<Item = &'static Preset> + Clone {
-    Topic::ALL.iter().flat_map(|topic| topic.presets())
+    Vocabulary::FULL.presets()
 }
 
 /// The preset that an empty address shows.
 pub const fn first() -> &'static Preset {
-    &Topic::ALL[0].presets()[0]
+    &spreading_data::ALL[0]
 }
 
 pub fn find(id: &str) -> Option<&'static Preset> {
-    all().find(|preset| preset.id == id)
+    Vocabulary::FULL.preset(id)
 }
 
 impl Preset {
@@ -165,7 +165,12 @@ impl Preset {
     }
 
     pub fn scenario(&'static self) -> Scenario {
-        address::parse_preset(self.params, self.start()).scenario
+        self.scenario_in(Vocabulary::FULL)
+    }
+
+    /// The example's scenario, in a vocabulary that has this example.
+    pub(super) fn scenario_in(&'static self, vocabulary: &'static Vocabulary) -> Scenario {
+        address::parse_preset(self.params, self.start(vocabulary)).scenario
     }
 }
 
@@ -178,7 +183,7 @@ mod tests {
     #[test]
     fn every_preset_is_valid_and_its_address_is_only_its_id() {
         for preset in all() {
-            let parsed = address::parse_preset(preset.params, preset.start());
+            let parsed = address::parse_preset(preset.params, preset.start(Vocabulary::FULL));
             assert_eq!(parsed.problems, vec![], "{}", preset.id);
             assert_eq!(parsed.scenario.check(), Ok(()), "{}", preset.id);
             let address = parsed.scenario.address();

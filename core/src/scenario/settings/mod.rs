@@ -9,14 +9,16 @@ mod owner;
 mod table;
 
 pub use kind::Control;
+pub(super) use table::RING_SETTINGS;
 pub use table::SETTINGS;
 
-use super::{Cluster, Problem, Scenario, grammar::Strictness};
+use super::{Cluster, Problem, Scenario, Vocabulary, grammar::Strictness};
 use alloc::{format, string::String};
 use kind::{Kind, Shown};
 use owner::Owner;
 
 /// One setting: a row of the settings table.
+#[derive(Clone, Copy)]
 pub struct Setting {
     /// The key in an address, without any variant suffix: `rf`, not `rf2`.
     pub key: &'static str,
@@ -44,11 +46,7 @@ trait Field: Sync {
 impl Setting {
     /// Splits a key such as `rf2` into its setting and its variant suffix.
     pub fn find(key: &str) -> Option<(&'static Setting, &'static str)> {
-        SETTINGS.iter().find_map(|setting| {
-            let rest = key.strip_prefix(setting.key)?;
-            let variant = setting.variants().iter().find(|variant| **variant == rest)?;
-            Some((setting, *variant))
-        })
+        Vocabulary::FULL.setting(key)
     }
 
     /// The digit suffixes that the key may have. The first entry is always the empty string.
@@ -91,7 +89,9 @@ impl Setting {
 impl Scenario {
     /// The value of a setting such as `ack2`, in address syntax. Empty if there is no such setting, cluster or mode.
     pub fn setting(&self, key: &str) -> String {
-        Setting::find(key).map_or_else(String::new, |(setting, variant)| setting.write(self, variant))
+        self.vocabulary
+            .setting(key)
+            .map_or_else(String::new, |(setting, variant)| setting.write(self, variant))
     }
 }
 
@@ -186,7 +186,7 @@ mod tests {
 
     #[test]
     fn examples_start_from_the_defaults_of_the_table() {
-        let start = preset::first().start();
+        let start = preset::first().start(Vocabulary::FULL);
         for setting in SETTINGS {
             assert_eq!(setting.write(&start, ""), setting.default, "{}", setting.key);
         }
@@ -194,7 +194,7 @@ mod tests {
 
     #[test]
     fn lists_and_sliders_offer_values_as_they_are_written_in_an_address() {
-        let start = preset::first().start();
+        let start = preset::first().start(Vocabulary::FULL);
         for setting in SETTINGS {
             let values = match setting.control() {
                 Control::List(choices) => choices.iter().map(|(value, _)| *value).collect(),

@@ -79,6 +79,27 @@ const fn strip_docs_in_wasm<const N: usize>(mut rows: [Setting; N]) -> [Setting;
     rows
 }
 
+/// The rows that a hash ring needs: see [`Vocabulary::RING`](crate::scenario::Vocabulary::RING).
+pub(in crate::scenario) static RING_SETTINGS: &[Setting] = &rows([
+    "nodes", "racks", "dcs", "areas", "names", "left", "weights", "scheme", "hash", "vnodes", "alloc",
+    "tokens", "parts", "splits", "assign", "place", "rf", "isr", "down", "seed", "at", "keys", "kpre",
+    "kseed", "file", "pick", "show", "theme", "text",
+]);
+
+/// Copies rows of [`SETTINGS`] at compile time. The keys must be in the order of the table.
+const fn rows<const N: usize>(keys: [&str; N]) -> [Setting; N] {
+    let (mut rows, mut found, mut at) = ([SETTINGS[0]; N], 0, 0);
+    while found < N {
+        assert!(at < SETTINGS.len(), "a key is unknown or out of order");
+        if SETTINGS[at].key.eq_ignore_ascii_case(keys[found]) {
+            rows[found] = SETTINGS[at];
+            found += 1;
+        }
+        at += 1;
+    }
+    rows
+}
+
 pub static SETTINGS: &[Setting] = &strip_docs_in_wasm([
     Setting {
         key: "nodes",

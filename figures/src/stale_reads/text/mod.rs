@@ -6,7 +6,7 @@ mod page;
 mod sentences;
 mod tables;
 
-pub use model::{about, label, no_model};
+pub use model::{about, label, label_in, no_model};
 pub use next::next;
 pub use page::{LEFT_OUT, QUANTILE, capped, closed_form, drawn, headline, partial, read_at, second, slider};
 pub use sentences::{AFTER, TITLE, asked, chance, point, published, quantile, seen_at, sheet, time, visible};

@@ -3,13 +3,18 @@
 
 use quorate_core::{
     pbs::Model,
-    scenario::{Control, Experiment, LatencySource, Setting},
+    scenario::{Control, Experiment, LatencySource, Vocabulary},
     util::Named,
 };
 
 /// The model's name in the setting's list of choices.
 pub fn label(source: LatencySource) -> &'static str {
-    let control = Setting::find("wars").map(|(setting, _)| setting.control());
+    label_in(Vocabulary::FULL, source)
+}
+
+/// Like [`label`], for code that loads before the full vocabulary.
+pub fn label_in(vocabulary: &Vocabulary, source: LatencySource) -> &'static str {
+    let control = vocabulary.setting("wars").map(|(setting, _)| setting.control());
     let Some(Control::List(choices)) = control else { return "" };
     choices.iter().find(|(value, _)| *value == source.id()).map_or("", |(_, label)| label)
 }

@@ -1,7 +1,7 @@
 //! Names for modes of leaderless replication.
 
 use super::span;
-use crate::text::capital;
+use crate::text::{capital, setting_value};
 use quorate_core::{
     protocol::leaderless::{Ask, Conflict, Coordinate, ReadRepair, Rules, Speculate, Stamp},
     quorum::Level,
@@ -160,8 +160,8 @@ fn speculate(rules: &Rules) -> (String, String) {
         Speculate::Always => ("One extra replica".into(), "the fastest answers count".into()),
         Speculate::After(ns) => (format!("One more after {}", span(ns)), "if a replica is slow".into()),
         Speculate::Percentile(per_mille) => {
-            let percent = f64::from(per_mille) / 10.0;
-            ("One more if it is slow".into(), format!("slower than {percent}% of past reads"))
+            let percent = setting_value(&format!("{per_mille}000ppm"));
+            ("One more if it is slow".into(), format!("slower than {percent} of past reads"))
         }
     }
 }

@@ -14,17 +14,17 @@ use super::{
     section::{Parts, section},
     tables::table,
 };
-use crate::components::{RunMenu, RunMenuAt, form_elements::button, forward, use_width};
+use crate::components::{Dispatch, RunMenu, RunMenuAt, form_elements::button, forward, use_width};
 use diagram::{DiagramOptions, SequenceDiagram};
 use quorate_core::trace::Moment;
 use quorate_figures::{
     Shared,
     timeline::{
-        Lane, VIEW,
+        self, Lane,
         player::{Playback, request_choices},
         text::{self, Fact},
     },
-    view::Results,
+    view::{Results, View},
 };
 use verdicts::verdicts;
 use versions::Versions;
@@ -41,20 +41,39 @@ fn mode_width(playback: &Playback) -> u32 {
     (lifelines * 32).min(WIDGET_MODE).max(700 / playback.mode_count().max(1) as u32)
 }
 
-#[component]
-pub(crate) fn TimelineView(props: &ViewProps) -> Html {
-    let playback = props.results.shared::<Playback>();
-    playback.map(|playback| html! { <Timeline {playback} view={props.clone()} /> }).unwrap_or_default()
+/// The timeline of the playground, or that of widgets, which don't download what is only shown below it.
+pub(crate) struct Edition {
+    view: &'static View,
+    /// Renders the companions and the folds of [`Parts`].
+    below: fn(&Below<'_>) -> [Html; 2],
+}
+
+pub(crate) static ON_PAGE: Edition = Edition { view: &timeline::VIEW, below };
+pub(crate) static IN_WIDGETS: Edition =
+    Edition { view: &timeline::IN_WIDGETS, below: |_| Default::default() };
+
+impl PartialEq for Edition {
+    fn eq(&self, other: &Self) -> bool {
+        std::ptr::eq(self, other)
+    }
+}
+
+impl Edition {
+    pub(crate) fn draw(&'static self, view: ViewProps) -> Html {
+        let Some(playback) = view.results.shared::<Playback>() else { return Html::default() };
+        html! { <Timeline key={self.view.id()} edition={self} {playback} {view} /> }
+    }
 }
 
 #[derive(Properties, PartialEq)]
 struct TimelineProps {
+    edition: &'static Edition,
     playback: Shared<Playback>,
     view: ViewProps,
 }
 
 #[component]
-fn Timeline(TimelineProps { playback, view: props }: &TimelineProps) -> Html {
+fn Timeline(TimelineProps { edition, playback, view: props }: &TimelineProps) -> Html {
     let ViewProps { state, dispatch, widget, .. } = props;
     let Instant(at_ns) = use_context().unwrap_or(Instant(playback.until_ns()));
     let root = use_node_ref();
@@ -91,7 +110,7 @@ fn Timeline(TimelineProps { playback, view: props }: &TimelineProps) -> Html {
     let player = html! { <Player track={playback.track().clone()} {at_ns} playing={playing.clone()} is_brief={!is_page} /> };
     let results = Results { at_ns: described_ns, ..props.results.clone() };
     // A widget only has space for one picture, so show the example's main chart if it has one.
-    let chart = widget.as_ref().and_then(|_| (VIEW.key_figure)(&results, width.into()));
+    let chart = widget.as_ref().and_then(|_| (edition.view.key_figure)(&results, width.into()));
     let figure = html! {
         <div class="time" ref={root} onkeydown={onkeydown.clone()}>
             if let Some(chart) = chart { { draw(chart) } } else {
@@ -103,11 +122,33 @@ fn Timeline(TimelineProps { playback, view: props }: &TimelineProps) -> Html {
         </div>
     };
     let menu = menu.map(|at| html! { <RunMenu playback={playback.clone()} {at_ns} {at} dispatch={dispatch.clone()} on_close={set_menu.reform(|()| None)} /> });
-    let companions = is_page.then(|| html! { <Evidence playback={playback.clone()} at_ns={described_ns} {width} on_action={playing.on_action.clone()} dispatch={dispatch.clone()} /> });
-    let folds = is_page.then(|| html! { <>{ nodes(playback, described_ns) }<Versions playback={playback.clone()} at_ns={described_ns} {width} />{ tools(&options, zoom, is_one) }</> });
-    let (companions, folds) = (companions.unwrap_or_default(), folds.unwrap_or_default());
+    let on_action = &playing.on_action;
+    let below =
+        Below { playback, at_ns: described_ns, width, on_action, dispatch, options: &options, zoom, is_one };
+    let [companions, folds] = if is_page { (edition.below)(&below) } else { Default::default() };
     let control = (!is_page).then(|| html! { <div {onkeydown}>{ player }</div> });
-    section(&VIEW, props, &results, Parts { figure, companions, control, folds, menu })
+    section(edition.view, props, &results, Parts { figure, companions, control, folds, menu })
+}
+
+/// The state of the diagram, for everything below it.
+struct Below<'a> {
+    playback: &'a Shared<Playback>,
+    at_ns: u64,
+    width: u32,
+    on_action: &'a Callback<PlayerAction>,
+    dispatch: &'a Dispatch,
+    options: &'a UseStateHandle<DiagramOptions>,
+    zoom: u32,
+    /// True if only one of several modes fits.
+    is_one: bool,
+}
+
+fn below(below: &Below<'_>) -> [Html; 2] {
+    let &Below { playback, at_ns, width, on_action, dispatch, options, zoom, is_one } = below;
+    [
+        html! { <Evidence playback={playback.clone()} {at_ns} {width} on_action={on_action.clone()} dispatch={dispatch.clone()} /> },
+        html! { <>{ nodes(playback, at_ns) }<Versions playback={playback.clone()} {at_ns} {width} />{ tools(options, zoom, is_one) }</> },
+    ]
 }
 
 #[derive(Properties, PartialEq)]
@@ -116,7 +157,7 @@ struct EvidenceProps {
     at_ns: u64,
     width: u32,
     on_action: Callback<PlayerAction>,
-    dispatch: crate::components::Dispatch,
+    dispatch: Dispatch,
 }
 
 /// Shows the results of the consistency checks, and the run's events.

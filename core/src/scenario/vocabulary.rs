@@ -1,0 +1,165 @@
+//! The settings and examples that a scenario can be made of.
+//!
+//! Nearly all code uses [`Vocabulary::FULL`], through [`parse`](super::parse). The web page starts with [`Vocabulary::RING`], so
+//! that people who only look at a ring don't download the settings of Raft.
+
+use super::{
+    Preset, Problem, SETTINGS, Scenario, ScriptLine, Setting, Topic,
+    compressed::{self, LongError},
+    preset,
+    settings::RING_SETTINGS,
+};
+use alloc::string::String;
+use core::fmt;
+
+/// A selection of settings and examples. The linker leaves out the code and texts of all others.
+pub struct Vocabulary {
+    is_full: bool,
+    /// In the order of [`SETTINGS`]. This points to a static, because the compiler would otherwise copy the table.
+    settings: &'static &'static [Setting],
+    presets: fn(Topic) -> &'static [Preset],
+    /// Decompresses the field `z` of a long address.
+    pub(super) unpack: Option<Unpack>,
+    /// Checks a line of the script, and returns it as an address would have it.
+    pub(super) normalize: Option<Normalize>,
+}
+
+type Unpack = fn(&str) -> Result<String, LongError>;
+type Normalize = fn(&ScriptLine) -> Result<ScriptLine, Problem>;
+
+static FULL: Vocabulary = Vocabulary {
+    is_full: true,
+    settings: &SETTINGS,
+    presets: Topic::presets,
+    unpack: Some(compressed::unpack),
+    normalize: Some(|line| ScriptLine::read(&line.line())),
+};
+static RING: Vocabulary = Vocabulary {
+    is_full: false,
+    settings: &RING_SETTINGS,
+    presets: |topic| if topic == Topic::SpreadingData { preset::spreading_data::ALL } else { &[] },
+    unpack: None,
+    normalize: None,
+};
+
+impl Vocabulary {
+    pub const FULL: &Vocabulary = &FULL;
+    /// Enough for a hash ring: the cluster, its keys and the look of the page.
+    pub const RING: &Vocabulary = &RING;
+
+    pub const fn is_full(&self) -> bool {
+        self.is_full
+    }
+
+    /// Splits a key such as `rf2` into its setting and its variant suffix.
+    pub fn setting(&self, key: &str) -> Option<(&'static Setting, &'static str)> {
+        self.settings.iter().find_map(|setting| {
+            let rest = key.strip_prefix(setting.key)?;
+            let variant = setting.variants().iter().find(|variant| **variant == rest)?;
+            Some((setting, *variant))
+        })
+    }
+
+    pub fn preset(&self, id: &str) -> Option<&'static Preset> {
+        self.presets().find(|preset| preset.id == id)
+    }
+
+    pub(super) fn presets(&self) -> impl Iterator<Item = &'static Preset> + Clone + use<> {
+        Topic::ALL.iter().copied().flat_map(self.presets)
+    }
+
+    pub(super) fn settings(&self) -> &'static [Setting] {
+        self.settings
+    }
+}
+
+/// Always equal: two scenarios with the same values are the same, whichever vocabulary has read them.
+impl PartialEq for Vocabulary {
+    fn eq(&self, _: &Self) -> bool {
+        true
+    }
+}
+
+impl Eq for Vocabulary {}
+
+impl fmt::Debug for Vocabulary {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(if self.is_full() { "FULL" } else { "RING" })
+    }
+}
+
+impl Scenario {
+    /// The settings and examples that edits of this scenario can use.
+    pub const fn vocabulary(&self) -> &'static Vocabulary {
+        self.vocabulary
+    }
+
+    /// Switches to a vocabulary that is at least as large as the present one.
+    #[must_use]
+    pub fn with_vocabulary(self, vocabulary: &'static Vocabulary) -> Scenario {
+        Scenario { vocabulary: if vocabulary.is_full() { vocabulary } else { self.vocabulary }, ..self }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{
+        scenario::{Edit, PlacementKind, parse},
+        util::{DcId, NodeId, Unit},
+    };
+    use alloc::format;
+
+    /// Otherwise an edit of the cluster could be missing from the address.
+    #[test]
+    fn the_ring_has_all_settings_of_a_cluster() {
+        for setting in SETTINGS.iter().filter(|setting| setting.is_of_cluster()) {
+            assert!(Vocabulary::RING.setting(setting.key).is_some(), "add {} to RING_SETTINGS", setting.key);
+        }
+    }
+
+    #[test]
+    fn both_vocabularies_read_edit_and_write_a_ring_alike() {
+        let edits = [
+            Edit::AddNode,
+            Edit::set("vnodes", 7),
+            Edit::Power(Unit::Node(NodeId(2)), false),
+            Edit::RemoveNode(NodeId(1)),
+            Edit::AddRack(DcId(1)),
+            Edit::Place(PlacementKind::Spread),
+            Edit::Compare(Some(PlacementKind::Random)),
+            Edit::set("kseed", 3),
+            Edit::set("theme", "dark"),
+        ];
+        for preset in Vocabulary::RING.presets() {
+            let address = format!("v=1&s={}", preset.id);
+            let mut small = Vocabulary::RING.read(&address).expect("a ring");
+            let mut full = parse(&address).scenario;
+            assert_eq!(small, full, "{address}");
+            for edit in &edits {
+                let (next_small, next_full) = (small.edited(edit), full.edited(edit));
+                assert_eq!(next_small, next_full, "{address}: {edit:?}");
+                (small, full) = (next_small.unwrap_or(small), next_full.unwrap_or(full));
+                assert_eq!(small.params(), full.params());
+            }
+        }
+    }
+
+    #[test]
+    fn the_ring_does_not_read_half_of_an_address() {
+        let long = format!("v=1&z={}", compressed::pack("v=1&s=ring"));
+        for address in ["v=1&s=raft", "v=1&s=ring&ack=semi.1", "?v=1&s=ring&ack=semi.1", "v=1&nodes=x", &long]
+        {
+            assert_eq!(Vocabulary::RING.read(address), None, "{address}");
+        }
+    }
+
+    #[test]
+    fn other_settings_and_examples_need_the_full_vocabulary() {
+        let ring = Vocabulary::RING.read("v=1&s=ring").expect("a ring");
+        for edit in [Edit::set("ack", "semi.1"), Edit::Preset(preset::find("raft").expect("an example"))] {
+            assert!(ring.edited(&edit).is_err());
+            assert!(ring.clone().with_vocabulary(Vocabulary::FULL).edited(&edit).is_ok());
+        }
+    }
+}

@@ -1,0 +1,3 @@
+use quorate_figures::lesson::{LiveFigure, toolkit};
+
+quorate_tools::program!(LiveFigure::new(&toolkit::CONFLICTS));
