@@ -456,6 +456,21 @@ fn a_ring_can_turn_into_a_timeline() -> Outcome {
 }
 
 #[test]
+fn a_figure_whose_settings_cannot_be_fetched_offers_to_try_again() -> Outcome {
+    let post = Post::open(&figure(0, SCENARIOS[0], "loading=eager")?)?;
+    post.page.cdp("Network.enable", &json!({}))?;
+    post.page.cdp("Network.setBlockedURLs", &json!({ "urls": ["*/vocabulary.wasm"] }))?;
+    post.page.js("document.body.insertAdjacentHTML('beforeend', '<quorate-sim id=f1 loading=eager scenario=v=1&s=raft>')")?;
+    post.page
+        .wait("the message", "document.querySelector('#f1').shadowRoot?.querySelector('[name=load]')")?;
+    let is_inside =
+        "inside.querySelector('.working').getBoundingClientRect().top >= figure.getBoundingClientRect().top";
+    assert_eq!(post.inside(1, is_inside)?, true);
+    post.page.js("document.querySelector('#f1').scenario = 'v=1&s=ring'")?;
+    post.wait_for("ready", 2)
+}
+
+#[test]
 fn scripts_can_create_move_and_remove_figures() -> Outcome {
     let body = format!("<div id=a>{}</div><div id=b></div>", figure(0, SCENARIOS[0], "loading=eager")?);
     let post = Post::open(&body)?;

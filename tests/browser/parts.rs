@@ -121,6 +121,20 @@ fn a_ring_needs_no_other_settings_or_examples() -> Outcome {
 }
 
 #[test]
+fn going_back_cancels_a_link_that_is_waiting_but_an_edit_does_not() -> Outcome {
+    let reader = Reader::blank()?;
+    block(&reader, &["parts/vocabulary.wasm"])?;
+    reader.follow("v=1&s=quarter")?;
+    reader.js("location.hash = 'v=1&s=raft'")?;
+    reader.says(".working", "could not be loaded")?;
+    reader.keys("u")?;
+    reader.says(".working", "could not be loaded")?;
+    reader.js("history.back()")?;
+    reader.wait("the message to go", "!document.querySelector('.working')")?;
+    reader.shows_example("quarter")
+}
+
+#[test]
 fn a_view_or_link_waits_for_the_other_settings() -> Outcome {
     for is_link in [false, true] {
         let reader = Reader::blank()?;

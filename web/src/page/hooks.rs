@@ -11,7 +11,7 @@ use crate::{
 use gloo_timers::callback::Timeout;
 use quorate_core::{
     results::Engines,
-    scenario::{Pane, Show},
+    scenario::{Edit, Pane, Show},
 };
 use quorate_figures::{Shared, picture::Part, view::Results};
 use std::rc::Rc;
@@ -68,7 +68,6 @@ fn is_possible(action: &Action) -> bool {
 }
 
 impl Page {
-    /// Applies an action. It replaces the one that is waiting, if any, since the reader has moved on.
     fn after(self: Rc<Self>, action: &Action) -> Rc<Self> {
         let is_playing = matches!(action, Action::Seek(_));
         if is_playing && self.job.is_some() {
@@ -81,9 +80,12 @@ impl Page {
         }
         let before = self.job.as_ref().map_or(&*self.shown, |job| job.planned());
         let job = Job::new(&before.with_vocabulary(vocabulary::loaded()), action);
+        // Only the choice of another address, view or example replaces the one that is waiting.
+        let is_choice = matches!(action, Action::Load(_) | Action::Show(_) | Action::Edit(Edit::Preset(_)));
+        let waiting = self.waiting.clone().filter(|_| !is_choice);
         Rc::new(match job.advance() {
-            Some(state) => Page { shown: Shared::new(state), job: None, waiting: None },
-            None => Page { shown: self.shown.clone(), job: Some(Shared::new(job)), waiting: None },
+            Some(state) => Page { shown: Shared::new(state), job: None, waiting },
+            None => Page { shown: self.shown.clone(), job: Some(Shared::new(job)), waiting },
         })
     }
 }

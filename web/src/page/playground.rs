@@ -140,14 +140,11 @@ fn use_address(state: &Shared<State>, dispatch: &Dispatch) {
     });
     let title = state.scenario().preset().title;
     use_effect_with(title, |title| browser::document().set_title(&format!("{title} – Quorate")));
-    let (dispatch, current) = (dispatch.clone(), use_mut_ref(|| state.clone()));
-    *current.borrow_mut() = state.clone();
+    let dispatch = dispatch.clone();
     use_effect_with((), move |()| {
-        let listener = browser::on_address(move |fragment| {
-            if !is_at(&fragment, &current.borrow().scenario().address()) {
-                dispatch.emit(Action::Load(or_start(&fragment).into()));
-            }
-        });
+        // Load even the address that is shown, because it replaces one that may be waiting for its code.
+        let listener =
+            browser::on_address(move |fragment| dispatch.emit(Action::Load(or_start(&fragment).into())));
         move || drop(listener)
     });
 }

@@ -37,11 +37,12 @@ pub(crate) struct WidgetProps {
 /// The widget that other sites embed: a picture, a short text, the most useful control, and a link to the playground.
 #[component]
 pub(crate) fn Widget(props: &WidgetProps) -> Html {
-    let is_open = use_state(|| vocabulary::can_open(&props.address));
-    if *is_open {
+    let (is_open, update) = (use_mut_ref(|| false), use_force_update());
+    if *is_open.borrow() || vocabulary::can_open(&props.address) {
+        *is_open.borrow_mut() = true;
         return html! { <OpenWidget ..props.clone() /> };
     }
-    let on_load = Callback::from(move |()| is_open.set(true));
+    let on_load = Callback::from(move |()| update.force_update());
     html! { <section class="quorate widget waiting"><Waiting {on_load} /></section> }
 }
 
