@@ -83,6 +83,8 @@ pub enum NodeState {
     /// A Cassandra node that went down before it had joined.
     DownWhileJoining,
     Leaving,
+    /// A Cassandra node that is down while its ranges move to others, usually because of `nodetool removenode`.
+    DownWhileLeaving,
     /// A Cassandra node that is moving to another token.
     Moving,
 }

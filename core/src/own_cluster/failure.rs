@@ -394,7 +394,12 @@ fn needed(database: Database, dataset: &Dataset, partition: &Partition, rules: &
 impl NodeState {
     /// A suspected node doesn't count as running, because it can't be relied on.
     pub const fn is_running(self) -> bool {
-        !matches!(self, NodeState::Down | NodeState::DownWhileJoining | NodeState::Suspected)
+        !self.is_down() && !matches!(self, NodeState::DownWhileJoining | NodeState::Suspected)
+    }
+
+    /// True for a member of the cluster that is certainly down.
+    pub const fn is_down(self) -> bool {
+        matches!(self, NodeState::Down | NodeState::DownWhileLeaving)
     }
 
     /// A joining Cassandra node holds no replicas yet.
@@ -404,6 +409,7 @@ impl NodeState {
 
     /// True while data moves to or from the node.
     pub const fn is_changing(self) -> bool {
-        self.is_joining() || matches!(self, NodeState::Leaving | NodeState::Moving)
+        self.is_joining()
+            || matches!(self, NodeState::Leaving | NodeState::DownWhileLeaving | NodeState::Moving)
     }
 }

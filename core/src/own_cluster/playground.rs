@@ -3,7 +3,7 @@
 //! The address contains the nodes, their racks, which of them are down, and the replicas of every partition. For Cassandra it
 //! contains the tokens, so keys land where they really do. The playground can't show replicas that are lagging or being moved.
 
-use super::{Cluster, Database, Node, NodeState, Partition};
+use super::{Cluster, Database, Node, Partition};
 use crate::{
     scenario::{Text, compressed},
     util::limit,
@@ -24,10 +24,7 @@ impl Cluster {
         }
         let sites = Sites::new(&nodes);
         let layout = if is_ring { self.ring(&nodes, &sites)? } else { self.table()? };
-        let down = (1..)
-            .zip(&nodes)
-            .filter(|(_, node)| node.state == NodeState::Down)
-            .map(|(id, _)| format!("n{id}"));
+        let down = (1..).zip(&nodes).filter(|(_, node)| node.state.is_down()).map(|(id, _)| format!("n{id}"));
         let (paths, names, down) =
             (sites.paths.join("_"), list(sites.names.into_iter(), "_"), list(down, "-"));
         let params =

@@ -1,6 +1,6 @@
 //! Cassandra's partitions. No tool prints them: they follow from the tokens, the racks and the replication factors.
 
-use super::{Cluster, Dataset, Node, NodeState, Partition, Replica};
+use super::{Cluster, Dataset, Node, Partition, Replica};
 use crate::{
     partition::{Ring, RingNode},
     placement::{Copies, NetworkTopology, RingWalk, Table},
@@ -57,7 +57,7 @@ impl Cluster {
         let weights = merged_weights(ring, &replicas_of);
         let replica = |node: &u32| {
             let node = *node as usize;
-            Replica { node, is_in_sync: self.nodes[node].state != NodeState::Down }
+            Replica { node, is_in_sync: !self.nodes[node].state.is_down() }
         };
         let mut partitions = Vec::with_capacity(weights.iter().flatten().count());
         for (range, weight) in weights.into_iter().enumerate() {

@@ -536,6 +536,25 @@ fn a_no_says_if_another_data_centre_is_failing_already() {
 }
 
 #[test]
+fn no_rack_may_go_off_while_a_dead_node_is_being_removed() {
+    let cluster = status(3, "DL");
+    for rack in ["rack.0", "rack.1", "rack.2"] {
+        assert_says(&today(&cluster, Some(rack)), &[], &["<h1>Yes"]);
+    }
+    assert_says(&today(&cluster, None), &["nodetool removenode status"], &["Bring back"]);
+    assert_eq!(saved::from_file(&saved::to_file(&cluster)).expect("our own file").nodes, cluster.nodes);
+}
+
+#[test]
+fn kafka_without_enough_replicas_in_sync_names_the_brokers() {
+    let cluster = cluster_in(
+        "Topic: orders\tPartitionCount: 1\tReplicationFactor: 3\tConfigs: min.insync.replicas=2\n\
+         \tTopic: orders\tPartition: 0\tLeader: 1\tReplicas: 1,2,3\tIsr: 1\n",
+    );
+    assert_says(&today(&cluster, None), &["brokers 2 and 3"], &["Repair partition"]);
+}
+
+#[test]
 fn a_node_with_unknown_status_counts_as_down() {
     assert_says(&today(&status(3, "?N"), Some("rack.1")), &["<h1>No, you can"], &[]);
 }

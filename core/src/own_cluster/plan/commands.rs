@@ -54,7 +54,7 @@ impl Runbook<'_> {
 
     /// Kafka's tool sets the throttle on every broker involved, and times out if one is down (KAFKA-13392).
     pub fn can_throttle(&self, step: &Step) -> bool {
-        let is_down = |node: &usize| self.plan.nodes[*node].state == NodeState::Down;
+        let is_down = |node: &usize| self.plan.nodes[*node].state.is_down();
         !step
             .actions
             .iter()

@@ -189,6 +189,7 @@ impl<'a> Nodetool<'a> {
             node.bytes = if let [amount, unit] = row.load { words::size(amount, unit) } else { None };
             node.state = match row.mode {
                 b'J' if row.is_down => NodeState::DownWhileJoining,
+                b'L' if row.is_down => NodeState::DownWhileLeaving,
                 _ if row.is_down => NodeState::Down,
                 b'J' => NodeState::Joining,
                 b'L' => NodeState::Leaving,

@@ -36,7 +36,7 @@ const DATABASES: [(Database, &str); 7] = [
     (Database::CockroachDb, "cockroachdb"),
 ];
 
-const STATES: [(NodeState, &str); 7] = [
+const STATES: [(NodeState, &str); 8] = [
     (NodeState::Up, "up"),
     (NodeState::Suspected, "suspected"),
     (NodeState::Down, "down"),
@@ -44,6 +44,7 @@ const STATES: [(NodeState, &str); 7] = [
     (NodeState::Leaving, "leaving"),
     (NodeState::Moving, "moving"),
     (NodeState::DownWhileJoining, "down-joining"),
+    (NodeState::DownWhileLeaving, "down-leaving"),
 ];
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

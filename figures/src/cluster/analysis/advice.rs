@@ -24,11 +24,21 @@ pub(in crate::cluster) struct Finding {
 impl Analysis {
     /// The most urgent action to take.
     pub(in crate::cluster) fn advice(&self, names: &Names) -> Option<Advice> {
-        self.bring_back(names)
+        Self::finish_removal(names)
+            .or_else(|| self.bring_back(names))
             .or_else(|| self.restore(names))
             .or_else(|| self.protect(names))
             .or_else(|| self.catch_up(names))
             .or_else(|| self.spread(names))
+    }
+
+    fn finish_removal(names: &Names) -> Option<Advice> {
+        let node = names.cluster.nodes.iter().position(|node| node.state == NodeState::DownWhileLeaving)?;
+        let reason = format!(
+            "If `nodetool removenode status` says that {} is being removed, don't start it. Keep all other nodes running until it is gone, and start any that are down.",
+            names.node(node)
+        );
+        Some(("Check the removal.".into(), reason))
     }
 
     pub(super) fn bring_back(&self, names: &Names) -> Option<Advice> {
@@ -58,6 +68,9 @@ impl Analysis {
         }
         if self.failures.today().is_none() {
             return None;
+        }
+        if let Some(advice) = self.check_brokers(names) {
+            return Some(advice);
         }
         if names.cluster.database == Database::Redis {
             return Some((
@@ -126,7 +139,7 @@ impl Analysis {
             (Database::Cassandra, _) if self.rules.level == Level::All => {
                 "Then choose a lower consistency level: ALL needs every replica.".into()
             }
-            (Database::Cassandra, _) => "Then raise the replication factor.".into(),
+            (Database::Cassandra, _) => "Then raise the replication factor, and run `nodetool repair --full`. Until it ends, reads can miss data.".into(),
             (Database::Kafka, _) => {
                 format!("Then give {} more replicas than its `min.insync.replicas`.", self.weak_topic(names))
             }

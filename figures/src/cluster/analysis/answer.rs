@@ -52,7 +52,8 @@ impl Analysis {
         let is_one = |weight| weight == 1 && names.words.unit.is_some() || names.words.unit.is_none();
         match names.cluster.database {
             Database::Cassandra if !self.is_placed => {
-                format!("{} fails for some data", self.rules.level.label())
+                let amount = if case.domain.scope == Scope::DataCentre { "some or all" } else { "some" };
+                format!("{} fails for {amount} data", self.rules.level.label())
             }
             _ if !self.is_placed => "some data takes no writes".into(),
             Database::Redis if impact.offline + today.offline == self.failures.total() => {

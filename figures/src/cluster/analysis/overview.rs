@@ -165,6 +165,7 @@ impl Analysis {
         let verb = match names.cluster.nodes[node].state {
             NodeState::Joining => "joining",
             NodeState::DownWhileJoining => "joining and is down",
+            NodeState::DownWhileLeaving => "being removed",
             NodeState::Leaving => "leaving",
             _ => "moving",
         };

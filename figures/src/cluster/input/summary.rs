@@ -47,6 +47,7 @@ pub(super) fn title(cluster: &Cluster) -> String {
 pub(super) fn trouble(cluster: &Cluster) -> Option<String> {
     in_state(cluster, NodeState::Down, "down")
         .or_else(|| in_state(cluster, NodeState::DownWhileJoining, "down"))
+        .or_else(|| in_state(cluster, NodeState::DownWhileLeaving, "down"))
         .or_else(|| in_state(cluster, NodeState::Suspected, "unreachable"))
         .or_else(|| without_leader(cluster))
         .or_else(|| behind(cluster))

@@ -2,7 +2,7 @@
 
 use crate::cluster::words::Words;
 use quorate_core::own_cluster::{
-    Cluster, Database, Domain, Node, NodeState, Scope,
+    Cluster, Database, Domain, Node, Scope,
     plan::{Change, RackRule},
 };
 use std::collections::BTreeSet;
@@ -117,8 +117,7 @@ impl Choices {
 
     /// The nodes to add. By default, each goes to the rack with the fewest remaining nodes.
     fn new_nodes(&self, cluster: &Cluster) -> Vec<Node> {
-        let stays =
-            |node: &&usize| !self.remove.contains(node) && cluster.nodes[**node].state != NodeState::Down;
+        let stays = |node: &&usize| !self.remove.contains(node) && !cluster.nodes[**node].state.is_down();
         let mut sizes: Vec<usize> =
             self.racks.iter().map(|rack| rack.nodes.iter().filter(stays).count()).collect();
         let node = |(at, typed): (usize, &NewNode)| {

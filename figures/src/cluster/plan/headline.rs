@@ -15,7 +15,7 @@ use crate::{
     tool::tags::{button, prose, tag},
 };
 use quorate_core::own_cluster::{
-    Cluster, Database, NodeState, Partition, Scope,
+    Cluster, Database, Partition, Scope,
     plan::{Action, Obstacle, Purpose, Traffic},
 };
 use std::collections::BTreeSet;
@@ -116,7 +116,7 @@ fn purpose(proposal: Proposal) -> String {
 }
 
 fn missing_copies(cluster: &Cluster, partition: &Partition) -> usize {
-    let down = partition.replicas.iter().filter(|it| cluster.nodes[it.node].state == NodeState::Down);
+    let down = partition.replicas.iter().filter(|it| cluster.nodes[it.node].state.is_down());
     down.count() + partition.unassigned as usize
 }
 

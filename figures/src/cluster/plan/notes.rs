@@ -8,7 +8,7 @@ use crate::{
     tool::tags::prose,
 };
 use quorate_core::own_cluster::{
-    Cluster, Database, NodeState, Partition,
+    Cluster, Database, Partition,
     plan::{Action, Purpose},
 };
 
@@ -99,7 +99,7 @@ fn warnings(proposal: Proposal) -> [(bool, &'static str); 13] {
     let may_be_down = |node: &usize| {
         let mut replicas =
             partitions(cluster).flat_map(|it| &it.replicas).filter(|it| it.node == *node).peekable();
-        cluster.nodes[*node].state != NodeState::Down
+        !cluster.nodes[*node].state.is_down()
             && replicas.peek().is_some()
             && replicas.all(|it| !it.is_in_sync)
     };

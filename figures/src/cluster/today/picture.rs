@@ -156,6 +156,7 @@ impl Picture<'_> {
             NodeState::Suspected => "unreachable".into(),
             NodeState::Joining => "joining".into(),
             NodeState::DownWhileJoining => "down, joining".into(),
+            NodeState::DownWhileLeaving => "down, leaving".into(),
             NodeState::Leaving => "leaving".into(),
             NodeState::Moving => "moving".into(),
             NodeState::Up if names.cluster.database == Database::Redis && holding.replicas > 0 => {

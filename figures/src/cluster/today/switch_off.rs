@@ -64,7 +64,7 @@ pub(super) fn checklist(analysis: &Analysis, names: &Names) -> Element {
     let conditions = [
         Some(format!("Clients use {levels}{}.", place.unwrap_or_default())),
         (Scope::DataCentre.domains(names.cluster).len() > 1).then(|| {
-            "Lightweight transactions (`IF …`) use LOCAL_SERIAL. The default, SERIAL, needs a majority across all data centres.".into()
+            "Lightweight transactions (`IF …`) use LOCAL_SERIAL. The default, SERIAL, needs a majority across all data centres. So does logging in as `cassandra`.".into()
         }),
         matches!(level, Level::One | Level::LocalOne(_)).then(|| {
             "Nothing needs a quorum. Lightweight transactions do, and so do logins since Cassandra 4.1.".into()

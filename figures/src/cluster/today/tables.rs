@@ -65,7 +65,7 @@ fn nodes(analysis: &Analysis, names: &Names, most: usize) -> Sheet {
         let state = match node.state {
             NodeState::Up => "up",
             NodeState::Suspected => "suspected",
-            NodeState::Down | NodeState::DownWhileJoining => "down",
+            NodeState::Down | NodeState::DownWhileJoining | NodeState::DownWhileLeaving => "down",
             NodeState::Joining => "joining",
             NodeState::Leaving => "leaving",
             NodeState::Moving => "moving",
