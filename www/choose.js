@@ -99,6 +99,7 @@
   };
 
   addEventListener("hashchange", () => { read(); tell(); });
-  read();
+  // Without an address, keep what the reader chose before this script arrived.
+  if (location.hash) read();
   show();
 }

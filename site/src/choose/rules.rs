@@ -174,7 +174,7 @@ pub(super) const DESIGNS: [Design; 9] = [
         growth: Growth::Global,
         title: "Consensus across regions, with five copies of each partition",
         short: "Consensus across regions",
-        about: "Put each partition’s leader near its users. Every write waits for a second region, so it survives a region failure. Why five? With 2 + 2 + 1 copies, the leader’s region has a second one, which can replace a crashed leader.",
+        about: "Put each partition’s leader near its users. Every write waits for a second region, so it survives a region failure. Why five? With 2 + 2 + 1 copies, the leader’s region has a second copy, which can replace a crashed leader.",
         run: THREE_REGIONS,
         network: "Simulated with Raft and a leader in A. Round trips take 70\u{a0}ms to B and 80\u{a0}ms to C.",
         act: "Watch a region fail",

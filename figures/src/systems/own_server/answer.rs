@@ -91,7 +91,16 @@ impl Answer {
         answer.reasons.extend(findings.iter().map(|finding| reason(*finding, status)));
         answer.fixes.extend(findings.iter().map(|finding| fix(*finding, status)));
         if first != Finding::NotPrimary && !findings.contains(&Finding::HiddenReceivers) {
-            answer.reasons.push(positions(status));
+            let is_level = |standby: &Receiver| standby.missing_bytes == Some(0);
+            let is_lucky = first == Finding::Asynchronous
+                && status.standbys().count() > 0
+                && status.standbys().all(is_level);
+            let luck = if is_lucky {
+                " So nothing was at risk at that instant, but the next commit may be."
+            } else {
+                ""
+            };
+            answer.reasons.push(positions(status) + luck);
         }
         let mut condition =
             |applies: bool, text: &str| answer.conditions.extend(applies.then(|| text.into()));
