@@ -4,7 +4,7 @@ use quorate::state::State;
 use quorate_tests::webdriver::{Outcome, site};
 use serde_json::json;
 
-use crate::embed::Post;
+use crate::post::Post;
 
 /// The guide's code blocks in this language, rewritten to point at the site under test.
 fn snippets(language: &str) -> Outcome<Vec<String>> {

@@ -25,6 +25,7 @@ mod moving;
 mod own_keys;
 mod page;
 mod parts;
+mod post;
 mod racks;
 mod reader;
 mod recovery;

@@ -4,8 +4,8 @@ use quorate_tests::webdriver::{Outcome, Theme};
 use serde_json::json;
 
 use crate::{
-    embed::Post,
     link::allow_clipboard,
+    post::Post,
     reader::{Reader, link},
 };
 
