@@ -67,10 +67,10 @@ pub(super) fn checklist(analysis: &Analysis, names: &Names) -> Element {
             "Lightweight transactions (`IF …`) use LOCAL_SERIAL. The default, SERIAL, needs a majority across all data centres. So does logging in as `cassandra`.".into()
         }),
         matches!(level, Level::One | Level::LocalOne(_)).then(|| {
-            "Nothing needs a quorum. Lightweight transactions do, and so do logins since Cassandra 4.1.".into()
+            "A majority of the replicas stays up for lightweight transactions and, since Cassandra 4.1, for logins.".into()
         }),
         Some("The other nodes can carry the load.".into()),
-        Some("You are back before the hints run out (3 hours by default), or run a repair.".into()),
+        Some("You are back within the hint window (3 hours by default), or run a repair.".into()),
     ];
     let keyspaces = format!(
         "Your own keyspaces and `system_auth` have {strategy}{}. Check in cqlsh:",
