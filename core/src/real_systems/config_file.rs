@@ -351,6 +351,10 @@ fn apply(entry: &Assignment, chosen: &mut Chosen, nodes: &[(NodeId, &str)]) -> (
     let name = chosen.name(setting);
     let is_default = chosen.get(setting.key) == chosen.default(setting);
     let effect = if is_default { LineEffect::Default } else { LineEffect::Used };
+    // With eligible leader replicas, the controller turns its own value into a cluster-wide one, which outranks the brokers' files.
+    if (chosen.system().id, chosen.version(), setting.key) == ("kafka", "4.1", "mir") {
+        return (effect, "In a new cluster, a cluster-wide value overrides this line. Check with kafka-topics.sh --describe.".into());
+    }
     let is_renamed = !name.contains(' ') && !name.eq_ignore_ascii_case(&entry.name);
     (effect, if is_renamed { format!("{} calls it {name}.", chosen.title()) } else { String::new() })
 }
@@ -513,6 +517,15 @@ mod tests {
         assert_eq!(after("kafka", "acks.1_ule.true", "min.insync.replicas=2"), "acks.1_mir.2");
         assert_eq!(after("kafka", "mir.2", "acks=1"), "acks.1_mir.2");
         assert_eq!(after("cassandra", "rr.none_ggs.10_cs.batch", "num_tokens: 16"), "rr.none_ggs.10");
+    }
+
+    #[test]
+    fn kafka_4_1_warns_that_the_cluster_can_override_a_brokers_minimum() {
+        let warns = |version| {
+            let file = ConfigFile::read("min.insync.replicas=2", &Chosen::read(version).unwrap(), NODES);
+            file.lines[0].note.contains("overrides")
+        };
+        assert_eq!(["kafka.4-0", "kafka.4-1"].map(warns), [false, true]);
     }
 
     #[test]

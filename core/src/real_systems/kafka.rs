@@ -33,7 +33,7 @@ pub(super) static KAFKA: System = System {
             names: &[("", "min.insync.replicas")],
             defaults: &[("", "1")],
             values: Values::Number { range: 1..=9, unit: "", offered: &[1, 2, 3] },
-            help: "With acks=all, the leader refuses records if fewer replicas are in sync.",
+            help: "With acks=all, the leader refuses records if fewer replicas are in sync. Set it with kafka-configs.sh: new clusters since 4.1 ignore later changes in server.properties.",
         },
         SystemSetting {
             key: "ule",
@@ -42,7 +42,7 @@ pub(super) static KAFKA: System = System {
             values: Values::Words(&[
                 (
                     "false",
-                    "Only an in-sync replica can become the leader, or since 4.1 one that is known to have every committed record. Without one, the partition is offline.",
+                    "Only an in-sync replica can become the leader, or, in new clusters since 4.1, one that is known to have every committed record. Without one, the partition is offline.",
                 ),
                 (
                     "true",
