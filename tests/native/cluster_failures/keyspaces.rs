@@ -53,6 +53,7 @@ fn keyspaces_that_survive_replace_the_condition_and_the_guess() {
         &[
             "<h1>Yes, you can switch off rack2 at LOCAL_QUORUM<",
             "your keyspaces “shop” and “users”.",
+            "Logins keep working.",
             "50% more reads",
         ],
         &["cqlsh", "a guess", "may fail"],
@@ -85,7 +86,7 @@ fn the_default_system_auth_makes_a_yes_depend_on_authentication() {
     assert_says(
         &without_rack(&keyspaces),
         &["if authentication is off</h1>", "logins and permission checks may fail", "your keyspace “shop”."],
-        &[],
+        &["keep working"],
     );
     assert_says(
         &today(&cluster_in(&(status(1) + &listing(&keyspaces))), None),

@@ -143,12 +143,13 @@ impl Today {
             ("moment what-if", "What if", text, Some(button("fail", "", "Back to now")))
         } else {
             let weakest = self.analysis.weakest_point().map(|case| {
-                let also = if self.analysis.nodes_behind().is_empty() { "" } else { "also " };
-                button(
-                    "fail",
-                    &id(&case.domain),
-                    format!("What if we {also}lose {}?", names.domain(&case.domain)),
-                )
+                // In an incident, readers take the first node that the page names for the broken one.
+                let question = if self.analysis.nodes_behind().is_empty() {
+                    format!("What if we lose {}?", names.domain(&case.domain))
+                } else {
+                    "What if something else fails too?".into()
+                };
+                button("fail", &id(&case.domain), question)
             });
             ("moment", "Now", self.analysis.state_today(names), weakest)
         };

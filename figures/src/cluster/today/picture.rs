@@ -98,6 +98,11 @@ impl Picture<'_> {
         self.has_failed(node) || !self.names.cluster.nodes[node].state.is_running()
     }
 
+    /// True if the node is actually running and up to date. All others are drawn first.
+    fn is_healthy(&self, node: usize) -> bool {
+        self.names.cluster.nodes[node].state.is_running() && self.analysis.health.holdings[node].behind == 0
+    }
+
     fn has_tiles(&self) -> bool {
         self.names.cluster.nodes.len()
             > if self.is_interactive { MOST_NAMED_NODES } else { MOST_NAMED_NODES / 2 }
@@ -131,7 +136,9 @@ impl Picture<'_> {
         let content = if self.has_tiles() {
             self.tiles(group, groups, troubles)
         } else {
-            tag("div", "members").children(group.nodes.iter().map(|node| self.node(*node, troubles[*node])))
+            let mut nodes = group.nodes.clone();
+            nodes.order_by_key(|node| self.is_healthy(*node));
+            tag("div", "members").children(nodes.into_iter().map(|node| self.node(node, troubles[node])))
         };
         let class = match (&title, is_down) {
             (None, _) => "place bare",

@@ -49,15 +49,19 @@ pub(super) fn verdict(analysis: &Analysis, names: &Names, case: &Case, effect: H
                 (false, false) => ", if its clients move",
                 (false, true) => ", if its clients move and authentication is off",
             };
-            let logins = if case.may_stop_logins { keyspaces::logins(names.cluster) } else { String::new() };
+            let logins = match names.cluster.login_keyspaces().next() {
+                _ if case.may_stop_logins => keyspaces::logins(names.cluster),
+                Some(_) => "Logins keep working.".into(),
+                None => String::new(),
+            };
             let covered = keyspaces::coverage(names.cluster).unwrap_or_default();
             let margin = analysis.margin(names, &case.domain);
             let margin = if margin.is_empty() { "Even one more node may fail meanwhile." } else { &margin };
             let second = sentences([
                 &analysis.failing_already(names),
-                &logins,
                 &moved,
                 &why_safe(analysis, names.cluster, &case.domain),
+                &logins,
                 margin,
                 &covered,
             ]);
