@@ -307,10 +307,10 @@ impl Payment {
     pub(super) fn comparison(&self, saga: &Payment) -> Headline {
         let locked = length(self.locked_ns());
         let title = match self.run.ending() {
-            _ if self.run.locks.is_empty() => "Two-phase commit locked nothing, and paid nothing.".into(),
+            _ if self.run.locks.is_empty() => "Two-phase commit locked nothing, and Ben was not paid.".into(),
             Ending::Blocked => "Two-phase commit was stuck, and still held its locks.".into(),
             Ending::Paid => format!("Two-phase commit held its locks for {locked}, and paid Ben."),
-            _ => format!("Two-phase commit held its locks for {locked}, and paid nothing."),
+            _ => format!("Two-phase commit held its locks for {locked}, and Ben was not paid."),
         };
         let cause = if self.event_ns(Event::Crashes).is_some() {
             "The coordinator crashed in both runs. "

@@ -32,7 +32,7 @@ pub fn about_change(run: &Run) -> Centre {
         return Centre {
             number: share(most),
             lines: vec![
-                line("of the data", String::new()),
+                line(super::headline::share_of(run), String::new()),
                 line("is on ", crate::text::short(&name(run, id))),
             ],
         };

@@ -4,6 +4,7 @@ use super::{balanced, remainders_text};
 use crate::text::{counted, list, name, several, share};
 use core::cmp::Reverse;
 use quorate_core::{
+    hash::HashFn,
     results::Run,
     scenario::{Cluster, Focus, Keys},
     util::{NodeId, OrderBy, Share},
@@ -177,25 +178,34 @@ pub(super) fn balance(run: &Run) -> String {
     let mut shares: Vec<(Share, NodeId)> =
         run.ownership().iter().filter_map(|owned| Some((owned.now?, owned.id))).collect();
     shares.order_by_key(|(share, id)| (share.num, Reverse(*id)));
+    let whole = share_of(run);
     match shares.as_slice() {
         [] => "No node has a token.".into(),
         [(_, id)] => format!("{} stores all data.", name(run, *id)),
         [(least, _), .., (most, _)] if least == most => {
-            format!("Every node owns {} of the data.", share(*most))
+            format!("Every node owns {} {whole}.", share(*most))
         }
         [_, .., (most, id)] if run.scenario().now().weight(*id) > 100 => {
             let weight = capacity(run.scenario().now().weight(*id));
-            format!("{} has {weight}, and owns {} of the data.", name(run, *id), share(*most))
+            format!("{} has {weight}, and owns {} {whole}.", name(run, *id), share(*most))
         }
         [(least, _), .., (most, _)] if run.max_over_mean() < EVEN => {
-            format!("Every node owns between {} and {} of the data.", share(*least), share(*most))
+            format!("Every node owns between {} and {} {whole}.", share(*least), share(*most))
         }
         [(least, _), .., (most, id)] => format!(
-            "{} owns {} of the data, and another node only {}.",
+            "{} owns {} {whole}, and another node only {}.",
             name(run, *id),
             share(*most),
             share(*least)
         ),
+    }
+}
+
+/// A node's share of the ring is its share of the data only if the hash function scatters similar keys.
+pub(super) fn share_of(run: &Run) -> &'static str {
+    match run.scenario().now().hash() {
+        HashFn::Fnv1a32 | HashFn::Fnv1a64 | HashFn::JavaString => "of the ring",
+        _ => "of the data",
     }
 }
 

@@ -27,7 +27,7 @@ pub(super) static ALL: &[Preset] = &[
     Preset {
         id: "guide-001",
         title: "Three settings, one crashed node",
-        about: "While a node is down, a majority still writes and reads correctly. Waiting for every node fails. Waiting for one returns an old value.",
+        about: "With a majority, reads stay correct, although nothing repairs the crashed node. Waiting for every node fails. Waiting for one returns an old value.",
         views: &[Pane::Time, Pane::Quorum],
         focus: Focus::Guarantee(Guarantee::FreshReads),
         lesson: "quorums",

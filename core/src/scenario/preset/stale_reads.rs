@@ -37,7 +37,7 @@ pub(super) static ALL: &[Preset] = &[
     Preset {
         id: "consistent-prefix",
         title: "The answer before the question",
-        about: "A reader finds the answer but not the question. They are in different partitions, and one of them lags behind.",
+        about: "A reader finds the answer (the key “effect”) but not the question (“cause”). They are in different partitions, and one lags behind.",
         views: &[Pane::Time],
         focus: Focus::Guarantee(Guarantee::ConsistentPrefix),
         lesson: "read-your-writes",
@@ -47,7 +47,7 @@ pub(super) static ALL: &[Preset] = &[
     Preset {
         id: "one-partition",
         title: "Keep question and answer together",
-        about: "In a single partition, replication keeps their order. Whoever sees the answer also sees the question.",
+        about: "In a single partition, replication keeps their order. Whoever sees the answer (the key “effect”) also sees the question (“cause”).",
         views: &[Pane::Time],
         focus: Focus::Guarantee(Guarantee::ConsistentPrefix),
         lesson: "read-your-writes",

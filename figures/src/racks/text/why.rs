@@ -39,6 +39,9 @@ fn spread(racks: &Racks) -> Option<String> {
     let has_choice = sites.iter().any(|site| site.dc == crowded.dc && site != crowded);
     match racks.shared_in(*crowded) as u32 {
         0 if sites.len() == 1 || racks.table().iter().all(|copies| copies.len() < 2) => None,
+        0 if cluster.placement() == PlacementKind::Redis => Some(
+            "Here no replica shares a rack with its master. Redis knows nothing about racks, so you must arrange that yourself.".into(),
+        ),
         0 if bar::respects_racks(cluster) => {
             let is_strategy = matches!(cluster.placement(), PlacementKind::Nts | PlacementKind::Nts2);
             let with = if is_strategy { "With NetworkTopologyStrategy, " } else { "" };

@@ -71,7 +71,7 @@ fn conflict(rules: &Rules) -> (String, String) {
         Conflict::Lww if rules.stamp == Stamp::Client => ("Last write wins", "by the client’s clock"),
         Conflict::Lww => ("Last write wins", "by the coordinator’s clock"),
         Conflict::Siblings => ("Siblings", "keeps both of two concurrent writes"),
-        Conflict::Vectors => ("Version vectors", "count writes per node, not per client"),
+        Conflict::Vectors => ("One counter per node", "version vectors that can’t tell clients apart"),
         Conflict::Merge => ("Merged siblings", "a read joins their items"),
         _ => ("Not simulated", "this rule needs several leaders"),
     };
