@@ -27,7 +27,7 @@ const partitioned = ({ copies, readCopies = 1, place }) => ({ writes, reads, cap
   const room = capacity * MAX_LOAD;
   return {
     nodes,
-    text: `${count(perPlace)} in each of three ${place}s`,
+    text: `${count(perPlace)} per ${place}, if each can do ${count(capacity)} requests per second`,
     steps: [
       `${count(writes)} writes × ${copies} copies + ${count(reads)} reads${readCopies > 1 ? ` × ${readCopies} copies` : ""} = ${count(work)} requests per second.`,
       `A node takes ${count(room)}, or ${percent(MAX_LOAD)} of its limit. That leaves room for a ${place} to fail.`,
@@ -98,7 +98,7 @@ function showSize(design, fields, answers) {
     : estimates[design.dataset.growth](numbers, isDiskFull);
   part(".nodes dt").textContent = estimate.title ?? `${isDiskFull ? "At least " : ""}${count(estimate.nodes)} nodes`;
   part(".nodes dd").textContent = estimate.text;
-  part(".assumption").textContent = wrong ? "" : `Every copy of a write costs a request, and we fill a node to ${percent(MAX_LOAD)}. Measure what yours can do.`;
+  part(".assumption").textContent = wrong ? "" : `Every copy of a write is one request, and we fill nodes to ${percent(MAX_LOAD)}.`;
   part(".formula ol").replaceChildren(...(estimate.steps ?? []).map((textContent) => element("li", { textContent })));
   for (const region of design.querySelectorAll("[data-copies]")) drawNodes(region, (estimate.nodes ?? 0) / PLACES);
   part(".formula p").textContent = estimate.formula ?? estimate.text;

@@ -79,6 +79,8 @@ document.addEventListener("keydown", (event) => {
   event.preventDefault();
   openSearch();
 });
+// Over a focused number field, the mouse wheel would change the number instead of scrolling the page.
+addEventListener("wheel", ({ target }) => { if (target.matches?.("[type=number]:focus")) target.blur(); }, { passive: true });
 // In lesson lists, finished lessons get a check mark and the first unfinished one is marked as next. A custom element sets its
 // text before it is painted, which avoids a layout shift.
 const finished = new Set(saved.get("lessons")?.split(" ").filter(Boolean));

@@ -181,8 +181,8 @@ pub(super) const DESIGNS: [Design; 9] = [
         costs: || {
             let run = Measurements::new(THREE_REGIONS)?;
             Ok(vec![
-                cost(run.rule(0)?.request(0)?, "per write from the partition’s own region"),
-                cost(run.rule(0)?.request(1)?, "from another region"),
+                cost(run.rule(0)?.request(0)?, "per write, if the data’s home is the user’s region"),
+                cost(run.rule(0)?.request(1)?, "if its home is elsewhere"),
             ])
         },
         systems: "Google Spanner, and CockroachDB with SURVIVE REGION FAILURE.",
