@@ -388,6 +388,17 @@ fn the_first_step_comes_before_the_picture_and_does_not_repeat_the_headline() {
 }
 
 #[test]
+fn a_lagging_broker_that_leads_a_partition_is_not_said_to_be_down() {
+    let mut cluster = topic("min.insync.replicas=2", &["1,2,3", "3,1,2"]);
+    cluster.datasets[0].partitions[0].replicas[2].is_in_sync = false;
+    assert_says(
+        &today(&cluster, None),
+        &["Broker 3 is behind, and", "Find out why broker 3 is behind."],
+        &["down or behind", "Copy the command"],
+    );
+}
+
+#[test]
 fn an_initializing_primary_is_drawn_as_a_primary_that_is_offline() {
     let page = today(&index(&["0 p INITIALIZING 1", "0 r UNASSIGNED"]), None);
     assert_says(&page, &[">P</i><span>logs 0</span><small>offline"], &[]);

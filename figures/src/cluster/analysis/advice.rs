@@ -230,14 +230,18 @@ impl Analysis {
         self.check_brokers(names).filter(|_| self.health.moving.is_empty())
     }
 
-    /// Advises checking that lagging brokers are running. In Kafka's output, a broker that is down looks the same as one that is
-    /// lagging.
+    /// Advice for brokers that are out of sync. In Kafka's output, one that leads nothing may as well be down.
     fn check_brokers(&self, names: &Names) -> Option<Advice> {
         let behind = self.nodes_behind();
         if names.cluster.database != Database::Kafka || behind.is_empty() {
             return None;
         }
         let verb = if behind.len() == 1 { "is" } else { "are" };
+        if self.all_lead(&behind) {
+            let how =
+                "A broker that leads partitions is running. Look for `ReplicaFetcher` errors in its log.";
+            return Some((format!("Find out why {} {verb} behind.", names.nodes(&behind)), how.into()));
+        }
         let how = format!(
             "`{LIST_BROKERS}` lists the running brokers. If a broker is missing, start it. If it is listed, look for `ReplicaFetcher` errors in its log."
         );

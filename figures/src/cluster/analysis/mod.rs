@@ -213,6 +213,11 @@ impl Analysis {
         (0..self.health.holdings.len()).filter(|at| self.health.holdings[*at].behind > 0).collect()
     }
 
+    /// True if each of these brokers leads a partition, which shows that it is running.
+    pub(super) fn all_lead(&self, brokers: &[usize]) -> bool {
+        brokers.iter().all(|broker| self.health.holdings[*broker].leaders > 0)
+    }
+
     /// The smallest failure that causes an outage. If there are several, the worst one.
     pub(super) fn weakest_point(&self) -> Option<&Case> {
         let mut worst = Scope::ALL.into_iter().filter_map(|scope| self.worst(scope));

@@ -72,12 +72,11 @@ impl Analysis {
             let behind = self.nodes_behind();
             let is_lagging = !behind.is_empty() && names.cluster.database == Database::Kafka;
             let title = if is_lagging {
-                let verb = if behind.len() == 1 { "is" } else { "are" };
                 let needed = self.needed_nodes();
                 let is_spare = |node: usize| !behind.contains(&node) && !needed.contains(&node);
                 let has_spare = (0..names.cluster.nodes.len()).any(is_spare);
                 let others = if has_spare { "some brokers must not fail" } else { "all others must stay up" };
-                format!("{} {verb} down or behind, and {others}", names.opening(&names.nodes(&behind)))
+                format!("{}, and {others}", self.state_of_brokers(names, &behind))
             } else if self.needs_every_node() {
                 format!("You can't spare any {node}")
             } else {
@@ -254,6 +253,9 @@ impl Analysis {
             _ => "you can't write to".into(),
         };
         let offline = match today.offline {
+            0 if names.cluster.database == Database::Kafka => {
+                "With acks=all, a write needs min.insync.replicas replicas in sync.".into()
+            }
             0 => String::new(),
             all if all == today.stopped => "Reads fail too.".into(),
             some => format!("Reads fail too for {}.", names.amount(some)),
@@ -277,16 +279,21 @@ impl Analysis {
         )
     }
 
-    /// Names the brokers that are out of sync. Kafka's output doesn't say whether they are running.
+    /// Says that brokers are out of sync. Kafka's output shows that one is running only if it leads a partition.
+    fn state_of_brokers(&self, names: &Names, behind: &[usize]) -> String {
+        let verb = if behind.len() == 1 { "is" } else { "are" };
+        let state = if self.all_lead(behind) { "behind" } else { "down or behind" };
+        format!("{} {verb} {state}", names.opening(&names.nodes(behind)))
+    }
+
     fn lagging_brokers(&self, names: &Names) -> String {
         let behind = self.nodes_behind();
         if names.cluster.database != Database::Kafka || behind.is_empty() {
             return String::new();
         }
         format!(
-            "{} {} down or behind, which leaves {} under-replicated.",
-            names.opening(&names.nodes(&behind)),
-            if behind.len() == 1 { "is" } else { "are" },
+            "{}, which leaves {} under-replicated.",
+            self.state_of_brokers(names, &behind),
             names.words.partition.count(self.health.under_replicated.len())
         )
     }
