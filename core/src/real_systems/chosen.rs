@@ -58,6 +58,9 @@ impl Chosen {
             "cassandra" | "scylladb" if self.get("cs") == "periodic" => Some(
                 "With commitlog_sync: periodic, a power failure of all replicas can lose the last 10 s of writes, even at ALL.",
             ),
+            "kafka" if self.get("acks") == "1" && self.number("mir") > 1 => {
+                Some("With acks=1, the leader confirms records alone, whatever min.insync.replicas says.")
+            }
             _ if !self.system.has_leader() || self.ack().0 < 2 => None,
             "postgresql"
                 if self.get("fo") == "Patroni" && self.get("sm") != "off" && self.get("strict") == "off" =>

@@ -1,5 +1,8 @@
 use super::{Check, acknowledged_and_lost, answers, run};
-use quorate_core::trace::EventKind;
+use quorate_core::{
+    real_systems::{Chosen, find},
+    trace::EventKind,
+};
 
 pub(super) const CHECKS: &[Check] = &[
     ("acks-1", |trace| {
@@ -61,4 +64,11 @@ fn an_idempotent_producer_keeps_its_order_through_a_failover() {
         logged.is_sorted()
     };
     assert!(is_in_order("idem.true") && !is_in_order("idem.false"));
+}
+
+#[test]
+fn a_minimum_that_acks_1_ignores_gets_a_warning() {
+    let kafka = Chosen::new(find("kafka").unwrap());
+    let warns = |settings| kafka.with_settings(settings).caveat(3).is_some_and(|it| it.contains("acks=1"));
+    assert_eq!(["acks.1_mir.2", "acks.1", "mir.2"].map(warns), [true, false, false]);
 }
