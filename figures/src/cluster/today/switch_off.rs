@@ -166,7 +166,7 @@ pub(super) fn steps() -> Element {
         "Start them within 3 hours, or sooner if you have lowered `max_hint_window` or a table's `gc_grace_seconds` below that. `nodetool status` must then say `UN` for every node.",
         "If it took longer, run `nodetool repair --full` on each node that was off. \
          Finish within `gc_grace_seconds` of switching off (10 days by default), or deleted data can come back. \
-         If a node was off for longer than that, don't start it. Replace it.",
+         Once those days are over, replace the node instead of starting it.",
     ];
     fold("When you switch it off", "4 steps", tag("ol", "next-steps").children(steps.map(step)))
 }
