@@ -27,14 +27,12 @@ const partitioned = ({ copies, readCopies = 1, place }) => ({ writes, reads, cap
   const room = capacity * MAX_LOAD;
   return {
     nodes,
-    text: `${count(perPlace)} per ${place}, if each can do ${count(capacity)} requests per second`,
-    steps: [
-      `${count(writes)} writes × ${copies} copies + ${count(reads)} reads${readCopies > 1 ? ` × ${readCopies} copies` : ""} = ${count(work)} requests per second.`,
-      `A node takes ${count(room)}, or ${percent(MAX_LOAD)} of its limit. That leaves room for a ${place} to fail.`,
-      `${count(work)} ÷ ${count(room)} = ${count(Math.ceil(10 * work / room) / 10)} nodes. `
-        + `Three equal ${place}s${work / room < fewest ? ` and a minimum of ${fewest}` : ""} make it ${count(nodes)}.`,
-    ],
-    formula: `If keys and copies are spread evenly, each node is ${percent(work / (nodes * capacity))} busy. `
+    text: `${count(perPlace)} per ${place}`,
+    sum: `${count(writes)} writes × ${copies} copies + ${count(reads)} reads${readCopies > 1 ? ` × ${readCopies} copies` : ""} `
+      + `= ${count(work)} requests. Each node takes up to ${count(room)}, or ${percent(MAX_LOAD)} of its limit.`,
+    formula: `${count(work)} ÷ ${count(room)} = ${count(Math.ceil(10 * work / room) / 10)} nodes. `
+      + `Three equal ${place}s${work / room < fewest ? ` and a minimum of ${fewest}` : ""} make it ${count(nodes)}. `
+      + `If keys and copies are spread evenly, each node is ${percent(work / (nodes * capacity))} busy, which leaves room for a ${place} to fail. `
       + `Each also stores ${percent(copies / nodes)} of your data: add nodes if that doesn’t fit.`,
     // The playground's load model sends each read to a single replica.
     settings: readCopies === 1 && `parts=${nodes}&rf=${copies}`,
@@ -78,12 +76,11 @@ const outgrown = (load, why, bottleneck = "Writes") => ({
 
 const valuesOf = (fields) => Object.fromEntries(fields.map((field) => [field.name, field.valueAsNumber]));
 
-const element = (name, properties) => Object.assign(document.createElement(name), properties);
-
 /** Draws a region's nodes, and fills those that hold a copy of one partition. */
 function drawNodes(region, nodes) {
   const length = Math.min(nodes, MAX_DRAWN);
-  const marks = Array.from({ length }, (_, at) => element("i", { className: at < region.dataset.copies ? "copy" : "" }));
+  const marks = Array.from({ length }, (_, at) =>
+    Object.assign(document.createElement("i"), { className: at < region.dataset.copies ? "copy" : "" }));
   region.replaceChildren(...marks, nodes > length ? `+${count(nodes - length)}` : "");
 }
 
@@ -98,8 +95,7 @@ function showSize(design, fields, answers) {
     : estimates[design.dataset.growth](numbers, isDiskFull);
   part(".nodes dt").textContent = estimate.title ?? `${isDiskFull ? "At least " : ""}${count(estimate.nodes)} nodes`;
   part(".nodes dd").textContent = estimate.text;
-  part(".assumption").textContent = wrong ? "" : `Every copy of a write is one request, and we fill nodes to ${percent(MAX_LOAD)}.`;
-  part(".formula ol").replaceChildren(...(estimate.steps ?? []).map((textContent) => element("li", { textContent })));
+  part(".sum").textContent = estimate.sum ?? "";
   for (const region of design.querySelectorAll("[data-copies]")) drawNodes(region, (estimate.nodes ?? 0) / PLACES);
   part(".formula p").textContent = estimate.formula ?? estimate.text;
   const link = part(".formula a"), requests = numbers.writes + numbers.reads, mix = Math.round(1e6 * numbers.writes / requests);

@@ -135,9 +135,11 @@ fn the_picture_and_the_sum_show_the_suggested_nodes() -> Outcome {
                    .map(region => [region.children.length, region.querySelectorAll('.copy').length])";
     assert_eq!(page.js(regions)?, json!([[6, 2], [6, 2], [6, 1]]));
     assert_eq!(
-        page.js("return document.querySelector('.suggested .formula li:last-child').textContent")?,
-        "105,000 ÷ 6,000 = 17.5 nodes. Three equal regions make it 18."
+        page.js("return document.querySelector('.suggested .sum').innerText")?,
+        "20,000 writes × 5 copies + 5,000 reads = 105,000 requests. Each node takes up to 6,000, or 60% of its limit."
     );
+    let formula = page.js("return document.querySelector('.suggested .formula p').textContent")?.to_string();
+    assert!(formula.contains("105,000 ÷ 6,000 = 17.5 nodes. Three equal regions make it 18."), "{formula}");
     page.check_access()
 }
 

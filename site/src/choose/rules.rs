@@ -174,15 +174,15 @@ pub(super) const DESIGNS: [Design; 9] = [
         growth: Growth::Global,
         title: "Consensus across regions, with five copies of each partition",
         short: "Consensus across regions",
-        about: "Every write waits for a second region, so a region can fail without losing it. Five copies also survive a crash during an upgrade.",
+        about: "Every write waits for a second region, so a region can fail without losing it. With five copies, a node may crash while another is being upgraded.",
         run: THREE_REGIONS,
         network: "Simulated with Raft and a leader in A. Round trips take 70\u{a0}ms to B and 80\u{a0}ms to C.",
         act: "Watch a region fail",
         costs: || {
             let run = Measurements::new(THREE_REGIONS)?;
             Ok(vec![
-                cost(run.rule(0)?.request(0)?, "per write, if the data’s home is the user’s region"),
-                cost(run.rule(0)?.request(1)?, "if its home is elsewhere"),
+                cost(run.rule(0)?.request(0)?, "per write, if its leader is in the user’s region"),
+                cost(run.rule(0)?.request(1)?, "if the leader is in another region"),
             ])
         },
         systems: "Google Spanner, and CockroachDB with SURVIVE REGION FAILURE.",
