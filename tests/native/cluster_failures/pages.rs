@@ -399,6 +399,14 @@ fn a_lagging_broker_that_leads_a_partition_is_not_said_to_be_down() {
 }
 
 #[test]
+fn listed_pairs_are_not_called_the_only_dangerous_ones_if_single_brokers_stop_writes() {
+    let fragile = topic("min.insync.replicas=2", &["1,2", "2,3", "3"]);
+    assert_says(&today(&fragile, None), &["2 worse than each alone"], &["dangerous combination"]);
+    let sturdy = topic("min.insync.replicas=2", &["1,2,3"]);
+    assert_says(&today(&sturdy, None), &["3 dangerous combinations"], &["worse than each alone"]);
+}
+
+#[test]
 fn an_initializing_primary_is_drawn_as_a_primary_that_is_offline() {
     let page = today(&index(&["0 p INITIALIZING 1", "0 r UNASSIGNED"]), None);
     assert_says(&page, &[">P</i><span>logs 0</span><small>offline"], &[]);

@@ -224,6 +224,13 @@ impl Analysis {
         worst.find(|case| case.outlook == Outlook::Stops)
     }
 
+    /// True if a failure of fewer than `size` nodes already causes an outage. A combination is only listed if it does more harm than
+    /// its parts, so in that case unlisted combinations aren't necessarily harmless.
+    pub(super) fn has_smaller_danger(&self, size: usize) -> bool {
+        self.cases_of(Scope::Node).any(|case| case.outlook == Outlook::Stops)
+            || self.dangerous.iter().take(size - 2).any(|found| found.count > 0)
+    }
+
     /// The dangerous combinations of two or three nodes, the worst first.
     pub(super) fn combinations(&self, size: usize) -> impl Iterator<Item = Case> {
         let found = self.dangerous.get(size - 2).into_iter().flat_map(|found| &found.worst);

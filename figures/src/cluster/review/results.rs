@@ -61,8 +61,7 @@ pub(super) fn numbers(analysis: &Analysis, names: &Names, forecast: Forecast) ->
             let meaning = format!("{} whose failure {doubt}", noun.many);
             (all > 0).then(|| (format!("{} of {}", counted(safe as u64), counted(all as u64)), meaning))
         });
-    let pairs =
-        analysis.dangerous.first().filter(|pairs| pairs.count > 0 || !has_smaller_danger(analysis, 2));
+    let pairs = analysis.dangerous.first().filter(|pairs| pairs.count > 0 || !analysis.has_smaller_danger(2));
     let pairs = pairs.map(|pairs| {
         let count = Noun::new("pair", "pairs").count(pairs.count as usize);
         let more = if pairs.is_complete { "" } else { "or more " };
@@ -142,7 +141,7 @@ pub(super) fn failures(analysis: &Analysis, names: &Names) -> Element {
         |((size, word), found)| {
             let count =
                 format!("{}{}", if found.is_complete { "" } else { "at least " }, counted(found.count));
-            let count = match (has_smaller_danger(analysis, size), found.count, found.is_complete) {
+            let count = match (analysis.has_smaller_danger(size), found.count, found.is_complete) {
                 (false, ..) => count,
                 (true, 0, true) => "all with a dangerous part".into(),
                 (true, ..) => format!("{count} worse than their parts"),
@@ -153,13 +152,6 @@ pub(super) fn failures(analysis: &Analysis, names: &Names) -> Element {
     );
     let rows: Vec<Row> = domains.chain(combinations).collect();
     paper::table(&["Failure", "Dangerous", "For example", "Writes", "Goes offline"], &rows)
-}
-
-/// True if a failure of fewer than `size` nodes already causes an outage. A combination is only listed if it does more harm than
-/// its parts, so in that case unlisted combinations aren't necessarily harmless.
-fn has_smaller_danger(analysis: &Analysis, size: usize) -> bool {
-    analysis.cases_of(Scope::Node).any(|case| case.outlook == Outlook::Stops)
-        || analysis.dangerous.iter().take(size - 2).any(|found| found.count > 0)
 }
 
 fn row(analysis: &Analysis, names: &Names, name: String, count: String, example: Option<&Case>) -> Row {
