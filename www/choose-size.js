@@ -10,8 +10,6 @@ const MAX_REPLICAS = 16;
 const MAX_LOAD = 0.6;
 /** The playground simulates the load of at most this many nodes. */
 const MAX_SIMULATED = 64;
-/** The most nodes that the picture shows per region. */
-const MAX_DRAWN = 12;
 /** A round trip within a region, and a write to disk, as in the simulated run. */
 const LOCAL_MS = 1, DISK_MS = 1;
 
@@ -29,10 +27,11 @@ const partitioned = ({ copies, readCopies = 1, place }) => ({ writes, reads, cap
     nodes,
     text: `${count(perPlace)} per ${place}`,
     sum: `${count(writes)} writes × ${copies} copies + ${count(reads)} reads${readCopies > 1 ? ` × ${readCopies} copies` : ""} `
-      + `= ${count(work)} requests. Each node takes up to ${count(room)}, or ${percent(MAX_LOAD)} of its limit.`,
+      + `= ${count(work)} requests. Each node takes up to ${count(room)}, or ${percent(MAX_LOAD)} of its limit, `
+      + `so the others can cope if a ${place} fails.`,
     formula: `${count(work)} ÷ ${count(room)} = ${count(Math.ceil(10 * work / room) / 10)} nodes. `
       + `Three equal ${place}s${work / room < fewest ? ` and a minimum of ${fewest}` : ""} make it ${count(nodes)}. `
-      + `If keys and copies are spread evenly, each node is ${percent(work / (nodes * capacity))} busy, which leaves room for a ${place} to fail. `
+      + `If keys and copies are spread evenly, each node is ${percent(work / (nodes * capacity))} busy. `
       + `Each also stores ${percent(copies / nodes)} of your data: add nodes if that doesn’t fit.`,
     // The playground's load model sends each read to a single replica.
     settings: readCopies === 1 && `parts=${nodes}&rf=${copies}`,
@@ -76,14 +75,6 @@ const outgrown = (load, why, bottleneck = "Writes") => ({
 
 const valuesOf = (fields) => Object.fromEntries(fields.map((field) => [field.name, field.valueAsNumber]));
 
-/** Draws a region's nodes, and fills those that hold a copy of one partition. */
-function drawNodes(region, nodes) {
-  const length = Math.min(nodes, MAX_DRAWN);
-  const marks = Array.from({ length }, (_, at) =>
-    Object.assign(document.createElement("i"), { className: at < region.dataset.copies ? "copy" : "" }));
-  region.replaceChildren(...marks, nodes > length ? `+${count(nodes - length)}` : "");
-}
-
 /** Its link runs the same numbers in the playground. */
 function showSize(design, fields, answers) {
   const part = (selector) => design.querySelector(selector);
@@ -96,7 +87,6 @@ function showSize(design, fields, answers) {
   part(".nodes dt").textContent = estimate.title ?? `${isDiskFull ? "At least " : ""}${count(estimate.nodes)} nodes`;
   part(".nodes dd").textContent = estimate.text;
   part(".sum").textContent = estimate.sum ?? "";
-  for (const region of design.querySelectorAll("[data-copies]")) drawNodes(region, (estimate.nodes ?? 0) / PLACES);
   part(".formula p").textContent = estimate.formula ?? estimate.text;
   const link = part(".formula a"), requests = numbers.writes + numbers.reads, mix = Math.round(1e6 * numbers.writes / requests);
   link.hidden = !estimate.settings || estimate.nodes > MAX_SIMULATED;

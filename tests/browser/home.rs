@@ -129,14 +129,14 @@ fn the_skip_link_keeps_the_choosers_answers() -> Outcome {
 }
 
 #[test]
-fn the_picture_and_the_sum_show_the_suggested_nodes() -> Outcome {
+fn the_picture_shows_the_copies_and_the_sum_explains_the_nodes() -> Outcome {
     let page = open("choose/#regions=many&writes=20000")?;
-    let regions = "return [...document.querySelectorAll('.suggested [data-copies]')]\
-                   .map(region => [region.children.length, region.querySelectorAll('.copy').length])";
-    assert_eq!(page.js(regions)?, json!([[6, 2], [6, 2], [6, 1]]));
+    let regions = "return [...document.querySelectorAll('.suggested .copies span')].map(region => region.children.length)";
+    assert_eq!(page.js(regions)?, json!([2, 2, 1]));
     assert_eq!(
         page.js("return document.querySelector('.suggested .sum').innerText")?,
-        "20,000 writes × 5 copies + 5,000 reads = 105,000 requests. Each node takes up to 6,000, or 60% of its limit."
+        "20,000 writes × 5 copies + 5,000 reads = 105,000 requests. Each node takes up to 6,000, or 60% of its limit, \
+         so the others can cope if a region fails."
     );
     let formula = page.js("return document.querySelector('.suggested .formula p').textContent")?.to_string();
     assert!(formula.contains("105,000 ÷ 6,000 = 17.5 nodes. Three equal regions make it 18."), "{formula}");

@@ -174,7 +174,7 @@ pub(super) const DESIGNS: [Design; 9] = [
         growth: Growth::Global,
         title: "Consensus across regions, with five copies of each partition",
         short: "Consensus across regions",
-        about: "Every write waits for a second region, so a region can fail without losing it. With five copies, a node may crash while another is being upgraded.",
+        about: "Every write waits for a second region, so a region can fail without losing it. Three copies would do that too, but five also survive a crash during an upgrade.",
         run: THREE_REGIONS,
         network: "Simulated with Raft and a leader in A. Round trips take 70\u{a0}ms to B and 80\u{a0}ms to C.",
         act: "Watch a region fail",
@@ -187,7 +187,7 @@ pub(super) const DESIGNS: [Design; 9] = [
         },
         systems: "Google Spanner, and CockroachDB with SURVIVE REGION FAILURE.",
         services: "Both exist as a managed service.",
-        care: "Begin each key with its user’s region, and put that partition’s leader there. With 2 + 2 + 1 copies, the leader’s region has a second copy, which can replace a crashed leader. If a read may be a few seconds old, it can skip the leader and use the nearest copy. Writes pause for seconds when the leader’s region is lost. A region that is cut off can’t write, and can only read old data. Both systems need clocks that agree within a known bound.",
+        care: "Partition by key range. Begin each key with its user’s region, and put that partition’s leader there. With 2 + 2 + 1 copies, the leader’s region has a second copy, which can replace a crashed leader. If a read may be a few seconds old, it can skip the leader and use the nearest copy. Writes pause for seconds when the leader’s region is lost. A region that is cut off can’t write, and can only read old data. Both systems need clocks that agree within a known bound.",
     },
     Design {
         suits: [SEVERAL, &[], &[], &[], &[]],
