@@ -85,7 +85,7 @@ impl<'a> Keyspaces<'a> {
             ),
             (true, false) => (
                 "This line starts a list of keyspaces that is incomplete, so it was left out.",
-                "Copy all rows, and the line that counts them.",
+                "Copy all rows, including system keyspaces, and the line that counts them.",
             ),
         };
         Some(Flaw::new(self.first_line?, message, hint))

@@ -254,7 +254,7 @@ impl Analysis {
         };
         let offline = match today.offline {
             0 if names.cluster.database == Database::Kafka => {
-                "With acks=all, a write needs min.insync.replicas replicas in sync.".into()
+                "With acks=all, writes fail if fewer replicas are in sync than min.insync.replicas.".into()
             }
             0 => String::new(),
             all if all == today.stopped => "Reads fail too.".into(),
