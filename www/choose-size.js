@@ -27,8 +27,8 @@ const partitioned = ({ copies, readCopies = 1, place }) => ({ writes, reads, cap
     nodes,
     text: `${count(perPlace)} per ${place}`,
     sum: `${count(writes)} writes × ${copies} copies + ${count(reads)} reads${readCopies > 1 ? ` × ${readCopies} copies` : ""} `
-      + `= ${count(work)} requests. Each node takes up to ${count(room)}, or ${percent(MAX_LOAD)} of its limit, `
-      + `so the others can cope if a ${place} fails.`,
+      + `= ${count(work)} requests. Each node takes up to ${count(room)}, or ${percent(MAX_LOAD)} of its limit. `
+      + `If the load is even, that leaves room for a ${place} to fail.`,
     formula: `${count(work)} ÷ ${count(room)} = ${count(Math.ceil(10 * work / room) / 10)} nodes. `
       + `Three equal ${place}s${work / room < fewest ? ` and a minimum of ${fewest}` : ""} make it ${count(nodes)}. `
       + `If keys and copies are spread evenly, each node is ${percent(work / (nodes * capacity))} busy. `

@@ -121,7 +121,7 @@ impl Draft {
         }
         if self.cluster.database == Database::Cassandra && text.contains("{'class':") {
             return Err(
-                "Nothing was added. Copy all rows of the keyspaces, and the line that counts them.".into()
+                "Nothing was added. Copy all rows, including system keyspaces, and the line that counts them.".into()
             );
         }
         let node = Words::of(self.cluster.database).node;

@@ -99,7 +99,7 @@ fn blocks(analysis: &Analysis, names: &Names) -> Vec<Block> {
     blocks.retain(|block| block.count > 0);
     let running = analysis.cases_of(Scope::Node).count();
     for ((size, word), found) in [(2, "Two"), (3, "Three")].into_iter().zip(&analysis.dangerous) {
-        let parts = if size == 2 { "each alone" } else { "two" };
+        let parts = if size == 2 { "each alone" } else { "two of them" };
         let remark = match (found.count, found.is_complete) {
             (0, true) => format!("no worse than {parts}"),
             (0, false) => "too many to check them all".into(),
