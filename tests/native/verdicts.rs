@@ -155,3 +155,13 @@ fn the_verdict_on_a_run_agrees_with_a_check_of_its_operations() {
     }
     assert!(counts.iter().all(|count| *count > 20), "{counts:?}");
 }
+
+#[test]
+fn a_read_may_return_the_result_of_a_statement_whose_answer_was_lost() {
+    let address =
+        "v=1&s=statement-log&modes=1&timeout=20ms&until=100ms&do=1.lose.n1.c1_2.put.t.NOW-28-29_60.get.t";
+    let trace = trace(address);
+    assert_eq!(trace.operations[0].outcome, Outcome::Unknown);
+    assert!(trace.operations[1].result.is_some());
+    assert_violates(address, &[Guarantee::SameData, Guarantee::Converged]);
+}

@@ -192,22 +192,39 @@ impl Trace {
         inserts.any(|insert| !ids.insert(insert.key, ()))
     }
 
-    /// The value that a write stored. For a statement such as `x=NOW()`, it is the result on the node that acknowledged it.
+    /// The value that a write stored. For a statement such as `x=NOW()`, it is the result on the node that acknowledged it. If no
+    /// node did, any node's result can count, so it is one that a client read.
     pub fn stored_value(&self, write: &Operation) -> Option<TextAt> {
         if Func::of(self.texts.get(write.value?)) == Func::Plain {
             return write.value;
         }
-        let is_on_its_node =
-            |event: &&Event| Some(event.actor) == write.answered_by && event.at_ns >= write.start_ns;
-        let result = self.events.iter().filter(is_on_its_node).find_map(|event| match event.what {
+        let was_read =
+            |value| self.operations.iter().any(|op| (op.key, op.result) == (write.key, Some(value)));
+        let counts = |(node, value): &(ActorAt, TextAt)| match write.done_ns() {
+            Some(_) => write.answered_by == Some(*node),
+            None => was_read(*value),
+        };
+        self.results(write).find(counts).map(|(_, value)| value).or(write.value)
+    }
+
+    /// The nodes that applied a write, each with the value that it got.
+    fn results(&self, write: &Operation) -> impl Iterator<Item = (ActorAt, TextAt)> {
+        let mut entries = Vec::new();
+        self.events.iter().filter_map(move |event| match event.what {
+            EventKind::Accepted { partition, position, op, .. }
+            | EventKind::Received { partition, position, op, .. } => {
+                let entry = (event.actor, partition, position);
+                entries.retain(|known| *known != entry);
+                entries.extend((self.operation(op) == write).then_some(entry));
+                None
+            }
             EventKind::Applied { partition, position, value, .. }
-                if (partition, Some(position)) == (write.partition, write.position) =>
+                if entries.contains(&(event.actor, partition, position)) =>
             {
-                value
+                Some((event.actor, value?))
             }
             _ => None,
-        });
-        result.or(write.value)
+        })
     }
 
     pub fn message(&self, at: MessageAt) -> &Message {
