@@ -124,9 +124,14 @@ impl World<'_> {
             Job::TimeOut(round) if round == now_round => self.time_out(id),
             Job::Append(record) => {
                 journal.last = Some(record);
+                self.run.saved.push((self.now_ns, id, record));
                 self.on_logged(id, record);
             }
             Job::Flush(disk) => {
+                let new = journal.disk.log.last().index + 1..=disk.log.last().index;
+                self.run
+                    .saved
+                    .extend(new.filter_map(|index| Some((self.now_ns, id, record_at(&disk.log, index)?))));
                 journal.disk = disk;
                 self.carry_out_raft(id);
             }

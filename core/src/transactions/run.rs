@@ -131,6 +131,8 @@ pub struct PaymentRun {
     pub deliveries: Vec<Delivery>,
     /// Each entry is (time, server, event).
     pub events: Vec<(u64, usize, Event)>,
+    /// Each entry is (time, server, record that reached its disk).
+    pub saved: Vec<(u64, usize, Record)>,
     /// When the network lost a log entry, and the server that had sent it.
     pub lost_entry: Option<(u64, usize)>,
     pub locks: Vec<Lock>,

@@ -284,21 +284,20 @@ impl Diagram<'_> {
 
     fn marks(&mut self) {
         let (payment, mut notes) = (self.payment, Vec::new());
+        for &(at_ns, server, _) in &payment.run.saved {
+            self.bar([self.x(Party::Server(server)) - 3.5, self.y(at_ns) - 3.5, 7.0, 7.0], Paint::Lead);
+        }
         for &(at_ns, server, event) in &payment.run.events {
             let (x, y) = (self.x(Party::Server(server)), self.y(at_ns));
-            let (mark, radius, ink) = match event {
-                Event::Crashes => (marks::death((x, y)), 11.0, Ink::LABEL),
-                Event::Restarts => (marks::restart((x, y)), 11.0, Ink::LABEL),
-                Event::Recovers(_) if payment.setup.servers() > 1 => {
-                    (marks::coordinator((x, y)), 11.0, Ink::LABEL)
-                }
-                Event::Recovers(_) => (Element::group(), 11.0, Ink::LABEL),
-                Event::Logs(_) => {
-                    (Element::rect((x - 3.5, y - 3.5), (7.0, 7.0)).with("fill", Paint::Lead), 4.0, Ink::SOFT)
-                }
+            let mark = match event {
+                Event::Crashes => marks::death((x, y)),
+                Event::Restarts => marks::restart((x, y)),
+                Event::Recovers(_) if payment.setup.servers() > 1 => marks::coordinator((x, y)),
+                Event::Recovers(_) => Element::group(),
+                Event::Logs(_) => continue,
             };
             self.board.add(mark);
-            self.labels.reserve([x - radius, y - radius, 2.0 * radius, 2.0 * radius]);
+            self.labels.reserve([x - 11.0, y - 11.0, 22.0, 22.0]);
             if event == Event::Crashes {
                 let target = choices::coordinator(self.scenario, payment.setup.method);
                 let title = format!("The coordinator crashes at {}", length(at_ns));
@@ -312,11 +311,17 @@ impl Diagram<'_> {
                 Event::Restarts if payment.setup.servers() == 1 => {}
                 Event::Recovers(_) => {
                     let verb = if payment.setup.servers() > 1 { "takes over," } else { "restarts," };
-                    notes.push((ink, vec![verb, event_label(event)], (x, y), -14.0));
+                    notes.push((Ink::LABEL, vec![verb, event_label(event)], (x, y), -14.0));
                 }
-                Event::Logs(_) => {}
-                _ => notes.push((ink, vec![event_label(event)], (x, y), -radius - 3.0)),
+                _ => notes.push((Ink::LABEL, vec![event_label(event)], (x, y), -14.0)),
             }
+        }
+        let last = payment.setup.servers() - 1;
+        let is_decision =
+            |it: &&(u64, usize, Record)| it.1 == last && matches!(it.2, Record::Commit | Record::Abort);
+        if let Some(&(at_ns, _, record)) = payment.run.saved.iter().find(is_decision).filter(|_| last > 0) {
+            let at = (self.x(Party::Server(last)), self.y(at_ns));
+            notes.insert(0, (TEXT, vec![event_label(Event::Logs(record))], at, -8.0));
         }
         for request in payment.run.requests.iter().filter(|request| request.closes) {
             let (account, at) =
@@ -410,6 +415,11 @@ impl Diagram<'_> {
             let is_bold =
                 matches!(delivery.message, Message::Order(Order::Refund) | Message::Reply(_, false));
             let (ink, text) = (if is_bold { Ink::LABEL } else { TEXT }, message_label(delivery.message));
+            // Ben's arrows cross Ann's lifeline, so a refusal says whose it is.
+            let text = match (delivery.message, delivery.from) {
+                (Message::Reply(_, false), Party::Account(account)) => &format!("{}: {text}", NAMES[account]),
+                _ => text,
+            };
             let (width, slope) = (Labels::width(ink, &[text]), (to.1 - from.1) / (to.0 - from.0));
             let is_reply = matches!(delivery.message, Message::Reply(..));
             let rise = slope.abs() * width / 2.0;
@@ -464,22 +474,24 @@ impl Diagram<'_> {
         let run = &self.payment.run;
         for &account in self.accounts() {
             let (x, locked_ns) = (self.x(Party::Account(account)), run.locked_ns(account));
-            let locked =
-                if locked_ns == 0 { "no lock".into() } else { format!("locked {}", length(locked_ns)) };
-            let ink = if run.is_locked(account) { BAD } else { Ink::LABEL };
+            let (ink, locked, verb) = match locked_ns {
+                _ if run.is_locked(account) => (BAD, "still locked".into(), "waiting"),
+                0 => (Ink::LABEL, "no lock".into(), "waited"),
+                _ => (Ink::LABEL, format!("locked {}", length(locked_ns)), "waited"),
+            };
             let count = run.delayed().filter(|it| it.account == account || self.is_local()).count() as u32;
             let what =
                 if self.has_client() { several(count, "request", "requests") } else { count.to_string() };
             if self.width < 340.0 {
-                self.board.add(
-                    Ink { is_bold: false, ..ink }
-                        .centred((x - 3.0, bottom + 22.0), locked.trim_start_matches("locked ")),
-                );
+                self.board.add(Ink { is_bold: false, ..ink }.centred(
+                    (x - 3.0, bottom + 22.0),
+                    locked.trim_start_matches("locked ").trim_start_matches("still "),
+                ));
             } else {
                 self.board.add(ink.centred((x, bottom + 22.0), &locked));
             }
             if count > 0 {
-                self.board.add(TEXT.centred((x, bottom + 39.0), &format!("{what} waited")));
+                self.board.add(TEXT.centred((x, bottom + 39.0), &format!("{what} {verb}")));
             }
         }
         bottom + 48.0
@@ -499,7 +511,7 @@ pub(super) fn legend(board: &mut Board, payments: &[Payment], (mut y, width): (f
         (any(|it| !it.run.locks.is_empty()), Paint::Bad, "the account is locked"),
         (any(|it| it.run.delayed().next().is_some()), Paint::Soft, "another request waits"),
         (any(|it| it.gap_ns() > 0), Paint::Warn, "the money is in neither account"),
-        (any(|it| it.event_ns(Event::Logs(Record::Begin)).is_some()), Paint::Lead, "saved in the log"),
+        (any(|it| !it.run.saved.is_empty()), Paint::Lead, "saved in the log"),
     ];
     let mut x = 0.0;
     for (_, paint, text) in items.into_iter().filter(|item| item.0) {

@@ -305,45 +305,36 @@ impl Payment {
 
     /// The headline for two-phase commit next to a saga. It names both, so that readers know which picture it means.
     pub(super) fn comparison(&self, saga: &Payment) -> Headline {
-        let locked = length(self.locked_ns());
-        let title = match self.run.ending() {
-            _ if self.run.locks.is_empty() => "Two-phase commit locked nothing, and changed nothing.".into(),
-            Ending::Blocked => "Two-phase commit was stuck, and still held its locks.".into(),
-            Ending::Paid => format!("Two-phase commit held its locks for {locked}, and paid Ben."),
-            _ => format!("Two-phase commit held its locks for {locked}, and then aborted."),
+        let locks = match self.run.ending() {
+            _ if self.run.locks.is_empty() => "Two-phase commit locked nothing.".into(),
+            Ending::Blocked => "Two-phase commit was stuck with its locks.".into(),
+            _ => format!("Two-phase commit held its locks for {}.", length(self.locked_ns())),
+        };
+        let gap = match saga.run.ending() {
+            Ending::Halfway => "The saga stopped halfway.".into(),
+            Ending::Paid | Ending::Undone => format!("The saga was half done for {}.", length(saga.gap_ns())),
+            Ending::NotPaid | Ending::Blocked => "The saga changed nothing.".into(),
         };
         let has_no_decision = self
             .run
             .events
             .iter()
             .any(|(.., event)| matches!(event, Event::Recovers(None | Some(Record::Begin))));
-        let cause = if has_no_decision && self.run.ending() == Ending::NotPaid {
-            "Its coordinator crashed, and then found no decision in the log. The saga’s crashed too. "
-        } else if self.event_ns(Event::Crashes).is_some() {
-            "The coordinator crashed in both runs. "
-        } else {
-            ""
+        let own = match self.run.ending() {
+            Ending::Paid => "Two-phase commit paid Ben.",
+            Ending::Blocked => "A partition that has promised may not decide alone.",
+            _ if has_no_decision => {
+                "After the crash, two-phase commit found no decision in its log, so it aborted."
+            }
+            _ => "Two-phase commit didn’t pay Ben.",
         };
-        let is_paid = [self, saga].iter().any(|payment| payment.run.ending() == Ending::Paid);
-        let result = if is_paid { "" } else { "Neither has paid Ben. " };
-        headline(title, format!("{cause}{result}{}", saga.summary()))
-    }
-
-    /// The result in a few words, for the headline of a comparison.
-    fn summary(&self) -> String {
-        let gap = length(self.gap_ns());
-        match self.run.ending() {
-            Ending::Halfway => {
-                format!("The saga’s locks were short, but the {AMOUNT} is still in neither account.")
-            }
-            Ending::Undone => format!(
-                "The saga’s locks were short, but it had to undo because Ben closed his account. For {gap}, the money was in neither account."
-            ),
-            Ending::Paid => {
-                format!("The saga’s locks were short, but for {gap} the money was in neither account.")
-            }
-            Ending::NotPaid | Ending::Blocked => "The saga changed nothing.".into(),
-        }
+        let other = match saga.run.ending() {
+            Ending::Paid => "The saga paid Ben, but others could see the money in neither account.",
+            Ending::Undone => "The saga had to undo, because Ben closed his account.",
+            Ending::Halfway => "In the saga, the money is still in neither account.",
+            Ending::NotPaid | Ending::Blocked => "The saga didn’t pay Ben.",
+        };
+        headline(format!("{locks} {gap}"), format!("{own} {other}"))
     }
 
     /// The checks below the diagram. `None` means not decided.
@@ -386,7 +377,7 @@ pub(super) const fn message_label(message: Message) -> &'static str {
         Message::Reply(Order::Prepare, true) => "“yes, I promise”",
         Message::Reply(_, true) => "ok",
         Message::Reply(_, false) => "“no, closed”",
-        Message::Answer(Answer::Paid) => "sent",
+        Message::Answer(Answer::Paid) => "paid",
         Message::Answer(Answer::NotPaid) => "not paid",
         Message::Answer(Answer::Error) => "error",
     }

@@ -17,8 +17,8 @@ fn the_same_faults_cost_locks_or_an_undo() {
     shows(
         "payment",
         &[
-            "Two-phase commit held its locks for 69 ms, and then aborted.",
-            "had to undo because Ben closed",
+            "Two-phase commit held its locks for 69 ms. The saga was half done for 88 ms.",
+            "had to undo, because Ben closed",
             "21,coordinator,crashes",
             "71,coordinator,restarts",
         ],
