@@ -12,7 +12,7 @@ use crate::{
     picture::{Element, Paint, Path},
 };
 use quorate_core::{
-    protocol::raft::{Campaign, Event, Payload, Refusal, Role, ServerId},
+    protocol::raft::{Campaign, Event, Payload, Refusal, Role, ServerId, Servers},
     trace::{Arrival, EventKind, Message, MessageAt, Topic},
 };
 
@@ -129,34 +129,18 @@ impl Diagram<'_> {
             if let Some(point) = point.filter(|_| one.won_ns.is_none() && !is_pre_vote) {
                 let (votes, voters) =
                     (one.votes.len(), story.membership(one.server, one.at_ns).all_voters().len());
-                let words =
-                    [format!("term {}: {votes} of {voters}", one.term), format!("{votes} of {voters}")];
+                let short = format!("{votes} of {voters}");
+                let long = format!("term {}: {short}", one.term);
+                let reason = refusal(story, one).map(|reason| format!("\n{reason}")).unwrap_or_default();
                 let label = Label::new(
                     Rank::Note,
                     (one.at_ns, point),
                     Place::OnlyRight,
                     Ink::PLAIN,
-                    &[&words[0], &words[1]],
+                    &[&format!("{long}{reason}"), &format!("{short}{reason}"), &long, &short],
                 );
                 let decided_ns = one.refusals.last().map_or(one.at_ns, |(at_ns, ..)| *at_ns);
                 self.labels.add(Label { at_ns: decided_ns, ..label });
-            }
-            for &(at_ns, voter, refusal) in one.refusals.iter().filter(|_| one.won_ns.is_none()) {
-                // A label can be pushed next to a later election, so it names the candidate.
-                let no = format!("no to {}", story.name(one.server));
-                let reason = match refusal {
-                    Refusal::LogBehind => "my log is newer",
-                    Refusal::HasLeader if story.leader(at_ns) != Some(voter) => "I have a leader",
-                    _ => continue,
-                };
-                let (x, y) = self.layout.point(voter, at_ns);
-                self.labels.add(Label::new(
-                    Rank::Note,
-                    (at_ns, (x - 7.0, y + 16.0)),
-                    Place::OnlyRight,
-                    Ink::PLAIN,
-                    &[&format!("{no}:\n{reason}"), &no, &no.replacen(" to ", " to\n", 1)],
-                ));
             }
         }
     }
@@ -203,6 +187,24 @@ impl Diagram<'_> {
             before = after;
         }
     }
+}
+
+/// Says in two short lines who refused to vote for a candidate, and why. `None` if they had merely voted for someone else.
+fn refusal(story: &Story, candidacy: &Candidacy) -> Option<String> {
+    let reasons =
+        [(Refusal::LogBehind, "a newer log", "newer logs"), (Refusal::HasLeader, "a leader", "a leader")];
+    reasons.into_iter().find_map(|(reason, of_one, of_several)| {
+        let refusals = candidacy.refusals.iter().filter(|(at_ns, voter, refusal)| {
+            *refusal == reason && (reason != Refusal::HasLeader || story.leader(*at_ns) != Some(*voter))
+        });
+        let voters: Servers = refusals.map(|(_, voter, _)| *voter).collect();
+        match voters.iter().map(|voter| story.name(voter)).collect::<Vec<_>>().as_slice() {
+            [] => None,
+            [one] => Some(format!("{one} has\n{of_one}")),
+            [one, other] => Some(format!("{one}, {other} have\n{of_several}")),
+            many => Some(format!("{} have\n{of_several}", many.len())),
+        }
+    })
 }
 
 /// True if the same server starts the real election after this pre-vote.

@@ -9,7 +9,6 @@ use super::{
 use crate::{
     board::{Area, Board, Ink},
     picture::{Element, Paint, Path, measure::fitting},
-    racks::hatch,
     timeline::marks,
 };
 use quorate_core::{
@@ -119,11 +118,10 @@ impl<'a> Diagram<'a> {
             self.walls.push((x, split));
             self.labels.reserve([x - width / 2.0, top, width, bottom - top]);
             if split.from_ns < now_ns {
-                let (corner, size) =
-                    ((x - width / 2.0, top), (width, layout.y(split.to_ns.min(now_ns)) - top));
-                self.board
-                    .add(Element::rect(corner, size).with("fill", Paint::Paper).with("stroke", Paint::Bad));
-                self.board.add(hatch(corner, size));
+                self.board.add(marks::wall(
+                    (x - width / 2.0, top),
+                    (width, layout.y(split.to_ns.min(now_ns)) - top),
+                ));
             }
         }
         let Some(x) = xs.first().copied().or_else(|| Some(layout.x(*sides.iter().flatten().next()?))) else {

@@ -202,7 +202,10 @@ impl Diagram<'_> {
                 |dc| split.groups.iter().position(|group| group.contains(&run.leader(dc, split.from_ns)));
             if side(dc - 1).zip(side(dc)).is_some_and(|(left, right)| left != right) {
                 let (x, top) = (layout.groups[dc].0 - layout.gap / 2.0 - 6.0, layout.y(split.from_ns));
-                self.hatched(x, 12.0, (split.from_ns, split.to_ns));
+                if split.from_ns < self.now_ns {
+                    self.board
+                        .add(marks::wall((x, top), (12.0, layout.y(split.to_ns.min(self.now_ns)) - top)));
+                }
                 self.notes.wall([x, top, 12.0, layout.y(split.to_ns) - top], split.from_ns);
             }
         }

@@ -143,7 +143,7 @@ fn claimed_twice(run: &RuleRun, both: [VersionAt; 2]) -> (String, String) {
     if run.trace().operation(version.op).kind == OpKind::Insert {
         return (
             format!("{one} and {other} both got the id {key}."),
-            "Each leader counted by itself, so two different rows now conflict as if they were one.".into(),
+            "Each leader counted by itself, so two different rows conflict as if they were one. A rule that picks a winner loses the other row.".into(),
         );
     }
     (

@@ -136,10 +136,10 @@ pub(super) fn shift(merging: &Merging) -> String {
     });
     match pairs.find(|(_, (old, new))| old != new) {
         Some((who, (TextOp::Insert(from, letter), TextOp::Insert(to, _)))) => {
-            format!("{who}’s “{letter}” moves from position {from} to {to}.")
+            format!("{who}’s “{letter}” moves from position {} to {}.", from + 1, to + 1)
         }
         Some((who, (TextOp::Delete(from), TextOp::Delete(to)))) => {
-            format!("{who}’s deletion moves from position {from} to {to}.")
+            format!("{who}’s deletion moves from position {} to {}.", from + 1, to + 1)
         }
         Some(_) => "Both deleted the same letter, so it goes only once.".into(),
         None => "No edit has to move.".into(),

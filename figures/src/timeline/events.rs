@@ -336,11 +336,13 @@ impl Annotations {
         /// Labels may cover message lines only if there are at most this many messages. With more, they would hide too much.
         const FEW: usize = 120;
         let is_quiet = place.messages.len() <= FEW;
-        let mut shipped = IdSet::default();
+        let (mut shipped, mut compared) = (IdSet::default(), Vec::new());
         for known in &place.messages {
             let message = lane.trace.message(known.0);
             let carries_nothing = message.positions[0] > message.positions[1];
-            if !pass.has(message.topic) || carries_nothing {
+            // Two replicas need many messages to compare their data. One label for each kind is enough.
+            let pair = (message.topic, message.from.min(message.to), message.from.max(message.to));
+            if !pass.has(message.topic) || carries_nothing || compared.contains(&pair) {
                 continue;
             }
             let what = match message.version {
@@ -355,6 +357,11 @@ impl Annotations {
             }
             let Some(line) = Line::new(lane, layout, place, *known, u64::MAX) else { continue };
             let text = crate::timeline::text::label(lane.trace, lane.spans, known.0);
+            // The replicas' answers cross each other, so each says whose it is.
+            let text = match message.topic {
+                Topic::Found => format!("{}: {text}", crate::timeline::text::actor(lane.trace, message.from)),
+                _ => text,
+            };
             let label = Label::new(text, (0.0, 0.0), Side::Left);
             let is_write = message.op.is_some_and(|op| lane.trace.operation(op).kind.is_write());
             let label = match pass {
@@ -386,6 +393,7 @@ impl Annotations {
             }
             if is_placed {
                 shipped.insert((message.partition, what), ());
+                compared.extend(matches!(message.topic, Topic::Tree | Topic::Exchange).then_some(pair));
             }
         }
     }
@@ -437,7 +445,7 @@ fn label_space(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout) -> L
     }
     for (who, from_ns) in lane.spans.requests.iter().filter_map(|(_, request)| request.coordinator) {
         if (view.from_ns..=view.to_ns).contains(&from_ns) {
-            ring((place.x(who), layout.y(from_ns)), 11.0);
+            ring((place.x(who), quorums::mark_y(lane, layout, who, from_ns)), 11.0);
         }
     }
     quorums::reserve_work(lane, layout, place, &mut space);
@@ -472,7 +480,15 @@ impl Pass {
             Pass::Requests => matches!(topic, Topic::Request),
             Pass::Responses => matches!(topic, Topic::Done | Topic::Refused),
             Pass::ReplicaReads => {
-                matches!(topic, Topic::Found | Topic::Repair | Topic::Handoff | Topic::Stream)
+                matches!(
+                    topic,
+                    Topic::Found
+                        | Topic::Repair
+                        | Topic::Handoff
+                        | Topic::Stream
+                        | Topic::Tree
+                        | Topic::Exchange
+                )
             }
             Pass::Replication => {
                 matches!(topic, Topic::Entries | Topic::Snapshot | Topic::Promotion | Topic::Write)

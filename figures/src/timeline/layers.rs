@@ -59,8 +59,8 @@ pub fn shapes(lanes: &[Lane<'_>], layout: &DiagramLayout) -> Element {
         };
         Element::group()
             .child(bars(lane, layout, place, until_ns))
-            .children(events::disks(lane, layout, place, until_ns))
             .child(quorums::work(lane, layout, place, until_ns))
+            .children(events::disks(lane, layout, place, until_ns))
             .child(background.draw(Paint::Edge, f64::min(width, 1.0)))
             .child(lines.draw(paint, width))
             .children(quorums::deciding(lane, layout, place, until_ns).filter(|_| !is_dimmed))

@@ -43,6 +43,21 @@ pub(crate) fn coordinator((x, y): Point) -> Element {
     ))
 }
 
+/// Draws a network split as a brick wall. Hatching would look like the time in which data is at risk.
+pub(crate) fn wall((x, y): Point, (width, height): Point) -> Element {
+    const BRICK: f64 = 7.0;
+    let mut joints = Path::default();
+    for row in 0..libm::ceil(height / BRICK) as u32 {
+        let top = y + BRICK * f64::from(row);
+        joints = joints.to((x, top)).line((x + width, top));
+        if row % 2 == 0 {
+            joints = joints.to((x + width / 2.0, top)).line((x + width / 2.0, (top + BRICK).min(y + height)));
+        }
+    }
+    let bricks = Element::rect((x, y), (width, height.max(1.0))).with("fill", Paint::Bad);
+    Element::group().child(bricks).child(Element::path(joints.0, Paint::None).with("stroke", Paint::Paper))
+}
+
 /// Draws the role badge at the top of a lifeline, dashed if the actor is down. Leaderless nodes get no letter: they are all
 /// alike, and "R" for replica could be mistaken for the read quorum.
 pub(crate) fn role(actor: Actor, keeps: Keeps, leads: bool, is_off: bool, (x, y): Point) -> Element {

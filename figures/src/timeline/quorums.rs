@@ -11,7 +11,7 @@ use super::{
 use crate::picture::{Element, Paint, Path};
 use quorate_core::{
     metrics::Request,
-    trace::{Actor, Event, EventKind, MessageAt, Topic, Trace},
+    trace::{Actor, ActorAt, Event, EventKind, MessageAt, OpKind, Topic, Trace},
     util::OrderBy,
 };
 
@@ -54,8 +54,8 @@ pub(super) fn coordinators(
 ) -> Vec<(u64, Element)> {
     const HEIGHT: f64 = 21.0;
     let mut last: Vec<(f64, f64)> = Vec::new();
-    let marks = coordinated(lane, layout, place).filter_map(|(x, from_ns, _)| {
-        let y = layout.y(from_ns);
+    let marks = coordinated(lane, layout, place).filter_map(|(x, from_ns, request)| {
+        let y = mark_y(lane, layout, request.coordinator?.0, from_ns);
         let is_apart = from_ns >= layout.scale.view.from_ns
             && !last.iter().any(|at| (x - at.0).abs() < HEIGHT && (y - at.1).abs() < HEIGHT);
         is_apart.then(|| {
@@ -64,6 +64,15 @@ pub(super) fn coordinators(
         })
     });
     marks.collect()
+}
+
+/// The height of a coordinator's mark. It moves up if it would hide the node's own disk write, except on phones, where
+/// labels need that room.
+pub(super) fn mark_y(lane: &Lane<'_>, layout: &DiagramLayout, node: ActorAt, from_ns: u64) -> f64 {
+    const CLEARANCE: f64 = 15.0;
+    let flushes = lane.spans.flushes.within(from_ns, from_ns + 1).filter(|_| layout.size.0 > 500.0);
+    let own = flushes.filter(|span| span.actor == node && span.from_ns == from_ns);
+    own.fold(layout.y(from_ns), |y, span| y.min(layout.y(span.to_ns) - CLEARANCE))
 }
 
 /// The coordinated operations in the view, each with its coordinator's lifeline and its start time.
@@ -172,7 +181,7 @@ fn hints(trace: &Trace, event: &Event) -> Option<String> {
     })
 }
 
-/// The labels of coordinator and hint events, each with its time and candidate positions.
+/// The labels of coordinator events, hint events and results, each with its time and candidate positions.
 pub(super) fn words(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout) -> Vec<(u64, Vec<Label>)> {
     /// Half the size of the mark that a label sits next to.
     const REACH: f64 = 6.0;
@@ -180,14 +189,27 @@ pub(super) fn words(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout)
     let events = &lane.trace.events;
     let first = events.partition_point(|event| event.at_ns < view.from_ns);
     let within = events[first..].iter().take_while(|event| event.at_ns <= view.to_ns);
-    let labels = within.filter_map(|event| {
+    let label = |text| Label::new(text, (0.0, 0.0), Side::Left).sized(13.0);
+    let notes = within.filter_map(|event| {
         let (text, is_bad) = note(lane.trace, event)?;
-        let (x, y) = (place.x(event.actor), layout.y(event.at_ns));
-        let label = Label::new(text, (x, y), Side::Left).sized(13.0);
+        let label = label(text);
         let label =
             if is_bad { label.bold().in_paint(Paint::Bad).vital() } else { label.in_paint(Paint::Soft) };
-        let lower = [0.0, 15.0, 30.0].map(|down| [x - REACH, y - REACH + down, x + REACH, y + REACH + down]);
-        Some((event.at_ns, lower.into_iter().flat_map(|area| label.around(area)).collect()))
+        Some((event.actor, event.at_ns, label))
     });
-    labels.take(MAX_LABELS).collect()
+    // A client that asks the replicas itself gets no message that could show the result.
+    let results = lane.spans.requests.iter().filter(|_| layout.is_detailed).filter_map(|(op, request)| {
+        let read = lane.trace.operation(op);
+        let done_ns = read.done_ns().filter(|ns| (view.from_ns..=view.to_ns).contains(ns))?;
+        let is_own =
+            read.kind == OpKind::Get && request.coordinator?.0 == read.client && request.chosen.len() < 2;
+        let text = || format!("finds {}", text::pair(lane.trace, read.key, read.result));
+        is_own.then(|| (read.client, done_ns, label(text()).bold().vital()))
+    });
+    let labels = notes.chain(results).take(MAX_LABELS).map(|(actor, at_ns, label)| {
+        let (x, y) = (place.x(actor), layout.y(at_ns));
+        let lower = [0.0, 15.0, 30.0].map(|down| [x - REACH, y - REACH + down, x + REACH, y + REACH + down]);
+        (at_ns, lower.into_iter().flat_map(|area| label.around(area)).collect())
+    });
+    labels.collect()
 }

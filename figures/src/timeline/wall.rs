@@ -4,10 +4,10 @@
 use super::{
     label::{Area, Label, Side},
     layout::{DiagramLayout, LaneLayout},
+    marks,
 };
 use crate::{
     picture::{Element, Paint},
-    racks::hatch,
     timeline::text,
 };
 use quorate_core::{
@@ -152,9 +152,7 @@ pub(super) fn draw(layout: &DiagramLayout, place: &LaneLayout, until_ns: u64) ->
             let dots = wall.ends.iter().map(|x| Element::disc((*x, y), DOT).with("fill", wall.paint()));
             return Element::group().child(line).children(dots);
         }
-        let (at, size) = ((left, top), (right - left, (foot - top).max(1.0)));
-        let outline = Element::rect(at, size).with("fill", Paint::Paper).with("stroke", Paint::Bad);
-        Element::group().child(outline.with("stroke-width", "1.5")).child(hatch(at, size))
+        marks::wall((left, top), (right - left, foot - top))
     };
     areas.map(wall).collect()
 }

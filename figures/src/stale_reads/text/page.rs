@@ -21,8 +21,8 @@ pub fn headline(ask: TrialSettings, findings: &Findings) -> String {
     format!("Wait {} after a write, and {} of reads see it.", short_ms(seen_ns), chance(QUANTILE))
 }
 
-/// Formats a time for a headline, rounded up to about two significant digits.
-fn short_ms(ns: f64) -> String {
+/// Formats a time to wait, rounded up to about two significant digits.
+pub(super) fn short_ms(ns: f64) -> String {
     let ms = ns / 1e6;
     let step = if ms < 10.0 {
         0.1

@@ -63,13 +63,13 @@ pub fn point(ns: f64, estimate: Estimate) -> String {
     format!("{p} see it after {} ({low} to {high})", time(ns))
 }
 
-/// A quantile with its confidence interval: "99.9% see it after 47.7 ms (46.9 ms to 48.5 ms)"
+/// A quantile with its confidence interval: "99.9% see it after about 48 ms (46.9 ms to 48.5 ms)"
 pub fn quantile(q: f64, bounds: Bounds) -> String {
     let interval = match (bounds.low, bounds.high) {
         (Some(low), Some(high)) => format!(" ({} to {})", time(low), time(high)),
         _ => String::new(),
     };
-    format!("{} see it after about {}{interval}", chance(q), time(bounds.value))
+    format!("{} see it after about {}{interval}", chance(q), super::page::short_ms(bounds.value))
 }
 
 pub fn asked(ask: TrialSettings, trials: u32) -> String {
@@ -154,8 +154,8 @@ mod tests {
             "After 10 ms, 92.6% of reads see the write (95% confidence: 92.4% to 92.8%)"
         );
         let bounds = Bounds { value: 47.7e6, low: Some(46.9e6), high: Some(48.52e6) };
-        assert_eq!(plain(&quantile(0.999, bounds)), "99.9% see it after about 47.7 ms (46.9 ms to 48.5 ms)");
-        assert_eq!(plain(&quantile(0.9, Bounds { high: None, ..bounds })), "90% see it after about 47.7 ms");
+        assert_eq!(plain(&quantile(0.999, bounds)), "99.9% see it after about 48 ms (46.9 ms to 48.5 ms)");
+        assert_eq!(plain(&quantile(0.9, Bounds { high: None, ..bounds })), "90% see it after about 48 ms");
     }
 
     #[test]

@@ -97,7 +97,8 @@ pub fn label(trace: &Trace, spans: &Spans, at: MessageAt) -> String {
         Topic::Promotion => format!("be {}", trace.words.leader),
         Topic::Repair => format!("repair {}", carried()),
         Topic::Handoff => format!("hint {}", carried()),
-        Topic::Tree | Topic::Difference => "hashes".into(),
+        Topic::Tree | Topic::Difference => "compare hashes".into(),
+        Topic::Exchange => "data that differs".into(),
         Topic::Found if message.version.is_none() => {
             let request = message.op.and_then(|op| spans.requests.get(op));
             let are_several = request.is_some_and(|request| request.chosen.len() > 1);
@@ -136,7 +137,7 @@ pub(crate) fn pair(trace: &Trace, key: TextAt, value: Option<TextAt>) -> String 
 
 /// The label for a replica's response that carries an outdated version.
 pub fn old_copy(wording: &str) -> String {
-    format!("{wording}, old copy")
+    format!("{wording} (old)")
 }
 
 /// The value that a read returned.

@@ -14,6 +14,9 @@ pub(super) fn headline(story: &Story<'_>) -> Headline {
     let title = match story.lanes {
         [lane] => one(lane, story.until_ns),
         _ if times.iter().all(Option::is_none) => "No write has succeeded yet.".into(),
+        lanes if lanes.iter().any(has_uneven_writes) => {
+            format!("On average, writes took {}.", each(lanes, &times))
+        }
         lanes => format!("Writes took {}.", each(lanes, &times)),
     };
     // Add a caveat for LOCAL levels. Our clients read and write in the same data centre, so "0 stale reads" alone would mislead.
@@ -27,6 +30,12 @@ pub(super) fn headline(story: &Story<'_>) -> Headline {
     // The averages count only requests that succeeded.
     let failed = outage::unanswered(story).map(|failed| format!(" {}", failed.title)).unwrap_or_default();
     Headline { title, second: (second() + &failed + caveat + messages).trim().into() }
+}
+
+fn has_uneven_writes(lane: &Lane<'_>) -> bool {
+    let writes = lane.trace.operations.iter().filter(|op| op.kind.is_write());
+    let mut times = writes.filter_map(|op| Some(op.done_ns()? - op.start_ns));
+    times.next().is_some_and(|first| times.any(|ns| ns != first))
 }
 
 /// Lists each mode's latency: "10 ms (asynchronous), 20 ms (semi-synchronous)". Omits repeats, and modes that have no latency

@@ -16,10 +16,12 @@ pub(super) fn why(lane: &Lane<'_>, until_ns: u64) -> Vec<String> {
             || request.differs_ns.is_some_and(|ns| ns <= until_ns)
     };
     let all = lane.spans.requests.iter().filter_map(|(op, request)| {
-        let decided_ns = request.decided_ns.filter(|ns| *ns <= until_ns && is_interesting(request))?;
-        Some((request.missed.is_some(), decided_ns, op, request))
+        let is_wrong = request.missed.is_some() || goes_back(lane, op, request);
+        let decided_ns =
+            request.decided_ns.filter(|ns| *ns <= until_ns && (is_wrong || is_interesting(request)))?;
+        Some(((request.missed.is_some(), is_wrong), decided_ns, op, request))
     });
-    let Some((_, decided_ns, op, request)) = all.max_by_key(|(is_stale, ns, op, _)| (*is_stale, *ns, *op))
+    let Some((_, decided_ns, op, request)) = all.max_by_key(|(severity, ns, op, _)| (*severity, *ns, *op))
     else {
         return Vec::new();
     };
@@ -50,6 +52,17 @@ pub(super) fn why(lane: &Lane<'_>, until_ns: u64) -> Vec<String> {
         .chain(newest)
         .chain(late)
         .collect()
+}
+
+/// True if a read returned an older version than a read that had already ended.
+fn goes_back(lane: &Lane<'_>, op: OpAt, read: &Request) -> bool {
+    let (trace, [found]) = (lane.trace, read.chosen.as_slice()) else { return false };
+    lane.spans.requests.iter().any(|(other, earlier)| {
+        let [other, op] = [other, op].map(|at| trace.operation(at));
+        other.key == op.key
+            && other.done_ns().is_some_and(|ns| ns < op.start_ns)
+            && earlier.chosen.iter().any(|seen| trace.is_older(*found, *seen))
+    })
 }
 
 /// Explains a stale read: the replicas that answered either hadn't received the write or no longer had it.

@@ -90,7 +90,7 @@ fn a_stale_read_is_told_with_its_values() {
 #[test]
 fn reads_of_different_keys_do_not_contradict_each_other() {
     let title = &phrases("v=1&s=far-apart", 20_000)[0];
-    assert!(title.starts_with("Writes took 1.9 ms (LOCAL_QUORUM), 83"), "{title}");
+    assert!(title.starts_with("On average, writes took 1.9 ms (LOCAL_QUORUM), 83"), "{title}");
 }
 
 #[test]
