@@ -112,6 +112,12 @@ for (const word of document.querySelectorAll("button[data-part]")) {
   }
 }
 
+// A reader who comes from the short answer already knows the result, so the step shows it without asking for a guess.
+for (const link of document.querySelectorAll("#short-answer a[href^='#']")) {
+  const guess = document.getElementById(link.hash.slice(1))?.closest("section")?.querySelector(".guess");
+  link.addEventListener("click", () => guess?.querySelector(":checked") ?? guess?.querySelector("label:last-child input").click());
+}
+
 // Arrow keys would normally select the next answer and reveal the solution. Here they only move the focus; Space or Enter selects.
 for (const guess of document.querySelectorAll(".guess")) {
   const answers = [...guess.querySelectorAll("input")];

@@ -67,6 +67,15 @@ fn the_search_opens_a_lesson_at_its_short_answer() -> Outcome {
 }
 
 #[test]
+fn a_link_from_the_short_answer_skips_the_guess() -> Outcome {
+    let page = open("learn/several-leaders/")?;
+    page.wait("the script", "document.querySelector('.listening')")?;
+    page.find(".short-answer summary")?.click()?;
+    page.find("#short-answer a[href^='#']")?.click()?;
+    page.wait("the result", "document.body.innerText.includes('It is Bar.')")
+}
+
+#[test]
 fn a_lesson_is_finished_when_the_reader_reaches_its_end() -> Outcome {
     let page = open("learn/")?;
     let notes =
