@@ -2,7 +2,7 @@ use core::cmp::max;
 
 /// Groups of synonyms. A search for one word also matches the rest of its group.
 const SYNONYMS: &[&[&str]] = &[
-    &["lose", "losing", "loss", "lost", "vanish"],
+    &["lose", "losing", "loss", "lost", "vanish", "disappear", "missing", "gone"],
     &["partition", "shard"],
     &["broker", "machine", "node", "server"],
     &["copies", "copy", "replica"],
