@@ -168,7 +168,7 @@ static INCIDENTS: &[Incident] = &[
         title: "The same, with min-replicas-to-write 1",
         set: "mrw.1",
         params: "nodes=3&clients=2&link=all.const.1ms&disk=all.1ms&timeout=5s&until=90s&do=1000.put.x.1.c1_5000.split.n1-c1.n2-n3-c2_45000.put.x.2.c1_46000.put.y.3.c2_60000.heal_80000.get.x.c1_81000.get.y.c1",
-        outcome: "The old master hears no replica for 10 s. From then on, it refuses writes, so fewer are lost.",
+        outcome: "The old master hears no replica for 10 s. From then on, it refuses writes. Any write during those 10 s would still be lost.",
         source: SENTINEL,
     },
     Incident {

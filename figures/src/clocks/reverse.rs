@@ -32,7 +32,10 @@ pub(super) fn panel(options: &ClockOptions, has_wait: bool) -> Panel {
         Step::new(
             start_ns,
             "Cleo opens the chat",
-            "She asks two nodes. n1 has nothing yet, and her message to n2 is slow.".into(),
+            format!(
+                "She asks two nodes. n1 has nothing yet, and her message to n2 takes {}.",
+                length(slow_ns)
+            ),
         )
         .stamped(first, CLEO),
         write(0, "Ann asks “Lunch?”", ANN, ""),
@@ -57,7 +60,7 @@ pub(super) fn panel(options: &ClockOptions, has_wait: bool) -> Panel {
                 if is_broken {
                     "The answer got the lower timestamp. The clocks were further apart than the bound allows."
                 } else {
-                    "Every clock kept its bound. But no message went from n1 to n2, so the answer got the lower timestamp."
+                    "n2’s clock is behind n1’s, though within the bound. No message from n1 moved it forward, so the answer got the lower timestamp."
                 },
             ),
         ),

@@ -198,7 +198,7 @@ impl Payment {
             Method::Leaderless => {
                 return headline(
                     format!("Only one write arrived. Ann paid {AMOUNT}, and Ben got nothing."),
-                    "The store doesn’t take the other write back. Repair can’t help, because no replica has the lost one.",
+                    "The store doesn’t take the other write back. This one keeps no hints, and no replica has the lost write, so repair can’t help.",
                 );
             }
             _ if self.sent(Message::Order(Order::Deposit)).next().is_none()

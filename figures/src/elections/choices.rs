@@ -135,7 +135,7 @@ fn systems(scenario: &Scenario) -> BarItem {
         .iter()
         .position(|system| apply(system).as_ref() == Some(scenario))
         .unwrap_or_else(|| {
-            choices.push(Choice::new("Your own settings", []));
+            choices.push(Choice::new("Custom settings", []));
             choices.len() - 1
         });
     BarItem::List { label: "Real system".into(), chosen, choices }

@@ -32,7 +32,7 @@ pub(super) fn draw(story: &Story, now_ns: u64, width: f64, is_compact: bool) -> 
         + story.trace().operations.len()
         + story.stops().count()
         + story.changes().count();
-    let height = (200.0 + 45.0 * events as f64).min(if is_compact { 440.0 } else { 600.0 });
+    let height = (200.0 + 45.0 * events as f64).min(if is_compact { 440.0 } else { 550.0 });
     let bottom = if let Some(rival) = &story.rival {
         board.columns((0.0, width), (2, 400.0), |board, at, (x, top), width| {
             let (title, subtitle) = [

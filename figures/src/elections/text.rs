@@ -322,7 +322,7 @@ fn stranded(story: &Story, write: &Write) -> (String, String) {
     let second = if story.run.state(write.server, story.end_ns()).log.has(write.position) {
         format!("It still has {entries}. No client got an “ok” for {them} from {name}.")
     } else {
-        format!("The next leader overwrote {name}’s {entries}. Nothing committed was lost.")
+        format!("The next leader overwrote the {entries} on {name}. Nothing committed was lost.")
     };
     (title, second)
 }
@@ -497,7 +497,7 @@ fn why_ending(story: &Story) -> Option<Answer> {
 fn why_stranded(story: &Story, write: &Write) -> Answer {
     let (voters, holders) = (story.membership(write.server, write.at_ns).all_voters(), story.holders(write));
     let rule = format!(
-        "An entry is committed once its leader knows that {} of the {} servers have it.",
+        "A leader commits an entry of its own term once it knows that {} of the {} servers have it.",
         voters.majority(),
         voters.len()
     );
@@ -508,7 +508,7 @@ fn why_stranded(story: &Story, write: &Write) -> Answer {
         format!("The confirmations for {what} didn’t reach it in time.")
     };
     let name = story.name(write.server);
-    (format!("Why could {name} not commit?"), format!("{rule} {fate} So {name} never said “ok”."))
+    (format!("Why could {name} not commit?"), format!("{rule} {fate} So under Raft, {name} never said “ok”."))
 }
 
 fn why_reads(story: &Story) -> Answer {
@@ -563,7 +563,7 @@ fn why_random(story: &Story) -> Option<Answer> {
         "Here all servers wait equally long, so they all ask at once and the votes split.".into()
     } else {
         format!(
-            "At the start, {} waited {}, and the next server {}. With equal timeouts, the votes would split.",
+            "At the start, {} waited {}, and the next server {}. If timeouts are too close, the votes split.",
             story.name(one.server),
             time(one.length_ns),
             time(other.length_ns)

@@ -63,7 +63,7 @@ pub(super) fn words(cure: Cure) -> Words {
             "own partition",
             "a partition of its own",
             "Give the key its own partition",
-            "It saves the neighbours, not the key.",
+            "One node must still serve the whole key.",
         ),
         Cure::Adaptive => words(
             "adaptive",

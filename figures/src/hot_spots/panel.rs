@@ -12,7 +12,7 @@ use crate::{
     text::amount::{duration, duration_ns, rounded, whole_percent},
 };
 use quorate_core::{
-    load::{Cause, NodeSample, Origin, SAMPLES, Sample, Status},
+    load::{Cause, NodeSample, SAMPLES, Sample, Status},
     scenario::{Cure, Scenario},
     util::SECOND_NS,
 };
@@ -134,14 +134,8 @@ impl Panel<'_> {
         let shown = (SAMPLES as u64 * self.at_ns.min(axis.until_ns) / axis.until_ns) as usize;
         for (row, server) in rows.iter().copied().enumerate() {
             let y = top + height * row as f64;
-            // Before a split, the parent partition also fills the row of the half that will split off.
-            let parent = rows[..row]
-                .last()
-                .copied()
-                .filter(|above| story.run.servers[server].origin == Origin::SplitOff(*above));
             let look = |sample: &Sample| {
-                let node = sample.nodes.get(server).or_else(|| sample.nodes.get(parent?));
-                (server < sample.nodes.len(), node.map(|node| (node.status.is_serving(), heat(node.load()))))
+                sample.nodes.get(server).map(|node| (node.status.is_serving(), heat(node.load())))
             };
             let was_hot = story
                 .run
@@ -157,12 +151,8 @@ impl Panel<'_> {
                 let (from_ns, to_ns) = (story.run.start_ns(first), story.run.start_ns(first + same.len()));
                 let area = [axis.x(from_ns), y, axis.x(to_ns) - axis.x(from_ns), height - 1.5];
                 first += same.len();
-                match (same[same.len() - 1].nodes.get(server), look(&same[0])) {
-                    (Some(node), _) => self.cell(area, server, node, (from_ns, to_ns)),
-                    (None, (_, Some((true, paint)))) => {
-                        self.patch([area[0], y - 2.0, area[2], height + 0.5], paint);
-                    }
-                    (None, _) => {}
+                if let Some(node) = same[same.len() - 1].nodes.get(server) {
+                    self.cell(area, server, node, (from_ns, to_ns));
                 }
             }
         }

@@ -245,10 +245,14 @@ fn retries(scenario: &Scenario, story: &Story) -> Option<Headline> {
     } else {
         "Clients sent every failed request again."
     };
+    let failing = whole_percent((story.last().failed / story.last().wanted.max(1.0)).min(1.0));
     (factor > 1.2).then(|| {
         headline_of(
             "The surge ended, but the retries kept the nodes overloaded.",
-            format!("{cause} That made {} times the normal load.", crate::text::amount::short(factor)),
+            format!(
+                "{cause} That made {} times the normal load. In the end, {failing} of the requests failed.",
+                crate::text::amount::short(factor)
+            ),
         )
     })
 }

@@ -94,7 +94,7 @@ impl Trials {
         width: f64,
     ) -> f64 {
         let subtitle = if choices::with_last_step(scenario, &[]).is_empty() {
-            "The highest load after each cure. A cure treats only the busiest node. Press one to apply it."
+            "The highest load on any node after each cure. Most cures treat only the busiest node. Press one to apply it."
         } else {
             "The busiest node’s load if you swap the last cure for one of these."
         };

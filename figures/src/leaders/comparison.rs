@@ -235,6 +235,19 @@ impl RuleRun {
         self.merges.all.iter().filter(|merge| Some(merge.key) == self.key)
     }
 
+    /// The periods in which a node was down. A period that outlasts the run ends at `u64::MAX`.
+    pub(super) fn outages(&self, node: ActorAt) -> Vec<(u64, u64)> {
+        let mut periods: Vec<(u64, u64)> = Vec::new();
+        for event in self.trace().events.iter().filter(|event| event.actor == node) {
+            match (event.what, periods.last_mut().filter(|(_, to_ns)| *to_ns == u64::MAX)) {
+                (EventKind::Killed | EventKind::Crashed, None) => periods.push((event.at_ns, u64::MAX)),
+                (EventKind::Restarted, Some((_, to_ns))) => *to_ns = event.at_ns,
+                _ => {}
+            }
+        }
+        periods
+    }
+
     /// The periods in which the nodes had different values. A period that outlasts the run ends at `u64::MAX`.
     pub(super) fn disagreements(&self) -> Vec<(u64, u64)> {
         let mut values = vec![None; self.dcs.len()];

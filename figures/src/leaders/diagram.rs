@@ -16,8 +16,8 @@ use crate::{
 };
 use quorate_core::{
     consistency::Merge,
-    trace::{Actor, ActorAt, Arrival, EventKind, Keeps, Message, Standing, Style, Topic},
-    util::distinct,
+    trace::{Actor, ActorAt, Arrival, EventKind, Keeps, Loss, Message, Standing, Style, Topic},
+    util::{OrderBy, distinct},
 };
 
 /// The maximum number of arrows. Later messages are left out, because they would only clutter the picture.
@@ -148,16 +148,18 @@ impl Diagram<'_> {
         }
     }
 
-    /// Draws a lifeline that is dotted while its node is not in the cluster.
+    /// Draws a lifeline that is dotted while its node is down, or not in the cluster.
     fn lifeline(&mut self, node: ActorAt) {
         let Diagram { run, layout, now_ns, .. } = *self;
         let line =
             |top, bottom| Element::line((layout.x(node), top), (layout.x(node), bottom), Paint::Edge, 1.2);
         let mut y = TOP - 14.0;
-        for (from_ns, to_ns) in run.trace().absences(node).filter(|(from_ns, _)| *from_ns <= now_ns) {
-            let top = if from_ns == 0 { y } else { layout.y(from_ns) };
+        let mut gaps: Vec<_> = run.trace().absences(node).chain(run.outages(node)).collect();
+        gaps.order();
+        for (from_ns, to_ns) in gaps.into_iter().filter(|(from_ns, _)| *from_ns <= now_ns) {
+            let top = if from_ns == 0 { y } else { layout.y(from_ns).max(y) };
             self.board.add(line(y, top));
-            y = layout.y(to_ns.min(now_ns));
+            y = layout.y(to_ns.min(now_ns)).max(top);
             self.board.add(line(top, y).with("stroke-dasharray", "2 5"));
         }
         self.board.add(line(y, layout.y(now_ns)));
@@ -215,7 +217,9 @@ impl Diagram<'_> {
         let Diagram { run, layout, now_ns, .. } = *self;
         let (Arrival::At(end_ns) | Arrival::InTransit(end_ns) | Arrival::Lost(end_ns, _)) = message.arrival;
         let is_lost = matches!(message.arrival, Arrival::Lost(..));
-        let stop_ns = if is_lost { message.sent_ns + (end_ns - message.sent_ns) * 9 / 20 } else { end_ns };
+        // A message to a node that is down gets all the way there.
+        let is_dropped = matches!(message.arrival, Arrival::Lost(_, loss) if loss != Loss::Off);
+        let stop_ns = if is_dropped { message.sent_ns + (end_ns - message.sent_ns) * 9 / 20 } else { end_ns };
         let (from_x, to_x) = (layout.edge(message.from, message.to), layout.edge(message.to, message.from));
         let point = |at_ns: u64| {
             let at_ns = at_ns.min(layout.until_ns);

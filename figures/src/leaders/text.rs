@@ -336,7 +336,7 @@ pub(super) fn verdict(run: &RuleRun) -> (Option<bool>, String) {
 }
 
 pub(super) fn why(run: &RuleRun) -> Vec<String> {
-    let conflict = "Two writes are in conflict if neither leader had seen the other one. To find out, each write carries a version vector: a count of the writes that its leader had seen.";
+    let conflict = "Two writes are in conflict if they change the same key, and neither leader had seen the other one. To find out, each write carries a version vector. It has one count per leader: how many of its writes had been seen.";
     let price = describe(run.rule()).price;
     if matches!(run.ending(), Ending::NoConflict) && !matches!(run.rule(), Conflict::Home | Conflict::Certify)
     {

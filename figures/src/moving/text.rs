@@ -89,6 +89,9 @@ pub(super) fn steps(story: &Story, pause: &Pause) -> Vec<(&'static str, u64)> {
 
 pub(super) fn held(pause: &Pause) -> String {
     match pause.switched_to {
+        Some(_) if pause.span.ns() > 30_000_000_000 => {
+            format!("{} writes waited. Real clients would time out.", many(pause.held))
+        }
         Some(_) => format!("{} writes waited, and were then sent on.", many(pause.held)),
         None => format!("{} writes waited. Then the switch was called off.", many(pause.held)),
     }

@@ -89,7 +89,7 @@ const fn describe(panel: QueryPanel) -> Description {
         QueryPanel::Key => Description {
             title: "Partition keys",
             settings: &["by"],
-            why: "No key suits every query, so choose it for the most common ones. A range scan, such as last week’s orders, needs sorted keys.",
+            why: "No key suits every query, so choose one that most queries know. A range scan, such as last week’s orders, needs sorted keys.",
             model: "A year of orders by 300 users. A query for one order knows its number, its user and its date. The mix of queries is made up.",
         },
         QueryPanel::Routing => Description {

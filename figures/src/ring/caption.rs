@@ -35,7 +35,7 @@ pub fn about_change(run: &Run) -> Centre {
             lines: vec![
                 line(owned_of(run), String::new()),
                 line(
-                    if super::shows_copies(run) { "is on " } else { "belongs to " },
+                    if super::shows_copies(run) { "has a copy on " } else { "belongs to " },
                     crate::text::short(&name(run, id)),
                 ),
             ],

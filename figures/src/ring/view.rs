@@ -6,7 +6,7 @@ use crate::{
 use quorate_core::{
     hash::HashFn,
     results::Run,
-    scenario::{Edit, Focus, Pane, Scenario, SchemeKind, TokenRule},
+    scenario::{Cluster, Edit, Focus, Pane, Scenario, SchemeKind, TokenRule},
     util::{Count, Unit},
 };
 
@@ -38,8 +38,9 @@ pub static VIEW: View = View {
         ]
     },
     bar: |results| {
-        let settings = node_settings(results.run.scenario()).iter();
-        settings.map(|key| BarItem::Setting((*key).into())).collect()
+        let scenario = results.run.scenario();
+        let settings = if has_uneven_tokens(scenario.now()) { &["nodes"] } else { node_settings(scenario) };
+        settings.iter().map(|key| BarItem::Setting((*key).into())).collect()
     },
     headline: |results| {
         let moved_keys = results.keys.as_ref().and_then(|keys| results.run.keys_moved(keys));
@@ -76,6 +77,12 @@ fn node_settings(scenario: &Scenario) -> &'static [&'static str] {
     if scenario.now().scheme() == SchemeKind::Mod { &["nodes"] } else { &["nodes", "vnodes"] }
 }
 
+/// True if some node was given another number of tokens by hand. "Tokens per node" would then be wrong.
+fn has_uneven_tokens(cluster: &Cluster) -> bool {
+    let mut given = cluster.nodes().iter().filter_map(|node| cluster.given_tokens(node.id));
+    given.any(|tokens| tokens.len() != cluster.vnodes() as usize)
+}
+
 /// The placement settings to show. Token balancing is only offered for a ring.
 fn placement_settings(scenario: &Scenario) -> &'static [&'static str] {
     match scenario.now().scheme() {
@@ -109,9 +116,14 @@ fn why(run: &Run) -> Option<String> {
             "{rule} This ring skips a node that is down, so only its keys go to the next one. Cassandra doesn’t: no data moves until you remove or replace the node.{copies}"
         )),
         // The headline is about the shares, and doesn't mention a node that joined.
-        _ if is_about_shares => Some(format!(
-            "{rule} So a node owns the gap before each of its tokens, and these gaps differ in length.{copies}"
-        )),
+        _ if is_about_shares => {
+            let cause = if now.nodes().iter().all(|node| now.token_count(node.id) == now.vnodes()) {
+                "these gaps differ in length"
+            } else {
+                "a node with more tokens has more gaps"
+            };
+            Some(format!("{rule} So a node owns the gap before each of its tokens, and {cause}.{copies}"))
+        }
         Change::Joined(ids) if ids.len() == 1 => {
             let new = short(&name(run, ids[0]));
             Some(format!("{rule} {new} takes only the keys that now meet it first.{copies} {without}"))

@@ -102,7 +102,7 @@ fn sections(scenario: &Scenario, TrialResults { question, findings }: &TrialResu
     let latencies = table("latencies", "Latency of reads and writes", text::latencies(findings));
     let versions = Section {
         paragraphs: vec![text::closed_form(settings)],
-        ..table("versions-behind", "How old is the value you read?", text::versions(settings))
+        ..table("versions-behind", "How old is a value, if copies never catch up?", text::versions(settings))
     };
     let notes = [
         options.latencies().is_none().then(|| text::no_model(StalenessQuestion::START)),

@@ -369,6 +369,7 @@ impl Annotations {
                 Pass::Requests if is_quiet || is_write => label.bold().vital(),
                 Pass::Requests => label.bold(),
                 Pass::Responses => label,
+                _ if message.topic == Topic::Exchange => label.sized(13.0).vital(),
                 Pass::ReplicaReads | Pass::Replication => label.sized(13.0),
             };
             let label = if quorums::is_old_copy(lane, known.0) {
@@ -455,6 +456,8 @@ fn label_space(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout) -> L
             if line.end == End::Cross {
                 let (x, y) = line.to;
                 space.reserve([x - 5.0, y - 5.0, x + 5.0, y + 5.0]);
+                // A label next to a cross would seem to name the lost message.
+                space.avoid([x - 22.0, y - 8.0, x + 22.0, y + 8.0]);
             }
         }
     }

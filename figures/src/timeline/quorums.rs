@@ -203,7 +203,13 @@ pub(super) fn words(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout)
         let done_ns = read.done_ns().filter(|ns| (view.from_ns..=view.to_ns).contains(ns))?;
         let is_own =
             read.kind == OpKind::Get && request.coordinator?.0 == read.client && request.chosen.len() < 2;
-        let text = || format!("finds {}", text::pair(lane.trace, read.key, read.result));
+        let text = || {
+            format!(
+                "{} finds {}",
+                text::actor(lane.trace, read.client),
+                text::pair(lane.trace, read.key, read.result)
+            )
+        };
         is_own.then(|| (read.client, done_ns, label(text()).bold().vital()))
     });
     let labels = notes.chain(results).take(MAX_LABELS).map(|(actor, at_ns, label)| {

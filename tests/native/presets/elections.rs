@@ -17,7 +17,7 @@ fn shows(example: &str, text: &str) {
 fn a_leader_without_a_majority_takes_writes_but_commits_none() {
     the_page_says("raft", "The other three elect S4");
     shows("raft", "Cut off from the majority, S2 still took writes, but it could not commit them.");
-    shows("raft", "overwrote S2’s 2 uncommitted entries");
+    shows("raft", "overwrote the 2 uncommitted entries on S2");
     shows("raft", ",S4,election,2,S3 S4 S5,");
     shows("raft", "Ann,x=2,,,no answer");
     shows("raft", "S2,5,2,x=5,yes");

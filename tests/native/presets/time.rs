@@ -78,10 +78,7 @@ fn only_asynchronous_replication_loses_a_write() {
     let modes = [0, 1, 2].map(|mode| trace("crash-modes", mode));
     assert_eq!(modes.each_ref().map(writes_ms), [vec![9, 9, 9], vec![20, 20], vec![30]]);
     assert_eq!(modes.each_ref().map(lost), [vec![2], vec![], vec![]]);
-    the_page_says(
-        "crash-modes",
-        "answers in 9 ms, copies later, and loses a write. Waiting for a follower takes 20 ms",
-    );
+    the_page_says("crash-modes", "answers in 9 ms, but loses a write. Waiting for a follower takes 20 ms");
     the_document_says(
         "`crash-modes`",
         "9 ms per write and one write lost. Semi-synchronous: 20 ms. Synchronous: 30 ms",

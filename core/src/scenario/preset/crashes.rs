@@ -7,7 +7,7 @@ pub(super) static ALL: &[Preset] = &[
     Preset {
         id: "split-brain",
         title: "Two leaders at once",
-        about: "A network split leaves two leaders taking writes. Epochs end it but lose a write. With a lease, the old leader refuses writes.",
+        about: "After a network split, two leaders take writes. An expired lease stops the old one. Replication is asynchronous, so any of these setups can lose a write.",
         views: &[Pane::Time],
         focus: Focus::Guarantee(Guarantee::OneWriter),
         lesson: "split-brain",
@@ -27,7 +27,7 @@ pub(super) static ALL: &[Preset] = &[
     Preset {
         id: "phi-accrual",
         title: "Crashed, or just slow?",
-        about: "A fixed timeout replaces three leaders that were alive. An adaptive detector replaces only the crashed one, but later.",
+        about: "A fixed timeout replaces three leaders that were alive. An adaptive detector, called phi, replaces only the crashed one, but later.",
         views: &[Pane::Time],
         focus: Focus::Failover,
         lesson: "failure-detection",

@@ -126,7 +126,7 @@ pub(super) static ALL: &[Preset] = &[
     Preset {
         id: "read-lease",
         title: "No new leader during the lease",
-        about: "A leader that is cut off may answer reads for 2 seconds. The others wait that long before they elect a new one.",
+        about: "A leader that is cut off may answer reads for 2 seconds. The others wait a little longer before they elect a new one.",
         views: &[Pane::Raft],
         focus: Focus::Failover,
         lesson: "raft",

@@ -13,7 +13,7 @@ pub(super) static ALL: &[Preset] = &[
     Preset {
         id: "hot-spots",
         title: "Three hot spots, three cures",
-        about: "Likes for the hot key “swift” are writes, which no cache can take. Salting spreads them over ten keys. A busy range needs a split, and rows sorted by time need a different key.",
+        about: "Likes for the hot key “swift” are writes, which a read cache can’t take. Salting spreads them over ten keys. A busy range needs a split, and rows sorted by time need a different key.",
         views: &[Pane::Load],
         focus: Focus::Latency,
         lesson: "hot-keys",
@@ -35,7 +35,7 @@ pub(super) static ALL: &[Preset] = &[
     Preset {
         id: "likes",
         title: "Too many likes for one counter",
-        about: "A cache can’t take writes. Ten counters instead of one can.",
+        about: "A read cache can’t take writes. Ten counters instead of one can.",
         views: &[Pane::Load],
         focus: Focus::Latency,
         lesson: "hot-keys",
@@ -95,7 +95,7 @@ pub(super) static ALL: &[Preset] = &[
     Preset {
         id: "bulk-import",
         title: "An import leaves followers behind",
-        about: "The leader takes 6,000 writes per second. A follower applies 2,000, and needs minutes to catch up.",
+        about: "The leader, n1, takes 6,000 writes per second. The follower n3 applies 2,000, and needs minutes to catch up.",
         views: &[Pane::Load],
         focus: Focus::Lag,
         lesson: "read-your-writes",

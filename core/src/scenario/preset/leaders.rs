@@ -37,7 +37,7 @@ pub(super) static ALL: &[Preset] = &[
     Preset {
         id: "crash-modes",
         title: "The leader crashes. What is lost?",
-        about: "Asynchronous replication answers in 9 ms, copies later, and loses a write. Waiting for a follower takes 20 ms and loses no confirmed write.",
+        about: "Asynchronous replication answers in 9 ms, but loses a write. Waiting for a follower takes 20 ms.",
         views: &[Pane::Time],
         focus: Focus::Guarantee(Guarantee::AcknowledgedKept),
         lesson: "synchronous-or-asynchronous",
@@ -86,8 +86,8 @@ pub(super) static ALL: &[Preset] = &[
     },
     Preset {
         id: "statement-log",
-        title: "Same statement, three different values",
-        about: "Each replica runs the statement itself and gets its own value. MySQL logs the time for NOW(), but UUID() still differs.",
+        title: "Same statement, different values",
+        about: "Each replica runs NOW() itself, and gets its own value. MySQL avoids that for NOW(), but not for UUID().",
         views: &[Pane::Time],
         focus: Focus::Guarantee(Guarantee::SameData),
         lesson: "leader-and-followers",

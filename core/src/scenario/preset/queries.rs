@@ -16,7 +16,7 @@ pub(super) static ALL: &[Preset] = &[
     Preset {
         id: "stale-index",
         title: "The index that lags behind",
-        about: "A local index makes every search ask all partitions. A global one can miss a new row.",
+        about: "With local indexes, a search by colour asks all partitions. A global one can miss a new row.",
         views: &[Pane::Queries],
         focus: Focus::Latency,
         lesson: "scatter-queries",

@@ -47,7 +47,7 @@ pub(super) static ALL: &[Preset] = &[
     Preset {
         id: "read-flips",
         title: "Quorum reads can go backwards",
-        about: "While a write has reached only n1, one client sees it, and the next still gets the old value. Repairing before answering prevents it, but takes 9 ms longer.",
+        about: "Even with W=2 and R=2 of 3, one client can see an unfinished write, and the next can miss it. Repairing before answering prevents that, but takes 9 ms longer.",
         views: &[Pane::Time],
         focus: Focus::Guarantee(Guarantee::Linearizable),
         lesson: "quorums",
@@ -97,7 +97,7 @@ pub(super) static ALL: &[Preset] = &[
     Preset {
         id: "dc-lost",
         title: "A whole region disappears",
-        about: "Oregon is gone. Local writes in Virginia go on at 2 ms, while EACH_QUORUM stops completely.",
+        about: "Oregon goes down after the first write. From then on, EACH_QUORUM fails. Local writes in Virginia go on at 2 ms.",
         views: &[Pane::Time, Pane::Racks],
         focus: Focus::Availability,
         lesson: "quorums",

@@ -55,7 +55,7 @@ pub(super) static ALL: &[Preset] = &[
     },
     Preset {
         id: "busy-range",
-        title: "Small, but too busy",
+        title: "Not too big, but too busy",
         about: "A sale makes the products from S to T popular. Their ranges split, and the pieces move apart.",
         views: &[Pane::Ranges],
         focus: Focus::Balance,

@@ -26,7 +26,7 @@ pub(in crate::scenario) static ALL: &[Preset] = &[
     Preset {
         id: "four-each",
         title: "It looks even, but isn't",
-        about: "A has four tokens, and B and C have three. They seem evenly spread, but the shares run from 28% to 42%.",
+        about: "The tokens are almost evenly spaced. But A has four, and B and C only three, so the shares run from 28% to 42%.",
         views: &[Pane::Ring],
         focus: Focus::Balance,
         lesson: "virtual-nodes",

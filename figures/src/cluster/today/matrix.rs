@@ -105,7 +105,7 @@ fn blocks(analysis: &Analysis, names: &Names) -> Vec<Block> {
     for ((size, word), found) in [(2, "Two"), (3, "Three")].into_iter().zip(&analysis.dangerous) {
         let parts = if size == 2 { "each alone" } else { "two of them" };
         let remark = match (found.count, found.is_complete) {
-            (0, true) => format!("no worse than {parts}"),
+            (0, true) => "no extra damage together".into(),
             (0, false) => "too many to check them all".into(),
             (count, true) if analysis.has_smaller_danger(size) => {
                 format!("{} worse than {parts}", counted(count))

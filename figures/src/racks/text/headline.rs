@@ -486,6 +486,13 @@ fn growth(racks: &Racks, before: &Racks) -> Option<String> {
     Some(format!("{change} moved {} of the copies.", share(copied)))
 }
 
+/// True if the headline is about fixed partitions that moved because a node joined or left.
+pub(super) fn moves_few(racks: &Racks, before: &Racks) -> bool {
+    walks_a_list(racks)
+        && racks.table().iter().all(|copies| copies.len() < 2)
+        && growth(racks, before).is_some()
+}
+
 /// True if fixed partitions are placed by walking the node list. Only then does each partition have an owner that can change.
 fn walks_a_list(racks: &Racks) -> bool {
     racks.layout().assignment().is_some()

@@ -102,10 +102,10 @@ pub fn published(model: Model, ask: TrialSettings, ours: Bounds) -> Option<Strin
         _ => ". There are too few trials to compare them. Run more".into(),
     };
     Some(format!(
-        "The paper says {} (table 4), and we get {}. Its authors tried one time after another, each with 50,000 new trials, and \
+        "The paper says {} (table 4), and we get about {}. Its authors tried one time after another, each with 50,000 new trials, and \
          took the first that reached 99.9%. The more often you try, the more likely a time that is a little too short passes by luck{too_few}",
         time(theirs_ns),
-        time(ours.value)
+        super::page::short_ms(ours.value)
     ))
 }
 
@@ -170,7 +170,10 @@ mod tests {
         let ask = |r, w| TrialSettings::new(3, r, w, 1).unwrap();
         let ours = |low, high| Bounds { value: 47.7e6, low, high };
         let text = published(Model::LnkdDisk, ask(1, 2), ours(Some(46.9e6), Some(48.5e6))).unwrap();
-        assert!(plain(&text).starts_with("The paper says 43.3 ms (table 4), and we get 47.7 ms."), "{text}");
+        assert!(
+            plain(&text).starts_with("The paper says 43.3 ms (table 4), and we get about 48 ms."),
+            "{text}"
+        );
         assert!(text.ends_with("passes by luck"), "{text}");
         let text = published(Model::LnkdDisk, ask(1, 2), ours(Some(42.4e6), Some(54.7e6))).unwrap();
         assert!(plain(&text).ends_with("from 42.4 ms to 54.7 ms. Run more to compare them"), "{text}");

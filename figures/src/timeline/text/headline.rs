@@ -125,6 +125,9 @@ impl Story<'_> {
             let price = match self.failed_writes(other).saturating_sub(self.failed_writes(lane)) {
                 _ if facts.writes > 0 && facts.acknowledged == 0 => " (which confirmed no write)",
                 0 => "",
+                _ if rule == Guarantee::FreshReads => {
+                    " (where a write got no “ok”, so reads may still miss it)"
+                }
                 1 => " (where a write got no “ok” instead)",
                 _ => " (where writes got no “ok” instead)",
             };

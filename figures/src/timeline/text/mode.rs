@@ -140,7 +140,7 @@ fn reads(reads: Reads) -> (String, String) {
     match reads {
         Reads::Leader => ("Read from the leader".into(), "only leaders answer".into()),
         Reads::Any => ("Read from any replica".into(), "the answer may be old".into()),
-        Reads::Sticky => ("Stay with one follower".into(), "each client has its own".into()),
+        Reads::Sticky => ("Stay with one follower".into(), "one per client and partition".into()),
         Reads::Followers => ("Read from any follower".into(), "the answer may be old".into()),
         Reads::FollowersFirst => ("Read from followers".into(), "or the leader, if none answers".into()),
         Reads::LeaderFirst => ("Read from the leader".into(), "or a follower, if it doesn’t answer".into()),

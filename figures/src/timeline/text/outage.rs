@@ -130,7 +130,13 @@ fn nothing_lost(story: &Story<'_>) -> String {
     if story.lanes.iter().any(|lane| lane.spans.lost(story.until_ns).next().is_some()) {
         return String::new();
     }
-    let risk = if story.lanes.iter().any(is_async) {
+    let is_planned = |lane: &Lane<'_>| {
+        lane.spans.off.all().is_empty()
+            && lane.trace.messages.iter().any(|message| message.topic == Topic::HandOver)
+    };
+    let risk = if story.lanes.iter().all(is_planned) {
+        " In a planned handover, the next leader catches up first. A crash gives it no such chance."
+    } else if story.lanes.iter().any(is_async) {
         " With asynchronous replication, the last writes before a failover can be lost."
     } else {
         ""

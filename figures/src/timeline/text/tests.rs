@@ -77,7 +77,7 @@ fn a_leader_that_comes_back_took_over_from_nobody() {
 #[test]
 fn a_stale_read_is_told_with_its_values() {
     let title = |id: &str| phrases(&format!("v=1&s={id}"), 1_000)[0].clone();
-    assert_eq!(title("stale-run"), "A read found x=1, although x=2 was already saved.");
+    assert_eq!(title("stale-run"), "A read found x=1, although x=2 already had its “ok”.");
     assert_eq!(
         title("read-your-writes"),
         "“Stay with one follower”: The client saved price=10, and then found no price."
@@ -286,10 +286,13 @@ fn explanation(example: &str, mode: usize) -> String {
 
 #[test]
 fn a_setup_that_avoids_a_violation_is_named_with_its_price() {
+    assert!(second("guide-001").ends_with(
+        "“W=2, R=2”, nor with “W=3, R=1” (where a write got no “ok”, so reads may still miss it)."
+    ));
     assert!(
-        second("guide-001").ends_with("“W=2, R=2”, nor with “W=3, R=1” (where a write got no “ok” instead).")
+        second("sloppy")
+            .ends_with("“Strict quorum” (where a write got no “ok”, so reads may still miss it).")
     );
-    assert!(second("sloppy").ends_with("“Strict quorum” (where a write got no “ok” instead)."));
     assert!(second("both-die").ends_with("n1 crashed, and there has been no leader for 274 ms."));
 }
 

@@ -102,7 +102,7 @@ fn title(lane: &Lane<'_>, rule: Guarantee, op: OpAt, until_ns: u64) -> Option<St
         Guarantee::FreshReads => {
             let write = missed_write(trace, known, |_| true)?;
             format!(
-                "A read found {}, although {} was already saved.",
+                "A read found {}, although {} already had its “ok”.",
                 found(trace, known),
                 written(trace, write)
             )

@@ -58,13 +58,13 @@ fn Owners(Companions { run, keys, highlighted, on_menu, on_highlight, .. }: &Com
     html! { <div ref={root}><NodeChart {title} chart={Shared(chart)} note={balance(run)} {on_menu} {on_highlight} /></div> }
 }
 
-/// A caption on how evenly the data is spread, such as "Solid: now. Dashed: before. The fullest node holds 1.04 times the
+/// A caption on how evenly the data is spread, such as "The fullest node holds 1.04 times the
 /// average."
 fn balance(run: &Run) -> String {
     if run.ring().is_empty() {
         return String::new();
     }
     let is_changed = !run.movement().ranges.is_empty() || run.scenario().compares_token_rules();
-    let changed = if is_changed { "Solid: now. Dashed: before. " } else { "" };
+    let changed = if is_changed { "Bars show exact shares, and dashes the old ones. " } else { "" };
     format!("{changed}{}", ring::evenness(run))
 }
