@@ -334,7 +334,7 @@ mod responses {
         stage.at(21).by(2).read("x", 1, 2, Some("2"));
         let op = stage.at(30).get("x");
         stage.at(33).serve(2, 1, op, Some("1"));
-        let sentence = "The read that found x=1 began 10 ms after the write x=2 was acknowledged, and returned an older value.";
+        let sentence = "The read that found x=1 began 10 ms after the write x=2 was acknowledged to its client, and returned an older value.";
         assert_fails(&stage, Guarantee::FreshReads, (33, Some(op)), sentence);
     }
 
@@ -357,7 +357,7 @@ mod responses {
         let sentence = "c1 had made the write x=3, yet the read that found x=2 returned an older value.";
         let at = (90, Some(op));
         assert_fails(&stage, Guarantee::ReadYourWrites, at, &(String::from(sentence) + lost));
-        let sentence = "The read that found x=2 began 58 ms after the write x=3 was acknowledged, and returned an older value.";
+        let sentence = "The read that found x=2 began 58 ms after the write x=3 was acknowledged to its client, and returned an older value.";
         assert_fails(&stage, Guarantee::FreshReads, at, &(String::from(sentence) + lost));
         assert!(verdict(&stage, Guarantee::Linearizable).sentence.ends_with(lost));
     }
@@ -551,7 +551,7 @@ mod recorded {
                 "The read that found x=1 began after the write x=2 was acknowledged, and returned the value before it.",
                 "The read that found x=1 fits no common order of the operations, even if real time is ignored.",
                 "The read that found x=1 contradicts what a had read and written before.",
-                "The read that found x=1 began after the write x=2 was acknowledged, and returned an older value.",
+                "The read that found x=1 began after the write x=2 was acknowledged to its client, and returned an older value.",
                 "a had made the write x=2, yet the read that found x=1 returned an older value.",
             ]
         );

@@ -53,6 +53,7 @@ impl World<'_> {
     }
 
     pub(super) fn on_saved(&mut self, account: usize, from: Party, order: Order, is_yes: bool) {
+        self.run.account_saves.extend(is_yes.then_some((self.now_ns, account)));
         let own_share = if account == ANN { -AMOUNT } else { AMOUNT };
         match order {
             _ if !is_yes => {}

@@ -133,6 +133,8 @@ pub struct PaymentRun {
     pub events: Vec<(u64, usize, Event)>,
     /// Each entry is (time, server, record that reached its disk).
     pub saved: Vec<(u64, usize, Record)>,
+    /// Each entry is (time, account whose partition saved a promise or a change).
+    pub account_saves: Vec<(u64, usize)>,
     /// When the network lost a log entry, and the server that had sent it.
     pub lost_entry: Option<(u64, usize)>,
     pub locks: Vec<Lock>,

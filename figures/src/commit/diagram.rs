@@ -284,8 +284,11 @@ impl Diagram<'_> {
 
     fn marks(&mut self) {
         let (payment, mut notes) = (self.payment, Vec::new());
-        for &(at_ns, server, _) in &payment.run.saved {
-            self.bar([self.x(Party::Server(server)) - 3.5, self.y(at_ns) - 3.5, 7.0, 7.0], Paint::Lead);
+        let of_servers = payment.run.saved.iter().map(|(at_ns, server, _)| (*at_ns, Party::Server(*server)));
+        let of_accounts =
+            payment.run.account_saves.iter().map(|(at_ns, account)| (*at_ns, Party::Account(*account)));
+        for (at_ns, party) in of_servers.chain(of_accounts) {
+            self.bar([self.x(party) - 3.5, self.y(at_ns) - 3.5, 7.0, 7.0], Paint::Lead);
         }
         for &(at_ns, server, event) in &payment.run.events {
             let (x, y) = (self.x(Party::Server(server)), self.y(at_ns));
@@ -339,6 +342,12 @@ impl Diagram<'_> {
             let has_waited = request.served.is_none_or(|(ns, _)| ns > request.arrives_ns);
             let lines = if has_waited { vec!["wants", "to close"] } else { vec![NAMES[account], "closes"] };
             notes.push((TEXT, lines, at, if has_waited || account == ANN { -12.0 } else { 11.0 }));
+        }
+        if let Some((at_ns, balance)) = payment.undone_read() {
+            let at = (self.x(Party::Account(ANN)), self.y(at_ns));
+            self.board.add(Element::disc(at, 4.5).with("fill", Paint::Bad).with("stroke", Paint::Paper));
+            self.labels.reserve([at.0 - 5.0, at.1 - 5.0, 10.0, 10.0]);
+            self.labels.place_near(self.board, BAD, &["someone", &format!("reads {balance}")], at, -9.0);
         }
         for (ink, lines, at, gap) in notes {
             if !self.labels.place_near(self.board, ink, &lines, at, gap) && lines[0].ends_with(',') {
@@ -511,7 +520,7 @@ pub(super) fn legend(board: &mut Board, payments: &[Payment], (mut y, width): (f
         (any(|it| !it.run.locks.is_empty()), Paint::Bad, "the account is locked"),
         (any(|it| it.run.delayed().next().is_some()), Paint::Soft, "another request waits"),
         (any(|it| it.gap_ns() > 0), Paint::Warn, "the money is in neither account"),
-        (any(|it| !it.run.saved.is_empty()), Paint::Lead, "saved in the log"),
+        (any(|it| it.run.saved.len() + it.run.account_saves.len() > 0), Paint::Lead, "saved on disk"),
     ];
     let mut x = 0.0;
     for (_, paint, text) in items.into_iter().filter(|item| item.0) {

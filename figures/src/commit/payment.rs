@@ -99,6 +99,15 @@ impl Payment {
         !has_begun && !has_promised && self.run.changes.is_empty()
     }
 
+    /// The first read that saw a balance of Ann's that was later undone: when it was served, and what it saw.
+    pub(super) fn undone_read(&self) -> Option<(u64, i32)> {
+        let reads = self.run.requests.iter().filter(|it| it.account == ANN && !it.closes);
+        let is_undone = |(_, balance): &(u64, i32)| {
+            self.run.ending() == Ending::Undone && *balance != self.run.balance(ANN)
+        };
+        reads.filter_map(|it| it.served).find(is_undone)
+    }
+
     fn refusal(&self) -> Option<&'static str> {
         let is_refusal = |it: &&Delivery| matches!(it.message, Message::Reply(_, false));
         match self.run.deliveries.iter().find(is_refusal)?.from {

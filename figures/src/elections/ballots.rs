@@ -131,13 +131,14 @@ impl Diagram<'_> {
                     (one.votes.len(), story.membership(one.server, one.at_ns).all_voters().len());
                 let short = format!("{votes} of {voters}");
                 let long = format!("term {}: {short}", one.term);
+                let stacked = long.replace(": ", ":\n");
                 let reason = refusal(story, one).map(|reason| format!("\n{reason}")).unwrap_or_default();
                 let label = Label::new(
                     Rank::Note,
                     (one.at_ns, point),
                     Place::OnlyRight,
                     Ink::PLAIN,
-                    &[&format!("{long}{reason}"), &format!("{short}{reason}"), &long, &short],
+                    &[&format!("{long}{reason}"), &format!("{stacked}{reason}"), &long, &stacked, &short],
                 );
                 let decided_ns = one.refusals.last().map_or(one.at_ns, |(at_ns, ..)| *at_ns);
                 self.labels.add(Label { at_ns: decided_ns, ..label });

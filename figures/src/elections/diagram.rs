@@ -182,7 +182,9 @@ impl<'a> Diagram<'a> {
                 _ => continue,
             };
             if let Some(point) = point {
-                self.labels.add(Label::new(Rank::Role, (at_ns, point), Place::Right, Ink::BOLD, &[word]));
+                // Messages follow a restart at once, and their labels need the room below it.
+                let place = if what == EventKind::Restarted { Place::AboveLeft } else { Place::Right };
+                self.labels.add(Label::new(Rank::Role, (at_ns, point), place, Ink::BOLD, &[word]));
             }
         }
     }

@@ -45,6 +45,8 @@ pub(super) struct Trial {
     load: f64,
     p99_s: f64,
     has_failures: bool,
+    /// True if the load is exactly the same as without a cure.
+    is_unchanged: bool,
     layout: KeyLayout,
     pub(super) effect: Effect,
 }
@@ -63,14 +65,15 @@ impl Trials {
             if cures.is_empty() && load <= FULL {
                 break;
             }
-            let effect = Effect::of(trials.first().map_or(load, |none: &Trial| none.load), load);
+            let untreated = trials.first().map_or(load, |none: &Trial| none.load);
             trials.push(Trial {
                 cures,
                 load,
                 p99_s,
                 has_failures: p99_s >= experiment.timeout_ns() as f64 / 1e9,
+                is_unchanged: (load - untreated).abs() < 1e-6,
                 layout: case.layout,
-                effect,
+                effect: Effect::of(untreated, load),
             });
         }
         Trials(trials)
@@ -167,6 +170,12 @@ impl Trial {
     fn price(&self) -> String {
         match self.cures {
             [] => "Requests wait, and then fail.".into(),
+            [Cure::Cache | Cure::Coalesce] if self.effect == Effect::Nothing => {
+                "No help here: it needs many reads of the same row.".into()
+            }
+            [Cure::Salt(_) | Cure::Isolate] if self.is_unchanged && self.layout != KeyLayout::Sorted => {
+                "No help here: no single key is hot.".into()
+            }
             [Cure::Salt(_)] if self.layout == KeyLayout::Sorted && self.effect != Effect::Cured => {
                 "A salt at the end keeps the order. Put it in front.".into()
             }

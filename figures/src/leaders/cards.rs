@@ -76,7 +76,7 @@ fn card(board: &mut Board, run: &RuleRun, (x, top): (f64, f64), width: f64, is_c
     let waits = matches!(run.rule(), Conflict::Home | Conflict::Certify);
     let has_answers = run.writes().all(|write| write.outcome != Outcome::Unknown);
     if let Some(ns) = run.slowest_write_ns().filter(|_| waits && has_answers) {
-        y = board.paragraph((x, y), width, Ink::PLAIN, &format!("A write takes up to {}", span(ns)));
+        y = board.paragraph((x, y), width, Ink::PLAIN, &format!("Slowest write here: {}", span(ns)));
     }
     let (is_good, verdict) = text::verdict(run);
     board.verdict((x, y), width, is_good, &verdict)

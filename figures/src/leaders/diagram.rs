@@ -183,9 +183,9 @@ impl Diagram<'_> {
             let (top, bottom) = (self.layout.y(from_ns), self.layout.y(to_ns.min(self.now_ns)));
             if self.layout.is_wide && bottom - top > 3.0 * Ink::LINE {
                 let text = if to_ns > self.now_ns {
-                    "replicas differ".into()
+                    "values differ".into()
                 } else {
-                    format!("replicas differ for {}", span(to_ns - from_ns))
+                    format!("values differ for {}", span(to_ns - from_ns))
                 };
                 let corner = (AXIS + 24.0, f64::midpoint(top, bottom) - 1.5 * Ink::LINE);
                 self.board.add(Element::rect(corner, (82.0, 3.0 * Ink::LINE)).with("fill", Paint::Paper));

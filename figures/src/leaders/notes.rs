@@ -98,7 +98,7 @@ impl<'a> Notes<'a> {
                 (28.0, bottom),
                 layout.width - 28.0,
                 Ink::SOFT,
-                "The replicas disagree during this time",
+                "The replicas have different values during this time",
             ) + 5.0;
         }
         for note in notes {

@@ -336,17 +336,27 @@ pub(super) fn verdict(run: &RuleRun) -> (Option<bool>, String) {
 }
 
 pub(super) fn why(run: &RuleRun) -> Vec<String> {
-    let conflict = "Two writes are in conflict if they change the same key, and neither leader had seen the other one. To find out, each write carries a version vector. It has one count per leader: how many of its writes had been seen.";
+    let definition =
+        "Two writes are in conflict if they change the same key, and neither leader had seen the other one.";
+    let conflict = match (run.rule(), run.ending()) {
+        (Conflict::Home | Conflict::Certify, _) => definition.into(),
+        (_, Ending::NoConflict) => return vec![format!("{definition} That didn’t happen here.")],
+        (Conflict::Lww, Ending::Lost(_, merge)) if merge.rivals.is_empty() => {
+            return vec![format!(
+                "{definition} These weren’t. But last write wins only compares timestamps, so a fast clock can beat a later write."
+            )];
+        }
+        (Conflict::Lww, _) => format!(
+            "{definition} Last write wins needn’t even notice that, because it only compares timestamps."
+        ),
+        (Conflict::Siblings, _) => format!(
+            "{definition} To find out, each write carries a version vector. It has one count per leader: how many of its writes had been seen."
+        ),
+        _ => definition.into(),
+    };
     let price = describe(run.rule()).price;
-    if matches!(run.ending(), Ending::NoConflict) && !matches!(run.rule(), Conflict::Home | Conflict::Certify)
-    {
-        return vec!["Two writes are in conflict if they change the same key, and neither leader had seen the other one. That didn’t happen here.".into()];
-    }
     let clock = match (run.clock(), run.ending()) {
         _ if run.rule() != Conflict::Lww => None,
-        (Clock::Wall | Clock::Seconds, Ending::Lost(_, merge)) if merge.rivals.is_empty() => Some(
-            "These writes were not in conflict. But last write wins only compares timestamps, so a fast clock can beat a later write.",
-        ),
         (Clock::Wall | Clock::Seconds, Ending::Lost(lost, merge)) => {
             let is_by_clock = merge.kept.first().is_some_and(|won| !is_by_kind(run, [lost, *won]));
             is_by_clock.then_some("Exact clocks would only change which write loses.")
@@ -356,11 +366,15 @@ pub(super) fn why(run: &RuleRun) -> Vec<String> {
         ),
         _ => None,
     };
-    [Some(conflict), (run.system().is_none() && headline(run).second != price).then_some(price), clock]
-        .into_iter()
-        .flatten()
-        .map(Into::into)
-        .collect()
+    [
+        Some(conflict.as_str()),
+        (run.system().is_none() && headline(run).second != price).then_some(price),
+        clock,
+    ]
+    .into_iter()
+    .flatten()
+    .map(Into::into)
+    .collect()
 }
 
 pub(super) fn timestamp(run: &RuleRun, version: VersionAt) -> Option<String> {

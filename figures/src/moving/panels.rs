@@ -52,7 +52,8 @@ fn checks(board: &mut Board, story: &Story, at_ns: u64, (x, top): (f64, f64), wi
     let mut lines = vec![
         match (audit.writes, audit.missing + audit.doubled) {
             (_, count @ 1..) => {
-                (Some(false), format!("{} lost or doubled", several(count, "write was", "writes were")))
+                let fate = if audit.doubled == 0 { "lost" } else { "lost or doubled" };
+                (Some(false), format!("{} {fate}", several(count, "write was", "writes were")))
             }
             (0, _) => (None, "Nobody wrote".into()),
             _ => (Some(true), "No write was lost or doubled".into()),
@@ -75,8 +76,10 @@ fn checks(board: &mut Board, story: &Story, at_ns: u64, (x, top): (f64, f64), wi
         top = board.verdict((x, top), width, is_good, &line) + 4.0;
     }
     let [writes, reads] = [audit.writes, audit.reads].map(|count| counted(count.into()));
-    let sample =
-        format!("In a sample of {} rows, with {writes} writes and {reads} reads.", story.run.setup.rows);
+    let sample = format!(
+        "In a sample of {} rows, with {writes} writes and {reads} reads. It shows what can happen, not how often.",
+        story.run.setup.rows
+    );
     board.paragraph((x, top), width, Ink::SOFT, &sample)
 }
 

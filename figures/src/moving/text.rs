@@ -197,7 +197,7 @@ pub(super) fn cause(story: &Story) -> Option<&'static str> {
             "The old node has to read and send all the data, on top of its usual work. So move data before the node is too busy, or copy more slowly."
         }
         _ if run.outage.is_some() && is_capture => {
-            "The copier saves its position from time to time. After a crash, it only repeats the work since that checkpoint."
+            "The copier saves its position from time to time. After a crash, it repeats the work since that checkpoint. That is safe only because copying a row again overwrites it."
         }
         _ if has_long_pause(story) => {
             "At the switch, writes wait until the new partition has every change. The further behind it is, the longer they wait."

@@ -72,7 +72,7 @@ pub(super) fn draw(board: &mut Board, chosen: OrderKey, (top, width): (f64, f64)
             board,
             (x, y),
             inner,
-            "Last week’s orders went to",
+            "Last week’s writes went to",
             &Plan { asked: design.written.clone(), with_rows: design.written.clone() },
         );
         let fact = format!("{}% ask every partition.", design.multi_partition_percent());

@@ -53,7 +53,10 @@ pub fn about_change(run: &Run) -> Centre {
     };
     Centre {
         number: share(run.movement().share),
-        lines: vec![line(&format!("{} moved", share_of(run)), String::new()), second],
+        lines: vec![
+            line(&format!("{} {}", share_of(run), super::headline::moved_verb(run)), String::new()),
+            second,
+        ],
     }
 }
 

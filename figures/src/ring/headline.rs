@@ -199,6 +199,11 @@ pub(super) fn balance(run: &Run) -> String {
     }
 }
 
+/// Nothing can be copied from a node that is down, so its keys don't move. They only get another owner.
+pub(super) fn moved_verb(run: &Run) -> &'static str {
+    if matches!(Change::of(run), Change::WentOff(_)) { "changed owner" } else { "moved" }
+}
+
 /// A node's share of the ring is its share of the data only if the hash function scatters similar keys.
 pub(super) fn share_of(run: &Run) -> &'static str {
     match run.scenario().now().hash() {
@@ -277,9 +282,10 @@ fn keys(run: &Run, change: &Change, moved_keys: Option<u32>) -> String {
             // The headline has the exact share of the ring. Say why this count can differ from it.
             let is_exact = is_attached || run.movement().share.scaled(count) == u64::from(moved);
             format!(
-                "{} of {all}{} moved.",
+                "{} of {all}{} {}.",
                 counted(moved.into()),
-                if is_exact { "" } else { " in our sample" }
+                if is_exact { "" } else { " in our sample" },
+                moved_verb(run)
             )
         }
     }

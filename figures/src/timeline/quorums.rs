@@ -149,11 +149,15 @@ fn note(trace: &Trace, event: &Event) -> Option<(String, bool)> {
     Some(match event.what {
         EventKind::Sloppy { whom, .. } => (format!("{} stands in", who(whom)), true),
         EventKind::Short { op, got, need, among } => (
-            text::too_few(
-                text::is_timeout(trace, op, event.at_ns),
-                got,
-                need,
-                &text::in_data_centre(trace, among),
+            format!(
+                "{} {}",
+                if trace.operation(op).kind.is_write() { "write" } else { "read" },
+                text::too_few(
+                    text::is_timeout(trace, op, event.at_ns),
+                    got,
+                    need,
+                    &text::in_data_centre(trace, among),
+                )
             ),
             true,
         ),
@@ -215,7 +219,13 @@ pub(super) fn words(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout)
     let labels = notes.chain(results).take(MAX_LABELS).map(|(actor, at_ns, label)| {
         let (x, y) = (place.x(actor), layout.y(at_ns));
         let lower = [0.0, 15.0, 30.0].map(|down| [x - REACH, y - REACH + down, x + REACH, y + REACH + down]);
-        (at_ns, lower.into_iter().flat_map(|area| label.around(area)).collect())
+        // Further down, a result would seem to come after what followed it.
+        let rows = if matches!(lane.trace.actor(actor), Actor::Client(_)) && label.paint == Paint::Ink {
+            1
+        } else {
+            lower.len()
+        };
+        (at_ns, lower.into_iter().take(rows).flat_map(|area| label.around(area)).collect())
     });
     labels.collect()
 }

@@ -313,7 +313,7 @@ fn copysets_make_data_loss_rarer_than_random_placement() {
     assert_eq!(
         [text::headline(&run), text::second(&run)],
         [
-            "Copysets: three failures stop something in 0.49% of all cases.",
+            "Copysets: three failures stop a partition in 0.49% of all cases.",
             "Random placement: in 22.1% of all cases."
         ]
     );

@@ -25,7 +25,9 @@ pub(super) fn judge(clients: &Clients<'_>) -> Option<Counterexample> {
     stale.map(|(read, missed)| {
         let after = clients.names.after(read.began.time(), missed.since.time());
         let [old, write] = [read.op, missed.by].map(|op| clients.names.in_words(op));
-        let sentence = format!("{old} began {after} {write} was acknowledged, and returned an older value.");
+        let sentence = format!(
+            "{old} began {after} {write} was acknowledged to its client, and returned an older value."
+        );
         clients.violation(read.op, sentence)
     })
 }

@@ -26,7 +26,7 @@ pub(super) static ALL: &[Preset] = &[
     Preset {
         id: "pre-split",
         title: "Split the empty table first",
-        about: "A new table is one range on one node. If you split it first, as HBase advises, it loads much faster.",
+        about: "A new table is one range on one node. If you know how its keys are spread, split it first, and it loads much faster.",
         views: &[Pane::Ranges],
         focus: Focus::Balance,
         lesson: "key-ranges",
@@ -56,7 +56,7 @@ pub(super) static ALL: &[Preset] = &[
     Preset {
         id: "busy-range",
         title: "Not too big, but too busy",
-        about: "A sale makes the products from S to T popular. Their ranges split, and the pieces move apart.",
+        about: "A sale makes the products from S to T popular. Their ranges split, and the pieces move apart until the sale is over.",
         views: &[Pane::Ranges],
         focus: Focus::Balance,
         lesson: "key-ranges",

@@ -76,7 +76,7 @@ pub(in crate::scenario) static ALL: &[Preset] = &[
     Preset {
         id: "cassandra-256",
         title: "Cassandra's old default: 256 tokens",
-        about: "The same six nodes with 256 tokens each. The shares are more even, but there are far more ranges to manage.",
+        about: "The same six nodes with 256 tokens each. The shares are more even than with 16 random tokens, but there are far more ranges to manage.",
         views: &[Pane::Ring],
         focus: Focus::Balance,
         lesson: "virtual-nodes",

@@ -30,12 +30,12 @@ pub fn meeting(quorum: Quorum) -> String {
     format!("W={w} and R={r} may share no copy")
 }
 
-/// The headline: "Every read sees the latest acknowledged write, because W + R is more than N (2 + 2 > 3)."
+/// The headline: "Every read reaches a copy with the latest acknowledged write, because W + R is more than N (2 + 2 > 3)."
 pub fn headline(quorum: Quorum) -> String {
     let (n, w, r) = (quorum.n(), quorum.w(), quorum.r());
     if quorum.is_strong() {
         return format!(
-            "Every read sees the latest acknowledged write, because W + R is more than N ({w} + {r} > {n})."
+            "Every read reaches a copy with the latest acknowledged write, because W + R is more than N ({w} + {r} > {n})."
         );
     }
     format!("A read can miss the latest write, because W + R is not more than N ({w} + {r} ≤ {n}).")
@@ -170,7 +170,7 @@ mod tests {
         assert_eq!(
             of(2, 2),
             [
-                "Every read sees the latest acknowledged write, because W + R is more than N (2 + 2 > 3).",
+                "Every read reaches a copy with the latest acknowledged write, because W + R is more than N (2 + 2 > 3).",
                 "It keeps working with 1 copy down."
             ]
         );

@@ -51,7 +51,7 @@ pub fn headline(run: &Run) -> String {
     }
     // Both placements survive two failures, so only three tell them apart.
     if let Some(risk) = run.racks_other().and_then(risk_of_three).and_then(|_| risk_of_three(racks)) {
-        return format!("{}: three failures stop something in {risk} of all cases.", system_name(racks));
+        return format!("{}: three failures stop a partition in {risk} of all cases.", system_name(racks));
     }
     let moved = growth(racks, before).filter(|_| walks_a_list(racks));
     moved.unwrap_or_else(|| safety(racks))

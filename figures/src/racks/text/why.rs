@@ -18,7 +18,7 @@ use quorate_core::{
     util::Unit,
 };
 
-const COPYSETS: &str = "Copysets put all partitions on a few fixed groups of nodes. Failures rarely hit a whole group, but then they take more data.";
+const COPYSETS: &str = "Copysets put all partitions on a few fixed groups of nodes. Failures rarely hit a whole group, but then they take more data. Here the groups ignore racks. Real ones span several.";
 
 /// Explains the headline: how the copies are spread, and how many of them a request needs.
 pub fn reasons(run: &Run) -> Vec<String> {

@@ -46,7 +46,9 @@ pub(super) fn stand_in(story: &Story<'_>) -> Option<Headline> {
     let (mode, (who, write)) = found?;
     Some(Headline {
         title: story.in_modes(&[mode], format!("{write} was confirmed by a stand-in, {who}.")),
-        second: format!("Reads don’t ask {who}. Until it delivers the write, they can miss it or fail."),
+        second: format!(
+            "Reads don’t look at what a stand-in keeps. Until {who} delivers the write, they can miss it or fail."
+        ),
     })
 }
 

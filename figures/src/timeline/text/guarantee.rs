@@ -20,7 +20,9 @@ const fn row(rule: Guarantee) -> (&'static str, &'static str) {
         }
         Guarantee::ConsistentPrefix => ("Writes are seen in order", "earlier write missing"),
         Guarantee::SameData => ("Replicas apply the same log to the same data", "replicas differ"),
-        Guarantee::Converged => ("All replicas end up with the same data", "replicas differ at the end"),
+        Guarantee::Converged => {
+            ("All running replicas end up with the same data", "replicas differ at the end")
+        }
         Guarantee::CausalOrder => ("A write takes effect after those it has seen", "older write wins"),
         Guarantee::SeenFirst => ("Nobody overwrites a write they had not seen", "unseen write overwritten"),
     }

@@ -264,6 +264,12 @@ fn how_lost(lane: &Lane<'_>, until_ns: u64) -> Option<String> {
         leader(lane, lane.trace.operation(op).partition, until_ns).is_some_and(|(new, _)| new != node);
     let alone = match lane.spans.replicated_ns(op) {
         None => " No other node had the write yet.",
+        Some(_)
+            if has_successor
+                && lane.spans.off.all().iter().any(|off| off.actor != node && off.from_ns <= until_ns) =>
+        {
+            " A follower had the write, but the new leader did not. A second node had crashed too."
+        }
         Some(_) if has_successor => " A follower had the write, but the new leader did not.",
         Some(_) => "",
     };
