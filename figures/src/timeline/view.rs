@@ -67,9 +67,11 @@ pub static VIEW: View = View {
         (playback.focus() == Some(Focus::Lag)).then(|| charts::lag_chart(playback, results.at_ns, width))?
     },
     sections: |results, width| {
-        let charts =
-            results.get::<Playback>().map_or_else(Vec::new, |playback| charts::charts(playback, width));
-        charts.into_iter().map(|chart| Section { is_folded: true, ..chart }).collect()
+        let Some(playback) = results.get::<Playback>() else { return Vec::new() };
+        // In a long run, the diagram is too coarse to compare latencies. The first chart does that.
+        let open = usize::from(playback.focus() == Some(Focus::Latency) && playback.first_zoom() > 0);
+        let charts = charts::charts(playback, width).into_iter().enumerate();
+        charts.map(|(at, chart)| Section { is_folded: at >= open, ..chart }).collect()
     },
     model: |results| results.get::<Playback>().map_or_else(Model::default, model),
     tables,

@@ -40,6 +40,7 @@ fn a_new_follower_counts_only_after_it_has_a_snapshot() {
     let joined = trace("join");
     assert_eq!((senders(&joined, Topic::Snapshot), failed(&joined)), (vec!["n1 to n3".into()], vec![]));
     assert!(page("join").starts_with("n3 joined in 48 ms."));
+    assert!(page("join").contains("The last write took 30 ms, and the first only 18 ms."));
     the_page_says("join", "48 ms");
     the_document_says("`join`", "48 ms");
     assert_eq!(latencies(&joined), [Some(18), Some(30)]);

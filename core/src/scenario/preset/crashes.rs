@@ -27,7 +27,7 @@ pub(super) static ALL: &[Preset] = &[
     Preset {
         id: "phi-accrual",
         title: "Crashed, or just slow?",
-        about: "A fixed timeout replaces three leaders that were alive. An adaptive detector, called phi, replaces only the crashed one, but later.",
+        about: "With late heartbeats, a fixed timeout replaces three leaders that were alive. An adaptive detector, called phi, replaces only the crashed one, but later.",
         views: &[Pane::Time],
         focus: Focus::Failover,
         lesson: "failure-detection",

@@ -12,7 +12,19 @@ pub(super) fn headline(story: &Story<'_>) -> Option<Headline> {
     let Headline { title, second } = changed_members(story.lanes.first()?.trace, story.until_ns)?;
     let is_fresh = story.is_over() && story.passed(0, Guarantee::FreshReads).is_some();
     let reads = if is_fresh { "No read was stale. " } else { "" };
-    Some(Headline { title: story.in_modes(&[0], title), second: format!("{reads}{second}") })
+    let slowdown = slowdown(story.lanes[0].trace, story.until_ns).unwrap_or_default();
+    Some(Headline { title: story.in_modes(&[0], title), second: format!("{slowdown}{reads}{second}") })
+}
+
+/// Compares the first write with the last, if the membership changed between them and the last took at least a fifth longer.
+fn slowdown(trace: &Trace, until_ns: u64) -> Option<String> {
+    let writes = trace.operations.iter().filter(|op| op.kind.is_write());
+    let mut done = writes.filter_map(|op| Some((op.start_ns, op.done_ns().filter(|ns| *ns <= until_ns)?)));
+    let (first, last) = (done.next()?, done.next_back()?);
+    let is_between = trace.standings.iter().any(|(.., ns)| (first.1..=last.0).contains(ns));
+    let [before_ns, after_ns] = [first, last].map(|(start_ns, end_ns)| end_ns - start_ns);
+    (is_between && after_ns > before_ns + before_ns / 5)
+        .then(|| format!("The last write took {}, and the first only {}. ", span(after_ns), span(before_ns)))
 }
 
 fn has_stepped_down(trace: &Trace, node: ActorAt, during_ns: RangeInclusive<u64>) -> bool {
