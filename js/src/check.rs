@@ -368,7 +368,7 @@ mod tests {
         );
         assert_eq!(
             check(r#""3.5""#),
-            r#"{"ok":false,"witness":[0,1,2],"key":"x","shortest":true,"sentence":"The read that found x=1 began after the write x=2 was acknowledged, and returned the value before it."}"#
+            r#"{"ok":false,"witness":[0,1,2],"key":"x","shortest":true,"sentence":"The read that found x=1 began after the write x=2 was acknowledged to its client, and returned the value before it."}"#
         );
     }
 

@@ -548,7 +548,7 @@ mod recorded {
         assert_eq!(
             wording.take(5).collect::<Vec<_>>(),
             [
-                "The read that found x=1 began after the write x=2 was acknowledged, and returned the value before it.",
+                "The read that found x=1 began after the write x=2 was acknowledged to its client, and returned the value before it.",
                 "The read that found x=1 fits no common order of the operations, even if real time is ignored.",
                 "The read that found x=1 contradicts what a had read and written before.",
                 "The read that found x=1 began after the write x=2 was acknowledged to its client, and returned an older value.",

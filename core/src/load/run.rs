@@ -199,10 +199,10 @@ impl LoadRun {
         LoadRun::keeping(scenario, case, 0)
     }
 
-    /// The highest load and the p99 latency in seconds at the end of a run. This is quicker than keeping the whole run.
-    pub fn outcome(scenario: &Scenario, case: &Case) -> (f64, f64) {
+    /// The last sample of a run, and its p99 latency in seconds. This is quicker than keeping the whole run.
+    pub fn outcome(scenario: &Scenario, case: &Case) -> (Sample, f64) {
         let run = LoadRun::keeping(scenario, case, SAMPLES - 1);
-        (run.samples[0].peak_load(), run.latency_s(&run.samples[0], 0.99))
+        (run.samples[0].clone(), run.latency_s(&run.samples[0], 0.99))
     }
 
     /// Runs a case, and keeps the samples from index `first` on.

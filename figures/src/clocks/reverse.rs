@@ -32,10 +32,8 @@ pub(super) fn panel(options: &ClockOptions, has_wait: bool) -> Panel {
         Step::new(
             start_ns,
             "Cleo opens the chat",
-            format!(
-                "She asks two nodes. n1 has nothing yet, and her message to n2 takes {}.",
-                length(slow_ns)
-            ),
+            "She asks two nodes. n1 has nothing yet. We delay her message to n2 until Ben’s write is done."
+                .into(),
         )
         .stamped(first, CLEO),
         write(0, "Ann asks “Lunch?”", ANN, ""),

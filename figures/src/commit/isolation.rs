@@ -61,7 +61,7 @@ impl Story {
         match (self.anomaly, self.kind) {
             (Some(Anomaly::DirtyRead), _) => headline(
                 "Ben saw money that never existed.",
-                "He read Ann’s write before she committed, and then she rolled it back. This is a dirty read.",
+                "He read Ann’s uncommitted write, and then she rolled it back. This is a dirty read.",
             ),
             (Some(Anomaly::LostUpdate), _) => headline(
                 format!("Ann and Ben each added 100, but the balance is only {first}."),

@@ -207,7 +207,7 @@ impl Payment {
             Method::Leaderless => {
                 return headline(
                     format!("Only one write arrived. Ann paid {AMOUNT}, and Ben got nothing."),
-                    "The store doesn’t take the other write back. This one keeps no hints, and no replica has the lost write, so repair can’t help.",
+                    "The store doesn’t take Ann’s write back. This one keeps no hints, and no replica has the lost write, so repair can’t help.",
                 );
             }
             _ if self.sent(Message::Order(Order::Deposit)).next().is_none()
@@ -255,9 +255,9 @@ impl Payment {
                 // The crashed server can win the election itself, and a short crash may not delay anything.
                 let without_crash = Payment::new(Setup { outages: Vec::new(), ..self.setup.clone() });
                 let (title, who) = if server > 0 {
-                    ("A new coordinator took over, and the locks were gone after", "It")
+                    ("A new coordinator took over, and the locks lasted only", "It")
                 } else if self.locked_ns() <= without_crash.locked_ns() {
-                    ("The coordinator restarted quickly, and the locks were gone after", "It")
+                    ("The coordinator restarted quickly, and the locks lasted only", "It")
                 } else {
                     ("The coordinator crashed halfway, so the locks lasted", "After its restart, it")
                 };

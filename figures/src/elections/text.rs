@@ -563,7 +563,7 @@ fn why_random(story: &Story) -> Option<Answer> {
         "Here all servers wait equally long, so they all ask at once and the votes split.".into()
     } else {
         format!(
-            "At the start, {} waited {}, and the next server {}. If timeouts are too close, the votes split.",
+            "At the start, {} had a timeout of {}, and the next server one of {}. If timeouts are too close, the votes split.",
             story.name(one.server),
             time(one.length_ns),
             time(other.length_ns)

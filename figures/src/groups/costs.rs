@@ -24,7 +24,7 @@ use quorate_core::{
 const METHODS: [(&str, bool, bool); 4] =
     [("Separate", false, false), ("Coalesced", true, false), ("Sleeping", false, true), ("Both", true, true)];
 const EXPLANATIONS: [&str; 4] = [
-    "one message per heartbeat",
+    "a message and a reply each",
     "nodes bundle heartbeats",
     "idle groups send none",
     "coalesced and sleeping",

@@ -68,8 +68,8 @@ pub(super) fn words(cure: Cure) -> Words {
         Cure::Adaptive => words(
             "adaptive",
             "adaptive capacity",
-            "Borrow unused capacity",
-            "Only if the limit is a quota. DynamoDB stops at 3,000 reads or 1,000 writes per partition.",
+            "If the limit is a quota, borrow more",
+            "Hardware can’t be borrowed. DynamoDB stops at 3,000 reads or 1,000 writes per partition.",
         ),
     }
 }

@@ -298,7 +298,7 @@ fn lag(story: &Story) -> Option<Headline> {
     };
     Some(headline_of(
         format!(
-            "{} fell {} behind, although no node was overloaded.",
+            "{} fell {} behind, although no node looked busy.",
             story.labels[node],
             duration(worst.lag_s())
         ),

@@ -47,6 +47,8 @@ pub(super) struct Trial {
     has_failures: bool,
     /// True if the load is exactly the same as without a cure.
     is_unchanged: bool,
+    /// True if the busiest node is now another one, which was overloaded all along.
+    is_elsewhere: bool,
     layout: KeyLayout,
     pub(super) effect: Effect,
 }
@@ -57,23 +59,27 @@ impl Trials {
         let is_lasting = scenario.load().surge_ns.is_none() && experiment.script().is_empty();
         let is_quick = LoadRun::work(scenario) * CANDIDATES.len() as u64 <= limit::LOAD_WORK;
         let ([case], true) = (experiment.cases(), is_lasting && is_quick) else { return Trials(trials) };
+        let mut untreated = None;
         for cures in CANDIDATES {
-            let (load, p99_s) = LoadRun::outcome(
+            let (end, p99_s) = LoadRun::outcome(
                 scenario,
                 &Case { cures: choices::with_last_step(scenario, cures), ..case.clone() },
             );
+            let load = end.peak_load();
             if cures.is_empty() && load <= FULL {
                 break;
             }
-            let untreated = trials.first().map_or(load, |none: &Trial| none.load);
+            let untreated = untreated.get_or_insert_with(|| end.clone());
+            let was_overloaded = untreated.nodes.get(end.busiest()).is_some_and(|node| node.load() > FULL);
             trials.push(Trial {
                 cures,
                 load,
                 p99_s,
                 has_failures: p99_s >= experiment.timeout_ns() as f64 / 1e9,
-                is_unchanged: (load - untreated).abs() < 1e-6,
+                is_unchanged: (load - untreated.peak_load()).abs() < 1e-6,
+                is_elsewhere: load > FULL && was_overloaded && end.busiest() != untreated.busiest(),
                 layout: case.layout,
-                effect: Effect::of(untreated, load),
+                effect: Effect::of(untreated.peak_load(), load),
             });
         }
         Trials(trials)
@@ -173,11 +179,14 @@ impl Trial {
             [Cure::Cache | Cure::Coalesce] if self.effect == Effect::Nothing => {
                 "No help here: it needs many reads of the same row.".into()
             }
-            [Cure::Salt(_) | Cure::Isolate] if self.is_unchanged && self.layout != KeyLayout::Sorted => {
-                "No help here: no single key is hot.".into()
-            }
             [Cure::Salt(_)] if self.layout == KeyLayout::Sorted && self.effect != Effect::Cured => {
                 "A salt at the end keeps the order. Put it in front.".into()
+            }
+            [Cure::Salt(_) | Cure::Isolate] if self.is_unchanged => {
+                "No help here: no single key is hot.".into()
+            }
+            [Cure::Bigger | Cure::Replicas(_) | Cure::Split | Cure::Isolate] if self.is_elsewhere => {
+                "It helps the busiest node, but another is still overloaded.".into()
             }
             [cure] => cures::words(*cure).price,
             _ => "The replicas go to whichever node is busiest after the split.".into(),

@@ -80,12 +80,12 @@ pub const fn describe(rule: Conflict) -> RuleText {
         Conflict::Home => RuleText {
             title: "One home per key",
             how: "All its writes go to one leader",
-            price: "A key’s home is the data centre that writes it first. Clients elsewhere wait for a round trip, and can’t write it while they are cut off.",
+            price: "Each key’s home is fixed in advance. Here it is where the first write comes from. Clients elsewhere wait for a round trip, and can’t write it while they are cut off.",
         },
         Conflict::Certify => RuleText {
             title: "Ask all leaders first",
             how: "A conflict becomes an error",
-            price: "Every write waits for the farthest leader. While any leader is cut off, nobody can write. A lost request blocks its key for a while.",
+            price: "Every accepted write waits for the farthest leader. While any leader is cut off, nobody can write. A lost request blocks its key for a while.",
         },
     }
 }

@@ -306,7 +306,7 @@ pub(super) fn verdict(run: &RuleRun) -> (Option<bool>, String) {
         Ending::Halted(..) => bad("Replication stops".into()),
         Ending::ClaimedTwice(_) => bad("Given away twice".into()),
         Ending::Miscounted { count, increments } => bad(format!("Counts {count}, not {increments}")),
-        Ending::Diverged => bad("They never agree again".into()),
+        Ending::Diverged => bad("They stay different".into()),
         Ending::Lost(..) if run.rule() == Conflict::Union => bad("A removed item is back".into()),
         Ending::Lost(..) if run.has_failed(Guarantee::AppliedOnce) => {
             bad("One edit is lost, and one counts twice".into())
@@ -329,7 +329,7 @@ pub(super) fn verdict(run: &RuleRun) -> (Option<bool>, String) {
             (None, "Not tested: here, no message gets lost".into())
         }
         Ending::NoConflict if run.writes().filter(|write| write.kind == OpKind::Insert).count() > 1 => {
-            (Some(true), "Each row gets its own id".into())
+            (Some(true), "The other row gets another id".into())
         }
         Ending::NoConflict => (Some(true), "No conflict".into()),
     }

@@ -47,7 +47,7 @@ pub(super) fn headline(scenario: &Scenario) -> Headline {
     let (title, second) = match etcd {
         Some(etcd) => (
             format!("Once the move was saved, etcd told all routers in {etcd}, and gossip in {gossip}."),
-            "Until a router knows, it sends requests to the old node. They are rejected or forwarded, which costs at least one more round trip.",
+            "Either can be late. Until a router knows, it sends requests to the old node. They are rejected or forwarded, which costs at least one more round trip.",
         ),
         None => (
             "The service with the map was down, so its routers never learned of the move.".into(),

@@ -51,7 +51,7 @@ fn compare(cluster: &Cluster) -> Sheet {
             "Scheme",
             "Moves if a node joins",
             "Moves if the first leaves",
-            "Extra on the fullest node",
+            "Extra on the fullest node now",
             "Entries in the map",
         ],
         rows,

@@ -52,13 +52,13 @@ fn a_crash_blocks_until_somebody_reads_the_log() {
     shows("blocked", &["before it could say “commit”. Both accounts stayed locked.", "16 other requests"]);
     shows("blocked&downtime=20ms", &["found no decision"]);
     the_document_says("`takeover`", "59 ms");
-    shows("takeover", &["took over, and the locks were gone after 59 ms", "found “commit”"]);
+    shows("takeover", &["took over, and the locks lasted only 59 ms", "found “commit”"]);
     shows("takeover&crash=21ms", &["took over", "found no decision"]);
 }
 
 #[test]
 fn a_crash_is_blamed_only_for_what_it_caused() {
-    shows("blocked&crash=24ms&downtime=1ms", &["restarted quickly, and the locks were gone after 17 ms"]);
+    shows("blocked&crash=24ms&downtime=1ms", &["restarted quickly, and the locks lasted only 17 ms"]);
     shows("lost-commit&until=40ms", &["The simulation ended too soon."]);
     shows("takeover&crash=15ms&downtime=1ms", &["The coordinator crashed halfway", "After its restart"]);
 }

@@ -309,7 +309,10 @@ fn copysets_make_data_loss_rarer_than_random_placement() {
         format!("{} %", three_digits(Share::of(sets.breaking, sets.total)))
     };
     assert_eq!([share(random), share(copysets)], ["22.1 %", "0.49 %"]);
-    the_page_says("copysets", "random placement loses data in 22% of cases. Copysets almost never do");
+    the_page_says(
+        "copysets",
+        "every copy of some partition in 22% of cases. With copysets, they almost never do",
+    );
     assert_eq!(
         [text::headline(&run), text::second(&run)],
         [

@@ -212,7 +212,7 @@ fn a_planned_handover_takes_8_ms_and_loses_nothing() {
     let trace = trace("planned-transfer", 0);
     let unled = Leadership::of(&trace, PartitionId(1)).unled_ns();
     assert_eq!((unled / MS, outcomes(&trace), lost(&trace)), (8, vec![Outcome::Ok; 4], vec![]));
-    the_page_says("planned-transfer", "within 8 ms");
+    the_page_says("planned-transfer", "nobody leads for 8 ms");
 }
 
 #[test]

@@ -70,7 +70,7 @@ impl<'a> HistoryNames<'a> {
     pub(in crate::consistency) fn ended(&self, at: u32) -> &'static str {
         match self.get(at) {
             Some(operation) if operation.kind.is_write() && operation.outcome == Outcome::Ok => {
-                "was acknowledged"
+                "was acknowledged to its client"
             }
             _ => "had ended",
         }

@@ -57,7 +57,7 @@ pub(super) static ALL: &[Preset] = &[
     Preset {
         id: "planned-transfer",
         title: "Change leaders without losing anything",
-        about: "The leader hands over within 8 ms. A write that arrives in between is refused, and its client sends it to the new leader.",
+        about: "During a planned handover, nobody leads for 8 ms. A write that arrives then is refused, and its client sends it to the new leader.",
         views: &[Pane::Time],
         focus: Focus::Failover,
         lesson: "leader-and-followers",

@@ -87,7 +87,7 @@ pub(super) static ALL: &[Preset] = &[
     Preset {
         id: "statement-log",
         title: "Same statement, different values",
-        about: "Each replica runs NOW() itself, and gets its own value. That is one reason why MySQL sends rows by default.",
+        about: "Here each replica runs NOW() itself, and gets its own value. MySQL guards NOW() and RAND(), but not SYSDATE() or UUID(), so it sends rows by default.",
         views: &[Pane::Time],
         focus: Focus::Guarantee(Guarantee::SameData),
         lesson: "leader-and-followers",

@@ -93,7 +93,7 @@ pub(super) static ALL: &[Preset] = &[
     Preset {
         id: "redis-slots",
         title: "Redis moves key by key",
-        about: "Clients follow ASK and MOVED. With Redis’s MIGRATE, both nodes block while a key moves, so large keys make requests wait.",
+        about: "Clients follow ASK and MOVED. With Redis’s MIGRATE, both nodes block while a key moves, so large keys make requests wait. That isn’t simulated.",
         views: &[Pane::Moving],
         focus: Focus::MovedData,
         lesson: "moving-partitions",

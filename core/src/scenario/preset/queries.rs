@@ -36,7 +36,7 @@ pub(super) static ALL: &[Preset] = &[
     Preset {
         id: "stale-map",
         title: "How routers find a partition",
-        about: "A partition has moved. A service such as etcd tells the routers at once, and gossip takes seconds.",
+        about: "A partition has moved. A service such as etcd usually tells the routers within milliseconds, and gossip takes seconds.",
         views: &[Pane::Queries],
         focus: Focus::Latency,
         lesson: "scatter-queries",

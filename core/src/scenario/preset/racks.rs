@@ -86,7 +86,7 @@ pub(super) static ALL: &[Preset] = &[
     Preset {
         id: "copysets",
         title: "Fewer neighbours, fewer disasters",
-        about: "When three nodes fail at once, random placement loses data in 22% of cases. Copysets almost never do.",
+        about: "With random placement, three failures take every copy of some partition in 22% of cases. With copysets, they almost never do.",
         views: &[Pane::Racks],
         focus: Focus::Availability,
         lesson: "partitions-with-replicas",

@@ -51,14 +51,14 @@ pub fn cell_label(quorum: Quorum) -> String {
 pub fn matrix_key(is_wide: bool) -> [&'static str; 4] {
     let [first, second] = if is_wide {
         [
-            "Above: whether a read always sees the latest acknowledged write.",
+            "Above: whether a read always reaches the latest acknowledged write.",
             "Below: how many copies may be down while reads and writes go on.",
         ]
     } else {
         ["Above: copies that every read and write share.", "Below: copies that may be down (reads/writes)."]
     };
     [
-        "W + R > N: every read sees the latest acknowledged write",
+        "W + R > N: every read reaches a copy with the latest write",
         "a read can miss the latest write",
         first,
         second,

@@ -8,7 +8,7 @@ use crate::{
 };
 use quorate_core::{
     metrics::{LeaderSpan, Span},
-    trace::{ActorAt, EventKind, Outcome, Topic, Trace},
+    trace::{ActorAt, EventKind, Operation, Outcome, Topic, Trace},
     util::{OrderBy, PartitionId},
 };
 
@@ -155,12 +155,17 @@ pub(super) fn unanswered(story: &Story<'_>) -> Option<Headline> {
     let modes: Vec<usize> = (0..failures.len()).filter(|mode| failures[*mode] > 0).collect();
     let lane = &story.lanes[*modes.first()?];
     let all = lane.trace.operations.iter().filter(|op| op.start_ns <= story.until_ns).count();
+    // A request that timed out may still have taken effect.
+    let is_open =
+        |op: &Operation| op.outcome == Outcome::Unknown && op.end_ns.is_some_and(|ns| ns <= story.until_ns);
+    let has_open = modes.iter().any(|mode| story.lanes[*mode].trace.operations.iter().any(is_open));
+    let verb = if has_open { "failed or timed out" } else { "failed" };
     let title = if modes.iter().all(|mode| failures[*mode] == failures[modes[0]]) {
-        story.in_modes(&modes, format!("{} of {all} requests failed.", failures[modes[0]]))
+        story.in_modes(&modes, format!("{} of {all} requests {verb}.", failures[modes[0]]))
     } else {
         let each =
             modes.iter().map(|mode| format!("{} ({})", failures[*mode], lower(&story.lanes[*mode].title)));
-        format!("Of {all} requests, {} failed.", each.collect::<Vec<_>>().join(" or "))
+        format!("Of {all} requests, {} {verb}.", each.collect::<Vec<_>>().join(" or "))
     };
     let down = lane.spans.off.all().iter().find(|off| off.from_ns <= story.until_ns);
     let second = match down {

@@ -62,7 +62,7 @@ fn the_headline_of_an_example_is_about_its_focus_until_it_is_changed() {
 #[test]
 fn each_setup_has_its_own_count() {
     let two = "v=1&repl=leaderless&show=time&nodes=3&rf=3&modes=2&w=2&r=2&w2=3&r2=1&until=200ms&timeout=20ms&do=1.kill.n2_1.kill.n3_5.put.x.1_60.get.x_100.get.x_140.get.x";
-    assert_eq!(phrases(two, 200)[0], "Of 4 requests, 4 (W=2, R=2) or 1 (W=3, R=1) failed.");
+    assert_eq!(phrases(two, 200)[0], "Of 4 requests, 4 (W=2, R=2) or 1 (W=3, R=1) failed or timed out.");
     let phi = phrases("v=1&s=phi-accrual&do=2.put.x.1", 10_000);
     assert_eq!(phi[1], "No node crashed.");
 }
@@ -83,7 +83,7 @@ fn a_stale_read_is_told_with_its_values() {
         "“Stay with one follower”: The client saved price=10, and then found no price."
     );
     assert_eq!(title("read-flips"), "“No repair”: c2 found x=2. Later, c3 still found x=1.");
-    assert_eq!(title("failed-write"), "A read found x=2, although that write had failed.");
+    assert_eq!(title("failed-write"), "A read found x=2, although that write had timed out.");
     assert_eq!(title("cart"), "Milk is back, although a client had removed it.");
 }
 
@@ -300,8 +300,8 @@ fn a_setup_that_avoids_a_violation_is_named_with_its_price() {
 fn good_news_does_not_hide_a_failure() {
     assert!(second("false-detection").starts_with("Note that a replaced leader still accepted"));
     assert!(second("one-partition").starts_with("Note that a read found no effect"));
-    assert!(second("slow-failover").ends_with("1 of 3 requests failed."));
-    assert!(second("guide-004").ends_with("“W=3, R=1” and “W=1, R=3”: 1 of 4 requests failed."));
+    assert!(second("slow-failover").ends_with("1 of 3 requests failed or timed out."));
+    assert!(second("guide-004").ends_with("“W=3, R=1” and “W=1, R=3”: 1 of 4 requests failed or timed out."));
 }
 
 #[test]

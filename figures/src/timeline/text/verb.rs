@@ -42,7 +42,7 @@ pub fn verb(cluster: &Cluster, verb: &Verb) -> String {
         Verb::Rebuild(id) => format!("{} is rebuilt from a full copy", name(*id)),
         Verb::Add(id) => format!("{} joins", name(*id)),
         Verb::Remove(id) => format!("{} leaves", name(*id)),
-        Verb::Transfer(partition, id) => format!("partition {partition} is handed over to {}", name(*id)),
+        Verb::Transfer(partition, id) => format!("the handover of {partition} to {} starts", name(*id)),
         _ => of_links(cluster, verb),
     })
 }
@@ -158,6 +158,6 @@ mod tests {
         assert_eq!(text("1.heal"), "all connections are restored");
         assert_eq!(text("1.loss.n1.n2.5pct"), "5% of the messages between n1 and Paris get lost");
         assert_eq!(text("1.skew.n1.-5ms"), "the clock of n1 is 5 ms slow");
-        assert_eq!(text("1.transfer.p1.n2"), "partition p1 is handed over to Paris");
+        assert_eq!(text("1.transfer.p1.n2"), "the handover of p1 to Paris starts");
     }
 }

@@ -312,7 +312,7 @@ fn failed_write(lane: &Lane<'_>, op: OpAt) -> Option<String> {
         let failed = writes.find(|write| {
             write.outcome == Outcome::Unknown && write.end_ns.is_some_and(|ns| ns <= read.start_ns)
         })?;
-        Some(format!("A read found {}, although that write had failed.", written(trace, failed)))
+        Some(format!("A read found {}, although that write had timed out.", written(trace, failed)))
     })
 }
 
