@@ -68,10 +68,11 @@ fn invalid_addresses_get_an_error_and_a_working_suggestion() -> Outcome {
     reader.check_access()?;
     let button = "return [...document.querySelectorAll('[name=use-hint]')].find(one => one.textContent === 'Use 1024').click()";
     reader.js(button)?;
-    reader.wait("1024 tokens", "document.querySelector('[name=vnodes]').value === '21'")?;
+    reader.wait("1024 tokens", "location.hash.includes('vnodes=1024')")?;
+    // This example places its four tokens by hand, so no slider may claim that there are 1,024 per node.
+    assert_eq!(reader.js("return document.querySelector('.bar [name=vnodes]') === null")?, true);
     assert!(!reader.text(".problems")?.contains("vnodes"));
     let address = reader.address()?;
-    assert!(address.contains("vnodes=1024"), "{address}");
     assert_eq!(quorate_core::scenario::parse(&address).problems, vec![]);
     reader.press("undo")?;
     reader.says("h1", "D joined")?;

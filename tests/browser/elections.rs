@@ -34,7 +34,7 @@ fn dragging_a_tab_shows_the_logs_at_another_time_and_is_one_undo_step() -> Outco
         mark("The logs at 849")
     ))?;
     let [x, y] = [0, 1].map(|at| centre[at].as_i64().unwrap_or(0) as i32);
-    reader.drag((x, y), (x, y - 300))?;
+    reader.drag((x, y), (x, y - 275))?;
     reader.says(".board", "Logs at that time")?;
     reader.wait("the address", "/then=3[45]0ms/.test(location.hash) && !document.querySelector('.menu')")?;
     reader.press("undo")?;

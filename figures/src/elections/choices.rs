@@ -134,7 +134,8 @@ fn systems(scenario: &Scenario) -> BarItem {
     let chosen = consensus::SETTINGS
         .iter()
         .position(|system| apply(system).as_ref() == Some(scenario))
-        .filter(|_| scenario.raft().witnesses.is_empty())
+        // The first system is basic Raft, which has no witnesses.
+        .filter(|at| *at > 0 || scenario.raft().witnesses.is_empty())
         .unwrap_or_else(|| {
             choices.push(Choice::new("Custom settings", []));
             choices.len() - 1

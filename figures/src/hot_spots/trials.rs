@@ -15,7 +15,7 @@ use crate::{
     view::Choice,
 };
 use quorate_core::{
-    load::LoadRun,
+    load::{Cause, LoadRun},
     scenario::{Case, Cure, KeyLayout, Scenario},
     util::limit,
 };
@@ -45,8 +45,8 @@ pub(super) struct Trial {
     load: f64,
     p99_s: f64,
     has_failures: bool,
-    /// True if the load is exactly the same as without a cure.
-    is_unchanged: bool,
+    /// True if the hot spot is not one key, and the load is the same as without a cure.
+    lacks_hot_key: bool,
     /// True if the busiest node is now another one, which was overloaded all along.
     is_elsewhere: bool,
     layout: KeyLayout,
@@ -71,12 +71,13 @@ impl Trials {
             }
             let untreated = untreated.get_or_insert_with(|| end.clone());
             let was_overloaded = untreated.nodes.get(end.busiest()).is_some_and(|node| node.load() > FULL);
+            let has_hot_key = matches!(untreated.nodes[untreated.busiest()].cause, Cause::Key(_));
             trials.push(Trial {
                 cures,
                 load,
                 p99_s,
                 has_failures: p99_s >= experiment.timeout_ns() as f64 / 1e9,
-                is_unchanged: (load - untreated.peak_load()).abs() < 1e-6,
+                lacks_hot_key: !has_hot_key && (load - untreated.peak_load()).abs() < 1e-6,
                 is_elsewhere: load > FULL && was_overloaded && end.busiest() != untreated.busiest(),
                 layout: case.layout,
                 effect: Effect::of(untreated.peak_load(), load),
@@ -182,7 +183,7 @@ impl Trial {
             [Cure::Salt(_)] if self.layout == KeyLayout::Sorted && self.effect != Effect::Cured => {
                 "A salt at the end keeps the order. Put it in front.".into()
             }
-            [Cure::Salt(_) | Cure::Isolate] if self.is_unchanged => {
+            [Cure::Salt(_) | Cure::Isolate] if self.lacks_hot_key => {
                 "No help here: no single key is hot.".into()
             }
             [Cure::Bigger | Cure::Replicas(_) | Cure::Split | Cure::Isolate] if self.is_elsewhere => {

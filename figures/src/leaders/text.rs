@@ -347,7 +347,7 @@ pub(super) fn why(run: &RuleRun) -> Vec<String> {
             )];
         }
         (Conflict::Lww, _) => format!(
-            "{definition} Last write wins needn’t even notice that, because it only compares timestamps."
+            "{definition} Last write wins doesn’t even have to notice that, because it only compares timestamps."
         ),
         (Conflict::Siblings, _) => format!(
             "{definition} To find out, each write carries a version vector. It has one count per leader: how many of its writes had been seen."

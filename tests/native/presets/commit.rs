@@ -131,3 +131,10 @@ fn the_headline_names_the_fault() {
     shows("no-transaction", &["crashed between the two steps"]);
     shows("takeover&standby=off", &["only crashed after it had said “commit”"]);
 }
+
+#[test]
+fn the_picture_shows_the_decision_and_the_read_that_the_text_mentions() {
+    assert!(picture("takeover").contains("logs “commit”"));
+    assert!(picture("saga").contains("reads 400"));
+    assert!(!picture("two-phase").contains("reads 400"));
+}

@@ -183,3 +183,9 @@ fn the_picture_names_the_clients() {
         assert!(picture("raft").contains(text), "{text}");
     }
 }
+
+#[test]
+fn a_candidate_that_loses_is_labelled_with_the_reason() {
+    let picture = picture("refused-vote");
+    assert!(picture.contains("S3, S5 have") && picture.contains("newer logs"));
+}

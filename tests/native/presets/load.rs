@@ -1,6 +1,6 @@
 //! Tests the examples about hot spots, ranges and queries.
 
-use super::{page, run, the_page_says};
+use super::{page, picture, run, the_page_says};
 use quorate_core::{
     load::{LoadRun, Metric, Severity},
     scenario::parse,
@@ -124,4 +124,13 @@ fn each_example_about_ranges_explains_its_own_event() {
         let why = (quorate_figures::ranges::VIEW.why)(&results).concat();
         assert!(why.contains(reason), "{id}: {why}");
     }
+}
+
+#[test]
+fn a_cure_that_fails_gives_the_real_reason() {
+    let says = |example, reason| picture(example).contains(reason);
+    assert!(says("popular-posts", "It helps the busiest node"));
+    assert!(says("outgrown", "no single key is hot"));
+    assert!(says("outgrown", "many reads of the same row"));
+    assert!(!says("celebrity", "No help here"));
 }
