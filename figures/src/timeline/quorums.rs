@@ -11,7 +11,7 @@ use super::{
 use crate::picture::{Element, Paint, Path};
 use quorate_core::{
     metrics::Request,
-    trace::{Actor, ActorAt, Event, EventKind, MessageAt, OpKind, Topic, Trace},
+    trace::{Actor, ActorAt, Event, EventKind, MessageAt, OpKind, Operation, Topic, Trace},
     util::OrderBy,
 };
 
@@ -148,19 +148,12 @@ fn note(trace: &Trace, event: &Event) -> Option<(String, bool)> {
     let who = |at| text::actor(trace, at);
     Some(match event.what {
         EventKind::Sloppy { whom, .. } => (format!("{} stands in", who(whom)), true),
-        EventKind::Short { op, got, need, among } => (
-            format!(
-                "{} {}",
-                if trace.operation(op).kind.is_write() { "write" } else { "read" },
-                text::too_few(
-                    text::is_timeout(trace, op, event.at_ns),
-                    got,
-                    need,
-                    &text::in_data_centre(trace, among),
-                )
-            ),
-            true,
-        ),
+        EventKind::Short { op, got, need, among } => {
+            let kind = if trace.operation(op).kind.is_write() { "write" } else { "read" };
+            let is_timeout = text::is_timeout(trace, op, event.at_ns);
+            let problem = text::too_few(is_timeout, got, need, &text::in_data_centre(trace, among));
+            (format!("{kind} {problem}"), true)
+        }
         EventKind::Hinted { .. } => (hints(trace, event)?, false),
         EventKind::Unhinted { is_delivered: false, .. } => ("hint given up".into(), true),
         EventKind::Dropped { why: quorate_core::trace::DropReason::Purged, .. } => {
@@ -185,47 +178,42 @@ fn hints(trace: &Trace, event: &Event) -> Option<String> {
     })
 }
 
+/// What a client found, if it asked the replicas itself. There is then no message that could show the result.
+fn own_result(trace: &Trace, read: &Operation, request: &Request) -> Option<String> {
+    let is_own =
+        read.kind == OpKind::Get && request.coordinator?.0 == read.client && request.chosen.len() < 2;
+    is_own.then(|| {
+        format!("{} finds {}", text::actor(trace, read.client), text::pair(trace, read.key, read.result))
+    })
+}
+
 /// The labels of coordinator events, hint events and results, each with its time and candidate positions.
 pub(super) fn words(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout) -> Vec<(u64, Vec<Label>)> {
     /// Half the size of the mark that a label sits next to.
     const REACH: f64 = 6.0;
+    let label = |text| Label::new(text, (0.0, 0.0), Side::Left).sized(13.0);
+    let places = |label: Label, actor, at_ns, offsets: &[f64]| {
+        let (x, y) = (place.x(actor), layout.y(at_ns));
+        let around = |down: &f64| label.around([x - REACH, y - REACH + down, x + REACH, y + REACH + down]);
+        (at_ns, offsets.iter().flat_map(around).collect())
+    };
     let view = layout.scale.view;
     let events = &lane.trace.events;
     let first = events.partition_point(|event| event.at_ns < view.from_ns);
     let within = events[first..].iter().take_while(|event| event.at_ns <= view.to_ns);
-    let label = |text| Label::new(text, (0.0, 0.0), Side::Left).sized(13.0);
     let notes = within.filter_map(|event| {
         let (text, is_bad) = note(lane.trace, event)?;
         let label = label(text);
         let label =
             if is_bad { label.bold().in_paint(Paint::Bad).vital() } else { label.in_paint(Paint::Soft) };
-        Some((event.actor, event.at_ns, label))
+        Some(places(label, event.actor, event.at_ns, &[0.0, 15.0, 30.0]))
     });
-    // A client that asks the replicas itself gets no message that could show the result.
     let results = lane.spans.requests.iter().filter(|_| layout.is_detailed).filter_map(|(op, request)| {
         let read = lane.trace.operation(op);
         let done_ns = read.done_ns().filter(|ns| (view.from_ns..=view.to_ns).contains(ns))?;
-        let is_own =
-            read.kind == OpKind::Get && request.coordinator?.0 == read.client && request.chosen.len() < 2;
-        let text = || {
-            format!(
-                "{} finds {}",
-                text::actor(lane.trace, read.client),
-                text::pair(lane.trace, read.key, read.result)
-            )
-        };
-        is_own.then(|| (read.client, done_ns, label(text()).bold().vital()))
+        let label = label(own_result(lane.trace, read, request)?).bold().vital();
+        // A result never moves down, where it would seem to come after a repair.
+        Some(places(label, read.client, done_ns, &[0.0]))
     });
-    let labels = notes.chain(results).take(MAX_LABELS).map(|(actor, at_ns, label)| {
-        let (x, y) = (place.x(actor), layout.y(at_ns));
-        let lower = [0.0, 15.0, 30.0].map(|down| [x - REACH, y - REACH + down, x + REACH, y + REACH + down]);
-        // Further down, a result would seem to come after what followed it.
-        let rows = if matches!(lane.trace.actor(actor), Actor::Client(_)) && label.paint == Paint::Ink {
-            1
-        } else {
-            lower.len()
-        };
-        (at_ns, lower.into_iter().take(rows).flat_map(|area| label.around(area)).collect())
-    });
-    labels.collect()
+    notes.chain(results).take(MAX_LABELS).collect()
 }

@@ -487,7 +487,7 @@ fn growth(racks: &Racks, before: &Racks) -> Option<String> {
 }
 
 /// True if the headline is about fixed partitions that moved because a node joined or left.
-pub(super) fn moves_few(racks: &Racks, before: &Racks) -> bool {
+pub(super) fn is_about_moved_partitions(racks: &Racks, before: &Racks) -> bool {
     walks_a_list(racks)
         && racks.table().iter().all(|copies| copies.len() < 2)
         && growth(racks, before).is_some()

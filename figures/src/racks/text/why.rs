@@ -1,6 +1,6 @@
 //! Explains the headline, and where the copies of a partition are.
 
-use super::headline::{is_in_trouble, is_lucky, moves_few, voters_at_risk};
+use super::headline::{is_about_moved_partitions, is_in_trouble, is_lucky, voters_at_risk};
 use super::labels::{
     chosen_levels, level, need, node, partition, partition_noun, partitions, several_nodes, system_name, unit,
 };
@@ -31,7 +31,7 @@ pub fn reasons(run: &Run) -> Vec<String> {
     let reasons = match run.racks_other() {
         Some(other) if has_copysets(racks) || has_copysets(other) => vec![Some(COPYSETS.into())],
         Some(other) => vec![named(racks), named(other), Some(needs(racks)), voters(racks)],
-        None if moves_few(racks, before) => {
+        None if is_about_moved_partitions(racks, before) => {
             vec![Some("Partitions move whole, and only until the nodes have equal shares.".into())]
         }
         None => vec![

@@ -297,6 +297,13 @@ fn a_setup_that_avoids_a_violation_is_named_with_its_price() {
 }
 
 #[test]
+fn explanations_name_the_event_that_mattered() {
+    assert!(second("both-die").contains("A second node was down too."));
+    assert!(second("planned-transfer").contains("the next leader catches up first"));
+    assert!(explanation("read-flips", 0).starts_with("c3’s read"));
+}
+
+#[test]
 fn good_news_does_not_hide_a_failure() {
     assert!(second("false-detection").starts_with("Note that a replaced leader still accepted"));
     assert!(second("one-partition").starts_with("Note that a read found no effect"));

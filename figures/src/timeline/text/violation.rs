@@ -260,18 +260,18 @@ fn how_lost(lane: &Lane<'_>, until_ns: u64) -> Option<String> {
     let lost = lane.spans.lost(until_ns).map(|(op, _)| op);
     let (done_ns, op) = lost.filter_map(|op| Some((write_done_ns(lane, op)?, op))).max()?;
     let before = span(crashed_ns.checked_sub(done_ns)?);
-    let has_successor =
-        leader(lane, lane.trace.operation(op).partition, until_ns).is_some_and(|(new, _)| new != node);
-    let alone = match lane.spans.replicated_ns(op) {
-        None => " No other node had the write yet.",
-        Some(_)
-            if has_successor
-                && lane.spans.off.all().iter().any(|off| off.actor != node && off.from_ns <= until_ns) =>
-        {
-            " A follower had the write, but the new leader did not. A second node had crashed too."
+    let successor =
+        leader(lane, lane.trace.operation(op).partition, until_ns).filter(|(new, _)| *new != node);
+    let is_another_down = |at_ns| {
+        lane.spans.off.all().iter().any(|off| off.actor != node && (off.from_ns..off.to_ns).contains(&at_ns))
+    };
+    let alone = match (lane.spans.replicated_ns(op), successor) {
+        (None, _) => " No other node had the write yet.",
+        (_, Some((_, since_ns))) if is_another_down(since_ns) => {
+            " A follower had the write, but the new leader did not. A second node was down too."
         }
-        Some(_) if has_successor => " A follower had the write, but the new leader did not.",
-        Some(_) => "",
+        (_, Some(_)) => " A follower had the write, but the new leader did not.",
+        (_, None) => "",
     };
     let node = actor(lane.trace, node);
     Some(format!("The client got its “ok” {before} before {node} crashed.{alone}"))
