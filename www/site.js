@@ -74,7 +74,7 @@ document.addEventListener("click", (event) => {
 });
 document.addEventListener("keydown", (event) => {
   // Use the composed path, because the event may come from a field inside a figure's shadow root.
-  const isBusy = event.composedPath()[0].matches("input, textarea, select") || document.querySelector("dialog[open]");
+  const isBusy = event.composedPath()[0].matches("input:not([type=radio], [type=checkbox], [type=range]), textarea, select") || document.querySelector("dialog[open]");
   if (event.key !== "/" || isBusy || event.ctrlKey || event.metaKey || event.altKey) return;
   event.preventDefault();
   openSearch();

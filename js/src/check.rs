@@ -8,10 +8,14 @@ use crate::value::Value;
 use quorate_core::trace::Outcome;
 use quorate_core::util::limit;
 use quorate_core::{
-    consistency::linearizability::{History, Kind, Model, NewOperation, Proof, linearizable},
+    consistency::{
+        REPEATED_ID,
+        linearizability::{History, Kind, Model, NewOperation, Proof, linearizable},
+    },
     util::OrderBy,
 };
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
+use std::collections::BTreeSet;
 use text::{CheckTextOptions, TextReport};
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
@@ -249,6 +253,9 @@ impl Checked {
     fn new(options: &CheckOptions) -> Result<Self, ApiError> {
         let history = history(options)?;
         let verdict = linearizable(&history);
+        if verdict.is_ok() == Some(true) && options.has_repeated_id() {
+            return Ok(Checked { sentence: REPEATED_ID.into(), ..Checked::default() });
+        }
         let unproven = Checked { ok: verdict.is_ok(), sentence: verdict.sentence, ..Checked::default() };
         Ok(match verdict.proof {
             Proof::Order(order) => Checked { order: Some(order), ..unproven },
@@ -260,6 +267,17 @@ impl Checked {
             },
             Proof::Undecided => unproven,
         })
+    }
+}
+
+impl CheckOptions {
+    /// True if two acknowledged inserts got the same key. The checker sees them as plain writes, so it wouldn't notice.
+    fn has_repeated_id(&self) -> bool {
+        let mut ids = BTreeSet::new();
+        let operations = self.operations.iter().map(|AnyOperation(operation)| operation);
+        let mut inserts =
+            operations.filter(|it| it.kind == HistoryKind::Insert && it.outcome() == Outcome::Ok);
+        inserts.any(|insert| !ids.insert(insert.key()))
     }
 }
 
@@ -298,6 +316,15 @@ impl HistoryOperation {
         self.key.as_ref().map_or("", |key| &key.0)
     }
 
+    fn outcome(&self) -> Outcome {
+        match self.outcome {
+            Some(HistoryOutcome::Ok) => Outcome::Ok,
+            Some(HistoryOutcome::Fail) => Outcome::Fail,
+            None if self.end().is_some() => Outcome::Ok,
+            Some(HistoryOutcome::Unknown) | None => Outcome::Unknown,
+        }
+    }
+
     /// The total length of the operation's strings.
     fn bytes(&self) -> usize {
         let values = [&self.value, &self.expected].into_iter().flatten().filter_map(OrNull::text);
@@ -321,12 +348,7 @@ impl HistoryOperation {
             HistoryKind::Cas if self.expected.is_none() => return Err(missing("expected")),
             HistoryKind::Cas => (Kind::Cas, required()?),
         };
-        let outcome = match self.outcome {
-            Some(HistoryOutcome::Ok) => Outcome::Ok,
-            Some(HistoryOutcome::Fail) => Outcome::Fail,
-            None if self.end().is_some() => Outcome::Ok,
-            Some(HistoryOutcome::Unknown) | None => Outcome::Unknown,
-        };
+        let outcome = self.outcome();
         let has_key = self.kind != HistoryKind::Insert || outcome != Outcome::Unknown;
         Ok(NewOperation {
             process: &self.process.0,
@@ -387,6 +409,18 @@ mod tests {
         let operations = r#"{"process": 1, "kind": "insert", "value": "1", "start": 0},
             {"process": 2, "kind": "read", "key": "x", "value": "1", "start": 2, "end": 3}"#;
         assert!(check("cas-register", operations).unwrap().starts_with(r#"{"ok":true,"order":[0,1]"#));
+    }
+
+    #[test]
+    fn a_history_that_gives_out_an_id_twice_does_not_pass() {
+        let check = |id: &str| {
+            let first =
+                r#"{"process": 1, "kind": "insert", "key": "2", "value": "bob", "start": 0, "end": 1}"#;
+            let second = r#"{"process": 1, "kind": "insert", "value": "carol", "start": 2, "end": 3"#;
+            check("register", &format!(r#"{first}, {second}, "key": "{id}"}}"#)).unwrap()
+        };
+        assert!(check("2").starts_with(r#"{"ok":null,"sentence":"Not decided: two inserts"#));
+        assert!(check("3").starts_with(r#"{"ok":true"#));
     }
 
     #[test]

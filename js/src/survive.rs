@@ -145,7 +145,7 @@ mod tests {
     #[test]
     fn two_racks_of_three_leave_no_quorum() {
         let two = survived(Some(&["r2", "r1"]));
-        assert!(two.sentence.contains("Without rack r1 and rack r2, all 6 token ranges stop"), "{two:?}");
+        assert!(two.sentence.contains("With rack r1 and rack r2 down, all 6 token ranges stop"), "{two:?}");
         let at = |name| two.levels.iter().find(|held| held.level.0.id() == name).unwrap();
         assert_eq!((at("local-quorum").dc.as_deref(), at("local-quorum").readable), (Some("d1"), 0));
         assert_eq!((at("any").readable, at("any").writable), (0, 6));

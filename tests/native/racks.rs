@@ -458,12 +458,12 @@ const HEADLINES: [(&str, &str, &str); 12] = [
     ),
     (
         "v=1&s=kafka-racks",
-        "Without rack r1 and Broker 2, 12 of 24 partitions can’t be written.",
+        "With rack r1 and Broker 2 down, 12 of 24 partitions can’t be written.",
         "Rack r1 was already down. On its own, losing Broker 2 would have been harmless.",
     ),
     (
         "v=1&s=two-dcs&down=d1-d2&down0=none",
-        "Without data centre d1 and data centre d2, all 24 token ranges are offline.",
+        "With data centre d1 and data centre d2 down, all 24 token ranges are offline.",
         "The data is still on disk.",
     ),
     (
@@ -473,12 +473,12 @@ const HEADLINES: [(&str, &str, &str); 12] = [
     ),
     (
         "v=1&s=redis-cluster&down=n1-n2",
-        "Without n1 and n2, the whole cluster stops.",
+        "With n1 and n2 down, the whole cluster stops.",
         "Only 1 of 3 masters is left, too few to elect new ones. Stop one at a time, and Redis replaces each of them.",
     ),
     (
         "v=1&s=redis-cluster&down=n1-n5",
-        "Without n1 and n5, the whole cluster stops.",
+        "With n1 and n5 down, the whole cluster stops.",
         "All copies of shard 1 are down, and by default Redis Cluster then refuses all requests.",
     ),
 ];

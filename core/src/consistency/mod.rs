@@ -22,8 +22,8 @@ mod stories;
 mod verdict;
 
 pub use fates::{Fates, LossReason, Lost, fates, lost};
-pub use guarantees::stale_reads;
 pub(crate) use guarantees::{Evidence, WeakerChecks};
+pub use guarantees::{REPEATED_ID, stale_reads};
 pub use merges::{Merge, Merges};
 pub use report::report;
 pub(crate) use verdict::one;

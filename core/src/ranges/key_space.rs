@@ -76,7 +76,7 @@ impl KeySpace {
 
     /// The interval that a surge's requests hit, as fractions of the table. `None` for timestamps, where requests follow the
     /// newest key.
-    pub(super) fn popular(&self) -> Option<(f64, f64)> {
+    pub fn popular(&self) -> Option<(f64, f64)> {
         let names = if self.has_sale { (self.share_at(SALE.0), self.share_at(SALE.1)) } else { (0.0, 1.0) };
         (!self.is_time()).then_some(names)
     }

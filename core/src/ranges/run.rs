@@ -125,6 +125,15 @@ impl RangeRun {
         self.contents_at(at_ns).requests(&self.space, block.keys)
     }
 
+    /// The node that gets the most requests of a surge, and its share of them.
+    pub fn busiest_node(&self, at_ns: u64) -> Option<(NodeId, f64)> {
+        let mut shares = Vec::new();
+        for block in self.ranges_at(at_ns) {
+            add(&mut shares, block.node, self.request_share(block, at_ns));
+        }
+        shares.into_iter().max_by(|one, other| one.1.total_cmp(&other.1))
+    }
+
     pub fn moved_mb(&self) -> f64 {
         self.events.iter().map(|(_, event)| if let RangeEvent::Move(mb) = event { *mb } else { 0.0 }).sum()
     }

@@ -267,6 +267,17 @@ impl Racks {
         self.layout.held_by(place).iter().map(|partition| *partition as usize)
     }
 
+    /// The number of other nodes that share a partition with a node.
+    pub fn neighbours(&self, place: u32) -> u32 {
+        let mut is_neighbour = alloc::vec![false; self.down.len()];
+        for partition in self.partitions_on(place) {
+            for other in self.table().replicas(partition) {
+                is_neighbour[*other as usize] = *other != place;
+            }
+        }
+        is_neighbour.into_iter().map(u32::from).sum()
+    }
+
     /// The same cluster with only these units down.
     #[must_use]
     pub fn with_only_off(&self, units: &[Unit]) -> Racks {

@@ -195,20 +195,25 @@ impl Trace {
     /// The value that a write stored. For a statement such as `x=NOW()`, it is the result on the node that acknowledged it. If no
     /// node did, any node's result can count, so it is one that a client read.
     pub fn stored_value(&self, write: &Operation) -> Option<TextAt> {
-        if Func::of(self.texts.get(write.value?)) == Func::Plain {
+        if !self.is_statement(write.value?) {
             return write.value;
         }
         let was_read =
             |value| self.operations.iter().any(|op| (op.key, op.result) == (write.key, Some(value)));
-        let counts = |(node, value): &(ActorAt, TextAt)| match write.done_ns() {
-            Some(_) => write.answered_by == Some(*node),
+        let counts = |(applied, value): &(&Event, TextAt)| match write.done_ns() {
+            Some(_) => write.answered_by == Some(applied.actor),
             None => was_read(*value),
         };
         self.results(write).find(counts).map(|(_, value)| value).or(write.value)
     }
 
-    /// The nodes that applied a write, each with the value that it got.
-    fn results(&self, write: &Operation) -> impl Iterator<Item = (ActorAt, TextAt)> {
+    /// True if a value is a function such as `NOW()`, whose result depends on where and when it runs.
+    pub fn is_statement(&self, value: TextAt) -> bool {
+        Func::of(self.texts.get(value)) != Func::Plain
+    }
+
+    /// The events in which a node applied a write, each with the value that it got.
+    pub fn results(&self, write: &Operation) -> impl Iterator<Item = (&Event, TextAt)> {
         let mut entries = Vec::new();
         self.events.iter().filter_map(move |event| match event.what {
             EventKind::Accepted { partition, position, op, .. }
@@ -221,7 +226,7 @@ impl Trace {
             EventKind::Applied { partition, position, value, .. }
                 if entries.contains(&(event.actor, partition, position)) =>
             {
-                Some((event.actor, value?))
+                Some((event, value?))
             }
             _ => None,
         })

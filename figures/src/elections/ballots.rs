@@ -170,7 +170,7 @@ impl Diagram<'_> {
         }
     }
 
-    /// Labels each membership change on the lifeline of the leader that committed it.
+    /// Labels each membership change on the lifeline of the leader that committed it, and on those of the servers that it removes.
     pub(super) fn changes(&mut self, story: &Story) {
         let mut before = story.scenario.first_membership();
         for (at_ns, after) in story.changes() {
@@ -185,6 +185,10 @@ impl Diagram<'_> {
                 &[&long, &short],
             );
             self.labels.add(label);
+            for id in before.all().except(after.all()).iter().filter(|id| *id != leader) {
+                let point = (at_ns, self.layout.point(id, at_ns));
+                self.labels.add(Label::new(Rank::Role, point, Place::Below, Ink::SOFT, &["has left"]));
+            }
             before = after;
         }
     }

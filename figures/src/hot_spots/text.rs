@@ -187,7 +187,7 @@ fn cascade(story: &Story) -> Option<Headline> {
     let failed = whole_percent(story.last().failed / story.last().wanted.max(1.0));
     (count > 1).then(|| {
         headline_of(
-            format!("{count} of {all} nodes were declared dead within {time}."),
+            format!("{count} of {all} nodes were declared dead, all within {time} of the first."),
             format!("Each one’s load and data went to the others, and made them slow too. In the end, {} of the requests failed.", if failed == "0%" { "none" } else { &failed }),
         )
     })

@@ -163,6 +163,13 @@ impl<'a> Notes<'a> {
         let direction = layout.front(run.dc(operation.client)).1;
         let corner = (x + 19.0 * direction, top - 26.0);
         self.waiting.push(Note { disc, ..Note::new(operation.start_ns, corner, direction, sentences) });
+        let mut requests =
+            run.trace().messages.iter().filter(|it| it.op == Some(at) && it.from == operation.client);
+        if let Some(retry) = requests.nth(1).filter(|_| operation.retries > 0) {
+            let sentences = vec![(Ink::BOLD, format!("{name} tries again."))];
+            let corner = (corner.0, layout.y(retry.sent_ns) - 14.0);
+            self.waiting.push(Note::new(retry.sent_ns, corner, direction, sentences));
+        }
     }
 
     /// Adds a note that explains the arrows between data centres.

@@ -1,4 +1,4 @@
-//! Draws one run: the ranges over time, the import speed next to them, and their sizes below.
+//! Draws one run: the ranges over time, the import speed or the load of a surge next to them, and their sizes below.
 
 use super::{choices, text};
 use crate::{
@@ -15,6 +15,7 @@ use quorate_core::{
     scenario::Scenario,
     util::{NodeId, OrderBy, distinct},
 };
+use std::ops::Range;
 
 const LEFT: f64 = 30.0;
 /// The width of the column with the speed and the notes.
@@ -49,8 +50,12 @@ pub(super) fn draw(
         Panel { board, scenario, run, at_ns, left: x + LEFT, width: width - LEFT - SIDE - 10.0, top, height };
     panel.axes();
     panel.blocks();
-    panel.speed();
-    panel.notes();
+    let surge_ns = text::surge_ns(scenario, run);
+    match &surge_ns {
+        Some(surge_ns) => panel.requests(surge_ns),
+        None => panel.speed(),
+    }
+    panel.notes(surge_ns.is_some());
     panel.sizes(top + height + 14.0)
 }
 
@@ -96,7 +101,6 @@ impl Panel<'_> {
         }
         let ((unit_ns, unit), ticks) = ticks(self.run.until_ns, 6);
         self.board.add(Ink::SOFT.text((self.left - LEFT, self.top - 12.0), unit));
-        self.board.add(Ink::SOFT.text((self.left + self.width + 10.0, self.top - 8.0), "MB/s written"));
         for tick_ns in ticks {
             let y = self.top + self.height * tick_ns as f64 / self.run.until_ns as f64;
             self.board.add(Ink::SOFT.ending((self.left - 6.0, y + 5.0), &(tick_ns / unit_ns).to_string()));
@@ -148,6 +152,7 @@ impl Panel<'_> {
 
     fn speed(&mut self) {
         let (left, run) = (self.left + self.width + 10.0, self.run);
+        self.board.add(Ink::SOFT.text((left, self.top - 8.0), "MB/s written"));
         let scale = (SIDE - 4.0) / f64::from(self.scenario.ranges().ingest_mb_per_s);
         let shown = &run.speeds[..(STEPS as u64 * self.at_ns / run.until_ns) as usize];
         let (mut path, mut first, mut labels) = (Path::default().to((left, self.top)), 0, Vec::new());
@@ -176,6 +181,43 @@ impl Panel<'_> {
         self.board.add(Element::group().children(labels));
     }
 
+    /// Draws the load of the busiest node in that node's colour, and a bar above the keys that the surge hits.
+    fn requests(&mut self, surge_ns: &Range<u64>) {
+        /// The number of times at which the load is measured.
+        const SAMPLES: u64 = 100;
+        let (left, top) = (self.left + self.width + 10.0, self.y(surge_ns.start));
+        if self.at_ns <= surge_ns.start {
+            return;
+        }
+        for (above, line) in [(22.0, "Busiest node,"), (6.0, "requests/s")] {
+            self.board.add(Ink::SOFT.text((left, top - above), line));
+        }
+        let time = |sample: usize| surge_ns.start + (surge_ns.end - surge_ns.start) * sample as u64 / SAMPLES;
+        let loads: Vec<(NodeId, f64)> = (0..SAMPLES as usize)
+            .filter_map(|sample| text::busiest(self.scenario, self.run, time(sample)))
+            .collect();
+        let scale = (SIDE - 4.0) / loads.iter().map(|(_, rate)| *rate).fold(1.0, f64::max);
+        let mut first = 0;
+        for same in loads.chunk_by(|one, next| one.0 == next.0 && (one.1 - next.1).abs() < 0.5) {
+            let ((node, rate), y) = (same[0], self.y(time(first)));
+            first += same.len();
+            let (width, height) = (rate * scale, self.y(time(first)) - y);
+            self.board.fill([left, y, width, height], Paint::of_node(node));
+            let (ink, label) = (Ink::on(Paint::of_node(node)), rounded(rate));
+            if height > 16.0 && width > ink.width(&label) + 2.0 {
+                self.board.add(ink.text((left + 3.0, y + height / 2.0 + 4.5), &label));
+            }
+        }
+        if let Some((from, to)) = self.run.space.popular().filter(|(from, to)| to - from < 1.0) {
+            let (x, width) = (self.x(from), self.x(to) - self.x(from));
+            let label = "popular keys";
+            let label_width = Ink::LABEL.width(label) + 8.0;
+            self.board.fill([x - label_width, top - 19.0, label_width + width + 2.0, 18.0], Paint::Paper);
+            self.board.fill([x, top - 13.0, width, 6.0], Paint::Ink);
+            self.board.add(Ink::LABEL.ending((x - 4.0, top - 5.5), label));
+        }
+    }
+
     /// The events up to the time shown, skipping any whose note would overlap the previous one.
     fn events(&self) -> Vec<(u64, [String; 2], bool)> {
         let mut events = text::events(self.scenario, self.run);
@@ -184,16 +226,13 @@ impl Panel<'_> {
         events
     }
 
-    fn notes(&mut self) {
+    /// Draws a line and a note for each event. If the side column is taken, the notes go on top of the ranges.
+    fn notes(&mut self, is_side_taken: bool) {
         let (right, events) = (self.left + self.width + 10.0, self.events());
+        let (x, end) = if is_side_taken { (self.left, right - 10.0) } else { (right, right + SIDE) };
         for (at, (at_ns, lines, is_solid)) in events.iter().enumerate() {
             let y = self.y(*at_ns);
-            let line = Element::line(
-                (self.left, y),
-                (right + SIDE, y),
-                Paint::Ink,
-                if *is_solid { 2.0 } else { 1.3 },
-            );
+            let line = Element::line((self.left, y), (end, y), Paint::Ink, if *is_solid { 2.0 } else { 1.3 });
             self.board.add(if *is_solid { line } else { line.with("stroke-dasharray", "4 3") });
             let room =
                 events.get(at + 1).map_or(self.top + self.height + 12.0, |(next_ns, ..)| self.y(*next_ns))
@@ -202,10 +241,12 @@ impl Panel<'_> {
             let lines = if room < 38.0 { &lines[..1] } else { &lines[..] };
             for (row, text) in (0..).zip(lines.iter().filter(|text| !text.is_empty())) {
                 let top = y + 3.0 + 16.0 * f64::from(row);
-                if is_beside_speed {
-                    self.board.fill([right + 1.0, top, SIDE - 1.0, 16.0], Paint::Paper);
+                if is_side_taken {
+                    self.board.fill([x, top, Ink::LABEL.width(text) + 8.0, 17.0], Paint::Paper);
+                } else if is_beside_speed {
+                    self.board.fill([x + 1.0, top, SIDE - 1.0, 16.0], Paint::Paper);
                 }
-                self.board.add(Ink::LABEL.text((right + 4.0, top + 13.0), text));
+                self.board.add(Ink::LABEL.text((x + 4.0, top + 13.0), text));
             }
         }
         if self.at_ns < self.run.until_ns {

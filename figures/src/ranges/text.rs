@@ -12,8 +12,9 @@ use crate::{
 use quorate_core::{
     ranges::{Block, RangeEvent, RangeRun, WRITE_MB_PER_S},
     scenario::{Load, Scenario, Verb},
-    util::{OrderBy, distinct},
+    util::{NodeId, OrderBy},
 };
+use std::ops::Range;
 
 /// True if the range consists of one giant key.
 pub(super) fn is_giant(run: &RangeRun, block: &Block) -> bool {
@@ -38,6 +39,11 @@ pub(super) fn heading(scenario: &Scenario, run: &RangeRun) -> (String, String) {
     } else {
         format!("Split into {} before the import", rounded(run.presplit.into()))
     };
+    if let Some(surge_ns) = surge_ns(scenario, run) {
+        let rate = rounded(scenario.experiment().cases()[0].surge.into());
+        let length = duration_ns(surge_ns.end - surge_ns.start);
+        return (title, format!("A surge brings {rate} requests per second, for {length}"));
+    }
     let all = size(scenario.load().size_mb.into());
     (
         title,
@@ -180,25 +186,25 @@ fn giant(scenario: &Scenario, run: &RangeRun) -> Option<(String, String)> {
     })
 }
 
-fn busy(scenario: &Scenario, run: &RangeRun) -> Option<(String, String)> {
-    let (options, surge) = (scenario.load(), f64::from(scenario.experiment().cases()[0].surge));
-    if surge == 0.0
-        || options.surge_from_ns >= run.until_ns
-        || (scenario.experiment().load() != Load::Sale && scenario.ranges().split_rate.is_none())
-    {
-        return None;
-    }
-    let busiest = |at_ns: u64| {
-        let of = |node| {
-            run.ranges_at(at_ns)
-                .filter(|block| block.node == node)
-                .map(|block| run.request_share(block, at_ns))
-                .sum::<f64>()
-        };
-        surge * distinct(run.ranges_at(at_ns).map(|block| block.node)).into_iter().map(of).fold(0.0, f64::max)
-    };
+/// When the surge starts and ends, if the run is about its requests and not about the import.
+pub(super) fn surge_ns(scenario: &Scenario, run: &RangeRun) -> Option<Range<u64>> {
+    let options = scenario.load();
+    let matters = scenario.experiment().load() == Load::Sale || scenario.ranges().split_rate.is_some();
     let end_ns = options.surge_ns.map_or(run.until_ns, |ns| run.until_ns.min(options.surge_from_ns + ns));
-    let [before, after] = [options.surge_from_ns, end_ns - 1].map(busiest);
+    (matters && scenario.experiment().cases()[0].surge > 0 && options.surge_from_ns < run.until_ns)
+        .then_some(options.surge_from_ns..end_ns)
+}
+
+/// The busiest node during the surge, and its requests per second.
+pub(super) fn busiest(scenario: &Scenario, run: &RangeRun, at_ns: u64) -> Option<(NodeId, f64)> {
+    let (node, share) = run.busiest_node(at_ns)?;
+    Some((node, share * f64::from(scenario.experiment().cases()[0].surge)))
+}
+
+fn busy(scenario: &Scenario, run: &RangeRun) -> Option<(String, String)> {
+    let surge_ns = surge_ns(scenario, run)?;
+    let (_, before) = busiest(scenario, run, surge_ns.start)?;
+    let (_, after) = busiest(scenario, run, surge_ns.end - 1)?;
     let second = format!(
         "The busiest node had {} requests per second when the surge began, and {} at its end.",
         rounded(before),

@@ -6,7 +6,7 @@ use crate::{
 use quorate_core::results::Run;
 
 /// Draws a disc on each token, labelled with its node's letter or number. A disc that would cover another is drawn small and
-/// unlabelled.
+/// unlabelled, at the outer edge of the band, where it hides no letter.
 pub(super) fn discs(run: &Run, geometry: &Geometry) -> Element {
     const RADIUS: f64 = 17.0;
     let (ring, hues) = (run.ring(), Hues::of(run));
@@ -16,10 +16,11 @@ pub(super) fn discs(run: &Run, geometry: &Geometry) -> Element {
         let id = ring.node_at(at);
         let (x, y) = geometry.at(ring.token(at).turn(), middle);
         let hue = hues.hue(id);
+        let is_free = marked.iter().all(|other| libm::hypot(x - other.0, y - other.1) > 2.0 * RADIUS);
+        let (x, y) = if is_free { (x, y) } else { geometry.at(ring.token(at).turn(), middle + RADIUS) };
         let circle = |radius: f64, fill| {
             Element::new("circle").with("cx", x).with("cy", y).with("r", radius).with("fill", fill)
         };
-        let is_free = marked.iter().all(|other| libm::hypot(x - other.0, y - other.1) > 2.0 * RADIUS);
         if !is_free {
             let dot = circle(8.0, hue.unwrap_or(Paint::Soft)).with("stroke", Paint::Paper);
             return dot.with("stroke-width", "2").with_part(Part::node(id));

@@ -20,26 +20,34 @@ type Points = Vec<(f64, f64)>;
 /// The number of points on a lag curve.
 const SAMPLES: u32 = 240;
 
-pub(super) fn charts(playback: &Playback, width: f64) -> Vec<Section> {
-    let curves = |points: fn(&Playback, usize) -> Option<Points>| -> Vec<Curve> {
-        let curve =
-            |mode| Some(Curve { name: playback.title(mode).0.into(), points: points(playback, mode)? });
-        (0..playback.mode_count()).filter_map(curve).collect()
-    };
-    let chart = |title: &str, drawn: Element| Section::chart("time-chart", title, drawn, title.into());
-    let mut charts = vec![chart(text::LATENCY, latency(&curves(write_times), &formulas(playback), width))];
+pub(super) fn latency_chart(playback: &Playback, width: f64) -> Section {
+    chart(text::LATENCY, latency(&curves(playback, write_times), &formulas(playback), width))
+}
+
+/// Read latency for leaderless runs. With a leader, the writes at risk and the replication lag.
+pub(super) fn other_charts(playback: &Playback, width: f64) -> Vec<Section> {
+    let mut charts = Vec::new();
     if playback.trace(0).is_some_and(|trace| trace.keeps == Keeps::Versions) {
-        let reads = curves(read_times);
+        let reads = curves(playback, read_times);
         if reads.iter().any(|curve| !curve.points.is_empty()) {
             charts.push(chart(text::READ_LATENCY, latency(&reads, &[], width)));
         }
         return charts;
     }
-    // The remaining charts only make sense with a leader.
     let title = in_words_of(words(playback.run().scenario()), text::EXPOSURE);
-    charts.push(chart(&title, exposure(&curves(exposed), width)));
+    charts.push(chart(&title, exposure(&curves(playback, exposed), width)));
     charts.extend(lag_chart(playback, playback.until_ns(), width));
     charts
+}
+
+fn chart(title: &str, drawn: Element) -> Section {
+    Section::chart("time-chart", title, drawn, title.into())
+}
+
+/// One curve per mode.
+fn curves(playback: &Playback, points: fn(&Playback, usize) -> Option<Points>) -> Vec<Curve> {
+    let curve = |mode| Some(Curve { name: playback.title(mode).0.into(), points: points(playback, mode)? });
+    (0..playback.mode_count()).filter_map(curve).collect()
 }
 
 /// The theoretical write latency curve of each mode that has a formula for it.
@@ -114,8 +122,7 @@ pub(super) fn lag_chart(playback: &Playback, until_ns: u64, width: f64) -> Optio
         .filter(|(_, ns)| *ns <= peak_ns(worst).saturating_mul(4))
         .map(|(text, ns)| (format!("{text}: {}", text::span(ns)), ns as f64))
         .collect();
-    let chart = lag(&curves, &alerts, &cuts(trace, worst.follower(), until_ns), width);
-    Some(Section::chart("time-chart", text::LAG, chart, text::LAG.into()))
+    Some(chart(text::LAG, lag(&curves, &alerts, &cuts(trace, worst.follower(), until_ns), width)))
 }
 
 /// The replication lag of each node that is a member for the whole run, in the first operation's partition.

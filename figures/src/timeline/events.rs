@@ -12,7 +12,7 @@ use super::{
 use crate::picture::{Element, Paint, Path};
 use quorate_core::util::IdSet;
 use quorate_core::{
-    trace::{EventKind, Outcome, Standing, Topic},
+    trace::{EventKind, Operation, Outcome, Standing, Topic},
     util::OrderBy,
 };
 
@@ -150,6 +150,7 @@ impl Annotations {
             for pass in [Pass::Responses, Pass::ReplicaReads, Pass::Replication] {
                 annotations.messages(lane, layout, place, &mut space, pass);
             }
+            annotations.results(lane, layout, place, &mut space);
         }
         annotations
     }
@@ -200,6 +201,7 @@ impl Annotations {
                     | EventKind::StopsWaiting(_)
                     | EventKind::LacksFollowers(_)
                     | EventKind::LeaseEnded(_)
+                    | EventKind::StepsDown { .. }
                     | EventKind::Diverged(_)
                     | EventKind::Kept { .. }
                     | EventKind::OutOfSync { .. }
@@ -292,6 +294,40 @@ impl Annotations {
             if !span.value.is_copied && !told.contains(&span.actor) {
                 told.push(span.actor);
                 annotate(x, span.from_ns, crate::timeline::text::only_on(lane.trace, span.actor));
+            }
+        }
+    }
+
+    /// Labels each node with the value that it got from a statement such as `t=NOW()`. Values that differ from the client's are red.
+    fn results(
+        &mut self,
+        lane: &Lane<'_>,
+        layout: &DiagramLayout,
+        place: &LaneLayout,
+        space: &mut LabelSpace,
+    ) {
+        let (trace, view) = (lane.trace, layout.scale.view);
+        let is_statement = |write: &&Operation| write.value.is_some_and(|value| trace.is_statement(value));
+        for write in trace.operations.iter().filter(is_statement).take(MAX_MARKS) {
+            let stored = trace.stored_value(write);
+            for (applied, value) in trace.results(write) {
+                if (view.from_ns..=view.to_ns).contains(&applied.at_ns) {
+                    let (x, y) = (place.x(applied.actor), layout.y(applied.at_ns));
+                    let text = crate::timeline::text::pair(trace, write.key, Some(value));
+                    let paint = if stored == Some(value) { Paint::Ink } else { Paint::Bad };
+                    let label = Label::new(text, (0.0, 0.0), Side::Left).bold().sized(13.0).in_paint(paint);
+                    let at_height = |by: f64| {
+                        [
+                            label.moved((x + 10.0, y + by), Side::Left),
+                            label.moved((x - 10.0, y + by), Side::Right),
+                        ]
+                    };
+                    self.place(
+                        space,
+                        applied.at_ns,
+                        [4.0, -14.0, 20.0].into_iter().flat_map(at_height).collect(),
+                    );
+                }
             }
         }
     }
@@ -394,7 +430,9 @@ impl Annotations {
             }
             if is_placed {
                 shipped.insert((message.partition, what), ());
-                compared.extend(matches!(message.topic, Topic::Tree | Topic::Exchange).then_some(pair));
+                compared.extend(
+                    matches!(message.topic, Topic::Tree | Topic::Exchange | Topic::Missing).then_some(pair),
+                );
             }
         }
     }
@@ -491,6 +529,7 @@ impl Pass {
                         | Topic::Stream
                         | Topic::Tree
                         | Topic::Exchange
+                        | Topic::Missing
                 )
             }
             Pass::Replication => {

@@ -154,6 +154,7 @@ pub(super) fn flat_rows(
                 | EventKind::StopsWaiting(_)
                 | EventKind::LacksFollowers(_)
                 | EventKind::LeaseEnded(_)
+                | EventKind::StepsDown { .. }
                 | EventKind::Diverged(_)
                 | EventKind::Kept { .. }
                 | EventKind::OutOfSync { .. }

@@ -33,8 +33,7 @@ pub static ENTRY: Entry = Entry {
 };
 
 /// The view for widgets, without the texts and controls that only the page shows.
-pub static IN_WIDGETS: View =
-    View { announcement: VIEW.announcement, key_figure: VIEW.key_figure, ..VIEW.bare() };
+pub static IN_WIDGETS: View = View { announcement: VIEW.announcement, key_figure: lag_figure, ..VIEW.bare() };
 
 pub static VIEW: View = View {
     entry: &ENTRY,
@@ -64,14 +63,17 @@ pub static VIEW: View = View {
     },
     key_figure: |results, width| {
         let playback = results.get::<Playback>()?;
-        (playback.focus() == Some(Focus::Lag)).then(|| charts::lag_chart(playback, results.at_ns, width))?
+        if needs_latency_chart(playback) {
+            Some(charts::latency_chart(playback, width))
+        } else {
+            lag_figure(results, width)
+        }
     },
     sections: |results, width| {
         let Some(playback) = results.get::<Playback>() else { return Vec::new() };
-        // In a long run, the diagram is too coarse to compare latencies. The first chart does that.
-        let open = usize::from(playback.focus() == Some(Focus::Latency) && playback.first_zoom() > 0);
-        let charts = charts::charts(playback, width).into_iter().enumerate();
-        charts.map(|(at, chart)| Section { is_folded: at >= open, ..chart }).collect()
+        let latency = (!needs_latency_chart(playback)).then(|| charts::latency_chart(playback, width));
+        let charts = latency.into_iter().chain(charts::other_charts(playback, width));
+        charts.map(|chart| Section { is_folded: true, ..chart }).collect()
     },
     model: |results| results.get::<Playback>().map_or_else(Model::default, model),
     tables,
@@ -135,6 +137,16 @@ fn controls(scenario: &Scenario) -> Vec<ControlGroup> {
 /// Rewords a text in the terms of the system that the reader chose.
 fn in_system_terms(playback: &Playback, text: &str) -> String {
     in_words_of(words(playback.run().scenario()), text)
+}
+
+/// True if the example is about latency, and its run is so long that the diagram is too coarse to compare the modes.
+fn needs_latency_chart(playback: &Playback) -> bool {
+    playback.focus() == Some(Focus::Latency) && playback.first_zoom() > 0
+}
+
+fn lag_figure(results: &Results, width: f64) -> Option<Section> {
+    let playback = results.get::<Playback>()?;
+    (playback.focus() == Some(Focus::Lag)).then(|| charts::lag_chart(playback, results.at_ns, width))?
 }
 
 /// Draws the sequence diagram. A narrow picture stacks the modes vertically, and has no space for the legend.

@@ -230,7 +230,8 @@ fn an_unclean_election_is_reported_as_lost_records() {
     assert_says(&today(&cluster, Some("node.0.1")), &["Unclean elections are on"], &["records are lost"]);
     cluster.datasets[0].partitions[0].replicas[1].is_in_sync = false;
     let reopened = saved::from_file(&saved::to_file(&cluster)).expect("our own file");
-    assert_says(&today(&reopened, Some("node.0")), &["acknowledged records are lost"], &[]);
+    let warnings = ["offline, unless a lagging replica takes over", "acknowledged records are lost"];
+    assert_says(&today(&reopened, Some("node.0")), &warnings, &[]);
     assert_says(&today(&topic("unclean.leader.election.enable=false", &["1,2"]), None), &[], &["Unclean"]);
 }
 

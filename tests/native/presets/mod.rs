@@ -9,6 +9,7 @@ mod leaderless;
 mod load;
 mod members;
 mod moving;
+mod pictures;
 mod racks;
 mod rings;
 mod stale;

@@ -127,6 +127,10 @@ const OF_NODES: [(Guarantee, Option<Keeps>, JudgeNodes); 6] = [
     (Guarantee::SeenFirst, Some(Keeps::Versions), seen_first::judge),
 ];
 
+/// The reason why a history in which an id was given out twice doesn't pass as linearizable.
+pub const REPEATED_ID: &str =
+    "Not decided: two inserts got the same id, and this check ignores how ids are chosen.";
+
 /// Checks what clients saw. If the history comes from a simulation, `trace` is the trace of that run.
 pub(super) fn judge_clients(history: &History, trace: Option<&Trace>) -> Vec<(Guarantee, Judgement)> {
     let mut judged = judge_history(history, trace);
@@ -135,10 +139,7 @@ pub(super) fn judge_clients(history: &History, trace: Option<&Trace>) -> Vec<(Gu
         for (guarantee, judgement) in &mut judged {
             if matches!(guarantee, Guarantee::Linearizable | Guarantee::Sequential) && *judgement == Ok(None)
             {
-                *judgement = Err(Undecided(
-                    "Not decided: two inserts got the same id, and this check ignores how ids are chosen."
-                        .into(),
-                ));
+                *judgement = Err(Undecided(REPEATED_ID.into()));
             }
         }
     }

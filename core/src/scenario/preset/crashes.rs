@@ -67,7 +67,7 @@ pub(super) static ALL: &[Preset] = &[
     Preset {
         id: "lease-too-long",
         title: "The lease that lasted too long",
-        about: "The old leader's lease is still valid when a new leader takes over, so it answers a read with an old value.",
+        about: "A long lease is still valid when a new leader takes over, so the old leader answers a read with an old value. With a short lease, it refuses.",
         views: &[Pane::Time],
         focus: Focus::Guarantee(Guarantee::FreshReads),
         lesson: "split-brain",

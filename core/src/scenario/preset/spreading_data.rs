@@ -46,7 +46,7 @@ pub(in crate::scenario) static ALL: &[Preset] = &[
     Preset {
         id: "one-each",
         title: "One token per node: pure luck",
-        about: "With a single token per node, chance decides. The largest share is many times the smallest.",
+        about: "Chance decides, and the largest share is many times the smallest. Node-E has just joined, and took almost all of Node-A’s.",
         views: &[Pane::Ring],
         focus: Focus::Balance,
         lesson: "virtual-nodes",
@@ -56,7 +56,7 @@ pub(in crate::scenario) static ALL: &[Preset] = &[
     Preset {
         id: "cassandra-16",
         title: "16 random tokens per node",
-        about: "Six nodes with 16 random tokens each. Cassandra 4 also uses 16, but chooses them to even out the shares.",
+        about: "A sixth node has just joined, and each has 16 random tokens. Cassandra 4 also uses 16, but chooses them to even out the shares.",
         views: &[Pane::Ring],
         focus: Focus::Balance,
         lesson: "virtual-nodes",
@@ -76,7 +76,7 @@ pub(in crate::scenario) static ALL: &[Preset] = &[
     Preset {
         id: "cassandra-256",
         title: "Cassandra's old default: 256 tokens",
-        about: "The same six nodes with 256 tokens each. The shares are more even than with 16 random tokens, but there are far more ranges to manage.",
+        about: "A sixth node has just joined, and each has 256 tokens. The shares are more even than with 16 random tokens, but there are far more ranges to manage.",
         views: &[Pane::Ring],
         focus: Focus::Balance,
         lesson: "virtual-nodes",

@@ -3,7 +3,9 @@
 use super::{Analysis, Case, Names, conditions, keyspaces, listed};
 use crate::view::Headline;
 use quorate_core::{
-    own_cluster::{Availability, Cluster, Damage, Database, Domain, Escalation, Omission, Outlook, Scope},
+    own_cluster::{
+        Availability, Cluster, Damage, Database, Domain, Escalation, Omission, Outlook, Replica, Scope,
+    },
     quorum::Level,
     util::OrderBy,
 };
@@ -69,7 +71,17 @@ impl Analysis {
 
     /// Describes the impact of a failure: "you can't write to 4 of 9 partitions".
     pub(in crate::cluster) fn harm(&self, names: &Names, case: &Case) -> String {
+        let may_take_over = |replica: &Replica| {
+            !replica.is_in_sync
+                && is_running(names, replica.node)
+                && !case.domain.nodes.contains(&replica.node)
+        };
+        let may_elect_uncleanly = case.impact.offline > 0
+            && names.all_partitions().any(|(topic, partition)| {
+                topic.allows_unclean_election && partition.replicas.iter().any(may_take_over)
+            });
         let exception = match names.cluster.omission {
+            _ if may_elect_uncleanly => ", unless a lagging replica takes over",
             Some(Omission::Observers) => ", unless an observer takes over",
             // Such a partition refuses writes already, so only its reads can be saved.
             Some(Omission::EligibleReplicas) if case.impact.stopped == 0 => {
@@ -254,7 +266,7 @@ impl Analysis {
                 && damage.changes[at].1 == Availability::Offline
                 && partition.replicas.iter().any(|replica| is_left(replica.node));
         }
-        let unclean = "But unclean elections are on: if a lagging replica is running, it takes over, and acknowledged records are lost.";
+        let unclean = "Unclean elections are on: if a lagging replica is running, it takes over, and acknowledged records are lost.";
         conditions::sentences([
             if loses_records { unclean } else { "" },
             if stops_groups { GROUPS_STOP } else { "" },

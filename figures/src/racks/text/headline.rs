@@ -90,8 +90,11 @@ pub(super) fn is_lucky(racks: &Racks) -> bool {
 
 fn outcome(racks: &Racks) -> String {
     let off: Vec<Unit> = racks.cluster().off().collect();
-    let off = units(racks.cluster(), &off);
-    if is_in_trouble(racks) {
+    let (is_list, off) = (off.len() > 1, units(racks.cluster(), &off));
+    if is_in_trouble(racks) && is_list {
+        // In "Without n2 and n12, 5 of 24 stop", the names would run into the numbers.
+        format!("With {off} down, {}.", damage(racks, Mood::Fact))
+    } else if is_in_trouble(racks) {
         format!("Without {off}, {}.", damage(racks, Mood::Fact))
     } else {
         format!("{} without {off}.", still_works(racks))

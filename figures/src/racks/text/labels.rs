@@ -11,7 +11,7 @@ use quorate_core::{
     placement::Copies,
     quorum::Level,
     results::{Health, Racks, Run},
-    scenario::Cluster,
+    scenario::{Cluster, PlacementKind},
     topology::Site,
     util::{DcId, Unit},
 };
@@ -141,8 +141,22 @@ pub fn node_load(racks: &Racks, place: u32, width: f64) -> String {
     }
 }
 
-/// Like [`node_load`], but after nodes joined or left it shows the change instead: "250 copies, 84 fewer".
+pub(super) fn compares_copysets(run: &Run) -> bool {
+    let has_copysets = |racks: &Racks| racks.cluster().placement() == PlacementKind::Copysets;
+    run.racks().zip(run.racks_other()).is_some_and(|(one, other)| has_copysets(one) || has_copysets(other))
+}
+
+/// Like [`node_load`], but after nodes joined or left it shows the change instead: "250 copies, 84 fewer". In a comparison with
+/// copysets, it shows what they change: "82 copies, shared with 4 nodes".
 pub fn load_change(run: &Run, racks: &Racks, place: u32, width: f64) -> String {
+    if compares_copysets(run) {
+        let (copies, neighbours) = (racks.loads().copies[place as usize], racks.neighbours(place));
+        return if width < 170.0 {
+            several(neighbours, "neighbour", "neighbours")
+        } else {
+            format!("{}, shared with {}", several(copies, "copy", "copies"), several(neighbours, "node", "nodes"))
+        };
+    }
     let was = run.racks_before().filter(|before| {
         racks.cluster() == run.scenario().now()
             && before.len() == racks.len()

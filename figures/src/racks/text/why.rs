@@ -2,7 +2,8 @@
 
 use super::headline::{is_about_moved_partitions, is_in_trouble, is_lucky, voters_at_risk};
 use super::labels::{
-    chosen_levels, level, need, node, partition, partition_noun, partitions, several_nodes, system_name, unit,
+    chosen_levels, compares_copysets, level, need, node, partition, partition_noun, partitions,
+    several_nodes, system_name, unit,
 };
 use crate::{
     racks::{
@@ -26,10 +27,9 @@ pub fn reasons(run: &Run) -> Vec<String> {
     if racks.is_empty() {
         return Vec::new();
     }
-    let has_copysets = |racks: &Racks| racks.cluster().placement() == PlacementKind::Copysets;
     let named = |racks: &Racks| Some(format!("{}: {}", system_name(racks), spread(racks)?));
     let reasons = match run.racks_other() {
-        Some(other) if has_copysets(racks) || has_copysets(other) => vec![Some(COPYSETS.into())],
+        _ if compares_copysets(run) => vec![Some(COPYSETS.into())],
         Some(other) => vec![named(racks), named(other), Some(needs(racks)), voters(racks)],
         None if is_about_moved_partitions(racks, before) => {
             vec![Some("Partitions move whole, and only until the nodes have equal shares.".into())]

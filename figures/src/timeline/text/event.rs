@@ -31,6 +31,9 @@ pub fn mark(trace: &Trace, event: &Event) -> Option<String> {
         EventKind::LacksFollowers(_) => return Some(format!("{} refuses writes", actor(trace, event.actor))),
         // A leader may notice this long after its lease ran out.
         EventKind::LeaseEnded(_) => return Some(format!("{} has no lease", actor(trace, event.actor))),
+        EventKind::StepsDown { .. } if !trace.has_pipeline => {
+            return Some(format!("{} steps down", actor(trace, event.actor)));
+        }
         EventKind::Diverged(_) => return Some(format!("{} can’t follow", actor(trace, event.actor))),
         EventKind::Kept { .. } => return Some(format!("{} keeps extra writes", actor(trace, event.actor))),
         EventKind::OutOfSync { whom, .. } => return Some(format!("{} is out of sync", actor(trace, whom))),

@@ -86,12 +86,16 @@ pub fn label(trace: &Trace, spans: &Spans, at: MessageAt) -> String {
         },
         Topic::Done => match operation() {
             Some(read) if read.kind == OpKind::Get => pair(trace, read.key, read.result),
+            Some(insert) if insert.kind == OpKind::Insert && insert.done_ns().is_some() => {
+                format!("ok, ID {}", trace.texts.get(insert.key))
+            }
             _ => "ok".into(),
         },
         Topic::Refused if message.op.is_some_and(|op| is_timeout(trace, op, message.sent_ns)) => {
             "timeout".into()
         }
         Topic::Refused => "refused".into(),
+        Topic::Missing => "asks for the log".into(),
         Topic::Snapshot => "snapshot".into(),
         Topic::Stream => "all data".into(),
         Topic::Promotion => format!("be {}", trace.words.leader),

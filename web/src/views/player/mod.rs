@@ -26,8 +26,9 @@ use web_sys::{Element, HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 const RESET: &str = "M5 4v12M15.5 4.5L8 10l7.5 5.5z";
-const BACK: &str = "M14 4.5L6.5 10l7.5 5.5z";
-const FORWARD: &str = "M6 4.5L13.5 10L6 15.5z";
+const BACK: &str = "M12.5 4.5L7 10l5.5 5.5";
+const FORWARD: &str = "M7.5 4.5L13 10l-5.5 5.5";
+const PLAY: &str = "M6 4.5L13.5 10L6 15.5z";
 const PAUSE: &str = "M6 5h1.5v10H6zM12.5 5H14v10h-1.5z";
 
 #[derive(Properties, PartialEq)]
@@ -126,16 +127,16 @@ fn Toolbar(ToolbarProps { playing }: &ToolbarProps) -> Html {
     html! {
         <div class="toolbar" role="toolbar" aria-label="Play" ref={root} {onkeydown}>
             <button type="button" name="first" class="icon" aria-label="To the start" title="To the start (r)" tabindex={tab(0)} onclick={does(PlayerAction::Reset, 0)}>{ icon(RESET, "none") }</button>
-            <button type="button" name="step-back" class="icon" aria-label="Previous step" title="Previous step (,)" tabindex={tab(1)} onclick={does(PlayerAction::Step(false), 1)}>{ icon(BACK, "currentColor") }</button>
+            <button type="button" name="step-back" class="icon" aria-label="Previous step" title="Previous step (,)" tabindex={tab(1)} onclick={does(PlayerAction::Step(false), 1)}>{ icon(BACK, "none") }</button>
             { play(playing, tab(2), does(PlayerAction::Toggle, 2)) }
-            <button type="button" name="step" class="icon" aria-label="Next step" title="Next step (.)" tabindex={tab(3)} onclick={does(PlayerAction::Step(true), 3)}>{ icon(FORWARD, "currentColor") }</button>
+            <button type="button" name="step" class="icon" aria-label="Next step" title="Next step (.)" tabindex={tab(3)} onclick={does(PlayerAction::Step(true), 3)}>{ icon(FORWARD, "none") }</button>
         </div>
     }
 }
 
 /// The play/pause button.
 fn play(playing: &PlayerState, tabindex: &'static str, onclick: Callback<MouseEvent>) -> Html {
-    let (word, drawn) = if playing.is_playing { ("Pause", PAUSE) } else { ("Play", FORWARD) };
+    let (word, drawn) = if playing.is_playing { ("Pause", PAUSE) } else { ("Play", PLAY) };
     html! { <button type="button" name="play" class="primary" {tabindex} {onclick}>{ icon(drawn, "currentColor") }<span>{ word }</span></button> }
 }
 

@@ -1,0 +1,35 @@
+//! The picture of an example shows what its headline is about.
+
+use super::picture;
+
+#[track_caller]
+fn assert_labels(example: &str, labels: &[&str]) {
+    let svg = picture(example);
+    for label in labels {
+        assert!(svg.contains(&format!(">{label}<")), "{example} has no label “{label}”");
+    }
+}
+
+#[test]
+fn each_replica_shows_its_own_result_of_a_statement() {
+    assert_labels("statement-log", &["t=10", "t=16", "t=42"]);
+}
+
+#[test]
+fn a_surge_shows_the_load_of_the_busiest_node() {
+    assert_labels("busy-range", &["popular keys", "4,780", "2,720"]);
+    assert!(!picture("busy-range&freeze=on").contains(">2,720<"));
+}
+
+#[test]
+fn copysets_show_how_few_nodes_share_data() {
+    assert_labels("copysets", &["4 neighbours"]);
+}
+
+#[test]
+fn the_turning_point_of_a_story_has_a_label() {
+    assert_labels("false-detection", &["n1 steps down"]);
+    assert_labels("likes-twice", &["Ann tries again."]);
+    assert_labels("new-members", &["has left"]);
+    assert_eq!(picture("reused-ids").matches(">ok, ID 2<").count(), 2);
+}
