@@ -261,12 +261,17 @@ mod one_writer {
         let sentence = "Not decided: n1 still led when n2 took over, but nobody asked n1 to write.";
         assert_undecided(&take_over(EventKind::Skewed(0)), Guarantee::OneWriter, sentence);
         let step_down = EventKind::StepsDown { partition: P1, epoch: 1 };
-        for harmless in [step_down, EventKind::Killed, EventKind::Paused, EventKind::LeaseEnded(P1)] {
+        for harmless in [
+            step_down,
+            EventKind::Killed,
+            EventKind::Paused,
+            EventKind::LeaseEnded { partition: P1, since_ns: 0 },
+        ] {
             assert_passes(&take_over(harmless), Guarantee::OneWriter);
         }
         // n1 notices only after the takeover that its lease has expired.
         let mut late = take_over(EventKind::Skewed(0));
-        late.at(9).on(1, EventKind::LeaseEnded(P1));
+        late.at(9).on(1, EventKind::LeaseEnded { partition: P1, since_ns: 0 });
         assert_passes(&late, Guarantee::OneWriter);
     }
 }

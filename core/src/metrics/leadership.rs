@@ -124,7 +124,7 @@ fn step(node: &mut NodeState, what: EventKind, partition: PartitionId) {
             (node.leads, node.lease_ended) = (true, false);
         }
         EventKind::StepsDown { partition: of, .. } if of == partition => node.leads = false,
-        EventKind::LeaseEnded(of) if of == partition => node.lease_ended = true,
+        EventKind::LeaseEnded { partition: of, .. } if of == partition => node.lease_ended = true,
         EventKind::Accepted { partition: of, .. } if of == partition => node.lease_ended = false,
         EventKind::Killed | EventKind::Crashed => *node = NodeState::default(),
         EventKind::Paused => node.pauses = true,
@@ -179,7 +179,7 @@ mod tests {
         let mut story = story(1, 2);
         let op = story.put(0, "k", "a");
         story.leads(0, 1, 1, 0);
-        story.event(100, 1, EventKind::LeaseEnded(P1));
+        story.event(100, 1, EventKind::LeaseEnded { partition: P1, since_ns: 0 });
         story.accepts(130, 1, 1, op);
         story.event(600, 1, EventKind::Crashed);
         let found = Leadership::of(&story.trace, P1);

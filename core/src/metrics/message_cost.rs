@@ -1,5 +1,5 @@
 use super::Operations;
-use crate::trace::{Keeps, Message, Topic, Trace};
+use crate::trace::{Keeps, Message, Operation, Outcome, Topic, Trace};
 
 /// The messages sent for operations: client traffic, plus replication between nodes, even if it happens after the response.
 ///
@@ -7,15 +7,19 @@ use crate::trace::{Keeps, Message, Topic, Trace};
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct MessageCost {
     pub messages: u32,
-    /// The number of operations, including failed ones.
+    /// The number of operations, without refused ones. Those take few messages, and would make a strict level look cheap.
     pub operations: u32,
 }
 
 impl MessageCost {
     pub fn of(trace: &Trace, operations: Operations) -> Self {
-        let is_counted =
-            |message: &&Message| is_write(trace, message).is_some_and(|it| operations.include(it));
-        let started = trace.operations.iter().filter(|op| operations.include(op.kind.is_write()));
+        let is_served = |op: &Operation| op.outcome != Outcome::Fail;
+        let is_counted = |message: &&Message| {
+            is_write(trace, message).is_some_and(|it| operations.include(it))
+                && message.op.is_none_or(|op| is_served(trace.operation(op)))
+        };
+        let started =
+            trace.operations.iter().filter(|op| operations.include(op.kind.is_write()) && is_served(op));
         MessageCost {
             messages: trace.messages.iter().filter(is_counted).count() as u32,
             operations: started.count() as u32,
@@ -71,5 +75,15 @@ mod tests {
         assert_eq!(costs(quorum), [(6, 1), (12, 2)]);
         assert_eq!(MessageCost { messages: 9, operations: 2 }.mean(), Some(4.5));
         assert_eq!(MessageCost::default().mean(), None);
+    }
+
+    #[test]
+    fn refused_requests_do_not_count() {
+        let reads = |mode| {
+            let simulation = Simulation::new(&parse("v=1&s=guide-004&model=3").scenario, mode).unwrap();
+            MessageCost::of(simulation.trace(), Operations::Reads).operations
+        };
+        // Once a node is down, the mode that reads all three replicas refuses.
+        assert_eq!([0, 1, 2].map(reads).iter().sum::<u32>(), 2 + 2 + 1);
     }
 }

@@ -255,7 +255,7 @@ impl Payment {
                 // The crashed server can win the election itself, and a short crash may not delay anything.
                 let without_crash = Payment::new(Setup { outages: Vec::new(), ..self.setup.clone() });
                 let (title, who) = if server > 0 {
-                    ("A new coordinator took over, and the locks lasted only", "It")
+                    ("A new coordinator took over, and the locks lasted", "It")
                 } else if self.locked_ns() <= without_crash.locked_ns() {
                     ("The coordinator restarted quickly, and the locks lasted only", "It")
                 } else {

@@ -54,7 +54,7 @@ pub static BOARD: BoardView = BoardView {
     view: &VIEW,
     draw,
     track,
-    hint: "Point at the picture for details. In a payment, press a vertical line to cause a fault, or drag a crash.",
+    hint: "Point at the picture for details. If it shows messages, press a vertical line to cause a fault, or drag a crash.",
 };
 
 /// The minimum width of a panel when panels are side by side.

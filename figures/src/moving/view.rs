@@ -8,7 +8,7 @@ use crate::{
 use quorate_core::{
     resharding::{FULL_SPEED_MB, Operation, Phase, Reply, Request, Span},
     results::Run,
-    scenario::{Edit, Method, Pane, Scenario},
+    scenario::{Edit, Method, Pane, Scenario, Verification},
     util::limit,
 };
 
@@ -34,7 +34,15 @@ pub static VIEW: View = View {
     headline: |results| text::headline(&Story::of(results)),
     why: |results| {
         let story = Story::of(results);
-        text::cause(&story).into_iter().chain([why(story.options().method)]).map(String::from).collect()
+        let options = story.options();
+        let way_back = (options.method == Method::Capture && options.verification != Verification::Before)
+            .then_some("After the switch, changes flow the other way, which keeps the way back open.");
+        text::cause(&story)
+            .into_iter()
+            .chain([why(options.method)])
+            .chain(way_back)
+            .map(String::from)
+            .collect()
     },
     suggestions: |results| choices::suggestions(&Story::of(results)),
     announcement: |results| (VIEW.headline)(results).title,
@@ -123,7 +131,7 @@ const DESCRIBED: [(&str, &str); 6] = [
 const fn why(method: Method) -> &'static str {
     match method {
         Method::Capture => {
-            "A copy is out of date before it is finished. So the old partition records every change, and the new one applies them until it has almost caught up. Then only the last few changes make writes wait. Afterwards, changes flow the other way, which keeps the way back open."
+            "A copy is out of date before it is finished. So the old partition records every change, and the new one applies them until it has almost caught up. Then only the last few changes make writes wait."
         }
         Method::Dual => {
             "If every write goes to both sides, no changes pile up. But the copier then races with the clients. This is safe if the copier keeps each value’s original timestamp, and every delete leaves a tombstone, as in Cassandra and ScyllaDB."

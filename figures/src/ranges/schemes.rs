@@ -52,7 +52,7 @@ fn compare(cluster: &Cluster) -> Sheet {
             "Moves if a node joins",
             "Moves if the first leaves",
             "Extra on the fullest node now",
-            "Entries in the map",
+            "Map entries",
         ],
         rows,
     }

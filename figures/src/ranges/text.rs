@@ -216,14 +216,14 @@ fn busy(scenario: &Scenario, run: &RangeRun) -> Option<(String, String)> {
         }
         0 => "No range was split for being busy.".into(),
         count => format!(
-            "Busy ranges split {}, {}.",
+            "Busy ranges split {}{}.",
             ["once", "twice"]
                 .get(count as usize - 1)
                 .map_or_else(|| several(count, "time", "times"), ToString::to_string),
             if after < 0.95 * before {
-                "and that spread the load"
+                " and moved, and that spread the load"
             } else {
-                "but one node stayed as busy as before"
+                ", but one node stayed as busy as before"
             }
         ),
     };
@@ -277,7 +277,7 @@ fn growth(scenario: &Scenario, run: &RangeRun) -> (String, String) {
     let dropped = dropped.unwrap_or_default();
     if run.space.is_time() && run.nodes.len() > 1 {
         let title =
-            format!("After {}, one node still wrote every new row.", several(count, "split", "splits"));
+            format!("After {}, only one node at a time wrote new rows.", several(count, "split", "splits"));
         return (
             title,
             format!(

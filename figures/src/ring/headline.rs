@@ -237,7 +237,8 @@ pub fn evenness(run: &Run) -> String {
         _ if most < EVEN => "That is an even ring.".into(),
         Some(expected) if run.deviation() <= 1.5 * expected => {
             let tokens = several(run.scenario().now().vnodes(), "random token", "random tokens");
-            format!("With {tokens} per node, that is normal.")
+            let luck = if most - 1.0 < expected { "it is often worse" } else { "that is normal" };
+            format!("With {tokens} per node, {luck}.")
         }
         Some(_) => "Random tokens are usually more even.".into(),
         None => return text,
@@ -360,7 +361,7 @@ mod tests {
         let run = run("v=1&s=one-each");
         let (title, second) = (headline(&run), second(&run, Some(1)));
         assert!(title.ends_with("of the ring, and another node only 0.63%."), "{title}");
-        assert!(second.ends_with("With 1 random token per node, that is normal."), "{second}");
+        assert!(second.ends_with("With 1 random token per node, it is often worse."), "{second}");
     }
 
     #[test]

@@ -12,7 +12,7 @@ use super::{
 use crate::picture::{Element, Paint, Path};
 use quorate_core::util::IdSet;
 use quorate_core::{
-    trace::{EventKind, Operation, Outcome, Standing, Topic},
+    trace::{Arrival, EventKind, Message, Operation, Outcome, Standing, Topic},
     util::OrderBy,
 };
 
@@ -190,25 +190,7 @@ impl Annotations {
         let first = events.partition_point(|event| event.at_ns < view.from_ns);
         let within = events[first..].iter().take_while(|event| event.at_ns <= view.to_ns);
         // Skip events at time 0: the initial state is already shown at the top of each lifeline.
-        let marked = within.filter(|event| event.at_ns > 0).filter(|event| {
-            matches!(
-                event.what,
-                EventKind::Killed
-                    | EventKind::Crashed
-                    | EventKind::Restarted
-                    | EventKind::Paused
-                    | EventKind::Becomes(_)
-                    | EventKind::StopsWaiting(_)
-                    | EventKind::LacksFollowers(_)
-                    | EventKind::LeaseEnded(_)
-                    | EventKind::StepsDown { .. }
-                    | EventKind::Diverged(_)
-                    | EventKind::Kept { .. }
-                    | EventKind::OutOfSync { .. }
-                    | EventKind::InSync { .. }
-                    | EventKind::Leads { .. }
-            )
-        });
+        let marked = within.filter(|event| event.at_ns > 0 && has_mark(event.what));
         // Don't mark a node as leaving if it is down. It is simply removed.
         let marked = marked.filter(|event| {
             event.what != EventKind::Becomes(Standing::Leaving)
@@ -216,8 +198,15 @@ impl Annotations {
         });
         let mut changes: Vec<(u64, EventKind, String, Area)> = Vec::new();
         for event in marked.take(MAX_MARKS) {
-            let at = (place.x(event.actor), layout.y(event.at_ns));
+            let at_ns = match event.what {
+                EventKind::LeaseEnded { since_ns, .. } => since_ns,
+                _ => event.at_ns,
+            };
+            let at = (place.x(event.actor), layout.y(at_ns));
             let (mark, reach) = match event.what {
+                EventKind::LeaseEnded { .. } => {
+                    (Some(Element::line((at.0 - 11.0, at.1), (at.0 + 11.0, at.1), Paint::Ink, 3.0)), 11.0)
+                }
                 EventKind::Killed | EventKind::Crashed => {
                     (Some(marks::fitted(marks::death(at), at, place.pitch())), 12.0)
                 }
@@ -227,9 +216,9 @@ impl Annotations {
             };
             let area = [at.0 - reach, at.1 - reach, at.0 + reach, at.1 + reach];
             space.reserve(area);
-            self.marks.extend(mark.map(|mark| (event.at_ns, mark)));
+            self.marks.extend(mark.map(|mark| (at_ns, mark)));
             if let Some(text) = crate::timeline::text::mark(lane.trace, event) {
-                changes.push((event.at_ns, event.what, text, area));
+                changes.push((at_ns, event.what, text, area));
                 continue;
             }
             // Nodes that crash or restart together share one label, placed next to their marks.
@@ -249,7 +238,7 @@ impl Annotations {
                 _ => None,
             };
             let long = epoch.map(|epoch| format!("{text}, {epoch}"));
-            let short = matches!(what, EventKind::LeaseEnded(_)).then(|| "no lease".to_owned());
+            let short = matches!(what, EventKind::LeaseEnded { .. }).then(|| "no lease".to_owned());
             let texts = long.into_iter().chain([text]).chain(short);
             let sizes = texts.flat_map(|text| {
                 [15.0, 13.0]
@@ -396,6 +385,8 @@ impl Annotations {
             // The replicas' answers cross each other, so each says whose it is.
             let text = match message.topic {
                 Topic::Found => format!("{}: {text}", crate::timeline::text::actor(lane.trace, message.from)),
+                // The request arrived in time, and its line is only so steep because the node read it late.
+                Topic::Request if ends_with_pause(lane, message) => format!("{text} waits out the pause"),
                 _ => text,
             };
             let label = Label::new(text, (0.0, 0.0), Side::Left);
@@ -436,6 +427,32 @@ impl Annotations {
             }
         }
     }
+}
+
+/// True if an event changes a node's state, and so gets a mark or a label on its lifeline.
+pub(super) const fn has_mark(what: EventKind) -> bool {
+    matches!(
+        what,
+        EventKind::Killed
+            | EventKind::Crashed
+            | EventKind::Restarted
+            | EventKind::Paused
+            | EventKind::Becomes(_)
+            | EventKind::StopsWaiting(_)
+            | EventKind::LacksFollowers(_)
+            | EventKind::LeaseEnded { .. }
+            | EventKind::StepsDown { .. }
+            | EventKind::Diverged(_)
+            | EventKind::Kept { .. }
+            | EventKind::OutOfSync { .. }
+            | EventKind::InSync { .. }
+            | EventKind::Leads { .. }
+    )
+}
+
+fn ends_with_pause(lane: &Lane<'_>, message: &Message) -> bool {
+    let pauses = lane.spans.pauses.all();
+    pauses.iter().any(|pause| pause.actor == message.to && message.arrival == Arrival::At(pause.to_ns))
 }
 
 /// Builds the space for labels, reserving everything that they must avoid.

@@ -1,7 +1,7 @@
 //! Maps time to vertical positions. A "true" scale is linear in time. A "flat" scale gives every step a row of equal height,
 //! which is easier to read when durations vary widely.
 
-use super::{Lane, View};
+use super::{Lane, View, events::has_mark};
 use crate::timeline::text::Unit;
 use quorate_core::{
     trace::{EventKind, Message, Outcome},
@@ -148,20 +148,9 @@ pub(super) fn flat_rows(
         let first = events.partition_point(|event| event.at_ns < view.from_ns);
         for event in events[first..].iter().take_while(|event| event.at_ns <= view.to_ns) {
             let has_row = match event.what {
-                EventKind::Persisted { .. }
-                | EventKind::Killed
-                | EventKind::Crashed
-                | EventKind::StopsWaiting(_)
-                | EventKind::LacksFollowers(_)
-                | EventKind::LeaseEnded(_)
-                | EventKind::StepsDown { .. }
-                | EventKind::Diverged(_)
-                | EventKind::Kept { .. }
-                | EventKind::OutOfSync { .. }
-                | EventKind::InSync { .. }
-                | EventKind::Leads { .. } => event.at_ns > 0,
+                EventKind::Persisted { .. } => event.at_ns > 0,
                 EventKind::Returned(op) => lane.trace.operation(op).outcome == Outcome::Ok,
-                _ => false,
+                what => event.at_ns > 0 && has_mark(what),
             };
             if has_row {
                 rows.insert((event.at_ns, 0), ());

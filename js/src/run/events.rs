@@ -247,7 +247,7 @@ impl<'a> RunEventKind<'a> {
             EventKind::StepsDown { partition, epoch } => {
                 Self::StepsDown { partition: partition.into(), epoch: epoch.into() }
             }
-            EventKind::LeaseEnded(partition) => Self::LeaseEnded { partition: partition.into() },
+            EventKind::LeaseEnded { partition, .. } => Self::LeaseEnded { partition: partition.into() },
             EventKind::Unreplicated { op: OpAt(operation), copies } => {
                 Self::Unreplicated { operation, copies }
             }

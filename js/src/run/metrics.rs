@@ -23,7 +23,7 @@ pub struct RunLatencies {
     ok: u32,
     fail: u32,
     unknown: u32,
-    /// The average number of messages per operation, including replication messages. Null if there were no operations.
+    /// The average number of messages per operation that wasn't refused, including replication messages. Null if there was none.
     messages: Option<f64>,
     mean: Option<Nanoseconds>,
     p50: Option<Nanoseconds>,

@@ -52,7 +52,7 @@ fn a_crash_blocks_until_somebody_reads_the_log() {
     shows("blocked", &["before it could say “commit”. Both accounts stayed locked.", "16 other requests"]);
     shows("blocked&downtime=20ms", &["found no decision"]);
     the_document_says("`takeover`", "59 ms");
-    shows("takeover", &["took over, and the locks lasted only 59 ms", "found “commit”"]);
+    shows("takeover", &["took over, and the locks lasted 59 ms", "found “commit”"]);
     shows("takeover&crash=21ms", &["took over", "found no decision"]);
 }
 

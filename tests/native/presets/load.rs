@@ -29,7 +29,7 @@ fn examples_show_what_they_promise() {
         ("peak-rebalance", "overloads the nodes", "Moving data overloaded the nodes"),
         ("cascade", "declared dead too", "6 of 6 nodes were declared dead"),
         ("pre-split", "much faster", "1.9 times as fast"),
-        ("by-timestamp", "one node writes at a time", "one node still wrote every new row"),
+        ("by-timestamp", "one node writes at a time", "only one node at a time wrote new rows"),
         ("giant-key", "30%", "One key grew to 36 GB"),
         (
             "busy-range",

@@ -134,7 +134,7 @@ fn kafkas_replica_gains_only_the_difference_between_throttle_and_producers() {
 
 #[test]
 fn nine_days_at_discords_top_speed_copy_trillions_of_rows() {
-    the_page_says("discord", "nine days, at up to 3.2 million");
+    the_page_says("discord", "nine days, and copied up to 3.2 million");
     shows("discord", "2.5 trillion rows were copied in 9 days");
     shows("discord", "3.2 million rows per second");
 }

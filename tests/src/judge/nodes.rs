@@ -205,7 +205,7 @@ impl<'a> Nodes<'a> {
         let own = self.trace.events[since..until].iter().filter(|event| event.actor == node);
         own.fold(true, |is_ready, event| match event.what {
             EventKind::Paused => false,
-            EventKind::LeaseEnded(of) if of == partition => false,
+            EventKind::LeaseEnded { partition: of, .. } if of == partition => false,
             EventKind::Accepted { partition: of, .. } if of == partition => true,
             EventKind::Resumed => true,
             _ => is_ready,
@@ -215,7 +215,7 @@ impl<'a> Nodes<'a> {
     /// True if the leader notices later, during the same leadership, that its lease had expired.
     fn refuses_next(&self, partition: PartitionId, node: ActorAt, from: usize) -> bool {
         let mut own = self.trace.events[from..].iter().filter(|event| event.actor == node);
-        own.any(|event| event.what == EventKind::LeaseEnded(partition))
+        own.any(|event| matches!(event.what, EventKind::LeaseEnded { partition: of, .. } if of == partition))
     }
 
     pub(super) fn same_data(&self) -> Opinion {

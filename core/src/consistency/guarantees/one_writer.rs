@@ -93,7 +93,7 @@ impl Reigns {
             EventKind::Killed | EventKind::Crashed | EventKind::Restarted => self.end(node, None),
             EventKind::Paused => self.set_ready(node, None, false),
             EventKind::Resumed => self.set_ready(node, None, true),
-            EventKind::LeaseEnded(partition) => {
+            EventKind::LeaseEnded { partition, .. } => {
                 self.set_ready(node, Some(partition), false);
                 // Discard this leader's overlaps. It may not have noticed that its lease had expired until a request arrived, in
                 // which case it would have refused earlier writes too.

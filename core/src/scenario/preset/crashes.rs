@@ -67,7 +67,7 @@ pub(super) static ALL: &[Preset] = &[
     Preset {
         id: "lease-too-long",
         title: "The lease that lasted too long",
-        about: "A long lease is still valid when a new leader takes over, so the old leader answers a read with an old value. With a short lease, it refuses.",
+        about: "A failover has to wait until the old leader’s lease has ended. On the right it doesn’t, so the old leader answers a read with an old value.",
         views: &[Pane::Time],
         focus: Focus::Guarantee(Guarantee::FreshReads),
         lesson: "split-brain",

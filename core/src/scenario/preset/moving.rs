@@ -73,7 +73,7 @@ pub(super) static ALL: &[Preset] = &[
     Preset {
         id: "no-headroom",
         title: "Too busy to move",
-        about: "The node is at 95% load before the copy even starts.",
+        about: "The node is at 95% load before the copy even starts. All requests go to the half that moves, so the new node is just as busy.",
         views: &[Pane::Moving],
         focus: Focus::MovedData,
         lesson: "moving-partitions",
@@ -113,7 +113,7 @@ pub(super) static ALL: &[Preset] = &[
     Preset {
         id: "discord",
         title: "Discord moves trillions of messages",
-        about: "From 177 Cassandra nodes to 72 ScyllaDB nodes: an estimated nine days, at up to 3.2 million messages per second in all. The sizes and the 2 MB/s per node are our guess.",
+        about: "From 177 Cassandra nodes to 72 ScyllaDB nodes: Discord expected nine days, and copied up to 3.2 million messages per second. Here that speed lasts throughout, so the rows and bytes are our guess.",
         views: &[Pane::Moving],
         focus: Focus::MovedData,
         lesson: "moving-partitions",

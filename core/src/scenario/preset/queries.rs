@@ -5,7 +5,7 @@ use super::{Focus, Naming, Pane, Preset};
 pub(super) static ALL: &[Preset] = &[
     Preset {
         id: "scatter",
-        title: "One slow partition is enough",
+        title: "One slow answer is enough",
         about: "1 answer in 100 is slow. So 63% of the queries that ask 100 partitions are slow.",
         views: &[Pane::Queries],
         focus: Focus::Latency,

@@ -46,7 +46,7 @@ pub(super) static ALL: &[Preset] = &[
     Preset {
         id: "shard-grid",
         title: "One replica crashes. Does it matter?",
-        about: "The partition still has two replicas, which is a majority. The next failure there would stop it.",
+        about: "Partition 1 still has two replicas, which is a majority. The next failure there would stop it.",
         views: &[Pane::Racks],
         focus: Focus::Availability,
         lesson: "partitions-with-replicas",
@@ -136,7 +136,7 @@ pub(super) static ALL: &[Preset] = &[
     Preset {
         id: "kafka-racks",
         title: "When Kafka refuses writes",
-        about: "Losing a rack is fine. Lose another broker as well, and half of the partitions refuse writes, because they need two copies (min.insync.replicas).",
+        about: "Losing a rack is fine. Lose another broker as well, and half of the partitions refuse writes with acks=all, which need two copies (min.insync.replicas).",
         views: &[Pane::Racks],
         focus: Focus::Availability,
         lesson: "racks",

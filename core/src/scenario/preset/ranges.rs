@@ -26,7 +26,7 @@ pub(super) static ALL: &[Preset] = &[
     Preset {
         id: "pre-split",
         title: "Split the empty table first",
-        about: "A new table is one range on one node. If you know how its keys are spread, split it first, and it loads much faster.",
+        about: "A new table is one range on one node. If you know how its keys are spread, split it first, and it loads much faster. Later, the keys before F are deleted.",
         views: &[Pane::Ranges],
         focus: Focus::Balance,
         lesson: "key-ranges",

@@ -66,7 +66,7 @@ pub(super) static ALL: &[Preset] = &[
     Preset {
         id: "takeover",
         title: "A new coordinator takes over",
-        about: "Just before the crash, the decision reached the other copies of the log. The new coordinator finds it there.",
+        about: "Just before the crash, the decision reached the other copies of the log. The new coordinator finds it there. Real elections often take seconds.",
         views: &[Pane::Commit],
         focus: Focus::Latency,
         lesson: "transactions",

@@ -250,8 +250,7 @@ impl Analysis {
         behind.retain(|broker| all_lead || !self.all_lead(&[*broker]));
         let verb = if behind.len() == 1 { "is" } else { "are" };
         if all_lead {
-            let how =
-                "A broker that leads partitions is running. Look for `ReplicaFetcher` errors in its log.";
+            let how = "Look for `ReplicaFetcher` errors in the log of each that is behind. Don't restart other brokers until all are in sync.";
             return Some((format!("Find out why {} {verb} behind.", names.nodes(&behind)), how.into()));
         }
         let how = format!(

@@ -98,7 +98,7 @@ pub fn writers(quorum: Quorum) -> String {
     "Two simultaneous writes may share no copy, so nobody may notice the conflict at first.".into()
 }
 
-/// The availability of reads and writes if each copy is down with probability `p`: "If each copy is down 1% of the time, 99.97%
+/// The availability of reads and writes if each copy is down with probability `p`: "If each copy is down 1% of the time, independently of the others, 99.97%
 /// of reads and writes succeed."
 pub fn availability(quorum: Quorum, p: f64) -> String {
     let of = |operation| chance(quorum.available(operation, p));
@@ -108,7 +108,7 @@ pub fn availability(quorum: Quorum, p: f64) -> String {
     } else {
         format!("{reads} of reads and {writes} of writes succeed")
     };
-    format!("If each copy is down {} of the time, {answered}.", chance(p))
+    format!("If each copy is down {} of the time, independently of the others, {answered}.", chance(p))
 }
 
 /// Describes how much a sloppy quorum improves write availability, and at what cost. `nodes` is the number of nodes that can
@@ -214,11 +214,11 @@ mod tests {
         let of = |quorum, p| availability(quorum, p);
         assert_eq!(
             of(quorum(3, 2, 2), 0.01),
-            "If each copy is down 1% of the time, 99.97% of reads and writes succeed."
+            "If each copy is down 1% of the time, independently of the others, 99.97% of reads and writes succeed."
         );
         assert_eq!(
             of(quorum(3, 3, 1), 0.01),
-            "If each copy is down 1% of the time, 99.9999% of reads and 97.03% of writes succeed."
+            "If each copy is down 1% of the time, independently of the others, 99.9999% of reads and 97.03% of writes succeed."
         );
         assert!(of(quorum(3, 3, 1), 1.0).contains("down 100% of the time"));
         assert!(of(quorum(3, 3, 1), 1e-9).contains("down under 0.01% of the time"));

@@ -157,7 +157,8 @@ pub(super) fn damage(racks: &Racks, mood: Mood) -> String {
         }
         .into()
     } else if let Some(verb) = half_available(racks) {
-        format!("{} be {verb}", if would { "couldn’t" } else { "can’t" })
+        let acks = if matches!(racks.level(), Level::AcksAll { .. }) { " with acks=all" } else { "" };
+        format!("{} be {verb}{acks}", if would { "couldn’t" } else { "can’t" })
     } else {
         match (would, one) {
             (true, _) => "would stop",

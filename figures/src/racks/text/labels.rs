@@ -154,7 +154,11 @@ pub fn load_change(run: &Run, racks: &Racks, place: u32, width: f64) -> String {
         return if width < 170.0 {
             several(neighbours, "neighbour", "neighbours")
         } else {
-            format!("{}, shared with {}", several(copies, "copy", "copies"), several(neighbours, "node", "nodes"))
+            format!(
+                "{}, shared with {}",
+                several(copies, "copy", "copies"),
+                several(neighbours, "node", "nodes")
+            )
         };
     }
     let was = run.racks_before().filter(|before| {

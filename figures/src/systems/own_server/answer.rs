@@ -9,7 +9,7 @@ use quorate_core::real_systems::primary_status::{
 const LISTED: usize = 4;
 const FURTHEST: &str = "the standby that is furthest ahead";
 /// After a restart, the received position alone falls back to the start of the WAL segment.
-const COMPARE: &str = "After a crash, let the standbys finish replaying, and compare `greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn())`.";
+const COMPARE: &str = "After a crash, let the standbys finish replaying, and compare `greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn())`. A standby that you can’t reach may be the one ahead.";
 const CAN_LOSE: &str = "Yes: writes can be lost";
 
 #[derive(Debug, Default)]

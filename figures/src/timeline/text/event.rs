@@ -16,34 +16,36 @@ use quorate_core::{metrics::Spans, util::OrderBy};
 /// The label next to an event in the picture, such as "n1 crashes". Most kinds of events have none. If nodes crash or restart
 /// together, the first event gets one label for them all: "Oregon goes down".
 pub fn mark(trace: &Trace, event: &Event) -> Option<String> {
-    let (one, many) = match event.what {
+    let predicate = match event.what {
         EventKind::Killed | EventKind::Crashed if is_fenced(trace, event.actor, event.at_ns) => {
-            return Some(format!("{} is switched off", actor(trace, event.actor)));
+            "is switched off"
         }
-        EventKind::Killed => ("crashes", "crash"),
-        EventKind::Crashed => ("loses power", "lose power"),
-        EventKind::Restarted => ("restarts", "restart"),
-        EventKind::Paused => return Some(format!("{} pauses", actor(trace, event.actor))),
-        EventKind::Becomes(standing) => {
-            return Some(format!("{} {}", actor(trace, event.actor), standing.verb()));
-        }
-        EventKind::StopsWaiting(_) => return Some(format!("{} stops waiting", actor(trace, event.actor))),
-        EventKind::LacksFollowers(_) => return Some(format!("{} refuses writes", actor(trace, event.actor))),
-        // A leader may notice this long after its lease ran out.
-        EventKind::LeaseEnded(_) => return Some(format!("{} has no lease", actor(trace, event.actor))),
-        EventKind::StepsDown { .. } if !trace.has_pipeline => {
-            return Some(format!("{} steps down", actor(trace, event.actor)));
-        }
-        EventKind::Diverged(_) => return Some(format!("{} can’t follow", actor(trace, event.actor))),
-        EventKind::Kept { .. } => return Some(format!("{} keeps extra writes", actor(trace, event.actor))),
-        EventKind::OutOfSync { whom, .. } => return Some(format!("{} is out of sync", actor(trace, whom))),
-        EventKind::InSync { whom, .. } => return Some(format!("{} is in sync again", actor(trace, whom))),
-        EventKind::Leads { .. } if trace.has_pipeline => {
-            return Some(format!("{} is first", actor(trace, event.actor)));
-        }
-        EventKind::Leads { .. } => return Some(format!("{} leads", actor(trace, event.actor))),
+        EventKind::Killed => return shared_mark(trace, event, "crashes", "crash"),
+        EventKind::Crashed => return shared_mark(trace, event, "loses power", "lose power"),
+        EventKind::Restarted => return shared_mark(trace, event, "restarts", "restart"),
+        EventKind::Paused => "pauses",
+        EventKind::Becomes(standing) => standing.verb(),
+        EventKind::StopsWaiting(_) => "stops waiting",
+        EventKind::LacksFollowers(_) => "refuses writes",
+        EventKind::LeaseEnded { .. } => "has no lease",
+        EventKind::StepsDown { .. } if !trace.has_pipeline => "steps down",
+        EventKind::Diverged(_) => "can’t follow",
+        EventKind::Kept { .. } => "keeps extra writes",
+        EventKind::OutOfSync { .. } => "is out of sync",
+        EventKind::InSync { .. } => "is in sync again",
+        EventKind::Leads { .. } if trace.has_pipeline => "is first",
+        EventKind::Leads { .. } => "leads",
         _ => return None,
     };
+    let subject = match event.what {
+        EventKind::OutOfSync { whom, .. } | EventKind::InSync { whom, .. } => whom,
+        _ => event.actor,
+    };
+    Some(format!("{} {predicate}", actor(trace, subject)))
+}
+
+/// One label for all nodes to which the same thing happens at once. `one` and `many` are the singular and plural of its verb.
+fn shared_mark(trace: &Trace, event: &Event, one: &str, many: &str) -> Option<String> {
     let from = trace.events.partition_point(|other| other.at_ns < event.at_ns);
     let same = trace.events[from..].iter().take_while(|other| other.at_ns == event.at_ns);
     let same: Vec<ActorAt> = same.filter(|other| other.what == event.what).map(|other| other.actor).collect();
@@ -67,10 +69,11 @@ pub fn mark(trace: &Trace, event: &Event) -> Option<String> {
 
 /// An event in one sentence, without a full stop: "n1 has its log on disk up to 3".
 pub fn event(trace: &Trace, spans: &Spans, event: &Event) -> String {
-    let text = messages(trace, spans, event).or_else(|| clients(trace, event));
-    let text = text.or_else(|| versions(trace, event));
-    let text = text.or_else(|| logs(trace, event)).or_else(|| roles(trace, event));
-    text.unwrap_or_else(|| life(trace, event))
+    // These functions leave out the subject of the sentence.
+    match [clients, versions, logs, roles].iter().find_map(|describe| describe(trace, event)) {
+        Some(predicate) => format!("{} {predicate}", actor(trace, event.actor)),
+        None => messages(trace, spans, event).unwrap_or_else(|| life(trace, event)),
+    }
 }
 
 fn messages(trace: &Trace, spans: &Spans, event: &Event) -> Option<String> {
@@ -92,11 +95,10 @@ fn messages(trace: &Trace, spans: &Spans, event: &Event) -> Option<String> {
 }
 
 fn clients(trace: &Trace, event: &Event) -> Option<String> {
-    let who = || actor(trace, event.actor);
     let name = |op: OpAt| operation_name(trace, op);
     Some(match event.what {
         EventKind::Invoked(op) => {
-            format!("{} asks to {}", who(), request(trace, trace.operation(op)))
+            format!("asks to {}", request(trace, trace.operation(op)))
         }
         EventKind::Returned(op) => {
             let known = trace.operation(op);
@@ -106,59 +108,57 @@ fn clients(trace: &Trace, event: &Event) -> Option<String> {
                 Outcome::Fail => "learns that the cluster refused",
                 Outcome::Unknown => "stops waiting for",
             };
-            format!("{} {outcome} {}", who(), name(op))
+            format!("{outcome} {}", name(op))
         }
-        EventKind::Acknowledged(op) => format!("{} acknowledges {}", who(), name(op)),
-        EventKind::Served(op) => format!("{} answers {}", who(), name(op)),
+        EventKind::Acknowledged(op) => format!("acknowledges {}", name(op)),
+        EventKind::Served(op) => format!("answers {}", name(op)),
         _ => return None,
     })
 }
 
 fn logs(trace: &Trace, event: &Event) -> Option<String> {
     let leader = trace.words.leader;
-    let who = actor(trace, event.actor);
     Some(match event.what {
         EventKind::Accepted { position, op, .. } => {
-            format!("{who} adds {} to its log at position {}", operation_name(trace, op), counted(position))
+            format!("adds {} to its log at position {}", operation_name(trace, op), counted(position))
         }
         EventKind::Received { position, op, .. } => {
-            format!("{who} receives {} for position {}", operation_name(trace, op), counted(position))
+            format!("receives {} for position {}", operation_name(trace, op), counted(position))
         }
         EventKind::Flushing { position, .. } if trace.has_pipeline => {
-            format!("{who} hands position {} to its operating system", counted(position))
+            format!("hands position {} to its operating system", counted(position))
         }
         EventKind::Flushing { position, .. } => {
-            format!("{who} starts writing its log to disk, up to position {}", counted(position))
+            format!("starts writing its log to disk, up to position {}", counted(position))
         }
         EventKind::Persisted { position, .. } => {
-            format!("{who} has its log on disk up to position {}", counted(position))
+            format!("has its log on disk up to position {}", counted(position))
         }
         EventKind::Applied { position, key, value, .. } => {
             let value = value.map_or("nothing", |value| trace.texts.get(value));
-            format!("{who} applies position {}: {} = {value}", counted(position), trace.texts.get(key))
+            format!("applies position {}: {} = {value}", counted(position), trace.texts.get(key))
         }
         EventKind::Committed { position, .. } => {
-            format!("{who} commits its log up to position {}", counted(position))
+            format!("commits its log up to position {}", counted(position))
         }
         EventKind::Discarded { position, last, .. } => {
-            format!("{who} discards positions {} to {}", counted(position), counted(last))
+            format!("discards positions {} to {}", counted(position), counted(last))
         }
         EventKind::Kept { position, last, .. } => format!(
-            "{who} keeps the data of positions {} to {}, which its {leader} lacks",
+            "keeps the data of positions {} to {}, which its {leader} lacks",
             counted(position),
             counted(last)
         ),
-        EventKind::Diverged(_) => format!("{who} can’t follow a {leader} that lacks some of its writes"),
+        EventKind::Diverged(_) => format!("can’t follow a {leader} that lacks some of its writes"),
         EventKind::Installed { position, .. } => {
-            format!("{who} installs a snapshot up to position {}", counted(position))
+            format!("installs a snapshot up to position {}", counted(position))
         }
-        EventKind::Incompatible(_) => format!("{who} can’t read the log of its {leader}’s version"),
+        EventKind::Incompatible(_) => format!("can’t read the log of its {leader}’s version"),
         _ => return None,
     })
 }
 
 fn versions(trace: &Trace, event: &Event) -> Option<String> {
-    let who = actor(trace, event.actor);
     let what = |at| version(trace, at);
     let name = |op: OpAt| operation_name(trace, op);
     Some(match event.what {
@@ -171,34 +171,34 @@ fn versions(trace: &Trace, event: &Event) -> Option<String> {
                 StoreReason::Stream => " as a new replica",
                 StoreReason::Disk => " from its disk",
             };
-            format!("{who} gets {}{how}", what(version))
+            format!("gets {}{how}", what(version))
         }
         EventKind::Dropped { version, why, .. } => match why {
-            DropReason::Replaced => format!("{who} replaces {}", what(version)),
-            DropReason::Purged => format!("{who} purges the tombstone {}", what(version)),
-            DropReason::Forgotten => format!("{who} loses {}, which was not on disk yet", what(version)),
+            DropReason::Replaced => format!("replaces {}", what(version)),
+            DropReason::Purged => format!("purges the tombstone {}", what(version)),
+            DropReason::Forgotten => format!("loses {}, which was not on disk yet", what(version)),
         },
         EventKind::Hinted { whom, version } => {
-            format!("{who} keeps {} as a hint for {}", what(version), actor(trace, whom))
+            format!("keeps {} as a hint for {}", what(version), actor(trace, whom))
         }
         EventKind::Unhinted { whom, version, is_delivered: true } => {
-            format!("{who} has delivered the hint {} to {}", what(version), actor(trace, whom))
+            format!("has delivered the hint {} to {}", what(version), actor(trace, whom))
         }
         EventKind::Unhinted { whom, version, .. } => {
-            format!("{who} gives up the hint {} for {}", what(version), actor(trace, whom))
+            format!("gives up the hint {} for {}", what(version), actor(trace, whom))
         }
-        EventKind::Chosen { op, version } => format!("{who} answers {} with {}", name(op), what(version)),
-        EventKind::Differs(_) => format!("{who} notices that replicas differ"),
+        EventKind::Chosen { op, version } => format!("answers {} with {}", name(op), what(version)),
+        EventKind::Differs(_) => "notices that replicas differ".into(),
         EventKind::Short { op, got, need, among } => {
             let place = super::in_data_centre(trace, among);
-            format!("{who} gives up {}: it needs {need} replicas{place} and reached {got}", name(op))
+            format!("gives up {}: it needs {need} replicas{place} and reached {got}", name(op))
         }
         EventKind::Sloppy { op, whom } => {
-            format!("{who} lets {} confirm {} for a replica that is down", actor(trace, whom), name(op))
+            format!("lets {} confirm {} for a replica that is down", actor(trace, whom), name(op))
         }
         EventKind::Compared { whom, level, differ, .. } => {
             let hashes = several(differ, "hash differs", "hashes differ");
-            format!("{who} compares level {level} of its hash tree with {}: {hashes}", actor(trace, whom))
+            format!("compares level {level} of its hash tree with {}: {hashes}", actor(trace, whom))
         }
         _ => return None,
     })
@@ -206,41 +206,39 @@ fn versions(trace: &Trace, event: &Event) -> Option<String> {
 
 fn roles(trace: &Trace, event: &Event) -> Option<String> {
     let Words { leader, follower, followers, .. } = trace.words;
-    let who = actor(trace, event.actor);
     Some(match event.what {
         EventKind::Leads { epoch: stamp, .. } if trace.has_pipeline => {
-            format!("{who} is first in the pipeline with generation stamp {stamp}")
+            format!("is first in the pipeline with generation stamp {stamp}")
         }
-        EventKind::StepsDown { .. } if trace.has_pipeline => format!("{who} closes the pipeline"),
+        EventKind::StepsDown { .. } if trace.has_pipeline => "closes the pipeline".into(),
         EventKind::Suspects { whom, .. } if trace.has_pipeline => {
-            format!("{who} takes {} out of the pipeline", actor(trace, whom))
+            format!("takes {} out of the pipeline", actor(trace, whom))
         }
         EventKind::Leads { epoch: number, position, .. } => {
             format!(
-                "{who} becomes the {leader} of {}, with its log up to {}",
+                "becomes the {leader} of {}, with its log up to {}",
                 epoch(trace, number),
                 counted(position)
             )
         }
         EventKind::StepsDown { epoch: number, .. } => {
-            format!("{who} steps down as the {leader} of {}", epoch(trace, number))
+            format!("steps down as the {leader} of {}", epoch(trace, number))
         }
-        EventKind::LeaseEnded(_) => format!("{who} finds that its lease has ended"),
+        EventKind::LeaseEnded { .. } => "finds that its lease has ended".into(),
         EventKind::Unreplicated { op, copies } => {
             let followers = several(copies, &format!("{follower} has"), &format!("{followers} have"));
-            format!("{who} stops waiting for {}: {followers} it", operation_name(trace, op))
+            format!("stops waiting for {}: {followers} it", operation_name(trace, op))
         }
         EventKind::LacksFollowers(_) => {
-            format!("{who} refuses writes, because too few {followers} are connected")
+            format!("refuses writes, because too few {followers} are connected")
         }
-        EventKind::StopsWaiting(_) => format!("{who} stops waiting for its {followers}"),
-        EventKind::WaitsAgain(_) => format!("{who} waits for its {followers} again"),
+        EventKind::StopsWaiting(_) => format!("stops waiting for its {followers}"),
+        EventKind::WaitsAgain(_) => format!("waits for its {followers} again"),
         EventKind::OutOfSync { whom, .. } => {
-            format!("{who} goes on without {}, which is no longer in sync", actor(trace, whom))
+            format!("goes on without {}, which is no longer in sync", actor(trace, whom))
         }
-        EventKind::InSync { whom, .. } => format!("{} is in sync with {who} again", actor(trace, whom)),
-        EventKind::Suspects { whom, .. } => format!("{who} suspects that {} has failed", actor(trace, whom)),
-        EventKind::Trusts { whom, .. } => format!("{who} hears from {} again", actor(trace, whom)),
+        EventKind::Suspects { whom, .. } => format!("suspects that {} has failed", actor(trace, whom)),
+        EventKind::Trusts { whom, .. } => format!("hears from {} again", actor(trace, whom)),
         _ => return None,
     })
 }
@@ -261,6 +259,7 @@ fn life(trace: &Trace, event: &Event) -> String {
         EventKind::Moved { partition, to } => {
             format!("{} replaces {who} as a replica of {partition}", actor(trace, to))
         }
+        EventKind::InSync { whom, .. } => format!("{} is in sync with {who} again", actor(trace, whom)),
         EventKind::Acted(line) => format!("line {} of the script", line + 1),
         _ => who,
     }

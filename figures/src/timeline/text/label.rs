@@ -95,7 +95,7 @@ pub fn label(trace: &Trace, spans: &Spans, at: MessageAt) -> String {
             "timeout".into()
         }
         Topic::Refused => "refused".into(),
-        Topic::Missing => "asks for the log".into(),
+        Topic::Missing => format!("{} asks for the log", actor(trace, message.from)),
         Topic::Snapshot => "snapshot".into(),
         Topic::Stream => "all data".into(),
         Topic::Promotion => format!("be {}", trace.words.leader),

@@ -130,7 +130,7 @@ fn fence(fence: Fence) -> (String, String) {
     let (title, what) = match fence {
         Fence::None => ("No fencing".into(), "nothing stops an old leader"),
         Fence::Epoch => ("Epochs".into(), "replicas refuse an old leader"),
-        Fence::Lease(ns) => (format!("Lease of {}", span(ns)), "without it, a leader refuses requests"),
+        Fence::Lease(ns) => (format!("Lease of {}", span(ns)), "once it ends, a leader refuses requests"),
         Fence::Stonith => ("Power-off".into(), "the old leader is switched off first"),
     };
     (title, what.into())
@@ -146,7 +146,7 @@ fn reads(reads: Reads) -> (String, String) {
         Reads::LeaderFirst => ("Read from the leader".into(), "or a follower, if it doesn’t answer".into()),
         Reads::Nearest => ("Read from the nearest replica".into(), "the answer may be old".into()),
         Reads::Bounded(ns) => (format!("At most {} behind", span(ns)), "or the leader answers".into()),
-        Reads::Position => ("Skip replicas that lag behind".into(), "another replica answers".into()),
+        Reads::Position => ("Read where your last write is".into(), "a replica without it refuses".into()),
         Reads::AfterWrite(ns) => {
             ("Read from the leader after a write".into(), format!("for {}, then from any replica", span(ns)))
         }

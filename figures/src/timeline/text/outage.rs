@@ -120,9 +120,13 @@ pub(super) fn is_fenced(trace: &Trace, node: ActorAt, at_ns: u64) -> bool {
 fn lease_end_ns(lane: &Lane<'_>, leader: &Span<LeaderSpan>, until_ns: u64) -> Option<u64> {
     let events = lane.trace.events[..lane.trace.events_until(until_ns)].iter();
     let last = events.filter(|event| event.actor == leader.actor).rfind(|event| {
-        matches!(event.what, EventKind::LeaseEnded(_) | EventKind::Accepted { .. } | EventKind::Leads { .. })
+        matches!(
+            event.what,
+            EventKind::LeaseEnded { .. } | EventKind::Accepted { .. } | EventKind::Leads { .. }
+        )
     })?;
-    (last.what == EventKind::LeaseEnded(leader.value.partition)).then_some(last.at_ns)
+    matches!(last.what, EventKind::LeaseEnded { partition, .. } if partition == leader.value.partition)
+        .then_some(last.at_ns)
 }
 
 /// Says that nothing was lost, and also what could have been lost, so that the setup doesn't sound safer than it is.

@@ -87,7 +87,7 @@ fn repair(rules: &Rules) -> (String, String) {
     let all = [read, rules.repair.hint.then_some("hints"), rules.repair.merkle.then_some("hash trees")];
     let all: Vec<&str> = all.into_iter().flatten().collect();
     match all.as_slice() {
-        [] => ("No repair".into(), "a missed write stays missing".into()),
+        [] => ("No repair".into(), "nothing updates old copies".into()),
         all => (capital(&all.join(", ")), "tries to update old copies".into()),
     }
 }

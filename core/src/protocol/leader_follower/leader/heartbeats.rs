@@ -127,15 +127,15 @@ impl Replica {
         // The leader itself is part of the majority.
         let (partition, needed) = (self.partition, self.members().count() / 2);
         let Some(leader) = self.as_leader() else { return false };
-        let granted = leader.followers.iter().filter(|progress| progress.lease_until_ns > clock_ns).count();
-        let is_granted = if is_from_monitor {
-            leader.registration.lease_until_ns > effects.now_ns()
+        let left_ns = if is_from_monitor {
+            leader.registration.lease_until_ns.cast_signed() - effects.now_ns().cast_signed()
         } else {
-            granted >= needed
+            leader.lease_until_ns(needed).saturating_sub(clock_ns)
         };
-        let has_lease = is_granted || ignores_lease;
+        let has_lease = left_ns > 0 || ignores_lease;
         if leader.has_lease && !has_lease {
-            effects.note(EventKind::LeaseEnded(partition));
+            let since_ns = effects.now_ns().saturating_add_signed(left_ns);
+            effects.note(EventKind::LeaseEnded { partition, since_ns });
         }
         leader.has_lease = has_lease;
         has_lease

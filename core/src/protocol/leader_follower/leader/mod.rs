@@ -142,6 +142,13 @@ struct Handover {
 const MAX_RECENT_WRITES: usize = 64;
 
 impl Leader {
+    /// The time until which `needed` followers have all granted the lease.
+    fn lease_until_ns(&self, needed: usize) -> i64 {
+        let grants = || self.followers.iter().map(|progress| progress.lease_until_ns);
+        let is_granted = |until_ns: &i64| grants().filter(|other| other >= until_ns).count() >= needed;
+        grants().chain([i64::MAX]).filter(is_granted).max().unwrap_or(i64::MIN)
+    }
+
     fn new(followers: Vec<Progress>, log: &Log, commit_index: u64, has_lease: bool) -> Self {
         let mut logged_writes = IdSet::default();
         for entry in (log.base() + 1..=log.head()).filter_map(|position| log.get(position)) {
