@@ -4,8 +4,8 @@
 use quorate_core::{
     consistency::{Finding, Guarantee, Verdict},
     trace::{OpKind, Trace},
+    util::IdMap,
 };
-use std::collections::BTreeMap;
 
 /// Why a guarantee was not tested, in a few words. `None` if it was tested.
 pub(super) fn reason(trace: &Trace, verdict: &Verdict) -> Option<&'static str> {
@@ -49,15 +49,17 @@ pub(super) fn reason(trace: &Trace, verdict: &Verdict) -> Option<&'static str> {
 
 /// Why a run's reads don't test any guarantee. `None` if a read was answered after a write to its key began.
 pub(super) fn of_reads(trace: &Trace) -> Option<&'static str> {
-    let mut first_write_ns = BTreeMap::new();
+    let mut first_write_ns = IdMap::default();
     for write in trace.operations.iter().filter(|op| op.kind.is_write()) {
-        first_write_ns.entry(write.key).or_insert(write.start_ns);
+        if !first_write_ns.contains(write.key) {
+            first_write_ns.insert(write.key, write.start_ns);
+        }
     }
     let mut reason = "no reads";
     let mut has_answer = false;
     for read in trace.operations.iter().filter(|op| !op.kind.is_write()) {
         if let Some(end_ns) = read.done_ns() {
-            if first_write_ns.get(&read.key).is_some_and(|start_ns| *start_ns <= end_ns) {
+            if first_write_ns.get(read.key).is_some_and(|start_ns| *start_ns <= end_ns) {
                 return None;
             }
             has_answer = true;

@@ -4,7 +4,6 @@ use crate::{
     util::{OrderBy, limit},
 };
 use alloc::{
-    collections::BTreeMap,
     string::{String, ToString},
     vec::Vec,
 };
@@ -154,8 +153,8 @@ impl KeyHistory {
 struct Window {
     start: u32,
     end: u32,
-    /// For each value, the earliest start of any write of that value that ended before the window.
-    first_writes: BTreeMap<u32, u32>,
+    /// The value and the start of each write that ended before the window, sorted.
+    earlier_writes: Vec<(u32, u32)>,
 }
 
 impl Window {
@@ -163,14 +162,14 @@ impl Window {
         let kept = part.entries.iter().zip(is_kept).filter(|(entry, kept)| **kept && entry.must);
         let (start, end) =
             kept.fold((NEVER, 0), |(start, end), (it, _)| (start.min(it.call), end.max(it.ret)));
-        let mut first_writes = BTreeMap::new();
+        let mut earlier_writes = Vec::new();
         for entry in part.entries.iter().filter(|entry| entry.ret < start) {
             if let Transition::Write(value) = entry.transition {
-                let first = first_writes.entry(value).or_insert(NEVER);
-                *first = entry.call.min(*first);
+                earlier_writes.push((value, entry.call));
             }
         }
-        Window { start, end, first_writes }
+        earlier_writes.order();
+        Window { start, end, earlier_writes }
     }
 
     /// True if the operation can affect the window. All operations before the window are optional, so there the first write of a
@@ -178,7 +177,8 @@ impl Window {
     fn is_affected_by(&self, entry: &RankedOperation) -> bool {
         match entry.transition {
             Transition::Write(value) | Transition::Swap(_, value) if entry.ret < self.start => {
-                self.first_writes.get(&value).is_none_or(|first| *first >= entry.call)
+                let first = self.earlier_writes.partition_point(|(other, _)| *other < value);
+                self.earlier_writes.get(first).is_none_or(|first| *first >= (value, entry.call))
             }
             _ => entry.call < self.end,
         }

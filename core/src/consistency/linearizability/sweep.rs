@@ -54,7 +54,7 @@ fn is_refuted(mut part: KeyHistory, work: &mut Work) -> bool {
     if count > u64::BITS as usize {
         return false;
     }
-    let (mut pending, mut possible) = (Vec::new(), BTreeSet::from([(part.initial, 0)]));
+    let (mut pending, mut possible) = (Vec::new(), vec![(part.initial, 0)]);
     for event in events {
         let (slot, entry) = (1 << slots[event.entry as usize], &part.entries[event.entry as usize]);
         if !event.is_end {
@@ -73,13 +73,13 @@ fn is_refuted(mut part: KeyHistory, work: &mut Work) -> bool {
 
 /// The configurations that are possible after the operation in slot `due` has ended.
 fn pass_end(
-    before: BTreeSet<Configuration>,
+    before: Vec<Configuration>,
     (due, must): (u64, bool),
     pending: &[(u64, &RankedOperation)],
     unanswered: &[Transition],
     work: &mut Work,
-) -> BTreeSet<Configuration> {
-    let (mut seen, mut after, mut stack) = (BTreeSet::new(), BTreeSet::new(), Vec::from_iter(before));
+) -> Vec<Configuration> {
+    let (mut seen, mut after, mut stack) = (BTreeSet::new(), BTreeSet::new(), before);
     while let Some((state, mut done)) = stack.pop().filter(|_| !work.is_over()) {
         work.spend(STEPS_EACH, 0);
         for (slot, entry) in pending.iter().filter(|(_, entry)| entry.transition.is_pure()) {
@@ -101,7 +101,7 @@ fn pass_end(
         }
         stack.extend(unanswered.iter().filter_map(|it| Some((it.after(state, work)?, done))));
     }
-    after
+    after.into_iter().collect()
 }
 
 #[cfg(test)]
