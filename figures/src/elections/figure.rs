@@ -16,7 +16,7 @@ use crate::{
 };
 use quorate_core::{
     protocol::raft::{Campaign, Servers},
-    trace::{Actor, Keeps, Message, Topic},
+    trace::{Actor, EventKind, Keeps, Message, Topic},
     util::distinct,
 };
 
@@ -132,7 +132,10 @@ fn raft(board: &mut Board, story: &Story, layout: &Layout, instants: &[u64], is_
     if !story.writes.is_empty() || story.changes().next().is_some() {
         legend.add(check_mark, "committed");
     }
-    legend.note(&format!("F: starts as a follower. {}Heartbeats are hidden.", clients(story)))
+    legend.note(&format!(
+        "F: starts as a follower. {}Heartbeats and replies to writes are hidden.",
+        clients(story)
+    ))
 }
 
 /// A sentence that introduces the clients, because they have no lifelines.
@@ -149,10 +152,12 @@ fn clients(story: &Story) -> String {
 
 fn semi_synchronous(board: &mut Board, story: &Story, rival: &Rival, layout: &Layout, now_ns: u64) -> f64 {
     let trace = rival.simulation.trace();
+    let first = trace.events.iter().find(|event| matches!(event.what, EventKind::Leads { .. }));
+    let leads_first = |id| first.is_some_and(|event| server(trace, event.actor) == Some(id));
     let mut diagram = Diagram::new(board, trace, layout, now_ns);
     for &id in &layout.order {
         diagram.head(id, &story.name(id), |point| {
-            marks::role(Actor::Node(story.node(id)), Keeps::Log, false, false, point)
+            marks::role(Actor::Node(story.node(id)), Keeps::Log, leads_first(id), false, point)
         });
         diagram.faults(id);
         diagram.reigns(id, false);

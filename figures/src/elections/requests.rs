@@ -16,6 +16,7 @@ use quorate_core::{
     protocol::raft::ServerId,
     trace::{Arrival, EventKind, OpAt, Outcome, Topic, Trace},
 };
+use std::ops::Range;
 
 pub(super) fn check_mark(point: (f64, f64)) -> Element {
     let (ring, check) = marks::acknowledged(Path::default(), Path::default(), point);
@@ -40,7 +41,23 @@ impl Diagram<'_> {
                 Some(choices::of_write(story, write)),
             );
             if let Some(at_ns) = write.committed_ns {
-                self.symbol(story.leader(at_ns).unwrap_or(write.server), at_ns, 16.0, check_mark);
+                let point = self.symbol(story.leader(at_ns).unwrap_or(write.server), at_ns, 16.0, check_mark);
+                let is_in =
+                    |range: Range<usize>| story.writes[range].iter().any(|other| other.op == write.op);
+                let attempt = match (is_in(0..at), is_in(at + 1..story.writes.len())) {
+                    (true, _) => Some("retry"),
+                    (false, true) => Some("first try"),
+                    (false, false) => None,
+                };
+                if let Some((point, attempt)) = point.zip(attempt) {
+                    self.labels.add(Label::new(
+                        Rank::Note,
+                        (at_ns, point),
+                        Place::Right,
+                        Ink::SOFT,
+                        &[attempt],
+                    ));
+                }
             }
             let is_last =
                 !story.writes[at + 1..].iter().any(|other| other.position.term == write.position.term);

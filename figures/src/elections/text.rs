@@ -259,7 +259,7 @@ fn leaderless(story: &Story, outage: &Outage) -> (String, String) {
             return (
                 "Nobody could lead: only a witness still knew of the last write.".into(),
                 format!(
-                    "No running server had its data. The witness {} can’t lead, and it won’t vote for a server that lacks the write.",
+                    "No running server had that write’s data. The witness {} can’t lead, and it won’t vote for a server that lacks the write.",
                     story.name(witness)
                 ),
             );

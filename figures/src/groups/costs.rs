@@ -10,7 +10,7 @@ use crate::{
     picture::{Element, Paint},
     text::{
         Sheet,
-        amount::{rounded, short, size, whole_percent},
+        amount::{decimal_size, rounded, short, whole_percent},
         counted, several,
     },
     view::Choice,
@@ -67,7 +67,7 @@ pub(super) fn replicas_per_node(setup: &Setup, groups: u32) -> f64 {
 }
 
 pub(super) fn memory(setup: &Setup, groups: u32) -> String {
-    size(replicas_per_node(setup, groups) * MB_PER_REPLICA)
+    decimal_size((replicas_per_node(setup, groups) * MB_PER_REPLICA * 1e6) as u64)
 }
 
 /// Returns the bottom edge.

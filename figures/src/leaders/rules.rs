@@ -85,7 +85,7 @@ pub const fn describe(rule: Conflict) -> RuleText {
         Conflict::Certify => RuleText {
             title: "Ask all leaders first",
             how: "A conflict becomes an error",
-            price: "Every accepted write waits for the farthest leader. While any leader is cut off, nobody can write. A lost request blocks its key for a while.",
+            price: "Every accepted write waits for the farthest leader. While any leader is cut off, nobody can write. A request that gets lost, for example on its way to a crashed leader, blocks its key for a while.",
         },
     }
 }

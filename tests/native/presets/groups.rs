@@ -40,5 +40,5 @@ fn one_crash_causes_200_elections_and_only_the_balancer_brings_leaders_back() {
 #[test]
 fn counted_numbers_are_not_called_simulated() {
     shows("many-groups&groups=100000", "100,000 groups would send 400,000 messages per second");
-    shows("many-groups", "\"100,000\",Coalesced,40,400000,47 GB,counted");
+    shows("many-groups", "\"100,000\",Coalesced,40,400000,48 GB,counted");
 }

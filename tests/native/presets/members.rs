@@ -59,7 +59,7 @@ fn a_leader_hands_over_before_it_leaves() {
     });
     assert_eq!(story.collect::<Vec<_>>(), ["n1 leads", "n2 leads", "n1 left"]);
     assert_eq!((latencies(&drained), failed(&drained)), (vec![Some(18); 2], vec![]));
-    assert!(page("drain").starts_with("n1 left the cluster in 40 ms."));
+    assert!(page("drain").starts_with("n1 stepped down as the leader, and left in 40 ms."));
     the_document_says("`drain`", "40 ms");
 }
 

@@ -186,7 +186,7 @@ pub(super) static ALL: &[Preset] = &[
     Preset {
         id: "witness",
         title: "A vote without the data",
-        about: "S3 is a witness: it votes, but keeps no data. If only it knows of the last write, nobody can lead.",
+        about: "S3 is a witness: it votes, but keeps no data. When no other running server knows of the last write, nobody can lead.",
         views: &[Pane::Raft],
         focus: Focus::Failover,
         lesson: "raft",

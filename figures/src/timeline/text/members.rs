@@ -70,9 +70,10 @@ pub fn changed_members(trace: &Trace, until_ns: u64) -> Option<Headline> {
             (format!("{who} is leaving."), "It stays until the other nodes can do without it.")
         }
         (_, Some((heir, ..))) => (format!("{} replaced {who}{took}.", actor(trace, heir)), joining),
-        _ if since_ns.is_some_and(|ns| has_stepped_down(trace, node, ns..=at_ns)) => {
-            (format!("{who} left the cluster{took}."), "It was the leader, and stepped down before it left.")
-        }
+        _ if since_ns.is_some_and(|ns| has_stepped_down(trace, node, ns..=at_ns)) => (
+            format!("{who} stepped down as the leader, and left{took}."),
+            "It stayed until the other nodes could do without it.",
+        ),
         _ => (format!("{who} left the cluster{took}."), "The other nodes no longer wait for it."),
     };
     let second = if is_leaderless && since_ns == Some(at_ns) {

@@ -341,7 +341,7 @@ fn an_explanation_says_who_really_did_what() {
     assert!(second_leader.starts_with("n2 crashed at 100 ms."), "x=1 went to n1: {second_leader}");
     let at_once = explanation("slow-failover&do=0.kill.n1", 0);
     assert!(at_once.contains("n2 became the leader"), "{at_once}");
-    assert_eq!(second("drain"), "It was the leader, and stepped down before it left.");
+    assert_eq!(second("drain"), "It stayed until the other nodes could do without it.");
 }
 
 #[test]
