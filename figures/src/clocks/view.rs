@@ -69,8 +69,8 @@ const fn describe(story: ClockStory) -> Description {
             settings: &["ahead", "bound", "behind", "replicate", "pause", "guard"],
             panel: wait::panel,
             why: [
-                "No node knows the true time. Spanner’s clock, TrueTime, gives a range that contains it. A write takes the end of that range as its timestamp, and stays hidden until the whole range has passed it.",
-                "That takes twice the error bound, and replication runs at the same time. In return, timestamps follow the order in which things really happened. This is called external consistency.",
+                "No node knows the true time. Spanner’s clock, TrueTime, gives a range that contains it, as long as the clock keeps its error bound. A write takes the end of that range as its timestamp, and stays hidden until the whole range has passed it.",
+                "That takes twice the error bound, and replication runs at the same time. In return, and while the bound holds, timestamps follow the order in which things really happened. This is called external consistency.",
             ],
             model: "n1 stores Ben’s balance, and Ben reads it through n2. The bound stays the same during the story, and a message takes 1 ms.",
         },
@@ -138,7 +138,7 @@ fn headline(options: &ClockOptions) -> Headline {
         ClockStory::Wait => (wait::contrast(options), last),
         ClockStory::Restart => ("Ben missed Ann’s payment. With a read restart, he saw it.".into(), last),
         ClockStory::Reverse => {
-            ("Cleo saw an answer without its question. With commit wait, she didn’t.".into(), first)
+            ("Cleo saw an answer without its question. With commit wait, that didn’t happen.".into(), first)
         }
         ClockStory::Follower => {
             ("The follower missed Ann’s payment. When it checked first, Ben saw it.".into(), last)

@@ -31,20 +31,19 @@ fn signed(trace: &Trace, op: OpAt) -> String {
 impl Diagram<'_> {
     pub(super) fn writes(&mut self, story: &Story) {
         for (at, write) in story.writes.iter().enumerate() {
-            let is_stranded = story.is_stranded(write);
+            let is_in = |range: Range<usize>| story.writes[range].iter().any(|other| other.op == write.op);
+            let (is_stranded, is_retry) = (story.is_stranded(write), is_in(0..at));
             let name = operation(self.trace, write.op);
             self.request(
                 write.server,
                 write.at_ns,
                 is_stranded,
-                &[&signed(self.trace, write.op), &name],
+                &[&(signed(self.trace, write.op) + if is_retry { " again" } else { "" }), &name],
                 Some(choices::of_write(story, write)),
             );
             if let Some(at_ns) = write.committed_ns {
                 let point = self.symbol(story.leader(at_ns).unwrap_or(write.server), at_ns, 16.0, check_mark);
-                let is_in =
-                    |range: Range<usize>| story.writes[range].iter().any(|other| other.op == write.op);
-                let attempt = match (is_in(0..at), is_in(at + 1..story.writes.len())) {
+                let attempt = match (is_retry, is_in(at + 1..story.writes.len())) {
                     (true, _) => Some("retry"),
                     (false, true) => Some("first try"),
                     (false, false) => None,

@@ -101,7 +101,7 @@ fn track(results: &Results) -> Track {
             let label = match &line.verb {
                 Verb::Split(_) => "split".into(),
                 Verb::Heal(_) => "healed".into(),
-                Verb::Remove(id) => format!("{} is told to leave", scenario.now().name(*id)),
+                Verb::Remove(id) => format!("request to remove {}", scenario.now().name(*id)),
                 other => verb(scenario.now(), other),
             };
             Mark { at_ns: line.at_ns, label, kind: MarkKind::Fault }

@@ -10,7 +10,7 @@ use quorate_core::{
     consistency::{Guarantee, Merge},
     protocol::multi_leader::{Clock, Deletes},
     storage::conflict::Conflict,
-    trace::{ActorAt, EventKind, OpKind, Operation, VersionAt},
+    trace::{ActorAt, EventKind, OpKind, Operation, Topic, VersionAt},
 };
 
 pub(super) fn headline(run: &RuleRun) -> Headline {
@@ -51,6 +51,10 @@ pub(super) fn headline(run: &RuleRun) -> Headline {
                 run.writer(version),
                 run.dc_name(run.origin(version))
             ),
+        ),
+        Ending::Unanswered(write) if adds_to_siblings(run, write) => (
+            format!("{}’s retry found two counts, and couldn’t add 1.", trace.name(write.client)),
+            "Keeping both values doesn’t suit a counter. A reader has to merge them first, and can’t tell which increments each has.".into(),
         ),
         Ending::Unanswered(write) => (
             format!("There was no “ok” for {}.", without_ok(run, write)),
@@ -299,6 +303,18 @@ fn without_ok(run: &RuleRun, first: &Operation) -> String {
     }
 }
 
+/// True if an increment was refused because the key had several values.
+fn adds_to_siblings(run: &RuleRun, write: &Operation) -> bool {
+    let trace = run.trace();
+    let mut refusals = trace.messages.iter().filter(|message| message.topic == Topic::Refused);
+    run.rule() == Conflict::Siblings
+        && write.kind == OpKind::Increment
+        && refusals.any(|refusal| {
+            refusal.op.is_some_and(|op| trace.operation(op) == write)
+                && run.leader(run.dc(refusal.from), refusal.sent_ns) == refusal.from
+        })
+}
+
 /// The result of a rule in a few words, and whether it is good.
 pub(super) fn verdict(run: &RuleRun) -> (Option<bool>, String) {
     let bad = |text: String| (Some(false), text);
@@ -315,12 +331,16 @@ pub(super) fn verdict(run: &RuleRun) -> (Option<bool>, String) {
         Ending::AppliedTwice => bad("A write counts twice".into()),
         Ending::TakenAway(_) => bad("A write is lost".into()),
         Ending::Stranded(_) => (None, "A write is out of reach".into()),
+        Ending::Unanswered(write) if adds_to_siblings(run, write) => {
+            bad("The retry can’t add 1 to two counts".into())
+        }
         Ending::Unanswered(write) => bad(format!("No “ok” for {}", without_ok(run, write))),
         Ending::Unsettled => (None, "Not in sync yet".into()),
         Ending::Refused(_) if run.rule() != Conflict::Certify => (None, "A write is refused".into()),
-        Ending::Refused(write) => {
-            (Some(true), format!("The writes overlap, so {} must try again", run.trace().name(write.client)))
-        }
+        Ending::Refused(write) => (
+            Some(true),
+            format!("{} must try again, once the other write has arrived", run.trace().name(write.client)),
+        ),
         Ending::Merged(_) => (Some(true), "Nothing is lost".into()),
         Ending::Replaced([old, new]) => {
             (None, format!("No conflict: {} replaces {}", run.write(new), run.write(old)))

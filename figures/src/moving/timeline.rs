@@ -159,7 +159,7 @@ fn faults(board: &mut Board, notes: &mut Notes, story: &Story, axis: &TimeAxis, 
     let reason = match run.ending {
         Ending::Moved | Ending::TooSlow => return top,
         Ending::RolledBack | Ending::CalledOff => "rows differ",
-        Ending::DiskFull => "the disk is full",
+        Ending::DiskFull => "the new disk is full",
         Ending::NeverCaughtUp => "still behind, so we give up",
     };
     if end_ns <= axis.at_ns {

@@ -51,7 +51,7 @@ fn compare(cluster: &Cluster) -> Sheet {
             "Scheme",
             "Moves if a node joins",
             "Moves if the first leaves",
-            "Extra on the fullest node now",
+            "Extra on the fullest node",
             "Map entries",
         ],
         rows,
@@ -87,7 +87,11 @@ pub(super) fn section(cluster: &Cluster) -> Section {
     );
     Section {
         table: Some(sheet(cluster)),
-        ..Section::text("schemes", format!("How do other schemes do with {nodes} nodes?"), [least, notes])
+        ..Section::text(
+            "schemes",
+            format!("How do other schemes do with {nodes} nodes and keys of equal size?"),
+            [least, notes],
+        )
     }
 }
 

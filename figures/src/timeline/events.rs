@@ -198,10 +198,7 @@ impl Annotations {
         });
         let mut changes: Vec<(u64, EventKind, String, Area)> = Vec::new();
         for event in marked.take(MAX_MARKS) {
-            let at_ns = match event.what {
-                EventKind::LeaseEnded { since_ns, .. } => since_ns,
-                _ => event.at_ns,
-            };
+            let at_ns = event.since_ns();
             let at = (place.x(event.actor), layout.y(at_ns));
             let (mark, reach) = match event.what {
                 EventKind::LeaseEnded { .. } => {
@@ -408,7 +405,7 @@ impl Annotations {
             let mut is_placed = self.place(
                 space,
                 message.sent_ns,
-                sizes.iter().flat_map(|label| line.places(label)).collect(),
+                sizes.iter().flat_map(|label| line.places(label, message.topic == Topic::Found)).collect(),
             );
             if !is_placed && pass == Pass::Requests && is_write {
                 // If "cart=eggs" doesn't fit, fall back to "eggs".

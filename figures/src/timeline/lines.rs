@@ -86,10 +86,12 @@ impl Line {
     }
 
     /// Candidate positions for a label: above the line, then below it. On each side, the first choice is a third of the way
-    /// along.
-    pub(super) fn places(&self, label: &Label) -> Vec<Label> {
-        const SHARES: [f64; 7] = [0.31, 0.2, 0.44, 0.56, 0.68, 0.8, 0.08];
+    /// along. If the line joins others at its end, the first choice is its start, where the label can't seem to be theirs.
+    pub(super) fn places(&self, label: &Label, joins_others: bool) -> Vec<Label> {
+        const USUAL: [f64; 7] = [0.31, 0.2, 0.44, 0.56, 0.68, 0.8, 0.08];
+        const FROM_START: [f64; 7] = [0.02, 0.08, 0.2, 0.31, 0.44, 0.56, 0.68];
         const ABOVE: f64 = 6.0;
+        let shares = if joins_others { FROM_START } else { USUAL };
         let (above, below) =
             if self.to.0 > self.from.0 { (Side::Left, Side::Right) } else { (Side::Right, Side::Left) };
         let place = |share: f64, down: f64, side: Side| {
@@ -97,9 +99,13 @@ impl Line {
             label.moved((x, y + down), side)
         };
         // Extend the text away from the sloping line, so that the two never cross.
-        let upper = SHARES.map(|share| place(share, -ABOVE, above));
-        let lower = SHARES.map(|share| place(share, label.size + 1.0, below));
-        upper.into_iter().chain(lower).collect()
+        let upper = shares.map(|share| place(share, -ABOVE, above));
+        let lower = shares.map(|share| place(share, label.size + 1.0, below));
+        if joins_others {
+            upper.into_iter().zip(lower).flat_map(<[Label; 2]>::from).collect()
+        } else {
+            upper.into_iter().chain(lower).collect()
+        }
     }
 
     /// Extra candidate positions for a label that is longer than its line: around the marks at both ends.

@@ -46,7 +46,7 @@ fn restarts_allow_a_causal_reverse() {
     the_page_says("causal-reverse", "Every clock keeps its bound");
     shows(
         "causal-reverse",
-        &["an answer without its question. With commit wait, she didn’t", "though within the bound"],
+        &["an answer without its question. With commit wait, that didn’t happen", "though within the bound"],
     );
     shows("causal-reverse&behind=0&guard=off", &["Cleo saw the question and the answer"]);
 }

@@ -30,6 +30,7 @@ fn copysets_show_how_few_nodes_share_data() {
 fn the_turning_point_of_a_story_has_a_label() {
     assert_labels("false-detection", &["n1 steps down", "x=2 waits out the pause"]);
     assert_labels("likes-twice", &["Ann tries again."]);
+    assert!(picture("likes-twice").contains(">The retry can’t add 1"));
     assert_labels("raft-retry", &["first try", "retry"]);
     assert_labels("new-members", &["has left"]);
     assert_eq!(picture("reused-ids").matches(">ok, ID 2<").count(), 2);

@@ -17,7 +17,7 @@ pub(super) static ALL: &[Preset] = &[
     Preset {
         id: "false-detection",
         title: "Not crashed, just slow",
-        about: "A leader pauses for 75 ms and is replaced. When it wakes up, it takes one write. Then a heartbeat from the new leader makes it step down without an “ok”. No acknowledged write is lost.",
+        about: "A leader pauses for 75 ms and is replaced. When it wakes up, it takes one write. Then a heartbeat from the new leader makes it step down, so that write gets no “ok” and is discarded. No acknowledged write is lost.",
         views: &[Pane::Time],
         focus: Focus::Failover,
         lesson: "failure-detection",

@@ -55,7 +55,7 @@ pub(super) static ALL: &[Preset] = &[
     Preset {
         id: "big-customer",
         title: "One customer outgrows a node",
-        about: "The largest of 50 customers sends 22% of their requests. Plan for that one, not for the average.",
+        about: "The largest of 50 customers sends 22% of all requests. Plan for that one, not for the average.",
         views: &[Pane::Load],
         focus: Focus::Latency,
         lesson: "hot-keys",

@@ -27,7 +27,7 @@ pub(super) static ALL: &[Preset] = &[
     Preset {
         id: "sync-async",
         title: "Should a write wait?",
-        about: "Waiting for both followers takes 26 ms. Not waiting takes 10 ms, but only the leader has the data until it sends the next batch.",
+        about: "Waiting for both followers takes 26 ms. Not waiting takes 10 ms, but only the leader has the data until the next batch arrives.",
         views: &[Pane::Time],
         focus: Focus::Latency,
         lesson: "synchronous-or-asynchronous",

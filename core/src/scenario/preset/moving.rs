@@ -113,7 +113,7 @@ pub(super) static ALL: &[Preset] = &[
     Preset {
         id: "discord",
         title: "Discord moves trillions of messages",
-        about: "From 177 Cassandra nodes to 72 ScyllaDB nodes: Discord expected nine days, and copied up to 3.2 million messages per second. Here that speed lasts throughout, so the rows and bytes are our guess.",
+        about: "From 177 Cassandra nodes to 72 ScyllaDB nodes: Discord expected nine days, and copied up to 3.2 million messages per second. Here that speed lasts throughout, so the rows, the bytes and the 2 MB/s per node are our guess.",
         views: &[Pane::Moving],
         focus: Focus::MovedData,
         lesson: "moving-partitions",

@@ -136,7 +136,7 @@ pub(super) static ALL: &[Preset] = &[
     Preset {
         id: "kafka-racks",
         title: "When Kafka refuses writes",
-        about: "Losing a rack is fine. Lose another broker as well, and half of the partitions refuse writes with acks=all, which need two copies (min.insync.replicas).",
+        about: "Losing a rack is fine. Lose another broker as well, and half of the partitions refuse writes with acks=all, because min.insync.replicas is set to 2.",
         views: &[Pane::Racks],
         focus: Focus::Availability,
         lesson: "racks",

@@ -16,7 +16,7 @@ pub(in crate::scenario) static ALL: &[Preset] = &[
     Preset {
         id: "quarter",
         title: "The new node takes only from B",
-        about: "D takes a quarter of the ring, all of it from B. A and C keep their parts.",
+        about: "D takes a quarter of the ring, all of it from B. A and C keep their parts. That is about first copies: the second and third ones shift on A and C too.",
         views: &[Pane::Ring, Pane::Racks],
         focus: Focus::MovedData,
         lesson: "consistent-hashing",
@@ -86,7 +86,7 @@ pub(in crate::scenario) static ALL: &[Preset] = &[
     Preset {
         id: "weights",
         title: "One node is twice as big",
-        about: "Node-B gets twice the tokens, and with them about twice the share of each other node.",
+        about: "Node-B gets twice the tokens, and with them about twice the share of each other node. That is about first copies: with three copies, all three nodes store everything.",
         views: &[Pane::Ring],
         focus: Focus::Balance,
         lesson: "virtual-nodes",
@@ -106,7 +106,7 @@ pub(in crate::scenario) static ALL: &[Preset] = &[
     Preset {
         id: "node-down",
         title: "Who inherits a crashed node's data?",
-        about: "Node-B has crashed. Each of its ranges now belongs to the next node on the ring. No other range changes its owner.",
+        about: "Node-B has crashed. Each of its ranges now belongs to the next node on the ring. No other range changes its owner. The racks view shows the copies before anything is moved.",
         views: &[Pane::Ring, Pane::Racks],
         focus: Focus::MovedData,
         lesson: "consistent-hashing",

@@ -254,7 +254,7 @@ impl Analysis {
             return Some((format!("Find out why {} {verb} behind.", names.nodes(&behind)), how.into()));
         }
         let how = format!(
-            "`{LIST_BROKERS}` lists the running brokers. Run this on a healthy one. Not listed: start the broker. Listed: look for `ReplicaFetcher` errors in its log. Gone for good: see “Plan a change”."
+            "`{LIST_BROKERS}` lists the running brokers. Run this on a healthy one. If a broker is missing, start it. If it is listed, look for `ReplicaFetcher` errors in its log. If it is gone for good, see “Plan a change”."
         );
         let who = names.nodes(&behind);
         Some((

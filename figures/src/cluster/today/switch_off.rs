@@ -153,7 +153,7 @@ fn time_limit(cluster: &Cluster, domain: &Domain) -> Limit {
 fn keyspace_condition(names: &Names) -> Element {
     let strategy = if names.cluster.ignores_racks { "" } else { "`NetworkTopologyStrategy` with " };
     let text = format!(
-        "Your keyspaces have {strategy}{}. So has `system_auth`, or logins can fail. To check, run this in cqlsh:",
+        "Your keyspaces have {strategy}{}. `system_auth` needs the same, or logins can fail. To check, run this in cqlsh:",
         names.replication_factors()
     );
     let paste = button("paste", "", "Paste its output").with("data-paste", "");

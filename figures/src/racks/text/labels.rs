@@ -66,7 +66,9 @@ pub(super) fn need(racks: &Racks, of: Level) -> String {
         (Level::EachQuorum, _) => "needs a majority of the copies in each data centre".into(),
         (Level::AcksAll { min_insync }, _) => {
             let copies = several(min_insync.min(total.unwrap_or(min_insync)).max(1), "copy", "copies");
-            return format!("With acks=all, a write needs {copies} in sync");
+            return format!(
+                "With acks=all, a write waits for every copy in sync, and here needs at least {copies}"
+            );
         }
     };
     format!("{label} {needs}")

@@ -284,7 +284,7 @@ mod tests {
     fn kafka_caps_its_minimum_at_the_number_of_replicas() {
         let run = Run::new(parse("v=1&s=kafka-racks&rf=1&down=none").scenario);
         assert_eq!(headline(&run), "You can’t switch off any broker.");
-        assert!(reasons(&run).concat().contains("a write needs 1 copy in sync"));
+        assert!(reasons(&run).concat().contains("needs at least 1 copy"));
     }
 
     #[test]

@@ -45,7 +45,7 @@ pub(super) fn of_mode(trace: &Trace, scenario: &Scenario, verdicts: &[Verdict]) 
 
 fn of_event(trace: &Trace, scenario: &Scenario, has_each: bool, event: &Event) -> Option<Mark> {
     let (cluster, script) = (scenario.now(), scenario.experiment().script());
-    let mark = |kind, label| Some(Mark { at_ns: event.at_ns, label, kind });
+    let mark = |kind, label| Some(Mark { at_ns: event.since_ns(), label, kind });
     match event.what {
         EventKind::Invoked(op) if has_each => {
             mark(MarkKind::Request, crate::timeline::text::operation_name(trace, op))

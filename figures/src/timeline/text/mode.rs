@@ -5,6 +5,7 @@ use crate::{
     timeline::{Lane, untested},
 };
 use quorate_core::metrics::{MessageCost, Operations};
+use quorate_core::trace::Outcome;
 use quorate_core::{
     failure_detector::Detector,
     protocol::leader_follower::{
@@ -297,7 +298,10 @@ pub fn facts(lane: &Lane<'_>, until_ns: u64) -> Vec<Fact> {
 
 /// A lane's statistics as of `until_ns`, plus the mean number of messages per write and per read over the whole run.
 pub fn lane_facts(lane: &Lane<'_>, until_ns: u64) -> Vec<Fact> {
-    let costs = [(Operations::Writes, "messages per write"), (Operations::Reads, "messages per read")];
+    let has_refusal =
+        lane.trace.operations.iter().any(|op| op.outcome == Outcome::Fail && !op.kind.is_write());
+    let per_read = if has_refusal { "messages per read, unless refused" } else { "messages per read" };
+    let costs = [(Operations::Writes, "messages per write"), (Operations::Reads, per_read)];
     let costs = costs.into_iter().filter_map(|(operations, what)| {
         let mean = MessageCost::of(lane.trace, operations).mean()?;
         Some(Fact { number: format!("{}", libm::round(mean * 10.0) / 10.0), what, is_bad: false })

@@ -49,7 +49,12 @@ pub(super) fn failover(story: &Story<'_>) -> Option<Headline> {
         let title = format!("The leader was replaced {}.", each.collect::<Vec<_>>().join(" or "));
         return Some(Headline { title, second });
     }
-    story.lanes.iter().find_map(|lane| last_change(lane, story.until_ns)).map(|title| {
+    let changes: Vec<Option<String>> =
+        story.lanes.iter().map(|lane| last_change(lane, story.until_ns)).collect();
+    changes.iter().flatten().next().map(|title| {
+        let modes: Vec<usize> =
+            (0..changes.len()).filter(|mode| changes[*mode].as_ref() == Some(title)).collect();
+        let title = story.in_modes(&modes, title.clone());
         let failed = unanswered(story).map(|failed| failed.title).unwrap_or_default();
         Headline { title, second: format!("{} {failed}", nothing_lost(story)).trim().into() }
     })
@@ -125,8 +130,12 @@ fn lease_end_ns(lane: &Lane<'_>, leader: &Span<LeaderSpan>, until_ns: u64) -> Op
             EventKind::LeaseEnded { .. } | EventKind::Accepted { .. } | EventKind::Leads { .. }
         )
     })?;
-    matches!(last.what, EventKind::LeaseEnded { partition, .. } if partition == leader.value.partition)
-        .then_some(last.at_ns)
+    match last.what {
+        EventKind::LeaseEnded { partition, since_ns } if partition == leader.value.partition => {
+            Some(since_ns)
+        }
+        _ => None,
+    }
 }
 
 /// Says that nothing was lost, and also what could have been lost, so that the setup doesn't sound safer than it is.

@@ -67,7 +67,8 @@ pub fn tally(playback: &Playback, mode: usize) -> (String, bool) {
         (0, 0) if untested == 0 => ("✓ all passed in this run".into(), false),
         (0, 0) => (format!("✓ {tested} passed{rest}"), false),
         (0, _) => (format!("? {undecided} of {tested} not decided{rest}"), false),
-        _ => (format!("✗ {failed} of {tested} failed{rest}"), true),
+        (_, 0) => (format!("✗ {failed} of {tested} failed{rest}"), true),
+        _ => (format!("✗ {failed} of {tested} failed, {undecided} not decided{rest}"), true),
     }
 }
 

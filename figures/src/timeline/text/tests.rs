@@ -4,6 +4,7 @@ use crate::{
     timeline::{Options, View, player::sample::playback, sample::MS, stacked, tests::with_three},
     view::Headline,
 };
+use quorate_core::trace::EventKind;
 use quorate_core::trace::{MessageAt, Moment, OpAt};
 
 fn plain(phrases: &str) -> String {
@@ -298,7 +299,7 @@ fn a_setup_that_avoids_a_violation_is_named_with_its_price() {
 
 #[test]
 fn explanations_name_the_event_that_mattered() {
-    assert!(second("both-die").contains("A second node was down too."));
+    assert!(second("both-die").contains("A follower had the write, but it crashed too."));
     assert!(second("planned-transfer").contains("the next leader catches up first"));
     assert!(explanation("read-flips", 0).starts_with("c3’s read"));
 }
@@ -348,4 +349,13 @@ fn an_explanation_says_who_really_did_what() {
 fn a_causal_run_that_misses_its_own_write_is_explained() {
     assert!(real_time_note(&playback("v=1&s=lww-skew")).is_some());
     assert!(real_time_note(&playback("v=1&s=read-your-writes")).is_none());
+}
+
+#[test]
+fn a_lease_ends_before_the_leader_notices() {
+    let playback = playback("v=1&s=split-brain&model=3");
+    let events = &playback.trace(2).expect("the mode with a lease").events;
+    let noticed = events.iter().find(|event| matches!(event.what, EventKind::LeaseEnded { .. }));
+    // The last heartbeat before the split left at 10 ms, and earned a lease of 15 ms. The next request arrives at 76 ms.
+    assert_eq!(noticed.map(|event| (event.since_ns(), event.at_ns)), Some((25_000_000, 76_000_000)));
 }

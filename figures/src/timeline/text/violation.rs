@@ -262,13 +262,18 @@ fn how_lost(lane: &Lane<'_>, until_ns: u64) -> Option<String> {
     let before = span(crashed_ns.checked_sub(done_ns)?);
     let successor =
         leader(lane, lane.trace.operation(op).partition, until_ns).filter(|(new, _)| *new != node);
-    let is_another_down = |at_ns| {
-        lane.spans.off.all().iter().any(|off| off.actor != node && (off.from_ns..off.to_ns).contains(&at_ns))
+    let has_write = |follower| {
+        let mut own = lane.trace.events.iter().filter(|event| event.actor == follower);
+        own.any(|event| matches!(event.what, EventKind::Received { op: received, .. } if received == op))
+    };
+    let is_holder_down = |at_ns| {
+        let mut down = lane.spans.off.all().iter().filter(|off| (off.from_ns..off.to_ns).contains(&at_ns));
+        down.any(|off| off.actor != node && has_write(off.actor))
     };
     let alone = match (lane.spans.replicated_ns(op), successor) {
         (None, _) => " No other node had the write yet.",
-        (_, Some((_, since_ns))) if is_another_down(since_ns) => {
-            " A follower had the write, but the new leader did not. A second node was down too."
+        (_, Some((_, since_ns))) if is_holder_down(since_ns) => {
+            " A follower had the write, but it crashed too. The new leader didn’t have it."
         }
         (_, Some(_)) => " A follower had the write, but the new leader did not.",
         (_, None) => "",
