@@ -5,7 +5,7 @@ use super::{
     rows::{DrawResult, Root, draw_text, text},
 };
 use crate::{
-    picture::{Element, Paint, text_width},
+    picture::{Element, Paint, measure::wrapped, text_width},
     text,
     timeline::{round_step, text::Unit},
 };
@@ -80,11 +80,15 @@ impl Curves<'_> {
     /// Draws the chart, and returns its size.
     pub(crate) fn draw(&self, width: f64) -> ((f64, f64), Vec<Element>) {
         let width = width.clamp(200.0, 2_000.0) as u32;
-        let height = self.shown.len() as u32 * ROW + HEIGHT + FOOT;
+        let height = self.legend_rows(width) * ROW + HEIGHT + FOOT;
         let mut drawn = Vec::new();
         // Drawing to our backend can't fail, so the result is safe to ignore.
         let _ = self.draw_in((width, height), &mut drawn);
         ((width.into(), height.into()), drawn)
+    }
+
+    fn legend_rows(&self, width: u32) -> u32 {
+        self.shown.iter().map(|shown| legend_lines(shown, width).len() as u32).sum()
     }
 
     fn most(&self) -> (f64, f64) {
@@ -101,7 +105,7 @@ impl Curves<'_> {
 
     fn draw_in(&self, size: (u32, u32), drawn: &mut Vec<Element>) -> DrawResult {
         let root = PictureBackend::new(size, drawn).into_drawing_area();
-        let top = (self.shown.len() as u32 * ROW) as i32;
+        let top = (self.legend_rows(size.0) * ROW) as i32;
         let most = self.most();
         let numbers = numbers(self.y, most.1, f64::from(HEIGHT) / NUMBERS.1);
         let widest = numbers.iter().map(|(_, label)| text_width(label, 13.0, false)).fold(0.0, f64::max);
@@ -112,7 +116,7 @@ impl Curves<'_> {
         let (x, y) = (0.0..most.0, 0.0..most.1);
         let pixels = (frame.left..frame.right, frame.foot..frame.top);
         let area = root.apply_coord_spec(Cartesian2d::<RangedCoordf64, RangedCoordf64>::new(x, y, pixels));
-        for (row, shown) in self.shown.iter().enumerate() {
+        for shown in &self.shown {
             if !shown.band.is_empty() {
                 area.draw(&Polygon::new(shown.band.clone(), filled(Paint::Line)))?;
             }
@@ -121,9 +125,8 @@ impl Curves<'_> {
             for mark in &shown.marks {
                 area.draw(&Circle::new(*mark, 4, filled(shown.paint)))?;
             }
-            explain(&root, row, shown, size.0.into())?;
         }
-        Ok(())
+        draw_legend(&root, &self.shown, size.0)
     }
 
     fn draw_axes(&self, root: &Root<'_>, frame: &Frame, numbers: Vec<(f64, String)>) -> DrawResult {
@@ -190,14 +193,25 @@ fn shade(root: &Root<'_>, frame: &Frame, period: &Period) -> DrawResult {
     draw_text(root, label.clone(), place, text(13.0, Paint::Ink, HPos::Left, false))
 }
 
-/// Draws a curve's legend entry, with a sample of its line. Text in brackets is dropped if it doesn't fit.
-fn explain(root: &Root<'_>, row: usize, shown: &StyledCurve, width: f64) -> DrawResult {
-    let fits = 30.0 + text_width(&shown.label, 14.0, false) * 0.92 <= width;
-    let short = shown.label.split(" (").next().filter(|_| !fits);
-    let label = short.unwrap_or(&shown.label).to_string();
-    let y = (row as u32 * ROW + ROW / 2) as i32;
-    root.draw(&PathElement::new([(0, y), (22, y)], outlined(shown.paint, shown.stroke)))?;
-    draw_text(root, label, (30, y), text(14.0, Paint::Ink, HPos::Left, false))
+/// The lines of a curve's legend entry. If it doesn't fit, text in brackets is dropped, and the rest is wrapped.
+fn legend_lines(shown: &StyledCurve, width: u32) -> Vec<String> {
+    // `text_width` overestimates.
+    let room = f64::from(width - 30) / 0.92;
+    let short = shown.label.split(" (").next().filter(|_| text_width(&shown.label, 14.0, false) > room);
+    wrapped(short.unwrap_or(&shown.label), 14.0, false, room)
+}
+
+/// Draws an entry for each curve, with a sample of its line.
+fn draw_legend(root: &Root<'_>, curves: &[StyledCurve], width: u32) -> DrawResult {
+    let mut y = (ROW / 2) as i32;
+    for shown in curves {
+        root.draw(&PathElement::new([(0, y), (22, y)], outlined(shown.paint, shown.stroke)))?;
+        for line in legend_lines(shown, width) {
+            draw_text(root, line, (30, y), text(14.0, Paint::Ink, HPos::Left, false))?;
+            y += ROW as i32;
+        }
+    }
+    Ok(())
 }
 
 fn hairline() -> ShapeStyle {

@@ -518,7 +518,7 @@ pub(super) fn legend(board: &mut Board, payments: &[Payment], (mut y, width): (f
     let any = |test: fn(&Payment) -> bool| payments.iter().any(test);
     let items = [
         (any(|it| !it.run.locks.is_empty()), Paint::Bad, "the account is locked"),
-        (any(|it| it.run.delayed().next().is_some()), Paint::Soft, "another request waits"),
+        (any(|it| it.run.delayed().next().is_some()), Paint::Soft, "a request waits"),
         (any(|it| it.gap_ns() > 0), Paint::Warn, "the money is in neither account"),
         (any(|it| it.run.saved.len() + it.run.account_saves.len() > 0), Paint::Lead, "saved on disk"),
     ];

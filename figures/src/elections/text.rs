@@ -376,7 +376,7 @@ fn recovered(story: &Story, outage: &Outage) -> (String, String) {
     }
     if rules.loyalty_ns() > rules.timeout_ns[1] {
         return (
-            format!("{name} {what}, but its lease held up the next election."),
+            format!("{name} {what}, but its lease delayed the next election."),
             format!(
                 "A lease lets a leader answer reads alone, so nobody may replace it until the lease ends. In all, it took {gap} to elect {}.",
                 story.name(new)

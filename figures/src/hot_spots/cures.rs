@@ -50,7 +50,7 @@ pub(super) fn words(cure: Cure) -> Words {
             "compound key",
             "a compound key",
             "Use a compound key",
-            "Queries by the old key ask every partition. We assume there are none.",
+            "Every row has to be rewritten first. Queries by the old key ask every partition. We assume there are none.",
         ),
         Cure::Cache => words("cache", "a cache", "Cache reads for a second", "Reads can be a second old."),
         Cure::Coalesce => words(

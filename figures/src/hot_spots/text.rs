@@ -355,7 +355,7 @@ pub(super) fn why(scenario: &Scenario, story: &Story) -> Vec<String> {
     let worst = &story.run.samples[story.worst()];
     let cause = match story.busiest(worst).1.cause {
         _ if scenario.load().evict_ns.is_some() => {
-            "A heartbeat waits in the same queue as the requests, so a busy node looks like a dead one. Removing it takes capacity away just when the cluster needs it most."
+            "Here, a heartbeat waits in the same queue as the requests, so a busy node looks like a dead one. Removing it takes capacity away just when the cluster needs it most."
         }
         _ if scenario.experiment().retries() > 0 => {
             "A retry is one more request for a node that already has too many. Waiting longer between retries only delays them. It takes fewer requests, or a queue that drops what nobody waits for."
@@ -374,7 +374,7 @@ pub(super) fn why(scenario: &Scenario, story: &Story) -> Vec<String> {
         }
         Cause::Newest => "Sorted keys keep neighbours together, and all new timestamps are neighbours.",
         Cause::ManyKeys => {
-            "A node’s queue stays short until it is almost full. Once more requests arrive than it can serve, the queue grows until they time out."
+            "A node’s queue stays short until its load is almost 100%. Once more requests arrive than it can serve, the queue grows until they time out."
         }
     };
     vec![cause.into(), "p99 is the time within which 99 of 100 requests are answered. Load is the work that arrives, as a share of what the node can do.".into()]

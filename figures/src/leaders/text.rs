@@ -337,10 +337,9 @@ pub(super) fn verdict(run: &RuleRun) -> (Option<bool>, String) {
         Ending::Unanswered(write) => bad(format!("No “ok” for {}", without_ok(run, write))),
         Ending::Unsettled => (None, "Not in sync yet".into()),
         Ending::Refused(_) if run.rule() != Conflict::Certify => (None, "A write is refused".into()),
-        Ending::Refused(write) => (
-            Some(true),
-            format!("{} must try again, once the other write has arrived", run.trace().name(write.client)),
-        ),
+        Ending::Refused(write) => {
+            (Some(true), format!("{} is refused, and knows it", run.trace().name(write.client)))
+        }
         Ending::Merged(_) => (Some(true), "Nothing is lost".into()),
         Ending::Replaced([old, new]) => {
             (None, format!("No conflict: {} replaces {}", run.write(new), run.write(old)))

@@ -134,7 +134,7 @@ const fn why(method: Method) -> &'static str {
             "A copy is out of date before it is finished. So the old partition records every change, and the new one applies them until it has almost caught up. Then only the last few changes make writes wait."
         }
         Method::Dual => {
-            "If every write goes to both sides, no changes pile up. But the copier then races with the clients. This is safe if the copier keeps each value’s original timestamp, and every delete leaves a tombstone, as in Cassandra and ScyllaDB."
+            "If every write goes to both sides, no changes pile up. But the copier then races with the clients. This is safe if the copier keeps each value’s original timestamp, and every delete leaves a tombstone that outlasts the copy. A write can still fail on one side, so compare both before the switch."
         }
         Method::Redis => {
             "Each key is on exactly one node at any time, so there is nothing to catch up with. Instead, clients have to find out where a key is right now. And there is no second copy to go back to."

@@ -277,7 +277,7 @@ fn growth(scenario: &Scenario, run: &RangeRun) -> (String, String) {
     let dropped = dropped.unwrap_or_default();
     if run.space.is_time() && run.nodes.len() > 1 {
         let title =
-            format!("After {}, only one node at a time wrote new rows.", several(count, "split", "splits"));
+            format!("Despite {}, only one node at a time wrote new rows.", several(count, "split", "splits"));
         return (
             title,
             format!(

@@ -44,12 +44,10 @@ pub fn why(run: &Run) -> Vec<Phrase> {
     let hash = run.scenario().now().hash();
     let hex = followed.value.hexadecimal(hash);
     let hex = if hex.len() > 8 { format!("{}…", &hex[..8]) } else { hex };
+    let sign = if hash.is_signed() { ", read as a signed number," } else { "" };
     let place = match run.modulo() {
         Some(_) => ". ".into(),
-        None => {
-            let sign = if hash.is_signed() { ", read as a signed number," } else { "" };
-            format!(", which{sign} is at {} on the ring. ", degrees(followed.value.point().degrees()))
-        }
+        None => format!(", which{sign} is at {} on the ring. ", degrees(followed.value.point().degrees())),
     };
     let key = code(short_key(run.scenario().pick().as_str()));
     let mut texts = vec![key, plain(" hashes to "), code(hex), plain(place)];

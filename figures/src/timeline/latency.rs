@@ -95,5 +95,10 @@ mod tests {
         assert!(svg.contains("By the formula") && svg.contains("stroke-dasharray"));
         assert_eq!(svg.matches("<circle").count(), 4);
         assert!(!svg.contains("NaN") && !svg.contains("inf"));
+        let narrow = to_svg(&latency(&modes, &[], 288.0), Palette::Light);
+        assert!(
+            narrow.contains("99\u{202f}ms</text>")
+                && !narrow.contains("50\u{202f}ms, 99% within 99\u{202f}ms</text>")
+        );
     }
 }

@@ -92,7 +92,7 @@ fn semi_synchronous_replication_loses_what_raft_never_acknowledged() {
 #[test]
 fn nobody_else_leads_while_a_lease_lasts_unless_a_clock_is_too_slow() {
     the_page_says("read-lease", "2 seconds");
-    shows("read-lease", "S1 lost its majority, but its lease held up the next election.");
+    shows("read-lease", "S1 lost its majority, but its lease delayed the next election.");
     shows("read-lease", "it took 2.3 s to elect");
     shows("read-lease", "3400,Ann,read x,,,no answer");
     the_page_says("slow-clock", "half speed");

@@ -99,7 +99,7 @@ impl KeyHistory {
             let must = succeeded.is_some();
             entries.push(RankedOperation { at: *at, call: 0, ret: NEVER, must, transition });
         }
-        instants.sort_unstable();
+        instants.order();
         for (rank, (_, is_end, place)) in (1..).zip(instants) {
             if let Some(entry) = entries.get_mut(place as usize) {
                 *(if is_end { &mut entry.ret } else { &mut entry.call }) = rank;

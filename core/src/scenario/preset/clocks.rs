@@ -56,7 +56,7 @@ pub(super) static ALL: &[Preset] = &[
     Preset {
         id: "follower-read",
         title: "Read the past, nearby",
-        about: "A follower answers without asking anybody, if the read looks 4.2 seconds into the past.",
+        about: "A follower answers without asking anybody, if the read looks 4.2 seconds into the past. So it misses newer writes.",
         views: &[Pane::Clocks],
         focus: Focus::Latency,
         lesson: "clocks",

@@ -7,7 +7,7 @@ pub(super) static ALL: &[Preset] = &[
     Preset {
         id: "split-brain",
         title: "Two leaders at once",
-        about: "After a network split, two leaders take writes. An expired lease stops the old one. Replication is asynchronous, so any of these setups can lose a write.",
+        about: "After a network split, two leaders take writes. Epochs stop the old one once the network heals, and a lease stops it earlier. Replication is asynchronous, so any of these setups can lose a write.",
         views: &[Pane::Time],
         focus: Focus::Guarantee(Guarantee::OneWriter),
         lesson: "split-brain",

@@ -35,7 +35,7 @@ pub(super) static ALL: &[Preset] = &[
     Preset {
         id: "likes",
         title: "Too many likes for one counter",
-        about: "A read cache can’t take writes. Ten counters instead of one can.",
+        about: "A read cache can’t take writes. Ten counters instead of one can. Here nobody reads the count: reads would ask all ten, and need a cache.",
         views: &[Pane::Load],
         focus: Focus::Latency,
         lesson: "hot-keys",

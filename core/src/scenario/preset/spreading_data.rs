@@ -56,7 +56,7 @@ pub(in crate::scenario) static ALL: &[Preset] = &[
     Preset {
         id: "cassandra-16",
         title: "16 random tokens per node",
-        about: "A sixth node has just joined, and each has 16 random tokens. Cassandra 4 also uses 16, but chooses them to even out the shares.",
+        about: "A sixth node has just joined, and each has 16 random tokens. Cassandra 4 also uses 16, but chooses them to even out the shares. With all three copies counted, this draw is much less even.",
         views: &[Pane::Ring],
         focus: Focus::Balance,
         lesson: "virtual-nodes",
@@ -66,7 +66,7 @@ pub(in crate::scenario) static ALL: &[Preset] = &[
     Preset {
         id: "cassandra-balanced",
         title: "Even shares with 16 tokens",
-        about: "Since version 4, Cassandra chooses tokens that even out the load. The dashed bars show the same nodes with random tokens, from an unusually bad draw.",
+        about: "Since version 4, Cassandra chooses tokens that even out the load. The dashed bars show the same nodes with random tokens, which are unusually uneven here once all copies count.",
         views: &[Pane::Ring],
         focus: Focus::Balance,
         lesson: "virtual-nodes",

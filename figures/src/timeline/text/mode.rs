@@ -4,16 +4,16 @@ use crate::{
     text::{list, several},
     timeline::{Lane, untested},
 };
-use quorate_core::metrics::{MessageCost, Operations};
-use quorate_core::trace::Outcome;
 use quorate_core::{
     failure_detector::Detector,
+    metrics::{MessageCost, Operations},
     protocol::leader_follower::{
         Ack, Elect, Fence, Judge, LogKind, MinFollowers, ReadConcern, Reads, Rejoin, Rules, Stage, Standbys,
         Store, Waits,
     },
     real_systems::{Chosen, SystemSetting},
     scenario::{Replication, Scenario},
+    trace::Outcome,
 };
 
 /// A title and an explanation for each mode. Modes are named after their acknowledgement rule or, if they all share it, after the

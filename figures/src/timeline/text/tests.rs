@@ -4,8 +4,7 @@ use crate::{
     timeline::{Options, View, player::sample::playback, sample::MS, stacked, tests::with_three},
     view::Headline,
 };
-use quorate_core::trace::EventKind;
-use quorate_core::trace::{MessageAt, Moment, OpAt};
+use quorate_core::trace::{EventKind, MessageAt, Moment, OpAt};
 
 fn plain(phrases: &str) -> String {
     phrases.replace('\u{202f}', " ")
