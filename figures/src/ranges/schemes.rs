@@ -89,7 +89,7 @@ pub(super) fn section(cluster: &Cluster) -> Section {
         table: Some(sheet(cluster)),
         ..Section::text(
             "schemes",
-            format!("How do other schemes do with {nodes} nodes and keys of equal size?"),
+            format!("With keys of equal size, how do other schemes do on {nodes} nodes?"),
             [least, notes],
         )
     }

@@ -73,7 +73,9 @@ pub(super) fn range(scenario: &Scenario, run: &RangeRun, block: &Block, at_ns: u
 /// The events that get a line across the picture. Each entry is (time, two-line note, whether the line is solid).
 pub(super) fn events(scenario: &Scenario, run: &RangeRun) -> Vec<(u64, [String; 2], bool)> {
     let (options, mut events) = (scenario.load(), Vec::new());
-    events.extend(run.loaded_ns.map(|ns| (ns, ["loaded".into(), String::new()], true)));
+    // On a phone, this note would take the place of the one about the surge.
+    let loaded_ns = run.loaded_ns.filter(|_| surge_ns(scenario, run).is_none());
+    events.extend(loaded_ns.map(|ns| (ns, ["loaded".into(), String::new()], true)));
     for (at_ns, event) in &run.events {
         if let RangeEvent::Drop(whole_mb, rows_mb) = event {
             events.push((*at_ns, ["deleted".into(), size(whole_mb + rows_mb)], false));

@@ -16,7 +16,7 @@ pub(in crate::scenario) static ALL: &[Preset] = &[
     Preset {
         id: "quarter",
         title: "The new node takes only from B",
-        about: "D takes a quarter of the ring, all of it from B. A and C keep their parts. That is about first copies: the second and third ones shift on A and C too.",
+        about: "D takes a quarter of the ring, all of it from B. A and C keep their parts. Only the first copy of each key is counted.",
         views: &[Pane::Ring, Pane::Racks],
         focus: Focus::MovedData,
         lesson: "consistent-hashing",
