@@ -1,6 +1,7 @@
 //! The picture of an example shows what its headline is about.
 
-use super::picture;
+use super::{picture, run};
+use quorate_figures::racks::text::load_change;
 
 #[track_caller]
 fn assert_labels(example: &str, labels: &[&str]) {
@@ -23,7 +24,10 @@ fn a_surge_shows_the_load_of_the_busiest_node() {
 
 #[test]
 fn copysets_show_how_few_nodes_share_data() {
-    assert_labels("copysets", &["4 neighbours"]);
+    let run = run("copysets");
+    let label = |racks: Option<_>| load_change(&run, racks.expect("a placement"), 0, 300.0);
+    assert_eq!(label(run.racks()), "shares data with 4 nodes");
+    assert_eq!(label(run.racks_other()), "shares data with 29 nodes");
 }
 
 #[test]

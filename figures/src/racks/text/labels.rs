@@ -149,19 +149,10 @@ pub(super) fn compares_copysets(run: &Run) -> bool {
 }
 
 /// Like [`node_load`], but after nodes joined or left it shows the change instead: "250 copies, 84 fewer". In a comparison with
-/// copysets, it shows what they change: "82 copies, shared with 4 nodes".
+/// copysets, it shows what they change: "shares data with 4 nodes".
 pub fn load_change(run: &Run, racks: &Racks, place: u32, width: f64) -> String {
     if compares_copysets(run) {
-        let (copies, neighbours) = (racks.loads().copies[place as usize], racks.neighbours(place));
-        return if width < 170.0 {
-            several(neighbours, "neighbour", "neighbours")
-        } else {
-            format!(
-                "{}, shared with {}",
-                several(copies, "copy", "copies"),
-                several(neighbours, "node", "nodes")
-            )
-        };
+        return format!("shares data with {}", several(racks.neighbours(place), "node", "nodes"));
     }
     let was = run.racks_before().filter(|before| {
         racks.cluster() == run.scenario().now()
