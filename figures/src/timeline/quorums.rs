@@ -178,7 +178,7 @@ fn hints(trace: &Trace, event: &Event) -> Option<String> {
     })
 }
 
-/// What a client found, if it asked the replicas itself. There is then no message that could show the result.
+/// The result of a read whose client asked the replicas itself. No message carries that result, so it needs its own label.
 fn own_result(trace: &Trace, read: &Operation, request: &Request) -> Option<String> {
     let is_own =
         read.kind == OpKind::Get && request.coordinator?.0 == read.client && request.chosen.len() < 2;
