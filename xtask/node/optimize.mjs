@@ -1,7 +1,7 @@
-// Does the work of `wasm-opt -O1` for each file, in place. Usage: node optimize.mjs <file.wasm>…
+// Does the work of `wasm-opt -O2` for each file, in place. Usage: node optimize.mjs <file.wasm>…
 //
-// Binaryen needs two seconds to start, and the page has hundreds of modules, so one process does them all. Higher levels take longer,
-// and their result compresses no better.
+// Binaryen needs two seconds to start, and the page has hundreds of modules, so one process does them all. `-Oz` makes smaller files,
+// but they compress worse.
 import { readFileSync, writeFileSync } from "node:fs";
 
 // Binaryen warns once per module about the names of labels, which it drops anyway.
@@ -9,8 +9,10 @@ const report = console.error;
 console.error = (line) => /unknown name subsection/.test(line) || report(line);
 const { default: binaryen } = await import("binaryen");
 
-binaryen.setOptimizeLevel(1);
+binaryen.setOptimizeLevel(2);
 binaryen.setShrinkLevel(0);
+// Inlining turns the copies of a generic function into code that is all different, and so compresses worse.
+binaryen.setOneCallerInlineMaxSize(0);
 for (const file of process.argv.slice(2)) {
   const module = binaryen.readBinary(readFileSync(file));
   module.optimize();
