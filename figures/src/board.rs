@@ -2,6 +2,7 @@
 
 use crate::{
     picture::{Element, Paint, Part, Path, measure::wrapped, text_width},
+    time_scale::TimeScale,
     timeline::{
         marks,
         player::{Track, snap_ns},
@@ -48,22 +49,19 @@ pub struct Target {
 }
 
 /// Lets readers choose an instant by dragging along a time axis.
-#[derive(Clone, Copy, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Handle {
     /// The setting that holds the instant.
     pub key: &'static str,
     /// True if the axis is horizontal.
     pub is_across: bool,
-    /// The positions of time 0 and of `until_ns` along the axis.
-    pub(crate) ys: (f64, f64),
-    pub(crate) until_ns: u64,
+    pub(crate) axis: TimeScale,
 }
 
 impl Handle {
     /// The instant at a position along the axis.
-    pub fn at_ns(self, y: f64) -> u64 {
-        let share = ((y - self.ys.0) / (self.ys.1 - self.ys.0)).clamp(0.0, 1.0);
-        snap_ns((share * self.until_ns as f64) as u64, self.until_ns)
+    pub fn at_ns(&self, position: f64) -> u64 {
+        snap_ns(self.axis.at_ns(position), self.axis.until_ns())
     }
 }
 

@@ -75,6 +75,7 @@ mod shared;
 pub mod stale_reads;
 pub mod systems;
 pub mod text;
+mod time_scale;
 pub mod timeline;
 pub mod tool;
 pub mod versions;

@@ -10,6 +10,7 @@ use crate::{
     picture::{Element, Paint},
     racks::hatch,
     text::several,
+    time_scale::TimeScale,
     timeline::marks,
 };
 use quorate_core::{
@@ -275,8 +276,11 @@ impl Diagram<'_> {
     }
 
     fn handle(&mut self, (x, y): (f64, f64), key: &'static str, target: Target) {
-        let handle =
-            Handle { key, is_across: false, ys: (self.top, self.top + HEIGHT), until_ns: self.until_ns };
+        let handle = Handle {
+            key,
+            is_across: false,
+            axis: TimeScale::even((self.top, self.top + HEIGHT), self.until_ns),
+        };
         self.board
             .targets
             .push(([x - 16.0, y - 16.0, 32.0, 32.0], Target { handle: Some(handle), ..target }));

@@ -50,7 +50,7 @@ fn random_faults_give_a_legible_picture_and_working_suggestions() {
 fn the_crash_can_be_dragged() {
     let board = (BOARD.draw)(&results("v=1&s=blocked"), 1_216.0, false);
     let ([_, top, _, height], target) = board.targets.iter().find(|(_, it)| it.handle.is_some()).unwrap();
-    let handle = target.handle.unwrap();
+    let handle = target.handle.as_ref().unwrap();
     let crash_ns = preset::find("blocked").unwrap().scenario().commit().crash_ns;
     assert_eq!((handle.key, Some(handle.at_ns(top + height / 2.0))), ("crash", crash_ns));
 }

@@ -144,8 +144,8 @@ impl<'a> Diagram<'a> {
         }
     }
 
-    /// Puts a mark on a lifeline, moving it down a little to avoid other marks. Returns its position, or `None` if there is no
-    /// room.
+    /// Puts a mark on a lifeline. If the axis couldn't make room for it, it moves down a little. Returns its position, or `None`
+    /// if that doesn't help either.
     pub(super) fn symbol(
         &mut self,
         id: ServerId,

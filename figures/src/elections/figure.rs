@@ -97,12 +97,7 @@ fn raft(board: &mut Board, story: &Story, layout: &Layout, instants: &[u64], is_
     diagram.changes(story);
     diagram.finish(instants);
     for (at_ns, key) in instants.iter().zip(["at", "then"]) {
-        let handle = Some(Handle {
-            key,
-            is_across: false,
-            ys: (layout.top, layout.bottom),
-            until_ns: layout.until_ns,
-        });
+        let handle = Some(Handle { key, is_across: false, axis: layout.axis.clone() });
         board
             .targets
             .push((tab_area(layout, *at_ns), Target { handle, ..choices::of_tab(story, key, *at_ns) }));
@@ -132,8 +127,9 @@ fn raft(board: &mut Board, story: &Story, layout: &Layout, instants: &[u64], is_
     if !story.writes.is_empty() || story.changes().next().is_some() {
         legend.add(check_mark, "committed");
     }
+    let stretch = if layout.axis.is_even() { "" } else { " The axis is stretched where events are close." };
     legend.note(&format!(
-        "F: starts as a follower. {}Heartbeats and replies to writes are hidden.",
+        "F: starts as a follower. {}Heartbeats and replies to writes are hidden.{stretch}",
         clients(story)
     ))
 }

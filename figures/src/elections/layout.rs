@@ -1,8 +1,18 @@
 //! Computes the positions of lifelines and times. Servers on the same side of the first network split are adjacent.
 
-use super::story::Story;
-use crate::timeline::{round_step, text::Unit};
-use quorate_core::{protocol::raft::ServerId, trace::NetworkSplit, util::OrderBy};
+use super::{
+    ballots::has_passed,
+    story::{Story, server},
+};
+use crate::{
+    time_scale::TimeScale,
+    timeline::{round_step, text::Unit},
+};
+use quorate_core::{
+    protocol::raft::{Campaign, ServerId},
+    trace::{EventKind, NetworkSplit},
+    util::OrderBy,
+};
 
 /// The width of the time axis with its labels.
 pub(super) const AXIS: f64 = 42.0;
@@ -16,6 +26,7 @@ pub(super) struct Layout {
     pub(super) top: f64,
     pub(super) bottom: f64,
     pub(super) until_ns: u64,
+    pub(super) axis: TimeScale,
     /// The servers from left to right.
     pub(super) order: Vec<ServerId>,
     /// The distance between lifelines that no split ever separates.
@@ -43,7 +54,8 @@ impl Layout {
             x += gap * pitch;
         }
         let (top, until_ns) = (top + HEAD, story.scenario.experiment().until_ns());
-        Layout { left, right: left + width, top, bottom: top + height, until_ns, order, pitch, xs }
+        let axis = TimeScale::with_room((top, top + height), until_ns, marks(story));
+        Layout { left, right: left + width, top, bottom: top + height, until_ns, axis, order, pitch, xs }
     }
 
     pub(super) fn x(&self, id: ServerId) -> f64 {
@@ -51,7 +63,7 @@ impl Layout {
     }
 
     pub(super) fn y(&self, at_ns: u64) -> f64 {
-        self.top + (self.bottom - self.top) * at_ns.min(self.until_ns) as f64 / self.until_ns as f64
+        self.axis.position(at_ns)
     }
 
     pub(super) fn point(&self, id: ServerId, at_ns: u64) -> (f64, f64) {
@@ -72,6 +84,27 @@ impl Layout {
         let digits = self.unit().number(self.until_ns, 0).len() as u32;
         self.unit().number(ns, 3_u32.saturating_sub(digits))
     }
+}
+
+/// When and on which lifeline the diagram has a mark.
+fn marks(story: &Story) -> Vec<(u64, ServerId)> {
+    let mut marks = Vec::new();
+    for one in &story.candidacies {
+        if one.campaign != Campaign::PreVote || !has_passed(story, one) {
+            marks.push((one.at_ns, one.server));
+        }
+    }
+    for event in &story.trace().events {
+        use EventKind::{Crashed, Killed, Leads, Restarted, Served};
+        if matches!(event.what, Leads { .. } | Killed | Crashed | Restarted | Served(_)) {
+            marks.extend(server(story.trace(), event.actor).map(|id| (event.at_ns, id)));
+        }
+    }
+    let commits = story.writes.iter().filter_map(|write| write.committed_ns);
+    for at_ns in commits.chain(story.changes().map(|(at_ns, _)| at_ns)) {
+        marks.extend(story.leader(at_ns.saturating_sub(1)).map(|id| (at_ns, id)));
+    }
+    marks
 }
 
 pub(super) fn order(story: &Story) -> Vec<ServerId> {

@@ -72,6 +72,6 @@ fn every_obstacle_has_a_fix() {
 fn the_handle_of_the_switch_is_where_its_lag_is() {
     let board = (BOARD.draw)(&results("cutover=600s&hold=never"), 1_216.0, false);
     let (area, handle) =
-        board.targets.iter().find_map(|(area, target)| Some((area, target.handle?))).unwrap();
+        board.targets.iter().find_map(|(area, target)| Some((area, target.handle.as_ref()?))).unwrap();
     assert_eq!(handle.at_ns(area[0] + area[2] / 2.0), 600_000_000_000);
 }

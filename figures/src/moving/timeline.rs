@@ -12,6 +12,7 @@ use crate::{
     chart::strip::TimeAxis,
     picture::{Element, Paint},
     racks::hatch,
+    time_scale::TimeScale,
 };
 use quorate_core::{
     resharding::{Ending, Pause, Phase, Side, Span},
@@ -271,7 +272,8 @@ fn handle(board: &mut Board, story: &Story, axis: &TimeAxis, bottom: f64) {
     board.add(Element::rect((x - 6.0, y - 11.0), (12.0, 22.0)).with("rx", "4").with("fill", Paint::Accent));
     board.add(Element::line((x, y - 6.0), (x, y + 6.0), Paint::Paper, 1.5));
     let fact = "Drag it to the left to switch earlier. More changes are left, so writes wait longer.";
-    let handle = Some(Handle { key: "cutover", is_across: true, ys: (right, left), until_ns: most_ns });
+    let handle =
+        Some(Handle { key: "cutover", is_across: true, axis: TimeScale::even((right, left), most_ns) });
     let target = Target::new("The start of the switch".into(), fact.into(), choices::lags(story));
     board.targets.push(([x - 14.0, y - 22.0, 28.0, 44.0], Target { handle, ..target }));
 }

@@ -28,14 +28,14 @@ pub(super) fn use_drag(board: &Shared<Board>, dispatch: &Dispatch, player: &Call
     let start = {
         let (held, board) = (held.clone(), board.clone());
         move |event: PointerEvent| {
-            let handle = target_of(&event).and_then(|at| board.targets.get(at)?.1.handle);
-            *held.borrow_mut() = handle.map(|handle| (handle, along(handle, &event)));
+            let handle = target_of(&event).and_then(|at| board.targets.get(at)?.1.handle.as_ref());
+            *held.borrow_mut() = handle.map(|handle| (handle.clone(), along(handle, &event)));
         }
     };
     let follow = {
         let (held, board, dispatch, player) = (held.clone(), board.clone(), dispatch.clone(), player.clone());
         move |event: PointerEvent| {
-            let Some((handle, origin)) = *held.borrow() else { return };
+            let Some((ref handle, origin)) = held.borrow().clone() else { return };
             let Some(picture) = picture_of(&event).filter(|_| event.buttons() != 0) else { return };
             if !picture.has_pointer_capture(event.pointer_id())
                 && (along(handle, &event) - origin).abs() < SLACK
@@ -63,7 +63,7 @@ pub(super) fn use_drag(board: &Shared<Board>, dispatch: &Dispatch, player: &Call
     Drag { start: start.into(), follow: follow.into(), finish: finish.into() }
 }
 
-fn along(handle: Handle, event: &PointerEvent) -> i32 {
+fn along(handle: &Handle, event: &PointerEvent) -> i32 {
     if handle.is_across { event.client_x() } else { event.client_y() }
 }
 
