@@ -458,7 +458,7 @@ const HEADLINES: [(&str, &str, &str); 12] = [
     ),
     (
         "v=1&s=kafka-racks",
-        "With rack r1 and Broker 2 down, 12 of 24 partitions can’t be written with acks=all.",
+        "With Broker 2 and rack r1 down, 12 of 24 partitions can’t be written with acks=all.",
         "Rack r1 was already down. On its own, losing Broker 2 would have been harmless.",
     ),
     (

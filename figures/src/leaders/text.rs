@@ -338,7 +338,7 @@ pub(super) fn verdict(run: &RuleRun) -> (Option<bool>, String) {
         Ending::Unsettled => (None, "Not in sync yet".into()),
         Ending::Refused(_) if run.rule() != Conflict::Certify => (None, "A write is refused".into()),
         Ending::Refused(write) => {
-            (Some(true), format!("{} is refused, and knows it", run.trace().name(write.client)))
+            (Some(true), format!("{} gets an error, not “ok”", run.trace().name(write.client)))
         }
         Ending::Merged(_) => (Some(true), "Nothing is lost".into()),
         Ending::Replaced([old, new]) => {

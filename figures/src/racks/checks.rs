@@ -64,12 +64,7 @@ pub(super) fn checks(racks: &Racks) -> Vec<Check> {
         return redis(racks).into();
     }
     if terms == terms::KAFKA {
-        let all = Level::AcksAll { min_insync: racks.cluster().min_insync() };
-        return vec![
-            Check::new(racks, "Reads", racks.at(Level::One).readable),
-            Check::new(racks, "Writes, acks=1", racks.at(Level::One).writable),
-            Check::new(racks, "Writes, acks=all", racks.at(all).writable),
-        ];
+        return kafka(racks);
     }
     if matches!(terms, terms::HDFS | terms::ELASTICSEARCH) && chosen == [Level::One; 2] {
         let copies = || (0..racks.len()).map(|partition| racks.copies(partition));
@@ -97,6 +92,31 @@ pub(super) fn checks(racks: &Racks) -> Vec<Check> {
         }
     }
     levels.into_iter().map(of_level).collect()
+}
+
+/// The checks for Kafka. Reads get two boxes if consumers can see old records, but no new ones.
+fn kafka(racks: &Racks) -> Vec<Check> {
+    let (one, hidden) = (racks.at(Level::One), hiding_new_records(racks));
+    let all = racks.at(Level::AcksAll { min_insync: racks.cluster().min_insync() });
+    let mut checks = vec![
+        Check::new(racks, if hidden > 0 { "Reads, old records" } else { "Reads" }, one.readable),
+        Check::new(racks, "Writes, acks=1", one.writable),
+        Check::new(racks, "Writes, acks=all", all.writable),
+    ];
+    if hidden > 0 {
+        checks.insert(1, Check::new(racks, "Reads, new records", one.readable.saturating_sub(hidden)));
+    }
+    checks
+}
+
+/// The number of Kafka partitions that have a leader, but fewer than `min.insync.replicas` copies. Their high watermark stands
+/// still, so consumers see no new records (KIP-966).
+pub(super) fn hiding_new_records(racks: &Racks) -> u32 {
+    let is_hiding = |at: &usize| {
+        let (running, placed) = racks.copies(*at);
+        (1..racks.cluster().min_insync().min(placed)).contains(&running)
+    };
+    (0..racks.len()).filter(is_hiding).count() as u32
 }
 
 /// The three checks for Redis Cluster: a majority of masters is running, all slots are covered, and requests work.
@@ -198,7 +218,7 @@ mod tests {
             ),
             (
                 "v=1&s=kafka-racks",
-                "Reads: all 24 partitions. Writes, acks=1: all 24 partitions. Writes, acks=all: only 12 of 24 partitions.",
+                "Reads, old records: all 24 partitions. Reads, new records: only 12 of 24 partitions. Writes, acks=1: all 24 partitions. Writes, acks=all: only 12 of 24 partitions.",
             ),
             (
                 "v=1&s=redis-cluster&down=n1-n2",

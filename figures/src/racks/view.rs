@@ -85,8 +85,10 @@ fn suggestions(run: &Run, racks: &Racks) -> Vec<Choice> {
         choices
             .push(Choice::new(format!("Stop {} too", text::unit(cluster, unit)), [Edit::Power(unit, false)]));
     }
-    let (label, power) = text::power_act(run, racks);
-    choices.push(Choice::new(label, [power]));
+    choices.push(three_failures(run, racks).unwrap_or_else(|| {
+        let (label, power) = text::power_act(run, racks);
+        Choice::new(label, [power])
+    }));
     if racks.count(Health::Unavailable) > 0 && scenario.level() != Level::One {
         let is_kafka = Terms::of(cluster) == terms::KAFKA;
         let label = if is_kafka { "Try acks=1" } else { "Try consistency level ONE" };
@@ -94,6 +96,15 @@ fn suggestions(run: &Run, racks: &Racks) -> Vec<Choice> {
     }
     choices.extend(other_placement(run, racks));
     choices
+}
+
+/// Suggests stopping three nodes that the compared placement can't lose, if it takes three to tell the placements apart.
+fn three_failures(run: &Run, racks: &Racks) -> Option<Choice> {
+    let other = run.racks_other().filter(|_| racks.cluster().off().next().is_none())?;
+    let sets = other.failure_sets().filter(|sets| sets.triples.is_some() && sets.smallest.len() == 3)?;
+    let units: Vec<Unit> = sets.smallest.iter().map(|place| Unit::Node(other.node(*place))).collect();
+    let label = format!("Stop {}", text::units(racks.cluster(), &units));
+    Some(Choice::new(label, units.into_iter().map(|unit| Edit::Power(unit, false)).collect::<Vec<_>>()))
 }
 
 /// Suggests switching to or from a rack-aware placement, to show how much racks matter.

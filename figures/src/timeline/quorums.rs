@@ -10,6 +10,7 @@ use super::{
 };
 use crate::picture::{Element, Paint, Path};
 use quorate_core::{
+    consistency::{self, LossReason},
     metrics::Request,
     trace::{Actor, ActorAt, Event, EventKind, MessageAt, OpKind, Operation, Topic, Trace},
     util::OrderBy,
@@ -187,7 +188,30 @@ fn own_result(trace: &Trace, read: &Operation, request: &Request) -> Option<Stri
     })
 }
 
-/// The labels of coordinator events, hint events and results, each with its time and candidate positions.
+/// Labels for the first acknowledged write that was lost, and for the timestamps that decided it. Each is (coordinator, time in
+/// nanoseconds, text, whether it reports a problem).
+fn losses(lane: &Lane<'_>) -> Vec<(ActorAt, u64, String, bool)> {
+    let (trace, mut labels) = (lane.trace, Vec::new());
+    if let Some((op, lost_ns)) = lane.spans.lost(u64::MAX).next()
+        && let Some(Request { coordinator: Some((node, _)), made: Some(made), .. }) =
+            lane.spans.requests.get(op)
+    {
+        labels.push((*node, lost_ns, text::is_lost(&text::operation_name(trace, op)), true));
+        let reason = consistency::lost(trace).into_iter().find(|lost| lost.op == op).map(|lost| lost.why);
+        let Some(LossReason::Replaced { by, has_later_clock: true }) = reason else { return labels };
+        labels.extend([by, *made].into_iter().filter_map(|version| {
+            let version = trace.versions.get(version);
+            let (node, at_ns) = lane.spans.requests.get(version.op)?.coordinator?;
+            // A logical clock shows no time, and a client's clock isn't the coordinator's.
+            let clock_us =
+                u64::try_from(version.clock_us).ok().filter(|_| version.clock_us == version.local_us)?;
+            Some((node, at_ns, format!("its clock: {}", text::short_instant(clock_us * 1_000)), false))
+        }));
+    }
+    labels
+}
+
+/// The labels of coordinator events, hint events, losses and results, each with its time and candidate positions.
 pub(super) fn words(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout) -> Vec<(u64, Vec<Label>)> {
     /// Half the size of the mark that a label sits next to.
     const REACH: f64 = 6.0;
@@ -202,11 +226,15 @@ pub(super) fn words(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout)
     let first = events.partition_point(|event| event.at_ns < view.from_ns);
     let within = events[first..].iter().take_while(|event| event.at_ns <= view.to_ns);
     let notes = within.filter_map(|event| {
-        let (text, is_bad) = note(lane.trace, event)?;
+        note(lane.trace, event).map(|(text, is_bad)| (event.actor, event.at_ns, text, is_bad))
+    });
+    let losses =
+        losses(lane).into_iter().filter(|(_, at_ns, ..)| (view.from_ns..=view.to_ns).contains(at_ns));
+    let notes = losses.chain(notes).map(|(node, at_ns, text, is_bad)| {
         let label = label(text);
         let label =
             if is_bad { label.bold().in_paint(Paint::Bad).vital() } else { label.in_paint(Paint::Soft) };
-        Some(places(label, event.actor, event.at_ns, &[0.0, 15.0, 30.0]))
+        places(label, node, at_ns, &[0.0, 15.0, 30.0, -14.0])
     });
     let results = lane.spans.requests.iter().filter(|_| layout.is_detailed).filter_map(|(op, request)| {
         let read = lane.trace.operation(op);

@@ -43,7 +43,7 @@ fn a_node_whose_clock_jumps_stops_too_late() {
 
 #[test]
 fn restarts_allow_a_causal_reverse() {
-    the_page_says("causal-reverse", "Every clock keeps its bound");
+    the_page_says("causal-reverse", "Every clock is within the allowed 500 ms");
     shows(
         "causal-reverse",
         &["an answer without its question. With commit wait, that didn’t happen", "though within the bound"],

@@ -17,6 +17,11 @@ fn each_replica_shows_its_own_result_of_a_statement() {
 }
 
 #[test]
+fn a_write_that_loses_to_a_fast_clock_shows_both_clocks() {
+    assert_labels("lww-skew", &["its clock: 36\u{202f}ms", "its clock: 24\u{202f}ms", "x=b is lost", "1 lost"]);
+}
+
+#[test]
 fn a_surge_shows_the_load_of_the_busiest_node() {
     assert_labels("busy-range", &["popular keys", "4,780", "2,720"]);
     assert!(!picture("busy-range&freeze=on").contains(">2,720<"));

@@ -263,7 +263,7 @@ fn nondeterministic_statements_make_replicas_differ_but_rows_do_not() {
     assert_eq!([values(&statement, "t"), values(&statement, "dice")], [3, 3]);
     assert_eq!([values(&row, "t"), values(&row, "dice")], [1, 1]);
     assert!(!broken(&statement).contains(&Guarantee::Linearizable), "the client read what the leader stored");
-    the_page_says("statement-log", "gets its own value");
+    the_page_says("statement-log", "each replica runs NOW()");
     assert!(broken(&statement).contains(&Guarantee::SameData) && broken(&row).is_empty());
 }
 

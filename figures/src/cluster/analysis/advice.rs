@@ -250,7 +250,7 @@ impl Analysis {
         behind.retain(|broker| all_lead || !self.all_lead(&[*broker]));
         let verb = if behind.len() == 1 { "is" } else { "are" };
         if all_lead {
-            let how = "Look for `ReplicaFetcher` errors in the log of each that is behind. Don't restart other brokers until all are in sync.";
+            let how = "Look for `ReplicaFetcher` errors in the lagging broker’s log. Don't restart other brokers until all are in sync.";
             return Some((format!("Find out why {} {verb} behind.", names.nodes(&behind)), how.into()));
         }
         let how = format!(

@@ -5,7 +5,10 @@ use super::labels::{
     capitalised, level, node, nodes, partition, partition_noun, partitions, system_name, tally, unit, units,
 };
 use crate::{
-    racks::terms::{self, Terms},
+    racks::{
+        checks::hiding_new_records,
+        terms::{self, Terms},
+    },
     text::{counted, list, share},
 };
 use quorate_core::{
@@ -157,8 +160,12 @@ pub(super) fn damage(racks: &Racks, mood: Mood) -> String {
         }
         .into()
     } else if let Some(verb) = half_available(racks) {
-        let acks = if matches!(racks.level(), Level::AcksAll { .. }) { " with acks=all" } else { "" };
-        format!("{} be {verb}{acks}", if would { "couldn’t" } else { "can’t" })
+        let at = match racks.levels()[usize::from(verb == "written")] {
+            Level::AcksAll { .. } => " with acks=all".into(),
+            strict if racks.is_split() => format!(" at {}", level(racks, strict)),
+            _ => String::new(),
+        };
+        format!("{} be {verb}{at}", if would { "couldn’t" } else { "can’t" })
     } else {
         match (would, one) {
             (true, _) => "would stop",
@@ -299,14 +306,9 @@ pub(super) fn voters_at_risk(racks: &Racks) -> Option<String> {
     Some(format!("The cluster also needs a majority of its {voters}. {risk}"))
 }
 
-/// Warns that `acks=1` only seems to get around `min.insync.replicas`. The high watermark stands still meanwhile (KIP-966).
+/// Warns that `acks=1` only seems to get around `min.insync.replicas`.
 fn hidden_records(racks: &Racks) -> Option<String> {
-    let min_insync = racks.cluster().min_insync();
-    let is_hidden = |at: &usize| {
-        let (running, placed) = racks.copies(*at);
-        (1..min_insync.min(placed)).contains(&running)
-    };
-    let count = (0..racks.len()).filter(is_hidden).count() as u32;
+    let (min_insync, count) = (racks.cluster().min_insync(), hiding_new_records(racks));
     let is_acks_one = Terms::of(racks.cluster()) == terms::KAFKA && racks.levels()[1] == Level::One;
     (is_acks_one && count > 0).then(|| {
         format!(

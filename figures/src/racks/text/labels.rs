@@ -13,7 +13,7 @@ use quorate_core::{
     results::{Health, Racks, Run},
     scenario::{Cluster, PlacementKind},
     topology::Site,
-    util::{DcId, Unit},
+    util::{DcId, OrderBy, Unit},
 };
 
 pub fn hint(racks: &Racks) -> String {
@@ -300,8 +300,11 @@ pub fn unit(cluster: &Cluster, unit: Unit) -> String {
     }
 }
 
-pub(super) fn units(cluster: &Cluster, units: &[Unit]) -> String {
-    let names: Vec<String> = units.iter().map(|at| unit(cluster, *at)).collect();
+pub fn units(cluster: &Cluster, units: &[Unit]) -> String {
+    // Nodes come first, because "rack r2, n2 and n12" reads like three racks.
+    let mut sorted = units.to_vec();
+    sorted.order_by_key(|unit| !matches!(unit, Unit::Node(_)));
+    let names: Vec<String> = sorted.iter().map(|at| unit(cluster, *at)).collect();
     match names.len() {
         0..=4 => list(&names),
         count => {

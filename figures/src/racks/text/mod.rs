@@ -10,6 +10,7 @@ pub use headline::{description, headline, power_act, safety, second, verdict};
 pub(super) use labels::partition_noun;
 pub use labels::{
     chip_label, dc_label, dc_note, dc_title, health_words, hint, level, load_change, node_count, node_label,
-    node_load, partition, partitions, rack_label, rack_title, system_name, title, unit, with_system_name,
+    node_load, partition, partitions, rack_label, rack_title, system_name, title, unit, units,
+    with_system_name,
 };
 pub use why::{copies_of, copies_of_what, copies_title, followed, reasons};

@@ -48,7 +48,7 @@ fn of_event(trace: &Trace, scenario: &Scenario, has_each: bool, event: &Event) -
     let mark = |kind, label| Some(Mark { at_ns: event.since_ns(), label, kind });
     match event.what {
         EventKind::Invoked(op) if has_each => {
-            mark(MarkKind::Request, crate::timeline::text::operation_name(trace, op))
+            mark(MarkKind::Request, crate::timeline::text::request_name(trace, op))
         }
         EventKind::Committed { .. } if has_each => mark(MarkKind::Committed, String::new()),
         EventKind::Acted(line) => match &script.get(line as usize)?.verb {

@@ -130,6 +130,14 @@ pub fn operation_name(trace: &Trace, at: OpAt) -> String {
     }
 }
 
+/// The name of an operation as its client sent it: "t=NOW()", and not the result.
+pub fn request_name(trace: &Trace, at: OpAt) -> String {
+    match trace.operation(at) {
+        write if write.kind == OpKind::Put => pair(trace, write.key, write.sent_value),
+        _ => operation_name(trace, at),
+    }
+}
+
 /// Formats a key and its value: "x=5", or "no x" if there is no value.
 pub(crate) fn pair(trace: &Trace, key: TextAt, value: Option<TextAt>) -> String {
     let key = short(trace.texts.get(key));

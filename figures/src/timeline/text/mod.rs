@@ -35,7 +35,7 @@ pub use headline::{headline, headline_mode};
 pub(crate) use label::pair;
 pub use label::{
     LINK_DOWN, NETWORK_SPLIT, actor, data_centre, epoch, is_lost, label, no_answer, node_state, old_copy,
-    only_on, operation, operation_name, too_many, version,
+    only_on, operation, operation_name, request_name, too_many, version,
 };
 pub use members::changed_members;
 pub use message::{Note, message, note};

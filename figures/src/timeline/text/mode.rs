@@ -290,6 +290,7 @@ pub fn facts(lane: &Lane<'_>, until_ns: u64) -> Vec<Fact> {
         Some(reads) => {
             let stale = several(reads.stale, "stale read", "stale reads");
             texts.push(fact(stale, "", reads.stale > 0));
+            texts.extend((facts.lost > 0).then(|| fact(format!("{} lost", facts.lost), "", true)));
         }
         None => texts.push(fact(format!("{} lost", facts.lost), "", facts.lost > 0)),
     }
