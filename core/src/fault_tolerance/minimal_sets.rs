@@ -4,7 +4,7 @@
 //! removed. There are few minimal sets this small, so we list them and derive the total number of breaking sets.
 
 use super::limits::{Limit, Limits};
-use crate::util::choose;
+use crate::util::{OrderBy, choose};
 use alloc::{vec, vec::Vec};
 
 /// The minimal breaking sets of one and two units.
@@ -114,7 +114,7 @@ impl Minimal {
         let mut triples: Vec<u64> = Vec::new();
         for limit in limits.iter() {
             let mut most: Vec<u32> = limit.units.iter().map(|unit| unit[1]).collect();
-            most.sort_unstable();
+            most.order();
             if most.iter().rev().take(3).sum::<u32>() <= limit.spare {
                 continue;
             }

@@ -1,5 +1,5 @@
 use super::{limits::Limit, patterns::Patterns};
-use crate::util::choose;
+use crate::util::{OrderBy, choose};
 use alloc::vec::Vec;
 
 /// The smallest set of failure domains whose loss takes out more replicas than one of the `limits` allows. Ties go to the first in
@@ -25,7 +25,7 @@ pub(super) fn smallest<'a>(limits: impl Iterator<Item = Limit<'a>>) -> Option<Ve
 /// `usize::MAX` if even all the units are not enough.
 fn fewest(spare: u32, lost: u32, units: &[[u32; 2]]) -> usize {
     let mut replicas: Vec<u32> = units.iter().map(|unit| unit[1]).collect();
-    replicas.sort_unstable();
+    replicas.order();
     let mut lost = lost;
     let mut taken = 0;
     while lost <= spare {

@@ -81,9 +81,10 @@ mod tests {
     fn refused_requests_do_not_count() {
         let reads = |mode| {
             let simulation = Simulation::new(&parse("v=1&s=guide-004&model=3").scenario, mode).unwrap();
-            MessageCost::of(simulation.trace(), Operations::Reads).operations
+            let MessageCost { operations, messages } = MessageCost::of(simulation.trace(), Operations::Reads);
+            (operations, messages)
         };
         // Once a node is down, the mode that reads all three replicas refuses.
-        assert_eq!([0, 1, 2].map(reads).iter().sum::<u32>(), 2 + 2 + 1);
+        assert_eq!([0, 1, 2].map(reads), [(2, 10), (2, 10), (1, 6)]);
     }
 }

@@ -109,7 +109,7 @@ pub static SYSTEMS: [System; 11] = [
     },
     System {
         name: "Uber’s Docstore",
-        behaviour: "Each partition is a Raft group of MySQL servers. Some texts say that a leader that is cut off keeps a lease of 2 s. We found no such figure from Uber. The example “Nobody leads during the lease” shows what such a lease does.",
+        behaviour: "Each partition is a Raft group of MySQL servers. Some texts say that a leader that is cut off keeps a lease of 2 s. We found no such figure from Uber. The example “No new leader during the lease” shows what such a lease does.",
         source: "Uber’s engineering blog, 2021 and 2026",
     },
 ];

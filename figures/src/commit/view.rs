@@ -130,7 +130,7 @@ const fn why(story: CommitStory) -> [&'static str; 2] {
         ],
         CommitStory::DirtyRead | CommitStory::LostUpdate | CommitStory::WriteSkew => [
             "All or nothing is not enough. Transactions that run at the same time must also be isolated from each other.",
-            "They are serializable if the result is the same as if they had taken turns. Weaker levels make fewer transactions wait or try again.",
+            "They are serializable if the result is the same as if they had taken turns. Weaker levels make fewer transactions wait or try again. Names can mislead: REPEATABLE READ is snapshot isolation in PostgreSQL, but can lose updates in MySQL.",
         ],
     }
 }

@@ -121,7 +121,7 @@ fn raft(board: &mut Board, story: &Story, layout: &Layout, instants: &[u64], is_
     }
     legend.add(
         |(x, y)| Element::line((x - 10.0, y), (x + 10.0, y), Paint::Ink, 1.3).with("stroke-dasharray", "4 3"),
-        "vote or reply",
+        "votes from that side, or a reply",
     );
     legend.add(leader_bar, "leads");
     if !story.writes.is_empty() || story.changes().next().is_some() {

@@ -298,7 +298,7 @@ fn lag(story: &Story) -> Option<Headline> {
     };
     Some(headline_of(
         format!(
-            "{} fell {} behind, although no node looked busy.",
+            "{} fell {} behind, although no node was overloaded.",
             story.labels[node],
             duration(worst.lag_s())
         ),
@@ -358,10 +358,10 @@ pub(super) fn why(scenario: &Scenario, story: &Story) -> Vec<String> {
             "Here, a heartbeat waits in the same queue as the requests, so a busy node looks like a dead one. Removing it takes capacity away just when the cluster needs it most."
         }
         _ if scenario.experiment().retries() > 0 => {
-            "A retry is one more request for a node that already has too many. Waiting longer between retries only delays them. It takes fewer requests, or a queue that drops what nobody waits for."
+            "A retry is one more request for a node that already has too many. Here, new requests keep coming, so waiting longer between retries only delays them. It takes fewer requests, or a queue that drops what nobody waits for."
         }
         _ if lag(story).is_some() => {
-            "A leader takes many writes at once, but a follower often applies them one after the other. So it can fall behind while it looks almost idle."
+            "A leader takes many writes at once, but a follower often applies them one after the other. So it can fall behind while it looks almost idle. Its lag is the age of the entry that it is applying, so that can still grow after a surge has ended."
         }
         _ if story.run.moved_mb > 0.0 => {
             "A node has to read and send the data that it gives away. So a new node costs capacity before it adds any."

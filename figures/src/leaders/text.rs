@@ -10,7 +10,7 @@ use quorate_core::{
     consistency::{Guarantee, Merge},
     protocol::multi_leader::{Clock, Deletes},
     storage::conflict::Conflict,
-    trace::{ActorAt, EventKind, OpKind, Operation, Topic, VersionAt},
+    trace::{ActorAt, EventKind, OpKind, Operation, Outcome, Topic, VersionAt},
 };
 
 pub(super) fn headline(run: &RuleRun) -> Headline {
@@ -145,8 +145,13 @@ fn claimed_twice(run: &RuleRun, both: [VersionAt; 2]) -> (String, String) {
     let version = run.trace().versions.get(both[0]);
     let ([one, other], key) = (both.map(|at| run.writer(at)), run.trace().texts.get(version.key));
     if run.trace().operation(version.op).kind == OpKind::Insert {
+        let loss = if run.has_failed(Guarantee::AcknowledgedKept) || run.has_failed(Guarantee::SeenFirst) {
+            ", and one row was lost"
+        } else {
+            ""
+        };
         return (
-            format!("{one} and {other} both got the id {key}."),
+            format!("{one} and {other} both got the id {key}{loss}."),
             "Each leader counted by itself, so two different rows conflict as if they were one. A rule that picks a winner loses the other row.".into(),
         );
     }
@@ -350,7 +355,11 @@ pub(super) fn verdict(run: &RuleRun) -> (Option<bool>, String) {
         Ending::NoConflict if run.writes().filter(|write| write.kind == OpKind::Insert).count() > 1 => {
             (Some(true), "The other row gets another id".into())
         }
-        Ending::NoConflict => (Some(true), "No conflict".into()),
+        Ending::NoConflict => match run.writes().find(|write| write.outcome == Outcome::Ok && !write.matched)
+        {
+            Some(denied) => (Some(true), format!("{} is told “no”", run.trace().name(denied.client))),
+            None => (Some(true), "No conflict".into()),
+        },
     }
 }
 
@@ -358,6 +367,9 @@ pub(super) fn why(run: &RuleRun) -> Vec<String> {
     let definition =
         "Two writes are in conflict if they change the same key, and neither leader had seen the other one.";
     let conflict = match (run.rule(), run.ending()) {
+        (Conflict::Certify, Ending::Refused(_)) => format!(
+            "{definition} With this rule, a write stays hidden until all leaders have agreed. So writes conflict for longer than with the other rules."
+        ),
         (Conflict::Home | Conflict::Certify, _) => definition.into(),
         (_, Ending::NoConflict) => return vec![format!("{definition} That didn’t happen here.")],
         (Conflict::Lww, Ending::Lost(_, merge)) if merge.rivals.is_empty() => {

@@ -1,6 +1,7 @@
 //! Applies the same edits to all nine CRDTs, and compares their final values and memory use.
 
 use crate::text::Sheet;
+use quorate_core::scenario::DataKind;
 use quorate_core::{
     crdt::{Crdt, Footprint},
     results::Document,
@@ -42,11 +43,18 @@ pub(super) fn sheet(merged: &Document) -> Sheet {
     }
 }
 
-pub(super) fn sentence(merged: &Document) -> String {
-    let [cart, text] = [merged.cart.footprint(), merged.text.footprint()].map(|bytes| {
-        format!("{} bytes for {} bytes", bytes.data + bytes.metadata + bytes.tombstones, bytes.data)
+/// Says how much memory the cart and the text need. `None` if neither is shown.
+pub(super) fn sentence(shown: &[DataKind], merged: &Document) -> Option<String> {
+    let kinds = [
+        (DataKind::Cart, "cart", "items", merged.cart.footprint()),
+        (DataKind::Text, "text", "letters", merged.text.footprint()),
+    ];
+    let needs = kinds.into_iter().filter(|(kind, ..)| shown.contains(kind)).map(|(_, name, parts, bytes)| {
+        let all = bytes.data + bytes.metadata + bytes.tombstones;
+        format!("The {name} needs {all} bytes for {} bytes of {parts}. ", bytes.data)
     });
-    format!(
-        "Memory. The cart needs {cart} of items, and the text {text} of letters. The rest is tags, ids and tombstones. Real libraries compress most of that."
-    )
+    let needs = needs.collect::<Vec<_>>().concat();
+    (!needs.is_empty()).then(|| {
+        format!("Memory. {needs}The rest is tags, ids and tombstones. Real libraries compress most of that.")
+    })
 }

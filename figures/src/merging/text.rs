@@ -72,7 +72,7 @@ pub(super) fn finding(merging: &Merging, kind: DataKind, method: MergeMethod) ->
     let how = match (method, kind) {
         (MergeMethod::Lww, _) => format!("{}’s copy replaced {}’s.", NAMES[winner], NAMES[1 - winner]),
         (MergeMethod::Join, DataKind::Likes) => "Each sync adds up both counts.".into(),
-        (MergeMethod::Join, DataKind::Cart) => "The union of both carts, as in Dynamo.".into(),
+        (MergeMethod::Join, DataKind::Cart) => "The union of both carts, as at Amazon.".into(),
         (MergeMethod::Join, DataKind::Text) => "Each repeats the other’s edits at the same positions.".into(),
         (MergeMethod::Ot, _) => shift(merging),
         (_, DataKind::Likes) => "It keeps the taller A stack and the taller B stack.".into(),

@@ -35,7 +35,7 @@ pub static VIEW: View = View {
     suggestions: |results| choices::suggestions(options(results)),
     announcement: |results| text::headline(options(results), &merging(results)).title,
     key_figure: |_, _| None,
-    sections: |results, _| sections(&merging(results)),
+    sections: |results, _| sections(options(results), &merging(results)),
     model: |_| {
         Model::new(
             "The copies exchange their whole states. Counters, registers and sets follow Shapiro et al. (2011), and the text is an RGA (Roh et al., 2011). Sizes count 8 bytes per number and 4 per replica. Left out: clock skew, compression, and collecting tombstones.",
@@ -95,25 +95,30 @@ fn draw(results: &Results, width: f64, _is_compact: bool) -> Board {
     board
 }
 
-fn sections(merging: &Merging) -> Vec<Section> {
+fn sections(options: &MergingOptions, merging: &Merging) -> Vec<Section> {
     let order = "No. Merging a CRDT gives the same result in any order, and merging twice changes nothing. Copies that have seen the same edits are equal.";
     let transformation = format!(
         "Operational transformation gives letters no ids, and corrects the positions of edits instead. {} The result is “{}”. With more than two people, a server usually orders the edits.",
         text::shift(merging),
         merging.texts(MergeMethod::Ot)[0]
     );
-    vec![
-        Section::text("order", "Does the order of syncing matter?", [order.into()]),
-        Section::text("cost", "What does it cost?", [costs::sentence(&merging.merged)]),
-        Section::text("transformation", "Is there another way for text?", [transformation]),
-        Section {
+    let sections = [
+        Some(Section::text("order", "Does the order of syncing matter?", [order.into()])),
+        costs::sentence(&options.data, &merging.merged)
+            .map(|cost| Section::text("cost", "What does it cost?", [cost])),
+        options
+            .data
+            .contains(&DataKind::Text)
+            .then(|| Section::text("transformation", "Is there another way for text?", [transformation])),
+        Some(Section {
             name: "crdts",
             title: "The same edits in nine CRDTs".into(),
             table: Some(costs::sheet(&merging.merged)),
             is_folded: true,
             ..Section::default()
-        },
-    ]
+        }),
+    ];
+    sections.into_iter().flatten().collect()
 }
 
 fn findings(options: &MergingOptions, merging: &Merging) -> Sheet {

@@ -37,10 +37,13 @@ pub static VIEW: View = View {
         let options = story.options();
         let way_back = (options.method == Method::Capture && options.verification != Verification::Before)
             .then_some("After the switch, changes flow the other way, which keeps the way back open.");
+        let late_check = (options.verification == Verification::After && matches!(options.method, Method::Capture | Method::Dual))
+            .then_some("Here, the copies are only compared after the switch. Comparing them before it is safer, because then no client reads a bad copy.");
         text::cause(&story)
             .into_iter()
             .chain([why(options.method)])
             .chain(way_back)
+            .chain(late_check)
             .map(String::from)
             .collect()
     },

@@ -8,7 +8,7 @@ use crate::{
 use quorate_core::{
     quorum::Level,
     scenario::{Cluster, Edit, PlacementKind, Replicas, Scenario, SchemeKind},
-    util::{DcId, Unit},
+    util::{DcId, OrderBy, Unit},
 };
 
 /// A real system or a generic placement rule that the reader can pick, with its settings.
@@ -137,7 +137,7 @@ fn numbers(
 ) -> BarItem {
     let mut values: Vec<u32> = values.into_iter().filter(|value| *value != now).collect();
     values.push(now);
-    values.sort_unstable();
+    values.order();
     let choice = |value: u32| Choice::new(counted(value.into()), edits(value));
     list(label, &counted(now.into()), values.into_iter().map(choice).collect())
 }

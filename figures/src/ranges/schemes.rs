@@ -51,7 +51,7 @@ fn compare(cluster: &Cluster) -> Sheet {
             "Scheme",
             "Moves if a node joins",
             "Moves if the first leaves",
-            "Extra on the fullest node",
+            "Extra on the fullest node now",
             "Map entries",
         ],
         rows,
@@ -78,7 +78,7 @@ fn name(score: &SchemeScore) -> String {
 pub(super) fn section(cluster: &Cluster) -> Section {
     let nodes = cluster.nodes().len().max(2) as u32;
     let least = format!(
-        "A fair share for a new node is {}, so no scheme that stays even can move less. Too few tokens or partitions make the nodes uneven. Many make the map large.",
+        "A fair share for a new node is {}, so a scheme that moves less leaves the new node with too little. Too few tokens or partitions make the nodes uneven. Many make the map large.",
         whole_percent(1.0 / f64::from(nodes + 1))
     );
     let notes = format!(

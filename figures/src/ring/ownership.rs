@@ -141,7 +141,7 @@ fn draw_node(
     if let Some(before) = owned.before.filter(|before| owned.now != Some(*before)) {
         // Inside the solid bar, dashes in its own colour would be invisible.
         let is_inside = owned.now.is_some_and(|now| now.approx() > before.approx());
-        let dashes = outlined(if is_inside { Paint::Ink } else { paint }, Stroke::Dashed);
+        let dashes = outlined(if is_inside { Paint::Paper } else { paint }, Stroke::Dashed);
         bar(area, (0.0, before.approx()), middle, 1.0, dashes)?;
     }
     draw_text(root, value.into(), (width as i32 - 1, middle), text(15.0, Paint::Ink, HPos::Right, true))

@@ -117,7 +117,9 @@ fn why(run: &Run) -> Option<String> {
         )),
         // The headline is about the shares, and doesn't mention a node that joined.
         _ if is_about_shares => {
-            let cause = if now.nodes().iter().all(|node| now.token_count(node.id) == now.vnodes()) {
+            let cause = if balanced::shows_copies(run) {
+                "each new node picks the tokens that best even out the copies"
+            } else if now.nodes().iter().all(|node| now.token_count(node.id) == now.vnodes()) {
                 "these gaps differ in length"
             } else {
                 "a node with more tokens has more gaps"

@@ -16,6 +16,9 @@ pub fn share(share: Share) -> String {
         return format!("0.{hundredths:02}%");
     }
     let tenths = share.scaled(1_000);
+    if tenths == 1_000 && share.num < share.den {
+        return "over 99.9%".to_owned();
+    }
     format!("{}.{}%", tenths / 10, tenths % 10)
 }
 
@@ -24,7 +27,7 @@ pub fn percent(number: f64) -> String {
     format!("{}%", tenths(number * 100.0))
 }
 
-/// A number with one decimal.
+/// A number with one decimal, and without its sign.
 pub fn tenths(number: f64) -> String {
     let tenths = libm::round(number.abs().min(1e9) * 10.0) as u64;
     format!("{}.{}", tenths / 10, tenths % 10)
@@ -64,6 +67,7 @@ mod tests {
         assert_eq!(of(1, 4), "25%");
         assert_eq!(of(8, 10_000), "0.08%");
         assert_eq!(of(1, 1_000_000), "under 0.01%");
+        assert_eq!(of(9_996, 10_000), "over 99.9%");
         assert_eq!((of(0, 7), of(7, 7)), ("0%".into(), "100%".into()));
     }
 

@@ -441,6 +441,7 @@ pub(super) const fn has_mark(what: EventKind) -> bool {
             | EventKind::StepsDown { .. }
             | EventKind::Diverged(_)
             | EventKind::Kept { .. }
+            | EventKind::Discarded { .. }
             | EventKind::OutOfSync { .. }
             | EventKind::InSync { .. }
             | EventKind::Leads { .. }

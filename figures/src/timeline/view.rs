@@ -198,8 +198,14 @@ fn model(playback: &Playback) -> Model {
                 chosen.changes().map(|(name, value)| format!("{name} = {value}")).collect();
             let settings =
                 if changes.is_empty() { "the default settings".into() } else { changes.join(", ") };
-            let relation = if mode.system.is_some() { "Chosen for" } else { "Works like" };
-            let version = format!("With {settings}. {relation} “{}”.", playback.title(number).0);
+            let title = playback.title(number).0;
+            let version = if mode.system.is_some() {
+                format!("With {settings}. Chosen for “{title}”.")
+            } else {
+                format!(
+                    "With {settings}. It waits for the same replicas as “{title}”, but its repairs and timeouts can differ from this run."
+                )
+            };
             let system = chosen.system();
             let sources: Vec<&str> = system.manual().sources.iter().map(|source| source.title).collect();
             model = model.with_system([

@@ -291,7 +291,7 @@ pub(super) const DESIGNS: [Design; 9] = [
         growth: Growth::Replicas,
         title: "One leader with read replicas",
         short: "One leader with read replicas",
-        about: "The leader takes the writes, and you add replicas until reads are fast enough. Each can lag behind for a moment.",
+        about: "The leader takes the writes, and you add replicas until reads are fast enough. Each can lag behind for a moment, so a failover can lose the last writes.",
         run: "v=1&s=read-your-writes",
         network: "Simulated on a slow network, with round trips of 8\u{a0}ms, and one slow follower.",
         act: "Watch a change vanish",
@@ -300,7 +300,7 @@ pub(super) const DESIGNS: [Design; 9] = [
         },
         systems: "PostgreSQL, MySQL and MongoDB.",
         services: "Every large cloud offers PostgreSQL and MySQL with read replicas.",
-        care: "Send users to the leader right after they changed something. A failover can lose the last writes.",
+        care: "Send users to the leader right after they changed something.",
     },
     Design {
         suits: [&[], &[], &[], &[], &[]],

@@ -219,9 +219,13 @@ fn offsets_that_cannot_be_written_now_stop_consumer_groups() {
 #[test]
 fn listed_pairs_are_not_called_the_only_dangerous_ones_if_single_brokers_stop_writes() {
     let fragile = topic("min.insync.replicas=2", &["1,2", "2,3", "3"]);
-    assert_says(&today(&fragile, None), &["2 worse than each alone"], &["dangerous combination"]);
+    assert_says(
+        &today(&fragile, None),
+        &["2 with damage that neither causes alone"],
+        &["dangerous combination"],
+    );
     let sturdy = topic("min.insync.replicas=2", &["1,2,3"]);
-    assert_says(&today(&sturdy, None), &["3 dangerous combinations"], &["worse than each alone"]);
+    assert_says(&today(&sturdy, None), &["3 dangerous combinations"], &["neither causes alone"]);
 }
 
 #[test]

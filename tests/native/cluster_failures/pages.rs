@@ -167,3 +167,16 @@ fn a_mongodb_shard_with_two_members_may_have_an_arbiter() {
     assert_says(&today(&shard("a:1,b:1"), Some("node.0")), &["With an arbiter"], &["Only reads"]);
     assert_says(&today(&shard("a:1,b:1,c:1"), Some("node.0.1")), &["Only reads"], &["With an arbiter"]);
 }
+
+#[test]
+fn a_server_with_two_masters_is_named_even_if_a_node_is_weaker() {
+    let masters = [("1:6379", "0-5460"), ("1:6380", "5461-10922"), ("3:6379", "10923-16383")];
+    let line = |id: usize, address: &str, role: &str, master: &str, slots: &str| {
+        format!("{id:040} 10.0.0.{address}@1 {role} {master} 0 1 {id} connected {slots}\n")
+    };
+    let masters = (1..).zip(masters).map(|(id, (address, slots))| line(id, address, "master", "-", slots));
+    let replicas =
+        [1, 2].map(|id| line(id + 3, &format!("{}:6379", id + 3), "slave", &format!("{id:040}"), ""));
+    let page = today(&cluster_in(&masters.chain(replicas).collect::<String>()), None);
+    assert_says(&page, &["If you lose 10.0.0.3:6379,", "If you lose server 10.0.0.1,"], &[]);
+}

@@ -105,7 +105,7 @@ fn a_failed_write_may_be_read_once_and_then_disappear() {
     assert!(
         broken(&trace).contains(&Guarantee::Linearizable) && !broken(&trace).contains(&Guarantee::FreshReads)
     );
-    the_page_says("failed-write", "The next read returns it anyway. The one after does not.");
+    the_page_says("failed-write", "The next read returns it anyway. The one after does not");
     the_document_says("`failed-write`", "1 of 2 replicas");
 }
 

@@ -91,3 +91,11 @@ fn every_example_links_to_a_lesson_that_exists() {
         assert!(lessons.join(&file).is_file(), "{}: site/lessons has no {file}", preset.id);
     }
 }
+
+#[test]
+fn notes_on_real_systems_cite_examples_that_exist() {
+    let notes = quorate_core::real_systems::consensus::SYSTEMS.iter().map(|system| system.behaviour);
+    for cited in notes.flat_map(|note| note.split("example “").skip(1)) {
+        assert!(preset::all().any(|preset| cited.starts_with(&format!("{}”", preset.title))), "{cited}");
+    }
+}

@@ -18,7 +18,10 @@ fn each_replica_shows_its_own_result_of_a_statement() {
 
 #[test]
 fn a_write_that_loses_to_a_fast_clock_shows_both_clocks() {
-    assert_labels("lww-skew", &["its clock: 36\u{202f}ms", "its clock: 24\u{202f}ms", "x=b is lost", "1 lost"]);
+    assert_labels(
+        "lww-skew",
+        &["its clock: 36\u{202f}ms", "its clock: 24\u{202f}ms", "x=b is lost", "1 lost"],
+    );
 }
 
 #[test]
@@ -37,7 +40,10 @@ fn copysets_show_how_few_nodes_share_data() {
 
 #[test]
 fn the_turning_point_of_a_story_has_a_label() {
-    assert_labels("false-detection", &["n1 steps down", "x=2 waits out the pause"]);
+    assert_labels(
+        "false-detection",
+        &["n1 steps down", "n1 discards extra writes", "x=2 waits out the pause"],
+    );
     assert_labels("likes-twice", &["Ann tries again."]);
     assert!(picture("likes-twice").contains(">The retry can’t add 1"));
     assert_labels("raft-retry", &["first try", "retry"]);

@@ -99,6 +99,9 @@ fn balanced_tokens_even_out_what_nodes_store() {
     let (random, wide) = range(stored.iter().filter_map(|node| node.before).collect());
     the_document_says(&of("cassandra-balanced"), &format!("Each node stores {balanced} of the data"));
     the_document_says(&of("cassandra-balanced"), &format!("With random tokens, it is {random}"));
+    let before = stored.iter().filter_map(|node| node.before).map(|share| share.scaled(100));
+    let (least, most) = (before.clone().min().expect("a node"), before.max().expect("a node"));
+    the_page_says("cassandra-16", &format!("from {least}% to {most}%"));
     assert!(narrow * 2.0 < wide);
     assert!(run.ring().ring_nodes().iter().all(|node| node.tokens.len() == 16));
 }

@@ -61,7 +61,7 @@ pub(super) fn renumber(dataset: &mut Dataset, indices: &[usize]) {
     }
 }
 
-/// Merges outputs that have a node in common. Where they disagree, the later one wins.
+/// Merges each output into the first cluster with which it has a node in common. Where they disagree, the later one wins.
 pub(super) fn joined(outputs: impl IntoIterator<Item = Recognised>) -> Vec<Recognised> {
     let mut unions: Vec<Union> = Vec::new();
     for output in outputs.into_iter().filter(|output| !output.cluster.nodes.is_empty()) {

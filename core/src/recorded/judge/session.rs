@@ -20,6 +20,9 @@ const MAX_WORK: usize = 20_000_000;
 /// A vector clock that maps each client to a rank. It covers the operations that the client finished before that rank.
 type Clock = BTreeMap<TextAt, u64>;
 
+/// A check needed more than [`MAX_WORK`] comparisons.
+pub(super) struct TooMuchWork;
+
 /// A read that returned a value older than the write `newer`.
 #[derive(Clone, Copy)]
 pub(super) struct StaleRead {
@@ -152,8 +155,7 @@ impl<'a> Sessions<'a> {
         }
     }
 
-    /// Returns the first violation. Otherwise returns `Err(true)` if the check finished, or `Err(false)` if it ran out of budget.
-    pub(super) fn first_violation(&self, rule: Rule) -> Result<StaleRead, bool> {
+    pub(super) fn first_violation(&self, rule: Rule) -> Result<Option<StaleRead>, TooMuchWork> {
         let is_own = matches!(rule, Rule::ReadYourWrites | Rule::MonotonicReads);
         // For each client, the latest write that it has read from each writer.
         let (mut writers, mut work) = (BTreeMap::<TextAt, BTreeMap<TextAt, u64>>::new(), MAX_WORK);
@@ -172,14 +174,14 @@ impl<'a> Sessions<'a> {
                 for (client, seen) in if is_own { &own } else { &*writers } {
                     let before = self.operations[*seen as usize].start.rank;
                     let missed = self.missed(rule, (*client, operation.key), before, older, &mut work);
-                    if let [known, ..] = missed.ok_or(false)? {
+                    if let [known, ..] = missed.ok_or(TooMuchWork)? {
                         let seen = (!is_own).then_some(*seen as u32);
-                        return Ok(StaleRead { read: at, newer: known.write, seen });
+                        return Ok(Some(StaleRead { read: at, newer: known.write, seen }));
                     }
                 }
             }
         }
-        Err(true)
+        Ok(None)
     }
 
     /// The writes to a key that a client knew of before the rank `before`, starting at the first one that is newer than `older`.

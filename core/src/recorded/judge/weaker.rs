@@ -6,7 +6,7 @@ use super::{
     plural,
     precedence::{Decision, Precedence, required, stored},
     sequential,
-    session::{Sessions, StaleRead},
+    session::{Sessions, StaleRead, TooMuchWork},
     witness,
 };
 use crate::{
@@ -145,10 +145,10 @@ impl Judge<'_> {
                 return Check::Undecided(TOO_LONG);
             };
             return match sessions.first_violation(rule) {
-                Ok(stale) => Check::Failed(stale.read, Method::TRACED),
-                Err(true) if sessions.is_ambiguous => Check::Undecided(AMBIGUOUS),
-                Err(true) => Check::Held,
-                Err(false) => Check::Undecided(TOO_LONG),
+                Ok(Some(stale)) => Check::Failed(stale.read, Method::TRACED),
+                Ok(None) if sessions.is_ambiguous => Check::Undecided(AMBIGUOUS),
+                Ok(None) => Check::Held,
+                Err(TooMuchWork) => Check::Undecided(TOO_LONG),
             };
         }
         let graph = match recording.data_type {
@@ -248,7 +248,7 @@ impl Judge<'_> {
         let stale = sessions.flatten().and_then(|sessions| {
             rules.find_map(|it| {
                 let stale =
-                    (it == rule || implies(rule, it)).then(|| sessions.first_violation(it).ok())??;
+                    (it == rule || implies(rule, it)).then(|| sessions.first_violation(it).ok()?)??;
                 Some((title(it), self.stale_read(it, steps, stale)))
             })
         });

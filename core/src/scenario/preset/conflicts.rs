@@ -37,7 +37,7 @@ pub(super) static ALL: &[Preset] = &[
     Preset {
         id: "siblings-vectors",
         title: "Two edits. Is one lost?",
-        about: "Two clients change a value 1 ms apart. Keeping both versions saves them. Counting versions per node overwrites the first, because both go through the same node. Siblings fail more checks, because those expect one value per read.",
+        about: "Two clients change a value 1 ms apart. Keeping both versions saves them. A counter per node, and nothing more, overwrites the first, because both go through the same node. Siblings fail more checks, because those expect one value per read.",
         views: &[Pane::Time],
         focus: Focus::Guarantee(Guarantee::SeenFirst),
         lesson: "several-leaders",

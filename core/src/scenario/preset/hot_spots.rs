@@ -45,7 +45,7 @@ pub(super) static ALL: &[Preset] = &[
     Preset {
         id: "time-series",
         title: "Timestamps melt the last range",
-        about: "All new rows go to one node. A split only changes which one.",
+        about: "All new rows go to one node. A split only changes which one. A compound key helps, if the time doesn’t come first.",
         views: &[Pane::Load],
         focus: Focus::Latency,
         lesson: "key-ranges",
@@ -75,7 +75,7 @@ pub(super) static ALL: &[Preset] = &[
     Preset {
         id: "outgrown",
         title: "When one server isn’t enough",
-        about: "A bigger server helps twice. Then there is no bigger one.",
+        about: "A bigger server helps twice, until the traffic catches up with it. Then there is no bigger one.",
         views: &[Pane::Load],
         focus: Focus::Latency,
         lesson: "reads-and-writes",

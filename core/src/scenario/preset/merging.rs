@@ -17,7 +17,7 @@ pub(super) static ALL: &[Preset] = &[
     Preset {
         id: "milk",
         title: "The milk that stays deleted",
-        about: "Dynamo’s union of two carts brings the milk back. An OR-Set remembers that it was removed.",
+        about: "A union of two carts, as Amazon made on Dynamo, brings the milk back. An OR-Set remembers that it was removed.",
         views: &[Pane::Merging],
         focus: Focus::Guarantee(Guarantee::Converged),
         lesson: "merging",

@@ -13,7 +13,7 @@ pub(super) static ALL: &[Preset] = &[
     Preset {
         id: "reshard",
         title: "Move data while people write",
-        about: "Half of a partition, 200 GB, moves in six phases. Writes wait for about half a second.",
+        about: "Half of a partition, 200 GB, moves in six phases. Writes wait for about half a second. It would be safer to verify before the switch, too.",
         views: &[Pane::Moving],
         focus: Focus::MovedData,
         lesson: "moving-partitions",
@@ -113,7 +113,7 @@ pub(super) static ALL: &[Preset] = &[
     Preset {
         id: "discord",
         title: "Discord moves trillions of messages",
-        about: "From 177 Cassandra nodes to 72 ScyllaDB nodes: Discord expected nine days, and copied up to 3.2 million messages per second. Here that speed lasts throughout, so the rows, the bytes and the 2 MB/s per node are our guess.",
+        about: "From 177 Cassandra nodes to 72 ScyllaDB nodes: Discord expected nine days, and copied up to 3.2 million messages per second. Here that speed lasts throughout, so the rows, the bytes and the 2 MB/s per node are our guess. Discord also compared a sample of reads before it switched, which isn’t drawn.",
         views: &[Pane::Moving],
         focus: Focus::MovedData,
         lesson: "moving-partitions",

@@ -57,7 +57,7 @@ pub(super) static ALL: &[Preset] = &[
     Preset {
         id: "failed-write",
         title: "The failed write that shows up",
-        about: "A write reaches too few nodes, and its client hears no \"ok\". The next read returns it anyway. The one after does not.",
+        about: "A write reaches too few nodes, and its client hears no \"ok\". The next read returns it anyway. The one after does not, because read repair is off.",
         views: &[Pane::Time],
         focus: Focus::Guarantee(Guarantee::Linearizable),
         lesson: "quorums",

@@ -136,7 +136,7 @@ pub(super) static ALL: &[Preset] = &[
     Preset {
         id: "kafka-racks",
         title: "When Kafka refuses writes",
-        about: "Losing a rack is fine. Lose another broker as well, and half of the partitions refuse writes with acks=all, because min.insync.replicas is set to 2. Writes with acks=1 get through there, but consumers can’t see them yet.",
+        about: "Losing a rack is fine. Lose another broker as well, and half of the partitions refuse writes with acks=all, because min.insync.replicas is set to 2. Writes with acks=1 get through there, but since Kafka 3.7, consumers can’t see them yet.",
         views: &[Pane::Racks],
         focus: Focus::Availability,
         lesson: "racks",

@@ -56,7 +56,7 @@ pub(in crate::scenario) static ALL: &[Preset] = &[
     Preset {
         id: "cassandra-16",
         title: "16 random tokens per node",
-        about: "A sixth node has just joined, and each has 16 random tokens. Cassandra 4 also uses 16, but chooses them to even out the shares. With all three copies counted, this draw is much less even.",
+        about: "A sixth node has just joined, and each has 16 random tokens. Cassandra 4 also uses 16, but chooses them to even out the shares. The ring shows first copies. Counting all three, these nodes store from 38% to 69% of the data.",
         views: &[Pane::Ring],
         focus: Focus::Balance,
         lesson: "virtual-nodes",

@@ -77,7 +77,7 @@ pub(super) static ALL: &[Preset] = &[
     Preset {
         id: "pbs-disk",
         title: "How fresh are reads on disks?",
-        about: "Writes wait for two copies on spinning disks. Only 71% of immediate reads see the last write. It takes almost 50 ms until nearly all do.",
+        about: "Writes wait for two copies on spinning disks, where the example with SSDs waits for one. Still, only 71% of immediate reads see the last write. It takes almost 50 ms until nearly all do.",
         views: &[Pane::Stale, Pane::Quorum],
         focus: Focus::Guarantee(Guarantee::FreshReads),
         lesson: "staleness",

@@ -16,7 +16,8 @@ pub(in crate::cluster) fn unseen(cluster: &Cluster, rules: &Rules, failed: usize
                 format!(" This assumes `min.insync.replicas={count}` where the output doesn't show it.")
             });
             let may_confirm_alone = |topic: &Dataset| {
-                topic.min_in_sync == Some(1) && topic.partitions.iter().any(|it| it.replicas.len() > 1)
+                topic.min_in_sync.unwrap_or(rules.min_in_sync) == 1
+                    && topic.partitions.iter().any(|it| it.replicas.len() > 1)
             };
             let loss = if cluster.datasets.iter().any(may_confirm_alone) { LONE_LEADER } else { "" };
             voters(cluster, "controllers", failed) + &assumed.unwrap_or_default() + loss

@@ -125,7 +125,15 @@ impl Analysis {
             } else {
                 String::new()
             };
-            return headline(title, [keep, harm, effects, factors, keyspaces::cause(names.cluster, case)]);
+            // A server can run several nodes, of which each alone could be spared.
+            let server = self.cases_of(Scope::Host).find(|host| {
+                host.outlook == Outlook::Stops && !host.domain.nodes.iter().any(|node| needed.contains(node))
+            });
+            let server = server.map(|host| self.harm_sentence(names, host)).unwrap_or_default();
+            return headline(
+                title,
+                [keep, harm, effects, server, factors, keyspaces::cause(names.cluster, case)],
+            );
         }
         if let Some(change) = Self::change_in_progress(names) {
             let harm = self.weakest_point().map(|case| self.harm_sentence(names, case));

@@ -103,12 +103,12 @@ fn blocks(analysis: &Analysis, names: &Names) -> Vec<Block> {
     blocks.retain(|block| block.count > 0);
     let running = analysis.cases_of(Scope::Node).count();
     for ((size, word), found) in [(2, "Two"), (3, "Three")].into_iter().zip(&analysis.dangerous) {
-        let parts = if size == 2 { "each alone" } else { "two of them" };
+        let parts = if size == 2 { "neither causes alone" } else { "no two of them cause" };
         let remark = match (found.count, found.is_complete) {
             (0, true) => "no extra damage together".into(),
             (0, false) => "too many to check them all".into(),
             (count, true) if analysis.has_smaller_danger(size) => {
-                format!("{} worse than {parts}", counted(count))
+                format!("{} with damage that {parts}", counted(count))
             }
             (count, true) => {
                 format!(

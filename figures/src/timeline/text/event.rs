@@ -31,6 +31,7 @@ pub fn mark(trace: &Trace, event: &Event) -> Option<String> {
         EventKind::StepsDown { .. } if !trace.has_pipeline => "steps down",
         EventKind::Diverged(_) => "can’t follow",
         EventKind::Kept { .. } => "keeps extra writes",
+        EventKind::Discarded { .. } if has_stepped_down(trace, event) => "discards extra writes",
         EventKind::OutOfSync { .. } => "is out of sync",
         EventKind::InSync { .. } => "is in sync again",
         EventKind::Leads { .. } if trace.has_pipeline => "is first",
@@ -42,6 +43,12 @@ pub fn mark(trace: &Trace, event: &Event) -> Option<String> {
         _ => event.actor,
     };
     Some(format!("{} {predicate}", actor(trace, subject)))
+}
+
+/// True if the node of this event stepped down as a leader before it.
+fn has_stepped_down(trace: &Trace, event: &Event) -> bool {
+    let mut earlier = trace.events[..trace.events_until(event.at_ns)].iter();
+    earlier.any(|other| other.actor == event.actor && matches!(other.what, EventKind::StepsDown { .. }))
 }
 
 /// One label for all nodes to which the same thing happens at once. `one` and `many` are the singular and plural of its verb.

@@ -147,7 +147,9 @@ fn reads(reads: Reads) -> (String, String) {
         Reads::LeaderFirst => ("Read from the leader".into(), "or a follower, if it doesn’t answer".into()),
         Reads::Nearest => ("Read from the nearest replica".into(), "the answer may be old".into()),
         Reads::Bounded(ns) => (format!("At most {} behind", span(ns)), "or the leader answers".into()),
-        Reads::Position => ("Read where your last write is".into(), "a replica without it refuses".into()),
+        Reads::Position => {
+            ("Read where your last write is".into(), "a replica without it would refuse".into())
+        }
         Reads::AfterWrite(ns) => {
             ("Read from the leader after a write".into(), format!("for {}, then from any replica", span(ns)))
         }

@@ -9,7 +9,7 @@ use crate::{
 use quorate_core::{
     metrics::{LeaderSpan, Span},
     trace::{ActorAt, EventKind, Operation, Outcome, Topic, Trace},
-    util::{OrderBy, PartitionId},
+    util::{OrderBy, PartitionId, distinct},
 };
 
 /// The successive leaders of the first partition in use.
@@ -41,10 +41,18 @@ pub(super) fn failover(story: &Story<'_>) -> Option<Headline> {
             };
             format!("{times} ({})", lower(&lane.title))
         });
-        let crashed = story.lanes.first()?.spans.off.all().iter().filter(|off| off.from_ns <= story.until_ns);
-        let second = match crashed.count() as u32 {
+        let lane = story.lanes.first()?;
+        let outages = lane.spans.off.all().iter().filter(|off| off.from_ns <= story.until_ns);
+        let crashes = outages.filter(|off| !is_fenced(lane.trace, off.actor, off.from_ns));
+        let second = match distinct(crashes.map(|off| off.actor)).len() as u32 {
             0 => "No node crashed.".into(),
-            count => format!("Only {} really crashed.", several(count, "node", "nodes")),
+            count => {
+                let last = |lane: &Lane<'_>| {
+                    Some(format!(" With “{}”, {}", lane.title, last_change(lane, story.until_ns)?))
+                };
+                let last: String = story.lanes.iter().filter_map(last).collect();
+                format!("Only {} really crashed.{last}", several(count, "node", "nodes"))
+            }
         };
         let title = format!("The leader was replaced {}.", each.collect::<Vec<_>>().join(" or "));
         return Some(Headline { title, second });
@@ -186,7 +194,10 @@ pub(super) fn unanswered(story: &Story<'_>) -> Option<Headline> {
         Some(off) if off.to_ns <= story.until_ns => {
             format!("{} was down for {}.", actor(lane.trace, off.actor), span(off.to_ns - off.from_ns))
         }
-        Some(off) => format!("{} crashed at {}.", actor(lane.trace, off.actor), instant(off.from_ns)),
+        Some(off) => {
+            let how = how_stopped(lane, off.actor, off.from_ns);
+            format!("{} {how} at {}.", actor(lane.trace, off.actor), instant(off.from_ns))
+        }
         None => String::new(),
     };
     let spared = if story.lanes.len() == 1 { spared_partitions(lane, story.until_ns) } else { "" };

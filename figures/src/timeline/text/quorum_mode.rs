@@ -70,7 +70,7 @@ fn conflict(rules: &Rules) -> (String, String) {
     let (title, what) = match rules.conflict {
         Conflict::Lww if rules.stamp == Stamp::Client => ("Last write wins", "by the client’s clock"),
         Conflict::Lww => ("Last write wins", "by the coordinator’s clock"),
-        Conflict::Siblings => ("Siblings", "keeps both of two concurrent writes"),
+        Conflict::Siblings => ("Siblings", "keeps both, unless one saw the other"),
         Conflict::Vectors => ("One counter per node", "version vectors that can’t tell clients apart"),
         Conflict::Merge => ("Merged siblings", "a read joins their items"),
         _ => ("Not simulated", "this rule needs several leaders"),

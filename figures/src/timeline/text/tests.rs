@@ -345,6 +345,12 @@ fn an_explanation_says_who_really_did_what() {
 }
 
 #[test]
+fn a_node_that_crashes_twice_is_one_node() {
+    let second = second("phi-accrual&do=100.put.x.1_1000.kill.n1_1500.up.n1_2000.kill.n1");
+    assert!(second.starts_with("Only 1 node really crashed."), "{second}");
+}
+
+#[test]
 fn a_causal_run_that_misses_its_own_write_is_explained() {
     assert!(real_time_note(&playback("v=1&s=lww-skew")).is_some());
     assert!(real_time_note(&playback("v=1&s=read-your-writes")).is_none());
