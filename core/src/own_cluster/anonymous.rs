@@ -23,8 +23,11 @@ impl Aliases {
     }
 }
 
+const KAFKAS_OWN: [&str; 2] = ["__consumer_offsets", "__transaction_state"];
+
 impl Cluster {
-    /// Replaces all names with aliases. Sizes, slots, tokens and the config shard's name are kept, because the results depend on them.
+    /// Replaces all names with aliases. The results depend on sizes, slots, tokens, and the names of MongoDB's config shard,
+    /// Cassandra's keyspaces for logins and Kafka's own topics, so those are kept.
     pub fn replace_names(&mut self) {
         let (node, id, dataset) = match self.database {
             Database::Kafka => ("", "id-", "topic-"),
@@ -50,6 +53,7 @@ impl Cluster {
         }
         let keyspaces = self.keyspaces.iter_mut().filter(|keyspace| !keyspace.is_for_logins());
         Aliases::new("keyspace").replace(keyspaces.map(|keyspace| &mut keyspace.name));
-        Aliases::new(dataset).replace(self.datasets.iter_mut().map(|dataset| &mut dataset.name));
+        let datasets = self.datasets.iter_mut().map(|dataset| &mut dataset.name);
+        Aliases::new(dataset).replace(datasets.filter(|name| !KAFKAS_OWN.contains(&name.as_str())));
     }
 }

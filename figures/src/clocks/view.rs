@@ -103,7 +103,7 @@ const fn describe(story: ClockStory) -> Description {
             panel: follower::panel,
             why: [
                 "The leader closes the past: it promises to accept no more writes up to some timestamp. A follower that has the promise, and every write made before it, can answer reads up to that timestamp.",
-                "Wrong clocks can’t break the promise. They make the data older than Ben asked for, send his read to the leader, or push a write to a later timestamp.",
+                "Wrong clocks can’t break the promise. They make the data older or newer than Ben asked for, send his read to the leader, or push a write to a later timestamp.",
             ],
             model: "n1 closes time every 200 ms, and a message to n2 takes 100 ms. Ann and Ben get their timestamps from n2’s physical clock, and their reads never restart.",
         },

@@ -20,7 +20,7 @@ pub(crate) fn wait_ns(options: &ClockOptions, run: &ClusterRun) -> i64 {
 
 pub(super) fn contrast(options: &ClockOptions) -> String {
     let wait = length(wait_ns(options, &ClusterRun::new(options, true)));
-    format!("Ben missed Ann’s payment. With {wait} of commit wait, he saw it.")
+    format!("Ben missed Ann’s payment. With commit wait, which added {wait}, he saw it.")
 }
 
 pub(super) fn panel(options: &ClockOptions, has_wait: bool) -> Panel {
@@ -94,7 +94,7 @@ pub(super) fn panel(options: &ClockOptions, has_wait: bool) -> Panel {
             "The wait runs while the write is replicated, and replication took longer.",
         ),
         (true, false) => headline(
-            format!("n1 waited {wait}, so Ben saw Ann’s payment."),
+            format!("n1 waited {wait}, and Ben saw Ann’s payment."),
             "n1 only says “ok” once the timestamp is surely in the past. Every later read then gets a higher one.",
         ),
     };

@@ -292,7 +292,13 @@ impl Diagram<'_> {
         let of_accounts =
             payment.run.account_saves.iter().map(|(at_ns, account)| (*at_ns, Party::Account(*account)));
         for (at_ns, party) in of_servers.chain(of_accounts) {
-            self.bar([self.x(party) - 3.5, self.y(at_ns) - 3.5, 7.0, 7.0], Paint::Lead);
+            // The mark of a crash would hide the square, so it moves aside.
+            let is_hidden = payment.run.events.iter().any(|&(crash_ns, server, event)| {
+                (event, Party::Server(server)) == (Event::Crashes, party)
+                    && (self.y(crash_ns) - self.y(at_ns)).abs() < 12.0
+            });
+            let aside = if is_hidden { 17.0 } else { 0.0 };
+            self.bar([self.x(party) - 3.5 - aside, self.y(at_ns) - 3.5, 7.0, 7.0], Paint::Lead);
         }
         for &(at_ns, server, event) in &payment.run.events {
             let (x, y) = (self.x(Party::Server(server)), self.y(at_ns));

@@ -34,7 +34,7 @@ impl Labels {
         lines.iter().map(|line| ink.width(line) * 0.94).fold(0.0, f64::max)
     }
 
-    /// Draws `lines` at the first free position in `corners` (top left corners). If none is free, the label is left out.
+    /// Draws `lines` at the free one of `corners` (top left) that crosses the fewest arrows. If none is free, the label is left out.
     pub(super) fn place(&mut self, board: &mut Board, ink: Ink, lines: &[&str], corners: &[Point]) -> bool {
         let (width, height) = (Labels::width(ink, lines), LINE * lines.len() as f64);
         let [left, top, across, down] = self.bounds;

@@ -270,7 +270,7 @@ impl Payment {
             }
             (_, Some(name)) => headline(
                 format!("{name}’s partition said no, so neither account changed."),
-                "The account was closed. Every partition must say yes, and a majority is not enough.",
+                "The account was closed. Every partition must say yes. Even a majority would not be enough.",
             ),
             _ if self.setup.lost == Some(LostMessage::LateRequest) => headline(
                 "A request was late, so neither account changed.",

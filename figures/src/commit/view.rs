@@ -104,7 +104,7 @@ fn headline(scenario: &Scenario) -> Headline {
 }
 
 const fn why(story: CommitStory) -> [&'static str; 2] {
-    const PROMISE: &str = "In two-phase commit, a partition that says yes gives up its right to decide. The coordinator may already have told the other one to commit, or to abort. So it keeps its lock until it hears the decision.";
+    const PROMISE: &str = "In two-phase commit, a partition that says yes gives up its right to decide. The coordinator may already have told the other one to commit, or to abort. So the partition keeps its lock until it hears the decision.";
     const UNDO: &str = "A saga commits each step at once, so its locks are short. The price is isolation: others can see the payment half done, and act on it.";
     match story {
         CommitStory::Both => [PROMISE, UNDO],

@@ -127,9 +127,9 @@ impl Diagram<'_> {
             }
             let point = self.symbol(one.server, one.at_ns, 24.0, |point| candidate(point, is_pre_vote));
             if let Some(point) = point.filter(|_| one.won_ns.is_none() && !is_pre_vote) {
-                let (votes, voters) =
-                    (one.votes.len(), story.membership(one.server, one.at_ns).all_voters().len());
-                let short = format!("{votes} of {voters}");
+                let members = story.membership(one.server, one.at_ns);
+                let late = if members.is_majority(one.votes) { ",\nnot in time" } else { "" };
+                let short = format!("{} of {}{late}", one.votes.len(), members.all_voters().len());
                 let long = format!("term {}: {short}", one.term);
                 let stacked = long.replace(": ", ":\n");
                 let reason = refusal(story, one).map(|reason| format!("\n{reason}")).unwrap_or_default();

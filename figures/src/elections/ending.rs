@@ -90,7 +90,7 @@ fn recovery<'a>(story: &'a Story, outage: &'a Outage) -> Timed<'a> {
     })
 }
 
-/// The server that caused an outage by starting an election while it was cut off from a healthy leader.
+/// The server that caused an outage by starting an election while it was cut off from a healthy leader, or removed by it.
 pub(super) fn disturber(story: &Story, outage: &Outage) -> Option<ServerId> {
     let Outage { from_ns, leader, term, .. } = *outage;
     let is_healthy = |at_ns| story.running(at_ns).has(leader) && story.reaches_majority(leader, at_ns);
@@ -98,7 +98,8 @@ pub(super) fn disturber(story: &Story, outage: &Outage) -> Option<ServerId> {
         one.term > term
             && one.at_ns <= from_ns
             && is_healthy(one.at_ns)
-            && !story.side(leader, one.at_ns).has(one.server)
+            && !(story.side(leader, one.at_ns).has(one.server)
+                && story.membership(leader, one.at_ns).all().has(one.server))
     };
     story.elections().rfind(is_cut_off).filter(|_| is_healthy(from_ns)).map(|one| one.server)
 }

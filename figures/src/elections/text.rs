@@ -167,7 +167,7 @@ fn never_led(story: &Story) -> (String, String) {
     let second = match () {
         () if !can_win => "No server can reach a majority.",
         () if has_split_votes && shortest_ns == longest_ns => {
-            "All servers asked at the same moment, and each voted for itself."
+            "Servers kept asking at the same moment, and each voted for itself."
         }
         () if has_split_votes => "Several servers asked at almost the same moment, so the votes split.",
         () if story.elections().count() > 3 => "The timeouts ran out before the votes came back.",
@@ -267,7 +267,7 @@ fn leaderless(story: &Story, outage: &Outage) -> (String, String) {
         _ if end_ns - calm_ns < rules.loyalty_ns() + 2 * rules.timeout_ns[1] => {
             let cause = disturber(story, outage).map(|by| {
                 format!(
-                    "{} had raised its term while it was cut off, and that deposed {old}. ",
+                    "{} had raised its term while it got no heartbeats, and that deposed {old}. ",
                     story.name(by)
                 )
             });
@@ -291,7 +291,11 @@ fn leaderless(story: &Story, outage: &Outage) -> (String, String) {
 
 fn disturbed(story: &Story, outage: &Outage, by: ServerId) -> (String, String) {
     let [leader, other] = [outage.leader, by].map(|id| story.name(id));
-    let title = if story.side(outage.leader, outage.from_ns).has(by) {
+    let title = if !story.membership(outage.leader, outage.from_ns).all().has(by) {
+        format!(
+            "{other} didn’t know that it had been removed, so it started an election and deposed {leader}."
+        )
+    } else if story.side(outage.leader, outage.from_ns).has(by) {
         format!("{other} came back with a higher term and deposed {leader}, a healthy leader.")
     } else {
         format!("{other} couldn’t reach {leader}, so it started an election and deposed a healthy leader.")
@@ -374,7 +378,14 @@ fn recovered(story: &Story, outage: &Outage) -> (String, String) {
             "Nobody could commit in that time.".into(),
         );
     }
-    if rules.loyalty_ns() > rules.timeout_ns[1] {
+    // Without a majority, nobody could have been elected anyway.
+    let free_ns = to_ns.min(from_ns + rules.loyalty_ns());
+    let lease_ns = if story.running(free_ns).iter().any(|id| story.reaches_majority(id, free_ns)) {
+        rules.loyalty_ns()
+    } else {
+        0
+    };
+    if lease_ns > rules.timeout_ns[1] {
         return (
             format!("{name} {what}, but its lease delayed the next election."),
             format!(
@@ -383,7 +394,7 @@ fn recovered(story: &Story, outage: &Outage) -> (String, String) {
             ),
         );
     }
-    let second = if rules.loyalty_ns() > rules.timeout_ns[0] {
+    let second = if lease_ns > rules.timeout_ns[0] {
         "Nobody could be elected until the old leader’s lease had ended."
     } else {
         "Nothing committed was lost."
@@ -559,8 +570,10 @@ fn why_random(story: &Story) -> Option<Answer> {
         ballots::timeouts(story).into_iter().filter(|timeout| timeout.from_ns == 0).collect();
     first.order_by_key(|timeout| timeout.length_ns);
     let [one, other, ..] = &first[..] else { return None };
-    let race = if one.length_ns == other.length_ns {
-        "Here all servers wait equally long, so they all ask at once and the votes split.".into()
+    let race = if one.length_ns == other.length_ns && one.to_ns != other.to_ns {
+        "Here all servers wait equally long, so only a fault or a drifting clock can set them apart.".into()
+    } else if one.length_ns == other.length_ns {
+        "Here all servers wait equally long, so they ask at once and the votes split.".into()
     } else {
         format!(
             "At the start, {} had a timeout of {}, and the next server one of {}. If timeouts are too close, the votes split.",

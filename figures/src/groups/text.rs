@@ -93,10 +93,11 @@ fn failover(outcome: &Outcome, crash: &PowerChange) -> (String, String) {
     if stuck > 0 {
         let waited_ns = outcome.until_ns() - run.power_changes.last().unwrap_or(crash).at_ns;
         let needs = run.setup.replicas / 2 + 1;
-        let second = if down + needs > run.setup.replicas && waited_ns >= run.setup.config.rules.timeout_ns[1]
-        {
+        let second = if down + needs > run.setup.replicas {
+            let is_early = waited_ns < run.setup.config.rules.timeout_ns[1];
+            let electing = if is_early { " Some groups may still have been electing." } else { "" };
             format!(
-                "A group needs a majority of its replicas, and {} down.",
+                "A group needs a majority of its replicas, and {} down.{electing}",
                 several(down, "node was", "nodes were")
             )
         } else {
@@ -106,6 +107,12 @@ fn failover(outcome: &Outcome, crash: &PowerChange) -> (String, String) {
     }
     if lost == 0 {
         return (format!("{name} crashed, but every group kept its leader."), String::new());
+    }
+    if run.setup.replicas == 1 {
+        return (
+            format!("{name} crashed, and {} had to wait for it.", groups(lost)),
+            "They have no other replica.".into(),
+        );
     }
     let is_over = |sample: &Sample| sample.leaderless() == 0;
     let over_ns = run.time_ns(first + run.samples[first..].iter().position(is_over).unwrap_or(0));
@@ -121,7 +128,10 @@ fn failover(outcome: &Outcome, crash: &PowerChange) -> (String, String) {
 
 fn comeback(outcome: &Outcome, restart: &PowerChange) -> String {
     let name = outcome.name(restart.node);
-    match (outcome.run.last().nodes[restart.node].leaders(), outcome.setup.options.balances) {
+    match (
+        outcome.run.last().nodes[restart.node].leaders(),
+        outcome.setup.options.balances && outcome.setup.replicas > 1,
+    ) {
         (0, false) => format!("{name} restarted, but without a balancer it leads nothing."),
         (0, true) => format!("{name} restarted, but leads nothing so far."),
         (count, false) => format!("{name} restarted, and leads {}.", groups(count)),

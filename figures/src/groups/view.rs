@@ -78,7 +78,7 @@ fn why(results: &Results) -> Vec<String> {
     let followers = several(outcome.setup.replicas - 1, "follower", "followers");
     let detail = if outcome.run.power_changes.is_empty() {
         format!(
-            "Here each group has {followers}. Every {}, they get a heartbeat and answer it.",
+            "Here each group has {followers}. While it is awake, they get a heartbeat every {}, and answer it.",
             duration_ns(outcome.setup.config.heartbeat_ns)
         )
     } else {

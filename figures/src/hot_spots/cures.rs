@@ -87,6 +87,9 @@ pub(super) fn verdict(story: &Story, step: &[CureEvent]) -> String {
     let effect = match story.effect(&step[0]) {
         Effect::NotNeeded => "wasn’t needed",
         Effect::Cured => "cooled it",
+        Effect::Eased | Effect::Nothing if story.cooled_one_of_several(&step[0]) => {
+            "cooled one node, but not all"
+        }
         Effect::Eased => "helped, but not enough",
         Effect::Nothing => "didn’t cool it",
         Effect::Worse => "made it worse",
@@ -133,7 +136,7 @@ pub(super) fn reason(story: &Story, event: &CureEvent, writes_ppm: u32) -> Optio
         (Cure::Adaptive, _) if matches!(effect, Effect::Eased | Effect::Nothing) => {
             "A partition only borrows unused capacity, up to 3,000 reads or 1,000 writes per second."
         }
-        (Cure::Cache | Cure::Coalesce | Cure::Replicas(_), _) if !has_helped && writes_ppm >= 500_000 => {
+        (Cure::Cache | Cure::Coalesce | Cure::Replicas(_), _) if !has_helped && writes_ppm >= 900_000 => {
             "It only helps with reads, and these were writes."
         }
         (Cure::Cache | Cure::Coalesce, Cause::Key(_)) => &format!(
@@ -141,8 +144,10 @@ pub(super) fn reason(story: &Story, event: &CureEvent, writes_ppm: u32) -> Optio
             rounded(after.busiest_key_rate)
         ),
         (Cure::Cache | Cure::Coalesce, _) if !has_helped => "Hardly any two reads asked for the same row.",
-        (Cure::Isolate, _) if effect != Effect::Cured => {
-            &format!("Its neighbours were fine again, but “{key}” alone was too much.")
+        (Cure::Isolate, _)
+            if effect != Effect::Cured && after.busiest_key_rate > after.nodes[after.busiest()].capacity =>
+        {
+            &format!("“{key}” alone was too much for a node.")
         }
         _ => return None,
     };

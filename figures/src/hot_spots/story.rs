@@ -17,6 +17,9 @@ pub(crate) struct Story {
     pub(crate) run: LoadRun,
     /// The p99 latency of each sample, in seconds.
     pub(crate) p99s: Vec<f64>,
+    /// The run without cures. Only a cure that comes before the surge needs it, to be compared with.
+    untreated: Option<LoadRun>,
+    surge_from_ns: u64,
     /// The last instant of the surge.
     pub(super) surge_end_ns: u64,
     /// The name of each node's row.
@@ -55,7 +58,10 @@ impl Story {
         let surge_end_ns =
             options.surge_ns.map_or(run.until_ns, |ns| run.until_ns.min(options.surge_from_ns + ns));
         let labels = (0..run.servers.len()).map(|at| label(scenario, case, &run, at)).collect();
-        Story { case: case.clone(), p99s: run.p99s(), surge_end_ns, labels, run }
+        let surge_from_ns = options.surge_from_ns;
+        let is_early = run.cures.first().is_some_and(|cure| cure.at_ns <= surge_from_ns);
+        let untreated = is_early.then(|| LoadRun::new(scenario, &Case { cures: Vec::new(), ..case.clone() }));
+        Story { case: case.clone(), p99s: run.p99s(), untreated, surge_from_ns, surge_end_ns, labels, run }
     }
 
     pub(crate) fn last(&self) -> &Sample {
@@ -74,13 +80,33 @@ impl Story {
 
     /// The sample that shows a cure's result: just before the next cure, or at the end of the surge.
     pub(super) fn after(&self, cure: &CureEvent) -> &Sample {
-        let next_ns = self.run.cures.iter().map(|next| next.at_ns).find(|at_ns| *at_ns > cure.at_ns);
+        self.run.at(self.judged_ns(cure))
+    }
+
+    /// The sample that a cure has to improve on. Before the surge all is calm, so an early cure is compared with doing nothing.
+    pub(super) fn before(&self, cure: &CureEvent) -> &Sample {
+        match &self.untreated {
+            Some(untreated) if cure.at_ns <= self.surge_from_ns => untreated.at(self.judged_ns(cure)),
+            _ => self.run.at(cure.at_ns),
+        }
+    }
+
+    fn judged_ns(&self, cure: &CureEvent) -> u64 {
+        let from_ns = cure.at_ns.max(self.surge_from_ns);
+        let next_ns = self.run.cures.iter().map(|next| next.at_ns).find(|at_ns| *at_ns > from_ns);
         let end_ns = if self.surge_end_ns > cure.at_ns { self.surge_end_ns } else { self.run.until_ns };
-        self.run.at(next_ns.map_or(end_ns, |next_ns| next_ns.min(end_ns)))
+        next_ns.map_or(end_ns, |next_ns| next_ns.min(end_ns))
+    }
+
+    /// True if a cure cooled the busiest of several overloaded nodes, whatever became of the others.
+    pub(super) fn cooled_one_of_several(&self, cure: &CureEvent) -> bool {
+        let before = self.before(cure);
+        before.nodes.iter().filter(|node| node.load() > FULL).count() > 1
+            && self.after(cure).nodes.get(before.busiest()).is_some_and(|node| node.load() <= COOL)
     }
 
     pub(super) fn effect(&self, cure: &CureEvent) -> Effect {
-        Effect::of(self.run.at(cure.at_ns).peak_load(), self.after(cure).peak_load())
+        Effect::of(self.before(cure).peak_load(), self.after(cure).peak_load())
     }
 
     /// The cures, grouped by the time at which they were applied.

@@ -197,17 +197,14 @@ fn cure(scenario: &Scenario, story: &Story) -> Option<Headline> {
     let step = story.steps().next_back()?;
     let (event, noun) = (&step[step.len() - 1], capital(cures::noun(step)));
     let [before, after] =
-        [story.run.at(event.at_ns), story.after(event)].map(|sample| whole_percent(sample.peak_load()));
-    let had_several = story.run.at(event.at_ns).nodes.iter().filter(|node| node.load() > FULL).count() > 1;
-    let treated = story.run.at(event.at_ns).busiest();
-    let is_treated_cool = story.after(event).nodes.get(treated).is_some_and(|node| node.load() <= COOL);
+        [story.before(event), story.after(event)].map(|sample| whole_percent(sample.peak_load()));
     let title = match story.effect(event) {
         _ if !event.is_applied => {
             format!("{} The busiest node stayed at {after}.", cures::verdict(story, step))
         }
         Effect::Cured => format!("{noun} cooled the hot spot, from {before} load to {after}."),
         Effect::NotNeeded => format!("{noun} wasn’t needed: no node was overloaded."),
-        Effect::Eased | Effect::Nothing if is_treated_cool && had_several => {
+        Effect::Eased | Effect::Nothing if story.cooled_one_of_several(event) => {
             format!("{noun} cooled one node, but another was still at {after} load.")
         }
         Effect::Eased => format!("{noun} helped, but a node was still at {after} load."),
@@ -267,12 +264,18 @@ fn rebalancing(scenario: &Scenario, story: &Story) -> Option<Headline> {
     } else {
         format!("{moved} moved in {time}")
     };
-    let is_to_blame =
-        |node: &NodeSample| node.load() > FULL && node.requests + node.applied <= FULL * node.capacity;
+    let nodes = || samples.iter().flat_map(|sample| &sample.nodes);
+    let is_too_busy =
+        |node: &NodeSample| node.load() > FULL && node.requests + node.applied > FULL * node.capacity;
+    let is_to_blame = |node: &NodeSample| node.load() > FULL && !is_too_busy(node);
     let has_change =
         scenario.experiment().script().iter().any(|line| matches!(line.verb, Verb::Add(_) | Verb::Remove(_)));
     match () {
-        () if samples.iter().any(|sample| sample.nodes.iter().any(is_to_blame)) => Some(headline_of(
+        () if nodes().any(is_to_blame) && nodes().any(is_too_busy) => Some(headline_of(
+            format!("Requests alone overloaded the nodes, and {} of them failed.", rounded(story.run.failed)),
+            format!("Moving data added to the load. {progress}."),
+        )),
+        () if nodes().any(is_to_blame) => Some(headline_of(
             format!("Moving data overloaded the nodes, and {} requests failed.", rounded(story.run.failed)),
             format!("The copies competed with the users. {progress}."),
         )),

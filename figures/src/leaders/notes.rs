@@ -382,6 +382,7 @@ fn describe_merge(run: &RuleRun, merge: &Merge) -> Vec<(Ink, String)> {
     let finding = match run.rule() {
         Conflict::None => "overlooks a conflict",
         Conflict::CrdtCounter => "adds the other count",
+        Conflict::Lww => "picks a winner",
         _ => "finds a conflict",
     };
     let conflict = (!merge.rivals.is_empty())

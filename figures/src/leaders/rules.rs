@@ -65,7 +65,7 @@ pub const fn describe(rule: Conflict) -> RuleText {
         Conflict::CrdtText => RuleText {
             title: "Text CRDT",
             how: "It merges letters, not meaning",
-            price: "Each write becomes inserted and deleted letters, and all of them count. The result doesn’t always make sense.",
+            price: "Each write becomes inserted and deleted letters, and all of them count. With other edits, the result may make no sense.",
         },
         Conflict::CrdtSet => RuleText {
             title: "Set CRDT",

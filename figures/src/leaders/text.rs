@@ -62,7 +62,7 @@ pub(super) fn headline(run: &RuleRun) -> Headline {
         ),
         Ending::Unsettled => (
             "The leaders haven’t finished syncing.".into(),
-            "Until all changes have arrived, nobody knows whether they conflict.".into(),
+            if avoids_conflicts { "The last change is still on its way." } else { "Until all changes have arrived, nobody knows whether they conflict." }.into(),
         ),
         Ending::Refused(write) => (
             format!("{}’s write was refused, so nothing was lost silently.", trace.name(write.client)),
@@ -145,10 +145,11 @@ fn claimed_twice(run: &RuleRun, both: [VersionAt; 2]) -> (String, String) {
     let version = run.trace().versions.get(both[0]);
     let ([one, other], key) = (both.map(|at| run.writer(at)), run.trace().texts.get(version.key));
     if run.trace().operation(version.op).kind == OpKind::Insert {
-        let loss = if run.has_failed(Guarantee::AcknowledgedKept) || run.has_failed(Guarantee::SeenFirst) {
-            ", and one row was lost"
-        } else {
-            ""
+        let is_lost = run.has_failed(Guarantee::AcknowledgedKept) || run.has_failed(Guarantee::SeenFirst);
+        let loss = match is_lost {
+            _ if run.has_failed(Guarantee::Converged) => ", and the replicas disagree",
+            true => ", and one row was lost",
+            false => "",
         };
         return (
             format!("{one} and {other} both got the id {key}{loss}."),
@@ -220,7 +221,7 @@ fn no_conflict(run: &RuleRun) -> (String, String) {
                 trace.name(node),
                 run.dc_name(run.dc(node))
             ),
-            "A failover concerns only one data centre. The others go on writing. No write was lost here, but one that only the old leader had would be.".into(),
+            "A failover concerns only one data centre. The others go on writing. No write was lost here, but one that only the old leader had would be, unless that leader returns.".into(),
         ),
         (.., Some(version)) => (
             format!(
@@ -232,7 +233,7 @@ fn no_conflict(run: &RuleRun) -> (String, String) {
                 .into(),
         ),
         _ => (
-            "There was no conflict, and all replicas agree.".into(),
+            "There was no conflict, and all running replicas agree.".into(),
             format!("No write waited for another data centre. The slowest took {slowest}."),
         ),
     }
@@ -294,6 +295,7 @@ pub(super) fn decision(run: &RuleRun, lost: VersionAt, won: VersionAt) -> String
         (_, Clock::Hybrid) if is_tie => {
             "With equal times, the clock’s counter decides, then the node.".into()
         }
+        (_, Clock::Edits) if is_tie => "With equally many edits, the higher node number wins.".into(),
         _ if is_tie => "The timestamps are equal, so the higher node number wins.".into(),
         (_, Clock::Edits | Clock::EditsThenTime) => format!("{write} has more edits behind it."),
         _ => format!("{write} has the later timestamp."),
@@ -343,7 +345,7 @@ pub(super) fn verdict(run: &RuleRun) -> (Option<bool>, String) {
         Ending::Unsettled => (None, "Not in sync yet".into()),
         Ending::Refused(_) if run.rule() != Conflict::Certify => (None, "A write is refused".into()),
         Ending::Refused(write) => {
-            (Some(true), format!("{} gets an error, not “ok”", run.trace().name(write.client)))
+            (Some(true), format!("{} is refused: another write is under way", run.trace().name(write.client)))
         }
         Ending::Merged(_) => (Some(true), "Nothing is lost".into()),
         Ending::Replaced([old, new]) => {
@@ -372,14 +374,23 @@ pub(super) fn why(run: &RuleRun) -> Vec<String> {
         ),
         (Conflict::Home | Conflict::Certify, _) => definition.into(),
         (_, Ending::NoConflict) => return vec![format!("{definition} That didn’t happen here.")],
-        (Conflict::Lww, Ending::Lost(_, merge)) if merge.rivals.is_empty() => {
+        (Conflict::Lww, Ending::Lost(lost, merge)) if merge.rivals.is_empty() => {
+            let stamp = |at| run.trace().versions.get(at).clock_us;
+            let reason = match merge.kept.first() {
+                Some(won) if !run.depends_on_clocks() || stamp(*won) <= stamp(lost) => {
+                    decision(run, lost, *won)
+                }
+                _ => "It only compares timestamps, so a fast clock can beat a later write.".into(),
+            };
             return vec![format!(
-                "{definition} These weren’t. But last write wins only compares timestamps, so a fast clock can beat a later write."
+                "{definition} These weren’t, but last write wins doesn’t check that. {reason}"
             )];
         }
-        (Conflict::Lww, _) => format!(
-            "{definition} Last write wins doesn’t even have to notice that, because it only compares timestamps."
-        ),
+        (Conflict::Lww, _) => {
+            format!(
+                "{definition} Last write wins doesn’t even have to notice that. It just picks one of the two."
+            )
+        }
         (Conflict::Siblings, _) => format!(
             "{definition} To find out, each write carries a version vector. It has one count per leader: how many of its writes had been seen."
         ),
@@ -390,7 +401,7 @@ pub(super) fn why(run: &RuleRun) -> Vec<String> {
         _ if run.rule() != Conflict::Lww => None,
         (Clock::Wall | Clock::Seconds, Ending::Lost(lost, merge)) => {
             let is_by_clock = merge.kept.first().is_some_and(|won| !is_by_kind(run, [lost, *won]));
-            is_by_clock.then_some("Exact clocks would only change which write loses.")
+            is_by_clock.then_some("Even with exact clocks, one of the writes is lost.")
         }
         (Clock::Lamport | Clock::Hybrid, _) => Some(
             "With a logical clock, a write always beats the writes that it has seen. Of two concurrent writes, one is still lost.",

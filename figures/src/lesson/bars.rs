@@ -5,7 +5,7 @@ use crate::picture::{Element, Paint, Part, text_width};
 pub(super) struct Bars {
     pub(super) title: &'static str,
     pub(super) rows: Vec<Row>,
-    /// The value of a full-length bar. `None` uses the largest value in the picture.
+    /// The value of a full-length bar, unless the picture has a larger one.
     pub(super) full: Option<u64>,
 }
 

@@ -309,7 +309,7 @@ fn moved(story: &Story) -> (String, String) {
         return (
             format!("{all} moved, but {} requests failed meanwhile.", many(run.refused)),
             format!(
-                "Requests already took {} of the capacity, and copying and comparing the data needed another {}.",
+                "Requests already took {} of the capacity, and the move needed another {}.",
                 whole_percent(load),
                 whole_percent(f64::from(setup.mb_per_s) / f64::from(FULL_SPEED_MB))
             ),

@@ -243,7 +243,9 @@ fn backlog(board: &mut Board, notes: &mut Notes, story: &Story, axis: &TimeAxis,
         lanes::area(run, so_far, &place, &|point| point.backlog as f64 / peak.backlog as f64),
         Paint::Edge,
     ));
-    board.add(Element::line((axis.left, floor), (axis.left + axis.width, floor), Paint::Edge, 1.0));
+    // After a stop, a line at zero would say that nothing is left to copy.
+    let end = run.phase(Phase::Stop).map_or(axis.left + axis.width, |stop| axis.x(stop.from_ns));
+    board.add(Element::line((axis.left, floor), (end, floor), Paint::Edge, 1.0));
     if peak.at_ns <= axis.at_ns {
         let x = axis.x(peak.at_ns).max(axis.left + Ink::PLAIN.width(&label) + 12.0);
         notes.push((Ink::PLAIN, (x - 12.0, top - 6.0), label));

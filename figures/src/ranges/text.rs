@@ -121,6 +121,7 @@ pub(super) fn why(scenario: &Scenario, runs: &[RangeRun]) -> Vec<String> {
         () if giant(scenario, run).is_some() => {
             "All rows of one key stay in one range, however many there are. To split them, add a second part to the key, such as the month."
         }
+        () if busy(scenario, run).is_some() && run.space.is_time() => by_time,
         () if busy(scenario, run).is_some() => {
             "A small range can still get most of the requests, so splitting by size doesn’t help it. Splitting by load does, once the pieces move to other nodes."
         }
@@ -261,8 +262,15 @@ fn membership(scenario: &Scenario, run: &RangeRun) -> Option<(String, String)> {
             format!("So far, {ranges} with {} had arrived.", size(mb)),
         ));
     }
-    let stored_mb: f64 = run.ranges_at(run.until_ns).map(|block| run.size_mb(block, run.until_ns)).sum();
-    let second = format!("That was {}, or {} of the data.", size(mb), whole_percent(mb / stored_mb.max(1.0)));
+    let [before_mb, stored_mb] = [line.at_ns, run.until_ns]
+        .map(|at_ns| run.ranges_at(at_ns).map(|block| run.size_mb(block, at_ns)).sum::<f64>());
+    let has_delete =
+        run.events.iter().any(|(at_ns, event)| *at_ns >= line.at_ns && matches!(event, RangeEvent::Drop(..)));
+    let second = if has_delete || stored_mb > 1.05 * before_mb {
+        format!("That was {}. But the table kept changing, which moves ranges too.", size(mb))
+    } else {
+        format!("That was {}, or {} of the data.", size(mb), whole_percent(mb / stored_mb.max(1.0)))
+    };
     Some((format!("{change}, and {ranges} moved in {}.", duration_ns(last_ns - line.at_ns)), second))
 }
 

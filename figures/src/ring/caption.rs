@@ -150,7 +150,7 @@ pub fn walk_rule(run: &Run) -> String {
 }
 
 /// True if the placement skips nodes, for example because their rack already has a copy.
-fn is_placed_otherwise(run: &Run) -> bool {
+pub(super) fn is_placed_otherwise(run: &Run) -> bool {
     run.racks().is_some() && run.scenario().now().placement() != PlacementKind::Walk
 }
 

@@ -94,7 +94,7 @@ pub fn headline(run: &Run) -> String {
     if run.modulo_before().is_some() {
         return "Now a hash ring says where a key is stored.".into();
     }
-    if run.ring_before().is_empty() {
+    if run.ring_before().is_empty() && before.scheme() == now.scheme() {
         return "The first node is up and stores all data.".into();
     }
     let change = Change::of(run);
@@ -115,6 +115,16 @@ pub fn headline(run: &Run) -> String {
         Change::Left(ids) => {
             let its = one(&ids, "its", "their");
             format!("{} left. The others took over {its} {moved}.", names(run, &ids))
+        }
+        // Next to the racks view, stopped nodes stay on the ring.
+        Change::WentOff(ids) if run.racks().is_some() => {
+            format!("{} {} down, and no data moved.", names(run, &ids), one(&ids, "is", "are"))
+        }
+        Change::CameOn(ids) if run.racks().is_some() => {
+            format!("{} came back, and no data moved.", names(run, &ids))
+        }
+        Change::WentOff(ids) if now.replicas() == 1 => {
+            format!("{} {} down, with the only copy of {moved}.", names(run, &ids), one(&ids, "is", "are"))
         }
         Change::WentOff(ids) => {
             let (are, its) = (one(&ids, "is", "are"), one(&ids, "its", "their"));
@@ -149,7 +159,10 @@ pub fn is_about_key(run: &Run) -> bool {
     let copies = &run.followed().replicas;
     let sites: Vec<_> = copies.iter().map(|id| run.scenario().now().site(*id)).collect();
     let are_apart = sites.iter().enumerate().all(|(at, site)| !sites[..at].contains(site));
-    run.scenario().focus() == Some(Focus::Availability) && copies.len() > 1 && are_apart
+    run.scenario().focus() == Some(Focus::Availability)
+        && copies.len() > 1
+        && are_apart
+        && super::caption::is_placed_otherwise(run)
 }
 
 /// Describes a node's weight in words.

@@ -112,7 +112,7 @@ fn why(run: &Run) -> Option<String> {
         count => format!(" These numbers count only the first of each key’s {count} copies."),
     };
     match Change::of(run) {
-        _ if now.nodes().iter().any(|node| now.is_down(node.id)) => Some(format!(
+        _ if run.racks().is_none() && now.nodes().iter().any(|node| now.is_down(node.id)) => Some(format!(
             "{rule} This ring skips a node that is down, so only its keys go to the next one. Cassandra doesn’t: no data moves until you remove or replace the node.{copies}"
         )),
         // The headline is about the shares, and doesn't mention a node that joined.

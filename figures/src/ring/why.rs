@@ -59,6 +59,11 @@ pub fn why(run: &Run) -> Vec<Phrase> {
     texts.push(strong(format!("{owner} stores the key")));
     texts.push(plain(". "));
     texts.push(plain(copies(run, followed)));
+    if run.racks().is_none() && run.scenario().now().placement() != PlacementKind::Walk {
+        texts.push(plain(
+            "On its own, this view ignores racks. The racks view shows where the copies really are. ",
+        ));
+    }
     texts.push(plain(before(run, followed)));
     texts
 }

@@ -70,7 +70,7 @@ pub fn versions(history: KeyHistory<'_>, width: f64) -> Option<Element> {
     Some(picture.child(now(history, &axis, height)))
 }
 
-/// Thins out the versions of a node that has too many.
+/// Thins out the versions of a node that has too many. Those that it still has at the end always stay.
 fn thinned<'a>(held: Vec<&'a Holding>, axis: &Axis) -> Vec<&'a Holding> {
     if held.len() <= MAX_BARS {
         return held;
@@ -78,7 +78,7 @@ fn thinned<'a>(held: Vec<&'a Holding>, axis: &Axis) -> Vec<&'a Holding> {
     let mut last = f64::NEG_INFINITY;
     let has_room = |holding: &&Holding| {
         let x = axis.x(holding.from_ns);
-        let has_room = x - last >= APART;
+        let has_room = x - last >= APART || holding.to_ns >= axis.end_ns;
         last = if has_room { x } else { last };
         has_room
     };
@@ -89,6 +89,8 @@ fn thinned<'a>(held: Vec<&'a Holding>, axis: &Axis) -> Vec<&'a Holding> {
 struct NodeVersions<'a> {
     node: ActorAt,
     held: Vec<&'a Holding>,
+    /// The level of each of `held` in the stack of siblings, from the top.
+    levels: Vec<usize>,
     top: f64,
     height: f64,
     /// The height of each version's bar. Bars are thinner if the node ever held sibling versions.
@@ -99,14 +101,14 @@ struct NodeVersions<'a> {
 
 impl<'a> NodeVersions<'a> {
     fn new(node: ActorAt, held: Vec<&'a Holding>, top: f64) -> Self {
-        let own = || held.iter().filter(|holding| holding.hint_for.is_none());
-        let overlapping = |one: &Holding| own().filter(|other| other.overlaps(one)).count();
-        let most = own().map(|one| overlapping(one)).max().unwrap_or(0);
+        let levels = levels(&held);
+        let own = held.iter().zip(&levels).filter(|(holding, _)| holding.hint_for.is_none());
+        let most = own.map(|(_, level)| level + 1).max().unwrap_or(0);
         let each = if most > 1 { SIBLING } else { BAR };
         let hints = if held.iter().any(|holding| holding.hint_for.is_some()) { HINT + 2.0 } else { 0.0 };
         let own = most as f64 * each;
         let height = (own + hints + 8.0).max(ROW);
-        NodeVersions { node, held, top, height, each, own }
+        NodeVersions { node, held, levels, top, height, each, own }
     }
 
     /// The y position of the top of a version's bar. Hints go below the node's own versions.
@@ -117,11 +119,22 @@ impl<'a> NodeVersions<'a> {
         if holding.hint_for.is_some() {
             return first + self.own + 2.0;
         }
-        let mut overlapping =
-            self.held.iter().filter(|other| other.hint_for.is_none() && other.overlaps(holding));
-        let place = overlapping.position(|other| other.version == holding.version).unwrap_or(0);
-        first + place as f64 * self.each
+        let at = self.held.iter().position(|other| core::ptr::eq(*other, holding));
+        first + at.map_or(0, |at| self.levels[at]) as f64 * self.each
     }
+}
+
+/// Gives each version the highest level in which it covers no other. Hints have a row of their own.
+fn levels(held: &[&Holding]) -> Vec<usize> {
+    let mut levels: Vec<usize> = Vec::new();
+    for holding in held {
+        let is_taken = |level: &usize| {
+            let mut placed = held.iter().zip(&levels);
+            placed.any(|(other, at)| at == level && other.hint_for.is_none() && other.overlaps(holding))
+        };
+        levels.push((0..held.len()).find(|level| !is_taken(level)).unwrap_or(0));
+    }
+    levels
 }
 
 struct Axis {

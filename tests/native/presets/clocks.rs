@@ -14,7 +14,7 @@ fn shows(example: &str, results: &[&str]) {
 fn commit_wait_prevents_a_stale_read() {
     the_page_says("commit-wait", "Waiting 6 ms longer");
     the_document_says("`commit-wait`", "6 ms");
-    shows("commit-wait", &["Ben missed Ann’s payment. With 6 ms of commit wait, he saw it."]);
+    shows("commit-wait", &["Ben missed Ann’s payment. With commit wait, which added 6 ms, he saw it."]);
     shows("commit-wait&replicate=20ms", &["Commit wait cost nothing"]);
 }
 
@@ -22,7 +22,7 @@ fn commit_wait_prevents_a_stale_read() {
 fn commit_wait_fails_with_a_broken_bound() {
     the_page_says("broken-bound", "within 4 ms, but is 10 ms ahead");
     shows("broken-bound", &["broke its bound, and Ben missed", "10 ms ahead. The bound is 4 ms"]);
-    shows("broken-bound&bound=10ms", &["n1 waited 18 ms, so Ben saw"]);
+    shows("broken-bound&bound=10ms", &["n1 waited 18 ms, and Ben saw"]);
     shows("broken-bound&ahead=5ms", &["Ben was lucky"]);
 }
 
@@ -43,7 +43,7 @@ fn a_node_whose_clock_jumps_stops_too_late() {
 
 #[test]
 fn restarts_allow_a_causal_reverse() {
-    the_page_says("causal-reverse", "Every clock is within the allowed 500 ms");
+    the_page_says("causal-reverse", "by more than the allowed 500 ms");
     shows(
         "causal-reverse",
         &["an answer without its question. With commit wait, that didn’t happen", "though within the bound"],

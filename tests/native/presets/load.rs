@@ -54,7 +54,7 @@ fn the_suggested_cures_work_and_the_tempting_ones_do_not() {
         ("celebrity&cures=70s.cache", "A cache cooled the hot spot"),
         ("celebrity&cures=70s.coalesce", "Request coalescing cooled"),
         ("celebrity&cures=70s.salt.10", "Salting made it worse"),
-        ("celebrity&cures=70s.isolate", "Its neighbours were fine again"),
+        ("celebrity&cures=70s.isolate", "alone was too much for a node"),
         ("likes&cures=70s.cache", "It only helps with reads"),
         ("likes&cures=70s.adaptive", "Adaptive capacity didn’t cool"),
         ("likes&cures=70s.adaptive", "up to 3,000 reads or 1,000 writes"),

@@ -14,6 +14,7 @@ mod racks;
 mod rings;
 mod stale;
 mod time;
+mod variations;
 mod verdicts;
 mod views;
 

@@ -1,8 +1,8 @@
 //! Random clusters whose membership changes while nodes crash and links fail. Covers single-leader, leaderless and multi-leader
 //! replication.
 //!
-//! Every key is written once. The judge sees only the clients' requests and responses, and when nodes joined and left. All faults
-//! end halfway through the run, and clients then read every key again.
+//! Every key is written once. The judge sees only the clients' requests and responses, and when nodes joined and left. Faults
+//! end at `CALM`, except on removed nodes, and clients then read every key again.
 
 use quorate_core::{
     consistency::{self, Guarantee},

@@ -46,7 +46,7 @@ pub(super) static ALL: &[Preset] = &[
     Preset {
         id: "causal-reverse",
         title: "Good clocks, wrong order",
-        about: "Every clock is within the allowed 500 ms, and a reader still sees the second of two writes without the first.",
+        about: "No two clocks differ by more than the allowed 500 ms, and a reader still sees the second of two writes without the first.",
         views: &[Pane::Clocks],
         focus: Focus::Latency,
         lesson: "clocks",

@@ -75,7 +75,7 @@ pub(super) static ALL: &[Preset] = &[
     Preset {
         id: "outgrown",
         title: "When one server isn’t enough",
-        about: "A bigger server helps twice, until the traffic catches up with it. Then there is no bigger one.",
+        about: "The server is doubled twice, and is still too small. Then there is no bigger one.",
         views: &[Pane::Load],
         focus: Focus::Latency,
         lesson: "reads-and-writes",

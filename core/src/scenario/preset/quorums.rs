@@ -47,7 +47,7 @@ pub(super) static ALL: &[Preset] = &[
     Preset {
         id: "read-flips",
         title: "Quorum reads can go backwards",
-        about: "Even with W=2 and R=2 of 3, one client can see an unfinished write, and the next can miss it. Repairing before answering prevents that, but takes 9 ms longer.",
+        about: "Even with W=2 and R=2 of 3, one client can see an unfinished write, and the next can miss it. Repairing before answering prevents that, but that read takes 9 ms longer.",
         views: &[Pane::Time],
         focus: Focus::Guarantee(Guarantee::Linearizable),
         lesson: "quorums",

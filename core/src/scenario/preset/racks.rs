@@ -36,7 +36,7 @@ pub(super) static ALL: &[Preset] = &[
     Preset {
         id: "node-loss",
         title: "A node crashes. What is left?",
-        about: "Node 2 has crashed, and nothing is lost. Every partition still has two copies.",
+        about: "N2 has crashed, and nothing is lost. Every partition still has two copies, which is enough for QUORUM too.",
         views: &[Pane::Racks],
         focus: Focus::Availability,
         lesson: "partitions-with-replicas",

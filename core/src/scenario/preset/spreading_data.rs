@@ -96,7 +96,7 @@ pub(in crate::scenario) static ALL: &[Preset] = &[
     Preset {
         id: "fnv",
         title: "When the hash function is bad",
-        about: "FNV-1a puts similar names close together. Two nodes end up with two thirds of the ring.",
+        about: "FNV-1a puts similar names close together, which a better hash function wouldn’t. Two nodes end up with two thirds of the ring.",
         views: &[Pane::Ring],
         focus: Focus::Balance,
         lesson: "consistent-hashing",

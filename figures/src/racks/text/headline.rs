@@ -79,16 +79,20 @@ pub fn verdict(racks: &Racks) -> String {
     format!("{answer}. {}", outcome(racks))
 }
 
-/// True if the cluster survived a rack failure only by luck: the placement ignores racks, so it could have put all of a partition's
-/// copies in the failed rack.
+/// True if the cluster survived a rack failure only by luck: the placement ignores racks, so it could have put too many of a
+/// partition's copies in the failed rack.
 pub(super) fn is_lucky(racks: &Racks) -> bool {
     let cluster = racks.cluster();
-    let could_hold_all = |unit: Unit| {
+    let needs_majority = racks.levels().iter().any(|level| matches!(level, Level::Quorum | Level::Raft));
+    let too_many = if needs_majority { cluster.replicas().div_ceil(2) } else { cluster.replicas() };
+    let could_hold_too_many = |unit: Unit| {
         let nodes = cluster.nodes().iter().filter(|node| node.is_in(unit));
-        matches!(unit, Unit::Rack(_)) && nodes.count() >= cluster.replicas() as usize
+        matches!(unit, Unit::Rack(_)) && nodes.count() >= too_many as usize
     };
-    let ignores_racks = cluster.placement() == PlacementKind::Walk && cluster.assigned().is_empty();
-    ignores_racks && !is_in_trouble(racks) && cluster.off().any(could_hold_all)
+    let ignores_racks =
+        matches!(cluster.placement(), PlacementKind::Walk | PlacementKind::Random | PlacementKind::Copysets)
+            && cluster.assigned().is_empty();
+    ignores_racks && !is_in_trouble(racks) && cluster.off().any(could_hold_too_many)
 }
 
 fn outcome(racks: &Racks) -> String {
@@ -484,7 +488,7 @@ fn growth(racks: &Racks, before: &Racks) -> Option<String> {
         _ => return None,
     };
     let moves = racks.layout().moves_from(before.layout()).len();
-    if moves > 0 && walks_a_list(racks) {
+    if moves > 0 && walks_a_list(racks) && now.replicas() == 1 {
         let all = partitions(racks, racks.len() as u32);
         return Some(format!("{change} moved {} of {all}.", counted(moves as u64)));
     }
@@ -510,7 +514,7 @@ fn walks_a_list(racks: &Racks) -> bool {
 /// assignment, which moves as few as possible.
 fn equal_blocks(racks: &Racks, before: &Racks) -> Option<String> {
     let (was, is) = (before.layout().assignment()?, racks.layout().assignment()?);
-    if !walks_a_list(racks) || was.len() != is.len() {
+    if !walks_a_list(racks) || was.len() != is.len() || racks.cluster().replicas() > 1 {
         return None;
     }
     let even = Assignment::even(is.nodes().to_vec(), is.len());
@@ -546,7 +550,7 @@ fn contrast(racks: &Racks, other: &Racks) -> String {
         return format!("{name}: {}.", damage(other, Mood::Fact));
     }
     if other.cluster().off().next().is_some() {
-        return format!("{name}: nothing stops either.");
+        return format!("{name}: nothing stops{}.", if is_in_trouble(racks) { "" } else { " either" });
     }
     match risk_of_three(racks).and(risk_of_three(other)) {
         Some(risk) => format!("{name}: in {risk} of all cases."),

@@ -91,7 +91,7 @@ fn voters(racks: &Racks) -> Option<String> {
 fn checklist(racks: &Racks) -> Option<String> {
     let cluster = racks.cluster();
     if is_lucky(racks) {
-        return Some("This placement ignores racks. With other tokens, or more of them, one rack can hold every copy of a range.".into());
+        return Some("This placement ignores racks. With other tokens or more partitions, one rack can hold too many copies of the same data.".into());
     }
     let is_safe = cluster.off().next().is_some() && !is_in_trouble(racks);
     (cluster.placement() == PlacementKind::Nts && is_safe).then(|| {

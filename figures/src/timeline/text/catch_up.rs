@@ -79,12 +79,16 @@ fn repaired_in(lane: &Lane<'_>, until_ns: u64) -> Option<Headline> {
     let (title, second) = match why {
         StoreReason::Repair => (
             format!("A read noticed that {who} was out of date, and repaired it."),
-            format!("{who} now has {}.", version(trace, first)),
+            format!("The repair gave it {}.", version(trace, first)),
         ),
         StoreReason::Hint => {
             let back =
                 lane.spans.off.all().iter().rev().find(|off| off.actor == node && off.to_ns <= last_ns);
+            let has_more = trace.events[trace.events_until(until_ns)..].iter().any(|event| {
+                event.actor == node && matches!(event.what, EventKind::Stored { why: StoreReason::Hint, .. })
+            });
             let title = match back {
+                _ if has_more => format!("So far, {who} has got {writes} that it had missed."),
                 Some(off) => {
                     let after = span(last_ns - off.to_ns);
                     format!("{who} was down and missed {writes}. It caught up {after} after it came back.")

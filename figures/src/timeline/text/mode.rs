@@ -1,7 +1,7 @@
 use super::{pipeline, quorum_mode, span};
 use crate::{
     systems::{in_words_of, words},
-    text::{list, several},
+    text::{list, lower, several},
     timeline::{Lane, untested},
 };
 use quorate_core::{
@@ -55,10 +55,25 @@ pub fn titles(scenario: &Scenario) -> Vec<(String, String)> {
         return quorum_mode::titles(scenario);
     }
     let texts = |name: &Name| scenario.modes().iter().map(|mode| name(&mode.leader)).collect::<Vec<_>>();
-    let differs = |names: &Vec<(String, String)>| names.iter().any(|name| *name != names[0]);
-    let titles = NAMES.iter().map(texts).find(differs).unwrap_or_else(|| texts(&NAMES[0]));
+    let titles = distinguished(NAMES.iter().map(texts).collect());
     let words = words(scenario);
     titles.iter().map(|(title, what)| (in_words_of(words, title), in_words_of(words, what))).collect()
+}
+
+/// Picks names for modes from one list of names per rule. It takes the first list in which they differ, and adds later rules to
+/// titles that are still the same.
+pub(super) fn distinguished(mut rules: Vec<Vec<(String, String)>>) -> Vec<(String, String)> {
+    let first = rules.iter().position(|names| names.iter().any(|name| *name != names[0])).unwrap_or(0);
+    let mut titles = rules.remove(first);
+    for names in &rules {
+        let before = titles.clone();
+        for (at, (title, _)) in titles.iter_mut().enumerate() {
+            if before.iter().zip(names).any(|(other, name)| other.0 == *title && name.0 != names[at].0) {
+                *title = format!("{title}, {}", lower(&names[at].0));
+            }
+        }
+    }
+    titles
 }
 
 /// Lists the settings that the reader changed, such as `synchronous_commit = off`.

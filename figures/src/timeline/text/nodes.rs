@@ -45,7 +45,7 @@ fn replicas(trace: &Trace, moment: &Moment, at: ActorAt, state: &ActorState) -> 
     if count == 0 {
         return vec![vec![
             actor(trace, at),
-            "no data yet".into(),
+            if state.running == Running::Off { "down" } else { "no data yet" }.into(),
             "–".into(),
             "–".into(),
             "–".into(),

@@ -1,6 +1,6 @@
 //! Headlines about outages: who took over from a leader, and which requests got no answer.
 
-use super::{Story, actor, instant, pipeline, span, story::is_async};
+use super::{Story, actor, instant, operation_name, pipeline, span, story::is_async};
 use crate::{
     text::{lower, several},
     timeline::Lane,
@@ -29,8 +29,9 @@ pub(super) fn failover(story: &Story<'_>) -> Option<Headline> {
         let title = story.lanes.iter().enumerate().find_map(change)?;
         return Some(Headline { title, second: nothing_lost(story) });
     }
-    let changes: Vec<usize> =
-        story.lanes.iter().map(|lane| leaders(lane, story.until_ns).len().saturating_sub(1)).collect();
+    let replacements =
+        |lane| leaders(lane, story.until_ns).windows(2).filter(|pair| pair[0].actor != pair[1].actor).count();
+    let changes: Vec<usize> = story.lanes.iter().map(replacements).collect();
     if changes.iter().any(|count| *count != changes[0]) {
         let each = story.lanes.iter().zip(&changes);
         let each = each.map(|(lane, count)| {
@@ -48,7 +49,11 @@ pub(super) fn failover(story: &Story<'_>) -> Option<Headline> {
             0 => "No node crashed.".into(),
             count => {
                 let last = |lane: &Lane<'_>| {
-                    Some(format!(" With “{}”, {}", lane.title, last_change(lane, story.until_ns)?))
+                    let leaders = leaders(lane, story.until_ns);
+                    let mut changes = leaders.windows(2);
+                    let after_crash =
+                        changes.rfind(|pair| lane.spans.off.at(pair[0].actor, pair[1].from_ns).is_some())?;
+                    Some(format!(" With “{}”, {}", lane.title, last_change(lane, after_crash[1].from_ns)?))
                 };
                 let last: String = story.lanes.iter().filter_map(last).collect();
                 format!("Only {} really crashed.{last}", several(count, "node", "nodes"))
@@ -112,7 +117,9 @@ fn last_change(lane: &Lane<'_>, until_ns: u64) -> Option<String> {
 
 /// Says how long there has been no leader, if the last one is down.
 pub(super) fn no_leader(lane: &Lane<'_>, until_ns: u64) -> Option<String> {
-    let last = leaders(lane, until_ns).last()?.actor;
+    let leaders = leaders(lane, until_ns);
+    // A replaced leader may still believe that it leads.
+    let last = leaders.last().filter(|_| leaders.iter().all(|lead| lead.to_ns <= until_ns))?.actor;
     let down_ns = lane.spans.off.at(last, until_ns)?.from_ns;
     let (who, how) = (actor(lane.trace, last), how_stopped(lane, last, down_ns));
     Some(format!("{who} {how}, and there has been no leader for {}.", span(until_ns - down_ns)))
@@ -151,6 +158,14 @@ fn nothing_lost(story: &Story<'_>) -> String {
     if story.lanes.iter().any(|lane| lane.spans.lost(story.until_ns).next().is_some()) {
         return String::new();
     }
+    if let Some(warning) = story
+        .lanes
+        .iter()
+        .enumerate()
+        .find_map(|(mode, lane)| Some(story.in_modes(&[mode], stranded(lane, story.until_ns)?)))
+    {
+        return warning;
+    }
     let is_planned = |lane: &Lane<'_>| {
         lane.spans.off.all().is_empty()
             && lane.trace.messages.iter().any(|message| message.topic == Topic::HandOver)
@@ -163,6 +178,16 @@ fn nothing_lost(story: &Story<'_>) -> String {
         ""
     };
     format!("No acknowledged write was lost.{risk}")
+}
+
+/// Names an acknowledged write whose only copy is on a node that is down.
+fn stranded(lane: &Lane<'_>, until_ns: u64) -> Option<String> {
+    let mut exposed = lane.spans.exposed.all().iter().filter(|span| span.contains(until_ns));
+    let write = exposed.find(|span| lane.spans.off.at(span.actor, until_ns).is_some())?;
+    let (node, name) = (actor(lane.trace, write.actor), operation_name(lane.trace, write.value.op));
+    Some(format!(
+        "Only {node} has {name}, which was acknowledged. It is lost unless {node} comes back with it."
+    ))
 }
 
 /// A headline about requests that failed or got no response.
@@ -188,15 +213,23 @@ pub(super) fn unanswered(story: &Story<'_>) -> Option<Headline> {
             modes.iter().map(|mode| format!("{} ({})", failures[*mode], lower(&story.lanes[*mode].title)));
         format!("Of {all} requests, {} {verb}.", each.collect::<Vec<_>>().join(" or "))
     };
-    let down = lane.spans.off.all().iter().find(|off| off.from_ns <= story.until_ns);
+    // The last crash before the first failure is the likeliest cause.
+    let failed_ns =
+        lane.trace.operations.iter().filter(|op| op.outcome != Outcome::Ok).filter_map(|op| op.end_ns).min();
+    let outages = || lane.spans.off.all().iter().filter(|off| Some(off.from_ns) <= failed_ns);
+    let down = outages().next_back();
+    let who = |off: &Span<_>| match outages().filter(|other| other.from_ns == off.from_ns).count() {
+        1 => actor(lane.trace, off.actor),
+        count => format!("{count} nodes"),
+    };
     let second = match down {
-        _ if modes.len() < story.lanes.len() => "The other setups answered every request.".into(),
+        _ if modes.len() < story.lanes.len() => "No request has failed in the other setups.".into(),
         Some(off) if off.to_ns <= story.until_ns => {
             format!("{} was down for {}.", actor(lane.trace, off.actor), span(off.to_ns - off.from_ns))
         }
         Some(off) => {
             let how = how_stopped(lane, off.actor, off.from_ns);
-            format!("{} {how} at {}.", actor(lane.trace, off.actor), instant(off.from_ns))
+            format!("{} {how} at {}.", who(off), instant(off.from_ns))
         }
         None => String::new(),
     };

@@ -16,7 +16,7 @@ pub(super) fn why(lane: &Lane<'_>, until_ns: u64) -> Vec<String> {
             || request.differs_ns.is_some_and(|ns| ns <= until_ns)
     };
     let all = lane.spans.requests.iter().filter_map(|(op, request)| {
-        let is_wrong = request.missed.is_some() || goes_back(lane, op, request);
+        let is_wrong = request.missed.is_some() || newer_read(lane, op, request).is_some();
         let decided_ns =
             request.decided_ns.filter(|ns| *ns <= until_ns && (is_wrong || is_interesting(request)))?;
         Some(((request.missed.is_some(), is_wrong), decided_ns, op, request))
@@ -37,10 +37,23 @@ pub(super) fn why(lane: &Lane<'_>, until_ns: u64) -> Vec<String> {
             list(&versions)
         )];
     }
-    let all = answers(lane, op, until_ns).iter().map(|answer| answer.text(trace)).collect::<Vec<_>>();
+    let mut texts =
+        newer_read(lane, op, request).map(|(op, read)| how_answered(lane, op, read, 0)).unwrap_or_default();
+    texts.extend(how_answered(lane, op, request, until_ns));
+    texts
+}
+
+/// Lists the answers that a read waited for, and those that came too late but before `until_ns`.
+fn how_answered(lane: &Lane<'_>, op: OpAt, read: &Request, until_ns: u64) -> Vec<String> {
+    let (trace, decided_ns) = (lane.trace, read.decided_ns.unwrap_or(0));
+    let all = answers(lane, op, until_ns.max(decided_ns))
+        .iter()
+        .map(|answer| answer.text(trace))
+        .collect::<Vec<_>>();
     let (in_time, late) = all.split_at(answers(lane, op, decided_ns).len().min(all.len()));
     let late = (!late.is_empty()).then(|| format!("It didn’t wait for {}.", list(late)));
-    let newest = versions.first().map(|newest| format!("The newest one, {newest}, counted."));
+    let newest =
+        read.chosen.first().map(|newest| format!("The newest one, {}, counted.", version(trace, *newest)));
     let is_shared = trace
         .operations
         .iter()
@@ -54,11 +67,11 @@ pub(super) fn why(lane: &Lane<'_>, until_ns: u64) -> Vec<String> {
         .collect()
 }
 
-/// True if a read returned an older version than a read that had already ended.
-fn goes_back(lane: &Lane<'_>, op: OpAt, read: &Request) -> bool {
-    let (trace, [found]) = (lane.trace, read.chosen.as_slice()) else { return false };
-    lane.spans.requests.iter().any(|(other, earlier)| {
-        let [other, op] = [other, op].map(|at| trace.operation(at));
+/// A read that ended before this one began, and returned a newer version.
+fn newer_read<'a>(lane: &Lane<'a>, op: OpAt, read: &Request) -> Option<(OpAt, &'a Request)> {
+    let (trace, [found]) = (lane.trace, read.chosen.as_slice()) else { return None };
+    lane.spans.requests.iter().find(|(other, earlier)| {
+        let [other, op] = [*other, op].map(|at| trace.operation(at));
         other.key == op.key
             && other.done_ns().is_some_and(|ns| ns < op.start_ns)
             && earlier.chosen.iter().any(|seen| trace.is_older(*found, *seen))

@@ -1,6 +1,6 @@
 //! Names for modes of leaderless replication.
 
-use super::span;
+use super::{mode::distinguished, span};
 use crate::text::{capital, setting_value};
 use quorate_core::{
     protocol::leaderless::{Ask, Conflict, Coordinate, ReadRepair, Rules, Speculate, Stamp},
@@ -19,12 +19,8 @@ pub(super) fn titles(scenario: &Scenario) -> Vec<(String, String)> {
     ];
     let rules = || scenario.modes().iter().map(|mode| &mode.quorum);
     let waits: Vec<(String, String)> = rules().map(|rules| waits(rules, scenario)).collect();
-    let differs = |names: &Vec<(String, String)>| names.iter().any(|name| *name != names[0]);
-    if waits.len() < 2 || differs(&waits) {
-        return waits;
-    }
     let others = NAMES.iter().map(|name| rules().map(name).collect::<Vec<_>>());
-    others.into_iter().find(differs).unwrap_or(waits)
+    distinguished([waits].into_iter().chain(others).collect())
 }
 
 /// The consistency levels of reads and writes, and how many replicas they need.

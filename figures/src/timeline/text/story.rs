@@ -32,13 +32,21 @@ pub(super) fn names_of_lost(lane: &Lane<'_>, until_ns: u64) -> Vec<String> {
     lane.spans.lost(until_ns).map(|(op, _)| operation_name(lane.trace, op)).collect()
 }
 
-/// The first leader that crashed by `until_ns`, and when.
+/// The node that accepted a write and when it went down, if that happened between the write and its loss.
+pub(super) fn fatal_crash(lane: &Lane<'_>, op: OpAt, lost_ns: u64) -> Option<(ActorAt, u64)> {
+    let (node, meanwhile) = (lane.spans.accepted_by(op)?, lane.spans.acknowledged_ns(op)?..=lost_ns);
+    let off =
+        lane.spans.off.all().iter().find(|off| off.actor == node && meanwhile.contains(&off.from_ns))?;
+    Some((node, off.from_ns))
+}
+
+/// The last leader that crashed by `until_ns`, and when.
 pub(super) fn dead_leader(lane: &Lane<'_>, until_ns: u64) -> Option<(ActorAt, u64)> {
     let deaths = lane.spans.off.all().iter().filter(|span| span.from_ns <= until_ns);
     let mut of_leaders = deaths.filter(|death| {
         lane.spans.leads.all().iter().any(|lead| lead.actor == death.actor && lead.to_ns == death.from_ns)
     });
-    of_leaders.next().map(|span| (span.actor, span.from_ns))
+    of_leaders.next_back().map(|span| (span.actor, span.from_ns))
 }
 
 /// The leader of a partition at `at_ns`, and when it became leader.

@@ -300,7 +300,7 @@ fn a_setup_that_avoids_a_violation_is_named_with_its_price() {
 fn explanations_name_the_event_that_mattered() {
     assert!(second("both-die").contains("A follower had the write, but it crashed too."));
     assert!(second("planned-transfer").contains("the next leader catches up first"));
-    assert!(explanation("read-flips", 0).starts_with("c3’s read"));
+    assert!(explanation("read-flips", 0).contains("c3’s read"));
 }
 
 #[test]

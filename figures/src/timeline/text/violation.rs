@@ -3,8 +3,10 @@
 use super::{
     actor,
     label::pair,
-    operation_name, quorum, span,
-    story::{dead_leader, leader, write_done_ns},
+    operation_name,
+    outage::how_stopped,
+    quorum, span,
+    story::{fatal_crash, leader, write_done_ns},
 };
 use crate::{
     text::{capital, short},
@@ -256,9 +258,10 @@ fn older_value_won(trace: &Trace, op: OpAt) -> Option<String> {
 
 /// Explains how a leader's crash caused the most recent lost write.
 fn how_lost(lane: &Lane<'_>, until_ns: u64) -> Option<String> {
-    let (node, crashed_ns) = dead_leader(lane, until_ns).filter(|_| lane.trace.keeps == Keeps::Log)?;
-    let lost = lane.spans.lost(until_ns).map(|(op, _)| op);
-    let (done_ns, op) = lost.filter_map(|op| Some((write_done_ns(lane, op)?, op))).max()?;
+    let lost = lane.spans.lost(until_ns).filter(|_| lane.trace.keeps == Keeps::Log);
+    let (done_ns, op, lost_ns) =
+        lost.filter_map(|(op, ns)| Some((write_done_ns(lane, op)?, op, ns))).max()?;
+    let (node, crashed_ns) = fatal_crash(lane, op, lost_ns)?;
     let before = span(crashed_ns.checked_sub(done_ns)?);
     let successor =
         leader(lane, lane.trace.operation(op).partition, until_ns).filter(|(new, _)| *new != node);
@@ -278,8 +281,8 @@ fn how_lost(lane: &Lane<'_>, until_ns: u64) -> Option<String> {
         (_, Some(_)) => " A follower had the write, but the new leader did not.",
         (_, None) => "",
     };
-    let node = actor(lane.trace, node);
-    Some(format!("The client got its “ok” {before} before {node} crashed.{alone}"))
+    let (node, how) = (actor(lane.trace, node), how_stopped(lane, node, crashed_ns));
+    Some(format!("The client got its “ok” {before} before {node} {how}.{alone}"))
 }
 
 /// Describes a deleted list item that reappeared when two versions of the list were merged.

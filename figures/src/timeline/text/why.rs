@@ -4,7 +4,7 @@ use super::{
     actor, operation_name,
     outage::how_stopped,
     quorum, short_instant as instant,
-    story::{dead_leader, is_async, leader, write_done_ns},
+    story::{dead_leader, fatal_crash, is_async, leader, write_done_ns},
 };
 use crate::timeline::{Lane, player::Playback};
 use quorate_core::{
@@ -44,12 +44,11 @@ fn why_lost(lane: &Lane<'_>, op: OpAt, lost_ns: u64) -> Vec<String> {
             unawaited(lane)
         ));
     }
-    let crash = accepted_by.and_then(|node| lane.spans.off.all().iter().find(|span| span.actor == node));
-    if let Some(crash) = crash {
-        let (node, at) = (actor(lane.trace, crash.actor), instant(crash.from_ns));
+    if let Some((node, at_ns)) = fatal_crash(lane, op, lost_ns) {
+        let (node, how, at) = (actor(lane.trace, node), how_stopped(lane, node, at_ns), instant(at_ns));
         texts.push(match lane.spans.replicated_ns(op) {
-            None => format!("{node} crashed at {at}, before another node had {name}."),
-            Some(_) => format!("{node} crashed at {at}."),
+            None => format!("{node} {how} at {at}, before another node had {name}."),
+            Some(_) => format!("{node} {how} at {at}."),
         });
     }
     if let Some((node, since_ns)) = leader(lane, lane.trace.operation(op).partition, lost_ns) {
@@ -96,7 +95,10 @@ fn why_kept(lane: &Lane<'_>, dead: (quorate_core::trace::ActorAt, u64), until_ns
         });
     }
     texts.push(format!("{node} {} at {}.", how_stopped(lane, dead.0, died_ns), instant(died_ns)));
-    let next = lane.spans.leads.all().iter().find(|span| span.from_ns > died_ns && span.from_ns <= until_ns);
+    let leads = || lane.spans.leads.all().iter();
+    let led = leads().find(|lead| (lead.actor, lead.to_ns) == dead).map(|lead| lead.value.partition);
+    let next = leads()
+        .find(|lead| Some(lead.value.partition) == led && lead.from_ns > died_ns && lead.from_ns <= until_ns);
     if let Some(next) = next {
         let how = if next.actor == dead.0 { "was back" } else { "became the leader" };
         let (next, since) = (actor(trace, next.actor), instant(next.from_ns));

@@ -36,7 +36,7 @@
 //!
 //! ```text
 //! commit_index ≤ head
-//! matched < next ≤ persisted + 1      for each follower
+//! matched < next ≤ shippable + 1      for each follower
 //! ```
 //!
 //! The swarm tests call `Leader::check` after every step. It deliberately skips the invariant `matched < next`, which
@@ -75,7 +75,7 @@ use alloc::{collections::VecDeque, format, string::String, vec::Vec};
 #[derive(Clone, Debug)]
 pub(super) struct Leader {
     followers: Vec<Progress>,
-    /// The highest position whose data can be read. A new leader sets it to the last position on its disk.
+    /// The highest position whose data can be read. A new leader sets it to the last position that it may apply.
     commit_index: u64,
     /// The highest position that enough replicas have, per `rules.ack`. A write isn't acknowledged until this index reaches it.
     replicated_index: u64,
@@ -106,7 +106,8 @@ pub(super) struct Leader {
 struct Registration {
     /// The end of the lease.
     lease_until_ns: u64,
-    /// See [`Renewal::is_alone`]. `since_ns` is when it last changed.
+    /// Whether the leader wants to acknowledge writes that no follower has, as in [`Renewal::is_alone`]. `since_ns`
+    /// is when it last changed.
     is_alone: Option<bool>,
     since_ns: u64,
     /// True if the monitor's last reply said that it no longer hears from any follower.

@@ -1,0 +1,58 @@
+//! A reader changes one or two things in an example, and its texts stay true.
+
+use super::page;
+
+/// Each entry is (example with changes, what the page says, what it must not say).
+const VARIATIONS: &[(&str, &str, &str)] = &[
+    (
+        "split-brain&model=3&do=2.put.x.1.c1_16.split.n1-c1.n2-n3-c2_72.put.x.2.c1_80.put.x.3.c2_96.heal_140.kill.n1",
+        "lost",
+        "before n1 crashed",
+    ),
+    (
+        "stonith&model=3&do=2.put.x.1.c1_16.split.n1-c1.n2-n3-c2_20.put.x.9.c1_72.put.x.2.c1_80.put.x.3.c2",
+        "n1 was switched off",
+        "n1 crashed",
+    ),
+    (
+        "sync-async&model=3&do=2.put.user.bob_14.kill.n1",
+        "It is lost unless Leader comes back",
+        "No acknowledged write was lost. With",
+    ),
+    ("crash-modes&model=3&ack2=async", "“Asynchronous, ", "with “Asynchronous” "),
+    ("hints&model=3&at=120", "So far, n3 has got 2 writes", "It caught up"),
+    ("phi-accrual&model=3", "141 ms after n1 crashed", "stepped down. With"),
+    (
+        "many-elections&do=5000.kill.n3_16000.up.n3_23000.kill.n1_26000.kill.n2_28000.kill.n4",
+        "needs a majority",
+        "The run ended",
+    ),
+    ("many-elections&rf=1", "They have no other replica", "balancer’s help"),
+    ("read-lease&until=12s&do=1000.crash.n1_1100.crash.n2_9000.up.n2", "won the election", "lease delayed"),
+    (
+        "first-election&until=2s&do=400.crash.n5_500.rm.n5_900.up.n5",
+        "didn’t know that it had been removed",
+        "came too late",
+    ),
+    ("popular-posts&cures=100s.isolate", "cooled one node", "alone was too much"),
+    ("celebrity&cures=10s.cache", "A cache cooled the hot spot, from 233%", "wasn’t needed"),
+    ("likes&cures=20s.salt.10", "Salting", "made it worse"),
+    ("peak-rebalance&surge=5000", "Requests alone overloaded", "Moving data overloaded"),
+    ("by-timestamp&do=1200s.add.n5", "the table kept changing", "52% of the data"),
+    ("fast-clock&clock=none&skew=none", "node number wins", "a fast clock can"),
+    ("same-id&conflict=none", "the replicas disagree", "one row was lost"),
+    ("node-down&rf=1", "with the only copy", "took over"),
+    ("your-racks&place=walk&nodes=6", "Only by luck", "Yes."),
+    ("thousand-parts&rf=3", "of the copies", "250 of 1,000"),
+    ("rack-blind&down=n1-n2", "nothing stops.", "either"),
+];
+
+#[test]
+fn texts_follow_the_run() {
+    let is_wrong = |(example, present, absent): &(&str, &str, &str)| {
+        let page = page(example);
+        (!page.contains(present) || page.contains(absent)).then(|| format!("{example}: {page:.300}"))
+    };
+    let wrong: Vec<String> = VARIATIONS.iter().filter_map(is_wrong).collect();
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
