@@ -63,6 +63,10 @@ pub struct Row {
     pub outage_ns: Estimate,
     /// True if writes did not always resume, even after the repair. An operator would have to step in.
     pub is_stuck: bool,
+    /// True if they never did.
+    pub is_always_stuck: bool,
+    /// True if a trial lost even its oldest write. A real cluster has older ones, so `lost` is then only a lower bound.
+    pub loses_oldest: bool,
     /// A short run that shows this failure. `None` for two failures at once.
     pub example: Option<Scenario>,
 }
@@ -231,6 +235,8 @@ impl Simulator<'_> {
             lost: lost.times(self.baseline.writes_per_s / 1e9),
             outage_ns: Estimate::of(trials.iter().map(|trial| trial.outage_ns)),
             is_stuck: trials.iter().any(|trial| trial.is_stuck),
+            is_always_stuck: trials.iter().all(|trial| trial.is_stuck),
+            loses_oldest: trials.iter().any(|trial| trial.loses_oldest),
             example: None,
         }
     }

@@ -32,6 +32,8 @@ pub(super) struct Trial {
     pub(super) outage_ns: f64,
     /// True if writes were still failing at the end of the run.
     pub(super) is_stuck: bool,
+    /// True if even the first write of the run was lost.
+    pub(super) loses_oldest: bool,
 }
 
 /// Simulates failures, each at a different random moment.
@@ -70,7 +72,11 @@ impl Simulator<'_> {
         // Use a new seed for each trial. Otherwise the last messages before the crash would have the same delays in most trials.
         let trace = run(&failing, mode, self.random.bits().into(), pace).await?;
         let (outage_ns, is_stuck) = outage(&trace, &timeline.probes, baseline);
-        Ok(Trial { lost_ns: lost_ns(&trace, &timeline.probes), outage_ns, is_stuck })
+        let is_done = |op: &OpAt| trace.operation(*op).outcome == Outcome::Ok;
+        let lost: Vec<OpAt> =
+            consistency::lost(&trace).into_iter().map(|lost| lost.op).filter(is_done).collect();
+        let (lost_ns, loses_oldest) = (lost_ns(&lost, &timeline.probes), lost.contains(&OpAt(0)));
+        Ok(Trial { lost_ns, outage_ns, is_stuck, loses_oldest })
     }
 }
 
@@ -187,12 +193,10 @@ fn coordinator(scenario: &Scenario, faults: &[ScriptLine], known_ns: u64) -> Opt
 }
 
 /// The total time covered by lost writes. Each write covers half of the gap before it and half of the gap after it.
-fn lost_ns(trace: &Trace, probes: &[Probe]) -> f64 {
+fn lost_ns(lost: &[OpAt], probes: &[Probe]) -> f64 {
     let time = |at: usize| probes[at.min(probes.len() - 1)].real_ns;
-    let is_done = |op: &OpAt| trace.operation(*op).outcome == Outcome::Ok;
-    let lost = consistency::lost(trace).into_iter().map(|lost| lost.op).filter(is_done);
     let width = |op: OpAt| (time(op.at() + 1) - time(op.at().saturating_sub(1))) / 2.0;
-    lost.fold(0.0, |sum, op| sum + width(op))
+    lost.iter().fold(0.0, |sum, op| sum + width(*op))
 }
 
 /// Adds up the periods without any acknowledgement, in ns. Also returns whether the last period lasted until the end of the run.

@@ -62,7 +62,7 @@ impl KeySpace {
             return share;
         }
         let (from, to) = self.giant_key();
-        let share = (share - (share.clamp(from, to) - from)) / (1.0 - self.giant);
+        let share = (share - (share.max(from).min(to) - from)) / (1.0 - self.giant);
         let pair = self.sums.partition_point(|sum| *sum <= share).clamp(1, NAMES.len()) - 1;
         (pair as f64 + ((share - self.sums[pair]) / (self.sums[pair + 1] - self.sums[pair])).min(1.0))
             / NAMES.len() as f64

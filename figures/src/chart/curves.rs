@@ -221,7 +221,9 @@ fn hairline() -> ShapeStyle {
 /// The ticks of an axis, with their labels: round numbers from 0 to `most`, spaced to fit.
 fn numbers(measure: Measure, most: f64, space: f64) -> Vec<(f64, String)> {
     if measure == Measure::Share {
-        return [0.0, 0.5, 0.9, 1.0].map(|share| (share, format!("{}%", libm::round(share * 100.0)))).into();
+        return [0.0, 0.5, 0.9, 1.0]
+            .map(|share| (share, format!("{}%", libm::round(share * 100.0) as u32)))
+            .into();
     }
     let step = round_step((most / space.max(1.0)) as u64 + 1);
     let unit = Unit::of_axis(step, most as u64);

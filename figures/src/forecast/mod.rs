@@ -65,8 +65,13 @@ fn without_numbers(title: &str, second: &str) -> ForecastTexts {
 }
 
 fn title(forecast: &Forecast) -> String {
-    let lost = writes(forecast.lost_per_year().mean);
-    let outage = duration(forecast.minutes_per_year().mean * 60e9);
+    let usual = || forecast.rows.iter().filter(|row| !row.is_rare());
+    let at_least =
+        |is_open: bool, amount: String| if is_open { format!("at least {amount}") } else { amount };
+    let lost =
+        writes(forecast.lost_per_year().mean).map(|lost| at_least(usual().any(|row| row.loses_oldest), lost));
+    let outage = duration(forecast.minutes_per_year().mean * 60e9)
+        .map(|time| at_least(usual().any(|row| row.is_always_stuck), time));
     match (lost, outage) {
         (Some(lost), Some(outage)) => format!("Expect to lose {lost} a year, and {outage} without writes"),
         (Some(lost), None) => format!("Expect to lose {lost} a year, and practically no time without writes"),
@@ -77,8 +82,8 @@ fn title(forecast: &Forecast) -> String {
     }
 }
 
-/// Describes the failure that loses the most writes per year or, if none loses any, causes the most downtime. Also mentions the
-/// worst rare failure, if it loses writes.
+/// Describes the failure that loses the most writes per year or, if none loses any, causes the most downtime. Damage without
+/// a limit comes first. Also mentions the worst rare failure, if it loses writes.
 fn worst(forecast: &Forecast, words: Words) -> String {
     let most = |is_rare: bool, cost: fn(&Row) -> f64| {
         let rows = forecast.rows.iter().filter(|row| row.is_rare() == is_rare && cost(row) > 0.0);
@@ -86,7 +91,10 @@ fn worst(forecast: &Forecast, words: Words) -> String {
     };
     let (lost, outage) = (|row: &Row| row.lost_per_year().mean, |row: &Row| row.minutes_per_year().mean);
     let by_loss = most(false, lost).filter(|_| writes(forecast.lost_per_year().mean).is_some());
-    let usual = by_loss.or_else(|| most(false, outage)).map_or_else(String::new, |row| effects(row, words));
+    let is_open_ended =
+        |row: &&Row| !row.is_rare() && (row.loses_oldest || row.is_always_stuck && by_loss.is_none());
+    let usual = forecast.rows.iter().find(is_open_ended).or(by_loss).or_else(|| most(false, outage));
+    let usual = usual.map_or_else(String::new, |row| effects(row, words));
     let rare = most(true, lost).filter(|row| row.lost.mean >= 1.0).map_or_else(String::new, |row| {
         format!("Not included: {}, {}", frequency(row.per_year), lower(&effects(row, words)))
     });
@@ -95,14 +103,25 @@ fn worst(forecast: &Forecast, words: Words) -> String {
 
 /// Describes the effects of a failure in a sentence. Empty if it has no noticeable effect.
 fn effects(row: &Row, words: Words) -> String {
-    let lost = writes(row.lost.mean)
-        .map(|lost| format!("about {lost} {}", if lost == "1 write" { "is lost" } else { "are lost" }));
-    let outage = duration(row.outage_ns.mean).map(|outage| format!("nobody can write for {outage}"));
+    let lost = writes(row.lost.mean).map(|lost| match lost.as_str() {
+        _ if row.loses_oldest => "even the oldest writes can be lost".into(),
+        "1 write" => "about 1 write is lost".into(),
+        _ => format!("about {lost} are lost"),
+    });
+    let outage = duration(row.outage_ns.mean).map(|outage| {
+        let time =
+            if row.is_always_stuck { "until someone steps in".into() } else { format!("for {outage}") };
+        format!("nobody can write {time}")
+    });
     let effects: Vec<String> = lost.into_iter().chain(outage).collect();
     if effects.is_empty() {
         return String::new();
     }
-    let help = if row.is_stuck { " Sometimes writes work again only after someone steps in." } else { "" };
+    let help = if row.is_stuck && !row.is_always_stuck {
+        " Sometimes writes work again only after someone steps in."
+    } else {
+        ""
+    };
     format!("When {}, {}.{help}", event(row.failure, words), effects.join(" and "))
 }
 

@@ -42,7 +42,8 @@ fn row(row: &Row, words: Words) -> Vec<String> {
     vec![
         name(row.failure, words),
         frequency(row.per_year),
-        writes(row.lost.mean).map_or_else(|| "practically none".into(), |_| rounded(row.lost.mean)),
+        writes(row.lost.mean).map_or_else(|| "practically none".into(), |_| rounded(row.lost.mean))
+            + if row.loses_oldest { ", or all" } else { "" },
         if row.is_stuck { format!("{outage}, or until someone helps") } else { outage },
         rounded(row.lost_per_year().mean),
         rounded(row.minutes_per_year().mean),

@@ -158,10 +158,12 @@ impl Trap {
     fn card(&self, readers_key: &str, count: usize) -> Element {
         let tried = (self.key)(readers_key);
         let name = |key: &str| if self.sides[0].key_type == "int" { key.into() } else { quoted(key) };
+        // The reader's key may have another type, for which the answers can differ.
+        let kind = if self.sides[0].key_type == "int" { "the number " } else { "the text " };
         let (key, verdict) = if self.differs(&tried) {
             (tried.as_str(), format!("The key {} gets two answers:", name(&tried)))
         } else {
-            (self.spare_key, format!("Both agree on {}, but not on {}:", name(&tried), self.spare_key))
+            (self.spare_key, format!("Both agree on {kind}{}, but not on {}:", name(&tried), self.spare_key))
         };
         let answers = self.answers(None, &[key.into()]).map(|answers| answers.concat());
         let side = |(side, answer): (&Side, &String)| {

@@ -32,7 +32,7 @@ impl Layout {
             run.shown().map(|merge| merge.value.map_or("deleted", |value| run.trace().texts.get(value)));
         let longest = values.flat_map(words).map(|word| text_width(word, 13.0, true)).fold(0.0, f64::max);
         let (least, space) = if is_wide { (44.0, 40.0) } else { (32.0, 3.0) };
-        let band = (longest + 5.0).clamp(least, 96.0);
+        let band = (longest + 5.0).max(least).min(96.0);
         let nodes = || (0..count).flat_map(|dc| run.nodes(dc));
         let is_folded = count > 2 || nodes().count() as f64 * (band + space) > 0.7 * room;
         let natural = |node| {

@@ -88,6 +88,13 @@ pub static ALL: &[Control] = &[
         },
     },
     Control {
+        name: "read repair",
+        widget: |moment, _| {
+            let choices = [("none", "none"), ("read", "after the answer"), ("block", "before the answer")];
+            choices_of(moment, "repair", Look::List, "Repair by reads", &choices)
+        },
+    },
+    Control {
         name: "seed",
         widget: |moment, _| {
             let seed = moment.now.scenario().now().seed().wrapping_add(1);

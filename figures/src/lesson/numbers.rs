@@ -134,6 +134,8 @@ pub(super) static REPLICATION: &[Number] = &[
         about: "what a read found",
         value: |scene, name| {
             let (trace, operation) = operation(scene, name)?;
+            // Without an answer, the read has found neither a value nor "nothing".
+            operation.done_ns()?;
             Some(operation.result.map_or("nothing", |value| trace.texts.get(value)).into())
         },
     },

@@ -47,7 +47,7 @@ pub fn marks(track: &Track, width: f64) -> (Element, (f64, f64)) {
     for mark in words {
         let wide = text_width(&mark.label, SIZE, false);
         let middle = x_of(mark.at_ns, until_ns, width);
-        let from = (middle - wide / 2.0).clamp(0.0, (width - wide).max(0.0));
+        let from = (middle - wide / 2.0).min(width - wide).max(0.0);
         if wide > width || taken.iter().any(|(left, right)| from < right + GAP && *left < from + wide + GAP) {
             continue;
         }

@@ -33,7 +33,13 @@ pub(super) fn headline(design: &Design, review: &Review) -> Headline {
     let (title, examples) = if !losing.is_empty() {
         (format!("A crash of {} can lose writes", who(&losing)), losing)
     } else if !stopping.is_empty() {
-        (format!("Writes stop if {} crashes", who(&stopping)), stopping)
+        // Without a leader, a lone server in the clients' site can stop writes although a quorum is left.
+        let is_only_entry = !design.chosen.system().has_leader()
+            && design.sites.len() > 1
+            && design.sites[0].servers.len() == 1
+            && names(design, &stopping) == design.sites[0].servers;
+        let reason = if is_only_entry { ", the only server next to the clients," } else { "" };
+        (format!("Writes stop if {}{reason} crashes", who(&stopping)), stopping)
     } else if sites.len() > 2 {
         (
             format!(
@@ -65,7 +71,7 @@ pub(super) fn headline(design: &Design, review: &Review) -> Headline {
 
 fn consequence(design: &Design, case: &Case) -> String {
     let event = event(design, case);
-    let verb = if case.row.lost.mean < 1.5 { "is" } else { "are" };
+    let verb = if case.row.lost.mean < 1.5 && !case.row.loses_oldest { "is" } else { "are" };
     match (words::loss(&case.row, "acknowledged write"), words::pause(&case.row)) {
         (Some(loss), Some(pause)) => format!("If {event}, {loss} {verb} lost and new ones stop {pause}."),
         (Some(loss), None) => format!("If {event}, {loss} {verb} lost. New writes go on."),
@@ -111,7 +117,9 @@ fn yearly_loss(review: &Review) -> (String, String) {
     };
     let is_rare = losing.map(|row| row.per_year).sum::<f64>() <= 0.5;
     let detail = if is_rare { ". Most years lose none." } else { "" };
-    (number, format!("lost in an average year{detail}"))
+    let is_unbounded = review.rows().any(|row| row.loses_oldest && row.per_year > 0.0);
+    let more = if is_unbounded { ", or far more, because a failure can lose all data" } else { "" };
+    (number, format!("lost in an average year{more}{detail}"))
 }
 
 /// The key figure for how many crashes it takes to lose a write. Only single crashes and pairs are considered.

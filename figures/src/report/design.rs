@@ -74,7 +74,11 @@ impl Design {
         } else {
             servers.enumerate().map(|(at, server)| rack(at + 1, vec![server])).collect()
         };
-        let Trial { chosen, numbers, .. } = trial.clone();
+        let Trial { chosen, mut numbers, .. } = trial.clone();
+        // The failure of one of several racks must not become that of the only site.
+        if sites.len() == 1 && numbers.rack_count != "1" {
+            numbers.racks[0] = NEVER.into();
+        }
         Design { title: String::new(), chosen, numbers, sites, distances: Vec::new(), disk: "1ms".into() }
     }
 

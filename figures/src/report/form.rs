@@ -148,10 +148,32 @@ pub(super) fn edited(design: &Design, control: &str, value: &str) -> Result<Desi
         }
         _ => return Err(format!("There is no control {control}.")),
     }
+    if next.sites != design.sites && next.chosen == design.chosen {
+        keep_standbys(design, &mut next)?;
+    }
     // A broken link can have several invalid fields, and the reader can only fix one at a time.
     match next.scenario() {
         Err(why) if design.scenario().is_ok() => Err(why),
         _ => Ok(next),
+    }
+}
+
+/// Makes `synchronous_standby_names` name the same servers after others were added or removed. It stores them by position.
+fn keep_standbys(design: &Design, next: &mut Design) -> Result<(), String> {
+    let has_list = design.chosen.settings().any(|setting| setting.key == "ssn");
+    let names = |design: &Design| design.servers().map(|(.., name)| name.to_owned()).collect::<Vec<_>>();
+    let (before, now) = (names(design), names(next));
+    let is_renaming = before.len() == now.len() && before.iter().any(|name| !now.contains(name));
+    if !has_list || is_renaming {
+        return Ok(());
+    }
+    let list = words::setting_value(design, "ssn");
+    match list
+        .split([' ', ',', '(', ')'])
+        .find(|word| before.iter().any(|name| name == word) && !now.iter().any(|name| name == word))
+    {
+        Some(gone) => Err(format!("First take {gone} out of synchronous_standby_names.")),
+        None => next.set("ssn", &list),
     }
 }
 

@@ -290,3 +290,18 @@ fn nonsense_never_breaks_the_page() {
         }
     }
 }
+
+#[test]
+fn a_new_server_does_not_change_which_standbys_are_named() {
+    let edited = super::form::edited(&Design::read(""), "servers 0", "pg1, s1, s3").unwrap();
+    assert_eq!(super::words::setting_value(&edited, "ssn"), "ANY 1 (s1, s2)");
+    assert!(super::form::edited(&edited, "servers 0", "pg1, s3").unwrap_err().contains("take s1 out"));
+}
+
+#[test]
+fn a_loss_of_all_data_is_not_given_as_a_count() {
+    let parsed = parse("v=1&model=3&repl=leader&nodes=3&racks=1&sys=redis.7-4&fail=rack.1.1h");
+    assert_eq!(parsed.problems, []);
+    let forecast = crate::forecast::of(&parsed.scenario, 0).headline;
+    assert!(forecast.title.starts_with("Expect to lose at least"), "{}", forecast.title);
+}

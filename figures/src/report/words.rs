@@ -105,6 +105,7 @@ pub(super) fn roughly(number: f64) -> String {
 pub(super) fn loss(row: &Row, noun: &str) -> Option<String> {
     match row.lost.mean {
         ..=0.0 => None,
+        _ if row.loses_oldest => Some(format!("up to all {noun}s")),
         ..0.75 => Some(format!("sometimes one {noun}")),
         ..1.5 => Some(format!("about one {noun}")),
         mean => Some(format!("about {} {noun}s", roughly(libm::round(mean)))),
@@ -113,12 +114,16 @@ pub(super) fn loss(row: &Row, noun: &str) -> Option<String> {
 
 /// The length of the pause: "for 25 seconds". `None` if it is less than a second.
 pub(super) fn pause(row: &Row) -> Option<String> {
-    if row.is_stuck {
+    if row.is_always_stuck {
         return Some("until an operator steps in".into());
     }
     let time = duration(row.outage_ns.mean)?;
     let seconds = libm::round(row.outage_ns.mean / 1e9) as u32;
-    Some(format!("for {}", if seconds < 120 { several(seconds, "second", "seconds") } else { time }))
+    let time = if seconds < 120 { several(seconds, "second", "seconds") } else { time };
+    Some(format!(
+        "for {time}{}",
+        if row.is_stuck { ", and sometimes until an operator steps in" } else { "" }
+    ))
 }
 
 pub(super) fn lost_per_year(review: &Review) -> String {

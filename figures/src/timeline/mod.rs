@@ -47,7 +47,7 @@ pub(crate) use numbered::{StepMark, numbered};
 pub(crate) use scale::round_step;
 pub use view::{ENTRY, IN_WIDGETS, VIEW};
 
-use super::picture::Element;
+use super::picture::{Element, px};
 
 /// The whole diagram, with a title and a description.
 pub fn sequence(lanes: &[Lane<'_>], view: View, options: Options, width: f64) -> Element {
@@ -65,7 +65,7 @@ fn stacked(lanes: &[Lane<'_>], columns: usize, view: View, options: Options, wid
         let top = size.1 + GAP;
         let layers = [background, shapes, current_time, annotations, highlight];
         let row = Element::group().children(layers.map(|draw| draw(lanes, &layout)));
-        drawn.push(if top > 0.0 { row.with("transform", format!("translate(0 {top})")) } else { row });
+        drawn.push(if top > 0.0 { row.with("transform", format!("translate(0 {})", px(top))) } else { row });
         (size, now_ns) = ((layout.size.0, top + layout.size.1), layout.now_ns);
     }
     Element::svg(size, text::title(lanes), text::description(lanes, now_ns)).children(drawn)

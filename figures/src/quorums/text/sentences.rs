@@ -134,9 +134,10 @@ fn chance(chance: f64) -> String {
     if chance > 0.0 && chance < 0.000_05 {
         return "under 0.01%".into();
     }
-    let rounded = |decimals: i32| libm::round(chance * 100.0 * 10_f64.powi(decimals)) / 10_f64.powi(decimals);
-    let decimals = (2..4).find(|decimals| rounded(*decimals) < 100.0).unwrap_or(4);
-    format!("{}%", rounded(decimals))
+    let whole = |decimals: u32| 100 * 10_u64.pow(decimals);
+    let scaled = |decimals| libm::round(chance * whole(decimals) as f64) as u64;
+    let decimals = (2..4).find(|decimals| scaled(*decimals) < whole(*decimals)).unwrap_or(4);
+    format!("{}%", crate::text::decimal(scaled(decimals), decimals))
 }
 
 pub(super) fn copies(count: u32) -> String {

@@ -63,6 +63,9 @@ fn one(lane: &Lane<'_>, until_ns: u64) -> String {
         (1, 1) => format!("The write took {took}."),
         (2, 2) => format!("Both writes succeeded, in {took} on average."),
         (done, all) if done == all => format!("All {all} writes succeeded, in {took} on average."),
+        (done, all) if facts.is_cut_short => {
+            format!("So far, {done} of {all} writes have succeeded, in {took} on average.")
+        }
         (done, all) => format!("{done} of {all} writes succeeded, in {took} on average."),
     }
 }

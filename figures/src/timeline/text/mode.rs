@@ -1,7 +1,7 @@
 use super::{pipeline, quorum_mode, span};
 use crate::{
     systems::{in_words_of, words},
-    text::{list, lower, several},
+    text::{decimal, list, lower, several},
     timeline::{Lane, untested},
 };
 use quorate_core::{
@@ -322,7 +322,7 @@ pub fn lane_facts(lane: &Lane<'_>, until_ns: u64) -> Vec<Fact> {
     let costs = [(Operations::Writes, "messages per write"), (Operations::Reads, per_read)];
     let costs = costs.into_iter().filter_map(|(operations, what)| {
         let mean = MessageCost::of(lane.trace, operations).mean()?;
-        Some(Fact { number: format!("{}", libm::round(mean * 10.0) / 10.0), what, is_bad: false })
+        Some(Fact { number: decimal(libm::round(mean * 10.0) as u64, 1), what, is_bad: false })
     });
     facts(lane, until_ns).into_iter().chain(costs).collect()
 }

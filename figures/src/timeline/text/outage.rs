@@ -138,7 +138,8 @@ pub(super) fn is_fenced(trace: &Trace, node: ActorAt, at_ns: u64) -> bool {
 
 /// The time at which a leader lost its lease. `None` if it has accepted a write since.
 fn lease_end_ns(lane: &Lane<'_>, leader: &Span<LeaderSpan>, until_ns: u64) -> Option<u64> {
-    let events = lane.trace.events[..lane.trace.events_until(until_ns)].iter();
+    // The leader may only notice after `until_ns` that its lease had ended before.
+    let events = lane.trace.events.iter().filter(|event| event.since_ns() <= until_ns);
     let last = events.filter(|event| event.actor == leader.actor).rfind(|event| {
         matches!(
             event.what,

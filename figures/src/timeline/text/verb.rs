@@ -119,7 +119,7 @@ fn end(cluster: &Cluster, peer: Peer) -> String {
 
 /// Formats a rate in parts per million as a percentage.
 fn rate(ppm: u32) -> String {
-    format!("{}%", f64::from(ppm) / 1e4)
+    format!("{}%", crate::text::decimal(ppm.into(), 4))
 }
 
 fn nth_word(nth: u32) -> String {
