@@ -87,7 +87,7 @@ mod tests {
     fn close_marks_get_room_and_the_axis_keeps_its_length() {
         let axis = TimeScale::with_room((10.0, 410.0), 1_000, vec![(502, 0), (500, 0), (501, 1)]);
         assert!(axis.position(502) - axis.position(500) >= ROOM - 0.1);
-        assert_eq!([0, 1_000, 2_000].map(|ns| axis.position(ns).round()), [10.0, 410.0, 410.0]);
+        assert_eq!([0, 1_000, 2_000].map(|ns| axis.position(ns).round() as u32), [10, 410, 410]);
         for ns in 0..=1_000 {
             assert!(axis.at_ns(axis.position(ns)).abs_diff(ns) <= 1, "{ns}");
         }

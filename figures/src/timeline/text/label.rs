@@ -130,7 +130,7 @@ pub fn operation_name(trace: &Trace, at: OpAt) -> String {
     }
 }
 
-/// The name of an operation as its client sent it: "t=NOW()", and not the result.
+/// The name of an operation as its client sent it: `t=NOW()`, and not the result.
 pub fn request_name(trace: &Trace, at: OpAt) -> String {
     match trace.operation(at) {
         write if write.kind == OpKind::Put => pair(trace, write.key, write.sent_value),
