@@ -81,7 +81,7 @@ const fn describe(story: ClockStory) -> Description {
             panel: restart::panel,
             why: [
                 "With ordinary clocks, the bound is hundreds of milliseconds. That is too long for every write to wait. So reads do the work: a read that finds a write slightly in its future restarts at that write’s timestamp.",
-                "A node stops itself if its clock differs from the others by 80% of the bound. That catches a clock that drifts. A clock that jumps is wrong until the next check.",
+                "In CockroachDB, a node stops itself if its clock differs from the others by 80% of the bound. That catches a clock that drifts. A clock that jumps is wrong until the next check.",
             ],
             model: "Five nodes have hybrid logical clocks. n1 stores Ben’s balance, and Ben reads it through n2. The clocks go wrong just before Ann’s write, and the next check is 500 ms later. No other messages are sent.",
         },

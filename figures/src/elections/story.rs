@@ -230,7 +230,9 @@ impl Story {
     /// True if a write wasn't committed, and not merely because the run ended too soon.
     pub(super) fn is_stranded(&self, write: &Write) -> bool {
         let is_replaced = self.run.committed.len() as u64 >= write.position.index;
-        write.committed_ns.is_none() && (is_replaced || !self.reaches_majority(write.server, write.at_ns))
+        let is_cut_off = !self.reaches_majority(write.server, write.at_ns)
+            && self.working_leader(self.end_ns()) != Some(write.server);
+        write.committed_ns.is_none() && (is_replaced || is_cut_off)
     }
 
     /// The voters that had the write in their log at any point.

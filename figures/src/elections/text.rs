@@ -8,7 +8,7 @@ use super::{
 use crate::{text::several, timeline::text::span, view::Headline};
 use quorate_core::{
     protocol::raft::{Campaign, ChangeMethod, PreVote, ReadMethod, Refusal, Role, ServerId, Servers},
-    trace::{Ended, OpAt},
+    trace::{Arrival, Ended, Message, OpAt},
     util::OrderBy,
 };
 
@@ -162,10 +162,18 @@ fn never_led(story: &Story) -> (String, String) {
     let can_win = story.run.servers().iter().any(|id| story.reaches_majority(id, story.end_ns()));
     let has_split_votes =
         story.elections().flat_map(|one| &one.refusals).any(|(.., why)| *why == Refusal::AlreadyVoted);
+    let asked = || story.candidacies.iter();
+    let came_too_late =
+        asked().filter(|one| story.membership(one.server, one.at_ns).is_majority(one.votes)).count() > 1;
+    let is_lost = |message: &Message| matches!(message.arrival, Arrival::Lost(..));
+    let is_all_lost = asked().next().is_some() && story.trace().messages.iter().all(is_lost);
     // With random timeouts, a few failed elections are only bad luck.
-    let is_cut_short = can_win && shortest_ns < longest_ns && terms.is_some_and(|count| count <= 5);
+    let is_cut_short =
+        can_win && !is_all_lost && shortest_ns < longest_ns && terms.is_some_and(|count| count <= 5);
     let second = match () {
         () if !can_win => "No server can reach a majority.",
+        () if is_all_lost => "No request for a vote arrived.",
+        () if came_too_late => "Enough servers voted, but the timeouts ran out before the votes came back.",
         () if has_split_votes && shortest_ns == longest_ns => {
             "Servers kept asking at the same moment, and each voted for itself."
         }
@@ -555,8 +563,11 @@ fn why_won(story: &Story, one: &Candidacy) -> Answer {
             one.term
         ),
     };
-    let votes =
-        format!("It got {} of {} votes, including its own.", one.votes.len(), voters(story, one).len());
+    let votes = format!(
+        "{} of {} servers voted for it, including itself.",
+        one.votes.len(),
+        voters(story, one).len()
+    );
     (
         format!("Why did {name} win?"),
         format!(

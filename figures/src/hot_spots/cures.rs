@@ -86,6 +86,8 @@ pub(super) fn verdict(story: &Story, step: &[CureEvent]) -> String {
     }
     let effect = match story.effect(&step[0]) {
         Effect::NotNeeded => "wasn’t needed",
+        Effect::TooLate => "came after the surge",
+        Effect::NodeLost => "didn’t save the node",
         Effect::Cured => "cooled it",
         Effect::Eased | Effect::Nothing if story.cooled_one_of_several(&step[0]) => {
             "cooled one node, but not all"
@@ -106,6 +108,8 @@ pub(super) fn reason(story: &Story, event: &CureEvent, writes_ppm: u32) -> Optio
         Cause::ManyKeys | Cause::Newest => "",
     };
     let text = match (event.cure, &event.cause) {
+        _ if effect == Effect::NodeLost => "It was declared dead, and its requests failed.",
+        _ if effect == Effect::TooLate => "By then, no node was overloaded any more.",
         (Cure::Bigger, _) if !event.is_applied => {
             &format!("The biggest is {MAX_SPEED} times the first. Any more work must be shared.")
         }

@@ -258,7 +258,7 @@ impl Panel<'_> {
             }
         };
         let worst = if worst_s > 2.0 * story.p99s[now] {
-            format!(", down from {}", duration(worst_s))
+            format!(" now, {} at worst", duration(worst_s))
         } else {
             String::new()
         };
@@ -279,8 +279,8 @@ impl Panel<'_> {
         for step in story.steps() {
             let is_good = match story.effect(&step[0]) {
                 Effect::Cured => Some(true),
-                Effect::Nothing | Effect::Worse => Some(false),
-                Effect::Eased | Effect::NotNeeded => None,
+                Effect::Nothing | Effect::Worse | Effect::NodeLost => Some(false),
+                Effect::Eased | Effect::NotNeeded | Effect::TooLate => None,
             };
             y = self.board.verdict((x, y + 5.0), width, is_good, &cures::verdict(story, step));
             let reason = cures::reason(story, &step[step.len() - 1], self.scenario.load().writes_ppm);

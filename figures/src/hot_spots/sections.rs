@@ -77,6 +77,8 @@ fn missed(story: &Story, alerts: &[Alert; 4]) -> String {
     }
     let latency = if alerts[0].first_ns.is_some() {
         "The latency alert doesn’t say which node is slow."
+    } else if worst.failed > 0.01 * worst.wanted {
+        "The latency alert stays quiet, because requests fail before they look slow."
     } else {
         "The latency alert stays quiet, because under 1% of all requests are affected."
     };

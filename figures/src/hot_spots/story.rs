@@ -2,7 +2,7 @@
 
 use crate::text::MONTHS;
 use quorate_core::{
-    load::{CureEvent, LETTERS, LoadRun, NodeSample, Origin, Sample},
+    load::{CureEvent, LETTERS, LoadRun, NodeSample, Origin, Sample, Status},
     scenario::{Case, Cure, KeyLayout, Load, Scenario},
 };
 
@@ -30,6 +30,10 @@ pub(crate) struct Story {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Effect {
     NotNeeded,
+    /// The surge was already over.
+    TooLate,
+    /// No node is overloaded, but only because one was declared dead and its requests fail.
+    NodeLost,
     Cured,
     Eased,
     Nothing,
@@ -106,7 +110,11 @@ impl Story {
     }
 
     pub(super) fn effect(&self, cure: &CureEvent) -> Effect {
-        Effect::of(self.before(cure).peak_load(), self.after(cure).peak_load())
+        match Effect::of(self.before(cure).peak_load(), self.after(cure).peak_load()) {
+            Effect::NotNeeded | Effect::Cured if has_lost_a_node(self.after(cure)) => Effect::NodeLost,
+            Effect::NotNeeded if cure.at_ns >= self.surge_end_ns && self.is_overloaded() => Effect::TooLate,
+            effect => effect,
+        }
     }
 
     /// The cures, grouped by the time at which they were applied.
@@ -137,6 +145,11 @@ impl Story {
     pub(super) fn has_cure(&self, cure: Cure) -> bool {
         self.case.cures.iter().any(|(_, other)| *other == cure)
     }
+}
+
+/// True if requests fail while a node is declared dead.
+pub(super) fn has_lost_a_node(sample: &Sample) -> bool {
+    sample.failed > 0.01 * sample.wanted && sample.nodes.iter().any(|node| node.status == Status::Evicted)
 }
 
 /// True if each node has exactly one partition for the whole run. Rows are then named after partitions instead of nodes.

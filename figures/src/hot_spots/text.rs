@@ -2,7 +2,7 @@
 
 use super::{
     cures,
-    story::{COOL, Effect, FULL, Story},
+    story::{COOL, Effect, FULL, Story, has_lost_a_node},
 };
 use crate::{
     text::{
@@ -146,7 +146,9 @@ fn comparison(stories: &[Story]) -> Headline {
         list(&stories.iter().map(|story| subject(&story.case).into()).collect::<Vec<_>>())
     };
     let (cool, hot): (Vec<&Story>, Vec<&Story>) = stories.iter().partition(is_cool);
+    let broken: Vec<&Story> = stories.iter().filter(|story| has_lost_a_node(story.last())).collect();
     let end = match (cool.is_empty(), hot.is_empty()) {
+        _ if !broken.is_empty() => format!("A node was declared dead because of {}.", names(broken)),
         (_, true) => "In the end, every node kept up.".into(),
         (true, _) => "In the end, every hot spot still kept a node too busy.".into(),
         _ => format!("In the end, {} still kept a node too busy.", names(hot.clone())),
@@ -188,7 +190,7 @@ fn cascade(story: &Story) -> Option<Headline> {
     (count > 1).then(|| {
         headline_of(
             format!("{count} of {all} nodes were declared dead, all within {time} of the first."),
-            format!("Each one’s load and data went to the others, and made them slow too. In the end, {} of the requests failed.", if failed == "0%" { "none" } else { &failed }),
+            format!("Each one’s load and data went to the nodes that were left, and made them slow too. In the end, {} of the requests failed.", if failed == "0%" { "none" } else { &failed }),
         )
     })
 }
@@ -199,6 +201,7 @@ fn cure(scenario: &Scenario, story: &Story) -> Option<Headline> {
     let [before, after] =
         [story.before(event), story.after(event)].map(|sample| whole_percent(sample.peak_load()));
     let title = match story.effect(event) {
+        Effect::TooLate | Effect::NodeLost => cures::verdict(story, step),
         _ if !event.is_applied => {
             format!("{} The busiest node stayed at {after}.", cures::verdict(story, step))
         }
@@ -243,7 +246,8 @@ fn retries(scenario: &Scenario, story: &Story) -> Option<Headline> {
         "Clients sent every failed request again."
     };
     let failing = whole_percent((story.last().failed / story.last().wanted.max(1.0)).min(1.0));
-    (factor > 1.2).then(|| {
+    // If the usual traffic is already too much, the retries are not to blame.
+    (factor > 1.2 && story.run.samples[0].peak_load() <= FULL).then(|| {
         headline_of(
             "The surge ended, but the retries kept the nodes overloaded.",
             format!(
@@ -301,7 +305,7 @@ fn lag(story: &Story) -> Option<Headline> {
     };
     Some(headline_of(
         format!(
-            "{} fell {} behind, although no node was overloaded.",
+            "{} fell {} behind, although no node looked overloaded.",
             story.labels[node],
             duration(worst.lag_s())
         ),
@@ -380,5 +384,5 @@ pub(super) fn why(scenario: &Scenario, story: &Story) -> Vec<String> {
             "A node’s queue stays short until its load is almost 100%. Once more requests arrive than it can serve, the queue grows until they time out."
         }
     };
-    vec![cause.into(), "p99 is the time within which 99 of 100 requests are answered. Load is the work that arrives, as a share of what the node can do.".into()]
+    vec![cause.into(), "p99 is the time within which 99 of 100 requests are answered. Load is the work that arrives, as a share of what the node can do. For a follower, only the writes that it applies count.".into()]
 }

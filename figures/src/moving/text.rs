@@ -188,7 +188,7 @@ pub(super) fn cause(story: &Story) -> Option<&'static str> {
             "If a row is copied and its delete is not, the row lives on in the new place. Nothing reports an error, so only a comparison of the two copies finds it."
         }
         Ending::DiskFull => {
-            "The new node needs room for the data, and for any changes that wait to be applied."
+            "The new node needs room for the data. Here, it also stores the changes that wait to be applied. In many systems, such as PostgreSQL, they fill the old node’s disk instead."
         }
         Ending::NeverCaughtUp if is_capture => {
             "A copy only catches up if it applies changes faster than they come in. Waiting longer doesn’t help."

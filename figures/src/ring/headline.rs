@@ -242,6 +242,10 @@ pub fn evenness(run: &Run) -> String {
     if let Some(evenness) = balanced::evenness(run) {
         return evenness;
     }
+    let now = run.scenario().now();
+    if now.nodes().iter().any(|node| now.weight(node.id) != now.weight(now.nodes()[0].id)) {
+        return "The nodes have different capacities, so their shares should differ.".into();
+    }
     let most = run.max_over_mean();
     let hundredths = libm::round(most * 100.0) as u64;
     let text =

@@ -17,7 +17,7 @@ pub(super) static ALL: &[Preset] = &[
     Preset {
         id: "false-detection",
         title: "Not crashed, just slow",
-        about: "A leader pauses for 75 ms and is replaced. When it wakes up, it takes one write. Then a heartbeat from the new leader makes it step down, so that write gets no “ok” and is discarded. No acknowledged write is lost.",
+        about: "A leader pauses for 75 ms and is replaced. When it wakes up, it takes one write. Just in time, a heartbeat from the new leader makes it step down, so that write gets no “ok” and is discarded. No acknowledged write is lost.",
         views: &[Pane::Time],
         focus: Focus::Failover,
         lesson: "failure-detection",
@@ -37,7 +37,7 @@ pub(super) static ALL: &[Preset] = &[
     Preset {
         id: "both-die",
         title: "Leader and backup crash together",
-        about: "Only they had the last write. Promote the node that is left, and the write is lost. Refuse, and nobody can write.",
+        about: "Only they had the last write. Promote the node that is left, and the write is lost. Refuse, and there is no leader. Even a new leader confirms nothing until it has a follower.",
         views: &[Pane::Time],
         focus: Focus::Guarantee(Guarantee::AcknowledgedKept),
         lesson: "synchronous-or-asynchronous",

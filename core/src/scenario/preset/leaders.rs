@@ -87,7 +87,7 @@ pub(super) static ALL: &[Preset] = &[
     Preset {
         id: "statement-log",
         title: "Same statement, different values",
-        about: "With statements, each replica runs NOW() itself. With rows, the leader runs it as the write arrives, and sends the result. MySQL guards NOW(), but not SYSDATE() or UUID(), so it sends rows by default.",
+        about: "With statements, each replica runs NOW() itself. With rows, the leader runs it as the write arrives, and sends the result. MySQL guards NOW() and the seed of RAND(), but not SYSDATE() or UUID(), so it sends rows by default.",
         views: &[Pane::Time],
         focus: Focus::Guarantee(Guarantee::SameData),
         lesson: "leader-and-followers",

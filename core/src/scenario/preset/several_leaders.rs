@@ -151,7 +151,7 @@ pub(super) static ALL: &[Preset] = &[
     Preset {
         id: "ask-first",
         title: "No silent loss: ask everybody first",
-        about: "Leaders agree before they commit. Ann waits 85 ms, and Ben gets an error instead of a silent loss.",
+        about: "Leaders agree before they commit. Ann waits 85 ms, Ben gets an error, and no edit is lost silently.",
         views: &[Pane::Leaders],
         focus: Focus::Guarantee(Guarantee::AcknowledgedKept),
         lesson: "several-leaders",

@@ -47,7 +47,7 @@ pub(super) static ALL: &[Preset] = &[
     Preset {
         id: "one-partition",
         title: "Keep question and answer together",
-        about: "In a single partition, replication keeps their order. A read can still be old, but the answer (the key “effect”) never reaches a replica before the question (“cause”). Here, the reader gets only as far as the question.",
+        about: "In a single partition, replication keeps their order. A read can still be old, but the answer (the key “effect”) never reaches a replica before the question (“cause”).",
         views: &[Pane::Time],
         focus: Focus::Guarantee(Guarantee::ConsistentPrefix),
         lesson: "read-your-writes",

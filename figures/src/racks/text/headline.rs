@@ -328,7 +328,7 @@ fn only_locally(racks: &Racks) -> Option<String> {
     let all = racks.len() as u32;
     let stopped = is_local.then(|| all - racks.at(Level::Quorum).writable).filter(|stopped| *stopped > 0)?;
     Some(format!(
-        "That holds at {}, and only for clients next to the running replicas. At QUORUM, {} of {} would stop.",
+        "That holds at {}, and only for clients next to the running replicas. At QUORUM, {} of {} have stopped already.",
         racks.level().label(),
         counted(stopped.into()),
         partitions(racks, all)

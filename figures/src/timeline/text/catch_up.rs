@@ -82,17 +82,14 @@ fn repaired_in(lane: &Lane<'_>, until_ns: u64) -> Option<Headline> {
             format!("The repair gave it {}.", version(trace, first)),
         ),
         StoreReason::Hint => {
-            let back =
-                lane.spans.off.all().iter().rev().find(|off| off.actor == node && off.to_ns <= last_ns);
-            let has_more = trace.events[trace.events_until(until_ns)..].iter().any(|event| {
-                event.actor == node && matches!(event.what, EventKind::Stored { why: StoreReason::Hint, .. })
-            });
-            let title = match back {
-                _ if has_more => format!("So far, {who} has got {writes} that it had missed."),
-                Some(off) => {
-                    let after = span(last_ns - off.to_ns);
-                    format!("{who} was down and missed {writes}. It caught up {after} after it came back.")
-                }
+            let written_ns = trace.operation(trace.versions.get(first).op).start_ns;
+            let mut outages = lane.spans.off.all().iter().filter(|off| off.actor == node);
+            // Hints may cover only some of the missed writes, so don't say that the node has caught up.
+            let title = match outages.rfind(|off| (written_ns..=last_ns).contains(&off.to_ns)) {
+                Some(off) => format!(
+                    "{who} was down. Within {} of its return, it got {writes} that it had missed.",
+                    span(last_ns - off.to_ns)
+                ),
                 None => format!("{who} got {writes} that it had missed."),
             };
             let kept = if count == 1 { "it as a hint" } else { "them as hints" };

@@ -2,7 +2,7 @@
 
 use super::{instant, is_timeout, span};
 use crate::text::{capital, counted, several, short, short_key};
-use quorate_core::metrics::Spans;
+use quorate_core::metrics::{Holdings, Spans};
 use quorate_core::trace::{
     Actor, ActorAt, Keeps, Location, Message, MessageAt, Moment, OpAt, OpKind, Operation, Outcome, Role,
     Running, Standing, TextAt, Topic, Trace, VersionAt,
@@ -104,10 +104,16 @@ pub fn label(trace: &Trace, spans: &Spans, at: MessageAt) -> String {
         Topic::Tree | Topic::Difference => "compare hashes".into(),
         Topic::Exchange => "data that differs".into(),
         Topic::Found if message.version.is_none() => {
-            let request = message.op.and_then(|op| spans.requests.get(op));
-            let are_several = request.is_some_and(|request| request.chosen.len() > 1);
+            // An answer names no version if the replica has none, or several.
+            let has_several = |key| {
+                let holdings = Holdings::of(trace, key);
+                let own = holdings
+                    .at(message.sent_ns)
+                    .filter(|it| it.node == message.from && it.hint_for.is_none());
+                own.count() > 1
+            };
             match operation() {
-                Some(read) if !are_several => pair(trace, read.key, None),
+                Some(read) if !has_several(read.key) => pair(trace, read.key, None),
                 _ => "siblings".into(),
             }
         }

@@ -8,7 +8,7 @@ use crate::{
 };
 use quorate_core::{
     metrics::{LeaderSpan, Span},
-    trace::{ActorAt, EventKind, Operation, Outcome, Topic, Trace},
+    trace::{ActorAt, Event, EventKind, Operation, Outcome, Topic, Trace},
     util::{OrderBy, PartitionId, distinct},
 };
 
@@ -42,10 +42,13 @@ pub(super) fn failover(story: &Story<'_>) -> Option<Headline> {
             };
             format!("{times} ({})", lower(&lane.title))
         });
-        let lane = story.lanes.first()?;
-        let outages = lane.spans.off.all().iter().filter(|off| off.from_ns <= story.until_ns);
-        let crashes = outages.filter(|off| !is_fenced(lane.trace, off.actor, off.from_ns));
-        let second = match distinct(crashes.map(|off| off.actor)).len() as u32 {
+        // A node that was switched off can't crash any more, so the modes can differ.
+        let crashed = |lane: &Lane<'_>| {
+            let outages = lane.spans.off.all().iter().filter(|off| off.from_ns <= story.until_ns);
+            let crashes = outages.filter(|off| !is_fenced(lane.trace, off.actor, off.from_ns));
+            distinct(crashes.map(|off| off.actor)).len() as u32
+        };
+        let second = match story.lanes.iter().map(crashed).max()? {
             0 => "No node crashed.".into(),
             count => {
                 let last = |lane: &Lane<'_>| {
@@ -130,10 +133,13 @@ pub(super) fn how_stopped(lane: &Lane<'_>, node: ActorAt, at_ns: u64) -> &'stati
     if is_fenced(lane.trace, node, at_ns) { "was switched off" } else { "crashed" }
 }
 
-/// The monitor powers a node off at the same instant as it promotes another.
+/// The monitor powers an earlier leader off at the same instant as it promotes another.
 pub(super) fn is_fenced(trace: &Trace, node: ActorAt, at_ns: u64) -> bool {
     let mut promotions = trace.messages.iter().filter(|message| message.topic == Topic::Promotion);
-    promotions.any(|promotion| promotion.sent_ns == at_ns && promotion.to != node)
+    let has_led = |event: &Event| event.actor == node && matches!(event.what, EventKind::Leads { .. });
+    let is_rival =
+        trace.events.iter().any(has_led) || promotions.clone().any(|promotion| promotion.to == node);
+    is_rival && promotions.any(|promotion| promotion.sent_ns == at_ns && promotion.to != node)
 }
 
 /// The time at which a leader lost its lease. `None` if it has accepted a write since.
@@ -219,13 +225,14 @@ pub(super) fn unanswered(story: &Story<'_>) -> Option<Headline> {
         lane.trace.operations.iter().filter(|op| op.outcome != Outcome::Ok).filter_map(|op| op.end_ns).min();
     let outages = || lane.spans.off.all().iter().filter(|off| Some(off.from_ns) <= failed_ns);
     let down = outages().next_back();
-    let who = |off: &Span<_>| match outages().filter(|other| other.from_ns == off.from_ns).count() {
+    let together = |off: &Span<_>| outages().filter(|other| other.from_ns == off.from_ns).count();
+    let who = |off: &Span<_>| match together(off) {
         1 => actor(lane.trace, off.actor),
         count => format!("{count} nodes"),
     };
     let second = match down {
         _ if modes.len() < story.lanes.len() => "No request has failed in the other setups.".into(),
-        Some(off) if off.to_ns <= story.until_ns => {
+        Some(off) if off.to_ns <= story.until_ns && together(off) == 1 => {
             format!("{} was down for {}.", actor(lane.trace, off.actor), span(off.to_ns - off.from_ns))
         }
         Some(off) => {

@@ -31,10 +31,10 @@ pub(super) fn why(lane: &Lane<'_>, until_ns: u64) -> Vec<String> {
         return before_stale_copy(lane, op).into_iter().flatten().chain(stale).collect();
     }
     let versions: Vec<String> = request.chosen.iter().map(|at| version(trace, *at)).collect();
-    if let [_, _, ..] = versions.as_slice() {
+    if let count @ 2.. = versions.len() {
+        let found = if count > 4 { format!("{count} values") } else { list(&versions) };
         return vec![format!(
-            "The read found {}. No writer had seen another of these values, so the replicas kept them all.",
-            list(&versions)
+            "The read found {found}. No writer had seen another of these values, so the replicas kept them all."
         )];
     }
     let mut texts =

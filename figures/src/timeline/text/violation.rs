@@ -80,7 +80,7 @@ fn title(lane: &Lane<'_>, rule: Guarantee, op: OpAt, until_ns: u64) -> Option<St
     let known = trace.operation(op);
     let (who, key) = (client(trace, known), short(trace.texts.get(known.key)));
     Some(match rule {
-        Guarantee::AcknowledgedKept if known.kind == OpKind::Delete => {
+        Guarantee::AcknowledgedKept if known.kind == OpKind::Delete && was_written(trace, op) => {
             format!("{key} was deleted and came back.")
         }
         Guarantee::AcknowledgedKept => {
@@ -126,6 +126,12 @@ fn title(lane: &Lane<'_>, rule: Guarantee, op: OpAt, until_ns: u64) -> Option<St
         Guarantee::SameData => format!("The replicas have different values for {key}."),
         _ => return None,
     })
+}
+
+/// True if an earlier request wrote a value to the key of this one.
+fn was_written(trace: &Trace, op: OpAt) -> bool {
+    let key = trace.operation(op).key;
+    trace.operations[..op.at()].iter().any(|other| other.key == key && other.value.is_some())
 }
 
 /// The name of an operation's client, for use at the start of a sentence.
