@@ -473,8 +473,8 @@ const HEADLINES: [(&str, &str, &str); 12] = [
     ),
     (
         "v=1&s=redis-cluster&down=n1-n2",
-        "With n1 and n2 down, the whole cluster stops.",
-        "Only 1 of 3 masters is left, too few to elect new ones. Stop one at a time, and Redis replaces each of them.",
+        "With n1 and n2 down at once, the whole cluster stops.",
+        "Only 1 of 3 masters is left, too few to elect new ones. If Redis has time to replace each master before the next one stops, it survives.",
     ),
     (
         "v=1&s=redis-cluster&down=n1-n5",

@@ -10,7 +10,7 @@ use quorate_core::{
     consistency::{Guarantee, Merge},
     protocol::multi_leader::{Clock, Deletes},
     storage::conflict::Conflict,
-    trace::{ActorAt, EventKind, OpKind, Operation, Outcome, Topic, VersionAt},
+    trace::{ActorAt, Arrival, EventKind, OpKind, Operation, Outcome, Topic, VersionAt},
 };
 
 pub(super) fn headline(run: &RuleRun) -> Headline {
@@ -58,11 +58,13 @@ pub(super) fn headline(run: &RuleRun) -> Headline {
         ),
         Ending::Unanswered(write) => (
             format!("There was no “ok” for {}.", without_ok(run, write)),
-            if avoids_conflicts { price } else { "The write may have taken effect, or not.".into() },
+            if write.end_ns.is_none() && !trace.messages.iter().any(|it| matches!(it.arrival, Arrival::Lost(..))) {
+                format!("The run ended while {} was still waiting.", trace.name(write.client))
+            } else if avoids_conflicts { price } else { "The write may have taken effect, or not.".into() },
         ),
         Ending::Unsettled => (
             "The leaders haven’t finished syncing.".into(),
-            if avoids_conflicts { "The last change is still on its way." } else { "Until all changes have arrived, nobody knows whether they conflict." }.into(),
+            if avoids_conflicts { "The last change hasn’t reached every leader." } else { "Until all changes have arrived, nobody knows whether they conflict." }.into(),
         ),
         Ending::Refused(write) => (
             format!("{}’s write was refused, so nothing was lost silently.", trace.name(write.client)),

@@ -434,6 +434,12 @@ fn event_time(moment: &Moment<'_>, verbs: &[&str], label: &str) -> Option<Widget
     let until_ns = moment.start.experiment().until_ns();
     let step_ns = until_ns.div_ceil(40).next_multiple_of(MS);
     let mut times: Vec<u64> = (1..until_ns.div_ceil(step_ns)).map(|step| step * step_ns).collect();
+    // An earlier read would overtake the write that it is about, and a crash after its own restart would be final.
+    let restart = moment.start.experiment().script().iter().find(|line| {
+        matches!((&start.verb, &line.verb), (Verb::Kill(one) | Verb::Crash(one), Verb::Up(other)) if one == other) && line.at_ns > start.at_ns
+    });
+    let earliest_ns = if verbs == ["get"] { start.at_ns } else { 0 };
+    times.retain(|ns| (earliest_ns..restart.map_or(until_ns, |line| line.at_ns)).contains(ns));
     times.push(start.at_ns);
     times.sort_unstable();
     times.dedup();

@@ -19,7 +19,7 @@ pub(super) fn headline(scene: &Scene) -> String {
         }
         Change::Joined(ids) => format!("{} joined, and {moved} moved.", names(&ids)),
         Change::Left(ids) => format!("{} left, and {moved} moved.", names(&ids)),
-        Change::WentOff(ids) => format!("{} crashed, and {moved} moved.", names(&ids)),
+        Change::WentOff(ids) => format!("{} crashed, and {moved} got a new server.", names(&ids)),
         Change::CameOn(ids) => format!("{} came back, and {moved} moved.", names(&ids)),
         _ => format!("The cluster changed, and {moved} moved."),
     }

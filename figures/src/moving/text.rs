@@ -325,6 +325,8 @@ fn moved(story: &Story) -> (String, String) {
         Method::Capture => (
             if has_long_pause(story) {
                 format!("Writes waited for {pause} at the switch.")
+            } else if setup.writes_per_s() == 0 {
+                format!("{all} moved to a new partition. The switch took {pause}.")
             } else {
                 format!("{all} moved to a new partition. Writes waited for {pause}.")
             },

@@ -37,7 +37,7 @@ impl Check {
                 let count = counted(count.into());
                 [
                     format!("only {count} of {}", partitions(racks, all)),
-                    format!("{count} of {}", counted(all.into())),
+                    format!("{count} of {} work", counted(all.into())),
                 ]
             }
         };

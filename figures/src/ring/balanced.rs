@@ -48,6 +48,9 @@ fn rule(cluster: &Cluster) -> &'static str {
 
 /// The headline of a comparison of random and balanced tokens.
 pub(super) fn headline(run: &Run) -> String {
+    if refused(run).is_some() {
+        return "These tokens can’t be balanced.".into();
+    }
     let (rule, whole) = (rule(run.scenario().now()), share_of(run));
     match range(run.stored().unwrap_or_default().iter().map(|node| node.now)) {
         Some([least, most]) if least == most => {

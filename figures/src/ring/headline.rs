@@ -112,6 +112,12 @@ pub fn headline(run: &Run) -> String {
             let from = from.map_or_else(String::new, |id| format!(", all of it from {}", name(run, id)));
             format!("{} joined and took {moved}{from}.", names(run, &ids))
         }
+        Change::Left(ids) if run.racks().is_none() && ids.iter().all(|id| before.is_down(*id)) => {
+            format!(
+                "{} left. This ring skipped it already, but Cassandra would only now copy its data.",
+                names(run, &ids)
+            )
+        }
         Change::Left(ids) => {
             let its = one(&ids, "its", "their");
             format!("{} left. The others took over {its} {moved}.", names(run, &ids))
@@ -143,7 +149,7 @@ pub fn headline(run: &Run) -> String {
             several(before.vnodes(), "token", "tokens"),
             counted(now.vnodes().into())
         ),
-        Change::Copies => format!("Each key now has {}.", several(now.replicas(), "copy", "copies")),
+        Change::Copies => copies(run),
         Change::Renamed(id) => {
             format!("{} is now called {}. Its new tokens moved {moved}.", before.name(id), now.name(id))
         }
@@ -152,6 +158,15 @@ pub fn headline(run: &Run) -> String {
         }
         Change::Several => format!("The cluster changed, and {moved} moved."),
     }
+}
+
+/// Says how many copies each key has, and if there are too few nodes for all of them.
+pub(super) fn copies(run: &Run) -> String {
+    let (wanted, found) = (run.scenario().now().replicas(), run.followed().replicas.len() as u32);
+    if found < wanted {
+        return format!("Each key should have {wanted} copies, but there are only enough nodes for {found}.");
+    }
+    format!("Each key now has {}.", several(wanted, "copy", "copies"))
 }
 
 /// True if the example is about availability and the followed key's copies are all in different racks.

@@ -19,14 +19,9 @@ pub(super) fn headline(run: &Run, now: &Modulo) -> String {
     let what = match Change::of(run) {
         Change::None => return balance(run),
         Change::Hash => {
-            return format!("With {}, every key has a new place.", run.scenario().now().hash().label());
+            return format!("With {}, every key has a new hash.", run.scenario().now().hash().label());
         }
-        Change::Copies => {
-            return format!(
-                "Each key now has {}.",
-                several(run.scenario().now().replicas(), "copy", "copies")
-            );
-        }
+        Change::Copies => return super::headline::copies(run),
         Change::Joined(ids) => format!("{} joined", names(run, &ids)),
         Change::Left(ids) => format!("{} left", names(run, &ids)),
         Change::WentOff(ids) if ids.len() == 1 => format!("{} is down", names(run, &ids)),

@@ -49,6 +49,8 @@ const VARIATIONS: &[(&str, &str, &str)] = &[
     ("by-timestamp&do=1200s.add.n5", "the table kept changing", "52% of the data"),
     ("fast-clock&clock=none&skew=none", "node number wins", "a fast clock can"),
     ("same-id&conflict=none", "the replicas disagree", "one row was lost"),
+    ("ring&rf=5&rf0=3&nodes0=4", "only enough nodes for 4", "now has 5"),
+    ("fast-clock&conflict=certify", "still waiting", "taken effect"),
     ("node-down&rf=1", "with the only copy", "took over"),
     ("your-racks&place=walk&nodes=6", "Only by luck", "Yes."),
     ("thousand-parts&rf=3", "of the copies", "250 of 1,000"),

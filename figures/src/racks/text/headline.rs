@@ -100,7 +100,8 @@ fn outcome(racks: &Racks) -> String {
     let (is_list, off) = (off.len() > 1, units(racks.cluster(), &off));
     if is_in_trouble(racks) && is_list {
         // In "Without n2 and n12, 5 of 24 stop", the names would run into the numbers.
-        format!("With {off} down, {}.", damage(racks, Mood::Fact))
+        let at_once = if matches!(racks.outage(), Some(Outage::NoMajority { .. })) { " at once" } else { "" };
+        format!("With {off} down{at_once}, {}.", damage(racks, Mood::Fact))
     } else if is_in_trouble(racks) {
         format!("Without {off}, {}.", damage(racks, Mood::Fact))
     } else {
@@ -427,7 +428,7 @@ fn cause(racks: &Racks) -> Option<String> {
                 _ => format!("Only {running} of {masters} masters are left, too few to elect new ones."),
             };
             let is_covered = racks.count(Health::Offline) == 0;
-            let advice = " Stop one at a time, and Redis replaces each of them.";
+            let advice = " If Redis has time to replace each master before the next one stops, it survives.";
             Some(left + if is_covered { advice } else { "" })
         }
     }
@@ -458,7 +459,13 @@ fn harmless_alone(racks: &Racks, before: &Racks) -> Option<String> {
     let (now, was) = (racks.cluster(), before.cluster());
     let earlier: Vec<Unit> = was.off().filter(|unit| now.is_off(*unit)).collect();
     let latest: Vec<Unit> = now.off().filter(|unit| !was.is_off(*unit)).collect();
-    if earlier.is_empty() || latest.is_empty() || is_in_trouble(&racks.with_only_off(&latest)) {
+    // Redis would have replaced the earlier master by now.
+    let is_about_votes = matches!(racks.outage(), Some(Outage::NoMajority { .. }));
+    if is_about_votes
+        || earlier.is_empty()
+        || latest.is_empty()
+        || is_in_trouble(&racks.with_only_off(&latest))
+    {
         return None;
     }
     let were = if earlier.len() == 1 { "was" } else { "were" };
