@@ -125,7 +125,7 @@ impl Analysis {
             } else {
                 String::new()
             };
-            // A server can run several nodes, of which each alone could be spared.
+            // Losing a server can stop the cluster even if losing one of its nodes would not.
             let server = self.cases_of(Scope::Host).find(|host| {
                 host.outlook == Outlook::Stops && !host.domain.nodes.iter().any(|node| needed.contains(node))
             });

@@ -106,8 +106,8 @@ pub(super) struct Leader {
 struct Registration {
     /// The end of the lease.
     lease_until_ns: u64,
-    /// Whether the leader wants to acknowledge writes that no follower has, as in [`Renewal::is_alone`]. `since_ns`
-    /// is when it last changed.
+    /// `Some(true)` if the leader wants to acknowledge writes that no follower has, as in [`Renewal::is_alone`].
+    /// `since_ns` is when it last changed.
     is_alone: Option<bool>,
     since_ns: u64,
     /// True if the monitor's last reply said that it no longer hears from any follower.
