@@ -63,7 +63,7 @@ pub struct Row {
     pub outage_ns: Estimate,
     /// True if writes did not always resume, even after the repair. An operator would have to step in.
     pub is_stuck: bool,
-    /// True if they never did.
+    /// True if writes resumed in none of the trials.
     pub is_always_stuck: bool,
     /// True if a trial lost even its oldest write. A real cluster has older ones, so `lost` is then only a lower bound.
     pub loses_oldest: bool,

@@ -143,6 +143,9 @@ pub(super) fn reason(story: &Story, event: &CureEvent, writes_ppm: u32) -> Optio
         (Cure::Cache | Cure::Coalesce | Cure::Replicas(_), _) if !has_helped && writes_ppm >= 900_000 => {
             "It only helps with reads, and these were writes."
         }
+        (Cure::Cache | Cure::Coalesce | Cure::Replicas(_), _) if !has_helped && writes_ppm >= 500_000 => {
+            "It only helps with reads, and at least half of the requests were writes."
+        }
         (Cure::Cache | Cure::Coalesce, Cause::Key(_)) => &format!(
             "{} requests per second for the busiest key still reached the database.",
             rounded(after.busiest_key_rate)

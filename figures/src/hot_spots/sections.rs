@@ -1,6 +1,6 @@
 //! The sections below the picture: alerts, each node's numbers, and the data tables.
 
-use super::story::{FULL, Story};
+use super::story::{FULL, Story, has_failures};
 use crate::{
     board::{Board, Ink},
     chart::strip::{Scale, TimeAxis},
@@ -77,7 +77,7 @@ fn missed(story: &Story, alerts: &[Alert; 4]) -> String {
     }
     let latency = if alerts[0].first_ns.is_some() {
         "The latency alert doesn’t say which node is slow."
-    } else if worst.failed > 0.01 * worst.wanted {
+    } else if has_failures(worst) {
         "The latency alert stays quiet, because requests fail before they look slow."
     } else {
         "The latency alert stays quiet, because under 1% of all requests are affected."

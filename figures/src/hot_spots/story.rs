@@ -147,9 +147,14 @@ impl Story {
     }
 }
 
+/// True if more than 1% of the requests fail.
+pub(super) fn has_failures(sample: &Sample) -> bool {
+    sample.failed > 0.01 * sample.wanted
+}
+
 /// True if requests fail while a node is declared dead.
 pub(super) fn has_lost_a_node(sample: &Sample) -> bool {
-    sample.failed > 0.01 * sample.wanted && sample.nodes.iter().any(|node| node.status == Status::Evicted)
+    has_failures(sample) && sample.nodes.iter().any(|node| node.status == Status::Evicted)
 }
 
 /// True if each node has exactly one partition for the whole run. Rows are then named after partitions instead of nodes.

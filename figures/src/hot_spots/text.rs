@@ -2,7 +2,7 @@
 
 use super::{
     cures,
-    story::{COOL, Effect, FULL, Story, has_lost_a_node},
+    story::{COOL, Effect, FULL, Story, has_failures, has_lost_a_node},
 };
 use crate::{
     text::{
@@ -223,7 +223,7 @@ fn cure(scenario: &Scenario, story: &Story) -> Option<Headline> {
 /// Reports whether the cluster recovered from a surge that has ended.
 fn retries(scenario: &Scenario, story: &Story) -> Option<Headline> {
     let is_about_clients = scenario.experiment().retries() > 0 || scenario.load().queue.is_some();
-    let is_failing = |sample: &Sample| sample.failed > 0.01 * sample.wanted || sample.peak_load() > FULL;
+    let is_failing = |sample: &Sample| has_failures(sample) || sample.peak_load() > FULL;
     let last = story
         .run
         .samples

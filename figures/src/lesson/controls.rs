@@ -438,7 +438,7 @@ fn event_time(moment: &Moment<'_>, verbs: &[&str], label: &str) -> Option<Widget
     let restart = moment.start.experiment().script().iter().find(|line| {
         matches!((&start.verb, &line.verb), (Verb::Kill(one) | Verb::Crash(one), Verb::Up(other)) if one == other) && line.at_ns > start.at_ns
     });
-    let earliest_ns = if verbs == ["get"] { start.at_ns } else { 0 };
+    let earliest_ns = if matches!(start.verb, Verb::Get(..)) { start.at_ns } else { 0 };
     times.retain(|ns| (earliest_ns..restart.map_or(until_ns, |line| line.at_ns)).contains(ns));
     times.push(start.at_ns);
     times.sort_unstable();

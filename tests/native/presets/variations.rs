@@ -44,6 +44,11 @@ const VARIATIONS: &[(&str, &str, &str)] = &[
     ),
     ("popular-posts&cures=100s.isolate", "cooled one node", "alone was too much"),
     ("celebrity&cures=10s.cache", "A cache cooled the hot spot, from 233%", "wasn’t needed"),
+    (
+        "popular-posts&mix=80pct&cures=100s.cache",
+        "at least half of the requests were writes",
+        "Hardly any two reads",
+    ),
     ("likes&cures=20s.salt.10", "Salting", "made it worse"),
     ("peak-rebalance&surge=5000", "Requests alone overloaded", "Moving data overloaded"),
     ("by-timestamp&do=1200s.add.n5", "the table kept changing", "52% of the data"),

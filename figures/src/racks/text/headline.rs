@@ -164,8 +164,8 @@ pub(super) fn damage(racks: &Racks, mood: Mood) -> String {
             (false, false) => "are offline",
         }
         .into()
-    } else if let Some(verb) = half_available(racks) {
-        let at = match racks.levels()[usize::from(verb == "written")] {
+    } else if let Some((verb, failing)) = half_available(racks) {
+        let at = match failing {
             Level::AcksAll { .. } => " with acks=all".into(),
             strict if racks.is_split() => format!(" at {}", level(racks, strict)),
             _ => String::new(),
@@ -182,16 +182,16 @@ pub(super) fn damage(racks: &Racks, mood: Mood) -> String {
     format!("{what} {does}")
 }
 
-/// "written" if the stopped partitions fail only for writes, or "read" if they fail only for reads.
-fn half_available(racks: &Racks) -> Option<&'static str> {
+/// "written" if the stopped partitions fail only for writes, or "read" if they fail only for reads. Also returns the level that fails.
+fn half_available(racks: &Racks) -> Option<(&'static str, Level)> {
     let [reads, writes] = racks.levels();
     let all = |level: Level, operation: Operation| {
         let is_available = racks.survival().available(level, operation);
         (0..racks.len()).filter(|at| racks.health(*at) >= Health::Unavailable).all(is_available)
     };
     match (all(reads, Operation::Read), all(writes, Operation::Write)) {
-        (true, false) => Some("written"),
-        (false, true) => Some("read"),
+        (true, false) => Some(("written", writes)),
+        (false, true) => Some(("read", reads)),
         _ => None,
     }
 }
