@@ -270,6 +270,10 @@ fn impossible_plans_say_what_to_do() {
     says(&cluster, &[("plan-copies", "5")], "5 copies need 5 brokers");
     says(&cluster, &[("plan-copies", "1")], "Topic orders needs at least 2 copies");
     says(&cluster, &[("plan-add", "1"), ("plan-name:0", "3")], "There already is a broker called 3");
+    let mongodb = read(include_str!("../dumps/mongodb/v8-config-shard.txt")).clusters.remove(0).cluster;
+    let config = mongodb.nodes.iter().position(|node| node.id.as_deref() == Some("config")).unwrap();
+    let (_, html) = page(&mongodb, &[(&format!("plan-remove:{config}"), "on")]);
+    assert!(html.contains("The config servers must keep running"), "{html}");
     says(&read(REASSIGNING).clusters[0].cluster, &[("plan-remove:0", "on")], "remove broker 1 yet");
 }
 

@@ -100,7 +100,7 @@ impl Words {
                 database: "CockroachDB",
                 partition: Noun::new("range", "ranges"),
                 unit: Some(Noun::new("range", "ranges")),
-                leader: Some(Noun::new("leader", "leaders")),
+                leader: Some(Noun::new("leaseholder", "leaseholders")),
                 ..plain
             },
         }

@@ -242,7 +242,11 @@ fn two_nodes_down_in_different_racks_are_a_problem_now() {
     let mut cluster = status(3, "DN");
     assert_says(&today(&cluster, None), &[], &["Right now"]);
     cluster.nodes[0].state = NodeState::Down;
-    assert_says(&today(&cluster, None), &["<h1>Right now, LOCAL_QUORUM may be failing for some data"], &[]);
+    assert_says(
+        &today(&cluster, None),
+        &["<h1>Right now, LOCAL_QUORUM may be failing for some or all data"],
+        &[],
+    );
 }
 
 #[test]
@@ -290,7 +294,7 @@ fn a_cassandra_yes_says_what_one_more_failure_does() {
     let page =
         |cluster: &Cluster, level, failure| today_after(cluster, &[("level", level), ("fail", failure)]);
     let (stops, may_stop, harmless) =
-        ("fail for some data.", "meanwhile, some data may stop.", "Even one more node");
+        ("fail for some or all data.", "meanwhile, some data may stop.", "Even one more node");
     let cluster = status(3, "UN");
     assert_says(&page(&cluster, "local-quorum", "rack.1"), &["Yes", stops], &[harmless]);
     assert_says(&page(&cluster, "one", "rack.1"), &["Yes", harmless, "Clients must use ONE<"], &[stops]);

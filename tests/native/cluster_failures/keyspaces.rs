@@ -64,7 +64,7 @@ fn keyspaces_that_survive_replace_the_condition_and_the_guess() {
 fn a_keyspace_that_fails_already_is_not_blamed_on_the_next_failure() {
     let paste = |status: String| cluster_in(&(status + &listing(&[("logs", SIMPLE_ONE), ("shop", THREE)])));
     let one_down = paste(status(1).replacen("UN", "DN", 1));
-    let old_news = "LOCAL_QUORUM still fails for some data in keyspace “logs”";
+    let old_news = "LOCAL_QUORUM still fails for some or all data in keyspace “logs”";
     assert_says(&today(&one_down, Some("rack.0")), &[old_news], &[]);
     assert_says(&today(&paste(status(1)), Some("rack.0")), &["in keyspace “logs”"], &["still fails"]);
 }
@@ -282,7 +282,7 @@ fn tokens_do_not_change_an_answer_that_the_racks_decide() {
     cluster.place_token_ranges();
     for [overview, answer] in [without_tokens, [None, Some("node.6")].map(|failure| today(&cluster, failure))]
     {
-        assert_says(&overview, &["<h1>Right now, LOCAL_QUORUM fails for some data"], &[]);
+        assert_says(&overview, &["<h1>Right now, LOCAL_QUORUM fails for some or all data"], &[]);
         assert_says(&answer, &["<h1>Yes"], &[]);
     }
 }

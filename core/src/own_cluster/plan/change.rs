@@ -33,6 +33,8 @@ pub enum Obstacle {
     NoLayout,
     /// A reassignment would have to keep Confluent's observers, which we left out.
     Observers,
+    /// The change would remove every member of MongoDB's config shard.
+    ConfigServers,
     TooFewNodes {
         copies: usize,
         needed: usize,

@@ -9,7 +9,7 @@ use super::{
     roster::Roster,
 };
 use crate::{
-    own_cluster::{Cluster, Database, Dataset, NodeState, Partition, Replica},
+    own_cluster::{CONFIG_SHARD, Cluster, Database, Dataset, NodeState, Partition, Replica},
     util::{OrderBy, Pace},
 };
 use alloc::{collections::BTreeMap, vec, vec::Vec};
@@ -80,7 +80,13 @@ fn check(cluster: &Cluster, roster: &Roster) -> Result<(), Obstacle> {
         partitions().filter(|it| it.leader.is_some()).fold(0_u64, |sum, it| sum.saturating_add(it.weight));
     let is_draining =
         |node: usize| roster.nodes[node].state == NodeState::Leaving && !roster.is_removed[node];
-    if (0..roster.nodes.len()).any(is_draining) || partitions().any(|partition| !partition.moves.is_empty()) {
+    let is_config = |node: &usize| cluster.nodes[*node].id.as_deref() == Some(CONFIG_SHARD);
+    let mut config_servers = (0..cluster.nodes.len()).filter(is_config).peekable();
+    if config_servers.peek().is_some() && config_servers.all(|node| roster.is_removed[node]) {
+        Err(Obstacle::ConfigServers)
+    } else if (0..roster.nodes.len()).any(is_draining)
+        || partitions().any(|partition| !partition.moves.is_empty())
+    {
         Err(Obstacle::ChangeInProgress)
     } else if partitions().any(|partition| partition.weight > 0 && !has_source(partition))
         || cluster.database == Database::Redis && served < REDIS_SLOTS

@@ -143,6 +143,15 @@ impl Analysis {
                 "`redis-cli --cluster check` lists the gaps.".into(),
             ));
         }
+        // Cassandra's replicas are never out of sync here, so with every node up, there are too few of them.
+        if names.cluster.database == Database::Cassandra
+            && names.cluster.nodes.iter().all(|node| node.state.is_running())
+        {
+            return Some((
+                "Lower the consistency level, or keep more replicas.".into(),
+                format!("{} needs more replicas than some data has.", self.rules.level.label()),
+            ));
+        }
         let stopped = (0..names.all_partitions().count())
             .filter(|at| self.failures.availability_today(*at) > Availability::Works);
         let stopped: Vec<usize> = stopped.collect();
@@ -189,6 +198,7 @@ impl Analysis {
             let is_here = |replica: &Replica| case.domain.nodes.contains(&replica.node);
             names.all_partitions().any(|(_, it)| it.unassigned > 0 && it.replicas.iter().any(is_here))
         };
+        let has_copies = names.cluster.replication_factors.iter().map(|(_, factor)| factor).sum::<u32>() > 1;
         match (names.cluster.database, behind.len()) {
             (Database::Redis, _) if case.escalation == Some(Escalation::NoMajority) => {
                 "Then add masters: a failover needs at least three.".into()
@@ -204,7 +214,7 @@ impl Analysis {
             }
             (_, 1) => format!("Then find out why {who} has fallen behind."),
             (_, 2..) => format!("Then find out why {who} have fallen behind."),
-            (Database::Cassandra, _) if self.rules.level == Level::All => {
+            (Database::Cassandra, _) if self.rules.level == Level::All && has_copies => {
                 "Then choose a lower consistency level: ALL needs every replica.".into()
             }
             (Database::Cassandra, _) => format!(
@@ -281,6 +291,10 @@ impl Analysis {
                 "Let clients switch to another data centre.".into(),
                 self.harm_sentence(names, case),
             ));
+        }
+        if self.rules.level == Level::EachQuorum && case.domain.scope == Scope::DataCentre {
+            let reason = "EACH_QUORUM needs every data centre, so more of them don't help.";
+            return Some(("Let clients fall back to LOCAL_QUORUM.".into(), reason.into()));
         }
         let scope = names.scope(case.domain.scope);
         let is_about_masters =

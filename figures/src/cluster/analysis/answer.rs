@@ -98,21 +98,22 @@ impl Analysis {
         let is_one = |weight| weight == 1 && names.words.unit.is_some() || names.words.unit.is_none();
         match names.cluster.database {
             Database::Cassandra if !self.is_placed => {
-                let amount = match case.domain.scope {
-                    _ if case.domain.nodes.len() == names.cluster.nodes.len() => "all",
-                    Scope::DataCentre => "some or all",
-                    _ => "some",
-                };
+                let is_everything = case.domain.nodes.len() == names.cluster.nodes.len();
+                let amount = if is_everything { "all" } else { "some or all" };
                 let place = match &case.keyspaces[..] {
                     [] => String::new(),
                     stopped => format!(" in {}", keyspaces::named(stopped.iter())),
                 };
                 let present = self.present_case(names.cluster);
                 let is_old_news = present.outlook == Outlook::Stops
-                    && (present.keyspaces.len(), amount) == (case.keyspaces.len(), "some");
+                    && present.keyspaces.len() == case.keyspaces.len()
+                    && case.domain.scope != Scope::DataCentre
+                    && !is_everything;
                 let verb = if is_old_news { "still fails" } else { "fails" };
                 format!("{} {verb} for {amount} data{place}", self.rules.level.label())
             }
+            // We are only sure of an outage if no range has a majority left.
+            Database::CockroachDb => "all reads and writes stop".into(),
             _ if !self.is_placed => "some data takes no writes".into(),
             Database::Redis if impact.offline + today.offline == self.failures.total() => {
                 "the whole cluster stops".into()
@@ -245,7 +246,7 @@ impl Analysis {
             0 => String::new(),
             count if count < others.len() => format!("But then you can't spare {}.", names.nodes(&needed)),
             _ if names.cluster.database == Database::Cassandra => {
-                "If one more node fails meanwhile, reads and writes fail for some data.".into()
+                "If one more node fails meanwhile, reads and writes fail for some or all data.".into()
             }
             _ => format!("But then no other {one} may fail."),
         }
@@ -284,12 +285,12 @@ impl Analysis {
         }
         let was_working = |at: usize| self.failures.availability_today(at) == Availability::Works;
         let are_among_them = damage.changes.iter().all(|(at, _)| was_working(*at));
+        let more = if self.failures.today().offline > 0 { "another " } else { "" };
         match (names.cluster.database, case.impact.offline) {
             (Database::Cassandra, 0) => {
                 "Reads at this level fail too, but the data still has a running replica.".into()
             }
             (Database::Cassandra, offline) => {
-                let more = if self.failures.today().offline > 0 { "another " } else { "" };
                 format!("The last replica is gone for {more}{}.", names.amount(offline))
             }
             // After a failover, the output omits arbiters, and a shard that lists an even number of members often has one.
@@ -303,7 +304,7 @@ impl Analysis {
             (_, offline) if are_among_them => {
                 format!("{} of them can't be read either.", names.number(offline))
             }
-            (_, offline) => format!("Reads stop for {}.", names.amount(offline)),
+            (_, offline) => format!("Reads stop for {more}{}.", names.amount(offline)),
         }
     }
 
@@ -345,6 +346,8 @@ impl Analysis {
         };
         if !down.is_empty() {
             sentence(&down, "is down already", "are down already")
+        } else if !behind.is_empty() && names.cluster.database == Database::Kafka {
+            sentence(&behind, "is out of sync already", "are out of sync already")
         } else if !behind.is_empty() {
             sentence(&behind, "has fallen behind", "have fallen behind")
         } else if (1..=4).contains(&changed.len()) && names.words.unit.is_some() {

@@ -198,6 +198,11 @@ impl Analysis {
         case.may_stop_logins || cluster.data_centre_without_logins(&self.rules).is_some()
     }
 
+    /// True if the failure may stop more than its impact shows.
+    pub(super) fn has_hidden_risk(&self, case: &Case) -> bool {
+        self.hidden_risks.warning(&case.domain).is_some()
+    }
+
     pub(super) fn cases_of(&self, scope: Scope) -> impl Iterator<Item = &Case> {
         self.cases.iter().filter(move |case| case.domain.scope == scope)
     }

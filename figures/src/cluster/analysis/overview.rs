@@ -5,7 +5,7 @@ use super::{
     answer::{GROUPS_STOP, headline},
     changing_node, conditions, keyspaces,
 };
-use crate::view::Headline;
+use crate::{text::lower, view::Headline};
 use quorate_core::{
     own_cluster::{Availability, Cluster, Database, Escalation, NodeState, Outlook, Scope},
     quorum::Level,
@@ -130,9 +130,21 @@ impl Analysis {
                 host.outlook == Outlook::Stops && !host.domain.nodes.iter().any(|node| needed.contains(node))
             });
             let server = server.map(|host| self.harm_sentence(names, host)).unwrap_or_default();
+            let hidden = self.cases_of(Scope::Node).find_map(|case| {
+                let warning = self.hidden_risks.warning(&case.domain)?;
+                Some(format!("Without {}, {}", names.domain(&case.domain), lower(&warning)))
+            });
             return headline(
                 title,
-                [keep, harm, effects, server, factors, keyspaces::cause(names.cluster, case)],
+                [
+                    keep,
+                    harm,
+                    effects,
+                    server,
+                    hidden.unwrap_or_default(),
+                    factors,
+                    keyspaces::cause(names.cluster, case),
+                ],
             );
         }
         if let Some(change) = Self::change_in_progress(names) {
@@ -171,7 +183,7 @@ impl Analysis {
             _ => return None,
         };
         Some(headline(
-            format!("Right now, {} {verb} for some data", self.rules.level.label()),
+            format!("Right now, {} {verb} for some or all data", self.rules.level.label()),
             [self.whose_clients(names), reason],
         ))
     }

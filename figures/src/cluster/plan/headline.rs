@@ -110,11 +110,18 @@ fn purpose(proposal: Proposal) -> String {
             falls(crowded_copies),
             if has_racks { "spreads copies over the racks" } else { "spreads copies over the servers" },
         ),
+        (!change.evens_load && holders(&plan.after) > holders(cluster), "gives data to nodes that have none"),
         (change.evens_load, "evens the load"),
     ];
     let reasons: Vec<String> =
         reasons.iter().filter(|(applies, _)| *applies).map(|(_, text)| (*text).into()).collect();
     if reasons.is_empty() { "applies the rules below".into() } else { list(&reasons) }
+}
+
+/// The number of nodes that have a replica of something.
+fn holders(cluster: &Cluster) -> usize {
+    let partitions = cluster.datasets.iter().flat_map(|dataset| &dataset.partitions);
+    distinct(partitions.flat_map(|partition| &partition.replicas).map(|replica| replica.node)).len()
 }
 
 fn missing_copies(cluster: &Cluster, partition: &Partition) -> usize {
@@ -276,6 +283,10 @@ pub(super) fn of_obstacle(cluster: &Cluster, obstacle: Obstacle) -> Answer {
         Obstacle::Observers => Answer::new(
             "We can't plan for topics with observers",
             "Our plan would drop them. Use Confluent's own tools, or paste only the other topics.",
+        ),
+        Obstacle::ConfigServers => Answer::new(
+            "The config servers must keep running",
+            "They store the cluster's metadata, so replace them one at a time. `transitionToDedicatedConfigServer` moves their chunks to the other shards.",
         ),
         Obstacle::NoLayout => {
             let detail = if cluster.database == Database::Cassandra {

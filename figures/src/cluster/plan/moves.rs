@@ -107,9 +107,11 @@ pub(super) fn title(proposal: Proposal, at: usize, step: &Step) -> String {
     let name = |node| node_list(cluster.database, &plan.nodes, &[node]);
     let task = match (step.purpose, step.actions.as_slice()) {
         (Purpose::Rescue, [(action, _)]) => {
-            format!("give {} another in-sync copy", row(proposal, action).subject)
+            format!("move {}, which is short of in-sync copies", row(proposal, action).subject)
         }
-        (Purpose::Rescue, all) => format!("give {} another in-sync copy", words.partition.count(all.len())),
+        (Purpose::Rescue, all) => {
+            format!("move {} that are short of in-sync copies", words.partition.count(all.len()))
+        }
         (Purpose::Reassign, _) if at > 0 => "make the other moves".into(),
         (Purpose::Reassign, all) => format!("reassign {}", words.partition.count(all.len())),
         (Purpose::Balance, _) => "even the load".into(),

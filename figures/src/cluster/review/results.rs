@@ -176,7 +176,7 @@ fn row(analysis: &Analysis, names: &Names, name: String, count: String, example:
         Some(case) if case.outlook == Outlook::Unknown => [plain("–"), plain("unknown"), plain("unknown")],
         Some(case) => {
             let writes = match case.impact.stopped {
-                _ if !analysis.is_placed => Cell::Bad("stop for some data".into()),
+                _ if !analysis.is_placed => Cell::Bad("stop for some or all data".into()),
                 0 => go_on(),
                 weight => Cell::Bad(format!("stop for {more}{}", names.quantity(weight))),
             };

@@ -43,12 +43,10 @@ pub(super) fn sections(analysis: &Analysis, names: &Names) -> Vec<Element> {
         Some(_) => {}
     }
     if let Some(leader) = words.leader {
-        sections.extend(chart(
-            names,
-            &per_node(leader.many),
-            values(|holding| Some(holding.leaders.into())),
-            &count,
-        ));
+        let mut leaders = values(|holding| Some(holding.leaders.into()));
+        // CockroachDB repeats the last count of a dead node.
+        leaders.retain(|(node, _)| !names.cluster.nodes[*node].state.is_down());
+        sections.extend(chart(names, &per_node(leader.many), leaders, &count));
     }
     sections
 }

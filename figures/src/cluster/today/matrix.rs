@@ -245,7 +245,10 @@ impl<'a> Matrix<'a> {
             }
             ("result", Outlook::Works) => tag("td", "sum").with_text("nothing stops"),
             ("result", Outlook::Unknown) => tag("td", "sum").with_text("unknown"),
-            ("result", Outlook::Stops) => tag("td", "sum bad").with_text("some data stops"),
+            ("result", Outlook::Stops) => tag("td", "sum bad").with_text("data stops"),
+            (_, Outlook::Stops) if self.analysis.has_hidden_risk(case) => {
+                tag("td", "sum bad").with_text("maybe all")
+            }
             (_, Outlook::Unknown) if names.cluster.database == Database::MongoDb => {
                 tag("td", "sum").with_text("unknown")
             }
@@ -295,14 +298,19 @@ impl<'a> Matrix<'a> {
                     .child(self.mark(availability));
             }
             let changes = || damage.changes.iter().filter(|(at, _)| column.partitions.contains(at));
-            let fine = changes().next().is_none().then(|| self.mark(Availability::Works));
+            if changes().next().is_none() {
+                let today = column.partitions.clone().map(|at| failures.availability_today(at)).max();
+                let today = today.unwrap_or(Availability::Works);
+                return tag("td", if today > Availability::Works { "old" } else { "" })
+                    .child(self.mark(today));
+            }
             let marks =
                 [Availability::NoWrites, Availability::Offline].into_iter().filter_map(|availability| {
                     let count = changes().filter(|(_, it)| *it == availability).count() as u64;
                     (count > 0)
                         .then(|| Element::new("div").child(self.mark(availability)).with_text(counted(count)))
                 });
-            tag("td", "bad").children(fine).children(marks)
+            tag("td", "bad").children(marks)
         };
         self.columns.iter().map(cell).collect()
     }

@@ -267,7 +267,11 @@ impl Picture<'_> {
                 paths[kind].0 = if kind == 2 { square.line((x + 12.0, y + 12.0)) } else { square };
             }
         }
-        let label = format!("{} fine, {} with stopped data, {} down", paths[0].1, paths[1].1, paths[2].1);
+        let label = if self.analysis.is_placed {
+            format!("{} fine, {} with stopped data, {} down", paths[0].1, paths[1].1, paths[2].1)
+        } else {
+            format!("{} up, {} down", paths[0].1, paths[2].1)
+        };
         let path = |(class, (path, _)): (&'static str, (Path, usize))| tag("path", class).with("d", path.0);
         tag("svg", "tiles")
             .with("viewBox", format!("0 0 {} {}", columns * 16, shown.div_ceil(columns) * 16))
@@ -282,14 +286,13 @@ impl Picture<'_> {
         };
         let words = &self.names.words;
         let entries = match words.leader {
-            _ if self.has_tiles() => vec![
-                entry(tag("i", "tile fine"), words.node.one),
-                entry(tag("i", "tile hit"), "holds data that stops"),
-                entry(
-                    tag("i", "tile out"),
-                    if self.failure.is_some() { "is or would be down" } else { "down" },
-                ),
-            ],
+            _ if self.has_tiles() => {
+                let up = entry(tag("i", "tile fine"), words.node.one);
+                let hit =
+                    self.analysis.is_placed.then(|| entry(tag("i", "tile hit"), "holds data that stops"));
+                let down = if self.failure.is_some() { "is or would be down" } else { "down" };
+                [up].into_iter().chain(hit).chain([entry(tag("i", "tile out"), down)]).collect()
+            }
             Some(leader) if self.lists_partitions() => {
                 vec![entry(self.role(true), leader.one), entry(self.role(false), words.follower.one)]
             }
