@@ -86,7 +86,7 @@ pub(super) fn tried(study: &Study) -> Vec<Element> {
         .child(Element::new("thead").child(heads))
         .child(Element::new("tbody").children(levels).children(random));
     let (tally, property) = (report.tally(), study.question.property);
-    let undecided = if words::strands_writes(property) {
+    let undecided = if words::strands_writes(property, &study.question.base) {
         "left a write only on nodes that are down"
     } else {
         "could not be decided by the check"

@@ -5,6 +5,7 @@ use super::{
     advice,
     fairness::stops_failover,
     gaps::{Condition, Worth, conditions, worth},
+    headline::has_failures,
     replay::Replay,
     study::{Cure, Study},
     words::{self, failures},
@@ -218,7 +219,7 @@ pub(super) fn others(cure: &Cure, is_busy: bool) -> (&'static str, String) {
     let tally = report.tally();
     let question = &cure.remedy.question;
     let is_complete = report.covered_failures() == Some(question.bounds.failures);
-    let undecided = if words::strands_writes(question.property) {
+    let undecided = if words::strands_writes(question.property, &question.base) {
         "with a write only on nodes that are down"
     } else {
         "not decided"
@@ -232,6 +233,10 @@ pub(super) fn others(cure: &Cure, is_busy: bool) -> (&'static str, String) {
         [format!("{} passed", counted(tally.held))].into_iter().chain(rest).collect::<Vec<_>>().join(", ");
     match tally.violated {
         // The search stops at the fewest failures that break the guarantee, so its tally doesn't cover all stories.
+        1.. if has_failures(&question.base) => {
+            let more = failures(fewest_failures(report)).replace(' ', " more ");
+            ("bad", format!("✗ still fails in your scenario, with {more}"))
+        }
         1.. => ("bad", format!("✗ still fails with {}", failures(fewest_failures(report)))),
         0 if cure.lacks_failover => ("soft", "not tested: no failover in this run".into()),
         0 if !is_complete => ("", format!("{counts}, the rest not tried")),

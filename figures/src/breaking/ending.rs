@@ -84,7 +84,7 @@ impl Scene<'_> {
             }
             (LossReason::Conflict, _) => (
                 format!("{node} chooses another write over {write}"),
-                "The two were in conflict, and only one is kept.".into(),
+                "Only one is kept. If timestamps decide, that need not be the one that was really written last.".into(),
             ),
             (LossReason::NobodyHas, what @ (EventKind::Killed | EventKind::Crashed))
                 if self.event.actor == lost.node =>

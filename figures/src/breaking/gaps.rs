@@ -66,6 +66,8 @@ pub(super) fn worth(remedy: &Remedy) -> Worth {
         // A coordinator has one counter for all its clients, so one client's write can replace another's (Preguiça et al.,
         // Dotted Version Vectors, 2010).
         (_, Replication::Leaderless) if conflict == Conflict::Vectors => false,
+        // A single copy never returns two values at once.
+        (Property::Guarantee(Linearizable), Replication::Leaderless) if conflict != Conflict::Lww => false,
         (Property::Guarantee(AcknowledgedKept), Replication::Leader) => {
             return against_lost_writes(&mode.leader, base.now().replicas());
         }

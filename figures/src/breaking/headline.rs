@@ -12,9 +12,10 @@ use crate::{
     view::Headline,
 };
 use quorate_core::{
-    consistency::Finding,
-    scenario::Scenario,
+    consistency::{Finding, Guarantee},
+    scenario::{Replication, Scenario},
     search::{Failure, Phase, Property, Question, Report, Story},
+    storage::conflict::Conflict,
 };
 
 /// A headline names up to this many kinds of failure.
@@ -77,13 +78,13 @@ fn found(study: &Study, report: &Report, story: &Story, replay: &Replay) -> (Str
                 format!("{why}Choose a red part of the map to break the guarantee again."),
             );
         }
-        (Finding::Undecided, _) if words::strands_writes(replay.property) => {
+        (Finding::Undecided, _) if words::strands_writes(replay.property, &replay.scenario) => {
             return ("At this timing, a write is only on nodes that are down".into(), STRANDED.into());
         }
         (Finding::Undecided, _) => {
             return ("At this timing, the check can’t decide".into(), replay.verdict.clone());
         }
-        (_, 0) if has_own => "The failures in this scenario already break it".into(),
+        (_, 0) if has_own => "This scenario already breaks it".into(),
         (_, 0) => "This breaks without a failure".into(),
         _ if has_own => format!("{} {}", capital(&failures(count).replace(' ', " more ")), words.harm),
         _ => format!("{} {}", capital(&failures(count)), words.harm),
@@ -91,7 +92,11 @@ fn found(study: &Study, report: &Report, story: &Story, replay: &Replay) -> (Str
     let shorter = &report.levels[..count.min(report.levels.len())];
     let sizes = shorter.iter().map(|level| level.stories);
     let second = match count {
-        0 if has_own => "Quorate didn’t have to add one.".into(),
+        // The search removes events that a story doesn't need, but never corrects a clock.
+        0 if has_wrong_clock(&story.base) => {
+            "Quorate didn’t have to add a failure. It may break with correct clocks too.".into()
+        }
+        0 if has_own => "Quorate didn’t have to add a failure.".into(),
         0 => "Nothing crashes, and no link breaks. The requests alone are enough.".into(),
         _ if !report.is_shortest() && study.was_cancelled => {
             "You stopped the search, so there may be a shorter story.".into()
@@ -99,7 +104,7 @@ fn found(study: &Study, report: &Report, story: &Story, replay: &Replay) -> (Str
         _ if !report.is_shortest() => {
             "Quorate didn’t try every story with fewer failures, so there may be a shorter one.".into()
         }
-        _ if words::strands_writes(replay.property)
+        _ if words::strands_writes(replay.property, &replay.scenario)
             && shorter.iter().any(|level| level.tally.undecided > 0) =>
         {
             "Fewer failures can already leave a write only on nodes that are down.".into()
@@ -116,13 +121,17 @@ fn found(study: &Study, report: &Report, story: &Story, replay: &Replay) -> (Str
 }
 
 /// True if the scenario already has failures before the search adds any.
-fn has_failures(scenario: &Scenario) -> bool {
+pub(super) fn has_failures(scenario: &Scenario) -> bool {
     let experiment = scenario.experiment();
     experiment.script().iter().any(|line| !is_client_request(&line.verb))
         || scenario.now().off().next().is_some()
-        || experiment.skews().any(|(_, ns)| ns != 0)
-        || experiment.drifts().any(|(_, ppm)| ppm != 0)
+        || has_wrong_clock(scenario)
         || experiment.loss_ppm() > 0
+}
+
+fn has_wrong_clock(scenario: &Scenario) -> bool {
+    let experiment = scenario.experiment();
+    experiment.skews().any(|(_, ns)| ns != 0) || experiment.drifts().any(|(_, ppm)| ppm != 0)
 }
 
 fn nothing_found(study: &Study, report: &Report) -> (String, String) {
@@ -153,6 +162,10 @@ fn nothing_found(study: &Study, report: &Report) -> (String, String) {
         Some(format!(
             "That is not a proof: Quorate tried only {kinds}, between {from} and {to} of one short run."
         )),
+        overwrites_freely(&study.question).then(|| {
+            "Last write wins can still drop one of two writes that overlap, which this guarantee allows."
+                .into()
+        }),
         fails_before_writes(study).then(|| "Every failure started before the first write.".into()),
         untested_crashes(study, report),
         (report.covered_failures() != Some(most)).then(|| reach(report)),
@@ -185,11 +198,19 @@ fn untested_crashes(study: &Study, report: &Report) -> Option<String> {
     (!names.is_empty()).then(|| format!("None of the {passed} includes a crash of {names}."))
 }
 
+/// True if a write can lose to a concurrent one without counting as lost.
+fn overwrites_freely(Question { base, property, .. }: &Question) -> bool {
+    *property == Guarantee::AcknowledgedKept.into()
+        && base.experiment().replication() == Replication::Leaderless
+        && base.modes().first().is_some_and(|mode| mode.quorum.conflict == Conflict::Lww)
+}
+
 /// True if the guarantee is about keeping writes, but no failure can start after a write.
 fn fails_before_writes(study: &Study) -> bool {
     let requests = study.calm.iter().flat_map(|calm| &calm.trace.operations);
     let first_ns = requests.filter(|op| op.kind.is_write()).map(|op| op.start_ns).min();
-    words::strands_writes(study.question.property) && first_ns > Some(study.question.bounds.to_ns)
+    study.question.property == Guarantee::AcknowledgedKept.into()
+        && first_ns > Some(study.question.bounds.to_ns)
 }
 
 /// The headline for writes that exist only on nodes that are down. The check doesn't count them as lost, because a crashed node

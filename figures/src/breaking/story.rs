@@ -232,7 +232,7 @@ impl Teller<'_> {
     /// The last step of a run that leaves a write only on nodes that are down.
     fn stranded_write(&self) -> Option<Step> {
         let Evidence { replay, trace } = self.evidence;
-        if replay.finding != Finding::Undecided || !words::strands_writes(replay.property) {
+        if replay.finding != Finding::Undecided || !words::strands_writes(replay.property, &replay.scenario) {
             return None;
         }
         let (index, crash) =

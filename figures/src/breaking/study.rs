@@ -144,7 +144,7 @@ impl Study {
         if let Some(story) = &report.story {
             self.found = Replay::new(question, story.scenario.clone()).ok();
             self.price = Price::of(question, story).ok();
-        } else if strands_writes(question.property) && !self.lacks_failover {
+        } else if strands_writes(question.property, &question.base) && !self.lacks_failover {
             let failures = report.levels.iter().find_map(|level| level.undecided_story.as_ref());
             self.stranded =
                 failures.and_then(|failures| Replay::new(question, question.with_failures(failures)).ok());

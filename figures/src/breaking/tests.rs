@@ -174,6 +174,7 @@ fn a_setting_that_only_suits_the_script_is_not_recommended() {
         ("guarantee=monotonic-reads&cluster=weak-quorum", Some("r=3")),
         ("guarantee=fresh-reads&cluster=sloppy-quorum", Some("sloppy=off")),
         ("guarantee=linearizable&cluster=sloppy-quorum", None),
+        ("guarantee=linearizable&cluster=last-write-wins&set=conflict.siblings", None),
         ("guarantee=linearizable&cluster=lease-drift", Some("read=index")),
         ("guarantee=stable-leader&cluster=raft", Some("prevote=on")),
     ] {
@@ -186,7 +187,7 @@ fn a_setting_that_only_suits_the_script_is_not_recommended() {
 
 #[test]
 fn failures_of_the_readers_scenario_are_not_hidden() {
-    assert_eq!(headline(&searched("v=1&s=crash-modes")), "The failures in this scenario already break it");
+    assert_eq!(headline(&searched("v=1&s=crash-modes")), "This scenario already breaks it");
 }
 
 #[test]

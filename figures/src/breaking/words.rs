@@ -6,7 +6,7 @@ use crate::{
 };
 use quorate_core::{
     consistency::Guarantee,
-    scenario::{Cluster, Verb},
+    scenario::{Cluster, Replication, Scenario, Verb},
     search::{Bounds, Precondition, Property},
 };
 
@@ -73,9 +73,11 @@ pub(super) const fn untested(property: Property) -> &'static str {
     }
 }
 
-/// True if "not decided" means that an acknowledged write is only on nodes that are down.
-pub(super) fn strands_writes(property: Property) -> bool {
+/// True if "not decided" means that an acknowledged write is only on nodes that are down. With several leaders, it can also mean
+/// that a write is still on its way.
+pub(super) fn strands_writes(property: Property, scenario: &Scenario) -> bool {
     property == Guarantee::AcknowledgedKept.into()
+        && scenario.experiment().replication() != Replication::Multi
 }
 
 /// Names the kinds of failure that the bounds allow: "crashes and broken links".
