@@ -62,7 +62,7 @@ const estimates = {
   },
   standby({ writes, reads, capacity }) {
     const load = (writes + reads) / capacity, why = "The leader answers every request";
-    if (load > MAX_LOAD) return outgrown(load, why, reads > writes && writes < capacity * MAX_LOAD ? "Reads" : "Writes");
+    if (load > MAX_LOAD) return outgrown(load, why, estimates.replicas({ writes, reads, capacity }).nodes ? "Reads" : "Writes");
     return { nodes: 2, text: "a leader and its standby", formula: `${why}, so it is ${percent(load)} busy.`, settings: "parts=1&rf=2" };
   },
 };

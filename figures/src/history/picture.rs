@@ -102,6 +102,7 @@ pub(super) fn label(history: &History, op: &HistoryOp) -> String {
     match op.kind {
         Kind::Read if op.value == Cell::Unknown || !op.is_done() => "read".into(),
         Kind::Read => format!("read → {found}"),
+        Kind::Write if !op.is_done() && !op.is_open() => format!("write {found} failed"),
         Kind::Write => format!("write {found}"),
         Kind::Append => format!("append {found}"),
         Kind::Increment if op.value == Cell::Unknown => "increment".into(),

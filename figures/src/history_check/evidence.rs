@@ -183,6 +183,7 @@ impl<'a> Evidence<'a> {
 
     /// Says what the picture shows.
     pub(super) fn caption(&self) -> String {
+        const BARS: &str = "A bar runs from a request to its response. Operations that touch share a bar, and one without a response is a thin line.";
         let all = self.checked.recording.operations.len();
         match (&self.verdict.finding, self.steps.first().zip(self.steps.last())) {
             (Finding::Failed(contradiction), _) => self.contradiction_caption(contradiction),
@@ -198,10 +199,8 @@ impl<'a> Evidence<'a> {
                     "Steps {first} to {last} of {length}. A blue mark shows when an operation can take effect.{rest}"
                 )
             }
-            _ if all > OVERVIEW => {
-                format!("The first {OVERVIEW} operations. Each bar runs from a request to its response.")
-            }
-            _ => "Each bar is an operation, from its request to its response.".into(),
+            _ if all > OVERVIEW => format!("The first {OVERVIEW} operations. {BARS}"),
+            _ => BARS.into(),
         }
     }
 
@@ -214,7 +213,7 @@ impl<'a> Evidence<'a> {
             _ if !contradiction.edges.is_empty() => {
                 "Each arrow means “must come before”. The arrows form a cycle, so no order satisfies them all.".into()
             }
-            2.. if contradiction.is_shortest => format!("These {count} operations contradict each other, and each is needed."),
+            2.. if contradiction.is_shortest => format!("These {count} operations contradict each other."),
             _ if contradiction.is_shortest => "This operation shows the problem.".into(),
             2.. => format!("These {count} operations show the problem. Others may be involved too."),
             _ => "This operation shows the problem. It involves others too, but this check can’t name them.".into(),

@@ -12,7 +12,7 @@ use crate::{
 const FORMATS: [(&str, &str, [&str; 2]); 4] = [
     (
         "CSV",
-        "One line per operation. You may add the columns `key` and `outcome`.",
+        "One line per operation, with times in milliseconds. You may add the columns `key` and `outcome`.",
         ["client,action,value,start,end", "2,write,13,131,142.2"],
     ),
     (

@@ -134,7 +134,7 @@ pub(super) fn position_text(recording: &Recording, position: u64) -> String {
 }
 
 fn milliseconds(ns: u64) -> String {
-    let fraction = decimal(ns / 1_000 % 1_000, 3);
+    let fraction = decimal(ns % 1_000_000, 6);
     format!("{}{}\u{202f}ms", counted(ns / 1_000_000), fraction.trim_start_matches('0'))
 }
 

@@ -17,7 +17,7 @@ pub(super) struct Way {
 pub(super) fn replication() -> Outcome<Vec<Way>> {
     const LEADERS: &str = "v=1&s=two-leaders";
     let crash = Measurements::new("v=1&s=crash-modes")?;
-    let [none, one, all] = [crash.rule(0)?, crash.rule(1)?, crash.rule(2)?];
+    let [none, one] = [crash.rule(0)?, crash.rule(1)?];
     let slow = Measurements::new("v=1&s=slow-follower")?;
     let leaders = Measurements::new("v=1&s=whose-write")?;
     let quorum = Measurements::new("v=1&s=guide-001")?;
@@ -43,11 +43,7 @@ pub(super) fn replication() -> Outcome<Vec<Way>> {
             name: "One leader, all followers confirm",
             run: "v=1&s=slow-follower",
             strength: "Every follower has every acknowledged write",
-            price: format!(
-                "{} per write, or {} with one slow follower",
-                all.write()?,
-                slow.rule(2)?.write()?
-            ),
+            price: format!("{} per write, because one follower is slow", slow.rule(2)?.write()?),
             crash: "Writes stop until the crashed node is back or removed".into(),
             effort: "Medium",
         },

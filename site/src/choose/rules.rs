@@ -137,6 +137,9 @@ fn cost(number: impl Into<String>, text: impl Into<String>) -> Cost {
 const STANDBY: &str = "v=1&s=leader-follower&nodes=2&names=n1.Leader_n2.Standby\
     &do=4.put.x.1.c1_50.crash.n1_120.up.n1_160.put.x.2.c1_190.get.x.c2.n2&until=220ms";
 
+/// A leader in each region, which waits for one follower nearby.
+const REGIONAL: &str = "v=1&s=two-leaders&ack=semi.1";
+
 /// One partition's Raft group, with a copy in each of three zones. Ann writes, and then the leader crashes.
 const THREE_ZONES: &str = "v=1&repl=raft&show=raft&nodes=3&racks=3&names=c1.Ann&link=all.const.500us&first=n1&until=700ms\
     &do=100.put.x.1.c1.n1_200.crash.n1_600.put.x.2.c1.n2";
@@ -184,10 +187,10 @@ pub(super) const DESIGNS: [Design; 9] = [
         title: "Asynchronous replication, with three copies in each region",
         short: "Asynchronous replication between regions",
         about: "A write waits only for two of its own region’s three copies, so reads elsewhere can be stale. A region that is lost takes its last writes with it. If two regions change the same row at once, one change can be lost too.",
-        run: "v=1&s=two-leaders",
+        run: REGIONAL,
         network: "Simulated with round trips of 4\u{a0}ms within a region and 80\u{a0}ms between regions.",
         act: "See a conflict, and ways around it",
-        costs: || Ok(vec![cost(Measurements::new("v=1&s=two-leaders")?.rule(0)?.write()?, "per write")]),
+        costs: || Ok(vec![cost(Measurements::new(REGIONAL)?.rule(0)?.write()?, "per write")]),
         systems: "DynamoDB global tables and Cosmos DB. Cassandra and ScyllaDB at LOCAL_QUORUM do it without leaders.",
         services: "All four exist as a managed service.",
         care: "Decide what happens if two regions change the same row.",
