@@ -89,6 +89,7 @@ fn a_fix_removes_its_obstacle() {
         ("v=1&s=pbs-disk&w=4", Pane::Stale),
         ("v=1&s=any", Pane::Quorum),
         ("v=1&s=far-apart", Pane::Stale),
+        ("v=1&s=read-your-writes", Pane::Stale),
         ("v=1&s=pbs-disk&wars=own&link=all.table.aws-2013", Pane::Stale),
     ] {
         let view = VIEWS.into_iter().find(|view| view.pane == pane).expect("a view");

@@ -9,7 +9,7 @@ use crate::{
 use quorate_core::{
     quorum::{Level, Quorum},
     results::Run,
-    scenario::{Edit, Pane, Scenario},
+    scenario::{Edit, Pane, Replication, Scenario},
     util::limit,
 };
 
@@ -80,8 +80,16 @@ pub(crate) fn check(scenario: &Scenario) -> Result<(), Obstacle> {
     valid.map_err(|error| Obstacle { reason: cannot(&error.to_string()), fix: Some(majorities(scenario)) })
 }
 
-/// Like `check`, but also rejects consistency levels: this view and the stale-reads view need numbers for W and R.
+/// Like `check`, but also rejects leaders and consistency levels: this view and the stale-reads view only know numbers for W and R.
 pub(crate) fn check_counts(scenario: &Scenario) -> Result<(), Obstacle> {
+    if !matches!(scenario.experiment().replication(), Replication::Single | Replication::Leaderless) {
+        let mut fix = majorities(scenario);
+        fix.edits.insert(0, Edit::set("repl", "leaderless"));
+        return Err(Obstacle {
+            reason: "This view needs a cluster without a leader.".into(),
+            fix: Some(fix),
+        });
+    }
     let Some(mode) = scenario.modes().first().filter(|mode| mode.levels().iter().any(Option::is_some)) else {
         return check(scenario);
     };

@@ -10,7 +10,7 @@ use crate::{
 use quorate_core::{
     metrics::{LAG_CRITICAL_NS, LAG_WARNING_NS, Lag},
     results::Theory,
-    trace::{Actor, ActorAt, Arrival, Keeps, Loss, Message, Outcome, Topic, Trace},
+    trace::{Actor, ActorAt, Arrival, Keeps, Loss, Message, Topic, Trace},
     util::{OrderBy, PartitionId},
 };
 use std::cmp::Reverse;
@@ -21,21 +21,21 @@ type Points = Vec<(f64, f64)>;
 const SAMPLES: u32 = 240;
 
 pub(super) fn latency_chart(playback: &Playback, width: f64) -> Section {
-    chart(text::LATENCY, latency(&curves(playback, write_times), &formulas(playback), width))
+    chart(text::LATENCY, latency(&latency_curves(playback, true), &formulas(playback), width))
 }
 
 /// Read latency for leaderless runs. With a leader, the writes at risk and the replication lag.
 pub(super) fn other_charts(playback: &Playback, width: f64) -> Vec<Section> {
     let mut charts = Vec::new();
     if playback.trace(0).is_some_and(|trace| trace.keeps == Keeps::Versions) {
-        let reads = curves(playback, read_times);
+        let reads = latency_curves(playback, false);
         if reads.iter().any(|curve| !curve.points.is_empty()) {
             charts.push(chart(text::READ_LATENCY, latency(&reads, &[], width)));
         }
         return charts;
     }
     let title = in_words_of(words(playback.run().scenario()), text::EXPOSURE);
-    charts.push(chart(&title, exposure(&curves(playback, exposed), width)));
+    charts.push(chart(&title, exposure(&exposure_curves(playback), width)));
     charts.extend(lag_chart(playback, playback.until_ns(), width));
     charts
 }
@@ -44,9 +44,8 @@ fn chart(title: &str, drawn: Element) -> Section {
     Section::chart("time-chart", title, drawn, title.into())
 }
 
-/// One curve per mode.
-fn curves(playback: &Playback, points: fn(&Playback, usize) -> Option<Points>) -> Vec<Curve> {
-    let curve = |mode| Some(Curve { name: playback.title(mode).0.into(), points: points(playback, mode)? });
+fn exposure_curves(playback: &Playback) -> Vec<Curve> {
+    let curve = |mode| Some(Curve { name: playback.title(mode).0.into(), points: exposed(playback, mode)? });
     (0..playback.mode_count()).filter_map(curve).collect()
 }
 
@@ -68,19 +67,17 @@ fn formulas(playback: &Playback) -> Vec<Curve> {
     (0..playback.mode_count()).filter_map(curve).collect()
 }
 
-fn write_times(playback: &Playback, mode: usize) -> Option<Points> {
-    times(playback, mode, true)
-}
-
-fn read_times(playback: &Playback, mode: usize) -> Option<Points> {
-    times(playback, mode, false)
-}
-
-/// The latencies of the successful writes or reads of a mode.
-fn times(playback: &Playback, mode: usize, are_writes: bool) -> Option<Points> {
-    let operations = &playback.trace(mode)?.operations;
-    let done = operations.iter().filter(|op| op.kind.is_write() == are_writes && op.outcome == Outcome::Ok);
-    Some(distribution(done.filter_map(|op| Some(op.end_ns? - op.start_ns)).collect()))
+/// The latencies of the successful writes or reads, with one curve per mode. A mode whose slowest requests timed out looks
+/// faster than it is, so its name says how many are left out.
+fn latency_curves(playback: &Playback, are_writes: bool) -> Vec<Curve> {
+    let curve = |mode| {
+        let operations = playback.trace(mode)?.operations.iter();
+        let ended = operations.filter(|op| op.kind.is_write() == are_writes && op.end_ns.is_some());
+        let times_ns: Vec<u64> = ended.clone().filter_map(|op| Some(op.done_ns()? - op.start_ns)).collect();
+        let name = text::with_failures(playback.title(mode).0, times_ns.len(), ended.count());
+        Some(Curve { name, points: distribution(times_ns) })
+    };
+    (0..playback.mode_count()).filter_map(curve).collect()
 }
 
 /// The number of acknowledged writes that are on only one node, over time. The sequence diagram hatches the same periods.
@@ -106,10 +103,19 @@ fn exposed(playback: &Playback, mode: usize) -> Option<Points> {
     Some(points)
 }
 
-/// The chart of replication lag up to `until_ns`, for the first mode and the first operation's partition. `None` if no follower ever
-/// lags.
+/// The chart of replication lag up to `until_ns`, for the first mode in which a follower lags.
 pub(super) fn lag_chart(playback: &Playback, until_ns: u64, width: f64) -> Option<Section> {
-    let trace = playback.trace(0)?;
+    (0..playback.mode_count()).find_map(|mode| {
+        let drawn = lag_picture(playback.trace(mode)?, until_ns, width)?;
+        Some(match playback.mode_count() {
+            1 => chart(text::LAG, drawn),
+            _ => chart(&format!("{} with “{}”", text::LAG, playback.title(mode).0), drawn),
+        })
+    })
+}
+
+/// Draws the lag in the first operation's partition. `None` if no follower ever lags.
+fn lag_picture(trace: &Trace, until_ns: u64, width: f64) -> Option<Element> {
     let peak_ns = |lag: &Lag| lag.max_lag_ns(0, trace.end_ns);
     let mut lags = follower_lags(trace);
     lags.retain(|lag| peak_ns(lag) > 0);
@@ -122,7 +128,7 @@ pub(super) fn lag_chart(playback: &Playback, until_ns: u64, width: f64) -> Optio
         .filter(|(_, ns)| *ns <= peak_ns(worst).saturating_mul(4))
         .map(|(text, ns)| (format!("{text}: {}", text::span(ns)), ns as f64))
         .collect();
-    Some(chart(text::LAG, lag(&curves, &alerts, &cuts(trace, worst.follower(), until_ns), width)))
+    Some(lag(&curves, &alerts, &cuts(trace, worst.follower(), until_ns), width))
 }
 
 /// The replication lag of each node that is a member for the whole run, in the first operation's partition.
@@ -174,7 +180,21 @@ fn cuts(trace: &Trace, follower: ActorAt, until_ns: u64) -> Vec<Period> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::timeline::player::sample::playback;
     use quorate_core::{results::Simulation, scenario::parse};
+
+    #[test]
+    fn a_latency_curve_says_if_it_leaves_out_writes() {
+        let curves = latency_curves(&playback("v=1&model=3&s=slowest-of-three&timeout=15ms"), true);
+        assert!(curves.iter().any(|curve| curve.name == "Synchronous (without 132 that failed)"));
+    }
+
+    #[test]
+    fn the_lag_chart_names_its_mode() {
+        let chart =
+            lag_chart(&playback("v=1&model=3&s=sync-async"), u64::MAX, 400.0).expect("a follower lags");
+        assert_eq!(chart.title, "Replication lag with “Asynchronous”");
+    }
 
     #[test]
     fn the_lag_chart_shades_the_time_in_which_a_follower_was_cut_off() {

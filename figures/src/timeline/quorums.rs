@@ -27,7 +27,7 @@ pub(super) fn work(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout, 
     for (x, from_ns, request) in
         coordinated(lane, layout, place).filter(|(_, from_ns, _)| *from_ns < until_ns)
     {
-        let to_ns = ended_ns(request).unwrap_or(u64::MAX).min(until_ns);
+        let to_ns = ended_ns(lane, request).unwrap_or(u64::MAX).min(until_ns);
         let (top, foot) = (layout.y(from_ns), layout.y(to_ns));
         bars = marks::boxed(bars, (x - BAR, top), (2.0 * BAR, (foot - top).max(1.0)));
     }
@@ -42,7 +42,7 @@ pub(super) fn reserve_work(
     space: &mut LabelSpace,
 ) {
     for (x, from_ns, request) in coordinated(lane, layout, place) {
-        let to_ns = ended_ns(request).unwrap_or(layout.scale.view.to_ns);
+        let to_ns = ended_ns(lane, request).unwrap_or(layout.scale.view.to_ns);
         space.reserve_line((x, layout.y(from_ns)), (x, layout.y(to_ns)));
     }
 }
@@ -86,7 +86,7 @@ fn coordinated<'a>(
     let requests = lane.spans.requests.iter().filter(|_| layout.is_detailed);
     requests.filter_map(move |(_, request)| {
         let (who, from_ns) = request.coordinator?;
-        let is_seen = from_ns <= view.to_ns && ended_ns(request).is_none_or(|ns| ns >= view.from_ns);
+        let is_seen = from_ns <= view.to_ns && ended_ns(lane, request).is_none_or(|ns| ns >= view.from_ns);
         let is_node = matches!(lane.trace.actor(who), Actor::Node(_));
         (is_seen && is_node).then(|| (place.x(who), from_ns, request))
     })
@@ -127,9 +127,13 @@ pub(super) fn matters(lane: &Lane<'_>, at: MessageAt) -> bool {
     is_of_client || is_decisive || request.short.is_some() || is_old_copy(lane, at)
 }
 
-/// The time at which a coordinator completed an operation or gave up, in nanoseconds.
-fn ended_ns(request: &Request) -> Option<u64> {
-    request.decided_ns.or(request.short.map(|(at_ns, ..)| at_ns))
+/// The time at which a coordinator completed an operation, gave up or crashed, in nanoseconds.
+fn ended_ns(lane: &Lane<'_>, request: &Request) -> Option<u64> {
+    request.decided_ns.or(request.short.map(|(at_ns, ..)| at_ns)).or_else(|| {
+        let (node, from_ns) = request.coordinator?;
+        let crash = lane.spans.off.all().iter().find(|off| off.actor == node && off.from_ns >= from_ns)?;
+        Some(crash.from_ns)
+    })
 }
 
 /// True if a replica answered with an older version than the read returned.

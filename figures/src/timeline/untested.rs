@@ -4,7 +4,7 @@
 use quorate_core::{
     consistency::{Finding, Guarantee, Verdict},
     trace::{OpKind, Trace},
-    util::IdMap,
+    util::{IdMap, distinct},
 };
 
 /// Why a guarantee was not tested, in a few words. `None` if it was tested.
@@ -44,7 +44,26 @@ pub(super) fn reason(trace: &Trace, verdict: &Verdict) -> Option<&'static str> {
         Guarantee::MonotonicWrites | Guarantee::WritesFollowReads | Guarantee::ConsistentPrefix
     );
     let writes = trace.operations.iter().filter(|op| op.kind.is_write()).count();
-    of_reads(trace).or((orders_writes && writes == 1).then_some("only one write"))
+    of_reads(trace).or((orders_writes && writes == 1).then_some("only one write")).or(match verdict.rule {
+        Guarantee::ReadYourWrites if !reads_after(trace, true) => Some("no client read back its write"),
+        Guarantee::MonotonicReads if !reads_after(trace, false) => Some("no client read a key twice"),
+        _ => None,
+    })
+}
+
+/// True if a client got an answer to a read after its own write of the same key, or else after its own read of it.
+fn reads_after(trace: &Trace, is_write: bool) -> bool {
+    let answered = || trace.operations.iter().filter(|op| op.done_ns().is_some());
+    distinct(answered().map(|op| op.client)).into_iter().any(|client| {
+        let mut used = IdMap::default();
+        answered().filter(|op| op.client == client).any(|op| {
+            let is_again = !op.kind.is_write() && used.contains(op.key);
+            if op.kind.is_write() == is_write {
+                used.insert(op.key, ());
+            }
+            is_again
+        })
+    })
 }
 
 /// Why a run's reads don't test any guarantee. `None` if a read was answered after a write to its key began.
@@ -83,7 +102,7 @@ mod tests {
             ("2.put.x.1_99.get.x", Some("no read succeeded")),
             ("2.put.x.1_50.get.y", Some("no read of a written key")),
             ("2.get.x_50.put.x.1", Some("no read of a written key")),
-            ("2.put.x.1_20.put.x.2_50.get.x", None),
+            ("2.put.x.1_20.put.x.2_50.get.x_70.get.x", None),
         ] {
             let playback = playback(&format!("{LEADER}&do={script}"));
             assert_eq!(playback.untested(0, Guarantee::FreshReads), expected, "{script}");
@@ -104,6 +123,19 @@ mod tests {
         let playback = playback(&format!("{LEADER}&do=2.put.x.1_50.get.x"));
         assert_eq!(playback.untested(0, Guarantee::ConsistentPrefix), Some("only one write"));
         assert_eq!(playback.untested(0, Guarantee::FreshReads), None);
+    }
+
+    #[test]
+    fn a_client_must_come_back_to_a_key_to_test_its_session() {
+        let rules = [Guarantee::ReadYourWrites, Guarantee::MonotonicReads];
+        for (script, expected) in [
+            ("2.put.x.1.c1_50.get.x.c2", [false, false]),
+            ("2.put.x.1.c1_50.get.x.c1_70.get.x.c2", [true, false]),
+            ("2.put.x.1.c1_50.get.x.c2_70.get.x.c2", [false, true]),
+        ] {
+            let playback = playback(&format!("{LEADER}&clients=2&do={script}"));
+            assert_eq!(rules.map(|rule| playback.untested(0, rule).is_none()), expected, "{script}");
+        }
     }
 
     #[test]

@@ -66,13 +66,14 @@ pub(super) fn walls(trace: &Trace, columns: &[ActorAt], xs: &[f64]) -> Vec<Wall>
             f64::midpoint(xs[left.at()], xs[pair[1].at()])
         };
         let mut nodes = columns.iter().filter(|actor| matches!(trace.actor(**actor), Actor::Node(_)));
-        if is_of_all || nodes.all(is_member) && gaps().count() == 1 {
+        // If a side isn't in one piece, walls would also separate actors that are still connected.
+        if nodes.all(is_member) && gaps().count() + 1 == split.groups.len() {
             let name = if is_of_all { text::NETWORK_SPLIT } else { text::LINK_DOWN };
             let NetworkSplit { from_ns, to_ns, .. } = *split;
             let wall = |pair| Wall { x: x(pair), from_ns, to_ns, name: name.into(), ends: Vec::new() };
             walls.extend(gaps().map(wall).filter(|wall| !is_crossed(trace, xs, wall)));
         }
-        if let Some(pair) = gaps().next().filter(|_| !is_of_all && walls.len() == count) {
+        if let Some(pair) = gaps().next().filter(|_| walls.len() == count) {
             walls.extend(link(trace, split, x(pair), members.iter().map(|actor| xs[actor.at()]).collect()));
         }
     }

@@ -59,6 +59,32 @@ const VARIATIONS: &[(&str, &str, &str)] = &[
     ("node-down&rf=1", "with the only copy", "took over"),
     ("your-racks&place=walk&nodes=6", "Only by luck", "Yes."),
     ("thousand-parts&rf=3", "of the copies", "250 of 1,000"),
+    (
+        "split-brain&model=3&do=2.put.x.1.c1_16.split.n1-c1.n2-n3-c2_100.kill.n1",
+        "n2 became the leader",
+        " h after n1 crashed",
+    ),
+    (
+        "slow-follower&model=3&do=4.put.x.1_28.kill.n3_30.put.x.2_60.put.x.3",
+        "Synchronous: 2 writes were still waiting",
+        "Asynchronous: 2 writes",
+    ),
+    (
+        "leader-follower&model=3&timeout=30ms&do=4.put.x.1.c1_20.kill.n4_25.up.n4_100.cut.c1.n1_130.put.x.2.c1",
+        "1 of 2 requests failed",
+        "was down for",
+    ),
+    (
+        "failed-write&model=3&w=1&r=1&coord=replica&timeout=30ms\
+         &do=16.cut.n1.n2-n3_19.lose.n1.c1.1_20.put.x.2.c1.n1_60.get.x.c2.n1_80.get.x.c3.n2",
+        "its client didn’t hear",
+        "Too few replicas had",
+    ),
+    (
+        "reused-ids&model=3&detect=none&ship=100ms&ack=off&flush=100ms&do=4.insert.alice_42.crash.n1_60.up.n1_94.insert.carol",
+        "The leader had lost",
+        "The new leader",
+    ),
     ("rack-blind&down=n1-n2", "nothing stops.", "either"),
 ];
 

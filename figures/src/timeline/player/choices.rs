@@ -100,10 +100,10 @@ pub fn request_choices(playback: &Playback, at_ns: u64) -> Vec<Choice> {
 
 /// Suggests what to try next: jump to where a guarantee fails, crash a node, change the quorum, or slow down a link.
 pub(in crate::timeline) fn suggestions(playback: &Playback, at_ns: u64) -> Vec<Choice> {
-    let violations = playback.violations_until(u64::MAX).next().and_then(|(_, verdict)| verdict.violation());
-    let violation = violations.filter(|violation| violation.at_ns > at_ns).map(|violation| {
-        Choice::go_to(format!("Go to {}, when it goes wrong", instant(violation.at_ns)), violation.at_ns)
-    });
+    let violations = playback.violations_until(u64::MAX).filter_map(|(_, verdict)| verdict.violation());
+    let first_ns = violations.map(|violation| violation.at_ns).min().filter(|ns| *ns > at_ns);
+    let violation =
+        first_ns.map(|ns| Choice::go_to(format!("Go to {}, when it goes wrong", instant(ns)), ns));
     let repair = repair_first(playback);
     let other = match playback.run().scenario().experiment().replication() {
         Replication::Leaderless if repair.is_some() => None,
@@ -165,13 +165,14 @@ fn other_crash(playback: &Playback, at_ns: u64) -> Option<Choice> {
     Some(Choice { label: crash.label + &when, ..crash })
 }
 
-/// Suggests slowing down the link between the first and last node, unless it is already slow.
+/// Suggests slowing down the link between the first and last node, if it has a fixed latency below 80 ms.
 fn slow_link(playback: &Playback) -> Option<Choice> {
     let [first, .., last] = nodes(playback)[..] else { return None };
     let (one, other) = (Peer::Node(first), Peer::Node(last));
-    let is_slow = *playback.run().scenario().experiment().latency(one, other) == Latency::Constant(80 * MS);
+    let latency = playback.run().scenario().experiment().latency(one, other);
+    let label = format!("Make {} to {} take {}", name(playback, first), name(playback, last), span(80 * MS));
     let edit = Edit::set_item("link", format!("{one}.{other}"), "const.80ms");
-    (!is_slow).then(|| Choice::new(format!("Delay {} by {}", name(playback, last), span(80 * MS)), [edit]))
+    matches!(latency, Latency::Constant(ns) if *ns < 80 * MS).then(|| Choice::new(label, [edit]))
 }
 
 /// Suggests W = R = 1 if the current quorums overlap, and majorities if they don't. `None` if several modes are compared or if

@@ -29,7 +29,8 @@ pub(super) fn lag(story: &Story<'_>) -> Option<Headline> {
         _ => format!("So far, an alert with a limit of {warning} would stay quiet."),
     };
     Some(Headline {
-        title: format!("The follower {} {how} {} behind.", actor(trace, follower), span(ns)),
+        title: story
+            .in_modes(&[0], format!("The follower {} {how} {} behind.", actor(trace, follower), span(ns))),
         second,
     })
 }

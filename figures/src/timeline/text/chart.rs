@@ -20,7 +20,16 @@ pub fn quantiles(name: &str, times_ns: &[f64]) -> String {
             span(libm::round(*half) as u64),
             span(libm::round(*most) as u64)
         ),
-        _ => format!("{name}: no write was acknowledged"),
+        _ => format!("{name}: no request succeeded"),
+    }
+}
+
+/// A mode's name. If some of its requests succeeded and some didn't, it says how many are left out.
+pub fn with_failures(name: &str, succeeded: usize, ended: usize) -> String {
+    if (1..ended).contains(&succeeded) {
+        format!("{name} (without {} that failed)", ended - succeeded)
+    } else {
+        name.into()
     }
 }
 

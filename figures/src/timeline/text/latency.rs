@@ -1,7 +1,11 @@
 //! The headline for a run in which nothing went wrong. It reports how long writes took.
 
 use super::{Story, outage, span};
-use crate::{text::lower, timeline::Lane, view::Headline};
+use crate::{
+    text::{lower, several},
+    timeline::Lane,
+    view::Headline,
+};
 use quorate_core::{
     protocol::leaderless::Ask,
     trace::{OpKind, Outcome},
@@ -70,16 +74,32 @@ fn one(lane: &Lane<'_>, until_ns: u64) -> String {
     }
 }
 
-/// Names the first mode in which no write has succeeded, if several modes are compared.
+/// Names the first mode in which no write has succeeded, or else the modes in which writes are stuck.
 fn waiting(story: &Story<'_>) -> Option<String> {
     let is_open = |lane: &&Lane<'_>| {
         let facts = lane.spans.facts(lane.trace, story.until_ns);
         facts.writes > 0 && facts.mean_ns.is_none()
     };
-    let lane = story.lanes.iter().find(is_open).filter(|_| story.lanes.len() > 1)?;
+    let Some(lane) = story.lanes.iter().find(is_open).filter(|_| story.lanes.len() > 1) else {
+        return left_waiting(story);
+    };
     let state =
         if story.is_over() { "no write got its “ok” before the run ended" } else { "still waiting" };
     Some(format!("{}: {state}.", lane.title))
+}
+
+/// The averages leave out writes that never ended, so a blocked mode would look fast.
+fn left_waiting(story: &Story<'_>) -> Option<String> {
+    let stuck = |lane: &Lane<'_>| {
+        // A write that was sent just before the end hasn't had time to finish.
+        let usual_ns = lane.spans.facts(lane.trace, story.until_ns).mean_ns?;
+        let open = lane.trace.operations.iter().filter(|op| op.kind.is_write() && op.end_ns.is_none());
+        let count = open.filter(|op| op.start_ns + 2 * usual_ns < lane.trace.end_ns).count() as u32;
+        let writes = several(count, "write was", "writes were");
+        (count > 0).then(|| format!("{}: {writes} still waiting when the run ended.", lane.title))
+    };
+    let modes: Vec<String> = story.lanes.iter().filter_map(stuck).collect();
+    (story.is_over() && story.lanes.len() > 1 && !modes.is_empty()).then(|| modes.join(" "))
 }
 
 /// The mean read latency in leaderless replication, if it differs between modes.

@@ -27,7 +27,7 @@ mod why;
 
 pub use chart::{
     EXPOSURE, LAG, LATENCY, READ_LATENCY, TIME_OF_A_WRITE, TIME_OF_THE_RUN, formula, most_exposed, most_lag,
-    quantiles, sentences,
+    quantiles, sentences, with_failures,
 };
 pub use event::{event, mark};
 pub use guarantee::{broken, rule};

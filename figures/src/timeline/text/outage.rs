@@ -89,7 +89,9 @@ fn last_change(lane: &Lane<'_>, until_ns: u64) -> Option<String> {
     let [.., old, new] = leaders.as_slice() else { return None };
     Some(if old.actor == new.actor {
         format!("{} was the leader again after {}.", name(new), span(new.from_ns - old.to_ns))
-    } else if let Some(crashed_ns) = crash(old, new.from_ns).or_else(|| crash(old, old.to_ns)) {
+    } else if let Some(crashed_ns) =
+        crash(old, new.from_ns).or_else(|| crash(old, old.to_ns.min(new.from_ns)))
+    {
         let how = how_stopped(lane, old.actor, crashed_ns);
         format!(
             "{} became the leader {} after {} {how}.",
@@ -122,7 +124,7 @@ fn last_change(lane: &Lane<'_>, until_ns: u64) -> Option<String> {
 pub(super) fn no_leader(lane: &Lane<'_>, until_ns: u64) -> Option<String> {
     let leaders = leaders(lane, until_ns);
     // A replaced leader may still believe that it leads.
-    let last = leaders.last().filter(|_| leaders.iter().all(|lead| lead.to_ns <= until_ns))?.actor;
+    let last = leaders.iter().max_by_key(|lead| lead.to_ns).filter(|lead| lead.to_ns <= until_ns)?.actor;
     let down_ns = lane.spans.off.at(last, until_ns)?.from_ns;
     let (who, how) = (actor(lane.trace, last), how_stopped(lane, last, down_ns));
     Some(format!("{who} {how}, and there has been no leader for {}.", span(until_ns - down_ns)))
@@ -220,10 +222,11 @@ pub(super) fn unanswered(story: &Story<'_>) -> Option<Headline> {
             modes.iter().map(|mode| format!("{} ({})", failures[*mode], lower(&story.lanes[*mode].title)));
         format!("Of {all} requests, {} {verb}.", each.collect::<Vec<_>>().join(" or "))
     };
-    // The last crash before the first failure is the likeliest cause.
-    let failed_ns =
-        lane.trace.operations.iter().filter(|op| op.outcome != Outcome::Ok).filter_map(|op| op.end_ns).min();
-    let outages = || lane.spans.off.all().iter().filter(|off| Some(off.from_ns) <= failed_ns);
+    // The likeliest cause is the last crash that overlaps the first failure.
+    let failures = lane.trace.operations.iter().filter(|op| op.outcome != Outcome::Ok);
+    let (failed_ns, sent_ns) = failures.filter_map(|op| Some((op.end_ns?, op.start_ns))).min()?;
+    let outages =
+        || lane.spans.off.all().iter().filter(|off| off.from_ns <= failed_ns && off.to_ns > sent_ns);
     let down = outages().next_back();
     let together = |off: &Span<_>| outages().filter(|other| other.from_ns == off.from_ns).count();
     let who = |off: &Span<_>| match together(off) {

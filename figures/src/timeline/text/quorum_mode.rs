@@ -27,7 +27,7 @@ pub(super) fn titles(scenario: &Scenario) -> Vec<(String, String)> {
 fn waits(rules: &Rules, scenario: &Scenario) -> (String, String) {
     let of = |level: Option<Level>, count: u32| match level {
         Some(level) => (level.label().to_string(), needs(level, scenario)),
-        None => (count.to_string(), format!("{count} of {}", scenario.now().replicas())),
+        None => (count.to_string(), format!("{count} of {}", scenario.now().total_copies())),
     };
     let (write, read) = (of(rules.write_level, rules.w), of(rules.read_level, rules.r));
     let title = match (rules.write_level, rules.read_level) {

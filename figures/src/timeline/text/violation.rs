@@ -56,7 +56,7 @@ fn anomaly(lane: &Lane<'_>, rule: Guarantee, op: OpAt) -> Option<Headline> {
     let is_meant = matches!(rule, Guarantee::Linearizable | Guarantee::Sequential);
     let (title, second) = returned_item(lane, op)
         .map(|title| (title, "Neither client had seen the other’s change, so both versions were merged."))
-        .or_else(|| Some((failed_write(lane, op)?, "Too few replicas had confirmed it, but those kept it.")))
+        .or_else(|| failed_write(lane, op))
         .or_else(|| {
             Some((
                 back_in_time(lane, op)?,
@@ -244,8 +244,13 @@ fn reused_id(trace: &Trace, lost: OpAt, until_ns: u64) -> Option<String> {
     let second = trace.operations[lost.at() + 1..].iter().find(|op| {
         (op.kind, op.key) == (first.kind, first.key) && op.done_ns().is_some_and(|ns| ns <= until_ns)
     })?;
+    let why = if first.answered_by == second.answered_by {
+        "The leader had lost"
+    } else {
+        "The new leader never saw"
+    };
     let [id, first, second] = [first.key, first.value?, second.value?].map(|at| short(trace.texts.get(at)));
-    Some(format!("The new leader never saw “{first}”, so it gave the same ID, {id}, to “{second}”."))
+    Some(format!("{why} “{first}”, so it gave the same ID, {id}, to “{second}”."))
 }
 
 /// Explains how an older value overwrote this write in leaderless replication, if that happened.
@@ -314,19 +319,23 @@ fn returned_item(lane: &Lane<'_>, op: OpAt) -> Option<String> {
     Some(format!("{} is back, although a client had removed it.", capital(item)))
 }
 
-/// Describes a read that returned the value of a write reported as failed.
-fn failed_write(lane: &Lane<'_>, op: OpAt) -> Option<String> {
+/// Describes a read that returned the value of a write that had timed out, and how that is possible.
+fn failed_write(lane: &Lane<'_>, op: OpAt) -> Option<(String, &'static str)> {
     let trace = lane.trace;
     let reads = trace.operations.iter().enumerate().take(op.at() + 1);
     let mut reads = reads.filter(|(_, read)| read.kind == OpKind::Get && read.outcome == Outcome::Ok);
     reads.find_map(|(at, read)| {
         let request = lane.spans.requests.get(OpAt(at as u32))?;
-        let mut writes =
-            request.chosen.iter().map(|version| trace.operation(trace.versions.get(*version).op));
-        let failed = writes.find(|write| {
+        let failed = request.chosen.iter().map(|version| trace.versions.get(*version).op).find(|write| {
+            let write = trace.operation(*write);
             write.outcome == Outcome::Unknown && write.end_ns.is_some_and(|ns| ns <= read.start_ns)
         })?;
-        Some(format!("A read found {}, although that write had timed out.", written(trace, failed)))
+        let why = match lane.spans.requests.get(failed).and_then(|request| request.decided_ns) {
+            Some(_) => "Enough replicas confirmed it, but its client didn’t hear that in time.",
+            None => "Too few replicas had confirmed it, but those kept it.",
+        };
+        let write = written(trace, trace.operation(failed));
+        Some((format!("A read found {write}, although that write had timed out."), why))
     })
 }
 

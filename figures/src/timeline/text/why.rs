@@ -106,6 +106,7 @@ fn why_kept(lane: &Lane<'_>, dead: (quorate_core::trace::ActorAt, u64), until_ns
     }
     let open: Vec<String> = writes
         .filter(|(_, op)| op.outcome == Outcome::Unknown && op.start_ns <= until_ns)
+        .filter(|(_, op)| op.end_ns.unwrap_or(trace.end_ns) <= until_ns)
         .map(|(op, _)| operation_name(trace, op))
         .collect();
     match open.as_slice() {
