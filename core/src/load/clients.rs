@@ -9,7 +9,7 @@ use alloc::{collections::VecDeque, vec::Vec};
 
 /// A circuit breaker opens if more than this share of requests fails.
 const BREAKER_THRESHOLD: f64 = 0.5;
-const BREAKER_OPEN_S: f64 = 5.0;
+pub(super) const BREAKER_OPEN_S: f64 = 5.0;
 
 /// The fractions of requests that fail, broken down by how the client notices the failure.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]

@@ -2,7 +2,7 @@
 
 use super::{
     MIN_FREE, STREAM_MB_PER_S,
-    clients::Failures,
+    clients::{BREAKER_OPEN_S, Failures},
     cluster::{Server, Status},
     cures::CureEvent,
     queue::Queue,
@@ -165,6 +165,8 @@ impl Sample {
 pub struct LoadRun {
     pub until_ns: u64,
     pub timeout_s: f64,
+    /// The number of samples that it takes to see the real load. It is more than one if circuit breakers keep opening and closing.
+    cycle: usize,
     pub servers: Vec<Server>,
     /// The run is divided into equal intervals, and each sample is the state at the end of one.
     pub samples: Vec<Sample>,
@@ -180,6 +182,20 @@ fn steps_per_sample(scenario: &Scenario) -> usize {
         || options.backoff == Backoff::Breaker
         || options.evict_ns.is_some();
     if has_feedback { FINE_STEPS } else { 1 }
+}
+
+fn cycle(scenario: &Scenario) -> usize {
+    let sample_s = seconds(scenario.experiment().until_ns()) / SAMPLES as f64;
+    match scenario.load().backoff {
+        Backoff::Breaker => ((2.0 * BREAKER_OPEN_S / sample_s) as usize).min(SAMPLES - 2) + 2,
+        _ => 1,
+    }
+}
+
+fn busiest(samples: &[Sample]) -> &Sample {
+    samples
+        .iter()
+        .fold(&samples[0], |most, next| if next.peak_load() >= most.peak_load() { next } else { most })
 }
 
 impl LoadRun {
@@ -201,8 +217,9 @@ impl LoadRun {
 
     /// The last sample of a run, and its p99 latency in seconds. This is quicker than keeping the whole run.
     pub fn outcome(scenario: &Scenario, case: &Case) -> (Sample, f64) {
-        let run = LoadRun::keeping(scenario, case, SAMPLES - 1);
-        (run.samples[0].clone(), run.latency_s(&run.samples[0], 0.99))
+        let run = LoadRun::keeping(scenario, case, SAMPLES - cycle(scenario));
+        let last = busiest(&run.samples);
+        (last.clone(), run.latency_s(last, 0.99))
     }
 
     /// Runs a case, and keeps the samples from index `first` on.
@@ -246,7 +263,16 @@ impl LoadRun {
             }
         }
         let timeout_s = seconds(experiment.timeout_ns());
-        LoadRun { until_ns, timeout_s, servers: simulation.cluster.servers, samples, cures, failed, moved_mb }
+        LoadRun {
+            until_ns,
+            timeout_s,
+            cycle: cycle(scenario),
+            servers: simulation.cluster.servers,
+            samples,
+            cures,
+            failed,
+            moved_mb,
+        }
     }
 
     /// The index of the last sample that ends at or before `at_ns`, or 0 if there is none.
@@ -256,6 +282,14 @@ impl LoadRun {
 
     pub fn at(&self, at_ns: u64) -> &Sample {
         &self.samples[self.index_at(at_ns)]
+    }
+
+    /// The sample that shows the load at `at_ns`. While a circuit breaker is open, its node looks idle, so this looks back for
+    /// one cycle, but not beyond `since_ns`.
+    pub fn settled(&self, since_ns: u64, at_ns: u64) -> &Sample {
+        let last = self.index_at(at_ns);
+        let first = (last + 1).saturating_sub(self.cycle).max(self.index_at(since_ns) + 1).min(last);
+        busiest(&self.samples[first..=last])
     }
 
     /// The start time of the interval that a sample covers.

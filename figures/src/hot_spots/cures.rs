@@ -1,6 +1,6 @@
 //! Texts for each cure: its names, why it did or didn't help, and its cost.
 
-use super::story::{Effect, Story};
+use super::story::{Effect, Story, has_lost_a_node};
 use crate::text::{amount::rounded, capital, several};
 use quorate_core::{
     load::{Cause, CureEvent, MAX_SPEED},
@@ -87,6 +87,7 @@ pub(super) fn verdict(story: &Story, step: &[CureEvent]) -> String {
     let effect = match story.effect(&step[0]) {
         Effect::NotNeeded => "wasn’t needed",
         Effect::TooLate => "came after the surge",
+        Effect::NodeLost if has_lost_a_node(story.run.at(step[0].at_ns)) => "came too late for the node",
         Effect::NodeLost => "didn’t save the node",
         Effect::Cured => "cooled it",
         Effect::Eased | Effect::Nothing if story.cooled_one_of_several(&step[0]) => {

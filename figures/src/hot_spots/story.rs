@@ -69,7 +69,7 @@ impl Story {
     }
 
     pub(crate) fn last(&self) -> &Sample {
-        self.run.at(self.run.until_ns)
+        self.run.settled(self.run.cures.last().map_or(0, |cure| cure.at_ns), self.run.until_ns)
     }
 
     /// The index of the last sample in which a node reaches the run's peak load.
@@ -84,14 +84,14 @@ impl Story {
 
     /// The sample that shows a cure's result: just before the next cure, or at the end of the surge.
     pub(super) fn after(&self, cure: &CureEvent) -> &Sample {
-        self.run.at(self.judged_ns(cure))
+        self.run.settled(cure.at_ns, self.judged_ns(cure))
     }
 
     /// The sample that a cure has to improve on. Before the surge all is calm, so an early cure is compared with doing nothing.
     pub(super) fn before(&self, cure: &CureEvent) -> &Sample {
         match &self.untreated {
-            Some(untreated) if cure.at_ns <= self.surge_from_ns => untreated.at(self.judged_ns(cure)),
-            _ => self.run.at(cure.at_ns),
+            Some(untreated) if cure.at_ns <= self.surge_from_ns => untreated.settled(0, self.judged_ns(cure)),
+            _ => self.run.settled(0, cure.at_ns),
         }
     }
 

@@ -129,8 +129,10 @@ fn headline_of(title: impl Into<String>, second: impl Into<String>) -> Headline 
 
 pub(super) fn headline(scenario: &Scenario, stories: &[Story]) -> Headline {
     let [story] = stories else { return comparison(stories) };
-    let special = cascade(story).or_else(|| cure(scenario, story)).or_else(|| retries(scenario, story));
+    let special =
+        cascade(scenario, story).or_else(|| cure(scenario, story)).or_else(|| retries(scenario, story));
     special
+        .or_else(|| declared_dead(story))
         .or_else(|| rebalancing(scenario, story))
         .or_else(|| lag(story))
         .unwrap_or_else(|| overload(story, scenario.experiment().retries() > 0))
@@ -148,6 +150,7 @@ fn comparison(stories: &[Story]) -> Headline {
     let (cool, hot): (Vec<&Story>, Vec<&Story>) = stories.iter().partition(is_cool);
     let broken: Vec<&Story> = stories.iter().filter(|story| has_lost_a_node(story.last())).collect();
     let end = match (cool.is_empty(), hot.is_empty()) {
+        _ if broken.len() == stories.len() => "In every case, at least one node was declared dead.".into(),
         _ if !broken.is_empty() => format!("A node was declared dead because of {}.", names(broken)),
         (_, true) => "In the end, every node kept up.".into(),
         (true, _) => "In the end, every hot spot still kept a node too busy.".into(),
@@ -180,19 +183,37 @@ fn comparison(stories: &[Story]) -> Headline {
     )
 }
 
-fn cascade(story: &Story) -> Option<Headline> {
+fn cascade(scenario: &Scenario, story: &Story) -> Option<Headline> {
     let evicted = |sample: &Sample| sample.nodes.iter().filter(|node| node.status == Status::Evicted).count();
     let (count, all) = (evicted(story.last()), story.last().nodes.len());
     let first = story.run.samples.iter().position(|sample| evicted(sample) > 0)?;
     let last = story.run.samples.iter().position(|sample| evicted(sample) == count)?;
     let time = duration_ns(story.run.start_ns(last.saturating_sub(first) + 1));
     let failed = whole_percent(story.last().failed / story.last().wanted.max(1.0));
+    let why = if scenario.now().replicas() > 1 {
+        "Each one’s load and data went to the nodes that were left, and made them slow too."
+    } else {
+        "Each was too busy to answer in time, and no other node had its data."
+    };
     (count > 1).then(|| {
         headline_of(
             format!("{count} of {all} nodes were declared dead, all within {time} of the first."),
-            format!("Each one’s load and data went to the nodes that were left, and made them slow too. In the end, {} of the requests failed.", if failed == "0%" { "none" } else { &failed }),
+            format!(
+                "{why} In the end, {} of the requests failed.",
+                if failed == "0%" { "none" } else { &failed }
+            ),
         )
     })
+}
+
+/// The headline for a single node that was declared dead.
+fn declared_dead(story: &Story) -> Option<Headline> {
+    let node = story.last().nodes.iter().position(|node| node.status == Status::Evicted)?;
+    let failed = if story.run.failed < 1.0 { "No".into() } else { rounded(story.run.failed) };
+    Some(headline_of(
+        format!("{} was only slow, but was declared dead.", story.labels[node]),
+        format!("{failed} requests failed."),
+    ))
 }
 
 fn cure(scenario: &Scenario, story: &Story) -> Option<Headline> {
@@ -276,7 +297,10 @@ fn rebalancing(scenario: &Scenario, story: &Story) -> Option<Headline> {
         scenario.experiment().script().iter().any(|line| matches!(line.verb, Verb::Add(_) | Verb::Remove(_)));
     match () {
         () if nodes().any(is_to_blame) && nodes().any(is_too_busy) => Some(headline_of(
-            format!("Requests alone overloaded the nodes, and {} of them failed.", rounded(story.run.failed)),
+            format!(
+                "Requests alone overloaded the nodes, and {} requests failed.",
+                rounded(story.run.failed)
+            ),
             format!("Moving data added to the load. {progress}."),
         )),
         () if nodes().any(is_to_blame) => Some(headline_of(

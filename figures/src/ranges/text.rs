@@ -170,7 +170,8 @@ fn comparison(scenario: &Scenario, runs: &[RangeRun]) -> Option<(String, String)
         (None, Some(fast)) => {
             format!("Only the table that was split first finished loading, in {}.", duration_ns(fast))
         }
-        _ => return None,
+        (None, None) => "Neither table had finished loading by the end.".into(),
+        (Some(_), None) => return None,
     };
     Some((title, second))
 }
@@ -285,7 +286,7 @@ fn growth(scenario: &Scenario, run: &RangeRun) -> (String, String) {
         _ => None,
     });
     let dropped = dropped.unwrap_or_default();
-    if run.space.is_time() && run.nodes.len() > 1 {
+    if run.space.is_time() && run.nodes.len() > 1 && count > 0 {
         let title =
             format!("Despite {}, only one node at a time wrote new rows.", several(count, "split", "splits"));
         return (
