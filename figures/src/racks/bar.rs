@@ -167,8 +167,15 @@ fn set_nodes(cluster: &Cluster, count: u32) -> Vec<Edit> {
     let mut edits = vec![Edit::set("nodes", count)];
     if cluster.rack_layout().is_none() {
         edits.extend([Edit::set("racks", racks_per_dc(cluster)), Edit::set("dcs", cluster.dcs().len())]);
+        edits.extend(same_copies(cluster));
     }
     edits
+}
+
+/// Restores the copies per data centre. Setting the number of nodes first puts them all into one, and forgets the others.
+fn same_copies(cluster: &Cluster) -> Vec<Edit> {
+    let dcs = cluster.dcs().into_iter().filter(|_| matches!(cluster.copies(), Replicas::PerDc(_)));
+    dcs.map(|dc| Edit::ReplicasIn(dc, cluster.copies().in_dc(dc))).collect()
 }
 
 fn racks_per_dc(cluster: &Cluster) -> u32 {
@@ -193,6 +200,7 @@ fn racks(cluster: &Cluster) -> Vec<BarItem> {
         let mut edits = vec![Edit::set("racks", racks)];
         if cluster.rack_layout().is_none() {
             edits.splice(0..0, [Edit::set("nodes", nodes), Edit::set("dcs", dcs)]);
+            edits.extend(same_copies(cluster));
         }
         // Readers who add racks want copies spread across them. A placement that ignores racks must be chosen explicitly.
         if racks * dcs > 1 && cluster.placement() == PlacementKind::Walk {

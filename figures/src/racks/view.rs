@@ -62,7 +62,14 @@ fn controls(scenario: &Scenario) -> Vec<ControlGroup> {
     if is_kafka || matches!(scenario.level(), Level::AcksAll { .. }) {
         more.push("isr");
     }
-    more.extend(["rl", "wl", "place2"]);
+    // Only systems like Cassandra have separate levels for reads and writes.
+    let has_levels = ![terms::KAFKA, terms::REDIS, terms::HDFS, terms::ELASTICSEARCH]
+        .contains(&Terms::of(now))
+        && !matches!(scenario.level(), Level::Raft | Level::AcksAll { .. });
+    if has_levels || scenario.split_levels().is_some() {
+        more.extend(["rl", "wl"]);
+    }
+    more.push("place2");
     vec![
         ControlGroup::new("Copies and failures", &["down", "level", "place", "rf"]),
         ControlGroup::new("Cluster", &more),

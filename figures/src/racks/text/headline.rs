@@ -164,13 +164,17 @@ pub(super) fn damage(racks: &Racks, mood: Mood) -> String {
             (false, false) => "are offline",
         }
         .into()
-    } else if let Some((verb, failing)) = half_available(racks) {
+    } else if let Some(([verb, other], failing, worse)) = half_available(racks) {
         let at = match failing {
             Level::AcksAll { .. } => " with acks=all".into(),
             strict if racks.is_split() => format!(" at {}", level(racks, strict)),
             _ => String::new(),
         };
-        format!("{} be {verb}{at}", if would { "couldn’t" } else { "can’t" })
+        let cannot = if would { "couldn’t" } else { "can’t" };
+        match worse {
+            0 => format!("{cannot} be {verb}{at}"),
+            _ => format!("{cannot} be {verb}{at}, and {} {cannot} be {other} either", counted(worse.into())),
+        }
     } else {
         match (would, one) {
             (true, _) => "would stop",
@@ -182,16 +186,18 @@ pub(super) fn damage(racks: &Racks, mood: Mood) -> String {
     format!("{what} {does}")
 }
 
-/// "written" if the stopped partitions fail only for writes, or "read" if they fail only for reads. Also returns the level that fails.
-fn half_available(racks: &Racks) -> Option<(&'static str, Level)> {
+/// Set if the stopped partitions all fail for writes but not all for reads, or the other way round. Returns "written" and "read",
+/// starting with what fails for all, then the level that fails, and the number of partitions that fail for both.
+fn half_available(racks: &Racks) -> Option<([&'static str; 2], Level, u32)> {
     let [reads, writes] = racks.levels();
-    let all = |level: Level, operation: Operation| {
+    let failing = |level: Level, operation: Operation| {
         let is_available = racks.survival().available(level, operation);
-        (0..racks.len()).filter(|at| racks.health(*at) >= Health::Unavailable).all(is_available)
+        (0..racks.len()).filter(|at| !is_available(*at)).count() as u32
     };
-    match (all(reads, Operation::Read), all(writes, Operation::Write)) {
-        (true, false) => Some(("written", writes)),
-        (false, true) => Some(("read", reads)),
+    let (unread, unwritten) = (failing(reads, Operation::Read), failing(writes, Operation::Write));
+    match (unread == stopped(racks), unwritten == stopped(racks)) {
+        (false, true) => Some((["written", "read"], writes, unread)),
+        (true, false) => Some((["read", "written"], reads, unwritten)),
         _ => None,
     }
 }
@@ -238,7 +244,7 @@ pub fn safety(racks: &Racks) -> String {
 fn except(racks: &Racks, sets: &FailureSets) -> String {
     let [node, many] = Terms::of(racks.cluster()).node;
     let SetCount { total, breaking } = sets.nodes;
-    if sets.critical_nodes.len() > MAX_NAMES {
+    if sets.critical_nodes.len() > MAX_NAMES || 2 * breaking > total {
         return format!("{} of the {} {many}", counted(total - breaking), counted(total));
     }
     format!("any {node} except {}", nodes(racks, &sets.critical_nodes))
@@ -271,11 +277,14 @@ pub fn second(run: &Run) -> String {
         (false, _) if walks_a_list(racks) && growth(racks, before).is_some() => {
             vec![equal_blocks(racks, before), (racks.cluster().replicas() > 1).then(|| safety(racks))]
         }
-        (false, true) => vec![growth(racks, before)],
+        (false, true) => {
+            vec![Some("The level needs more copies than there are.".into()), growth(racks, before)]
+        }
         (false, false) => vec![first_failures(racks), growth(racks, before)],
         (true, false) => vec![next_failure(racks), only_locally(racks), hidden_records(racks)],
         (true, true) => {
-            vec![cause(racks), offline(racks), hidden_records(racks), harmless_alone(racks, before)]
+            let earlier = always_failing(racks).or_else(|| harmless_alone(racks, before));
+            vec![cause(racks), offline(racks), hidden_records(racks), earlier]
         }
     };
     let voters = voters_at_risk(racks).filter(|_| !is_in_trouble(racks));
@@ -325,12 +334,13 @@ fn hidden_records(racks: &Racks) -> Option<String> {
 
 /// Warns if requests succeed at the chosen local consistency level, but would fail at QUORUM.
 fn only_locally(racks: &Racks) -> Option<String> {
-    let is_local = matches!(racks.level(), Level::LocalOne(_) | Level::LocalQuorum(_));
+    let mut levels = racks.levels().into_iter();
+    let local = levels.find(|level| matches!(level, Level::LocalOne(_) | Level::LocalQuorum(_)))?;
     let all = racks.len() as u32;
-    let stopped = is_local.then(|| all - racks.at(Level::Quorum).writable).filter(|stopped| *stopped > 0)?;
+    let stopped = Some(all - racks.at(Level::Quorum).writable).filter(|stopped| *stopped > 0)?;
     Some(format!(
         "That holds at {}, and only for clients next to the running replicas. At QUORUM, {} of {} have stopped already.",
-        racks.level().label(),
+        local.label(),
         counted(stopped.into()),
         partitions(racks, all)
     ))
@@ -454,6 +464,12 @@ fn offline(racks: &Racks) -> Option<String> {
     Some(format!("{share} of the data is offline: all its copies are down, but still on disk."))
 }
 
+/// Says so if restarting everything would not be enough.
+fn always_failing(racks: &Racks) -> Option<String> {
+    let healthy = racks.with_only_off(&[]);
+    is_in_trouble(&healthy).then(|| safety(&healthy))
+}
+
 /// "n2 and n12 were already down. On its own, losing rack r2 would have been harmless."
 fn harmless_alone(racks: &Racks, before: &Racks) -> Option<String> {
     let (now, was) = (racks.cluster(), before.cluster());
@@ -490,6 +506,7 @@ fn growth(racks: &Racks, before: &Racks) -> Option<String> {
         ids.map(|id| here.name(id)).collect()
     };
     let change = match (alone(now, was), alone(was, now)) {
+        _ if now.placement() != was.placement() => return None,
         (joined, left) if left.is_empty() && !joined.is_empty() => format!("Adding {}", list(&joined)),
         (joined, left) if joined.is_empty() && !left.is_empty() => format!("Removing {}", list(&left)),
         _ => return None,
@@ -557,7 +574,12 @@ fn contrast(racks: &Racks, other: &Racks) -> String {
         return format!("{name}: {}.", damage(other, Mood::Fact));
     }
     if other.cluster().off().next().is_some() {
-        return format!("{name}: nothing stops{}.", if is_in_trouble(racks) { "" } else { " either" });
+        let how = match (is_lucky(other), is_in_trouble(racks)) {
+            (true, _) => ", but only by luck",
+            (_, true) => "",
+            _ => " either",
+        };
+        return format!("{name}: nothing stops{how}.");
     }
     match risk_of_three(racks).and(risk_of_three(other)) {
         Some(risk) => format!("{name}: in {risk} of all cases."),
