@@ -388,8 +388,12 @@ impl Nodes<'_> {
         let mut opinion = Opinion::Held;
         for (key, nodes) in self.replicas_of_keys() {
             let on: Vec<ActorAt> = nodes.into_iter().filter(|node| !self.is_off(*node)).collect();
+            // A tombstone alone reads like no version at all.
+            let shows = |node| {
+                Some(has(node, key)).filter(|all| all.iter().any(|at| self.version(*at).value.is_some()))
+            };
             let different: Vec<ActorAt> =
-                on.iter().copied().filter(|node| has(*node, key) != has(on[0], key)).collect();
+                on.iter().copied().filter(|node| shows(*node) != shows(on[0])).collect();
             if let Some(other) = different.first() {
                 if !awaits(on[0], key) && !awaits(*other, key) {
                     return Opinion::Violated(None);

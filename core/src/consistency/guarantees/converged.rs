@@ -126,7 +126,11 @@ fn of_versions(nodes: &Nodes<'_>, moment: &Moment) -> Vec<Difference> {
         };
         let mut on = replicas.iter().copied().filter(|node| is_on(moment, *node));
         let Some(first) = on.next() else { continue };
-        let Some(other) = on.find(|other| versions(*other) != versions(first)) else { continue };
+        // Replicas purge a tombstone at different times, and no client can tell.
+        let is_empty = |node| versions(node).iter().all(|at| trace.versions.get(*at).value.is_none());
+        let differs =
+            |other: &ActorAt| versions(*other) != versions(first) && !(is_empty(*other) && is_empty(first));
+        let Some(other) = on.find(differs) else { continue };
         let name = |node| nodes.names.actor(node);
         let has = |node: ActorAt| match versions(node).as_slice() {
             [] => format!("no {}", trace.texts.get(key)),
@@ -213,11 +217,14 @@ fn replicas(trace: &Trace) -> IdMap<Vec<ActorAt>, TextAt> {
     for (_, version) in trace.versions.iter() {
         let partition = trace.operation(version.op).partition;
         let nodes = replicas.get_or_default(version.key);
+        let own = || placed.iter().filter(|(of, _)| *of == partition).flat_map(|(_, nodes)| nodes);
+        // Stand-ins and nodes that used to be replicas were also sent writes, but they don't have to converge.
         if !trace.standings.is_empty() {
-            // Nodes that used to be replicas also received writes, but they don't have to converge.
             nodes.clear();
+        } else if trace.keeps == Keeps::Versions && own().next().is_some() {
+            nodes.retain(|node| own().any(|replica| replica == node));
         }
-        for node in placed.iter().filter(|(of, _)| *of == partition).flat_map(|(_, nodes)| nodes) {
+        for node in own() {
             if !nodes.contains(node) {
                 nodes.push(*node);
             }
