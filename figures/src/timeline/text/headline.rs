@@ -1,7 +1,7 @@
 //! Writes a run's headline and the sentence or two below it. The headline covers the example's focus, or else the worst thing
 //! that happened: a lost write, a failed guarantee or an outage. If nothing went wrong, it reports latency.
 
-use super::{catch_up, latency, members, outage, violation};
+use super::{aftermath, catch_up, latency, members, outage, violation};
 use crate::{
     text::lower,
     timeline::{Lane, player::Playback},
@@ -10,7 +10,7 @@ use crate::{
 use quorate_core::{
     consistency::{Guarantee, Verdict},
     scenario::Focus,
-    trace::Outcome,
+    trace::{Operation, Outcome},
 };
 
 /// All guarantees, ordered by how serious a violation is, worst first.
@@ -18,6 +18,7 @@ const WORST_FIRST: [Guarantee; 15] = [
     Guarantee::AcknowledgedKept,
     Guarantee::AppliedOnce,
     Guarantee::OneWriter,
+    Guarantee::SameData,
     Guarantee::ReadYourWrites,
     Guarantee::MonotonicReads,
     Guarantee::FreshReads,
@@ -28,7 +29,6 @@ const WORST_FIRST: [Guarantee; 15] = [
     Guarantee::Causal,
     Guarantee::Linearizable,
     Guarantee::Sequential,
-    Guarantee::SameData,
     Guarantee::Converged,
 ];
 
@@ -51,13 +51,14 @@ pub fn headline(playback: &Playback, until_ns: u64) -> Headline {
         Focus::Repair => catch_up::repaired(&story),
         Focus::MovedData | Focus::Balance => None,
     });
-    focus
+    let headline = focus
         .or_else(|| story.worst())
         .or_else(|| members::headline(&story))
         .or_else(|| outage::failover(&story))
         .or_else(|| outage::unanswered(&story))
         .or_else(|| catch_up::repaired(&story))
-        .unwrap_or_else(|| latency::headline(&story))
+        .unwrap_or_else(|| latency::headline(&story));
+    aftermath::add(&story, headline)
 }
 
 /// The mode to show if there is room for only one: the first that the run's final headline mentions.
@@ -87,10 +88,13 @@ impl Story<'_> {
         Headline { title, second: format!("{} {second}", worst.unwrap_or_default()).trim().into() }
     }
 
-    /// The number of writes whose clients got an error or gave up.
-    fn failed_writes(&self, lane: &Lane<'_>) -> usize {
-        let ended = lane.trace.operations.iter().filter(|op| op.end_ns.is_some_and(|ns| ns <= self.until_ns));
-        ended.filter(|op| op.kind.is_write() && op.outcome != Outcome::Ok).count()
+    /// The number of writes that got an error or a timeout in `other`, but not in `lane`.
+    fn extra_failures(&self, lane: &Lane<'_>, other: &Lane<'_>) -> usize {
+        let has_failed = |op: &Operation| {
+            op.kind.is_write() && op.outcome != Outcome::Ok && op.end_ns.is_some_and(|ns| ns <= self.until_ns)
+        };
+        let twins = lane.trace.operations.iter().zip(&other.trace.operations);
+        twins.filter(|(here, there)| has_failed(there) && !has_failed(here)).count()
     }
 
     /// A headline about the first violation of a guarantee. It also names the modes in which the guarantee held.
@@ -117,12 +121,14 @@ impl Story<'_> {
             }
             alike => self.in_modes(alike, title.clone()),
         };
-        let held = modes().filter(|mode| self.passed(*mode, rule).is_some());
+        // Replicas that can't reach each other only agree by chance.
+        let is_chance = rule == Guarantee::Converged && violation::is_cut_at_end(lane.trace);
+        let held = modes().filter(|mode| !is_chance && self.passed(*mode, rule).is_some());
         // A mode often upholds a guarantee by not acknowledging a write. Mention that cost, or the mode would look like a free
         // fix.
         let name = |other: &Lane<'_>| {
             let facts = other.spans.facts(other.trace, self.until_ns);
-            let price = match self.failed_writes(other).saturating_sub(self.failed_writes(lane)) {
+            let price = match self.extra_failures(lane, other) {
                 _ if facts.writes > 0 && facts.acknowledged == 0 => " (which confirmed no write)",
                 0 => "",
                 _ if rule == Guarantee::FreshReads => {

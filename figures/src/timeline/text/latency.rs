@@ -1,14 +1,10 @@
 //! The headline for a run in which nothing went wrong. It reports how long writes took.
 
 use super::{Story, outage, span};
-use crate::{
-    text::{lower, several},
-    timeline::Lane,
-    view::Headline,
-};
+use crate::{text::lower, timeline::Lane, view::Headline};
 use quorate_core::{
     protocol::leaderless::Ask,
-    trace::{OpKind, Outcome},
+    trace::{EventKind, OpKind, Outcome},
 };
 
 pub(super) fn headline(story: &Story<'_>) -> Headline {
@@ -74,32 +70,16 @@ fn one(lane: &Lane<'_>, until_ns: u64) -> String {
     }
 }
 
-/// Names the first mode in which no write has succeeded, or else the modes in which writes are stuck.
+/// Names the modes in which no write has succeeded, if several modes are compared.
 fn waiting(story: &Story<'_>) -> Option<String> {
     let is_open = |lane: &&Lane<'_>| {
         let facts = lane.spans.facts(lane.trace, story.until_ns);
         facts.writes > 0 && facts.mean_ns.is_none()
     };
-    let Some(lane) = story.lanes.iter().find(is_open).filter(|_| story.lanes.len() > 1) else {
-        return left_waiting(story);
-    };
+    let titles: Vec<&str> = story.lanes.iter().filter(is_open).map(|lane| lane.title.as_str()).collect();
     let state =
         if story.is_over() { "no write got its “ok” before the run ended" } else { "still waiting" };
-    Some(format!("{}: {state}.", lane.title))
-}
-
-/// The averages leave out writes that never ended, so a blocked mode would look fast.
-fn left_waiting(story: &Story<'_>) -> Option<String> {
-    let stuck = |lane: &Lane<'_>| {
-        // A write that was sent just before the end hasn't had time to finish.
-        let usual_ns = lane.spans.facts(lane.trace, story.until_ns).mean_ns?;
-        let open = lane.trace.operations.iter().filter(|op| op.kind.is_write() && op.end_ns.is_none());
-        let count = open.filter(|op| op.start_ns + 2 * usual_ns < lane.trace.end_ns).count() as u32;
-        let writes = several(count, "write was", "writes were");
-        (count > 0).then(|| format!("{}: {writes} still waiting when the run ended.", lane.title))
-    };
-    let modes: Vec<String> = story.lanes.iter().filter_map(stuck).collect();
-    (story.is_over() && story.lanes.len() > 1 && !modes.is_empty()).then(|| modes.join(" "))
+    (1..story.lanes.len()).contains(&titles.len()).then(|| format!("{}: {state}.", titles.join(" and ")))
 }
 
 /// The mean read latency in leaderless replication, if it differs between modes.
@@ -124,6 +104,10 @@ fn at_risk(story: &Story<'_>) -> Option<String> {
     };
     let (ns, lane) =
         story.lanes.iter().filter_map(|lane| Some((longest(lane)?, lane))).max_by_key(|(ns, _)| *ns)?;
-    let title = if story.lanes.len() > 1 { format!("{}: for", lane.title) } else { "For".into() };
-    Some(format!("{title} up to {}, only one node had an acknowledged write.", span(ns)))
+    let is_shared = story.lanes.iter().all(|lane| longest(lane) == Some(ns));
+    let title = if is_shared { "For".into() } else { format!("{}: for", lane.title) };
+    let mut events = lane.trace.events[..lane.trace.events_until(story.until_ns)].iter();
+    let gave_up = events.any(|event| matches!(event.what, EventKind::StopsWaiting(_)));
+    let why = if gave_up { " The leader had stopped waiting for its followers." } else { "" };
+    Some(format!("{title} up to {}, only one node had an acknowledged write.{why}", span(ns)))
 }

@@ -1,5 +1,6 @@
 //! Texts about simulated runs: replication modes, messages and events, a run's headline, and the explanation of its outcome.
 
+mod aftermath;
 mod catch_up;
 mod chart;
 mod event;
@@ -51,6 +52,7 @@ pub use quorum::{in_data_centre, is_timeout, too_few};
 pub use story::{description, title};
 pub use tables::{events, events_exact, modes, modes_exact};
 pub use verb::{ends, is_client_request, verb};
+pub use violation::is_cut_at_end;
 pub use why::why;
 
 use headline::Story;

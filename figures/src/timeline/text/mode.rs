@@ -55,20 +55,23 @@ pub fn titles(scenario: &Scenario) -> Vec<(String, String)> {
         return quorum_mode::titles(scenario);
     }
     let texts = |name: &Name| scenario.modes().iter().map(|mode| name(&mode.leader)).collect::<Vec<_>>();
-    let titles = distinguished(NAMES.iter().map(texts).collect());
+    let titles = distinguished(NAMES.iter().map(texts).collect(), 5);
     let words = words(scenario);
     titles.iter().map(|(title, what)| (in_words_of(words, title), in_words_of(words, what))).collect()
 }
 
 /// Picks names for modes from one list of names per rule. It takes the first list in which they differ, and adds later rules to
-/// titles that are still the same.
-pub(super) fn distinguished(mut rules: Vec<Vec<(String, String)>>) -> Vec<(String, String)> {
+/// titles that are still the same. The first `decisive` rules are added whenever they differ, so that no setting gets the blame
+/// for another.
+pub(super) fn distinguished(mut rules: Vec<Vec<(String, String)>>, decisive: usize) -> Vec<(String, String)> {
     let first = rules.iter().position(|names| names.iter().any(|name| *name != names[0])).unwrap_or(0);
     let mut titles = rules.remove(first);
-    for names in &rules {
+    for (rule, names) in rules.iter().enumerate() {
         let before = titles.clone();
         for (at, (title, _)) in titles.iter_mut().enumerate() {
-            if before.iter().zip(names).any(|(other, name)| other.0 == *title && name.0 != names[at].0) {
+            let mut rivals =
+                before.iter().zip(names).filter(|(other, _)| rule + 1 < decisive || other.0 == *title);
+            if rivals.any(|(_, name)| name.0 != names[at].0) {
                 *title = format!("{title}, {}", lower(&names[at].0));
             }
         }

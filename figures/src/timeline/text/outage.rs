@@ -21,6 +21,10 @@ fn leaders<'a>(lane: &'a Lane<'_>, until_ns: u64) -> Vec<&'a Span<LeaderSpan>> {
     leaders
 }
 
+pub(super) fn replacements(lane: &Lane<'_>, until_ns: u64) -> usize {
+    leaders(lane, until_ns).windows(2).filter(|pair| pair[0].actor != pair[1].actor).count()
+}
+
 /// A headline about the last failover, or about the number of failovers if that differs between modes.
 pub(super) fn failover(story: &Story<'_>) -> Option<Headline> {
     if story.lanes.iter().any(|lane| lane.trace.has_pipeline) {
@@ -29,14 +33,11 @@ pub(super) fn failover(story: &Story<'_>) -> Option<Headline> {
         let title = story.lanes.iter().enumerate().find_map(change)?;
         return Some(Headline { title, second: nothing_lost(story) });
     }
-    let replacements =
-        |lane| leaders(lane, story.until_ns).windows(2).filter(|pair| pair[0].actor != pair[1].actor).count();
-    let changes: Vec<usize> = story.lanes.iter().map(replacements).collect();
+    let changes: Vec<usize> = story.lanes.iter().map(|lane| replacements(lane, story.until_ns)).collect();
     if changes.iter().any(|count| *count != changes[0]) {
         let each = story.lanes.iter().zip(&changes);
         let each = each.map(|(lane, count)| {
             let times = match count {
-                0 => "not at all".into(),
                 1 => "once".into(),
                 count => format!("{count} times"),
             };
@@ -59,7 +60,12 @@ pub(super) fn failover(story: &Story<'_>) -> Option<Headline> {
                     Some(format!(" With “{}”, {}", lane.title, last_change(lane, after_crash[1].from_ns)?))
                 };
                 let last: String = story.lanes.iter().filter_map(last).collect();
-                format!("Only {} really crashed.{last}", several(count, "node", "nodes"))
+                let nodes = several(count, "node", "nodes");
+                if changes.iter().any(|changes| *changes > count as usize) {
+                    format!("Only {nodes} really crashed.{last}")
+                } else {
+                    last.trim().into()
+                }
             }
         };
         let title = format!("The leader was replaced {}.", each.collect::<Vec<_>>().join(" or "));
@@ -116,18 +122,25 @@ fn last_change(lane: &Lane<'_>, until_ns: u64) -> Option<String> {
             name(old)
         )
     } else {
-        format!("{} became the leader before {} had stepped down.", name(new), name(old))
+        format!("{} became the leader, although {} was still running.", name(new), name(old))
     })
 }
 
-/// Says how long there has been no leader, if the last one is down.
+/// Says how long there has been no leader.
 pub(super) fn no_leader(lane: &Lane<'_>, until_ns: u64) -> Option<String> {
-    let leaders = leaders(lane, until_ns);
-    // A replaced leader may still believe that it leads.
-    let last = leaders.iter().max_by_key(|lead| lead.to_ns).filter(|lead| lead.to_ns <= until_ns)?.actor;
-    let down_ns = lane.spans.off.at(last, until_ns)?.from_ns;
-    let (who, how) = (actor(lane.trace, last), how_stopped(lane, last, down_ns));
-    Some(format!("{who} {how}, and there has been no leader for {}.", span(until_ns - down_ns)))
+    // A replaced leader may still believe that it leads, so the last to go need not be the last that came.
+    let last = leaders(lane, until_ns).into_iter().max_by_key(|lead| lead.to_ns)?;
+    let how = match lane.spans.off.at(last.actor, last.to_ns) {
+        Some(off) => how_stopped(lane, last.actor, off.from_ns),
+        None => "stepped down",
+    };
+    let gap_ns =
+        until_ns.min(lane.trace.end_ns).checked_sub(last.to_ns).filter(|_| last.to_ns < lane.trace.end_ns)?;
+    Some(format!(
+        "{} {how}, and there has been no leader for {}.",
+        actor(lane.trace, last.actor),
+        span(gap_ns)
+    ))
 }
 
 /// "was switched off" if the monitor fenced the node at `at_ns`, and otherwise "crashed".
@@ -190,7 +203,7 @@ fn nothing_lost(story: &Story<'_>) -> String {
 }
 
 /// Names an acknowledged write whose only copy is on a node that is down.
-fn stranded(lane: &Lane<'_>, until_ns: u64) -> Option<String> {
+pub(super) fn stranded(lane: &Lane<'_>, until_ns: u64) -> Option<String> {
     let mut exposed = lane.spans.exposed.all().iter().filter(|span| span.contains(until_ns));
     let write = exposed.find(|span| lane.spans.off.at(span.actor, until_ns).is_some())?;
     let (node, name) = (actor(lane.trace, write.actor), operation_name(lane.trace, write.value.op));

@@ -80,10 +80,10 @@ pub(super) fn removals(trace: &Trace, until_ns: u64) -> Option<String> {
         match event.what {
             EventKind::Returned(op) if trace.operation(op).outcome != Outcome::Ok => return None,
             EventKind::Suspects { whom, .. } => {
-                names.push(actor(trace, whom));
+                names.extend(Some(actor(trace, whom)).filter(|name| !names.contains(name)));
                 (last_ns, ending) = (event.at_ns, ", and has no new pipeline");
             }
-            EventKind::Arrived(at) if trace.message(at).topic == Topic::NewPipeline => {
+            EventKind::Sent(at) if trace.message(at).topic == Topic::NewPipeline => {
                 ending = ", and built a new pipeline";
             }
             _ => {}

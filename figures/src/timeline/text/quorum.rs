@@ -80,6 +80,23 @@ fn newer_read<'a>(lane: &Lane<'a>, op: OpAt, read: &Request) -> Option<(OpAt, &'
 
 /// Explains a stale read: the replicas that answered either hadn't received the write or no longer had it.
 fn why_stale(lane: &Lane<'_>, read: &Request, answers: &[Answer], write: OpAt) -> Vec<String> {
+    let name = operation_name(lane.trace, write);
+    let reason = overruled(lane, read, answers, write).unwrap_or_else(|| match answers {
+        [_] => format!("It did not have {name}."),
+        _ => format!("None of them had {name}."),
+    });
+    let replicas: Vec<String> = answers.iter().map(|answer| actor(lane.trace, answer.replica)).collect();
+    vec![format!("The read was answered from {}.", list(&replicas)), reason]
+}
+
+/// Explains a stale read that lag didn't cause.
+pub(super) fn no_lag(lane: &Lane<'_>, read: OpAt) -> Option<String> {
+    let request = lane.spans.requests.get(read)?;
+    overruled(lane, request, &answers(lane, read, request.decided_ns?), request.missed?)
+}
+
+/// Says why a write didn't count for a read, if it was dropped or lost to a later timestamp.
+fn overruled(lane: &Lane<'_>, read: &Request, answers: &[Answer], write: OpAt) -> Option<String> {
     let (trace, name) = (lane.trace, operation_name(lane.trace, write));
     let made = lane.spans.requests.get(write).and_then(|write| write.made);
     let events = &trace.events[..trace.events_until(read.decided_ns.unwrap_or(0))];
@@ -97,21 +114,19 @@ fn why_stale(lane: &Lane<'_>, read: &Request, answers: &[Answer], write: OpAt) -
         .any(|event| matches!(event.what, EventKind::Stored { version, .. } if Some(version) == made));
     let mut found = answers.iter().filter_map(|answer| answer.version);
     let later = found.find(|at| made.is_some_and(|made| clock_us(*at) > clock_us(made)));
-    let reason = match (dropped, later) {
+    let was_found = answers.iter().any(|answer| answer.version == made);
+    Some(match (dropped, later) {
         (Some((node, DropReason::Purged)), _) => {
             format!("{node} had already purged the tombstone of {name}.")
         }
         (Some((node, DropReason::Forgotten)), _) => {
             format!("{node} lost {name} in a crash, before it was on disk.")
         }
-        (dropped, Some(later)) if dropped.is_some() || !was_stored => {
+        (dropped, Some(later)) if dropped.is_some() || !was_stored || was_found => {
             format!("{} has a later timestamp than {name}, so it won.", version(trace, later))
         }
-        _ if answers.len() == 1 => format!("It did not have {name}."),
-        _ => format!("None of them had {name}."),
-    };
-    let replicas: Vec<String> = answers.iter().map(|answer| actor(trace, answer.replica)).collect();
-    vec![format!("The read was answered from {}.", list(&replicas)), reason]
+        _ => return None,
+    })
 }
 
 /// A new replica that answered a stale read, after it had copied its data from a node that lacked the write.

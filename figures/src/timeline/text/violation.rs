@@ -15,7 +15,7 @@ use crate::{
 };
 use quorate_core::{
     consistency::{self, Guarantee, LossReason, Verdict},
-    trace::{EventKind, Keeps, OpAt, OpKind, Operation, Outcome, Trace, VersionAt},
+    trace::{Actor, EventKind, Keeps, OpAt, OpKind, Operation, Outcome, Trace, VersionAt},
 };
 
 pub(super) fn headline(lane: &Lane<'_>, verdict: &Verdict, until_ns: u64) -> Headline {
@@ -37,18 +37,28 @@ pub(super) fn headline(lane: &Lane<'_>, verdict: &Verdict, until_ns: u64) -> Hea
             .and_then(|op| reused_id(lane.trace, op, until_ns).or_else(|| older_value_won(lane.trace, op)))
             .or_else(|| how_lost(lane, until_ns)),
         (Guarantee::FreshReads, Some(op)) => quorum::gap_in_quorum(lane, op)
+            .or_else(|| quorum::no_lag(lane, op))
             .or_else(|| old_leader_answered(lane, op))
             .or_else(|| how_stale(lane.trace, op)),
         (Guarantee::ReadYourWrites, Some(op)) if lane.trace.keeps == Keeps::Versions => {
-            quorum::gap_in_quorum(lane, op).or_else(|| how_stale(lane.trace, op))
+            quorum::gap_in_quorum(lane, op)
+                .or_else(|| quorum::no_lag(lane, op))
+                .or_else(|| how_stale(lane.trace, op))
         }
         (Guarantee::SeenFirst, Some(op)) => Some(how_overwritten(lane, op)),
         (Guarantee::OneWriter, Some(op)) => old_leader_accepted(lane, verdict, op, until_ns),
         (Guarantee::SameData, _) => None,
+        (Guarantee::Converged, _) if is_cut_at_end(lane.trace) => {
+            Some(format!("{} A link is still down.", verdict.sentence))
+        }
         (_, Some(op)) => who_lagged(lane, op),
         _ => None,
     };
     Headline { title, second: second.unwrap_or_else(|| verdict.sentence.clone()) }
+}
+
+pub fn is_cut_at_end(trace: &Trace) -> bool {
+    trace.splits.iter().any(|split| split.to_ns >= trace.end_ns)
 }
 
 /// A headline about results that would be impossible with a single copy of the data.
@@ -119,6 +129,11 @@ fn title(lane: &Lane<'_>, rule: Guarantee, op: OpAt, until_ns: u64) -> Option<St
             };
             let effect = trace.operations.iter().rev().find(is_effect)?;
             format!("{who} found {}, but {}.", found(trace, effect), found(trace, known))
+        }
+        Guarantee::SeenFirst
+            if trace.operations.iter().all(|op| !op.kind.is_write() || op.client == known.client) =>
+        {
+            format!("{} was overwritten by a write that wasn’t based on it.", written(trace, known))
         }
         Guarantee::SeenFirst => {
             format!("{} was overwritten by a client that had not seen it.", written(trace, known))
@@ -284,7 +299,9 @@ fn how_lost(lane: &Lane<'_>, until_ns: u64) -> Option<String> {
         let mut down = lane.spans.off.all().iter().filter(|off| (off.from_ns..off.to_ns).contains(&at_ns));
         down.any(|off| off.actor != node && has_write(off.actor))
     };
+    let nodes = lane.trace.actors.iter().filter(|actor| matches!(actor, Actor::Node(_)));
     let alone = match (lane.spans.replicated_ns(op), successor) {
+        (None, _) if nodes.count() == 1 => " The write was not on its disk yet.",
         (None, _) => " No other node had the write yet.",
         (_, Some((_, since_ns))) if is_holder_down(since_ns) => {
             " A follower had the write, but it crashed too. The new leader didn’t have it."
@@ -335,7 +352,8 @@ fn failed_write(lane: &Lane<'_>, op: OpAt) -> Option<(String, &'static str)> {
             None => "Too few replicas had confirmed it, but those kept it.",
         };
         let write = written(trace, trace.operation(failed));
-        Some((format!("A read found {write}, although that write had timed out."), why))
+        let found = if request.chosen.len() > 1 { "included" } else { "found" };
+        Some((format!("A read {found} {write}, although that write had timed out."), why))
     })
 }
 

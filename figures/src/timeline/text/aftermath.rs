@@ -1,0 +1,54 @@
+//! What is still wrong when a run ends. A headline tells one thing, and a mode that is stuck breaks no guarantee, so it would
+//! otherwise look like the best one.
+
+use super::{Story, outage};
+use crate::{text::several, timeline::Lane, view::Headline};
+use quorate_core::util::distinct;
+
+/// The maximum number of sentences to add.
+const MOST: usize = 2;
+
+/// Adds the worst troubles that the headline doesn't mention yet.
+pub(super) fn add(story: &Story<'_>, Headline { title, mut second }: Headline) -> Headline {
+    type Trouble = fn(&Story<'_>, &Lane<'_>) -> Option<String>;
+    const WORST_FIRST: [Trouble; 4] = [stranded, leaderless, unanswered, unstable];
+    let mut added = 0;
+    for trouble in WORST_FIRST.into_iter().filter(|_| story.is_over()) {
+        let sentences: Vec<Option<String>> = story.lanes.iter().map(|lane| trouble(story, lane)).collect();
+        for sentence in sentences.iter().flatten() {
+            if added < MOST && !title.contains(sentence) && !second.contains(sentence) {
+                let modes = (0..sentences.len()).filter(|mode| sentences[*mode].as_ref() == Some(sentence));
+                second = format!("{second} {}", story.in_modes(&modes.collect::<Vec<_>>(), sentence.clone()));
+                added += 1;
+            }
+        }
+    }
+    Headline { title, second: second.trim().into() }
+}
+
+fn stranded(story: &Story<'_>, lane: &Lane<'_>) -> Option<String> {
+    outage::stranded(lane, story.until_ns).filter(|_| lane.spans.lost(story.until_ns).next().is_none())
+}
+
+fn leaderless(story: &Story<'_>, lane: &Lane<'_>) -> Option<String> {
+    outage::no_leader(lane, story.until_ns).filter(|_| !lane.trace.has_pipeline)
+}
+
+/// Counts the requests that have waited longer than any successful one took.
+fn unanswered(story: &Story<'_>, lane: &Lane<'_>) -> Option<String> {
+    let all = story.lanes.iter().flat_map(|lane| &lane.trace.operations);
+    let longest_ns = all.filter_map(|op| Some(op.done_ns()? - op.start_ns)).max()?;
+    let open = lane.trace.operations.iter().filter(|op| op.end_ns.is_none());
+    let count = open.filter(|op| op.start_ns + longest_ns < lane.trace.end_ns).count() as u32;
+    (count > 0)
+        .then(|| format!("{} still waiting at the end.", several(count, "request was", "requests were")))
+}
+
+/// Counts the failovers, if there were several and crashes don't explain them all.
+fn unstable(story: &Story<'_>, lane: &Lane<'_>) -> Option<String> {
+    let counts = distinct(story.lanes.iter().map(|lane| outage::replacements(lane, story.until_ns)));
+    let count = outage::replacements(lane, story.until_ns);
+    // If the modes differ, a headline about failovers gives their numbers.
+    (counts.len() == 1 && count > lane.spans.off.all().len().max(1))
+        .then(|| format!("In all, the leader was replaced {count} times."))
+}
