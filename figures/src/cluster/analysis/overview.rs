@@ -77,75 +77,7 @@ impl Analysis {
             return headline("Checking every failure…".into(), []);
         }
         if let Some(case) = self.worst(Scope::Node).filter(|case| case.outlook == Outlook::Stops) {
-            let behind = self.nodes_behind();
-            let is_lagging = !behind.is_empty() && names.cluster.database == Database::Kafka;
-            let title = if is_lagging {
-                let needed = self.needed_nodes();
-                let is_spare = |node: usize| !behind.contains(&node) && !needed.contains(&node);
-                let has_spare = (0..names.cluster.nodes.len()).any(is_spare);
-                let others = match (has_spare, self.needs_every_node()) {
-                    (true, _) => "some brokers must not fail",
-                    (false, true) => "every broker must stay up",
-                    (false, false) => "all others must stay up",
-                };
-                format!("{}, and {others}", self.state_of_brokers(names, &behind))
-            } else if self.needs_every_node() {
-                format!("You can't spare any {node}")
-            } else {
-                format!("Some {} must not fail", names.words.node.many)
-            };
-            let needed = self.needed_nodes();
-            // If no node is down, the advice already says this.
-            let keep = if needed.len() > 1 && !self.needs_every_node() && self.bring_back(names).is_some() {
-                let is_open = self.cases.iter().any(|case| case.outlook == Outlook::Unknown);
-                let more = if is_open { " Others may be needed too." } else { "" };
-                format!("Keep {} running.{more}", names.nodes(&needed))
-            } else {
-                String::new()
-            };
-            let harm = if is_lagging && needed.len() > 1 {
-                let reads = match case.impact.offline {
-                    0 => String::new(),
-                    offline => format!(", and reads from {} of them", names.number(offline)),
-                };
-                let (name, amount) = (names.domain(&case.domain), names.amount(case.impact.stopped));
-                let short = names.words.partition.count(self.health.under_replicated.len());
-                format!(
-                    "That leaves {short} under-replicated. Losing {name} too, for example, would stop writes to {amount}{reads}."
-                )
-            } else {
-                self.harm_sentence(names, case)
-            };
-            let effects = Self::kafka_effects(names, &case.domain, &self.failures.damage_of(&case.domain));
-            let cluster = names.cluster;
-            let has_factors =
-                cluster.database == Database::Cassandra && cluster.own_keyspaces().next().is_none();
-            let factors = if has_factors {
-                format!("This assumes {}.", names.replication_factors())
-            } else {
-                String::new()
-            };
-            // Losing a server can stop the cluster even if losing one of its nodes would not.
-            let server = self.cases_of(Scope::Host).find(|host| {
-                host.outlook == Outlook::Stops && !host.domain.nodes.iter().any(|node| needed.contains(node))
-            });
-            let server = server.map(|host| self.harm_sentence(names, host)).unwrap_or_default();
-            let hidden = self.cases_of(Scope::Node).find_map(|case| {
-                let warning = self.hidden_risks.warning(&case.domain)?;
-                Some(format!("Without {}, {}", names.domain(&case.domain), lower(&warning)))
-            });
-            return headline(
-                title,
-                [
-                    keep,
-                    harm,
-                    effects,
-                    server,
-                    hidden.unwrap_or_default(),
-                    factors,
-                    keyspaces::cause(names.cluster, case),
-                ],
-            );
+            return self.single_points_of_failure(names, case);
         }
         if let Some(change) = Self::change_in_progress(names) {
             let harm = self.weakest_point().map(|case| self.harm_sentence(names, case));
@@ -167,6 +99,79 @@ impl Analysis {
             return headline(title, [self.unknown(names, self.worst(Scope::Node)), harm.unwrap_or_default()]);
         }
         self.good_news(names)
+    }
+
+    /// The overview of a cluster that can't spare some of its nodes. `case` is the worst failure of one.
+    fn single_points_of_failure(&self, names: &Names, case: &Case) -> Headline {
+        let node = names.words.node.one;
+        let behind = self.nodes_behind();
+        let is_lagging = !behind.is_empty() && names.cluster.database == Database::Kafka;
+        let title = if is_lagging {
+            let needed = self.needed_nodes();
+            let is_spare = |node: usize| !behind.contains(&node) && !needed.contains(&node);
+            let has_spare = (0..names.cluster.nodes.len()).any(is_spare);
+            let others = match (has_spare, self.needs_every_node()) {
+                (true, _) => "some brokers must not fail",
+                (false, true) => "every broker must stay up",
+                (false, false) => "all others must stay up",
+            };
+            format!("{}, and {others}", self.state_of_brokers(names, &behind))
+        } else if self.needs_every_node() {
+            format!("You can't spare any {node}")
+        } else {
+            format!("Some {} must not fail", names.words.node.many)
+        };
+        let needed = self.needed_nodes();
+        // If no node is down, the advice already says this.
+        let keep = if needed.len() > 1 && !self.needs_every_node() && self.bring_back(names).is_some() {
+            let is_open = self.cases.iter().any(|case| case.outlook == Outlook::Unknown);
+            let more = if is_open { " Others may be needed too." } else { "" };
+            format!("Keep {} running.{more}", names.nodes(&needed))
+        } else {
+            String::new()
+        };
+        let harm = if is_lagging && needed.len() > 1 {
+            let reads = match case.impact.offline {
+                0 => String::new(),
+                offline => format!(", and reads from {} of them", names.number(offline)),
+            };
+            let (name, amount) = (names.domain(&case.domain), names.amount(case.impact.stopped));
+            let short = names.words.partition.count(self.health.under_replicated.len());
+            format!(
+                "That leaves {short} under-replicated. Losing {name} too, for example, would stop writes to {amount}{reads}."
+            )
+        } else {
+            self.harm_sentence(names, case)
+        };
+        let effects = Self::kafka_effects(names, &case.domain, &self.failures.damage_of(&case.domain));
+        let cluster = names.cluster;
+        let has_factors = cluster.database == Database::Cassandra && cluster.own_keyspaces().next().is_none();
+        let factors = if has_factors {
+            format!("This assumes {}.", names.replication_factors())
+        } else {
+            String::new()
+        };
+        // Losing a server can stop the cluster even if losing one of its nodes would not.
+        let server = self.cases_of(Scope::Host).find(|host| {
+            host.outlook == Outlook::Stops && !host.domain.nodes.iter().any(|node| needed.contains(node))
+        });
+        let server = server.map(|host| self.harm_sentence(names, host)).unwrap_or_default();
+        let hidden = self.cases_of(Scope::Node).find_map(|case| {
+            let warning = self.hidden_risks.warning(&case.domain)?;
+            Some(format!("Without {}, {}", names.domain(&case.domain), lower(&warning)))
+        });
+        headline(
+            title,
+            [
+                keep,
+                harm,
+                effects,
+                server,
+                hidden.unwrap_or_default(),
+                factors,
+                keyspaces::cause(names.cluster, case),
+            ],
+        )
     }
 
     /// Warns if the Cassandra nodes that are down may already be too many, although we can't say for which data.
