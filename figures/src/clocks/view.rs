@@ -131,6 +131,9 @@ fn bar(story: ClockStory) -> Vec<BarItem> {
 fn headline(options: &ClockOptions) -> Headline {
     let panels = panels(options);
     let (first, last) = (&panels[0], &panels[panels.len() - 1]);
+    if options.story == ClockStory::Reverse && [first.is_good, last.is_good] == [Some(true); 2] {
+        return first.headline.clone();
+    }
     if first.is_good != Some(false) || last.is_good != Some(true) {
         return last.headline.clone();
     }

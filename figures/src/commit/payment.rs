@@ -320,6 +320,11 @@ impl Payment {
             _ => format!("Two-phase commit held its locks for {}.", length(self.locked_ns())),
         };
         let gap = match saga.run.ending() {
+            Ending::Halfway
+                if !saga.is_abandoned() && saga.event_ns(Event::Logs(Record::Stuck)).is_none() =>
+            {
+                "The saga was still running at the end.".into()
+            }
             Ending::Halfway => "The saga stopped halfway.".into(),
             Ending::Paid | Ending::Undone => format!("The saga was half done for {}.", length(saga.gap_ns())),
             Ending::NotPaid | Ending::Blocked => "The saga changed nothing.".into(),

@@ -110,7 +110,9 @@ fn refused(story: &Story) -> Timed<'_> {
     let first =
         story.elections().find(|one| one.at_ns > from_ns && story.reaches_majority(one.server, one.at_ns))?;
     let is_behind = first.refusals.iter().any(|(.., refusal)| *refusal == Refusal::LogBehind);
-    (is_behind && first.won_ns.is_none() && story.winners().any(|one| one.at_ns > first.at_ns))
+    let winner = story.winners().find(|one| one.at_ns > first.at_ns)?;
+    let last_entry = |one: &Candidacy| story.run.state(one.server, one.at_ns).log.last();
+    (is_behind && first.won_ns.is_none() && last_entry(winner) > last_entry(first))
         .then_some((first.at_ns, Ending::Refused(first)))
 }
 

@@ -102,7 +102,7 @@ fn of_ending(story: &Story) -> (String, String) {
         Ending::Duel(one) => (
             format!("It took {} elections until {} had a majority.", one.term, name(one.server)),
             format!(
-                "The earlier ones had no winner, so the cluster was without a leader for {}.",
+                "Until then nobody won, so the cluster was without a leader for {}.",
                 time(one.won_ns.unwrap_or(0))
             ),
         ),
@@ -162,11 +162,13 @@ fn never_led(story: &Story) -> (String, String) {
     let can_win = story.run.servers().iter().any(|id| story.reaches_majority(id, story.end_ns()));
     let has_split_votes =
         story.elections().flat_map(|one| &one.refusals).any(|(.., why)| *why == Refusal::AlreadyVoted);
-    let asked = || story.candidacies.iter();
-    let came_too_late =
-        asked().filter(|one| story.membership(one.server, one.at_ns).is_majority(one.votes)).count() > 1;
+    let came_too_late = story
+        .elections()
+        .filter(|one| story.membership(one.server, one.at_ns).is_majority(one.votes))
+        .count()
+        > 1;
     let is_lost = |message: &Message| matches!(message.arrival, Arrival::Lost(..));
-    let is_all_lost = asked().next().is_some() && story.trace().messages.iter().all(is_lost);
+    let is_all_lost = !story.trace().messages.is_empty() && story.trace().messages.iter().all(is_lost);
     // With random timeouts, a few failed elections are only bad luck.
     let is_cut_short =
         can_win && !is_all_lost && shortest_ns < longest_ns && terms.is_some_and(|count| count <= 5);
@@ -254,6 +256,8 @@ fn leaderless(story: &Story, outage: &Outage) -> (String, String) {
             .map(|(_, voter, _)| *voter)
     };
     let still_leads = story.running(end_ns).has(outage.leader) && story.leader(end_ns) == Some(outage.leader);
+    let has_followers = story.side(outage.leader, end_ns).len() > 1;
+    let has_split_votes = refuser(Refusal::AlreadyVoted).count() > 1;
     let has_all = |id: ServerId| {
         story
             .run
@@ -284,14 +288,15 @@ fn leaderless(story: &Story, outage: &Outage) -> (String, String) {
                 format!("{}{title} Run it longer to see what happens.", cause.unwrap_or_default()),
             );
         }
-        _ if still_leads && !rules.checks_quorum => {
+        _ if still_leads && !rules.checks_quorum && (has_followers || !has_split_votes) => {
             format!(
                 "{old} has no majority, but some servers still get its heartbeats and support nobody else. It would help if {old} stepped down."
             )
         }
         _ => format!(
-            "{} failed.",
-            several(tries().count() as u32, "attempt to elect one", "attempts to elect one")
+            "{} failed{}.",
+            several(tries().count() as u32, "attempt to elect one", "attempts to elect one"),
+            if has_split_votes { ", and the votes kept splitting" } else { "" }
         ),
     };
     (title, second)
@@ -358,6 +363,9 @@ fn changed(story: &Story) -> (String, String) {
             after.voters.majority(),
             after.voters.len()
         ),
+        (true, true) if after.all() != after.voters => {
+            "The new servers are still learners, and don’t vote yet.".into()
+        }
         (true, true) => "The log recorded a change of members, but the voters are the same.".into(),
     };
     let steps = several(story.changes().count() as u32, "step", "steps");

@@ -3,7 +3,7 @@
 use super::{RuleRun, comparison::Ending, rules::describe};
 use crate::{
     text::several,
-    timeline::text::{changed_members, instant, span},
+    timeline::text::{changed_members, instant, is_cut_at_end, span},
     view::Headline,
 };
 use quorate_core::{
@@ -56,6 +56,10 @@ pub(super) fn headline(run: &RuleRun) -> Headline {
             format!("{}’s retry found two counts, and couldn’t add 1.", trace.name(write.client)),
             "Keeping both values doesn’t suit a counter. A reader has to merge them first, and can’t tell which increments each has.".into(),
         ),
+        Ending::Unanswered(write) if write.kind == OpKind::Increment && !run.rule().can_count() => (
+            "Nothing was counted.".into(),
+            "This rule merges texts or lists, so it refuses to add 1.".into(),
+        ),
         Ending::Unanswered(write) => (
             format!("There was no “ok” for {}.", without_ok(run, write)),
             if write.end_ns.is_none() && !trace.messages.iter().any(|it| matches!(it.arrival, Arrival::Lost(..))) {
@@ -64,7 +68,7 @@ pub(super) fn headline(run: &RuleRun) -> Headline {
         ),
         Ending::Unsettled => (
             "The leaders haven’t finished syncing.".into(),
-            if avoids_conflicts { "The last change hasn’t reached every leader." } else { "Until all changes have arrived, nobody knows whether they conflict." }.into(),
+            if is_cut_at_end(trace) { "A link is still down." } else if avoids_conflicts { "The last change hasn’t reached every leader." } else { "Until all changes have arrived, nobody knows whether they conflict." }.into(),
         ),
         Ending::Refused(write) => (
             format!("{}’s write was refused, so nothing was lost silently.", trace.name(write.client)),
@@ -81,8 +85,12 @@ pub(super) fn headline(run: &RuleRun) -> Headline {
         Ending::Replaced([old, new]) => (
             format!("There was no conflict: {} simply replaced {}.", run.write(new), run.write(old)),
             format!(
-                "One leader put them in order, and a write took up to {}. To notice the other edit, {} would need a compare-and-set.",
-                span(run.slowest_write_ns().unwrap_or(0)),
+                "{} To notice the other edit, {} would need a compare-and-set.",
+                if run.origin(old) == run.origin(new) || avoids_conflicts {
+                    format!("One leader put them in order, and a write took up to {}.", span(run.slowest_write_ns().unwrap_or(0)))
+                } else {
+                    format!("{} had already arrived from the other leader.", run.write(old))
+                },
                 run.writer(new)
             ),
         ),

@@ -96,16 +96,18 @@ fn of_likes(merging: &Merging, method: MergeMethod) -> (bool, String) {
 fn of_cart(merging: &Merging, method: MergeMethod) -> (bool, String) {
     let (cart, wanted) = (merging.cart(method), merging.merged.cart.items());
     let verb = |item: &str| if item.ends_with('s') { "are" } else { "is" };
-    if let Some(item) = cart.iter().find(|item| !wanted.contains(item)) {
+    let removed = || {
+        merging.changes.iter().filter_map(|(_, change)| {
+            if let OfflineChange::Remove(item) = change { Some(item.as_str()) } else { None }
+        })
+    };
+    if let Some(item) = removed().find(|item| cart.contains(item) && !wanted.contains(item)) {
         return (false, format!("The {item} came back"));
     }
     if let Some(item) = wanted.iter().find(|item| !cart.contains(item)) {
         return (false, format!("The {item} {} lost", verb(item)));
     }
-    let removed = merging.changes.iter().find_map(|(_, change)| {
-        if let OfflineChange::Remove(item) = change { Some(item.as_str()) } else { None }
-    });
-    let verdict = match removed {
+    let verdict = match removed().next() {
         Some(item) if cart.contains(&item) => format!("The new {item} stayed in"),
         Some(item) => format!("The {item} stayed out"),
         None => "Every item is there".into(),

@@ -1,6 +1,7 @@
 //! A reader changes one or two things in an example, and its texts stay true.
 
 use super::page;
+use quorate_core::scenario::{Pane, preset};
 
 /// Each entry is (example with changes, what the page says, what it must not say).
 const VARIATIONS: &[(&str, &str, &str)] = &[
@@ -66,8 +67,8 @@ const VARIATIONS: &[(&str, &str, &str)] = &[
     ),
     (
         "slow-follower&model=3&do=4.put.x.1_28.kill.n3_30.put.x.2_60.put.x.3",
-        "Synchronous: 2 writes were still waiting",
-        "Asynchronous: 2 writes",
+        "“Synchronous”: 2 requests were still waiting",
+        "“Asynchronous”: 2 requests",
     ),
     (
         "leader-follower&model=3&timeout=30ms&do=4.put.x.1.c1_20.kill.n4_25.up.n4_100.cut.c1.n1_130.put.x.2.c1",
@@ -85,6 +86,40 @@ const VARIATIONS: &[(&str, &str, &str)] = &[
         "The leader had lost",
         "The new leader",
     ),
+    ("phi-accrual&model=3&beat2=50ms", "“Phi 8”: n1 crashed, and there has been no leader", "not at all"),
+    ("planned-transfer&model=3&apply=all.100ms", "n1 stepped down, and there has been no leader", "crashed"),
+    ("leader-follower&model=3&beat=1s", "the leader was replaced 2 times", "had stepped down"),
+    (
+        "consistent-prefix&model=3&ack=in-sync&ack2=async",
+        "“Asynchronous, read from the leader”",
+        "“Asynchronous”",
+    ),
+    ("slow-follower&model=3&giveup3=20ms", "had stopped waiting for its followers", "still waiting"),
+    ("statement-log&model=3&reads=any&reads2=leader", "different values for t", "did not show it yet"),
+    ("single-node&model=3&ack=off", "not on its disk yet", "No other node"),
+    (
+        "lww-skew&model=3&do=2.put.x.a.c1.n1_10.crash.n2_15.up.n2_20.put.x.b.c2.n2_44.get.x.c2.n2",
+        "has a later timestamp",
+        "The read began",
+    ),
+    (
+        "sloppy&model=3&do=2.put.x.1.c1.n1_20.kill.n2_20.kill.n3_22.cut.n1.n2-n3-n4-n5_24.put.x.2.c1.n1_60.up.n2_60.up.n3\
+         _64.kill.n1_68.get.x.c2.n2_150.get.x.c2.n2",
+        "failed or timed out",
+        "n4 has no x",
+    ),
+    ("split-votes&prevote=on", "each voted for itself", "Enough servers voted"),
+    ("read-lease&timer=200ms", "the votes kept splitting", "still get its heartbeats"),
+    ("causal-reverse&behind=0", "Cleo saw", "neither the question"),
+    ("payment&lose=request", "still running", "stopped halfway"),
+    ("likes-twice&conflict=merge", "Nothing was counted", "may have taken effect"),
+    ("region-lost&exchange=0", "had already arrived", "One leader put them in order"),
+    ("likes&backoff=breaker", "Salting cooled the hot spot", "wasn’t needed"),
+    ("likes&evict=2s", "came too late", "didn’t save"),
+    ("big-customer&evict=2s", "was declared dead", "One customer overloaded"),
+    ("popular-posts&evict=2s", "no other node had its data", "made them slow too"),
+    ("rack-blind&wl=all", "can’t be read either", "partitions stop"),
+    ("node-loss&rl=three", "Even with everything running", "harmless"),
     ("rack-blind&down=n1-n2", "nothing stops.", "either"),
 ];
 
@@ -96,4 +131,20 @@ fn texts_follow_the_run() {
     };
     let wrong: Vec<String> = VARIATIONS.iter().filter_map(is_wrong).collect();
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+/// Tests are built with overflow checks, so this also catches a duration that ends before it begins.
+#[test]
+fn a_reader_can_crash_any_node_at_any_time() {
+    for preset in preset::all().filter(|preset| preset.views[0] == Pane::Time) {
+        let scenario = preset.scenario();
+        let (script, until_ms) = (scenario.setting("do"), scenario.experiment().until_ns() / 1_000_000);
+        let is_short = until_ms <= 1_000 && !scenario.experiment().script().is_empty();
+        for node in scenario.now().nodes().iter().take(3).filter(|_| is_short) {
+            for at_ms in [1, 3, 5, 7].map(|eighths| until_ms * eighths / 8) {
+                let example = format!("{}&model=3&do={script}_{at_ms}.kill.{}", preset.id, node.id);
+                assert!(!page(&example).starts_with(' '), "{example} has no headline");
+            }
+        }
+    }
 }
