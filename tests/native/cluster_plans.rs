@@ -270,11 +270,21 @@ fn impossible_plans_say_what_to_do() {
     says(&cluster, &[("plan-copies", "5")], "5 copies need 5 brokers");
     says(&cluster, &[("plan-copies", "1")], "Topic orders needs at least 2 copies");
     says(&cluster, &[("plan-add", "1"), ("plan-name:0", "3")], "There already is a broker called 3");
-    let mongodb = read(include_str!("../dumps/mongodb/v8-config-shard.txt")).clusters.remove(0).cluster;
-    let config = mongodb.nodes.iter().position(|node| node.id.as_deref() == Some("config")).unwrap();
-    let (_, html) = page(&mongodb, &[(&format!("plan-remove:{config}"), "on")]);
-    assert!(html.contains("The config servers must keep running"), "{html}");
     says(&read(REASSIGNING).clusters[0].cluster, &[("plan-remove:0", "on")], "remove broker 1 yet");
+}
+
+#[test]
+fn a_plan_neither_removes_nor_reuses_config_servers() {
+    let sample = include_str!("../../figures/src/cluster/input/samples/mongodb.txt");
+    let config = "{ _id: 'config', host: 'cfg/c1:27019,c2:27019,c3:27019', state: 1 },";
+    let text = sample.replacen("{ _id: 'rs1', host", &format!("{config}\n  {{ _id: 'rs1', host"), 1);
+    let cluster = read(&text).clusters.remove(0).cluster;
+    let without = |name: &str| {
+        let node = cluster.nodes.iter().position(|node| node.name.starts_with(name)).unwrap();
+        page(&cluster, &[(&format!("plan-remove:{node}"), "on")]).1
+    };
+    assert!(without("c1").contains("plan a change to the config servers"));
+    assert!(without("db3").contains("After this change"), "{}", without("db3"));
 }
 
 #[test]

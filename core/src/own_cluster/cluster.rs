@@ -98,6 +98,13 @@ pub struct Node {
     pub ranges_at_risk: Option<(u64, u64)>,
 }
 
+impl Node {
+    /// True for a member of MongoDB's config shard, which stores the metadata even if it has no chunks.
+    pub fn is_config_server(&self) -> bool {
+        self.id.as_deref() == Some(CONFIG_SHARD)
+    }
+}
+
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum NodeState {
     #[default]

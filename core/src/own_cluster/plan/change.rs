@@ -33,7 +33,7 @@ pub enum Obstacle {
     NoLayout,
     /// A reassignment would have to keep Confluent's observers, which we left out.
     Observers,
-    /// The change would remove every member of MongoDB's config shard.
+    /// The change would remove a member of MongoDB's config shard, or give it to another shard.
     ConfigServers,
     TooFewNodes {
         copies: usize,

@@ -59,7 +59,7 @@ pub(super) async fn choose(
 ) -> Result<Vec<Shard>, Obstacle> {
     let mut shards = shards_today(cluster);
     let copies = change.copies.unwrap_or_else(|| usual_copies(&shards)).max(1);
-    let mut is_spare = vec![true; roster.nodes.len()];
+    let mut is_spare: Vec<bool> = roster.nodes.iter().map(|node| !node.is_config_server()).collect();
     for shard in &mut shards {
         for node in &shard.today {
             is_spare[*node] = false;

@@ -9,7 +9,7 @@ use super::{
     roster::Roster,
 };
 use crate::{
-    own_cluster::{CONFIG_SHARD, Cluster, Database, Dataset, NodeState, Partition, Replica},
+    own_cluster::{Cluster, Database, Dataset, NodeState, Partition, Replica},
     util::{OrderBy, Pace},
 };
 use alloc::{collections::BTreeMap, vec, vec::Vec};
@@ -32,6 +32,15 @@ pub(super) async fn plan(cluster: &Cluster, change: &Change, pace: &Pace) -> Res
     }
     for (node, is_member) in is_member.iter().enumerate() {
         roster.is_removed[node] |= shard_today[node].is_some() && !is_member && !roster.is_down(node);
+    }
+
+    let is_moved = |node: usize| {
+        shards.iter().any(|shard| shard.members.contains(&node) && !shard.today.contains(&node))
+    };
+    if (0..cluster.nodes.len())
+        .any(|node| cluster.nodes[node].is_config_server() && (roster.is_removed[node] || is_moved(node)))
+    {
+        return Err(Obstacle::ConfigServers);
     }
 
     let mut sizes = vec![Some(0_u64); shards.len()];
@@ -80,13 +89,7 @@ fn check(cluster: &Cluster, roster: &Roster) -> Result<(), Obstacle> {
         partitions().filter(|it| it.leader.is_some()).fold(0_u64, |sum, it| sum.saturating_add(it.weight));
     let is_draining =
         |node: usize| roster.nodes[node].state == NodeState::Leaving && !roster.is_removed[node];
-    let is_config = |node: &usize| cluster.nodes[*node].id.as_deref() == Some(CONFIG_SHARD);
-    let mut config_servers = (0..cluster.nodes.len()).filter(is_config).peekable();
-    if config_servers.peek().is_some() && config_servers.all(|node| roster.is_removed[node]) {
-        Err(Obstacle::ConfigServers)
-    } else if (0..roster.nodes.len()).any(is_draining)
-        || partitions().any(|partition| !partition.moves.is_empty())
-    {
+    if (0..roster.nodes.len()).any(is_draining) || partitions().any(|partition| !partition.moves.is_empty()) {
         Err(Obstacle::ChangeInProgress)
     } else if partitions().any(|partition| partition.weight > 0 && !has_source(partition))
         || cluster.database == Database::Redis && served < REDIS_SLOTS

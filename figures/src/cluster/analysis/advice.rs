@@ -131,6 +131,17 @@ impl Analysis {
                 ),
             ));
         }
+        // Cassandra's replicas are never out of sync here, so with every node up, there are too few of them.
+        if names.cluster.database == Database::Cassandra
+            && names.cluster.nodes.iter().all(|node| node.state.is_running())
+            && (!self.failures.today().is_none()
+                || self.present_case(names.cluster).outlook == Outlook::Stops)
+        {
+            return Some((
+                "Lower the consistency level, or keep more replicas.".into(),
+                format!("{} needs more replicas than some data has.", self.rules.level.label()),
+            ));
+        }
         if self.failures.today().is_none() {
             return None;
         }
@@ -141,15 +152,6 @@ impl Analysis {
             return Some((
                 "Give every slot a master.".into(),
                 "`redis-cli --cluster check` lists the gaps.".into(),
-            ));
-        }
-        // Cassandra's replicas are never out of sync here, so with every node up, there are too few of them.
-        if names.cluster.database == Database::Cassandra
-            && names.cluster.nodes.iter().all(|node| node.state.is_running())
-        {
-            return Some((
-                "Lower the consistency level, or keep more replicas.".into(),
-                format!("{} needs more replicas than some data has.", self.rules.level.label()),
             ));
         }
         let stopped = (0..names.all_partitions().count())
@@ -214,7 +216,10 @@ impl Analysis {
             }
             (_, 1) => format!("Then find out why {who} has fallen behind."),
             (_, 2..) => format!("Then find out why {who} have fallen behind."),
-            (Database::Cassandra, _) if self.rules.level == Level::All && has_copies => {
+            (Database::Cassandra, _) if self.rules.level == Level::All && !has_copies => {
+                "Then keep at least 3 replicas, and choose a lower consistency level.".into()
+            }
+            (Database::Cassandra, _) if self.rules.level == Level::All => {
                 "Then choose a lower consistency level: ALL needs every replica.".into()
             }
             (Database::Cassandra, _) => format!(

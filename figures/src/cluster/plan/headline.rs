@@ -16,7 +16,7 @@ use crate::{
 };
 use quorate_core::{
     own_cluster::{
-        Cluster, Database, Partition, Scope,
+        Cluster, Database, Node, Partition, Scope,
         plan::{Action, Obstacle, Purpose, Traffic},
     },
     util::distinct,
@@ -181,7 +181,14 @@ fn safety(proposal: Proposal) -> String {
         (None, Some((scope, _)), _) => {
             let noun = scope_noun(cluster.database, *scope);
             let logins = if cluster.has_weak_logins() { ", but logins may fail" } else { "" };
-            format!("your cluster survives losing any one {noun}{}{logins}", conditions::unless(cluster))
+            let level = match cluster.database {
+                Database::Cassandra => format!(" at {}", comparison.rules.level.label()),
+                _ => String::new(),
+            };
+            format!(
+                "your cluster survives losing any one {noun}{level}{}{logins}",
+                conditions::unless(cluster)
+            )
         }
         (None, None, Some((scope, row))) => {
             format!("losing one {} can still stop {}", scope_noun(cluster.database, *scope), amount(row))
@@ -197,7 +204,9 @@ fn risks(proposal: Proposal) -> String {
     let too_few = conditions::too_few_replicas(&plan.after, &comparison.rules);
     let harmless = rows.iter().take_while(|(_, row)| row.after == 0).last();
     let Some((scope, _)) = harmless.filter(|_| rows.iter().all(|(_, row)| row.after <= row.today)) else {
-        return too_few;
+        let has_config_shard = plan.after.nodes.iter().any(Node::is_config_server);
+        let config = "If the config servers lose their majority, the whole cluster may stop.";
+        return sentences([&too_few, if has_config_shard { config } else { "" }]);
     };
     let amount = |row: &Row| comparison.amount(database, row.after);
     let larger = rows.iter().find(|(_, row)| row.after > 0).map(|(scope, row)| {
@@ -285,8 +294,8 @@ pub(super) fn of_obstacle(cluster: &Cluster, obstacle: Obstacle) -> Answer {
             "Our plan would drop them. Use Confluent's own tools, or paste only the other topics.",
         ),
         Obstacle::ConfigServers => Answer::new(
-            "The config servers must keep running",
-            "They store the cluster's metadata, so replace them one at a time. `transitionToDedicatedConfigServer` moves their chunks to the other shards.",
+            "We can't plan a change to the config servers",
+            "They store the cluster's metadata, and this plan would remove or reuse one of them. Replace them by hand, one at a time. `transitionToDedicatedConfigServer` moves their chunks to the other shards.",
         ),
         Obstacle::NoLayout => {
             let detail = if cluster.database == Database::Cassandra {

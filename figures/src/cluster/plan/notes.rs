@@ -193,7 +193,9 @@ fn warnings(proposal: Proposal) -> [(bool, &'static str); 15] {
             "A member that switches to another shard must start with an empty data directory.",
         ),
         (
-            is(Database::MongoDb) && (0..cluster.nodes.len()).any(|node| !holds_data(node)),
+            is(Database::MongoDb)
+                && (0..cluster.nodes.len())
+                    .any(|node| !holds_data(node) && !cluster.nodes[node].is_config_server()),
             "A shard has no chunks in this output, so the plan treats its members as spare. Finish `removeShard` for it before you reuse or remove them.",
         ),
         (

@@ -246,8 +246,8 @@ impl<'a> Matrix<'a> {
             ("result", Outlook::Works) => tag("td", "sum").with_text("nothing stops"),
             ("result", Outlook::Unknown) => tag("td", "sum").with_text("unknown"),
             ("result", Outlook::Stops) => tag("td", "sum bad").with_text("data stops"),
-            (_, Outlook::Stops) if self.analysis.has_hidden_risk(case) => {
-                tag("td", "sum bad").with_text("maybe all")
+            (_, Outlook::Stops) if self.analysis.has_hidden_risk(case) && *name != "offline" => {
+                tag("td", "sum bad").with_text(format!("{} or more", names.number(case.impact.stopped)))
             }
             (_, Outlook::Unknown) if names.cluster.database == Database::MongoDb => {
                 tag("td", "sum").with_text("unknown")

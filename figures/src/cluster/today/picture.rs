@@ -167,7 +167,12 @@ impl Picture<'_> {
             NodeState::Leaving => "leaving".into(),
             NodeState::Moving => "moving".into(),
             NodeState::Up if names.cluster.database == Database::Redis && holding.replicas > 0 => {
-                if holding.leaders > 0 { "master" } else { "replica" }.into()
+                match (holding.leaders > 0, self.failure.is_some()) {
+                    (true, _) => "master",
+                    (false, true) => "replica now",
+                    (false, false) => "replica",
+                }
+                .into()
             }
             NodeState::Up if holding.replicas == 0 && !self.analysis.is_placed => String::new(),
             NodeState::Up if names.words.unit.is_none() => names.share(holding.weight),
