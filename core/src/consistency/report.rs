@@ -56,7 +56,7 @@ mod tests {
         assert_eq!(
             end,
             "  \
-  acknowledged-kept    FAILED at 9 ms: The write x=1 was acknowledged at 3 ms and is lost: n2, which has led since 9 ms, does not have it.
+  acknowledged-kept    FAILED at 9 ms: The write x=1 was acknowledged at 3 ms and is lost: n2, which became the leader at 9 ms, does not have it.
   applied-once         passed: No replica applied a write twice.
   one-writer           passed: No two nodes accepted writes at the same time.
   linearizable         passed: Clients saw what a single copy of the data would have returned.
@@ -71,7 +71,7 @@ mod tests {
   same-data            passed: Replicas that applied the same entry have the same data.
   converged            passed: At the end all running replicas have the same data.
 lost
-  The write x=1 was acknowledged at 3 ms and is lost: n2, which has led since 9 ms, does not have it.
+  The write x=1 was acknowledged at 3 ms and is lost: n2, which became the leader at 9 ms, does not have it.
 dropped
   The write x=2 was never acknowledged and is gone: n1 had it last, until 5 ms.
 "

@@ -81,7 +81,7 @@ mod acknowledged_writes {
     fn asynchronous_replication_loses_writes_that_the_new_leader_lacks() {
         let mut stage = three_writes();
         stage.at(35).on(1, EventKind::Crashed).at(47).lead(2, 2, 2);
-        let sentence = "The write x=3 was acknowledged at 32 ms and is lost: n2, which has led since 47 ms, does not have it.";
+        let sentence = "The write x=3 was acknowledged at 32 ms and is lost: n2, which became the leader at 47 ms, does not have it.";
         assert_fails(&stage, Guarantee::AcknowledgedKept, (47, Some(OpAt(2))), sentence);
         assert_eq!(violated(&stage), [Guarantee::AcknowledgedKept]);
         let lost = fates(&stage.trace()).lost;

@@ -1,7 +1,7 @@
 use super::{Interval, StepFunction};
 use crate::{
     trace::{ActorAt, Event, EventKind, Trace},
-    util::PartitionId,
+    util::{OrderBy, PartitionId},
 };
 use alloc::{vec, vec::Vec};
 
@@ -56,7 +56,14 @@ impl Leadership {
         let mut leadership =
             Leadership { leaders: StepFunction::new(0), failovers: Vec::new(), end_ns: trace.end_ns };
         let mut nodes = vec![NodeState::default(); trace.actors.len()];
-        for event in &trace.events {
+        // A leader may only notice later that its lease has ended.
+        let at_ns = |event: &Event| match event.what {
+            EventKind::LeaseEnded { since_ns, .. } => since_ns,
+            _ => event.at_ns,
+        };
+        let mut events: Vec<&Event> = trace.events.iter().collect();
+        events.order_by_key(|event| at_ns(event));
+        for event in events {
             leadership.follow(event, partition);
             let Some(node) = nodes.get_mut(event.actor.at()) else { continue };
             let before = *node;
@@ -66,7 +73,7 @@ impl Leadership {
                 continue;
             }
             let leaders = nodes.iter().filter(|node| node.counts()).count() as u32;
-            leadership.leaders.set(event.at_ns, leaders);
+            leadership.leaders.set(at_ns(event), leaders);
             let is_death = matches!(event.what, EventKind::Killed | EventKind::Crashed | EventKind::Paused);
             if leaders == 0 && is_death {
                 leadership.failovers.push(Failover {
@@ -179,11 +186,12 @@ mod tests {
         let mut story = story(1, 2);
         let op = story.put(0, "k", "a");
         story.leads(0, 1, 1, 0);
-        story.event(100, 1, EventKind::LeaseEnded { partition: P1, since_ns: 0 });
+        // The leader only notices at 100 that its lease ended at 70.
+        story.event(100, 1, EventKind::LeaseEnded { partition: P1, since_ns: 70 });
         story.accepts(130, 1, 1, op);
         story.event(600, 1, EventKind::Crashed);
         let found = Leadership::of(&story.trace, P1);
-        assert_eq!(found.unled_ns(), 30 + 400);
+        assert_eq!(found.unled_ns(), 60 + 400);
         assert_eq!(found.failovers().len(), 1);
         assert_eq!(found.failovers()[0].length_ns(), None);
     }

@@ -66,7 +66,10 @@ impl Lost {
         let (node, at) = (names.actor(self.node), time_text(self.at_ns));
         match self.why {
             LossReason::LeaderLacks { since_ns } => {
-                format!("{fate}: {node}, which has led since {}, does not have it.", time_text(since_ns))
+                format!(
+                    "{fate}: {node}, which became the leader at {}, does not have it.",
+                    time_text(since_ns)
+                )
             }
             LossReason::LeaderDiscarded => format!("{fate}: {node}, which leads, discarded it at {at}."),
             LossReason::Conflict => format!("{fate}: {node} chose another write at {at}."),

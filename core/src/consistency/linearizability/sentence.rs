@@ -102,8 +102,13 @@ impl<'a> Story<'a> {
         let is_older = self.writers(older).all(|(_, op)| op.end.is_some_and(|end| end < a.start));
         (is_rest_written && is_older).then(|| {
             let after = self.names.after(b.start, end);
+            // If the two writes overlapped, neither value is the older one.
+            let is_before = self
+                .writers(older)
+                .all(|(_, old)| self.writers(newer).all(|(_, new)| old.end <= Some(new.start)));
+            let which = if is_before { "an older" } else { "a different" };
             format!(
-                "{} began {after} {} had ended, and returned an older value.",
+                "{} began {after} {} had ended, and returned {which} value.",
                 self.names.in_words(second),
                 self.names.in_words(first)
             )

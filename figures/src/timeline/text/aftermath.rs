@@ -1,26 +1,20 @@
-//! What is still wrong when a run ends. A headline tells one thing, and a mode that is stuck breaks no guarantee, so it would
+//! What else is wrong with a run. A headline tells one thing, and a mode that is stuck breaks no guarantee, so it would
 //! otherwise look like the best one.
 
 use super::{Story, outage};
 use crate::{text::several, timeline::Lane, view::Headline};
 use quorate_core::util::distinct;
 
-/// The maximum number of sentences to add.
-const MOST: usize = 2;
-
-/// Adds the worst troubles that the headline doesn't mention yet.
+/// Adds each mode's worst trouble, unless the headline mentions it already.
 pub(super) fn add(story: &Story<'_>, Headline { title, mut second }: Headline) -> Headline {
     type Trouble = fn(&Story<'_>, &Lane<'_>) -> Option<String>;
-    const WORST_FIRST: [Trouble; 4] = [stranded, leaderless, unanswered, unstable];
-    let mut added = 0;
-    for trouble in WORST_FIRST.into_iter().filter(|_| story.is_over()) {
-        let sentences: Vec<Option<String>> = story.lanes.iter().map(|lane| trouble(story, lane)).collect();
-        for sentence in sentences.iter().flatten() {
-            if added < MOST && !title.contains(sentence) && !second.contains(sentence) {
-                let modes = (0..sentences.len()).filter(|mode| sentences[*mode].as_ref() == Some(sentence));
-                second = format!("{second} {}", story.in_modes(&modes.collect::<Vec<_>>(), sentence.clone()));
-                added += 1;
-            }
+    const WORST_FIRST: [Trouble; 5] = [stranded, leaderless, unconfirmed, unanswered, unstable];
+    let worst = |lane| WORST_FIRST.iter().find_map(|trouble| trouble(story, lane));
+    let sentences: Vec<Option<String>> = story.lanes.iter().map(worst).collect();
+    for sentence in sentences.iter().flatten() {
+        if !title.contains(sentence) && !second.contains(sentence) {
+            let modes = (0..sentences.len()).filter(|mode| sentences[*mode].as_ref() == Some(sentence));
+            second = format!("{second} {}", story.in_modes(&modes.collect::<Vec<_>>(), sentence.clone()));
         }
     }
     Headline { title, second: second.trim().into() }
@@ -34,11 +28,16 @@ fn leaderless(story: &Story<'_>, lane: &Lane<'_>) -> Option<String> {
     outage::no_leader(lane, story.until_ns).filter(|_| !lane.trace.has_pipeline)
 }
 
+fn unconfirmed(story: &Story<'_>, lane: &Lane<'_>) -> Option<String> {
+    let facts = lane.spans.facts(lane.trace, story.until_ns);
+    (story.is_over() && facts.writes > 0 && facts.acknowledged == 0).then(|| "No write got an “ok”.".into())
+}
+
 /// Counts the requests that have waited longer than any successful one took.
 fn unanswered(story: &Story<'_>, lane: &Lane<'_>) -> Option<String> {
     let all = story.lanes.iter().flat_map(|lane| &lane.trace.operations);
-    let longest_ns = all.filter_map(|op| Some(op.done_ns()? - op.start_ns)).max()?;
-    let open = lane.trace.operations.iter().filter(|op| op.end_ns.is_none());
+    let longest_ns = all.filter_map(|op| Some(op.done_ns()? - op.start_ns)).max().unwrap_or(0);
+    let open = lane.trace.operations.iter().filter(|op| op.end_ns.is_none() && story.is_over());
     let count = open.filter(|op| op.start_ns + longest_ns < lane.trace.end_ns).count() as u32;
     (count > 0)
         .then(|| format!("{} still waiting at the end.", several(count, "request was", "requests were")))
@@ -50,5 +49,5 @@ fn unstable(story: &Story<'_>, lane: &Lane<'_>) -> Option<String> {
     let count = outage::replacements(lane, story.until_ns);
     // If the modes differ, a headline about failovers gives their numbers.
     (counts.len() == 1 && count > lane.spans.off.all().len().max(1))
-        .then(|| format!("In all, the leader was replaced {count} times."))
+        .then(|| format!("In all, {} was replaced {count} times.", outage::the_leader(lane)))
 }

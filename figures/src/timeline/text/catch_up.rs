@@ -55,10 +55,11 @@ pub(super) fn stand_in(story: &Story<'_>) -> Option<Headline> {
 
 /// A headline about the first replica that caught up on missed writes.
 pub(super) fn repaired(story: &Story<'_>) -> Option<Headline> {
-    story.lanes.iter().enumerate().find_map(|(mode, lane)| {
-        let Headline { title, second } = repaired_in(lane, story.until_ns)?;
-        Some(Headline { title: story.in_modes(&[mode], title), second })
-    })
+    let each: Vec<Option<Headline>> =
+        story.lanes.iter().map(|lane| repaired_in(lane, story.until_ns)).collect();
+    let first = each.iter().flatten().next()?;
+    let alike: Vec<usize> = (0..each.len()).filter(|mode| each[*mode].as_ref() == Some(first)).collect();
+    Some(Headline { title: story.in_modes(&alike, first.title.clone()), second: first.second.clone() })
 }
 
 fn repaired_in(lane: &Lane<'_>, until_ns: u64) -> Option<Headline> {
@@ -94,7 +95,11 @@ fn repaired_in(lane: &Lane<'_>, until_ns: u64) -> Option<Headline> {
                 None => format!("{who} got {writes} that it had missed."),
             };
             let kept = if count == 1 { "it as a hint" } else { "them as hints" };
-            (title, format!("Another node had kept {kept}."))
+            let hints = trace.events[..trace.events_until(until_ns)].iter();
+            let hints =
+                hints.filter(|event| matches!(event.what, EventKind::Hinted { whom, .. } if whom == node));
+            let rest = if hints.count() as u32 > count { " Not all hints have arrived." } else { "" };
+            (title, format!("Another node had kept {kept}.{rest}"))
         }
         _ => (
             format!("{who} got {writes} that it had missed."),

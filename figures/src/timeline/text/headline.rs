@@ -21,8 +21,8 @@ const WORST_FIRST: [Guarantee; 15] = [
     Guarantee::SameData,
     Guarantee::ReadYourWrites,
     Guarantee::MonotonicReads,
-    Guarantee::FreshReads,
     Guarantee::ConsistentPrefix,
+    Guarantee::FreshReads,
     Guarantee::MonotonicWrites,
     Guarantee::WritesFollowReads,
     Guarantee::SeenFirst,
@@ -88,10 +88,12 @@ impl Story<'_> {
         Headline { title, second: format!("{} {second}", worst.unwrap_or_default()).trim().into() }
     }
 
-    /// The number of writes that got an error or a timeout in `other`, but not in `lane`.
+    /// The number of writes that got no “ok” in `other`, but did in `lane`.
     fn extra_failures(&self, lane: &Lane<'_>, other: &Lane<'_>) -> usize {
         let has_failed = |op: &Operation| {
-            op.kind.is_write() && op.outcome != Outcome::Ok && op.end_ns.is_some_and(|ns| ns <= self.until_ns)
+            op.kind.is_write()
+                && op.outcome != Outcome::Ok
+                && op.end_ns.map_or(self.is_over(), |ns| ns <= self.until_ns)
         };
         let twins = lane.trace.operations.iter().zip(&other.trace.operations);
         twins.filter(|(here, there)| has_failed(there) && !has_failed(here)).count()
@@ -129,13 +131,15 @@ impl Story<'_> {
         let name = |other: &Lane<'_>| {
             let facts = other.spans.facts(other.trace, self.until_ns);
             let price = match self.extra_failures(lane, other) {
-                _ if facts.writes > 0 && facts.acknowledged == 0 => " (which confirmed no write)",
+                _ if facts.writes > 0 && facts.acknowledged == 0 && !self.is_over() => {
+                    " (which has confirmed no write)"
+                }
                 0 => "",
                 _ if rule == Guarantee::FreshReads => {
                     " (where a write got no “ok”, so reads may still miss it)"
                 }
-                1 => " (where a write got no “ok” instead)",
-                _ => " (where writes got no “ok” instead)",
+                1 => " (where a write got no “ok”)",
+                _ => " (where writes got no “ok”)",
             };
             format!("“{}”{price}", other.title)
         };

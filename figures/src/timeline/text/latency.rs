@@ -9,7 +9,10 @@ use quorate_core::{
 
 pub(super) fn headline(story: &Story<'_>) -> Headline {
     let took = |lane: &Lane<'_>| lane.spans.facts(lane.trace, story.until_ns).mean_ns;
-    let second = || waiting(story).or_else(|| reads(story)).or_else(|| at_risk(story)).unwrap_or_default();
+    let second = || {
+        let sentences = [waiting(story).or_else(|| reads(story)), at_risk(story)];
+        sentences.into_iter().flatten().collect::<Vec<_>>().join(" ")
+    };
     let times: Vec<Option<u64>> = story.lanes.iter().map(took).collect();
     let title = match story.lanes {
         [lane] => one(lane, story.until_ns),
@@ -70,16 +73,15 @@ fn one(lane: &Lane<'_>, until_ns: u64) -> String {
     }
 }
 
-/// Names the modes in which no write has succeeded, if several modes are compared.
+/// Names the modes in which no write has succeeded yet, if several modes are compared and the run goes on.
 fn waiting(story: &Story<'_>) -> Option<String> {
     let is_open = |lane: &&Lane<'_>| {
         let facts = lane.spans.facts(lane.trace, story.until_ns);
         facts.writes > 0 && facts.mean_ns.is_none()
     };
     let titles: Vec<&str> = story.lanes.iter().filter(is_open).map(|lane| lane.title.as_str()).collect();
-    let state =
-        if story.is_over() { "no write got its “ok” before the run ended" } else { "still waiting" };
-    (1..story.lanes.len()).contains(&titles.len()).then(|| format!("{}: {state}.", titles.join(" and ")))
+    (!story.is_over() && (1..story.lanes.len()).contains(&titles.len()))
+        .then(|| format!("{}: still waiting.", titles.join(" and ")))
 }
 
 /// The mean read latency in leaderless replication, if it differs between modes.

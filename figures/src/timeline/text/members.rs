@@ -64,10 +64,13 @@ pub fn changed_members(trace: &Trace, until_ns: u64) -> Option<Headline> {
                 "So far, the change hasn’t finished.",
             )
         }
+        (Standing::Joining, _) if until_ns >= trace.end_ns && super::is_cut_at_end(trace) => {
+            (format!("{who} is joining."), "It needs the data first, and a link is still down.")
+        }
         (Standing::Joining, _) => (format!("{who} is joining."), joining),
         (Standing::Member, _) => (format!("{who} joined{took}."), joining),
         (Standing::Leaving, _) => {
-            (format!("{who} is leaving."), "It stays until the other nodes can do without it.")
+            (format!("{who} is leaving."), "It stays a member until the other nodes can do without it.")
         }
         (_, Some((heir, ..))) => (format!("{} replaced {who}{took}.", actor(trace, heir)), joining),
         _ if since_ns.is_some_and(|ns| has_stepped_down(trace, node, ns..=at_ns)) => (

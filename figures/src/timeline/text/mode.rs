@@ -21,7 +21,7 @@ use quorate_core::{
 pub fn titles(scenario: &Scenario) -> Vec<(String, String)> {
     /// A function that derives a mode's title and explanation from its rules.
     type Name = fn(&Rules) -> (String, String);
-    const NAMES: [Name; 19] = [
+    const NAMES: [Name; 18] = [
         |rules| pipeline::title(rules).unwrap_or_else(|| mode(rules.ack)),
         |rules| give_up(rules.give_up_ns),
         |rules| fence(rules.fence),
@@ -36,7 +36,6 @@ pub fn titles(scenario: &Scenario) -> Vec<(String, String)> {
         |rules| rejoin(rules.rejoin),
         |rules| min_followers(rules.min_followers),
         |rules| gives_up_each(rules.gives_up_each),
-        |rules| lag(rules.in_sync_lag_ns()),
         |rules| eligible(rules.has_eligible_replicas),
         |rules| judge(rules.judge),
         |rules| store(rules.store),
@@ -55,22 +54,29 @@ pub fn titles(scenario: &Scenario) -> Vec<(String, String)> {
         return quorum_mode::titles(scenario);
     }
     let texts = |name: &Name| scenario.modes().iter().map(|mode| name(&mode.leader)).collect::<Vec<_>>();
-    let titles = distinguished(NAMES.iter().map(texts).collect(), 5);
+    // The default lag follows from `ack`, so it would only repeat that.
+    let has_own_lag = scenario.modes().iter().any(|mode| mode.leader.lag_ns > 0);
+    let lag: Option<Name> = has_own_lag.then_some(|rules| lag(rules.in_sync_lag_ns()));
+    let titles = distinguished(NAMES.iter().chain(&lag).map(texts).collect(), scenario);
     let words = words(scenario);
     titles.iter().map(|(title, what)| (in_words_of(words, title), in_words_of(words, what))).collect()
 }
 
 /// Picks names for modes from one list of names per rule. It takes the first list in which they differ, and adds later rules to
-/// titles that are still the same. The first `decisive` rules are added whenever they differ, so that no setting gets the blame
-/// for another.
-pub(super) fn distinguished(mut rules: Vec<Vec<(String, String)>>, decisive: usize) -> Vec<(String, String)> {
+/// titles that are still the same. Once the reader has changed a mode, it adds every rule that differs, so that no setting gets the
+/// blame for another.
+pub(super) fn distinguished(
+    mut rules: Vec<Vec<(String, String)>>,
+    scenario: &Scenario,
+) -> Vec<(String, String)> {
+    let modes = scenario.modes();
+    let is_changed = modes.iter().all(|mode| mode.system.is_none()) && modes != scenario.example().modes();
     let first = rules.iter().position(|names| names.iter().any(|name| *name != names[0])).unwrap_or(0);
     let mut titles = rules.remove(first);
-    for (rule, names) in rules.iter().enumerate() {
+    for names in &rules {
         let before = titles.clone();
         for (at, (title, _)) in titles.iter_mut().enumerate() {
-            let mut rivals =
-                before.iter().zip(names).filter(|(other, _)| rule + 1 < decisive || other.0 == *title);
+            let mut rivals = before.iter().zip(names).filter(|(other, _)| is_changed || other.0 == *title);
             if rivals.any(|(_, name)| name.0 != names[at].0) {
                 *title = format!("{title}, {}", lower(&names[at].0));
             }

@@ -2,7 +2,7 @@
 
 use super::{Story, actor, instant, operation_name, pipeline, span, story::is_async};
 use crate::{
-    text::{lower, several},
+    text::{capital, list, lower, several},
     timeline::Lane,
     view::Headline,
 };
@@ -25,8 +25,23 @@ pub(super) fn replacements(lane: &Lane<'_>, until_ns: u64) -> usize {
     leaders(lane, until_ns).windows(2).filter(|pair| pair[0].actor != pair[1].actor).count()
 }
 
+/// Names the leader that [`replacements`] counts.
+pub(super) fn the_leader(lane: &Lane<'_>) -> String {
+    let partitions = distinct(lane.spans.leads.all().iter().map(|lead| lead.value.partition));
+    match lane.trace.operations.first().filter(|_| partitions.len() > 1) {
+        Some(op) => format!("the leader of {}", op.partition),
+        None => "the leader".into(),
+    }
+}
+
 /// A headline about the last failover, or about the number of failovers if that differs between modes.
 pub(super) fn failover(story: &Story<'_>) -> Option<Headline> {
+    let Headline { title, second } = changes(story)?;
+    let failed = unanswered(story).map(|failed| failed.title).unwrap_or_default();
+    Some(Headline { title, second: format!("{second} {failed}").trim().into() })
+}
+
+fn changes(story: &Story<'_>) -> Option<Headline> {
     if story.lanes.iter().any(|lane| lane.trace.has_pipeline) {
         // A write pipeline has no failovers to compare across modes, so describe the first mode that has a change to report.
         let change = |(mode, lane)| Some(story.in_modes(&[mode], last_change(lane, story.until_ns)?));
@@ -59,7 +74,7 @@ pub(super) fn failover(story: &Story<'_>) -> Option<Headline> {
                         changes.rfind(|pair| lane.spans.off.at(pair[0].actor, pair[1].from_ns).is_some())?;
                     Some(format!(" With “{}”, {}", lane.title, last_change(lane, after_crash[1].from_ns)?))
                 };
-                let last: String = story.lanes.iter().filter_map(last).collect();
+                let last: String = story.lanes.iter().filter_map(last).take(2).collect();
                 let nodes = several(count, "node", "nodes");
                 if changes.iter().any(|changes| *changes > count as usize) {
                     format!("Only {nodes} really crashed.{last}")
@@ -68,7 +83,11 @@ pub(super) fn failover(story: &Story<'_>) -> Option<Headline> {
                 }
             }
         };
-        let title = format!("The leader was replaced {}.", each.collect::<Vec<_>>().join(" or "));
+        let title = format!(
+            "{} was replaced {}.",
+            capital(&the_leader(&story.lanes[0])),
+            each.collect::<Vec<_>>().join(" or ")
+        );
         return Some(Headline { title, second });
     }
     let changes: Vec<Option<String>> =
@@ -77,8 +96,7 @@ pub(super) fn failover(story: &Story<'_>) -> Option<Headline> {
         let modes: Vec<usize> =
             (0..changes.len()).filter(|mode| changes[*mode].as_ref() == Some(title)).collect();
         let title = story.in_modes(&modes, title.clone());
-        let failed = unanswered(story).map(|failed| failed.title).unwrap_or_default();
-        Headline { title, second: format!("{} {failed}", nothing_lost(story)).trim().into() }
+        Headline { title, second: nothing_lost(story) }
     })
 }
 
@@ -95,9 +113,7 @@ fn last_change(lane: &Lane<'_>, until_ns: u64) -> Option<String> {
     let [.., old, new] = leaders.as_slice() else { return None };
     Some(if old.actor == new.actor {
         format!("{} was the leader again after {}.", name(new), span(new.from_ns - old.to_ns))
-    } else if let Some(crashed_ns) =
-        crash(old, new.from_ns).or_else(|| crash(old, old.to_ns.min(new.from_ns)))
-    {
+    } else if let Some(crashed_ns) = crash(old, old.to_ns.min(new.from_ns)) {
         let how = how_stopped(lane, old.actor, crashed_ns);
         format!(
             "{} became the leader {} after {} {how}.",
@@ -188,6 +204,9 @@ fn nothing_lost(story: &Story<'_>) -> String {
     {
         return warning;
     }
+    if story.lanes.iter().all(|lane| lane.spans.facts(lane.trace, story.until_ns).acknowledged == 0) {
+        return String::new();
+    }
     let is_planned = |lane: &Lane<'_>| {
         lane.spans.off.all().is_empty()
             && lane.trace.messages.iter().any(|message| message.topic == Topic::HandOver)
@@ -235,30 +254,56 @@ pub(super) fn unanswered(story: &Story<'_>) -> Option<Headline> {
             modes.iter().map(|mode| format!("{} ({})", failures[*mode], lower(&story.lanes[*mode].title)));
         format!("Of {all} requests, {} {verb}.", each.collect::<Vec<_>>().join(" or "))
     };
-    // The likeliest cause is the last crash that overlaps the first failure.
-    let failures = lane.trace.operations.iter().filter(|op| op.outcome != Outcome::Ok);
-    let (failed_ns, sent_ns) = failures.filter_map(|op| Some((op.end_ns?, op.start_ns))).min()?;
-    let outages =
-        || lane.spans.off.all().iter().filter(|off| off.from_ns <= failed_ns && off.to_ns > sent_ns);
-    let down = outages().next_back();
-    let together = |off: &Span<_>| outages().filter(|other| other.from_ns == off.from_ns).count();
-    let who = |off: &Span<_>| match together(off) {
-        1 => actor(lane.trace, off.actor),
-        count => format!("{count} nodes"),
-    };
-    let second = match down {
-        _ if modes.len() < story.lanes.len() => "No request has failed in the other setups.".into(),
-        Some(off) if off.to_ns <= story.until_ns && together(off) == 1 => {
-            format!("{} was down for {}.", actor(lane.trace, off.actor), span(off.to_ns - off.from_ns))
-        }
-        Some(off) => {
-            let how = how_stopped(lane, off.actor, off.from_ns);
-            format!("{} {how} at {}.", who(off), instant(off.from_ns))
-        }
-        None => String::new(),
+    let second = if modes.len() < story.lanes.len() {
+        "No request has failed in the other setups.".into()
+    } else {
+        circumstances(lane, story.until_ns)
     };
     let spared = if story.lanes.len() == 1 { spared_partitions(lane, story.until_ns) } else { "" };
     Some(Headline { title, second: format!("{second} {spared}").trim().into() })
+}
+
+/// Says what was broken while the first request that failed was on its way. That need not be the cause, so it doesn't say "because".
+fn circumstances(lane: &Lane<'_>, until_ns: u64) -> String {
+    let failures = lane.trace.operations.iter().filter(|op| op.outcome != Outcome::Ok);
+    let Some((to_ns, from_ns)) = failures.filter_map(|op| Some((op.end_ns?, op.start_ns))).min() else {
+        return String::new();
+    };
+    let outages = lane.spans.off.all().iter().filter(|off| off.from_ns <= to_ns && off.to_ns > from_ns);
+    let outages: Vec<_> = outages.collect();
+    let is_cut = lane.trace.splits.iter().any(|split| split.from_ns <= to_ns && split.to_ns > from_ns);
+    let is_lease_over = lane.trace.events[..lane.trace.events_until(to_ns)]
+        .iter()
+        .any(|event| event.at_ns >= from_ns && matches!(event.what, EventKind::LeaseEnded { .. }));
+    let is_slow = lane.spans.requests.iter().any(|(op, request)| {
+        let op = lane.trace.operation(op);
+        (op.end_ns, op.outcome) == (Some(to_ns), Outcome::Unknown) && request.short.is_some()
+    });
+    let others = [
+        (is_cut, "a link was down"),
+        (is_lease_over, "the leader’s lease had ended"),
+        (is_slow && !is_cut, "too few replicas answered in time"),
+    ];
+    let mut facts: Vec<String> =
+        others.into_iter().filter(|(applies, _)| *applies).map(|(_, text)| text.into()).collect();
+    match outages[..] {
+        [] if facts.is_empty() => return String::new(),
+        [] => {}
+        [off] if facts.is_empty() => {
+            let node = actor(lane.trace, off.actor);
+            return if off.to_ns <= until_ns {
+                format!("{node} was down for {}.", span(off.to_ns - off.from_ns))
+            } else {
+                format!("{node} {} at {}.", how_stopped(lane, off.actor, off.from_ns), instant(off.from_ns))
+            };
+        }
+        [off] => facts.insert(0, format!("{} was down", actor(lane.trace, off.actor))),
+        _ => {
+            let count = distinct(outages.iter().map(|off| off.actor)).len() as u32;
+            facts.insert(0, format!("{} down", several(count, "node was", "nodes were")));
+        }
+    }
+    format!("When the first one failed, {}.", list(&facts))
 }
 
 /// Points out that all failed requests went to one partition, if the clients used several.

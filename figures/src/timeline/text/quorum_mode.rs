@@ -20,7 +20,7 @@ pub(super) fn titles(scenario: &Scenario) -> Vec<(String, String)> {
     let rules = || scenario.modes().iter().map(|mode| &mode.quorum);
     let waits: Vec<(String, String)> = rules().map(|rules| waits(rules, scenario)).collect();
     let others = NAMES.iter().map(|name| rules().map(name).collect::<Vec<_>>());
-    distinguished([waits].into_iter().chain(others).collect(), 4)
+    distinguished([waits].into_iter().chain(others).collect(), scenario)
 }
 
 /// The consistency levels of reads and writes, and how many replicas they need.

@@ -28,7 +28,10 @@ fn the_headline_names_the_worst_thing_that_has_happened() {
     assert_eq!(at(40)[0], "n1 crashed, and there has been no leader for 5 ms.");
     assert_eq!(
         at(30),
-        ["Writes took 9 ms (asynchronous), 20 ms (semi-synchronous).", "Synchronous: still waiting."]
+        [
+            "Writes took 9 ms (asynchronous), 20 ms (semi-synchronous).",
+            "Synchronous: still waiting. Asynchronous: for up to 9 ms, only one node had an acknowledged write."
+        ]
     );
 }
 

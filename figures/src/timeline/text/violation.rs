@@ -34,7 +34,11 @@ pub(super) fn headline(lane: &Lane<'_>, verdict: &Verdict, until_ns: u64) -> Hea
     });
     let second = match (verdict.rule, op) {
         (Guarantee::AcknowledgedKept, op) => op
-            .and_then(|op| reused_id(lane.trace, op, until_ns).or_else(|| older_value_won(lane.trace, op)))
+            .and_then(|op| {
+                reused_id(lane.trace, op, until_ns)
+                    .or_else(|| older_value_won(lane.trace, op))
+                    .or_else(|| taken_by_old_leader(lane, op))
+            })
             .or_else(|| how_lost(lane, until_ns)),
         (Guarantee::FreshReads, Some(op)) => quorum::gap_in_quorum(lane, op)
             .or_else(|| quorum::no_lag(lane, op))
@@ -212,6 +216,15 @@ fn old_leader_accepted(lane: &Lane<'_>, verdict: &Verdict, op: OpAt, until_ns: u
     ))
 }
 
+/// Explains a lost write that a leader took after it had been replaced.
+fn taken_by_old_leader(lane: &Lane<'_>, op: OpAt) -> Option<String> {
+    let old = lane.spans.accepted_by(op)?;
+    let (new, _) = leader(lane, lane.trace.operation(op).partition, lane.trace.operation(op).start_ns)?;
+    let [old_name, new_name] = [old, new].map(|node| actor(lane.trace, node));
+    let write = operation_name(lane.trace, op);
+    (old != new).then(|| format!("{old_name} accepted {write}, although {new_name} was the leader by then."))
+}
+
 /// Says why only one of two concurrent writes was kept.
 fn how_overwritten(lane: &Lane<'_>, op: OpAt) -> String {
     let versions = &lane.trace.versions;
@@ -221,7 +234,16 @@ fn how_overwritten(lane: &Lane<'_>, op: OpAt) -> String {
             .iter()
             .any(|(_, other)| other.op != op && (other.key, other.clock_us) == (lost.key, lost.clock_us))
     });
-    let why = if is_tie { "had the same timestamp" } else { "were in conflict" };
+    let has_earlier_rival = lost.is_some_and(|lost| {
+        versions
+            .iter()
+            .any(|(_, other)| other.key == lost.key && other.op < op && other.clock_us > lost.clock_us)
+    });
+    let why = match (is_tie, has_earlier_rival) {
+        (true, _) => "had the same timestamp",
+        (_, true) => "got their timestamps in the wrong order",
+        _ => "were in conflict",
+    };
     format!("The two writes {why}, and only one value was kept.")
 }
 
