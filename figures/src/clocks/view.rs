@@ -134,7 +134,9 @@ fn headline(options: &ClockOptions) -> Headline {
     if options.story == ClockStory::Reverse && [first.is_good, last.is_good] == [Some(true); 2] {
         return first.headline.clone();
     }
-    if first.is_good != Some(false) || last.is_good != Some(true) {
+    let is_luck =
+        options.story == ClockStory::Wait && options.ahead_ns.max(options.behind_ns) > options.bound_ns;
+    if first.is_good != Some(false) || last.is_good != Some(true) || is_luck {
         return last.headline.clone();
     }
     let (title, detailed_panel) = match options.story {

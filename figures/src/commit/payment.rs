@@ -319,12 +319,10 @@ impl Payment {
             Ending::Blocked => "Two-phase commit was stuck with its locks.".into(),
             _ => format!("Two-phase commit held its locks for {}.", length(self.locked_ns())),
         };
+        let is_stuck = saga.event_ns(Event::Logs(Record::Stuck)).is_some();
         let gap = match saga.run.ending() {
-            Ending::Halfway
-                if !saga.is_abandoned() && saga.event_ns(Event::Logs(Record::Stuck)).is_none() =>
-            {
-                "The saga was still running at the end.".into()
-            }
+            Ending::Halfway if is_stuck => "The saga’s undo failed.".into(),
+            Ending::Halfway if !saga.is_abandoned() => "The saga was still running at the end.".into(),
             Ending::Halfway => "The saga stopped halfway.".into(),
             Ending::Paid | Ending::Undone => format!("The saga was half done for {}.", length(saga.gap_ns())),
             Ending::NotPaid | Ending::Blocked => "The saga changed nothing.".into(),
@@ -340,11 +338,18 @@ impl Payment {
             _ if has_no_decision => {
                 "After the crash, two-phase commit found no decision in its log, so it aborted."
             }
+            _ if self.refusal().is_some() => "Two-phase commit aborted, because an account was closed.",
+            _ if self.run.deliveries.iter().any(|it| it.is_lost) => {
+                "A message got lost, so two-phase commit aborted."
+            }
             _ => "Two-phase commit didn’t pay Ben.",
         };
         let other = match saga.run.ending() {
             Ending::Paid => "The saga paid Ben, but others could see the money in neither account.",
             Ending::Undone => "The saga had to undo, because Ben closed his account.",
+            Ending::Halfway if is_stuck => {
+                "In the saga, the money is in neither account, and a person has to repair that."
+            }
             Ending::Halfway => "In the saga, the money is still in neither account.",
             Ending::NotPaid | Ending::Blocked => "The saga didn’t pay Ben.",
         };

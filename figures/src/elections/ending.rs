@@ -109,7 +109,9 @@ fn refused(story: &Story) -> Timed<'_> {
     let from_ns = story.outages.last()?.from_ns;
     let first =
         story.elections().find(|one| one.at_ns > from_ns && story.reaches_majority(one.server, one.at_ns))?;
-    let is_behind = first.refusals.iter().any(|(.., refusal)| *refusal == Refusal::LogBehind);
+    let refusals = |reason| first.refusals.iter().filter(|(.., refusal)| *refusal == reason).count();
+    // If a rival took some of the votes, that may be why it lost.
+    let is_behind = refusals(Refusal::LogBehind) > 0 && refusals(Refusal::AlreadyVoted) == 0;
     let winner = story.winners().find(|one| one.at_ns > first.at_ns)?;
     let last_entry = |one: &Candidacy| story.run.state(one.server, one.at_ns).log.last();
     (is_behind && first.won_ns.is_none() && last_entry(winner) > last_entry(first))

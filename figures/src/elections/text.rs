@@ -31,7 +31,7 @@ pub(super) fn headline(story: &Story) -> Headline {
         (None, _) => of_ending(story),
     };
     match story.trace().ended {
-        Ended::Until => Headline { title, second },
+        Ended::Until => Headline { title, second: hasty_timeouts(story).unwrap_or(second) },
         Ended::Steps => Headline {
             title,
             second: format!(
@@ -40,6 +40,19 @@ pub(super) fn headline(story: &Story) -> Headline {
             ),
         },
     }
+}
+
+/// Names the cause of a run in which leaders keep falling: timeouts that are no longer than a round trip.
+fn hasty_timeouts(story: &Story) -> Option<String> {
+    let delay_ns = |message: &Message| match message.arrival {
+        Arrival::At(ns) => Some(ns - message.sent_ns),
+        _ => None,
+    };
+    let delays_ns: Vec<u64> = story.trace().messages.iter().filter_map(delay_ns).collect();
+    let round_trip_ns = (2 * delays_ns.iter().sum::<u64>()).checked_div(delays_ns.len() as u64)?;
+    let terms = story.elections().map(|one| one.term).max().filter(|terms| *terms > 5)?;
+    (story.winners().count() > 1 && story.stale_reads.is_empty() && story.scenario.raft().rules.timeout_ns[0] <= round_trip_ns)
+        .then(|| format!("The timeouts are about as short as a round trip, so servers kept starting elections: {terms} terms in all."))
 }
 
 fn comparison(story: &Story, rival: &Rival) -> (String, String) {
@@ -129,7 +142,7 @@ fn stale_read(story: &Story, op: OpAt) -> (String, String) {
             "It believed that it still led, and didn’t check. A new leader had already committed a newer value."
         }
         ReadMethod::Stale | ReadMethod::Index => {
-            "It answered from its own data, and hadn’t yet applied the latest write."
+            "It answered from its own data, which lacked the latest write."
         }
     };
     (format!("{name} answered a read with an old value."), second.into())
@@ -180,7 +193,7 @@ fn never_led(story: &Story) -> (String, String) {
             "Servers kept asking at the same moment, and each voted for itself."
         }
         () if has_split_votes => "Several servers asked at almost the same moment, so the votes split.",
-        () if story.elections().count() > 3 => "The timeouts ran out before the votes came back.",
+        () if terms > Some(3) => "The timeouts ran out before the votes came back.",
         () => "Let the run go on for longer.",
     };
     if is_cut_short {

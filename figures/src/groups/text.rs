@@ -122,7 +122,12 @@ fn failover(outcome: &Outcome, crash: &PowerChange) -> (String, String) {
     } else {
         format!("After {name} crashed, {} had no working leader.", groups(lost))
     };
-    let reason = if slept { " Sleeping groups had to be woken first." } else { "" };
+    let was_second = run.samples[first].nodes.iter().filter(|node| !node.is_up).count() > 1;
+    let reason = match (was_second, slept) {
+        (true, _) => " Another node was down too, and a group needs a majority of its replicas.",
+        (_, true) => " Sleeping groups had to be woken first.",
+        _ => "",
+    };
     (title, format!("All had one again within {}.{reason}", duration_ns(over_ns - crash.at_ns)))
 }
 

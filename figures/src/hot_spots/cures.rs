@@ -81,10 +81,14 @@ pub(super) fn noun(step: &[CureEvent]) -> &'static str {
 
 /// Says in a few words whether a step helped.
 pub(super) fn verdict(story: &Story, step: &[CureEvent]) -> String {
-    if step[0].cure == Cure::Bigger && !step[0].is_applied {
+    let effect = story.effect(&step[0]);
+    if step[0].cure == Cure::Bigger
+        && !step[0].is_applied
+        && !matches!(effect, Effect::NodeLost | Effect::TooLate)
+    {
         return "There was no bigger server.".into();
     }
-    let effect = match story.effect(&step[0]) {
+    let effect = match effect {
         Effect::NotNeeded => "wasn’t needed",
         Effect::TooLate => "came after the surge",
         Effect::NodeLost if has_lost_a_node(story.run.at(step[0].at_ns)) => "came too late for the node",
@@ -109,13 +113,19 @@ pub(super) fn reason(story: &Story, event: &CureEvent, writes_ppm: u32) -> Optio
         Cause::ManyKeys | Cause::Newest => "",
     };
     let text = match (event.cure, &event.cause) {
-        _ if effect == Effect::NodeLost => "It was declared dead, and its requests failed.",
+        _ if effect == Effect::NodeLost => "The node was declared dead, and its requests failed.",
         _ if effect == Effect::TooLate => "By then, no node was overloaded any more.",
         (Cure::Bigger, _) if !event.is_applied => {
             &format!("The biggest is {MAX_SPEED} times the first. Any more work must be shared.")
         }
         (Cure::Salt(_) | Cure::Isolate, _) if !event.is_applied => "No single key was hot.",
+        (Cure::Split, Cause::Newest) if has_helped => {
+            "The newest rows are all in the new range. Only other requests stayed behind."
+        }
         (Cure::Split, Cause::Newest) => "The newest rows are all in the new range.",
+        (Cure::Split, Cause::ManyKeys) if !has_helped && story.case.layout == KeyLayout::Sorted => {
+            "It cut the range in the middle, and the busy keys are neighbours. A split by load would cut between them."
+        }
         (Cure::Split, Cause::Key(_) | Cause::Tenant(_)) => {
             &format!("A split moves keys. It can’t divide “{key}”.")
         }
@@ -133,6 +143,9 @@ pub(super) fn reason(story: &Story, event: &CureEvent, writes_ppm: u32) -> Optio
         ),
         (Cure::Compound, Cause::Newest) => {
             "The key no longer begins with the time, so a range is no longer a month."
+        }
+        (Cure::Compound, Cause::ManyKeys | Cause::Tenant(_)) if story.case.layout == KeyLayout::Sorted => {
+            "We assume that the new key begins with a hash. Otherwise the busy rows would stay neighbours."
         }
         (Cure::Compound, Cause::Tenant(_)) => {
             "Each row now has its own partition key. In Cassandra, a clustering column isn’t enough."

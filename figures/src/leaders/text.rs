@@ -64,7 +64,7 @@ pub(super) fn headline(run: &RuleRun) -> Headline {
             format!("There was no “ok” for {}.", without_ok(run, write)),
             if write.end_ns.is_none() && !trace.messages.iter().any(|it| matches!(it.arrival, Arrival::Lost(..))) {
                 format!("The run ended while {} was still waiting.", trace.name(write.client))
-            } else if avoids_conflicts { price } else { "The write may have taken effect, or not.".into() },
+            } else if avoids_conflicts { price } else { "Its client can’t tell whether it took effect.".into() },
         ),
         Ending::Unsettled => (
             "The leaders haven’t finished syncing.".into(),
@@ -223,7 +223,9 @@ fn no_conflict(run: &RuleRun) -> (String, String) {
     });
     match (run.rule(), takeover, echo) {
         (Conflict::Home | Conflict::Certify, ..) => {
-            (format!("There was no conflict. The slowest write took {slowest}."), price(run))
+            let denied = run.writes().find(|write| write.outcome == Outcome::Ok && !write.matched);
+            let news = denied.map_or_else(|| "There was no conflict.".into(), |write| format!("{} was told “no”.", trace.name(write.client)));
+            (format!("{news} The slowest write took {slowest}."), price(run))
         }
         (_, Some(&(_, node)), _) => (
             format!(
@@ -300,7 +302,8 @@ pub(super) fn decision(run: &RuleRun, lost: VersionAt, won: VersionAt) -> String
         (Conflict::None, _) => format!("{write} arrived last."),
         (_, Clock::None) => "The higher node number wins.".into(),
         (_, Clock::EditsThenTime) if is_tie => {
-            "With equally many edits, the time decides, then the node.".into()
+            "With equally many edits, the later second wins. In the same second, the higher node number does."
+                .into()
         }
         (_, Clock::Hybrid) if is_tie => {
             "With equal times, the clock’s counter decides, then the node.".into()

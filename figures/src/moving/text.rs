@@ -169,7 +169,9 @@ fn has_long_pause(story: &Story) -> bool {
 
 /// Says how the copies differed, if only one fault can be the cause.
 fn difference(story: &Story) -> String {
-    if story.options().misses_deletes && story.options().old_table != OldTable::Unfenced {
+    let has_stray_writes =
+        story.options().old_table == OldTable::Unfenced && story.run.switch_to(Side::New).is_some();
+    if story.options().misses_deletes && !has_stray_writes {
         format!("Deleted rows were still on {}", story.name(Side::New))
     } else {
         "The two copies differed".into()
@@ -398,6 +400,6 @@ fn mishap(story: &Story) -> Option<String> {
     }
     let is_fenced =
         (story.options().method, story.options().old_table) == (Method::Capture, OldTable::Fenced);
-    (is_fenced && run.redirects.for_good > 0)
+    (is_fenced && run.redirects.for_good > 0 && !has_long_pause(story))
         .then(|| "p3 refused routers with the old table. They fetched the new one, and tried again.".into())
 }

@@ -105,6 +105,10 @@ pub(super) fn headline(scenario: &Scenario, runs: &[RangeRun]) -> Headline {
         .or_else(|| busy(scenario, run))
         .or_else(|| membership(scenario, run));
     let (title, second) = special.unwrap_or_else(|| growth(scenario, run));
+    let is_frozen = scenario.ranges().is_frozen_in_surge && scenario.load().is_surge(run.until_ns - 1);
+    if is_frozen && busy(scenario, run).is_none() {
+        return Headline { title, second: "Automatic splits and moves were switched off.".into() };
+    }
     Headline { title, second }
 }
 

@@ -281,7 +281,15 @@ pub fn second(run: &Run) -> String {
             vec![Some("The level needs more copies than there are.".into()), growth(racks, before)]
         }
         (false, false) => vec![first_failures(racks), growth(racks, before)],
-        (true, false) => vec![next_failure(racks), only_locally(racks), hidden_records(racks)],
+        (true, false) => {
+            vec![
+                held_nothing(racks),
+                next_failure(racks),
+                only_locally(racks),
+                not_locally(racks),
+                hidden_records(racks),
+            ]
+        }
         (true, true) => {
             let earlier = always_failing(racks).or_else(|| harmless_alone(racks, before));
             vec![cause(racks), offline(racks), hidden_records(racks), earlier]
@@ -339,11 +347,28 @@ fn only_locally(racks: &Racks) -> Option<String> {
     let all = racks.len() as u32;
     let stopped = Some(all - racks.at(Level::Quorum).writable).filter(|stopped| *stopped > 0)?;
     Some(format!(
-        "That holds at {}, and only for clients next to the running replicas. At QUORUM, {} of {} have stopped already.",
+        "{} works only for clients next to the running replicas. At QUORUM, {} of {} have stopped already.",
         local.label(),
         counted(stopped.into()),
         partitions(racks, all)
     ))
+}
+
+/// Warns if requests succeed at QUORUM, but would fail at the level that is usual with several data centres.
+fn not_locally(racks: &Racks) -> Option<String> {
+    let (cluster, all) = (racks.cluster(), racks.len() as u32);
+    let dcs = cluster.dcs();
+    let mut places = (0..).zip(&dcs).filter(|(_, dc)| dcs.len() > 1 && cluster.copies().in_dc(**dc) > 1);
+    let level =
+        places.find_map(|(at, _)| Some(Level::LocalQuorum(at)).filter(|it| racks.at(*it).writable < all))?;
+    (racks.level() == Level::Quorum)
+        .then(|| format!("{} already fails for some data.", super::labels::level(racks, level)))
+}
+
+/// Says so if the failure was only harmless because the nodes were empty.
+fn held_nothing(racks: &Racks) -> Option<String> {
+    let is_whole = |at: usize| matches!(racks.copies(at), (running, all) if running == all);
+    (0..racks.len()).all(is_whole).then(|| "No copy was there.".into())
 }
 
 /// "But 9 of 24 blocks have only one copy left." Redis has a warning of its own: see [`wait_for_failover`].
@@ -364,7 +389,10 @@ fn first_failures(racks: &Racks) -> Option<String> {
     Some(match smallest.len() {
         1 => format!("Without {names}, {damage}."),
         2 => format!("Two failures at once can be too many: without {names}, {damage}."),
-        count => format!("It takes {count} failures at once to stop anything. Without {names}, {damage}."),
+        count => {
+            let many = Terms::of(racks.cluster()).node[1];
+            format!("It takes {count} failed {many} to stop anything. Without {names}, {damage}.")
+        }
     })
 }
 

@@ -50,9 +50,12 @@ pub fn reasons(run: &Run) -> Vec<String> {
 fn spread(racks: &Racks) -> Option<String> {
     let (cluster, sites) = (racks.cluster(), racks.cluster().sites());
     let crowded = sites.iter().max_by_key(|site| {
-        // Prefer a rack that is down, because it explains more than one that is running.
+        // Prefer a rack that is down, and then one that can't be spared, because they explain the headline.
         let shared = racks.shared_in(**site);
-        (shared > 0 && cluster.is_off(Unit::Rack(site.rack)), shared)
+        let is_needed = racks
+            .failure_sets()
+            .is_some_and(|sets| sets.critical_racks.iter().any(|at| sites.get(*at as usize) == Some(site)));
+        (shared > 0 && cluster.is_off(Unit::Rack(site.rack)), shared > 0 && is_needed, shared)
     })?;
     let has_choice = sites.iter().any(|site| site.dc == crowded.dc && site != crowded);
     match racks.shared_in(*crowded) as u32 {
