@@ -238,7 +238,7 @@ pub(super) fn others(cure: &Cure, is_busy: bool) -> (&'static str, String) {
             ("bad", format!("✗ still fails in your scenario, with {more}"))
         }
         1.. => ("bad", format!("✗ still fails with {}", failures(fewest_failures(report)))),
-        0 if cure.lacks_failover => ("soft", "not tested: no failover in this run".into()),
+        0 if cure.lacks_failover => ("soft", "not tested: no failover in time".into()),
         0 if !is_complete => ("", format!("{counts}, the rest not tried")),
         0 if !passes(cure) => ("", counts),
         0 if worth(&cure.remedy) != Worth::Cure => {

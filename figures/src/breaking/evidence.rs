@@ -96,8 +96,7 @@ impl<'a> Evidence<'a> {
             {
                 format!("It has reached {names}.{stand_ins}")
             }
-            1 => format!("Only {names} has stored it."),
-            _ => format!("Only {names} have stored it."),
+            _ => format!("It has reached only {names}."),
         }
     }
 

@@ -6,7 +6,7 @@ use quorate_core::{
     consistency::Guarantee,
     scenario::{Edit, Replication, Scenario, ScriptLine, Verb},
     search::{Property, Question},
-    trace::{Actor, EventKind},
+    trace::{Actor, Event, EventKind},
     util::Unit,
 };
 
@@ -49,14 +49,21 @@ fn failover_ns(question: &Question, base: &Scenario, crash_ns: u64) -> Option<u6
     takeover(&base.edited(&Edit::AddLine(crash)).ok()?, crash_ns + 1).map(|(_, at_ns)| at_ns)
 }
 
-/// True if the guarantee is about failovers, and the run has none even if its leader crashes early or halfway.
+/// True if the guarantee is about failovers, and the run has none even if its leader crashes early or halfway. Two leaders only
+/// show if a write follows the failover.
 pub(super) fn lacks_failover(question: &Question) -> bool {
     let Question { base, bounds, property, .. } = question;
+    let is_too_late = |failover_ns: u64| {
+        let is_later =
+            |event: &Event| event.at_ns >= failover_ns && matches!(event.what, EventKind::Acknowledged(_));
+        *property == Guarantee::OneWriter.into()
+            && question.judge(base).is_ok_and(|(trace, ..)| !trace.events.iter().any(is_later))
+    };
     matches!(property, Property::Guarantee(Guarantee::AcknowledgedKept | Guarantee::OneWriter))
         && base.experiment().replication() == Replication::Leader
         && [bounds.from_ns, bounds.from_ns.midpoint(bounds.to_ns)]
             .into_iter()
-            .all(|crash_ns| failover_ns(question, base, crash_ns).is_none())
+            .all(|crash_ns| failover_ns(question, base, crash_ns).is_none_or(is_too_late))
 }
 
 /// True if `before` has a failover but `after` doesn't, unless the property itself is about keeping the same leader.

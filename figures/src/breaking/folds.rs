@@ -44,7 +44,8 @@ pub(super) fn folds(study: &Study) -> Element {
 fn searched(study: &Study) -> Element {
     let (question, report) = (&study.question, study.report());
     let bounds = &question.bounds;
-    let [from, to, step] = [bounds.from_ns, bounds.to_ns, bounds.step_ns].map(span);
+    let [from, to, step] =
+        [bounds.from_ns, bounds.instants().pop().unwrap_or(bounds.to_ns), bounds.step_ns].map(span);
     let requests = study.calm.as_ref().map(|calm| {
         let count = |is_write| {
             calm.trace.operations.iter().filter(|op| op.kind.is_write() == is_write).count() as u32

@@ -109,7 +109,7 @@ fn found(study: &Study, report: &Report, story: &Story, replay: &Replay) -> (Str
         {
             "Fewer failures can already leave a write only on nodes that are down.".into()
         }
-        1 if has_own => "What was already wrong in this scenario was not enough.".into(),
+        1 if has_own => "The scenario’s own events were not enough.".into(),
         1 => "Without it, the same requests didn’t break the guarantee.".into(),
         2 => format!(
             "No single failure was enough in the {} that Quorate tried.",
@@ -156,7 +156,7 @@ fn nothing_found(study: &Study, report: &Report) -> (String, String) {
     } else {
         words::kinds(bounds)
     };
-    let [from, to] = [bounds.from_ns, bounds.to_ns].map(span);
+    let [from, to] = [bounds.from_ns, bounds.instants().pop().unwrap_or(bounds.to_ns)].map(span);
     let open = tally.undecided + tally.too_long;
     let second = [
         Some(format!(
@@ -240,8 +240,13 @@ pub(super) fn untested(study: &Study) -> Option<(String, String)> {
         return Some(("No story tested this guarantee".into(), second));
     }
     study.lacks_failover.then(|| {
+        let title = if study.question.property == Guarantee::OneWriter.into() {
+            "No write comes after a failover in this run"
+        } else {
+            "A crashed leader isn’t replaced in this run"
+        };
         let second = "So finding nothing says little about this guarantee. Try a longer run or other settings in the playground.";
-        ("A crashed leader isn’t replaced in this run".into(), second.into())
+        (title.into(), second.into())
     })
 }
 

@@ -45,7 +45,7 @@ fn a_lost_write_is_told_in_five_steps() {
         [
             "The client sends the write x=1.",
             "The link between n1 and n3 breaks.",
-            "The client gets an “ok” for x=1. Only n1 and n2 have stored it.",
+            "The client gets an “ok” for x=1. It has reached only n1 and n2.",
             "n2 crashes.",
             "n3 becomes the new leader without x=1, so the write is lost. n1 is still running, but n3 had stopped hearing from it. n2 had received x=1, but is down and can’t take over. From now on, only the data of n3 counts.",
         ]
@@ -222,6 +222,15 @@ fn a_run_without_a_failover_is_not_a_good_sign() {
     let page = searched("guarantee=acknowledged-kept&cluster=no-fencing&set=detect.timeout.2s");
     assert_eq!(headline(&page), "A crashed leader isn’t replaced in this run");
     assert!(!html(&page).contains('✓'));
+}
+
+#[test]
+fn two_leaders_need_a_write_after_the_failover() {
+    let lacks_write = |script| {
+        let address = format!("guarantee=one-writer&v=1&s=split-brain&modes=1&do={script}");
+        lacks_failover(&Query::read(&address).question())
+    };
+    assert_eq!(["2.put.x.1", "2.put.x.1_100.put.x.2"].map(lacks_write), [true, false]);
 }
 
 #[test]

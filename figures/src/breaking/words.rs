@@ -66,7 +66,7 @@ pub(super) const fn untested(property: Property) -> &'static str {
         Some(Precondition::WriteAndRead) => "no write or no read succeeded",
         Some(Precondition::ReadAfterWrite) => "no read succeeded after a successful write",
         Some(Precondition::ReadAfterOwnWrite) => "no client managed to write and then read",
-        Some(Precondition::SecondRead) => "no client found a value and then read it again",
+        Some(Precondition::SecondRead) => "no client found a value and only then began another read",
         Some(Precondition::WriteAndTwoNodes) => "no write succeeded or fewer than two nodes were left",
         Some(Precondition::Leader) => "no leader was elected",
         None => "nothing happened",

@@ -4,13 +4,12 @@ use super::{distribution, exposure, lag, latency, player::Playback, text};
 use crate::{
     chart::{Curve, Period},
     picture::Element,
-    systems::{in_words_of, words},
     view::Section,
 };
 use quorate_core::{
     metrics::{LAG_CRITICAL_NS, LAG_WARNING_NS, Lag},
     results::Theory,
-    trace::{Actor, ActorAt, Arrival, Keeps, Loss, Message, Topic, Trace},
+    trace::{Actor, ActorAt, Arrival, Event, EventKind, Keeps, Loss, Message, Topic, Trace},
     util::{OrderBy, PartitionId},
 };
 use std::cmp::Reverse;
@@ -34,8 +33,9 @@ pub(super) fn other_charts(playback: &Playback, width: f64) -> Vec<Section> {
         }
         return charts;
     }
-    let title = in_words_of(words(playback.run().scenario()), text::EXPOSURE);
-    charts.push(chart(&title, exposure(&exposure_curves(playback), width)));
+    if playback.run().scenario().now().nodes().len() > 1 {
+        charts.push(chart(text::EXPOSURE, exposure(&exposure_curves(playback), width)));
+    }
     charts.extend(lag_chart(playback, playback.until_ns(), width));
     charts
 }
@@ -54,8 +54,12 @@ fn formulas(playback: &Playback) -> Vec<Curve> {
     /// The number of points per curve, and the tail probability at which a curve is cut off.
     const STEPS: u32 = 48;
     const TAIL: f64 = 0.002;
-    let curve = |mode| {
-        let theory = Theory::new(playback.run().scenario(), mode)?;
+    let scenario = playback.run().scenario();
+    // The formula knows neither failures nor a leader that ships its log in batches.
+    let is_calm = scenario.experiment().script().iter().all(|line| text::is_client_request(&line.verb));
+    let curve = |mode: usize| {
+        let theory =
+            Theory::new(scenario, mode).filter(|_| is_calm && scenario.modes()[mode].leader.ship_ns == 0)?;
         let end_ns = theory.with_late(TAIL);
         let point = |step: u32| {
             let ns = end_ns * f64::from(step) / f64::from(STEPS);
@@ -71,10 +75,14 @@ fn formulas(playback: &Playback) -> Vec<Curve> {
 /// faster than it is, so its name says how many are left out.
 fn latency_curves(playback: &Playback, are_writes: bool) -> Vec<Curve> {
     let curve = |mode| {
-        let operations = playback.trace(mode)?.operations.iter();
-        let ended = operations.filter(|op| op.kind.is_write() == are_writes && op.end_ns.is_some());
-        let times_ns: Vec<u64> = ended.clone().filter_map(|op| Some(op.done_ns()? - op.start_ns)).collect();
-        let name = text::with_failures(playback.title(mode).0, times_ns.len(), ended.count());
+        let trace = playback.trace(mode)?;
+        let operations = trace.operations.iter().filter(|op| op.kind.is_write() == are_writes);
+        let times_ns: Vec<u64> =
+            operations.clone().filter_map(|op| Some(op.done_ns()? - op.start_ns)).collect();
+        // A request that was sent just before the end hasn't had time to finish.
+        let last_ns = trace.end_ns.saturating_sub(times_ns.iter().copied().max().unwrap_or(0));
+        let due = operations.filter(|op| op.end_ns.is_some() || op.start_ns < last_ns);
+        let name = text::with_failures(playback.title(mode).0, times_ns.len(), due.count());
         Some(Curve { name, points: distribution(times_ns) })
     };
     (0..playback.mode_count()).filter_map(curve).collect()
@@ -137,8 +145,16 @@ pub(super) fn follower_lags(trace: &Trace) -> Vec<Lag> {
     let nodes: Vec<ActorAt> = (0..trace.actors.len() as u16)
         .map(ActorAt)
         .filter(|at| matches!(trace.actor(*at), Actor::Node(_)) && trace.absences(*at).next().is_none())
+        .filter(|at| holds(trace, *at, partition))
         .collect();
     Lag::of(trace, partition, &nodes)
+}
+
+/// False if a node only ever deals with other partitions.
+fn holds(trace: &Trace, node: ActorAt, partition: PartitionId) -> bool {
+    let own =
+        || trace.events.iter().filter(|event| event.actor == node).filter_map(|event| event.what.partition());
+    own().next().is_none() || own().any(|of| of == partition)
 }
 
 fn lag_curve(trace: &Trace, lag: &Lag, until_ns: u64) -> Curve {
@@ -150,8 +166,11 @@ fn lag_curve(trace: &Trace, lag: &Lag, until_ns: u64) -> Curve {
         let lag_ns = (start_ns <= until_ns).then(|| lag.max_lag_ns(start_ns, end_ns));
         ((f64::from(at) + 0.5) * length, lag_ns.map_or(f64::NAN, |ns| ns as f64))
     };
+    let leads =
+        |event: &Event| event.actor == lag.follower() && matches!(event.what, EventKind::Leads { .. });
+    let role = if trace.events.iter().any(leads) { "" } else { "Follower " };
     Curve {
-        name: format!("Follower {}", text::actor(trace, lag.follower())),
+        name: format!("{role}{}", text::actor(trace, lag.follower())),
         points: (0..SAMPLES).map(point).collect(),
     }
 }
@@ -186,7 +205,16 @@ mod tests {
     #[test]
     fn a_latency_curve_says_if_it_leaves_out_writes() {
         let curves = latency_curves(&playback("v=1&model=3&s=slowest-of-three&timeout=15ms"), true);
-        assert!(curves.iter().any(|curve| curve.name == "Synchronous (without 132 that failed)"));
+        assert!(curves.iter().any(|curve| curve.name == "Synchronous (without 132 that got no “ok”)"));
+    }
+
+    #[test]
+    fn only_the_replicas_of_a_partition_can_lag_in_it() {
+        let playback = playback("v=1&model=3&s=consistent-prefix");
+        let trace = playback.trace(0).expect("a mode");
+        let names: Vec<String> =
+            follower_lags(trace).iter().map(|lag| text::actor(trace, lag.follower())).collect();
+        assert!(names.contains(&"n2".into()) && !names.contains(&"n3".into()), "{names:?}");
     }
 
     #[test]

@@ -19,6 +19,20 @@ pub(super) fn reason(trace: &Trace, verdict: &Verdict) -> Option<&'static str> {
         let has_acknowledged = trace.operations.iter().any(|op| op.kind.is_write() && op.done_ns().is_some());
         return (!has_acknowledged).then_some("no write succeeded");
     }
+    let is_about_writes = matches!(
+        verdict.rule,
+        Guarantee::AppliedOnce
+            | Guarantee::OneWriter
+            | Guarantee::SameData
+            | Guarantee::Converged
+            | Guarantee::SeenFirst
+    );
+    if is_about_writes
+        && verdict.finding == Finding::Held
+        && !trace.operations.iter().any(|op| op.kind.is_write())
+    {
+        return Some("no writes");
+    }
     let needs_reads = match verdict.rule {
         Guarantee::Linearizable | Guarantee::Sequential => !has_revealing_write(),
         Guarantee::Causal

@@ -38,10 +38,21 @@ pub(super) fn node_choices(playback: &Playback, moment: &Moment, id: NodeId) -> 
             now(format!("Crash {name}"), Verb::Kill(unit)),
             now(format!("Cut the power of {name}, which loses unsaved data"), Verb::Crash(unit)),
             now(format!("Pause {name}"), Verb::Pause(id, None)),
-            now(format!("Slow {name} down by {}", span(10 * MS)), Verb::Slow(id, 10 * MS)),
+            slow_down(playback, moment.at_ns(), id),
             now(format!("Disconnect {name}"), isolate(playback, id)),
         ],
     }
+}
+
+/// A new delay replaces the node's earlier one, so this adds them up.
+fn slow_down(playback: &Playback, at_ns: u64, id: NodeId) -> Choice {
+    let mut script = playback.run().scenario().experiment().script().iter().rev();
+    let earlier_ns = script.find_map(|line| match line.verb {
+        Verb::Slow(node, ns) if node == id && line.at_ns <= at_ns => Some(ns),
+        _ => None,
+    });
+    let label = format!("Slow {} down by {}", name(playback, id), span(10 * MS));
+    at(at_ns, label, Verb::Slow(id, earlier_ns.unwrap_or(0) + 10 * MS))
 }
 
 fn name(playback: &Playback, id: NodeId) -> String {
@@ -189,10 +200,7 @@ fn other_quorum(playback: &Playback) -> Option<Choice> {
 /// The menu actions that slow down a node from now on, or a link for the whole run.
 pub(super) fn delay_choices(playback: &Playback, at_ns: u64) -> Vec<Choice> {
     let nodes = nodes(playback);
-    let slow = |id: &NodeId| {
-        at(at_ns, format!("Slow {} down by {}", name(playback, *id), span(10 * MS)), Verb::Slow(*id, 10 * MS))
-    };
-    let mut choices: Vec<Choice> = nodes.iter().map(slow).collect();
+    let mut choices: Vec<Choice> = nodes.iter().map(|id| slow_down(playback, at_ns, *id)).collect();
     let experiment = playback.run().scenario().experiment();
     let Some((first, others)) = nodes.split_first() else { return choices };
     for other in others {
@@ -253,6 +261,15 @@ mod tests {
     use super::*;
     use crate::timeline::player::sample::{CRASH, playback};
     use quorate_core::results::Run;
+
+    #[test]
+    fn a_slow_node_only_gets_slower() {
+        let choice = slow_down(&playback("v=1&s=slow-follower"), MS, NodeId(3));
+        assert_eq!(
+            choice.edits,
+            [Edit::AddLine(ScriptLine { at_ns: MS, verb: Verb::Slow(NodeId(3), 90 * MS) })]
+        );
+    }
 
     fn labels(choices: Vec<Choice>) -> Vec<String> {
         choices.into_iter().map(|choice| choice.label).collect()

@@ -7,7 +7,7 @@ pub const READ_LATENCY: &str = "Read latency";
 pub const LATENCY: &str = "Write latency";
 pub const LAG: &str = "Replication lag";
 /// The title of the chart that counts acknowledged writes that exist on only one node.
-pub const EXPOSURE: &str = "Writes at risk if the leader fails";
+pub const EXPOSURE: &str = "Acknowledged writes that aren’t copied yet";
 /// The x-axis title of the latency charts.
 pub const TIME_OF_A_WRITE: &str = "time from request to answer";
 /// The x-axis title of charts that cover a whole run.
@@ -27,7 +27,7 @@ pub fn quantiles(name: &str, times_ns: &[f64]) -> String {
 /// A mode's name. If some of its requests succeeded and some didn't, it says how many are left out.
 pub fn with_failures(name: &str, succeeded: usize, ended: usize) -> String {
     if (1..ended).contains(&succeeded) {
-        format!("{name} (without {} that failed)", ended - succeeded)
+        format!("{name} (without {} that got no “ok”)", ended - succeeded)
     } else {
         name.into()
     }
