@@ -107,8 +107,10 @@ pub(super) fn disturber(story: &Story, outage: &Outage) -> Option<ServerId> {
 /// The first election of the last outage, if its candidate lacked entries.
 fn refused(story: &Story) -> Timed<'_> {
     let from_ns = story.outages.last()?.from_ns;
-    let first =
-        story.elections().find(|one| one.at_ns > from_ns && story.reaches_majority(one.server, one.at_ns))?;
+    let first = story
+        .elections()
+        .find(|one| one.at_ns > from_ns)
+        .filter(|one| story.reaches_majority(one.server, one.at_ns))?;
     let refusals = |reason| first.refusals.iter().filter(|(.., refusal)| *refusal == reason).count();
     // If a rival took some of the votes, that may be why it lost.
     let is_behind = refusals(Refusal::LogBehind) > 0 && refusals(Refusal::AlreadyVoted) == 0;

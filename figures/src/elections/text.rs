@@ -395,10 +395,12 @@ fn recovered(story: &Story, outage: &Outage) -> (String, String) {
         () if !story.reaches_majority(old, from_ns) => "lost its majority",
         () => {
             let title = format!("{name} was healthy, but an election ended its term.");
-            return (
-                title,
-                format!("Some heartbeats or their answers came too late. Nobody could commit for {gap}."),
-            );
+            let why = if story.scenario.raft_heartbeat_ns() >= rules.timeout_ns[0] {
+                "A follower may time out before the next heartbeat is even due."
+            } else {
+                "Some heartbeats or their answers came too late."
+            };
+            return (title, format!("{why} Nobody could commit for {gap}."));
         }
     };
     if (new, story.run.state(new, to_ns).term) == (old, term) {

@@ -1,7 +1,10 @@
 //! Texts for each cure: its names, why it did or didn't help, and its cost.
 
 use super::story::{Effect, Story, has_lost_a_node};
-use crate::text::{amount::rounded, capital, several};
+use crate::text::{
+    amount::{rounded, whole_percent},
+    capital, several,
+};
 use quorate_core::{
     load::{Cause, CureEvent, MAX_SPEED},
     scenario::{Cure, KeyLayout},
@@ -114,7 +117,10 @@ pub(super) fn reason(story: &Story, event: &CureEvent, writes_ppm: u32) -> Optio
     };
     let text = match (event.cure, &event.cause) {
         _ if effect == Effect::NodeLost => "The node was declared dead, and its requests failed.",
-        _ if effect == Effect::TooLate => "By then, no node was overloaded any more.",
+        _ if effect == Effect::TooLate => &format!(
+            "During the surge, a node was at {} load.",
+            whole_percent(story.run.samples[story.worst()].peak_load())
+        ),
         (Cure::Bigger, _) if !event.is_applied => {
             &format!("The biggest is {MAX_SPEED} times the first. Any more work must be shared.")
         }

@@ -128,6 +128,13 @@ fn headline_of(title: impl Into<String>, second: impl Into<String>) -> Headline 
 }
 
 pub(super) fn headline(scenario: &Scenario, stories: &[Story]) -> Headline {
+    if stories.iter().any(|story| story.case.surge > 0 && scenario.load().surge_from_ns >= story.run.until_ns)
+    {
+        return headline_of(
+            "The run ended before the surge began.",
+            "Start the surge earlier, or run for longer.",
+        );
+    }
     let [story] = stories else { return comparison(stories) };
     let special =
         cascade(scenario, story).or_else(|| cure(scenario, story)).or_else(|| retries(scenario, story));
@@ -211,7 +218,7 @@ fn declared_dead(story: &Story) -> Option<Headline> {
     let node = story.last().nodes.iter().position(|node| node.status == Status::Evicted)?;
     let failed = if story.run.failed < 1.0 { "No".into() } else { rounded(story.run.failed) };
     Some(headline_of(
-        format!("{} was only slow, but was declared dead.", story.labels[node]),
+        format!("{} was too busy to answer in time, and was declared dead.", story.labels[node]),
         format!("{failed} requests failed."),
     ))
 }

@@ -106,7 +106,7 @@ pub(super) fn headline(scenario: &Scenario, runs: &[RangeRun]) -> Headline {
         .or_else(|| membership(scenario, run));
     let (title, second) = special.unwrap_or_else(|| growth(scenario, run));
     let is_frozen = scenario.ranges().is_frozen_in_surge && scenario.load().is_surge(run.until_ns - 1);
-    if is_frozen && busy(scenario, run).is_none() {
+    if is_frozen && busy(scenario, run).or_else(|| giant(scenario, run)).is_none() {
         return Headline { title, second: "Automatic splits and moves were switched off.".into() };
     }
     Headline { title, second }
@@ -218,6 +218,10 @@ fn busy(scenario: &Scenario, run: &RangeRun) -> Option<(String, String)> {
         rounded(before),
         rounded(after)
     );
+    let has_moved = run
+        .events
+        .iter()
+        .any(|(at_ns, event)| surge_ns.contains(at_ns) && matches!(event, RangeEvent::Move(_)));
     let title = match run.times_of(RangeEvent::SplitByLoad).count() as u32 {
         0 if scenario.ranges().is_frozen_in_surge => {
             "Splits were switched off, so the ranges stayed as they were.".into()
@@ -230,6 +234,8 @@ fn busy(scenario: &Scenario, run: &RangeRun) -> Option<(String, String)> {
                 .map_or_else(|| several(count, "time", "times"), ToString::to_string),
             if after < 0.95 * before {
                 " and moved, and that spread the load"
+            } else if !run.space.is_time() && !has_moved {
+                ", but the surge ended before a piece had moved"
             } else {
                 ", but one node stayed as busy as before"
             }

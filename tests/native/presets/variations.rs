@@ -141,6 +141,27 @@ const VARIATIONS: &[(&str, &str, &str)] = &[
     ("by-timestamp&freeze=on", "switched off", "Ranges split above"),
     ("outgrown&evict=2s", "came too late", "There was no bigger server"),
     ("two-dcs&rf=5&rf0=d1.2_d2.1&down0=r2-n2-n12", "already fails for some data", "No copy was there"),
+    ("leader-follower&model=3&beat=50ms", "although F1 was still running", "after F1 stepped down"),
+    ("any&model=3&grace=20ms&grace2=10d", "gave the hint up", "had it last"),
+    ("sync-async&model=3&store=memory&store2=disk", "these nodes use none", "still waiting"),
+    ("stonith&model=3&link=all.const.4ms_n1.n3.const.80ms", "no new leader had been chosen", "crashed"),
+    (
+        "lww-skew&model=3&do=2.put.x.a.c1.n1_20.put.x.b.c2.n2_30.crash.n2_35.up.n2_44.get.x.c2.n2",
+        "several values",
+        "This did not happen",
+    ),
+    (
+        "read-flips&model=3&do=2.put.x.1.c2_36.put.x.2.c1_44.get.x.c2_48.crash.n2_57.up.n2_64.get.x.c3",
+        "still waiting",
+        "Reads took",
+    ),
+    ("far-apart&model=3", "Reads took", "still waiting"),
+    ("guide-004&model=3", "Reads took", "still waiting"),
+    ("three-servers&beat=1s", "before the next heartbeat", "came too late"),
+    ("outgrown&lasts=10s", "During the surge, a node was at", "no node was overloaded"),
+    ("likes&from=300s", "before the surge began", "wasn’t needed"),
+    ("giant-key&freeze=on", "between two keys", "switched off"),
+    ("busy-range&lasts=20s", "before a piece had moved", "as busy as before"),
     ("rack-blind&down=n1-n2", "nothing stops.", "either"),
 ];
 

@@ -3,7 +3,10 @@
 
 use super::{Story, outage};
 use crate::{text::several, timeline::Lane, view::Headline};
-use quorate_core::util::distinct;
+use quorate_core::{
+    protocol::leader_follower::{Rules, Stage, Store, Waits},
+    util::distinct,
+};
 
 /// Adds each mode's worst trouble, unless the headline mentions it already.
 pub(super) fn add(story: &Story<'_>, Headline { title, mut second }: Headline) -> Headline {
@@ -14,7 +17,11 @@ pub(super) fn add(story: &Story<'_>, Headline { title, mut second }: Headline) -
     for sentence in sentences.iter().flatten() {
         if !title.contains(sentence) && !second.contains(sentence) {
             let modes = (0..sentences.len()).filter(|mode| sentences[*mode].as_ref() == Some(sentence));
-            second = format!("{second} {}", story.in_modes(&modes.collect::<Vec<_>>(), sentence.clone()));
+            let modes: Vec<usize> = modes.collect();
+            // After a sentence about one mode, a sentence without names would seem to be about the same one.
+            let all =
+                if modes.len() == sentences.len() && title.starts_with('“') { "All setups: " } else { "" };
+            second = format!("{second} {all}{}", story.in_modes(&modes, sentence.clone()));
         }
     }
     Headline { title, second: second.trim().into() }
@@ -30,7 +37,16 @@ fn leaderless(story: &Story<'_>, lane: &Lane<'_>) -> Option<String> {
 
 fn unconfirmed(story: &Story<'_>, lane: &Lane<'_>) -> Option<String> {
     let facts = lane.spans.facts(lane.trace, story.until_ns);
-    (story.is_over() && facts.writes > 0 && facts.acknowledged == 0).then(|| "No write got an “ok”.".into())
+    let mode = story.lanes.iter().position(|other| std::ptr::eq(other, lane))?;
+    let Rules { store, ack, .. } = story.playback.simulations().get(mode)?.mode().leader;
+    let waits_for_disk = ack.stage != Stage::Written && !matches!(ack.waits, Waits::Nothing | Waits::Leader);
+    let why = if store == Store::Memory && waits_for_disk {
+        " It waits for disks, and these nodes use none."
+    } else {
+        ""
+    };
+    (story.is_over() && facts.writes > 0 && facts.acknowledged == 0)
+        .then(|| format!("No write got an “ok”.{why}"))
 }
 
 /// Counts the requests that have waited longer than any successful one took.

@@ -67,6 +67,10 @@ pub fn headline_mode(playback: &Playback) -> usize {
     playback.lanes().iter().position(|lane| title.starts_with(&format!("“{}”", lane.title))).unwrap_or(0)
 }
 
+fn answered_reads(lane: &Lane<'_>) -> usize {
+    lane.trace.operations.iter().filter(|op| !op.kind.is_write() && op.done_ns().is_some()).count()
+}
+
 impl Story<'_> {
     fn verdict(&self, mode: usize, rule: Guarantee) -> Option<&Verdict> {
         self.playback.verdicts(mode).iter().find(|verdict| verdict.rule == rule)
@@ -123,8 +127,9 @@ impl Story<'_> {
             }
             alike => self.in_modes(alike, title.clone()),
         };
-        // Replicas that can't reach each other only agree by chance.
-        let is_chance = rule == Guarantee::Converged && violation::is_cut_at_end(lane.trace);
+        // Replicas that can't reach each other only agree by chance, and dropping one of two siblings is no cure.
+        let is_chance = rule == Guarantee::Converged && violation::is_cut_at_end(lane.trace)
+            || violation::returns_siblings(lane, rule);
         let held = modes().filter(|mode| !is_chance && self.passed(*mode, rule).is_some());
         // A mode often upholds a guarantee by not acknowledging a write. Mention that cost, or the mode would look like a free
         // fix.
@@ -133,6 +138,9 @@ impl Story<'_> {
             let price = match self.extra_failures(lane, other) {
                 _ if facts.writes > 0 && facts.acknowledged == 0 && !self.is_over() => {
                     " (which has confirmed no write)"
+                }
+                0 if self.is_over() && answered_reads(other) < answered_reads(lane) => {
+                    " (where a read got no answer)"
                 }
                 0 => "",
                 _ if rule == Guarantee::FreshReads => {

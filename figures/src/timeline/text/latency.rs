@@ -1,6 +1,6 @@
 //! The headline for a run in which nothing went wrong. It reports how long writes took.
 
-use super::{Story, outage, span};
+use super::{Story, is_cut_at_end, outage, span};
 use crate::{text::lower, timeline::Lane, view::Headline};
 use quorate_core::{
     protocol::leaderless::Ask,
@@ -95,7 +95,13 @@ fn reads(story: &Story<'_>) -> Option<String> {
     };
     let times: Vec<Option<u64>> = story.lanes.iter().map(mean).collect();
     let differ = times.iter().flatten().any(|ns| Some(*ns) != times[0]);
-    differ.then(|| format!("Reads took {}.", each(story.lanes, &times)))
+    // A mode would look faster for every slow read that it didn't finish.
+    let is_fair = story.lanes.iter().zip(&times).all(|(lane, mean_ns)| {
+        let mut open =
+            lane.trace.operations.iter().filter(|op| op.kind == OpKind::Get && op.end_ns.is_none());
+        !story.is_over() || open.all(|op| lane.trace.end_ns <= op.start_ns + 2 * mean_ns.unwrap_or(0))
+    });
+    (differ && is_fair).then(|| format!("Reads took {}.", each(story.lanes, &times)))
 }
 
 /// Says how long an acknowledged write existed on only one node.
@@ -110,6 +116,10 @@ fn at_risk(story: &Story<'_>) -> Option<String> {
     let title = if is_shared { "For".into() } else { format!("{}: for", lane.title) };
     let mut events = lane.trace.events[..lane.trace.events_until(story.until_ns)].iter();
     let gave_up = events.any(|event| matches!(event.what, EventKind::StopsWaiting(_)));
-    let why = if gave_up { " The leader had stopped waiting for its followers." } else { "" };
+    let why = match (gave_up, story.is_over() && is_cut_at_end(lane.trace)) {
+        (true, _) => " The leader had stopped waiting for its followers.",
+        (_, true) => " A link is still down.",
+        _ => "",
+    };
     Some(format!("{title} up to {}, only one node had an acknowledged write.{why}", span(ns)))
 }

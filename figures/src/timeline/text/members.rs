@@ -64,8 +64,11 @@ pub fn changed_members(trace: &Trace, until_ns: u64) -> Option<Headline> {
                 "So far, the change hasn’t finished.",
             )
         }
-        (Standing::Joining, _) if until_ns >= trace.end_ns && super::is_cut_at_end(trace) => {
-            (format!("{who} is joining."), "It needs the data first, and a link is still down.")
+        (Standing::Joining | Standing::Leaving, _)
+            if until_ns >= trace.end_ns && super::is_cut_at_end(trace) =>
+        {
+            let doing = if standing == Standing::Joining { "joining" } else { "leaving" };
+            (format!("{who} is {doing}."), "The change hasn’t finished, and a link is still down.")
         }
         (Standing::Joining, _) => (format!("{who} is joining."), joining),
         (Standing::Member, _) => (format!("{who} joined{took}."), joining),

@@ -58,6 +58,7 @@ fn changes(story: &Story<'_>) -> Option<Headline> {
             };
             format!("{times} ({})", lower(&lane.title))
         });
+        let has_long_names = story.lanes.iter().any(|lane| lane.title.contains(','));
         // A node that was switched off can't crash any more, so the modes can differ.
         let crashed = |lane: &Lane<'_>| {
             let outages = lane.spans.off.all().iter().filter(|off| off.from_ns <= story.until_ns);
@@ -74,20 +75,25 @@ fn changes(story: &Story<'_>) -> Option<Headline> {
                         changes.rfind(|pair| lane.spans.off.at(pair[0].actor, pair[1].from_ns).is_some())?;
                     Some(format!(" With “{}”, {}", lane.title, last_change(lane, after_crash[1].from_ns)?))
                 };
-                let last: String = story.lanes.iter().filter_map(last).take(2).collect();
+                let last: String =
+                    story.lanes.iter().filter_map(last).take(if has_long_names { 1 } else { 2 }).collect();
                 let nodes = several(count, "node", "nodes");
-                if changes.iter().any(|changes| *changes > count as usize) {
+                if last.is_empty() {
+                    "No replaced leader had crashed.".into()
+                } else if changes.iter().any(|changes| *changes > count as usize) {
                     format!("Only {nodes} really crashed.{last}")
                 } else {
                     last.trim().into()
                 }
             }
         };
-        let title = format!(
-            "{} was replaced {}.",
-            capital(&the_leader(&story.lanes[0])),
-            each.collect::<Vec<_>>().join(" or ")
-        );
+        let leader = the_leader(&story.lanes[0]);
+        let title = if has_long_names {
+            let counts: Vec<String> = changes.iter().map(ToString::to_string).collect();
+            format!("The setups replaced {leader} {} times.", list(&counts))
+        } else {
+            format!("{} was replaced {}.", capital(&leader), each.collect::<Vec<_>>().join(" or "))
+        };
         return Some(Headline { title, second });
     }
     let changes: Vec<Option<String>> =
@@ -130,7 +136,7 @@ fn last_change(lane: &Lane<'_>, until_ns: u64) -> Option<String> {
             span(new.from_ns - ended_ns),
             name(old)
         )
-    } else if old.to_ns <= new.from_ns {
+    } else if old.to_ns <= new.from_ns && !was_suspected(lane, old) {
         format!(
             "{} became the leader {} after {} stepped down.",
             name(new),
@@ -140,6 +146,11 @@ fn last_change(lane: &Lane<'_>, until_ns: u64) -> Option<String> {
     } else {
         format!("{} became the leader, although {} was still running.", name(new), name(old))
     })
+}
+
+fn was_suspected(lane: &Lane<'_>, leader: &Span<LeaderSpan>) -> bool {
+    let mut events = lane.trace.events.iter().filter(|event| leader.contains(event.at_ns));
+    events.any(|event| matches!(event.what, EventKind::Suspects { whom, .. } if whom == leader.actor))
 }
 
 /// Says how long there has been no leader.
@@ -208,7 +219,7 @@ fn nothing_lost(story: &Story<'_>) -> String {
         return String::new();
     }
     let is_planned = |lane: &Lane<'_>| {
-        lane.spans.off.all().is_empty()
+        lane.spans.off.all().iter().all(|off| is_fenced(lane.trace, off.actor, off.from_ns))
             && lane.trace.messages.iter().any(|message| message.topic == Topic::HandOver)
     };
     let risk = if story.lanes.iter().all(is_planned) {
@@ -279,9 +290,12 @@ fn circumstances(lane: &Lane<'_>, until_ns: u64) -> String {
         let op = lane.trace.operation(op);
         (op.end_ns, op.outcome) == (Some(to_ns), Outcome::Unknown) && request.short.is_some()
     });
+    let is_stuck = is_cut
+        && leaders(lane, to_ns).last().is_some_and(|last| last.contains(to_ns) && was_suspected(lane, last));
     let others = [
         (is_cut, "a link was down"),
         (is_lease_over, "the leader’s lease had ended"),
+        (is_stuck, "no new leader had been chosen"),
         (is_slow && !is_cut, "too few replicas answered in time"),
     ];
     let mut facts: Vec<String> =

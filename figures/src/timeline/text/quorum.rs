@@ -52,8 +52,11 @@ fn how_answered(lane: &Lane<'_>, op: OpAt, read: &Request, until_ns: u64) -> Vec
         .collect::<Vec<_>>();
     let (in_time, late) = all.split_at(answers(lane, op, decided_ns).len().min(all.len()));
     let late = (!late.is_empty()).then(|| format!("It didn’t wait for {}.", list(late)));
-    let newest =
-        read.chosen.first().map(|newest| format!("The newest one, {}, counted.", version(trace, *newest)));
+    let newest = match read.chosen[..] {
+        [] => None,
+        [newest] => Some(format!("The newest one, {}, counted.", version(trace, newest))),
+        _ => Some("It returned several values.".into()),
+    };
     let is_shared = trace
         .operations
         .iter()

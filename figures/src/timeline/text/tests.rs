@@ -237,7 +237,7 @@ fn a_stale_read_is_blamed_on_its_real_cause() {
     assert!(skewed.ends_with("has a later timestamp than x=2, so it won."), "{skewed}");
     let kafka = "sys=kafka&set=acks.1_mir.2&do=1s.put.x.1_2s.crash.n2_2s.crash.n3_20s.put.x.2_25s.get.x";
     let [_, second] = phrases(&format!("{REAL}&{kafka}"), 100_000);
-    assert_eq!(second, "n1 answered. It had x=2 in its log, but did not show it yet.");
+    assert_eq!(second, "The leader, n1, had x=2 in its log, but hadn’t committed and applied it yet.");
 }
 
 #[test]

@@ -38,6 +38,7 @@ pub(super) fn headline(lane: &Lane<'_>, verdict: &Verdict, until_ns: u64) -> Hea
                 reused_id(lane.trace, op, until_ns)
                     .or_else(|| older_value_won(lane.trace, op))
                     .or_else(|| taken_by_old_leader(lane, op))
+                    .or_else(|| hint_given_up(lane, op))
             })
             .or_else(|| how_lost(lane, until_ns)),
         (Guarantee::FreshReads, Some(op)) => quorum::gap_in_quorum(lane, op)
@@ -72,6 +73,10 @@ fn anomaly(lane: &Lane<'_>, rule: Guarantee, op: OpAt) -> Option<Headline> {
         .map(|title| (title, "Neither client had seen the other’s change, so both versions were merged."))
         .or_else(|| failed_write(lane, op))
         .or_else(|| {
+            let why = "The replicas keep conflicting writes, as intended, and the client has to merge them.";
+            has_siblings(lane, op).then(|| ("A read returned several values.".into(), why))
+        })
+        .or_else(|| {
             Some((
                 back_in_time(lane, op)?,
                 "The new value was on too few replicas, so the second read could miss it.",
@@ -79,6 +84,16 @@ fn anomaly(lane: &Lane<'_>, rule: Guarantee, op: OpAt) -> Option<Headline> {
         })
         .filter(|_| is_meant)?;
     Some(Headline { title, second: second.into() })
+}
+
+/// True if the order of operations was only broken because the replicas keep siblings.
+pub(super) fn returns_siblings(lane: &Lane<'_>, rule: Guarantee) -> bool {
+    matches!(rule, Guarantee::Linearizable | Guarantee::Sequential)
+        && lane.spans.requests.iter().any(|(op, _)| has_siblings(lane, op))
+}
+
+fn has_siblings(lane: &Lane<'_>, read: OpAt) -> bool {
+    lane.spans.requests.get(read).is_some_and(|request| request.chosen.len() > 1)
 }
 
 /// Counts the lost writes in words: "an acknowledged write", "3 acknowledged writes".
@@ -216,6 +231,16 @@ fn old_leader_accepted(lane: &Lane<'_>, verdict: &Verdict, op: OpAt, until_ns: u
     ))
 }
 
+/// Explains a lost write that only ever was a hint.
+fn hint_given_up(lane: &Lane<'_>, op: OpAt) -> Option<String> {
+    let made = lane.spans.requests.get(op)?.made?;
+    let event = lane.trace.events.iter().rfind(|event| {
+        matches!(event.what, EventKind::Unhinted { version, is_delivered: false, .. } if version == made)
+    })?;
+    let (node, write) = (actor(lane.trace, event.actor), operation_name(lane.trace, op));
+    Some(format!("{node} had {write} only as a hint, and gave the hint up."))
+}
+
 /// Explains a lost write that a leader took after it had been replaced.
 fn taken_by_old_leader(lane: &Lane<'_>, op: OpAt) -> Option<String> {
     let old = lane.spans.accepted_by(op)?;
@@ -268,8 +293,13 @@ fn who_lagged(lane: &Lane<'_>, read: OpAt) -> Option<String> {
             _ => {}
         }
     }
+    let is_leader = leader(lane, read.partition, read.start_ns).is_some_and(|(leader, _)| leader == node)
+        && write.answered_by == Some(node);
     let (node, write) = (actor(lane.trace, node), written(lane.trace, write));
     Some(match position_in_log {
+        Some(_) if is_leader => {
+            format!("The leader, {node}, had {write} in its log, but hadn’t committed and applied it yet.")
+        }
         Some(_) => format!("{node} answered. It had {write} in its log, but did not show it yet."),
         None => format!("{node} answered, and did not have {write}."),
     })
