@@ -127,7 +127,7 @@ const VARIATIONS: &[(&str, &str, &str)] = &[
     ("guide-001&model=3&wait2=auto", "(where a write got no “ok”", "“W=2, R=2” or"),
     (
         "split-brain&model=3&fence=stonith&fence2=epoch&fence3=lease.15ms",
-        "n1 accepted x=2, although",
+        "n1 acknowledged x=2, although",
         "does not have it",
     ),
     (
@@ -140,7 +140,7 @@ const VARIATIONS: &[(&str, &str, &str)] = &[
     ("early-switch&old-table=fenced", "Writes waited", "refused routers"),
     ("by-timestamp&freeze=on", "switched off", "Ranges split above"),
     ("outgrown&evict=2s", "came too late", "There was no bigger server"),
-    ("two-dcs&rf=5&rf0=d1.2_d2.1&down0=r2-n2-n12", "already fails for some data", "No copy was there"),
+    ("two-dcs&rf=5&rf0=d1.2_d2.1&down0=r2-n2-n12", "already fails for some data", "held no data"),
     ("leader-follower&model=3&beat=50ms", "although F1 was still running", "after F1 stepped down"),
     ("any&model=3&grace=20ms&grace2=10d", "gave the hint up", "had it last"),
     ("sync-async&model=3&store=memory&store2=disk", "these nodes use none", "still waiting"),

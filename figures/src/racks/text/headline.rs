@@ -278,7 +278,7 @@ pub fn second(run: &Run) -> String {
             vec![equal_blocks(racks, before), (racks.cluster().replicas() > 1).then(|| safety(racks))]
         }
         (false, true) => {
-            vec![Some("The level needs more copies than there are.".into()), growth(racks, before)]
+            vec![Some("Requests wait for more copies than there are.".into()), growth(racks, before)]
         }
         (false, false) => vec![first_failures(racks), growth(racks, before)],
         (true, false) => {
@@ -368,7 +368,7 @@ fn not_locally(racks: &Racks) -> Option<String> {
 /// Says so if the failure was only harmless because the nodes were empty.
 fn held_nothing(racks: &Racks) -> Option<String> {
     let is_whole = |at: usize| matches!(racks.copies(at), (running, all) if running == all);
-    (0..racks.len()).all(is_whole).then(|| "No copy was there.".into())
+    (0..racks.len()).all(is_whole).then(|| "The stopped nodes held no data.".into())
 }
 
 /// "But 9 of 24 blocks have only one copy left." Redis has a warning of its own: see [`wait_for_failover`].

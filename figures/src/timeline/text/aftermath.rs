@@ -1,5 +1,4 @@
-//! What else is wrong with a run. A headline tells one thing, and a mode that is stuck breaks no guarantee, so it would
-//! otherwise look like the best one.
+//! Adds a run's remaining problems to its headline. A stuck mode breaks no guarantee, so without them it would look best.
 
 use super::{Story, outage};
 use crate::{text::several, timeline::Lane, view::Headline};

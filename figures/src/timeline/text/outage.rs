@@ -79,7 +79,7 @@ fn changes(story: &Story<'_>) -> Option<Headline> {
                     story.lanes.iter().filter_map(last).take(if has_long_names { 1 } else { 2 }).collect();
                 let nodes = several(count, "node", "nodes");
                 if last.is_empty() {
-                    "No replaced leader had crashed.".into()
+                    "No leader was down when it was replaced.".into()
                 } else if changes.iter().any(|changes| *changes > count as usize) {
                     format!("Only {nodes} really crashed.{last}")
                 } else {

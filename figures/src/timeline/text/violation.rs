@@ -241,13 +241,14 @@ fn hint_given_up(lane: &Lane<'_>, op: OpAt) -> Option<String> {
     Some(format!("{node} had {write} only as a hint, and gave the hint up."))
 }
 
-/// Explains a lost write that a leader took after it had been replaced.
+/// Explains a lost write that a leader acknowledged after it had been replaced.
 fn taken_by_old_leader(lane: &Lane<'_>, op: OpAt) -> Option<String> {
     let old = lane.spans.accepted_by(op)?;
-    let (new, _) = leader(lane, lane.trace.operation(op).partition, lane.trace.operation(op).start_ns)?;
+    let (new, _) = leader(lane, lane.trace.operation(op).partition, lane.spans.acknowledged_ns(op)?)?;
     let [old_name, new_name] = [old, new].map(|node| actor(lane.trace, node));
     let write = operation_name(lane.trace, op);
-    (old != new).then(|| format!("{old_name} accepted {write}, although {new_name} was the leader by then."))
+    (old != new)
+        .then(|| format!("{old_name} acknowledged {write}, although {new_name} was the leader by then."))
 }
 
 /// Says why only one of two concurrent writes was kept.
