@@ -56,13 +56,8 @@ impl Leadership {
         let mut leadership =
             Leadership { leaders: StepFunction::new(0), failovers: Vec::new(), end_ns: trace.end_ns };
         let mut nodes = vec![NodeState::default(); trace.actors.len()];
-        // A leader may only notice later that its lease has ended.
-        let at_ns = |event: &Event| match event.what {
-            EventKind::LeaseEnded { since_ns, .. } => since_ns,
-            _ => event.at_ns,
-        };
         let mut events: Vec<&Event> = trace.events.iter().collect();
-        events.order_by_key(|event| at_ns(event));
+        events.order_by_key(|event| event.since_ns());
         for event in events {
             leadership.follow(event, partition);
             let Some(node) = nodes.get_mut(event.actor.at()) else { continue };
@@ -73,7 +68,7 @@ impl Leadership {
                 continue;
             }
             let leaders = nodes.iter().filter(|node| node.counts()).count() as u32;
-            leadership.leaders.set(at_ns(event), leaders);
+            leadership.leaders.set(event.since_ns(), leaders);
             let is_death = matches!(event.what, EventKind::Killed | EventKind::Crashed | EventKind::Paused);
             if leaders == 0 && is_death {
                 leadership.failovers.push(Failover {
