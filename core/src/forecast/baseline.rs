@@ -102,7 +102,7 @@ fn times_ns(rules: &Rules, longest_repair_ns: u64) -> [u64; 3] {
     };
     let period_ns = rules.beat_ns().max(rules.ship_ns).max(rules.flush_ns);
     // A timeout longer than the longest repair never fires.
-    let give_up_ns = rules.give_up_ns.filter(|ns| *ns <= longest_repair_ns).unwrap_or(0);
+    let give_up_ns = rules.give_up_ns.or(rules.drop_ns).filter(|ns| *ns <= longest_repair_ns).unwrap_or(0);
     let lease_ns = if let Fence::Lease(ns) = rules.fence { ns } else { 0 };
     let lag_ns = rules.min_followers.map_or(0, |followers| followers.lag_ns);
     [period_ns, detect_ns, give_up_ns + 3 * lease_ns + rules.answer_ns + rules.silence_ns + lag_ns]

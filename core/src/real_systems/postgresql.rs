@@ -135,7 +135,7 @@ pub(super) static POSTGRESQL: System = System {
                 ("off", "In synchronous mode, writes go on if no standby is left."),
                 (
                     "on",
-                    "In synchronous mode, writes wait until a standby is back. Real Patroni drops an absent standby, and then won’t promote it. Here it can.",
+                    "In synchronous mode, writes wait until a standby is back. Patroni 4.1 drops an absent standby, and won’t promote it until it has caught up.",
                 ),
             ]),
             help: "",
@@ -148,7 +148,7 @@ pub(super) static POSTGRESQL: System = System {
 pub(super) static MANUAL: Manual = Manual {
     incidents: INCIDENTS,
     simulated: "When a write is acknowledged, when clients wait, who is promoted, what is lost.",
-    left_out: "Locks, vacuum, WAL archiving, replication slots, cascading and logical replication, and the speed of your disks. With `FIRST 1 (*)`, any standby counts. Of Patroni: the value `on` of `synchronous_mode`, which picks one standby (`quorum` is simulated), and `maximum_lag_on_failover`. A crash stops Patroni too, so it never restarts the database. Here its synchronous mode needs a `synchronous_commit` that waits for standbys, and a failover then needs an answer from all but one of the servers. In strict mode, real Patroni doesn’t promote a standby that it has dropped for being absent.",
+    left_out: "Locks, vacuum, WAL archiving, replication slots, cascading and logical replication, and the speed of your disks. With `FIRST 1 (*)`, any standby counts. Of Patroni: the value `on` of `synchronous_mode`, which picks one standby (`quorum` is simulated), and `maximum_lag_on_failover`. A crash stops Patroni too, so it never restarts the database. Here its synchronous mode needs a `synchronous_commit` that waits for standbys, and a failover then needs an answer from all but one of the servers.",
     sources: &[
         SYNCHRONOUS_REPLICATION,
         Source {
@@ -290,7 +290,11 @@ fn behave(chosen: &Chosen, rules: &mut Rules) {
     }
     if is_managed && !matches!(rules.ack.waits, Waits::Nothing | Waits::Leader) {
         rules.elect = Elect::Safe;
-        rules.give_up_ns = (chosen.get("strict") == "off").then_some(LOOP_WAIT_NS);
+        if chosen.get("strict") == "on" {
+            rules.drop_ns = Some(LOOP_WAIT_NS);
+        } else {
+            rules.give_up_ns = Some(LOOP_WAIT_NS);
+        }
     }
 }
 

@@ -16,8 +16,8 @@ pub(super) struct Change {
 
 /// The simulator rules that can change how a failure affects writes.
 const RULES_FOR_WRITES: &[&str] = &[
-    "ack", "lag", "giveup", "minrep", "store", "detect", "elect", "rejoin", "flush", "silence", "isr", "w",
-    "wl", "pw", "sloppy", "fsync", "sync",
+    "ack", "lag", "giveup", "drop", "minrep", "store", "detect", "elect", "rejoin", "flush", "silence",
+    "isr", "w", "wl", "pw", "sloppy", "fsync", "sync",
 ];
 
 impl Design {

@@ -147,6 +147,7 @@ const SETTINGS: &[(&str, &str)] = &[
     ("cures3", r"none|T\.(split|cache|salt\.[0-9]{1,4})(_T\.replicas\.[0-9])?"),
     ("ops", r"none|T\.(split|merge|drop)\.[0-9]{1,3}pct(_T\.move\.5pct\.n[0-9])?"),
     ("each", "on|off"),
+    ("drop", "never|T"),
     ("minrep", r"off|[0-9]{1,2}\.T"),
     ("lag", "auto|T"),
     ("elr", "on|off"),

@@ -32,6 +32,24 @@ fn only_strict_patroni_is_said_to_hang_without_its_last_standby() {
 }
 
 #[test]
+fn strict_patroni_promotes_no_standby_that_it_has_dropped() {
+    let answers_to = |script: &str| {
+        let params = format!("nodes=2&link=all.const.1ms&disk=all.1ms&timeout=20s&until=300s&do={script}");
+        answers(&run("postgresql", "sm.quorum_strict.on", &params)).join(", ")
+    };
+    let dropped = "1s.put.x.1_2s.kill.n2_30s.put.y.2";
+    assert_eq!(
+        answers_to(&format!("{dropped}_60s.crash.n1_61s.up.n2_150s.get.x_200s.up.n1_250s.get.x")),
+        "ok, no answer, no answer, 1"
+    );
+    assert_eq!(
+        answers_to(&format!("{dropped}_60s.up.n2_90s.crash.n1_150s.get.x")),
+        "ok, no answer, 1",
+        "it had taken the standby back"
+    );
+}
+
+#[test]
 fn patroni_gives_up_a_standby_when_it_is_gone_and_not_when_a_write_is_slow() {
     let write_seconds = |script: &str| {
         let params = format!("nodes=2&link=all.const.1ms&disk=all.1ms&timeout=90s&until=200s&do={script}");

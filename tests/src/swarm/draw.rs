@@ -76,6 +76,9 @@ pub fn address(seed: u64) -> String {
     in_sync_replicas(&mut Dice::new(seed, "high watermark"), &mut text);
     if seed % 10 == 3 {
         text.push_str(Dice::new(seed, "judge").one_of::<&str>(&["&judge=monitor", "&judge=both"]));
+        if Dice::new(seed, "drop").chance(30) {
+            text.push_str("&drop=50ms");
+        }
     }
     text
 }

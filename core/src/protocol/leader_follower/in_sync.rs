@@ -82,6 +82,7 @@ impl Rules {
             ack: Ack { stage, ..self.ack },
             give_up_ns: None,
             gives_up_each: false,
+            drop_ns: None,
             min_followers: None,
             rejoin: Rejoin::Heal,
             concern: ReadConcern::Local,

@@ -14,6 +14,9 @@ pub struct Rules {
     /// writes keep waiting. The client learns how many followers have the write. Redis's `WAIT` and MongoDB's `wtimeout` work
     /// this way.
     pub gives_up_each: bool,
+    /// The interval at which a leader that never gives up still reports absent followers. The monitor then promotes none of them
+    /// until they have caught up, as with Patroni's `synchronous_mode_strict`. Needs [`Judge::Monitor`] and [`Elect::Safe`].
+    pub drop_ns: Option<u64>,
     /// The leader refuses writes if fewer than this many followers are connected.
     pub min_followers: Option<MinFollowers>,
     pub log: LogKind,
@@ -72,6 +75,7 @@ impl Rules {
         ack: Ack { waits: Waits::Leader, stage: Stage::Durable },
         give_up_ns: None,
         gives_up_each: false,
+        drop_ns: None,
         min_followers: None,
         log: LogKind::Row,
         store: Store::Disk,

@@ -87,11 +87,11 @@ impl Setup {
         self.rules.judge == Judge::Monitor && self.rules.elect == Elect::Safe
     }
 
-    /// The interval at which a leader checks that its followers are connected. `None` if it relies on write timeouts instead, or
-    /// waits forever.
+    /// The interval at which a leader checks that its followers are connected. `None` if it never checks.
     pub(super) fn follower_check_ns(&self) -> Option<u64> {
         let waits = !matches!(self.rules.ack.waits, Waits::Nothing | Waits::Leader);
-        self.rules.give_up_ns.filter(|_| waits && self.registers_alone() && !self.rules.gives_up_each)
+        let interval_ns = self.rules.give_up_ns.or(self.rules.drop_ns);
+        interval_ns.filter(|_| waits && self.registers_alone() && !self.rules.gives_up_each)
     }
 
     /// True if leaders need to know which followers are connected.

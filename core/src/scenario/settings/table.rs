@@ -371,6 +371,16 @@ pub static SETTINGS: &[Setting] = &strip_docs_in_wasm([
         ])),
     },
     Setting {
+        key: "drop",
+        label: "Drop absent followers every",
+        help: "Writes still wait for them, but a monitor with `elect=safe` won’t promote them until they have caught up.",
+        default: "never",
+        group: "With a leader",
+        field: plain!(Mode.leader.drop_ns: Listed(Or("never", Duration(rule::PERIOD)), &[
+            ("never", "never"), ("10s", "10 s"),
+        ])),
+    },
+    Setting {
         key: "minrep",
         label: "Writes need",
         help: "How many followers must be connected. Otherwise the leader refuses writes. `1.10s` needs one that has reported its log within 10 seconds, like `min-replicas-to-write` and `min-replicas-max-lag` in Redis. Followers report with every heartbeat.",
@@ -1015,7 +1025,7 @@ pub static SETTINGS: &[Setting] = &strip_docs_in_wasm([
     Setting {
         key: "lease",
         label: "Lease",
-        help: "How long a leader may answer reads after a majority has answered a heartbeat. Followers wait a ninth longer before they vote. `auto` is 90% of the shortest election timeout.",
+        help: "How long a leader may answer reads after a majority has answered a heartbeat. Followers wait at least a ninth longer before they vote. `auto` is 90% of the shortest election timeout.",
         default: "auto",
         group: "Raft",
         field: plain!(Scenario.raft.rules.lease_ns: Listed(Auto(limit::ELECTION_NS), &[
@@ -1459,7 +1469,7 @@ pub static SETTINGS: &[Setting] = &strip_docs_in_wasm([
     Setting {
         key: "wl",
         label: "Write level",
-        help: "The consistency level of writes, if it differs from that of reads.",
+        help: "The consistency level of writes. Without it, simulations use `w`, and racks use `level`.",
         default: "none",
         group: "Replicas",
         field: plain!(Mode.quorum.write_level: Listed(LEVEL, WRITE_LEVELS)),
@@ -1467,7 +1477,7 @@ pub static SETTINGS: &[Setting] = &strip_docs_in_wasm([
     Setting {
         key: "rl",
         label: "Read level",
-        help: "The consistency level of reads, if it differs from that of writes.",
+        help: "The consistency level of reads. Without it, simulations use `r`, and racks use `level`.",
         default: "none",
         group: "Replicas",
         field: plain!(Mode.quorum.read_level: Listed(LEVEL, READ_LEVELS)),
@@ -1665,7 +1675,7 @@ pub static SETTINGS: &[Setting] = &strip_docs_in_wasm([
     Setting {
         key: "move",
         label: "Each copy runs at",
-        help: "The speed of each copy between two nodes, in MB per second. At 200, they have no time left for anything else.",
+        help: "The speed of each copy between two nodes, in MB per second. At 200, they have almost no time left for anything else.",
         default: "100",
         group: "Moving data",
         field: plain!(Scenario.load.move_mb_per_s: Listed(Count(1..=limit::MB_PER_S), &[

@@ -21,7 +21,7 @@ use quorate_core::{
 pub fn titles(scenario: &Scenario) -> Vec<(String, String)> {
     /// A function that derives a mode's title and explanation from its rules.
     type Name = fn(&Rules) -> (String, String);
-    const NAMES: [Name; 18] = [
+    const NAMES: [Name; 19] = [
         |rules| pipeline::title(rules).unwrap_or_else(|| mode(rules.ack)),
         |rules| give_up(rules.give_up_ns),
         |rules| fence(rules.fence),
@@ -40,6 +40,7 @@ pub fn titles(scenario: &Scenario) -> Vec<(String, String)> {
         |rules| judge(rules.judge),
         |rules| store(rules.store),
         |rules| pipeline::replace(rules.replace),
+        |rules| drops(rules.drop_ns),
     ];
     let systems = scenario.modes().iter().map(|mode| mode.system.as_ref());
     if let Some(systems) = systems.collect::<Option<Vec<_>>>()
@@ -195,6 +196,13 @@ fn elect(elect: Elect) -> (String, String) {
         Elect::First => ("Promote the first to answer", "however old its data is"),
     };
     (title.into(), what.into())
+}
+
+fn drops(interval_ns: Option<u64>) -> (String, String) {
+    match interval_ns {
+        None => ("Keep absent followers".into(), "they can still be promoted".into()),
+        Some(ns) => ("Drop absent followers".into(), format!("checked every {}", span(ns))),
+    }
 }
 
 fn gives_up_each(each: bool) -> (String, String) {

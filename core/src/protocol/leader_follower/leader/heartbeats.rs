@@ -59,14 +59,15 @@ impl Replica {
 
     pub(crate) fn on_renewed(&mut self, epoch: u64, renewal: Renewal, effects: &mut Effects) {
         let (fence, partition) = (self.setup.rules.fence, self.partition);
-        let is_current = epoch == self.epoch;
+        let (is_current, gives_up) = (epoch == self.epoch, self.setup.rules.give_up_ns.is_some());
         let Some(leader) = self.as_leader().filter(|_| is_current) else { return };
         let registration = &mut leader.registration;
         if let Fence::Lease(ns) = fence {
             registration.lease_until_ns = registration.lease_until_ns.max(renewal.sent_ns.saturating_add(ns));
         }
         registration.are_followers_gone = renewal.are_followers_gone;
-        let may_go_alone = registration.is_alone == Some(true)
+        let may_go_alone = gives_up
+            && registration.is_alone == Some(true)
             && renewal.is_alone == Some(true)
             && renewal.sent_ns >= registration.since_ns;
         if may_go_alone && !mem::replace(&mut leader.has_given_up, true) {

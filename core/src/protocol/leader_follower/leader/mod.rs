@@ -106,7 +106,7 @@ pub(super) struct Leader {
 struct Registration {
     /// The end of the lease.
     lease_until_ns: u64,
-    /// `Some(true)` if the leader wants to acknowledge writes that no follower has, as in [`Renewal::is_alone`].
+    /// `Some(true)` if the leader has lost its followers, as in [`Renewal::is_alone`].
     /// `since_ns` is when it last changed.
     is_alone: Option<bool>,
     since_ns: u64,
