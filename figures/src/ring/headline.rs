@@ -218,10 +218,11 @@ pub(super) fn balance(run: &Run) -> String {
         [(least, _), .., (most, _)] if run.max_over_mean() < EVEN => {
             format!("Every node owns between {} and {} {whole}.", share(*least), share(*most))
         }
-        [(least, _), .., (most, id)] => format!(
-            "{} owns {} {whole}, and another node only {}.",
-            name(run, *id),
+        [(least, smallest), .., (most, largest)] => format!(
+            "{} owns {} {whole}, and {} only {}.",
+            name(run, *largest),
             share(*most),
+            name(run, *smallest),
             share(*least)
         ),
     }
@@ -392,7 +393,7 @@ mod tests {
     fn an_example_about_balance_compares_the_shares() {
         let run = run("v=1&s=one-each");
         let (title, second) = (headline(&run), second(&run, Some(1)));
-        assert!(title.ends_with("of the ring, and another node only 0.63%."), "{title}");
+        assert!(title.ends_with("of the ring, and Node-A only 0.63%."), "{title}");
         assert!(second.ends_with("With 1 random token per node, it is often worse."), "{second}");
     }
 
@@ -429,7 +430,7 @@ mod tests {
     #[test]
     fn every_edit_has_its_own_headline() {
         let start = run("v=1&s=four-each");
-        assert_eq!(headline(&start), "A owns 41.7% of the ring, and another node only 27.8%.");
+        assert_eq!(headline(&start), "A owns 41.7% of the ring, and B only 27.8%.");
         let text = |edit: &Edit| headline(&start.next(start.scenario().edited(edit).unwrap()));
         assert_eq!(
             text(&Edit::Power(quorate_core::util::Unit::Node(NodeId(2)), false)),

@@ -21,13 +21,14 @@ use quorate_core::{
 /// Draws the chart. The height depends on the number of rows. `chosen` always has a row, however many nodes there are.
 pub fn ownership(run: &Run, keys: Option<&KeyCloud>, chosen: Option<NodeId>, width: f64) -> Element {
     let all = ring::shares(run);
-    let values = values(run, keys, &all);
+    let counts = key_counts(run, keys, &all);
+    let values: Vec<String> = all.iter().map(|owned| value(run, owned, &counts)).collect();
     let rows = rows(run, &all, chosen);
     let width = width.clamp(200.0, 2_000.0) as u32;
     let height = rows.len() as u32 * ROW + FOOT;
     let mut drawn = Vec::new();
     // Drawing to our backend can't fail, so the result is safe to ignore.
-    let _ = draw(run, (&all, &values, &rows), (width, height), &mut drawn);
+    let _ = draw(run, (&all, &values, &rows), !counts.is_empty(), (width, height), &mut drawn);
     let presses = rows
         .iter()
         .enumerate()
@@ -45,8 +46,8 @@ pub fn ownership(run: &Run, keys: Option<&KeyCloud>, chosen: Option<NodeId>, wid
 /// shares.
 const MAX_COUNTED: usize = 12;
 
-/// The label of each node: "326 keys", or "24.4%" if we can't count the keys.
-fn values(run: &Run, keys: Option<&KeyCloud>, all: &[NodeOwnership]) -> Vec<String> {
+/// The number of keys on each node. Empty if the labels should show shares instead.
+fn key_counts(run: &Run, keys: Option<&KeyCloud>, all: &[NodeOwnership]) -> Vec<(NodeId, u32)> {
     // Key counts measure what a node owns. With balanced tokens the bars show what it stores, so the counts wouldn't match.
     let running = all.iter().filter(|owned| owned.now.is_some()).count();
     // If the headline compares exact shares, the counts of a sample could seem to contradict it.
@@ -54,15 +55,16 @@ fn values(run: &Run, keys: Option<&KeyCloud>, all: &[NodeOwnership]) -> Vec<Stri
     let shows_counts = |keys: &&KeyCloud| {
         !is_about_shares && !ring::shows_copies(run) && !keys.is_empty() && running <= MAX_COUNTED
     };
-    let counts = keys.filter(shows_counts).and_then(|keys| run.keys_per_node(keys)).unwrap_or_default();
-    let value = |owned: &NodeOwnership| {
-        let Some(share) = owned.now else {
-            return if run.scenario().now().has(owned.id) { "down".into() } else { "removed".into() };
-        };
-        let count = counts.iter().find(|(id, _)| *id == owned.id);
-        count.map_or_else(|| text::share(share), |(_, count)| text::several(*count, "key", "keys"))
+    keys.filter(shows_counts).and_then(|keys| run.keys_per_node(keys)).unwrap_or_default()
+}
+
+/// A node's label: "326 keys", or "24.4%" if it has no count.
+fn value(run: &Run, owned: &NodeOwnership, counts: &[(NodeId, u32)]) -> String {
+    let Some(share) = owned.now else {
+        return if run.scenario().now().has(owned.id) { "down".into() } else { "removed".into() };
     };
-    all.iter().map(value).collect()
+    let count = counts.iter().find(|(id, _)| *id == owned.id);
+    count.map_or_else(|| text::share(share), |(_, count)| text::several(*count, "key", "keys"))
 }
 
 /// The node shown in a row. `None` for the row that summarises the omitted nodes.
@@ -83,6 +85,7 @@ fn rows(run: &Run, all: &[NodeOwnership], chosen: Option<NodeId>) -> Vec<Row> {
 fn draw(
     run: &Run,
     (all, values, rows): (&[NodeOwnership], &[String], &[Row]),
+    shows_counts: bool,
     (width, height): (u32, u32),
     drawn: &mut Vec<Element>,
 ) -> DrawResult {
@@ -102,7 +105,7 @@ fn draw(
     if let Some(x) = fair {
         let at = (x, (height - FOOT / 2) as i32 + 2);
         draw_text(&root, "typical share".into(), at, text(13.0, Paint::Soft, HPos::Center, false))?;
-    } else if values.iter().any(|value| value.ends_with(" keys")) {
+    } else if shows_counts {
         // Two nodes with the same share rarely get the same number of keys.
         let at = (0, (height - FOOT / 2) as i32 + 2);
         draw_text(
@@ -176,7 +179,8 @@ mod tests {
         for scheme in ["ring", "mod"] {
             let run =
                 Run::new(quorate_core::scenario::parse(&format!("v=1&s=quarter&scheme={scheme}")).scenario);
-            let labels = values(&run, Some(&run.generated_keys()), &run.ownership());
+            let counts = key_counts(&run, Some(&run.generated_keys()), &run.ownership());
+            let labels: Vec<_> = run.ownership().iter().map(|owned| value(&run, owned, &counts)).collect();
             let counts = labels.iter().filter_map(|label| label.strip_suffix(" keys")?.parse::<u32>().ok());
             assert_eq!(counts.sum::<u32>(), 1_000, "{scheme}: {labels:?}");
         }
