@@ -175,9 +175,9 @@ fn a_lagging_broker_that_leads_a_partition_is_not_said_to_be_down() {
 fn a_broker_that_lags_behind_only_one_leader_points_at_that_leader() {
     let mut cluster = topic("min.insync.replicas=2", &["1,2,3", "2,1,3", "3,1,2"]);
     cluster.datasets[0].partitions[1].replicas[2].is_in_sync = false;
-    assert_says(&today(&cluster, None), &["It only lags behind broker 2,"], &[]);
+    assert_says(&today(&cluster, None), &["Also check broker 2,"], &[]);
     cluster.datasets[0].partitions[0].replicas[2].is_in_sync = false;
-    assert_says(&today(&cluster, None), &["Find out why broker 3"], &["only lags"]);
+    assert_says(&today(&cluster, None), &["Find out why broker 3"], &["Also check"]);
 }
 
 #[test]
@@ -200,7 +200,7 @@ fn a_topic_that_only_new_brokers_can_write_to_gets_no_all_clear() {
 fn the_overview_says_if_the_worst_failure_would_lose_records() {
     let mut cluster = topic("unclean.leader.election.enable=true", &["1,2"]);
     cluster.datasets[0].partitions[0].replicas[1].is_in_sync = false;
-    assert_says(&today(&cluster, None), &["acknowledged records are lost"], &[]);
+    assert_says(&today(&cluster, None), &["acknowledged records can be lost"], &[]);
 }
 
 #[test]
@@ -240,10 +240,10 @@ fn listed_pairs_are_not_called_the_only_dangerous_ones_if_single_brokers_stop_wr
 #[test]
 fn an_unclean_election_is_reported_as_lost_records() {
     let mut cluster = topic("unclean.leader.election.enable=true", &["1,2"]);
-    assert_says(&today(&cluster, Some("node.0.1")), &["Unclean elections are on"], &["records are lost"]);
+    assert_says(&today(&cluster, Some("node.0.1")), &["Unclean elections are on"], &["records can be lost"]);
     cluster.datasets[0].partitions[0].replicas[1].is_in_sync = false;
     let reopened = saved::from_file(&saved::to_file(&cluster)).expect("our own file");
-    let warnings = ["offline, unless a lagging replica takes over", "acknowledged records are lost"];
+    let warnings = ["offline, unless a lagging replica takes over", "acknowledged records can be lost"];
     assert_says(&today(&reopened, Some("node.0")), &warnings, &[]);
     assert_says(&today(&topic("unclean.leader.election.enable=false", &["1,2"]), None), &[], &["Unclean"]);
 }

@@ -65,8 +65,8 @@ fn racks_are_listed_by_name_although_nodetool_shuffles_its_rows() {
 #[test]
 fn frozen_shards_are_not_told_to_get_replicas() {
     let page = |store| today(&cluster_in(&format!("old 0 p STARTED 9 {store} 5kb 10.0.0.1 es-1\n")), None);
-    assert_says(&page("0b"), &["from their snapshot"], &["Then add replicas."]);
-    assert_says(&page("5kb"), &["Then add replicas."], &["snapshot"]);
+    assert_says(&page("0b"), &["from their snapshot"], &["on other nodes"]);
+    assert_says(&page("5kb"), &["on other nodes"], &["snapshot"]);
 }
 
 #[test]
@@ -92,6 +92,17 @@ fn a_node_keeps_the_space_in_its_name_if_more_columns_follow() {
         let names: Vec<&str> = cluster.nodes.iter().map(|node| node.name.as_str()).collect();
         assert_eq!(names, ["data 1", "data 2"], "{last}");
     }
+}
+
+#[test]
+fn moving_shards_keep_the_spaces_in_their_nodes_names() {
+    let cluster = cluster_in(
+        "index shard prirep state node store ip\n\
+         logs 0 p RELOCATING data 1 -> 10.0.0.3 kX3mPq data 3 5kb 10.0.0.1\n\
+         logs 0 r INITIALIZING data 2 10.0.0.2\n",
+    );
+    let names: Vec<&str> = cluster.nodes.iter().map(|node| node.name.as_str()).collect();
+    assert_eq!(names, ["data 1", "data 3", "data 2"]);
 }
 
 #[test]

@@ -85,21 +85,23 @@ fn columns<'a>(names: impl Iterator<Item = &'a str>) -> Option<Vec<Column>> {
 }
 
 /// The number of words in the node's column. A name can contain spaces, so this depends on the columns after it.
-fn name_length(words: &[&str], later: &[Column], is_started: bool) -> usize {
+/// A shard that is still initializing leaves most of them empty.
+fn name_length(words: &[&str], later: &[Column], is_initializing: bool) -> usize {
     /// The most words that we expect in a name.
     const LONGEST: usize = 3;
     let is_reason = |word: &&str| word.len() > 3 && Unassigned.can_hold(word, true);
-    let is_time = |word: &&str| word.starts_with(|c: char| c.is_ascii_digit()) && !is_digits(word);
+    let is_value = |word: &&str| word.starts_with(|c: char| c.is_ascii_digit()) && !is_digits(word);
+    let filled = later.iter().filter(|column| **column != Unassigned).count();
     match later {
         [] => words.len(),
-        _ if words.get(1) == Some(&"->") => words.len().min(5),
-        _ if is_started => {
-            words.len().saturating_sub(later.iter().filter(|column| **column != Unassigned).count()).max(1)
+        _ if !is_initializing => words.len().saturating_sub(filled).max(1),
+        _ => {
+            1 + words[1..]
+                .iter()
+                .take(LONGEST)
+                .position(|word| is_reason(word) || is_value(word))
+                .unwrap_or(0)
         }
-        [Unassigned, ..] => {
-            1 + words[1..].iter().take(LONGEST).position(|word| is_reason(word) || is_time(word)).unwrap_or(0)
-        }
-        _ => 1,
     }
 }
 
@@ -121,7 +123,7 @@ impl<'a> Row<'a> {
                 continue;
             };
             let length = match column {
-                Node => name_length(words, later, line.words.contains(&"STARTED")),
+                Node => name_length(words, later, line.words.contains(&"INITIALIZING")),
                 _ => 1,
             };
             row.0[*column as usize] =

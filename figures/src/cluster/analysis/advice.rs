@@ -70,7 +70,7 @@ impl Analysis {
         let state = if is_certain { "down" } else { "down or unreachable" };
         let pronoun = if down.len() == 1 { "it" } else { "them" };
         let warning = if names.cluster.database == Database::Cassandra {
-            " After 3 hours, a node also needs a repair. After `gc_grace_seconds` (10 days by default), replace it instead, or deleted data can come back."
+            " After 3 hours (by default), a node also needs a repair. After `gc_grace_seconds` (10 days by default), replace it instead, or deleted data can come back."
         } else {
             ""
         };
@@ -139,7 +139,7 @@ impl Analysis {
                 || self.present_case(names.cluster).outlook == Outlook::Stops)
         {
             return Some((
-                "Lower the consistency level, or keep more replicas.".into(),
+                "Lower the consistency level, or keep more replicas, on as many nodes.".into(),
                 format!("{} needs more replicas than some data has.", self.rules.level.label()),
             ));
         }
@@ -204,7 +204,7 @@ impl Analysis {
         let has_copies = names.cluster.replication_factors.iter().map(|(_, factor)| factor).sum::<u32>() > 1;
         match (names.cluster.database, behind.len()) {
             (Database::Redis, _) if case.escalation == Some(Escalation::NoMajority) => {
-                "Then add masters: a failover needs at least three.".into()
+                "Then add masters and give them slots: a failover needs at least three.".into()
             }
             (Database::Redis, 1..) => {
                 format!("Then check {who}: a replica can't take over while it loads, or with `nofailover`.")
@@ -239,7 +239,7 @@ impl Analysis {
             (Database::Redis, _) if names.cluster.nodes.iter().any(|node| node.state.is_down()) => {
                 "Then restart the failed nodes, or add replicas. An old master rejoins as a replica.".into()
             }
-            (Database::Redis | Database::Elasticsearch, _) => "Then add replicas.".into(),
+            (Database::Redis | Database::Elasticsearch, _) => "Then add replicas, on other nodes.".into(),
             _ => "Then add replicas or nodes.".into(),
         }
     }
@@ -291,8 +291,9 @@ impl Analysis {
         let [Some(leader)] = leaders(false)[..] else { return None };
         leaders(true).iter().flatten().any(|other| *other != leader).then(|| {
             format!(
-                " It only lags behind {}, so check that one too, and the link between them.",
-                names.nodes(&[leader])
+                " Also check {}, and the link to it: {} keeps up with its other leaders.",
+                names.nodes(&[leader]),
+                names.nodes(&[broker])
             )
         })
     }
@@ -367,7 +368,7 @@ impl Analysis {
         let list = listed(topics().map(|topic| topic.name.clone()), topics().count());
         topics().next().map(|_| Finding {
             title: "Unclean elections are on".into(),
-            text: format!("A replica that is behind may become the leader, which loses acknowledged records. This affects {list}."),
+            text: format!("A replica that is behind may become the leader, which can lose acknowledged records. This affects {list}."),
             needs_moves: false,
         })
     }

@@ -268,7 +268,7 @@ impl Analysis {
                 && damage.changes[at].1 == Availability::Offline
                 && partition.replicas.iter().any(|replica| is_left(replica.node));
         }
-        let unclean = "Unclean elections are on: if a lagging replica is running, it takes over, and acknowledged records are lost.";
+        let unclean = "Unclean elections are on: if a lagging replica is running, it takes over, and acknowledged records can be lost.";
         conditions::sentences([
             if loses_records { unclean } else { "" },
             if stops_groups { GROUPS_STOP } else { "" },

@@ -80,7 +80,7 @@ pub(in crate::cluster) fn logins(cluster: &Cluster, rules: &Rules) -> String {
         .data_centre_without_logins(rules)
         .map_or_else(|| "may fail".into(), |name| format!("fail in {name} already"));
     format!(
-        "{}, so if authentication is on, logins and permission checks {effect}. ScyllaDB 6 and later don't need it.",
+        "{}, so if authentication is on, logins and permission checks {effect}. Clusters created with ScyllaDB 6 or later don't need it.",
         causes.join(" and ")
     )
 }
