@@ -69,7 +69,7 @@ const REPLICATION: Source = Source {
 static INCIDENTS: &[Incident] = &[
     Incident {
         id: "replica",
-        title: "A follower loses power while documents are written",
+        title: "A replica loses power while documents are written",
         set: "",
         params: "nodes=3&link=all.const.1ms&disk=all.1ms&timeout=60s&until=90s&do=1000.put.a.1_2000.crash.n3_3000.put.b.2_60000.put.c.3",
         outcome: "The write waits until the master has removed the silent node, for about 30 s. Later writes don’t wait.",

@@ -42,7 +42,7 @@ pub(super) static KAFKA: System = System {
             values: Values::Words(&[
                 (
                     "false",
-                    "Only an in-sync replica can become the leader, or, in new clusters since 4.1, one that is known to have every committed record. Without one, the partition is offline.",
+                    "Only an in-sync replica can become the leader, or, in new clusters since 4.1, one that is known to have every committed record. Without one, the partition waits for its last leader.",
                 ),
                 (
                     "true",
@@ -132,7 +132,7 @@ static INCIDENTS: &[Incident] = &[
         title: "The last in-sync replica dies",
         set: "",
         params: "nodes=3&link=all.const.1ms&disk=all.1ms&timeout=5s&retry=0.100ms&until=80s&do=1000.put.a.1_2000.kill.n2_2000.kill.n3_20000.put.b.2_25000.kill.n1_26000.up.n2_26000.up.n3_45000.put.c.3_50000.up.n1_75000.get.b",
-        outcome: "The partition stays offline until that broker is back, although two others are running. Nothing is lost.",
+        outcome: "The partition stays offline until that broker is back, although two others are running. Nothing is lost, because its machine kept power.",
         source: DESIGN,
     },
     Incident {

@@ -47,7 +47,7 @@ pub(super) static MARIADB: System = System {
             defaults: &[("", "AFTER_COMMIT")],
             values: Values::Words(&[
                 ("AFTER_COMMIT", "Others see a write before a replica has it. It can still be lost."),
-                ("AFTER_SYNC", "Others see a write only when a replica has it."),
+                ("AFTER_SYNC", "Others see a write when a replica has it, or after the timeout."),
             ]),
             help: "",
         },

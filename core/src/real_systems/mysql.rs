@@ -15,7 +15,7 @@ const SEMI_SYNC: &[(&str, &str)] = &[
     ("ON", "Say “ok” when a replica has received the write."),
 ];
 const WAIT_POINT: &[(&str, &str)] = &[
-    ("AFTER_SYNC", "Others see a write only when a replica has it."),
+    ("AFTER_SYNC", "Others see a write when a replica has it, or after the timeout."),
     ("AFTER_COMMIT", "Others see a write before a replica has it. It can still be lost."),
 ];
 pub(super) const BINLOG_FORMAT: &[(&str, &str)] = &[
@@ -115,7 +115,7 @@ pub(super) static MYSQL: System = System {
 pub(super) static MANUAL: Manual = Manual {
     incidents: INCIDENTS,
     simulated: "When a write is acknowledged, when the source stops waiting, who is promoted, what is lost.",
-    left_out: "`sync_binlog` and `innodb_flush_log_at_trx_commit`: here both are 1. Also `rpl_semi_sync_source_wait_no_replica`, Group Replication, parallel applying, locks and the speed of your disks. Here an old source becomes a replica as soon as it is back. A real one stays writable until somebody attaches it.",
+    left_out: "`sync_binlog` and `innodb_flush_log_at_trx_commit`: here both are 1. Also `rpl_semi_sync_source_wait_no_replica`, Group Replication, parallel applying, locks and the speed of your disks. Here an old source becomes a replica as soon as it is back. A real one can stay writable until somebody attaches it.",
     sources: &[
         Source {
             title: "MySQL manual, Semisynchronous Replication",

@@ -102,7 +102,7 @@ pub const ALL: [PlacementModel; 13] = [
         version: "as in the paper, where each node shares data with few others",
         placement: Some(PlacementKind::Copysets),
         modelled: "Nodes are divided into a few fixed sets, and each partition is on one of them. So only few combinations of failures lose data.",
-        not_modelled: "Copysets ignore racks. When a node joins or leaves, all sets are chosen again.",
+        not_modelled: "Here, copysets ignore racks, and all sets are chosen again when a node joins or leaves.",
         source: "Cidon et al., Copysets, USENIX ATC 2013, section 4",
     },
     PlacementModel {

@@ -30,7 +30,7 @@ pub(super) static VOLDEMORT: System = System {
                 ),
                 (
                     "consistent-handoff",
-                    "The client asks another node to keep a write for a replica that is down. It is delivered within 5 minutes.",
+                    "The client asks another node to keep a write for a replica that is down. It is delivered within 5 minutes of that replica’s return.",
                 ),
             ]),
             help: "",

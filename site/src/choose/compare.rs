@@ -36,7 +36,7 @@ pub(super) fn replication() -> Outcome<Vec<Way>> {
             run: "v=1&s=crash-modes",
             strength: "One crash loses no acknowledged write",
             price: format!("{} per write", one.write()?),
-            crash: format!("A follower takes over. {}", one.lost()),
+            crash: format!("The follower with the newest data must take over. {}", one.lost()),
             effort: "Low",
         },
         Way {
