@@ -1,9 +1,10 @@
 use super::Operations;
 use crate::trace::{Keeps, Message, Operation, Outcome, Topic, Trace};
+use alloc::{vec, vec::Vec};
 
 /// The messages sent for operations: client traffic, plus replication between nodes, even if it happens after the response.
 ///
-/// It leaves out background traffic: heartbeats, elections, hash tree comparisons, and catch-up data for nodes that come back.
+/// It leaves out background traffic: heartbeats, elections, hash tree comparisons, snapshots, and the greeting of a new leader.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct MessageCost {
     pub messages: u32,
@@ -14,8 +15,10 @@ pub struct MessageCost {
 impl MessageCost {
     pub fn of(trace: &Trace, operations: Operations) -> Self {
         let is_served = |op: &Operation| op.outcome != Outcome::Fail;
+        let mut shipments = Shipments::new(trace);
         let is_counted = |message: &&Message| {
             is_write(trace, message).is_some_and(|it| operations.include(it))
+                && shipments.is_about_entries(message)
                 && message.op.is_none_or(|op| is_served(trace.operation(op)))
         };
         let started =
@@ -30,6 +33,26 @@ impl MessageCost {
     /// less than the number of messages that a single write takes.
     pub fn mean(self) -> Option<f64> {
         (self.operations > 0).then(|| f64::from(self.messages) / f64::from(self.operations))
+    }
+}
+
+/// Remembers who has sent log entries to whom. Followers also confirm a snapshot or a new leader, and no write caused that.
+struct Shipments {
+    actors: usize,
+    /// One flag for each sender and receiver.
+    has_shipped: Vec<bool>,
+}
+
+impl Shipments {
+    fn new(trace: &Trace) -> Self {
+        Shipments { actors: trace.actors.len(), has_shipped: vec![false; trace.actors.len().pow(2)] }
+    }
+
+    /// Takes the messages in order. False only for a confirmation from a follower that has got no entries from this leader.
+    fn is_about_entries(&mut self, message: &Message) -> bool {
+        let (from, to) = (message.from.at(), message.to.at());
+        self.has_shipped[from * self.actors + to] |= message.topic == Topic::Entries;
+        message.topic != Topic::Confirm || message.op.is_some() || self.has_shipped[to * self.actors + from]
     }
 }
 
@@ -75,6 +98,16 @@ mod tests {
         assert_eq!(costs(quorum), [(6, 1), (12, 2)]);
         assert_eq!(MessageCost { messages: 9, operations: 2 }.mean(), Some(4.5));
         assert_eq!(MessageCost::default().mean(), None);
+    }
+
+    #[test]
+    fn confirming_a_new_leader_or_a_snapshot_does_not_count() {
+        let messages = |example: &str| {
+            let simulation =
+                Simulation::new(&parse(&format!("v=1&s={example}&model=3")).scenario, 0).unwrap();
+            MessageCost::of(simulation.trace(), Operations::Writes).messages
+        };
+        assert_eq!(["leader-follower", "join"].map(messages), [8 + 6, 4 + 6]);
     }
 
     #[test]
