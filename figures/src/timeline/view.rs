@@ -102,7 +102,7 @@ fn check(run: &Run) -> Result<(), Obstacle> {
 
 /// The settings for leader-based replication, most important first.
 const WITH_LEADER: &[&str] = &[
-    "ack", "giveup", "each", "minrep", "lag", "elr", "reads", "concern", "causal", "detect", "judge",
+    "ack", "giveup", "each", "drop", "minrep", "lag", "elr", "reads", "concern", "causal", "detect", "judge",
     "fence", "elect", "rejoin", "log", "store", "flush", "early", "ship", "beat", "answer", "once", "order",
     "closed", "pipe", "replace",
 ];

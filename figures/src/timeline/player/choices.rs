@@ -176,11 +176,20 @@ fn other_crash(playback: &Playback, at_ns: u64) -> Option<Choice> {
     Some(Choice { label: crash.label + &when, ..crash })
 }
 
-/// Suggests slowing down the link between the first and last node, if it has a fixed latency below 80 ms.
+/// Suggests slowing down the link between the first and last node, if it has a fixed latency below 80 ms, they send each other data, and no node is slow already.
 fn slow_link(playback: &Playback) -> Option<Choice> {
     let [first, .., last] = nodes(playback)[..] else { return None };
     let (one, other) = (Peer::Node(first), Peer::Node(last));
-    let latency = playback.run().scenario().experiment().latency(one, other);
+    let (trace, experiment) = (playback.trace(0)?, playback.run().scenario().experiment());
+    let is_used = trace.messages.iter().filter(|message| !message.topic.is_heartbeat()).any(|message| {
+        [message.from, message.to]
+            .iter()
+            .all(|end| [first, last].map(Actor::Node).contains(&trace.actor(*end)))
+    });
+    if !is_used || experiment.script().iter().any(|line| matches!(line.verb, Verb::Slow(..))) {
+        return None;
+    }
+    let latency = experiment.latency(one, other);
     let label = format!("Make {} to {} take {}", name(playback, first), name(playback, last), span(80 * MS));
     let edit = Edit::set_item("link", format!("{one}.{other}"), "const.80ms");
     matches!(latency, Latency::Constant(ns) if *ns < 80 * MS).then(|| Choice::new(label, [edit]))
@@ -326,6 +335,15 @@ mod tests {
             playback(&example.run().scenario().edited_together(&edits).expect("valid edits").params());
         assert_eq!(cured.violations_until(u64::MAX).count(), 0);
         assert!(repair_first(&cured).is_none() && repair_first(&playback("v=1&s=stale-run")).is_none());
+    }
+
+    #[test]
+    fn only_a_fast_link_that_carries_data_is_offered_for_slowing() {
+        let is_offered = |example: &str| slow_link(&playback(&format!("v=1&s={example}"))).is_some();
+        assert_eq!(
+            ["leader-follower", "slow-follower", "consistent-prefix"].map(is_offered),
+            [true, false, false]
+        );
     }
 
     #[test]

@@ -102,6 +102,10 @@ fn row_of(trace: &Trace, message: &Message) -> (&'static str, &'static str) {
             ("F refuses W and tells T", "Too few replicas can be reached, so it asked none of them.")
         };
     }
+    // Leaderless runs record a closed connection as a heartbeat, and their digests depend on that.
+    if (message.topic, message.style, trace.keeps) == (Topic::Heartbeat, Style::OneWay, Keeps::Versions) {
+        return row(Topic::Closed);
+    }
     if message.topic == Topic::Snapshot && !trace.standing(message.to, message.sent_ns).is_replica() {
         return (row(Topic::Snapshot).0, row(Topic::Stream).1);
     }

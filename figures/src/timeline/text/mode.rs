@@ -200,7 +200,7 @@ fn elect(elect: Elect) -> (String, String) {
 
 fn drops(interval_ns: Option<u64>) -> (String, String) {
     match interval_ns {
-        None => ("Keep absent followers".into(), "they can still be promoted".into()),
+        None => ("Keep absent followers".into(), "unless the leader stops waiting".into()),
         Some(ns) => ("Drop absent followers".into(), format!("checked every {}", span(ns))),
     }
 }

@@ -33,13 +33,15 @@ fn replicas(trace: &Trace, moment: &Moment, at: ActorAt, state: &ActorState) -> 
         let values =
             values.map(|(key, value)| format!("{}={}", trace.texts.get(key), trace.texts.get(value)));
         let name = actor(trace, at);
+        // A crash can cut the log. The trace only tells what is left of the values when the node restarts.
+        let is_known = state.running != Running::Off || replica.applied <= replica.log.head();
         vec![
             if count > 1 { format!("{name}, {partition}") } else { name },
             role(trace, state.running, replica),
             counted(replica.log.head()),
             counted(replica.persisted),
-            counted(replica.applied),
-            listed(values),
+            if is_known { counted(replica.applied) } else { "–".into() },
+            if is_known { listed(values) } else { "–".into() },
         ]
     };
     if count == 0 {

@@ -77,6 +77,25 @@ fn a_leader_that_comes_back_took_over_from_nobody() {
     assert_eq!(restarted[0], "Node-A was the leader again after 32 ms.");
 }
 
+/// Kafka's followers die, and then its leader loses power with everything still in its page cache.
+const KAFKA_POWER_FAILURE: &str = "v=1&s=crash-modes&modes=1&model=2&link=all.const.1ms&disk=all.1ms&timeout=12s&sys=kafka.4-1&until=80s&do=1s.put.a.1_2s.kill.n2_2s.kill.n3_21s.crash.n1_22s.up.n2_22s.up.n3_40s.up.n1";
+
+#[test]
+fn a_loss_names_the_write_or_the_leader_that_came_back_empty() {
+    let [_, one] = phrases(KAFKA_POWER_FAILURE, 80_000);
+    assert!(one.contains("That node came back without the write, and led again."), "{one}");
+    let [_, two] = phrases(&KAFKA_POWER_FAILURE.replace("_21s", "_20s.put.b.2_21s"), 80_000);
+    assert!(two.starts_with("The last lost write, b=2, got its “ok”"), "{two}");
+}
+
+#[test]
+fn a_node_without_power_does_not_show_values_that_it_lost() {
+    let playback = playback(KAFKA_POWER_FAILURE);
+    let trace = playback.trace(0).expect("a mode");
+    let values = |at_ms| nodes(trace, &Moment::new(trace, at_ms * MS)).rows[0][5].clone();
+    assert_eq!([20_000, 30_000].map(values), ["a=1", "–"]);
+}
+
 #[test]
 fn a_stale_read_is_told_with_its_values() {
     let title = |id: &str| phrases(&format!("v=1&s={id}"), 1_000)[0].clone();

@@ -347,8 +347,8 @@ fn how_lost(lane: &Lane<'_>, until_ns: u64) -> Option<String> {
         lost.filter_map(|(op, ns)| Some((write_done_ns(lane, op)?, op, ns))).max()?;
     let (node, crashed_ns) = fatal_crash(lane, op, lost_ns)?;
     let before = span(crashed_ns.checked_sub(done_ns)?);
-    let successor =
-        leader(lane, lane.trace.operation(op).partition, until_ns).filter(|(new, _)| *new != node);
+    let current = leader(lane, lane.trace.operation(op).partition, until_ns);
+    let successor = current.filter(|(new, _)| *new != node);
     let has_write = |follower| {
         let mut own = lane.trace.events.iter().filter(|event| event.actor == follower);
         own.any(|event| matches!(event.what, EventKind::Received { op: received, .. } if received == op))
@@ -365,10 +365,17 @@ fn how_lost(lane: &Lane<'_>, until_ns: u64) -> Option<String> {
             " A follower had the write, but it crashed too. The new leader didn’t have it."
         }
         (_, Some(_)) => " A follower had the write, but the new leader did not.",
+        (_, None) if current.is_some_and(|(_, since_ns)| (crashed_ns..=lost_ns).contains(&since_ns)) => {
+            " That node came back without the write, and led again."
+        }
         (_, None) => "",
     };
     let (node, how) = (actor(lane.trace, node), how_stopped(lane, node, crashed_ns));
-    Some(format!("The client got its “ok” {before} before {node} {how}.{alone}"))
+    let subject = match lane.spans.lost(until_ns).nth(1) {
+        Some(_) => format!("The last lost write, {},", written(lane.trace, lane.trace.operation(op))),
+        None => "The client".into(),
+    };
+    Some(format!("{subject} got its “ok” {before} before {node} {how}.{alone}"))
 }
 
 /// Describes a deleted list item that reappeared when two versions of the list were merged.
