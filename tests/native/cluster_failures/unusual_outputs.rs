@@ -106,6 +106,18 @@ fn moving_shards_keep_the_spaces_in_their_nodes_names() {
 }
 
 #[test]
+fn later_columns_stay_out_of_a_moving_shards_node() {
+    for (later, row) in [
+        ("docs store", "INITIALIZING es-2 0 14.3mb"),
+        ("id ip", "INITIALIZING es-2 kX3m 10.0.0.2"),
+        ("sync_id", "RELOCATING es-1 -> 10.0.0.2 kX3m es-2"),
+    ] {
+        let cluster = cluster_in(&format!("index shard prirep state node {later}\nlogs 0 p {row}\n"));
+        assert_eq!(cluster.nodes.last().map(|node| node.name.as_str()), Some("es-2"), "{later}");
+    }
+}
+
+#[test]
 fn a_list_of_shards_without_nodes_names_the_missing_column() {
     let reading = read("index shard prirep state unassigned.reason\nlogs 0 p STARTED\n");
     assert_eq!(reading.problems[0].message, "Line 1 has no column for the node.");

@@ -92,16 +92,21 @@ fn name_length(words: &[&str], later: &[Column], is_initializing: bool) -> usize
     let is_reason = |word: &&str| word.len() > 3 && Unassigned.can_hold(word, true);
     let is_value = |word: &&str| word.starts_with(|c: char| c.is_ascii_digit()) && !is_digits(word);
     let filled = later.iter().filter(|column| **column != Unassigned).count();
+    // A relocating shard's node has at least three words after the arrow.
+    let least = words.iter().position(|word| *word == "->").map_or(1, |arrow| words.len().min(arrow + 4));
+    let has_clear_end = later.first() == Some(&Unassigned)
+        || later.iter().all(|column| matches!(column, Unassigned | Store | DatasetSize | Ip));
     match later {
         [] => words.len(),
-        _ if !is_initializing => words.len().saturating_sub(filled).max(1),
-        _ => {
+        _ if !is_initializing => words.len().saturating_sub(filled).max(least),
+        _ if has_clear_end => {
             1 + words[1..]
                 .iter()
                 .take(LONGEST)
                 .position(|word| is_reason(word) || is_value(word))
                 .unwrap_or(0)
         }
+        _ => 1,
     }
 }
 
