@@ -14,6 +14,8 @@ dialog.addEventListener("keydown", (event) => {
   const move = { ArrowDown: 1, ArrowUp: -1 }[event.key];
   if (move) stops[stops.indexOf(document.activeElement) + move]?.focus();
   else if (event.key === "Enter" && event.target === field) stops[1]?.click();
+  // Otherwise, the first Escape would only empty the field.
+  else if (event.key === "Escape" && !event.isComposing) dialog.close();
   else return;
   event.preventDefault();
 });
