@@ -112,7 +112,11 @@ fn the_designs_for_three_regions_are_compared_with_the_readers_numbers() -> Outc
     let consensus = "22–32\u{a0}ms";
     assert_eq!(
         page.js(rows)?,
-        json!([["18", consensus, "true"], ["12", consensus, null], ["33", "A few ms", null]])
+        json!([
+            ["18", consensus, "true"],
+            ["12", consensus, null],
+            ["33", "No wait for other regions", null]
+        ])
     );
     assert_eq!(open("choose/")?.js(rows)?, json!([]));
     Ok(())

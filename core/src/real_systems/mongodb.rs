@@ -130,7 +130,7 @@ pub(super) static MONGODB: System = System {
 pub(super) static MANUAL: Manual = Manual {
     incidents: INCIDENTS,
     simulated: "When a write is acknowledged, elections, primaries that step down, and the rollback of writes that no majority had.",
-    left_out: "Arbiters, priorities, wtimeout, transactions, and the balancer. Chained replication is off: secondaries copy only from the primary. By default, a real one that loses this link copies from another secondary. With `j: false`, the journal is saved at once here, and within 100 ms in MongoDB. A primary that restarts quickly leads again here; a real one comes back as a secondary, and waits for an election. Outside the incidents, the driver here sends a write again up to 60 times, not once.",
+    left_out: "Arbiters, priorities, wtimeout, transactions, and the balancer. Chained replication is off: secondaries copy only from the primary. By default, a real one that loses this link copies from another secondary. With `j: false`, the journal is saved at once here, and within 100 ms in MongoDB. A primary that restarts quickly leads again here; a real one comes back as a secondary, and waits for an election. Outside the incidents, `retryWrites` here sends a write again up to 60 times, not once.",
     sources: &[
         Source {
             title: "MongoDB manual, Write Concern",

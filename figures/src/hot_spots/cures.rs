@@ -33,7 +33,7 @@ pub(super) fn words(cure: Cure) -> Words {
             "bigger",
             "a bigger server",
             "Buy a server twice as big",
-            "It only works until there is no bigger one.",
+            "That may not be enough, and one day there is no bigger one.",
         ),
         Cure::Replicas(count) => words(
             "replicas",

@@ -198,7 +198,7 @@ fn cascade(scenario: &Scenario, story: &Story) -> Option<Headline> {
     let time = duration_ns(story.run.start_ns(last.saturating_sub(first) + 1));
     let failed = whole_percent(story.last().failed / story.last().wanted.max(1.0));
     let why = if scenario.now().replicas() > 1 {
-        "Each one’s load and data went to the nodes that were left, and made them slow too."
+        "The load of the first ones went to the nodes that were left, and made them slow too."
     } else {
         "Each was too busy to answer in time, and no other node had its data."
     };

@@ -37,7 +37,7 @@ pub(super) fn heading(scenario: &Scenario, run: &RangeRun) -> (String, String) {
     let title = if run.presplit == 1 {
         "One range at the start".into()
     } else {
-        format!("Split into {} before the import", rounded(run.presplit.into()))
+        format!("Split into {} at the start", rounded(run.presplit.into()))
     };
     if let Some(surge_ns) = surge_ns(scenario, run) {
         let rate = rounded(scenario.experiment().cases()[0].surge.into());

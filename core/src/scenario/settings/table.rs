@@ -373,7 +373,7 @@ pub static SETTINGS: &[Setting] = &strip_docs_in_wasm([
     Setting {
         key: "drop",
         label: "Drop absent followers every",
-        help: "Writes still wait for them, but a monitor with `elect=safe` won’t promote them until they have caught up.",
+        help: "If too few are left, writes still wait, and nobody is promoted until enough have caught up. Needs `judge=monitor` and `elect=safe`, without `giveup` or `each`.",
         default: "never",
         group: "With a leader",
         field: plain!(Mode.leader.drop_ns: Listed(Or("never", Duration(rule::PERIOD)), &[

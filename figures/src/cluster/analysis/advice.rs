@@ -291,9 +291,8 @@ impl Analysis {
         let [Some(leader)] = leaders(false)[..] else { return None };
         leaders(true).iter().flatten().any(|other| *other != leader).then(|| {
             format!(
-                " Also check {}, and the link to it: {} keeps up with its other leaders.",
-                names.nodes(&[leader]),
-                names.nodes(&[broker])
+                " Also check {}, and the network to it. Only partitions that it leads are affected.",
+                names.nodes(&[leader])
             )
         })
     }

@@ -165,7 +165,8 @@ impl Today {
         let reason: String =
             reason.split_inclusive(". ").filter(|sentence| !lede.contains(sentence.trim())).collect();
         let text = Element::new("p").child(Element::new("b").with_text(instruction));
-        let runbook = Element::new("a").with("href", "../runbooks/replication-lag/");
+        let runbook = Element::new("a")
+            .with("href", "../runbooks/replication-lag/#check-this-in-the-next-five-minutes");
         let runbook = runbook.with("target", "_blank").with_text("Why replicas fall behind");
         // Redis doesn't print replica lag, only whether a replica may take over. Cassandra prints neither.
         let lags = !matches!(names.cluster.database, Database::Redis | Database::Cassandra)

@@ -347,7 +347,7 @@ fn only_locally(racks: &Racks) -> Option<String> {
     let all = racks.len() as u32;
     let stopped = Some(all - racks.at(Level::Quorum).writable).filter(|stopped| *stopped > 0)?;
     Some(format!(
-        "{} works only for clients next to the running replicas. At QUORUM, {} of {} have stopped already.",
+        "{} works only through nodes in a data centre with enough replicas. At QUORUM, {} of {} have stopped already.",
         local.label(),
         counted(stopped.into()),
         partitions(racks, all)

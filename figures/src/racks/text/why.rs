@@ -117,7 +117,9 @@ fn needs(racks: &Racks) -> String {
     if writes == Level::One {
         return "A single running copy is enough.".into();
     }
-    format!("{}.", need(racks, writes))
+    let is_offline = (racks.at(Level::One).readable as usize) < racks.len();
+    let offline = if is_offline { " Without a running copy, no level can read." } else { "" };
+    format!("{}.{offline}", need(racks, writes))
 }
 
 /// "2 partitions have a new leader."
