@@ -1,7 +1,7 @@
 //! The write latency predicted by probability theory. It is plotted over the measured latency as a check on the simulator.
 
 use crate::{
-    protocol::leader_follower::Waits,
+    protocol::leader_follower::{Rules, Stage, Store, Waits},
     quorum::order,
     scenario::{Experiment, Replication, Scenario, SchemeKind},
     sim::{Hops, Latency, Peer, Route},
@@ -30,7 +30,7 @@ impl<'a> Theory<'a> {
     pub fn new(scenario: &'a Scenario, mode: usize) -> Option<Self> {
         let (cluster, experiment) = (scenario.now(), scenario.experiment());
         let rules = &scenario.modes().get(mode)?.leader;
-        if experiment.replication() == Replication::Leaderless || rules.pipeline.is_some() {
+        if experiment.replication() == Replication::Leaderless || !takes_two_flushes(rules) {
             return None;
         }
         let nodes: Vec<NodeId> = cluster.nodes().iter().map(|node| node.id).collect();
@@ -72,6 +72,15 @@ impl<'a> Theory<'a> {
     pub const fn k_of_n(&self) -> (u32, u32) {
         (self.k, self.n)
     }
+}
+
+/// True if a write waits for the leader's disk, the network and a follower's disk, and for nothing else.
+fn takes_two_flushes(rules: &Rules) -> bool {
+    (rules.ack.stage, rules.store) == (Stage::Durable, Store::Disk)
+        && (rules.flush_ns, rules.ship_ns) == (0, 0)
+        && rules.give_up_ns.is_none()
+        && rules.pipeline.is_none()
+        && rules.in_sync_lag_ns().is_none()
 }
 
 /// The latency distribution shared by all leader–follower links. `None` if the links differ, or if the latency is constant or

@@ -55,11 +55,10 @@ fn formulas(playback: &Playback) -> Vec<Curve> {
     const STEPS: u32 = 48;
     const TAIL: f64 = 0.002;
     let scenario = playback.run().scenario();
-    // The formula knows neither failures nor a leader that ships its log in batches.
+    // The formula doesn't know about failures.
     let is_calm = scenario.experiment().script().iter().all(|line| text::is_client_request(&line.verb));
     let curve = |mode: usize| {
-        let theory =
-            Theory::new(scenario, mode).filter(|_| is_calm && scenario.modes()[mode].leader.ship_ns == 0)?;
+        let theory = Theory::new(scenario, mode).filter(|_| is_calm)?;
         let end_ns = theory.with_late(TAIL);
         let point = |step: u32| {
             let ns = end_ns * f64::from(step) / f64::from(STEPS);

@@ -323,6 +323,12 @@ fn write_latency_matches_theory_for_each_k_of_three() {
         assert!((simulated / mean - 1.0).abs() < 0.25, "{mode}: {simulated} of {mean}");
     }
     assert!(Theory::new(self::run("crash-modes").scenario(), 1).is_none());
+    for rule in
+        ["ack=remote-write", "ack=remote-apply", "store=system", "flush=50ms", "giveup=20ms", "lag=1s"]
+    {
+        let scenario = quorate_core::scenario::parse(&format!("v=1&s=slowest-of-three&{rule}")).scenario;
+        assert!(Theory::new(&scenario, 0).is_none(), "{rule} changes what a write waits for");
+    }
 }
 
 /// The page opens examples with the latest `model`, so the quoted numbers must hold in that version too.
