@@ -125,7 +125,11 @@ fn lost(run: &RuleRun, version: VersionAt, merge: &Merge) -> (String, String) {
         );
     }
     let write = run.write(version);
-    let title = if run.trace().versions.len() == 2 {
+    let versions = &run.trace().versions;
+    let tries = versions.iter().filter(|(_, other)| other.op == versions.get(version).op).count();
+    let title = if tries > 1 {
+        format!("{} sent the same write again, and one try was overwritten.", run.writer(version))
+    } else if versions.len() == 2 {
         format!("Both edits were accepted. Then {write} was silently lost.")
     } else {
         format!("{write} was accepted, then silently lost.")
@@ -345,7 +349,7 @@ pub(super) fn verdict(run: &RuleRun) -> (Option<bool>, String) {
         Ending::Diverged => bad("They stay different".into()),
         Ending::Lost(..) if run.rule() == Conflict::Union => bad("A removed item is back".into()),
         Ending::Lost(..) if run.has_failed(Guarantee::AppliedOnce) => {
-            bad("One edit is lost, and one counts twice".into())
+            bad("An edit is overwritten, and a retry is applied again".into())
         }
         Ending::Lost(version, _) => bad(format!("{} is lost, silently", run.write(version))),
         Ending::AppliedTwice => bad("A write counts twice".into()),

@@ -108,6 +108,7 @@ const VARIATIONS: &[(&str, &str, &str)] = &[
     ("read-lease&timer=200ms", "the votes kept splitting", "still get its heartbeats"),
     ("causal-reverse&behind=0", "Cleo saw", "neither the question"),
     ("payment&lose=request", "still running", "stopped halfway"),
+    ("likes-twice&conflict=none", "Ann sent the same write again", "silently lost"),
     ("likes-twice&conflict=merge", "Nothing was counted", "may have taken effect"),
     ("region-lost&exchange=0", "had already arrived", "One leader put them in order"),
     ("likes&backoff=breaker", "Salting cooled the hot spot", "wasn’t needed"),
