@@ -46,7 +46,7 @@ pub(crate) fn entries(pages: &[Page], lessons: &[Lesson], terms: &[Term]) -> Vec
         let incident = |incident: &Incident| {
             let address = format!("{address}&what={}", incident.id);
             let title = in_words_of(system.words, incident.title);
-            entry("Incident", &title, incident.outcome, &address, system.name)
+            entry(&format!("Incident in {}", system.name), &title, incident.outcome, &address, system.name)
         };
         [itself].into_iter().chain(system.manual().incidents.iter().map(incident)).collect::<Vec<_>>()
     });

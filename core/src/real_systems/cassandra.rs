@@ -181,7 +181,7 @@ const INCIDENTS: &[Incident] = &[
         title: "A replica is down for longer than max_hint_window",
         set: "mhw.10s",
         params: "nodes=3&link=all.const.1ms&disk=all.1ms&timeout=12s&clients=1&until=90s&do=1000.put.x.old_2000.kill.n3_40000.put.x.new_45000.up.n3_80000.get.x.c1.n3",
-        outcome: "The replica misses later writes, and returns the old value until somebody repairs it.",
+        outcome: "After that time (here 10 s), the replica misses writes, and returns the old value until somebody repairs it.",
         source: Source {
             title: "Cassandra documentation, Hints",
             url: "https://cassandra.apache.org/doc/latest/cassandra/managing/operating/hints.html",

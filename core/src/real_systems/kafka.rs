@@ -89,7 +89,7 @@ pub(super) static KAFKA: System = System {
 pub(super) static MANUAL: Manual = Manual {
     incidents: INCIDENTS,
     simulated: "In-sync replicas, when a record is acknowledged, which replica leads next, and what is lost.",
-    left_out: "acks=0, transactions, consumer groups, batches, reads from followers, and the return to the preferred leader. Every broker has a replica, unless you choose fixed partitions. Kafka’s own default is a single replica (default.replication.factor). The producer gives up after 100 retries, not after delivery.timeout.ms. min.insync.replicas is capped at the number of replicas, which 2.8 doesn’t do. Version 3.9 runs with KRaft here, not with ZooKeeper. If too few replicas are in sync, versions before 3.7 show a waiting record and answer NotEnoughReplicasAfterAppend. Here it stays hidden and gets no answer, and records with acks=1 stay hidden too.",
+    left_out: "acks=0, transactions, consumer groups, batches, reads from followers, and the return to the preferred leader. Every broker has a replica, unless you choose fixed partitions. Kafka’s own default is a single replica (default.replication.factor). The producer gives up after 100 retries, not after delivery.timeout.ms. It only notices a crashed broker when a request times out. A real one notices at once, unless the machine lost power. min.insync.replicas is capped at the number of replicas, which 2.8 doesn’t do. Version 3.9 runs with KRaft here, not with ZooKeeper. If too few replicas are in sync, versions before 3.7 show a waiting record and answer NotEnoughReplicasAfterAppend. Here it stays hidden and gets no answer, and records with acks=1 stay hidden too.",
     sources: &[DESIGN, CONFIG],
 };
 

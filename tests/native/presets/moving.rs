@@ -70,7 +70,7 @@ fn a_crash_costs_the_outage_and_the_work_since_the_checkpoint() {
 
 #[test]
 fn too_many_writes_never_let_the_copy_catch_up() {
-    the_page_says("never-catches-up", "Half of the 20,000 requests per second are writes, but only 8,000");
+    the_page_says("never-catches-up", "gets 10,000 writes per second, but only 8,000");
     shows("never-catches-up", "With 10,000 writes per second, the copy never caught up.");
     assert_eq!(moved("never-catches-up&replay=10001").ending, Ending::Moved);
 }

@@ -33,7 +33,7 @@ pub(super) static ALL: &[Preset] = &[
     Preset {
         id: "never-catches-up",
         title: "A move that never ends",
-        about: "Half of the 20,000 requests per second are writes, but only 8,000 can be applied.",
+        about: "The data that moves gets 10,000 writes per second, but only 8,000 can be applied.",
         views: &[Pane::Moving],
         focus: Focus::MovedData,
         lesson: "moving-partitions",

@@ -37,7 +37,7 @@ pub(super) static ALL: &[Preset] = &[
     Preset {
         id: "guide-004",
         title: "What does each quorum cost?",
-        about: "A write takes 9 ms if the first answer is enough, and 17 ms otherwise, because n2 and n3 are equally fast here. W=3 always waits for the slowest node, and fails if one is down.",
+        about: "A write takes 9 ms if the first answer is enough, and 17 ms otherwise, because n2 and n3 are equally fast here. W=3 always waits for the slowest node, and gets no “ok” if one is down.",
         views: &[Pane::Time, Pane::Quorum],
         focus: Focus::Latency,
         lesson: "quorums",

@@ -66,7 +66,7 @@ pub(in crate::scenario) static ALL: &[Preset] = &[
     Preset {
         id: "cassandra-balanced",
         title: "Even shares with 16 tokens",
-        about: "Since version 4, Cassandra chooses tokens that even out the load. The dashed bars show the same nodes with random tokens, which are unusually uneven here once all copies count.",
+        about: "Since version 4, Cassandra chooses tokens that even out the load. Below the ring, dashed bars show the same nodes with random tokens, which are unusually uneven here once all copies count.",
         views: &[Pane::Ring],
         focus: Focus::Balance,
         lesson: "virtual-nodes",

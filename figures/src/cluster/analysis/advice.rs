@@ -291,7 +291,7 @@ impl Analysis {
         let [Some(leader)] = leaders(false)[..] else { return None };
         leaders(true).iter().flatten().any(|other| *other != leader).then(|| {
             format!(
-                " Also check {}, and the network to it. Only partitions that it leads are affected.",
+                " Also check {}, which leads all affected partitions, and the network between the two.",
                 names.nodes(&[leader])
             )
         })

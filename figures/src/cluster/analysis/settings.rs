@@ -99,7 +99,7 @@ impl Analysis {
 pub(in crate::cluster) const fn fine_print(database: Database) -> [&'static str; 2] {
     match database {
         Database::Kafka => [
-            "A write with `acks=all` needs as many replicas in sync as `min.insync.replicas` says. If the topic has fewer replicas, all of them are enough since Kafka 3.7. A partition is offline if no in-sync replica is left.",
+            "A write with `acks=all` needs as many replicas in sync as `min.insync.replicas` says. If the topic has fewer replicas, all of them are enough since Kafka 3.7. A partition is offline if no in-sync replica is left. To see a topic’s settings, run `kafka-configs.sh --bootstrap-server localhost:9092 --describe --all --topic NAME`.",
             "Not counted: controllers or ZooKeeper, unclean leader elections, and the eligible leader replicas of Kafka 4. The last two can bring an offline partition back, but an unclean election loses records.",
         ],
         Database::Redis => [
