@@ -50,11 +50,11 @@ impl Lesson {
         if self.is_extra() { title.into() } else { format!("{}. {title}", self.place.0 + 1) }
     }
 
-    /// A label such as `Lesson 10 of the first 13`. `None` for lessons in the last level, which are not numbered.
+    /// A label such as `Basic lesson 10 of 13`. `None` for lessons in the last level, which are not numbered.
     pub(crate) fn number(&self, all: &[Lesson]) -> Option<String> {
         let path: Vec<_> = all.iter().filter(|lesson| !lesson.is_extra()).collect();
         let at = path.iter().position(|lesson| lesson.slug == self.slug)?;
-        Some(format!("Lesson {} of the first {}", at + 1, path.len()))
+        Some(format!("Basic lesson {} of {}", at + 1, path.len()))
     }
 
     fn is_extra(&self) -> bool {

@@ -338,7 +338,7 @@ fn moved(story: &Story) -> (String, String) {
                 "p9 hadn’t caught up, so it first had to apply the remaining changes.".into()
             } else {
                 format!(
-                    "The copy took {}. Writes went on meanwhile, and were applied to p9 afterwards.",
+                    "The copy alone took {}. Writes went on meanwhile, and were applied to p9 afterwards.",
                     length(copy_ns)
                 )
             },

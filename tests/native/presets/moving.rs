@@ -154,7 +154,7 @@ fn the_headline_is_about_the_fault() {
     shows("copier-crash", "The copier crashed, but no write was lost or doubled. It was down for 5 min");
     shows("missed-delete", "Deleted rows were still on p9, so p3 took over again.");
     shows("missed-delete&verify=before", "Deleted rows were still on p9, so the switch never happened.");
-    shows("no-headroom&move=10", "The copy took 5.7 h.");
+    shows("no-headroom&move=10", "The copy alone took 5.7 h.");
 }
 
 #[test]

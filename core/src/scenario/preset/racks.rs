@@ -106,7 +106,7 @@ pub(super) static ALL: &[Preset] = &[
     Preset {
         id: "read-all",
         title: "Reads wait for every copy",
-        about: "Reads at ALL always see the latest acknowledged write. But a single crashed node is enough to stop some of them.",
+        about: "Reads at ALL ask every copy, also those that confirmed the latest write. But a single crashed node is enough to stop some of them.",
         views: &[Pane::Racks],
         focus: Focus::Availability,
         lesson: "quorums",

@@ -43,8 +43,8 @@ impl Analysis {
         let (name, amount) = (names.domain(&case.domain), names.amount(case.stopped_if_stricter));
         let topics = conditions::topics_without_minimum(names.cluster);
         headline(
-            format!("{}, unless min.insync.replicas is 2", news.title),
-            [format!("If it is 2{topics}, you can't write to {amount} without {name}."), news.second],
+            format!("{}, unless min.insync.replicas is 2{topics}", news.title),
+            [format!("If it is 2, you can't write to {amount} without {name}."), news.second],
         )
     }
 

@@ -89,7 +89,7 @@ fn why_stale(lane: &Lane<'_>, read: &Request, answers: &[Answer], write: OpAt) -
         _ => format!("None of them had {name}."),
     });
     let replicas: Vec<String> = answers.iter().map(|answer| actor(lane.trace, answer.replica)).collect();
-    vec![format!("The read was answered from {}.", list(&replicas)), reason]
+    vec![format!("The read got answers from {}.", list(&replicas)), reason]
 }
 
 /// Explains a stale read that lag didn't cause.

@@ -252,7 +252,7 @@ fn a_stale_read_is_blamed_on_its_real_cause() {
     };
     assert_eq!(
         cassandra("_ggs.10&do=1s.put.x.1_2s.kill.n3_3s.del.x.c1.n1_60s.up.n3_90s.get.x.all.c1.n3"),
-        "The read was answered from n3, n1 and n2. n1 had already purged the tombstone of delete x."
+        "The read got answers from n3, n1 and n2. n1 had already purged the tombstone of delete x."
     );
     let skewed = cassandra("&clients=2&skew=c1.5s&do=1s.del.x.c1_2s.put.x.2.c2_3s.get.x.c2");
     assert!(skewed.ends_with("has a later timestamp than x=2, so it won."), "{skewed}");
