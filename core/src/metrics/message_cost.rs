@@ -4,7 +4,7 @@ use alloc::{vec, vec::Vec};
 
 /// The messages sent for operations: client traffic, plus replication between nodes, even if it happens after the response.
 ///
-/// It leaves out background traffic: heartbeats, elections, hash tree comparisons, snapshots, and the greeting of a new leader.
+/// It leaves out background traffic: heartbeats, elections, hash tree comparisons, snapshots, and first contact with a new leader.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct MessageCost {
     pub messages: u32,
@@ -36,7 +36,8 @@ impl MessageCost {
     }
 }
 
-/// Remembers who has sent log entries to whom. Followers also confirm a snapshot or a new leader, and no write caused that.
+/// Tracks which leaders have shipped log entries to which followers. Until the first shipment, a follower can only be confirming
+/// a snapshot or a new leader, which isn't part of any write.
 struct Shipments {
     actors: usize,
     /// One flag for each sender and receiver.
@@ -48,7 +49,7 @@ impl Shipments {
         Shipments { actors: trace.actors.len(), has_shipped: vec![false; trace.actors.len().pow(2)] }
     }
 
-    /// Takes the messages in order. False only for a confirmation from a follower that has got no entries from this leader.
+    /// Call this for each message, in order. Returns false if a follower confirms before this leader has sent it any entries.
     fn is_about_entries(&mut self, message: &Message) -> bool {
         let (from, to) = (message.from.at(), message.to.at());
         self.has_shipped[from * self.actors + to] |= message.topic == Topic::Entries;

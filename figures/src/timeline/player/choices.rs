@@ -176,7 +176,8 @@ fn other_crash(playback: &Playback, at_ns: u64) -> Option<Choice> {
     Some(Choice { label: crash.label + &when, ..crash })
 }
 
-/// Suggests slowing down the link between the first and last node, if it has a fixed latency below 80 ms, they send each other data, and no node is slow already.
+/// Suggests slowing down the link between the first and last node. The link must carry data and have a fixed latency below
+/// 80 ms, and no node may be slow already.
 fn slow_link(playback: &Playback) -> Option<Choice> {
     let [first, .., last] = nodes(playback)[..] else { return None };
     let (one, other) = (Peer::Node(first), Peer::Node(last));

@@ -53,8 +53,8 @@ impl Replica {
         }
     }
 
-    /// Checks periodically whether enough followers are left, even if no write is waiting. If not, tells the monitor, whose
-    /// answer lets a leader that may give up continue without them.
+    /// Checks periodically whether enough followers are left, even if no write is waiting. If not, tells the monitor. With
+    /// `give_up_ns`, the leader continues without them once the monitor has replied.
     fn look_for_followers(&mut self, interval_ns: u64, effects: &mut Effects) {
         let Role::Leader(leader) = &mut self.role else { return };
         let has_too_few = leader.registration.are_followers_gone
