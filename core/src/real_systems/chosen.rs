@@ -80,8 +80,11 @@ impl Chosen {
                 "Patroni can still promote a standby that a write didn’t wait for. Use its synchronous_mode instead, and make it strict. Writes then hang if too few standbys are left.",
             ),
             "kafka" if self.number("mir") == 1 => Some(
-                "If its followers drop out, the leader confirms records alone. min.insync.replicas=2 prevents that.",
+                "If the followers drop out, the leader confirms records alone. min.insync.replicas=2 prevents that.",
             ),
+            "kafka" if self.number("mir") > servers as u64 && self.version == "2.8" => {
+                Some("min.insync.replicas is higher than the number of replicas, so every write fails.")
+            }
             "kafka" if self.number("mir") >= servers as u64 => Some(
                 "With this min.insync.replicas, writes need every replica. They wait or fail until a missing one has caught up.",
             ),

@@ -89,7 +89,7 @@ pub(super) static KAFKA: System = System {
 pub(super) static MANUAL: Manual = Manual {
     incidents: INCIDENTS,
     simulated: "In-sync replicas, when a record is acknowledged, which replica leads next, and what is lost.",
-    left_out: "acks=0, transactions, consumer groups, batches, reads from followers, and the return to the preferred leader. Every broker has a replica, unless you choose fixed partitions. Kafka’s own default is a single replica (default.replication.factor). The producer gives up after 100 retries, not after delivery.timeout.ms. It only notices a crashed broker when a request times out. A real one notices at once, unless the machine lost power. min.insync.replicas is capped at the number of replicas, which 2.8 doesn’t do. Version 3.9 runs with KRaft here, not with ZooKeeper. If too few replicas are in sync, versions before 3.7 show a waiting record and answer NotEnoughReplicasAfterAppend. Here it stays hidden and gets no answer, and records with acks=1 stay hidden too.",
+    left_out: "acks=0, transactions, consumer groups, batches, reads from followers, and the return to the preferred leader. Every broker has a replica, unless you choose fixed partitions. Kafka’s own default is a single replica (default.replication.factor). The producer gives up after 100 retries, not after delivery.timeout.ms. It only notices a crashed broker when a request times out. A real one notices at once, unless the machine lost power. Version 3.9 runs with KRaft here, not with ZooKeeper. If too few replicas stay in sync while a record waits, 2.8 answers NotEnoughReplicasAfterAppend. Here the request times out.",
     sources: &[DESIGN, CONFIG],
 };
 
@@ -164,6 +164,7 @@ fn behave(chosen: &Chosen, rules: &mut Rules) {
     };
     rules.lag_ns = chosen.number("lag") * MS;
     rules.has_eligible_replicas = chosen.version() == "4.1";
+    rules.has_strict_minimum = chosen.version() != "2.8";
     rules.detect = Detector::Timeout(chosen.number("session") * MS);
     rules.elect = if chosen.get("ule") == "true" { Elect::Freshest } else { Elect::Safe };
     rules.flush_ns = FLUSH_NS;

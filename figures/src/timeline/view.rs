@@ -102,9 +102,9 @@ fn check(run: &Run) -> Result<(), Obstacle> {
 
 /// The settings for leader-based replication, most important first.
 const WITH_LEADER: &[&str] = &[
-    "ack", "giveup", "each", "drop", "minrep", "lag", "elr", "reads", "concern", "causal", "detect", "judge",
-    "fence", "elect", "rejoin", "log", "store", "flush", "early", "ship", "beat", "answer", "once", "order",
-    "closed", "pipe", "replace",
+    "ack", "giveup", "each", "drop", "minrep", "lag", "elr", "hide", "reads", "concern", "causal", "detect",
+    "judge", "fence", "elect", "rejoin", "log", "store", "flush", "early", "ship", "beat", "answer", "once",
+    "order", "closed", "pipe", "replace",
 ];
 const LEADERLESS: &[&str] = &[
     "w", "r", "wl", "rl", "conflict", "stamp", "repair", "sloppy", "share", "pw", "pr", "ask", "spec",

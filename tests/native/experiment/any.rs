@@ -151,6 +151,7 @@ const SETTINGS: &[(&str, &str)] = &[
     ("minrep", r"off|[0-9]{1,2}\.T"),
     ("lag", "auto|T"),
     ("elr", "on|off"),
+    ("hide", "on|off"),
     ("pipe", "off|[0-9]"),
     ("replace", "never|best-effort|required"),
     ("log", "statement|wal|row"),

@@ -66,6 +66,30 @@ fn an_idempotent_producer_keeps_its_order_through_a_failover() {
     assert!(is_in_order("idem.true") && !is_in_order("idem.false"));
 }
 
+/// The answers to a script in Kafka 2.8 and in 3.9.
+fn before_and_since_3_7(set: &str, script: &str) -> [String; 2] {
+    let params =
+        format!("nodes=3&link=all.const.1ms&disk=all.1ms&timeout=30s&retry=0.100ms&until=90s&do={script}");
+    ["kafka.2-8", "kafka.3-9"].map(|version| answers(&run(version, set, &params)).join(", "))
+}
+
+#[test]
+fn only_newer_versions_hide_records_while_too_few_replicas_are_in_sync() {
+    let script = "2s.crash.n2_2s.crash.n3_40s.put.b.2_41s.get.b";
+    assert_eq!(before_and_since_3_7("acks.1_mir.2", script), ["ok, 2", "ok, nothing"]);
+}
+
+#[test]
+fn a_record_that_too_few_replicas_got_is_never_acknowledged() {
+    let script = "2s.crash.n2_2s.crash.n3_3s.put.b.2_41s.get.b";
+    assert_eq!(before_and_since_3_7("acks.all_mir.2", script), ["no answer, 2", "no answer, nothing"]);
+}
+
+#[test]
+fn only_newer_versions_cap_the_minimum_at_the_number_of_replicas() {
+    assert_eq!(before_and_since_3_7("acks.all_mir.4", "1s.put.a.1"), ["refused", "ok"]);
+}
+
 #[test]
 fn a_minimum_that_acks_1_ignores_gets_a_warning() {
     let kafka = Chosen::new(find("kafka").unwrap());

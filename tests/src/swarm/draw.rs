@@ -74,6 +74,9 @@ pub fn address(seed: u64) -> String {
         let _ = write!(text, "&minrep={}.{}ms", dice.between(1, 2), dice.between(10, 200));
     }
     in_sync_replicas(&mut Dice::new(seed, "high watermark"), &mut text);
+    if text.contains("&lag=") && Dice::new(seed, "hide").chance(20) {
+        text.push_str("&hide=off");
+    }
     if seed % 10 == 3 {
         text.push_str(Dice::new(seed, "judge").one_of::<&str>(&["&judge=monitor", "&judge=both"]));
         if Dice::new(seed, "drop").chance(30) {

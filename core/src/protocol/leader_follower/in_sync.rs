@@ -20,6 +20,7 @@
 //! | `replica.lag.time.max.ms=30000` | `lag=30s` |
 //! | `min.insync.replicas=2` | `isr=2` |
 //! | `unclean.leader.election.enable=false`, `true` | `elect=safe`, `elect=first` |
+//! | versions before 3.7 | `hide=off` |
 //! | `eligible.leader.replicas.version=1` | `elr=on` |
 //! | `broker.session.timeout.ms=9000` | `detect=timeout.9s` |
 //! | `broker.heartbeat.interval.ms=2000` | `beat=2s` |
@@ -29,7 +30,8 @@
 //! refuses some reads.
 //!
 //! Simplifications: leaders push entries here, while Kafka's followers fetch them. The high watermark always survives a restart,
-//! while Kafka saves it every 5 seconds. If the same leader is re-elected, its waiting clients get no answer.
+//! while Kafka saves it every 5 seconds. If the same leader is re-elected, its waiting clients get no answer. Nor do those
+//! that would get `NotEnoughReplicasAfterAppend`.
 
 use super::{
     Ack, Bug, Fence, ReadConcern, Rejoin, Rules, Stage, Store, Waits,
@@ -51,6 +53,8 @@ pub struct InSyncRules {
     pub lag_ns: u64,
     /// Writes are refused if fewer than this many replicas are in sync, including the leader: `min.insync.replicas`.
     pub min: u32,
+    /// If true, the high watermark stands still below `min`, and `min` is capped at the number of replicas (KIP-966, since Kafka 3.7).
+    pub is_strict: bool,
     /// The detector that the controller uses to declare a silent node dead: `broker.session.timeout.ms`.
     pub session: Detector,
     /// If true and no in-sync replica is running, an out-of-sync replica is promoted: `unclean.leader.election.enable`.
@@ -65,8 +69,8 @@ impl InSyncRules {
     pub fn new(rules: &Rules, min: u32) -> Option<Self> {
         let lag_ns = rules.in_sync_lag_ns()?;
         let is_unclean = rules.elect != super::Elect::Safe;
-        let has_eligible = rules.has_eligible_replicas;
-        Some(InSyncRules { lag_ns, min, session: rules.detect, is_unclean, has_eligible })
+        let (has_eligible, is_strict) = (rules.has_eligible_replicas, rules.has_strict_minimum);
+        Some(InSyncRules { lag_ns, min, is_strict, session: rules.detect, is_unclean, has_eligible })
     }
 }
 
@@ -423,13 +427,13 @@ impl Replica {
     }
 
     /// Raises the high watermark to the last position that all in-sync replicas have. It also waits for followers that are about
-    /// to join, so that they can reach it. The watermark doesn't move while fewer than `min.insync.replicas` are in sync. Returns
+    /// to join, so that they can reach it. A strict minimum stops the watermark while too few replicas are in sync. Returns
     /// `None` if the cluster doesn't use in-sync replicas.
     pub(super) fn raise_high_watermark(&mut self, now_ns: u64) -> Option<u64> {
         let head = self.log.head();
         let (in_sync, rules) = (self.in_sync.as_mut()?, self.setup.in_sync.as_ref()?);
         let Role::Leader(leader) = &self.role else { return None };
-        if in_sync.members.len() >= required(rules, leader) {
+        if !rules.is_strict || in_sync.members.len() >= required(rules, leader) {
             let since_ns = now_ns.saturating_sub(rules.lag_ns);
             let is_awaited = |follower: ActorAt, matched: u64| {
                 in_sync.counts(follower)
@@ -460,7 +464,8 @@ impl Replica {
     }
 }
 
-/// The minimum number of in-sync replicas, capped at the total number of replicas.
+/// The minimum number of in-sync replicas.
 fn required(rules: &InSyncRules, leader: &Leader) -> usize {
-    (rules.min as usize).min(leader.followers().len() + 1)
+    let min = rules.min as usize;
+    if rules.is_strict { min.min(leader.followers().len() + 1) } else { min }
 }

@@ -27,6 +27,8 @@ pub struct Rules {
     pub lag_ns: u64,
     /// See [`InSyncRules::has_eligible`](super::InSyncRules). Applies only with in-sync replicas.
     pub has_eligible_replicas: bool,
+    /// See [`InSyncRules::is_strict`](super::InSyncRules). Applies only with in-sync replicas.
+    pub has_strict_minimum: bool,
     /// The failure detector that decides when a follower suspects its leader.
     pub detect: Detector,
     /// The actors that decide whether the leader has failed.
@@ -82,6 +84,7 @@ impl Rules {
         reads: Reads::Leader,
         lag_ns: 0,
         has_eligible_replicas: false,
+        has_strict_minimum: true,
         detect: Detector::Timeout(1_000_000_000),
         judge: Judge::Followers,
         fence: Fence::Epoch,

@@ -205,7 +205,7 @@ pub static SETTINGS: &[Setting] = &strip_docs_in_wasm([
     },
     Setting {
         key: "alloc",
-        label: "Token positions",
+        label: "Token positions, unless chosen",
         help: "`hash` derives them from the names of the nodes, which is as good as random with a good hash function. With `balanced`, a node that joins gets positions that even out the load, as in Cassandra since version 4.0. `balanced.2` does it for 2 copies of each key instead of 3.",
         default: "hash",
         group: "Partitions",
@@ -348,6 +348,16 @@ pub static SETTINGS: &[Setting] = &strip_docs_in_wasm([
         group: "With a leader",
         field: plain!(Mode.leader.has_eligible_replicas: Listed(Switch, &[
             ("off", "not known"), ("on", "can lead"),
+        ])),
+    },
+    Setting {
+        key: "hide",
+        label: "With too few replicas in sync",
+        help: "With `on`, as since Kafka 3.7, reads see no new writes while fewer than `isr` replicas are in sync, and `isr` is capped at their total.",
+        default: "on",
+        group: "With a leader",
+        field: plain!(Mode.leader.has_strict_minimum: Listed(Switch, &[
+            ("on", "hide new writes"), ("off", "show them"),
         ])),
     },
     Setting {

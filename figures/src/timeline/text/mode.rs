@@ -21,7 +21,7 @@ use quorate_core::{
 pub fn titles(scenario: &Scenario) -> Vec<(String, String)> {
     /// A function that derives a mode's title and explanation from its rules.
     type Name = fn(&Rules) -> (String, String);
-    const NAMES: [Name; 19] = [
+    const NAMES: [Name; 20] = [
         |rules| pipeline::title(rules).unwrap_or_else(|| mode(rules.ack)),
         |rules| give_up(rules.give_up_ns),
         |rules| fence(rules.fence),
@@ -41,6 +41,7 @@ pub fn titles(scenario: &Scenario) -> Vec<(String, String)> {
         |rules| store(rules.store),
         |rules| pipeline::replace(rules.replace),
         |rules| drops(rules.drop_ns),
+        |rules| strict_minimum(rules.has_strict_minimum),
     ];
     let systems = scenario.modes().iter().map(|mode| mode.system.as_ref());
     if let Some(systems) = systems.collect::<Option<Vec<_>>>()
@@ -116,6 +117,11 @@ fn lag(ns: Option<u64>) -> (String, String) {
         None => ("No in-sync replicas".into(), "any follower can lead".into()),
         Some(ns) => (format!("In sync if at most {} behind", span(ns)), "other followers can’t lead".into()),
     }
+}
+
+fn strict_minimum(is_strict: bool) -> (String, String) {
+    let title = if is_strict { "Hides new writes" } else { "Shows new writes" };
+    (title.into(), "if too few are in sync".into())
 }
 
 fn eligible(has_eligible: bool) -> (String, String) {

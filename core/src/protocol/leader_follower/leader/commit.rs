@@ -8,7 +8,7 @@ use crate::{
         progress::confirmed_by,
         replica::{Effects, Replica, Role, timer},
     },
-    trace::{ActorAt, EventKind},
+    trace::{ActorAt, EventKind, OpKind},
 };
 
 impl Replica {
@@ -146,9 +146,14 @@ impl Replica {
 
     /// Tells clients that their writes up to this position have succeeded.
     fn acknowledge(&mut self, upto: u64, effects: &mut Effects) {
+        // Without a strict minimum, the high watermark can pass a write that too few replicas have. That write gets no "ok".
+        let has_too_few = self.lacks_in_sync(OpKind::Put);
         while let Some(leader) = self.as_leader()
             && let Some(PendingWrite { position, op, client }) = leader.next_unacknowledged(upto)
         {
+            if has_too_few {
+                continue;
+            }
             if position > leader.replicated_index {
                 effects.note(EventKind::Unreplicated { op, copies: leader.copies(position) });
             }
