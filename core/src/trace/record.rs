@@ -1,6 +1,6 @@
 use super::{
     Actor, ActorAt, Event, EventKind, Message, MessageAt, OpAt, OpKind, Operation, Standing, TextAt, Texts,
-    VersionAt, Versions,
+    Topic, VersionAt, Versions,
 };
 use crate::{
     real_systems::Words,
@@ -239,5 +239,19 @@ impl Trace {
     /// The number of events up to and including `at_ns`.
     pub fn events_until(&self, at_ns: u64) -> usize {
         self.events.partition_point(|event| event.at_ns <= at_ns)
+    }
+
+    /// The number of events before a read was answered. An answer can arrive at that same instant, and still be too late.
+    pub fn events_until_served(&self, read: OpAt) -> Option<usize> {
+        self.events.iter().rposition(|event| matches!(event.what, EventKind::Served(op) if op == read))
+    }
+
+    /// The answers of replicas to a read that arrive during the first `events` events, in order.
+    pub fn answers(&self, read: OpAt, events: usize) -> impl Iterator<Item = &Message> {
+        let arrived = self.events[..events].iter().filter_map(|event| match event.what {
+            EventKind::Arrived(at) => Some(self.message(at)),
+            _ => None,
+        });
+        arrived.filter(move |message| (message.op, message.topic) == (Some(read), Topic::Found))
     }
 }

@@ -4,7 +4,7 @@
 use super::Scene;
 use crate::picture::{Element, Paint};
 use crate::timeline::player::Playback;
-use quorate_core::trace::{Actor, Arrival, OpAt, Operation, Outcome, Topic, Trace, VersionAt};
+use quorate_core::trace::{Actor, OpAt, Operation, Outcome, Trace, VersionAt};
 
 const HEAD: f64 = 58.0;
 const ROW: f64 = 46.0;
@@ -55,6 +55,7 @@ pub(super) fn answers(scene: &Scene, width: f64) -> Option<Element> {
     let mut words = Vec::new();
     for (row, (at, read)) in reads.iter().enumerate() {
         let request = spans.requests.get(*at)?;
+        let served = trace.events_until_served(*at).unwrap_or(0);
         let y = HEAD + ROW * (row as f64 + 0.5);
         let client = trace.name(read.client);
         let mut line = Element::group().child(bold(text(0, y, &client, Paint::Ink)));
@@ -63,12 +64,8 @@ pub(super) fn answers(scene: &Scene, width: f64) -> Option<Element> {
         let is_old = newest.zip(chosen).is_some_and(|(newest, chosen)| trace.is_older(chosen, newest));
         newest = if is_old { newest } else { chosen };
         for (column, id) in servers.iter().enumerate() {
-            let found = trace.messages.iter().find(|message| {
-                let is_in_time = matches!(message.arrival, Arrival::At(ns) if Some(ns) <= request.decided_ns);
-                is_in_time
-                    && (message.op, message.topic) == (Some(*at), Topic::Found)
-                    && trace.actor(message.from) == Actor::Node(*id)
-            });
+            let found =
+                trace.answers(*at, served).find(|message| trace.actor(message.from) == Actor::Node(*id));
             let Some(found) = found else {
                 line = line.child(text(column + 1, y, "–", Paint::Soft));
                 continue;

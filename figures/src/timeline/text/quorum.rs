@@ -5,7 +5,6 @@ use crate::{text::list, timeline::Lane};
 use quorate_core::{
     metrics::Request,
     trace::{Actor, ActorAt, Arrival, DropReason, EventKind, OpAt, StoreReason, Topic, Trace, VersionAt},
-    util::OrderBy,
 };
 
 /// Explains the latest stale read, or else the latest read that found several versions or replicas that disagree.
@@ -21,13 +20,12 @@ pub(super) fn why(lane: &Lane<'_>, until_ns: u64) -> Vec<String> {
             request.decided_ns.filter(|ns| *ns <= until_ns && (is_wrong || is_interesting(request)))?;
         Some(((request.missed.is_some(), is_wrong), decided_ns, op, request))
     });
-    let Some((_, decided_ns, op, request)) = all.max_by_key(|(severity, ns, op, _)| (*severity, *ns, *op))
-    else {
+    let Some((_, _, op, request)) = all.max_by_key(|(severity, ns, op, _)| (*severity, *ns, *op)) else {
         return Vec::new();
     };
     let trace = lane.trace;
     if let Some(write) = request.missed {
-        let stale = why_stale(lane, request, &answers(lane, op, decided_ns), write);
+        let stale = why_stale(lane, request, &deciding_answers(lane, op), write);
         return before_stale_copy(lane, op).into_iter().flatten().chain(stale).collect();
     }
     let versions: Vec<String> = request.chosen.iter().map(|at| version(trace, *at)).collect();
@@ -46,11 +44,11 @@ pub(super) fn why(lane: &Lane<'_>, until_ns: u64) -> Vec<String> {
 /// Lists the answers that a read waited for, and those that came too late but before `until_ns`.
 fn how_answered(lane: &Lane<'_>, op: OpAt, read: &Request, until_ns: u64) -> Vec<String> {
     let (trace, decided_ns) = (lane.trace, read.decided_ns.unwrap_or(0));
-    let all = answers(lane, op, until_ns.max(decided_ns))
+    let all = answers(lane, op, trace.events_until(until_ns.max(decided_ns)))
         .iter()
         .map(|answer| answer.text(trace))
         .collect::<Vec<_>>();
-    let (in_time, late) = all.split_at(answers(lane, op, decided_ns).len().min(all.len()));
+    let (in_time, late) = all.split_at(deciding_answers(lane, op).len().min(all.len()));
     let late = (!late.is_empty()).then(|| format!("It didn’t wait for {}.", list(late)));
     let newest = match read.chosen[..] {
         [] => None,
@@ -95,7 +93,7 @@ fn why_stale(lane: &Lane<'_>, read: &Request, answers: &[Answer], write: OpAt) -
 /// Explains a stale read that lag didn't cause.
 pub(super) fn no_lag(lane: &Lane<'_>, read: OpAt) -> Option<String> {
     let request = lane.spans.requests.get(read)?;
-    overruled(lane, request, &answers(lane, read, request.decided_ns?), request.missed?)
+    overruled(lane, request, &deciding_answers(lane, read), request.missed?)
 }
 
 /// Says why a write didn't count for a read, if it was dropped or lost to a later timestamp.
@@ -203,8 +201,7 @@ fn before_stale_copy(lane: &Lane<'_>, read: OpAt) -> Option<[String; 2]> {
 
 /// The replicas that had responded by the time the coordinator answered a read.
 pub(crate) fn answering_replicas(lane: &Lane<'_>, read: OpAt) -> Vec<ActorAt> {
-    let decided_ns = lane.spans.requests.get(read).and_then(|request| request.decided_ns);
-    decided_ns.into_iter().flat_map(|ns| answers(lane, read, ns)).map(|answer| answer.replica).collect()
+    deciding_answers(lane, read).iter().map(|answer| answer.replica).collect()
 }
 
 struct Answer {
@@ -221,18 +218,16 @@ impl Answer {
     }
 }
 
-/// The first answer of each replica to a read, in order. A replica answers twice if its digest differs.
-fn answers(lane: &Lane<'_>, op: OpAt, until_ns: u64) -> Vec<Answer> {
-    let found =
-        lane.trace.messages.iter().filter(|message| message.op == Some(op) && message.topic == Topic::Found);
-    let arrived = found.filter_map(|message| match message.arrival {
-        Arrival::At(ns) if ns <= until_ns => Some((ns, message)),
-        _ => None,
-    });
-    let mut arrived: Vec<_> = arrived.collect();
-    arrived.order_by_key(|(ns, _)| *ns);
-    let mut answers = Vec::from_iter(own_answer(lane, op, arrived.is_empty()));
-    for (_, message) in arrived {
+/// The answers from which a read got its result.
+fn deciding_answers(lane: &Lane<'_>, read: OpAt) -> Vec<Answer> {
+    lane.trace.events_until_served(read).map(|events| answers(lane, read, events)).unwrap_or_default()
+}
+
+/// The first answer of each replica to a read during the first `events` events. A replica answers twice if its digest differs.
+fn answers(lane: &Lane<'_>, op: OpAt, events: usize) -> Vec<Answer> {
+    let mut arrived = lane.trace.answers(op, events).peekable();
+    let mut answers = Vec::from_iter(own_answer(lane, op, arrived.peek().is_none()));
+    for message in arrived {
         if answers.iter().all(|answer| answer.replica != message.from) {
             answers.push(Answer { replica: message.from, version: message.version });
         }
