@@ -17,8 +17,8 @@ impl MessageCost {
         let is_served = |op: &Operation| op.outcome != Outcome::Fail;
         let mut shipments = Shipments::new(trace);
         let is_counted = |message: &&Message| {
-            is_write(trace, message).is_some_and(|it| operations.include(it))
-                && shipments.is_about_entries(message)
+            shipments.is_about_entries(message)
+                && is_write(trace, message).is_some_and(|it| operations.include(it))
                 && message.op.is_none_or(|op| is_served(trace.operation(op)))
         };
         let started =
@@ -36,24 +36,37 @@ impl MessageCost {
     }
 }
 
-/// Tracks which leaders have shipped log entries to which followers. Until the first shipment, a follower can only be confirming
-/// a snapshot or a new leader, which isn't part of any write.
+/// Tracks what leaders have shipped to followers. A follower also confirms a snapshot or a new leader, which isn't part of any write.
 struct Shipments {
     actors: usize,
-    /// One flag for each sender and receiver.
-    has_shipped: Vec<bool>,
+    /// One for each sender and receiver.
+    links: Vec<Link>,
+}
+
+#[derive(Clone, Copy, Default)]
+struct Link {
+    has_entries: bool,
+    /// The log position of the latest snapshot.
+    snapshot: Option<u64>,
 }
 
 impl Shipments {
     fn new(trace: &Trace) -> Self {
-        Shipments { actors: trace.actors.len(), has_shipped: vec![false; trace.actors.len().pow(2)] }
+        Shipments { actors: trace.actors.len(), links: vec![Link::default(); trace.actors.len().pow(2)] }
     }
 
-    /// Call this for each message, in order. Returns false if a follower confirms before this leader has sent it any entries.
+    /// Call this for each message, in order. Returns false if a follower confirms a snapshot, or a leader that has sent it no entries.
     fn is_about_entries(&mut self, message: &Message) -> bool {
-        let (from, to) = (message.from.at(), message.to.at());
-        self.has_shipped[from * self.actors + to] |= message.topic == Topic::Entries;
-        message.topic != Topic::Confirm || message.op.is_some() || self.has_shipped[to * self.actors + from]
+        let (from, to, [_, last]) = (message.from.at(), message.to.at(), message.positions);
+        let back = self.links[to * self.actors + from];
+        let link = &mut self.links[from * self.actors + to];
+        match message.topic {
+            Topic::Entries => link.has_entries |= message.positions[0] <= last,
+            Topic::Snapshot => link.snapshot = Some(last),
+            Topic::Confirm if message.op.is_none() => return back.has_entries && back.snapshot != Some(last),
+            _ => {}
+        }
+        true
     }
 }
 
@@ -109,6 +122,22 @@ mod tests {
             MessageCost::of(simulation.trace(), Operations::Writes).messages
         };
         assert_eq!(["leader-follower", "join"].map(messages), [8 + 6, 4 + 6]);
+    }
+
+    #[test]
+    fn confirming_a_snapshot_does_not_count_after_earlier_entries_either() {
+        let address = "v=1&nodes=3&repl=leader&show=time&link=all.const.1ms&disk=all.1ms&beat=50ms&detect=timeout.400ms\
+                       &ack=semi.1&keep=64&load=sequential&keys=4&until=1500ms&do=20.kill.n3_1400.up.n3";
+        let simulation = Simulation::new(&parse(address).scenario, 0).unwrap();
+        let trace = simulation.trace();
+        let snapshot = trace.messages.iter().position(|it| it.topic == Topic::Snapshot).unwrap();
+        let is_reply = |it: &Message| (it.from, it.topic) == (trace.messages[snapshot].to, Topic::Confirm);
+        let reply = snapshot + trace.messages[snapshot..].iter().position(is_reply).unwrap();
+        let mut shipments = Shipments::new(trace);
+        let counted: Vec<bool> = trace.messages.iter().map(|it| shipments.is_about_entries(it)).collect();
+        let leader = trace.messages[snapshot].from.at();
+        assert!(shipments.links[leader * shipments.actors + trace.messages[reply].from.at()].has_entries);
+        assert!(!counted[reply]);
     }
 
     #[test]
