@@ -95,6 +95,17 @@ fn a_node_keeps_the_space_in_its_name_if_more_columns_follow() {
 }
 
 #[test]
+fn a_name_that_may_have_lost_its_end_gets_a_warning() {
+    let problems = |starting: &str| {
+        let rows = format!("logs 0 r INITIALIZING {starting} kX3m\nlogs 0 p STARTED data 1 p8Qa\n");
+        let reading = read(&format!("index shard prirep state node id\n{rows}"));
+        reading.problems.into_iter().map(|problem| problem.message).collect::<Vec<_>>()
+    };
+    assert_eq!(problems("data 2"), ["Line 2 doesn’t show where the node’s name ends."]);
+    assert!(problems("spare").is_empty());
+}
+
+#[test]
 fn moving_shards_keep_the_spaces_in_their_nodes_names() {
     let cluster = cluster_in(
         "index shard prirep state node store ip\n\

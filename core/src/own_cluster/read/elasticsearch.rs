@@ -153,6 +153,8 @@ pub(super) struct CatShards<'a> {
 struct Output<'a> {
     draft: Draft<'a>,
     indices: BTreeMap<&'a str, BTreeMap<u32, Partition>>,
+    /// The names of nodes that may have lost their last words: see [`name_length`].
+    doubtful_names: Vec<&'a str>,
 }
 
 impl<'a> CatShards<'a> {
@@ -162,8 +164,8 @@ impl<'a> CatShards<'a> {
             |output: &Output| output.indices.get(index).and_then(|it| it.get(&shard)?.leader).is_some();
         let is_new = !self.is_open || row.get(Role) == "p" && self.outputs.last().is_some_and(has_primary);
         if is_new && self.outputs.len() < MAX_OUTPUTS {
-            self.outputs
-                .push(Output { draft: Draft::new(Database::Elasticsearch), indices: BTreeMap::new() });
+            let draft = Draft::new(Database::Elasticsearch);
+            self.outputs.push(Output { draft, indices: BTreeMap::new(), doubtful_names: Vec::new() });
             self.is_open = true;
         }
         self.outputs.last_mut().map_or(Ok(()), |output| output.add(index, shard, row))
@@ -223,7 +225,19 @@ impl<'a> Output<'a> {
         Ok(())
     }
 
+    /// Warns of a doubtful name that is the first part of another node's name, such as "data" next to "data 1".
+    fn check_names(&self, flaws: &mut Flaws<'a>) {
+        let names = || self.draft.cluster.nodes.iter().map(|node| &node.name);
+        for name in &self.doubtful_names {
+            if names().any(|other| other.strip_prefix(name).is_some_and(|rest| rest.starts_with(' '))) {
+                let message = "This line doesn’t show where the node’s name ends.";
+                flaws.add(Flaw::new(name, message, "Put node last in the list after h=."));
+            }
+        }
+    }
+
     fn finish(mut self, flaws: &mut Flaws<'a>) -> Recognised {
+        self.check_names(flaws);
         let mut indices: Vec<_> = self.indices.into_iter().collect();
         indices.order_by_key(|(name, _)| name.as_ptr().addr());
         for (name, shards) in indices {
@@ -283,7 +297,14 @@ impl<'a> Reader<'a> for CatShards<'a> {
         if node.is_empty() {
             flaws.remark(line.text, "No node has this copy.");
         }
-        self.add(&row).map(|()| true)
+        let is_doubtful = row.get(State) == "INITIALIZING" && columns.last() != Some(&Node);
+        self.add(&row)?;
+        if let Some(output) =
+            self.outputs.last_mut().filter(|it| is_doubtful && !it.doubtful_names.contains(&node))
+        {
+            output.doubtful_names.push(node);
+        }
+        Ok(true)
     }
 
     fn value(&mut self, value: &Value<'a>, _: &mut Flaws<'a>) -> Result<bool, Flaw<'a>> {
