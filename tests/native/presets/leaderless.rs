@@ -167,6 +167,9 @@ fn merging_siblings_brings_removed_cart_items_back() {
         assert_eq!(held(&trace, node, 140), ["cart=eggs (v3)", "cart=milk,eggs,bread (v4)"], "{node}");
     }
     assert_eq!(reads(&trace)[2], Some("bread,eggs,milk"));
+    // One client wrote these three items, so the reason must not be that no order of the writes gives them.
+    let sequential = consistency::all(&trace).into_iter().find(|it| it.rule == Guarantee::Sequential);
+    assert!(sequential.unwrap().sentence.contains("from several versions"));
     the_document_says("`cart`", "bread, eggs and milk");
 }
 

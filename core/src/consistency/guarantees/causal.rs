@@ -24,7 +24,7 @@ pub(super) fn judge(clients: &Clients<'_>) -> Judgement {
     let reads = &clients.versions.reads;
     let undecided = |why| Err(Undecided(format!("Not decided: {why}.")));
     if has_lost_values(clients) {
-        return undecided("a read returned several values at once, or a computed value");
+        return undecided("a read found several versions at once, or a computed value");
     }
     // If a value was written more than once, first assume that the read saw the latest of those writes. If that fails, make no
     // assumption about which one it saw.

@@ -226,6 +226,15 @@ impl<'a> Clients<'a> {
         Counterexample { violation, sentence: sentence + &cause.unwrap_or_default() }
     }
 
+    /// Explains a violation by a read that got several versions at once (siblings). `None` for any other operation.
+    fn siblings(&self, op: u32) -> Option<String> {
+        let read = self.versions.reads.iter().find(|read| read.op == op)?;
+        let has_siblings = read.versions.len() > 1 && !read.is_ambiguous;
+        let read = self.names.in_words(op);
+        has_siblings
+            .then(|| format!("{read} got its answer from several versions. A single copy has only one."))
+    }
+
     /// The latest lost write that a read should have returned.
     fn lost_cause(&self, op: u32, end: u64) -> Option<(u32, u64)> {
         let read = self.versions.reads.iter().find(|read| read.op == op)?;
