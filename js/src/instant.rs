@@ -17,7 +17,7 @@ impl HistoryTime {
     const DECIMALS: u32 = 18;
     const LIMIT: u128 = 10_u128.pow(20 + HistoryTime::DECIMALS);
     /// Any number with this many digits fits in an `i128`.
-    const DIGITS: usize = 37;
+    const DIGITS: usize = 38;
 
     /// Parses a decimal number with an optional sign, decimal point and exponent, as printed by JavaScript or Rust.
     fn parse(text: &str) -> Option<Self> {
@@ -61,6 +61,7 @@ mod tests {
     fn times_are_exact_however_they_are_written() {
         let written = "-2 -0.5 -1e-7 0 1e-7 0.3 0.30000000000000004 0.5 1 1e3 1.2345678901234567e19 12345678901234567890";
         let times: Vec<_> = written.split(' ').map(|text| HistoryTime::parse(text).unwrap()).collect();
+        assert!(HistoryTime::parse("99999999999999999999.999999999999999999") > times.last().copied());
         assert!(times.is_sorted_by(|a, b| a < b), "{times:?}");
         for (one, same) in [("1.50", "15e-1"), ("-0", "0"), ("00.5e+1", "5")] {
             assert_eq!(HistoryTime::parse(one).unwrap(), HistoryTime::parse(same).unwrap());
