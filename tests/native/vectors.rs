@@ -1,4 +1,4 @@
-//! Every hash function, compared with outputs of the systems that use it. `vectors/<system>/README.md` lists the sources.
+//! Hash functions, compared with outputs of the systems that use them. `vectors/<system>/README.md` lists the sources.
 #![allow(clippy::unwrap_used, reason = "a row that cannot be read must fail the test")]
 
 use quorate_core::hash::{HashFn, HashValue, hash_tag};

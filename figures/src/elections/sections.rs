@@ -36,7 +36,7 @@ fn checks(story: &Story) -> Section {
         None => ("? Linearizable".into(), verdict.sentence.clone()),
     });
     let entries = linearizable.chain(properties.map(entry)).collect();
-    Section { name: "findings", title: "Checks".into(), entries, ..Section::default() }
+    Section { name: "findings", title: "Checks of Raft".into(), entries, ..Section::default() }
 }
 
 fn systems() -> Section {

@@ -186,7 +186,7 @@ impl Trial {
                 "No help here: it needs many reads of the same row.".into()
             }
             [Cure::Salt(_)] if self.layout == KeyLayout::Sorted && self.effect != Effect::Cured => {
-                "A salt at the end keeps the order. Put it in front.".into()
+                "This salt is at the end, so it keeps the order. It belongs in front.".into()
             }
             [Cure::Salt(_) | Cure::Isolate] if self.lacks_hot_key => {
                 "No help here: no single key is hot.".into()

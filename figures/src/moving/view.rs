@@ -36,9 +36,9 @@ pub static VIEW: View = View {
         let story = Story::of(results);
         let options = story.options();
         let way_back = (options.method == Method::Capture && options.verification != Verification::Before)
-            .then_some("After the switch, changes flow the other way, which keeps the way back open.");
+            .then_some("With this method, changes flow the other way after the switch, which keeps the way back open.");
         let late_check = (options.verification == Verification::After && matches!(options.method, Method::Capture | Method::Dual))
-            .then_some("Here, the copies are only compared after the switch. Comparing them before it is safer, because it can find a bad copy before clients read it.");
+            .then_some("This plan compares the copies only after the switch. Comparing them before it is safer, because it can find a bad copy before clients read it.");
         text::cause(&story)
             .into_iter()
             .chain([why(options.method)])

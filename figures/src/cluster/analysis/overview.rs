@@ -37,7 +37,10 @@ impl Analysis {
         let stopped = self.stricter.as_ref().map_or(0, |stricter| stricter.today().stopped);
         let doubt = if stopped > self.failures.today().stopped {
             let topics = conditions::topics_without_minimum(names.cluster);
-            format!("If min.insync.replicas is 2{topics}, writes to {} fail already.", names.amount(stopped))
+            format!(
+                "If min.insync.replicas is 2{topics}, writes to {} fail already. “When writes stop” has the command to check.",
+                names.amount(stopped)
+            )
         } else {
             String::new()
         };

@@ -181,7 +181,7 @@ pub(super) fn steps() -> Element {
         "On each node that goes off, run `nodetool drain`, then stop Cassandra.",
         "Start them within 3 hours, or sooner if `nodetool getmaxhintwindow` or a table's `gc_grace_seconds` is shorter. Wait until `nodetool status` says `UN`.",
         "If you are late, run `nodetool repair --full` on each. Downtime and repair together must take less than `gc_grace_seconds` \
-         (10 days by default). Otherwise replace the nodes, or deleted data can come back. On ScyllaDB, tablets need `nodetool cluster repair`.",
+         (10 days by default). If they take longer, replace the nodes, or deleted data can come back. On ScyllaDB, tablets need `nodetool cluster repair`.",
     ];
     fold("When you switch it off", "3 steps", tag("ol", "next-steps").children(steps.map(step)))
 }
