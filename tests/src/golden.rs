@@ -18,7 +18,8 @@ pub fn golden(name: &str, actual: &str) {
         .unwrap_or_else(|e| panic!("golden/{name}: {e}\nwrite it with `cargo xtask bless` and review it"));
     if let Some(difference) = difference(&expected, actual) {
         panic!(
-            "golden/{name} differs at {difference}\nif this is meant: `cargo xtask bless`, and review the diff"
+            "golden/{name} differs at {difference}\nif this is meant: `cargo xtask bless`, and review the diff\n\
+             a browser test is recorded differently: see tests/README.md"
         );
     }
 }

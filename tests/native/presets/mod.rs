@@ -1,4 +1,4 @@
-//! Tests the examples: every number quoted on the page or in `docs/presets.md` must match the example's run.
+//! Tests the examples: compares their runs with what the page and `docs/presets.md` say about them.
 
 mod clocks;
 mod commit;

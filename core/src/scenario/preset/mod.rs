@@ -150,7 +150,7 @@ pub fn all() -> impl Iterator<Item = &'static Preset> + Clone {
     Vocabulary::FULL.presets()
 }
 
-/// The preset that an empty address shows.
+/// The preset that an empty address is parsed as. The playground opens with another one.
 pub const fn first() -> &'static Preset {
     &spreading_data::ALL[0]
 }
