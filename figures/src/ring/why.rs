@@ -164,6 +164,7 @@ fn before(run: &Run, followed: &FollowedKey) -> String {
         Change::Joined(ids) if ids.len() == 1 => format!("Before {} joined", name(run, ids[0])),
         Change::Left(ids) if ids.len() == 1 => format!("Before {} left", name(run, ids[0])),
         Change::WentOff(ids) if ids.len() == 1 => format!("Before {} went down", name(run, ids[0])),
+        Change::TokenRule => "With the other token positions".into(),
         _ => "Before the change".into(),
     };
     if now == then {

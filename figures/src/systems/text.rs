@@ -125,10 +125,13 @@ fn details(run: &SystemRun, timeout_ns: u64) -> String {
             .then(|| format!(" In this run, clients retry after {}.", span(timeout_ns)));
         Some(format!("The slowest answer took {}.{}", span(longest), retry.unwrap_or_default()))
     };
+    // Without a leader, the caveat is about lost writes. It must not seem to explain a stale read or a refusal.
+    let aside =
+        if run.loss.is_none() && !run.system.system().has_leader() { "A separate risk: " } else { "" };
     loss.into_iter()
         .chain(stranded)
         .chain(outage(run).or_else(slowest))
-        .chain(caveat(run).map(Into::into))
+        .chain(caveat(run).map(|caveat| format!("{aside}{caveat}")))
         .collect::<Vec<_>>()
         .join(" ")
 }

@@ -166,7 +166,7 @@ pub(super) const DESIGNS: [Design; 9] = [
         growth: Growth::Global,
         title: "Consensus across regions, with five copies of each partition",
         short: "Consensus across regions",
-        about: "Partition by key range, as Spanner and CockroachDB do. Every write waits for a second region, so none is lost if a region fails. With five copies, you also survive a crash while you upgrade another node. Three copies cost less, but two failed nodes in different regions stop writes. Reads ask the leader.",
+        about: "Partition by key range, as Spanner and CockroachDB do. Every write waits for a second region, so none is lost if a region fails. With five copies, you also survive a crash while you upgrade another node. Three copies cost less, but two failed nodes can stop some partitions. Reads ask the leader.",
         run: THREE_REGIONS,
         network: "Simulated with Raft and a leader in A. Round trips take 70\u{a0}ms to B and 80\u{a0}ms to C.",
         act: "Watch a region fail",

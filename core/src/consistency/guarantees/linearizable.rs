@@ -13,7 +13,8 @@ pub(super) fn judge(clients: &Clients<'_>) -> Judgement {
     };
     // If the search for the first violation hit its limit, fall back to the last of the contradictory operations.
     let op = clients.unexplained.or(operations.last().copied());
-    let siblings = if let [op] = operations[..] { clients.siblings(op) } else { None };
+    let siblings =
+        if let [op] = operations[..] { clients.siblings(op, "A single copy has only one.") } else { None };
     let sentence = siblings.unwrap_or_else(|| found.sentence.clone());
     Ok(op.map(|op| clients.violation(op, sentence)))
 }

@@ -227,12 +227,11 @@ impl<'a> Clients<'a> {
     }
 
     /// Explains a violation by a read that got several versions at once (siblings). `None` for any other operation.
-    fn siblings(&self, op: u32) -> Option<String> {
+    fn siblings(&self, op: u32, why_wrong: &str) -> Option<String> {
         let read = self.versions.reads.iter().find(|read| read.op == op)?;
         let has_siblings = read.versions.len() > 1 && !read.is_ambiguous;
         let read = self.names.in_words(op);
-        has_siblings
-            .then(|| format!("{read} got its answer from several versions. A single copy has only one."))
+        has_siblings.then(|| format!("{read} got its answer from several versions. {why_wrong}"))
     }
 
     /// The latest lost write that a read should have returned.

@@ -21,10 +21,11 @@ pub(super) fn judge(clients: &Clients<'_>) -> Judgement {
         Some(true) => Ok(None),
         Some(false) => {
             let op = first_failure(clients.history, is_sequential);
-            let sentence = clients.siblings(op).unwrap_or_else(|| {
-                let name = clients.names.in_words(op);
-                format!("{name} fits no common order of the operations, even if real time is ignored.")
-            });
+            let sentence =
+                clients.siblings(op, "Any order of the writes leaves only the last.").unwrap_or_else(|| {
+                    let name = clients.names.in_words(op);
+                    format!("{name} fits no common order of the operations, even if real time is ignored.")
+                });
             Ok(Some(clients.violation(op, sentence)))
         }
         None => Err(Undecided("Not decided: there are too many possible orders of the operations.".into())),

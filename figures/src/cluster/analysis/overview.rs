@@ -38,7 +38,7 @@ impl Analysis {
         let doubt = if stopped > self.failures.today().stopped {
             let topics = conditions::topics_without_minimum(names.cluster);
             format!(
-                "If min.insync.replicas is 2{topics}, writes to {} fail already. “When writes stop” has the command to check.",
+                "If min.insync.replicas is 2{topics}, writes to {} fail already. To check it, open “When writes stop” below.",
                 names.amount(stopped)
             )
         } else {

@@ -227,7 +227,8 @@ pub fn followed(run: &Run, racks: &Racks) -> Option<String> {
         (None, None) => String::new(),
     };
     let nodes = several_nodes(racks, racks.table().replicas(at));
-    Some(format!("{key} is in {}{keys}, on {nodes}.", partition(racks, at)))
+    let place = if run.scenario().other().is_some() { "In the first picture, " } else { "" };
+    Some(format!("{place}{key} is in {}{keys}, on {nodes}.", partition(racks, at)))
 }
 
 #[cfg(test)]

@@ -346,10 +346,13 @@ pub fn facts(lane: &Lane<'_>, until_ns: u64) -> Vec<Fact> {
 
 /// A lane's statistics as of `until_ns`, plus the mean number of messages per write and per read over the whole run.
 pub fn lane_facts(lane: &Lane<'_>, until_ns: u64) -> Vec<Fact> {
-    let has_refusal =
-        lane.trace.operations.iter().any(|op| op.outcome == Outcome::Fail && !op.kind.is_write());
-    let per_read = if has_refusal { "messages per read, unless refused" } else { "messages per read" };
-    let costs = [(Operations::Writes, "messages per write"), (Operations::Reads, per_read)];
+    let has_refusal = |is_write: bool| {
+        lane.trace.operations.iter().any(|op| op.outcome == Outcome::Fail && op.kind.is_write() == is_write)
+    };
+    let per_write =
+        if has_refusal(true) { "messages per write, unless refused" } else { "messages per write" };
+    let per_read = if has_refusal(false) { "messages per read, unless refused" } else { "messages per read" };
+    let costs = [(Operations::Writes, per_write), (Operations::Reads, per_read)];
     let costs = costs.into_iter().filter_map(|(operations, what)| {
         let mean = MessageCost::of(lane.trace, operations).mean()?;
         Some(Fact { number: decimal(libm::round(mean * 10.0) as u64, 1), what, is_bad: false })

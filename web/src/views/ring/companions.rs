@@ -64,7 +64,12 @@ fn balance(run: &Run) -> String {
     if run.ring().is_empty() {
         return String::new();
     }
-    let is_changed = !run.movement().ranges.is_empty() || run.scenario().compares_token_rules();
-    let changed = if is_changed { "Bars show exact shares, and dashes the old ones. " } else { "" };
+    let changed = if run.scenario().compares_token_rules() {
+        "Bars show exact shares, and dashes those with the other token positions. "
+    } else if run.movement().ranges.is_empty() {
+        ""
+    } else {
+        "Bars show exact shares, and dashes the old ones. "
+    };
     format!("{changed}{}", ring::evenness(run))
 }
