@@ -33,7 +33,7 @@ impl fmt::Display for LineFault {
             LineFault::Empty => "is empty",
             LineFault::TooLong => "is longer than 65,536 bytes",
             LineFault::NotText => "is not UTF-8 text",
-            LineFault::TooMany => "comes after the 1,000,000 keys that fit",
+            LineFault::TooMany => "comes after the keys that fit (1,000,000 or 128 MiB)",
         })
     }
 }
@@ -49,6 +49,8 @@ pub struct BadLine {
 
 /// The maximum number of bad lines kept for display. The rest are only counted.
 const SHOWN: usize = 100;
+/// Some editors on Windows begin a UTF-8 file with this.
+const BYTE_ORDER_MARK: &[u8] = "\u{feff}".as_bytes();
 
 /// The user's own keys, in file order. There may be a million, so they are stored in one buffer, with the end offset of each
 /// key.
@@ -115,6 +117,7 @@ pub struct KeyReader {
     /// The current line or CSV field. Long ones are truncated, because they can't be keys anyway.
     pending: Vec<u8>,
     column: usize,
+    is_in_header: bool,
     line: u64,
     ended_line: bool,
 }
@@ -128,6 +131,7 @@ impl KeyReader {
             csv: Box::new(Reader::new()),
             pending: Vec::new(),
             column: 0,
+            is_in_header: format == Format::Csv { has_header: true },
             line: 1,
             ended_line: true,
         }
@@ -175,14 +179,17 @@ impl KeyReader {
         self.ended_line = self.ended_line && piece.is_empty();
     }
 
-    /// Buffers part of the current line, up to the maximum key length plus two bytes: one for a possible carriage return, and one
-    /// to detect that the key is too long.
+    /// Buffers part of the current line, up to the maximum key length. There is room for a byte order mark, a carriage return,
+    /// and one more byte to detect that the key is too long.
     fn keep(&mut self, bytes: &[u8]) {
-        let room = (limit::KEY_BYTES + 2).saturating_sub(self.pending.len());
+        let room = (limit::KEY_BYTES + BYTE_ORDER_MARK.len() + 2).saturating_sub(self.pending.len());
         self.pending.extend_from_slice(&bytes[..bytes.len().min(room)]);
     }
 
     fn end_line(&mut self) {
+        if self.line == 1 && self.pending.starts_with(BYTE_ORDER_MARK) {
+            self.pending.drain(..BYTE_ORDER_MARK.len());
+        }
         if self.pending.last() == Some(&b'\r') {
             self.pending.pop();
         }
@@ -214,13 +221,14 @@ impl KeyReader {
 
     fn end_field(&mut self, record_end: bool) {
         if self.column == 0 {
-            let is_header = self.format == Format::Csv { has_header: true } && self.line == 1;
-            if is_header { self.pending.clear() } else { self.take_key() }
+            // The parser has moved on to the next line if a newline ended this field.
+            self.line = self.csv.line() - u64::from(self.ended_line);
+            if self.is_in_header { self.pending.clear() } else { self.take_key() }
         }
         self.column += 1;
         if record_end {
             self.column = 0;
-            self.line += 1;
+            self.is_in_header = false;
         }
     }
 
@@ -291,6 +299,22 @@ mod tests {
             assert_eq!(found.bad_count(), 1);
         }
         assert_eq!(read(Format::Csv { has_header: false }, b"a,1\nb,2", 4).len(), 2);
+    }
+
+    #[test]
+    fn a_byte_order_mark_is_not_part_of_the_first_key() {
+        for format in [Format::Lines, Format::Csv { has_header: false }] {
+            assert_eq!(keys(&read(format, "\u{feff}a\nb\n".as_bytes(), 1000)), ["a", "b"]);
+        }
+    }
+
+    #[test]
+    fn blank_and_quoted_lines_count_for_the_line_number() {
+        let text = b"a,1\n\n\nb,\"two\nlines\"\r\n,3\n\xff\n\xff\r\n\xff";
+        for piece in [1, 1000] {
+            let found = read(Format::Csv { has_header: false }, text, piece);
+            assert_eq!(found.bad().iter().map(|bad| bad.line).collect::<Vec<_>>(), [6, 7, 8, 9], "{piece}");
+        }
     }
 
     #[test]
