@@ -10,6 +10,8 @@ use core::ops::Range;
 use quorate_core::{partition::Modulo, results::Run, util::NodeId};
 
 const MAX_TILES: usize = 24;
+/// A pattern of up to this many tiles is always shown whole, if necessary with narrower tiles. Three and four nodes have twelve.
+const SHORT_PERIOD: usize = 12;
 /// If the tiles don't all fit, this many unchanged tiles are shown before the first one that moved.
 const STAYING: usize = 3;
 const TILE: f64 = 28.0;
@@ -28,7 +30,9 @@ pub fn remainders(run: &Run, width: f64) -> Option<Element> {
     let nodes = now.nodes().len();
     let (first, count) = match before {
         // The pattern of both rows repeats, so show exactly one period if it fits.
-        Some(before) if now.period(before) as usize <= most => (0, now.period(before) as usize),
+        Some(before) if now.period(before) as usize <= most.max(SHORT_PERIOD) => {
+            (0, now.period(before) as usize)
+        }
         // The lowest hash values stay on their node, so start just before the first value that moves.
         Some(before) => (before.nodes().len().min(nodes).saturating_sub(STAYING), most),
         None => (0, most.min(nodes * 12_usize.div_ceil(nodes))),
@@ -118,5 +122,18 @@ impl Tiles<'_> {
         }
         let moved = self.values.clone().filter(|value| owner(before, *value) != owner(now, *value)).count();
         format!("{moved} of {count} moved (outlined).")
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use quorate_core::scenario::parse;
+
+    #[test]
+    fn a_phone_shows_all_twelve_tiles_of_three_and_four_nodes() {
+        let run = Run::new(parse("v=1&s=quarter&scheme=mod&rf=1").scenario);
+        let picture = format!("{:?}", remainders(&run, 280.0).unwrap());
+        assert!(picture.contains("9 of 12 moved"), "{picture}");
     }
 }
