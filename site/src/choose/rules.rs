@@ -178,8 +178,8 @@ pub(super) const DESIGNS: [Design; 9] = [
             ])
         },
         systems: "Google Spanner, and CockroachDB with SURVIVE REGION FAILURE.",
-        services: "Both exist as a managed service.",
-        care: "Begin each key with its user’s region, and put that partition’s leader there. With 2 + 2 + 1 copies, the leader’s region has a second copy, which can replace a crashed leader. If a read may be a few seconds old, it can skip the leader and use the nearest copy. Writes pause for seconds when the leader’s region is lost. A region that is cut off can’t write, and can only read old data. Both systems need clocks that agree within a known bound.",
+        services: "Spanner and CockroachDB exist as a managed service.",
+        care: "Begin each key with its user’s region, and put that partition’s leader there. With 2 + 2 + 1 copies, the leader’s region has a second copy, which can replace a crashed leader. If a read may be a few seconds old, it can skip the leader and use the nearest copy. Writes pause for seconds when the leader’s region is lost. A region that is cut off can’t write, and can only read old data. Spanner and CockroachDB need clocks that agree within a known bound.",
     },
     Design {
         suits: [SEVERAL, &[], &[], &[], &[]],

@@ -39,7 +39,7 @@ impl Merges {
     fn nothing_lost(&self, trace: &Trace) -> Judgement {
         if let Some((lost, merge)) = self.losses(trace).into_iter().min_by_key(|(_, merge)| merge.event) {
             let sentence = format!(
-                "{} was acknowledged, but lost its effect in a conflict on {}.",
+                "{} was acknowledged, but lost its effect on {}.",
                 write(trace, lost),
                 trace.name(merge.node)
             );

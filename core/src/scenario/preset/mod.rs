@@ -33,7 +33,7 @@ pub struct Preset {
     pub id: &'static str,
     /// The title in the list of examples.
     pub title: &'static str,
-    /// A sentence about what the example shows. Tests check every figure in that sentence.
+    /// A sentence about what the example shows. Test its numbers with `the_page_says`.
     pub about: &'static str,
     /// The views that are relevant to the example, best first.
     pub views: &'static [Pane],

@@ -25,7 +25,7 @@ pub(super) struct Answer {
 const RELOAD: &str = "SELECT pg_reload_conf();\n";
 /// Lets commits go on without a standby.
 pub(super) const UNDO: &str = "ALTER SYSTEM SET synchronous_standby_names = '';\nSELECT pg_reload_conf();\n";
-const NOT_REPLICATED: &str = "Set this on each standby too, but list the other servers in its `synchronous_standby_names`. Otherwise commits stop waiting after a failover.";
+const NOT_REPLICATED: &str = "Change the settings on each standby too, but list the other servers in its `synchronous_standby_names`. Otherwise commits stop waiting after a failover.";
 const WITH_PATRONI: &str = "Only if you use Patroni: turn on its `synchronous_mode` and `synchronous_mode_strict` instead. Writes then stop while no standby is running. Patroni can’t manage a `synchronous_standby_names` that was set with `ALTER SYSTEM`, so reset that first.";
 /// A healthy standby is rarely further behind than this.
 const FAR_BEHIND_BYTES: u64 = 1_000_000;
