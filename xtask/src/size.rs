@@ -30,7 +30,7 @@ const BUDGETS: [Budget; 24] = [
         limit: 245_000,
     },
     Budget { what: "all settings and examples", files: &[VOCABULARY], goal: 300_000, limit: 92_000 },
-    Budget { what: "timeline", files: &[VOCABULARY, "parts/timeline.wasm"], goal: 270_000, limit: 492_000 },
+    Budget { what: "timeline", files: &[VOCABULARY, "parts/timeline.wasm"], goal: 270_000, limit: 493_000 },
     Budget {
         what: "timeline in a widget",
         files: &[VOCABULARY, "parts/alone/widget_timeline.wasm"],

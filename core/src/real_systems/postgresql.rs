@@ -148,7 +148,7 @@ pub(super) static POSTGRESQL: System = System {
 pub(super) static MANUAL: Manual = Manual {
     incidents: INCIDENTS,
     simulated: "When a write is acknowledged, when clients wait, who is promoted, what is lost.",
-    left_out: "Locks, vacuum, WAL archiving, replication slots, cascading and logical replication, and the speed of your disks. With `FIRST 1 (*)`, any standby counts. Of Patroni: the value `on` of `synchronous_mode`, which picks one standby (`quorum` is simulated), and `maximum_lag_on_failover`. A crash stops Patroni too, so it never restarts the database. Here its synchronous mode needs a `synchronous_commit` that waits for standbys, and a failover then needs an answer from all but one of the servers.",
+    left_out: "Locks, vacuum, WAL archiving, replication slots, cascading and logical replication, and the speed of your disks. With `FIRST 1 (*)`, any standby counts. Of Patroni: the value `on` of `synchronous_mode`, which picks one standby (`quorum` is simulated), and `maximum_lag_on_failover`. A crash stops Patroni too, so it never restarts the database. A real primary that wakes from a pause takes writes until Patroni or a watchdog stops it, but here it refuses them. Here its synchronous mode needs a `synchronous_commit` that waits for standbys, and a failover then needs an answer from all but one of the servers.",
     sources: &[
         SYNCHRONOUS_REPLICATION,
         Source {

@@ -3,9 +3,22 @@
 
 use quorate_core::{
     consistency::{Finding, Guarantee, Verdict},
-    trace::{OpKind, Trace},
+    protocol::leader_follower::Fence,
+    scenario::Mode,
+    trace::{EventKind, OpKind, Trace},
     util::{IdMap, distinct},
 };
+
+/// Why a check that passed says nothing about the real system.
+///
+/// Our primary looks at its lease before each request. PostgreSQL doesn't: after a pause, it goes on until Patroni demotes it.
+pub(super) fn gap_in_model(mode: &Mode, trace: &Trace, verdict: &Verdict) -> Option<&'static str> {
+    let has_patroni =
+        mode.system.as_ref()?.system().id == "postgresql" && matches!(mode.leader.fence, Fence::Lease(_));
+    let has_pause = || trace.events.iter().any(|event| event.what == EventKind::Paused);
+    (has_patroni && verdict.finding == Finding::Held && has_pause())
+        .then_some("a paused Patroni isn’t simulated")
+}
 
 /// Why a guarantee was not tested, in a few words. `None` if it was tested.
 pub(super) fn reason(trace: &Trace, verdict: &Verdict) -> Option<&'static str> {
@@ -124,6 +137,18 @@ mod tests {
             assert_eq!(playback.untested(0, Guarantee::AcknowledgedKept), None, "{script}");
             assert_eq!(text::tally(&playback, 0).0.contains("all passed"), expected.is_none(), "{script}");
         }
+    }
+
+    #[test]
+    fn patroni_gets_no_tick_for_a_pause() {
+        let is_tested = |failure: &str| {
+            let script = format!("1s.put.x.1_2s.{failure}_50s.put.x.2_70s.get.x");
+            let playback = playback(&format!(
+                "v=1&model=2&repl=leader&show=time&sys=postgresql.18&nodes=3&until=80s&do={script}"
+            ));
+            playback.untested(0, Guarantee::OneWriter).is_none()
+        };
+        assert_eq!(["crash.n1", "pause.n1.53s"].map(is_tested), [true, false]);
     }
 
     #[test]

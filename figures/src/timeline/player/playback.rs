@@ -88,7 +88,9 @@ impl Playback {
     /// Why a mode's run could not have violated a guarantee, such as "no reads". Such a guarantee must not be shown as passed.
     pub fn untested(&self, mode: usize, rule: Guarantee) -> Option<&'static str> {
         let verdict = self.verdicts(mode).iter().find(|verdict| verdict.rule == rule)?;
-        untested::reason(self.trace(mode)?, verdict)
+        let trace = self.trace(mode)?;
+        untested::reason(trace, verdict)
+            .or_else(|| untested::gap_in_model(self.run.scenario().modes().get(mode)?, trace, verdict))
     }
 
     /// The title of a mode, and a short explanation.
