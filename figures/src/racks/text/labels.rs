@@ -16,7 +16,10 @@ use quorate_core::{
     util::{DcId, OrderBy, Unit},
 };
 
-pub fn hint(racks: &Racks) -> String {
+pub fn hint(racks: &Racks, shows_nodes: bool) -> String {
+    if !shows_nodes {
+        return "Click a rack’s name to stop or restart it.".into();
+    }
     format!("Click a {} or rack to stop or restart it.", Terms::of(racks.cluster()).node[0])
 }
 
