@@ -56,7 +56,7 @@ pub(super) fn dc(racks: &Racks, layout: &RacksLayout, site: Site, place: Rect, i
         fitting(&crate::racks::text::dc_title(racks, site.dc), 16.0, true, place.size.0 - button_width);
     let note_x = 8.0 + text_width(&title, 16.0, true);
     let has_hint = is_first && layout.view == super::View::All && place.size.0 >= HINT_MIN_WIDTH;
-    let hint = has_hint.then(|| crate::racks::text::hint(racks, layout.detail != Detail::Rack));
+    let hint = has_hint.then(|| crate::racks::text::hint(racks, layout));
     let hint_width = hint.as_ref().map_or(0.0, |hint| text_width(hint, 13.0, false));
     let words = Element::group()
         .child(

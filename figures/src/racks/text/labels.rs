@@ -1,5 +1,6 @@
 //! Names and labels in the racks view: levels, nodes, racks and data centres.
 
+use crate::racks::layout::{Detail, RacksLayout};
 use crate::{
     racks::{
         bar,
@@ -16,8 +17,8 @@ use quorate_core::{
     util::{DcId, OrderBy, Unit},
 };
 
-pub fn hint(racks: &Racks, shows_nodes: bool) -> String {
-    if !shows_nodes {
+pub fn hint(racks: &Racks, layout: &RacksLayout) -> String {
+    if layout.detail == Detail::Rack {
         return "Click a rack’s name to stop or restart it.".into();
     }
     format!("Click a {} or rack to stop or restart it.", Terms::of(racks.cluster()).node[0])

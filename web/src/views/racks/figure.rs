@@ -72,6 +72,8 @@ pub(super) fn RacksFigure(props: &RacksFigureProps) -> Html {
             </div>
         })
     };
+    let hint =
+        run.racks().zip(still[0].as_ref()).map(|(racks, (layout, ..))| racks::text::hint(racks, layout));
     let back = (*view != racks::View::All).then(|| {
         let onclick = props.on_zoom.reform(|_: MouseEvent| None);
         button("all-racks", "", "← All racks".into(), false, onclick)
@@ -87,7 +89,7 @@ pub(super) fn RacksFigure(props: &RacksFigureProps) -> Html {
     let onfocusout = props.on_highlight.reform(|_: FocusEvent| None);
     html! {
         <div class={classes!("racks-figure", is_side_by_side.then_some("pair"))} onclick={click(props)} oncontextmenu={context_menu(props)} {onpointerover} {onpointerleave} {onfocusin} {onfocusout} onkeydown={keydown(props)}>
-            <p class="note hint">{ for run.racks().map(racks::text::hint) }</p>
+            <p class="note hint">{ for hint }</p>
             { for back }
             { for figure(false) }
             { for figure(true) }
