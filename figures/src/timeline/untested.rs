@@ -146,7 +146,7 @@ mod tests {
             let playback = playback(&format!(
                 "v=1&model=2&repl=leader&show=time&sys=postgresql.18&nodes=3&until=80s&do={script}"
             ));
-            playback.untested(0, Guarantee::OneWriter).is_none()
+            text::tally(&playback, 0).0.contains('✓')
         };
         assert_eq!(["crash.n1", "pause.n1.53s"].map(is_tested), [true, false]);
     }

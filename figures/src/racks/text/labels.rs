@@ -1,9 +1,9 @@
 //! Names and labels in the racks view: levels, nodes, racks and data centres.
 
-use crate::racks::layout::{Detail, RacksLayout};
 use crate::{
     racks::{
         bar,
+        layout::{Detail, RacksLayout},
         terms::{self, Terms},
     },
     text::{counted, list, several, short},

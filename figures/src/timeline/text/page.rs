@@ -65,6 +65,7 @@ pub fn tally(playback: &Playback, mode: usize) -> (String, bool) {
     let rest = if untested > 0 { format!(", {untested} not tested") } else { String::new() };
     match (failed, undecided) {
         (0, 0) if untested == 0 => ("✓ all passed in this run".into(), false),
+        (0, 0) if tested == 0 => ("not tested".into(), false),
         (0, 0) => (format!("✓ {tested} passed{rest}"), false),
         (0, _) => (format!("? {undecided} of {tested} not decided{rest}"), false),
         (_, 0) => (format!("✗ {failed} of {tested} failed{rest}"), true),
