@@ -26,7 +26,7 @@ pub(super) static KAFKA: System = System {
                 ("1", "Say “ok” when the leader has the record."),
                 ("all", "Say “ok” when all in-sync replicas have the record. That can be the leader alone."),
             ]),
-            help: "",
+            help: "The default is that of Java’s client. Other clients can differ.",
         },
         SystemSetting {
             key: "mir",
@@ -88,7 +88,7 @@ pub(super) static KAFKA: System = System {
 
 pub(super) static MANUAL: Manual = Manual {
     incidents: INCIDENTS,
-    simulated: "In-sync replicas, when a record is acknowledged, which replica leads next, and what is lost.",
+    simulated: "In-sync replicas, when a record is acknowledged, which replica leads next, and what is lost. Since 3.7, min.insync.replicas is capped at the number of replicas, and new records stay hidden while too few are in sync.",
     left_out: "acks=0, transactions, consumer groups, batches, reads from followers, and the return to the preferred leader. Every broker has a replica, unless you choose fixed partitions. Kafka’s own default is a single replica (default.replication.factor). The producer gives up after 100 retries, not after delivery.timeout.ms. It only notices a crashed broker when a request times out. A real one notices at once, unless the machine lost power. Version 3.9 runs with KRaft here, not with ZooKeeper. If too few replicas stay in sync while a record waits, 2.8 answers NotEnoughReplicasAfterAppend. Here the request times out.",
     sources: &[DESIGN, CONFIG],
 };
