@@ -7,7 +7,7 @@ const INTRO: &str = "\
 # Settings
 
 An address lists the settings that differ from its example: `v=1&s=ring&nodes=5&vnodes=16`. The
-[playground](../README.md#share) writes it for you, and this page is for those who write it by hand.
+[playground](sharing.md#share) writes it for you, and this page is for those who write it by hand.
 
 - `v` is the version, always `1`. `s` is the [example](presets.md) to start from.
 - The settings of a cluster also exist with a digit. `rf0` is the value before the change shown. `rf2` is the value of a second
