@@ -7,7 +7,7 @@ use crate::setup::{self, For};
 /// Updates the golden files, then lists those that changed.
 pub fn run() -> Outcome {
     setup::run(For::Building)?;
-    timed("bless", "the golden tests rewrite their files, about 4 minutes", || {
+    timed("bless", "the golden tests rewrite their files; several minutes", || {
         Run::cargo("test --no-fail-fast --features browser --lib --test native")
             .env("QUORATE_BLESS", "1")
             .go()

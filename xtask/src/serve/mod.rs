@@ -26,7 +26,7 @@ pub fn run(port: Option<u16>) -> Outcome {
     let folder = root().join("target/serve");
     timed(
         "build",
-        "the site for development; about 3 minutes the first time, seconds after an edit",
+        "the site for development; several minutes the first time, seconds after an edit",
         || build::pages_for_work(&folder),
     )?;
     // Start watching before the first page is served, so that no edit is missed.
