@@ -198,6 +198,7 @@ fn fingerprint(site: Option<&str>) -> Outcome<String> {
     let mut files = vec![wasm("release", PAGE), wasm("release", MODULE), native("quorate-bundle")];
     files.extend(["index.html", "docs/embedding.md", "package-lock.json"].map(|file| root().join(file)));
     files.extend(module::files());
+    files.push(module::deprecated_types());
     files.extend(tools()?.iter().map(|tool| wasm("release", tool)));
     for folder in ["www", "site", "xtask/src", "xtask/node"] {
         files.extend(files_under(&root().join(folder))?);

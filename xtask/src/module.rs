@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use crate::build::copy;
-use crate::failure::Outcome;
+use crate::failure::{Outcome, read, write};
 use crate::root;
 
 pub const FOLDER: &str = "module";
@@ -14,10 +14,18 @@ pub fn files() -> [PathBuf; 5] {
         .map(|file| root().join(file))
 }
 
-/// Adds the hand-written files to the package. Also copies the module to the site's root, where other sites can import it.
+/// Types that earlier releases declared, and that no Rust type generates.
+pub fn deprecated_types() -> PathBuf {
+    root().join("js/deprecated.d.ts")
+}
+
+/// Adds the hand-written files and types to the package. Also copies the module to the site's root, where other sites can
+/// import it.
 pub fn publish(site: &Path) -> Outcome {
     let package = site.join(FOLDER);
     files().iter().try_for_each(|file| copy(file, &package.join(file.file_name().unwrap_or_default())))?;
+    let types = package.join("quorate.d.ts");
+    write(&types, format!("{}\n{}", read(&types)?, read(&deprecated_types())?))?;
     ["quorate.js", "quorate_bg.wasm", "quorate.d.ts"]
         .iter()
         .try_for_each(|file| copy(&package.join(file), &site.join(file)))
