@@ -1,4 +1,5 @@
-//! Checks for Node.js and installs our npm packages: binaryen (wasm-opt) and terser for builds, axe-core and TypeScript for tests.
+//! Checks for Node.js and installs our npm packages: binaryen (wasm-opt) and terser for builds, and axe-core, eslint and
+//! typescript for tests.
 
 use crate::failure::{Failure, Outcome, read, write};
 use crate::root;
@@ -14,7 +15,7 @@ pub(super) fn packages() -> Outcome {
     if read(&mark).is_ok_and(|installed| installed == lock) {
         return Ok(());
     }
-    println!("setup: npm ci, for wasm-opt, terser, axe-core and TypeScript (about 10 seconds, once)");
+    println!("setup: npm ci, for wasm-opt, terser, axe-core, ESLint and TypeScript (about 10 seconds, once)");
     Run::new("npm", ["ci", "--no-audit", "--no-fund", "--loglevel=error"]).go().map_err(|failure| {
         failure.or_next("check the network and npm's registry, then run the same command again")
     })?;
