@@ -1,0 +1,68 @@
+// Records what a release offers, in releases/<version>/. Run it on the release's commit, after `cargo xtask build`.
+// Usage: node tests/compat/record.mjs [--dist FOLDER] [--xtask PROGRAM] [--rustdoc quorate_core.json]
+import { execFileSync } from "node:child_process";
+import { appendFileSync, readFileSync } from "node:fs";
+import { parseArgs } from "node:util";
+import { BAD_CALLS, addressCalls, goodCalls } from "./calls.mjs";
+import { programFor } from "./core-paths/program.mjs";
+import { answer, factsInBrief, factsInFull, valuesByPath } from "./facts.mjs";
+import { toolLinks } from "./links.mjs";
+import { namesOf } from "./names/index.mjs";
+import { OPTIONS, TARGET, inRepository } from "./options.mjs";
+import { refuseIfRecorded, writeRelease } from "./release.mjs";
+import { Site } from "./site.mjs";
+import { restoredState } from "./tool.mjs";
+
+const { dist, xtask, rustdoc } = parseArgs({ options: { ...OPTIONS, rustdoc: { type: "string" } } }).values;
+const site = new Site(dist);
+const quorate = await site.package();
+const version = quorate.version();
+refuseIfRecorded(version);
+
+const names = await namesOf(site, xtask);
+const core = `// Every public path of quorate-core ${version}. Written by record.mjs.\n\n${programFor(coreDocs())}`;
+const links = await recordLinks();
+writeRelease({ version, names, calls: recordCalls(), ...recordAddresses(), links, core });
+const module = `#[rustfmt::skip]\n#[path = "releases/${version}/core.rs"]\nmod v${version.replaceAll(/\W/g, "_")};\n`;
+appendFileSync(new URL("core.rs", import.meta.url), `\n${module}`);
+console.log(`recorded tests/compat/releases/${version}`);
+
+function recordCalls() {
+  const words = (type) => names["member of a type"].flatMap((name) => new RegExp(`^${type} '(.*)'$`).exec(name)?.[1] ?? []);
+  const good = goodCalls(quorate, words);
+  const called = new Set(["default", "initSync", ...good.map(([name]) => name)]);
+  const uncalled = Object.keys(quorate).filter((name) => !called.has(name));
+  if (uncalled.length) throw new Error(`add calls of ${uncalled.join(", ")} to calls.mjs`);
+  return [...good, ...BAD_CALLS].map((call) => {
+    const result = answer(quorate, call);
+    if (Boolean(result.refused) !== BAD_CALLS.includes(call)) {
+      throw new Error(`${JSON.stringify(call).slice(0, 200)}: ${result.refused?.message ?? "was not refused"}`);
+    }
+    return { call, facts: factsInFull(valuesByPath(result)) };
+  });
+}
+
+function recordAddresses() {
+  // Some views, such as Raft, have no function in the module. For these, tests/addresses/v1.txt pins the run.
+  const answered = addressCalls(quorate, links)
+    .map((call) => ({ call, values: valuesByPath(answer(quorate, call)) }))
+    .filter(({ values }) => !values.has("$.refused"));
+  const fields = {};
+  for (const { call: [name], values } of answered) fields[name] = [...new Set([...(fields[name] ?? []), ...values.keys()])].sort();
+  return { fields, addresses: answered.map(({ call, values }) => ({ call, facts: factsInBrief(values, fields[call[0]]) })) };
+}
+
+async function recordLinks() {
+  const recorded = [];
+  for (const link of await toolLinks(site)) recorded.push({ ...link, facts: await restoredState(site, link) });
+  return recorded;
+}
+
+function coreDocs() {
+  if (!rustdoc) {
+    // Rustdoc's JSON is unstable. RUSTC_BOOTSTRAP allows it on our pinned toolchain.
+    const args = "rustdoc -p quorate-core --lib -- -Z unstable-options --output-format json".split(" ");
+    execFileSync("cargo", args, { cwd: inRepository(""), env: { ...process.env, RUSTC_BOOTSTRAP: "1" }, stdio: "inherit" });
+  }
+  return JSON.parse(readFileSync(rustdoc ?? `${TARGET}/doc/quorate_core.json`, "utf8"));
+}
