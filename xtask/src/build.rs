@@ -163,7 +163,7 @@ fn wasm(profile: &str, file: &str) -> PathBuf {
     target().join("wasm32-unknown-unknown").join(profile).join(file)
 }
 
-fn native(program: &str) -> PathBuf {
+pub(crate) fn native(program: &str) -> PathBuf {
     target().join("debug").join(program).with_extension(std::env::consts::EXE_EXTENSION)
 }
 

@@ -19,8 +19,9 @@ struct Step {
     work: fn() -> Outcome,
 }
 
-const STEPS: [Step; 11] = [
+const STEPS: [Step; 13] = [
     Step { name: "fmt", claim: "the code is formatted", next: "cargo fmt", work: fmt },
+    Step { name: "js", claim: "lints and types of JavaScript", next: LINT, work: js },
     Step { name: "deny", claim: "licences and sources of all dependencies", next: DENY, work: deny },
     Step { name: "clippy", claim: "lints, native", next: LINT, work: clippy },
     Step { name: "doc", claim: "documentation without warnings", next: LINT, work: doc },
@@ -29,6 +30,7 @@ const STEPS: [Step; 11] = [
     Step { name: "build", claim: "the release build", next: "fix the errors above", work: release },
     Step { name: "clippy-wasm", claim: "lints, as compiled for the page", next: LINT, work: clippy_wasm },
     Step { name: "size", claim: "the size of the download", next: "see what grew", work: sizes },
+    Step { name: "compat", claim: "programs and links of earlier releases work", next: COMPAT, work: compat },
     Step { name: "node", claim: "the JavaScript module in Node.js", next: "fix what it names", work: node },
     Step { name: "browser", claim: "the page in Chromium", next: BROWSER, work: browser },
 ];
@@ -58,7 +60,7 @@ const SLOW: [&str; 15] = [
 
 /// The Cargo features for native steps. All these steps use the same packages and features, so that Cargo only compiles each crate
 /// once.
-const FEATURES: &str = "--features quorate-tests/browser";
+pub(crate) const FEATURES: &str = "--features quorate-tests/browser";
 
 /// True during a full run, which turns incremental compilation off. Nothing is compiled twice in a full run, so incremental
 /// compilation would only waste a fifth of the time.
@@ -68,6 +70,7 @@ const LINT: &str = "fix what it names";
 const DENY: &str = "remove the dependency, or add a line with the reason to deny.toml";
 const GOLDEN: &str =
     "fix the code; if a golden file should change, run `cargo xtask bless` and review the difference";
+const COMPAT: &str = "bring back what is gone; to accept a corrected result, see tests/README.md";
 const BROWSER: &str = "`cargo xtask serve` and look; to run one test: \
     cargo test --features browser --test browser <name>";
 
@@ -115,6 +118,13 @@ fn cargo(words: &str) -> Run {
 
 fn fmt() -> Outcome {
     cargo("fmt --all --check").go()
+}
+
+fn js() -> Outcome {
+    all([
+        Run::new("node", ["node_modules/eslint/bin/eslint.js", "--max-warnings=0"]),
+        Run::new("node", ["xtask/node/typecheck.mjs"]),
+    ])
 }
 
 fn deny() -> Outcome {
@@ -170,6 +180,16 @@ fn compile_release_quietly() -> Outcome {
 fn sizes() -> Outcome {
     release()?;
     size::report()
+}
+
+/// Compares the build with the records of earlier releases. The public paths of core are kept if a program that names them all
+/// compiles.
+fn compat() -> Outcome {
+    release()?;
+    all([
+        cargo(&format!("build -q --profile test {FEATURES} --test compat")),
+        Run::new("node", ["tests/compat/check.mjs", "--xtask"]).args([build::native("xtask")]),
+    ])
 }
 
 fn node() -> Outcome {

@@ -11,6 +11,7 @@ pub mod failure;
 pub mod module;
 pub mod page;
 pub mod parts;
+pub mod picture;
 pub mod run;
 pub mod security_policy;
 pub mod serve;

@@ -4,20 +4,70 @@ use std::process::ExitCode;
 
 use xtask::failure::{Failure, Outcome};
 use xtask::setup::For;
-use xtask::{bench, bless, build, check, serve, setup, swarm};
+use xtask::{bench, bless, build, check, picture, serve, setup, swarm};
 
-const HELP: &str = "\
-cargo xtask <command>
+/// One table both runs the commands and prints the help, so the step `compat` can trust the help.
+struct Command {
+    name: &'static str,
+    arguments: &'static str,
+    does: &'static str,
+    run: fn(&[String]) -> Outcome,
+}
 
-  serve [--port N]     build the site, open it, and rebuild after every edit
-  test [step…]         run every check, or only those named; `test quick` between edits
-  build [--site URL]   build the site for readers in dist/; URL is where it will be published
-  setup                install the tools for the tests now: a browser, wasm-opt, cargo-deny and others
-  bless                rewrite the golden files of the tests, for review
-  bench [name…]        compare with other libraries
-  swarm [--seeds N] [--first N] [--bug NAME] [--family leaderless|multi|crdts|raft|commit|moving|members]
-                       simulate random small clusters and check their guarantees
-  help                 print this text";
+const COMMANDS: [Command; 9] = [
+    Command {
+        name: "serve",
+        arguments: "[--port N]",
+        does: "build the site, open it, and rebuild after every edit",
+        run: |words| serve::run(port(option(words, "--port")?)?),
+    },
+    Command {
+        name: "test",
+        arguments: "[step…]",
+        does: "run every check, or only those named; `test quick` between edits",
+        run: check::run,
+    },
+    Command {
+        name: "build",
+        arguments: "[--site URL]",
+        does: "build the site for readers in dist/; URL is where it will be published",
+        run: |words| build::run(option(words, "--site")?),
+    },
+    Command {
+        name: "setup",
+        arguments: "",
+        does: "install the tools for the tests now: a browser, wasm-opt, cargo-deny and others",
+        run: |words| none(words).and_then(|()| setup::run(For::Testing)),
+    },
+    Command {
+        name: "bless",
+        arguments: "",
+        does: "rewrite the golden files of the tests, for review",
+        run: |words| none(words).and_then(|()| bless::run()),
+    },
+    Command {
+        name: "picture",
+        arguments: "",
+        does: "take the README's picture, docs/playground.png, from the built site",
+        run: |words| none(words).and_then(|()| picture::run()),
+    },
+    Command { name: "bench", arguments: "[name…]", does: "compare with other libraries", run: bench::run },
+    Command {
+        name: "swarm",
+        arguments: "[--seeds N] [--first N] [--bug NAME] [--family leaderless|multi|crdts|raft|commit|moving|members]",
+        does: "simulate random small clusters and check their guarantees",
+        run: swarm::run,
+    },
+    Command {
+        name: "help",
+        arguments: "",
+        does: "print this text",
+        run: |_| {
+            print_help();
+            Ok(())
+        },
+    },
+];
 
 fn main() -> ExitCode {
     let words: Vec<String> = std::env::args().skip(1).collect();
@@ -31,21 +81,24 @@ fn main() -> ExitCode {
 }
 
 fn dispatch(words: &[String]) -> Outcome {
-    let (command, rest) = words.split_first().map_or(("help", words), |(first, rest)| (first.as_str(), rest));
-    match command {
-        "serve" => serve::run(port(option(rest, "--port")?)?),
-        "test" => check::run(rest),
-        "build" => build::run(option(rest, "--site")?),
-        "setup" => none(rest).and_then(|()| setup::run(For::Testing)),
-        "bless" => none(rest).and_then(|()| bless::run()),
-        "bench" => bench::run(rest),
-        "swarm" => swarm::run(rest),
-        "help" | "--help" | "-h" => {
-            println!("{HELP}\n\nsteps of test: {}", check::list());
-            Ok(())
+    let (name, rest) = words.split_first().map_or(("help", words), |(first, rest)| (first.as_str(), rest));
+    let name = if matches!(name, "--help" | "-h") { "help" } else { name };
+    let command = COMMANDS.iter().find(|command| command.name == name).ok_or_else(|| unknown(name))?;
+    (command.run)(rest)
+}
+
+fn print_help() {
+    const COLUMN: usize = 20;
+    println!("cargo xtask <command>\n");
+    for Command { name, arguments, does, .. } in &COMMANDS {
+        let usage = format!("{name} {arguments}");
+        if usage.chars().count() > COLUMN {
+            println!("  {usage}\n  {:COLUMN$} {does}", "");
+        } else {
+            println!("  {usage:COLUMN$} {does}");
         }
-        other => Err(unknown(other)),
     }
+    println!("\nsteps of test: {}", check::list());
 }
 
 /// Parses the value of the option `name`, for commands that take no other option.
