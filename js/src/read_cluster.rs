@@ -55,8 +55,10 @@ pub struct RealCluster {
     nodes: Vec<RealNode>,
     /// Empty for Cassandra, whose nodes have tokens instead, and for CockroachDB. Search replicas are left out.
     partitions: Vec<RealPartition>,
-    /// For Cassandra, the replicas in each data centre.
+    /// For Cassandra, the replicas in each data centre. If the keyspaces differ, these are the most common ones.
     replication_factors: Vec<RealFactor>,
+    /// Cassandra's keyspaces, if the text lists them. Of the internal ones, only those for logins are included.
+    keyspaces: Vec<RealKeyspace>,
 }
 
 /// A node. Fields that the output doesn't provide are null.
@@ -133,6 +135,18 @@ pub struct RealFactor {
     guessed: bool,
 }
 
+/// A keyspace of Cassandra. A failure is harmless only if all keyspaces survive it.
+#[derive(Serialize, Tsify)]
+pub struct RealKeyspace {
+    name: String,
+    /// `SimpleStrategy` or `NetworkTopologyStrategy`. Null for any other, and for transient replicas.
+    strategy: Option<String>,
+    /// The number of replicas in the whole cluster. Null if `strategy` is.
+    rf: Option<u32>,
+    /// For `NetworkTopologyStrategy`, the data centres that have replicas.
+    dcs: Vec<RealFactor>,
+}
+
 /// A place where the text is malformed, truncated or not recognised.
 #[derive(Serialize, Tsify)]
 pub struct OutputProblem {
@@ -185,8 +199,23 @@ impl RealCluster {
             link: saved::to_address(&cluster),
             partitions: cluster.datasets.iter().flat_map(partitions).collect(),
             replication_factors: cluster.replication_factors.iter().map(factor).collect(),
+            keyspaces: cluster.keyspaces.into_iter().map(RealKeyspace::new).collect(),
             nodes: cluster.nodes.into_iter().map(RealNode::new).collect(),
         }
+    }
+}
+
+impl RealKeyspace {
+    fn new(own::Keyspace { name, strategy }: own::Keyspace) -> Self {
+        let (strategy, rf, dcs) = match strategy {
+            own::Strategy::Simple(rf) => (Some("SimpleStrategy"), Some(rf), Vec::new()),
+            own::Strategy::NetworkTopology(dcs) => {
+                (Some("NetworkTopologyStrategy"), Some(dcs.iter().map(|(_, rf)| rf).sum()), dcs)
+            }
+            own::Strategy::Other => (None, None, Vec::new()),
+        };
+        let dcs = dcs.into_iter().map(|(dc, rf)| RealFactor { dc, rf, guessed: false }).collect();
+        RealKeyspace { name, strategy: strategy.map(String::from), rf, dcs }
     }
 }
 

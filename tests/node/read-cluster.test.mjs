@@ -40,3 +40,11 @@ test("1,000 nodes with 256 tokens each are read to the last token", () => {
   assert.deepEqual([nodes.length, address, link], [1000, null, null]);
   assert.equal(nodes[999].tokens[255], String(255_999n << 44n));
 });
+
+test("every keyspace of a real Cassandra cluster is read", async () => {
+  const text = await dump("cassandra/v5-status-and-keyspaces.txt");
+  const { problems, keyspaces, replicationFactors } = readCluster(text);
+  assert.deepEqual([problems, replicationFactors[0].guessed], [[], false]);
+  assert.deepEqual(keyspaces.map(({ name, rf }) => `${name} ${rf}`), ["legacy 3", "logs 2", "shop 3", "system_auth 1"]);
+  assert.deepEqual(keyspaces[1].dcs, [{ dc: "DC1", rf: 2, guessed: false }]);
+});

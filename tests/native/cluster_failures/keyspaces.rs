@@ -340,3 +340,45 @@ fn the_keyspaces_of_datastax_enterprise_only_matter_for_logins() {
     );
     assert_says(&with_security(SIMPLE_ONE), &["if authentication is off", "dse_security</code> has"], &[]);
 }
+
+#[test]
+fn the_name_of_a_data_centre_never_hides_a_weak_keyspace() {
+    for name in
+        ["dc1", "DC1", "1a", "ap-south-1", "AWS_VPC_US_EAST_1", "central", "classic", "West {1}", "O'Hare"]
+    {
+        // cqlsh sorts the keys of each map, and doubles quotes.
+        let row = |keyspace: &str, factor: u32| {
+            let class = "'class': 'org.apache.cassandra.locator.NetworkTopologyStrategy'".to_owned();
+            let mut entries = [format!("'{}': '{factor}'", name.replace('\'', "''")), class];
+            entries.sort();
+            format!("{keyspace} | True | {{{}}}\n", entries.join(", "))
+        };
+        let rows = format!("{}{}\n(4 rows)", row("logs", 1), row("shop", 3));
+        let (nodes, keyspaces) = (status(1).replace("dc1", name), listing(&[]).replace("\n(2 rows)", &rows));
+        let paste = format!("{nodes}{keyspaces}");
+        assert_eq!(read(&paste).problems, [], "{name}");
+        let cluster = cluster_in(&paste);
+        assert_eq!(cluster.keyspaces[0].strategy, Strategy::NetworkTopology(vec![(name.into(), 1)]));
+        assert_says(&today(&cluster, Some("rack.1")), &["<h1>No, you can", "<code>logs</code>"], &["Yes"]);
+
+        let mut page = Page::default();
+        for text in [&nodes, &keyspaces] {
+            page.use_control("input", "");
+            page.use_control("paste", text);
+        }
+        page.finish();
+        assert_says(&html(&page.elements()), &["Found 2 keyspaces."], &[]);
+    }
+}
+
+/// Without one node, this cluster refused 177 of 600 writes to `logs` at QUORUM.
+#[test]
+fn a_real_cluster_with_a_weak_keyspace_cannot_spare_a_node() {
+    let paste = crate::dumps::dump("cassandra/v5-status-and-keyspaces.txt");
+    assert_eq!(read(&paste).problems, []);
+    let cluster = cluster_in(&paste);
+    assert_says(&today(&cluster, None), &["logs"], &["any one node or rack", "a guess"]);
+    for failure in ["node.0", "rack.2"] {
+        assert_says(&today(&cluster, Some(failure)), &["<h1>No, you can", "<code>logs</code>"], &["Yes"]);
+    }
+}

@@ -3,6 +3,7 @@
 mod answers;
 mod formats;
 mod hostile;
+mod mistaken;
 mod page;
 mod ring;
 

@@ -4,7 +4,7 @@ use super::{
     Flaw, Flaws, Format, Line, MAX_OUTPUTS, Reader, Recognised,
     draft::{Draft, joined},
     problem::{COPY_ALL, OTHER_KEYSPACE},
-    words::{self, clipped, host, is_digits, name, number, scaled},
+    words::{self, clipped, host, is_digits, is_hex_id, name, number, scaled},
 };
 use crate::{
     own_cluster::{Cluster, Database, NodeState},
@@ -23,6 +23,7 @@ const NOTES: [&str; 7] =
     ["Replicas: ", "Status=Up/Down", "|/ State=", "Note:", "Warning:", "To view status", "Picked up "];
 /// 100%, in hundredths of a per cent.
 const WHOLE: u64 = 10_000;
+const HOST_ID_DIGITS: usize = 32;
 
 #[derive(Default)]
 pub(super) struct Nodetool<'a> {
@@ -57,6 +58,20 @@ struct Row<'a, 'w> {
     owns: &'a str,
     id: &'a str,
     token: Option<&'a str>,
+}
+
+impl<'a> Row<'a, '_> {
+    /// Finds or adds the row's node. All rows of one node agree in everything but the token.
+    fn node(&self, draft: &mut Draft<'a>, data_centre: &str) -> Result<usize, Flaw<'a>> {
+        // `status` prints each node once, so only a real Host ID can show that a row is a copy of another.
+        let is_new = self.format == Format::NodetoolStatus && !is_hex_id(self.id, HOST_ID_DIGITS);
+        let number = if is_new { draft.cluster.nodes.len() } else { 0 }.to_le_bytes();
+        let load = self.load.first().unwrap_or(&"");
+        let [data_centre, rack, id, load, owns] =
+            [data_centre, self.rack, self.id, load, self.owns].map(str::as_bytes);
+        let state = [u8::from(self.is_down), self.mode];
+        draft.marked_node(self.address, &[&number, &state, data_centre, rack, id, load, owns])
+    }
 }
 
 /// `10.0.0.1  rack1  Up  Normal  108.45 KiB  66.67%  -3074457345618258603`
@@ -179,7 +194,7 @@ impl<'a> Nodetool<'a> {
             self.is_open = true;
         }
         let Some(output) = self.outputs.last_mut() else { return Ok(()) };
-        let index = output.draft.node(row.address)?;
+        let index = row.node(&mut output.draft, self.data_centre)?;
         let node = &mut output.draft.cluster.nodes[index];
         if index == output.shares.len() {
             output.data_centres.insert(self.data_centre);
@@ -246,7 +261,7 @@ impl<'a> Reader<'a> for Nodetool<'a> {
         let judged = self
             .outputs
             .into_iter()
-            .filter_map(|output| output.finish().map_err(|flaw| flaws.add(flaw)).ok());
+            .filter_map(|output| output.finish(flaws).map_err(|flaw| flaws.add(flaw)).ok());
         let mut clusters = joined(judged);
         for found in &mut clusters {
             complete(&mut found.cluster);
@@ -257,7 +272,7 @@ impl<'a> Reader<'a> for Nodetool<'a> {
 
 impl<'a> Output<'a> {
     /// Infers each data centre's replication factor, which is the sum of its nodes' effective ownership.
-    fn finish(mut self) -> Result<Recognised, Flaw<'a>> {
+    fn finish(mut self, flaws: &mut Flaws<'a>) -> Result<Recognised, Flaw<'a>> {
         let cluster = &mut self.draft.cluster;
         let mut sums: BTreeMap<&str, (Option<u64>, u64)> = BTreeMap::new();
         for (node, share) in cluster.nodes.iter().zip(self.shares.iter().copied()) {
@@ -293,7 +308,7 @@ impl<'a> Output<'a> {
                     OTHER_KEYSPACE,
                 ))
             }
-            _ => Ok(self.draft.finish(self.format)),
+            _ => Ok(self.draft.finish(self.format, flaws)),
         }
     }
 }

@@ -46,7 +46,7 @@ impl<'a> NodeStatus<'a> {
             |column| self.header.iter().zip(cells).find(|(it, _)| **it == column).map(|(_, cell)| *cell);
         let count = |column| scaled(cell(column)?, 1);
         let address = cell("address").filter(|address| !matches!(*address, "" | "NULL"));
-        let index = draft.node(address.unwrap_or(cells[0]))?;
+        let index = draft.marked_node(address.unwrap_or(cells[0]), &[cells[0].as_bytes()])?;
         let node = &mut draft.cluster.nodes[index];
         (node.id, node.host) = (name(cells[0]), address.map(host).and_then(name));
         locate(node, cell("locality").unwrap_or_default());
@@ -92,7 +92,7 @@ impl<'a> Reader<'a> for NodeStatus<'a> {
         self.header.clear();
     }
 
-    fn finish(self: Box<Self>, _: &mut Flaws<'a>) -> Vec<Recognised> {
-        joined(self.outputs.into_iter().map(|draft| draft.finish(Format::CockroachNodes)))
+    fn finish(self: Box<Self>, flaws: &mut Flaws<'a>) -> Vec<Recognised> {
+        joined(self.outputs.into_iter().map(|draft| draft.finish(Format::CockroachNodes, flaws)))
     }
 }

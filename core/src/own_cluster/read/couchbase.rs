@@ -11,7 +11,7 @@ use crate::{
     own_cluster::{Database, Dataset, Move, Node, NodeState, Partition},
     util::limit,
 };
-use alloc::{boxed::Box, vec::Vec};
+use alloc::{boxed::Box, vec, vec::Vec};
 
 #[derive(Default)]
 pub(super) struct Buckets(Vec<Recognised>);
@@ -21,8 +21,8 @@ impl<'a> Reader<'a> for Buckets {
         let map = bucket.get("vBucketServerMap").unwrap_or(bucket);
         let Some(servers) = map.get("serverList") else { return Ok(false) };
         let mut draft = Draft::new(Database::Couchbase);
-        let servers =
-            servers.items.iter().map(|server| draft.node(server.text)).collect::<Result<Vec<_>, _>>()?;
+        let node = |(at, server): (usize, &Value<'a>)| draft.marked_node(server.text, &[&at.to_le_bytes()]);
+        let servers = servers.items.iter().enumerate().map(node).collect::<Result<Vec<_>, _>>()?;
         describe_nodes(bucket, &mut draft.cluster.nodes);
         let forward = map.items_of("vBucketMapForward");
         let mut dataset = Dataset {
@@ -36,7 +36,7 @@ impl<'a> Reader<'a> for Buckets {
             }
         }
         draft.cluster.datasets.extend((!dataset.partitions.is_empty()).then_some(dataset));
-        self.0.push(draft.finish(Format::CouchbaseBucket));
+        self.0.push(draft.finish(Format::CouchbaseBucket, flaws));
         Ok(true)
     }
 
@@ -80,6 +80,7 @@ fn describe_nodes(bucket: &Value, nodes: &mut [Node]) {
     for node in &mut *nodes {
         node.host = name(host(&node.name));
     }
+    let mut entries = vec![0_usize; nodes.len()];
     for entry in
         bucket.items_of("nodes").iter().chain(bucket.items_of("nodesExt")).take(2 * limit::PASTED_NODES)
     {
@@ -87,10 +88,14 @@ fn describe_nodes(bucket: &Value, nodes: &mut [Node]) {
         let port = [("ports", "direct"), ("services", "kv")]
             .iter()
             .find_map(|(list, key)| entry.get(list)?.text_of(key));
-        let is_it = |node: &&mut Node| {
+        let is_it = |node: &Node| {
             node.host.as_deref() == entry_host && port.is_none_or(|port| node.name.ends_with(port))
         };
-        let Some(node) = nodes.iter_mut().find(is_it) else { continue };
+        // Nodes with the same masked address take the entries in turn.
+        let matches = (0..nodes.len()).filter(|at| is_it(&nodes[*at]));
+        let Some(at) = matches.min_by_key(|at| entries[*at]) else { continue };
+        entries[at] += 1;
+        let node = &mut nodes[at];
         node.rack = entry.text_of("serverGroup").and_then(name).or(node.rack.take());
         if entry.text_of("status") == Some("unhealthy") {
             node.state = NodeState::Down;

@@ -1,16 +1,17 @@
 //! A cluster under construction, and the merging of several outputs into one cluster.
 
-use super::{Flaw, Format, MAX_CLUSTERS, Recognised, words::clipped};
+use super::{Flaw, Flaws, Format, MAX_CLUSTERS, Recognised, words::clipped};
 use crate::{
     own_cluster::{Cluster, Database, Dataset, Node, Omission, Partition, Replica},
-    util::limit,
+    util::{OrderBy, distinct, limit},
 };
-use alloc::{collections::BTreeMap, string::String, vec::Vec};
+use alloc::{collections::BTreeMap, format, string::String, vec::Vec};
 use xxhash_rust::xxh64::xxh64;
 
 pub(super) struct Draft<'a> {
     pub(super) cluster: Cluster,
-    /// Keyed by (hash, name). Comparing hashes is much faster than comparing addresses, which share long prefixes.
+    /// Keyed by (hash of name and marks, name). Comparing hashes is much faster than comparing addresses, which share long
+    /// prefixes.
     nodes: BTreeMap<(u64, &'a str), usize>,
 }
 
@@ -21,8 +22,14 @@ impl<'a> Draft<'a> {
 
     /// The index of the node with this name, which is added if it is new.
     pub(super) fn node(&mut self, name: &'a str) -> Result<usize, Flaw<'a>> {
+        self.marked_node(name, &[])
+    }
+
+    /// Like [`node`](Self::node), but rows are the same node only if they also agree in `marks`, such as an id. People mask
+    /// addresses as `10.x.x.x` before they share an output, and merging such rows would hide the nodes that are down.
+    pub(super) fn marked_node(&mut self, name: &'a str, marks: &[&[u8]]) -> Result<usize, Flaw<'a>> {
         let name = clipped(name);
-        let key = (xxh64(name.as_bytes(), 0), name);
+        let key = (marks.iter().fold(xxh64(name.as_bytes(), 0), |hash, mark| xxh64(mark, hash)), name);
         if let Some(index) = self.nodes.get(&key) {
             return Ok(*index);
         }
@@ -35,8 +42,39 @@ impl<'a> Draft<'a> {
         Ok(index)
     }
 
-    pub(super) fn finish(self, format: Format) -> Recognised {
+    pub(super) fn finish(mut self, format: Format, flaws: &mut Flaws<'a>) -> Recognised {
+        let mut named: Vec<(&'a str, usize)> =
+            self.nodes.iter().map(|((_, name), at)| (*name, *at)).collect();
+        named.order();
+        for namesakes in named.chunk_by(|one, other| one.0 == other.0).filter(|group| group.len() > 1) {
+            tell_apart(&mut self.cluster.nodes, namesakes, flaws);
+        }
         Recognised { format, cluster: self.cluster }
+    }
+}
+
+/// Renames nodes that have the same address, each given with its index. Their ids tell them apart, or else their order.
+fn tell_apart<'a>(nodes: &mut [Node], namesakes: &[(&'a str, usize)], flaws: &mut Flaws<'a>) {
+    const ID_BYTES: usize = 8;
+    let short_id = |(_, at): &(&str, usize)| {
+        nodes[*at].id.as_deref().map(|id| String::from(&id[..id.floor_char_boundary(ID_BYTES)]))
+    };
+    let ids: Vec<String> = namesakes.iter().filter_map(short_id).collect();
+    let has_ids = distinct(ids.iter().map(String::as_str)).len() == namesakes.len();
+    for (number, (address, at)) in namesakes.iter().enumerate() {
+        let suffix = if has_ids { format!(" ({})", ids[number]) } else { format!(" ({})", number + 1) };
+        let start = &address[..address.floor_char_boundary(limit::NAME_BYTES - suffix.len())];
+        // A masked address doesn't show whether they share a server.
+        (nodes[*at].name, nodes[*at].host) = ([start, &suffix].concat(), None);
+    }
+    let second = namesakes[1].0;
+    if has_ids {
+        flaws.remark(
+            second,
+            "This node has the same address as an earlier one, so both are named with their ids.",
+        );
+    } else {
+        flaws.add(Flaw::namesake(second, "address"));
     }
 }
 

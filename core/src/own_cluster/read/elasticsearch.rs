@@ -260,7 +260,7 @@ impl<'a> Output<'a> {
             let partitions = shards.into_values().collect();
             self.draft.cluster.datasets.push(Dataset { name: name.into(), partitions, ..Dataset::default() });
         }
-        self.draft.finish(Format::CatShards)
+        self.draft.finish(Format::CatShards, flaws)
     }
 }
 

@@ -242,7 +242,7 @@ fn cluster<'a>(topics: &[Topic<'a>], flaws: &mut Flaws<'a>) -> Recognised {
     }
     order_brokers(&mut draft.cluster);
     mark_dead_brokers(&mut draft.cluster);
-    draft.finish(Format::KafkaTopics)
+    draft.finish(Format::KafkaTopics, flaws)
 }
 
 fn dataset<'a>(descriptions: &[&Topic<'a>], draft: &mut Draft<'a>, flaws: &mut Flaws<'a>) -> Dataset {

@@ -10,7 +10,7 @@ use crate::{
     own_cluster::{Cluster, Database, Keyspace, Strategy},
     util::limit,
 };
-use alloc::{collections::BTreeMap, vec::Vec};
+use alloc::{collections::BTreeMap, string::String, vec::Vec};
 
 /// Every cluster has this keyspace, so a list without it was filtered.
 const ALWAYS_LISTED: &str = "system_schema";
@@ -51,7 +51,7 @@ impl<'a> Keyspaces<'a> {
             // A second list replaces the first.
             ["keyspace_name", "|", ..] if self.row_count.is_some() => *self = Keyspaces::default(),
             ["keyspace_name", "|", ..] => {}
-            [name, "|", ..] if line.text.contains("{'class':") => {
+            [name, "|", ..] if lists_keyspaces(line.text) => {
                 let strategy = strategy(line.text).filter(|_| self.strategies.len() < limit::PASTED_NODES);
                 self.strategies.extend(strategy.map(|strategy| (clipped(name), strategy)));
             }
@@ -59,8 +59,8 @@ impl<'a> Keyspaces<'a> {
             [count, "rows)"] if self.first_line.is_some() => {
                 self.row_count = count.trim_start_matches('(').parse().ok();
             }
-            // This follows the warning about a password on the command line.
-            ["Recommendation:", ..] => return true,
+            // The first follows the warning about a password on the command line.
+            ["Recommendation:", ..] | ["WARNING:", "cqlsh", "was", "built", ..] => return true,
             _ if CQLSH_ERRORS.iter().any(|error| line.text.contains(error)) => {
                 flaws.remark(line.text, "cqlsh failed, so the keyspaces are unknown.");
                 return true;
@@ -106,24 +106,54 @@ impl<'a> Keyspaces<'a> {
     }
 }
 
-/// Reads `{'class': 'org.apache.cassandra.locator.SimpleStrategy', 'replication_factor': '3'}`. `None` if it is cut off.
+/// True if the text has a row of a list of keyspaces, even if the list is incomplete.
+pub fn lists_keyspaces(text: &str) -> bool {
+    text.contains("'class':")
+}
+
+/// Reads `{'DC1': '3', 'class': 'org.apache.cassandra.locator.NetworkTopologyStrategy'}`. `None` if it is cut off.
+///
+/// cqlsh sorts the keys, so `class` can be anywhere among the names of data centres.
 fn strategy(row: &str) -> Option<Strategy> {
-    let (map, _) = row.split_once("{'class':")?.1.split_once('}')?;
-    let mut quoted = map.split('\'').skip(1).step_by(2);
-    let class = quoted.next()?.rsplit('.').next()?;
-    let options: Vec<&str> = quoted.collect();
-    let factor = |option: &[&'_ str]| match *option {
-        [name, count] if !name.is_empty() && is_digits(count) => {
-            Some((clipped(name).into(), count.parse().ok().filter(|count| *count <= limit::COPIES_EACH)?))
-        }
-        _ => None,
+    let mut options = options(row.split_once('{')?.1)?;
+    let (_, class) = options.remove(options.iter().position(|(name, _)| *name == "class")?);
+    let factor = |(name, count): &(&str, &str)| {
+        let count = count.parse().ok().filter(|it| is_digits(count) && *it <= limit::COPIES_EACH)?;
+        (!name.is_empty()).then(|| (clipped(&name.replace("''", "'")).into(), count))
     };
-    Some(match (class, options.chunks(2).map(factor).collect::<Option<Vec<_>>>()) {
-        ("SimpleStrategy", Some(factors)) if factors.len() == 1 => Strategy::Simple(factors[0].1),
-        ("NetworkTopologyStrategy", Some(mut factors)) if factors.len() <= limit::PASTED_NODES => {
-            factors.retain(|(_, count)| *count > 0);
-            Strategy::NetworkTopology(factors)
+    Some(
+        match (class.rsplit('.').next()?, options.iter().map(factor).collect::<Option<Vec<(String, u32)>>>())
+        {
+            ("SimpleStrategy", Some(factors)) if factors.len() == 1 => Strategy::Simple(factors[0].1),
+            ("NetworkTopologyStrategy", Some(mut factors)) if factors.len() <= limit::PASTED_NODES => {
+                factors.retain(|(_, count)| *count > 0);
+                Strategy::NetworkTopology(factors)
+            }
+            _ => Strategy::Other,
+        },
+    )
+}
+
+/// Reads the entries of a map, from after its opening brace. `None` if it doesn't end.
+fn options(mut rest: &str) -> Option<Vec<(&str, &str)>> {
+    let mut options = Vec::new();
+    loop {
+        let (name, after) = quoted(rest)?;
+        let (value, after) = quoted(after.strip_prefix(':')?)?;
+        options.push((name, value));
+        if after.starts_with('}') {
+            return Some(options);
         }
-        _ => Strategy::Other,
-    })
+        rest = after.strip_prefix(',')?;
+    }
+}
+
+/// Splits a string of CQL from the start of the text. A quote inside it is doubled, and stays so.
+fn quoted(text: &str) -> Option<(&str, &str)> {
+    let text = text.trim_start().strip_prefix('\'')?;
+    let mut end = text.find('\'')?;
+    while text[end + 1..].starts_with('\'') {
+        end += 2 + text[end + 2..].find('\'')?;
+    }
+    Some((&text[..end], text[end + 1..].trim_start()))
 }

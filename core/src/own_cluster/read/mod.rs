@@ -18,6 +18,7 @@ mod racks;
 mod redis;
 mod words;
 
+pub use keyspaces::lists_keyspaces;
 pub use problem::Problem;
 pub use words::typed_size;
 

@@ -1,7 +1,7 @@
 //! `sh.status()`, as printed by mongosh and the older `mongo` shell.
 //!
 //! A partition here is all the chunks of one collection on one shard. The output doesn't show the primaries or the members'
-//! health.
+//! health. `rs.conf()` and `rs.status()` describe one replica set. They give no cluster, but can show that members are down.
 
 use super::{
     Flaw, Flaws, Format, Line, MAX_OUTPUTS, Reader, Recognised, Value,
@@ -13,7 +13,12 @@ use crate::{
     own_cluster::{Database, Dataset, NodeState, Partition},
     util::{map_of, shortened},
 };
-use alloc::{boxed::Box, collections::BTreeMap, format, vec::Vec};
+use alloc::{
+    boxed::Box,
+    collections::{BTreeMap, BTreeSet},
+    format,
+    vec::Vec,
+};
 
 /// A replica set has at most 50 members.
 const MAX_MEMBERS: usize = 50;
@@ -25,6 +30,10 @@ pub(super) struct ShardingStatus<'a> {
     /// For the older shell's output: the most recent line that looked like a collection name.
     collection: &'a str,
     is_counting_chunks: bool,
+    /// Where the first member of a replica set is described.
+    first_member: Option<&'a str>,
+    /// The members that `rs.status()` can't reach.
+    unreachable: BTreeSet<&'a str>,
 }
 
 struct Output<'a> {
@@ -58,13 +67,11 @@ impl<'a> Output<'a> {
     /// `hosts` has the form `set/host:port,host:port`.
     fn add_shard(&mut self, shard: &'a str, hosts: &'a str, is_draining: bool) -> Result<(), Flaw<'a>> {
         let mut partition = Partition { number: self.shards.len() as u32, weight: 1, ..Partition::default() };
-        for member in hosts
-            .split_once('/')
-            .map_or(hosts, |(_, members)| members)
-            .split_terminator(',')
-            .take(MAX_MEMBERS)
-        {
-            let index = self.draft.node(member)?;
+        let members = hosts.split_once('/').map_or(hosts, |(_, members)| members);
+        for (at, member) in members.split_terminator(',').take(MAX_MEMBERS).enumerate() {
+            // A repeated list may name the members in another order.
+            let earlier = members.split(',').take(at).filter(|other| *other == member).count();
+            let index = self.draft.marked_node(member, &[shard.as_bytes(), &earlier.to_le_bytes()])?;
             let node = &mut self.draft.cluster.nodes[index];
             (node.id, node.host) = (name(shard), name(host(member)));
             node.state = if is_draining { NodeState::Leaving } else { NodeState::Up };
@@ -124,7 +131,7 @@ impl<'a> Output<'a> {
         }
         let datasets = self.chunks.iter().map(|(name, chunks)| self.dataset(name, chunks, flaws));
         self.draft.cluster.datasets = datasets.filter(|dataset| !dataset.partitions.is_empty()).collect();
-        self.draft.finish(Format::ShardingStatus)
+        self.draft.finish(Format::ShardingStatus, flaws)
     }
 }
 
@@ -154,7 +161,15 @@ impl<'a> Reader<'a> for ShardingStatus<'a> {
 
     fn value(&mut self, value: &Value<'a>, _: &mut Flaws<'a>) -> Result<bool, Flaw<'a>> {
         let id = value.text_of("_id");
-        if let Some((shard, hosts)) = id.zip(value.text_of("host")) {
+        if let Some(address) = member_address(value) {
+            self.first_member.get_or_insert(address);
+            if value.text_of("health").is_some_and(|health| scaled(health, 1) == Some(0)) {
+                self.unreachable.insert(address);
+            }
+        } else if let Some((shard, hosts)) = id.zip(value.text_of("host")).filter(|(_, hosts)| {
+            // Before version 3.6, a shard could be a single server. Only the heading tells that from any other document.
+            hosts.contains('/') || self.is_open
+        }) {
             self.output().add_shard(shard, hosts, value.text_of("draining") == Some("true"))?;
         } else if let Some((database, primary)) = id.zip(value.text_of("primary")) {
             self.output().databases.insert(database, primary);
@@ -184,6 +199,29 @@ impl<'a> Reader<'a> for ShardingStatus<'a> {
     }
 
     fn finish(self: Box<Self>, flaws: &mut Flaws<'a>) -> Vec<Recognised> {
-        joined(self.outputs.into_iter().map(|output| output.finish(flaws)))
+        let mut clusters = joined(self.outputs.into_iter().map(|output| output.finish(flaws)));
+        for node in clusters.iter_mut().flat_map(|found| &mut found.cluster.nodes) {
+            if self.unreachable.contains(node.name.as_str()) {
+                node.state = NodeState::Down;
+            }
+        }
+        if let Some(member) = self.first_member {
+            flaws.add(Flaw::new(
+                member,
+                "This line lists a member of one replica set, as rs.conf() and rs.status() do. We can only judge a sharded cluster.",
+                "If yours is one, paste sh.status() from a mongos.",
+            ));
+        }
+        clusters
     }
+}
+
+/// The address of a member of a replica set. Like a shard, a member has an `_id` and a `host`. But its id is a number, and its
+/// host doesn't begin with the name of a set.
+fn member_address<'a>(value: &Value<'a>) -> Option<&'a str> {
+    let id = value.get("_id")?;
+    // Extended JSON writes a number as `{"$numberInt": "0"}`.
+    let is_number = is_digits(id.text_of("$numberInt").unwrap_or(id.text));
+    let address = value.text_of("host").or(value.get("stateStr").and(value.text_of("name")))?;
+    (is_number && !address.contains('/')).then_some(address)
 }

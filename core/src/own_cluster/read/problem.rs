@@ -56,6 +56,15 @@ impl<'a> Flaw<'a> {
         Flaw::new(at, message, COPY_AGAIN)
     }
 
+    /// `what` is the address or the id that a line shares with another node.
+    pub(super) fn namesake(at: &'a str, what: &str) -> Self {
+        Flaw::new(
+            at,
+            format!("This line has the {what} of another node, so nodes may be missing or mixed up."),
+            "If you masked addresses or ids, give each node its own.",
+        )
+    }
+
     pub(super) fn too_many_nodes(at: &'a str) -> Self {
         let message =
             format!("This line was skipped. The limit is {} nodes.", counted(limit::PASTED_NODES as u64));

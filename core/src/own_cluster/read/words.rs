@@ -45,7 +45,7 @@ pub(super) fn split<'a>(line: &'a str, words: &mut Vec<&'a str>) {
 }
 
 pub(super) fn is_command(line: &Line) -> bool {
-    const COMMANDS: [&str; 9] = [
+    const COMMANDS: [&str; 11] = [
         "kafka-topics",
         "kafka-log-dirs",
         "redis-cli",
@@ -53,6 +53,8 @@ pub(super) fn is_command(line: &Line) -> bool {
         "nodetool ",
         "_cat/",
         "sh.status(",
+        "rs.status(",
+        "rs.conf(",
         "cockroach node",
         "/pools/",
     ];
@@ -90,6 +92,12 @@ pub(super) fn number<'a, T: FromStr>(what: &str, word: &'a str) -> Result<T, Fla
 
 pub(super) fn is_digits(word: &str) -> bool {
     !word.is_empty() && word.bytes().all(|byte| byte.is_ascii_digit())
+}
+
+/// True if an id has this many hexadecimal digits, and perhaps dashes. One that was masked or shortened doesn't.
+pub(super) fn is_hex_id(id: &str, length: usize) -> bool {
+    let digits = || id.bytes().filter(|byte| *byte != b'-');
+    digits().count() == length && digits().all(|byte| byte.is_ascii_hexdigit())
 }
 
 pub(super) fn clipped(name: &str) -> &str {

@@ -5,7 +5,7 @@ use crate::{cluster::words::Words, text::several};
 use quorate_core::{
     own_cluster::{
         Cluster, Database,
-        read::{Reading, Supplement, add_keyspaces, supplement, typed_size},
+        read::{Reading, Supplement, add_keyspaces, lists_keyspaces, supplement, typed_size},
     },
     util::{limit, shortened},
 };
@@ -119,7 +119,7 @@ impl Draft {
                 several(self.cluster.own_keyspaces().count() as u32, "keyspace", "keyspaces")
             ));
         }
-        if self.cluster.database == Database::Cassandra && text.contains("{'class':") {
+        if self.cluster.database == Database::Cassandra && lists_keyspaces(text) {
             return Err(
                 "Nothing was added. Copy all rows, including system keyspaces, and the line that counts them.".into()
             );

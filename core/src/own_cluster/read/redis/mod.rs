@@ -7,7 +7,7 @@ use super::{
     Flaw, Flaws, Format, Line, MAX_CLUSTERS, Reader, Recognised, Value,
     draft::add_replica,
     problem::COPY_ALL,
-    words::{clipped, name},
+    words::{clipped, is_hex_id, name},
 };
 use crate::{
     own_cluster::{Cluster, Database, Dataset, Move, Node, NodeState, Omission, Partition},
@@ -16,6 +16,7 @@ use crate::{
 use alloc::{boxed::Box, collections::BTreeMap, format, string::String, vec, vec::Vec};
 
 const SLOTS: usize = 16_384;
+const ID_DIGITS: usize = 40;
 
 #[derive(Default)]
 struct Member<'a> {
@@ -51,6 +52,11 @@ impl<'a> Redis<'a> {
         member.slots = coalesced(member.slots);
         member.master = member.master.filter(|_| member.slots.is_empty());
         if let Some(old) = self.by_id.get(member.id).map(|index| &mut self.members[*index]) {
+            let is_other = (old.ip, old.port, &old.slots, old.state)
+                != (member.ip, member.port, &member.slots, member.state);
+            if is_other && !is_hex_id(member.id, ID_DIGITS) {
+                return Err(Flaw::namesake(member.id, "id"));
+            }
             old.migrations.append(&mut member.migrations);
             *old = Member { migrations: core::mem::take(&mut old.migrations), output: old.output, ..member };
         } else if self.members.len() < limit::PASTED_NODES {
