@@ -155,7 +155,7 @@ impl Page {
     }
 
     fn paste(&mut self, text: &str) {
-        let file = paste::read(text, &self.trial.chosen);
+        let file = paste::read(&self.files, text, &self.trial.chosen);
         let trial = Trial { chosen: file.chosen.clone(), ..self.trial.clone() };
         let mut files = std::mem::take(&mut self.files);
         files.retain_mut(|earlier| {

@@ -25,6 +25,7 @@ pub(super) fn paste(system: &System, file: Option<&ConfigFile>) -> Element {
         details = details
             .with("open", "")
             .child(tag("p", "used").with("role", "status").with_text(summary(file)))
+            .children(unnamed(file).map(|text| tag("p", "used").with("role", "status").with_text(text)))
             .child(Element::new("ol").children(file.lines.iter().map(line)));
     }
     details
@@ -44,10 +45,24 @@ fn summary(file: &ConfigFile) -> String {
         return warning;
     }
     match file.lines.iter().filter(|line| line.effect == LineEffect::Used).count() {
+        0 if file.unnamed.iter().any(|setting| setting.is_reset) => {
+            "No line differs from our defaults.".to_owned()
+        }
         0 => "No line changes anything here.".to_owned(),
         1 => "1 line is used.".to_owned(),
         used => format!("{used} lines are used."),
     }
+}
+
+/// Says what became of the settings that were changed before, and that the file doesn't name.
+fn unnamed(file: &ConfigFile) -> impl Iterator<Item = String> {
+    let fates = [(true, "Missing from this file, so back at the default"), (false, "Kept from before")];
+    fates.into_iter().filter_map(|(is_reset, fate)| {
+        let verb = if is_reset { "was" } else { "is" };
+        let settings = file.unnamed.iter().filter(|setting| setting.is_reset == is_reset);
+        let settings: Vec<String> = settings.map(|it| format!("{} {verb} {}", it.name, it.value)).collect();
+        (!settings.is_empty()).then(|| format!("{fate}: {}.", settings.join("; ")))
+    })
 }
 
 fn line(line: &ConfigLine) -> Element {
@@ -67,10 +82,11 @@ fn line(line: &ConfigLine) -> Element {
 }
 
 /// Parses a configuration file. Its first two standbys are mapped to n2 and n3, because real servers won't have our node names.
-pub(super) fn read(text: &str, before: &Chosen) -> ConfigFile {
+pub(super) fn read(earlier: &[ConfigFile], text: &str, before: &Chosen) -> ConfigFile {
     let names = standbys(text);
     let name = |at: usize, default: &'static str| names.get(at).copied().unwrap_or(default);
-    ConfigFile::read(
+    ConfigFile::read_after(
+        earlier,
         text,
         before,
         &[(NodeId(1), "n1"), (NodeId(2), name(0, "n2")), (NodeId(3), name(1, "n3"))],

@@ -92,6 +92,16 @@ fn a_pasted_file_may_name_its_own_standbys() {
 }
 
 #[test]
+fn a_paste_says_which_earlier_settings_it_kept_and_which_it_reset() {
+    let mut page = Page::new("v=1&sys=redis&set=fs.no_daf.5000");
+    page.use_control("paste", "appendonly yes");
+    let html: String = page.elements().iter().map(crate::picture::to_html).collect();
+    assert!(html.contains("back at the default: appendfsync was no."), "{html}");
+    assert!(html.contains("Kept from before: down-after-milliseconds is 5000."), "{html}");
+    assert!(page.address().contains("set=ao.yes_daf.5000"), "{}", page.address());
+}
+
+#[test]
 fn a_pasted_line_that_the_run_cannot_follow_gets_a_warning() {
     for (text, warns) in [
         ("fsync = off", true),
@@ -113,7 +123,8 @@ fn the_warning_about_a_paste_stays_under_the_headline_until_the_line_is_replaced
         ("what", "power", Some("fsync")),
         ("set ttl", "60", Some("fsync")),
         ("paste", "synchronous_mode: true", Some("fsync and synchronous_mode")),
-        ("paste", "wal_level = replica", Some("synchronous_mode")),
+        ("paste", "wal_level = replica", Some("fsync and synchronous_mode")),
+        ("paste", "fsync = on", Some("synchronous_mode")),
         ("system", "mysql", Some("synchronous_mode")),
         ("system", "kafka", None),
         (

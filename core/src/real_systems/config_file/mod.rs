@@ -1,13 +1,18 @@
 //! Reads a real system's configuration file, as pasted by the user: `postgresql.conf`, `my.cnf`, Patroni's YAML and similar
 //! formats.
 
+mod home;
+#[cfg(test)]
+mod tests;
+
 use super::{Chosen, SYSTEMS, System, SystemSetting, Values};
-use crate::util::{NodeId, edit_distance};
+use crate::util::{NodeId, distinct, edit_distance};
 use alloc::{
     format,
     string::{String, ToString},
     vec::Vec,
 };
+use home::Home;
 
 /// A parsed configuration file: the resulting settings, and the effect of each line.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -15,28 +20,17 @@ pub struct ConfigFile {
     pub chosen: Chosen,
     /// The lines that contain a setting.
     pub lines: Vec<ConfigLine>,
-    kind: FileKind,
+    /// The settings that had been changed before, and that this file doesn't name. The reader must learn what became of them.
+    pub unnamed: Vec<UnnamedSetting>,
 }
 
-/// A system can have one file of each kind, such as `postgresql.conf` and Patroni's YAML.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum FileKind {
-    Server,
-    Yaml,
-    Client,
-}
-
-impl FileKind {
-    fn of(entries: &[Assignment], system: &System) -> FileKind {
-        let named = || system.settings.iter().filter(|setting| entries.iter().any(|entry| entry.is(setting)));
-        if named().next().is_some() && !named().any(is_of_server) {
-            FileKind::Client
-        } else if entries.first().is_some_and(|entry| entry.is_yaml) {
-            FileKind::Yaml
-        } else {
-            FileKind::Server
-        }
-    }
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct UnnamedSetting {
+    pub name: &'static str,
+    /// The value before the file was read.
+    pub value: String,
+    /// True if the setting lives in this file, and so is back at its default. Otherwise it keeps its value.
+    pub is_reset: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -74,13 +68,37 @@ impl ConfigFile {
     ///
     /// `nodes` are the servers of the cluster with their names, the leader first.
     pub fn read(text: &str, before: &Chosen, nodes: &[(NodeId, &str)]) -> ConfigFile {
+        Self::read_after(&[], text, before, nodes)
+    }
+
+    /// Like [`read`](Self::read), after other files were pasted. Their settings stay, unless this is a new version of their file.
+    pub fn read_after(
+        earlier: &[ConfigFile],
+        text: &str,
+        before: &Chosen,
+        nodes: &[(NodeId, &str)],
+    ) -> ConfigFile {
         let entries = entries(text);
         let system = guess_system(&entries, before.system());
         let mut chosen = if *system == *before.system() { before.clone() } else { Chosen::new(system) };
-        let kind = FileKind::of(&entries, system);
-        for setting in system.settings.iter().filter(|setting| is_in(setting, kind)) {
-            // Settings missing from the file get their defaults.
-            let _ = chosen.set(setting.key, chosen.default(setting));
+        let home = Home::of(text, &entries, system);
+        let names = distinct(entries.iter().map(|entry| entry.name.as_str()));
+        let earlier = earlier.iter().filter(|file| file.chosen.system() == system);
+        let (old_versions, others): (Vec<_>, Vec<_>) = earlier.partition(|file| file.is_replaced_by(&names));
+        let mut unnamed = Vec::new();
+        for setting in chosen.clone().settings() {
+            let is_set_by = |files: &[&ConfigFile]| files.iter().any(|file| file.sets(setting));
+            let lives_here = home.is_some_and(|home| home.keys.contains(&setting.key));
+            let is_reset = (lives_here || is_set_by(&old_versions)) && !is_set_by(&others);
+            let is_named = entries.iter().any(|entry| entry.is(setting) && !entry.is_for_other_programs());
+            let (value, default) = (chosen.get(setting.key), chosen.default(setting));
+            if !is_named && value != default {
+                unnamed.push(UnnamedSetting { name: chosen.name(setting), value: value.into(), is_reset });
+            }
+            if is_reset {
+                // A default is always valid.
+                let _ = chosen.set(setting.key, default);
+            }
         }
         let mut lines: Vec<ConfigLine> = Vec::new();
         for entry in &entries {
@@ -91,31 +109,37 @@ impl ConfigFile {
             let (name, value) = (entry.name.clone(), entry.value.clone());
             lines.push(ConfigLine { number: entry.number, name, value, effect, note });
         }
-        ConfigFile { chosen, lines, kind }
+        ConfigFile { chosen, lines, unnamed }
     }
 
     /// Drops the lines that are overridden by `later`, a file pasted after this one. A new version of the same file overrides them
     /// all.
     pub fn drop_lines_replaced_by(&mut self, later: &ConfigFile) {
         if self.chosen.system() == later.chosen.system() {
-            let is_set_again = |line: &ConfigLine| later.lines.iter().any(|new| new.name == line.name);
-            self.lines.retain(|line| self.kind != later.kind && !is_set_again(line));
+            let names = later.names();
+            let is_replaced = self.is_replaced_by(&names);
+            self.lines.retain(|line| !is_replaced && names.binary_search(&line.name.as_str()).is_err());
         }
     }
-}
 
-/// Client-side and per-table settings, which don't appear in the server's configuration file.
-const NOT_OF_THE_SERVER: &[&str] = &[
-    "acks",
-    "enable.idempotence",
-    "read_repair",
-    "speculative_retry",
-    "gc_grace_seconds",
-    "timestamp-generator (driver)",
-];
+    /// The names of all settings in the file, sorted.
+    fn names(&self) -> Vec<&str> {
+        distinct(self.lines.iter().map(|line| line.name.as_str()))
+    }
 
-fn is_of_server(setting: &SystemSetting) -> bool {
-    !NOT_OF_THE_SERVER.contains(&setting.names[0].1)
+    /// True if a file with these sorted names is a new version of this one: at least half of the settings of each are in the other.
+    /// A server often has several files of one kind, such as those in `conf.d`, and each adds to the others.
+    fn is_replaced_by(&self, later: &[&str]) -> bool {
+        let names = self.names();
+        let shared = names.iter().filter(|name| later.binary_search(name).is_ok()).count();
+        2 * shared >= names.len().max(later.len())
+    }
+
+    fn sets(&self, setting: &SystemSetting) -> bool {
+        let is_followed =
+            |line: &&ConfigLine| matches!(line.effect, LineEffect::Used | LineEffect::Unsupported);
+        self.lines.iter().filter(is_followed).any(|line| is_name_of(setting, &line.name, true))
+    }
 }
 
 const UNFLUSHED: &str = "The run uses 1. With your value, a power failure can lose confirmed writes.";
@@ -183,12 +207,7 @@ struct Assignment {
 
 impl Assignment {
     fn is(&self, setting: &SystemSetting) -> bool {
-        setting.names.iter().any(|(_, name)| {
-            // Patroni's settings appear only in Patroni's YAML file.
-            let (name, is_patroni) =
-                name.strip_suffix(" (Patroni)").map_or((*name, false), |name| (name, true));
-            (self.is_yaml || !is_patroni) && name.replace('-', "_").eq_ignore_ascii_case(&self.name)
-        })
+        is_name_of(setting, &self.name, self.is_yaml)
     }
 
     fn has_value(&self, values: &[&str]) -> bool {
@@ -201,6 +220,14 @@ impl Assignment {
         let program = self.section.split('-').next().unwrap_or_default();
         !self.is_yaml && !program.is_empty() && !servers.contains(&program)
     }
+}
+
+fn is_name_of(setting: &SystemSetting, found: &str, is_yaml: bool) -> bool {
+    setting.names.iter().any(|(_, name)| {
+        // Patroni's settings appear only in Patroni's YAML file.
+        let (name, is_patroni) = name.strip_suffix(" (Patroni)").map_or((*name, false), |name| (name, true));
+        (is_yaml || !is_patroni) && name.replace('-', "_").eq_ignore_ascii_case(found)
+    })
 }
 
 fn entries(text: &str) -> Vec<Assignment> {
@@ -250,6 +277,12 @@ fn name_and_rest(line: &str) -> Option<(&str, &str)> {
     let end = line.find(|c: char| c == '=' || c.is_whitespace()).unwrap_or(line.len());
     let (name, rest) = line.split_at(end);
     let rest = rest.trim_start();
+    // Redis Sentinel names the master between the setting and its value.
+    if let ("sentinel", [name @ "down-after-milliseconds", _, value]) =
+        (name, &*rest.split_whitespace().collect::<Vec<_>>())
+    {
+        return Some((name, value));
+    }
     (!name.is_empty()).then(|| (name, rest.strip_prefix('=').unwrap_or(rest)))
 }
 
@@ -283,19 +316,9 @@ fn guess_system(entries: &[Assignment], before: &'static System) -> &'static Sys
     let with_file = |system: &&System| !system.file.is_empty() && (!has_sections || system.file == "my.cnf");
     let systems = SYSTEMS.iter().copied().filter(with_file);
     // Ties go to the first system in the list.
-    systems.rev().max_by_key(|system| score(system)).unwrap_or(before)
-}
-
-/// True if the setting belongs in this kind of configuration file. Some of our settings, such as failover, don't appear in any
-/// file. A file with only a client's settings says nothing about the server.
-fn is_in(setting: &SystemSetting, kind: FileKind) -> bool {
-    if !is_of_server(setting) || kind == FileKind::Client {
-        return false;
-    }
-    setting.names.iter().all(|(_, name)| match name.strip_suffix(" (Patroni)") {
-        Some(_) => kind == FileKind::Yaml,
-        None => !name.starts_with(|c: char| c.is_ascii_uppercase()),
-    })
+    let best = systems.rev().max_by_key(|system| score(system));
+    // A change of system drops all settings, so it needs a reason.
+    best.filter(|system| score(system) > (false, 0, true)).unwrap_or(before)
 }
 
 /// Marks the earlier lines that this one overrides.
@@ -400,173 +423,4 @@ fn absent(name: &str, nodes: &[(NodeId, &str)]) -> String {
     let last = known.pop().unwrap_or("*");
     let choices = if known.is_empty() { last.into() } else { format!("{} or {last}", known.join(", ")) };
     format!("{name} is not in the simulated cluster. Choose {choices}.")
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::real_systems::find;
-
-    const NODES: &[(NodeId, &str)] = &[(NodeId(1), "db"), (NodeId(2), "s1"), (NodeId(3), "s2")];
-
-    fn read(system: &str, text: &str) -> ConfigFile {
-        ConfigFile::read(text, &Chosen::new(find(system).unwrap()), NODES)
-    }
-
-    fn effects(file: &ConfigFile) -> Vec<(usize, LineEffect)> {
-        file.lines.iter().map(|line| (line.number, line.effect)).collect()
-    }
-
-    #[test]
-    fn postgresql_conf_is_read_line_by_line() {
-        let file = read(
-            "mysql",
-            "# replication\n\
-             synchronous_commit = remote_apply\t# per session\n\
-             synchronous_standby_names = 'ANY 1 (s1, \"s2\")'\n\
-             wal_writer_delay 1s\n\
-             shared_buffers = 8GB\n\
-             synchronous_comit = on\n\
-             include_if_exists 'more.conf'\n\
-             #wal_writer_delay = 10ms\n",
-        );
-        assert_eq!(file.chosen.system().id, "postgresql", "the names decide");
-        assert_eq!(
-            effects(&file),
-            [
-                (2, LineEffect::Used),
-                (3, LineEffect::Used),
-                (4, LineEffect::Used),
-                (5, LineEffect::NotSimulated),
-                (6, LineEffect::Unknown),
-                (7, LineEffect::NotSimulated),
-            ]
-        );
-        assert_eq!(file.lines[4].note, "Did you mean synchronous_commit?");
-        let value = |key| file.chosen.get(key);
-        assert_eq!([value("sc"), value("ssn"), value("wwd")], ["remote_apply", "ANY 1 (n2, n3)", "1000ms"]);
-    }
-
-    #[test]
-    fn a_standby_that_is_not_in_the_cluster_gets_a_clear_message() {
-        let file = read("postgresql", "synchronous_standby_names = 's1, s3'");
-        assert_eq!(file.lines[0].effect, LineEffect::Wrong);
-        assert_eq!(file.lines[0].note, "s3 is not in the simulated cluster. Choose s1 or s2.");
-        assert_eq!(file.chosen.get("ssn"), "");
-    }
-
-    #[test]
-    fn my_cnf_has_sections_dashes_and_old_names() {
-        let file = read(
-            "postgresql",
-            "[client]\nport=3306\n\
-             [mysqld]\nrpl-semi-sync-master-enabled\n\
-             loose_rpl_semi_sync_source_timeout = 1000 # ms\n\
-             rpl_semi_sync_source_timeout=10000\n\
-             sync_relay_log = many\n!includedir /etc/mysql/conf.d/\n",
-        );
-        assert_eq!(file.chosen.title(), "MySQL 9.x");
-        assert_eq!(
-            effects(&file),
-            [
-                (2, LineEffect::NotSimulated),
-                (4, LineEffect::Used),
-                (5, LineEffect::Replaced),
-                (6, LineEffect::Default),
-                (7, LineEffect::Wrong),
-                (8, LineEffect::NotSimulated),
-            ]
-        );
-        assert_eq!(file.lines[1].note, "MySQL 9.x calls it rpl_semi_sync_source_enabled.");
-        assert_eq!(file.lines[2].note, "Line 6 sets it again.");
-        assert_eq!(file.chosen.get("semi"), "ON");
-        assert_eq!(read("mysql", "[mariadb]\nbinlog_format=ROW").chosen.system().id, "mariadb");
-    }
-
-    #[test]
-    fn the_yaml_of_patroni_has_its_settings_and_those_of_postgresql() {
-        let file = read(
-            "postgresql",
-            "bootstrap:\n  dcs:\n    ttl: 20\n    loop_wait: 10\n    postgresql:\n      parameters:\n        synchronous_commit: \"off\"\n",
-        );
-        assert_eq!(
-            effects(&file),
-            [(3, LineEffect::Used), (4, LineEffect::NotSimulated), (7, LineEffect::Used)]
-        );
-        assert_eq!([file.chosen.get("ttl"), file.chosen.get("sc")], ["20", "off"]);
-    }
-
-    #[test]
-    fn what_a_file_cannot_say_stays() {
-        let mut before = Chosen::read("postgresql.14").unwrap();
-        before.set("fo", "none").unwrap();
-        before.set("sc", "off").unwrap();
-        let file = ConfigFile::read("wal_level = replica", &before, NODES);
-        assert_eq!(
-            [file.chosen.version(), file.chosen.get("fo"), file.chosen.get("sc")],
-            ["14", "none", "on"]
-        );
-    }
-
-    #[test]
-    fn the_files_of_servers_and_clients_leave_each_other_alone() {
-        let after = |system, settings, text| {
-            let before = Chosen::read(system).unwrap().with_settings(settings);
-            ConfigFile::read(text, &before, NODES).chosen.write_settings()
-        };
-        assert_eq!(after("kafka", "acks.1_ule.true", "min.insync.replicas=2"), "acks.1_mir.2");
-        assert_eq!(after("kafka", "mir.2", "acks=1"), "acks.1_mir.2");
-        assert_eq!(after("cassandra", "rr.none_ggs.10_cs.batch", "num_tokens: 16"), "rr.none_ggs.10");
-    }
-
-    #[test]
-    fn kafka_4_1_warns_that_the_cluster_can_override_a_brokers_minimum() {
-        let warns = |version| {
-            let file = ConfigFile::read("min.insync.replicas=2", &Chosen::read(version).unwrap(), NODES);
-            file.lines[0].note.contains("overrides")
-        };
-        assert_eq!(["kafka.4-0", "kafka.4-1"].map(warns), [false, true]);
-    }
-
-    #[test]
-    fn a_value_that_matters_is_never_dropped_silently() {
-        for (system, text, effect, settings) in [
-            ("postgresql", "synchronous_mode: true", LineEffect::Unsupported, "sm.quorum"),
-            ("postgresql", "synchronous_mode: false", LineEffect::Default, "none"),
-            ("postgresql", "fsync = off", LineEffect::Unsupported, "none"),
-            ("postgresql", "fsync = on", LineEffect::NotSimulated, "none"),
-            ("postgresql", "fsync = off\nfsync = on", LineEffect::Replaced, "none"),
-            ("mysql", "sync_binlog=0", LineEffect::Unsupported, "none"),
-            ("mysql", "sync_binlog=1", LineEffect::NotSimulated, "none"),
-            ("mysql", "innodb-flush-log-at-trx-commit=2", LineEffect::Unsupported, "none"),
-            ("mysql", "loose-group_replication_group_name=a", LineEffect::Unsupported, "none"),
-            ("mariadb", "wsrep_on=ON", LineEffect::Unsupported, "none"),
-            ("kafka", "acks=0", LineEffect::Unsupported, "acks.1"),
-            ("kafka", "default.replication.factor=1", LineEffect::Unsupported, "none"),
-            ("cassandra", "commitlog_sync_period: 60s", LineEffect::Unsupported, "none"),
-            ("cassandra", "commitlog_sync_period: 10000ms", LineEffect::NotSimulated, "none"),
-        ] {
-            let file = read(system, text);
-            assert_eq!((file.lines[0].effect, &*file.chosen.write_settings()), (effect, settings), "{text}");
-        }
-    }
-
-    #[test]
-    fn any_text_can_be_pasted() {
-        for text in [
-            "",
-            "=",
-            "'",
-            "a='",
-            "[",
-            "!",
-            ":",
-            "a: '",
-            "\u{e9}: \u{e9}",
-            "synchronous_standby_names = ((",
-            "x '\\",
-        ] {
-            read("postgresql", text);
-        }
-    }
 }

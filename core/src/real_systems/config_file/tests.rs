@@ -1,0 +1,231 @@
+use super::*;
+use crate::real_systems::find;
+
+const NODES: &[(NodeId, &str)] = &[(NodeId(1), "db"), (NodeId(2), "s1"), (NodeId(3), "s2")];
+
+fn read(system: &str, text: &str) -> ConfigFile {
+    ConfigFile::read(text, &Chosen::new(find(system).unwrap()), NODES)
+}
+
+fn effects(file: &ConfigFile) -> Vec<(usize, LineEffect)> {
+    file.lines.iter().map(|line| (line.number, line.effect)).collect()
+}
+
+#[test]
+fn postgresql_conf_is_read_line_by_line() {
+    let file = read(
+        "mysql",
+        "# replication\n\
+             synchronous_commit = remote_apply\t# per session\n\
+             synchronous_standby_names = 'ANY 1 (s1, \"s2\")'\n\
+             wal_writer_delay 1s\n\
+             shared_buffers = 8GB\n\
+             synchronous_comit = on\n\
+             include_if_exists 'more.conf'\n\
+             #wal_writer_delay = 10ms\n",
+    );
+    assert_eq!(file.chosen.system().id, "postgresql", "the names decide");
+    assert_eq!(
+        effects(&file),
+        [
+            (2, LineEffect::Used),
+            (3, LineEffect::Used),
+            (4, LineEffect::Used),
+            (5, LineEffect::NotSimulated),
+            (6, LineEffect::Unknown),
+            (7, LineEffect::NotSimulated),
+        ]
+    );
+    assert_eq!(file.lines[4].note, "Did you mean synchronous_commit?");
+    let value = |key| file.chosen.get(key);
+    assert_eq!([value("sc"), value("ssn"), value("wwd")], ["remote_apply", "ANY 1 (n2, n3)", "1000ms"]);
+}
+
+#[test]
+fn a_standby_that_is_not_in_the_cluster_gets_a_clear_message() {
+    let file = read("postgresql", "synchronous_standby_names = 's1, s3'");
+    assert_eq!(file.lines[0].effect, LineEffect::Wrong);
+    assert_eq!(file.lines[0].note, "s3 is not in the simulated cluster. Choose s1 or s2.");
+    assert_eq!(file.chosen.get("ssn"), "");
+}
+
+#[test]
+fn my_cnf_has_sections_dashes_and_old_names() {
+    let file = read(
+        "postgresql",
+        "[client]\nport=3306\n\
+             [mysqld]\nrpl-semi-sync-master-enabled\n\
+             loose_rpl_semi_sync_source_timeout = 1000 # ms\n\
+             rpl_semi_sync_source_timeout=10000\n\
+             sync_relay_log = many\n!includedir /etc/mysql/conf.d/\n",
+    );
+    assert_eq!(file.chosen.title(), "MySQL 9.x");
+    assert_eq!(
+        effects(&file),
+        [
+            (2, LineEffect::NotSimulated),
+            (4, LineEffect::Used),
+            (5, LineEffect::Replaced),
+            (6, LineEffect::Default),
+            (7, LineEffect::Wrong),
+            (8, LineEffect::NotSimulated),
+        ]
+    );
+    assert_eq!(file.lines[1].note, "MySQL 9.x calls it rpl_semi_sync_source_enabled.");
+    assert_eq!(file.lines[2].note, "Line 6 sets it again.");
+    assert_eq!(file.chosen.get("semi"), "ON");
+    assert_eq!(read("mysql", "[mariadb]\nbinlog_format=ROW").chosen.system().id, "mariadb");
+}
+
+#[test]
+fn the_yaml_of_patroni_has_its_settings_and_those_of_postgresql() {
+    let file = read(
+        "postgresql",
+        "bootstrap:\n  dcs:\n    ttl: 20\n    loop_wait: 10\n    postgresql:\n      parameters:\n        synchronous_commit: \"off\"\n",
+    );
+    assert_eq!(effects(&file), [(3, LineEffect::Used), (4, LineEffect::NotSimulated), (7, LineEffect::Used)]);
+    assert_eq!([file.chosen.get("ttl"), file.chosen.get("sc")], ["20", "off"]);
+}
+
+#[test]
+fn what_a_file_cannot_say_stays() {
+    let mut before = Chosen::read("postgresql.14").unwrap();
+    before.set("fo", "none").unwrap();
+    before.set("sc", "off").unwrap();
+    let file = ConfigFile::read("wal_level = replica", &before, NODES);
+    assert_eq!([file.chosen.version(), file.chosen.get("fo"), file.chosen.get("sc")], ["14", "none", "on"]);
+}
+
+#[test]
+fn the_files_of_servers_and_clients_leave_each_other_alone() {
+    let after = |system, settings, text| {
+        let before = Chosen::read(system).unwrap().with_settings(settings);
+        ConfigFile::read(text, &before, NODES).chosen.write_settings()
+    };
+    assert_eq!(after("kafka", "acks.1_ule.true", "min.insync.replicas=2"), "acks.1_mir.2");
+    assert_eq!(after("kafka", "mir.2", "acks=1"), "acks.1_mir.2");
+    assert_eq!(after("cassandra", "rr.none_ggs.10_cs.batch", "num_tokens: 16"), "rr.none_ggs.10");
+}
+
+#[test]
+fn kafka_4_1_warns_that_the_cluster_can_override_a_brokers_minimum() {
+    let warns = |version| {
+        let file = ConfigFile::read("min.insync.replicas=2", &Chosen::read(version).unwrap(), NODES);
+        file.lines[0].note.contains("overrides")
+    };
+    assert_eq!(["kafka.4-0", "kafka.4-1"].map(warns), [false, true]);
+}
+
+#[test]
+fn a_value_that_matters_is_never_dropped_silently() {
+    for (system, text, effect, settings) in [
+        ("postgresql", "synchronous_mode: true", LineEffect::Unsupported, "sm.quorum"),
+        ("postgresql", "synchronous_mode: false", LineEffect::Default, "none"),
+        ("postgresql", "fsync = off", LineEffect::Unsupported, "none"),
+        ("postgresql", "fsync = on", LineEffect::NotSimulated, "none"),
+        ("postgresql", "fsync = off\nfsync = on", LineEffect::Replaced, "none"),
+        ("mysql", "sync_binlog=0", LineEffect::Unsupported, "none"),
+        ("mysql", "sync_binlog=1", LineEffect::NotSimulated, "none"),
+        ("mysql", "innodb-flush-log-at-trx-commit=2", LineEffect::Unsupported, "none"),
+        ("mysql", "loose-group_replication_group_name=a", LineEffect::Unsupported, "none"),
+        ("mariadb", "wsrep_on=ON", LineEffect::Unsupported, "none"),
+        ("kafka", "acks=0", LineEffect::Unsupported, "acks.1"),
+        ("kafka", "default.replication.factor=1", LineEffect::Unsupported, "none"),
+        ("cassandra", "commitlog_sync_period: 60s", LineEffect::Unsupported, "none"),
+        ("cassandra", "commitlog_sync_period: 10000ms", LineEffect::NotSimulated, "none"),
+    ] {
+        let file = read(system, text);
+        assert_eq!((file.lines[0].effect, &*file.chosen.write_settings()), (effect, settings), "{text}");
+    }
+}
+
+#[test]
+fn any_text_can_be_pasted() {
+    for text in [
+        "",
+        "=",
+        "'",
+        "a='",
+        "[",
+        "!",
+        ":",
+        "a: '",
+        "\u{e9}: \u{e9}",
+        "synchronous_standby_names = ((",
+        "x '\\",
+    ] {
+        read("postgresql", text);
+    }
+}
+
+#[test]
+fn a_file_resets_only_the_settings_that_live_in_it() {
+    let auto = "# Do not edit this file manually!\nshared_buffers = '8GB'";
+    for (system, before, text, after) in [
+        ("elasticsearch", "wfas.2_td.async_fct.1s", "cluster.name: a\nnode.name: b", "wfas.2_td.async"),
+        ("postgresql", "sc.off_rewind.on", "ttl: 60", "sc.off_ttl.60"),
+        ("postgresql", "sc.off_ttl.60", "wal_level = replica", "ttl.60"),
+        ("postgresql", "sc.off", auto, "sc.off"),
+        ("postgresql", "sc.off", "[pgbouncer]\npool_mode = session", "sc.off"),
+        ("postgresql", "sc.off", "host all all 10.0.0.0/8 md5", "sc.off"),
+        ("redis", "mrw.1_daf.5000", "appendonly yes", "ao.yes_daf.5000"),
+        ("valkey", "fs.no", "dir /tmp\nsentinel down-after-milliseconds main 5000", "fs.no_daf.5000"),
+        ("redis", "fs.no_daf.5000", "sentinel monitor main 10.0.0.1 6379 2", "fs.no"),
+        ("kafka", "acks.1_ule.true", "bootstrap.servers=a:9092\nlinger.ms=5", "acks.1_ule.true"),
+        ("mysql", "relay.0", "[client]\nport=3306", "relay.0"),
+        ("cassandra", "hhe.false", "dc=north\nrack=r1", "hhe.false"),
+    ] {
+        let chosen = Chosen::read(system).unwrap().with_settings(before);
+        assert_eq!(chosen.write_settings(), before);
+        assert_eq!(ConfigFile::read(text, &chosen, NODES).chosen.write_settings(), after, "{text}");
+    }
+}
+
+#[test]
+fn no_paste_changes_a_setting_of_any_system_without_saying_so() {
+    let texts = [
+        "",
+        "wal_level = replica",
+        "ttl: 60",
+        "save 60 1",
+        "sentinel monitor a b 1 2",
+        "node.id=1",
+        "cluster_name: a",
+        "node.name: a",
+        "[mysqld]\ndatadir=/a",
+    ];
+    for system in SYSTEMS.iter().filter(|system| !system.file.is_empty()) {
+        let mut before = Chosen::new(system);
+        for setting in Chosen::new(system).settings() {
+            let other = setting.offered().into_iter().find(|value| value != before.default(setting));
+            before.set(setting.key, &other.unwrap()).unwrap();
+        }
+        let files = texts.iter().map(|text| ConfigFile::read(text, &before, NODES));
+        for file in files.filter(|file| file.chosen.system() == *system) {
+            for setting in before.settings().filter(|setting| !file.sets(setting)) {
+                let (old, new) = (before.get(setting.key), file.chosen.get(setting.key));
+                let told = file.unnamed.iter().find(|unnamed| unnamed.name == before.name(setting));
+                assert_eq!(
+                    told.map(|it| (&*it.value, it.is_reset)),
+                    Some((old, old != new)),
+                    "{}",
+                    system.id
+                );
+            }
+        }
+    }
+}
+
+#[test]
+fn a_second_file_adds_to_the_first_but_a_new_version_replaces_it() {
+    let first =
+        read("postgresql", "wal_level = replica\nport = 5432\nmax_connections = 9\nsynchronous_commit = off");
+    let after = |text| {
+        let file = ConfigFile::read_after(core::slice::from_ref(&first), text, &first.chosen, NODES);
+        let mut first = first.clone();
+        first.drop_lines_replaced_by(&file);
+        (file.chosen.write_settings(), first.lines.len())
+    };
+    assert_eq!(after("max_connections = 500\nwal_writer_delay = 1s"), ("sc.off_wwd.1000ms".into(), 3));
+    assert_eq!(after("wal_level = replica\nport = 5432\nmax_connections = 9"), ("none".into(), 0));
+}
