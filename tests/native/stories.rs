@@ -187,7 +187,7 @@ fn state(trace: &Trace, ms: u64) -> String {
 /// Lists the guarantees that held by name, and explains each of the other verdicts in a sentence.
 fn verdicts(trace: &Trace) -> String {
     let (mut text, mut passed) = (String::new(), Vec::new());
-    for Verdict { rule, finding, sentence } in consistency::all(trace) {
+    for Verdict { rule, finding, sentence, .. } in consistency::all(trace) {
         let result = match finding {
             Finding::Held => {
                 passed.push(rule.name());

@@ -117,3 +117,15 @@ test("a sequence can be drawn at any instant, and as Mermaid", () => {
   assert.match(text, /^sequenceDiagram\n/);
   assert.ok(text.includes("n1->>n2") || text.includes("n1-)n2"));
 });
+
+test("a guarantee that wasn't tested says why, and is null only if the real system could have broken it", () => {
+  const verdicts = (failure) => {
+    const address = `v=1&model=3&repl=leader&sys=postgresql.18&nodes=3&until=80s&do=1s.put.x.1_2s.${failure}_50s.put.x.2`;
+    const all = run(address, { events: false }).verdicts;
+    const find = (rule) => all.find((verdict) => verdict.rule === rule);
+    return ["acknowledged-kept", "one-writer", "fresh-reads"].map(find).map(({ ok, untested }) => [ok, untested]);
+  };
+  const gap = [null, "a paused primary isn’t fully simulated"];
+  assert.deepEqual(verdicts("pause.n1.45s"), [gap, gap, [true, "no reads"]]);
+  assert.deepEqual(verdicts("crash.n1"), [[true, undefined], [true, undefined], [true, "no reads"]]);
+});

@@ -19,6 +19,7 @@ mod merges;
 mod report;
 #[cfg(test)]
 mod stories;
+mod untested;
 mod verdict;
 
 pub use fates::{Fates, LossReason, Lost, fates, lost};
@@ -26,5 +27,6 @@ pub(crate) use guarantees::{Evidence, WeakerChecks};
 pub use guarantees::{REPEATED_ID, stale_reads};
 pub use merges::{Merge, Merges};
 pub use report::report;
+pub use untested::Untested;
 pub(crate) use verdict::one;
 pub use verdict::{Finding, Guarantee, Verdict, Violation, all, of_history};

@@ -1,5 +1,5 @@
 use super::{
-    Merges,
+    Merges, Untested,
     guarantees::{Counterexample, Judgement, Undecided, judge_clients, judge_nodes},
     history::History,
 };
@@ -7,7 +7,7 @@ use crate::{
     trace::{Keeps, OpAt, Trace},
     util::OrderBy,
 };
-use alloc::{string::String, vec::Vec};
+use alloc::{format, string::String, vec::Vec};
 
 /// A consistency guarantee. Each is defined precisely in its own file in `guarantees`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -110,6 +110,9 @@ pub struct Verdict {
     pub finding: Finding,
     /// Explains the result in one sentence.
     pub sentence: String,
+    /// Why a simulated run didn't test the guarantee. Never show such a verdict as a pass. The finding is `Held` if too little
+    /// happened, and `Undecided` if the real system [could have broken it](Untested::danger).
+    pub untested: Option<Untested>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -147,7 +150,21 @@ impl Verdict {
             Ok(Some(Counterexample { violation, sentence })) => (Finding::Violated(violation), sentence),
             Err(Undecided(sentence)) => (Finding::Undecided, sentence),
         };
-        Verdict { rule, finding, sentence: capitalized(sentence) }
+        Verdict { rule, finding, sentence: capitalized(sentence), untested: None }
+    }
+
+    /// Marks a verdict that found nothing as not tested, if the run couldn't have shown a violation.
+    fn in_run(self, trace: &Trace) -> Self {
+        let untested = if self.finding == Finding::Held { self.rule.untested_by(trace) } else { None };
+        match untested.and_then(Untested::danger) {
+            Some(danger) => Verdict {
+                finding: Finding::Undecided,
+                sentence: format!("Not tested. {danger}"),
+                untested,
+                ..self
+            },
+            None => Verdict { untested, ..self },
+        }
     }
 
     /// The first violation, if there is one.
@@ -167,11 +184,13 @@ impl Verdict {
 
 /// Checks every guarantee that applies to a simulated run.
 pub fn all(trace: &Trace) -> Vec<Verdict> {
-    if trace.keeps == Keeps::Changes {
-        return Merges::new(trace).verdicts(trace);
-    }
-    let of_clients = judge_clients(&History::of_trace(trace), Some(trace));
-    sorted(of_clients.into_iter().chain(judge_nodes(trace)))
+    let verdicts = if trace.keeps == Keeps::Changes {
+        Merges::new(trace).verdicts(trace)
+    } else {
+        let of_clients = judge_clients(&History::of_trace(trace), Some(trace));
+        sorted(of_clients.into_iter().chain(judge_nodes(trace)))
+    };
+    verdicts.into_iter().map(|verdict| verdict.in_run(trace)).collect()
 }
 
 /// Checks one guarantee, with less work than [`all`]. `None` if it doesn't apply to this kind of replication.
@@ -179,7 +198,8 @@ pub(crate) fn one(trace: &Trace, guarantee: Guarantee) -> Option<Verdict> {
     if trace.keeps == Keeps::Changes {
         return all(trace).into_iter().find(|verdict| verdict.rule == guarantee);
     }
-    super::guarantees::judge_one(trace, guarantee).map(|judgement| Verdict::new(guarantee, judgement))
+    let judgement = super::guarantees::judge_one(trace, guarantee)?;
+    Some(Verdict::new(guarantee, judgement).in_run(trace))
 }
 
 /// Checks the guarantees that apply to a recorded history, which says nothing about what the nodes did.

@@ -39,7 +39,7 @@ mod voldemort;
 
 pub use alike::alike;
 pub use chosen::Chosen;
-pub use config_file::{ConfigFile, ConfigLine, LineEffect};
+pub use config_file::{ConfigFile, ConfigLine, LineEffect, UnnamedSetting};
 pub use incident::Incident;
 pub use multi_leader::{CASSANDRA_IN_TWO_DCS, MULTI_LEADER, multi_leader_manual};
 pub use system::{Manual, Protocol, Source, System, SystemSetting, Values, Words};
@@ -108,6 +108,11 @@ impl System {
             "mysql" | "mariadb" => Some(Gauge::SecondsBehindSource),
             _ => None,
         }
+    }
+
+    /// True if a separate program holds the leader's lease, and demotes the database only when it next looks. Patroni does that.
+    pub(crate) fn demotes_late(&self) -> bool {
+        *self == postgresql::POSTGRESQL
     }
 
     /// The incidents specific to this system, followed by the generic ones for its kind.

@@ -90,7 +90,10 @@ impl Simulation {
         mode: usize,
         bug: Option<Bug>,
     ) -> Result<World<LeaderFollower>, String> {
-        leader_world(scenario, &mode_of(scenario, mode)?.leader, bug)
+        let mode = mode_of(scenario, mode)?;
+        let mut world = leader_world(scenario, &mode.leader, bug)?;
+        world.trace_mut().real_leader_outlives_lease = mode.real_leader_outlives_lease();
+        Ok(world)
     }
 
     /// Like `world`, but for leaderless replication.

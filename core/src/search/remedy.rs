@@ -123,7 +123,7 @@ async fn try_changes(
     let (whole, retold) = (changed(&question.base)?, changed(&story.base)?);
     let replay = Trial::paced(&retold, &story.failures, pace).await.ok()?;
     let is_prevented = matches!(replay.ending(question.property), Ending::Held | Ending::Untested);
-    if !is_prevented || is_postponed(&retold, story, pace).await {
+    if !is_prevented || replay.has_gap() || is_postponed(&retold, story, pace).await {
         return None;
     }
     let calm = Trial::paced(&whole, &[], pace).await.ok()?.trace;

@@ -2,7 +2,7 @@
 
 use super::{PlantedBug, Property, Question, TimedFailure, failure::with_failures, raft};
 use crate::{
-    consistency::{self, Finding, Violation},
+    consistency::{self, Finding, Untested, Violation},
     results::Simulation,
     scenario::{Replication, Scenario},
     sim::{Machine, Peer, World, setup::multi_leader_world},
@@ -15,7 +15,7 @@ use alloc::{format, string::String};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Ending {
     Held,
-    /// Nothing went wrong, but the run didn't meet the property's [`Precondition`](super::Precondition).
+    /// Nothing went wrong, but the run [didn't test](Property::is_tested_by) the property.
     Untested,
     Violated,
     /// The check can't tell, for example because every node that has a write is down.
@@ -57,8 +57,14 @@ impl Trial {
             Finding::Held if property.is_tested_by(&self.trace) => Ending::Held,
             Finding::Held => Ending::Untested,
             Finding::Violated(_) => Ending::Violated,
+            Finding::Undecided if self.has_gap() => Ending::Untested,
             Finding::Undecided => Ending::Undecided,
         }
+    }
+
+    /// True if the real system could have done worse than this run.
+    pub(super) fn has_gap(&self) -> bool {
+        Untested::gap_in_model(&self.trace).is_some()
     }
 
     pub(super) fn is_violated(&self) -> bool {

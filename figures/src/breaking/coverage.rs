@@ -91,7 +91,7 @@ pub(super) fn tried(study: &Study) -> Vec<Element> {
     } else {
         "could not be decided by the check"
     };
-    let untested = format!("didn’t test the guarantee, because {}", words::untested(property));
+    let untested = format!("didn’t test the guarantee, because {}", words::untested(&study.question));
     let notes = [
         (tally.untested, report.random.untested, untested.as_str()),
         (tally.undecided, report.random.undecided, undecided),

@@ -179,7 +179,7 @@ fn choices(study: &Study, found: &Replay, chosen: &Cure, shows_other: bool) -> E
     let note = format!(
         "“All stories” repeats the search with the setting, up to {}. Quorate recommends the first that passes, or else the first that takes more failures to break. A story is not counted if {}, because then it tests nothing. The price comes from a run of only {}, so it may be higher in a real system.",
         failures(study.question.bounds.failures),
-        words::untested(study.question.property),
+        words::untested(&study.question),
         span(study.question.base.experiment().until_ns())
     );
     Element::new("div").child(table).child(tag("p", "soft").with_text(note)).child(offers(study, chosen, ""))

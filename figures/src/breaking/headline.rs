@@ -12,7 +12,7 @@ use crate::{
     view::Headline,
 };
 use quorate_core::{
-    consistency::{Finding, Guarantee},
+    consistency::{Finding, Guarantee, Untested},
     scenario::{Replication, Scenario},
     search::{Failure, Phase, Property, Question, Report, Story},
     storage::conflict::Conflict,
@@ -71,12 +71,17 @@ fn found(study: &Study, report: &Report, story: &Story, replay: &Replay) -> (Str
             let why = if replay.property.is_tested_by(&replay.trace) {
                 String::new()
             } else {
-                format!("But {}. ", words::untested(replay.property))
+                format!("But {}. ", words::too_little(replay.property))
             };
             return (
                 format!("{} at this timing", words.relief),
                 format!("{why}Choose a red part of the map to break the guarantee again."),
             );
+        }
+        (Finding::Undecided, _)
+            if let Some(danger) = Untested::gap_in_model(&replay.trace).and_then(Untested::danger) =>
+        {
+            return ("This timing doesn’t test the guarantee".into(), danger.into());
         }
         (Finding::Undecided, _) if words::strands_writes(replay.property, &replay.scenario) => {
             return ("At this timing, a write is only on nodes that are down".into(), STRANDED.into());
@@ -173,9 +178,10 @@ fn nothing_found(study: &Study, report: &Report) -> (String, String) {
             format!(
                 "Another {} didn’t test the guarantee, because {}.",
                 stories(tally.untested),
-                words::untested(*property)
+                words::untested(&study.question)
             )
         }),
+        danger(study).map(String::from),
         (open > 0).then(|| format!("The check could not decide {} more.", counted(open))),
     ];
     (title, second.into_iter().flatten().collect::<Vec<_>>().join(" "))
@@ -235,8 +241,9 @@ fn stranded(study: &Study, report: &Report) -> (String, String) {
 pub(super) fn untested(study: &Study) -> Option<(String, String)> {
     let tally = study.report().tally();
     if !study.is_searching() && tally.untested > 0 && tally.untested == tally.total() {
-        let why = words::untested(study.question.property);
-        let second = format!("In every story, {why}. Change the scenario in the playground.");
+        let why = words::untested(&study.question);
+        let advice = danger(study).unwrap_or("Change the scenario in the playground.");
+        let second = format!("In every story, {why}. {advice}");
         return Some(("No story tested this guarantee".into(), second));
     }
     study.lacks_failover.then(|| {
@@ -248,6 +255,12 @@ pub(super) fn untested(study: &Study) -> Option<(String, String)> {
         let second = "So finding nothing says little about this guarantee. Try a longer run or other settings in the playground.";
         (title.into(), second.into())
     })
+}
+
+/// Says how the real system could fail in the stories that didn't test the guarantee.
+fn danger(study: &Study) -> Option<&'static str> {
+    let applies = study.report().tally().untested > 0 && words::may_reach_gap(&study.question);
+    Untested::PausedLeader.danger().filter(|_| applies)
 }
 
 /// Names the first level that was not searched completely.

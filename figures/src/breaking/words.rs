@@ -6,8 +6,8 @@ use crate::{
 };
 use quorate_core::{
     consistency::Guarantee,
-    scenario::{Cluster, Replication, Scenario, Verb},
-    search::{Bounds, Precondition, Property},
+    scenario::{Cluster, Mode, Replication, Scenario, Verb},
+    search::{Bounds, FailureKind, Precondition, Property, Question},
 };
 
 pub(super) struct Words {
@@ -58,12 +58,29 @@ pub(super) fn failures(count: usize) -> String {
     format!("{number} {}", if count < 2 { "failure" } else { "failures" })
 }
 
-/// Why a run doesn't test a property: "no write succeeded".
-pub(super) const fn untested(property: Property) -> &'static str {
+/// Why the runs of a search may not test its property: "no write succeeded".
+pub(super) fn untested(question: &Question) -> String {
+    let too_little = too_little(question.property);
+    if may_reach_gap(question) {
+        format!("the primary was paused for long, or {too_little}")
+    } else {
+        too_little.into()
+    }
+}
+
+/// True if a story of this search can pause a leader whose real counterpart would then do worse.
+pub(super) fn may_reach_gap(Question { base, bounds, .. }: &Question) -> bool {
+    let has_own_pause = base.experiment().script().iter().any(|line| matches!(line.verb, Verb::Pause(..)));
+    base.modes().first().is_some_and(Mode::real_leader_outlives_lease)
+        && (has_own_pause || bounds.kinds.contains(&FailureKind::Pause))
+}
+
+/// Says what a run lacks if too little happened to test a property.
+pub(super) const fn too_little(property: Property) -> &'static str {
     match property.precondition() {
         Some(Precondition::Write) => "no write succeeded",
         Some(Precondition::TwoWrites) => "fewer than two writes succeeded",
-        Some(Precondition::WriteAndRead) => "no write or no read succeeded",
+        Some(Precondition::WriteAndRead) => "too few writes or reads succeeded",
         Some(Precondition::ReadAfterWrite) => "no read succeeded after a successful write",
         Some(Precondition::ReadAfterOwnWrite) => "no client managed to write and then read",
         Some(Precondition::SecondRead) => "no client found a value and only then began another read",

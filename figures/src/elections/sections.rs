@@ -2,7 +2,7 @@
 
 use super::{story::Story, text};
 use crate::{text::several, view::Section};
-use quorate_core::{protocol::raft::Property, real_systems::consensus, trace::Outcome};
+use quorate_core::{consistency::Guarantee, protocol::raft::Property, real_systems::consensus};
 
 pub(super) fn all(story: &Story) -> Vec<Section> {
     let answers = text::answers(story)
@@ -27,13 +27,12 @@ fn checks(story: &Story) -> Section {
         _ if is_tested => (format!("✓ {name}"), format!("Passed after each of {steps}.")),
         _ => (format!("– {name}"), "Not tested: too little happened in this run.".into()),
     };
-    let has_answers =
-        story.trace().operations.iter().any(|op| !op.kind.is_write() && op.outcome == Outcome::Ok);
-    let linearizable = story.linearizable.iter().map(|verdict| match verdict.is_ok() {
-        Some(false) => ("✕ Linearizable".into(), format!("Failed. {}", verdict.sentence)),
-        Some(true) if has_answers => ("✓ Linearizable".into(), format!("Passed. {}", verdict.sentence)),
-        Some(true) => ("– Linearizable".into(), "Not tested: no read was answered.".into()),
-        None => ("? Linearizable".into(), verdict.sentence.clone()),
+    let untested = Guarantee::Linearizable.untested_by(story.trace());
+    let linearizable = story.linearizable.iter().map(|verdict| match (verdict.is_ok(), untested) {
+        (Some(false), _) => ("✕ Linearizable".into(), format!("Failed. {}", verdict.sentence)),
+        (Some(true), None) => ("✓ Linearizable".into(), format!("Passed. {}", verdict.sentence)),
+        (Some(true), Some(why)) => ("– Linearizable".into(), format!("Not tested: {}.", why.reason())),
+        (None, _) => ("? Linearizable".into(), verdict.sentence.clone()),
     });
     let entries = linearizable.chain(properties.map(entry)).collect();
     Section { name: "findings", title: "Checks of Raft".into(), entries, ..Section::default() }

@@ -34,7 +34,6 @@ mod scale;
 #[cfg(test)]
 pub(crate) mod tests;
 pub mod text;
-mod untested;
 mod view;
 mod wall;
 pub use actors::actors;

@@ -1,6 +1,6 @@
 use super::names::{ActorName, Nanoseconds};
 use crate::words::words;
-use quorate_core::consistency::{Guarantee, Lost, Verdict};
+use quorate_core::consistency::{Guarantee, Lost, Untested, Verdict};
 use quorate_core::trace::{Names, Trace};
 use serde::Serialize;
 use tsify::Tsify;
@@ -9,8 +9,14 @@ use tsify::Tsify;
 #[derive(Serialize, Tsify)]
 pub struct RunVerdict {
     rule: GuaranteeName,
-    /// True if the guarantee held, false if it was violated, and null if undecided. Never treat null as a pass.
+    /// True if the guarantee held, and false if it was violated. Null if the check can't tell, or if the real system is known to
+    /// do worse than the simulation in this run. Never treat null as a pass.
     ok: Option<bool>,
+    /// Why the run didn't test the guarantee, such as "no reads". Missing if it did. A guarantee has passed only if `ok` is true
+    /// and this is missing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[tsify(optional, type = "string")]
+    untested: Option<&'static str>,
     /// The time of the first violation. Null if there is none.
     at: Option<Nanoseconds>,
     /// Index in `events` of the first violation.
@@ -54,6 +60,7 @@ impl RunVerdict {
         RunVerdict {
             rule: verdict.rule.into(),
             ok: verdict.is_ok(),
+            untested: verdict.untested.map(Untested::reason),
             at: violation.map(|violation| violation.at_ns.into()),
             event: violation.and_then(|violation| violation.event),
             operation: violation.and_then(|violation| violation.op).map(|operation| operation.0),

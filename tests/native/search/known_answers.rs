@@ -83,8 +83,8 @@ fn a_run_tests_a_guarantee_only_if_the_right_requests_succeed() {
     };
     assert_eq!(tested("1.kill.n2_1.kill.n3_2.put.x.1.c1.n1_30.get.x.c1.n1"), [0, 0, 0, 0, 0]);
     assert_eq!(tested("2.put.x.1.c1"), [1, 0, 0, 0, 0]);
-    assert_eq!(tested("2.get.x.c1_15.get.x.c1_30.put.x.1.c1"), [1, 1, 0, 0, 0]);
-    assert_eq!(tested("2.put.x.1.c1_20.get.y.c1"), [1, 1, 0, 0, 0]);
+    assert_eq!(tested("2.get.x.c1_15.get.x.c1_30.put.x.1.c1"), [1, 0, 0, 0, 0]);
+    assert_eq!(tested("2.put.x.1.c1_20.get.y.c1"), [1, 0, 0, 0, 0]);
     assert_eq!(tested("2.put.x.1.c1_20.get.x.c2_40.get.x.c2"), [1, 1, 1, 0, 1]);
     assert_eq!(tested("2.put.x.1.c1_20.get.x.c2_40.get.x.c1"), [1, 1, 1, 1, 0]);
 }

@@ -4,6 +4,7 @@ mod brute_force;
 mod bugs;
 mod faults;
 mod known_answers;
+mod paused_primary;
 mod stories;
 
 use quorate_core::{

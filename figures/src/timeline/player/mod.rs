@@ -12,6 +12,8 @@ mod playback;
 #[cfg(test)]
 pub(in crate::timeline) mod sample;
 mod track;
+#[cfg(test)]
+mod untested_tests;
 
 pub use choices::request_choices;
 pub(super) use choices::suggestions;

@@ -1,9 +1,9 @@
 use super::{Track, marks};
 use crate::Shared;
-use crate::timeline::{Lane, layout::MAX_DETAILED, untested};
+use crate::timeline::{Lane, layout::MAX_DETAILED};
 use core::ops::{Deref, RangeInclusive};
 use quorate_core::{
-    consistency::{self, Guarantee, Verdict},
+    consistency::{self, Guarantee, Untested, Verdict},
     results::{Run, Simulation},
     scenario::Focus,
     trace::{Event, EventKind, Trace},
@@ -85,12 +85,10 @@ impl Playback {
         self.infos.get(mode).map_or(&[], |info| &info.verdicts)
     }
 
-    /// Why a mode's run could not have violated a guarantee, such as "no reads". Such a guarantee must not be shown as passed.
+    /// Why a mode's run didn't test a guarantee, such as "no reads". Such a guarantee must not be shown as passed.
     pub fn untested(&self, mode: usize, rule: Guarantee) -> Option<&'static str> {
         let verdict = self.verdicts(mode).iter().find(|verdict| verdict.rule == rule)?;
-        let trace = self.trace(mode)?;
-        untested::reason(trace, verdict)
-            .or_else(|| untested::gap_in_model(self.run.scenario().modes().get(mode)?, trace, verdict))
+        verdict.untested.map(Untested::reason)
     }
 
     /// The title of a mode, and a short explanation.

@@ -3,6 +3,7 @@
 use super::{Story, outage};
 use crate::{text::several, timeline::Lane, view::Headline};
 use quorate_core::{
+    consistency::Untested,
     protocol::{
         leader_follower::{Rules, Stage, Store, Waits},
         leaderless::Ask,
@@ -25,6 +26,12 @@ pub(super) fn add(story: &Story<'_>, Headline { title, mut second }: Headline) -
                 if modes.len() == sentences.len() && title.starts_with('“') { "All setups: " } else { "" };
             second = format!("{second} {all}{}", story.in_modes(&modes, sentence.clone()));
         }
+    }
+    let gaps = story.lanes.iter().map(|lane| Untested::gap_in_model(lane.trace).and_then(Untested::danger));
+    let (modes, dangers): (Vec<usize>, Vec<&str>) =
+        (0..).zip(gaps).filter_map(|(mode, gap)| Some((mode, gap?))).unzip();
+    if let Some(danger) = dangers.first() {
+        second = format!("{second} {}", story.in_modes(&modes, (*danger).into()));
     }
     // Otherwise a local read would seem to cross the ocean in Cassandra too.
     let asks_all =

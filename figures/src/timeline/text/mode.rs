@@ -2,9 +2,10 @@ use super::{pipeline, quorum_mode, span};
 use crate::{
     systems::{in_words_of, words},
     text::{decimal, list, lower, several},
-    timeline::{Lane, untested},
+    timeline::Lane,
 };
 use quorate_core::{
+    consistency::Untested,
     failure_detector::Detector,
     metrics::{MessageCost, Operations},
     protocol::leader_follower::{
@@ -330,9 +331,13 @@ pub fn facts(lane: &Lane<'_>, until_ns: u64) -> Vec<Fact> {
     texts.extend(facts.mean_ns.map(|mean_ns| fact(span(mean_ns), "per write", false)));
     let acknowledged = if facts.is_cut_short { "acknowledged so far" } else { "acknowledged" };
     texts.push(fact(format!("{} of {}", facts.acknowledged, facts.writes), acknowledged, false));
+    let is_flawless = facts.lost == 0 && facts.reads.is_none_or(|reads| reads.stale == 0);
+    let is_doubtful = is_flawless && Untested::gap_in_model(lane.trace).is_some();
     match facts.reads {
-        Some(_) if untested::of_reads(lane.trace).is_some() => {
+        _ if is_doubtful => texts.push(fact("lost writes".into(), "not tested", false)),
+        Some(_) if Untested::of_reads(lane.trace).is_some() => {
             texts.push(fact("stale reads".into(), "not tested", false));
+            texts.extend((facts.lost > 0).then(|| fact(format!("{} lost", facts.lost), "", true)));
         }
         Some(reads) => {
             let stale = several(reads.stale, "stale read", "stale reads");

@@ -7,6 +7,7 @@ use crate::{
     view::Headline,
 };
 use quorate_core::{
+    consistency::Untested,
     metrics::{LeaderSpan, Span},
     trace::{ActorAt, Event, EventKind, Operation, Outcome, Topic, Trace},
     util::{OrderBy, PartitionId, distinct},
@@ -209,6 +210,9 @@ fn nothing_lost(story: &Story<'_>) -> String {
         return warning;
     }
     if story.lanes.iter().all(|lane| lane.spans.facts(lane.trace, story.until_ns).acknowledged == 0) {
+        return String::new();
+    }
+    if story.lanes.iter().any(|lane| Untested::gap_in_model(lane.trace).is_some()) {
         return String::new();
     }
     let is_planned = |lane: &Lane<'_>| {

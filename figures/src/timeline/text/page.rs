@@ -57,11 +57,12 @@ pub fn nodes_at(ns: u64) -> String {
 /// Summarises a run's verdicts, such as "✗ 2 of 12 failed". The flag is true if any guarantee failed.
 pub fn tally(playback: &Playback, mode: usize) -> (String, bool) {
     let verdicts = playback.verdicts(mode);
-    let count = |is: fn(Finding) -> bool| verdicts.iter().filter(|verdict| is(verdict.finding)).count();
+    let tested = || verdicts.iter().filter(|verdict| verdict.untested.is_none());
+    let count = |is: fn(Finding) -> bool| tested().filter(|verdict| is(verdict.finding)).count();
     let failed = count(|finding| matches!(finding, Finding::Violated(_)));
     let undecided = count(|finding| finding == Finding::Undecided);
-    let untested = verdicts.iter().filter(|verdict| playback.untested(mode, verdict.rule).is_some()).count();
-    let tested = verdicts.len() - untested;
+    let tested = tested().count();
+    let untested = verdicts.len() - tested;
     let rest = if untested > 0 { format!(", {untested} not tested") } else { String::new() };
     match (failed, undecided) {
         (0, 0) if untested == 0 => ("✓ all passed in this run".into(), false),
