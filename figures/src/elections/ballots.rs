@@ -13,7 +13,8 @@ use crate::{
 };
 use quorate_core::{
     protocol::raft::{Campaign, Event, Payload, Refusal, Role, ServerId, Servers},
-    trace::{Arrival, EventKind, Message, MessageAt, Topic},
+    trace::{ActorAt, Arrival, EventKind, Message, MessageAt, Topic},
+    util::{IdMap, OrderBy},
 };
 
 /// The maximum number of candidacies to mark. More marks would overlap.
@@ -214,45 +215,68 @@ fn refusal(story: &Story, candidacy: &Candidacy) -> Option<String> {
 
 /// True if the same server starts the real election after this pre-vote.
 pub(super) fn has_passed(story: &Story, pre_vote: &Candidacy) -> bool {
-    let next =
-        story.candidacies.iter().find(|one| one.server == pre_vote.server && one.at_ns > pre_vote.at_ns);
+    let next = story.candidacies_from(pre_vote.at_ns + 1).find(|one| one.server == pre_vote.server);
     next.is_some_and(|next| next.campaign == Campaign::Election)
 }
 
-/// True if no voter on this side of the candidate is farther away. Votes from one side share a line, which starts there.
-fn is_farthest_vote(story: &Story, vote: &Message) -> bool {
-    let (trace, order) = (story.trace(), layout::order(story));
-    let column = |actor| order.iter().position(|id| Some(*id) == server(trace, actor));
-    let is_pre_vote = |vote: &Message| {
-        server(trace, vote.to)
-            .is_some_and(|to| story.run.state(to, vote.sent_ns).role == Some(Role::PreCandidate))
-    };
-    let is_farther = |other: &Message| {
-        let [own, theirs, candidate] = [vote.from, other.from, vote.to].map(column);
-        (other.topic, other.to, other.epoch) == (Topic::Vote, vote.to, vote.epoch)
-            && ((theirs < own && own < candidate) || (theirs > own && own > candidate))
-            && matches!(other.arrival, Arrival::At(_))
-            && !is_pre_vote(other)
-    };
-    !is_pre_vote(vote) && !trace.messages.iter().any(is_farther)
+/// The outermost voters of each election. Votes from one side of the candidate share a line, which starts at that voter.
+///
+/// Servers without a majority hold thousands of elections, so this reads the messages once, and not once for each vote.
+struct OuterVoters<'a> {
+    story: &'a Story,
+    order: Vec<ServerId>,
+    /// The leftmost and the rightmost column from which a vote arrived, by term and candidate.
+    columns: IdMap<[usize; 2], (u64, ActorAt)>,
+}
+
+impl<'a> OuterVoters<'a> {
+    fn new(story: &'a Story) -> Self {
+        let mut voters = OuterVoters { story, order: layout::order(story), columns: IdMap::default() };
+        for vote in story.trace().messages.iter().filter(|vote| matches!(vote.arrival, Arrival::At(_))) {
+            if let Some([own, _]) = voters.ends(vote) {
+                let [left, right] = voters.columns.get((vote.epoch, vote.to)).copied().unwrap_or([own; 2]);
+                voters.columns.insert((vote.epoch, vote.to), [left.min(own), right.max(own)]);
+            }
+        }
+        voters
+    }
+
+    /// The columns of the voter and the candidate. `None` unless the message is a vote in a real election.
+    fn ends(&self, message: &Message) -> Option<[usize; 2]> {
+        let server = |actor| server(self.story.trace(), actor).filter(|_| message.topic == Topic::Vote);
+        let (voter, candidate) = (server(message.from)?, server(message.to)?);
+        let column = |id| self.order.iter().position(|other| *other == id);
+        let is_pre_vote = self.story.run.state(candidate, message.sent_ns).role == Some(Role::PreCandidate);
+        (!is_pre_vote).then_some([column(voter)?, column(candidate)?])
+    }
+
+    /// True if no voter on this side of the candidate is farther away.
+    fn is_farthest(&self, vote: &Message) -> bool {
+        self.ends(vote).is_some_and(|[own, candidate]| {
+            let [left, right] = self.columns.get((vote.epoch, vote.to)).copied().unwrap_or([own; 2]);
+            if own < candidate { own <= left } else { own >= right }
+        })
+    }
 }
 
 /// The messages that explain the run: vote requests, votes, new entries, and any message that made a leader step down.
 pub(super) fn messages(story: &Story) -> Vec<&Message> {
     let trace = story.trace();
+    let voters = OuterVoters::new(story);
     let mut deposing = Vec::new();
     let mut last_arrival = None;
     for event in &trace.events {
         match event.what {
             EventKind::Arrived(message) => last_arrival = Some((event.at_ns, event.actor, message)),
             EventKind::StepsDown { .. } => {
-                deposing.extend(
-                    last_arrival.filter(|(at_ns, actor, _)| (*at_ns, *actor) == (event.at_ns, event.actor)),
-                );
+                let cause =
+                    last_arrival.filter(|(at_ns, actor, _)| (*at_ns, *actor) == (event.at_ns, event.actor));
+                deposing.extend(cause.map(|(.., message)| message));
             }
             _ => {}
         }
     }
+    deposing.order();
     let is_shown = |(at, message): &(MessageAt, &Message)| {
         let Some(from) = server(trace, message.from) else { return false };
         let has_data = |index| {
@@ -264,14 +288,14 @@ pub(super) fn messages(story: &Story) -> Vec<&Message> {
                 .is_some_and(|entry| entry.payload != Payload::Empty)
         };
         match message.topic {
-            _ if deposing.iter().any(|(.., deposer)| deposer == at) => true,
+            _ if deposing.binary_search(at).is_ok() => true,
             Topic::RequestVote | Topic::Snapshot | Topic::HandOver => true,
             Topic::RequestPreVote => {
-                let mut own =
-                    story.candidacies.iter().filter(|one| (one.server, one.at_ns) == (from, message.sent_ns));
-                own.any(|one| !has_passed(story, one))
+                let now =
+                    story.candidacies_from(message.sent_ns).take_while(|one| one.at_ns == message.sent_ns);
+                now.filter(|one| one.server == from).any(|one| !has_passed(story, one))
             }
-            Topic::Vote => is_farthest_vote(story, message),
+            Topic::Vote => voters.is_farthest(message),
             Topic::Entries => (message.positions[0]..=message.positions[1]).any(has_data),
             _ => false,
         }

@@ -14,6 +14,8 @@ mod requests;
 mod sections;
 pub(crate) mod story;
 mod tables;
+#[cfg(test)]
+mod tests;
 pub(crate) mod text;
 mod view;
 

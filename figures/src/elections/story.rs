@@ -152,6 +152,11 @@ impl Story {
         self.run.state(id, at_ns).log.membership()
     }
 
+    /// The candidacies that began at this time or later, in order.
+    pub(super) fn candidacies_from(&self, from_ns: u64) -> impl Iterator<Item = &Candidacy> {
+        self.candidacies[self.candidacies.partition_point(|one| one.at_ns < from_ns)..].iter()
+    }
+
     /// The real elections, without pre-votes.
     pub(crate) fn elections(&self) -> impl DoubleEndedIterator<Item = &Candidacy> {
         self.candidacies.iter().filter(|candidacy| candidacy.campaign != Campaign::PreVote)
@@ -279,6 +284,8 @@ impl Story {
 
 /// The position of an actor among the servers. `None` for clients and the monitor.
 pub(super) fn server(trace: &Trace, actor: ActorAt) -> Option<ServerId> {
+    #[cfg(test)]
+    super::tests::LOOKUPS.set(super::tests::LOOKUPS.get() + 1);
     let is_node = |actor: &&Actor| matches!(actor, Actor::Node(_));
     trace.actors.iter().filter(is_node).position(|node| *node == trace.actor(actor))
 }
