@@ -70,6 +70,7 @@ class QuorateSim extends HTMLElement {
   #mounted;
   #now; // address shown
   #press;
+  #commands = []; // made before the figure was mounted
 
   constructor() {
     super();
@@ -104,19 +105,26 @@ class QuorateSim extends HTMLElement {
 
   reset() {
     this.#now = null;
+    this.#commands = this.#commands.filter(([name]) => name === "play" || name === "pause");
     this.#mounted?.show(this.scenario);
     this.#check();
   }
 
-  play() { this.#mounted?.play(); }
-  pause() { this.#mounted?.pause(); }
-  step(by = 1) { this.#mounted?.step(by); }
-  seek(ms) { this.#mounted?.seek(ms); }
+  play() { this.#command("play"); }
+  pause() { this.#command("pause"); }
+  step(by = 1) { this.#command("step", by); }
+  seek(ms) { this.#command("seek", ms); }
+
+  #command(name, value) {
+    if (this.#mounted) this.#mounted[name](value);
+    else this.#commands.push([name, value]);
+  }
 
   async toSVG(options) {
     const js = await import(new URL("quorate.js", site));
     await js.default();
-    return js.render(this.scenario, options);
+    const address = this.#mounted?.address() ?? this.scenario;
+    return js.render(address, { ...options, picture: options?.picture ?? "auto" });
   }
 
   async start() {
@@ -126,6 +134,7 @@ class QuorateSim extends HTMLElement {
       const { mount } = await load();
       if (!figures.has(this) || this.#mounted) return;
       this.#mounted = mount(this.#root, this, this.scenario, site.href);
+      for (const command of this.#commands.splice(0)) this.#command(...command);
       this.#check();
     } catch (error) {
       const known = await why(error);

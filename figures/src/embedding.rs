@@ -3,6 +3,10 @@
 use crate::picture::escape;
 use form_urlencoded::byte_serialize;
 
+/// What a frame may do. Without its own origin, Safari doesn't match `'self'` in the frame's security policy, and every browser
+/// needs CORS headers to load its files. Without the escape, the tab that "Open in Quorate" opens can't download or start workers.
+const SANDBOX: &str = "allow-scripts allow-same-origin allow-popups allow-popups-to-escape-sandbox";
+
 /// A figure to embed in another website.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Embedding {
@@ -51,7 +55,7 @@ impl Embedding {
         let [site, address] = [site, &self.address].map(|text| escaped(text));
         let height = self.min_height();
         format!(
-            "<iframe src=\"{site}embed/{label}#{address}\" title=\"{name}\" loading=\"lazy\" sandbox=\"allow-scripts allow-popups\" \
+            "<iframe src=\"{site}embed/{label}#{address}\" title=\"{name}\" loading=\"lazy\" sandbox=\"{SANDBOX}\" \
              style=\"border: 0; border-radius: 8px; width: 100%; max-width: {width}px; min-height: {height}\"></iframe>"
         )
     }

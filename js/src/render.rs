@@ -17,14 +17,29 @@ const MAX_PIXELS: u32 = 4_000;
 /// The default picture width, the same as in the playground.
 const PIXELS: u32 = 744;
 
+/// The views whose picture is drawn if the options name none. All others get the ring, which programs may rely on.
+const DRAWN_BY_DEFAULT: [Pane; 10] = [
+    Pane::Leaders,
+    Pane::Merging,
+    Pane::Groups,
+    Pane::Commit,
+    Pane::Load,
+    Pane::Ranges,
+    Pane::Queries,
+    Pane::Moving,
+    Pane::Raft,
+    Pane::Clocks,
+];
+
 /// A length in pixels.
 type Pixels = Integer<160, MAX_PIXELS>;
 
 /// The options of `render`: the picture to draw, its size and its colours.
 #[derive(Deserialize, Tsify)]
 pub struct RenderOptions {
-    /// The picture to draw. Defaults to `ring`, or to `sequence` or `racks` if the cluster has no ring. If the address shows the
-    /// `leaders`, `merging`, `load`, `moving`, `ranges`, `queries`, `raft`, `groups`, `commit` or `clocks` view, that picture is the default.
+    /// The picture to draw. Pass `auto` for the view that the address shows. Defaults to `ring`, or to `sequence` or `racks` if the
+    /// cluster has no ring. If the address shows the `leaders`, `merging`, `load`, `moving`, `ranges`, `queries`, `raft`, `groups`,
+    /// `commit` or `clocks` view, that picture is the default.
     #[tsify(optional)]
     picture: Option<PictureName>,
     /// The width in pixels, from 160 to 4,000. Defaults to 744.
@@ -56,6 +71,7 @@ words! {
     ///
     /// | name | shows |
     /// |---|---|
+    /// | `auto` | the view that the address shows, or the first of several |
     /// | `ring` | which node owns which part, what moved, and the followed key |
     /// | `walk` | how the replicas of the followed key are found, magnified |
     /// | `owned` | the share of each node as a bar |
@@ -76,7 +92,7 @@ words! {
     /// | `moving` | the phases of moving data while clients write |
     /// | `elections` | Raft over time, and the logs of all servers |
     /// | `clocks` | timestamps from clocks that disagree |
-    PictureName = Picture { Ring, Walk, Owned, Moved, Racks, Sequence, Sets, Matrix, Versions, Staleness, Leaders, Merging, Groups, Commit, Ranges, Load, Queries, Moving, Elections, Clocks }
+    PictureName = Picture { Auto, Ring, Walk, Owned, Moved, Racks, Sequence, Sets, Matrix, Versions, Staleness, Leaders, Merging, Groups, Commit, Ranges, Load, Queries, Moving, Elections, Clocks }
 
     /// The colour theme. `auto` is drawn as `light`.
     ThemeName = Theme { Auto, Light, Dark }
@@ -109,9 +125,10 @@ impl TryFrom<Value> for Instant {
 #[derive(Debug, PartialEq, Eq, Serialize, Tsify)]
 pub struct Svg(String);
 
-/// Draws what the playground shows for an address. Keys are left out if there are more than 200,000.
+/// Draws a picture of an address: with `picture: "auto"`, the one that the playground shows. Keys are left out if there are more than 200,000.
 ///
 /// ```js
+/// render("s=crash-modes", { picture: "auto" }) // → "<svg …"
 /// render("s=cassandra-racks", { picture: "racks", theme: "dark" }) // → "<svg …"
 /// ```
 #[wasm_bindgen]
@@ -124,22 +141,9 @@ impl Svg {
     fn new(address: &Address, options: &RenderOptions) -> Self {
         let text = if let Address::Text(text) = address { text } else { "" };
         let scenario = scenario::parse(text).scenario;
-        let own = [
-            (Pane::Leaders, Picture::Leaders),
-            (Pane::Merging, Picture::Merging),
-            (Pane::Groups, Picture::Groups),
-            (Pane::Commit, Picture::Commit),
-            (Pane::Load, Picture::Load),
-            (Pane::Ranges, Picture::Ranges),
-            (Pane::Queries, Picture::Queries),
-            (Pane::Moving, Picture::Moving),
-            (Pane::Raft, Picture::Elections),
-            (Pane::Clocks, Picture::Clocks),
-        ]
-        .into_iter()
-        .find(|(pane, _)| scenario.shows(*pane));
-        let picture =
-            options.picture.map_or(own.map_or(Picture::Ring, |(_, picture)| picture), Picture::from);
+        let is_shown = |pane: &Pane| scenario.shows(*pane);
+        let default = || DRAWN_BY_DEFAULT.into_iter().find(is_shown).map_or(Picture::Ring, Picture::of);
+        let picture = options.picture.map_or_else(default, Picture::from);
         let scenario = shown_in(picture, scenario);
         let size = Size {
             width: options.width.map_or(PIXELS, |width| *width).into(),
@@ -200,6 +204,21 @@ mod tests {
             let picture = |name: &str| svg(&address, &format!(r#"{{"picture": "{name}"}}"#)).unwrap();
             let default = svg(&address, "{}").unwrap();
             assert!(default == picture(name) && default != picture("ring"), "{name}");
+        }
+    }
+
+    #[test]
+    fn auto_draws_the_view_of_the_address_and_the_default_stays_the_ring() {
+        for (name, address) in [
+            ("sequence", "s=crash-modes"),
+            ("racks", "s=cassandra-racks&show=racks"),
+            ("matrix", "s=quorum&show=quorum"),
+            ("staleness", "s=quorum&show=stale"),
+        ] {
+            let address = Address::Text(address.into());
+            let picture = |name: &str| svg(&address, &format!(r#"{{"picture": "{name}"}}"#)).unwrap();
+            assert!(picture("auto") == picture(name) && picture("auto") != picture("ring"), "{name}");
+            assert_eq!(svg(&address, "{}").unwrap(), picture("ring"), "{name}");
         }
     }
 

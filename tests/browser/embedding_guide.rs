@@ -1,6 +1,7 @@
 //! The code in docs/embedding.md works as pasted.
 
 use quorate::state::State;
+use quorate_figures::embedding::Embedding;
 use quorate_tests::webdriver::{Outcome, site};
 use serde_json::json;
 
@@ -68,5 +69,22 @@ fn the_linked_picture_leads_to_its_example() -> Outcome {
     let markdown = &snippets("markdown")?[0];
     let (_, address) = markdown.trim().trim_end_matches(')').split_once("/play/#").ok_or("no link")?;
     assert_eq!(State::open(address).problems(), []);
+    Ok(())
+}
+
+#[test]
+fn the_frame_keeps_its_origin_and_its_tabs_leave_the_sandbox() -> Outcome {
+    let sandbox = |code: &str| code.split_once("sandbox=\"")?.1.split('"').next().map(String::from);
+    let (site, address, example, title) = Default::default();
+    let copied = Embedding { site, address, example, title, width: 640, heights: [400; 2] }.frame();
+    assert_eq!(sandbox(&copied), sandbox(&snippets("html")?[1]));
+
+    let page = Post::raw(None, &post(&snippets("html")?[1]))?;
+    page.page.js("addEventListener('message', ({ origin }) => (window.heard = origin))")?;
+    page.page.js("document.querySelector('iframe').style.width = '400px'")?;
+    page.page.wait("a message from the site's origin", "window.heard?.startsWith('http')")?;
+    let escapes =
+        "return document.querySelector('iframe').sandbox.contains('allow-popups-to-escape-sandbox')";
+    assert_eq!(page.page.js(escapes)?, true);
     Ok(())
 }

@@ -7,15 +7,17 @@ use crate::{
     stale_reads,
     timeline::{Lane, Options, View, sequence},
     versions,
-    view::Results,
+    view::{Entry, Results},
 };
 use quorate_core::metrics::Spans;
-use quorate_core::{quorum::Quorum, results::Run, workload::KeyCloud};
+use quorate_core::{quorum::Quorum, results::Run, scenario::Pane, workload::KeyCloud};
 
 /// The pictures that can be rendered by name, for the JavaScript API, downloads and tests. If a picture doesn't apply to a run,
 /// the ring is drawn instead.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Picture {
+    /// The main picture of the first view that the scenario shows.
+    Auto,
     /// The hash ring: owners, the data that moved, and the followed key.
     Ring,
     /// The followed key's walk around the ring, magnified. With few tokens the ring itself shows the walk, so the ring is drawn
@@ -81,7 +83,7 @@ impl Drawing {
 }
 
 impl Picture {
-    /// Each picture's name in the JavaScript API.
+    /// Each picture's name in the JavaScript API. `auto` is missing, because it stands for one of these.
     pub const NAMES: [(&'static str, Picture); 20] = [
         ("ring", Picture::Ring),
         ("walk", Picture::Walk),
@@ -104,6 +106,27 @@ impl Picture {
         ("elections", Picture::Elections),
         ("clocks", Picture::Clocks),
     ];
+
+    /// The main picture of a view.
+    pub const fn of(pane: Pane) -> Picture {
+        match pane {
+            Pane::Ring => Picture::Ring,
+            Pane::Racks => Picture::Racks,
+            Pane::Time => Picture::Sequence,
+            Pane::Quorum => Picture::Matrix,
+            Pane::Stale => Picture::Staleness,
+            Pane::Leaders => Picture::Leaders,
+            Pane::Merging => Picture::Merging,
+            Pane::Raft => Picture::Elections,
+            Pane::Groups => Picture::Groups,
+            Pane::Commit => Picture::Commit,
+            Pane::Ranges => Picture::Ranges,
+            Pane::Load => Picture::Load,
+            Pane::Queries => Picture::Queries,
+            Pane::Moving => Picture::Moving,
+            Pane::Clocks => Picture::Clocks,
+        }
+    }
 }
 
 /// A run with more keys than this is drawn without them, because hashing them would take too long.
@@ -122,6 +145,10 @@ pub fn render(run: &Run, picture: Picture, drawing: Drawing) -> String {
             .unwrap_or_else(|| ring::ring(run, Some(&keys(run)), None, size))
     };
     let drawn: Element = match picture {
+        Picture::Auto => {
+            let pane = Entry::shown(run.scenario()).next().map_or(Pane::Ring, |entry| entry.pane);
+            return render(run, Picture::of(pane), drawing);
+        }
         Picture::Ring => whole_ring(),
         Picture::Walk => ring::walk(run, size).unwrap_or_else(whole_ring),
         Picture::Owned => ring::ownership(run, Some(&keys(run)), None, size.width),

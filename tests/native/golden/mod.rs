@@ -232,6 +232,15 @@ fn markup_in_rack_and_data_centre_names_is_escaped() {
 }
 
 #[test]
+fn auto_draws_the_first_view_of_every_example() {
+    let drawing = Drawing::new(Size { width: 400.0, height: 4_000.0 }, Palette::Light);
+    for preset in preset::all().filter(|preset| !preset.scenario().show().has_ring()) {
+        let run = Run::new(preset.scenario());
+        assert!(!render(&run, Picture::Auto, drawing).contains("<title>Hash ring"), "{}", preset.id);
+    }
+}
+
+#[test]
 fn markup_in_node_names_and_keys_is_escaped() {
     let start = preset::find("quarter").expect("an example").scenario();
     for text in ["<script>alert(1)</script>", "\"><g onload=a>", "&amp;&#0;", "]]>-->"] {

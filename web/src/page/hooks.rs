@@ -90,9 +90,9 @@ impl Page {
     }
 }
 
-/// The page's state, the callback that applies actions to it, and the progress indicator for slow actions.
+/// The page's state, the callback that applies actions to it, and a progress indicator while a slow action is under way.
 #[hook]
-pub(super) fn use_page(address: &str) -> (Shared<State>, Dispatch, Html) {
+pub(super) fn use_page(address: &str) -> (Shared<State>, Dispatch, Option<Html>) {
     let page = use_reducer({
         let address = address.to_string();
         move || {
@@ -123,7 +123,7 @@ pub(super) fn use_page(address: &str) -> (Shared<State>, Dispatch, Html) {
         let on_load = Callback::from(move |()| dispatcher.dispatch(Step::Resume));
         html! { <Waiting {on_load} /> }
     });
-    (page.shown.clone(), dispatch, progress.or(waiting).unwrap_or_default())
+    (page.shown.clone(), dispatch, progress.or(waiting))
 }
 
 /// Memoizes the state, ignoring changes to the current instant. Components that use the result don't re-render during playback.

@@ -73,7 +73,7 @@ pub(crate) fn Playground(PlaygroundProps { address, spawn_worker }: &PlaygroundP
             <ContextProvider<Instant> context={instant}>
                 <ContextProvider<Glossary> context={glossary.clone()}>{ (*top).clone() }</ContextProvider<Glossary>>
                 <MissingKeys state={state.clone()} dispatch={dispatch.clone()} />
-                { progress }
+                { progress.unwrap_or_default() }
                 <main id="main">
                     <Toolbar views={bundles::shown(state.scenario())} {state} {results} {dispatch} />
                     <ContextProvider<Glossary> context={glossary}>

@@ -5,7 +5,7 @@ use super::{
 use crate::{
     browser,
     parts::part,
-    views::{Command, Controls, SpawnWorker},
+    views::{Command, Commands, Controls, SpawnWorker},
     vocabulary,
 };
 use js_sys::{Array, Function, Promise};
@@ -52,9 +52,13 @@ pub fn mount(root: Element, host: Element, address: String, site: String) -> Mou
     announce_panics();
     // Parse the number in JavaScript, because Rust's float parsing tables take 10 KB.
     let at_ms = host.get_attribute("at").map(|at| js_sys::parse_float(&at)).filter(|ms| ms.is_finite());
-    let command = at_ms.map(|at_ms| (0, seek(at_ms)));
+    let mut commands = Commands::new();
+    if let Some(at_ms) = at_ms {
+        commands.push(seek(at_ms));
+    }
+    let shown = Shared::new(RefCell::new(None));
     let (title, controls) = attributes(&host);
-    let props = WidgetProps { address, load_count: 0, host, site, title, controls, command };
+    let props = WidgetProps { address, load_count: 0, host, site, title, controls, commands, shown };
     let app = yew::Renderer::<Widget>::with_root_and_props(root, props.clone()).render();
     Mounted { app: RefCell::new(Some(app)), props: RefCell::new(props) }
 }
@@ -66,7 +70,16 @@ impl Mounted {
         self.update(|props| {
             props.address = address;
             props.load_count += 1;
+            props.commands.forget_moves();
+            props.shown.take();
         });
+    }
+
+    /// The address of what the widget shows, with the instant. If it is still loading a scenario, the address of that one.
+    pub fn address(&self) -> String {
+        let props = self.props.borrow();
+        let shown = props.shown.borrow();
+        shown.as_ref().map_or_else(|| props.address.clone(), |state| state.scenario().params())
     }
 
     /// Applies the current attributes of the host element, except `scenario`.
@@ -104,10 +117,7 @@ impl Mounted {
     }
 
     fn command(&self, command: Command) {
-        self.update(|props| {
-            let number = props.command.map_or(0, |(number, _)| number.wrapping_add(1));
-            props.command = Some((number, command));
-        });
+        self.update(|props| props.commands.push(command));
     }
 
     fn update(&self, change: impl FnOnce(&mut WidgetProps)) {

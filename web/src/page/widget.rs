@@ -9,11 +9,12 @@ use crate::{
         form_elements::{UNDO, icon, icon_button, on_click, refusal},
     },
     state::{Action, State},
-    views::{Command, Controls, ViewProps, Widget as WidgetOptions, are_loaded, views},
+    views::{Commands, Controls, ViewProps, Widget as WidgetOptions, are_loaded, views},
     vocabulary::{self, Waiting},
 };
 use quorate_core::scenario::Problem;
 use quorate_figures::Shared;
+use std::cell::RefCell;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -30,8 +31,9 @@ pub(crate) struct WidgetProps {
     /// A custom title set by the host page, or empty if there is none.
     pub(crate) title: String,
     pub(crate) controls: Controls,
-    /// The latest player command from the host page, with a sequence number to tell repeated commands apart.
-    pub(crate) command: Option<(u32, Command)>,
+    pub(crate) commands: Commands,
+    /// The widget leaves its state here for the host page, unless another scenario is on its way.
+    pub(crate) shown: Shared<RefCell<Option<Shared<State>>>>,
 }
 
 /// The widget that other sites embed: a picture, a short text, the most useful control, and a link to the playground.
@@ -49,12 +51,13 @@ pub(crate) fn Widget(props: &WidgetProps) -> Html {
 /// A widget that has the vocabulary for its first address.
 #[component]
 fn OpenWidget(props: &WidgetProps) -> Html {
-    let WidgetProps { address, load_count, host, site, title, controls, command } = props;
+    let WidgetProps { address, load_count, host, site, title, controls, commands, shown } = props;
     let (present, dispatch, progress) = use_page(address);
     let state = use_without_instant(&present);
     let (highlighted, on_highlight) = use_highlight(&state);
     let results = use_results(&state);
-    use_load_requests(*load_count, address, &dispatch);
+    let is_settled = use_load_requests(*load_count, address, &dispatch) && progress.is_none();
+    *shown.borrow_mut() = is_settled.then(|| present.clone());
     use_change_events(host, &state);
     let width = use_state(|| host.client_width().unsigned_abs());
     let label = if title.is_empty() { state.scenario().preset().title.to_owned() } else { title.clone() };
@@ -76,7 +79,7 @@ fn OpenWidget(props: &WidgetProps) -> Html {
             host: host.clone(),
             controls: *controls,
             width: *width,
-            command: *command,
+            commands: is_settled.then(|| commands.clone()),
         }),
     };
     html! {
@@ -84,7 +87,7 @@ fn OpenWidget(props: &WidgetProps) -> Html {
             if has_title && has_words { <h2>{ title }</h2> }
             { for state.problems().first().map(unread) }
             <ContextProvider<Instant> context={Instant(present.scenario().experiment().moment_ns())}>{ views(&props) }</ContextProvider<Instant>>
-            { progress }
+            { progress.unwrap_or_default() }
             if has_words {
                 <footer>
                     { for undo }
@@ -105,14 +108,18 @@ fn unread(Problem { field, value, message, .. }: &Problem) -> Html {
 }
 
 /// Loads the address when the host page asks for it. Skips the first request, because the initial state already has that address.
+/// Returns true once the latest request has been passed on.
 #[hook]
-fn use_load_requests(load_count: u32, address: &str, dispatch: &Dispatch) {
-    let (dispatch, address) = (dispatch.clone(), address.to_string());
+fn use_load_requests(load_count: u32, address: &str, dispatch: &Dispatch) -> bool {
+    let passed_on = use_state_eq(|| 0);
+    let (dispatch, address, setter) = (dispatch.clone(), address.to_string(), passed_on.setter());
     use_effect_with(load_count, move |load_count| {
         if *load_count > 0 {
             dispatch.emit(Action::Load(address));
+            setter.set(*load_count);
         }
     });
+    *passed_on == load_count
 }
 
 /// Reports the current scenario to the host page once its views have loaded: `quorate-ready` the first time, then

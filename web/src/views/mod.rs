@@ -18,7 +18,7 @@ mod tables;
 mod timeline;
 
 pub(crate) use extras::{EXTRAS, Extras};
-pub(crate) use player::Command;
+pub(crate) use player::{Command, Commands};
 pub(crate) use stale_reads::SpawnWorker;
 
 use crate::{
@@ -92,8 +92,8 @@ pub(crate) struct Widget {
     pub(crate) controls: Controls,
     /// The widget's initial width in pixels.
     pub(crate) width: u32,
-    /// The latest player command from the host page, with a sequence number to tell repeated commands apart.
-    pub(crate) command: Option<(u32, Command)>,
+    /// The host page's commands for the player. `None` while another scenario is on its way, because they are meant for that one.
+    pub(crate) commands: Option<Commands>,
 }
 
 /// The controls that a widget shows, set by the `controls` attribute of `<quorate-sim>`.

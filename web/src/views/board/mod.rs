@@ -5,7 +5,7 @@ mod menu;
 
 use super::{
     Instant, ViewProps,
-    player::{Player, PlayerAction, keys, use_command, use_player_events, use_player_state, use_replays},
+    player::{Player, PlayerAction, keys, use_commands, use_player_events, use_player_state, use_replays},
     script::script,
     section::{Parts, section},
     widget_control,
@@ -52,7 +52,7 @@ fn Figure(FigureProps { board: BoardView { view, draw, track, hint }, view: prop
     let Instant(at_ns) = use_context().unwrap_or(Instant(track.until_ns()));
     let playing = use_player_state(&track, at_ns, 0, dispatch, &root);
     use_replays(state.replays(), &playing.on_action);
-    use_command(widget.as_ref().and_then(|widget| widget.command), &playing.on_action);
+    use_commands(widget.as_ref().and_then(|widget| widget.commands.clone()), &playing.on_action);
     use_player_events(widget.as_ref().map(|widget| &widget.host), &track, at_ns, &props.results);
     let board = Shared(use_memo((Results { at_ns, ..props.results.clone() }, width), |(results, width)| {
         draw(results, f64::from(*width), !is_page)

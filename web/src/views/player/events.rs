@@ -1,5 +1,7 @@
 use crate::browser;
+use gloo_timers::callback::Timeout;
 use quorate_figures::{Shared, timeline::player::Track, view::Results};
+use std::{cell::RefCell, rc::Rc};
 use wasm_bindgen::JsValue;
 use web_sys::Element;
 use yew::prelude::*;
@@ -24,32 +26,53 @@ pub(crate) fn use_player_events(
     let told = use_mut_ref(Told::default);
     let (host, results) = (host.cloned(), results.clone());
     use_effect_with((track.clone(), at_ns), move |(track, at_ns)| {
-        let Some(host) = host else { return };
-        let mut told = told.borrow_mut();
-        let is_other = told.track.as_ref() != Some(track);
-        if is_other {
-            *told = Told { track: Some(track.clone()), ..Told::default() };
-        }
-        let now_ms = browser::now_ms();
-        let is_end = *at_ns == 0 || *at_ns >= track.until_ns();
-        if is_other || is_end || now_ms - told.at_ms >= 100.0 {
-            told.at_ms = now_ms;
-            let (at, until) = (ms(*at_ns), ms(track.until_ns()));
-            browser::announce(&host, "quorate-seek", &object(&[("at", at), ("until", until)]));
-        }
-        let violations: Vec<_> = results.violations_until(*at_ns).collect();
-        for (mode, verdict) in violations.iter().skip(told.violations) {
-            let detail = object(&[
-                ("rule", verdict.rule.name().into()),
-                ("ok", false.into()),
-                ("at", ms(verdict.violation().map_or(0, |violation| violation.at_ns))),
-                ("mode", (*mode as u32).into()),
-                ("sentence", verdict.sentence.as_str().into()),
-            ]);
-            browser::announce(&host, "quorate-verdict", &detail);
-        }
-        told.violations = violations.len();
+        let timer = host.and_then(|host| {
+            let timer = tell_instant(&host, &told, track, *at_ns);
+            tell_violations(&host, &mut told.borrow_mut(), &results, *at_ns);
+            timer
+        });
+        move || drop(timer)
     });
+}
+
+/// Reports an instant. If that would be too soon, returns a timer that reports it later, so that the last one is never lost.
+fn tell_instant(
+    host: &Element,
+    told: &Rc<RefCell<Told>>,
+    track: &Shared<Track>,
+    at_ns: u64,
+) -> Option<Timeout> {
+    const PAUSE_MS: f64 = 100.0;
+    let is_other = told.borrow().track.as_ref() != Some(track);
+    if is_other {
+        told.replace(Told { track: Some(track.clone()), ..Told::default() });
+    }
+    let wait_ms = told.borrow().at_ms + PAUSE_MS - browser::now_ms();
+    let (host, told, until_ns) = (host.clone(), Rc::clone(told), track.until_ns());
+    let tell = move || {
+        told.borrow_mut().at_ms = browser::now_ms();
+        browser::announce(&host, "quorate-seek", &object(&[("at", ms(at_ns)), ("until", ms(until_ns))]));
+    };
+    if is_other || at_ns == 0 || at_ns >= until_ns || wait_ms <= 0.0 {
+        tell();
+        return None;
+    }
+    Some(Timeout::new(wait_ms as u32 + 1, tell))
+}
+
+fn tell_violations(host: &Element, told: &mut Told, results: &Results, at_ns: u64) {
+    let violations: Vec<_> = results.violations_until(at_ns).collect();
+    for (mode, verdict) in violations.iter().skip(told.violations) {
+        let detail = object(&[
+            ("rule", verdict.rule.name().into()),
+            ("ok", false.into()),
+            ("at", ms(verdict.violation().map_or(0, |violation| violation.at_ns))),
+            ("mode", (*mode as u32).into()),
+            ("sentence", verdict.sentence.as_str().into()),
+        ]);
+        browser::announce(host, "quorate-verdict", &detail);
+    }
+    told.violations = violations.len();
 }
 
 fn ms(ns: u64) -> JsValue {

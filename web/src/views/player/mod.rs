@@ -1,11 +1,13 @@
 //! The playback controls shown under any figure that changes over time.
 
+mod commands;
 mod events;
 pub(super) mod keys;
 mod state;
 
+pub(crate) use commands::{Command, Commands, use_commands};
 pub(crate) use events::use_player_events;
-pub(crate) use state::{Command, PlayerAction, PlayerState, use_command, use_player_state, use_replays};
+pub(crate) use state::{PlayerAction, PlayerState, use_player_state, use_replays};
 
 use crate::components::{
     Layer, SharedElement, focus,

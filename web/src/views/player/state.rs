@@ -13,17 +13,6 @@ use std::{
 };
 use yew::prelude::*;
 
-/// A playback command that the host page sends to a widget.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) enum Command {
-    Play,
-    Pause,
-    /// Moves forward by this many steps, or back if the number is negative.
-    Step(i32),
-    /// Seeks to this time, in nanoseconds.
-    Seek(u64),
-}
-
 /// The state of the player, and the callbacks that change it.
 #[derive(Clone, PartialEq)]
 pub(crate) struct PlayerState {
@@ -69,6 +58,9 @@ pub(crate) fn use_player_state(
     let speed = use_state_eq(|| FIRST_SPEED);
     let here = use_mut_ref(|| at_ns);
     *here.borrow_mut() = at_ns;
+    // Like `here`, this is up to date if several actions come before the next render.
+    let is_running = use_mut_ref(|| false);
+    *is_running.borrow_mut() = *is_playing;
     let is_visible = use_visibility(root);
     {
         let (dispatch, here, going) = (dispatch.clone(), Rc::clone(&here), is_playing.setter());
@@ -98,16 +90,16 @@ pub(crate) fn use_player_state(
     let on_action = {
         let (track, dispatch, is_playing) = (track.clone(), dispatch.clone(), is_playing.clone());
         Callback::from(move |action: PlayerAction| {
-            let at_ns = *here.borrow();
+            let (at_ns, was_playing) = (*here.borrow(), *is_running.borrow());
             let plays = match action {
-                PlayerAction::Toggle => !*is_playing,
+                PlayerAction::Toggle => !was_playing,
                 PlayerAction::Play => true,
                 _ => false,
             };
             let restarts = plays && track.shows_result(at_ns);
             // Round the time when pausing, to keep the address short.
             let tenth = (scrub_step_ns(track.until_ns()) / 10).max(1);
-            let stopped = || (*is_playing && !plays).then_some(at_ns / tenth * tenth);
+            let stopped = || (was_playing && !plays).then_some(at_ns / tenth * tenth);
             let start_ns = track.window(track.until_ns(), zoom).0;
             let to_ns =
                 if restarts { Some(start_ns) } else { target(&track, at_ns, action).or_else(stopped) };
@@ -115,6 +107,7 @@ pub(crate) fn use_player_state(
                 *here.borrow_mut() = to_ns;
                 dispatch.emit(Action::Seek((to_ns < track.until_ns()).then_some(to_ns)));
             }
+            *is_running.borrow_mut() = plays;
             is_playing.set(plays);
         })
     };
@@ -211,23 +204,6 @@ pub(crate) fn use_replays(count: u32, on_action: &Callback<PlayerAction>) {
     use_effect_with(count, move |count| {
         if last.replace(*count) != *count {
             on_action.emit(PlayerAction::Play);
-        }
-    });
-}
-
-/// Runs each player command from the host page exactly once.
-#[hook]
-pub(crate) fn use_command(command: Option<(u32, Command)>, on_action: &Callback<PlayerAction>) {
-    let on_action = on_action.clone();
-    use_effect_with(command, move |command| match command {
-        None => {}
-        Some((_, Command::Play)) => on_action.emit(PlayerAction::Play),
-        Some((_, Command::Pause)) => on_action.emit(PlayerAction::Pause),
-        Some((_, Command::Seek(ns))) => on_action.emit(PlayerAction::Seek(*ns)),
-        Some((_, Command::Step(steps))) => {
-            for _ in 0..steps.unsigned_abs().min(10_000) {
-                on_action.emit(PlayerAction::Step(*steps > 0));
-            }
         }
     });
 }

@@ -9,7 +9,7 @@ mod versions;
 use super::{
     Controls, Instant, ViewProps,
     details::{draw, fold},
-    player::{Player, PlayerAction, use_command, use_player_events, use_player_state, use_replays},
+    player::{Player, PlayerAction, use_commands, use_player_events, use_player_state, use_replays},
     script::script,
     section::{Parts, section},
     tables::table,
@@ -83,7 +83,7 @@ fn Timeline(TimelineProps { edition, playback, view: props }: &TimelineProps) ->
     let zoom = options.zoom.unwrap_or(playback.first_zoom());
     let playing = use_player_state(playback.track(), at_ns, zoom, dispatch, &root);
     use_replays(state.replays(), &playing.on_action);
-    use_command(widget.as_ref().and_then(|widget| widget.command), &playing.on_action);
+    use_commands(widget.as_ref().and_then(|widget| widget.commands.clone()), &playing.on_action);
     use_player_events(widget.as_ref().map(|widget| &widget.host), playback.track(), at_ns, &props.results);
     let onkeydown = {
         let (playback, dispatch, on_action, root) =

@@ -1,0 +1,61 @@
+//! The commands that a host page sends to a widget's player. They wait in a queue until a player shows the right scenario.
+
+use super::PlayerAction;
+use quorate_figures::Shared;
+use std::{cell::RefCell, mem};
+use yew::prelude::*;
+
+const MAX_STEPS: u32 = 10_000;
+
+/// A playback command that the host page sends to a widget.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) enum Command {
+    Play,
+    Pause,
+    /// Moves forward by this many steps, or back if the number is negative.
+    Step(i32),
+    /// Seeks to this time, in nanoseconds.
+    Seek(u64),
+}
+
+/// The commands that no player has run yet. Clones share one queue.
+#[derive(Clone, PartialEq)]
+pub(crate) struct Commands {
+    queue: Shared<RefCell<Vec<Command>>>,
+    /// Changes with each command, so that components which hold an older clone are rendered again.
+    sent: u32,
+}
+
+impl Commands {
+    pub(crate) fn new() -> Self {
+        Commands { queue: Shared::new(RefCell::default()), sent: 0 }
+    }
+
+    pub(crate) fn push(&mut self, command: Command) {
+        self.queue.borrow_mut().push(command);
+        self.sent = self.sent.wrapping_add(1);
+    }
+
+    /// Drops the commands that move in time. Another scenario starts at its own instant, so they would have no effect on it.
+    pub(crate) fn forget_moves(&self) {
+        self.queue.borrow_mut().retain(|command| matches!(command, Command::Play | Command::Pause));
+    }
+}
+
+/// Runs the waiting commands in order, each exactly once. `commands` is `None` while they have to wait.
+#[hook]
+pub(crate) fn use_commands(commands: Option<Commands>, on_action: &Callback<PlayerAction>) {
+    let on_action = on_action.clone();
+    use_effect_with(commands, move |commands| {
+        let waiting = commands.as_ref().map(|commands| mem::take(&mut *commands.queue.borrow_mut()));
+        for command in waiting.into_iter().flatten() {
+            let (action, times) = match command {
+                Command::Play => (PlayerAction::Play, 1),
+                Command::Pause => (PlayerAction::Pause, 1),
+                Command::Seek(ns) => (PlayerAction::Seek(ns), 1),
+                Command::Step(steps) => (PlayerAction::Step(steps > 0), steps.unsigned_abs().min(MAX_STEPS)),
+            };
+            (0..times).for_each(|_| on_action.emit(action));
+        }
+    });
+}
