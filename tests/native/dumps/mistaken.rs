@@ -52,6 +52,7 @@ fn without_ids_no_node_that_is_down_vanishes_and_the_address_is_a_problem() {
     for text in [
         status(|_| "xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx".into()),
         status(|_| "null".into()),
+        status(|_| "00000000-0000-0000-0000-000000000000".into()),
         ring,
         couchbase,
     ] {
@@ -76,7 +77,18 @@ fn masked_members_of_shards_and_masked_ids_of_redis_are_a_problem() {
     let redis = "xxx 10.x.x.x:6379 master,fail - 0 0 1 connected 0-16383\nxxx 10.x.x.x:6379 master - 0 0 1 connected 0-16383\n";
     let reading = read(redis);
     assert_eq!(states(&reading.clusters[0].cluster), [true]);
-    assert!(reading.problems[0].message.contains("has the id of another node"));
+    assert!(reading.problems.iter().any(|problem| problem.message.contains("has the id of another node")));
+}
+
+#[test]
+fn a_shortened_id_still_names_one_redis_node() {
+    let whole =
+        dump("redis/healthy.cluster-nodes.txt") + &dump("redis/failed-no-replica-promoted.cluster-nodes.txt");
+    let shorten = |word: &str| word.get(..8).filter(|_| word.len() == 40).unwrap_or(word).to_owned();
+    let lines = whole.lines().map(|line| line.split(' ').map(shorten).collect::<Vec<_>>().join(" ") + "\n");
+    let expected = states(&cluster(&whole));
+    assert!(expected.contains(&true));
+    assert_eq!(states(&cluster(&lines.collect::<String>())), expected);
 }
 
 #[test]
@@ -110,9 +122,12 @@ fn a_replica_set_next_to_its_shards_adds_none_but_shows_who_is_down() {
     let config =
         "{ _id: 'rs0', members: [{ _id: 0, host: '10.0.0.1:27018' }, { _id: 9, host: 'other:27018' }] }";
     let health = "{ set: 'rs0', members: [{ _id: 1, name: '10.0.0.2:27018', health: 0, stateStr: '(not reachable)' }] }";
+    let recovering = "{ _id: 2, name: '10.0.0.3:27018', health: 1, stateStr: 'RECOVERING' }";
     let mut expected = cluster(&shards);
-    expected.nodes[1].state = NodeState::Down;
-    let reading = read(&format!("{shards}\n{config}\n{health}"));
-    let found = &reading.clusters[0].cluster;
-    assert_eq!((&found.nodes, &found.datasets), (&expected.nodes, &expected.datasets));
+    (expected.nodes[1].state, expected.nodes[2].state) = (NodeState::Down, NodeState::Down);
+    let text = format!("{shards}\n{config}\n{health}\n{recovering}");
+    assert_eq!(cluster(&text), expected);
+
+    let masked = (1..=3).fold(text, |text, node| text.replace(&format!("10.0.0.{node}:"), "10.x.x.x:"));
+    assert_eq!(states(&read(&masked).clusters[0].cluster)[..3], [true, true, false]);
 }

@@ -4,7 +4,7 @@ use super::{
     Flaw, Flaws, Format, Line, MAX_OUTPUTS, Reader, Recognised,
     draft::{Draft, joined},
     problem::{COPY_ALL, OTHER_KEYSPACE},
-    words::{self, clipped, host, is_digits, is_hex_id, name, number, scaled},
+    words::{self, clipped, host, is_digits, is_masked, name, number, scaled},
 };
 use crate::{
     own_cluster::{Cluster, Database, NodeState},
@@ -23,7 +23,6 @@ const NOTES: [&str; 7] =
     ["Replicas: ", "Status=Up/Down", "|/ State=", "Note:", "Warning:", "To view status", "Picked up "];
 /// 100%, in hundredths of a per cent.
 const WHOLE: u64 = 10_000;
-const HOST_ID_DIGITS: usize = 32;
 
 #[derive(Default)]
 pub(super) struct Nodetool<'a> {
@@ -64,7 +63,7 @@ impl<'a> Row<'a, '_> {
     /// Finds or adds the row's node. All rows of one node agree in everything but the token.
     fn node(&self, draft: &mut Draft<'a>, data_centre: &str) -> Result<usize, Flaw<'a>> {
         // `status` prints each node once, so only a real Host ID can show that a row is a copy of another.
-        let is_new = self.format == Format::NodetoolStatus && !is_hex_id(self.id, HOST_ID_DIGITS);
+        let is_new = self.format == Format::NodetoolStatus && is_masked(self.id);
         let number = if is_new { draft.cluster.nodes.len() } else { 0 }.to_le_bytes();
         let load = self.load.first().unwrap_or(&"");
         let [data_centre, rack, id, load, owns] =

@@ -32,8 +32,8 @@ pub(super) struct ShardingStatus<'a> {
     is_counting_chunks: bool,
     /// Where the first member of a replica set is described.
     first_member: Option<&'a str>,
-    /// The members that `rs.status()` can't reach.
-    unreachable: BTreeSet<&'a str>,
+    /// The members that serve nothing according to `rs.status()`, as (address, id in their set).
+    unhealthy: BTreeSet<(&'a str, &'a str)>,
 }
 
 struct Output<'a> {
@@ -79,6 +79,14 @@ impl<'a> Output<'a> {
         }
         self.shards.entry(shard).or_insert(partition);
         Ok(())
+    }
+
+    /// Marks a running member with this address as down. `None` if there is none. If masked addresses are the same, we can't tell
+    /// which it is, so we take the first: several in one shard are the worst case.
+    fn stop_member(&mut self, address: &str) -> Option<()> {
+        let mut nodes = self.draft.cluster.nodes.iter_mut();
+        nodes.find(|node| node.name == address && node.state != NodeState::Down)?.state = NodeState::Down;
+        Some(())
     }
 
     fn add_chunks(&mut self, collection: &'a str, shard: &'a str, count: &str) {
@@ -163,8 +171,12 @@ impl<'a> Reader<'a> for ShardingStatus<'a> {
         let id = value.text_of("_id");
         if let Some(address) = member_address(value) {
             self.first_member.get_or_insert(address);
-            if value.text_of("health").is_some_and(|health| scaled(health, 1) == Some(0)) {
-                self.unreachable.insert(address);
+            // A member that is recovering or starting is reachable, but has no current data.
+            let entry = (address, id.unwrap_or_default());
+            match value.text_of("stateStr") {
+                Some("PRIMARY" | "SECONDARY" | "ARBITER") => _ = self.unhealthy.remove(&entry),
+                Some(_) => _ = self.unhealthy.insert(entry),
+                None => {}
             }
         } else if let Some((shard, hosts)) = id.zip(value.text_of("host")).filter(|(_, hosts)| {
             // Before version 3.6, a shard could be a single server. Only the heading tells that from any other document.
@@ -198,14 +210,22 @@ impl<'a> Reader<'a> for ShardingStatus<'a> {
         self.is_open = false;
     }
 
-    fn finish(self: Box<Self>, flaws: &mut Flaws<'a>) -> Vec<Recognised> {
-        let mut clusters = joined(self.outputs.into_iter().map(|output| output.finish(flaws)));
-        for node in clusters.iter_mut().flat_map(|found| &mut found.cluster.nodes) {
-            if self.unreachable.contains(node.name.as_str()) {
-                node.state = NodeState::Down;
+    fn finish(mut self: Box<Self>, flaws: &mut Flaws<'a>) -> Vec<Recognised> {
+        for (address, _) in &self.unhealthy {
+            let outputs = self.outputs.iter_mut();
+            if outputs.filter_map(|output| output.stop_member(address)).count() > 0 {
+                flaws.remark(
+                    address,
+                    "This member is neither a primary nor a secondary, so it counts as down.",
+                );
+            } else if !self.outputs.is_empty() {
+                let message =
+                    "This line has a member that is down, but that no shard lists. The result leaves it out.";
+                flaws.add(Flaw::new(address, message, "Check whether its replica set still has a majority."));
             }
         }
-        if let Some(member) = self.first_member {
+        let clusters = joined(self.outputs.into_iter().map(|output| output.finish(flaws)));
+        if let Some(member) = self.first_member.filter(|_| clusters.is_empty()) {
             flaws.add(Flaw::new(
                 member,
                 "This line lists a member of one replica set, as rs.conf() and rs.status() do. We can only judge a sharded cluster.",

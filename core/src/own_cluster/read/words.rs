@@ -94,10 +94,12 @@ pub(super) fn is_digits(word: &str) -> bool {
     !word.is_empty() && word.bytes().all(|byte| byte.is_ascii_digit())
 }
 
-/// True if an id has this many hexadecimal digits, and perhaps dashes. One that was masked or shortened doesn't.
-pub(super) fn is_hex_id(id: &str, length: usize) -> bool {
-    let digits = || id.bytes().filter(|byte| *byte != b'-');
-    digits().count() == length && digits().all(|byte| byte.is_ascii_hexdigit())
+/// True for an id such as `xxxxxxxx` or `0000-0000`, which many nodes may share. A shortened id still names one node.
+pub(super) fn is_masked(id: &str) -> bool {
+    const MIN_DIGITS: usize = 6;
+    let digits = || id.bytes().filter(u8::is_ascii_hexdigit);
+    let first = digits().next();
+    digits().count() < MIN_DIGITS || digits().all(|digit| Some(digit) == first)
 }
 
 pub(super) fn clipped(name: &str) -> &str {

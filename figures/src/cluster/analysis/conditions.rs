@@ -24,7 +24,7 @@ pub(in crate::cluster) fn unseen(cluster: &Cluster, rules: &Rules, failed: usize
         }
         Database::Elasticsearch => voters(cluster, "master-eligible nodes", failed),
         Database::MongoDb => "A majority of the config servers must survive too. \
-             This output doesn't mark arbiters, or show which members are down. Check `rs.status()`."
+             `sh.status()` doesn't mark arbiters, or show which members are down. Check `rs.status()` of each shard."
             .into(),
         Database::Couchbase if failed > 1 => {
             format!("Auto-failover must allow {failed} nodes. Its default is 1. {LOSSY_FAILOVER}")

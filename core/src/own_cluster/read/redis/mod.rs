@@ -7,7 +7,7 @@ use super::{
     Flaw, Flaws, Format, Line, MAX_CLUSTERS, Reader, Recognised, Value,
     draft::add_replica,
     problem::COPY_ALL,
-    words::{clipped, is_hex_id, name},
+    words::{clipped, is_masked, name},
 };
 use crate::{
     own_cluster::{Cluster, Database, Dataset, Move, Node, NodeState, Omission, Partition},
@@ -16,7 +16,6 @@ use crate::{
 use alloc::{boxed::Box, collections::BTreeMap, format, string::String, vec, vec::Vec};
 
 const SLOTS: usize = 16_384;
-const ID_DIGITS: usize = 40;
 
 #[derive(Default)]
 struct Member<'a> {
@@ -37,6 +36,15 @@ struct Member<'a> {
     output: usize,
 }
 
+impl Member<'_> {
+    /// True if a later entry with the same id describes this node again. A masked id doesn't show that.
+    fn is_same_node(&self, later: &Member<'_>) -> bool {
+        let is_alike =
+            self.output != later.output || (&self.slots, self.state) == (&later.slots, later.state);
+        !is_masked(self.id) || (self.ip, self.port) == (later.ip, later.port) && is_alike
+    }
+}
+
 #[derive(Default)]
 pub(super) struct Redis<'a> {
     members: Vec<Member<'a>>,
@@ -51,21 +59,20 @@ impl<'a> Redis<'a> {
         member.output = self.commands;
         member.slots = coalesced(member.slots);
         member.master = member.master.filter(|_| member.slots.is_empty());
-        if let Some(old) = self.by_id.get(member.id).map(|index| &mut self.members[*index]) {
-            let is_other = (old.ip, old.port, &old.slots, old.state)
-                != (member.ip, member.port, &member.slots, member.state);
-            if is_other && !is_hex_id(member.id, ID_DIGITS) {
-                return Err(Flaw::namesake(member.id, "id"));
-            }
+        let id = member.id;
+        let known = self.by_id.get(id).map(|index| &mut self.members[*index]);
+        let is_repeated = known.is_some();
+        if let Some(old) = known.filter(|old| old.is_same_node(&member)) {
             old.migrations.append(&mut member.migrations);
             *old = Member { migrations: core::mem::take(&mut old.migrations), output: old.output, ..member };
-        } else if self.members.len() < limit::PASTED_NODES {
-            self.by_id.insert(member.id, self.members.len());
-            self.members.push(member);
-        } else {
-            return Err(Flaw::too_many_nodes(member.id));
+            return Ok(());
         }
-        Ok(())
+        if self.members.len() == limit::PASTED_NODES {
+            return Err(Flaw::too_many_nodes(id));
+        }
+        self.by_id.entry(id).or_insert(self.members.len());
+        self.members.push(member);
+        if is_repeated { Err(Flaw::namesake(id, "id")) } else { Ok(()) }
     }
 
     /// The member at the top of a chain of replicas, or `None` if it was not pasted.
@@ -267,8 +274,9 @@ fn named_nodes(members: &[&Member]) -> Vec<Node> {
     for member in members {
         *uses.entry((member.ip, member.port)).or_default() += 1;
     }
-    let node = |member: &&Member| {
-        let short_id: String = member.id.chars().take(8).collect();
+    let node = |(at, member): (usize, &&Member)| {
+        let short_id: String =
+            if is_masked(member.id) { format!("{}", at + 1) } else { member.id.chars().take(8).collect() };
         let full_name = match (member.ip, member.port) {
             ("", _) => short_id,
             address @ (ip, port) if uses[&address] > 1 => format!("{ip}:{port} ({short_id})"),
@@ -277,5 +285,5 @@ fn named_nodes(members: &[&Member]) -> Vec<Node> {
         let (id, host, rack) = (name(member.id), name(member.ip), name(member.zone));
         Node { name: clipped(&full_name).into(), id, host, rack, state: member.state, ..Node::default() }
     };
-    members.iter().map(node).collect()
+    members.iter().enumerate().map(node).collect()
 }
