@@ -45,10 +45,7 @@ fn summary(file: &ConfigFile) -> String {
         return warning;
     }
     match file.lines.iter().filter(|line| line.effect == LineEffect::Used).count() {
-        0 if file.unnamed.iter().any(|setting| setting.is_reset) => {
-            "No line differs from our defaults.".to_owned()
-        }
-        0 => "No line changes anything here.".to_owned(),
+        0 => "No line that we simulate differs from its default.".to_owned(),
         1 => "1 line is used.".to_owned(),
         used => format!("{used} lines are used."),
     }
@@ -57,12 +54,19 @@ fn summary(file: &ConfigFile) -> String {
 /// Says what became of the settings that were changed before, and that the file doesn't name.
 fn unnamed(file: &ConfigFile) -> impl Iterator<Item = String> {
     let fates = [(true, "Missing from this file, so back at the default"), (false, "Kept from before")];
-    fates.into_iter().filter_map(|(is_reset, fate)| {
+    let switch = file.replaced_system.map(|old| {
+        format!(
+            "This looks like a file of {}, so the settings for {} were dropped.",
+            file.chosen.system().name,
+            old.name
+        )
+    });
+    switch.into_iter().chain(fates.into_iter().filter_map(|(is_reset, fate)| {
         let verb = if is_reset { "was" } else { "is" };
         let settings = file.unnamed.iter().filter(|setting| setting.is_reset == is_reset);
         let settings: Vec<String> = settings.map(|it| format!("{} {verb} {}", it.name, it.value)).collect();
         (!settings.is_empty()).then(|| format!("{fate}: {}.", settings.join("; ")))
-    })
+    }))
 }
 
 fn line(line: &ConfigLine) -> Element {

@@ -99,6 +99,10 @@ fn a_paste_says_which_earlier_settings_it_kept_and_which_it_reset() {
     assert!(html.contains("back at the default: appendfsync was no."), "{html}");
     assert!(html.contains("Kept from before: down-after-milliseconds is 5000."), "{html}");
     assert!(page.address().contains("set=ao.yes_daf.5000"), "{}", page.address());
+
+    page.use_control("paste", "synchronous_commit = off");
+    let html: String = page.elements().iter().map(crate::picture::to_html).collect();
+    assert!(html.contains("the settings for Redis with Sentinel were dropped."), "{html}");
 }
 
 #[test]

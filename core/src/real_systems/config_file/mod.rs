@@ -22,6 +22,8 @@ pub struct ConfigFile {
     pub lines: Vec<ConfigLine>,
     /// The settings that had been changed before, and that this file doesn't name. The reader must learn what became of them.
     pub unnamed: Vec<UnnamedSetting>,
+    /// The system that was chosen before, if the file belongs to another one and so its changed settings are gone.
+    pub replaced_system: Option<&'static System>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -109,7 +111,9 @@ impl ConfigFile {
             let (name, value) = (entry.name.clone(), entry.value.clone());
             lines.push(ConfigLine { number: entry.number, name, value, effect, note });
         }
-        ConfigFile { chosen, lines, unnamed }
+        let replaced_system =
+            Some(before.system()).filter(|old| *old != system && before.changes().next().is_some());
+        ConfigFile { chosen, lines, unnamed, replaced_system }
     }
 
     /// Drops the lines that are overridden by `later`, a file pasted after this one. A new version of the same file overrides them
