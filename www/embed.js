@@ -105,7 +105,7 @@ class QuorateSim extends HTMLElement {
 
   reset() {
     this.#now = null;
-    this.#commands = this.#commands.filter(([name]) => name === "play" || name === "pause");
+    this.#commands = [];
     this.#mounted?.show(this.scenario);
     this.#check();
   }
@@ -123,8 +123,10 @@ class QuorateSim extends HTMLElement {
   async toSVG(options) {
     const js = await import(new URL("quorate.js", site));
     await js.default();
-    const address = this.#mounted?.address() ?? this.scenario;
-    return js.render(address, { ...options, picture: options?.picture ?? "auto" });
+    if (this.isConnected) await Promise.allSettled([this.start(), load()]);
+    // Wait for its commands, but not for a part that never loads.
+    for (let left = 500; left && this.#mounted && !this.#mounted.address(); left--) await new Promise((done) => setTimeout(done, 20));
+    return js.render(this.#mounted?.address() ?? this.scenario, { ...options, picture: options?.picture ?? "auto" });
   }
 
   async start() {

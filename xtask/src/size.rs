@@ -30,12 +30,12 @@ const BUDGETS: [Budget; 24] = [
         limit: 245_000,
     },
     Budget { what: "all settings and examples", files: &[VOCABULARY], goal: 300_000, limit: 92_000 },
-    Budget { what: "timeline", files: &[VOCABULARY, "parts/timeline.wasm"], goal: 270_000, limit: 493_000 },
+    Budget { what: "timeline", files: &[VOCABULARY, "parts/timeline.wasm"], goal: 270_000, limit: 496_000 },
     Budget {
         what: "timeline in a widget",
         files: &[VOCABULARY, "parts/alone/widget_timeline.wasm"],
         goal: 270_000,
-        limit: 428_000,
+        limit: 431_000,
     },
     Budget { what: "quorums and stale reads", files: &["parts/quorums.wasm"], goal: 300_000, limit: 68_000 },
     Budget {
@@ -136,7 +136,7 @@ const BUDGETS: [Budget; 24] = [
 /// The script that other sites include to embed widgets. Its size limit is in bytes, uncompressed.
 const EMBED: &str = "embed.js";
 const VOCABULARY: &str = "parts/vocabulary.wasm";
-const EMBED_LIMIT: usize = 6_144;
+const EMBED_LIMIT: usize = 6_912;
 
 struct Size {
     raw: usize,

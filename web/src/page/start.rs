@@ -70,16 +70,14 @@ impl Mounted {
         self.update(|props| {
             props.address = address;
             props.load_count += 1;
-            props.commands.forget_moves();
+            props.commands.cancel();
             props.shown.take();
         });
     }
 
-    /// The address of what the widget shows, with the instant. If it is still loading a scenario, the address of that one.
-    pub fn address(&self) -> String {
-        let props = self.props.borrow();
-        let shown = props.shown.borrow();
-        shown.as_ref().map_or_else(|| props.address.clone(), |state| state.scenario().params())
+    /// The address of what the widget shows, with the instant. `None` while a scenario or a command is still waiting.
+    pub fn address(&self) -> Option<String> {
+        self.props.borrow().shown.borrow().as_ref().map(|state| state.scenario().params())
     }
 
     /// Applies the current attributes of the host element, except `scenario`.
@@ -117,7 +115,10 @@ impl Mounted {
     }
 
     fn command(&self, command: Command) {
-        self.update(|props| props.commands.push(command));
+        self.update(|props| {
+            props.commands.push(command);
+            props.shown.take();
+        });
     }
 
     fn update(&self, change: impl FnOnce(&mut WidgetProps)) {

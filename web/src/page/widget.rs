@@ -32,7 +32,7 @@ pub(crate) struct WidgetProps {
     pub(crate) title: String,
     pub(crate) controls: Controls,
     pub(crate) commands: Commands,
-    /// The widget leaves its state here for the host page, unless another scenario is on its way.
+    /// The widget leaves its state here for the host page, unless a scenario or a command is still waiting.
     pub(crate) shown: Shared<RefCell<Option<Shared<State>>>>,
 }
 
@@ -57,7 +57,8 @@ fn OpenWidget(props: &WidgetProps) -> Html {
     let (highlighted, on_highlight) = use_highlight(&state);
     let results = use_results(&state);
     let is_settled = use_load_requests(*load_count, address, &dispatch) && progress.is_none();
-    *shown.borrow_mut() = is_settled.then(|| present.clone());
+    let commands = (is_settled && are_loaded(state.run())).then(|| commands.clone());
+    *shown.borrow_mut() = use_are_done(commands.clone()).then(|| present.clone());
     use_change_events(host, &state);
     let width = use_state(|| host.client_width().unsigned_abs());
     let label = if title.is_empty() { state.scenario().preset().title.to_owned() } else { title.clone() };
@@ -75,12 +76,7 @@ fn OpenWidget(props: &WidgetProps) -> Html {
         on_highlight,
         spawn_worker: None,
         extras: None,
-        widget: Some(WidgetOptions {
-            host: host.clone(),
-            controls: *controls,
-            width: *width,
-            commands: is_settled.then(|| commands.clone()),
-        }),
+        widget: Some(WidgetOptions { host: host.clone(), controls: *controls, width: *width, commands }),
     };
     html! {
         <section class="quorate widget" aria-label={label}>
@@ -120,6 +116,15 @@ fn use_load_requests(load_count: u32, address: &str, dispatch: &Dispatch) -> boo
         }
     });
     *passed_on == load_count
+}
+
+/// True once the state reflects these commands. A view runs them in an effect, and Yew runs this effect after those of the views.
+#[hook]
+fn use_are_done(commands: Option<Commands>) -> bool {
+    let done = use_state_eq(|| None);
+    let (are_done, setter) = (commands.is_some() && *done == commands, done.setter());
+    use_effect_with(commands, move |commands| setter.set(commands.clone()));
+    are_done
 }
 
 /// Reports the current scenario to the host page once its views have loaded: `quorate-ready` the first time, then

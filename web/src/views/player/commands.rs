@@ -36,9 +36,10 @@ impl Commands {
         self.sent = self.sent.wrapping_add(1);
     }
 
-    /// Drops the commands that move in time. Another scenario starts at its own instant, so they would have no effect on it.
-    pub(crate) fn forget_moves(&self) {
-        self.queue.borrow_mut().retain(|command| matches!(command, Command::Play | Command::Pause));
+    /// Drops the waiting commands and stops playback, as another scenario starts at its own instant.
+    pub(crate) fn cancel(&mut self) {
+        self.queue.borrow_mut().clear();
+        self.push(Command::Pause);
     }
 }
 
