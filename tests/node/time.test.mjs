@@ -125,7 +125,7 @@ test("a guarantee that wasn't tested says why, and is null only if the real syst
     const find = (rule) => all.find((verdict) => verdict.rule === rule);
     return ["acknowledged-kept", "one-writer", "fresh-reads"].map(find).map(({ ok, untested }) => [ok, untested]);
   };
-  const gap = [null, "a paused primary isn’t fully simulated"];
+  const gap = [null, "waking from a long pause isn’t fully simulated"];
   assert.deepEqual(verdicts("pause.n1.45s"), [gap, gap, [true, "no reads"]]);
   assert.deepEqual(verdicts("crash.n1"), [[true, undefined], [true, undefined], [true, "no reads"]]);
 });

@@ -25,7 +25,7 @@ pub enum Untested {
     NoReadBack,
     NoSecondRead,
     NoSecondNode,
-    /// A leader was paused until its lease had ended. Ours then refuses requests, but the real one takes them for a while.
+    /// A leader was paused until it had lost its role. Ours then refuses requests, but the real one takes them for a while.
     PausedLeader,
 }
 
@@ -44,7 +44,7 @@ impl Untested {
             Untested::NoReadBack => "no client read back its write",
             Untested::NoSecondRead => "no client read a key again after finding it",
             Untested::NoSecondNode => "fewer than two nodes are left",
-            Untested::PausedLeader => "a paused primary isn’t fully simulated",
+            Untested::PausedLeader => "waking from a long pause isn’t fully simulated",
         }
     }
 
@@ -52,7 +52,7 @@ impl Untested {
     pub const fn danger(self) -> Option<&'static str> {
         match self {
             Untested::PausedLeader => Some(
-                "A real primary that wakes from a long pause can acknowledge writes that are then lost. Here it refuses them.",
+                "A real server that wakes from a long pause can acknowledge writes that are then lost. Here it refuses them.",
             ),
             _ => None,
         }
@@ -60,7 +60,7 @@ impl Untested {
 
     /// The case in this run in which the real system does worse than the simulation, if there is one.
     pub fn gap_in_model(trace: &Trace) -> Option<Untested> {
-        (trace.real_leader_outlives_lease && has_overslept(trace)).then_some(Untested::PausedLeader)
+        (trace.real_leader_steps_down_late && has_overslept(trace)).then_some(Untested::PausedLeader)
     }
 
     /// Why the run's reads test no guarantee. `None` if a read was answered after a write of its key began.

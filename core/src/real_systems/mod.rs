@@ -110,9 +110,9 @@ impl System {
         }
     }
 
-    /// True if a separate program holds the leader's lease, and demotes the database only when it next looks. Patroni does that.
+    /// True if a separate program demotes an old leader, and only when it next looks. Patroni and Sentinel do that.
     pub(crate) fn demotes_late(&self) -> bool {
-        *self == postgresql::POSTGRESQL
+        [&postgresql::POSTGRESQL, &redis::REDIS, &redis::VALKEY].contains(&self)
     }
 
     /// The incidents specific to this system, followed by the generic ones for its kind.

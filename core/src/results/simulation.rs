@@ -92,7 +92,7 @@ impl Simulation {
     ) -> Result<World<LeaderFollower>, String> {
         let mode = mode_of(scenario, mode)?;
         let mut world = leader_world(scenario, &mode.leader, bug)?;
-        world.trace_mut().real_leader_outlives_lease = mode.real_leader_outlives_lease();
+        world.trace_mut().real_leader_steps_down_late = mode.real_leader_steps_down_late();
         Ok(world)
     }
 

@@ -28,8 +28,9 @@ pub struct Trace {
     pub keeps: Keeps,
     /// True if writes travel through a pipeline, as in HDFS. This affects only descriptions.
     pub has_pipeline: bool,
-    /// True if the real system's leader doesn't look at its lease before each request, as ours does. Not part of the digest.
-    pub real_leader_outlives_lease: bool,
+    /// True if the real system's leader takes requests for a while after a pause in which it lost its role. Ours refuses them. Not
+    /// part of the digest.
+    pub real_leader_steps_down_late: bool,
     /// All versions that were written. Empty if replicas keep a log.
     pub versions: Versions,
     /// The initial replicas of each partition in a leaderless run, including those that never got a message. Not part of the
@@ -116,7 +117,7 @@ impl Trace {
             texts: Texts::default(),
             keeps: Keeps::Log,
             has_pipeline: false,
-            real_leader_outlives_lease: false,
+            real_leader_steps_down_late: false,
             replicas: Vec::new(),
             versions: Versions::default(),
             operations: Vec::new(),

@@ -14,7 +14,7 @@ use crate::{
 use quorate_core::{
     consistency::{Finding, Guarantee, Untested},
     scenario::{Replication, Scenario},
-    search::{Failure, Phase, Property, Question, Report, Story},
+    search::{Failure, Phase, Question, Report, Story},
     storage::conflict::Conflict,
 };
 
@@ -26,7 +26,7 @@ pub(super) fn of(study: &Study, shown: Option<&Replay>) -> Headline {
     let report = study.report();
     let (title, second) = match (&study.refusal, report.story.as_ref().zip(shown)) {
         (Some(why), _) => ("Can’t search this cluster".into(), format!("{}.", capital(why))),
-        _ if study.is_searching() => searching(&report, study.question.property),
+        _ if study.is_searching() => searching(study, &report),
         (_, Some((story, replay))) => found(study, &report, story, replay),
         _ if study.stranded.is_some() => stranded(study, &report),
         _ if study.was_cancelled => {
@@ -38,7 +38,7 @@ pub(super) fn of(study: &Study, shown: Option<&Replay>) -> Headline {
     Headline { title, second }
 }
 
-fn searching(report: &Report, property: Property) -> (String, String) {
+fn searching(study: &Study, report: &Report) -> (String, String) {
     let title = match (report.phase, report.levels.len()) {
         (Phase::Shrinking | Phase::Done, _) => "Making the story simpler".into(),
         (Phase::Random, _) | (_, 0 | 1) => "Searching for the shortest story".into(),
@@ -51,10 +51,12 @@ fn searching(report: &Report, property: Property) -> (String, String) {
             "Quorate has found one, and removes what it doesn’t need.".into()
         }
         (Some(_), _) => "Quorate has found a story, and looks for a shorter one.".into(),
-        (None, Some(single)) if single.is_complete() && single.tally.violated == 0 => {
+        (None, Some(single))
+            if single.is_complete() && single.tally.violated == 0 && danger(study).is_none() =>
+        {
             format!(
                 "No single failure {}. Quorate tried {}.",
-                words::of(property).harm,
+                words::of(study.question.property).harm,
                 counted(single.tally.total())
             )
         }

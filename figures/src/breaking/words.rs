@@ -62,7 +62,7 @@ pub(super) fn failures(count: usize) -> String {
 pub(super) fn untested(question: &Question) -> String {
     let too_little = too_little(question.property);
     if may_reach_gap(question) {
-        format!("the primary was paused for long, or {too_little}")
+        format!("the leader had a long pause, or {too_little}")
     } else {
         too_little.into()
     }
@@ -71,7 +71,7 @@ pub(super) fn untested(question: &Question) -> String {
 /// True if a story of this search can pause a leader whose real counterpart would then do worse.
 pub(super) fn may_reach_gap(Question { base, bounds, .. }: &Question) -> bool {
     let has_own_pause = base.experiment().script().iter().any(|line| matches!(line.verb, Verb::Pause(..)));
-    base.modes().first().is_some_and(Mode::real_leader_outlives_lease)
+    base.modes().first().is_some_and(Mode::real_leader_steps_down_late)
         && (has_own_pause || bounds.kinds.contains(&FailureKind::Pause))
 }
 

@@ -1,5 +1,5 @@
-//! A real PostgreSQL primary under Patroni takes writes when it wakes from a long pause, and loses them. Ours refuses them, so
-//! nothing may count such a run as passed.
+//! A real PostgreSQL primary under Patroni takes writes when it wakes from a long pause, and loses them. So does a Redis master
+//! under Sentinel. Ours refuse them, so nothing may count such a run as passed.
 
 use quorate_core::{
     consistency::{self, Finding, Guarantee, Untested},
@@ -25,6 +25,9 @@ fn only_a_primary_that_wakes_without_its_lease_goes_untested() {
         (patroni, "2s.pause.n1.25s", true),
         ("sys=postgresql.14&set=sm.quorum", "2s.pause.n1.45s", true),
         (patroni, "2s.kill.n1_36s.pause.n2.41s_36s.pause.n3.41s", true),
+        ("sys=redis.8-0&set=daf.5000", "2s.pause.n1.12s", true),
+        ("sys=valkey&set=daf.5000", "2s.pause.n1.12s", true),
+        ("sys=redis.8-0&set=daf.5000", "2s.pause.n1.2s", false),
         (patroni, "2s.pause.n1.500", false),
         (patroni, "2s.pause.n1.500_10s.crash.n1", false),
         (patroni, "2s.pause.n1.200s", false),

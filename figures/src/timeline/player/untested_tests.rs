@@ -32,13 +32,14 @@ fn no_text_says_that_a_paused_primary_lost_nothing() {
         ));
         let (headline, lanes) = (text::headline(&playback, playback.until_ns()), playback.lanes());
         let lane = text::description(&lanes, u64::MAX);
-        format!("{} {} {} {lane}", text::tally(&playback, 0).0, headline.title, headline.second)
+        let lost = &text::modes(&lanes, u64::MAX).rows[0][3];
+        format!("{} {} {} {lane} Lost: {lost}", text::tally(&playback, 0).0, headline.title, headline.second)
     };
     let [crash, pause] = ["crash.n1", "pause.n1.53s"].map(texts);
-    for praise in ["✓", "No acknowledged write was lost", "0 lost"] {
+    for praise in ["✓", "No acknowledged write was lost", "0 lost", "Lost: 0"] {
         assert!(crash.contains(praise) && !pause.contains(praise), "{praise}\n{crash}\n{pause}");
     }
-    assert!(pause.starts_with("not tested") && pause.contains("A real primary"), "{pause}");
+    assert!(pause.starts_with("not tested") && pause.contains("A real server"), "{pause}");
 }
 
 #[test]

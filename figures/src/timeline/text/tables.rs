@@ -5,6 +5,7 @@ use crate::{
     text::{Sheet, counted},
     timeline::{Lane, text::span},
 };
+use quorate_core::consistency::Untested;
 use quorate_core::scenario::Scenario;
 use quorate_core::trace::{Event, EventKind, MessageAt, OpAt};
 
@@ -70,7 +71,7 @@ pub fn modes(lanes: &[Lane<'_>], until_ns: u64) -> Sheet {
             lane.title.clone(),
             facts.mean_ns.map_or_else(|| "–".into(), span),
             format!("{} of {}", facts.acknowledged, facts.writes),
-            counted(facts.lost.into()),
+            if is_loss_untested(lane, facts.lost) { "not tested".into() } else { counted(facts.lost.into()) },
             span(leaderless_ns(lane, until_ns)),
         ]
     };
@@ -78,6 +79,11 @@ pub fn modes(lanes: &[Lane<'_>], until_ns: u64) -> Sheet {
         heads: &["Mode", "A write takes", "Acknowledged", "Lost", "Without a leader"],
         rows: lanes.iter().map(row).collect(),
     }
+}
+
+/// True if nothing was lost here, but the real system could have lost writes.
+fn is_loss_untested(lane: &Lane<'_>, lost: u32) -> bool {
+    lost == 0 && Untested::gap_in_model(lane.trace).is_some()
 }
 
 pub fn modes_exact(lanes: &[Lane<'_>], until_ns: u64) -> Sheet {
@@ -88,7 +94,7 @@ pub fn modes_exact(lanes: &[Lane<'_>], until_ns: u64) -> Sheet {
             facts.mean_ns.map_or_else(String::new, |mean_ns| mean_ns.to_string()),
             facts.writes.to_string(),
             facts.acknowledged.to_string(),
-            facts.lost.to_string(),
+            if is_loss_untested(lane, facts.lost) { String::new() } else { facts.lost.to_string() },
             story::names_of_lost(lane, until_ns).join(" "),
             leaderless_ns(lane, until_ns).to_string(),
         ]
