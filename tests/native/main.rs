@@ -14,6 +14,7 @@ mod history_page;
 mod latency;
 mod layers;
 mod load;
+mod metrics;
 mod papers;
 mod placement;
 mod presets;

@@ -2,11 +2,22 @@
 //! carry only that number. A change that can't finish holds up the later ones.
 
 use crate::{
-    scenario::MemberChange,
     sim::Effects,
     trace::{ActorAt, Standing},
+    util::NodeId,
 };
 use alloc::vec::Vec;
+
+/// A node joins, leaves, or takes the place of another.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct MemberChange<Id = NodeId> {
+    /// The index of the first script line that asks for the change.
+    pub line: usize,
+    pub joins: Option<Id>,
+    pub leaves: Option<Id>,
+    /// True if the leaving node is down. In that case it never restarts, and its data is gone.
+    pub is_dead: bool,
+}
 
 /// The membership changes in a run. Empty if the members stay the same.
 #[derive(Clone, Debug, Default)]

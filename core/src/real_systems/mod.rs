@@ -37,12 +37,13 @@ mod scylladb;
 mod system;
 mod voldemort;
 
+pub use crate::trace::Words;
 pub use alike::alike;
 pub use chosen::Chosen;
 pub use config_file::{ConfigFile, ConfigLine, LineEffect, UnnamedSetting};
 pub use incident::Incident;
 pub use multi_leader::{CASSANDRA_IN_TWO_DCS, MULTI_LEADER, multi_leader_manual};
-pub use system::{Manual, Protocol, Source, System, SystemSetting, Values, Words};
+pub use system::{Manual, Protocol, Source, System, SystemSetting, Values};
 
 use crate::metrics::Gauge;
 

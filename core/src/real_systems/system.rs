@@ -2,6 +2,7 @@ use super::{Chosen, Incident};
 use crate::{
     protocol::{leader_follower, leaderless, multi_leader},
     storage::conflict::Conflict,
+    trace::Words,
 };
 use alloc::{
     format,
@@ -45,21 +46,6 @@ pub enum Protocol {
     Leader(fn(&Chosen, &mut leader_follower::Rules)),
     Leaderless(fn(&Chosen, &mut leaderless::Rules)),
     MultiLeader(fn(&Chosen) -> (Conflict, multi_leader::Rules)),
-}
-
-/// A system's terms for the parts of a cluster.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Words {
-    pub leader: &'static str,
-    pub follower: &'static str,
-    pub followers: &'static str,
-    pub partition: &'static str,
-}
-
-impl Words {
-    /// The words that Quorate uses if no system is chosen.
-    pub const OURS: Words =
-        Words { leader: "leader", follower: "follower", followers: "followers", partition: "partition" };
 }
 
 /// A page of a manual, a paper, or a file of the system's source code.

@@ -18,6 +18,7 @@ mod run;
 mod scheme_comparison;
 mod simulation;
 mod theory;
+pub(crate) mod worlds;
 
 pub use balanced_tokens::balanced_tokens;
 pub use customers::Customers;

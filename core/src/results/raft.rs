@@ -5,8 +5,8 @@ use crate::{
     protocol::raft::{
         Breach, Bug, Entry, Event, Log, Node, Payload, Raft, Role, Safety, Server, ServerId, Servers,
     },
+    results::worlds::raft_world,
     scenario::Scenario,
-    sim::setup::raft_world,
     trace::{Actor, ActorAt, OpAt, Trace},
 };
 use alloc::{rc::Rc, string::String, vec::Vec};

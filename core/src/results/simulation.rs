@@ -1,7 +1,7 @@
-//! Simulates a scenario over time, once for each of its modes. [`sim`](crate::sim) turns the scenario into a cluster; this module
+//! Simulates a scenario over time, once for each of its modes. `worlds` turns the scenario into a cluster; this module
 //! runs it and keeps the trace.
 
-use crate::sim::setup::{leader_world, leaderless_world, multi_leader_world, raft_world};
+use super::worlds::{leader_world, leaderless_world, multi_leader_world, raft_world};
 use crate::{
     protocol::{
         leader_follower::{Bug, LeaderFollower},

@@ -3,21 +3,13 @@
 
 use super::{Cluster, Experiment, Mode, Replication, SchemeKind, Verb};
 use crate::{
-    protocol::leader_follower::{Fence, Judge, ReadConcern, Waits},
+    protocol::{
+        MemberChange,
+        leader_follower::{Fence, Judge, ReadConcern, Waits},
+    },
     util::{NodeId, Unit, limit},
 };
 use alloc::{format, string::String, vec::Vec};
-
-/// A node joins, leaves, or takes the place of another.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct MemberChange<Id = NodeId> {
-    /// The index of the first script line that asks for the change.
-    pub line: usize,
-    pub joins: Option<Id>,
-    pub leaves: Option<Id>,
-    /// True if the leaving node is down. In that case it never restarts, and its data is gone.
-    pub is_dead: bool,
-}
 
 /// The membership changes that a script asks for, in order.
 #[derive(Clone, Debug, Default)]

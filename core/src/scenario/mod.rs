@@ -52,6 +52,7 @@ mod system;
 mod text;
 mod vocabulary;
 
+pub use crate::protocol::MemberChange;
 pub use crate::workload::Attachment;
 pub use address::{Parsed, parse};
 pub use clock_options::{ClockOptions, ClockStory, Safeguard};
@@ -65,7 +66,7 @@ pub use group_options::GroupOptions;
 pub use keys::{Generated, Keys};
 pub use kind::{PlacementKind, SchemeKind};
 pub use load_options::{Backoff, Case, Cure, KeyLayout, LoadOptions, ServiceTime};
-pub use members::{MemberChange, MemberPlan};
+pub use members::MemberPlan;
 pub use merging_options::{DataKind, MergeMethod, MergingOptions, OfflineChange, OfflineEdit};
 pub use mode::Mode;
 pub use model::{Scenario, TextSize, Theme};

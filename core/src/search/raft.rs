@@ -8,9 +8,10 @@ use super::{
 use crate::{
     consistency::{self, Finding, Guarantee, Violation, history::History},
     protocol::raft::{Log, Payload, Role},
+    results::worlds::raft_world,
     results::{RaftRun, Simulation},
     scenario::{Scenario, Verb},
-    sim::{Peer, setup::raft_world},
+    sim::Peer,
     trace::{Actor, Arrival, Ended, EventKind, Message, Names, OpAt, Trace, time_text},
     util::{NodeId, limit},
 };

@@ -3,9 +3,9 @@
 use super::{PlantedBug, Property, Question, TimedFailure, failure::with_failures, raft};
 use crate::{
     consistency::{self, Finding, Untested, Violation},
-    results::Simulation,
+    results::{Simulation, worlds::multi_leader_world},
     scenario::{Replication, Scenario},
-    sim::{Machine, Peer, World, setup::multi_leader_world},
+    sim::{Machine, Peer, World},
     trace::{Actor, Ended, Trace},
     util::{Pace, limit},
 };

@@ -1,9 +1,8 @@
 use super::{
     Actor, ActorAt, Event, EventKind, Message, MessageAt, OpAt, OpKind, Operation, Standing, TextAt, Texts,
-    Topic, VersionAt, Versions,
+    Topic, VersionAt, Versions, Words,
 };
 use crate::{
-    real_systems::Words,
     storage::log::Func,
     util::{IdMap, IdSet, NodeId, PartitionId, Unit},
 };

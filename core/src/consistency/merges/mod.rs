@@ -204,21 +204,3 @@ fn acknowledged(trace: &Trace) -> impl Iterator<Item = VersionAt> {
         .filter(|(_, version)| trace.operation(version.op).outcome == Outcome::Ok)
         .map(|(at, _)| at)
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::{results::Simulation, scenario::parse};
-
-    #[test]
-    fn each_letter_of_a_merged_text_names_the_leader_that_inserted_it() {
-        let scenario = parse("v=1&s=train").scenario;
-        let simulation =
-            Simulation::with_several_leaders(&scenario, scenario.modes()[0].clone(), None).unwrap();
-        let trace = simulation.trace();
-        let letters = Merges::new(trace).all.last().unwrap().letters(trace);
-        let text: Vec<_> =
-            letters.iter().map(|(letter, by)| alloc::format!("{letter}:{}", trace.name(*by))).collect();
-        assert_eq!(text.join(" "), "h:n1 e:n1 l:n1 l:n1 o:n1 !:n2");
-    }
-}
