@@ -1,5 +1,5 @@
 // Makes a tool's page interactive. The tool runs in a worker: this script sends it the reader's input and renders its replies. See
-// figures/src/tool/mod.rs for the attributes that this script relies on.
+// figures/kit/src/tool/mod.rs for the attributes that this script relies on.
 import { patch } from "./patch.js";
 
 const tool = document.getElementById("tool");

@@ -72,38 +72,19 @@
 #![no_std]
 #![forbid(unsafe_code)]
 
-extern crate alloc;
-
-pub mod anti_entropy;
-pub mod clocks;
-pub mod consistency;
-pub mod crdt;
-pub mod failure_detector;
-pub mod fault_tolerance;
-pub mod forecast;
-pub mod hash;
-pub mod key_lookup;
-pub mod load;
-pub mod metrics;
-pub mod multi_raft;
-pub mod own_cluster;
-pub mod partition;
-pub mod pbs;
-pub mod placement;
-pub mod protocol;
-pub mod queries;
-pub mod quorum;
-pub mod ranges;
-pub mod real_systems;
-pub mod recorded;
-pub mod resharding;
-pub mod results;
-pub mod scenario;
-pub mod search;
-pub mod sim;
-pub mod storage;
-pub mod topology;
-pub mod trace;
-pub mod transactions;
-pub mod util;
-pub mod workload;
+#[doc(inline)]
+pub use quorate_cluster::own_cluster;
+#[doc(inline)]
+pub use quorate_history::{anti_entropy, consistency, crdt, metrics, storage, trace};
+#[doc(inline)]
+pub use quorate_keys::key_lookup;
+#[doc(inline)]
+pub use quorate_model::{
+    clocks, forecast, load, multi_raft, queries, ranges, real_systems, resharding, results, scenario, search,
+};
+#[doc(inline)]
+pub use quorate_placement::{fault_tolerance, hash, partition, placement, quorum, topology, util, workload};
+#[doc(inline)]
+pub use quorate_protocols::{failure_detector, pbs, protocol, sim, transactions};
+#[doc(inline)]
+pub use quorate_recorded::recorded;

@@ -1,14 +1,14 @@
 //! Draws every view of the given addresses, or of every example, into a folder:
 //! `cargo run -p quorate-figures --example draw -- OUT WIDTH [ADDRESS…]`.
 
-use quorate_core::{
-    results::Run,
-    scenario::{parse, preset},
-};
+use quorate_figures::catalog;
 use quorate_figures::{
     Shared,
     picture::{Palette, to_svg},
-    view::{Results, View},
+};
+use quorate_model::{
+    results::Run,
+    scenario::{parse, preset},
 };
 
 fn main() -> std::io::Result<()> {
@@ -21,8 +21,8 @@ fn main() -> std::io::Result<()> {
     let examples = preset::all().map(|preset| (preset.id.into(), format!("v=1&s={}", preset.id)));
     let addresses = if given.is_empty() { examples.collect() } else { given };
     for (name, address) in addresses {
-        let results = Results::for_picture(Shared::new(Run::new(parse(&address).scenario)));
-        for view in View::shown(results.run.scenario()) {
+        let results = catalog::results_for(Shared::new(Run::new(parse(&address).scenario)));
+        for view in catalog::shown_views(results.run.scenario()) {
             let Some(picture) = (view.picture)(&results, width) else { continue };
             for (theme, palette) in [("light", Palette::Light), ("dark", Palette::Dark)] {
                 std::fs::write(format!("{out}/{name}-{}-{theme}.svg", view.id()), to_svg(&picture, palette))?;

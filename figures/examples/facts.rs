@@ -1,7 +1,7 @@
 //! Prints the texts about the given addresses, or about every example: `cargo run -p quorate-figures --example facts --
 //! [ADDRESS…]`.
 
-use quorate_core::{
+use quorate_model::{
     results::Run,
     scenario::{parse, preset},
 };

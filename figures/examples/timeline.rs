@@ -1,11 +1,6 @@
 //! Draws sequence diagrams of handwritten runs into a folder:
 //! `cargo run -p quorate-figures --features samples --example timeline -- OUT`.
 
-use quorate_core::metrics::Spans;
-use quorate_core::{
-    protocol::leader_follower::{Ack, Stage, Waits},
-    trace::{Moment, OpAt, Trace},
-};
 use quorate_figures::{
     picture::{Palette, to_svg},
     timeline::{
@@ -13,6 +8,11 @@ use quorate_figures::{
         sample::{self, MS},
         sequence,
     },
+};
+use quorate_model::metrics::Spans;
+use quorate_model::{
+    protocol::leader_follower::{Ack, Stage, Waits},
+    trace::{Moment, OpAt, Trace},
 };
 
 fn main() -> std::io::Result<()> {
@@ -51,7 +51,7 @@ fn main() -> std::io::Result<()> {
     let lane = [Lane { trace: &many, spans: &spans, ..lanes[1].clone() }];
     let all = View { from_ns: 0, to_ns: many.end_ns, ..view };
     draw("dense", &lane, all, Options { has_legend: true, ..Options::default() }, 744.0, Palette::Light)?;
-    let scenario = quorate_core::scenario::parse("v=1&s=crash-modes").scenario;
+    let scenario = quorate_model::scenario::parse("v=1&s=crash-modes").scenario;
     for sheet in [
         quorate_figures::timeline::text::modes(&lanes, 52 * MS),
         quorate_figures::timeline::text::nodes(lanes[0].trace, &Moment::new(lanes[0].trace, 52 * MS)),

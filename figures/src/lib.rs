@@ -1,6 +1,6 @@
 //! Everything a reader sees, generated without a browser: pictures, charts and texts.
 //!
-//! Each view is a folder. It turns results from `quorate-core` into a [`Picture`](picture::Element), a small tree of SVG elements.
+//! Each view is a folder in one of the crates that this one passes on. It turns results from `quorate-core` into a [`Picture`](picture::Element), a small tree of SVG elements.
 //! The page puts that tree into the document; posters, exports and tests write it as text.
 //!
 //! The views:
@@ -22,7 +22,6 @@
 //! - [`quorums`]: which reads overlap which writes.
 //! - [`stale_reads`]: how long a read can miss a write.
 //! - [`merkle`]: how two replicas find their differences.
-//! - [`forecast`]: how many writes will be lost in a year, in plain words.
 //! - [`history`]: whether the answers that clients got are linearizable.
 //!
 //! Shared by all views:
@@ -33,52 +32,24 @@
 //! - [`example_search`]: searches the examples.
 //! - [`embedding`]: code to show a figure in another page.
 //! - [`tool`]: the common interface of the pages under "Tools".
-//! - [`systems`]: real databases by name, and what happens to them in an incident.
-//! - [`report`]: a design review on one page.
-//! - [`keys`]: the page that follows one key through a real system.
-//! - [`breaking`]: the page that searches for the shortest story that breaks a guarantee.
-//! - [`history_check`]: the page that judges a recorded history.
 //! - [`lesson`]: the figures of lessons, as HTML.
 //! - [`picture`]: the tree of elements, colours, and how they are written as text.
 //! - [`chart`]: bars and curves, drawn by plotters.
 //! - [`text`]: formatting for numbers, names and tables.
 
-pub mod board;
-pub mod breaking;
 pub mod catalog;
-pub mod chart;
-pub mod clocks;
-pub mod cluster;
-pub mod commit;
-pub mod elections;
-pub mod embedding;
 pub mod example_search;
-pub mod forecast;
-pub mod groups;
-pub mod history;
-pub mod history_check;
-pub mod hot_spots;
-pub mod keys;
-pub mod leaders;
 pub mod lesson;
-pub mod merging;
-pub mod merkle;
-pub mod moving;
-pub mod picture;
-pub mod queries;
-pub mod quorums;
-pub mod racks;
-pub mod ranges;
-pub mod report;
-pub mod ring;
-mod shared;
-pub mod stale_reads;
-pub mod systems;
-pub mod text;
-mod time_scale;
-pub mod timeline;
-pub mod tool;
-pub mod versions;
-pub mod view;
 
-pub use shared::Shared;
+#[doc(inline)]
+pub use quorate_boards::{
+    clocks, commit, elections, groups, hot_spots, leaders, merging, moving, queries, ranges,
+};
+#[doc(inline)]
+pub use quorate_kit::{
+    Shared, board, chart, embedding, history, marks, picture, player, text, time_scale, tool, view,
+};
+#[doc(inline)]
+pub use quorate_placement_views::{merkle, quorums, racks, ring, stale_reads};
+#[doc(inline)]
+pub use quorate_timeline::{timeline, versions};

@@ -7,8 +7,11 @@ use crate::value::Value;
 use crate::words::words;
 use quorate_core::results::Run;
 use quorate_core::scenario::{self, Edit, Pane, Scenario, Theme};
-use quorate_figures::picture::{self, Drawing, Palette, Picture};
 use quorate_figures::ring::Size;
+use quorate_figures::{
+    catalog::{self, Drawing, Picture},
+    picture::Palette,
+};
 use serde::{Deserialize, Serialize};
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
@@ -161,7 +164,7 @@ impl Svg {
             has_legend: options.legend.unwrap_or(true),
             ..Drawing::new(size, palette)
         };
-        Svg(picture::render(&Run::new(scenario), picture, drawing))
+        Svg(catalog::render(&Run::new(scenario), picture, drawing))
     }
 }
 

@@ -6,8 +6,8 @@ use minijinja::{Value, context};
 use quorate_core::real_systems::{Incident, MULTI_LEADER, SYSTEMS};
 use quorate_core::scenario::{Preset, preset};
 use quorate_figures::example_search::{keywords, synonyms};
-use quorate_figures::systems::in_words_of;
 use quorate_figures::text::glossary::Term;
+use quorate_figures::text::in_words_of;
 
 use crate::path::{Lesson, sketch};
 use crate::{Page, markdown};

@@ -5,8 +5,9 @@ use quorate_core::real_systems::{
     CASSANDRA_IN_TWO_DCS, Chosen, Incident, MULTI_LEADER, SYSTEMS, Source, System, SystemSetting, Values,
 };
 use quorate_figures::picture::{Element, to_html};
-use quorate_figures::systems::{self, in_words_of};
+use quorate_figures::text::in_words_of;
 use quorate_figures::tool::tags::prose;
+use quorate_tool_systems::systems;
 
 use crate::frame::Templates;
 use crate::tools::ToolPage;

@@ -3,7 +3,10 @@
 use minijinja::{Value, context};
 use quorate_figures::picture::to_html;
 use quorate_figures::tool::Tool;
-use quorate_figures::{breaking, cluster, history_check, keys, report};
+use quorate_tool_cluster::cluster;
+use quorate_tool_histories::history_check;
+use quorate_tool_keys::keys;
+use quorate_tool_systems::{breaking, report};
 
 use crate::frame::Templates;
 use crate::path::{self, Lesson};

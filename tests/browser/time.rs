@@ -36,10 +36,7 @@ fn at(state: &State, ms: u64) -> State {
 fn shows(reader: &Reader, state: &State) -> Outcome {
     let playback = playback(state);
     let at_ns = state.scenario().experiment().moment_ns();
-    reader.says(
-        ".player .instant",
-        &quorate_figures::timeline::text::position_in_run(at_ns, playback.until_ns()),
-    )?;
+    reader.says(".player .instant", &quorate_figures::text::position_in_run(at_ns, playback.until_ns()))?;
     let headline = quorate_figures::timeline::text::headline(&playback, at_ns);
     let told = [
         ("h1", headline.title),
@@ -110,10 +107,7 @@ fn stepping_through_a_run_by_keyboard_adds_no_undo_step() -> Outcome {
         reader.keys(key)?;
         here = to;
         reader
-            .says(
-                ".player .instant",
-                &quorate_figures::timeline::text::position_in_run(to, playback.until_ns()),
-            )
+            .says(".player .instant", &quorate_figures::text::position_in_run(to, playback.until_ns()))
             .map_err(|failure| Failure::new(format!("{key}: {failure:?}")))?;
     }
     assert_eq!(here, playback.until_ns());
@@ -146,10 +140,10 @@ fn the_toolbar_is_one_tab_stop_navigated_by_arrow_keys() -> Outcome {
     assert_eq!(reader.focus()?, "instant");
     reader.keys("{Shift+Tab}")?;
     assert_eq!(reader.focus()?, "step-back", "where it was left");
-    reader.says(".player .instant", &quorate_figures::timeline::text::position_in_run(until, until))?;
+    reader.says(".player .instant", &quorate_figures::text::position_in_run(until, until))?;
     reader.keys("{Enter}")?;
     let last = playback(&start).previous_step(until);
-    reader.says(".player .instant", &quorate_figures::timeline::text::position_in_run(last, until))?;
+    reader.says(".player .instant", &quorate_figures::text::position_in_run(last, until))?;
     Ok(())
 }
 
@@ -223,7 +217,7 @@ fn reduced_motion_plays_in_steps_and_stops_at_the_end() -> Outcome {
     let steps: Vec<String> = [0]
         .iter()
         .chain(playback.steps())
-        .map(|ns| plain(&quorate_figures::timeline::text::position_in_run(*ns, playback.until_ns())))
+        .map(|ns| plain(&quorate_figures::text::position_in_run(*ns, playback.until_ns())))
         .collect();
     reader.find("select[name=speed] option[value='7']")?.click()?;
     reader.press("play")?;

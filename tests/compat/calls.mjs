@@ -21,8 +21,8 @@ export const goodCalls = (quorate, words) => [
   ...guarantees(),
   ...merges(),
   ...simulations(words),
-  ...samples("figures/src/history_check/samples").map((text) => ["check", text]),
-  ...samples("figures/src/cluster/input/samples").map((text) => ["readCluster", text]),
+  ...samples("tools/histories/src/history_check/samples").map((text) => ["check", text]),
+  ...samples("tools/cluster/src/cluster/input/samples").map((text) => ["readCluster", text]),
 ];
 
 /** Calls that must be refused, with the same code and field in every release. */

@@ -1,7 +1,7 @@
 // Records what a release offers, in releases/<version>/. Run it on the release's commit, after `cargo xtask build`.
-// Usage: node tests/compat/record.mjs [--dist FOLDER] [--xtask PROGRAM] [--rustdoc quorate_core.json]
+// Usage: node tests/compat/record.mjs [--dist FOLDER] [--xtask PROGRAM]
 import { execFileSync } from "node:child_process";
-import { appendFileSync, readFileSync } from "node:fs";
+import { appendFileSync, existsSync, readFileSync, readdirSync } from "node:fs";
 import { parseArgs } from "node:util";
 import { BAD_CALLS, addressCalls, goodCalls } from "./calls.mjs";
 import { programFor } from "./core-paths/program.mjs";
@@ -13,7 +13,7 @@ import { refuseIfRecorded, writeRelease } from "./release.mjs";
 import { Site } from "./site.mjs";
 import { restoredState } from "./tool.mjs";
 
-const { dist, xtask, rustdoc } = parseArgs({ options: { ...OPTIONS, rustdoc: { type: "string" } } }).values;
+const { dist, xtask } = parseArgs({ options: OPTIONS }).values;
 const site = new Site(dist);
 const quorate = await site.package();
 const version = quorate.version();
@@ -58,11 +58,13 @@ async function recordLinks() {
   return recorded;
 }
 
+/** Rustdoc's JSON of `quorate-core`, and then of the crates inside its folder. */
 function coreDocs() {
-  if (!rustdoc) {
+  const isCrate = (name) => existsSync(inRepository(`core/${name}/Cargo.toml`));
+  return ["core", ...readdirSync(inRepository("core")).filter(isCrate)].map((name) => {
     // Rustdoc's JSON is unstable. RUSTC_BOOTSTRAP allows it on our pinned toolchain.
-    const args = "rustdoc -p quorate-core --lib -- -Z unstable-options --output-format json".split(" ");
+    const args = `rustdoc -p quorate-${name} --lib -- -Z unstable-options --output-format json`.split(" ");
     execFileSync("cargo", args, { cwd: inRepository(""), env: { ...process.env, RUSTC_BOOTSTRAP: "1" }, stdio: "inherit" });
-  }
-  return JSON.parse(readFileSync(rustdoc ?? `${TARGET}/doc/quorate_core.json`, "utf8"));
+    return JSON.parse(readFileSync(`${TARGET}/doc/quorate_${name}.json`, "utf8"));
+  });
 }

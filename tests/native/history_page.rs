@@ -6,15 +6,15 @@ use quorate_core::{
     scenario::parse,
 };
 use quorate_figures::{
-    history_check::Page,
     picture::to_html,
     tool::{Command, Tool},
 };
+use quorate_tool_histories::history_check::Page;
 use std::fmt::Write;
 
-const STALE_READ: &str = include_str!("../../figures/src/history_check/samples/stale-read.csv");
-const LUCKY_RUN: &str = include_str!("../../figures/src/history_check/samples/lucky-run.csv");
-const WRITE_SKEW: &str = include_str!("../../figures/src/history_check/samples/write-skew.edn");
+const STALE_READ: &str = include_str!("../../tools/histories/src/history_check/samples/stale-read.csv");
+const LUCKY_RUN: &str = include_str!("../../tools/histories/src/history_check/samples/lucky-run.csv");
+const WRITE_SKEW: &str = include_str!("../../tools/histories/src/history_check/samples/write-skew.edn");
 const HEADER: &str = "client,action,value,start,end,key\n";
 
 /// A simulated run as CSV, with its writes numbered from 1.

@@ -1,11 +1,43 @@
-//! Dependencies point one way: `core` ← `figures` ← `web`, `tools` and `js`. Only the last three deal with JavaScript.
+//! Dependencies point one way, as the picture in `ARCHITECTURE.md` shows, and each crate stays small enough to read.
 
-use std::{collections::BTreeSet, fs, path::Path};
+use std::{
+    collections::BTreeSet,
+    fs,
+    path::{Path, PathBuf},
+};
+
+const MAX_LINES: usize = 35_000;
+const BROWSER: [&str; 7] =
+    ["wasm-bindgen", "js-sys", "web-sys", "yew", "gloo-events", "gloo-timers", "getrandom"];
+
+/// Each crate's folder, and our crates that it uses, without their prefix `quorate-`. None of these may know a browser.
+const LAYERS: [(&str, &str); 17] = [
+    ("core/placement", ""),
+    ("core/history", "placement"),
+    ("core/protocols", "placement history"),
+    ("core/model", "placement history protocols"),
+    ("core/keys", "placement"),
+    ("core/recorded", "placement history"),
+    ("core/cluster", "placement model"),
+    ("core", "placement history protocols model keys recorded cluster"),
+    ("figures/kit", "model"),
+    ("figures/placement", "model kit"),
+    ("figures/timeline", "model kit placement-views"),
+    ("figures/boards", "model kit timeline"),
+    ("figures", "model kit placement-views timeline boards"),
+    ("tools/cluster", "model kit cluster"),
+    ("tools/histories", "model kit recorded"),
+    ("tools/keys", "model kit keys"),
+    ("tools/systems", "model kit timeline"),
+];
+
+fn path(folder: &str) -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("..").join(folder)
+}
 
 /// The packages that a crate lists in any of its `[dependencies]` tables.
 fn dependencies(folder: &str) -> BTreeSet<String> {
-    let manifest = Path::new(env!("CARGO_MANIFEST_DIR")).join("..").join(folder).join("Cargo.toml");
-    let manifest = fs::read_to_string(&manifest).expect("each crate has a manifest");
+    let manifest = fs::read_to_string(path(folder).join("Cargo.toml")).expect("each crate has a manifest");
     let mut is_dependencies = false;
     let mut names = BTreeSet::new();
     for line in manifest.lines() {
@@ -19,23 +51,46 @@ fn dependencies(folder: &str) -> BTreeSet<String> {
     names
 }
 
-#[test]
-fn core_and_figures_know_neither_the_layers_above_them_nor_a_browser() {
-    let browser = ["wasm-bindgen", "js-sys", "web-sys", "yew", "gloo-events", "gloo-timers", "getrandom"];
-    let above_core = &["quorate-figures", "quorate-web", "quorate-tools", "quorate-js"];
-    for (folder, above) in [("core", &above_core[..]), ("figures", &above_core[1..])] {
-        let dependencies = dependencies(folder);
-        for forbidden in above.iter().chain(&browser) {
-            assert!(!dependencies.contains(*forbidden), "{folder} must not depend on {forbidden}");
-        }
+fn children(folder: &Path) -> impl Iterator<Item = PathBuf> + use<> {
+    fs::read_dir(folder).expect("a folder").map(|entry| entry.expect("an entry").path())
+}
+
+fn lines(path: &Path) -> usize {
+    if path.is_dir() {
+        children(path).map(|child| lines(&child)).sum()
+    } else if path.extension().is_some_and(|extension| extension == "rs") {
+        fs::read_to_string(path).expect("source code").lines().count()
+    } else {
+        0
     }
-    assert!(
-        dependencies("web").contains("quorate-figures") && dependencies("figures").contains("quorate-core")
-    );
 }
 
 #[test]
-fn the_page_and_the_javascript_module_do_not_need_each_other() {
+fn each_crate_uses_only_its_layers_and_knows_no_browser() {
+    for (folder, expected) in LAYERS {
+        let dependencies = dependencies(folder);
+        let ours: BTreeSet<&str> =
+            dependencies.iter().filter_map(|name| name.strip_prefix("quorate-")).collect();
+        assert_eq!(ours, expected.split_whitespace().collect(), "{folder}");
+        assert!(BROWSER.iter().all(|name| !dependencies.contains(*name)), "{folder} must not know a browser");
+    }
+}
+
+#[test]
+fn every_crate_has_a_layer_and_a_readable_size() {
+    let nested = ["core", "figures", "tools"].into_iter().flat_map(|folder| children(&path(folder)));
+    for folder in nested.filter(|folder| folder.join("Cargo.toml").is_file()) {
+        assert!(LAYERS.iter().any(|(known, _)| path(known) == folder), "{} has no layer", folder.display());
+    }
+    for folder in LAYERS.map(|(folder, _)| folder).into_iter().chain(["tools", "web", "js", "site"]) {
+        let lines = lines(&path(folder).join("src"));
+        assert!(lines <= MAX_LINES, "{folder} has {lines} lines: split it");
+    }
+}
+
+#[test]
+fn the_page_and_the_javascript_module_need_neither_each_other_nor_a_tool() {
     let (web, js) = (dependencies("web"), dependencies("js"));
     assert!(!web.contains("quorate-js") && !js.contains("quorate-web") && !js.contains("yew"));
+    assert!(web.iter().chain(&js).all(|name| !name.starts_with("quorate-tool")));
 }

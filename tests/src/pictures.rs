@@ -6,7 +6,8 @@ use quorate_core::{
     scenario::parse,
 };
 use quorate_figures::{
-    picture::{Drawing, Element, Palette, Picture, render, to_svg},
+    catalog::{Drawing, Picture, render},
+    picture::{Element, Palette, to_svg},
     racks,
     ring::Size,
 };

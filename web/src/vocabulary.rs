@@ -6,7 +6,7 @@ use crate::{
     parts::{NOT_LOADED, NotLoaded, part, use_loading},
 };
 use quorate_core::scenario::{Pane, Scenario, Vocabulary};
-use quorate_figures::view::Entry;
+use quorate_figures::catalog;
 use std::cell::Cell;
 use yew::prelude::*;
 
@@ -29,7 +29,8 @@ pub(crate) async fn load() -> Result<(), NotLoaded> {
 
 /// True if the page can open an address with what has loaded so far.
 pub(crate) fn can_open(address: &str) -> bool {
-    let is_ring = |scenario: Scenario| Entry::shown(&scenario).all(|entry| entry.pane == Pane::Ring);
+    let is_ring =
+        |scenario: Scenario| catalog::shown_entries(&scenario).all(|entry| entry.pane == Pane::Ring);
     loaded().is_full() || loaded().read(address).is_some_and(is_ring)
 }
 

@@ -13,7 +13,7 @@ pub fn run(names: &[String]) -> Outcome {
         // Optimize everything for speed, as a typical native program would. Our release profile optimizes for size, because the
         // web page uses it.
         Run::cargo("run --profile bench --config profile.bench.opt-level=3")
-            .args(["--config", "profile.bench.package.quorate-core.opt-level=3"])
+            .args(crate::core_crates::opt_level("bench", "3"))
             .args(["--package", "quorate-bench", "--"])
             .args(names)
             .go()

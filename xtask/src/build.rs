@@ -13,10 +13,12 @@ use crate::page::{self, Options, PARTS, PLAYGROUND};
 use crate::parts::join_parts;
 use crate::run::{Run, all, timed};
 use crate::setup::{self, For};
-use crate::{dist, module, root};
+use crate::{core_crates, dist, module, root};
 
 /// Optimizes core for size, which cuts the page by 80 KB and each tool by a sixth. Not used for the JavaScript module, which needs speed.
-const SMALL_CORE: &str = "profile.release.package.quorate-core.opt-level='z'";
+fn small_core() -> impl Iterator<Item = String> {
+    core_crates::opt_level("release", "'z'")
+}
 
 /// Cargo arguments to build the two native programs that generate the site.
 const WRITERS: &str = "build -q -p quorate-bundle -p quorate-site";
@@ -49,7 +51,7 @@ pub fn release_compilers(has_checks: bool) -> [Run; 2] {
     let page =
         compiler("quorate-web", "release").args(["--package=quorate-tools", "--features=quorate-web/split"]);
     let fast = compiler("quorate-js", "release");
-    [page.args(["--config", SMALL_CORE]), fast.args(has_checks.then_some("--package=quorate-everywhere"))]
+    [page.args(small_core()), fast.args(has_checks.then_some("--package=quorate-everywhere"))]
 }
 
 /// The command that lints the page and the tools. It uses the release build's options, so that Cargo can reuse the compiled proc
@@ -58,7 +60,7 @@ pub fn page_linter() -> Run {
     let lint = Run::cargo(
         "clippy --no-deps -p quorate-web -p quorate-tools --target wasm32-unknown-unknown --release --features split",
     );
-    lint.args(["--config", SMALL_CORE, "--", "-D", "warnings"])
+    lint.args(small_core()).args(["--", "-D", "warnings"])
 }
 
 /// Copies the compiled cross-platform checks to the path where the tests expect them.

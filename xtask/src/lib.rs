@@ -7,6 +7,7 @@ pub mod bench;
 pub mod bless;
 pub mod build;
 pub mod check;
+pub mod core_crates;
 pub mod failure;
 pub mod module;
 pub mod page;

@@ -36,7 +36,7 @@ pub fn run(words: &[String]) -> Outcome {
     timed("swarm", "about 1,000 seeds a second and core, after the build", || {
         // Optimize for speed. Our release profile optimizes for size, because the web page uses it.
         Run::cargo("run --profile bench --config profile.bench.opt-level=3 --config profile.bench.lto=false")
-            .args(["--config", "profile.bench.package.quorate-core.opt-level=3"])
+            .args(crate::core_crates::opt_level("bench", "3"))
             .args(["--package", "quorate-tests", "--bin", "swarm", "--"])
             .args(words)
             .go()

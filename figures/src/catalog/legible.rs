@@ -1,34 +1,17 @@
-//! Finds illegible text in a picture: text that is cut off at the edge, overlaps other text, or is crossed by a line.
+//! The texts in the pictures of all examples can be read.
 
 use super::*;
-use crate::{
-    Shared,
-    picture::{Element, Node, Paint, Palette, Value, text_width},
-};
-use quorate_core::scenario::preset;
-
-/// Left, top, right and bottom edge.
-type Area = [f64; 4];
-type Point = (f64, f64);
-
-/// An item in a picture that affects legibility. Items are collected in drawing order.
-enum Drawn {
-    Text(String, Area),
-    Line(Point, Point),
-    /// The bounding box of a filled shape, which hides any lines beneath it.
-    Cover(Area),
-}
+use crate::picture::{Palette, legible::illegible};
+use quorate_model::scenario::preset;
 
 /// The width of a figure on a wide screen and on a phone.
 const WIDTHS: [f64; 2] = [1_216.0, 358.0];
-/// A correction factor for `text_width`, which overestimates.
-const MEASURED: f64 = 0.9;
 
 #[test]
 fn every_text_in_the_picture_of_an_example_is_legible() {
     let mut faults = Vec::new();
     for preset in preset::all() {
-        let results = Results::for_picture(Shared::new(Run::new(preset.scenario())));
+        let results = results_for(Shared::new(Run::new(preset.scenario())));
         for view in VIEWS.into_iter().filter(|view| preset.views.contains(&view.pane)) {
             for width in WIDTHS {
                 let Some(picture) = (view.picture)(&results, width) else { continue };
@@ -48,8 +31,8 @@ fn timelines_say_what_is_written_in_full() {
         ("sloppy", &["x=1", "x=2"]),
     ];
     for (id, labels) in wanted {
-        let scenario = quorate_core::scenario::parse(&format!("v=1&s={id}&modes=1")).scenario;
-        let results = Results::for_picture(Shared::new(Run::new(scenario)));
+        let scenario = quorate_model::scenario::parse(&format!("v=1&s={id}&modes=1")).scenario;
+        let results = results_for(Shared::new(Run::new(scenario)));
         for width in WIDTHS {
             let svg = timeline::VIEW.svg(&results, width, Palette::Light).unwrap();
             for label in labels {
@@ -57,190 +40,4 @@ fn timelines_say_what_is_written_in_full() {
             }
         }
     }
-}
-
-#[test]
-fn texts_that_are_cut_covered_or_crossed_are_found() {
-    let text = |x| Element::text(x, 20.0, "price=12").with("font-size", "13");
-    let picture = |children: Vec<Element>| {
-        illegible(&Element::svg((200.0, 40.0), String::new(), String::new()).children(children))
-    };
-    let line = || Element::line((30.0, 0.0), (30.0, 40.0), Paint::Edge, 1.0);
-    let cover = || Element::rect((5.0, 5.0), (80.0, 20.0)).with("fill", Paint::Paper);
-    assert_eq!(picture(vec![text(10.0), text(100.0)]), [""; 0]);
-    assert_eq!(picture(vec![text(-5.0)]).len(), 1);
-    assert_eq!(picture(vec![text(10.0), text(20.0)]).len(), 1);
-    assert_eq!(picture(vec![line(), text(10.0)]).len(), 1);
-    assert_eq!(picture(vec![line(), cover(), text(10.0)]), [""; 0]);
-    assert_eq!(picture(vec![cover(), text(10.0), line()]).len(), 1);
-}
-
-/// Lists a picture's legibility problems, with a few words on each.
-pub(crate) fn illegible(picture: &Element) -> Vec<String> {
-    let mut drawn = Vec::new();
-    collect(picture, (0.0, 0.0), "start", &mut drawn);
-    let [width, height] = ["width", "height"].map(|name| picture.number(name));
-    let mut faults = Vec::new();
-    for (at, one) in drawn.iter().enumerate() {
-        let Drawn::Text(text, area) = one else { continue };
-        if area[0] < -0.5 || area[1] < -0.5 || area[2] > width + 0.5 || area[3] > height + 0.5 {
-            faults.push(format!("“{text}” is cut"));
-        }
-        if text.ends_with('…') {
-            faults.push(format!("“{text}” is shortened"));
-        }
-        let is_hidden = |from: usize| {
-            let above = drawn.get(from..at).unwrap_or_default();
-            above.iter().any(|other| matches!(other, Drawn::Cover(cover) if contains(cover, area)))
-        };
-        for (number, other) in drawn.iter().enumerate() {
-            match other {
-                Drawn::Text(other, place) if number < at && touch(place, area) => {
-                    faults.push(format!("“{text}” at {area:.0?} is on “{other}” at {place:.0?}"));
-                }
-                Drawn::Line(from, to) if crosses(area, *from, *to) && !is_hidden(number) => {
-                    faults.push(format!("“{text}” is on a line from {from:?} to {to:?}"));
-                }
-                _ => {}
-            }
-        }
-    }
-    faults
-}
-
-fn touch(one: &Area, other: &Area) -> bool {
-    one[0] < other[2] && other[0] < one[2] && one[1] < other[3] && other[1] < one[3]
-}
-
-fn contains(outer: &Area, inner: &Area) -> bool {
-    outer[0] <= inner[0] && outer[1] <= inner[1] && outer[2] >= inner[2] && outer[3] >= inner[3]
-}
-
-/// True if any part of the line is inside the area.
-fn crosses(area: &Area, from: Point, to: Point) -> bool {
-    let (mut first, mut last) = (0.0_f64, 1.0_f64);
-    let axes = [(from.0, to.0, area[0], area[2]), (from.1, to.1, area[1], area[3])];
-    for (start, end, low, high) in axes {
-        let length = end - start;
-        if length.abs() < 1e-9 {
-            if start <= low || start >= high {
-                return false;
-            }
-            continue;
-        }
-        let (one, other) = ((low - start) / length, (high - start) / length);
-        (first, last) = (first.max(one.min(other)), last.min(one.max(other)));
-    }
-    first < last
-}
-
-/// Collects the items that affect legibility. `anchor` is the text alignment inherited from the enclosing group.
-fn collect(element: &Element, (x, y): Point, anchor: &str, drawn: &mut Vec<Drawn>) {
-    let anchor = element.attribute("text-anchor").unwrap_or(anchor);
-    let moved = element.attribute("transform").and_then(|moved| moved.strip_prefix("translate("));
-    let moved = moved.and_then(|moved| moved.trim_end_matches(')').split_once([' ', ',']));
-    let by = moved.map_or((0.0, 0.0), |(x, y)| (x.parse().expect("a number"), y.parse().expect("a number")));
-    let (x, y) = (x + by.0, y + by.1);
-    let paint = |name| match element.attributes().iter().find(|(known, _)| *known == name) {
-        Some((_, Value::Paint(paint))) => Some(*paint),
-        _ => None,
-    };
-    let data = element.attribute("d").unwrap_or_default();
-    if paint("fill").is_some_and(|paint| paint != Paint::None) {
-        let number = |name| element.number(name);
-        match element.tag() {
-            "rect" => {
-                let (left, top) = (number("x") + x, number("y") + y);
-                drawn.push(Drawn::Cover([left, top, left + number("width"), top + number("height")]));
-            }
-            "circle" => {
-                let (x, y, r) = (number("cx") + x, number("cy") + y, number("r"));
-                drawn.push(Drawn::Cover([x - r, y - r, x + r, y + r]));
-            }
-            "path" => drawn.extend(shapes(data, (x, y)).into_iter().map(Drawn::Cover)),
-            _ => {}
-        }
-    }
-    // Hairlines, such as the lines of a grid, may pass behind a text.
-    if element.tag() == "path"
-        && paint("stroke").is_some_and(|paint| !matches!(paint, Paint::None | Paint::Line | Paint::Paper))
-    {
-        drawn.extend(lines(data, (x, y)).into_iter().map(|(from, to)| Drawn::Line(from, to)));
-    }
-    if element.tag() == "text" {
-        drawn.push(text(element, (x, y), anchor));
-        return;
-    }
-    for node in element.nodes() {
-        if let Node::Element(child) = node {
-            collect(child, (x, y), anchor, drawn);
-        }
-    }
-}
-
-fn text(element: &Element, (x, y): Point, anchor: &str) -> Drawn {
-    let size = element.number("font-size");
-    let (mut wording, mut width) = (String::new(), 0.0);
-    let is_bold = element.attribute("font-weight") == Some("700");
-    for node in element.nodes() {
-        let (part, is_bold) = match node {
-            Node::Text(part) => (part.clone(), is_bold),
-            Node::Element(span) => {
-                let part = span.nodes().iter().filter_map(|node| match node {
-                    Node::Text(part) => Some(part.as_str()),
-                    Node::Element(_) => None,
-                });
-                (part.collect(), is_bold || span.attribute("font-weight") == Some("700"))
-            }
-        };
-        width += text_width(&part, size, is_bold) * MEASURED;
-        wording.push_str(&part);
-    }
-    let left = element.number("x") + x;
-    let left = match anchor {
-        "middle" => left - width / 2.0,
-        "end" => left - width,
-        _ => left,
-    };
-    let foot = element.number("y") + y;
-    Drawn::Text(wording, [left, foot - size * 0.7, left + width, foot + size * 0.15])
-}
-
-/// Splits a path into its commands and their numeric arguments.
-fn commands(data: &str) -> Vec<(char, Vec<f64>)> {
-    let starts = data.match_indices(|letter: char| letter.is_ascii_alphabetic());
-    starts
-        .map(|(at, letter)| {
-            let rest = &data[at + 1..];
-            let rest = &rest[..rest.find(|next: char| next.is_ascii_alphabetic()).unwrap_or(rest.len())];
-            let numbers = rest.split([' ', ',']).filter_map(|number| number.parse().ok());
-            (letter.chars().next().unwrap_or('M'), numbers.collect())
-        })
-        .collect()
-}
-
-/// The straight lines of a path.
-fn lines(data: &str, (x, y): Point) -> Vec<(Point, Point)> {
-    let (mut lines, mut at) = (Vec::new(), (0.0, 0.0));
-    for (command, numbers) in commands(data) {
-        let [.., right, down] = numbers[..] else { continue };
-        let to = (right + x, down + y);
-        if command == 'L' {
-            lines.push((at, to));
-        }
-        at = to;
-    }
-    lines
-}
-
-/// The bounding boxes of the polygons in a path. Shapes with curved edges are skipped.
-fn shapes(data: &str, by: Point) -> Vec<Area> {
-    let shapes = data.split_inclusive('Z').filter(|shape| !shape.contains('A'));
-    let boxes = shapes.filter_map(|shape| {
-        let points = lines(shape, by).into_iter().flat_map(|(from, to)| [from, to]);
-        points.map(|(x, y)| [x, y, x, y]).reduce(|all, point| {
-            [all[0].min(point[0]), all[1].min(point[1]), all[2].max(point[2]), all[3].max(point[3])]
-        })
-    });
-    boxes.collect()
 }

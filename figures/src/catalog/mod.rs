@@ -1,9 +1,12 @@
 //! The list of all views, and functions to look them up. No other module knows about every view.
 
 #[cfg(test)]
-pub(crate) mod legible;
+mod legible;
+mod render;
 #[cfg(test)]
 mod tests;
+
+pub use render::{Drawing, Picture, render};
 
 use crate::{
     Shared, clocks, commit, elections, groups, hot_spots,
@@ -12,7 +15,7 @@ use crate::{
     timeline::{self, player::Playback},
     view::{Entry, Group, Results, View},
 };
-use quorate_core::{
+use quorate_model::{
     consistency::Verdict,
     results::Run,
     scenario::{Pane, Scenario},
@@ -57,60 +60,54 @@ pub static ENTRIES: [&Entry; 15] = [
     &ring::ENTRY,
 ];
 
-impl Entry {
-    /// All views of a group, in the order that an address lists them.
-    pub fn of_group(group: Group) -> impl Iterator<Item = &'static Entry> {
-        let entries = Pane::words().into_iter().filter_map(|(_, pane)| Entry::of(pane));
-        entries.filter(move |entry| entry.group == group)
-    }
-
-    pub fn of(pane: Pane) -> Option<&'static Entry> {
-        ENTRIES.into_iter().find(|entry| entry.pane == pane)
-    }
-
-    /// The views to offer as shortcuts: those that suit the example, plus those already shown. There are at most three, unless the
-    /// page already shows more.
-    pub fn at_hand(scenario: &Scenario) -> Vec<&'static Entry> {
-        const MAX: usize = 3;
-        let suitable = scenario.preset().views.iter().filter_map(|pane| Entry::of(*pane));
-        let mut entries: Vec<&Entry> = suitable.collect();
-        let others: Vec<&Entry> = Entry::shown(scenario).filter(|entry| !entries.contains(entry)).collect();
-        entries.extend(others);
-        while entries.len() > MAX
-            && let Some(last) = entries.iter().rposition(|entry| !scenario.shows(entry.pane))
-        {
-            entries.remove(last);
-        }
-        entries
-    }
-
-    /// The views that the page shows, from top to bottom.
-    pub fn shown(scenario: &Scenario) -> impl Iterator<Item = &'static Entry> {
-        ENTRIES.into_iter().filter(|entry| scenario.shows(entry.pane))
-    }
+/// All views of a group, in the order that an address lists them.
+pub fn entries_of(group: Group) -> impl Iterator<Item = &'static Entry> {
+    let entries = Pane::words().into_iter().filter_map(|(_, pane)| entry(pane));
+    entries.filter(move |entry| entry.group == group)
 }
 
-impl View {
-    /// The views that the page shows, from top to bottom.
-    pub fn shown(scenario: &Scenario) -> impl Iterator<Item = &'static View> {
-        VIEWS.into_iter().filter(|view| scenario.shows(view.pane))
-    }
+pub fn entry(pane: Pane) -> Option<&'static Entry> {
+    ENTRIES.into_iter().find(|entry| entry.pane == pane)
 }
 
-impl Results {
-    /// Computes the results needed to draw the run.
-    pub fn for_picture(run: Shared<Run>) -> Self {
-        let views: Vec<_> = View::shown(run.scenario()).collect();
-        Results::for_views(run, views)
+/// The views to offer as shortcuts: those that suit the example, plus those already shown. There are at most three, unless the
+/// page already shows more.
+pub fn at_hand(scenario: &Scenario) -> Vec<&'static Entry> {
+    const MAX: usize = 3;
+    let suitable = scenario.preset().views.iter().filter_map(|pane| entry(*pane));
+    let mut entries: Vec<&Entry> = suitable.collect();
+    let others: Vec<&Entry> = shown_entries(scenario).filter(|entry| !entries.contains(entry)).collect();
+    entries.extend(others);
+    while entries.len() > MAX
+        && let Some(last) = entries.iter().rposition(|entry| !scenario.shows(entry.pane))
+    {
+        entries.remove(last);
     }
+    entries
+}
 
-    /// The guarantees that have failed by `until_ns`, each with the index of its mode.
-    pub fn violations_until(&self, until_ns: u64) -> impl Iterator<Item = (usize, &Verdict)> {
-        let has_failed =
-            move |verdict: &&Verdict| verdict.violation().is_some_and(|first| first.at_ns <= until_ns);
-        let of_leaders = Comparison::of(self).into_iter().flat_map(|comparison| &comparison.chosen.verdicts);
-        let of_timeline =
-            self.get::<Playback>().into_iter().flat_map(move |playback| playback.violations_until(until_ns));
-        of_timeline.chain(of_leaders.filter(has_failed).map(|verdict| (0, verdict)))
-    }
+/// The views that the page shows, from top to bottom.
+pub fn shown_entries(scenario: &Scenario) -> impl Iterator<Item = &'static Entry> {
+    ENTRIES.into_iter().filter(|entry| scenario.shows(entry.pane))
+}
+
+/// The views that the page shows, from top to bottom.
+pub fn shown_views(scenario: &Scenario) -> impl Iterator<Item = &'static View> {
+    VIEWS.into_iter().filter(|view| scenario.shows(view.pane))
+}
+
+/// Computes the results needed to draw the run.
+pub fn results_for(run: Shared<Run>) -> Results {
+    let views: Vec<_> = shown_views(run.scenario()).collect();
+    Results::for_views(run, views)
+}
+
+/// The guarantees that have failed by `until_ns`, each with the index of its mode.
+pub fn violations_until(results: &Results, until_ns: u64) -> impl Iterator<Item = (usize, &Verdict)> {
+    let has_failed =
+        move |verdict: &&Verdict| verdict.violation().is_some_and(|first| first.at_ns <= until_ns);
+    let of_leaders = Comparison::of(results).into_iter().flat_map(|comparison| &comparison.chosen.verdicts);
+    let of_timeline =
+        results.get::<Playback>().into_iter().flat_map(move |playback| playback.violations_until(until_ns));
+    of_timeline.chain(of_leaders.filter(has_failed).map(|verdict| (0, verdict)))
 }

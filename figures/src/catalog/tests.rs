@@ -1,13 +1,13 @@
 use super::*;
 use crate::view::{Choice, settings};
-use quorate_core::scenario::{Edit, Preset, Setting, parse, preset};
+use quorate_model::scenario::{Edit, Preset, Setting, parse, preset};
 use std::collections::BTreeSet;
 
 /// Every view of every example.
 fn examples() -> impl Iterator<Item = (&'static Preset, &'static View, Results)> {
     preset::all().flat_map(|preset| {
-        let results = Results::for_picture(Shared::new(Run::new(preset.scenario())));
-        let views: Vec<_> = View::shown(results.run.scenario()).collect();
+        let results = results_for(Shared::new(Run::new(preset.scenario())));
+        let views: Vec<_> = shown_views(results.run.scenario()).collect();
         views.into_iter().map(move |view| (preset, view, results.clone()))
     })
 }
@@ -52,7 +52,7 @@ fn every_suggestion_is_possible_and_changes_something() {
 fn every_control_is_a_setting_and_appears_once() {
     for (preset, _, results) in examples() {
         let scenario = results.run.scenario();
-        let views: Vec<&View> = View::shown(scenario).collect();
+        let views: Vec<&View> = shown_views(scenario).collect();
         let keys: Vec<String> = settings(&views, scenario).into_iter().flat_map(|group| group.keys).collect();
         let unknown = keys.iter().find(|key| Setting::find(key).is_none());
         assert_eq!(unknown, None, "{}", preset.id);

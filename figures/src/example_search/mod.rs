@@ -6,9 +6,9 @@ mod tests;
 
 pub use query::{Query, synonyms};
 
-use crate::view::Entry;
+use crate::catalog;
 use core::cmp::Reverse;
-use quorate_core::{
+use quorate_model::{
     real_systems::{MULTI_LEADER, SYSTEMS, placement},
     scenario::{Pane, Preset, Replication, Topic, preset},
     util::OrderBy,
@@ -107,7 +107,8 @@ pub fn keywords(preset: &'static Preset) -> String {
             systems.map(|system| system.name).collect()
         }
     };
-    let group = preset.views.first().and_then(|pane| Entry::of(*pane)).map_or("", |view| view.group.title());
+    let group =
+        preset.views.first().and_then(|pane| catalog::entry(*pane)).map_or("", |view| view.group.title());
     let cause = if preset.lesson == "read-your-writes" { "lag" } else { "" };
     [group, cause, preset.topic().title(), preset.lesson, preset.id]
         .into_iter()

@@ -4,7 +4,7 @@
 use super::Scene;
 use crate::picture::{Element, Paint};
 use crate::timeline::player::Playback;
-use quorate_core::trace::{Actor, OpAt, Operation, Outcome, Trace, VersionAt};
+use quorate_model::trace::{Actor, OpAt, Operation, Outcome, Trace, VersionAt};
 
 const HEAD: f64 = 58.0;
 const ROW: f64 = 46.0;

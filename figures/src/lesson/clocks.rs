@@ -2,7 +2,7 @@
 
 use super::{Scene, numbers::Number};
 use crate::clocks::{length, wait::wait_ns};
-use quorate_core::{
+use quorate_model::{
     clocks::story::{ClusterRun, FollowerRun},
     scenario::{ClockOptions, ClockStory, Pane, Safeguard},
 };

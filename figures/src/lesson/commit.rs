@@ -8,7 +8,7 @@ use crate::{
     },
     text::amount::whole_percent,
 };
-use quorate_core::{
+use quorate_model::{
     scenario::Pane,
     transactions::{ANN, BEN, Ending, crossing::expected_share},
 };

@@ -6,11 +6,11 @@
 use super::{Scene, argument, load};
 use crate::{
     leaders, merging,
-    text::{choice_label, setting_value, stop_of},
-    timeline::text::{span, titles},
+    text::{choice_label, setting_value, span, stop_of},
+    timeline::text::titles,
     view::Choice,
 };
-use quorate_core::{
+use quorate_model::{
     scenario::{self, Edit, LinkRule, PlacementKind, SETTINGS, Scenario, ScriptLine, Setting, Text, Verb},
     sim::Peer,
     storage::conflict::Conflict,

@@ -11,7 +11,7 @@ use crate::{
     text::amount::{duration, duration_ns, rounded, whole_percent},
     view::Choice,
 };
-use quorate_core::{
+use quorate_model::{
     queries::scatter::slow_share,
     scenario::{Edit, Pane, QueryOptions},
 };

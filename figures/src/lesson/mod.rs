@@ -47,7 +47,7 @@ pub use scene::Scene;
 use crate::picture::{Element, to_html};
 use controls::{Look, Moment, Used, Widget};
 use picture::{NAMED, Wish};
-use quorate_core::{
+use quorate_model::{
     results::Run,
     scenario::{Edit, Pane, Scenario, parse},
 };

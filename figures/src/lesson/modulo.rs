@@ -5,7 +5,7 @@ use crate::{
     picture::{Element, MONO, Paint, text_width},
     text::{mark, short_key},
 };
-use quorate_core::util::NodeId;
+use quorate_model::util::NodeId;
 
 /// Draws a large caption and the hash mod N calculation that picks the followed key's server.
 pub(super) fn division(scene: &Scene, (large, small): (&str, &str), width: f64) -> Option<Element> {

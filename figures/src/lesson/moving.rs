@@ -7,7 +7,7 @@ use crate::moving::{
     text::{length, many},
 };
 use crate::text::amount::whole_percent;
-use quorate_core::resharding::{FULL_SPEED_MB, Phase};
+use quorate_model::resharding::{FULL_SPEED_MB, Phase};
 
 pub(super) static NUMBERS: &[Number] = &[
     Number {

@@ -8,14 +8,12 @@ use super::{Scene, argument};
 use crate::{
     leaders::Comparison,
     stale_reads::TrialResults,
-    text::{counted, list},
+    text::{counted, list, span},
     timeline::player::Playback,
-    timeline::text::span,
 };
-use quorate_core::{
+use quorate_model::{
     metrics::{Leadership, Spans},
-    results::Health,
-    results::Merging,
+    results::{Health, Merging},
     trace::{EventKind, OpAt, Operation, Outcome, Trace},
     util::{PartitionId, distinct},
 };

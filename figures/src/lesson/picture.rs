@@ -11,10 +11,10 @@ use crate::{
     picture::{Element, Paint, measure::wrapped},
     quorums::sets,
     ring::{self, Size},
-    text::counted,
-    timeline::{self, DiagramLayout, Options, player::Playback, text::span},
+    text::{counted, span},
+    timeline::{self, DiagramLayout, Options, player::Playback},
 };
-use quorate_core::{scenario::Pane, util::NodeId};
+use quorate_model::{scenario::Pane, util::NodeId};
 
 /// The widths of a picture's wide and narrow versions in pixels, excluding margins.
 const WIDE: f64 = 600.0;

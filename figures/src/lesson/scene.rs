@@ -6,7 +6,7 @@ use crate::{
     timeline::player::Playback,
     view::{Results, View},
 };
-use quorate_core::{
+use quorate_model::{
     results::Run,
     scenario::Scenario,
     trace::{Actor, Event, EventKind},

@@ -5,15 +5,16 @@ use super::{
     numbers::{self, Number},
     picture,
 };
+use crate::catalog;
 use crate::{
     clocks, commit, elections, groups, hot_spots, leaders, lesson, merging, moving,
     picture::Element,
     queries, quorums,
     racks::{self, racks_alone},
     ranges, ring, stale_reads, timeline,
-    view::{Entry, View},
+    view::View,
 };
-use quorate_core::{
+use quorate_model::{
     results::Engines,
     scenario::{Pane, Scenario},
 };
@@ -106,7 +107,7 @@ pub(super) enum Scope {
 impl Scope {
     /// The scope of the first view that a scenario shows.
     pub(super) fn of(scenario: &Scenario) -> Self {
-        Scope::of_view(Entry::shown(scenario).next().map_or(Pane::Ring, |entry| entry.pane))
+        Scope::of_view(catalog::shown_entries(scenario).next().map_or(Pane::Ring, |entry| entry.pane))
     }
 
     const fn of_view(pane: Pane) -> Self {

@@ -5,7 +5,7 @@ use crate::{
     ring::Change,
     text::{counted, list, several},
 };
-use quorate_core::util::NodeId;
+use quorate_model::util::NodeId;
 
 pub(super) fn headline(scene: &Scene) -> String {
     let names = |ids: &[NodeId]| list(&ids.iter().map(|id| scene.name(*id)).collect::<Vec<_>>());

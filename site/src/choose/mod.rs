@@ -9,10 +9,10 @@ mod rules;
 
 use minijinja::{Value, context};
 use quorate_core::results::Run;
+use quorate_figures::catalog;
 use quorate_figures::{
     Shared,
     picture::{Palette, to_svg},
-    view::{Results, View},
 };
 
 use crate::{Outcome, Page, frame::Templates, scenario};
@@ -78,9 +78,10 @@ fn design(design: &Design) -> Outcome<Value> {
 /// Draws the run's initial picture in two sizes. `www/choose.css` never shows either one smaller than it was drawn, so that its text
 /// stays readable.
 fn pictures(address: &str) -> Outcome<Vec<Value>> {
-    let results = Results::for_picture(Shared::new(Run::new(scenario(address)?)));
-    let view =
-        View::shown(results.run.scenario()).next().ok_or_else(|| format!("{address} shows nothing"))?;
+    let results = catalog::results_for(Shared::new(Run::new(scenario(address)?)));
+    let view = catalog::shown_views(results.run.scenario())
+        .next()
+        .ok_or_else(|| format!("{address} shows nothing"))?;
     let draw = |(class, width)| {
         let picture = (view.picture)(&results, width)?.with("class", class);
         Some(Value::from_safe_string(to_svg(&picture, Palette::Page)))

@@ -1,6 +1,18 @@
 // The public modules of a crate and the names in them, read from rustdoc's JSON.
 import { variantOf } from "./syntax.mjs";
 
+/** The members of rustdoc's JSON that hold an id, or a list of ids. */
+const ID_MEMBERS = new Set(["root", "id", "items", "impls", "variants", "fields", "tuple"]);
+
+/** Each crate numbers its items by itself. This names them by the place of their definition, on which all crates agree. */
+function withSharedIds(docs, crateNumber) {
+  const shared = (id) => (docs.paths[id] ? `${docs.paths[id].kind} ${docs.paths[id].path.join("::")}` : `${crateNumber}:${id}`);
+  const renamed = (value) => (typeof value === "number" ? shared(value) : Array.isArray(value) ? value.map(renamed) : value);
+  const { root, index, paths } = JSON.parse(JSON.stringify(docs), (key, value) => (ID_MEMBERS.has(key) ? renamed(value) : value));
+  const rekeyed = (table) => Object.fromEntries(Object.entries(table).map(([id, value]) => [shared(id), value]));
+  return { root, index: rekeyed(index), paths: rekeyed(paths) };
+}
+
 export class Crate {
   /** `{ path, names }` for each public module, where `names` maps each public name to its item. */
   modules = [];
@@ -8,10 +20,12 @@ export class Crate {
   /** The first public path of each item, by its id. */
   #paths = new Map();
 
-  /** `docs` is rustdoc's JSON. */
-  constructor(docs) {
-    this.#docs = docs;
-    const root = this.item(docs.root);
+  /** `crates` is rustdoc's JSON of the crate, and then of each crate whose items it passes on. */
+  constructor(crates) {
+    const all = crates.map(withSharedIds);
+    const merged = (table) => Object.assign({}, ...all.map((docs) => docs[table]));
+    this.#docs = { index: merged("index"), paths: merged("paths") };
+    const root = this.item(all[0].root);
     this.#visit(root, root.name);
   }
 
@@ -19,7 +33,7 @@ export class Crate {
     const item = this.#docs.index[id];
     if (item) return item;
     // Rustdoc's JSON has no content for an item of another crate, so its members would silently be left out.
-    throw new Error(`${this.#docs.paths[id]?.path.join("::")} is from another crate: teach crate.mjs to read that crate too`);
+    throw new Error(`${id} is from a crate whose documentation was not read`);
   }
 
   /** The path by which other crates name one of our items, or an item of the standard library. */

@@ -3,7 +3,7 @@
 import { Crate } from "./crate.mjs";
 import { Syntax, variantOf } from "./syntax.mjs";
 
-/** `docs` is rustdoc's JSON of the crate. */
+/** `docs` is rustdoc's JSON of the crate, and then of each crate whose items it passes on. */
 export function programFor(docs) {
   const crate = new Crate(docs);
   const writer = new Writer(crate);

@@ -9,7 +9,8 @@ use quorate_core::{
     own_cluster::{Cluster, Domain, Failures, NodeState, Rules, Scope, read::read, saved},
     quorum::Level,
 };
-use quorate_figures::{cluster::Page, tool::Tool};
+use quorate_figures::tool::Tool;
+use quorate_tool_cluster::cluster::Page;
 
 #[test]
 fn trouble_in_one_data_centre_does_not_make_losing_the_other_harmless() {

@@ -8,7 +8,8 @@ use quorate_core::{
     own_cluster::{Domain, KeyspaceFailures, Outlook, Rules, Scope, Strategy, read::read, saved},
     util::Random,
 };
-use quorate_figures::{cluster::Page, tool::Tool};
+use quorate_figures::tool::Tool;
+use quorate_tool_cluster::cluster::Page;
 
 const THREE: &str = "NetworkTopologyStrategy', 'dc1': '3'";
 const SIMPLE_ONE: &str = "SimpleStrategy', 'replication_factor': '1'";

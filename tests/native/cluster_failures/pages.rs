@@ -2,10 +2,8 @@
 
 use super::{PLACED, cassandra::ring, cluster_in, kafka::topic, random_cluster};
 use quorate_core::own_cluster::{Cluster, Failures, NodeState, Rules};
-use quorate_figures::{
-    cluster::{review::Review, today::Today},
-    picture::{Element, to_html},
-};
+use quorate_figures::picture::{Element, to_html};
+use quorate_tool_cluster::cluster::{review::Review, today::Today};
 
 pub(super) fn html(elements: &[Element]) -> String {
     elements.iter().map(to_html).collect()

@@ -1,9 +1,9 @@
 use super::{dump, dumps, ring::ring};
 use quorate_figures::{
-    cluster::Page,
     picture::to_html,
     tool::{Command, Tool},
 };
+use quorate_tool_cluster::cluster::Page;
 
 fn html(page: &mut Page) -> String {
     page.finish();

@@ -13,7 +13,8 @@ use quorate_core::{
     util::Unit,
 };
 use quorate_figures::{
-    picture::{Drawing, Palette, Picture, render, text_width, to_svg},
+    catalog::{Drawing, Picture, render},
+    picture::{Palette, text_width, to_svg},
     ring::Size,
 };
 use quorate_tests::{

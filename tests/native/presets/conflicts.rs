@@ -1,6 +1,7 @@
 use super::{page, the_page_says};
 use quorate_core::{results::Run, scenario::parse};
-use quorate_figures::{Shared, leaders, picture::Palette, view::Results};
+use quorate_figures::catalog;
+use quorate_figures::{Shared, leaders, picture::Palette};
 
 #[test]
 fn examples_show_what_they_promise() {
@@ -63,7 +64,7 @@ fn a_conflict_is_blamed_on_an_outage_only_if_that_held_an_edit_back() {
 fn timestamps_explain_why_a_later_write_wins_or_loses() {
     let picture = |example: &str| {
         let results =
-            Results::for_picture(Shared::new(Run::new(parse(&format!("v=1&s={example}")).scenario)));
+            catalog::results_for(Shared::new(Run::new(parse(&format!("v=1&s={example}")).scenario)));
         leaders::VIEW.svg(&results, 1_216.0, Palette::Light).expect("a picture").replace('\u{202f}', " ")
     };
     assert!(picture("fast-clock").contains("112 ms, by a fast clock"));

@@ -2,10 +2,8 @@
 
 use super::{page, picture, the_page_says};
 use quorate_core::{results::Run, scenario::parse};
-use quorate_figures::{
-    Shared, elections,
-    view::{BarItem, Results},
-};
+use quorate_figures::catalog;
+use quorate_figures::{Shared, elections, view::BarItem};
 
 #[track_caller]
 fn shows(example: &str, text: &str) {
@@ -156,7 +154,7 @@ fn the_headline_follows_the_last_fault_and_never_calls_a_stuck_cluster_healthy()
 fn shuffling_leaves_time_for_the_elections_that_it_causes() {
     let mut scenario = parse("v=1&s=raft").scenario;
     for _ in 0..20 {
-        let results = Results::for_picture(Shared::new(Run::new(scenario.clone())));
+        let results = catalog::results_for(Shared::new(Run::new(scenario.clone())));
         let title = (elections::VIEW.headline)(&results).title;
         assert!(!title.starts_with("The run ended"), "{}", scenario.params());
         let BarItem::Button(shuffle) = &(elections::VIEW.bar)(&results)[0] else { panic!("no button") };

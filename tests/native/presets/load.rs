@@ -120,7 +120,7 @@ fn each_example_about_ranges_explains_its_own_event() {
         ("fifth-node", "When a node joins"),
     ] {
         let run = super::Run::new(parse(&format!("v=1&s={id}")).scenario);
-        let results = super::Results::for_picture(super::Shared::new(run));
+        let results = super::catalog::results_for(super::Shared::new(run));
         let why = (quorate_figures::ranges::VIEW.why)(&results).concat();
         assert!(why.contains(reason), "{id}: {why}");
     }

@@ -23,11 +23,8 @@ use quorate_core::{
     scenario::{parse, preset},
     util::Share,
 };
-use quorate_figures::{
-    Shared,
-    picture::Palette,
-    view::{Results, View},
-};
+use quorate_figures::catalog;
+use quorate_figures::{Shared, picture::Palette};
 use std::path::Path;
 
 const DOCS: &str = include_str!("../../../docs/presets.md");
@@ -40,16 +37,16 @@ fn run(id: &str) -> Run {
 fn page(example: &str) -> String {
     let parsed = parse(&format!("v=1&s={example}"));
     assert_eq!(parsed.problems, []);
-    let results = Results::for_picture(Shared::new(Run::new(parsed.scenario)));
-    let view = View::shown(results.run.scenario()).next().expect("a view");
+    let results = catalog::results_for(Shared::new(Run::new(parsed.scenario)));
+    let view = catalog::shown_views(results.run.scenario()).next().expect("a view");
     let (headline, tables) = ((view.headline)(&results), (view.tables)(&results));
     let tables: String = tables.iter().map(|table| (table.csv)()).collect();
     format!("{} {}\n{tables}", headline.title, headline.second).replace('\u{202f}', " ")
 }
 
 fn picture(example: &str) -> String {
-    let results = Results::for_picture(Shared::new(Run::new(parse(&format!("v=1&s={example}")).scenario)));
-    let view = View::shown(results.run.scenario()).next().expect("a view");
+    let results = catalog::results_for(Shared::new(Run::new(parse(&format!("v=1&s={example}")).scenario)));
+    let view = catalog::shown_views(results.run.scenario()).next().expect("a view");
     view.svg(&results, 1_216.0, Palette::Light).expect("a picture")
 }
 

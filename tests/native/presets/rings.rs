@@ -169,7 +169,7 @@ fn random_tokens_differ_as_the_myths_say() {
 fn a_ring_with_a_stopped_node_says_that_cassandra_moves_nothing() {
     let why = |example: &str| {
         let run = Run::new(super::parse(&format!("v=1&s={example}")).scenario);
-        (quorate_figures::ring::VIEW.why)(&super::Results::for_picture(super::Shared::new(run))).concat()
+        (quorate_figures::ring::VIEW.why)(&super::catalog::results_for(super::Shared::new(run))).concat()
     };
     for example in ["node-down", "cassandra-balanced&down=n1"] {
         assert!(why(example).contains("no data moves until you remove"), "{example}");

@@ -83,7 +83,7 @@ fn any_run_can_be_drawn_and_every_choice_in_its_menus_works() {
         Shared,
         elections::{BOARD, VIEW},
         picture::Palette,
-        view::{BarItem, Results},
+        view::BarItem,
     };
     for seed in 0..36 {
         let rival = if seed % 4 == 0 { "on" } else { "off" };
@@ -92,7 +92,7 @@ fn any_run_can_be_drawn_and_every_choice_in_its_menus_works() {
             quorate_tests::swarm::raft::address(seed),
             seed * 11
         );
-        let results = Results::for_picture(Shared::new(Run::new(parse(&address).scenario)));
+        let results = quorate_figures::catalog::results_for(Shared::new(Run::new(parse(&address).scenario)));
         let width = [160.0, 358.0, 1_216.0][seed as usize % 3];
         let svg = VIEW.svg(&results, width, Palette::Light).expect(&address);
         assert!(["width=\"-", "height=\"-", "NaN"].iter().all(|bad| !svg.contains(bad)), "{address}");

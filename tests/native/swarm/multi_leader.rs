@@ -1,9 +1,9 @@
 use quorate_core::{protocol::multi_leader::Bug, results::Run, scenario::parse};
+use quorate_figures::catalog;
 use quorate_figures::{
     Shared,
     leaders::{BOARD, VIEW},
     picture::Palette,
-    view::Results,
 };
 use quorate_tests::swarm::{crdts, multi_leader};
 
@@ -34,7 +34,7 @@ fn each_planted_bug_is_found_by_the_check_that_it_breaks() {
 fn any_run_can_be_drawn_and_every_choice_in_its_menus_works() {
     for seed in 0..65 {
         let address = format!("{}&at={}ms", multi_leader::address(seed), seed * 7);
-        let results = Results::for_picture(Shared::new(Run::new(parse(&address).scenario)));
+        let results = catalog::results_for(Shared::new(Run::new(parse(&address).scenario)));
         let width = [160.0, 358.0, 1_216.0][seed as usize % 3];
         let svg = VIEW.svg(&results, width, Palette::Light).expect("a picture");
         assert!(!svg.contains("width=\"-") && !svg.contains("height=\"-"), "{address}");

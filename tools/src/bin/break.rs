@@ -1,1 +1,1 @@
-quorate_tools::program!(quorate_figures::breaking::Page::default());
+quorate_tools::program!(quorate_tool_systems::breaking::Page::default());

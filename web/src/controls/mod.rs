@@ -25,10 +25,11 @@ use quorate_core::{
     results::Run,
     scenario::{Control, Edit, Scenario, Setting},
 };
+use quorate_figures::catalog;
 use quorate_figures::{
     Shared,
     text::choice_label,
-    view::{self, BarItem, Choice, ControlGroup, Entry, Results, View},
+    view::{self, BarItem, Choice, ControlGroup, Results, View},
 };
 use slider::slider;
 use std::cell::RefCell;
@@ -141,7 +142,7 @@ pub(crate) fn Bar(ControlsProps { views, state, results, dispatch }: &ControlsPr
 }
 
 fn main_view(views: &[&'static View], state: &State) -> Option<&'static View> {
-    let first = Entry::shown(state.scenario()).next()?;
+    let first = catalog::shown_entries(state.scenario()).next()?;
     views.iter().copied().find(|view| view.pane == first.pane)
 }
 

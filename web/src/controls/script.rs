@@ -17,11 +17,13 @@ use quorate_core::{
     util::OrderBy,
 };
 use quorate_figures::{
-    Shared, quorums,
-    text::{read_round_trips, round_trips},
+    Shared,
+    player::{scrub_step_ns, snap_ns},
+    quorums,
+    text::{instant, read_round_trips, round_trips},
     timeline::{
-        player::{Menu, Playback, Subject, scrub_step_ns, snap_ns},
-        text::{instant, is_client_request, verb},
+        player::{Menu, Playback, Subject},
+        text::{is_client_request, verb},
     },
     view::Choice,
 };

@@ -9,7 +9,7 @@ use quorate_core::{
     real_systems::{Chosen, SYSTEMS, System},
     scenario::Edit,
 };
-use quorate_figures::systems::{Row, rows};
+use quorate_figures::text::system_settings::{Row, rows};
 use yew::prelude::*;
 
 const KEYS: [[&str; 2]; 3] = [["sys1", "set1"], ["sys2", "set2"], ["sys3", "set3"]];

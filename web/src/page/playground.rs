@@ -19,7 +19,8 @@ use crate::{
 use gloo_events::{EventListener, EventListenerOptions};
 use gloo_timers::callback::Timeout;
 use quorate_core::scenario::Show;
-use quorate_figures::{Shared, view::Entry};
+use quorate_figures::Shared;
+use quorate_figures::catalog;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
@@ -56,7 +57,7 @@ pub(crate) fn Playground(PlaygroundProps { address, spawn_worker }: &PlaygroundP
         let header = header(state, &dispatch, &help);
         html! { <>{ header }{ problems(state.problems(), &dispatch) }{ notice(state, &dispatch) }</> }
     });
-    let is_side_by_side = Entry::shown(state.scenario()).count() > 1;
+    let is_side_by_side = catalog::shown_entries(state.scenario()).count() > 1;
     let props = ViewProps {
         state: state.clone(),
         results: results.clone(),

@@ -2,7 +2,7 @@ use crate::{browser, dialogs::load_dialogs, views::bundles::load};
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use quorate_core::scenario::{Pane, Scenario};
-use quorate_figures::view::Entry;
+use quorate_figures::catalog;
 use yew::{platform::spawn_local, prelude::*};
 
 /// When the page is idle, prefetches the code for anything that is one click away. Nothing is prefetched until the reader
@@ -23,7 +23,7 @@ pub(super) fn use_prefetch(scenario: &Scenario) {
             move || drop(listeners)
         });
     }
-    let panes: Vec<Pane> = Entry::at_hand(scenario).into_iter().map(|entry| entry.pane).collect();
+    let panes: Vec<Pane> = catalog::at_hand(scenario).into_iter().map(|entry| entry.pane).collect();
     use_effect_with((panes, *is_used), |(panes, is_used)| {
         let panes = panes.clone();
         let timer = is_used.then(|| {

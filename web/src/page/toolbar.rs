@@ -6,6 +6,7 @@ use crate::{
     state::{Action, State},
 };
 use quorate_core::scenario::{Edit, Pane, Show, TextSize};
+use quorate_figures::catalog;
 use quorate_figures::view::Entry;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement};
@@ -64,7 +65,7 @@ pub(super) fn Toolbar(ControlsProps { views, state, results, dispatch }: &Contro
 fn side_by_side(state: &State, dispatch: &Dispatch) -> Option<Html> {
     let scenario = state.scenario();
     let (shown, others): (Vec<&Entry>, Vec<&Entry>) =
-        Entry::at_hand(scenario).into_iter().partition(|view| scenario.shows(view.pane));
+        catalog::at_hand(scenario).into_iter().partition(|view| scenario.shows(view.pane));
     let is_on = shown.len() > 1;
     let views: Vec<&Entry> = if is_on { shown } else { shown.into_iter().chain(others).take(2).collect() };
     let [first, second, ..] = views[..] else { return None };

@@ -4,6 +4,7 @@ use crate::{
     views::bundles::prefetch,
 };
 use quorate_core::scenario::Show;
+use quorate_figures::catalog;
 use quorate_figures::{
     Shared,
     view::{Entry, Group},
@@ -25,7 +26,7 @@ pub(super) fn views_menu(state: &Shared<State>, dispatch: &Dispatch) -> Html {
     };
     html! {
         <nav class="switch" aria-label="Views">
-            { for Entry::at_hand(state.scenario()).into_iter().map(button) }
+            { for catalog::at_hand(state.scenario()).into_iter().map(button) }
             <MenuButton name="more-views" class="drop" title="More views" label={html! { "More views" }} {content} />
         </nav>
     }
@@ -49,7 +50,7 @@ fn all_of_group(group: Group, state: &State, dispatch: &Dispatch, close: &Callba
         <section>
             <h2>{ group.title() }</h2>
             <p class="note">{ group.about() }</p>
-            { for Entry::of_group(group).map(row) }
+            { for catalog::entries_of(group).map(row) }
         </section>
     }
 }

@@ -16,6 +16,7 @@ use quorate_core::{
     results::{Engines, Run},
     scenario::{Pane, Scenario},
 };
+use quorate_figures::catalog;
 use quorate_figures::{
     Shared, clocks, commit, elections, groups, hot_spots, leaders, merging, moving,
     picture::Element,
@@ -179,7 +180,7 @@ pub(crate) fn find(pane: Pane) -> Option<&'static View> {
 
 /// The scenario's views from top to bottom, skipping any that haven't loaded.
 pub(crate) fn shown(scenario: &Scenario) -> Vec<&'static View> {
-    Entry::shown(scenario).filter_map(|entry| find(entry.pane)).collect()
+    catalog::shown_entries(scenario).filter_map(|entry| find(entry.pane)).collect()
 }
 
 /// The results that all views and controls of a page share.
@@ -190,7 +191,7 @@ pub(crate) fn shared_results(run: Shared<Run>) -> Results {
 
 /// The picture of the first view that a scenario shows. `None` if it could not be loaded.
 pub(crate) async fn picture(scenario: Scenario, width: f64) -> Option<Element> {
-    let pane = Entry::shown(&scenario).next()?.pane;
+    let pane = catalog::shown_entries(&scenario).next()?.pane;
     let engines = load(pane).await.ok()?.engines;
     let (run, view) = (Run::with(engines, scenario), find(pane)?);
     (view.picture)(&Results::for_views(Shared::new(run), [view]), width)

@@ -28,6 +28,7 @@ use crate::{
 };
 use loading::Loading;
 use quorate_core::{results::Run, scenario::Pane, util::Named};
+use quorate_figures::catalog;
 use quorate_figures::{
     Shared,
     picture::Part,
@@ -143,7 +144,7 @@ pub(crate) fn views(props: &ViewProps) -> Html {
             None => html! { <Loading key={entry.id()} pane={entry.pane} dispatch={props.dispatch} /> },
         }
     };
-    html! { { for Entry::shown(scenario).enumerate().map(view) } }
+    html! { { for catalog::shown_entries(scenario).enumerate().map(view) } }
 }
 
 /// Returns a view if its code has loaded and this run has the engines it needs. The engines can still be missing if another
@@ -154,7 +155,8 @@ fn loaded(entry: &Entry, run: &Run) -> Option<(&'static View, Option<Draw>, &'st
 
 /// True if there is nothing left to load for a scenario.
 pub(crate) fn are_loaded(run: &Run) -> bool {
-    Entry::shown(run.scenario()).all(|entry| (entry.check)(run).is_err() || loaded(entry, run).is_some())
+    catalog::shown_entries(run.scenario())
+        .all(|entry| (entry.check)(run).is_err() || loaded(entry, run).is_some())
 }
 
 /// Renders a non-interactive view as a static picture, like the ones offered for download.

@@ -1,7 +1,8 @@
 use crate::components::{SharedElement, figure, form_elements::button};
 use gloo_timers::callback::Timeout;
 use quorate_core::scenario::{Edit, Preset, Scenario};
-use quorate_figures::{Shared, picture::Element, view::Entry};
+use quorate_figures::catalog;
+use quorate_figures::{Shared, picture::Element};
 use std::{pin::Pin, rc::Rc};
 use yew::{platform::spawn_local, prelude::*};
 
@@ -42,7 +43,8 @@ pub(super) fn Preview(PreviewProps { preset, draw, on_open }: &PreviewProps) -> 
         });
     }
     let picture = drawn.as_ref().filter(|(drawn, _)| drawn == preset);
-    let is_tall = preset.views.first().and_then(|pane| Entry::of(*pane)).is_some_and(|view| view.is_tall);
+    let is_tall =
+        preset.views.first().and_then(|pane| catalog::entry(*pane)).is_some_and(|view| view.is_tall);
     let class = if is_tall { "tall" } else { "still" };
     let open = on_open.reform({
         let preset = *preset;

@@ -21,11 +21,12 @@ use quorate_core::{
     scenario::{Edit, Scenario, Theme},
     util::Named,
 };
+use quorate_figures::catalog;
 use quorate_figures::{
     Shared,
     embedding::Embedding,
-    timeline::text::instant,
-    view::{Entry, Results, View},
+    text::instant,
+    view::{Results, View},
 };
 use wasm_bindgen::JsCast;
 use web_sys::{EventTarget, HtmlInputElement};
@@ -74,7 +75,7 @@ pub(super) fn Share(ShareProps { state, views, on_close }: &ShareProps) -> Html 
         width: host.width,
         heights: host.heights(),
     };
-    let has_player = Entry::shown(scenario).any(|view| view.has_player);
+    let has_player = catalog::shown_entries(scenario).any(|view| view.has_player);
     // Only put the instant in the link if it is before the end of the run, since the end is the default.
     let is_before_end = |at_ns: &u64| *at_ns < scenario.experiment().until_ns();
     let moment = at_ns.filter(|at_ns| has_player && is_before_end(at_ns)).map(|at_ns| {

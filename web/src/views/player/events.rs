@@ -1,6 +1,7 @@
 use crate::browser;
 use gloo_timers::callback::Timeout;
-use quorate_figures::{Shared, timeline::player::Track, view::Results};
+use quorate_figures::catalog;
+use quorate_figures::{Shared, player::Track, view::Results};
 use std::{cell::RefCell, rc::Rc};
 use wasm_bindgen::JsValue;
 use web_sys::Element;
@@ -61,7 +62,7 @@ fn tell_instant(
 }
 
 fn tell_violations(host: &Element, told: &mut Told, results: &Results, at_ns: u64) {
-    let violations: Vec<_> = results.violations_until(at_ns).collect();
+    let violations: Vec<_> = catalog::violations_until(results, at_ns).collect();
     for (mode, verdict) in violations.iter().skip(told.violations) {
         let detail = object(&[
             ("rule", verdict.rule.name().into()),

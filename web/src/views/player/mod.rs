@@ -18,10 +18,8 @@ use quorate_core::scenario::TextSize;
 use quorate_figures::{
     Shared,
     picture::{self, px, view_box},
-    timeline::{
-        player::{SPEEDS, Speed, Track, snap_ns},
-        text,
-    },
+    player::{SPEEDS, Speed, Track, snap_ns},
+    timeline::text,
 };
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement, HtmlSelectElement};

@@ -5,7 +5,7 @@ use crate::{
 };
 use quorate_figures::{
     Shared,
-    timeline::player::{SPEEDS, Track, elapsed_ns, scrub_step_ns, step_ms},
+    player::{SPEEDS, Track, elapsed_ns, scrub_step_ns, step_ms},
 };
 use std::{
     cell::{Cell, RefCell},

@@ -22,7 +22,7 @@ use quorate_figures::{
         StalenessQuestion, TrialResults, VIEW, staleness, stops,
         text::{self, QUANTILE},
     },
-    timeline::text::sentences,
+    text::sentences,
 };
 pub(crate) use trials::SpawnWorker;
 use trials::{TrialsState, use_findings};

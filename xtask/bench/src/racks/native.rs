@@ -13,7 +13,8 @@ use quorate_core::{
     util::{NodeId, RackId, Unit},
 };
 use quorate_figures::{
-    picture::{Drawing, Palette, Picture, render},
+    catalog::{Drawing, Picture, render},
+    picture::Palette,
     ring::Size,
 };
 use xtask::failure::{Failure, Outcome};

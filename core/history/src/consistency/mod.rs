@@ -1,0 +1,34 @@
+//! Checks which consistency guarantees held in a run, whether simulated or recorded from a real system. Each [`Verdict`] says in
+//! one sentence whether a [`Guarantee`] held, which event violated it first, or why that can't be decided.
+//!
+//! ```text
+//! Trace ──┬─▶ History: what clients asked and were told ─┐
+//!         │      ▲                                        ├─▶ guarantees ─▶ Verdicts
+//!         │   log of a real system                        │
+//!         └─▶ Fates, Moments: what nodes had ─────────────┘
+//! ```
+//!
+//! The checks look only at recorded events and know nothing about protocols, so every protocol is held to the same standard.
+
+mod fates;
+mod guarantees;
+pub mod history;
+pub mod isolation;
+pub mod linearizability;
+mod merges;
+mod report;
+#[cfg(test)]
+mod stories;
+mod untested;
+mod verdict;
+
+pub use fates::{Fates, LossReason, Lost, fates, lost};
+#[doc(hidden)]
+pub use guarantees::{Evidence, WeakerChecks};
+pub use guarantees::{REPEATED_ID, stale_reads};
+pub use merges::{Merge, Merges};
+pub use report::report;
+pub use untested::Untested;
+#[doc(hidden)]
+pub use verdict::one;
+pub use verdict::{Finding, Guarantee, Verdict, Violation, all, of_history};

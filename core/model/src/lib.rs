@@ -1,0 +1,24 @@
+//! What a reader can choose, and what follows from it: scenarios and their addresses, real systems by name, the models behind
+//! the views, and the search for failures.
+//!
+//! It passes on the modules of the crates below it, so views need only this crate. Programs use `quorate-core`.
+#![no_std]
+#![forbid(unsafe_code)]
+
+extern crate alloc;
+
+pub mod clocks;
+pub mod forecast;
+pub mod load;
+pub mod multi_raft;
+pub mod queries;
+pub mod ranges;
+pub mod real_systems;
+pub mod resharding;
+pub mod results;
+pub mod scenario;
+pub mod search;
+
+pub use quorate_history::{anti_entropy, consistency, crdt, metrics, storage, trace};
+pub use quorate_placement::{fault_tolerance, hash, partition, placement, quorum, topology, util, workload};
+pub use quorate_protocols::{failure_detector, pbs, protocol, sim, transactions};

@@ -1,0 +1,254 @@
+//! Simulates a scenario over time, once for each of its modes. `worlds` turns the scenario into a cluster; this module
+//! runs it and keeps the trace.
+
+use super::worlds::{leader_world, leaderless_world, multi_leader_world, raft_world};
+use crate::{
+    protocol::{
+        leader_follower::{Bug, LeaderFollower},
+        leaderless::{self, Leaderless},
+        multi_leader,
+    },
+    scenario::{Cluster, Mode, Replication, Scenario},
+    sim::{Machine, World},
+    trace::{Actor, EventKind, Location, Moment, Trace},
+    util::{Pace, Unit, at_once, distinct, limit},
+};
+use alloc::{
+    format,
+    string::{String, ToString},
+    sync::Arc,
+    vec::Vec,
+};
+
+/// One simulation: the trace of a scenario under the rules of one mode.
+///
+/// This is how long a write takes with a link latency of 4 ms and a disk latency of 3 ms:
+///
+/// ```
+/// # use quorate_model as quorate_core;
+/// use quorate_core::{results::Simulation, scenario::parse};
+///
+/// let write_latency_ms = |ack: &str| {
+///     let cluster = "v=1&repl=leader&show=time&nodes=3&link=all.const.4ms&disk=all.3ms&until=100ms";
+///     let scenario = parse(&format!("{cluster}&ack={ack}&do=2.put.x.1")).scenario;
+///     let simulation = Simulation::new(&scenario, 0).unwrap();
+///     let write = &simulation.trace().operations[0];
+///     write.end_ns.map(|end_ns| (end_ns - write.start_ns) / 1_000_000)
+/// };
+/// assert_eq!(write_latency_ms("async"), Some(11)); // request, leader's disk, response
+/// assert_eq!(write_latency_ms("semi.1"), Some(22)); // plus one follower: entries, its disk, confirmation
+/// ```
+#[derive(Clone, Debug)]
+pub struct Simulation {
+    mode: Mode,
+    trace: Trace,
+}
+
+impl Simulation {
+    /// Runs a single-leader or leaderless scenario. The error is a sentence for the user.
+    pub fn new(scenario: &Scenario, mode: usize) -> Result<Self, String> {
+        at_once(async |pace: &Pace| Self::run(scenario, mode, pace).await)
+    }
+
+    /// Runs a multi-leader scenario. This is separate from `new` so that each view downloads only its own protocols.
+    pub fn with_several_leaders(
+        scenario: &Scenario,
+        mode: Mode,
+        bug: Option<multi_leader::Bug>,
+    ) -> Result<Self, String> {
+        let trace = multi_leader_world(scenario, &mode, bug)?.run(scenario.experiment().until_ns());
+        Ok(Simulation { mode, trace }.named(scenario.now()))
+    }
+
+    /// Runs the first mode with a single leader, to compare it with Raft. Unlike `new`, this doesn't pull in the leaderless
+    /// protocol.
+    pub fn with_one_leader(scenario: &Scenario) -> Result<Self, String> {
+        let trace =
+            Self::world(scenario, 0, None)?.at_most(limit::RAFT_STEPS).run(scenario.experiment().until_ns());
+        Ok(Simulation { mode: mode_of(scenario, 0)?.clone(), trace }.named(scenario.now()))
+    }
+
+    /// Like [`new`](Self::new), but yields periodically.
+    async fn run(scenario: &Scenario, mode: usize, pace: &Pace) -> Result<Self, String> {
+        let trace = Self::simulate(scenario, mode, limit::SIM_STEPS, pace).await?;
+        Ok(Simulation { mode: mode_of(scenario, mode)?.clone(), trace })
+    }
+
+    /// Like [`new`](Self::new), but with a limit on the number of steps, and returns only the trace.
+    pub fn trace_at_most(scenario: &Scenario, mode: usize, max_steps: u64) -> Result<Trace, String> {
+        at_once(async |pace: &Pace| Self::simulate(scenario, mode, max_steps, pace).await)
+    }
+
+    pub(crate) async fn simulate(
+        scenario: &Scenario,
+        mode: usize,
+        max_steps: u64,
+        pace: &Pace,
+    ) -> Result<Trace, String> {
+        let until_ns = scenario.experiment().until_ns();
+        Ok(match scenario.experiment().replication() {
+            Replication::Multi => return Err("this run has several leaders: open their own view".into()),
+            Replication::Raft => return Err("this run uses Raft: open the view of elections".into()),
+            Replication::Leaderless => {
+                Self::leaderless_world(scenario, mode, None)?
+                    .at_most(max_steps)
+                    .run_with(until_ns, pace)
+                    .await
+            }
+            Replication::Leader | Replication::Single => {
+                Self::world(scenario, mode, None)?.at_most(max_steps).run_with(until_ns, pace).await
+            }
+        })
+    }
+
+    /// Builds the initial leader–follower cluster. Tests can pass `bug` to inject a protocol bug.
+    pub fn world(
+        scenario: &Scenario,
+        mode: usize,
+        bug: Option<Bug>,
+    ) -> Result<World<LeaderFollower>, String> {
+        let mode = mode_of(scenario, mode)?;
+        let mut world = leader_world(scenario, &mode.leader, bug)?;
+        world.trace_mut().real_leader_steps_down_late = mode.real_leader_steps_down_late();
+        Ok(world)
+    }
+
+    /// Like `world`, but for leaderless replication.
+    pub fn leaderless_world(
+        scenario: &Scenario,
+        mode: usize,
+        bug: Option<leaderless::Bug>,
+    ) -> Result<World<Leaderless>, String> {
+        let rules = &mode_of(scenario, mode)?.quorum;
+        if rules.conflict.needs_leaders() {
+            return Err("this rule for conflicts needs several leaders: choose another one".into());
+        }
+        leaderless_world(scenario, rules, bug)
+    }
+
+    /// Runs a mode and checks every node's invariants after each step. The error identifies the violated invariant and the step.
+    /// `bug` applies only to modes with leaders.
+    pub fn checked(scenario: &Scenario, mode: usize, bug: Option<Bug>) -> Result<Trace, String> {
+        let until_ns = scenario.experiment().until_ns();
+        match scenario.experiment().replication() {
+            Replication::Multi => {
+                checked(multi_leader_world(scenario, mode_of(scenario, mode)?, None)?, until_ns)
+            }
+            Replication::Raft => checked(raft_world(scenario, None)?, until_ns),
+            Replication::Leaderless => checked(Self::leaderless_world(scenario, mode, None)?, until_ns),
+            Replication::Leader | Replication::Single => checked(Self::world(scenario, mode, bug)?, until_ns),
+        }
+    }
+
+    /// Adds the cluster's display names and the chosen system's terms to the trace, for use in descriptions.
+    fn named(mut self, cluster: &Cluster) -> Self {
+        if let Some(chosen) = &self.mode.system {
+            self.trace.words = chosen.system().words;
+        }
+        Self::name_actors(&mut self.trace, cluster);
+        self
+    }
+
+    pub(crate) fn name_actors(trace: &mut Trace, cluster: &Cluster) {
+        let nodes = cluster.nodes();
+        for node in nodes {
+            trace.names.insert(Actor::Node(node.id), cluster.name(node.id));
+        }
+        for (id, name) in cluster.client_names() {
+            trace.names.insert(Actor::Client(id), name.to_string());
+        }
+        let units = nodes
+            .iter()
+            .flat_map(|node| node.units().into_iter().filter(|unit| *unit != Unit::Node(node.id)));
+        let location = |unit| {
+            let here = nodes.iter().filter(|node| node.is_in(unit)).map(|node| node.id).collect();
+            Location { unit, name: cluster.name_of(unit), nodes: here }
+        };
+        let locations = distinct(units).into_iter().map(location);
+        trace.locations = locations.filter(|location| location.nodes.len() < nodes.len()).collect();
+    }
+
+    pub const fn mode(&self) -> &Mode {
+        &self.mode
+    }
+
+    pub const fn trace(&self) -> &Trace {
+        &self.trace
+    }
+
+    /// The time at which the next leader takes over. `None` if no leader was lost at `crash_ns`, or if no node takes over.
+    fn next_leader_ns(&self, crash_ns: u64) -> Option<u64> {
+        let acting = |at_ns| self.at(at_ns).latest_leaders().filter(|(_, leader)| leader.is_acting).count();
+        if acting(crash_ns) >= acting(crash_ns.checked_sub(1)?) {
+            return None;
+        }
+        let mut later = self.trace.events.iter().filter(|event| event.at_ns > crash_ns);
+        later.find(|event| matches!(event.what, EventKind::Leads { .. })).map(|event| event.at_ns)
+    }
+
+    /// The state of the cluster at `at_ns`.
+    pub fn at(&self, at_ns: u64) -> Moment {
+        Moment::new(&self.trace, at_ns)
+    }
+}
+
+fn mode_of(scenario: &Scenario, mode: usize) -> Result<&Mode, String> {
+    scenario.modes().get(mode).ok_or_else(|| "there is no such setup: use a lower number".into())
+}
+
+fn checked<M: Machine>(mut world: World<M>, until_ns: u64) -> Result<Trace, String> {
+    while world.step(until_ns) {
+        world.check().map_err(|broken| format!("{broken}, at step {}", world.trace().steps))?;
+    }
+    Ok(world.end(until_ns))
+}
+
+/// The simulations of all modes of a scenario.
+#[derive(Clone, Debug)]
+pub struct Simulations {
+    /// The scenario that was simulated.
+    scenario: Scenario,
+    all: Result<Vec<Simulation>, String>,
+}
+
+impl Simulations {
+    /// Returns the previous simulations if nothing that affects them has changed, otherwise runs new ones.
+    pub(super) async fn reuse_or_build(
+        scenario: &Scenario,
+        previous: Option<&Arc<Simulations>>,
+        pace: &Pace,
+    ) -> Arc<Self> {
+        match previous.filter(|previous| previous.matches(scenario)) {
+            Some(previous) => Arc::clone(previous),
+            None => Arc::new(Simulations {
+                scenario: scenario.clone(),
+                all: Self::simulate(scenario, pace).await,
+            }),
+        }
+    }
+
+    async fn simulate(scenario: &Scenario, pace: &Pace) -> Result<Vec<Simulation>, String> {
+        let mut all = Vec::new();
+        for mode in 0..scenario.modes().len() {
+            all.push(Simulation::run(scenario, mode, pace).await?.named(scenario.now()));
+        }
+        Ok(all)
+    }
+
+    /// True if `scenario` would produce the same simulations. The instant shown on the page doesn't matter.
+    fn matches(&self, scenario: &Scenario) -> bool {
+        self.scenario.now() == scenario.now()
+            && self.scenario.keys() == scenario.keys()
+            && self.scenario.level_dc() == scenario.level_dc()
+            && self.scenario.experiment().is_same_except_time_shown(scenario.experiment())
+    }
+
+    pub(super) fn next_leader_ns(&self, crash_ns: u64) -> Option<u64> {
+        self.all().ok()?.iter().filter_map(|simulation| simulation.next_leader_ns(crash_ns)).max()
+    }
+
+    /// One simulation per mode, or an error message for the user.
+    pub fn all(&self) -> Result<&[Simulation], &str> {
+        self.all.as_deref().map_err(String::as_str)
+    }
+}

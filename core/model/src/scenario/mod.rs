@@ -1,0 +1,87 @@
+//! Everything that the user can choose. A [`Scenario`] determines the whole page, and an address determines the scenario.
+//!
+//! - [`Scenario`], [`Cluster`] and [`Keys`] are plain data and always valid.
+//! - [`Edit`] is the only way to change them.
+//! - [`SETTINGS`] is the table of all settings. To add one, start there.
+//! - [`Experiment`] has the settings of the simulation. It runs up to three [`Mode`]s side by side. They differ in their
+//!   rules, and share a script of [`ScriptLine`]s.
+//! - [`StalenessOptions`] has the settings of the probability calculations, and [`ForecastOptions`] those of the forecast.
+//! - [`LoadOptions`], [`RangeOptions`] and [`QueryOptions`] have those of hot spots, ranges that split, and queries.
+//! - [`MoveOptions`] has those of moving data while clients write.
+//! - [`RaftOptions`] has those of Raft, and [`GroupOptions`] those of many Raft groups.
+//! - [`ClockOptions`] has those of clocks with a bounded error, and [`CommitOptions`] those of transactions.
+//! - [`parse`] reads an address and [`Scenario::address`] writes one. Fields that cannot be read become [`Problem`]s; the
+//!   others still load.
+//! - [`preset`] has the ready-made examples that addresses start from.
+//! - A [`Vocabulary`] selects settings and examples, so that a program can leave out the others.
+
+mod act;
+mod address;
+mod clock_options;
+mod cluster;
+mod commit_options;
+#[doc(hidden)]
+pub mod compressed;
+mod defaults;
+mod edit;
+mod experiment;
+mod forecast_options;
+mod grammar;
+mod group_options;
+mod keys;
+mod kind;
+mod load_options;
+mod members;
+mod merging_options;
+mod mode;
+mod model;
+mod move_options;
+mod naming;
+pub mod preset;
+mod problem;
+mod query_options;
+mod rack_layout;
+mod raft_options;
+mod range_options;
+mod replicas;
+mod script_edit;
+mod settings;
+mod several_leaders;
+mod show;
+mod staleness_options;
+mod system;
+mod text;
+mod vocabulary;
+
+pub use crate::protocol::MemberChange;
+pub use crate::workload::Attachment;
+pub use address::{Parsed, parse};
+pub use clock_options::{ClockOptions, ClockStory, Safeguard};
+pub use cluster::{Cluster, Departure, Node, TokenRule, TokenSpec};
+pub use commit_options::{CommitOptions, CommitStory};
+pub use edit::Edit;
+pub use experiment::{Experiment, LinkRule, Load, Replication, RequestOptions, ScriptLine, Verb};
+pub use forecast_options::{Domain, FailureRate, FailureRates, ForecastOptions};
+pub use grammar::latency::latency;
+pub use group_options::GroupOptions;
+pub use keys::{Generated, Keys};
+pub use kind::{PlacementKind, SchemeKind};
+pub use load_options::{Backoff, Case, Cure, KeyLayout, LoadOptions, ServiceTime};
+pub use members::MemberPlan;
+pub use merging_options::{DataKind, MergeMethod, MergingOptions, OfflineChange, OfflineEdit};
+pub use mode::Mode;
+pub use model::{Scenario, TextSize, Theme};
+pub use move_options::{Method, MoveOptions, OldTable, Verification};
+pub use naming::{Nameable, Naming};
+pub use preset::{Focus, Preset, Topic};
+pub use problem::{Code, Problem};
+pub use query_options::{Colour, IndexKind, OrderKey, QueryOptions, QueryPanel};
+pub use rack_layout::RackLayout;
+pub use raft_options::RaftOptions;
+pub use range_options::{RangeChange, RangeOptions};
+pub use replicas::Replicas;
+pub use settings::{Control, SETTINGS, Setting};
+pub use show::{Pane, Show};
+pub use staleness_options::{LatencySource, StalenessOptions};
+pub use text::{Text, TextError};
+pub use vocabulary::Vocabulary;

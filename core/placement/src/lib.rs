@@ -1,0 +1,17 @@
+//! Where data lives: hash functions, partitions, replicas in racks, and the quorums that survive a failure. Nothing here happens
+//! over time. `util` has the types that all other crates share.
+//!
+//! Programs use these modules through `quorate-core`.
+#![no_std]
+#![forbid(unsafe_code)]
+
+extern crate alloc;
+
+pub mod fault_tolerance;
+pub mod hash;
+pub mod partition;
+pub mod placement;
+pub mod quorum;
+pub mod topology;
+pub mod util;
+pub mod workload;

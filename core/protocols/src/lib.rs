@@ -1,0 +1,16 @@
+//! The simulator, and the protocols that run in it. They write a trace, and never see a scenario or an address.
+//!
+//! Programs use these modules through `quorate-core`.
+#![no_std]
+#![forbid(unsafe_code)]
+
+extern crate alloc;
+
+pub mod failure_detector;
+pub mod pbs;
+pub mod protocol;
+pub mod sim;
+pub mod transactions;
+
+use quorate_history::{anti_entropy, consistency, crdt, storage, trace};
+use quorate_placement::{hash, placement, quorum, util, workload};

@@ -1,0 +1,31 @@
+//! Replication with one leader per data centre. Each leader accepts writes at once, and tells the others later.
+//!
+//! ```text
+//!   client ──▶ leader ◀──── batches of changes ────▶ leader ◀── client
+//!              │    │                                │    │
+//!        follower  follower                    follower  follower
+//! ```
+//!
+//! Every write becomes a change with a version vector. Nodes send each other the changes that the receiver hasn't confirmed, in
+//! the order of their own log, as in Bayou's anti-entropy (Petersen et al., SOSP 1997). So causes arrive before their effects,
+//! and the vectors reveal duplicates, loops and conflicts. `cell` resolves the conflicts.
+//!
+//! Left out: partitions, transactions over several keys, and truncating the log.
+
+mod actor;
+mod cell;
+mod certification;
+mod change;
+mod client;
+mod exchange;
+mod failover;
+mod members;
+mod message;
+mod node;
+mod rules;
+mod setup;
+
+pub use actor::MultiLeader;
+pub use rules::{Bug, Clock, Deletes, Overwrite, Rules, Topology};
+#[doc(hidden)]
+pub use setup::Setup;

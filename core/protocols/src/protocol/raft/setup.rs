@@ -1,0 +1,32 @@
+use super::{Config, Membership, ServerId, Servers};
+use crate::trace::ActorAt;
+
+/// Everything about a simulated cluster that is known before it starts.
+#[derive(Clone, Copy, Debug)]
+#[doc(hidden)]
+pub struct Setup {
+    pub config: Config,
+    /// The servers are consecutive in the list of actors, starting at `first_server`.
+    pub servers: Servers,
+    pub first_server: ActorAt,
+    pub membership: Membership,
+    /// The server that asks for votes as soon as the run starts.
+    pub first_candidate: Option<ServerId>,
+    /// A server takes a snapshot after this many entries.
+    pub snapshot_entries: u32,
+    pub has_sessions: bool,
+    pub timeout_ns: u64,
+    pub retries: u32,
+    pub retry_wait_ns: u64,
+    pub seed: u64,
+}
+
+impl Setup {
+    pub(super) const fn actor(&self, id: ServerId) -> ActorAt {
+        ActorAt(self.first_server.0 + id as u16)
+    }
+
+    pub(super) const fn server(&self, actor: ActorAt) -> ServerId {
+        actor.at() - self.first_server.at()
+    }
+}

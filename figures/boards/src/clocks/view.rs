@@ -1,0 +1,259 @@
+use super::{
+    diagram::{self, Axis},
+    follower,
+    panel::{Panel, Unit},
+    restart, reverse, wait,
+};
+use crate::{
+    board::{Board, BoardView},
+    player::Track,
+    text::Sheet,
+    view::{BarItem, Choice, ControlGroup, DataTable, Entry, Group, Headline, Model, Results, View},
+};
+use quorate_model::{
+    scenario::{ClockOptions, ClockStory, Edit, Pane, Safeguard, preset},
+    util::{Named, limit},
+};
+
+pub static ENTRY: Entry = Entry {
+    pane: Pane::Clocks,
+    title: "Clocks",
+    group: Group::Replication,
+    example: "v=1&s=commit-wait",
+    about: "Timestamps from clocks that disagree",
+    has_player: true,
+    is_tall: true,
+    check: |_| Ok(()),
+};
+
+pub static VIEW: View = View {
+    entry: &ENTRY,
+    add_results: |results| results,
+    controls: |scenario| vec![ControlGroup::new("", describe(scenario.clocks().story).settings)],
+    bar: |results| bar(options(results).story),
+    headline: |results| headline(options(results)),
+    why: |results| describe(options(results).story).why.iter().map(ToString::to_string).collect(),
+    suggestions: |results| suggestions(options(results)),
+    announcement: |results| headline(options(results)).title,
+    key_figure: |_, _| None,
+    sections: |_, _| Vec::new(),
+    model: |results| model(options(results).story),
+    tables: |results| vec![DataTable::of_sheet("Steps", "quorate-clocks.csv", sheet(options(results)))],
+    width: 1_216.0,
+    picture: |results, width| Some(draw(results, width, false).picture(ENTRY.title)),
+};
+
+pub static BOARD: BoardView =
+    BoardView { view: &VIEW, draw, track, hint: "Press Play to see one step at a time." };
+
+fn options(results: &Results) -> &ClockOptions {
+    results.run.scenario().clocks()
+}
+
+struct Description {
+    title: &'static str,
+    /// The example whose settings suit the story.
+    example: &'static str,
+    /// The story's settings. The first two appear in the toolbar.
+    settings: &'static [&'static str],
+    panel: fn(&ClockOptions, bool) -> Panel,
+    why: [&'static str; 2],
+    model: &'static str,
+}
+
+const fn describe(story: ClockStory) -> Description {
+    match story {
+        ClockStory::Wait => Description {
+            title: "commit wait",
+            example: "commit-wait",
+            settings: &["ahead", "bound", "behind", "replicate", "pause", "guard"],
+            panel: wait::panel,
+            why: [
+                "No node knows the true time. Spanner’s clock, TrueTime, gives a range that contains it, as long as the clock keeps its error bound. A write takes the end of that range as its timestamp, and stays hidden until the whole range has passed it.",
+                "That takes twice the error bound, and replication runs at the same time. In return, and while the bound holds, timestamps follow the order in which things really happened. This is called external consistency.",
+            ],
+            model: "n1 stores Ben’s balance, and Ben reads it through n2. The bound stays the same during the story, and a message takes 1 ms.",
+        },
+        ClockStory::Restart => Description {
+            title: "read restarts",
+            example: "read-restart",
+            settings: &["ahead", "pause", "bound", "behind", "replicate", "guard"],
+            panel: restart::panel,
+            why: [
+                "With ordinary clocks, the bound is hundreds of milliseconds. That is too long for every write to wait. So reads do the work: a read that finds a write slightly in its future restarts at that write’s timestamp.",
+                "In CockroachDB, a node stops itself if its clock differs from the others by 80% of the bound. That catches a clock that drifts. A clock that jumps is wrong until the next check.",
+            ],
+            model: "Five nodes have hybrid logical clocks. n1 stores Ben’s balance, and Ben reads it through n2. The clocks go wrong just before Ann’s write, and the next check is 500 ms later. No other messages are sent.",
+        },
+        ClockStory::Reverse => Description {
+            title: "causal reverse",
+            example: "causal-reverse",
+            settings: &["behind", "pause", "bound", "ahead", "replicate", "guard"],
+            panel: reverse::panel,
+            why: [
+                "A hybrid logical clock jumps forward whenever a message brings a higher timestamp. But Ann told Ben in person, so n2 never heard of her timestamp.",
+                "Restarts only protect writes that ended before the read began. A read that runs during both writes can see the second without the first. Commit wait prevents this, but every write then takes as long as two clocks may differ.",
+            ],
+            model: "Nodes have hybrid logical clocks. n1 stores the question, and n2 the answer. Cleo reads through a third node, whose clock is right. Her message to n2 always arrives after Ben’s write. Nodes don’t stop themselves here.",
+        },
+        ClockStory::Follower => Description {
+            title: "follower reads",
+            example: "follower-read",
+            settings: &["age", "pause", "replicate", "behind", "ahead", "guard"],
+            panel: follower::panel,
+            why: [
+                "The leader closes the past: it promises to accept no more writes up to some timestamp. A follower that has the promise, and every write made before it, can answer reads up to that timestamp.",
+                "Wrong clocks can’t break the promise. They make the data older or newer than Ben asked for, send his read to the leader, or push a write to a later timestamp.",
+            ],
+            model: "n1 closes time every 200 ms, and a message to n2 takes 100 ms. Ann and Ben get their timestamps from n2’s physical clock, and their reads never restart.",
+        },
+    }
+}
+
+fn panels(options: &ClockOptions) -> Vec<Panel> {
+    options.safeguard.runs().iter().map(|is_on| (describe(options.story).panel)(options, *is_on)).collect()
+}
+
+fn bar(story: ClockStory) -> Vec<BarItem> {
+    let choice = |(_, story): (&str, ClockStory)| {
+        let Description { title, example, settings, .. } = describe(story);
+        let example = preset::find(example).unwrap_or(preset::first()).scenario();
+        let edits = settings.iter().chain(&["clocks", "at"]).map(|key| Edit::set(key, example.setting(key)));
+        Choice::new(title, edits.collect::<Vec<_>>())
+    };
+    let choices = ClockStory::words().into_iter().map(choice).collect();
+    [BarItem::Words("Show".into()), BarItem::List { label: "Show".into(), chosen: story as usize, choices }]
+        .into_iter()
+        .chain(describe(story).settings.iter().take(2).map(|key| BarItem::Setting((*key).into())))
+        .collect()
+}
+
+fn headline(options: &ClockOptions) -> Headline {
+    let panels = panels(options);
+    let (first, last) = (&panels[0], &panels[panels.len() - 1]);
+    if options.story == ClockStory::Reverse && [first.is_good, last.is_good] == [Some(true); 2] {
+        return first.headline.clone();
+    }
+    let is_luck =
+        options.story == ClockStory::Wait && options.ahead_ns.max(options.behind_ns) > options.bound_ns;
+    if first.is_good != Some(false) || last.is_good != Some(true) || is_luck {
+        return last.headline.clone();
+    }
+    let (title, detailed_panel) = match options.story {
+        ClockStory::Wait => (wait::contrast(options), last),
+        ClockStory::Restart => ("Ben missed Ann’s payment. With a read restart, he saw it.".into(), last),
+        ClockStory::Reverse => {
+            ("Cleo saw an answer without its question. With commit wait, that didn’t happen.".into(), first)
+        }
+        ClockStory::Follower => {
+            ("The follower missed Ann’s payment. When it checked first, Ben saw it.".into(), last)
+        }
+    };
+    Headline { title, second: detailed_panel.headline.second.clone() }
+}
+
+fn suggestions(options: &ClockOptions) -> Vec<Choice> {
+    let ClockOptions { story, ahead_ns, behind_ns, bound_ns, replication_ns, pause_ns, age_ns, .. } =
+        *options;
+    let set = |key, ns: u64| Edit::set(key, format!("{}ns", ns.min(limit::CLOCK_NS)));
+    // The clock error that the bound has to cover, and an offset for n1's clock that is meant to defeat the safeguard.
+    // That offset has room to spare, and is kept round because the reader sees it.
+    let (error_ns, breaking_ns) = match story {
+        ClockStory::Wait => (ahead_ns.max(behind_ns), 2 * (bound_ns + pause_ns) + replication_ns),
+        _ => (ahead_ns + behind_ns, bound_ns + 3 * pause_ns + replication_ns / 100_000_000 * 100_000_000),
+    };
+    let correct = Choice::new("Correct the clocks", [set("ahead", 0), set("behind", 0)]);
+    let mut choices = match story {
+        ClockStory::Follower if age_ns > 0 => vec![Choice::new("Read the present", [set("age", 0)])],
+        ClockStory::Follower if replication_ns <= pause_ns && pause_ns < limit::CLOCK_NS => {
+            vec![Choice::new("Slow down the follower", [set("replicate", pause_ns + 1_000_000_000)])]
+        }
+        ClockStory::Follower => vec![Choice::new("Read the past", [set("age", ClockOptions::START.age_ns)])],
+        ClockStory::Reverse if error_ns > 0 => vec![correct],
+        ClockStory::Reverse => {
+            vec![Choice::new("Set n2’s clock back", [set("behind", (bound_ns * 3 / 5).max(1))])]
+        }
+        _ if error_ns > bound_ns => {
+            vec![Choice::new("Widen the bound", [set("bound", 2 * error_ns)]), correct]
+        }
+        _ => vec![Choice::new("Break n1’s clock", [set("ahead", breaking_ns)])],
+    };
+    choices.push(match story {
+        _ if options.safeguard != Safeguard::Both && choices.len() < 2 => {
+            let safeguard = match story {
+                ClockStory::Wait | ClockStory::Reverse => "commit wait",
+                ClockStory::Restart => "restarts",
+                ClockStory::Follower => "the check",
+            };
+            Choice::new(format!("With and without {safeguard}"), [Edit::set("guard", "both")])
+        }
+        ClockStory::Wait if replication_ns < 20_000_000 => {
+            Choice::new("Replicate further away", [Edit::set("replicate", "20ms")])
+        }
+        _ if pause_ns < 400_000_000 => Choice::new("Let Ben start later", [Edit::set("pause", "800ms")]),
+        _ => Choice::new("Let Ben start sooner", [Edit::set("pause", "100ms")]),
+    });
+    choices
+}
+
+fn model(story: ClockStory) -> Model {
+    let model = Model::new(describe(story).model);
+    match story {
+        ClockStory::Wait => model.with_system([
+            "Spanner",
+            "as published in 2012",
+            "TrueTime’s ranges, the choice of timestamps, and commit wait during replication.",
+            "Paxos, writes to several partitions, and the removal of nodes with bad clocks.",
+            "Corbett et al., OSDI 2012, sections 3 and 4",
+        ]),
+        ClockStory::Restart | ClockStory::Reverse => model.with_system([
+            "CockroachDB",
+            "23 to 25",
+            "Hybrid logical clocks, the maximum offset, uncertainty intervals, and the check of clock offsets. It has no commit wait for ordinary tables.",
+            "Raft, failover, and observed timestamps, which avoid some restarts.",
+            "pkg/kv/kvserver/uncertainty and pkg/rpc/clock_offset.go",
+        ]),
+        ClockStory::Follower => model.with_system([
+            "CockroachDB",
+            "23 to 25",
+            "Closed timestamps with their defaults, pushed writes, and follower reads. It calls the leader a leaseholder.",
+            "Raft, a change of leaseholder, global tables, and nodes that stop because of their clock.",
+            "pkg/kv/kvserver/closedts",
+        ]),
+    }
+}
+
+fn sheet(options: &ClockOptions) -> Sheet {
+    let (unit, mut rows) = (Unit::of(options), Vec::new());
+    for Panel { title, steps, verdict, .. } in panels(options) {
+        for step in steps {
+            let timestamp =
+                step.timestamp.map(|(timestamp, _)| unit.timestamp(timestamp)).unwrap_or_default();
+            rows.push(vec![title.into(), step.title, unit.time(step.true_ns), timestamp, step.text]);
+        }
+        rows.push(vec![title.into(), "Result".into(), String::new(), String::new(), verdict]);
+    }
+    Sheet { heads: &["Run", "Step", "True time", "Timestamp", "Details"], rows }
+}
+
+/// One stage for each step of the longest panel, and one for the verdict.
+fn track(results: &Results) -> Track {
+    let steps = panels(options(results)).iter().map(|panel| panel.steps.len()).max().unwrap_or(1);
+    let labels: Vec<&str> = ["1", "2", "3", "4"].into_iter().take(steps).chain(["result"]).collect();
+    Track::of_stages(results.run.scenario(), &labels)
+}
+
+fn draw(results: &Results, width: f64, is_compact: bool) -> Board {
+    let (options, mut board) = (options(results), Board::default());
+    let (panels, shown) = (panels(options), track(results).stage(results.at_ns));
+    let axis = Axis::fitting(&panels, Unit::of(options));
+    let mut y = board.columns((2.0, width), (panels.len(), 400.0), |board, at, corner, width| {
+        diagram::draw(board, (&panels[at], axis, shown), corner, width)
+    });
+    if options.story == ClockStory::Wait && !is_compact {
+        y = wait::sawtooth(&mut board, options, (y + 32.0, width));
+    }
+    let headline = headline(options);
+    (board.size, board.description) = ((width, y + 6.0), format!("{} {}", headline.title, headline.second));
+    board
+}

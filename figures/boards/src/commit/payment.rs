@@ -1,0 +1,423 @@
+//! A simulated payment, and the texts that describe its outcome.
+
+use crate::{
+    text::{amount::duration_ns, several},
+    view::Headline,
+};
+use quorate_model::{
+    consistency::isolation::{self, Anomaly},
+    scenario::Scenario,
+    transactions::{
+        AMOUNT, ANN, Answer, BEN, Delivery, Ending, Event, LostMessage, Message, Method, Order, Party,
+        PaymentRun, Record, Setup,
+    },
+};
+
+pub(super) const NAMES: [&str; 2] = ["Ann", "Ben"];
+
+pub struct Payment {
+    pub(super) setup: Setup,
+    pub run: PaymentRun,
+}
+
+pub fn length(ns: u64) -> String {
+    if ns == 0 { "0\u{202f}ms".into() } else { duration_ns(ns) }
+}
+
+pub(super) fn headline(title: impl Into<String>, second: impl Into<String>) -> Headline {
+    Headline { title: title.into(), second: second.into() }
+}
+
+impl Payment {
+    pub(super) fn new(setup: Setup) -> Self {
+        Payment { run: PaymentRun::new(&setup), setup }
+    }
+
+    /// The payments that a scenario shows. Empty if the story is about isolation.
+    pub fn all(scenario: &Scenario) -> Vec<Self> {
+        scenario
+            .commit()
+            .story
+            .methods()
+            .iter()
+            .map(|method| Payment::new(scenario.payment(*method)))
+            .collect()
+    }
+
+    pub(super) const fn title(&self) -> (&'static str, &'static str) {
+        match self.setup.method {
+            Method::TwoPhase => ("Two-phase commit", "First both partitions promise, then both commit"),
+            Method::Saga => ("Saga", "Commit step by step, and undo if a later step fails"),
+            Method::Steps => ("No transaction", "One step after the other, with no log and no undo"),
+            Method::Local => ("One partition", "Both accounts change in one write"),
+            Method::Leaderless => ("Leaderless store", "Two writes that know nothing of each other"),
+        }
+    }
+
+    pub fn locked_ns(&self) -> u64 {
+        self.run.locked_ns(ANN).max(self.run.locked_ns(BEN))
+    }
+
+    pub fn gap_ns(&self) -> u64 {
+        self.run.gap_ns().map_or(0, |(from_ns, to_ns)| to_ns - from_ns)
+    }
+
+    pub(super) fn event_ns(&self, event: Event) -> Option<u64> {
+        self.run.events.iter().find(|it| it.2 == event).map(|it| it.0)
+    }
+
+    fn sent(&self, message: Message) -> impl Iterator<Item = &Delivery> {
+        self.run.deliveries.iter().filter(move |delivery| delivery.message == message)
+    }
+
+    /// True if the coordinator crashed, and no server has taken charge since.
+    pub(super) fn is_abandoned(&self) -> bool {
+        self.run.events.last().is_some_and(|it| matches!(it.2, Event::Crashes | Event::Restarts))
+            && !self.run.events.iter().any(|it| matches!(it.2, Event::Recovers(_)))
+    }
+
+    /// True if the coordinator crashed after receiving both yes votes, but before sending a decision.
+    pub(super) fn crashed_with_promises(&self) -> bool {
+        self.event_ns(Event::Crashes).is_some_and(|crash_ns| {
+            let promises = self.sent(Message::Reply(Order::Prepare, true));
+            let mut decisions =
+                self.sent(Message::Order(Order::Commit)).chain(self.sent(Message::Order(Order::Abort)));
+            promises.filter(|it| !it.is_lost && it.arrives_ns < crash_ns).count() == 2
+                && decisions.all(|it| it.sent_ns > crash_ns)
+        })
+    }
+
+    fn has_decided(&self, decision: Record) -> bool {
+        self.event_ns(Event::Logs(decision)).or(self.event_ns(Event::Recovers(Some(decision)))).is_some()
+    }
+
+    /// True if no partition has voted, refused or changed any data.
+    fn is_untouched(&self) -> bool {
+        let is_refusal = |it: &Delivery| matches!(it.message, Message::Reply(_, false));
+        let has_begun = self.setup.method == Method::Local || self.run.deliveries.iter().any(is_refusal);
+        let has_promised = self.setup.method == Method::TwoPhase && !self.run.locks.is_empty();
+        !has_begun && !has_promised && self.run.changes.is_empty()
+    }
+
+    /// The first read that saw a balance of Ann's that was later undone: when it was served, and what it saw.
+    pub(super) fn undone_read(&self) -> Option<(u64, i32)> {
+        let reads = self.run.requests.iter().filter(|it| it.account == ANN && !it.closes);
+        let is_undone = |(_, balance): &(u64, i32)| {
+            self.run.ending() == Ending::Undone && *balance != self.run.balance(ANN)
+        };
+        reads.filter_map(|it| it.served).find(is_undone)
+    }
+
+    fn refusal(&self) -> Option<&'static str> {
+        let is_refusal = |it: &&Delivery| matches!(it.message, Message::Reply(_, false));
+        match self.run.deliveries.iter().find(is_refusal)?.from {
+            Party::Account(account) => Some(NAMES[account]),
+            _ => None,
+        }
+    }
+
+    fn delayed(&self) -> String {
+        match self.run.delayed().count() as u32 {
+            0 => "By chance, no other request had to wait.".into(),
+            count => format!("{} had to wait.", several(count, "other request", "other requests")),
+        }
+    }
+
+    /// Describes the effect of losing a log entry, if the scenario asks for that.
+    pub(super) fn lost_entry(&self) -> Option<String> {
+        if self.setup.lost != Some(LostMessage::LogEntry) || !self.setup.method.has_log() {
+            return None;
+        }
+        if self.setup.servers() == 1 {
+            return Some("No log entry was lost, because this coordinator has no replicas.".into());
+        }
+        self.run.lost_entry?;
+        let begin = Event::Logs(Record::Begin);
+        let usual_ns = Payment::new(Setup { lost: None, ..self.setup.clone() }).event_ns(begin);
+        Some(match self.event_ns(begin).zip(usual_ns) {
+            Some((ns, usual_ns)) if ns > usual_ns => {
+                format!("Sending the lost log entry again delayed the start by {}.", length(ns - usual_ns))
+            }
+            _ => "The first log entry was lost on its way to the other coordinators.".into(),
+        })
+    }
+
+    pub(super) fn headline(&self) -> Headline {
+        match (self.setup.method, self.run.ending()) {
+            (_, Ending::Paid) if self.run.lost_entry.is_some() && self.event_ns(Event::Crashes).is_none() => {
+                headline(
+                    "A log entry was lost, but the payment went through.",
+                    "The coordinator only acts once one of its replicas has the entry.",
+                )
+            }
+            _ if self.is_untouched() => headline(
+                "The coordinator crashed early, and nothing changed.",
+                "No partition had begun to work on the payment.",
+            ),
+            (Method::TwoPhase, ending) => self.two_phase_headline(ending),
+            (Method::Local, Ending::Paid) => headline(
+                format!(
+                    "Both accounts changed at once, and were locked for only {}.",
+                    length(self.locked_ns())
+                ),
+                "They are in the same partition, so there is no coordinator that could crash.",
+            ),
+            (Method::Leaderless, Ending::Paid) => headline(
+                "Both writes arrived this time.",
+                "Nothing ties them together. If one gets lost, the other stays.",
+            ),
+            (_, Ending::Paid) => headline(
+                format!("Ben got his {AMOUNT}. For {}, it was in neither account.", length(self.gap_ns())),
+                "Each step commits on its own, so others can see the payment half done.",
+            ),
+            (_, Ending::Undone) => headline(
+                format!("Ben’s account was closed, so Ann got her {AMOUNT} back."),
+                format!("For {}, the money was in neither account.", length(self.gap_ns())),
+            ),
+            (_, Ending::Halfway) => self.halfway_headline(),
+            (Method::Local, _) => headline(
+                "An account was closed, so nothing changed.",
+                "The partition refused the whole payment.",
+            ),
+            _ => headline(
+                "An account was closed, so nothing changed.",
+                "The first step was refused, and there was nothing to undo.",
+            ),
+        }
+    }
+
+    fn halfway_headline(&self) -> Headline {
+        let second = match self.setup.method {
+            Method::Saga if self.sent(Message::Reply(Order::Refund, false)).next().is_some() => {
+                return headline(
+                    format!("The undo failed too. Ann’s {AMOUNT} is in neither account."),
+                    "Both accounts are closed. The saga can only report it, and a person has to repair it.",
+                );
+            }
+            Method::Saga if self.is_abandoned() => {
+                "The saga is in the coordinator’s log. It can only go on once a coordinator is back."
+            }
+            Method::Saga => "The saga is still running.",
+            _ if self
+                .sent(Message::Order(Order::Deposit))
+                .any(|it| !it.is_lost && it.arrives_ns > self.run.until_ns) =>
+            {
+                "The request to Ben’s partition is still on its way."
+            }
+            Method::Leaderless => {
+                return headline(
+                    format!("Only one write arrived. Ann paid {AMOUNT}, and Ben got nothing."),
+                    "The store doesn’t take Ann’s write back. This one keeps no hints, and no replica has the lost write, so repair can’t help.",
+                );
+            }
+            _ if self.sent(Message::Order(Order::Deposit)).next().is_none()
+                && self.event_ns(Event::Crashes).is_some() =>
+            {
+                "The coordinator crashed between the two steps. It has no log, so nobody will finish the payment or take it back."
+            }
+            _ => "There is no log and no undo, so nobody will finish the payment or take it back.",
+        };
+        headline(format!("Ann paid {AMOUNT}, and Ben got nothing."), second)
+    }
+
+    fn two_phase_headline(&self, ending: Ending) -> Headline {
+        let (locked, delayed) = (length(self.locked_ns()), self.delayed());
+        let result =
+            if ending == Ending::Paid { "Both accounts changed." } else { "Neither account changed." };
+        let recovery = self.run.events.iter().find_map(|event| match event.2 {
+            Event::Recovers(Some(record)) if self.run.locks.iter().any(|it| it.to_ns > Some(event.0)) => {
+                Some((event.1, record))
+            }
+            _ => None,
+        });
+        if ending == Ending::Blocked {
+            let accounts = match [ANN, BEN].map(|account| self.run.is_locked(account)) {
+                [true, true] => "Both accounts",
+                [true, false] => "Ann’s account",
+                _ => "Ben’s account",
+            };
+            let cause = match (self.is_abandoned(), self.crashed_with_promises()) {
+                (true, true) => "The coordinator crashed before it could say “commit”.",
+                (true, false) => "The coordinator crashed halfway.",
+                _ => "The simulation ended too soon.",
+            };
+            let is_commit_lost = self.sent(Message::Order(Order::Commit)).any(|it| it.is_lost);
+            let reason = if is_commit_lost && !self.run.changes.is_empty() {
+                "Ann has paid, but the “commit” for Ben’s partition was lost."
+            } else {
+                "A partition that has promised may not decide alone."
+            };
+            let second = format!("{reason} {delayed}");
+            return headline(format!("{cause} {accounts} stayed locked."), second);
+        }
+        match (recovery, self.refusal()) {
+            (Some((server, record)), _) => {
+                // The crashed server can win the election itself, and a short crash may not delay anything.
+                let without_crash = Payment::new(Setup { outages: Vec::new(), ..self.setup.clone() });
+                let (title, who) = if server > 0 {
+                    ("A new coordinator took over, and the locks lasted", "It")
+                } else if self.locked_ns() <= without_crash.locked_ns() {
+                    ("The coordinator restarted quickly, and the locks lasted only", "It")
+                } else {
+                    ("The coordinator crashed halfway, so the locks lasted", "After its restart, it")
+                };
+                let found = match record {
+                    Record::Commit => "found “commit” in the log, and finished the payment.",
+                    Record::Abort => "found “abort” in the log, and told both partitions.",
+                    _ => "found no decision in the log, so it aborted the payment.",
+                };
+                headline(format!("{title} {locked}."), format!("{who} {found} {delayed}"))
+            }
+            (_, Some(name)) => headline(
+                format!("{name}’s partition said no, so neither account changed."),
+                "The account was closed. Every partition must say yes. Even a majority would not be enough.",
+            ),
+            _ if self.setup.lost == Some(LostMessage::LateRequest) => headline(
+                "A request was late, so neither account changed.",
+                "The coordinator didn’t get both promises in time, so it aborted the payment.",
+            ),
+            _ => self.lost_message_headline().unwrap_or_else(|| {
+                headline(format!("{result} They were locked for {locked}."), self.late_crash() + &delayed)
+            }),
+        }
+    }
+
+    fn lost_message_headline(&self) -> Option<Headline> {
+        let message = match self.run.deliveries.iter().find(|it| it.is_lost)?.message {
+            order @ Message::Order(_) => format!("The “{}”", message_label(order)),
+            _ => "A reply".into(),
+        };
+        let name = NAMES[if self.run.locked_ns(BEN) > self.run.locked_ns(ANN) { BEN } else { ANN }];
+        Some(headline(
+            format!(
+                "{message} got lost, and {name}’s account stayed locked for {}.",
+                length(self.locked_ns())
+            ),
+            if self.run.ending() == Ending::Paid {
+                "The coordinator repeated its decision, and both accounts changed."
+            } else {
+                "The coordinator didn’t get both promises in time, so it aborted the payment."
+            },
+        ))
+    }
+
+    /// Explains a crash that came too late to block anything. Empty if there was none.
+    fn late_crash(&self) -> String {
+        let decision = self.sent(Message::Order(Order::Commit)).next();
+        match decision.zip(self.event_ns(Event::Crashes)) {
+            Some((decision, crash_ns)) if decision.sent_ns <= crash_ns => {
+                "The coordinator only crashed after it had said “commit”. ".into()
+            }
+            _ => String::new(),
+        }
+    }
+
+    /// The headline for two-phase commit next to a saga. It names both, so that readers know which picture it means.
+    pub(super) fn comparison(&self, saga: &Payment) -> Headline {
+        let locks = match self.run.ending() {
+            _ if self.run.locks.is_empty() => "Two-phase commit locked nothing.".into(),
+            Ending::Blocked => "Two-phase commit was stuck with its locks.".into(),
+            _ => format!("Two-phase commit held its locks for {}.", length(self.locked_ns())),
+        };
+        let is_stuck = saga.event_ns(Event::Logs(Record::Stuck)).is_some();
+        let gap = match saga.run.ending() {
+            Ending::Halfway if is_stuck => "The saga’s undo failed.".into(),
+            Ending::Halfway if !saga.is_abandoned() => "The saga was still running at the end.".into(),
+            Ending::Halfway => "The saga stopped halfway.".into(),
+            Ending::Paid | Ending::Undone => format!("The saga was half done for {}.", length(saga.gap_ns())),
+            Ending::NotPaid | Ending::Blocked => "The saga changed nothing.".into(),
+        };
+        let has_no_decision = self
+            .run
+            .events
+            .iter()
+            .any(|(.., event)| matches!(event, Event::Recovers(None | Some(Record::Begin))));
+        let own = match self.run.ending() {
+            Ending::Paid => "Two-phase commit paid Ben.",
+            Ending::Blocked => "A partition that has promised may not decide alone.",
+            _ if has_no_decision => {
+                "After the crash, two-phase commit found no decision in its log, so it aborted."
+            }
+            _ if self.refusal().is_some() => "Two-phase commit aborted, because an account was closed.",
+            _ if self.run.deliveries.iter().any(|it| it.is_lost) => {
+                "A message got lost, so two-phase commit aborted."
+            }
+            _ => "Two-phase commit didn’t pay Ben.",
+        };
+        let other = match saga.run.ending() {
+            Ending::Paid => "The saga paid Ben, but others could see the money in neither account.",
+            Ending::Undone => "The saga had to undo, because Ben closed his account.",
+            Ending::Halfway if is_stuck => {
+                "In the saga, the money is in neither account, and a person has to repair that."
+            }
+            Ending::Halfway => "In the saga, the money is still in neither account.",
+            Ending::NotPaid | Ending::Blocked => "The saga didn’t pay Ben.",
+        };
+        headline(format!("{locks} {gap}"), format!("{own} {other}"))
+    }
+
+    /// The checks below the diagram. `None` means not decided.
+    pub(super) fn verdicts(&self) -> Vec<(Option<bool>, String)> {
+        let balances = format!("Ann {}, Ben {}.", self.run.balance(ANN), self.run.balance(BEN));
+        let can_go_on =
+            self.setup.method == Method::Saga && self.event_ns(Event::Logs(Record::Stuck)).is_none();
+        let mut verdicts = vec![match self.run.ending() {
+            Ending::Blocked if self.has_decided(Record::Commit) => {
+                (None, "Blocked: committed, but still locked.".into())
+            }
+            Ending::Blocked if self.has_decided(Record::Abort) => {
+                (None, "Blocked: aborted, but still locked.".into())
+            }
+            Ending::Blocked => (None, "Blocked: the payment is still open.".into()),
+            Ending::Halfway if can_go_on => (None, format!("Not finished: {balances}")),
+            Ending::Halfway => (Some(false), format!("Half a payment: {balances}")),
+            _ if self.is_untouched() => (None, "The payment didn’t begin.".into()),
+            _ if self.setup.method == Method::Local => (Some(true), format!("One write: {balances}")),
+            _ => (Some(true), format!("All or nothing: {balances}")),
+        }];
+        // The checker treats the whole saga as one transaction. Its first step did commit, so this is not a dirty read
+        // as Berenson et al. (1995) or Adya (1999) define it.
+        if isolation::check(&self.run.history()).is_err_and(|found| found.anomaly == Anomaly::DirtyRead) {
+            verdicts.push((Some(false), "Not isolated: Ann’s 400 was read, then undone.".into()));
+        }
+        verdicts
+    }
+}
+
+pub(super) const fn message_label(message: Message) -> &'static str {
+    match message {
+        Message::Pay | Message::Order(Order::Transfer) => "send 100",
+        Message::Order(Order::Prepare) => "prepare",
+        Message::Order(Order::Commit) => "commit",
+        Message::Order(Order::Abort) => "abort",
+        Message::Order(Order::Withdraw) => "Ann − 100",
+        Message::Order(Order::Deposit) => "Ben + 100",
+        Message::Order(Order::Refund) => "undo: Ann + 100",
+        Message::Reply(Order::Prepare, true) => "“yes, I promise”",
+        Message::Reply(_, true) => "ok",
+        Message::Reply(_, false) => "“no, closed”",
+        Message::Answer(Answer::Paid) => "paid",
+        Message::Answer(Answer::NotPaid) => "not paid",
+        Message::Answer(Answer::Error) => "error",
+    }
+}
+
+pub(super) const fn event_label(event: Event) -> &'static str {
+    match event {
+        Event::Crashes => "crashes",
+        Event::Restarts => "restarts",
+        Event::Recovers(None) => "finds no payment",
+        Event::Recovers(Some(Record::Begin)) => "finds “begin”",
+        Event::Recovers(Some(Record::Commit)) => "finds “commit”",
+        Event::Recovers(Some(Record::Abort)) => "finds “abort”",
+        Event::Recovers(Some(Record::Withdrawn)) => "finds “Ann paid”",
+        Event::Recovers(Some(Record::Undo)) => "finds “undo”",
+        Event::Recovers(Some(_)) => "finds “end”",
+        Event::Logs(Record::Begin) => "logs “begin”",
+        Event::Logs(Record::Commit) => "logs “commit”",
+        Event::Logs(Record::Abort) => "logs “abort”",
+        Event::Logs(Record::Withdrawn) => "logs “Ann paid”",
+        Event::Logs(Record::Undo) => "logs “undo”",
+        Event::Logs(_) => "logs “end”",
+    }
+}

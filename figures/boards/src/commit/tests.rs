@@ -1,0 +1,78 @@
+use super::{BOARD, VIEW};
+use crate::{Shared, picture::legible::illegible, view::Results};
+use quorate_model::{
+    results::Run,
+    scenario::{parse, preset},
+    util::{Named, Random},
+};
+
+fn results(address: &str) -> Results {
+    let parsed = parse(address);
+    assert_eq!(parsed.problems, []);
+    Results::for_views(Shared::new(Run::new(parsed.scenario)), [&VIEW])
+}
+
+#[test]
+fn random_faults_give_a_legible_picture_and_working_suggestions() {
+    const TIMES: &[&str] =
+        &["never", "never", "0", "4ms", "7ms", "15ms", "21ms", "29ms", "40ms", "70ms", "120ms", "9s"];
+    let mut random = Random::new(0, "settings");
+    for (story, _) in quorate_model::scenario::CommitStory::words().repeat(25) {
+        let settings: [(&str, &[&str]); 9] = [
+            ("crash", TIMES),
+            ("ann-closes", TIMES),
+            ("ben-closes", TIMES),
+            ("downtime", &["never", "1ns", "20ms", "50ms"]),
+            ("standby", &["off", "on"]),
+            ("lose", &["none", "request", "reply", "decision", "log-entry", "late-request"]),
+            ("isolation", &["uncommitted", "committed", "snapshot", "serializable"]),
+            ("until", &["40ms", "120ms", "300ms"]),
+            ("at", &["end", "end", "0", "13ms"]),
+        ];
+        let fields = settings
+            .map(|(key, values)| format!("{key}={}", values[random.below(values.len() as u32) as usize]));
+        let address = format!("v=1&s=payment&commit={story}&{}", fields.join("&"));
+        let results = results(&address);
+        for (width, is_compact) in [(1_216.0, false), (640.0, true), (358.0, false), (296.0, true)] {
+            let picture = (BOARD.draw)(&results, width, is_compact).picture("");
+            assert_eq!(illegible(&picture), [""; 0], "{address} at {width}");
+        }
+        let (start, choices) = (results.run.scenario(), (VIEW.suggestions)(&results));
+        assert!(!choices.is_empty(), "{address}");
+        for choice in choices {
+            let after = choice.edits.iter().try_fold(start.clone(), |now, edit| now.edited(edit));
+            assert!(after.is_ok_and(|after| after != *start), "{address}: {}", choice.label);
+        }
+    }
+}
+
+#[test]
+fn the_crash_can_be_dragged() {
+    let board = (BOARD.draw)(&results("v=1&s=blocked"), 1_216.0, false);
+    let ([_, top, _, height], target) = board.targets.iter().find(|(_, it)| it.handle.is_some()).unwrap();
+    let handle = target.handle.as_ref().unwrap();
+    let crash_ns = preset::find("blocked").unwrap().scenario().commit().crash_ns;
+    assert_eq!((handle.key, Some(handle.at_ns(top + height / 2.0))), ("crash", crash_ns));
+}
+
+#[test]
+fn a_late_request_is_not_mistaken_for_a_closed_account() {
+    let scenario = parse("v=1&s=two-phase&lose=late-request").scenario;
+    let headline = super::payment::Payment::all(&scenario)[0].headline();
+    assert_eq!(headline.title, "A request was late, so neither account changed.");
+}
+
+#[test]
+fn suggestions_show_what_their_labels_promise() {
+    for (example, label, result) in [
+        ("takeover", "Crash it without replicas", "Both accounts stayed locked."),
+        ("write-skew", "Show a dirty read", "money that never existed"),
+        ("dirty-read&isolation=serializable", "Show a lost update", "the balance is only 600"),
+    ] {
+        let before = results(&format!("v=1&s={example}"));
+        let choice = (VIEW.suggestions)(&before).into_iter().find(|choice| choice.label == label).unwrap();
+        let after = before.run.scenario().edited_together(&choice.edits).unwrap();
+        let title = (VIEW.headline)(&Results::for_views(Shared::new(Run::new(after)), [&VIEW])).title;
+        assert!(title.contains(result), "{example}: {title}");
+    }
+}

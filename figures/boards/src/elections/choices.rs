@@ -1,0 +1,334 @@
+//! The edits that the view offers: the bar, the suggestions, and each mark's menu.
+
+use super::{
+    ending::Ending,
+    logs::standing,
+    story::{Story, Write, operation},
+    text::time,
+};
+use crate::{
+    board::Target,
+    player::snap_ns,
+    timeline::player::event_ns,
+    view::{BarItem, Choice},
+};
+use quorate_model::{
+    protocol::raft::{ChangeMethod, Entry, Payload, Position, PreVote, ReadMethod, Role, ServerId, Servers},
+    real_systems::consensus::{self, RaftSettings},
+    scenario::{Edit, Scenario, ScriptLine},
+    trace::Actor,
+    util::limit,
+};
+
+fn set(label: &str, key: &str, value: &str) -> Choice {
+    Choice::new(label, [Edit::set(key, value)])
+}
+
+/// A choice that adds a line to the script. `verb` is in address syntax. The run gets longer if the effects need more time.
+fn event(story: &Story, label: String, at_ns: u64, verb: &str) -> Option<Choice> {
+    let experiment = story.scenario.experiment();
+    let line = ScriptLine::read(&format!("{at_ns}ns.{verb}"))
+        .ok()
+        .filter(|_| experiment.script().len() < limit::RAFT_LINES)?;
+    let rules = story.scenario.raft().rules;
+    let is_request = line.verb.request_options().is_some();
+    let needed_ns =
+        at_ns + if is_request { rules.timeout_ns[0] } else { rules.loyalty_ns() + rules.timeout_ns[1] };
+    let until = (needed_ns > experiment.until_ns())
+        .then(|| Edit::set("until", format!("{}ns", needed_ns.min(limit::SIM_NS))));
+    Some(Choice::new(label, until.into_iter().chain([Edit::AddLine(line)]).collect::<Vec<_>>()))
+}
+
+/// A choice that reshuffles the timeouts. That can cause more elections, so it leaves time for three after the last fault.
+fn shuffle(story: &Story) -> Choice {
+    let (scenario, rules) = (&story.scenario, story.scenario.raft().rules);
+    let needed_ns = (story.last_fault_ns() + rules.loyalty_ns() + 3 * rules.timeout_ns[1]).min(limit::SIM_NS);
+    let is_short = rules.timeout_ns[0] < rules.timeout_ns[1] && needed_ns > scenario.experiment().until_ns();
+    let until = is_short.then(|| Edit::set("until", format!("{needed_ns}ns")));
+    let seed = Edit::set("seed", scenario.now().seed().wrapping_add(1));
+    Choice::new("Shuffle the timeouts", until.into_iter().chain([seed]).collect::<Vec<_>>())
+}
+
+fn crash_leader(story: &Story, at_ns: u64) -> Option<Choice> {
+    let leader = story.leader(at_ns)?;
+    event(
+        story,
+        format!("Crash {}, the leader", story.name(leader)),
+        at_ns,
+        &format!("crash.{}", story.node(leader)),
+    )
+}
+
+/// Repairs the network if it is split at `at_ns`. Otherwise, cuts off `side`.
+fn split_or_heal(story: &Story, side: Servers, at_ns: u64) -> Option<Choice> {
+    if story.trace().splits.iter().any(|split| (split.from_ns..split.to_ns).contains(&at_ns)) {
+        return event(story, "Repair the network".into(), at_ns, "heal");
+    }
+    let ids = |side: Servers| side.iter().map(|id| story.node(id).to_string()).collect::<Vec<_>>().join("-");
+    let others = story.run.servers().except(side);
+    let smaller = if others.len() < side.len() { others } else { side };
+    event(
+        story,
+        format!("Cut off {}", story.names(smaller)),
+        at_ns,
+        &format!("split.{}.{}", ids(side), ids(others)),
+    )
+}
+
+/// The control bar. If the player is at the end of the run, new events are added after the end, which extends the run.
+pub(super) fn bar(story: &Story, at_ns: u64) -> Vec<BarItem> {
+    let at_ns = snap_ns(at_ns, story.end_ns());
+    let setting = match Ending::of(story) {
+        _ if story.trace().operations.iter().any(|op| !op.kind.is_write())
+            && story.scenario.experiment().retries() == 0 =>
+        {
+            Some("read")
+        }
+        Ending::Disturbed(..) | Ending::HeldBack(_) => Some("prevote"),
+        Ending::Repeated(_) => Some("once"),
+        Ending::Changed => Some("change"),
+        Ending::NeverLed | Ending::Duel(_) | Ending::Elected(_) => Some("timer"),
+        _ => None,
+    };
+    let leader = story.leader(at_ns);
+    let split =
+        split_or_heal(story, Servers::NONE.with(leader.unwrap_or(0)), at_ns).filter(|_| setting.is_none());
+    // The first button is always there, so that it stays under the pointer.
+    let buttons = [
+        Some(Choice { label: "Shuffle".into(), ..shuffle(story) }),
+        leader.and_then(|id| power(story, id, at_ns)),
+        split,
+    ];
+    let buttons = buttons.into_iter().flatten().map(BarItem::Button);
+    buttons.chain(setting.map(|key| BarItem::Setting(key.into()))).chain([systems(&story.scenario)]).collect()
+}
+
+/// A list of real systems' settings. Choosing one rescales the script's times, so that the story stays about the same.
+fn systems(scenario: &Scenario) -> BarItem {
+    let apply = |system: &RaftSettings| scenario.edited_together(&system.edits()).ok();
+    let choice = |system: &RaftSettings| {
+        let [old_ns, new_ns] =
+            [scenario, &apply(system)?].map(|scenario| scenario.raft().rules.timeout_ns.iter().sum::<u64>());
+        let stretched = |ns: u64| {
+            ((ns as f64 * new_ns as f64 / old_ns as f64) as u64)
+                .next_multiple_of(1_000_000)
+                .min(limit::SIM_NS)
+        };
+        let experiment = scenario.experiment();
+        let lines: Vec<String> = experiment
+            .script()
+            .iter()
+            .map(|line| ScriptLine { at_ns: stretched(line.at_ns), ..line.clone() }.line())
+            .collect();
+        let times = [("until", experiment.until_ns()), ("timeout", experiment.timeout_ns())];
+        let times = times.map(|(key, ns)| Edit::set(key, format!("{}ns", stretched(ns))));
+        let script = (!lines.is_empty()).then(|| Edit::set("do", lines.join("_")));
+        let edits = system
+            .edits()
+            .into_iter()
+            .chain(times)
+            .chain(script)
+            .chain([Edit::set("then", "auto"), Edit::set("at", "end")]);
+        Some(Choice::new(format!("Settings of {}", system.name), edits.collect::<Vec<_>>()))
+    };
+    let mut choices: Vec<Choice> = consensus::SETTINGS.iter().filter_map(choice).collect();
+    let chosen = consensus::SETTINGS
+        .iter()
+        .position(|system| apply(system).as_ref() == Some(scenario))
+        // The first system is basic Raft, which has no witnesses.
+        .filter(|at| *at > 0 || scenario.raft().witnesses.is_empty())
+        .unwrap_or_else(|| {
+            choices.push(Choice::new("Custom settings", []));
+            choices.len() - 1
+        });
+    BarItem::List { label: "Real system".into(), chosen, choices }
+}
+
+pub(super) fn suggestions(story: &Story) -> Vec<Choice> {
+    let (scenario, end_ns, rules) = (&story.scenario, story.end_ns(), story.scenario.raft().rules);
+    let is_split = story.trace().splits.iter().any(|split| split.to_ns > end_ns);
+    let repair = split_or_heal(story, Servers::NONE, end_ns).filter(|_| is_split);
+    let restart = story
+        .run
+        .servers()
+        .except(story.running(end_ns))
+        .iter()
+        .next()
+        .and_then(|id| power(story, id, end_ns));
+    let follower = story.running(end_ns).iter().filter(|id| story.leader(end_ns) != Some(*id)).last();
+    let choices = match Ending::of(story) {
+        _ if story.rival.is_some() => [Some(set("Show Raft’s logs", "rival", "off")), None],
+        Ending::StaleRead(_) => [
+            (rules.reads == ReadMethod::Lease).then(|| set("Repair the clock", "drift", "none")),
+            Some(set("Ask a majority first", "read", "index")),
+        ],
+        Ending::Repeated(_) if scenario.modes()[0].leader.is_idempotent => {
+            [Some(set("Turn sessions off", "once", "off")), None]
+        }
+        Ending::Repeated(_) => [Some(set("Turn sessions on", "once", "on")), None],
+        Ending::NeverLed | Ending::Duel(_) if scenario.setting("timer") != "150ms.300ms" => {
+            [Some(set("Wait 150 to 300 ms", "timer", "150ms.300ms")), None]
+        }
+        Ending::NeverLed | Ending::NoMajority if repair.is_some() || restart.is_some() => [repair, restart],
+        Ending::NeverLed | Ending::NoMajority | Ending::Leaderless(_) => {
+            let longer = set(
+                "Run longer",
+                "until",
+                &format!("{}ns", (2 * scenario.experiment().until_ns()).min(limit::SIM_NS)),
+            );
+            [Some(longer), repair.or(restart)]
+        }
+        Ending::Stranded(_) => [
+            repair.or_else(|| crash_leader(story, end_ns)),
+            Some(set("Compare with semi-synchronous", "rival", "on")),
+        ],
+        Ending::Disturbed(..) if rules.pre_vote == PreVote::Off => {
+            [Some(set("Turn PreVote on", "prevote", "on")), None]
+        }
+        Ending::HeldBack(_) => [Some(set("Turn PreVote off", "prevote", "off")), None],
+        Ending::Changed if rules.change == ChangeMethod::Single => {
+            [Some(set("Use joint consensus", "change", "joint")), None]
+        }
+        Ending::Changed => [Some(set("Change one server at a time", "change", "single")), None],
+        Ending::Elected(_) if restart.is_some() => {
+            [follower.and_then(|id| power(story, id, end_ns)), restart]
+        }
+        Ending::Elected(_) => [
+            crash_leader(story, end_ns),
+            (rules.timeout_ns[0] < rules.timeout_ns[1])
+                .then(|| set("Make all timeouts equal", "timer", "200ms")),
+        ],
+        _ => [repair.or(restart), crash_leader(story, end_ns)],
+    };
+    let shuffle = (rules.timeout_ns[0] < rules.timeout_ns[1]).then(|| shuffle(story));
+    choices.into_iter().flatten().chain(shuffle).take(2).collect()
+}
+
+/// Crashes a server, or brings it back.
+fn power(story: &Story, id: ServerId, at_ns: u64) -> Option<Choice> {
+    let (action, verb) = match story.running(at_ns).has(id) {
+        true => ("Crash", "crash"),
+        false if story.is_paused(id, at_ns) => ("Wake", "up"),
+        false => ("Restart", "up"),
+    };
+    event(story, format!("{action} {}", story.name(id)), at_ns, &format!("{verb}.{}", story.node(id)))
+}
+
+/// The press target for a server at `at_ns`. Its choices take effect at that time.
+pub(super) fn of_server(story: &Story, id: ServerId, at_ns: u64) -> Target {
+    let (state, name, node) = (story.run.state(id, at_ns), story.name(id), story.node(id));
+    let role = match state.role {
+        None => "down",
+        Some(Role::Leader) => "leader",
+        Some(Role::Candidate | Role::PreCandidate) => "candidate",
+        Some(Role::Follower) => standing(story, id, at_ns).unwrap_or("follower"),
+    };
+    let fact = format!(
+        "Its log ends at entry {}, and its commit index is {}.",
+        state.log.last().index,
+        state.commit_index
+    );
+    let (membership, operations) =
+        (story.membership(story.leader(at_ns).unwrap_or(id), at_ns), &story.trace().operations);
+    // The client that used this server last is likely to reach it.
+    let last = story
+        .writes
+        .iter()
+        .rfind(|write| write.server == id)
+        .map(|write| story.trace().operation(write.op).client);
+    let client =
+        last.map_or(Actor::Client(quorate_model::util::ClientId(1)), |client| story.trace().actor(client));
+    let add = |label: String, verb: String| event(story, label, at_ns, &verb);
+    let (is_running, is_leader) = (story.running(at_ns).has(id), state.role == Some(Role::Leader));
+    let can_lead = membership.voters.except(story.witnesses()).has(id);
+    let choices = [
+        add(format!("Send {name} a write"), format!("put.x.{}.{client}.{node}", operations.len() + 10))
+            .filter(|_| is_running),
+        add(format!("Read from {name}"), format!("get.x.{client}.{node}")).filter(|_| is_running),
+        power(story, id, at_ns),
+        add(format!("Pause {name}: it keeps its memory"), format!("pause.{node}")).filter(|_| is_running),
+        split_or_heal(story, Servers::NONE.with(id), at_ns),
+        add(format!("Make {name} the leader"), format!("transfer.p1.{node}"))
+            .filter(|_| is_running && can_lead && !is_leader),
+        if membership.voters.has(id) {
+            add(format!("Remove {name} from the cluster"), format!("rm.{node}"))
+                .filter(|_| membership.voters.len() > 1)
+        } else {
+            add(format!("Make {name} a voter"), format!("add.{node}"))
+        },
+    ];
+    let title = format!("{name} at {}: {role}, term {}", time(at_ns), state.term);
+    Target::new(title, fact, choices.into_iter().flatten().collect())
+}
+
+/// The press target for the gap to the right of the servers in `side`.
+pub(super) fn of_gap(story: &Story, side: Servers, at_ns: u64) -> Target {
+    let others = story.run.servers().except(side);
+    let fact = format!("{} on the left, {} on the right.", story.names(side), story.names(others));
+    Target::new(
+        format!("The network at {}", time(at_ns)),
+        fact,
+        split_or_heal(story, side, at_ns).into_iter().collect(),
+    )
+}
+
+pub(super) fn of_write(story: &Story, write: &Write) -> Target {
+    let request = story.trace().operation(write.op);
+    let fact = match write.committed_ns {
+        Some(at_ns) => format!("It was committed {} later.", time(at_ns - write.at_ns)),
+        None => format!("It reached {}, and wasn’t committed.", story.names(story.holders(write))),
+    };
+    let mut lines = story.scenario.experiment().script().iter();
+    let line = lines.position(|line| line.at_ns == request.start_ns && line.verb.request_options().is_some());
+    let title = format!(
+        "{} took {} at {}",
+        story.name(write.server),
+        operation(story.trace(), write.op),
+        time(write.at_ns)
+    );
+    let choices = line.map(|at| Choice::new("Remove this write", [Edit::RemoveLine(at)]));
+    Target { repeat: Some(repeat(write.position)), ..Target::new(title, fact, choices.into_iter().collect()) }
+}
+
+fn repeat(position: Position) -> String {
+    format!("{}.{}", position.term, position.index)
+}
+
+pub(super) fn of_entry(story: &Story, entry: &Entry, word: &str, at_ns: u64) -> Target {
+    let Position { term, index } = entry.position;
+    let committed =
+        story.run.committed.get(index as usize - 1).filter(|(_, other)| other.position == entry.position);
+    let state = match committed {
+        Some((commit_ns, _)) if *commit_ns <= at_ns => {
+            format!("It was committed at {}. Followers hear of that a little later.", time(*commit_ns))
+        }
+        _ => "It isn’t committed, so a later leader may overwrite it.".into(),
+    };
+    let about = match entry.payload {
+        Payload::Empty => "A no-op has no data. Every new leader adds one. ",
+        Payload::Omitted => "A witness keeps only the index and the term. ",
+        Payload::Membership(_) => "It changes the members of the cluster. ",
+        Payload::Command(_) => "",
+    };
+    let target = Target::new(
+        format!("Entry {index}, from term {term}: {word}"),
+        format!("{about}{state}"),
+        Vec::new(),
+    );
+    Target { repeat: Some(repeat(entry.position)), ..target }
+}
+
+/// The press target for a tab on the time axis, which marks when the logs are shown. `key` is the setting that holds its time.
+pub(super) fn of_tab(story: &Story, key: &'static str, at_ns: u64) -> Target {
+    let step_ns = event_ns(story.end_ns(), story.end_ns()) / 10;
+    let times = [at_ns.saturating_sub(step_ns), (at_ns + step_ns).min(story.end_ns())];
+    let choice = |to_ns: u64| {
+        Choice::new(format!("Show the logs at {}", time(to_ns)), [Edit::set(key, format!("{to_ns}ns"))])
+    };
+    let choices = times.into_iter().filter(|to_ns| *to_ns != at_ns).map(choice).collect();
+    Target::new(
+        format!("The logs at {}", time(at_ns)),
+        "Drag this tab to choose another time.".into(),
+        choices,
+    )
+}

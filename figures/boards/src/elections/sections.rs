@@ -1,0 +1,51 @@
+//! The texts below the picture: answers, checks, and how real systems differ.
+
+use super::{story::Story, text};
+use crate::{text::several, view::Section};
+use quorate_model::{consistency::Guarantee, protocol::raft::Property, real_systems::consensus};
+
+pub(super) fn all(story: &Story) -> Vec<Section> {
+    let answers = text::answers(story)
+        .into_iter()
+        .map(|(question, answer)| Section::text("answer", question, [answer]));
+    answers.chain([checks(story), systems()]).collect()
+}
+
+fn checks(story: &Story) -> Section {
+    let (leaders, commits) = (story.winners().count() as u32, story.run.committed.len() as u32);
+    let properties = [
+        (Property::ElectionSafety, "No term had two leaders", story.elections().count() > 1),
+        (Property::LogMatching, "Logs that share an entry agree up to it", commits > 0),
+        (Property::LeaderCompleteness, "Every leader had all committed entries", leaders > 1 && commits > 0),
+        (Property::StateMachineSafety, "No two servers applied conflicting entries", commits > 0),
+    ];
+    let steps = several(story.trace().steps as u32, "step", "steps");
+    let entry = |(property, name, is_tested): (Property, &str, bool)| match story.run.breach {
+        Some((at_ns, breach)) if breach.property == property => {
+            (format!("✕ {name}"), format!("Failed at {}.", text::time(at_ns)))
+        }
+        _ if is_tested => (format!("✓ {name}"), format!("Passed after each of {steps}.")),
+        _ => (format!("– {name}"), "Not tested: too little happened in this run.".into()),
+    };
+    let untested = Guarantee::Linearizable.untested_by(story.trace());
+    let linearizable = story.linearizable.iter().map(|verdict| match (verdict.is_ok(), untested) {
+        (Some(false), _) => ("✕ Linearizable".into(), format!("Failed. {}", verdict.sentence)),
+        (Some(true), None) => ("✓ Linearizable".into(), format!("Passed. {}", verdict.sentence)),
+        (Some(true), Some(why)) => ("– Linearizable".into(), format!("Not tested: {}.", why.reason())),
+        (None, _) => ("? Linearizable".into(), verdict.sentence.clone()),
+    });
+    let entries = linearizable.chain(properties.map(entry)).collect();
+    Section { name: "findings", title: "Checks of Raft".into(), entries, ..Section::default() }
+}
+
+fn systems() -> Section {
+    let entry = |system: &consensus::System| {
+        (system.name.into(), format!("{} Source: {}.", system.behaviour, system.source))
+    };
+    let about = "The list above the picture applies a system’s default settings to our Raft. It doesn’t simulate these differences. Systems that aren’t in that list use another protocol, and are only described.";
+    Section {
+        entries: consensus::SYSTEMS.iter().map(entry).collect(),
+        is_folded: true,
+        ..Section::text("systems", "How real systems differ", [about.into()])
+    }
+}

@@ -1,0 +1,92 @@
+use super::{
+    logs::contents,
+    story::{Story, operation},
+};
+use crate::{
+    text::{Sheet, Unit},
+    view::DataTable,
+};
+use quorate_model::{
+    protocol::raft::Campaign,
+    trace::{OpAt, Outcome},
+};
+
+pub(super) fn all(story: &Story) -> Vec<DataTable> {
+    vec![
+        DataTable::of_sheet("Elections", "quorate-elections.csv", elections(story)),
+        DataTable::of_sheet("Requests", "quorate-requests.csv", requests(story)),
+        DataTable::of_sheet("Logs at the end", "quorate-logs.csv", logs(story)),
+    ]
+}
+
+fn milliseconds(ns: u64) -> String {
+    Unit::Ms.number(ns, 3).replace(',', "")
+}
+
+fn elections(story: &Story) -> Sheet {
+    let rows = story.candidacies.iter().map(|one| {
+        let kind = match one.campaign {
+            Campaign::PreVote => "pre-vote",
+            Campaign::Election => "election",
+            Campaign::Transfer => "handover",
+        };
+        let votes: Vec<String> = one.votes.iter().map(|id| story.name(id)).collect();
+        let won = one.won_ns.map(milliseconds).unwrap_or_default();
+        vec![
+            milliseconds(one.at_ns),
+            story.name(one.server),
+            kind.into(),
+            one.term.to_string(),
+            votes.join(" "),
+            won,
+        ]
+    });
+    Sheet {
+        heads: &["Time (ms)", "Candidate", "Kind", "Term", "Votes from", "Won at (ms)"],
+        rows: rows.collect(),
+    }
+}
+
+fn requests(story: &Story) -> Sheet {
+    let trace = story.trace();
+    let rows = (0..).map(OpAt).zip(&trace.operations).map(|(op, request)| {
+        let answer = match request.result {
+            _ if request.outcome != Outcome::Ok => "no answer",
+            _ if !request.matched => "didn’t match",
+            _ if request.kind.is_write() => "ok",
+            result => result.map_or("nothing", |value| trace.texts.get(value)),
+        };
+        let [committed, answered] =
+            [story.run.commit_ns(op), request.done_ns()].map(|ns| ns.map(milliseconds).unwrap_or_default());
+        vec![
+            milliseconds(request.start_ns),
+            trace.name(request.client),
+            operation(trace, op),
+            committed,
+            answered,
+            answer.into(),
+        ]
+    });
+    Sheet {
+        heads: &["Sent at (ms)", "Client", "Request", "Committed at (ms)", "Answered at (ms)", "Answer"],
+        rows: rows.collect(),
+    }
+}
+
+fn logs(story: &Story) -> Sheet {
+    let rows = story.run.servers().iter().flat_map(|id| {
+        let state = story.run.state(id, story.end_ns());
+        state.log.entries.iter().map(move |entry| {
+            let (index, term) = (entry.position.index, entry.position.term);
+            let is_committed = if index <= state.commit_index { "yes" } else { "no" };
+            vec![
+                story.name(id),
+                index.to_string(),
+                term.to_string(),
+                contents(story, state, entry),
+                is_committed.into(),
+            ]
+        })
+    });
+    Sheet { heads: &["Server", "Index", "Term", "Entry", "Known to be committed"], rows: rows.collect() }
+}

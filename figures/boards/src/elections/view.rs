@@ -1,0 +1,123 @@
+use super::{choices, figure, sections, story::Story, tables, text};
+use crate::{
+    Shared,
+    board::{Board, BoardView},
+    player::{Mark, MarkKind, Track},
+    text::cannot,
+    timeline::text::{is_client_request, verb},
+    view::{Choice, ControlGroup, Entry, Group, Headline, Model, Obstacle, Results, View},
+};
+use quorate_model::{
+    results::Run,
+    scenario::{Edit, Pane, Replication, ScriptLine, Verb},
+};
+
+pub static ENTRY: Entry = Entry {
+    pane: Pane::Raft,
+    title: "Elections",
+    group: Group::Replication,
+    example: "v=1&s=raft",
+    about: "How a majority picks a leader, with Raft",
+    has_player: true,
+    is_tall: true,
+    check,
+};
+
+pub static VIEW: View = View {
+    entry: &ENTRY,
+    add_results: |results| {
+        let story = check(&results.run).is_ok().then(|| Shared::new(Story::new(results.run.scenario())));
+        results.with(story)
+    },
+    controls: |_| {
+        vec![
+            ControlGroup::new("Elections", &["nodes", "timer", "beat", "prevote", "check-quorum", "seed"]),
+            ControlGroup::new("Clients", &["read", "lease", "once", "timeout", "retry"]),
+            ControlGroup::new("Members", &["change", "learners", "witnesses", "first", "keep"]),
+            ControlGroup::new("Run", &["link", "loss", "drift", "until", "rival"]),
+        ]
+    },
+    bar: |results| of_story(results, |story| choices::bar(story, results.at_ns)),
+    headline,
+    why: |_| Vec::new(),
+    suggestions: |results| of_story(results, choices::suggestions),
+    announcement: |results| headline(results).title,
+    key_figure: |_, _| None,
+    sections: |results, _| of_story(results, sections::all),
+    model: |_| Model::new(MODEL),
+    tables: |results| of_story(results, tables::all),
+    width: 1_216.0,
+    picture: |results, width| Story::of(results).map(|_| draw(results, width, false).picture(ENTRY.title)),
+};
+
+pub static BOARD: BoardView = BoardView {
+    view: &VIEW,
+    draw,
+    track,
+    hint: "Time runs down. A thin bar is an election timeout. Press a server’s line to crash it, or a gap to split the network. Drag a tab to see the logs at another time.",
+};
+
+const MODEL: &str = "Raft as in Diego Ongaro’s thesis, with every message simulated. Votes and entries are on disk before a server confirms them. All keys are in one log, and only the script sends requests. Clients follow redirects. A witness keeps the index and term of each entry, and never leads. Left out: the size of messages and snapshots, flow control, corrupt disks, and up-to-date reads through followers.";
+
+fn check(run: &Run) -> Result<(), Obstacle> {
+    let reason = match run.scenario().check_raft() {
+        _ if run.scenario().experiment().replication() != Replication::Raft => {
+            "This view needs servers that run Raft.".into()
+        }
+        Err(why) => cannot(&why),
+        Ok(()) => return Ok(()),
+    };
+    let example = run.scenario().vocabulary().preset("raft");
+    let fix = example.map(|example| Choice::new("Open an example", [Edit::Preset(example)]));
+    Err(Obstacle { reason, fix })
+}
+
+fn of_story<T: Default>(results: &Results, read: impl Fn(&Story) -> T) -> T {
+    Story::of(results).map(read).unwrap_or_default()
+}
+
+fn headline(results: &Results) -> Headline {
+    match results.get::<Result<Story, String>>() {
+        Some(Ok(story)) => text::headline(story),
+        Some(Err(why)) => Headline { title: "Nothing to show here".into(), second: cannot(why) },
+        None => Headline { title: String::new(), second: String::new() },
+    }
+}
+
+fn draw(results: &Results, width: f64, is_compact: bool) -> Board {
+    let mut board = of_story(results, |story| figure::draw(story, results.at_ns, width, is_compact));
+    let Headline { title, second } = headline(results);
+    board.description =
+        format!("Elections and writes over time, and the log of each server. {title} {second}");
+    board
+}
+
+fn track(results: &Results) -> Track {
+    let scenario = results.run.scenario();
+    let (steps, marks) = of_story(results, |story| {
+        let is_fault = |line: &&ScriptLine| !is_client_request(&line.verb) && line.at_ns <= story.end_ns();
+        let faults = scenario.experiment().script().iter().filter(is_fault).map(|line| {
+            let label = match &line.verb {
+                Verb::Split(_) => "split".into(),
+                Verb::Heal(_) => "healed".into(),
+                Verb::Remove(id) => format!("request to remove {}", scenario.now().name(*id)),
+                other => verb(scenario.now(), other),
+            };
+            Mark { at_ns: line.at_ns, label, kind: MarkKind::Fault }
+        });
+        let leaders = story.winners().filter_map(|one| {
+            Some(Mark {
+                at_ns: one.won_ns?,
+                label: format!("{} leads", story.name(one.server)),
+                kind: MarkKind::Role,
+            })
+        });
+        let marks: Vec<Mark> = faults.chain(leaders).collect();
+        let states = story.run.servers().iter().flat_map(|id| story.run.history(id).windows(2));
+        // A lease renewal doesn't count as a step.
+        let changes =
+            states.filter(|pair| pair[0].1.lease_until_ns == pair[1].1.lease_until_ns).map(|pair| pair[1].0);
+        (changes.chain(marks.iter().map(|mark| mark.at_ns)).collect(), marks)
+    });
+    Track::new(scenario, steps, marks)
+}

@@ -1,0 +1,72 @@
+//! The edits that the view offers.
+
+use super::view::Outcome;
+use crate::view::{BarItem, Choice};
+use quorate_model::{
+    multi_raft::Setup,
+    scenario::{Edit, ScriptLine, Verb},
+    util::{Unit, limit},
+};
+
+/// The time after which idle groups sleep. If they never do, three heartbeat intervals, as in CockroachDB.
+pub(super) fn idle_ns(setup: &Setup) -> u64 {
+    setup.options.idle_ns.unwrap_or(3 * setup.config.heartbeat_ns)
+}
+
+pub(super) fn sleep(setup: &Setup, sleeps: bool) -> Edit {
+    Edit::set("idle", if sleeps { format!("{}ns", idle_ns(setup)) } else { "never".into() })
+}
+
+/// A choice that crashes or restarts a node at the start of a heartbeat interval. At the end of the run, it picks an earlier time
+/// so that the effect is visible.
+fn power(outcome: &Outcome, node: usize, turns_on: bool, at_ns: u64) -> Option<Choice> {
+    let (heartbeat_ns, until_ns) = (outcome.setup.config.heartbeat_ns, outcome.until_ns());
+    let at_ns = match outcome.run.power_changes.last() {
+        _ if at_ns < until_ns => at_ns / heartbeat_ns * heartbeat_ns,
+        Some(last) => (last.at_ns.midpoint(until_ns) / heartbeat_ns * heartbeat_ns).max(last.at_ns),
+        None => until_ns / 4 / heartbeat_ns * heartbeat_ns,
+    };
+    let unit = Unit::Node(outcome.scenario.now().nodes()[node].id);
+    let (label, verb) = if turns_on { ("Restart", Verb::Up(unit)) } else { ("Crash", Verb::Kill(unit)) };
+    (outcome.scenario.experiment().script().len() < limit::RAFT_LINES).then(|| {
+        Choice::new(format!("{label} {}", outcome.name(node)), [Edit::AddLine(ScriptLine { at_ns, verb })])
+    })
+}
+
+pub(super) fn of_node(outcome: &Outcome, node: usize, is_up: bool, at_ns: u64) -> Vec<Choice> {
+    let has_events = !outcome.scenario.experiment().script().is_empty();
+    let clear = has_events.then(|| Choice::new("Remove all events", [Edit::set("do", "none")]));
+    power(outcome, node, !is_up, at_ns).into_iter().chain(clear).collect()
+}
+
+pub(super) fn bar(outcome: &Outcome) -> Vec<BarItem> {
+    let second = if outcome.run.power_changes.is_empty() { "coalesce" } else { "balance" };
+    ["groups", second, "idle"].map(|key| BarItem::Setting(key.into())).into()
+}
+
+pub(super) fn suggestions(outcome: &Outcome, at_ns: u64) -> Vec<Choice> {
+    let (setup, options) = (&outcome.setup, outcome.setup.options);
+    let set = |label: &str, key, value: &str| Choice::new(label, [Edit::set(key, value)]);
+    let to_sleep =
+        options.idle_ns.is_none().then(|| Choice::new("Let idle groups sleep", [sleep(setup, true)]));
+    let nodes = &outcome.sample_at(at_ns).nodes;
+    let restart =
+        nodes.iter().position(|node| !node.is_up).and_then(|node| power(outcome, node, true, at_ns));
+    let choices = if outcome.run.power_changes.is_empty() {
+        [
+            (!options.coalesces).then(|| set("Coalesce heartbeats", "coalesce", "on")),
+            to_sleep.or_else(|| {
+                Some(set("Use 100,000 groups", "groups", "100000")).filter(|_| options.count < limit::GROUPS)
+            }),
+            power(outcome, nodes.len() / 2, false, at_ns),
+        ]
+    } else {
+        let (label, value) = if options.balances {
+            ("Switch the balancer off", "off")
+        } else {
+            ("Switch the balancer on", "on")
+        };
+        [restart, Some(set(label, "balance", value)), to_sleep]
+    };
+    choices.into_iter().flatten().collect()
+}

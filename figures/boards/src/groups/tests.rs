@@ -1,0 +1,63 @@
+use super::*;
+use crate::{Shared, picture::legible::illegible, view::Results};
+use quorate_model::{results::Run, scenario::parse};
+
+fn results(settings: &str) -> Results {
+    let parsed = parse(&format!("v=1&s=many-groups&groups=40&{settings}"));
+    assert_eq!(parsed.problems, [], "{settings}");
+    Results::for_views(Shared::new(Run::new(parsed.scenario)), [&VIEW])
+}
+
+#[test]
+fn extreme_settings_are_legible_and_their_choices_work() {
+    for settings in [
+        "nodes=1&at=0ms",
+        "nodes=8&names=n1.A-20very-20long-20name-20for-20a-20node&do=1000.kill.n1_2000.up.n1",
+        "nodes=12&rf=7&busy=100pct&until=5s",
+        "nodes=3&do=0.kill.n1_0.kill.n2_0.kill.n3",
+        "down=n2&idle=1ns&do=29500.up.n2_30000.kill.n1",
+        "timer=1ms&beat=auto&until=10ms&do=3.kill.n1&at=4ms",
+        "timer=3600s&beat=auto&until=36000s&rf=2",
+    ] {
+        let results = results(settings);
+        let mut choices = (VIEW.suggestions)(&results);
+        for width in [1_216.0, 640.0, 358.0] {
+            let board = (BOARD.draw)(&results, width, false);
+            assert_eq!(illegible(&board.picture("")), [""; 0], "{settings} at {width}");
+            choices.extend(board.targets.into_iter().flat_map(|(_, target)| target.choices));
+        }
+        for choice in choices {
+            let start = results.run.scenario().clone();
+            let edited = choice.edits.iter().try_fold(start, |scenario, edit| scenario.edited(edit));
+            assert!(edited.is_ok(), "{settings}: {choice:?}");
+        }
+    }
+}
+
+#[test]
+fn every_obstacle_has_a_fix() {
+    let events: Vec<String> = (0..101).map(|ms| format!("{ms}.kill.n1")).collect();
+    for settings in
+        ["nodes=13", "rf=8", "until=2s", "until=900s", "beat=2s", &format!("do={}", events.join("_"))]
+    {
+        let results = results(settings);
+        let fix = (VIEW.check)(&results.run).expect_err(settings).fix.unwrap();
+        let fixed = results.run.scenario().edited(&fix.edits[0]).unwrap();
+        assert_eq!((VIEW.check)(&Run::new(fixed)), Ok(()), "{settings}");
+    }
+}
+
+#[test]
+fn pressing_a_node_crashes_it_and_then_restarts_it() {
+    let mut results = results("seed=1");
+    for (label, is_in_headline) in
+        [("Crash n1", "8 groups needed a new leader"), ("Restart n1", "it leads 8 groups")]
+    {
+        let choice = (BOARD.draw)(&results, 640.0, false).targets.remove(0).1.choices.remove(0);
+        assert_eq!(choice.label, label);
+        let scenario = results.run.scenario().edited(&choice.edits[0]).unwrap();
+        results = Results::for_views(Shared::new(Run::new(scenario)), [&VIEW]);
+        let headline = (VIEW.headline)(&results);
+        assert!(format!("{} {}", headline.title, headline.second).contains(is_in_headline), "{headline:?}");
+    }
+}

@@ -1,0 +1,261 @@
+use super::{choices, costs, history, nodes, text};
+use crate::{
+    Shared,
+    board::{Board, BoardView, Ink},
+    picture::{Element, Paint},
+    player::{Mark, MarkKind, Track},
+    text::{Sheet, amount::duration_ns, counted, several},
+    view::{Choice, ControlGroup, DataTable, Entry, Group, Model, Obstacle, Results, Section, View},
+};
+use quorate_model::{
+    multi_raft::{GroupRun, Sample, Setup},
+    results::Run,
+    scenario::{Edit, Pane, Scenario},
+    util::limit,
+};
+
+pub static ENTRY: Entry = Entry {
+    pane: Pane::Groups,
+    title: "Many groups",
+    group: Group::Replication,
+    example: "v=1&s=many-groups",
+    about: "A Raft group for every range",
+    has_player: true,
+    is_tall: true,
+    check,
+};
+
+pub static VIEW: View = View {
+    entry: &ENTRY,
+    add_results: |results| {
+        let outcome = check(&results.run).ok().map(|()| Outcome::of(&results));
+        results.with(outcome)
+    },
+    controls: |_| {
+        vec![
+            ControlGroup::new("", &["groups", "busy", "coalesce", "idle", "balance"]),
+            ControlGroup::new("Cluster", &["nodes", "rf", "until"]),
+            ControlGroup::new("Raft", &["timer", "beat", "prevote", "check-quorum", "seed"]),
+        ]
+    },
+    bar: |results| choices::bar(&Outcome::of(results)),
+    headline: |results| text::headline(&Outcome::of(results)),
+    why,
+    suggestions: |results| choices::suggestions(&Outcome::of(results), results.at_ns),
+    announcement: |results| (VIEW.headline)(results).title,
+    key_figure: |_, _| None,
+    sections: |results, _| {
+        let entries = text::savings(&Outcome::of(results).setup);
+        vec![Section { entries, ..Section::text("findings", "Messages, work and memory", []) }]
+    },
+    model: |_| SYSTEMS.into_iter().fold(Model::new(MODEL), Model::with_system),
+    tables: |results| {
+        let outcome = Outcome::of(results);
+        vec![
+            DataTable::of_sheet("Cost of heartbeats", "quorate-group-costs.csv", costs::sheet(&outcome)),
+            DataTable::of_sheet("Groups over time", "quorate-groups.csv", over_time(&outcome)),
+        ]
+    },
+    width: 1_216.0,
+    picture: |results, width| {
+        check(&results.run).ok().map(|()| draw(results, width, false).picture(ENTRY.title))
+    },
+};
+
+pub static BOARD: BoardView = BoardView {
+    view: &VIEW,
+    draw,
+    track,
+    hint: "Press a node to crash or restart it, or a cell of the table to try those settings.",
+};
+
+/// The states of a group, in the order that they are stacked.
+pub(super) const STATES: [(Paint, &str); 3] =
+    [(Paint::Lead, "awake"), (Paint::Heat(3), "asleep"), (Paint::Bad, "no leader")];
+
+fn why(results: &Results) -> Vec<String> {
+    let outcome = Outcome::of(results);
+    let followers = several(outcome.setup.replicas - 1, "follower", "followers");
+    let detail = if outcome.run.power_changes.is_empty() {
+        format!(
+            "Here each group has {followers}. While it is awake, they get a heartbeat every {}, and answer it.",
+            duration_ns(outcome.setup.config.heartbeat_ns)
+        )
+    } else {
+        "When a node crashes, every group that it led holds its own election. After a restart, the node only follows. A balancer then asks some leaders to hand over to it. Press Play to watch.".into()
+    };
+    vec![WHY.into(), detail]
+}
+
+const WHY: &str = "One Raft group has one leader, which takes all its writes. So large databases split their data into ranges, and give each range its own group. Every node then leads some groups and follows in others. But each leader sends its own heartbeats, even if nobody writes.";
+const MODEL: &str = "Every replica runs Raft, with real elections. At most 1,000 groups are simulated, and fewer in long runs. For more, a formula counts the heartbeats. A busy group gets one write per heartbeat interval. Messages take at most 1 ms, and disks take no time. The balancer moves up to 2.5% of the leaders per interval. Left out: network splits, reads, leases, replicas that move, and nodes that slow down under load. Of the events, only crashes, restarts and writes count.";
+const SYSTEMS: [[&str; 5]; 3] = [
+    [
+        "CockroachDB",
+        "23.2 to 25.1",
+        "A heartbeat every second, election timeouts of 2 to 4 s, coalesced heartbeats, and ranges that sleep (“quiesce”) after 3 s.",
+        "Leases, and balancing by load. Since 25.2, ranges rely on heartbeats between stores instead of their own.",
+        "pkg/base/config.go and replica_raft_quiesce.go",
+    ],
+    [
+        "TiKV",
+        "5.0.2 to 8.5",
+        "Idle groups that sleep (“hibernate”), and leaders that move for balance.",
+        "Its slower timers: a heartbeat every 2 s, and timeouts of 10 to 20 s. Sleeping leaders also wake every 5 minutes.",
+        "raftstore/src/store/config.rs and peer.rs",
+    ],
+    [
+        "YugabyteDB",
+        "2.x to 2025",
+        "Separate heartbeats, a balancer for leaders, and its published cost: 800 MiB and 0.4 vCPUs per 1,000 replicas.",
+        "Leases, and its heartbeat interval of 500 ms.",
+        "raft_consensus.cc, and “tablet replica overheads” in its documentation",
+    ],
+];
+
+/// Everything that the view computes once per scenario.
+pub(super) struct Outcome {
+    /// The setup that the reader chose. The run may simulate fewer groups.
+    pub(super) setup: Setup,
+    pub(super) run: GroupRun,
+    pub(super) costs: Vec<costs::Row>,
+    pub(super) scenario: Scenario,
+}
+
+impl Outcome {
+    fn of(results: &Results) -> Shared<Outcome> {
+        results.shared().unwrap_or_else(|| {
+            let scenario = results.run.scenario().clone();
+            let setup = Setup::new(&scenario);
+            Shared::new(Outcome { run: GroupRun::new(&setup), costs: costs::rows(&setup), setup, scenario })
+        })
+    }
+
+    pub(super) fn name(&self, node: usize) -> String {
+        self.scenario.now().name(self.scenario.now().nodes()[node].id)
+    }
+
+    /// A node's name if it fits into `room` pixels, or else its id.
+    pub(super) fn label(&self, node: usize, room: f64) -> String {
+        let name = self.name(node);
+        if Ink::BOLD.width(&name) <= room { name } else { self.scenario.now().nodes()[node].id.to_string() }
+    }
+
+    pub(super) const fn until_ns(&self) -> u64 {
+        self.scenario.experiment().until_ns()
+    }
+
+    /// The latest sample that isn't after `at_ns`. At the end of the run, the last one.
+    pub(super) fn sample_at(&self, at_ns: u64) -> &Sample {
+        let index = (at_ns / self.setup.config.heartbeat_ns) as usize;
+        self.run.samples.get(index).filter(|_| at_ns < self.until_ns()).unwrap_or_else(|| self.run.last())
+    }
+
+    pub(super) const fn is_fully_simulated(&self) -> bool {
+        self.run.setup.options.count == self.setup.options.count
+    }
+}
+
+/// Converts a count per heartbeat interval to a rate per second.
+pub(super) fn per_second(setup: &Setup, count: u32) -> f64 {
+    f64::from(count) * 1e9 / setup.config.heartbeat_ns as f64
+}
+
+fn check(run: &Run) -> Result<(), Obstacle> {
+    let scenario = run.scenario();
+    let (heartbeat_ns, experiment) = (scenario.raft_heartbeat_ns(), scenario.experiment());
+    let (reason, label, edit) = match () {
+        () if scenario.now().nodes().len() > limit::GROUP_NODES => {
+            ("Many groups are simulated on at most 12 nodes.", "Use 5 nodes", Edit::set("nodes", 5))
+        }
+        () if scenario.now().replicas() > limit::GROUP_SIZE => {
+            ("A group can have at most 7 replicas here.", "Use 3 replicas", Edit::set("rf", 3))
+        }
+        () if experiment.script().len() > limit::RAFT_LINES => (
+            "Many groups are simulated with at most 100 events.",
+            "Remove the events",
+            Edit::set("do", "none"),
+        ),
+        () if 2 * heartbeat_ns > scenario.raft().rules.timeout_ns[0] => (
+            "Leaders must send at least two heartbeats per election timeout.",
+            "Send heartbeats more often",
+            Edit::set("beat", "auto"),
+        ),
+        () if !(5..=limit::GROUP_ROUNDS).contains(&experiment.until_ns().div_ceil(heartbeat_ns)) => (
+            "A run with many groups must last 5 to 300 heartbeat intervals.",
+            "Simulate 30 intervals",
+            Edit::set("until", format!("{}ns", 30 * heartbeat_ns)),
+        ),
+        () => return Ok(()),
+    };
+    Err(Obstacle { reason: reason.into(), fix: Some(Choice::new(label, [edit])) })
+}
+
+fn track(results: &Results) -> Track {
+    let outcome = Outcome::of(results);
+    let run = &outcome.run;
+    let changes = (1..run.samples.len()).filter(|at| run.samples[*at].nodes != run.samples[at - 1].nodes);
+    let marks = run.power_changes.iter().map(|change| Mark {
+        at_ns: change.at_ns,
+        label: text::power_change(&outcome, change),
+        kind: MarkKind::Role,
+    });
+    let steps = changes.map(|at| run.time_ns(at).min(outcome.until_ns())).collect();
+    Track::new(&outcome.scenario, steps, marks.collect())
+}
+
+fn draw(results: &Results, width: f64, is_compact: bool) -> Board {
+    let (outcome, mut board) = (Outcome::of(results), Board::default());
+    let (at_ns, mut top) = (results.at_ns.min(outcome.until_ns()), 0.0);
+    if !outcome.is_fully_simulated() {
+        let [some, all] =
+            [&outcome.run.setup, &outcome.setup].map(|setup| counted(setup.options.count.into()));
+        let note = format!(
+            "{all} groups are too many to simulate here. The run has only {some}, and a formula gives the cost of all."
+        );
+        top = board.paragraph((0.0, 2.0), width, Ink { paint: Paint::Warn, ..Ink::BOLD }, &note) + 12.0;
+    }
+    let mut bottom = board.columns((top, width), (2, 400.0), |board, at, corner, width| {
+        [nodes::draw, history::draw][at](board, &outcome, at_ns, corner, width)
+    });
+    if !is_compact || outcome.run.power_changes.is_empty() {
+        bottom = costs::draw(&mut board, &outcome, bottom + 24.0, width);
+    }
+    let headline = text::headline(&outcome);
+    board.size = (width, bottom + 4.0);
+    board.description =
+        format!("Raft groups on their leaders’ nodes. {} {}", headline.title, headline.second);
+    board
+}
+
+/// Draws a one-line colour legend. Returns its bottom edge.
+pub(super) fn legend(board: &mut Board, (mut x, top): (f64, f64), items: &[(Paint, &str)]) -> f64 {
+    for (paint, label) in items {
+        board.add(Element::rect((x, top + 4.0), (11.0, 11.0)).with("fill", *paint));
+        board.add(Ink::SOFT.text((x + 16.0, top + 14.0), label));
+        x += Ink::SOFT.width(label) + 28.0;
+    }
+    top + Ink::LINE
+}
+
+fn over_time(outcome: &Outcome) -> Sheet {
+    let row = |(at, sample): (usize, &Sample)| {
+        let leaders: Vec<String> = sample.nodes.iter().map(|node| node.leaders().to_string()).collect();
+        let counts = [sample.asleep(), sample.leaderless(), sample.traffic.transfers];
+        let counts = counts.into_iter().chain(sample.traffic.messages()).map(|count| count.to_string());
+        [duration_ns(outcome.run.time_ns(at)), leaders.join(" / ")].into_iter().chain(counts).collect()
+    };
+    Sheet {
+        heads: &[
+            "Time",
+            "Leaders per node",
+            "Groups asleep",
+            "Groups without a leader",
+            "Leaders moved",
+            "Heartbeat messages",
+            "Log messages",
+            "Election messages",
+        ],
+        rows: outcome.run.samples.iter().enumerate().map(row).collect(),
+    }
+}

@@ -1,0 +1,244 @@
+//! The edits that the view offers.
+
+use super::{
+    cures,
+    story::{Effect, Story},
+    trials::Trials,
+};
+use crate::view::{BarItem, Choice};
+use quorate_model::{
+    load::Cause,
+    scenario::{Cure, Edit, KeyLayout, Load, Scenario, ScriptLine, Verb},
+    util::{Named, NodeId, SECOND_NS, limit},
+};
+
+/// The load patterns offered in the bar. Each entry is (label, value of `load`, key layout that causes a hot spot).
+const PATTERNS: [(&str, &str, KeyLayout); 7] = [
+    ("One celebrity", "celebrity.100pct", KeyLayout::Hashed),
+    ("One busy range", "sale", KeyLayout::Sorted),
+    ("Timestamps", "sequential", KeyLayout::Sorted),
+    ("One large customer", "tenants.50", KeyLayout::Hashed),
+    ("A few popular keys", "zipf.99", KeyLayout::Hashed),
+    ("All keys alike", "uniform", KeyLayout::Hashed),
+    ("Your own keys", "listed", KeyLayout::Hashed),
+];
+
+/// The suffix of a case's setting keys, as in `cures2`.
+pub(super) fn suffix(case: usize) -> &'static str {
+    ["", "2", "3"][case]
+}
+
+/// The first case's cures, with the last step replaced by `step`. If there are no cures yet, `step` is applied shortly after the
+/// surge starts.
+pub(super) fn with_last_step(scenario: &Scenario, step: &[Cure]) -> Vec<(u64, Cure)> {
+    let (until_ns, from_ns) = (scenario.experiment().until_ns(), scenario.load().surge_from_ns);
+    let cures = &scenario.experiment().cases()[0].cures;
+    let usual_ns = (from_ns + until_ns.saturating_sub(from_ns) * 4 / 15) / SECOND_NS * SECOND_NS;
+    let at_ns = cures.last().map_or(usual_ns, |(at_ns, _)| *at_ns).min(until_ns / 6 * 5);
+    let earlier = cures.iter().copied().filter(|(ns, _)| *ns < at_ns).take(limit::CURES - step.len());
+    earlier.chain(step.iter().map(|cure| (at_ns, *cure))).collect()
+}
+
+pub(super) fn set_cures(label: impl Into<String>, case: usize, cures: &[(u64, Cure)]) -> Choice {
+    Choice::new(label, [Edit::set(&format!("cures{}", suffix(case)), Cure::words(cures))])
+}
+
+/// Choices that end a retry storm.
+pub(super) fn against_retries(scenario: &Scenario) -> Vec<Choice> {
+    let all = [
+        ("Don’t retry", "retry", "0.100ms"),
+        ("Add a circuit breaker", "backoff", "breaker"),
+        ("Drop requests that timed out", "queue", "auto"),
+    ];
+    let useful = all
+        .into_iter()
+        .filter(|(_, key, value)| scenario.experiment().retries() > 0 && scenario.setting(key) != *value);
+    useful.map(|(label, key, value)| Choice::new(label, [Edit::set(key, value)])).collect()
+}
+
+/// The cures that suit a hot node, each applied at `at_ns`.
+pub(super) fn cures_for(story: &Story, case: usize, cause: &Cause, at_ns: u64) -> Vec<Choice> {
+    let own: &[Cure] = match cause {
+        Cause::Key(_) => &[Cure::Salt(10), Cure::Cache, Cure::Coalesce, Cure::Isolate],
+        Cause::Tenant(_) => &[Cure::Compound, Cure::Isolate],
+        Cause::Newest => &[Cure::Compound],
+        Cause::ManyKeys => &[],
+    };
+    let with = |cure: &Cure| {
+        set_cures(cures::words(*cure).action, case, &[&story.case.cures[..], &[(at_ns, *cure)]].concat())
+    };
+    let all = [Cure::Split].iter().chain(own).chain(&[Cure::Replicas(2), Cure::Bigger]);
+    all.filter(|_| story.case.cures.len() < limit::CURES).map(with).collect()
+}
+
+/// Choices that move or remove the cures applied at `at_ns`.
+pub(super) fn of_step(story: &Story, case: usize, at_ns: u64) -> Vec<Choice> {
+    let step_ns = story.run.until_ns / 18;
+    let step = crate::text::amount::duration_ns(step_ns);
+    let changed = |label: String, to_ns: Option<u64>| {
+        let moved = |&(ns, cure): &(u64, Cure)| {
+            if ns == at_ns { to_ns.map(|to_ns| (to_ns, cure)) } else { Some((ns, cure)) }
+        };
+        set_cures(label, case, &story.case.cures.iter().filter_map(moved).collect::<Vec<_>>())
+    };
+    let earlier = at_ns.checked_sub(step_ns).map(|ns| changed(format!("Do it {step} earlier"), Some(ns)));
+    let later = (at_ns + step_ns < story.run.until_ns)
+        .then(|| changed(format!("Do it {step} later"), Some(at_ns + step_ns)));
+    earlier.into_iter().chain(later).chain([changed("Undo it".into(), None)]).collect()
+}
+
+/// Choices that make a node fail or leave at `at_ns`.
+pub(super) fn of_node(name: &str, id: NodeId, at_ns: u64) -> Vec<Choice> {
+    let line = |label: String, verb| Choice::new(label, [Edit::AddLine(ScriptLine { at_ns, verb })]);
+    vec![
+        line(format!("Make {name} 1 ms slower"), Verb::Slow(id, 1_000_000)),
+        line(format!("Remove {name}"), Verb::Remove(id)),
+    ]
+}
+
+/// Adds a node at the time shown, or in the middle of a finished run.
+pub(crate) fn add_node(scenario: &Scenario, at_ns: u64) -> Choice {
+    let experiment = scenario.experiment();
+    let joined = experiment
+        .script()
+        .iter()
+        .filter_map(|line| if let Verb::Add(id) = line.verb { Some(id.0 + 1) } else { None });
+    let id = NodeId(joined.fold(scenario.now().next_id().0, u32::max));
+    let at_ns = if at_ns < experiment.until_ns() { at_ns } else { experiment.until_ns() / 2 };
+    let line = ScriptLine { at_ns: at_ns / SECOND_NS * SECOND_NS, verb: Verb::Add(id) };
+    Choice::new(format!("Add {}", scenario.now().name(id)), [Edit::AddLine(line)])
+}
+
+/// True if the scenario is about whether the cluster recovers after a temporary surge.
+fn is_about_retries(scenario: &Scenario) -> bool {
+    scenario.load().surge_ns.is_some()
+        && (scenario.load().queue.is_some() || scenario.experiment().retries() > 0)
+}
+
+fn is_slowed(scenario: &Scenario) -> bool {
+    scenario.experiment().script().iter().any(|line| matches!(line.verb, Verb::Slow(..)))
+}
+
+fn setting(key: &str) -> BarItem {
+    BarItem::Setting(key.into())
+}
+
+pub(super) fn bar(scenario: &Scenario, at_ns: u64) -> Vec<BarItem> {
+    let (experiment, options) = (scenario.experiment(), scenario.load());
+    if let [_, _, ..] = experiment.cases() {
+        let alone = |(at, case): (usize, &quorate_model::scenario::Case)| {
+            let copy = |key: &str| Edit::set(key, scenario.setting(&format!("{key}{}", suffix(at))));
+            let edits: Vec<Edit> = ["load", "surge", "layout", "cures"]
+                .map(copy)
+                .into_iter()
+                .chain([Edit::set("cases", 1)])
+                .collect();
+            BarItem::Button(Choice::new(crate::text::capital(super::text::subject(case)), edits))
+        };
+        let words = BarItem::Words("Try all cures on".into());
+        return [words]
+            .into_iter()
+            .chain(experiment.cases().iter().enumerate().map(alone))
+            .chain([setting("cap")])
+            .collect();
+    }
+    match () {
+        () if options.evict_ns.is_some() || is_slowed(scenario) => vec![setting("evict"), setting("rps")],
+        () if !experiment.script().is_empty() => {
+            vec![setting("move"), setting("approve"), BarItem::Button(add_node(scenario, at_ns))]
+        }
+        () if is_about_retries(scenario) => {
+            vec![retries(scenario), setting("backoff"), setting("queue")]
+        }
+        () if experiment.load() == Load::Listed => {
+            vec![pattern(scenario), setting("counts"), setting("surge")]
+        }
+        () => vec![pattern(scenario), setting("surge"), setting("mix")],
+    }
+}
+
+fn retries(scenario: &Scenario) -> BarItem {
+    let now = scenario.experiment().retries();
+    let counts: Vec<u32> = (0..=now.max(3)).collect();
+    let choice = |count: &u32| {
+        Choice::new(
+            crate::text::several(*count, "retry", "retries"),
+            [Edit::set("retry", format!("{count}.{}ns", scenario.experiment().retry_wait_ns()))],
+        )
+    };
+    BarItem::List {
+        label: "Retries".into(),
+        chosen: now as usize,
+        choices: counts.iter().map(choice).collect(),
+    }
+}
+
+fn pattern(scenario: &Scenario) -> BarItem {
+    let choice = |(label, load, layout): (&str, &str, KeyLayout)| {
+        let example = (load == "listed" && scenario.load().counts.is_empty())
+            .then(|| Edit::set("counts", "shoes.900_socks.300_hats.50"));
+        let edits = [Edit::set("load", load), Edit::set("layout", layout.id()), Edit::set("cures", "none")];
+        Choice::new(label, edits.into_iter().chain(example).collect::<Vec<_>>())
+    };
+    let now = scenario.setting("load");
+    let chosen = PATTERNS.iter().position(|(_, load, _)| load.split('.').next() == now.split('.').next());
+    BarItem::List {
+        label: "The surge asks for".into(),
+        chosen: chosen.unwrap_or(5),
+        choices: PATTERNS.map(choice).into(),
+    }
+}
+
+pub(super) fn suggestions(scenario: &Scenario, stories: &[Story], trials: &Trials) -> Vec<Choice> {
+    let (experiment, options, story) = (scenario.experiment(), scenario.load(), &stories[0]);
+    let set = |label: &str, key: &str, value: &str| {
+        (scenario.setting(key) != value).then(|| Choice::new(label, [Edit::set(key, value)]))
+    };
+    let other_mix = if options.writes_ppm < 500_000 {
+        set("Make them writes", "mix", "100pct")
+    } else {
+        set("Make them reads", "mix", "0")
+    };
+    let untried = trials
+        .0
+        .iter()
+        .find(|trial| trial.effect == Effect::Cured && !trial.cures.iter().any(|cure| story.has_cure(*cure)));
+    let all = match () {
+        () if stories.len() > 1 => {
+            vec![set("Halve the capacity", "cap", &(options.capacity / 2).max(1).to_string()), other_mix]
+        }
+        () if options.evict_ns.is_some() => vec![set("Let a person decide", "evict", "never")],
+        () if is_slowed(scenario) => vec![set("Remove silent nodes automatically", "evict", "2s")],
+        () if story.run.moved_mb > 0.0 => {
+            let after_ns = story.surge_end_ns.next_multiple_of(SECOND_NS);
+            let later = set("Wait until the peak is over", "approve", &format!("{}s", after_ns / SECOND_NS));
+            vec![set("Throttle to 25 MB/s", "move", "25"), later.filter(|_| after_ns < experiment.until_ns())]
+        }
+        () if is_about_retries(scenario) && experiment.retries() == 0 => {
+            vec![set("Retry 3 times", "retry", "3.100ms")]
+        }
+        () if is_about_retries(scenario) => against_retries(scenario).into_iter().take(2).map(Some).collect(),
+        () if story.run.samples.iter().any(|sample| sample.lag_s() > 1.0) => {
+            vec![
+                set("Import more slowly", "surge", "1250"),
+                set("Add one large transaction", "bulk", "30s.100000"),
+            ]
+        }
+        () => {
+            let retry = set("Let clients retry", "retry", "3.100ms")
+                .filter(|_| experiment.retries() == 0 && story.run.failed > 0.0);
+            vec![
+                untried.map(|trial| trial.choice(scenario)),
+                other_mix.filter(|_| experiment.load() != Load::Uniform).or(retry),
+            ]
+        }
+    };
+    let all: Vec<Choice> = all.into_iter().flatten().collect();
+    if all.is_empty() {
+        set("Double the traffic", "rps", &(options.rate * 2).clamp(100, limit::REQUESTS_PER_S).to_string())
+            .into_iter()
+            .collect()
+    } else {
+        all
+    }
+}

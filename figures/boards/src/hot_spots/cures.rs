@@ -1,0 +1,183 @@
+//! Texts for each cure: its names, why it did or didn't help, and its cost.
+
+use super::story::{Effect, Story, has_lost_a_node};
+use crate::text::{
+    amount::{rounded, whole_percent},
+    capital, several,
+};
+use quorate_model::{
+    load::{Cause, CureEvent, MAX_SPEED},
+    scenario::{Cure, KeyLayout},
+};
+
+pub(super) struct Words {
+    /// The cure's label on the time axis.
+    pub(super) mark: &'static str,
+    /// The cure's name in a sentence.
+    pub(super) noun: &'static str,
+    /// The label of the cure's button.
+    pub(super) action: String,
+    /// The cure's drawback, as a sentence.
+    pub(super) price: String,
+}
+
+pub(super) fn words(cure: Cure) -> Words {
+    let words = |mark, noun, action: &str, price: &str| Words {
+        mark,
+        noun,
+        action: action.into(),
+        price: price.into(),
+    };
+    match cure {
+        Cure::Bigger => words(
+            "bigger",
+            "a bigger server",
+            "Buy a server twice as big",
+            "That may not be enough, and one day there is no bigger one.",
+        ),
+        Cure::Replicas(count) => words(
+            "replicas",
+            "adding read replicas",
+            &format!("Add {}", several(count, "read replica", "read replicas")),
+            "Reads can be stale. Each replica does every write.",
+        ),
+        Cure::Split => {
+            words("split", "a split", "Split the partition", "Up to half of its data has to move.")
+        }
+        Cure::Salt(count) => words(
+            "salted key",
+            "salting",
+            &format!("Salt the key with #0 to #{}", count - 1),
+            &format!("Each read has to ask {}.", several(count, "key", "keys")),
+        ),
+        Cure::Compound => words(
+            "compound key",
+            "a compound key",
+            "Use a compound key",
+            "Every row has to be rewritten first. Queries by the old key ask every partition. We assume there are none.",
+        ),
+        Cure::Cache => words("cache", "a cache", "Cache reads for a second", "Reads can be a second old."),
+        Cure::Coalesce => words(
+            "shared reads",
+            "request coalescing",
+            "Let equal reads share a request",
+            "They must all pass through one service.",
+        ),
+        Cure::Isolate => words(
+            "own partition",
+            "a partition of its own",
+            "Give the key its own partition",
+            "One node must still serve the whole key.",
+        ),
+        Cure::Adaptive => words(
+            "adaptive",
+            "adaptive capacity",
+            "If the limit is a quota, borrow more",
+            "Hardware can’t be borrowed. A DynamoDB partition stops at 3,000 read units or 1,000 write units per second. A write takes one unit per KB.",
+        ),
+    }
+}
+
+/// The name of a cure, or of several that were applied together.
+pub(super) fn noun(step: &[CureEvent]) -> &'static str {
+    if let [only] = step { words(only.cure).noun } else { "the combination" }
+}
+
+/// Says in a few words whether a step helped.
+pub(super) fn verdict(story: &Story, step: &[CureEvent]) -> String {
+    let effect = story.effect(&step[0]);
+    if step[0].cure == Cure::Bigger
+        && step.iter().all(|event| !event.is_applied)
+        && !matches!(effect, Effect::NodeLost | Effect::TooLate)
+    {
+        return "There was no bigger server.".into();
+    }
+    let effect = match effect {
+        Effect::NotNeeded => "wasn’t needed",
+        Effect::TooLate => "came after the surge",
+        Effect::NodeLost if has_lost_a_node(story.run.at(step[0].at_ns)) => "came too late for the node",
+        Effect::NodeLost => "didn’t save the node",
+        Effect::Cured => "cooled it",
+        Effect::Eased | Effect::Nothing if story.cooled_one_of_several(&step[0]) => {
+            "cooled one node, but not all"
+        }
+        Effect::Eased => "helped, but not enough",
+        Effect::Nothing => "didn’t cool it",
+        Effect::Worse => "made it worse",
+    };
+    format!("{} {effect}.", capital(noun(step)))
+}
+
+/// Explains a cure's effect, if there is anything to add to the numbers.
+pub(super) fn reason(story: &Story, event: &CureEvent, writes_ppm: u32) -> Option<String> {
+    let (effect, after) = (story.effect(event), story.after(event));
+    let has_helped = matches!(effect, Effect::Cured | Effect::Eased | Effect::NotNeeded);
+    let key = match &event.cause {
+        Cause::Key(key) | Cause::Tenant(key) => key,
+        Cause::ManyKeys | Cause::Newest => "",
+    };
+    let text = match (event.cure, &event.cause) {
+        _ if effect == Effect::NodeLost => "The node was declared dead, and its requests failed.",
+        _ if effect == Effect::TooLate => &format!(
+            "During the surge, a node was at {} load.",
+            whole_percent(story.run.samples[story.worst()].peak_load())
+        ),
+        (Cure::Bigger, _) if !event.is_applied => {
+            &format!("The biggest is {MAX_SPEED} times the first. Any more work must be shared.")
+        }
+        (Cure::Salt(_) | Cure::Isolate, _) if !event.is_applied => "No single key was hot.",
+        (Cure::Split, Cause::Newest) if has_helped => {
+            "The newest rows are all in the new range. Only other requests stayed behind."
+        }
+        (Cure::Split, Cause::Newest) => "The newest rows are all in the new range.",
+        (Cure::Split, Cause::ManyKeys) if !has_helped && story.case.layout == KeyLayout::Sorted => {
+            "It cut the range in the middle, and the busy keys are neighbours. A split by load would cut between them."
+        }
+        (Cure::Split, Cause::Key(_) | Cause::Tenant(_)) => {
+            &format!("A split moves keys. It can’t divide “{key}”.")
+        }
+        (Cure::Split, Cause::ManyKeys) if has_helped => "Half of the keys went to a new node.",
+        (Cure::Salt(_), _) if story.case.layout == KeyLayout::Sorted => {
+            "In sorted order, the salted keys are still neighbours."
+        }
+        (Cure::Salt(count), _) if count > 1 && !has_helped && writes_ppm < 1_000_000 => {
+            &format!("Every read now had to ask all {count} keys.")
+        }
+        (Cure::Salt(count), _) => &format!(
+            "“{key}” became {} on {}.",
+            several(count, "key", "keys"),
+            several(event.partitions, "partition", "partitions")
+        ),
+        (Cure::Compound, Cause::Newest) => {
+            "The key no longer begins with the time, so a range is no longer a month."
+        }
+        (Cure::Compound, Cause::ManyKeys | Cause::Tenant(_)) if story.case.layout == KeyLayout::Sorted => {
+            "We assume that the new key begins with a hash. Otherwise the busy rows would stay neighbours."
+        }
+        (Cure::Compound, Cause::Tenant(_)) => {
+            "Each row now has its own partition key. In Cassandra, a clustering column isn’t enough."
+        }
+        (Cure::Compound, Cause::Key(_)) => &format!("“{key}” is a single row."),
+        (Cure::Adaptive, _) if matches!(effect, Effect::Eased | Effect::Nothing) => {
+            "A partition only borrows unused capacity, up to 3,000 reads or 1,000 writes per second here."
+        }
+        (Cure::Cache | Cure::Coalesce | Cure::Replicas(_), _) if !has_helped && writes_ppm >= 900_000 => {
+            "It only helps with reads, and these were writes."
+        }
+        (Cure::Cache | Cure::Coalesce | Cure::Replicas(_), _) if !has_helped && writes_ppm >= 500_000 => {
+            "It only helps with reads, and at least half of the requests were writes."
+        }
+        (Cure::Cache | Cure::Coalesce, Cause::Key(_)) => &format!(
+            "{} requests per second for the busiest key still reached the database.",
+            rounded(after.busiest_key_rate)
+        ),
+        (Cure::Cache | Cure::Coalesce, _) if !has_helped => "Hardly any two reads asked for the same row.",
+        (Cure::Isolate, _)
+            if effect != Effect::Cured && after.busiest_key_rate > after.nodes[after.busiest()].capacity =>
+        {
+            &format!("“{key}” alone was too much for a node.")
+        }
+        _ => return None,
+    };
+    Some(text.into())
+}

@@ -1,0 +1,13 @@
+//! The "Hot spots" view: a row of colour for each node shows its load over time. Below are the queues and the latency, and next to
+//! them what each cure would do.
+
+pub(crate) mod choices;
+mod cures;
+mod panel;
+mod sections;
+pub mod story;
+mod text;
+mod trials;
+mod view;
+
+pub use view::{BOARD, ENTRY, VIEW};

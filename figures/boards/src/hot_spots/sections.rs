@@ -1,0 +1,219 @@
+//! The sections below the picture: alerts, each node's numbers, and the data tables.
+
+use super::story::{FULL, Story, has_failures};
+use crate::{
+    board::{Board, Ink},
+    chart::strip::{Scale, TimeAxis},
+    picture::Paint,
+    text::{
+        Sheet,
+        amount::{duration, duration_ns, rounded, short, size, whole_percent},
+        decimal,
+    },
+    view::Section,
+};
+use quorate_model::{
+    load::{Alert, Metric, NodeSample, Severity},
+    scenario::Scenario,
+};
+
+/// The size of a log entry. It only scales the replicated bytes.
+const ENTRY_MB: f64 = 1.0 / 1_024.0;
+/// The latency of a write that doesn't wait for a follower: two messages and a disk write.
+const WRITE_S: f64 = 0.004;
+
+pub(super) fn all(scenario: &Scenario, stories: &[Story], width: f64) -> Vec<Section> {
+    let [story] = stories else { return Vec::new() };
+    let has_followers =
+        story.run.samples.iter().any(|sample| sample.nodes.iter().any(|node| node.replicated > 0.0));
+    let nodes = Section {
+        table: Some(nodes(story)),
+        is_folded: true,
+        ..chart(story, has_followers, scenario.experiment().moment_ns(), width)
+    };
+    let writes = Section {
+        table: Some(one_client()),
+        is_folded: true,
+        ..Section::text("client", "Writes per second of one client", ["A client that waits for each answer is limited by latency, however idle the nodes are. More clients get around that, unless they all write the same row.".into()])
+    };
+    vec![alerts(story), nodes, writes]
+}
+
+fn alerts(story: &Story) -> Section {
+    let alerts = story.run.alerts();
+    let latency = format!("p99 latency, compared with a normal {}", duration(story.run.normal_p99_s()));
+    let row = |alert: &Alert| {
+        let (name, show): (&str, fn(f64) -> String) = match alert.metric {
+            Metric::Latency => (&latency, |factor| format!("{} times", short(factor))),
+            Metric::Lag => ("Replication lag", duration),
+            Metric::SizeImbalance => ("Extra data on the fullest node", whole_percent),
+            Metric::MultiPartition => ("Requests that ask several partitions", whole_percent),
+        };
+        let [warning, critical] = alert.metric.thresholds().map(show);
+        let first = duration_ns(alert.first_ns.unwrap_or(0));
+        let result = match alert.metric.severity(alert.worst) {
+            Severity::Quiet => "quiet".into(),
+            Severity::Warning => format!("warning at {first}"),
+            Severity::Critical => format!("critical, first warning at {first}"),
+        };
+        vec![name.into(), format!("{warning} and {critical}"), show(alert.worst), result]
+    };
+    let table = Sheet {
+        heads: &["Alert", "Warning and critical above", "Worst", "In this run"],
+        rows: alerts.iter().map(row).collect(),
+    };
+    Section {
+        table: Some(table),
+        ..Section::text("alerts", "Would your alerts have fired?", [missed(story, &alerts)])
+    }
+}
+
+/// Says what the four common alerts fail to reveal.
+fn missed(story: &Story, alerts: &[Alert; 4]) -> String {
+    let worst = &story.run.samples[story.worst()];
+    let ((name, node), average) = (story.busiest(worst), whole_percent(worst.mean_load()));
+    if node.load() <= FULL || worst.mean_load() > FULL {
+        return "These four alerts are common. They say that something is wrong, but not why.".into();
+    }
+    let latency = if alerts[0].first_ns.is_some() {
+        "The latency alert doesn’t say which node is slow."
+    } else if has_failures(worst) {
+        "The latency alert stays quiet, because requests fail before they look slow."
+    } else {
+        "The latency alert stays quiet, because under 1% of all requests are affected."
+    };
+    format!(
+        "{latency} A chart of the average load shows {average}, while {name} is at {}. Watch the busiest node.",
+        whole_percent(node.load())
+    )
+}
+
+/// Each node's writes, lag, replicated bytes and connections, on one time axis.
+fn chart(story: &Story, has_followers: bool, at_ns: u64, width: f64) -> Section {
+    type Value = fn(&NodeSample) -> f64;
+    const HUES: usize = 6;
+    let strips: [(&str, Value, bool); 4] = [
+        ("Writes per second, as the leader", |node| node.writes, true),
+        ("Replication lag, seconds", |node| node.lag_s, has_followers),
+        ("Replicated KB per second", |node| node.replicated * ENTRY_MB * 1_024.0, has_followers),
+        ("Open connections", NodeSample::connections, true),
+    ];
+    // There are only six hues, so show the busiest node and the first few others.
+    let busiest = story.run.samples[story.worst()].busiest();
+    let shown: Vec<usize> = (0..story.labels.len())
+        .filter(|at| *at == busiest || *at < HUES - usize::from(busiest >= HUES))
+        .collect();
+    let (mut board, width) = (Board::default(), width.min(640.0));
+    let axis = TimeAxis { left: 50.0, width: width - 52.0, until_ns: story.run.until_ns, at_ns };
+    let (mut x, mut y) = (0.0, 0.0);
+    for (hue, server) in (1..).zip(&shown) {
+        let (name, paint) = (&story.labels[*server], Paint::Hue(hue));
+        let wide = Ink::LABEL.width(name) + 12.0;
+        (x, y) = if x + wide > width { (0.0, y + 24.0) } else { (x, y) };
+        board.fill([x, y, wide, 20.0], paint);
+        board.add(Ink::on(paint).centred((x + wide / 2.0, y + 15.0), name));
+        x += wide + 4.0;
+    }
+    y += 24.0;
+    for (title, value, _) in strips.into_iter().filter(|(.., is_shown)| *is_shown) {
+        let values = |server: &usize| {
+            story
+                .run
+                .samples
+                .iter()
+                .map(|sample| sample.nodes.get(*server).map_or(0.0, value))
+                .collect::<Vec<_>>()
+        };
+        let series: Vec<(Paint, Vec<f64>)> = (1..).map(Paint::Hue).zip(shown.iter().map(values)).collect();
+        board.add(Ink::LABEL.text((0.0, y + 20.0), title));
+        axis.strip(
+            &mut board,
+            (y + 36.0, 50.0),
+            Scale::fitting(series.iter().flat_map(|(_, values)| values).copied(), 1.0),
+            &series,
+        );
+        y += 90.0;
+    }
+    board.size = (width, axis.labels(&mut board, y - 4.0));
+    board.description =
+        "Writes, replication and connections of each node over time. The table below has the highest values."
+            .into();
+    Section::chart(
+        "nodes",
+        "Each node: writes, lag and connections",
+        board.picture("Each node"),
+        board.description.clone(),
+    )
+}
+
+pub(super) fn nodes(story: &Story) -> Sheet {
+    let row = |server: usize| {
+        let samples = || story.run.samples.iter().filter_map(|sample| sample.nodes.get(server));
+        let most = |value: &dyn Fn(&NodeSample) -> f64| samples().map(value).fold(0.0, f64::max);
+        let slowest = samples().max_by(|a, b| a.queue.mean_s().total_cmp(&b.queue.mean_s()));
+        vec![
+            story.labels[server].clone(),
+            rounded(most(&|node| node.requests)),
+            short(most(&NodeSample::waiting)),
+            duration(slowest.map_or(0.0, |node| story.run.node_latency_s(node, 0.99))),
+            duration(story.run.lag_s(server, 0.5)),
+            duration(story.run.lag_s(server, 0.99)),
+            size(most(&|node| node.replicated * ENTRY_MB)),
+            short(most(&NodeSample::connections)),
+        ]
+    };
+    Sheet {
+        heads: &[
+            "Node",
+            "Most requests per second",
+            "Longest queue",
+            "Worst p99",
+            "Lag p50",
+            "Lag p99",
+            "Most replicated per second",
+            "Most connections",
+        ],
+        rows: story.rows().into_iter().map(row).collect(),
+    }
+}
+
+fn one_client() -> Sheet {
+    let row = |(name, round_trip_s): (&str, f64)| {
+        vec![name.into(), duration(WRITE_S + round_trip_s), rounded(1.0 / (WRITE_S + round_trip_s))]
+    };
+    let waits = [("No follower", 0.0), ("A follower nearby", 0.002), ("A follower in another region", 0.08)];
+    Sheet { heads: &["The leader waits for", "Latency", "Writes per second"], rows: waits.map(row).into() }
+}
+
+/// Every sample of every case.
+pub(super) fn over_time(stories: &[Story], most: usize) -> Sheet {
+    let exact = |number: f64| decimal(libm::round(number * 1e3) as u64, 3);
+    let rows = (1..).zip(stories).flat_map(|(case, story): (u32, _)| {
+        story.run.samples.iter().enumerate().flat_map(move |(at, sample)| {
+            sample.nodes.iter().zip(&story.labels).map(move |(node, name)| {
+                let numbers = [
+                    node.requests,
+                    node.load() * 100.0,
+                    node.waiting(),
+                    story.run.node_latency_s(node, 0.99) * 1e3,
+                    node.lag_s,
+                ];
+                let time = exact(story.run.start_ns(at + 1) as f64 / 1e9);
+                [time, case.to_string(), name.clone()].into_iter().chain(numbers.map(exact)).collect()
+            })
+        })
+    });
+    Sheet {
+        heads: &[
+            "Time in s",
+            "Case",
+            "Node",
+            "Requests per second",
+            "Load in %",
+            "Waiting",
+            "p99 in ms",
+            "Lag in s",
+        ],
+        rows: rows.take(most).collect(),
+    }
+}

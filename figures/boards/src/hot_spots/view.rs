@@ -1,0 +1,185 @@
+use super::{
+    choices,
+    panel::{self, Panel},
+    sections,
+    story::Story,
+    text,
+    trials::Trials,
+};
+use crate::{
+    Shared,
+    board::{Board, BoardView},
+    player::{Mark, MarkKind, Track},
+    view::{Choice, ControlGroup, DataTable, Entry, Group, Model, Obstacle, Results, View},
+};
+use quorate_model::{
+    load::LoadRun,
+    results::Run,
+    scenario::{Edit, Pane, Scenario, preset},
+    util::{SECOND_NS, limit},
+};
+use std::cell::OnceCell;
+
+pub static ENTRY: Entry = Entry {
+    pane: Pane::Load,
+    title: "Hot spots",
+    group: Group::Partitioning,
+    example: "v=1&s=hot-spots",
+    about: "Why one node burns, and what cools it",
+    has_player: true,
+    is_tall: true,
+    check,
+};
+
+pub static VIEW: View = View {
+    entry: &ENTRY,
+    add_results: |results| {
+        if check(&results.run).is_err() {
+            return results;
+        }
+        let (stories, trials) = (stories(&results), results.shared::<OnceCell<Trials>>());
+        results.with(Some(stories)).with(trials.or_else(|| Some(Shared::new(OnceCell::new()))))
+    },
+    controls,
+    bar: |results| choices::bar(results.run.scenario(), results.at_ns),
+    headline: |results| text::headline(results.run.scenario(), &stories(results)),
+    why: |results| {
+        stories(results).last().map_or_else(Vec::new, |story| text::why(results.run.scenario(), story))
+    },
+    suggestions: |results| {
+        with_trials(results, |trials| choices::suggestions(results.run.scenario(), &stories(results), trials))
+    },
+    announcement: |results| {
+        check(&results.run).map_or_else(|obstacle| obstacle.reason, |()| (VIEW.headline)(results).title)
+    },
+    key_figure: |_, _| None,
+    sections: |results, width| sections::all(results.run.scenario(), &stories(results), width),
+    model: |_| Model::new(MODEL),
+    tables,
+    width: 1_216.0,
+    picture: |results, width| {
+        check(&results.run).ok().map(|()| draw(results, width, false).picture(ENTRY.title))
+    },
+};
+
+pub static BOARD: BoardView = BoardView {
+    view: &VIEW,
+    draw,
+    track,
+    hint: "Point at a row for its numbers. Press it to change something.",
+};
+
+const MODEL: &str = "Requests arrive at random, and each node has one queue. The numbers are averages from queueing theory: up to 90% load, p99 is within 5% of a simulation of every request, or 10% if several requests of fixed length run at once. Around 100% it is only a rough guide. With coalescing, about a fifth more reads get through than shown. A queue that drops what timed out answers every request that it starts. Partitions are equal, and dealt to the nodes in turn. A read, a write and a replicated write cost the same. Ten web servers have a cache each. Cures take effect at once. Left out: the network, elections, and the queue of a node that crashes. A node that was declared dead stays out, even if it has the last copy.";
+
+fn check(run: &Run) -> Result<(), Obstacle> {
+    let (cluster, experiment) = (run.scenario().now(), run.scenario().experiment());
+    let (reason, label, edit) = match () {
+        () if experiment.until_ns() < 10 * SECOND_NS => {
+            ("Hot spots need a run of at least 10 seconds.", "Simulate 3 minutes", Edit::set("until", "180s"))
+        }
+        () if cluster.nodes().len() > limit::SIM_NODES as usize => {
+            ("Hot spots are simulated for at most 64 nodes.", "Use 12 nodes", Edit::set("nodes", 12))
+        }
+        () if cluster.parts() > limit::SIM_PARTITIONS => (
+            "Hot spots are simulated for at most 256 partitions.",
+            "Use 120 partitions",
+            Edit::set("parts", 120),
+        ),
+        () if experiment.retries() > limit::LOAD_RETRIES => (
+            "Hot spots are simulated with at most 10 retries.",
+            "Retry 3 times",
+            Edit::set("retry", "3.100ms"),
+        ),
+        () if LoadRun::work(run.scenario()) * experiment.cases().len() as u64 > limit::LOAD_WORK => (
+            "This would take too long to simulate. Use fewer partitions, copies, events, or requests at a time.",
+            "Start from an example",
+            Edit::Preset(run.scenario().vocabulary().preset("celebrity").unwrap_or(preset::first())),
+        ),
+        () => return Ok(()),
+    };
+    Err(Obstacle { reason: reason.into(), fix: Some(Choice::new(label, [edit])) })
+}
+
+fn controls(scenario: &Scenario) -> Vec<ControlGroup> {
+    let of_case = |(at, case)| {
+        let keys = ["surge", "load", "layout", "cures"].map(|key| format!("{key}{}", choices::suffix(at)));
+        ControlGroup { title: crate::text::capital(text::subject(case)), keys: keys.into() }
+    };
+    let others = [
+        ControlGroup::new("Traffic", &["rps", "mix", "from", "lasts", "counts", "cases", "until"]),
+        ControlGroup::new("Nodes", &["nodes", "parts", "cap", "workers", "service", "queue"]),
+        ControlGroup::new("Clients", &["timeout", "retry", "backoff"]),
+        ControlGroup::new("Followers", &["rf", "reads", "apply", "bulk"]),
+        ControlGroup::new("Moving data", &["size", "move", "approve", "evict"]),
+    ];
+    scenario.experiment().cases().iter().enumerate().map(of_case).chain(others).collect()
+}
+
+fn stories(results: &Results) -> Shared<Vec<Story>> {
+    results.shared().unwrap_or_else(|| Shared::new(Story::all(results.run.scenario())))
+}
+
+/// Passes the trials to `read`. They run only on demand, because lessons and widgets don't show them.
+fn with_trials<T>(results: &Results, read: impl FnOnce(&Trials) -> T) -> T {
+    let spare = OnceCell::new();
+    read(
+        results
+            .get::<OnceCell<Trials>>()
+            .unwrap_or(&spare)
+            .get_or_init(|| Trials::new(results.run.scenario())),
+    )
+}
+
+fn track(results: &Results) -> Track {
+    /// The number of equal steps through a run, in addition to its events.
+    const STEPS: u64 = 18;
+    let (scenario, stories) = (results.run.scenario(), stories(results));
+    let mark = |event: text::Event| Mark {
+        at_ns: event.at_ns,
+        label: event.label,
+        kind: if event.is_cure { MarkKind::Role } else { MarkKind::Fault },
+    };
+    let marks: Vec<Mark> = stories.iter().flat_map(|story| text::events(scenario, story)).map(mark).collect();
+    let steps = (0..=STEPS)
+        .map(|step| scenario.experiment().until_ns() * step / STEPS)
+        .chain(marks.iter().map(|mark| mark.at_ns));
+    Track::new(scenario, steps.collect(), marks)
+}
+
+fn draw(results: &Results, width: f64, is_compact: bool) -> Board {
+    let (scenario, stories, mut board) = (results.run.scenario(), stories(results), Board::default());
+    let top = panel::legend(&mut board, scenario, width, is_compact) + if is_compact { 4.0 } else { 18.0 };
+    let has_trials = !is_compact && with_trials(results, |trials| !trials.0.is_empty());
+    let panels = if has_trials { (2, 420.0) } else { (stories.len(), 330.0) };
+    let bottom = board.columns((top, width), panels, |board, case, corner, width| {
+        if case == stories.len() {
+            return with_trials(results, |trials| trials.draw(board, scenario, corner, width));
+        }
+        Panel { board, scenario, stories: &stories, case, at_ns: results.at_ns, is_compact }
+            .draw(corner, width)
+    });
+    let headline = text::headline(scenario, &stories);
+    (board.size, board.description) = (
+        (width, bottom + 4.0),
+        format!("The load of each node over time. {} {}", headline.title, headline.second),
+    );
+    board
+}
+
+fn tables(results: &Results) -> Vec<DataTable> {
+    let stories = stories(results);
+    let count = stories.iter().flat_map(|story| &story.run.samples).map(|sample| sample.nodes.len()).sum();
+    let csv = |results: &Results| sections::over_time(&self::stories(results), usize::MAX).csv();
+    let over_time = DataTable::new(
+        "Each node over time",
+        sections::over_time(&stories, 50),
+        count,
+        "quorate-load.csv",
+        results,
+        csv,
+    );
+    let cures = with_trials(results, |trials| {
+        (!trials.0.is_empty()).then(|| DataTable::of_sheet("Cures", "quorate-cures.csv", trials.sheet()))
+    });
+    cures.into_iter().chain([over_time]).collect()
+}

@@ -1,0 +1,137 @@
+use super::{Comparison, RuleRun, rules::describe, text};
+use crate::{
+    text::{Sheet, Unit, span},
+    timeline::text::rule,
+    view::Section,
+};
+use quorate_model::{
+    consistency::{Merge, Merges, Verdict},
+    results::{HomeComparison, Locality},
+    trace::{Operation, Outcome, VersionAt},
+};
+
+fn milliseconds(ns: u64) -> String {
+    Unit::of(1_000_000).number(ns, 3).replace(',', "")
+}
+
+pub(super) fn checks(run: &RuleRun) -> Section {
+    let entry = |verdict: &Verdict| match verdict.is_ok() {
+        Some(true) => (format!("✓ {}", rule(verdict.rule)), "Passed.".into()),
+        Some(false) => (format!("✕ {}", rule(verdict.rule)), format!("Failed. {}", verdict.sentence)),
+        None => (format!("? {}", rule(verdict.rule)), verdict.sentence.clone()),
+    };
+    let claim = Merges::double_claim(run.trace()).map(|both| {
+        let [one, other] = both.map(|version| run.writer(version));
+        ("✕ Nothing is given away twice".into(), format!("Failed. {one} and {other} both got an “ok”."))
+    });
+    let entries = claim.into_iter().chain(run.verdicts.iter().map(entry)).collect();
+    Section { name: "findings", title: "Checks".into(), entries, ..Section::default() }
+}
+
+/// Compares several leaders with one home region per key, under three usage patterns.
+pub(super) fn under_load(run: &RuleRun) -> Option<Section> {
+    const LOADS: [(Locality, &str); 3] = [
+        (Locality::AtHome, "Users stay in their region"),
+        (Locality::Moved, "One user in four has moved"),
+        (Locality::Shared, "All regions edit the same keys"),
+    ];
+    let row = |(locality, name): (Locality, &str)| {
+        let HomeComparison { several_leaders, one_home } = HomeComparison::new(&run.scenario, locality)?;
+        let costs = [several_leaders, one_home].map(|cost| match cost.conflicts {
+            0 => format!("{} per write", span(cost.mean_latency_ns)),
+            count => format!("{} per write, {count} in conflict", span(cost.mean_latency_ns)),
+        });
+        Some([name.into()].into_iter().chain(costs).collect())
+    };
+    let rows = LOADS.into_iter().map(row).collect::<Option<_>>().filter(|_| run.dc_count() > 1)?;
+    let paragraphs = [
+        format!(
+            "Each row is {} writes to {} keys on your network, one every {}\u{202f}ms.",
+            HomeComparison::WRITES,
+            HomeComparison::USERS,
+            HomeComparison::INTERVAL_MS
+        ),
+        "If users stay in their region, one home per key is just as fast, and it has no conflicts. Several leaders pay off when writes come from far away, or must go on while a link is down.".into(),
+    ];
+    let table = Some(Sheet { heads: &["Load", "Several leaders", "One home per key"], rows });
+    Some(Section { table, ..Section::text("findings", "When are several leaders worth it?", paragraphs) })
+}
+
+pub(super) fn merges(run: &RuleRun) -> Sheet {
+    let trace = run.trace();
+    let names =
+        |versions: &[VersionAt]| versions.iter().map(|at| run.write(*at)).collect::<Vec<_>>().join(", ");
+    let row = |merge: &Merge| {
+        let vector: Vec<String> = trace
+            .versions
+            .get(merge.version)
+            .vector()
+            .iter()
+            .map(|(node, count)| format!("{}: {count}", trace.name(node)))
+            .collect();
+        vec![
+            milliseconds(merge.at_ns),
+            trace.name(merge.node),
+            trace.texts.get(merge.key).into(),
+            run.write(merge.version),
+            vector.join(", "),
+            names(&merge.rivals),
+            names(&merge.discarded),
+            run.value(merge.value),
+        ]
+    };
+    let heads = &[
+        "Time (ms)",
+        "Node",
+        "Key",
+        "Write",
+        "Version vector",
+        "In conflict with",
+        "Discarded",
+        "New value",
+    ];
+    Sheet { heads, rows: run.merges.all.iter().map(row).collect() }
+}
+
+pub(super) fn requests(run: &RuleRun) -> Sheet {
+    let row = |request: &Operation| {
+        let (kind, value) =
+            if request.kind.is_write() { ("write", request.value) } else { ("read", request.result) };
+        let answer = match request.outcome {
+            Outcome::Ok if request.matched => "ok",
+            Outcome::Ok | Outcome::Fail => "refused",
+            Outcome::Unknown => "none",
+        };
+        let latency =
+            request.end_ns.map_or_else(String::new, |end_ns| milliseconds(end_ns - request.start_ns));
+        vec![
+            milliseconds(request.start_ns),
+            run.trace().name(request.client),
+            kind.into(),
+            run.trace().texts.get(request.key).into(),
+            run.value(value),
+            answer.into(),
+            latency,
+        ]
+    };
+    Sheet {
+        heads: &["Time (ms)", "Client", "Request", "Key", "Value", "Answer", "Latency (ms)"],
+        rows: run.trace().operations.iter().map(row).collect(),
+    }
+}
+
+pub(super) fn rules(comparison: &Comparison) -> Sheet {
+    let row = |run: &RuleRun| {
+        let rule = describe(run.rule());
+        vec![
+            rule.title.into(),
+            text::verdict(run).1,
+            run.slowest_write_ns().map_or_else(String::new, milliseconds),
+            rule.price.into(),
+        ]
+    };
+    Sheet {
+        heads: &["Rule", "Result", "Slowest write (ms)", "Its price"],
+        rows: comparison.cards.iter().map(|(run, _)| row(run)).collect(),
+    }
+}

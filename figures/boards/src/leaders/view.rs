@@ -1,0 +1,167 @@
+use super::{Comparison, RuleRun, cards, choices, diagram, tables, text};
+use crate::{
+    Shared,
+    board::{Board, BoardView},
+    player::{Mark, MarkKind, Track},
+    text::cannot,
+    timeline::text::{is_client_request, verb},
+    view::{
+        Choice, ControlGroup, DataTable, Entry, Group, Headline, Model, Obstacle, Results, Section, View,
+    },
+};
+use quorate_model::{
+    results::Run,
+    scenario::{Edit, Pane, Replication, ScriptLine, Verb},
+};
+
+pub static ENTRY: Entry = Entry {
+    pane: Pane::Leaders,
+    title: "Several leaders",
+    group: Group::Replication,
+    example: "v=1&s=two-leaders",
+    about: "Two people edit the same thing. Who wins?",
+    has_player: true,
+    is_tall: true,
+    check,
+};
+
+pub static VIEW: View = View {
+    entry: &ENTRY,
+    add_results: |results| {
+        let leaders =
+            check(&results.run).is_ok().then(|| Shared::new(Comparison::new(results.run.scenario())));
+        results.with(leaders)
+    },
+    controls: |_| {
+        vec![
+            ControlGroup::new(
+                "Conflicts",
+                &["conflict", "clock", "overwrite", "deletes", "strict", "offset"],
+            ),
+            ControlGroup::new("Real system", &["sys"]),
+            ControlGroup::new("Between data centres", &["topology", "exchange", "wan"]),
+            ControlGroup::new("Within a data centre", &["ack", "detect"]),
+            ControlGroup::new("Run", &["until"]),
+        ]
+    },
+    bar: |results| of_run(results, choices::bar),
+    headline,
+    why: |results| of_run(results, text::why),
+    suggestions: |results| Comparison::of(results).map_or_else(Vec::new, choices::suggestions),
+    announcement: |results| headline(results).title,
+    key_figure: |_, _| None,
+    sections: |results, _| {
+        of_run(results, |run| {
+            [tables::checks(run)].into_iter().chain(system(run)).chain(tables::under_load(run)).collect()
+        })
+    },
+    model: |_| {
+        Model::new(
+            "Each data centre has all keys. A write counts as having seen whatever its leader has, and leaders pass on every change in causal order. If a leader falls silent, the next follower takes over; the old leader’s unsent writes are merged when it returns. Nodes always confirm from disk. All nodes learn at once that one is joining or leaving. Left out: transactions, partitions, fencing, and the timeline’s other rules for followers.",
+        )
+    },
+    tables: |results| {
+        let Some(comparison) = Comparison::of(results) else { return Vec::new() };
+        vec![
+            DataTable::of_sheet("Requests", "quorate-requests.csv", tables::requests(&comparison.chosen)),
+            DataTable::of_sheet(
+                "Changes on each node",
+                "quorate-changes.csv",
+                tables::merges(&comparison.chosen),
+            ),
+            DataTable::of_sheet("Rules compared", "quorate-rules.csv", tables::rules(comparison)),
+        ]
+    },
+    width: 1_216.0,
+    picture: |results, width| {
+        Comparison::of(results).map(|_| draw(results, width, false).picture(ENTRY.title))
+    },
+};
+
+pub static BOARD: BoardView = BoardView {
+    view: &VIEW,
+    draw,
+    track,
+    hint: "Time runs down. Press a client (C), a leader (L), a follower (F), an arrow or a data centre to change what happens.",
+};
+
+fn check(run: &Run) -> Result<(), Obstacle> {
+    let reason = match run.scenario().check_several_leaders() {
+        _ if run.scenario().experiment().replication() != Replication::Multi => {
+            "This view needs a leader in each data centre.".into()
+        }
+        Err(why) => cannot(&why),
+        Ok(()) => return Ok(()),
+    };
+    let example = run.scenario().vocabulary().preset("two-leaders");
+    let fix = example.map(|example| Choice::new("Open an example", [Edit::Preset(example)]));
+    Err(Obstacle { reason, fix })
+}
+
+fn of_run<T: Default>(results: &Results, read: impl Fn(&RuleRun) -> T) -> T {
+    Comparison::of(results).map(|comparison| read(&comparison.chosen)).unwrap_or_default()
+}
+
+fn headline(results: &Results) -> Headline {
+    match results.get::<Result<Comparison, String>>() {
+        Some(Ok(comparison)) => text::headline(&comparison.chosen),
+        Some(Err(why)) => Headline { title: "Nothing to show here".into(), second: cannot(why) },
+        None => Headline { title: String::new(), second: String::new() },
+    }
+}
+
+fn system(run: &RuleRun) -> Option<Section> {
+    let (chosen, manual) = run.system()?;
+    let sources = manual.sources.iter().map(|source| ("Source", source.title));
+    let entries = [("Simulated", manual.simulated), ("Left out", manual.left_out)].into_iter().chain(sources);
+    let entries = entries.map(|(term, text)| (term.into(), text.replace('`', ""))).collect();
+    Some(Section { name: "findings", title: chosen.title(), entries, ..Section::default() })
+}
+
+fn draw(results: &Results, width: f64, is_compact: bool) -> Board {
+    let Some(comparison) = Comparison::of(results) else { return Board::default() };
+    let mut board =
+        diagram::draw(&comparison.chosen, results.at_ns, width, if is_compact { 340.0 } else { 420.0 });
+    if !is_compact {
+        cards::draw(&mut board, comparison);
+    }
+    let Headline { title, second } = headline(results);
+    board.description = format!("The value on each node over time. {title} {second}");
+    board
+}
+
+fn track(results: &Results) -> Track {
+    let scenario = results.run.scenario();
+    let (steps, marks) = of_run(results, |run| {
+        let trace = run.trace();
+        let requests = trace.operations.iter().map(|request| {
+            let label = format!(
+                "{} {}",
+                trace.name(request.client),
+                if request.kind.is_write() { "writes" } else { "reads" }
+            );
+            Mark { at_ns: request.start_ns, label, kind: MarkKind::Request }
+        });
+        let is_fault = |line: &&ScriptLine| !is_client_request(&line.verb) && line.at_ns <= trace.end_ns;
+        let faults = scenario.experiment().script().iter().filter(is_fault).map(|line| Mark {
+            at_ns: line.at_ns,
+            label: if matches!(line.verb, Verb::Split(_)) {
+                "link down".into()
+            } else {
+                verb(scenario.now(), &line.verb)
+            },
+            kind: MarkKind::Fault,
+        });
+        let conflicts = run.shown().filter(|merge| {
+            !merge.rivals.is_empty() && run.leader(run.dc(merge.node), merge.at_ns) == merge.node
+        });
+        let conflicts = conflicts.map(|merge| Mark {
+            at_ns: merge.at_ns,
+            label: "conflict".into(),
+            kind: MarkKind::Violation,
+        });
+        let marks: Vec<Mark> = requests.chain(faults).chain(conflicts).collect();
+        (marks.iter().map(|mark| mark.at_ns).chain(run.shown().map(|merge| merge.at_ns)).collect(), marks)
+    });
+    Track::new(scenario, steps, marks)
+}

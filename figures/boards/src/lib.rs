@@ -1,0 +1,15 @@
+//! The views that are boards: pictures whose marks carry their own menus, so that the page needs no code for them.
+
+pub mod clocks;
+pub mod commit;
+pub mod elections;
+pub mod groups;
+pub mod hot_spots;
+pub mod leaders;
+pub mod merging;
+pub mod moving;
+pub mod queries;
+pub mod ranges;
+
+use quorate_kit::{Shared, board, chart, marks, picture, player, text, time_scale, view};
+use quorate_timeline::timeline;

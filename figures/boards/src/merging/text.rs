@@ -1,0 +1,206 @@
+use super::NAMES;
+use crate::{
+    text::{capital, lower, several},
+    view::Headline,
+};
+use quorate_model::{
+    crdt::{Dot, TextOp, transform},
+    results::Merging,
+    scenario::{DataKind, MergeMethod, MergingOptions, OfflineChange, OfflineEdit, preset},
+};
+
+/// The result of one method for one kind of data.
+pub(super) struct Finding {
+    pub(super) is_good: bool,
+    pub(super) verdict: String,
+    pub(super) how: String,
+}
+
+/// The name of a row, and of its CRDT.
+pub(super) const fn row(kind: DataKind) -> (&'static str, &'static str) {
+    match kind {
+        DataKind::Likes => ("Likes", "G-Counter"),
+        DataKind::Cart => ("Shopping cart", "OR-Set"),
+        DataKind::Text => ("Text", "RGA"),
+    }
+}
+
+pub(super) const fn method(method: MergeMethod) -> &'static str {
+    match method {
+        MergeMethod::Lww => "Last write wins",
+        MergeMethod::Join => "Naive merge",
+        MergeMethod::Ot => "Operational transformation",
+        MergeMethod::Crdt => "CRDT",
+    }
+}
+
+/// Formats an item's tag: `a1` is the first item added to copy A.
+pub(super) fn tag(dot: Dot) -> String {
+    format!("{}{}", if dot.replica.0 == 0 { 'a' } else { 'b' }, dot.counter)
+}
+
+/// Says what one person did while offline.
+pub(super) fn changes(merging: &Merging, kind: DataKind, copy: usize) -> String {
+    let own: Vec<_> = merging
+        .changes
+        .iter()
+        .filter(|(of, change)| *of == copy && change.kind() == kind)
+        .map(|(_, change)| change)
+        .collect();
+    let what = match own[..] {
+        [] => "changes nothing".into(),
+        [OfflineChange::Like, ..] => format!("adds {}", several(own.len() as u32, "like", "likes")),
+        [OfflineChange::Add(item)] => format!("adds {item}"),
+        [OfflineChange::Add(one), OfflineChange::Add(other)] => format!("adds {one} and {other}"),
+        [OfflineChange::Remove(item)] => format!("takes out {item}"),
+        [OfflineChange::Type(_, letters)] => format!("types “{letters}”"),
+        [OfflineChange::Erase(_)] => "deletes a letter".into(),
+        _ => format!("makes {} edits", own.len()),
+    };
+    format!("{} {what}", NAMES[copy])
+}
+
+/// The result of merging with `method`. `None` if the method doesn't apply to this kind of data.
+pub(super) fn finding(merging: &Merging, kind: DataKind, method: MergeMethod) -> Option<Finding> {
+    let (is_good, verdict) = match kind {
+        DataKind::Text => of_text(merging, method),
+        _ if method == MergeMethod::Ot => return None,
+        DataKind::Likes => of_likes(merging, method),
+        DataKind::Cart => of_cart(merging, method),
+    };
+    let winner = merging.last_writer(kind);
+    let how = match (method, kind) {
+        (MergeMethod::Lww, _) => format!("{}’s copy replaced {}’s.", NAMES[winner], NAMES[1 - winner]),
+        (MergeMethod::Join, DataKind::Likes) => "Each sync adds up both counts.".into(),
+        (MergeMethod::Join, DataKind::Cart) => "The union of both carts, as at Amazon.".into(),
+        (MergeMethod::Join, DataKind::Text) => "Each repeats the other’s edits at the same positions.".into(),
+        (MergeMethod::Ot, _) => shift(merging),
+        (_, DataKind::Likes) => "It keeps the taller A stack and the taller B stack.".into(),
+        (_, DataKind::Cart) => "Each addition has a tag, and a removed tag never returns.".into(),
+        (_, DataKind::Text) => "Each letter knows which letter it follows.".into(),
+    };
+    Some(Finding { is_good, verdict, how })
+}
+
+fn of_likes(merging: &Merging, method: MergeMethod) -> (bool, String) {
+    let (count, all) = (merging.likes(method) as u32, merging.merged.likes.value() as u32);
+    match count.cmp(&all) {
+        core::cmp::Ordering::Less => {
+            (false, format!("{} lost", several(all - count, "like is", "likes are")))
+        }
+        core::cmp::Ordering::Equal => (true, format!("All {all} likes are there")),
+        core::cmp::Ordering::Greater => (false, format!("There are {} too many", count - all)),
+    }
+}
+
+fn of_cart(merging: &Merging, method: MergeMethod) -> (bool, String) {
+    let (cart, wanted) = (merging.cart(method), merging.merged.cart.items());
+    let verb = |item: &str| if item.ends_with('s') { "are" } else { "is" };
+    let removed = || {
+        merging.changes.iter().filter_map(|(_, change)| {
+            if let OfflineChange::Remove(item) = change { Some(item.as_str()) } else { None }
+        })
+    };
+    if let Some(item) = removed().find(|item| cart.contains(item) && !wanted.contains(item)) {
+        return (false, format!("The {item} came back"));
+    }
+    if let Some(item) = wanted.iter().find(|item| !cart.contains(item)) {
+        return (false, format!("The {item} {} lost", verb(item)));
+    }
+    let verdict = match removed().next() {
+        Some(item) if cart.contains(&item) => format!("The new {item} stayed in"),
+        Some(item) => format!("The {item} stayed out"),
+        None => "Every item is there".into(),
+    };
+    (true, verdict)
+}
+
+fn of_text(merging: &Merging, method: MergeMethod) -> (bool, String) {
+    let [text, other] = merging.texts(method);
+    // Both methods keep every edit, but may order insertions at the same position differently.
+    let is_right =
+        [MergeMethod::Crdt, MergeMethod::Ot].iter().any(|method| merging.texts(*method)[0] == text);
+    match method {
+        _ if text != other => (false, "The copies differ".into()),
+        _ if is_right => (true, "Every edit is there".into()),
+        MergeMethod::Lww => {
+            (false, format!("{}’s edit is lost", NAMES[1 - merging.last_writer(DataKind::Text)]))
+        }
+        _ => (false, "An edit hit the wrong place".into()),
+    }
+}
+
+/// Describes the first edit whose position operational transformation has to shift.
+pub(super) fn shift(merging: &Merging) -> String {
+    let moved = transform(merging.text_ops.clone());
+    let mut pairs = (0..2).flat_map(|copy| {
+        merging.text_ops[copy].iter().zip(&moved[copy]).map(move |pair| (NAMES[copy], pair))
+    });
+    match pairs.find(|(_, (old, new))| old != new) {
+        Some((who, (TextOp::Insert(from, letter), TextOp::Insert(to, _)))) => {
+            format!("{who}’s “{letter}” moves from position {} to {}.", from + 1, to + 1)
+        }
+        Some((who, (TextOp::Delete(from), TextOp::Delete(to)))) => {
+            format!("{who}’s deletion moves from position {} to {}.", from + 1, to + 1)
+        }
+        Some(_) => "Both deleted the same letter, so it goes only once.".into(),
+        None => "No edit has to move.".into(),
+    }
+}
+
+/// A headline that contrasts the last merge method with one that fails.
+pub(super) fn headline(options: &MergingOptions, merging: &Merging) -> Headline {
+    if merging.changes.is_empty() {
+        return Headline {
+            title: "Both copies are in sync.".into(),
+            second: "Press Ann’s or Ben’s copy to edit it offline.".into(),
+        };
+    }
+    // Describe the reader's latest edit. If the example is unchanged, describe the cart.
+    let is_untouched = options.edits == preset::first().scenario().merging().edits;
+    let latest = merging
+        .changes
+        .iter()
+        .map(|(_, change)| change.kind())
+        .rfind(|kind| options.data.contains(kind) && (!is_untouched || *kind == DataKind::Cart));
+    let kind = latest.unwrap_or(options.data[0]);
+    let results: Vec<_> = options
+        .methods
+        .iter()
+        .filter_map(|method| Some((*method, finding(merging, kind, *method)?)))
+        .collect();
+    let sentence = |(method, result): &(MergeMethod, Finding)| {
+        let with = match method {
+            MergeMethod::Lww => "with last write wins",
+            MergeMethod::Join => "with a naive merge",
+            MergeMethod::Ot => "with transformed edits",
+            MergeMethod::Crdt => "with a CRDT",
+        };
+        let is_name = NAMES.iter().any(|name| result.verdict.starts_with(name));
+        format!(
+            "{}, {}.",
+            capital(with),
+            if is_name { result.verdict.clone() } else { lower(&result.verdict) }
+        )
+    };
+    let title = match &results[..] {
+        [] => "Operational transformation is only shown for the text.".into(),
+        [others @ .., last] => match others.iter().rfind(|(_, result)| !result.is_good) {
+            Some(failure) if last.1.is_good => format!("{} {}", sentence(last), sentence(failure)),
+            _ => sentence(last),
+        },
+    };
+    let second = if options.syncs > 1 {
+        format!(
+            "The copies synced {} times. For a CRDT, only the first sync changed anything.",
+            options.syncs
+        )
+    } else if options.edits.contains(&OfflineEdit::Sync) {
+        "Every method starts from the CRDT’s result of the last sync, and is judged on the edits since then."
+            .into()
+    } else {
+        "Ann and Ben edited their copies offline. A CRDT is a data type that remembers enough to merge them."
+            .into()
+    };
+    Headline { title, second }
+}

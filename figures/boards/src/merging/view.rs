@@ -1,0 +1,146 @@
+use super::{choices, costs, grid, text};
+use crate::{
+    Shared,
+    board::{Board, BoardView},
+    player::Track,
+    text::Sheet,
+    view::{ControlGroup, DataTable, Entry, Group, Model, Results, Section, View},
+};
+use quorate_model::{
+    results::Merging,
+    scenario::{DataKind, MergeMethod, MergingOptions, Pane},
+};
+
+pub static ENTRY: Entry = Entry {
+    pane: Pane::Merging,
+    title: "Merging",
+    group: Group::Replication,
+    example: "v=1&s=offline",
+    about: "How CRDTs join two offline copies",
+    has_player: true,
+    is_tall: true,
+    check: |_| Ok(()),
+};
+
+pub static VIEW: View = View {
+    entry: &ENTRY,
+    add_results: |results| {
+        let merging = merging(&results);
+        results.with(Some(merging))
+    },
+    controls: |_| vec![ControlGroup::new("", &["merge", "data", "syncs", "edits"])],
+    bar: |results| choices::bar(options(results), &merging(results)),
+    headline: |results| text::headline(options(results), &merging(results)),
+    why: |results| vec![why(options(results))],
+    suggestions: |results| choices::suggestions(options(results)),
+    announcement: |results| text::headline(options(results), &merging(results)).title,
+    key_figure: |_, _| None,
+    sections: |results, _| sections(options(results), &merging(results)),
+    model: |_| {
+        Model::new(
+            "The copies exchange their whole states. Counters, registers and sets follow Shapiro et al. (2011), and the text is an RGA (Roh et al., 2011). Sizes count 8 bytes per number and 4 per replica. Left out: clock skew, compression, and collecting tombstones.",
+        )
+    },
+    tables: |results| {
+        vec![
+            DataTable::of_sheet(
+                "Results",
+                "quorate-merging.csv",
+                findings(options(results), &merging(results)),
+            ),
+            DataTable::of_sheet(
+                "The same edits in nine CRDTs",
+                "quorate-crdts.csv",
+                costs::sheet(&merging(results).merged),
+            ),
+        ]
+    },
+    width: 1_216.0,
+    picture: |results, width| Some(draw(results, width, false).picture(ENTRY.title)),
+};
+
+pub static BOARD: BoardView =
+    BoardView { view: &VIEW, draw, track, hint: "Press anything in Ann’s or Ben’s copy to change it." };
+
+fn options(results: &Results) -> &MergingOptions {
+    results.run.scenario().merging()
+}
+
+fn merging(results: &Results) -> Shared<Merging> {
+    results.shared().unwrap_or_else(|| Shared::new(Merging::new(options(results))))
+}
+
+fn why(options: &MergingOptions) -> String {
+    let question = match options.data[..] {
+        [DataKind::Likes] => "Which of these likes has the other copy already counted?",
+        [DataKind::Text] => "Is the fourth letter still the same one, after the other person has typed?",
+        _ => "Was the milk taken out, or never put in?",
+    };
+    format!(
+        "A value alone doesn’t say what happened to it. {question} A CRDT stores enough to tell, and has a fixed rule for edits that contradict each other."
+    )
+}
+
+fn track(results: &Results) -> Track {
+    Track::of_stages(results.run.scenario(), &["in sync", "offline", "synced"])
+}
+
+fn draw(results: &Results, width: f64, _is_compact: bool) -> Board {
+    let mut board =
+        grid::draw(options(results), &merging(results), track(results).stage(results.at_ns), width);
+    board.description = format!(
+        "Two copies, before and after merging. {}",
+        text::headline(options(results), &merging(results)).title
+    );
+    board
+}
+
+fn sections(options: &MergingOptions, merging: &Merging) -> Vec<Section> {
+    let order = "No. Merging a CRDT gives the same result in any order, and merging twice changes nothing. Copies that have seen the same edits are equal.";
+    let transformation = format!(
+        "Operational transformation gives letters no ids, and corrects the positions of edits instead. {} The result is “{}”. With more than two people, a server usually orders the edits.",
+        text::shift(merging),
+        merging.texts(MergeMethod::Ot)[0]
+    );
+    let sections = [
+        Some(Section::text("order", "Does the order of syncing matter?", [order.into()])),
+        costs::sentence(&options.data, &merging.merged)
+            .map(|cost| Section::text("cost", "What does it cost?", [cost])),
+        options
+            .data
+            .contains(&DataKind::Text)
+            .then(|| Section::text("transformation", "Is there another way for text?", [transformation])),
+        Some(Section {
+            name: "crdts",
+            title: "The same edits in nine CRDTs".into(),
+            table: Some(costs::sheet(&merging.merged)),
+            is_folded: true,
+            ..Section::default()
+        }),
+    ];
+    sections.into_iter().flatten().collect()
+}
+
+fn findings(options: &MergingOptions, merging: &Merging) -> Sheet {
+    let row = |(kind, method): (DataKind, MergeMethod)| {
+        let value = match (kind, merging.texts(method)) {
+            (DataKind::Likes, _) => merging.likes(method).to_string(),
+            (DataKind::Cart, _) => merging.cart(method).join(", "),
+            (DataKind::Text, [a, b]) => {
+                if a == b {
+                    a
+                } else {
+                    format!("{a} and {b}")
+                }
+            }
+        };
+        Some(vec![
+            text::row(kind).0.into(),
+            text::method(method).into(),
+            value,
+            text::finding(merging, kind, method)?.verdict,
+        ])
+    };
+    let pairs = options.data.iter().flat_map(|kind| options.methods.iter().map(|method| (*kind, *method)));
+    Sheet { heads: &["Data", "Method", "Merged value", "Result"], rows: pairs.filter_map(row).collect() }
+}

@@ -1,0 +1,104 @@
+//! The edits that the view offers.
+
+use super::{story::Story, text};
+use crate::{
+    board::Target,
+    view::{BarItem, Choice},
+};
+use quorate_model::{
+    resharding::{Ending, FULL_SPEED_MB, Phase, Span},
+    scenario::{Edit, Method, OldTable, Verification},
+    util::{SECOND_NS, limit},
+};
+
+fn set(label: &str, key: &'static str, value: impl ToString + Copy) -> Choice {
+    Choice::new(label, [Edit::set(key, value.to_string())])
+}
+
+pub(super) fn miss_deletes() -> Choice {
+    set("Miss some deletes", "miss", "on")
+}
+
+fn crash_in(span: Span) -> Option<Choice> {
+    // Crash half a minute after a checkpoint, so that the lost work is visible.
+    let at_ns = span.from_ns.midpoint(span.to_ns) / (60 * SECOND_NS) * (60 * SECOND_NS) + 30 * SECOND_NS;
+    let at_ns =
+        if (span.from_ns..span.to_ns).contains(&at_ns) { at_ns } else { span.from_ns + span.ns() / 4 };
+    (at_ns <= limit::SIM_NS).then(|| set("Crash the copier", "copier", &format!("{at_ns}ns")))
+}
+
+/// Formats a lag: "10 s behind". If the lag is at least as long as the copy phase, the switch doesn't wait for catch-up at all.
+pub(super) fn lag(story: &Story, lag_ns: u64) -> String {
+    if lag_ns >= story.phase_ns(Phase::Copy) {
+        "no catch-up".into()
+    } else {
+        format!("{} behind", text::length(lag_ns))
+    }
+}
+
+pub(super) fn lags(story: &Story) -> Vec<Choice> {
+    let choice = |&(lag_ns, _): &(u64, u64)| {
+        let edits = [Edit::set("cutover", format!("{lag_ns}ns")), Edit::set("hold", "never")];
+        Choice::new(format!("Switch at a lag of {}", text::length(lag_ns)), edits)
+    };
+    story.pauses.iter().map(choice).collect()
+}
+
+pub(super) fn of_phase(story: &Story, (phase, span): (Phase, Span)) -> Target {
+    let is_capture = story.options().method == Method::Capture;
+    let has_copier =
+        matches!(phase, Phase::Copy | Phase::CatchUp | Phase::Verify) || is_capture && phase == Phase::Switch;
+    let mut choices = vec![Choice::go_to("Go to the end of this phase".into(), story.player_ns(span.to_ns))];
+    choices.extend(crash_in(span).filter(|_| has_copier));
+    match phase {
+        Phase::Copy if is_capture => choices.push(miss_deletes()),
+        Phase::Switch if is_capture => choices.push(set("Let some routers miss it", "old-table", "fenced")),
+        _ => {}
+    }
+    if story.options().crash_ns.is_some() {
+        choices.push(set("Remove the crash", "copier", "never"));
+    }
+    Target::new(text::phase_name(story, phase).into(), text::phase_fact(story, (phase, span)), choices)
+}
+
+pub(super) fn bar(story: &Story) -> Vec<BarItem> {
+    let last = if story.options().method == Method::Capture { "cutover" } else { "how" };
+    ["size", "rps", "move", last].map(|key| BarItem::Setting(key.into())).into()
+}
+
+/// Suggests fixes for whatever went wrong or, if nothing did, faults to try.
+pub(super) fn suggestions(story: &Story) -> Vec<Choice> {
+    let (run, setup, options) = (&story.run, &story.run.setup, story.options());
+    let is_capture = options.method == Method::Capture;
+    let misses_deletes = options.misses_deletes && (is_capture || options.method == Method::Dual);
+    let capacity = u64::from(setup.capacity) * u64::from(setup.nodes);
+    let spare_mb = capacity.saturating_sub(setup.rate.into()) * u64::from(FULL_SPEED_MB) / capacity;
+    let is_behind = run.ending == Ending::NeverCaughtUp;
+    let cures = [
+        (run.refused > 0 && spare_mb > 0).then(|| set(&format!("Copy at {spare_mb} MB/s"), "move", spare_mb)),
+        (is_behind && !is_capture).then(|| set("Raise the throttle", "move", (setup.mb_per_s * 5).min(150))),
+        (is_behind || run.refused > 0).then(|| set("Wait for a quiet day", "rps", setup.rate / 5)),
+        (run.ending == Ending::DiskFull).then(|| set("Add disk space", "space", "plenty")),
+        (run.ending == Ending::TooSlow).then(|| set("Move only 200 GB", "size", 204_800)),
+        (is_capture && options.old_table == OldTable::Unfenced)
+            .then(|| set("Let p3 refuse them", "old-table", "fenced")),
+        (misses_deletes && options.verification != Verification::Before)
+            .then(|| set("Compare before the switch", "verify", "before")),
+        misses_deletes.then(|| set("Fix the missed deletes", "miss", "off")),
+        (is_capture && options.cutover_ns > SECOND_NS).then(|| set("Catch up first", "cutover", "1s")),
+    ];
+    let cures: Vec<Choice> = cures.into_iter().flatten().take(3).collect();
+    if !cures.is_empty() {
+        return cures;
+    }
+    let crash = match options.crash_ns {
+        None => run.phase(Phase::Copy).and_then(crash_in),
+        Some(_) => Some(set("Remove the crash", "copier", "never")),
+    };
+    let other = if matches!(options.method, Method::Capture | Method::Dual) {
+        miss_deletes()
+    } else {
+        set("Use change capture", "how", "capture")
+    };
+    [other].into_iter().chain(crash).collect()
+}

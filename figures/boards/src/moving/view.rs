@@ -1,0 +1,251 @@
+use super::{choices, list, panels, story::Story, text, timeline};
+use crate::{
+    board::{Board, BoardView},
+    player::{Mark, MarkKind, Track},
+    text::Sheet,
+    view::{Choice, ControlGroup, DataTable, Entry, Group, Model, Obstacle, Results, Section, View},
+};
+use quorate_model::{
+    resharding::{FULL_SPEED_MB, Operation, Phase, Reply, Request, Span},
+    results::Run,
+    scenario::{Edit, Method, Pane, Scenario, Verification},
+    util::limit,
+};
+
+pub static ENTRY: Entry = Entry {
+    pane: Pane::Moving,
+    title: "Moving data",
+    group: Group::Partitioning,
+    example: "v=1&s=reshard",
+    about: "Resharding while people write",
+    has_player: true,
+    is_tall: true,
+    check,
+};
+
+pub static VIEW: View = View {
+    entry: &ENTRY,
+    add_results: |results| {
+        let story = check(&results.run).ok().map(|()| Story::of(&results));
+        results.with(story)
+    },
+    controls,
+    bar: |results| choices::bar(&Story::of(results)),
+    headline: |results| text::headline(&Story::of(results)),
+    why: |results| {
+        let story = Story::of(results);
+        let options = story.options();
+        let way_back = (options.method == Method::Capture && options.verification != Verification::Before)
+            .then_some("With this method, changes flow the other way after the switch, which keeps the way back open.");
+        let late_check = (options.verification == Verification::After && matches!(options.method, Method::Capture | Method::Dual))
+            .then_some("This plan compares the copies only after the switch. Comparing them before it is safer, because it can find a bad copy before clients read it.");
+        text::cause(&story)
+            .into_iter()
+            .chain([why(options.method)])
+            .chain(way_back)
+            .chain(late_check)
+            .map(String::from)
+            .collect()
+    },
+    suggestions: |results| choices::suggestions(&Story::of(results)),
+    announcement: |results| (VIEW.headline)(results).title,
+    key_figure: |_, _| None,
+    sections: |_, _| {
+        let entries = DESCRIBED.map(|(name, text)| (name.into(), text.into())).into();
+        let note =
+            "These are only described here. The list of what is modelled has the systems that you can run.";
+        vec![Section {
+            entries,
+            is_folded: true,
+            ..Section::text("systems", "How other systems move data", [note.into()])
+        }]
+    },
+    model: |_| SYSTEMS.into_iter().fold(Model::new(MODEL), Model::with_system),
+    tables: |results| {
+        let story = Story::of(results);
+        vec![
+            DataTable::of_sheet("Phases", "quorate-move-phases.csv", phases(&story)),
+            DataTable::of_sheet("Sampled requests", "quorate-move-requests.csv", requests(&story)),
+        ]
+    },
+    width: 1_216.0,
+    picture: |results, width| {
+        check(&results.run).ok().map(|()| draw(results, width, false).picture(ENTRY.title))
+    },
+};
+
+pub static BOARD: BoardView =
+    BoardView { view: &VIEW, draw, track, hint: "Press a phase to go there, or to add a fault." };
+
+/// Below this width in pixels, the time axis is vertical.
+const WIDE: f64 = 600.0;
+
+const MODEL: &str = "Sizes and times follow from your rates. A sample of 64 rows is copied, compared and routed request by request. It gets 60 requests in every step, however short, so it shows what can happen, but not how often. We chose these times: 2 minutes to set up, 180 ms to change the routing, 120 ms to announce it, and the time to clean up. Comparing is twice as fast as copying. At 200 MB/s, copying takes all of a node’s time, and requests that don’t fit fail. Left out: replicas and their failures, transactions, clients that time out, and a table that grows. Changes are replayed as operations. If whole rows flowed back instead, they could damage the old copy too.";
+const SYSTEMS: [[&str; 5]; 3] = [
+    [
+        "Redis Cluster",
+        "3.0 and later",
+        "Slots that are MIGRATING and IMPORTING, one after the other. MIGRATE moves a key atomically. Clients follow ASK and MOVED.",
+        "Large keys that block both nodes, TRYAGAIN for commands with several keys, and CLUSTER MIGRATION, which moves whole slots since 8.4.",
+        "Cluster specification, “Redirection and resharding”",
+    ],
+    [
+        "Kafka",
+        "2.x to 4.x",
+        "A new replica fetches the log within --throttle, which also covers new records. It leads once it is in sync, and the old replica is deleted.",
+        "Retention, the other replicas, and several partitions that share the throttle.",
+        "Documentation, “Limiting bandwidth usage during data migration”",
+    ],
+    [
+        "Discord",
+        "2022",
+        "Dual writes, and a copier with checkpoints. Nine days was Discord’s estimate, and 3.2 million per second its top speed. We chose the sizes to match. The traffic and the other times are our own.",
+        "Its check, which compared a small share of reads. And the tombstones that stalled the copier at 99.9999%.",
+        "“How Discord Stores Trillions of Messages”, 2023",
+    ],
+];
+const DESCRIBED: [(&str, &str); 6] = [
+    (
+        "Stripe’s DocDB, 2024",
+        "Six phases like these, but it compares the copies before the switch. Versions keep routers with an old table out, and changes flow back for a rollback. The switch takes at most 2 s. Some texts tell of a rollback after missed deletes, but we found no such report from Stripe. Source: Stripe’s blog, June 2024, and its talk at QCon 2025.",
+    ),
+    (
+        "Vitess 18 to 21",
+        "Reshard applies changes between its rounds of copying, so fewer pile up. You compare with VDiff, usually before SwitchTraffic. That needs a lag below 30 s, and is called off after 30 s. Changes flow back, but only a person runs ReverseTraffic. Source: the flags of vtctldclient.",
+    ),
+    (
+        "MongoDB 5 to 8: reshardCollection",
+        "It clones the collection, applies the changes, and blocks writes once about 2 s of work remain (0.5 s since 8.0.13). It gives up if that takes over 5 s (reshardingCriticalSectionTimeoutMillis). After the commit, there is no way back. Source: “Reshard a Collection”, and the server’s parameters.",
+    ),
+    (
+        "MongoDB 6 to 8: the balancer",
+        "It moves ranges of about 128 MB in the background. Writes pause while the config servers record the new owner. The old copy is deleted after orphanCleanupDelaySecs. Source: “Sharded Cluster Balancer”.",
+    ),
+    (
+        "ScyllaDB 6 and later",
+        "Tablets of about 5 GB move one by one, with dual writes. First, both replicas get writes and the old one serves reads. Then the data is streamed, reads switch, and the old replica is cleaned up. Source: its notes on topology over Raft.",
+    ),
+    (
+        "CockroachDB 22 to 25",
+        "A range of up to 512 MiB gets a new Raft learner. That receives a snapshot at 32 MiB/s (kv.snapshot_rebalance.max_rate), catches up, and becomes a voter. Then the old replica leaves. Source: “Replication layer”, and the cluster settings.",
+    ),
+];
+
+const fn why(method: Method) -> &'static str {
+    match method {
+        Method::Capture => {
+            "A copy is out of date before it is finished. So the old partition records every change, and the new one applies them until it has almost caught up. Then only the last few changes make writes wait."
+        }
+        Method::Dual => {
+            "If every write goes to both sides, no changes pile up. But the copier then races with the clients. This is safe if the copier keeps each value’s original timestamp, and every delete leaves a tombstone that outlasts the copy. A write can still fail on one side, so compare both before the switch."
+        }
+        Method::Redis => {
+            "Each key is on exactly one node at any time, so there is nothing to catch up with. Instead, clients have to find out where a key is right now. And there is no second copy to go back to."
+        }
+        Method::Kafka => {
+            "A partition is a log, so a move is just one more follower that starts at the beginning. The throttle protects the other clients. But if producers write faster than the throttle allows, the follower never reaches the end."
+        }
+    }
+}
+
+fn controls(scenario: &Scenario) -> Vec<ControlGroup> {
+    let (steps, faults): (&[&str], &[&str]) = match scenario.moving().method {
+        Method::Capture => (
+            &["how", "size", "move", "replay", "cutover", "hold", "verify"],
+            &["copier", "space", "miss", "old-table"],
+        ),
+        Method::Dual => (&["how", "size", "move", "nodes", "verify"], &["copier", "space", "miss"]),
+        Method::Redis | Method::Kafka => (&["how", "size", "move"], &["copier", "space"]),
+    };
+    vec![
+        ControlGroup::new("", steps),
+        ControlGroup::new("Faults", faults),
+        ControlGroup::new("Traffic", &["rps", "mix", "cap", "record", "routers", "seed"]),
+    ]
+}
+
+fn check(run: &Run) -> Result<(), Obstacle> {
+    let load = run.scenario().load();
+    let nodes =
+        if run.scenario().moving().method == Method::Dual { run.scenario().now().nodes().len() } else { 1 };
+    let (reason, label, edit) = if load.move_mb_per_s > FULL_SPEED_MB {
+        ("A node can copy at most 200 MB per second here.", "Copy at 100 MB/s", Edit::set("move", 100))
+    } else if u64::from(load.rate) > u64::from(load.capacity) * nodes as u64 {
+        (
+            "The old node can’t serve its requests even without a move.",
+            "Use a bigger node",
+            Edit::set("cap", load.rate.saturating_mul(5).min(limit::REQUESTS_PER_S)),
+        )
+    } else {
+        return Ok(());
+    };
+    Err(Obstacle { reason: reason.into(), fix: Some(Choice::new(label, [edit])) })
+}
+
+fn track(results: &Results) -> Track {
+    let story = Story::of(results);
+    let mark = |&(phase, span): &(Phase, Span)| Mark {
+        at_ns: story.player_ns(span.from_ns),
+        label: text::phase_name(&story, phase).into(),
+        kind: if matches!(phase, Phase::Switch | Phase::RollBack) {
+            MarkKind::Role
+        } else {
+            MarkKind::Request
+        },
+    };
+    let steps = story.run.points.iter().map(|point| story.player_ns(point.at_ns)).collect();
+    Track::new(&story.scenario, steps, story.run.phases.iter().map(mark).collect())
+        .scaled_to(story.run.until_ns(), text::length)
+}
+
+fn draw(results: &Results, width: f64, is_compact: bool) -> Board {
+    let (story, mut board) = (Story::of(results), Board::default());
+    let at_ns = story.run_ns(results.at_ns);
+    let mut bottom = if width < WIDE { list::draw } else { timeline::draw }(&mut board, &story, at_ns, width);
+    if !is_compact {
+        bottom = panels::draw(&mut board, &story, at_ns, bottom + 24.0, width);
+    }
+    let headline = text::headline(&story);
+    board.size = (width, bottom + 4.0);
+    board.description = format!("The phases of a move over time. {} {}", headline.title, headline.second);
+    board
+}
+
+fn phases(story: &Story) -> Sheet {
+    let row = |&(phase, span): &(Phase, Span)| {
+        let name = text::phase_name(story, phase).into();
+        vec![
+            name,
+            text::length(span.from_ns),
+            text::phase_length(story, (phase, span)),
+            text::phase_fact(story, (phase, span)),
+        ]
+    };
+    Sheet {
+        heads: &["Phase", "Start", "Length", "What happens"],
+        rows: story.run.phases.iter().map(row).collect(),
+    }
+}
+
+fn requests(story: &Story) -> Sheet {
+    let row = |request: &Request| {
+        let operation = match request.operation {
+            Operation::Read => "read".into(),
+            Operation::Append(item) if request.reply != Reply::Refused => format!("add {item}"),
+            Operation::Append(_) => "add".into(),
+            Operation::Delete => "delete".into(),
+        };
+        let reply = match &request.reply {
+            Reply::Acknowledged => "ok".into(),
+            Reply::Refused => "overloaded".into(),
+            Reply::Row(items) if items.is_empty() => "not found".into(),
+            Reply::Row(items) => items.iter().map(u32::to_string).collect::<Vec<_>>().join(" "),
+        };
+        let [sent, waited] = [request.span.from_ns, request.span.ns()].map(|ns| (ns / 1_000_000).to_string());
+        vec![sent, (request.key + 1).to_string(), operation, reply, waited]
+    };
+    Sheet {
+        heads: &["Sent (ms)", "Row", "Request", "Reply", "Waited (ms)"],
+        rows: story.run.history.iter().map(row).collect(),
+    }
+}

@@ -1,0 +1,9 @@
+//! The "Queries" view. Each of its four panels has its own file, with the panel's picture and headline.
+
+pub mod index;
+mod orders;
+mod routing;
+pub mod scatter;
+mod view;
+
+pub use view::{BOARD, ENTRY, VIEW};

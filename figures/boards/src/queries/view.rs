@@ -1,0 +1,175 @@
+use super::{index, orders, routing, scatter};
+use crate::{
+    board::{Board, BoardView},
+    picture::{Element, Paint},
+    player::Track,
+    view::{BarItem, Choice, ControlGroup, DataTable, Entry, Group, Headline, Model, Results, View},
+};
+use quorate_model::{
+    scenario::{Edit, Pane, QueryOptions, QueryPanel, Scenario},
+    util::Named,
+};
+
+pub static ENTRY: Entry = Entry {
+    pane: Pane::Queries,
+    title: "Queries",
+    group: Group::Partitioning,
+    example: "v=1&s=scatter",
+    about: "Searches, indexes and routing",
+    has_player: true,
+    is_tall: true,
+    check: |_| Ok(()),
+};
+
+pub static VIEW: View = View {
+    entry: &ENTRY,
+    add_results: |results| results,
+    controls: |scenario| {
+        let panels = scenario
+            .queries()
+            .panels
+            .iter()
+            .map(|panel| ControlGroup::new(describe(*panel).title, describe(*panel).settings));
+        panels.chain([ControlGroup::new("", &["query", "until"])]).collect()
+    },
+    bar: |results| bar(results.run.scenario()),
+    headline: |results| headline(results.run.scenario()),
+    why: |results| {
+        results.run.scenario().queries().panels.iter().map(|panel| describe(*panel).why.into()).collect()
+    },
+    suggestions: |results| {
+        let scenario = results.run.scenario();
+        match scenario.queries().panels[0] {
+            QueryPanel::Scatter => scatter::suggestions(scenario),
+            QueryPanel::Index => index::suggestions(scenario.queries()),
+            QueryPanel::Key => orders::suggestions(scenario.queries().order_key),
+            QueryPanel::Routing => routing::suggestions(scenario),
+        }
+    },
+    announcement: |results| headline(results.run.scenario()).title,
+    key_figure: |_, _| None,
+    sections: |_, _| Vec::new(),
+    model: |results| {
+        let panels = &results.run.scenario().queries().panels;
+        Model::new(panels.iter().map(|panel| describe(*panel).model).collect::<Vec<_>>().join(" "))
+    },
+    tables: |results| {
+        let scenario = results.run.scenario();
+        scenario.queries().panels.iter().map(|panel| table(scenario, *panel)).collect()
+    },
+    width: 1_216.0,
+    picture: |results, width| Some(draw(results, width, false).picture(ENTRY.title)),
+};
+
+pub static BOARD: BoardView =
+    BoardView { view: &VIEW, draw, track, hint: "Point at the picture for details." };
+
+struct Description {
+    title: &'static str,
+    /// The panel's settings. The first two appear in the bar.
+    settings: &'static [&'static str],
+    why: &'static str,
+    model: &'static str,
+}
+
+const fn describe(panel: QueryPanel) -> Description {
+    match panel {
+        QueryPanel::Scatter => Description {
+            title: "Slow answers",
+            settings: &["fanout", "tail", "seed"],
+            why: "A query that doesn’t know the partition key has to ask every partition. This is called scatter-gather. The more it asks, the more likely one of them is having a slow moment.",
+            model: "An answer takes about 4 ms, or 40 to 200 ms if it is slow. Partitions are slow independently of each other, and the curve is exact for that. Left out: queues, and asking a second replica.",
+        },
+        QueryPanel::Index => Description {
+            title: "Indexes",
+            settings: &["index", "search", "index-lag", "find", "row"],
+            why: "A local index is on the same node as its rows, so one write changes both. A global index is on another node: either the write waits for it, or searches miss new rows for a while.",
+            model: "Index entries arrive after a fixed delay. Left out: a crash between the two writes, which can leave a second table wrong for good.",
+        },
+        QueryPanel::Key => Description {
+            title: "Partition keys",
+            settings: &["by"],
+            why: "No key suits every query, so choose one that most queries know. A range scan, such as last week’s orders, needs sorted keys.",
+            model: "A year of orders by 300 users. A query for one order knows its number, its user and its date. The mix of queries is made up.",
+        },
+        QueryPanel::Routing => Description {
+            title: "Routing",
+            settings: &["routers", "map-down", "nodes", "seed"],
+            why: "Somebody has to know which node has which partition. A small, reliable service such as etcd can keep that partition map, and tell everybody who watches it. Or the nodes pass it on to each other, which is called gossip.",
+            model: "Every message takes 0.5 ms, and each router needs the moved partition twice per second. Config servers behave as in MongoDB. Left out: the time that a service needs to commit the change, and lost messages.",
+        },
+    }
+}
+
+fn bar(scenario: &Scenario) -> Vec<BarItem> {
+    let first = scenario.queries().panels[0];
+    let choice = |(word, panel): (&str, QueryPanel)| {
+        let until = if panel == QueryPanel::Routing { "6s" } else { "200ms" };
+        Choice::new(
+            crate::text::lower(describe(panel).title),
+            [Edit::set("query", word), Edit::set("until", until), Edit::set("at", "end")],
+        )
+    };
+    let list = BarItem::List {
+        label: "Show".into(),
+        chosen: first as usize,
+        choices: QueryPanel::words().into_iter().map(choice).collect(),
+    };
+    [BarItem::Words("Show".into()), list]
+        .into_iter()
+        .chain(describe(first).settings.iter().take(2).map(|key| BarItem::Setting((*key).into())))
+        .collect()
+}
+
+fn headline(scenario: &Scenario) -> Headline {
+    match scenario.queries().panels[0] {
+        QueryPanel::Scatter => scatter::headline(scenario),
+        QueryPanel::Index => index::headline(scenario.queries()),
+        QueryPanel::Key => orders::headline(scenario.queries().order_key),
+        QueryPanel::Routing => routing::headline(scenario),
+    }
+}
+
+fn table(scenario: &Scenario, panel: QueryPanel) -> DataTable {
+    let sheet = match panel {
+        QueryPanel::Scatter => scatter::sheet(scenario),
+        QueryPanel::Index => index::sheet(scenario.queries()),
+        QueryPanel::Key => orders::sheet(),
+        QueryPanel::Routing => routing::sheet(scenario),
+    };
+    DataTable::of_sheet(describe(panel).title, &format!("quorate-{}.csv", panel.id()), sheet)
+}
+
+fn track(results: &Results) -> Track {
+    let until_ns = results.run.scenario().experiment().until_ns();
+    Track::new(results.run.scenario(), (0..=20).map(|step| until_ns * step / 20).collect(), Vec::new())
+}
+
+fn draw(results: &Results, width: f64, is_compact: bool) -> Board {
+    let scenario = results.run.scenario();
+    let mut board = Board::default();
+    let mut y = 2.0;
+    let is_over = results.at_ns >= scenario.experiment().until_ns();
+    let at_ns = if is_over { u64::MAX } else { results.at_ns };
+    let max_panels = if is_compact { 1 } else { usize::MAX };
+    for (position, panel) in scenario.queries().panels.iter().take(max_panels).enumerate() {
+        if position > 0 {
+            board.add(Element::line((0.0, y + 20.0), (width, y + 20.0), Paint::Line, 1.0));
+            y += 36.0;
+        }
+        y = match panel {
+            QueryPanel::Scatter => scatter::draw(&mut board, scenario, at_ns, (y, width), is_compact),
+            QueryPanel::Index => {
+                // While the player runs, the search happens at the player's time.
+                let search_ns = if is_over { scenario.queries().search_ns } else { at_ns };
+                index::draw(&mut board, &QueryOptions { search_ns, ..scenario.queries().clone() }, (y, width))
+            }
+            QueryPanel::Key => orders::draw(&mut board, scenario.queries().order_key, (y, width)),
+            QueryPanel::Routing => routing::draw(&mut board, scenario, at_ns, (y, width)),
+        };
+    }
+    let headline = headline(scenario);
+    board.size = (width, y + 6.0);
+    board.description = format!("{} {}", headline.title, headline.second);
+    board
+}

@@ -1,0 +1,129 @@
+//! The edits that the view offers.
+
+use super::text;
+use crate::{
+    hot_spots::choices::add_node,
+    view::{BarItem, Choice},
+};
+use quorate_model::{
+    ranges::{Block, RangeRun},
+    real_systems::ranges::{self, RangeDefaults},
+    scenario::{Edit, Load, RangeChange, Scenario},
+    util::{SECOND_NS, limit},
+};
+
+/// The choices in a range's menu. At the end of the run, a change is applied a little earlier, so that its effect is visible.
+pub(super) fn of_range(
+    scenario: &Scenario,
+    run: &RangeRun,
+    block: &Block,
+    has_next: bool,
+    at_ns: u64,
+) -> Vec<Choice> {
+    let (changes, at_ns) = (
+        &scenario.ranges().changes,
+        at_ns.min(run.until_ns / 10 * 9).max(block.from_ns).next_multiple_of(SECOND_NS),
+    );
+    let ppm = |share: f64| (run.space.position_at(share) * 1e6) as u32;
+    let middle = ppm(block.keys.0.midpoint(block.keys.1));
+    let choice = |label: String, change| {
+        Choice::new(
+            label,
+            [Edit::set("ops", RangeChange::words(&[&changes[..], &[(at_ns, change)]].concat()))],
+        )
+    };
+    if changes.len() >= limit::LIST_ITEMS || text::is_giant(run, block) {
+        return Vec::new();
+    }
+    let others = run.nodes.iter().filter(|node| **node != block.node).take(5);
+    [choice("Split it".into(), RangeChange::Split(middle))]
+        .into_iter()
+        .chain(has_next.then(|| choice("Merge it with the next".into(), RangeChange::Merge(middle))))
+        .chain(others.map(|node| {
+            choice(format!("Move it to {}", scenario.now().name(*node)), RangeChange::Move(middle, *node))
+        }))
+        .chain([choice(
+            "Drop or archive all up to here".into(),
+            RangeChange::Drop((ppm(block.keys.1) + 1).min(1_000_000)),
+        )])
+        .collect()
+}
+
+pub(super) fn bar(scenario: &Scenario, at_ns: u64) -> Vec<BarItem> {
+    let second = if scenario.experiment().cases()[0].surge > 0 { "split-rate" } else { "split" };
+    let settings = ["presplit", second].map(|key| BarItem::Setting(key.into()));
+    settings.into_iter().chain([systems(scenario), BarItem::Button(add_node(scenario, at_ns))]).collect()
+}
+
+/// The real system whose thresholds match the scenario's, if any.
+pub(super) fn chosen_system(scenario: &Scenario) -> Option<&'static RangeDefaults> {
+    let options = scenario.ranges();
+    ranges::ALL.iter().find(|system| {
+        (system.split_mb, system.first_split_mb, system.merge_mb, system.split_rate)
+            == (Some(options.split_mb), options.first_split_mb, options.merge_mb, options.split_rate)
+    })
+}
+
+/// A list of real systems. Choosing one applies its thresholds.
+fn systems(scenario: &Scenario) -> BarItem {
+    let known: Vec<&RangeDefaults> = ranges::ALL.iter().filter(|system| system.split_mb.is_some()).collect();
+    let choice = |label: String, [split, first, merge, rate]: [Option<u32>; 4]| {
+        let set = |key, value: Option<u32>, none: &str| {
+            Edit::set(key, value.map_or_else(|| none.into(), |value| value.to_string()))
+        };
+        let size_mb = scenario.load().size_mb.min(split.unwrap_or(1).saturating_mul(super::view::MAX_SPLITS));
+        Choice::new(
+            label,
+            [
+                set("split", split, ""),
+                set("split-first", first, "none"),
+                set("join", merge, "never"),
+                set("split-rate", rate, "never"),
+                Edit::set("size", size_mb),
+            ],
+        )
+    };
+    let of_system = |system: &&RangeDefaults| {
+        choice(
+            format!("As in {} {}", system.name, system.version),
+            [system.split_mb, system.first_split_mb, system.merge_mb, system.split_rate],
+        )
+    };
+    let own = choice("Your own thresholds".into(), [Some(10_240), None, Some(2_560), None]);
+    let chosen =
+        known.iter().position(|system| Some(*system) == chosen_system(scenario)).map_or(0, |at| at + 1);
+    BarItem::List {
+        label: "Thresholds".into(),
+        chosen,
+        choices: [own].into_iter().chain(known.iter().map(of_system)).collect(),
+    }
+}
+
+pub(super) fn suggestions(scenario: &Scenario) -> Vec<Choice> {
+    let (options, load) = (scenario.ranges(), scenario.experiment().load());
+    let set = |label: &str, key: &str, value: &str| {
+        (scenario.setting(key) != value).then(|| Choice::new(label, [Edit::set(key, value)]))
+    };
+    let keys = match load {
+        Load::Sequential => set("Use names as keys", "load", "none"),
+        Load::Celebrity(_) => set("Remove the giant key", "load", "none"),
+        _ => Some(Choice::new(
+            "Use timestamps as keys",
+            [Edit::set("load", "sequential"), Edit::set("until", "2400s")],
+        )),
+    };
+    let other = match () {
+        () if options.split_rate.is_some() && load == Load::Sale => {
+            set("Switch splits off during the sale", "freeze", "on")
+        }
+        () if !scenario.experiment().script().is_empty() => set("Throttle moves to 25 MB/s", "move", "25"),
+        () if options.presplit == [1, 8]
+            && scenario.now().splits().is_empty()
+            && load != Load::Sequential =>
+        {
+            set("Split by the alphabet", "splits", "d_g_j_m_p_s_v")
+        }
+        () => set("Compare 1 and 8 ranges", "presplit", "1_8"),
+    };
+    other.into_iter().chain(keys).collect()
+}

@@ -1,0 +1,322 @@
+//! The headline, and the other sentences about ranges.
+
+use super::{choices::chosen_system, panel::splits};
+use crate::{
+    text::{
+        MONTHS,
+        amount::{duration_ns, rounded, short, size, whole_percent},
+        several,
+    },
+    view::Headline,
+};
+use quorate_model::{
+    ranges::{Block, RangeEvent, RangeRun, WRITE_MB_PER_S},
+    scenario::{Load, Scenario, Verb},
+    util::{NodeId, OrderBy},
+};
+use std::ops::Range;
+
+/// True if the range consists of one giant key.
+pub(super) fn is_giant(run: &RangeRun, block: &Block) -> bool {
+    let (from, to) = run.space.giant_key();
+    block.keys.0 >= from && block.keys.1 <= to
+}
+
+/// The key at a given fraction (0 to 1) of the table: two letters, or a date in a year of 30-day months.
+pub(super) fn key(run: &RangeRun, share: f64) -> String {
+    let position = run.space.position_at(share) + 1e-9;
+    if run.space.is_time() {
+        let day = ((position * 360.0) as usize).min(359);
+        return format!("{} {}", day % 30 + 1, MONTHS[day / 30]);
+    }
+    let pair = ((position * 676.0) as u32).min(675);
+    [pair / 26, pair % 26].into_iter().map(|letter| char::from(b'a' + letter as u8)).collect()
+}
+
+pub(super) fn heading(scenario: &Scenario, run: &RangeRun) -> (String, String) {
+    let title = if run.presplit == 1 {
+        "One range at the start".into()
+    } else {
+        format!("Split into {} at the start", rounded(run.presplit.into()))
+    };
+    if let Some(surge_ns) = surge_ns(scenario, run) {
+        let rate = rounded(scenario.experiment().cases()[0].surge.into());
+        let length = duration_ns(surge_ns.end - surge_ns.start);
+        return (title, format!("A surge brings {rate} requests per second, for {length}"));
+    }
+    let all = size(scenario.load().size_mb.into());
+    (
+        title,
+        run.loaded_ns.map_or_else(
+            || format!("{all} not loaded by the end"),
+            |ns| format!("{all} loaded in {}", duration_ns(ns)),
+        ),
+    )
+}
+
+/// The title of a range, and a sentence about it.
+pub(super) fn range(scenario: &Scenario, run: &RangeRun, block: &Block, at_ns: u64) -> (String, String) {
+    let title = if is_giant(run, block) {
+        "One key".into()
+    } else {
+        format!("From {} to {}", key(run, block.keys.0), key(run, block.keys.1))
+    };
+    let surge = if scenario.load().is_surge(at_ns) { scenario.experiment().cases()[0].surge } else { 0 };
+    let requests = if surge > 0 {
+        format!(", and {} requests per second", rounded(f64::from(surge) * run.request_share(block, at_ns)))
+    } else {
+        String::new()
+    };
+    (title, format!("{} on {}{requests}.", size(run.size_mb(block, at_ns)), scenario.now().name(block.node)))
+}
+
+/// The events that get a line across the picture. Each entry is (time, two-line note, whether the line is solid).
+pub(super) fn events(scenario: &Scenario, run: &RangeRun) -> Vec<(u64, [String; 2], bool)> {
+    let (options, mut events) = (scenario.load(), Vec::new());
+    // On a phone, this note would take the place of the one about the surge.
+    let loaded_ns = run.loaded_ns.filter(|_| surge_ns(scenario, run).is_none());
+    events.extend(loaded_ns.map(|ns| (ns, ["loaded".into(), String::new()], true)));
+    for (at_ns, event) in &run.events {
+        if let RangeEvent::Drop(whole_mb, rows_mb) = event {
+            events.push((*at_ns, ["deleted".into(), size(whole_mb + rows_mb)], false));
+        }
+    }
+    for line in scenario.experiment().script() {
+        match line.verb {
+            Verb::Add(id) => events.push((line.at_ns, [format!("{id} joins"), String::new()], false)),
+            Verb::Remove(id) => events.push((line.at_ns, [format!("{id} leaves"), String::new()], false)),
+            _ => {}
+        }
+    }
+    if scenario.experiment().cases()[0].surge > 0 {
+        events.push((options.surge_from_ns, ["surge".into(), String::new()], false));
+        events.extend(
+            options.surge_ns.map(|ns| (options.surge_from_ns + ns, ["it ends".into(), String::new()], false)),
+        );
+    }
+    events.order_by_key(|(at_ns, ..)| *at_ns);
+    events
+}
+
+pub(super) fn headline(scenario: &Scenario, runs: &[RangeRun]) -> Headline {
+    let run = &runs[runs.len() - 1];
+    let special = comparison(scenario, runs)
+        .or_else(|| giant(scenario, run))
+        .or_else(|| busy(scenario, run))
+        .or_else(|| membership(scenario, run));
+    let (title, second) = special.unwrap_or_else(|| growth(scenario, run));
+    let is_frozen = scenario.ranges().is_frozen_in_surge && scenario.load().is_surge(run.until_ns - 1);
+    if is_frozen && busy(scenario, run).or_else(|| giant(scenario, run)).is_none() {
+        return Headline { title, second: "Automatic splits and moves were switched off.".into() };
+    }
+    Headline { title, second }
+}
+
+/// Says what a range is, and then explains the event that the headline is about.
+pub(super) fn why(scenario: &Scenario, runs: &[RangeRun]) -> Vec<String> {
+    let run = &runs[runs.len() - 1];
+    let is_compared = comparison(scenario, runs).is_some();
+    let by_time = "Each new timestamp is larger than all others, so every new row goes to the last range. A split only makes a new last range. To spread the writes, start the key with something else, such as a hash.";
+    let reason = match () {
+        () if is_compared && run.space.is_time() => by_time,
+        () if is_compared => {
+            "Only nodes that have a range can take writes. A table with few ranges has to grow, split and move before the other nodes can help. Splitting first lets them help from the start."
+        }
+        () if giant(scenario, run).is_some() => {
+            "All rows of one key stay in one range, however many there are. To split them, add a second part to the key, such as the month."
+        }
+        () if busy(scenario, run).is_some() && run.space.is_time() => by_time,
+        () if busy(scenario, run).is_some() => {
+            "A small range can still get most of the requests, so splitting by size doesn’t help it. Splitting by load does, once the pieces move to other nodes."
+        }
+        () if membership(scenario, run).is_some() => {
+            "When a node joins or leaves, the balancer moves whole ranges, one at a time. The other ranges stay where they are."
+        }
+        () if run.space.is_time() => by_time,
+        () => {
+            "When a range grows too large, it splits in the middle of its data, and a balancer may move one half. So ranges are narrow where keys are many."
+        }
+    };
+    let system = chosen_system(scenario)
+        .map(|system| format!("Only the thresholds are from {}. {}", system.name, system.note));
+    [format!("A range is a stretch of sorted keys on one node. {reason}")].into_iter().chain(system).collect()
+}
+
+fn comparison(scenario: &Scenario, runs: &[RangeRun]) -> Option<(String, String)> {
+    let [one, other] = runs else { return None };
+    let (few, many) = if one.presplit <= other.presplit { (one, other) } else { (other, one) };
+    let alone_ns = few
+        .blocks
+        .iter()
+        .filter(|block| block.node != few.blocks[0].node)
+        .map(|block| block.from_ns)
+        .min()
+        .unwrap_or(few.until_ns);
+    let second = match () {
+        () if many.space.is_time() => {
+            "Rows arrive in the order of their keys, so only one range gets new rows at a time.".into()
+        }
+        () if few.presplit == 1 && scenario.now().nodes().len() > 1 => {
+            format!(
+                "With one range, a single node did all the writing for {}.",
+                duration_ns(alone_ns.min(few.loaded_ns.unwrap_or(few.until_ns)))
+            )
+        }
+        () => "The node with the largest share of the keys sets the pace for all.".into(),
+    };
+    let title = match (few.loaded_ns, many.loaded_ns) {
+        (Some(slow), Some(fast)) if slow as f64 > 1.15 * fast as f64 => {
+            format!("Splitting first made the import {} times as fast.", short(slow as f64 / fast as f64))
+        }
+        (Some(slow), Some(fast)) => {
+            format!("Splitting first changed little: {} instead of {}.", duration_ns(fast), duration_ns(slow))
+        }
+        (None, Some(fast)) => {
+            format!("Only the table that was split first finished loading, in {}.", duration_ns(fast))
+        }
+        (None, None) => "Neither table had finished loading by the end.".into(),
+        (Some(_), None) => return None,
+    };
+    Some((title, second))
+}
+
+fn giant(scenario: &Scenario, run: &RangeRun) -> Option<(String, String)> {
+    let (block, split_mb) = (
+        run.ranges_at(run.until_ns).find(|block| is_giant(run, block))?,
+        f64::from(scenario.ranges().split_mb),
+    );
+    let mb = run.size_mb(block, run.until_ns);
+    (mb > split_mb).then(|| {
+        (
+            format!("One key grew to {}, and its range couldn’t split.", size(mb)),
+            format!("The limit is {}, but a range can only split between two keys.", size(split_mb)),
+        )
+    })
+}
+
+/// When the surge starts and ends, if the run is about its requests and not about the import.
+pub(super) fn surge_ns(scenario: &Scenario, run: &RangeRun) -> Option<Range<u64>> {
+    let options = scenario.load();
+    let matters = scenario.experiment().load() == Load::Sale || scenario.ranges().split_rate.is_some();
+    let end_ns = options.surge_ns.map_or(run.until_ns, |ns| run.until_ns.min(options.surge_from_ns + ns));
+    (matters && scenario.experiment().cases()[0].surge > 0 && options.surge_from_ns < run.until_ns)
+        .then_some(options.surge_from_ns..end_ns)
+}
+
+/// The busiest node during the surge, and its requests per second.
+pub(super) fn busiest(scenario: &Scenario, run: &RangeRun, at_ns: u64) -> Option<(NodeId, f64)> {
+    let (node, share) = run.busiest_node(at_ns)?;
+    Some((node, share * f64::from(scenario.experiment().cases()[0].surge)))
+}
+
+fn busy(scenario: &Scenario, run: &RangeRun) -> Option<(String, String)> {
+    let surge_ns = surge_ns(scenario, run)?;
+    let (_, before) = busiest(scenario, run, surge_ns.start)?;
+    let (_, after) = busiest(scenario, run, surge_ns.end - 1)?;
+    let second = format!(
+        "The busiest node had {} requests per second when the surge began, and {} at its end.",
+        rounded(before),
+        rounded(after)
+    );
+    let has_moved = run
+        .events
+        .iter()
+        .any(|(at_ns, event)| surge_ns.contains(at_ns) && matches!(event, RangeEvent::Move(_)));
+    let title = match run.times_of(RangeEvent::SplitByLoad).count() as u32 {
+        0 if scenario.ranges().is_frozen_in_surge => {
+            "Splits were switched off, so the ranges stayed as they were.".into()
+        }
+        0 => "No range was split for being busy.".into(),
+        count => format!(
+            "Busy ranges split {}{}.",
+            ["once", "twice"]
+                .get(count as usize - 1)
+                .map_or_else(|| several(count, "time", "times"), ToString::to_string),
+            if after < 0.95 * before {
+                " and moved, and that spread the load"
+            } else if !run.space.is_time() && !has_moved {
+                ", but the surge ended before a piece had moved"
+            } else {
+                ", but one node stayed as busy as before"
+            }
+        ),
+    };
+    Some((title, second))
+}
+
+fn membership(scenario: &Scenario, run: &RangeRun) -> Option<(String, String)> {
+    let line = scenario
+        .experiment()
+        .script()
+        .iter()
+        .rfind(|line| matches!(line.verb, Verb::Add(_) | Verb::Remove(_)) && line.at_ns < run.until_ns)?;
+    let moves: Vec<(u64, f64)> = run
+        .events
+        .iter()
+        .filter_map(
+            |(at_ns, event)| if let RangeEvent::Move(mb) = event { Some((*at_ns, *mb)) } else { None },
+        )
+        .collect();
+    let later = &moves[moves.partition_point(|(at_ns, _)| *at_ns < line.at_ns)..];
+    let (mb, change) = (
+        later.iter().map(|(_, mb)| mb).sum::<f64>(),
+        crate::timeline::text::verb(scenario.now(), &line.verb),
+    );
+    let change = change.replace("joins", "joined").replace("leaves", "was told to leave");
+    let Some((last_ns, _)) = later.last() else {
+        return Some((format!("{change}, but no range had moved by the end."), String::new()));
+    };
+    let ranges = several(later.len() as u32, "range", "ranges");
+    if run.is_moving {
+        return Some((
+            format!("{change}, and ranges were still moving at the end."),
+            format!("So far, {ranges} with {} had arrived.", size(mb)),
+        ));
+    }
+    let [before_mb, stored_mb] = [line.at_ns, run.until_ns]
+        .map(|at_ns| run.ranges_at(at_ns).map(|block| run.size_mb(block, at_ns)).sum::<f64>());
+    let has_delete =
+        run.events.iter().any(|(at_ns, event)| *at_ns >= line.at_ns && matches!(event, RangeEvent::Drop(..)));
+    let second = if has_delete || stored_mb > 1.05 * before_mb {
+        format!("That was {}. But the table kept changing, which moves ranges too.", size(mb))
+    } else {
+        format!("That was {}, or {} of the data.", size(mb), whole_percent(mb / stored_mb.max(1.0)))
+    };
+    Some((format!("{change}, and {ranges} moved in {}.", duration_ns(last_ns - line.at_ns)), second))
+}
+
+fn growth(scenario: &Scenario, run: &RangeRun) -> (String, String) {
+    let (count, moved) = (splits(run).count() as u32, size(run.moved_mb()));
+    let dropped = run.events.iter().find_map(|(_, event)| match event {
+        RangeEvent::Drop(whole_mb, rows_mb) => Some(format!(
+            " Of the deleted data, {} could be dropped as whole ranges, and {} had to go row by row.",
+            size(*whole_mb),
+            size(*rows_mb)
+        )),
+        _ => None,
+    });
+    let dropped = dropped.unwrap_or_default();
+    if run.space.is_time() && run.nodes.len() > 1 && count > 0 {
+        let title =
+            format!("Despite {}, only one node at a time wrote new rows.", several(count, "split", "splits"));
+        return (
+            title,
+            format!(
+                "New timestamps always go to one range, and a node writes at most {} MB/s.{dropped}",
+                rounded(WRITE_MB_PER_S)
+            ),
+        );
+    }
+    let ranges = several(run.ranges_at(run.until_ns).count() as u32, "range", "ranges");
+    let title = match run.loaded_ns {
+        Some(ns) => format!("The table was loaded in {}, and ended up as {ranges}.", duration_ns(ns)),
+        None => format!("The table had {ranges} by the end, and was still loading."),
+    };
+    (
+        title,
+        format!(
+            "Ranges split above {}. To even out the nodes, {moved} moved.{dropped}",
+            size(scenario.ranges().split_mb.into())
+        ),
+    )
+}

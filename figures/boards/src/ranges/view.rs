@@ -1,0 +1,170 @@
+use super::{choices, panel, schemes, text};
+use crate::{
+    Shared,
+    board::{Board, BoardView, Ink},
+    picture::Paint,
+    player::{Mark, MarkKind, Track},
+    text::{
+        Sheet,
+        amount::{duration_ns, size},
+        short,
+    },
+    view::{Choice, ControlGroup, DataTable, Entry, Group, Model, Obstacle, Results, View},
+};
+use quorate_model::{
+    ranges::RangeRun,
+    results::Run,
+    scenario::{Edit, Pane},
+    util::{SECOND_NS, distinct, limit},
+};
+
+pub static ENTRY: Entry = Entry {
+    pane: Pane::Ranges,
+    title: "Ranges",
+    group: Group::Partitioning,
+    example: "v=1&s=pre-split",
+    about: "Ranges of keys that split and move",
+    has_player: true,
+    is_tall: true,
+    check,
+};
+
+pub static VIEW: View = View {
+    entry: &ENTRY,
+    add_results: |results| {
+        let runs = runs(&results);
+        results.with(Some(runs))
+    },
+    controls: |_| {
+        vec![
+            ControlGroup::new("", &["presplit", "split", "split-first", "join", "splits", "ops"]),
+            ControlGroup::new("The import", &["size", "ingest", "load", "until"]),
+            ControlGroup::new("Requests", &["surge", "from", "lasts", "split-rate", "freeze"]),
+            ControlGroup::new("Nodes", &["nodes", "move", "approve"]),
+            ControlGroup::new("Other schemes", &["vnodes", "parts", "pins"]),
+        ]
+    },
+    bar: |results| choices::bar(results.run.scenario(), results.at_ns),
+    headline: |results| text::headline(results.run.scenario(), &runs(results)),
+    why: |results| text::why(results.run.scenario(), &runs(results)),
+    suggestions: |results| choices::suggestions(results.run.scenario()),
+    announcement: |results| (VIEW.headline)(results).title,
+    key_figure: |_, _| None,
+    sections: |results, width| {
+        let scenario = results.run.scenario();
+        vec![schemes::section(scenario.now()), schemes::customers(scenario, width), schemes::systems()]
+    },
+    model: |_| Model::new(MODEL),
+    tables: |results| {
+        vec![
+            DataTable::of_sheet("Ranges", "quorate-ranges.csv", ranges(results)),
+            DataTable::of_sheet(
+                "Schemes",
+                "quorate-schemes.csv",
+                schemes::sheet(results.run.scenario().now()),
+            ),
+        ]
+    },
+    width: 1_216.0,
+    picture: |results, width| {
+        check(&results.run).ok().map(|()| draw(results, width, false).picture(ENTRY.title))
+    },
+};
+
+pub static BOARD: BoardView =
+    BoardView { view: &VIEW, draw, track, hint: "Press a range to split, merge or move it." };
+
+/// The maximum ratio of table size to split size. A split leaves ranges half full, so there can be twice this many ranges.
+pub(super) const MAX_SPLITS: u32 = limit::RANGES / 2;
+
+const MODEL: &str = "Keys are spread like the names of 885,455 Python packages, or evenly over a year. A node writes 100 MB/s, and the slowest sets the pace. One range moves at a time, which slows both of its nodes. During the import, only emptied ranges merge by themselves. Left out: replicas, crashes, a balancer that knows which nodes are larger, the pause of a split, and the copy that a merge across two nodes needs.";
+
+fn check(run: &Run) -> Result<(), Obstacle> {
+    let scenario = run.scenario();
+    let (size_mb, split_mb) = (scenario.load().size_mb, scenario.ranges().split_mb);
+    let (reason, label, edit) = match () {
+        () if scenario.experiment().until_ns() < 10 * SECOND_NS => {
+            ("Ranges need a run of at least 10 seconds.", "Simulate 15 minutes", Edit::set("until", "900s"))
+        }
+        () if scenario.now().nodes().len() > limit::SIM_NODES as usize => {
+            ("Ranges are simulated for at most 64 nodes.", "Use 12 nodes", Edit::set("nodes", 12))
+        }
+        () if size_mb.div_ceil(split_mb) > MAX_SPLITS => (
+            "This table would have too many ranges to simulate.",
+            "Load less data",
+            Edit::set("size", split_mb * MAX_SPLITS),
+        ),
+        () => return Ok(()),
+    };
+    Err(Obstacle { reason: reason.into(), fix: Some(Choice::new(label, [edit])) })
+}
+
+fn runs(results: &Results) -> Shared<Vec<RangeRun>> {
+    let scenario = results.run.scenario();
+    results.shared().unwrap_or_else(|| {
+        Shared::new(
+            (0..scenario.ranges().presplit.len()).map(|panel| RangeRun::new(scenario, panel)).collect(),
+        )
+    })
+}
+
+fn track(results: &Results) -> Track {
+    let (scenario, runs) = (results.run.scenario(), runs(results));
+    let first_split = panel::splits(&runs[0]).next().map(|at_ns| (at_ns, "first split".into()));
+    let events = text::events(scenario, &runs[0]).into_iter().map(|(at_ns, [label, _], _)| (at_ns, label));
+    let is_in_run = |(at_ns, _): &(u64, String)| *at_ns <= runs[0].until_ns;
+    let marks = first_split
+        .into_iter()
+        .chain(events)
+        .filter(is_in_run)
+        .map(|(at_ns, label)| Mark { at_ns, label, kind: MarkKind::Role })
+        .collect();
+    Track::new(scenario, runs.iter().flat_map(|run| &run.events).map(|(at_ns, _)| *at_ns).collect(), marks)
+}
+
+fn draw(results: &Results, width: f64, is_compact: bool) -> Board {
+    let (scenario, runs, mut board) = (results.run.scenario(), runs(results), Board::default());
+    let key = "Across: the keys in their order. Down: time. Each block is a range on a node.";
+    let mut y = board.paragraph((0.0, 2.0), width, Ink { paint: Paint::Ink, ..Ink::SOFT }, key);
+    let mut x = if width > 900.0 { Ink::SOFT.width(key) } else { width };
+    for node in distinct(runs.iter().flat_map(|run| &run.blocks).map(|block| block.node)).into_iter().take(12)
+    {
+        let (name, paint) = (short(&scenario.now().name(node)), Paint::of_node(node));
+        let wide = Ink::LABEL.width(&name) + 12.0;
+        (x, y) = if x + wide > width { (0.0, y + 23.0) } else { (x, y) };
+        board.fill([x, y - 19.0, wide, 20.0], paint);
+        board.add(Ink::on(paint).centred((x + wide / 2.0, y - 4.0), &name));
+        x += wide + 4.0;
+    }
+    let (at_ns, height) =
+        (results.at_ns.min(runs[0].until_ns), if is_compact || width < 500.0 { 300.0 } else { 400.0 });
+    let bottom = board.columns(
+        (y + 16.0, width.min(900.0 * runs.len() as f64)),
+        (runs.len(), 400.0),
+        |board, at, (x, top), width| panel::draw(board, scenario, &runs[at], at_ns, [x, top, width, height]),
+    );
+    let headline = text::headline(scenario, &runs);
+    (board.size, board.description) =
+        ((width, bottom + 4.0), format!("Ranges of keys over time. {} {}", headline.title, headline.second));
+    board
+}
+
+fn ranges(results: &Results) -> Sheet {
+    let (runs, mut rows) = (runs(results), Vec::new());
+    for run in runs.iter() {
+        rows.extend(run.blocks.iter().map(|block| {
+            let to_ns = block.to_ns.unwrap_or(run.until_ns);
+            let (keys, node) = (
+                [block.keys.0, block.keys.1].map(|share| text::key(run, share)),
+                results.run.scenario().now().name(block.node),
+            );
+            let rest =
+                [node, duration_ns(block.from_ns), duration_ns(to_ns), size(run.size_mb(block, to_ns))];
+            [run.presplit.to_string()].into_iter().chain(keys).chain(rest).collect()
+        }));
+    }
+    Sheet {
+        heads: &["Ranges at the start", "First key", "Last key", "Node", "From", "Until", "Size at the end"],
+        rows,
+    }
+}

@@ -1,0 +1,253 @@
+//! A picture whose marks have their own menus. The page can show it, play it and handle input without knowing which view drew it.
+
+use crate::{
+    marks,
+    picture::{Element, Paint, Part, Path, measure::wrapped, text_width},
+    player::{Track, snap_ns},
+    time_scale::TimeScale,
+    view::{Choice, Results, View},
+};
+use quorate_model::scenario::{Edit, Text};
+use std::rc::Rc;
+
+/// A view whose figure is a [`Board`] with a player.
+pub struct BoardView {
+    pub view: &'static View,
+    /// Draws the figure at a given width in pixels. The flag selects a compact form, for widgets and lessons.
+    pub draw: fn(&Results, f64, bool) -> Board,
+    pub track: fn(&Results) -> Track,
+    /// Tells readers what they can press.
+    pub hint: &'static str,
+}
+
+#[derive(Default)]
+pub struct Board {
+    pub description: String,
+    /// The targets, in the order that the arrow keys visit them. Later targets lie on top of earlier ones.
+    pub targets: Vec<(Area, Target)>,
+    pub size: (f64, f64),
+    /// The name and area of each thing that is drawn in several places, such as an item's tag.
+    pub repeats: Vec<(String, Area)>,
+    elements: Vec<Element>,
+}
+
+/// Something that readers can point at or press.
+#[derive(Clone, Default)]
+pub struct Target {
+    pub title: String,
+    pub fact: String,
+    pub choices: Vec<Choice>,
+    pub field: Option<Field>,
+    /// `Some` if this target is one of several options. Pressing an option applies its only choice without opening a menu.
+    pub is_chosen: Option<bool>,
+    /// `Some` if readers can drag this target.
+    pub handle: Option<Handle>,
+    /// The name of the entries in `repeats` to outline while the reader points at this target.
+    pub repeat: Option<String>,
+}
+
+/// Lets readers choose an instant by dragging along a time axis.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Handle {
+    /// The setting that holds the instant.
+    pub key: &'static str,
+    /// True if the axis is horizontal.
+    pub is_across: bool,
+    pub axis: TimeScale,
+}
+
+impl Handle {
+    /// The instant at a position along the axis.
+    pub fn at_ns(&self, position: f64) -> u64 {
+        snap_ns(self.axis.at_ns(position), self.axis.until_ns())
+    }
+}
+
+/// A text field in a menu.
+#[derive(Clone)]
+pub struct Field {
+    pub label: &'static str,
+    pub value: String,
+    pub edit: Rc<dyn Fn(Text) -> Edit>,
+}
+
+/// Left, top, width and height.
+pub type Area = [f64; 4];
+
+/// A text style.
+#[derive(Clone, Copy, Debug)]
+pub struct Ink {
+    pub size: f64,
+    pub is_bold: bool,
+    pub paint: Paint,
+}
+
+impl Ink {
+    pub const PLAIN: Ink = Ink { size: 14.0, is_bold: false, paint: Paint::Ink };
+    pub const SOFT: Ink = Ink { size: 13.0, paint: Paint::Soft, ..Ink::PLAIN };
+    pub const BOLD: Ink = Ink { is_bold: true, ..Ink::PLAIN };
+    pub const BAD: Ink = Ink { paint: Paint::Bad, ..Ink::BOLD };
+    pub const TITLE: Ink = Ink { size: 15.0, ..Ink::BOLD };
+    pub const HEADING: Ink = Ink { size: 17.0, ..Ink::BOLD };
+    /// The style for the name of a chart or a row.
+    pub const LABEL: Ink = Ink { size: 13.0, ..Ink::BOLD };
+    /// The line height of text.
+    pub const LINE: f64 = 19.0;
+
+    /// The style for a label on a coloured shape.
+    pub const fn on(fill: Paint) -> Ink {
+        let paint = if let Paint::Hue(hue) = fill { Paint::OnHue(hue) } else { Paint::Ink };
+        Ink { size: 13.0, is_bold: true, paint }
+    }
+
+    pub fn text(self, (x, y): (f64, f64), text: &str) -> Element {
+        let element = Element::text(x, y, text).with("font-size", self.size).with("fill", self.paint);
+        if self.is_bold { element.with("font-weight", "700") } else { element }
+    }
+
+    pub fn ending(self, at: (f64, f64), text: &str) -> Element {
+        self.text(at, text).with("text-anchor", "end")
+    }
+
+    pub fn width(self, text: &str) -> f64 {
+        text_width(text, self.size, self.is_bold)
+    }
+
+    pub fn centred(self, at: (f64, f64), text: &str) -> Element {
+        self.text(at, text).with("text-anchor", "middle")
+    }
+}
+
+impl Target {
+    pub fn new(title: String, fact: String, choices: Vec<Choice>) -> Self {
+        Target { title, fact, choices, ..Target::default() }
+    }
+
+    pub fn label(&self) -> String {
+        format!("{}. {}", self.title, self.fact)
+    }
+}
+
+impl Board {
+    pub fn picture(&self, title: &str) -> Element {
+        Element::svg(self.size, title.into(), self.description.clone())
+            .children(self.elements.iter().cloned())
+    }
+
+    pub const fn height(&self) -> f64 {
+        self.size.1
+    }
+
+    /// Invisible buttons to lay over the picture. The first target and every option are tab stops.
+    pub fn buttons(&self) -> Element {
+        let button = |(at, ([x, y, width, height], target)): (u32, &(Area, Target))| {
+            let button = Element::rect((*x, *y), (width.max(1.0), height.max(1.0)))
+                .with(
+                    "class",
+                    match target.handle {
+                        Some(Handle { is_across: true, .. }) => "press handle across",
+                        Some(_) => "press handle",
+                        None => "press",
+                    },
+                )
+                .with("fill", "transparent")
+                .with("role", "button")
+                .with("tabindex", if at == 0 || target.is_chosen.is_some() { "0" } else { "-1" })
+                .with("aria-label", target.label())
+                .with_part(Part::Target(at));
+            match target.is_chosen {
+                Some(is_chosen) => {
+                    button.with("aria-pressed", is_chosen.to_string()).keyed(target.title.clone())
+                }
+                None => button.keyed(at.to_string()),
+            }
+        };
+        Element::group().children((0..).zip(&self.targets).map(button))
+    }
+
+    /// Outlines every place that shows the same thing as the target at this index.
+    pub fn outlines(&self, target: Option<usize>) -> Element {
+        let pointed = target.and_then(|at| self.targets.get(at)?.1.repeat.as_ref());
+        let outline = |(_, [x, y, width, height]): &(String, Area)| {
+            let frame = Element::rect((x - 2.0, y - 2.0), (width + 4.0, height + 4.0)).with("rx", "4");
+            frame.with("fill", Paint::None).with("stroke", Paint::Accent).with("stroke-width", "2.5")
+        };
+        let same = self.repeats.iter().filter(|(name, _)| Some(name) == pointed);
+        Element::group().with("class", "repeats").children(same.map(outline))
+    }
+
+    pub fn add(&mut self, element: Element) {
+        self.elements.push(element);
+    }
+
+    /// Draws a filled rectangle, with an outline if the fill is not a hue.
+    pub fn plate(&mut self, [x, y, width, height]: Area, fill: Paint) {
+        let plate = Element::rect((x, y), (width.max(0.5), height.max(0.5))).with("fill", fill);
+        self.add(if matches!(fill, Paint::Hue(_)) { plate } else { plate.with("stroke", Paint::Edge) });
+    }
+
+    /// Draws a rectangle without an outline.
+    pub fn fill(&mut self, [x, y, width, height]: Area, paint: Paint) {
+        self.add(Element::rect((x, y), (width.max(0.5), height.max(0.5))).with("fill", paint));
+    }
+
+    pub fn arrow(&mut self, from: (f64, f64), to: (f64, f64), is_dashed: bool) {
+        let line = Element::line(from, to, Paint::Ink, 1.5);
+        self.add(if is_dashed { line.with("stroke-dasharray", "5 4") } else { line });
+        self.add(marks::arrowhead(from, to, Paint::Ink));
+    }
+
+    /// Draws a title with a line of explanation. Returns their bottom edge.
+    pub fn heading(&mut self, (x, top): (f64, f64), width: f64, title: &str, subtitle: &str) -> f64 {
+        let below = self.paragraph((x, top + 2.0), width, Ink::HEADING, title);
+        if subtitle.is_empty() { below } else { self.paragraph((x, below + 3.0), width, Ink::SOFT, subtitle) }
+    }
+
+    /// Lays out `count` panels side by side, or stacks them if they would be narrower than `least`. `draw` gets a panel's index,
+    /// top left corner and width, and returns the panel's bottom edge. This method returns the overall bottom edge.
+    pub fn columns(
+        &mut self,
+        (top, width): (f64, f64),
+        (count, least): (usize, f64),
+        mut draw: impl FnMut(&mut Board, usize, (f64, f64), f64) -> f64,
+    ) -> f64 {
+        const GAP: f64 = 44.0;
+        let across = (((width + GAP) / (least + GAP)) as usize).clamp(1, count.max(1));
+        let (each, mut row_top, mut bottom) = ((width + GAP) / across as f64 - GAP, top, top);
+        for at in 0..count {
+            if at > 0 && at % across == 0 {
+                row_top = bottom + 28.0;
+            }
+            bottom = bottom.max(draw(self, at, ((each + GAP) * (at % across) as f64, row_top), each));
+        }
+        bottom
+    }
+
+    /// Draws text below `top`, wrapped to `width`. Returns its bottom edge.
+    pub fn paragraph(&mut self, (x, mut top): (f64, f64), width: f64, ink: Ink, text: &str) -> f64 {
+        for line in wrapped(text, ink.size, ink.is_bold, width) {
+            self.add(ink.text((x, top + 14.0), &line));
+            top += Ink::LINE;
+        }
+        top
+    }
+
+    /// Draws a paragraph that starts with a check mark, a cross or, if the result is neither good nor bad, a dash.
+    pub fn verdict(&mut self, (x, top): (f64, f64), width: f64, is_good: Option<bool>, text: &str) -> f64 {
+        let tick =
+            Path::default().to((x + 1.0, top + 9.0)).line((x + 4.5, top + 13.0)).line((x + 11.0, top + 5.0));
+        self.add(match is_good {
+            Some(true) => {
+                Element::path(tick.0, Paint::None).with("stroke", Paint::Ink).with("stroke-width", "2.2")
+            }
+            Some(false) => marks::cross((x + 6.0, top + 9.0), Paint::Bad),
+            None => Ink::BOLD.text((x + 1.0, top + 14.0), "–"),
+        });
+        self.paragraph(
+            (x + 18.0, top),
+            width - 18.0,
+            if is_good == Some(false) { Ink::BAD } else { Ink::BOLD },
+            text,
+        )
+    }
+}

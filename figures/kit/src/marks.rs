@@ -1,0 +1,205 @@
+//! The marks that diagrams share: roles, acknowledgements, crashes, restarts.
+
+use crate::picture::{Element, Paint, Path, px};
+use quorate_model::trace::{Actor, Keeps};
+
+type Point = (f64, f64);
+
+fn letter((x, y): Point, text: &'static str, size: f64, paint: Paint) -> Element {
+    Element::text(x, y, text)
+        .with("font-size", size)
+        .with("font-weight", "700")
+        .with("text-anchor", "middle")
+        .with("fill", paint)
+}
+
+pub fn leader((x, y): Point, size: f64) -> Element {
+    let half = size / 2.0;
+    Element::group()
+        .child(
+            Element::rect((x - half, y - half), (size, size))
+                .with("rx", "3")
+                .with("fill", Paint::Lead)
+                .with("stroke", Paint::Paper)
+                .with("stroke-width", "4")
+                .with("paint-order", "stroke"),
+        )
+        .child(letter((x, y + 5.0), "L", 14.0, Paint::OnLead))
+}
+
+pub fn coordinator((x, y): Point) -> Element {
+    let shape = Path::default()
+        .to((x, y - 11.0))
+        .line((x + 10.5, y - 3.4))
+        .line((x + 6.5, y + 9.0))
+        .line((x - 6.5, y + 9.0))
+        .line((x - 10.5, y - 3.4));
+    let shape = Element::path(shape.close().0, Paint::Paper).with("stroke", Paint::Lead);
+    Element::group().child(shape.with("stroke-width", "1.7")).child(letter(
+        (x, y + 4.6),
+        "K",
+        13.0,
+        Paint::Lead,
+    ))
+}
+
+/// Draws a network split as a brick wall. Hatching would look like the time in which data is at risk.
+pub fn wall((x, y): Point, (width, height): Point) -> Element {
+    const BRICK: f64 = 7.0;
+    let mut joints = Path::default();
+    for row in 0..libm::ceil(height / BRICK) as u32 {
+        let top = y + BRICK * f64::from(row);
+        joints = joints.to((x, top)).line((x + width, top));
+        if row % 2 == 0 {
+            joints = joints.to((x + width / 2.0, top)).line((x + width / 2.0, (top + BRICK).min(y + height)));
+        }
+    }
+    let bricks = Element::rect((x, y), (width, height.max(1.0))).with("fill", Paint::Bad);
+    Element::group().child(bricks).child(Element::path(joints.0, Paint::None).with("stroke", Paint::Paper))
+}
+
+/// Draws the role badge at the top of a lifeline, dashed if the actor is down. Leaderless nodes get no letter: they are all
+/// alike, and "R" for replica could be mistaken for the read quorum.
+pub fn role(actor: Actor, keeps: Keeps, leads: bool, is_off: bool, (x, y): Point) -> Element {
+    if leads && !is_off {
+        return leader((x, y), 24.0);
+    }
+    let (shape, symbol, paint, down) = match actor {
+        Actor::Client(_) => (house((x, y)), "C", Paint::Ink, 6.5),
+        Actor::Node(_) => {
+            let symbol = if keeps == Keeps::Log { "F" } else { "" };
+            (Element::disc((x, y), 12.0), symbol, Paint::Lead, 4.8)
+        }
+        Actor::Monitor => {
+            (Element::rect((x - 12.0, y - 9.0), (24.0, 18.0)).with("rx", "9"), "M", Paint::Ink, 4.8)
+        }
+    };
+    let paint = if is_off { Paint::Soft } else { paint };
+    let shape = shape.with("fill", Paint::Paper).with("stroke", paint).with("stroke-width", "1.7");
+    let shape = if is_off { shape.with("stroke-dasharray", "3 3") } else { shape };
+    let letter = (!symbol.is_empty()).then(|| letter((x, y + down), symbol, 13.0, paint));
+    Element::group().child(shape).children(letter)
+}
+
+/// Shrinks a round, unlettered mark if it would touch its neighbours. `pitch` is the distance between lifelines in pixels.
+pub fn fitted(mark: Element, (x, y): Point, pitch: f64) -> Element {
+    const WIDTH: f64 = 27.0;
+    if pitch >= WIDTH {
+        return mark;
+    }
+    let scale = libm::round(100.0 * (pitch / WIDTH).max(0.4)) / 100.0;
+    let [scale, x, y] = [scale, x * (1.0 - scale), y * (1.0 - scale)].map(px);
+    mark.with("transform", format!("matrix({scale} 0 0 {scale} {x} {y})"))
+}
+
+fn house((x, y): Point) -> Element {
+    let roof = Path::default().to((x, y - 12.5)).line((x + 13.0, y - 4.0)).line((x + 13.0, y + 11.0));
+    Element::new("path").with("d", roof.line((x - 13.0, y + 11.0)).line((x - 13.0, y - 4.0)).close().0)
+}
+
+/// The mark for an acknowledged write. Appends its circle to `rings` and its check mark to `checks`.
+pub fn acknowledged(rings: Path, checks: Path, (x, y): Point) -> (Path, Path) {
+    let rings = circle(rings, (x, y), 7.5);
+    let checks = checks.to((x - 3.6, y + 0.3)).line((x - 1.0, y + 3.0)).line((x + 3.8, y - 2.6));
+    (rings, checks)
+}
+
+/// The mark for a refused request (⊖). Appends its circle to `rings` and its line to `bars`.
+pub fn refused(rings: Path, bars: Path, (x, y): Point) -> (Path, Path) {
+    (circle(rings, (x, y), 7.5), bars.to((x - 3.5, y)).line((x + 3.5, y)))
+}
+
+fn circle(path: Path, (x, y): Point, radius: f64) -> Path {
+    path.to((x - radius, y))
+        .arc(radius, false, true, (x + radius, y))
+        .arc(radius, false, true, (x - radius, y))
+        .close()
+}
+
+pub fn ringed(rings: Path, inner: Path, paint: Paint) -> Element {
+    Element::group()
+        .child(Element::path(rings.0, Paint::Paper).with("stroke", paint).with("stroke-width", "1.6"))
+        .child(
+            Element::path(inner.0, Paint::None)
+                .with("stroke", paint)
+                .with("stroke-width", "1.7")
+                .with("stroke-linecap", "round")
+                .with("stroke-linejoin", "round"),
+        )
+}
+
+/// A cross in a ring: the node stops.
+pub fn death((x, y): Point) -> Element {
+    let cross = Path::default()
+        .to((x - 5.0, y - 5.0))
+        .line((x + 5.0, y + 5.0))
+        .to((x + 5.0, y - 5.0))
+        .line((x - 5.0, y + 5.0));
+    Element::group()
+        .child(
+            Element::disc((x, y), 11.0)
+                .with("fill", Paint::Paper)
+                .with("stroke", Paint::Ink)
+                .with("stroke-width", "2"),
+        )
+        .child(
+            Element::path(cross.0, Paint::None)
+                .with("stroke", Paint::Ink)
+                .with("stroke-width", "2.6")
+                .with("stroke-linecap", "round"),
+        )
+}
+
+/// An arrow in a ring: the node starts again.
+pub fn restart((x, y): Point) -> Element {
+    let arrow = Path::default()
+        .to((x, y + 5.0))
+        .line((x, y - 4.0))
+        .to((x - 3.5, y - 1.0))
+        .line((x, y - 5.0))
+        .line((x + 3.5, y - 1.0));
+    ringed(circle(Path::default(), (x, y), 9.0), arrow, Paint::Ink)
+}
+
+/// The cross in front of a label that reports a problem.
+pub fn cross((x, y): Point, paint: Paint) -> Element {
+    let path = Path::default()
+        .to((x - 5.0, y - 5.0))
+        .line((x + 5.0, y + 5.0))
+        .to((x + 5.0, y - 5.0))
+        .line((x - 5.0, y + 5.0));
+    Element::path(path.0, Paint::None).with("stroke", paint).with("stroke-width", "2.6")
+}
+
+/// Adds a box to the path.
+pub fn boxed(path: Path, (x, y): Point, (width, height): Point) -> Path {
+    path.to((x, y)).line((x + width, y)).line((x + width, y + height)).line((x, y + height)).close()
+}
+
+/// The head of an arrow that points away from `from`.
+pub fn arrowhead(from: Point, (x, y): Point, paint: Paint) -> Element {
+    let length = libm::hypot(x - from.0, y - from.1).max(1.0);
+    let (dx, dy) = ((x - from.0) / length, (y - from.1) / length);
+    let wing = |side: f64| (x - 8.0 * dx - side * dy, y - 8.0 * dy + side * dx);
+    Element::path(Path::default().to((x, y)).line(wing(3.5)).line(wing(-3.5)).close().0, paint)
+}
+
+/// The hatching that marks a problem: lines at 45°, 2.2 px wide and 7 px apart, clipped to a box.
+pub fn hatch((x, y): (f64, f64), (width, height): (f64, f64)) -> Element {
+    const STEP: f64 = 7.0 * core::f64::consts::SQRT_2;
+    let mut lines = Path::default();
+    let mut start = -height + STEP / 2.0;
+    while start < width {
+        // The line runs from the bottom edge at `start` up to the top edge, clipped at both sides.
+        let (from, to) = (start.max(0.0), (start + height).min(width));
+        if to > from {
+            lines =
+                lines.to((x + from, y + height - (from - start))).line((x + to, y + height - (to - start)));
+        }
+        start += STEP;
+    }
+    Element::path(lines.0, Paint::None)
+        .with("stroke", Paint::Bad)
+        .with("stroke-width", "2.2")
+        .with("stroke-opacity", ".35")
+}

@@ -1,0 +1,25 @@
+//! A picture is a small tree of SVG elements, computed without a browser. [`to_svg`] writes it as an SVG document, and the page
+//! turns it into DOM nodes.
+//!
+//! Pictures can be tested without a browser. An element can be tagged with the [`Part`] that it shows, so that the page can tell
+//! what was pressed.
+
+mod colours;
+mod element;
+mod html;
+#[cfg(any(test, feature = "samples"))]
+pub mod legible;
+mod marks;
+pub mod measure;
+mod page;
+mod part;
+mod svg;
+
+pub use colours::{Paint, Palette, has_slit};
+pub use element::{Element, FONT, MONO, Node, Path, Value, px, view_box};
+pub use html::to_html;
+pub use marks::{mark_at, marks};
+pub use measure::text_width;
+pub use part::Part;
+pub use svg::escape;
+pub use svg::to_svg;

@@ -1,0 +1,150 @@
+use super::{Mark, MarkKind};
+use crate::text::{instant, position_in_run};
+use quorate_model::{scenario::Scenario, util::OrderBy};
+
+/// Everything that the player needs to know about a run, in any view: its length, where it stops, and the marks on its slider.
+#[derive(Clone, Debug)]
+pub struct Track {
+    until_ns: u64,
+    /// The instant at which the example opens.
+    opening_ns: u64,
+    /// The times at which something happens, ignoring heartbeats and other upkeep.
+    steps: Vec<u64>,
+    marks: Vec<Mark>,
+    /// True if the view shows a few discrete stages instead of continuous time. The player then jumps from one to the next.
+    pub has_stages: bool,
+    /// Set if the displayed times are rescaled, because the run's actual length differs from the track's.
+    scale: Option<Scale>,
+}
+
+/// A run's actual length in nanoseconds, and the function that formats its times.
+type Scale = (u64, fn(u64) -> String);
+
+impl Track {
+    pub fn new(scenario: &Scenario, mut steps: Vec<u64>, mut marks: Vec<Mark>) -> Self {
+        steps.order();
+        steps.dedup();
+        marks.order_by(|a, b| (a.at_ns, b.kind, &a.label).cmp(&(b.at_ns, a.kind, &b.label)));
+        marks.dedup();
+        let opening_ns = scenario.preset().scenario().experiment().moment_ns();
+        Track {
+            until_ns: scenario.experiment().until_ns(),
+            opening_ns,
+            steps,
+            marks,
+            has_stages: false,
+            scale: None,
+        }
+    }
+
+    /// Rescales the displayed times to a run of `length_ns`. For views in which the simulation decides how long a run lasts.
+    #[must_use]
+    pub fn scaled_to(self, length_ns: u64, write: fn(u64) -> String) -> Self {
+        Track { scale: Some((length_ns, write)), ..self }
+    }
+
+    /// Spreads two or more named stages evenly over the run.
+    pub fn of_stages(scenario: &Scenario, labels: &[&str]) -> Self {
+        let last = labels.len() as u64 - 1;
+        let steps: Vec<u64> =
+            (0..=last).map(|stage| scenario.experiment().until_ns() * stage / last).collect();
+        let mark =
+            |(&at_ns, &label): (&u64, &&str)| Mark { at_ns, label: label.into(), kind: MarkKind::Request };
+        let marks = steps.iter().zip(labels).map(mark).collect();
+        Track { has_stages: true, ..Track::new(scenario, steps, marks) }
+    }
+
+    pub const fn until_ns(&self) -> u64 {
+        self.until_ns
+    }
+
+    /// True if playback is effectively over: at the end, or at the example's opening instant if that is in the last 10%.
+    pub const fn shows_result(&self, at_ns: u64) -> bool {
+        at_ns >= self.until_ns || (at_ns >= self.until_ns / 10 * 9 && at_ns == self.opening_ns)
+    }
+
+    /// The number of stages that have begun.
+    pub fn stage(&self, at_ns: u64) -> usize {
+        self.steps.partition_point(|step| *step <= at_ns)
+    }
+
+    /// Formats the player's position: "52 ms of 56 ms", or "2 of 3".
+    pub fn position(&self, at_ns: u64) -> String {
+        if self.has_stages {
+            format!("{} of {}", self.stage(at_ns), self.steps.len())
+        } else if let Some((length_ns, write)) = self.scale {
+            let scaled_ns = at_ns as f64 / self.until_ns as f64 * length_ns as f64;
+            format!("{} of {}", write(scaled_ns as u64), write(length_ns))
+        } else {
+            position_in_run(at_ns, self.until_ns)
+        }
+    }
+
+    /// The visible part of the run in nanoseconds. When zoomed in, the window follows the current instant in jumps of half a
+    /// window.
+    pub fn window(&self, at_ns: u64, zoom: u32) -> (u64, u64) {
+        let until_ns = self.until_ns();
+        let length = (until_ns >> zoom.min(20)).max(1);
+        if zoom == 0 {
+            return (0, until_ns);
+        }
+        let half = (length / 2).max(1);
+        let from_ns = (at_ns / half * half).saturating_sub(half / 2).min(until_ns - length.min(until_ns));
+        (from_ns, from_ns + length)
+    }
+
+    pub fn steps(&self) -> &[u64] {
+        &self.steps
+    }
+
+    /// The first step after an instant, or the end of the run.
+    pub fn next_step(&self, at_ns: u64) -> u64 {
+        after(&self.steps, at_ns, |step| *step).unwrap_or(self.until_ns)
+    }
+
+    /// The last step before an instant, or the start of the run.
+    pub fn previous_step(&self, at_ns: u64) -> u64 {
+        before(&self.steps, at_ns, |step| *step).unwrap_or(0)
+    }
+
+    /// The last step at or before `at_ns`. Between steps, nothing changes except the position of messages in flight.
+    pub fn step_at(&self, at_ns: u64) -> u64 {
+        self.previous_step(at_ns.saturating_add(1))
+    }
+
+    /// All marks in chronological order.
+    pub fn marks(&self) -> &[Mark] {
+        &self.marks
+    }
+
+    /// The first mark after an instant, or the end of the run.
+    pub fn next_mark(&self, at_ns: u64) -> u64 {
+        after(&self.marks, at_ns, |mark| mark.at_ns).unwrap_or(self.until_ns)
+    }
+
+    /// The last mark before an instant, or the start of the run.
+    pub fn previous_mark(&self, at_ns: u64) -> u64 {
+        before(&self.marks, at_ns, |mark| mark.at_ns).unwrap_or(0)
+    }
+
+    /// Describes a time and the marks at that time: "35 ms: n1 crashes". Includes marks less than one scrub step earlier.
+    pub fn label_at(&self, at_ns: u64) -> String {
+        let from_ns = at_ns.saturating_sub(super::scrub_step_ns(self.until_ns()).saturating_sub(1));
+        let first = self.marks.partition_point(|mark| mark.at_ns < from_ns);
+        let here = self.marks[first..].iter().take_while(|mark| mark.at_ns <= at_ns);
+        let texts: Vec<&str> =
+            here.map(|mark| mark.label.as_str()).filter(|texts| !texts.is_empty()).collect();
+        let instant =
+            if self.has_stages || self.scale.is_some() { self.position(at_ns) } else { instant(at_ns) };
+        if texts.is_empty() { instant } else { format!("{instant}: {}", texts.join(", ")) }
+    }
+}
+
+fn after<T>(all: &[T], at_ns: u64, time: impl Fn(&T) -> u64) -> Option<u64> {
+    all.get(all.partition_point(|one| time(one) <= at_ns)).map(time)
+}
+
+fn before<T>(all: &[T], at_ns: u64, time: impl Fn(&T) -> u64) -> Option<u64> {
+    let behind = all.partition_point(|one| time(one) < at_ns);
+    behind.checked_sub(1).and_then(|last| all.get(last)).map(time)
+}

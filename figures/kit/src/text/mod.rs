@@ -1,0 +1,102 @@
+//! The page's texts that depend on the scenario: headlines, captions, labels and data tables. These are pure functions of a
+//! run, and every number in a sentence is read from that run, so the text always agrees with the figure next to it.
+
+pub mod amount;
+pub mod glossary;
+mod mark;
+mod number;
+mod round_trips;
+mod setting;
+pub mod sheet;
+pub mod system_settings;
+mod terms;
+mod time;
+
+pub use mark::mark;
+pub use number::{decimal, thousandths};
+pub use number::{degrees, percent, share, tenths};
+pub use round_trips::{read_round_trips, round_trips};
+pub use setting::{choice_label, setting_value, stop_of};
+pub use sheet::{Sheet, quoted, shown_of};
+pub use terms::{in_words_of, words};
+pub use time::{PACE, Unit, instant, position_in_run, short_instant, span};
+
+pub use quorate_model::util::counted;
+use quorate_model::{results::Run, util::NodeId};
+
+pub const MONTHS: [&str; 12] =
+    ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
+
+/// The name of a node, even if it has just been removed.
+pub fn name(run: &Run, id: NodeId) -> String {
+    let scenario = run.scenario();
+    let cluster = if scenario.now().has(id) { scenario.now() } else { scenario.before() };
+    cluster.name(id)
+}
+
+/// Capitalizes the first letter.
+pub fn capital(text: &str) -> String {
+    let mut text = text.to_owned();
+    // ASCII is enough, because our texts begin with an ASCII letter. Unicode case tables would add 14 KB.
+    text.get_mut(..1).into_iter().for_each(str::make_ascii_uppercase);
+    text
+}
+
+/// Lower-cases the first letter of a title, for use mid-sentence. Abbreviations keep their capitals.
+pub fn lower(title: &str) -> String {
+    let mut letters = title.chars();
+    match (letters.next(), letters.clone().next()) {
+        (Some(first), Some(' ' | 'a'..='z')) => {
+            [first.to_ascii_lowercase()].into_iter().chain(letters).collect()
+        }
+        _ => title.into(),
+    }
+}
+
+/// The URL anchor of a heading: `Racks and regions` becomes `racks-and-regions`.
+pub fn anchor(title: &str) -> String {
+    let words = title.split(|letter: char| !letter.is_ascii_alphanumeric()).filter(|word| !word.is_empty());
+    words.map(str::to_ascii_lowercase).collect::<Vec<_>>().join("-")
+}
+
+/// Shortens a name to at most 12 characters.
+pub fn short(name: &str) -> String {
+    cut(name, 12)
+}
+
+/// Shortens a key or a value to at most 18 characters.
+pub fn short_key(key: &str) -> String {
+    cut(key, 18)
+}
+
+fn cut(text: &str, most: usize) -> String {
+    if text.chars().count() <= most {
+        return text.to_string();
+    }
+    text.chars().take(most - 1).chain(['…']).collect()
+}
+
+/// Joins names: "A", "A and B", "A, B and C". More than four become a count: "5 nodes".
+pub fn list(names: &[String]) -> String {
+    match names {
+        [] => "no node".into(),
+        [one] => one.clone(),
+        [first @ .., last] if names.len() <= 4 => format!("{} and {last}", first.join(", ")),
+        _ => format!("{} nodes", counted(names.len() as u64)),
+    }
+}
+
+/// A count with its noun: "1 node", "2 nodes".
+pub fn several(count: u32, one: &str, many: &str) -> String {
+    format!("{} {}", counted(count.into()), if count == 1 { one } else { many })
+}
+
+/// Explains why the scenario can't run.
+pub fn cannot(why: &str) -> String {
+    format!("{}.", capital(why))
+}
+
+/// Joins descriptions into sentences.
+pub fn sentences(texts: &[String]) -> String {
+    texts.iter().map(|texts| format!("{texts}.")).collect::<Vec<_>>().join(" ")
+}

@@ -1,0 +1,161 @@
+//! Defines each view as data: its name, its relevant settings, and the texts around its figure. The page and the widget can then
+//! render every view the same way.
+//!
+//! To add a view, write a `view.rs` in its folder, and add it to the catalog of `quorate-figures`.
+
+mod parts;
+mod results;
+
+pub use parts::{BarItem, Chart, Choice, ControlGroup, DataTable, Headline, Model, Obstacle, Section};
+pub use results::Results;
+
+use crate::picture::{Element, Palette, to_svg};
+use core::ops::Deref;
+use quorate_model::{
+    results::Run,
+    scenario::{Pane, Scenario},
+    util::Named,
+};
+
+/// An entry in the menu of views.
+pub struct Entry {
+    pub pane: Pane,
+    pub title: &'static str,
+    pub group: Group,
+    /// The address of an example that shows what the view is for.
+    pub example: &'static str,
+    /// A short description for the menu.
+    pub about: &'static str,
+    /// True if the figure has a player, so that a link can open it at a specific time.
+    pub has_player: bool,
+    /// True if previews should show only the top of the figure, because the whole figure would be too small to read.
+    pub is_tall: bool,
+    /// Checks that this view can show a run. The error says why it can't, and what to change.
+    pub check: fn(&Run) -> Result<(), Obstacle>,
+}
+
+/// The definition of a view. It dereferences to its entry, so `view.title` works.
+pub struct View {
+    pub entry: &'static Entry,
+    /// Adds the results that only this view needs and that are too slow to compute for every run.
+    pub add_results: fn(Results) -> Results,
+    /// The settings that matter for a scenario, the most useful first. The first group is always visible.
+    pub controls: fn(&Scenario) -> Vec<ControlGroup>,
+    /// The two or three controls above the figure.
+    pub bar: fn(&Results) -> Vec<BarItem>,
+    pub headline: fn(&Results) -> Headline,
+    /// Explains the result in a few sentences. Empty if the figure already shows the reason.
+    pub why: fn(&Results) -> Vec<String>,
+    /// A few suggested changes for the reader to try next.
+    pub suggestions: fn(&Results) -> Vec<Choice>,
+    /// A sentence for screen readers when the results change. Empty to say nothing.
+    pub announcement: fn(&Results) -> String,
+    /// The most informative chart or text. It comes right after the headline, in widgets too. The `f64` is its maximum width in
+    /// pixels.
+    pub key_figure: fn(&Results, f64) -> Option<Section>,
+    /// Explanations and charts of the whole run, at the given width in pixels.
+    pub sections: fn(&Results, f64) -> Vec<Section>,
+    pub model: fn(&Results) -> Model,
+    pub tables: fn(&Results) -> Vec<DataTable>,
+    /// The width of the downloadable picture, in pixels.
+    pub width: f64,
+    /// The figure as a picture without controls, at the given width in pixels.
+    pub picture: fn(&Results, f64) -> Option<Element>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Group {
+    /// Views about which node stores a key.
+    Partitioning,
+    /// Views about keeping the replicas of a key in sync.
+    Replication,
+}
+
+impl Group {
+    /// All groups, in menu order.
+    pub const ALL: [Group; 2] = [Group::Partitioning, Group::Replication];
+
+    pub const fn title(self) -> &'static str {
+        match self {
+            Group::Partitioning => "Partitioning",
+            Group::Replication => "Replication",
+        }
+    }
+
+    pub const fn about(self) -> &'static str {
+        match self {
+            Group::Partitioning => "Which node stores what",
+            Group::Replication => "How copies stay equal",
+        }
+    }
+}
+
+impl Entry {
+    /// The view's name in an address.
+    pub fn id(&self) -> &'static str {
+        self.pane.id()
+    }
+}
+
+impl View {
+    /// The view with only its results, headline and picture. A program that uses nothing else doesn't link the code of the rest.
+    #[must_use]
+    pub const fn bare(&self) -> View {
+        View {
+            controls: |_| Vec::new(),
+            bar: |_| Vec::new(),
+            why: |_| Vec::new(),
+            suggestions: |_| Vec::new(),
+            announcement: |_| String::new(),
+            key_figure: |_, _| None,
+            sections: |_, _| Vec::new(),
+            model: |_| Model::default(),
+            tables: |_| Vec::new(),
+            ..*self
+        }
+    }
+
+    /// The picture as an SVG file, `width` pixels wide.
+    pub fn svg(&self, results: &Results, width: f64, palette: Palette) -> Option<String> {
+        let picture = (self.picture)(results, width)?;
+        Some(to_svg(&picture.with("role", "img"), palette))
+    }
+}
+
+/// Merges the settings of several views, keeping each setting only in the first group that lists it. Untitled groups take their
+/// view's title.
+pub fn settings(views: &[&View], scenario: &Scenario) -> Vec<ControlGroup> {
+    let mut seen: Vec<String> = Vec::new();
+    let mut groups = Vec::new();
+    for view in views {
+        for mut group in (view.controls)(scenario) {
+            group.keys.retain(|key| !seen.contains(key));
+            seen.extend_from_slice(&group.keys);
+            if group.title.is_empty() {
+                group.title = view.title.into();
+            }
+            groups.push(group);
+        }
+    }
+    groups
+}
+
+impl Deref for View {
+    type Target = Entry;
+
+    fn deref(&self) -> &Entry {
+        self.entry
+    }
+}
+
+impl PartialEq for Entry {
+    fn eq(&self, other: &Self) -> bool {
+        self.pane == other.pane
+    }
+}
+
+impl PartialEq for View {
+    fn eq(&self, other: &Self) -> bool {
+        self.pane == other.pane
+    }
+}

@@ -1,0 +1,201 @@
+//! The parts of a view other than its figure.
+
+use super::Results;
+use crate::{picture::Element, text::Sheet};
+use quorate_model::scenario::Edit;
+
+/// Settings that belong together.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ControlGroup {
+    /// The group's title. Empty if it needs none.
+    pub title: String,
+    /// The settings' keys in the settings table, such as `vnodes` or `ack2`.
+    pub keys: Vec<String>,
+}
+
+impl ControlGroup {
+    pub fn new(title: impl Into<String>, keys: &[&str]) -> Self {
+        ControlGroup { title: title.into(), keys: keys.iter().map(ToString::to_string).collect() }
+    }
+}
+
+/// One item of the bar above the figure. The bar holds the few controls that matter most; all others are in the settings.
+#[derive(Clone, Debug, PartialEq)]
+pub enum BarItem {
+    /// Words between two controls, so that the bar can read as a sentence.
+    Words(String),
+    /// The control for a setting, identified by its key in the settings table.
+    Setting(String),
+    /// A slider for one item of a setting, such as the clock of `n4` in `skew`.
+    ItemSlider {
+        label: String,
+        key: &'static str,
+        item: String,
+        value: String,
+        stops: &'static [&'static str],
+    },
+    /// A drop-down list. One choice may change several settings at once.
+    List {
+        label: String,
+        chosen: usize,
+        choices: Vec<Choice>,
+    },
+    /// The button for the page's main action.
+    Primary(Choice),
+    Button(Choice),
+}
+
+/// The most important result of a run.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Headline {
+    pub title: String,
+    /// The text below the headline. May be empty.
+    pub second: String,
+}
+
+/// An action offered to the reader: a label, and the edits to apply as one step.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Choice {
+    pub label: String,
+    pub edits: Vec<Edit>,
+}
+
+impl Choice {
+    pub fn new(label: impl Into<String>, edits: impl Into<Vec<Edit>>) -> Self {
+        Choice { label: label.into(), edits: edits.into() }
+    }
+
+    /// A choice that moves the player to `at_ns`.
+    pub fn go_to(label: String, at_ns: u64) -> Self {
+        Choice::new(label, [Edit::set("at", format!("{at_ns}ns"))])
+    }
+}
+
+/// Why a view can't show a run.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Obstacle {
+    /// The reason, as a full sentence for the reader.
+    pub reason: String,
+    /// A few edits that remove the obstacle, if there are any.
+    pub fix: Option<Choice>,
+}
+
+/// An explanation below the figure. All parts are optional except the name.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Section {
+    /// The section's CSS class.
+    pub name: &'static str,
+    pub title: String,
+    pub chart: Option<Chart>,
+    pub paragraphs: Vec<String>,
+    pub table: Option<Sheet>,
+    /// Terms or claims, each with its explanation.
+    pub entries: Vec<(String, String)>,
+    /// True if the section is collapsed until the reader opens it.
+    pub is_folded: bool,
+}
+
+/// A static picture, and its description for screen readers.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Chart {
+    pub picture: Element,
+    pub description: String,
+}
+
+impl Section {
+    pub fn text(
+        name: &'static str,
+        title: impl Into<String>,
+        paragraphs: impl IntoIterator<Item = String>,
+    ) -> Self {
+        Section {
+            name,
+            title: title.into(),
+            paragraphs: paragraphs.into_iter().filter(|text| !text.is_empty()).collect(),
+            ..Section::default()
+        }
+    }
+
+    pub fn chart(
+        name: &'static str,
+        title: impl Into<String>,
+        picture: Element,
+        description: String,
+    ) -> Self {
+        let chart = Some(Chart { picture, description });
+        Section { name, title: title.into(), chart, ..Section::default() }
+    }
+}
+
+/// Describes what the model behind a figure covers.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Model {
+    /// Says in a sentence or two what is simulated, and what is left out.
+    pub summary: String,
+    /// The real systems that behave like the model. Each entry is (system name and version, what is modelled).
+    pub systems: Vec<(String, String)>,
+}
+
+impl Model {
+    pub fn new(summary: impl Into<String>) -> Self {
+        Model { summary: summary.into(), systems: Vec::new() }
+    }
+
+    /// Adds a system: its name, its version, what is modelled, what isn't, and the source.
+    #[must_use]
+    pub fn with_system(mut self, [name, version, modelled, not_modelled, source]: [&str; 5]) -> Self {
+        let entries =
+            [(name, version), ("Modelled", modelled), ("Not modelled", not_modelled), ("Source", source)];
+        self.systems.extend(entries.map(|(term, text)| (term.to_owned(), text.to_owned())));
+        self
+    }
+}
+
+/// A table that readers can open below the figure, and download.
+pub struct DataTable {
+    pub title: String,
+    /// The first rows, with rounded numbers.
+    pub sheet: Sheet,
+    /// The total number of rows.
+    pub row_count: usize,
+    pub file_name: String,
+    /// Writes all rows with exact numbers, as CSV.
+    pub csv: Writer,
+    /// An alternative format that readers can copy: its name, and the function that writes it.
+    pub notation: Option<(&'static str, Writer)>,
+}
+
+type Writer = Box<dyn Fn() -> String>;
+
+impl DataTable {
+    pub fn new(
+        title: impl Into<String>,
+        sheet: Sheet,
+        row_count: usize,
+        file_name: impl Into<String>,
+        results: &Results,
+        csv: impl Fn(&Results) -> String + 'static,
+    ) -> Self {
+        let results = results.clone();
+        let csv = Box::new(move || csv(&results));
+        DataTable { title: title.into(), sheet, row_count, file_name: file_name.into(), csv, notation: None }
+    }
+
+    /// Wraps a sheet whose rows are all computed already. The page shows only the first rows.
+    pub fn of_sheet(title: &str, file_name: &str, all: Sheet) -> Self {
+        let sheet = Sheet { heads: all.heads, rows: all.rows.iter().take(200).cloned().collect() };
+        DataTable {
+            title: title.into(),
+            sheet,
+            row_count: all.rows.len(),
+            file_name: file_name.into(),
+            csv: Box::new(move || all.csv()),
+            notation: None,
+        }
+    }
+
+    #[must_use]
+    pub fn with_notation(self, name: &'static str, write: impl Fn() -> String + 'static) -> Self {
+        DataTable { notation: Some((name, Box::new(write))), ..self }
+    }
+}

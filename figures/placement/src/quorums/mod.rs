@@ -1,0 +1,10 @@
+//! The quorum view. It shows how many replicas writes and reads wait for, whether the two sets overlap, and what that guarantees.
+
+pub mod matrix;
+pub mod overlap_text;
+pub mod sets;
+pub mod text;
+mod view;
+
+pub use view::{ENTRY, VIEW};
+pub use view::{check, check_counts, sloppy_headline};

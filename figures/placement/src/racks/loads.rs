@@ -1,0 +1,123 @@
+//! A bar chart of the data on each node. A bar is solid for the partitions that the node leads, and outlined for the rest. In
+//! leaderless systems, the whole bar is solid.
+
+use super::terms::Terms;
+use crate::chart::{
+    backend::{PictureBackend, Stroke, filled, outlined},
+    rows::{self, Area, DrawResult, FOOT, ROW, Root, Row, bar, draw_text, middle, struck, text},
+};
+use crate::{
+    picture::{Element, Paint, text_width},
+    text,
+};
+use plotters::{prelude::*, style::text_anchor::HPos};
+use quorate_model::{results::Racks, util::Count};
+
+/// Draws the chart. The height depends on the number of rows.
+pub fn loads(racks: &Racks, width: f64) -> Element {
+    // Rank nodes by copy count if all partitions are about the same size, and otherwise by amount of data.
+    let sizes: Vec<_> = if crate::racks::load_text::weigh_alike(racks) {
+        racks.loads().copies.iter().map(|copies| Some(Count::from(u128::from(*copies)))).collect()
+    } else {
+        racks.loads().weight.iter().map(|weight| Some(*weight)).collect()
+    };
+    let rows = rows::rows(&sizes, &|_| false);
+    let width = width.clamp(200.0, 2_000.0) as u32;
+    let height = rows.len() as u32 * ROW + FOOT;
+    let mut drawn = Vec::new();
+    // Drawing to our backend can't fail, so the result is safe to ignore.
+    let _ = draw(racks, &rows, (width, height), &mut drawn);
+    let title = crate::racks::load_text::title(racks);
+    Element::svg((width.into(), height.into()), title, crate::racks::load_text::description(racks))
+        .children(drawn)
+}
+
+fn draw(racks: &Racks, rows: &[Row], (width, height): (u32, u32), drawn: &mut Vec<Element>) -> DrawResult {
+    let root = PictureBackend::new((width, height), drawn).into_drawing_area();
+    let shown =
+        || rows.iter().filter_map(|row| if let Row::Item(at) = row { Some(*at as u32) } else { None });
+    let names = shown().map(|at| text_width(&name(racks, at), 15.0, false)).fold(0.0, f64::max);
+    let values = shown()
+        .map(|at| text_width(&crate::racks::load_text::value(racks, at), 15.0, true))
+        .fold(0.0, f64::max);
+    let most = shown().map(|at| racks.loads().weight[at as usize].approx()).fold(1e-9, f64::max);
+    let (names, values) = (names as u32 + 10, values as u32 + 8);
+    let area = rows::area(&root, most, names..width.saturating_sub(values), height);
+    for (row, kind) in rows.iter().enumerate() {
+        match kind {
+            Row::Item(at) => draw_node(racks, &root, &area, *at as u32, (middle(row), width))?,
+            Row::Rest(count) => rows::rest(&root, *count, "nodes", (names as i32, middle(row)))?,
+        }
+    }
+    let note = crate::racks::load_text::note(racks);
+    let foot = (0, (height - FOOT / 2) as i32 + 2);
+    draw_text(&root, note, foot, text(13.0, Paint::Soft, HPos::Left, false))
+}
+
+fn name(racks: &Racks, place: u32) -> String {
+    text::short(&racks.cluster().name(racks.node(place)))
+}
+
+fn draw_node(
+    racks: &Racks,
+    root: &Root<'_>,
+    area: &Area<'_>,
+    place: u32,
+    (middle, width): (i32, u32),
+) -> DrawResult {
+    let is_on = racks.is_on(place);
+    let style = if is_on { text(15.0, Paint::Ink, HPos::Left, false) } else { struck(15.0, Paint::Soft) };
+    draw_text(root, name(racks, place), (0, middle), style)?;
+    let stroke = if is_on { Stroke::Solid } else { Stroke::Dashed };
+    let held = racks.loads().weight[place as usize];
+    if held != Count::ZERO {
+        bar(area, (0.0, held.approx()), middle, 1.0, outlined(Paint::Edge, stroke))?;
+    }
+    let led = led(racks, place);
+    if led != Count::ZERO {
+        bar(area, (0.0, led.approx()), middle, 0.0, filled(Paint::Lead))?;
+    }
+    let paint = if is_on { Paint::Ink } else { Paint::Soft };
+    let value = crate::racks::load_text::value(racks, place);
+    draw_text(root, value, (width as i32 - 1, middle), text(15.0, paint, HPos::Right, is_on))
+}
+
+/// The total size of the partitions that a node leads or, in a system without leaders, of all its partitions.
+fn led(racks: &Racks, place: u32) -> Count {
+    if Terms::of(racks.cluster()).roles.is_none() {
+        return if racks.is_on(place) { racks.loads().weight[place as usize] } else { Count::ZERO };
+    }
+    let weights = racks.layout().weights();
+    let led = racks.partitions_on(place).filter(|partition| racks.leader(*partition) == Some(place));
+    led.map(|partition| weights[partition]).sum()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::picture::{Palette, to_svg};
+    use quorate_model::{results::Run, scenario::parse};
+
+    fn drawn(address: &str, width: f64) -> (Run, String) {
+        let run = Run::new(parse(address).scenario);
+        let svg = to_svg(&loads(run.racks().expect("racks"), width), Palette::Light);
+        (run, svg)
+    }
+
+    #[test]
+    fn every_node_has_its_load_as_text() {
+        let (run, svg) = drawn("v=1&nodes=6&racks=3&down=n2&show=racks", 400.0);
+        let racks = run.racks().expect("racks");
+        for place in 0..6 {
+            assert!(svg.contains(&format!(">{}<", crate::racks::load_text::value(racks, place))), "{place}");
+        }
+        assert_eq!(svg.matches("line-through").count(), 1);
+        assert!(!svg.contains("NaN") && !svg.contains("inf"));
+    }
+
+    #[test]
+    fn many_nodes_have_few_rows_even_in_a_narrow_chart() {
+        let (_, svg) = drawn("v=1&nodes=100&racks=5&show=racks", 200.0);
+        assert!(svg.contains("80 more nodes between"));
+    }
+}

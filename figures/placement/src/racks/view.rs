@@ -1,0 +1,213 @@
+use super::{
+    bar::bar,
+    level_text, load_text, loads, racks, replicas, tables,
+    terms::{self, Terms},
+    text,
+};
+use crate::{
+    text::{Sheet, capital},
+    view::{Choice, ControlGroup, DataTable, Entry, Group, Headline, Model, Results, Section, View},
+};
+use quorate_model::{
+    quorum::Level,
+    results::{Health, Racks, Run},
+    scenario::{Edit, Pane, PlacementKind, Scenario, SchemeKind},
+    util::Unit,
+};
+
+pub static ENTRY: Entry = Entry {
+    pane: Pane::Racks,
+    title: "Racks",
+    group: Group::Partitioning,
+    example: "v=1&s=cassandra-racks&nodes=12&vnodes=2&down=r2&down0=none&show=racks",
+    about: "What survives a power cut",
+    has_player: false,
+    is_tall: true,
+    check: |_| Ok(()),
+};
+
+pub static VIEW: View = View {
+    entry: &ENTRY,
+    add_results: |results| results,
+    controls,
+    bar: |results| bar(results.run.scenario()),
+    headline: |results| Headline { title: text::headline(&results.run), second: text::second(&results.run) },
+    why: |results| text::reasons(&results.run),
+    suggestions: |results| {
+        results.run.racks().map_or_else(Vec::new, |racks| suggestions(&results.run, racks))
+    },
+    announcement: |results| text::headline(&results.run),
+    key_figure: |_, _| None,
+    sections: |results, width| {
+        results.run.racks().map_or_else(Vec::new, |racks| sections(&results.run, racks, width))
+    },
+    model: |results| results.run.racks().map_or_else(Model::default, model),
+    tables: |results| results.run.racks().map_or_else(Vec::new, |racks| data_tables(results, racks)),
+    width: 776.0,
+    picture: |results, width| racks(&results.run, width),
+};
+
+fn controls(scenario: &Scenario) -> Vec<ControlGroup> {
+    let now = scenario.now();
+    let mut more = vec!["nodes", "racks"];
+    match now.scheme() {
+        SchemeKind::Ring => more.extend(["vnodes", "alloc"]),
+        // Redis has a fixed number of slots, and a custom table lists its partitions explicitly.
+        SchemeKind::Slots if now.placement() != PlacementKind::Redis && now.assigned().is_empty() => {
+            more.push("parts");
+        }
+        _ => {}
+    }
+    let is_kafka = matches!(now.placement(), PlacementKind::Kafka | PlacementKind::Kraft);
+    if is_kafka || matches!(scenario.level(), Level::AcksAll { .. }) {
+        more.push("isr");
+    }
+    // Only systems like Cassandra have separate levels for reads and writes.
+    let has_levels = ![terms::KAFKA, terms::REDIS, terms::HDFS, terms::ELASTICSEARCH]
+        .contains(&Terms::of(now))
+        && !matches!(scenario.level(), Level::Raft | Level::AcksAll { .. });
+    if has_levels || scenario.split_levels().is_some() {
+        more.extend(["rl", "wl"]);
+    }
+    more.push("place2");
+    vec![
+        ControlGroup::new("Copies and failures", &["down", "level", "place", "rf"]),
+        ControlGroup::new("Cluster", &more),
+    ]
+}
+
+/// Suggests what to try next, such as another failure, a restart or a different placement.
+fn suggestions(run: &Run, racks: &Racks) -> Vec<Choice> {
+    let (scenario, cluster) = (run.scenario(), racks.cluster());
+    if racks.layout().fault().is_some() {
+        let copies = cluster.nodes().len().min(3);
+        let edits = [Edit::Place(PlacementKind::Spread), Edit::set("rf", copies)];
+        return vec![Choice::new("Spread the copies evenly", edits)];
+    }
+    let has_stopped = racks.count(Health::Unavailable) + racks.count(Health::Offline) > 0;
+    let next = racks.further_failure_sets().and_then(|sets| sets.critical_nodes.first());
+    let mut choices = Vec::new();
+    if let Some(next) = next.filter(|_| !has_stopped) {
+        let unit = Unit::Node(racks.node(*next));
+        choices
+            .push(Choice::new(format!("Stop {} too", text::unit(cluster, unit)), [Edit::Power(unit, false)]));
+    }
+    choices.push(three_failures(run, racks).unwrap_or_else(|| {
+        let (label, power) = text::power_act(run, racks);
+        Choice::new(label, [power])
+    }));
+    if racks.count(Health::Unavailable) > 0 && scenario.level() != Level::One {
+        let is_kafka = Terms::of(cluster) == terms::KAFKA;
+        let label = if is_kafka { "Try acks=1" } else { "Try consistency level ONE" };
+        choices.push(Choice::new(label, [Edit::set("level", "one")]));
+    }
+    choices.extend(other_placement(run, racks));
+    choices
+}
+
+/// Suggests stopping three nodes that the compared placement can't lose, if it takes three to tell the placements apart.
+fn three_failures(run: &Run, racks: &Racks) -> Option<Choice> {
+    let other = run.racks_other().filter(|_| racks.cluster().off().next().is_none())?;
+    let sets = other.failure_sets().filter(|sets| sets.triples.is_some() && sets.smallest.len() == 3)?;
+    let units: Vec<Unit> = sets.smallest.iter().map(|place| Unit::Node(other.node(*place))).collect();
+    let label = format!("Stop {}", text::units(racks.cluster(), &units));
+    Some(Choice::new(label, units.into_iter().map(|unit| Edit::Power(unit, false)).collect::<Vec<_>>()))
+}
+
+/// Suggests switching to or from a rack-aware placement, to show how much racks matter.
+fn other_placement(run: &Run, racks: &Racks) -> Option<Choice> {
+    const IGNORE: &str = "What if copies ignored racks?";
+    const RESPECT: &str = "Put copies in different racks";
+    let cluster = racks.cluster();
+    // Redis Cluster depends on its masters, so no other placement is comparable.
+    if cluster.placement() == PlacementKind::Redis
+        || run.scenario().other().is_some()
+        || !cluster.assigned().is_empty()
+        || cluster.sites().len() < 2
+    {
+        return None;
+    }
+    let is_ring = cluster.scheme() == SchemeKind::Ring;
+    Some(match cluster.placement() {
+        PlacementKind::Nts | PlacementKind::Nts2 => Choice::new(IGNORE, [Edit::Place(PlacementKind::Walk)]),
+        PlacementKind::Spread => Choice::new(IGNORE, [Edit::Place(PlacementKind::Random)]),
+        PlacementKind::Walk if is_ring => Choice::new(RESPECT, [Edit::Place(PlacementKind::Nts)]),
+        PlacementKind::Walk | PlacementKind::Random | PlacementKind::Copysets => {
+            Choice::new(RESPECT, [Edit::Place(PlacementKind::Spread)])
+        }
+        _ => Choice::new("Compare with random placement", [Edit::Compare(Some(PlacementKind::Random))]),
+    })
+}
+
+fn sections(run: &Run, racks: &Racks, width: f64) -> Vec<Section> {
+    if racks.is_empty() {
+        return Vec::new();
+    }
+    let breaks =
+        [text::breaks(racks), level_text::expected(racks)].into_iter().chain(level_text::paper_loss(racks));
+    let breaks = Section::text("breaks", text::breaks_title(racks), breaks);
+    let meets =
+        text::meeting(racks).map(|texts| Section::text("meets", "Do reads see the latest write?", texts));
+    let has_racks = racks.layout().topology().racks().len() > 1;
+    let per_rack = has_racks.then(|| {
+        let title = text::with_system_name(run, load_text::RACKS_TITLE);
+        Section::chart("per-rack", title, replicas(racks, width), load_text::racks_description(racks))
+    });
+    let per_node = Section::chart(
+        "per-node",
+        text::with_system_name(run, &load_text::title(racks)),
+        loads(racks, width),
+        load_text::description(racks),
+    );
+    let sections = [Some(breaks), meets, per_rack, Some(per_node)].into_iter().flatten();
+    sections.map(|section| Section { is_folded: true, ..section }).collect()
+}
+
+fn model(racks: &Racks) -> Model {
+    let system = racks.layout().system();
+    let facts = [system.name, system.version, system.modelled, system.not_modelled, system.source];
+    Model::new("This is a snapshot: everything that is down failed at the same moment, and every running replica counts as up to date.")
+        .with_system(facts)
+}
+
+fn data_tables(results: &Results, racks: &Racks) -> Vec<DataTable> {
+    /// The maximum number of rows shown per table.
+    const SHOWN: usize = 200;
+    let levels = tables::levels(racks);
+    let terms = Terms::of(racks.cluster());
+    let table = |title: String, sheet, row_count, file_name, exact: fn(&Racks) -> Sheet| {
+        DataTable::new(title, sheet, row_count, file_name, results, move |results| {
+            results.run.racks().map_or_else(String::new, |racks| exact(racks).csv())
+        })
+    };
+    let (partitions, nodes) = (tables::partitions(racks, SHOWN), tables::nodes(racks, SHOWN));
+    let (level_count, node_count) = (levels.rows.len(), racks.cluster().nodes().len());
+    let mut all = vec![
+        table(
+            capital(terms.partition[1]),
+            partitions,
+            racks.len(),
+            "quorate-partitions.csv",
+            tables::partitions_exact,
+        ),
+        table(capital(terms.node[1]), nodes, node_count, "quorate-rack-nodes.csv", tables::nodes_exact),
+    ];
+    if terms::has_levels(racks) {
+        let title = "Consistency levels".into();
+        all.push(table(title, levels, level_count, "quorate-levels.csv", tables::levels_exact));
+    }
+    all.extend(moved(&results.run).map(|mut sheet| {
+        let count = sheet.rows.len();
+        sheet.rows.truncate(SHOWN);
+        let csv = |results: &Results| moved(&results.run).map_or_else(String::new, |sheet| sheet.csv());
+        DataTable::new("Moved data", sheet, count, "quorate-moved-partitions.csv", results, csv)
+    }));
+    all
+}
+
+/// The partitions that moved. `None` if the placement is the same, or if the partitions themselves have changed.
+fn moved(run: &Run) -> Option<Sheet> {
+    let racks = run.racks()?;
+    let before = run.racks_before().filter(|before| !racks.has_same_placement(before))?;
+    tables::moved(racks, before)
+}

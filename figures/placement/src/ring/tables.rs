@@ -1,0 +1,152 @@
+//! Data tables of the ring: the nodes, the ranges that moved, and the keys in them.
+
+use crate::{
+    text::{Sheet, counted, degrees, name, quoted, share, short_key},
+    view::{DataTable, Results},
+};
+use core::fmt::Write;
+use quorate_model::{
+    hash::HashValue,
+    results::{NodeOwnership, Run},
+    util::{Count, NodeId, Share},
+};
+
+/// The maximum number of rows shown per table.
+const SHOWN: usize = 100;
+/// The search for moved keys checks only this many keys, so that the table opens immediately.
+const SEARCHED: u32 = 20_000;
+
+pub(super) fn tables(results: &Results) -> Vec<DataTable> {
+    let run = &*results.run;
+    let moved_keys = moved_keys(results);
+    let key_count = moved_keys.rows.len();
+    let ranges = run.modulo().is_none().then(|| {
+        DataTable::new(
+            "Ranges that moved",
+            moved(run),
+            run.movement().ranges.len(),
+            "quorate-moved.csv",
+            results,
+            |results| moved_exact(&results.run).csv(),
+        )
+    });
+    let owners = DataTable::new(
+        "Who owns what",
+        nodes(results),
+        run.ownership().len(),
+        "quorate-nodes.csv",
+        results,
+        |results| nodes_exact(&results.run).csv(),
+    );
+    let keys = DataTable::new(
+        "Keys that moved",
+        moved_keys,
+        key_count,
+        "quorate-moved-keys.csv",
+        results,
+        moved_keys_csv,
+    );
+    [Some(owners), ranges, Some(keys)].into_iter().flatten().collect()
+}
+
+/// A table of nodes with their ring shares and key counts, up to the row limit.
+fn nodes(results: &Results) -> Sheet {
+    let run = &*results.run;
+    let counts = results.keys.as_ref().and_then(|keys| run.keys_per_node(keys));
+    let count = |id: NodeId| {
+        let (_, count) = counts.as_ref()?.iter().find(|(node, _)| *node == id)?;
+        Some(counted((*count).into()))
+    };
+    let part = |part: Option<_>| part.map_or_else(|| "–".to_string(), share);
+    let now = run.scenario().now();
+    let row = |owned: &NodeOwnership| {
+        let tokens =
+            if now.has(owned.id) { counted(now.token_count(owned.id).into()) } else { "removed".into() };
+        let keys = count(owned.id).unwrap_or_else(|| "–".into());
+        vec![name(run, owned.id), tokens, part(owned.now), part(owned.before), keys]
+    };
+    Sheet {
+        heads: &["Node", "Tokens", "Owns now", "Owned before", "Keys"],
+        rows: run.ownership().iter().take(SHOWN).map(row).collect(),
+    }
+}
+
+fn nodes_exact(run: &Run) -> Sheet {
+    let part = |part: Option<Share>| part.map_or_else(String::new, |part| part.num.to_string());
+    let row = |owned: NodeOwnership| {
+        vec![
+            owned.id.to_string(),
+            name(run, owned.id),
+            run.scenario().now().token_count(owned.id).to_string(),
+            part(owned.now),
+            part(owned.before),
+            Count::space(run.ring().bits()).to_string(),
+        ]
+    };
+    Sheet {
+        heads: &["node", "name", "tokens", "owned_now", "owned_before", "of"],
+        rows: run.ownership().into_iter().map(row).collect(),
+    }
+}
+
+fn moved(run: &Run) -> Sheet {
+    let bits = run.ring().bits();
+    let ranges = run.movement().ranges.iter().take(SHOWN).map(|range| {
+        vec![
+            degrees(range.start.degrees()),
+            degrees(range.end.degrees()),
+            share(Share::of_space(range.start.count_to(range.end, bits), bits)),
+            name(run, range.from),
+            name(run, range.to),
+        ]
+    });
+    Sheet { heads: &["Start", "End", "Share", "Old owner", "New owner"], rows: ranges.collect() }
+}
+
+fn moved_exact(run: &Run) -> Sheet {
+    let hash = run.scenario().now().hash();
+    let value = |point| HashValue::last_at(point, hash).decimal(hash);
+    let ranges =
+        run.movement().ranges.iter().map(|range| {
+            vec![value(range.start), value(range.end), name(run, range.from), name(run, range.to)]
+        });
+    Sheet { heads: &["after", "up_to", "from", "to"], rows: ranges.collect() }
+}
+
+/// Calls `take` with each of the first `most` keys that moved, along with its old and new owner. Stops when `take` returns false.
+fn each_moved_key(results: &Results, most: u32, mut take: impl FnMut(&str, NodeId, NodeId) -> bool) {
+    let (run, user_keys) = (&*results.run, results.user_keys.as_deref());
+    let keys = run.scenario().keys();
+    if !keys.are_known(user_keys) {
+        return;
+    }
+    let mut key = Vec::new();
+    for at in 0..keys.count().min(most) {
+        keys.write(user_keys, at, &mut key);
+        let [Some(from), Some(to)] = run.owners(&key) else { return };
+        if from != to && !take(&String::from_utf8_lossy(&key), from, to) {
+            return;
+        }
+    }
+}
+
+fn moved_keys(results: &Results) -> Sheet {
+    let mut rows = Vec::new();
+    each_moved_key(results, SEARCHED, |key, from, to| {
+        rows.push(vec![short_key(key), name(&results.run, from), name(&results.run, to)]);
+        rows.len() < SHOWN
+    });
+    Sheet { heads: &["Key", "Old owner", "New owner"], rows }
+}
+
+/// The moved keys as CSV. There may be a million, so this writes them directly instead of building a [`Sheet`].
+fn moved_keys_csv(results: &Results) -> String {
+    let mut csv = String::from("key,from,to\n");
+    each_moved_key(results, u32::MAX, |key, from, to| {
+        let [from, to] = [from, to].map(|id| quoted(&name(&results.run, id)));
+        // Writing to a string can't fail.
+        let _ = writeln!(csv, "{},{from},{to}", quoted(key));
+        true
+    });
+    csv
+}

@@ -1,0 +1,183 @@
+use super::{Change, Size, balanced, headline, moved, moved_description, ring, second, tables::tables};
+use crate::{
+    text::{name, short},
+    view::{BarItem, Choice, ControlGroup, Entry, Group, Headline, Model, Obstacle, Section, View},
+};
+use quorate_model::{
+    hash::HashFn,
+    results::Run,
+    scenario::{Cluster, Edit, Focus, Pane, Scenario, SchemeKind, TokenRule},
+    util::{Count, Unit},
+};
+
+pub static ENTRY: Entry = Entry {
+    pane: Pane::Ring,
+    title: "Ring",
+    group: Group::Partitioning,
+    example: "v=1&s=quarter",
+    about: "Who owns which keys",
+    has_player: false,
+    is_tall: false,
+    check: |run| match run.scenario().now().scheme() {
+        SchemeKind::Ring | SchemeKind::Mod => Ok(()),
+        _ => Err(Obstacle { reason: "This cluster does not use a hash ring.".into(), fix: None }),
+    },
+};
+
+/// The view for widgets, without the texts and controls that only the page shows.
+pub static IN_WIDGETS: View = View { announcement: VIEW.announcement, ..VIEW.bare() };
+
+pub static VIEW: View = View {
+    entry: &ENTRY,
+    add_results: |results| results,
+    controls: |scenario| {
+        vec![
+            ControlGroup::new("Nodes", node_settings(scenario)),
+            ControlGroup::new("Placement", placement_settings(scenario)),
+            ControlGroup::new("Keys", &["keys"]),
+        ]
+    },
+    bar: |results| {
+        let scenario = results.run.scenario();
+        let settings = if has_uneven_tokens(scenario.now()) { &["nodes"] } else { node_settings(scenario) };
+        settings.iter().map(|key| BarItem::Setting((*key).into())).collect()
+    },
+    headline: |results| {
+        let moved_keys = results.keys.as_ref().and_then(|keys| results.run.keys_moved(keys));
+        Headline { title: headline(&results.run), second: second(&results.run, moved_keys) }
+    },
+    why: |results| why(&results.run).into_iter().collect(),
+    suggestions: |results| {
+        let run = &results.run;
+        let replay = if run.modulo().is_some() { with_ring(run) } else { other_token_count(run) };
+        [balance(run).or(Some(replay)), power(run)].into_iter().flatten().collect()
+    },
+    announcement: |results| headline(&results.run),
+    key_figure: |results, width| {
+        // Below a headline about shares, the bars would be read as shares.
+        let is_about_shares = results.run.scenario().focus() == Some(Focus::Balance);
+        let moved = moved(&results.run, width).filter(|_| !is_about_shares)?;
+        Some(Section::chart("bars", "", moved, moved_description(&results.run)))
+    },
+    sections: |_, _| Vec::new(),
+    model: |results| {
+        const SUMMARY: &str = "Hash values, shares and moved ranges are exact. How long it takes to copy the data is not simulated.";
+        let refused = balanced::refused(&results.run);
+        Model::new(refused.map_or_else(|| SUMMARY.into(), |refused| format!("{SUMMARY} {refused}")))
+    },
+    tables,
+    width: 744.0,
+    picture: |results, width| {
+        Some(ring(&results.run, results.keys.as_deref(), None, Size { width, height: width }))
+    },
+};
+
+/// The node settings to show. Token settings are left out for hash mod N, which has no tokens.
+fn node_settings(scenario: &Scenario) -> &'static [&'static str] {
+    if scenario.now().scheme() == SchemeKind::Mod { &["nodes"] } else { &["nodes", "vnodes"] }
+}
+
+/// True if some node was given another number of tokens by hand. "Tokens per node" would then be wrong.
+fn has_uneven_tokens(cluster: &Cluster) -> bool {
+    let mut given = cluster.nodes().iter().filter_map(|node| cluster.given_tokens(node.id));
+    given.any(|tokens| tokens.len() != cluster.vnodes() as usize)
+}
+
+/// The placement settings to show. Token balancing is only offered for a ring.
+fn placement_settings(scenario: &Scenario) -> &'static [&'static str] {
+    match scenario.now().scheme() {
+        SchemeKind::Ring => &["scheme", "hash", "alloc", "rf"],
+        _ => &["scheme", "hash", "rf"],
+    }
+}
+
+/// Explains the shares, or why adding or removing a node moves only a small part of the data.
+fn why(run: &Run) -> Option<String> {
+    if run.modulo().is_some() {
+        let why = "Dividing by another number of nodes changes most remainders, so most keys move. A hash ring avoids that.";
+        return (run.movement().share.num != Count::ZERO).then(|| why.into());
+    }
+    let rule = "A key belongs to the first node clockwise from it.";
+    let without = "Without a ring, the node would be the remainder of hash ÷ number of nodes, and most remainders change.";
+    let now = run.scenario().now();
+    let is_about_shares = run.scenario().focus() == Some(Focus::Balance);
+    let copies = match now.replicas() {
+        ..2 => String::new(),
+        count if is_about_shares && balanced::shows_copies(run) => {
+            format!(" These numbers count all {count} copies of each key.")
+        }
+        count if count as usize >= now.nodes().len() => {
+            " These numbers count only the first copy of each key. With all copies, every node here stores everything.".into()
+        }
+        count => format!(" These numbers count only the first of each key’s {count} copies."),
+    };
+    match Change::of(run) {
+        _ if run.racks().is_none() && now.nodes().iter().any(|node| now.is_down(node.id)) => Some(format!(
+            "{rule} This ring skips a node that is down, so only its keys go to the next one. Cassandra doesn’t: no data moves until you remove or replace the node.{copies}"
+        )),
+        // The headline is about the shares, and doesn't mention a node that joined.
+        _ if is_about_shares => {
+            let cause = if balanced::shows_copies(run) {
+                "each new node picks the tokens that best even out the copies"
+            } else if now.nodes().iter().all(|node| now.token_count(node.id) == now.vnodes()) {
+                "these gaps differ in length"
+            } else {
+                "a node with more tokens has more gaps"
+            };
+            Some(format!("{rule} So a node owns the gap before each of its tokens, and {cause}.{copies}"))
+        }
+        Change::Joined(ids) if ids.len() == 1 => {
+            let new = short(&name(run, ids[0]));
+            Some(format!("{rule} {new} takes only the keys that now meet it first.{copies} {without}"))
+        }
+        Change::Left(ids) if ids.len() == 1 => {
+            let old = short(&name(run, ids[0]));
+            Some(format!(
+                "{rule} Only the keys of {old} need a new one: the next node clockwise.{copies} {without}"
+            ))
+        }
+        _ => None,
+    }
+}
+
+/// Suggests replaying the same change with a hash ring.
+fn with_ring(run: &Run) -> Choice {
+    let is_change = run.scenario().now() != run.scenario().before();
+    let label = if is_change { "Replay with a hash ring" } else { "Use a hash ring" };
+    Choice::new(label, [Edit::Replay("scheme", "ring".into())])
+}
+
+/// Suggests switching from random to balanced tokens, in examples about Cassandra.
+fn balance(run: &Run) -> Option<Choice> {
+    let (scenario, now) = (run.scenario(), run.scenario().now());
+    let is_random =
+        now.token_rule() == TokenRule::Hashed && !now.has_given_tokens() && run.modulo().is_none();
+    let is_offered = scenario.focus() == Some(Focus::Balance) && now.hash() == HashFn::Murmur3Cassandra;
+    (is_offered && is_random)
+        .then(|| Choice::new("Balance the tokens, like Cassandra 4", [Edit::set("alloc", "balanced")]))
+}
+
+/// Replays the change with a different token count: one per node if nodes now have many, and many if they have few.
+fn other_token_count(run: &Run) -> Choice {
+    let (count, tokens) =
+        if run.scenario().now().vnodes() > 8 { (1, "1 token") } else { (256, "256 tokens") };
+    let is_change = run.scenario().now() != run.scenario().before();
+    let act = if is_change { "Replay" } else { "Try it" };
+    Choice::new(format!("{act} with {tokens} per node"), [Edit::Replay("vnodes", count.to_string())])
+}
+
+/// Suggests starting a stopped node. If there is none, suggests stopping the node that owns the most, but not one that was just
+/// added.
+fn power(run: &Run) -> Option<Choice> {
+    let now = run.scenario().now();
+    if let Some(off) = now.nodes().iter().find(|node| now.is_down(node.id)) {
+        let label = format!("Restart {}", short(&now.name(off.id)));
+        return Some(Choice::new(label, [Edit::Power(Unit::Node(off.id), true)]));
+    }
+    let ownership = run.ownership();
+    let stayed = ownership.iter().filter(|owned| run.scenario().before().has(owned.id));
+    let (_, largest) = stayed.filter_map(|owned| Some((owned.now?.num, owned.id))).max()?;
+    let label = format!("Stop {}", short(&now.name(largest)));
+    let can_spare = run.ring().ring_nodes().len() > 1;
+    can_spare.then(|| Choice::new(label, [Edit::Power(Unit::Node(largest), false)]))
+}

@@ -1,0 +1,153 @@
+use super::{StalenessQuestion, TrialResults, instants, staleness, stops, text};
+use crate::{
+    Shared, quorums,
+    text::{Sheet, cannot},
+    view::{
+        BarItem, Choice, ControlGroup, DataTable, Entry, Group, Headline, Model, Obstacle, Results, Section,
+        View,
+    },
+};
+use quorate_model::{
+    results::Run,
+    scenario::{Edit, LatencySource, Pane, Scenario},
+    util::Named,
+};
+use text::QUANTILE;
+
+pub static ENTRY: Entry = Entry {
+    pane: Pane::Stale,
+    title: "Stale reads",
+    group: Group::Replication,
+    example: "v=1&s=pbs-disk",
+    about: "How soon everyone sees a write",
+    has_player: false,
+    is_tall: false,
+    check,
+};
+
+pub static VIEW: View = View {
+    entry: &ENTRY,
+    add_results: with_trials,
+    controls: |scenario| {
+        let is_own = StalenessQuestion::source_of(scenario) == LatencySource::OwnLinks;
+        let simulation: &[&str] = if is_own { &["wars", "link", "trials"] } else { &["wars", "trials"] };
+        vec![ControlGroup::new("Simulation", simulation), ControlGroup::new("Quorums", &["w1", "r1", "rf"])]
+    },
+    bar: |_| ["wars", "rf", "w1", "r1"].map(|key| BarItem::Setting(key.into())).into(),
+    headline: |results| {
+        answer(results).unwrap_or_else(|| Headline {
+            title: "How soon do reads see a write?".into(),
+            second: "Simulating reads…".into(),
+        })
+    },
+    why: |_| Vec::new(),
+    suggestions: |results| {
+        let scenario = results.run.scenario();
+        scenario
+            .quorum()
+            .map_or_else(|_| Vec::new(), |quorum| text::next(StalenessQuestion::source_of(scenario), quorum))
+    },
+    announcement: |results| answer(results).map_or_else(String::new, |answer| answer.title),
+    key_figure: |_, _| None,
+    sections: |results, _| {
+        let trials = results.get::<TrialResults>();
+        trials.map_or_else(Vec::new, |trials| sections(results.run.scenario(), trials))
+    },
+    model: |_| Model::new(text::LEFT_OUT),
+    tables: |results| {
+        results.get::<TrialResults>().map_or_else(Vec::new, |trials| vec![table(results, trials)])
+    },
+    width: 744.0,
+    picture: |results, width| {
+        let TrialResults { question, findings } = results.get::<TrialResults>()?;
+        let (step_ns, count) = stops(findings, QUANTILE);
+        Some(staleness(findings, question.settings(), (step_ns * (count / 5)) as f64, QUANTILE, width))
+    },
+};
+
+/// The headline. `None` until the trials have run.
+fn answer(results: &Results) -> Option<Headline> {
+    let TrialResults { question, findings } = results.get::<TrialResults>()?;
+    Some(quorums::sloppy_headline(results.run.scenario()).unwrap_or_else(|| Headline {
+        title: text::headline(question.settings(), findings),
+        second: text::second(question.settings(), findings),
+    }))
+}
+
+/// Runs about 20,000 trials and adds them to the results. This takes a few milliseconds.
+fn with_trials(results: Results) -> Results {
+    let trials = StalenessQuestion::new(results.run.scenario()).ok().map(|question| {
+        let mut sampling = question.sampling();
+        sampling.advance(20_000);
+        Shared::new(TrialResults { question, findings: sampling.finish() })
+    });
+    results.with(trials)
+}
+
+fn check(run: &Run) -> Result<(), Obstacle> {
+    quorums::check_counts(run.scenario())?;
+    StalenessQuestion::new(run.scenario()).map(drop).map_err(|why| {
+        let start = StalenessQuestion::START;
+        let label = text::label_in(run.scenario().vocabulary(), start);
+        let fix = Choice::new(format!("Use {label}"), [Edit::set("wars", start.id())]);
+        Obstacle { reason: cannot(&why), fix: Some(fix) }
+    })
+}
+
+/// The sections below the chart: latency, k-staleness, the assumptions, and the paper's results for comparison.
+fn sections(scenario: &Scenario, TrialResults { question, findings }: &TrialResults) -> Vec<Section> {
+    let (settings, options) = (question.settings(), scenario.staleness());
+    let table = |name, title: &str, table| Section { table: Some(table), ..Section::text(name, title, []) };
+    let latencies = table("latencies", "Latency of reads and writes", text::latencies(findings));
+    let versions = Section {
+        paragraphs: vec![text::closed_form(settings)],
+        ..table("versions-behind", "How old is a value, if copies never catch up?", text::versions(settings))
+    };
+    let notes = [
+        options.latencies().is_none().then(|| text::no_model(StalenessQuestion::START)),
+        Some(text::about(question.source(), scenario.experiment())),
+        (options.trials() > settings.trials()).then(|| text::capped(options.trials(), settings.trials())),
+    ];
+    let model = Section::text("model", "Network and disk speed", notes.into_iter().flatten());
+    let ours = findings.visibility(QUANTILE);
+    let published = question.source().model().and_then(|model| text::published(model, settings, ours));
+    let published =
+        published.map(|text| Section::text("published", "Compared with the paper", [format!("{text}.")]));
+    [latencies, versions, model].into_iter().chain(published).collect()
+}
+
+/// The curve as a table.
+fn table(results: &Results, trials: &TrialResults) -> DataTable {
+    /// The maximum number of rows shown.
+    const SHOWN: usize = 25;
+    let shown = sheet(trials, SHOWN);
+    let title = text::asked(trials.question.settings(), trials.findings.trials());
+    let row_count = shown.rows.len();
+    DataTable::new(title, shown, row_count, "quorate-stale-reads.csv", results, |results| {
+        results.get::<TrialResults>().map_or_else(String::new, |trials| sheet(trials, usize::MAX).csv())
+    })
+}
+
+fn sheet(TrialResults { findings, .. }: &TrialResults, most: usize) -> Sheet {
+    let instants: Vec<f64> = instants(findings.visibility(QUANTILE).value).collect();
+    let step = instants.len().div_ceil(most).max(1);
+    let some: Vec<f64> = instants.into_iter().step_by(step).collect();
+    text::sheet(findings, &some, QUANTILE)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use quorate_model::scenario::parse;
+
+    #[test]
+    fn a_sloppy_quorum_is_not_promised_fresh_reads() {
+        let title = |rest| {
+            let run = Run::new(parse(&format!("v=1&s=sloppy&show=stale&trials=1000{rest}")).scenario);
+            (VIEW.headline)(&with_trials(Results::for_views(Shared::new(run), [&VIEW]))).title
+        };
+        assert!(title("").starts_with("A read can miss"), "{}", title(""));
+        assert!(title("&sloppy=off").starts_with("No stale reads"));
+        assert!(title("&pw=2&pr=2").starts_with("No stale reads"));
+    }
+}

@@ -1,0 +1,236 @@
+use crate::catalog;
+use crate::{
+    Shared, clocks, commit, elections, groups, hot_spots, leaders, merging, moving,
+    picture::{Element, Palette, to_svg},
+    queries,
+    quorums::{matrix, sets},
+    racks, ranges,
+    ring::{self, moved},
+    stale_reads,
+    timeline::{Lane, Options, View, sequence},
+    versions,
+    view::Results,
+};
+use quorate_model::metrics::Spans;
+use quorate_model::{quorum::Quorum, results::Run, scenario::Pane, workload::KeyCloud};
+
+/// The pictures that can be rendered by name, for the JavaScript API, downloads and tests. If a picture doesn't apply to a run,
+/// the ring is drawn instead.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Picture {
+    /// The main picture of the first view that the scenario shows.
+    Auto,
+    /// The hash ring: owners, the data that moved, and the followed key.
+    Ring,
+    /// The followed key's walk around the ring, magnified. With few tokens the ring itself shows the walk, so the ring is drawn
+    /// instead.
+    Walk,
+    /// Each node's share, as a bar chart.
+    Owned,
+    /// The share of the keys that moved, compared with hash mod N.
+    Moved,
+    /// The copies on each node, by data centre and rack.
+    Racks,
+    /// The sequence diagram, with a lane for each mode.
+    Sequence,
+    /// A write set and a read set with the smallest possible overlap.
+    Sets,
+    /// The matrix of all combinations of W and R.
+    Matrix,
+    /// The versions of the first key on each node over time, in the first mode.
+    Versions,
+    /// The share of reads that see a write, plotted against the time since the write.
+    Staleness,
+    /// Several leaders: the value on each node over time, and a comparison with other rules.
+    Leaders,
+    /// Two offline copies, and the results of merging them.
+    Merging,
+    /// Many Raft groups: their leaders, messages and cost.
+    Groups,
+    /// Transactions: a payment with its locks, or a story about isolation.
+    Commit,
+    /// Ranges of keys that split, merge and move.
+    Ranges,
+    /// The load of each node over time.
+    Load,
+    /// Queries over many partitions.
+    Queries,
+    /// The phases of moving data while clients write.
+    Moving,
+    /// Raft's elections over time, and the logs of all servers.
+    Elections,
+    /// Timestamps from clocks that disagree.
+    Clocks,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Drawing {
+    /// The picture's width and maximum height.
+    pub size: ring::Size,
+    pub palette: Palette,
+    /// The time shown by a sequence diagram or version chart, in nanoseconds. `None` uses the scenario's time.
+    pub at_ns: Option<u64>,
+    /// Gives each step of a sequence the same height, instead of drawing it to scale.
+    pub is_flat: bool,
+    /// Shows heartbeats and the monitor in a sequence.
+    pub has_upkeep: bool,
+    /// Adds a legend below a sequence diagram.
+    pub has_legend: bool,
+}
+
+impl Drawing {
+    pub const fn new(size: ring::Size, palette: Palette) -> Self {
+        Drawing { size, palette, at_ns: None, is_flat: false, has_upkeep: false, has_legend: true }
+    }
+}
+
+impl Picture {
+    /// Each picture's name in the JavaScript API. `auto` is missing, because it stands for one of these.
+    pub const NAMES: [(&'static str, Picture); 20] = [
+        ("ring", Picture::Ring),
+        ("walk", Picture::Walk),
+        ("owned", Picture::Owned),
+        ("moved", Picture::Moved),
+        ("racks", Picture::Racks),
+        ("sequence", Picture::Sequence),
+        ("sets", Picture::Sets),
+        ("matrix", Picture::Matrix),
+        ("versions", Picture::Versions),
+        ("staleness", Picture::Staleness),
+        ("leaders", Picture::Leaders),
+        ("merging", Picture::Merging),
+        ("groups", Picture::Groups),
+        ("commit", Picture::Commit),
+        ("ranges", Picture::Ranges),
+        ("load", Picture::Load),
+        ("queries", Picture::Queries),
+        ("moving", Picture::Moving),
+        ("elections", Picture::Elections),
+        ("clocks", Picture::Clocks),
+    ];
+
+    /// The main picture of a view.
+    pub const fn of(pane: Pane) -> Picture {
+        match pane {
+            Pane::Ring => Picture::Ring,
+            Pane::Racks => Picture::Racks,
+            Pane::Time => Picture::Sequence,
+            Pane::Quorum => Picture::Matrix,
+            Pane::Stale => Picture::Staleness,
+            Pane::Leaders => Picture::Leaders,
+            Pane::Merging => Picture::Merging,
+            Pane::Raft => Picture::Elections,
+            Pane::Groups => Picture::Groups,
+            Pane::Commit => Picture::Commit,
+            Pane::Ranges => Picture::Ranges,
+            Pane::Load => Picture::Load,
+            Pane::Queries => Picture::Queries,
+            Pane::Moving => Picture::Moving,
+            Pane::Clocks => Picture::Clocks,
+        }
+    }
+}
+
+/// A run with more keys than this is drawn without them, because hashing them would take too long.
+const MAX_KEYS: u32 = 200_000;
+
+/// Renders a picture of a run as an SVG document.
+pub fn render(run: &Run, picture: Picture, drawing: Drawing) -> String {
+    let Drawing { size, palette, .. } = drawing;
+    // A cluster with fixed partitions has no ring, so fall back to another picture. An empty ring would wrongly say that all
+    // nodes are down.
+    let instead = || sequence_of_run(run, drawing).or_else(|| racks::racks(run, size.width));
+    let whole_ring = || {
+        (ring::ENTRY.check)(run)
+            .err()
+            .and_then(|_| instead())
+            .unwrap_or_else(|| ring::ring(run, Some(&keys(run)), None, size))
+    };
+    let drawn: Element = match picture {
+        Picture::Auto => {
+            let pane = catalog::shown_entries(run.scenario()).next().map_or(Pane::Ring, |entry| entry.pane);
+            return render(run, Picture::of(pane), drawing);
+        }
+        Picture::Ring => whole_ring(),
+        Picture::Walk => ring::walk(run, size).unwrap_or_else(whole_ring),
+        Picture::Owned => ring::ownership(run, Some(&keys(run)), None, size.width),
+        Picture::Moved => moved(run, size.width).unwrap_or_else(whole_ring),
+        Picture::Racks => racks::racks(run, size.width).unwrap_or_else(whole_ring),
+        Picture::Sequence => sequence_of_run(run, drawing).unwrap_or_else(whole_ring),
+        Picture::Sets => quorum(run, |quorum| sets::picture(quorum, size.width)).unwrap_or_else(whole_ring),
+        Picture::Matrix => {
+            quorum(run, |quorum| matrix::picture(quorum, size.width)).unwrap_or_else(whole_ring)
+        }
+        Picture::Versions => first_key_versions(run, drawing).unwrap_or_else(whole_ring),
+        Picture::Leaders => of_view(&leaders::VIEW, run, drawing).unwrap_or_else(whole_ring),
+        Picture::Merging => of_view(&merging::VIEW, run, drawing).unwrap_or_else(whole_ring),
+        Picture::Groups => of_view(&groups::VIEW, run, drawing).unwrap_or_else(whole_ring),
+        Picture::Commit => of_view(&commit::VIEW, run, drawing).unwrap_or_else(whole_ring),
+        Picture::Ranges => of_view(&ranges::VIEW, run, drawing).unwrap_or_else(whole_ring),
+        Picture::Load => of_view(&hot_spots::VIEW, run, drawing).unwrap_or_else(whole_ring),
+        Picture::Queries => of_view(&queries::VIEW, run, drawing).unwrap_or_else(whole_ring),
+        Picture::Moving => of_view(&moving::VIEW, run, drawing).unwrap_or_else(whole_ring),
+        Picture::Elections => of_view(&elections::VIEW, run, drawing).unwrap_or_else(whole_ring),
+        Picture::Clocks => of_view(&clocks::VIEW, run, drawing).unwrap_or_else(whole_ring),
+        Picture::Staleness => {
+            let results = catalog::results_for(Shared::new(run.clone()));
+            (stale_reads::VIEW.picture)(&results, size.width).unwrap_or_else(whole_ring)
+        }
+    };
+    to_svg(&drawn.with("role", "img"), palette)
+}
+
+fn of_view(view: &'static crate::view::View, run: &Run, drawing: Drawing) -> Option<Element> {
+    let results = Results::for_views(Shared::new(run.clone()), [view]);
+    (view.picture)(&Results { at_ns: drawing.at_ns.unwrap_or(results.at_ns), ..results }, drawing.size.width)
+}
+
+fn quorum(run: &Run, draw: impl Fn(Quorum) -> Element) -> Option<Element> {
+    run.scenario().quorum().ok().map(draw)
+}
+
+fn first_key_versions(run: &Run, drawing: Drawing) -> Option<Element> {
+    let trace = run.simulations()?.all().ok()?.first()?.trace();
+    let (_, first) = trace.versions.iter().next()?;
+    let now_ns = drawing.at_ns.unwrap_or_else(|| run.scenario().experiment().moment_ns());
+    let history = versions::KeyHistory { trace, spans: &Spans::new(trace), key: first.key, now_ns };
+    versions::versions(history, drawing.size.width)
+}
+
+/// The default height of a sequence diagram in pixels. Used if the requested height is `MAX_HEIGHT` or more.
+const DEFAULT_HEIGHT: f64 = 481.6;
+const MAX_HEIGHT: f64 = 4_000.0;
+
+fn sequence_of_run(run: &Run, drawing: Drawing) -> Option<Element> {
+    let simulations = run.simulations()?.all().ok()?;
+    let spans: Vec<Spans> = simulations.iter().map(|simulation| Spans::new(simulation.trace())).collect();
+    let lanes: Vec<Lane<'_>> = simulations
+        .iter()
+        .zip(&spans)
+        .zip(crate::timeline::text::titles(run.scenario()))
+        .map(|((simulation, spans), (title, subtitle))| Lane {
+            title,
+            subtitle,
+            trace: simulation.trace(),
+            spans,
+        })
+        .collect();
+    let experiment = run.scenario().experiment();
+    let asked = drawing.size.height;
+    let height = if asked < MAX_HEIGHT { asked } else { DEFAULT_HEIGHT };
+    let view = View { from_ns: 0, to_ns: experiment.until_ns(), height };
+    let options = Options {
+        now_ns: Some(drawing.at_ns.unwrap_or_else(|| experiment.moment_ns())),
+        is_flat: drawing.is_flat,
+        has_upkeep: drawing.has_upkeep,
+        hides_epochs: false,
+        has_legend: drawing.has_legend,
+        chosen: None,
+    };
+    Some(sequence(&lanes, view, options, drawing.size.width))
+}
+
+/// The ring positions of a run's generated keys. Empty if there are too many keys.
+fn keys(run: &Run) -> KeyCloud {
+    if run.scenario().keys().count() <= MAX_KEYS { run.generated_keys() } else { KeyCloud::default() }
+}

@@ -1,9 +1,0 @@
-//! The "Queries" view. Each of its four panels has its own file, with the panel's picture and headline.
-
-pub(crate) mod index;
-mod orders;
-mod routing;
-pub(crate) mod scatter;
-mod view;
-
-pub use view::{BOARD, ENTRY, VIEW};

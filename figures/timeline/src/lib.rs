@@ -1,0 +1,7 @@
+//! The timeline: the messages of a simulated run, its headline, and the versions on each replica.
+
+pub mod timeline;
+pub mod versions;
+
+use quorate_kit::{Shared, chart, marks, picture, player, text, time_scale, view};
+use quorate_placement_views::quorums;

@@ -1,0 +1,371 @@
+//! The actions that a menu offers at an instant, such as crashing a node, cutting a link or sending a request. Each one adds a
+//! line to the script.
+
+use super::{Playback, event_ns, scrub_step_ns};
+use crate::{
+    quorums,
+    text::{instant, short, span},
+    timeline::text::stale_copy,
+    view::Choice,
+};
+use quorate_model::{
+    quorum::Quorum,
+    scenario::{Edit, Replication, RequestOptions, ScriptLine, Text, Verb},
+    sim::{Latency, Peer},
+    trace::{Actor, Moment, Running},
+    util::{ClientId, NodeId, OrderBy, Unit},
+};
+
+const MS: u64 = 1_000_000;
+
+/// The example with three regions, changed so that Oregon misses Ann's write in Virginia, and Ben then reads in Oregon. At
+/// `LOCAL_QUORUM`, his read is stale. The example itself can't show this, because its only client is in Virginia.
+const READER_IN_OREGON: &str = "v=1&s=far-apart&load=none&names=d1.Virginia_d2.Oregon_d3.Ireland_c1.Ann_c2.Ben&link=all.table.aws-2013_c2.n4.const.1ms&ask=digest&do=5.cut.n1-n2-n3.n4-n5-n6_10.put.x.1.c1.n1_150.heal_200.get.x.c2.n4&until=600ms";
+
+fn at(at_ns: u64, label: String, verb: Verb) -> Choice {
+    Choice::new(label, [Edit::AddLine(ScriptLine { at_ns, verb })])
+}
+
+/// The menu actions for a node: crash, pause or slow it down if it is running, and otherwise bring it back.
+pub(super) fn node_choices(playback: &Playback, moment: &Moment, id: NodeId) -> Vec<Choice> {
+    let (unit, name) = (Unit::Node(id), name(playback, id));
+    let now = |label: String, verb| at(moment.at_ns(), label, verb);
+    let up = |label: &str| vec![now(format!("{label} {name}"), Verb::Up(unit))];
+    match running(playback, moment, id) {
+        Running::Off => up("Restart"),
+        Running::Paused => up("Resume"),
+        Running::On => vec![
+            now(format!("Crash {name}"), Verb::Kill(unit)),
+            now(format!("Cut the power of {name}, which loses unsaved data"), Verb::Crash(unit)),
+            now(format!("Pause {name}"), Verb::Pause(id, None)),
+            slow_down(playback, moment.at_ns(), id),
+            now(format!("Disconnect {name}"), isolate(playback, id)),
+        ],
+    }
+}
+
+/// A new delay replaces the node's earlier one, so this adds them up.
+fn slow_down(playback: &Playback, at_ns: u64, id: NodeId) -> Choice {
+    let mut script = playback.run().scenario().experiment().script().iter().rev();
+    let earlier_ns = script.find_map(|line| match line.verb {
+        Verb::Slow(node, ns) if node == id && line.at_ns <= at_ns => Some(ns),
+        _ => None,
+    });
+    let label = format!("Slow {} down by {}", name(playback, id), span(10 * MS));
+    at(at_ns, label, Verb::Slow(id, earlier_ns.unwrap_or(0) + 10 * MS))
+}
+
+fn name(playback: &Playback, id: NodeId) -> String {
+    short(&playback.run().scenario().now().name(id))
+}
+
+fn running(playback: &Playback, moment: &Moment, id: NodeId) -> Running {
+    let node = playback.trace(0).and_then(|trace| trace.place(Actor::Node(id)));
+    node.and_then(|at| moment.actor(at)).map_or(Running::On, |state| state.running)
+}
+
+/// Cuts all links of a node.
+fn isolate(playback: &Playback, id: NodeId) -> Verb {
+    let me = Peer::Node(id);
+    let all = playback.trace(0).map_or(&[][..], |trace| trace.actors.as_slice());
+    let others = all.iter().map(|actor| peer(*actor)).filter(|peer| *peer != me).collect();
+    Verb::Cut([me].into(), others, false)
+}
+
+pub(super) const fn peer(actor: Actor) -> Peer {
+    match actor {
+        Actor::Client(id) => Peer::Client(id),
+        Actor::Node(id) => Peer::Node(id),
+        Actor::Monitor => Peer::Monitor,
+    }
+}
+
+fn nodes(playback: &Playback) -> Vec<NodeId> {
+    playback.run().scenario().now().nodes().iter().map(|node| node.id).collect()
+}
+
+/// A crash action for each running node, leaders first. The crash happens at `at_ns`, which may be earlier than `moment`.
+pub(super) fn crash_choices(playback: &Playback, moment: &Moment, at_ns: u64) -> Vec<Choice> {
+    let Some(trace) = playback.trace(0) else { return Vec::new() };
+    let leads = |id: NodeId| {
+        moment
+            .latest_leaders()
+            .any(|(_, power)| power.is_acting && trace.actor(power.node) == Actor::Node(id))
+    };
+    let mut on = nodes(playback);
+    on.retain(|id| running(playback, moment, *id) == Running::On);
+    on.order_by_key(|id| !leads(*id));
+    let kill = |id: NodeId| {
+        let role = if leads(id) { format!(" (the {})", trace.words.leader) } else { String::new() };
+        at(at_ns, format!("Crash {}{role}", name(playback, id)), Verb::Kill(Unit::Node(id)))
+    };
+    on.into_iter().map(kill).collect()
+}
+
+/// The menu actions that make the first client write or read.
+pub fn request_choices(playback: &Playback, at_ns: u64) -> Vec<Choice> {
+    let first = playback.trace(0).and_then(|trace| trace.actors.first().copied());
+    let Some(Actor::Client(id)) = first else { return Vec::new() };
+    client_choices(playback, event_ns(at_ns, playback.until_ns()), id)
+}
+
+/// Suggests what to try next: jump to where a guarantee fails, crash a node, change the quorum, or slow down a link.
+pub(in crate::timeline) fn suggestions(playback: &Playback, at_ns: u64) -> Vec<Choice> {
+    let violations = playback.violations_until(u64::MAX).filter_map(|(_, verdict)| verdict.violation());
+    let first_ns = violations.map(|violation| violation.at_ns).min().filter(|ns| *ns > at_ns);
+    let violation =
+        first_ns.map(|ns| Choice::go_to(format!("Go to {}, when it goes wrong", instant(ns)), ns));
+    let repair = repair_first(playback);
+    let other = match playback.run().scenario().experiment().replication() {
+        Replication::Leaderless if repair.is_some() => None,
+        Replication::Leaderless => other_quorum(playback),
+        _ => slow_link(playback),
+    };
+    violation
+        .into_iter()
+        .chain(reader_in_oregon(playback))
+        .chain(repair)
+        .chain(other_crash(playback, at_ns))
+        .chain(other)
+        .collect()
+}
+
+/// Suggests frequent repairs if a new replica copied stale data.
+fn repair_first(playback: &Playback) -> Option<Choice> {
+    let [lane] = &playback.lanes()[..] else { return None };
+    lane.spans.requests.iter().find_map(|(op, _)| stale_copy(lane, op))?;
+    let (scenario, edits) =
+        (playback.run().scenario(), [Edit::set("repair", "merkle"), Edit::set("sweep", "20ms")]);
+    let is_new = scenario.edited_together(&edits).is_ok_and(|edited| edited.modes() != scenario.modes());
+    is_new.then(|| Choice::new(format!("Repair replicas every {}", span(20 * MS)), edits))
+}
+
+/// Suggests `READER_IN_OREGON` if the three-region example is open and unedited.
+fn reader_in_oregon(playback: &Playback) -> Option<Choice> {
+    let example = playback.focus().map(|_| playback.run().scenario().preset().id)?;
+    let fields = READER_IN_OREGON.strip_prefix("v=1&s=")?.strip_prefix(example)?.strip_prefix('&')?;
+    let edits = fields.split('&').filter_map(|field| field.split_once('='));
+    let edits: Vec<Edit> = edits.map(|(key, value)| Edit::set(key, value)).collect();
+    Some(Choice::new("Read in Oregon", edits))
+}
+
+/// Suggests moving the script's first crash earlier or, if it has none, crashing a node now. If the player is at the end, the
+/// crash goes in the middle of the run, so that its effects are visible.
+fn other_crash(playback: &Playback, at_ns: u64) -> Option<Choice> {
+    let mut script = playback.run().scenario().experiment().script().iter().enumerate();
+    let step_ns = scrub_step_ns(playback.until_ns());
+    let can_move = |line: &ScriptLine| {
+        line.at_ns * 4 / 7 >= step_ns && matches!(line.verb, Verb::Kill(_) | Verb::Crash(_))
+    };
+    if let Some((place, line)) = script.find(|(_, line)| can_move(line)) {
+        let at_ns = line.at_ns * 4 / 7 / step_ns * step_ns;
+        let (act, unit) = match &line.verb {
+            Verb::Kill(unit) => ("Crash", unit),
+            Verb::Crash(unit) => ("Cut the power of", unit),
+            _ => return None,
+        };
+        let name = playback.run().scenario().now().name_of(*unit);
+        let label = format!("{act} {} at {}", short(&name), span(at_ns));
+        let line = ScriptLine { at_ns, verb: line.verb.clone() };
+        return Some(Choice::new(label, [Edit::ReplaceLine(place, line)]));
+    }
+    let crash_ns = event_ns(at_ns, playback.until_ns());
+    let moment = Moment::new(playback.trace(0)?, crash_ns);
+    let crash = crash_choices(playback, &moment, crash_ns).into_iter().next()?;
+    let when = if crash_ns == at_ns { String::new() } else { format!(" at {}", instant(crash_ns)) };
+    Some(Choice { label: crash.label + &when, ..crash })
+}
+
+/// Suggests slowing down the link between the first and last node. The link must carry data and have a fixed latency below
+/// 80 ms, and no node may be slow already.
+fn slow_link(playback: &Playback) -> Option<Choice> {
+    let [first, .., last] = nodes(playback)[..] else { return None };
+    let (one, other) = (Peer::Node(first), Peer::Node(last));
+    let (trace, experiment) = (playback.trace(0)?, playback.run().scenario().experiment());
+    let is_used = trace.messages.iter().filter(|message| !message.topic.is_heartbeat()).any(|message| {
+        [message.from, message.to]
+            .iter()
+            .all(|end| [first, last].map(Actor::Node).contains(&trace.actor(*end)))
+    });
+    if !is_used || experiment.script().iter().any(|line| matches!(line.verb, Verb::Slow(..))) {
+        return None;
+    }
+    let latency = experiment.latency(one, other);
+    let label = format!("Make {} to {} take {}", name(playback, first), name(playback, last), span(80 * MS));
+    let edit = Edit::set_item("link", format!("{one}.{other}"), "const.80ms");
+    matches!(latency, Latency::Constant(ns) if *ns < 80 * MS).then(|| Choice::new(label, [edit]))
+}
+
+/// Suggests W = R = 1 if the current quorums overlap, and majorities if they don't. `None` if several modes are compared or if
+/// the mode uses consistency levels.
+fn other_quorum(playback: &Playback) -> Option<Choice> {
+    let scenario = playback.run().scenario();
+    let [mode] = scenario.modes() else { return None };
+    let quorum = scenario.quorum().ok().filter(|_| mode.levels() == [None; 2])?;
+    let count = if quorum.is_strong() { 1 } else { quorum.n() / 2 + 1 };
+    let other = Quorum::new(quorum.n(), count, count).ok().filter(|other| *other != quorum)?;
+    Some(Choice::new(quorums::text::take(other), Edit::quorum(other)))
+}
+
+/// The menu actions that slow down a node from now on, or a link for the whole run.
+pub(super) fn delay_choices(playback: &Playback, at_ns: u64) -> Vec<Choice> {
+    let nodes = nodes(playback);
+    let mut choices: Vec<Choice> = nodes.iter().map(|id| slow_down(playback, at_ns, *id)).collect();
+    let experiment = playback.run().scenario().experiment();
+    let Some((first, others)) = nodes.split_first() else { return choices };
+    for other in others {
+        let (one, two) = (Peer::Node(*first), Peer::Node(*other));
+        if let Latency::Constant(ns) = experiment.latency(one, two) {
+            let longer = ns.saturating_mul(2).max(MS);
+            let (from, to) = (name(playback, *first), name(playback, *other));
+            let label = format!("{from} to {to} takes {}, from the start", span(longer));
+            let edit = Edit::set_item("link", format!("{one}.{two}"), format!("const.{longer}ns"));
+            choices.push(Choice::new(label, [edit]));
+        }
+    }
+    choices
+}
+
+/// The menu actions that take links down, plus one that restores all links.
+pub(super) fn cut_choices(playback: &Playback, at_ns: u64) -> Vec<Choice> {
+    let nodes = nodes(playback);
+    let off = |id: &NodeId| at(at_ns, format!("Disconnect {}", name(playback, *id)), isolate(playback, *id));
+    let mut choices: Vec<Choice> = nodes.iter().map(off).collect();
+    if let Some((first, others)) = nodes.split_first() {
+        choices.extend(others.iter().map(|other| {
+            let cut = Verb::Cut([Peer::Node(*first)].into(), [Peer::Node(*other)].into(), false);
+            let (one, two) = (name(playback, *first), name(playback, *other));
+            at(at_ns, format!("Disconnect {one} from {two}"), cut)
+        }));
+    }
+    choices.push(at(at_ns, "Restore all connections".into(), Verb::Heal(None)));
+    choices
+}
+
+/// The menu actions that make a client write or read. They use the last key that the script writes, or else `x`.
+pub(super) fn client_choices(playback: &Playback, at_ns: u64, id: ClientId) -> Vec<Choice> {
+    let script = playback.run().scenario().experiment().script();
+    let last = script.iter().rev().find_map(|line| match &line.verb {
+        Verb::Put(key, value, _) => Some((key.clone(), value.as_str().parse::<u64>().ok())),
+        _ => None,
+    });
+    let (key, value) = match last {
+        Some((key, value)) => (key, value.map_or(1, |value| value.saturating_add(1))),
+        None => match Text::new("x") {
+            Ok(key) => (key, 1),
+            Err(_) => return Vec::new(),
+        },
+    };
+    let first = playback.trace(0).and_then(|trace| trace.actors.first().copied());
+    let client = Some(id).filter(|_| first != Some(Actor::Client(id)));
+    let asked = RequestOptions { client, ..RequestOptions::default() };
+    let Ok(next) = Text::new(&value.to_string()) else { return Vec::new() };
+    vec![
+        at(at_ns, format!("Write {} = {value}", key.as_str()), Verb::Put(key.clone(), next, asked)),
+        at(at_ns, format!("Read {}", key.as_str()), Verb::Get(key, asked)),
+    ]
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::timeline::player::sample::{CRASH, playback};
+    use quorate_model::results::Run;
+
+    #[test]
+    fn a_slow_node_only_gets_slower() {
+        let choice = slow_down(&playback("v=1&s=slow-follower"), MS, NodeId(3));
+        assert_eq!(
+            choice.edits,
+            [Edit::AddLine(ScriptLine { at_ns: MS, verb: Verb::Slow(NodeId(3), 90 * MS) })]
+        );
+    }
+
+    fn labels(choices: Vec<Choice>) -> Vec<String> {
+        choices.into_iter().map(|choice| choice.label).collect()
+    }
+
+    #[test]
+    fn every_choice_is_a_valid_edit() {
+        let playback = playback(CRASH);
+        let moment = Moment::new(playback.trace(0).expect("a mode"), 20 * MS);
+        let all = [
+            node_choices(&playback, &moment, NodeId(2)),
+            crash_choices(&playback, &moment, 20 * MS),
+            delay_choices(&playback, 20 * MS),
+            cut_choices(&playback, 20 * MS),
+            client_choices(&playback, 20 * MS, ClientId(1)),
+            suggestions(&playback, 20 * MS),
+        ];
+        for Choice { label, edits } in all.into_iter().flatten() {
+            let start = playback.run().scenario();
+            let after =
+                edits.iter().try_fold(start.clone(), |scenario, edit| scenario.edited(edit)).expect(&label);
+            assert_ne!(after, *start, "{label}");
+            assert!(
+                Run::new(after).simulations().is_some_and(|simulations| simulations.all().is_ok()),
+                "{label}"
+            );
+        }
+    }
+
+    #[test]
+    fn a_reader_in_oregon_gets_a_stale_read_only_at_local_quorum() {
+        let example = playback("v=1&s=far-apart");
+        let Choice { edits, .. } = reader_in_oregon(&example).expect("it is suggested");
+        let start = example.run().scenario().clone();
+        let suggested =
+            edits.iter().try_fold(start, |scenario, edit| scenario.edited(edit)).expect("valid edits");
+        for changed in [playback(READER_IN_OREGON), playback(&suggested.params())] {
+            let reads = |lane: &crate::timeline::Lane<'_>| {
+                lane.spans.facts(lane.trace, u64::MAX).reads.map(|reads| (reads.answered, reads.stale))
+            };
+            assert_eq!(
+                changed.lanes().iter().map(reads).collect::<Vec<_>>(),
+                [(1, 1), (1, 0), (1, 0)].map(Some)
+            );
+            assert!(reader_in_oregon(&changed).is_none());
+        }
+    }
+
+    #[test]
+    fn the_first_suggestion_cures_a_stale_copy() {
+        let example = playback("v=1&s=replace-dead");
+        let Choice { edits, .. } = suggestions(&example, example.until_ns()).remove(0);
+        let cured =
+            playback(&example.run().scenario().edited_together(&edits).expect("valid edits").params());
+        assert_eq!(cured.violations_until(u64::MAX).count(), 0);
+        assert!(repair_first(&cured).is_none() && repair_first(&playback("v=1&s=stale-run")).is_none());
+    }
+
+    #[test]
+    fn only_a_fast_link_that_carries_data_is_offered_for_slowing() {
+        let is_offered = |example: &str| slow_link(&playback(&format!("v=1&s={example}"))).is_some();
+        assert_eq!(
+            ["leader-follower", "slow-follower", "consistent-prefix"].map(is_offered),
+            [true, false, false]
+        );
+    }
+
+    #[test]
+    fn a_suggested_crash_names_the_leader_at_that_time() {
+        let example = playback("v=1&s=join&do=100.transfer.p1.n2");
+        let label = other_crash(&example, example.until_ns()).expect("a crash").label;
+        assert!(label.starts_with("Crash n1 (the leader) at 65"), "{label}");
+    }
+
+    #[test]
+    fn a_stopped_node_can_only_be_started_and_isolation_cuts_every_link() {
+        let playback = playback(CRASH);
+        let moment = Moment::new(playback.trace(0).expect("a mode"), 40 * MS);
+        assert_eq!(labels(node_choices(&playback, &moment, NodeId(1))), ["Restart n1"]);
+        let line = ScriptLine { at_ns: 80 * MS, verb: isolate(&playback, NodeId(3)) }.line();
+        assert!(line.starts_with("80.cut.n3.") && line.contains("n1-n2"), "{line}");
+    }
+
+    #[test]
+    fn a_client_writes_the_next_value_of_its_key() {
+        let choices = client_choices(&playback(CRASH), 0, ClientId(1));
+        assert_eq!(labels(choices), ["Write x = 4", "Read x"]);
+    }
+}

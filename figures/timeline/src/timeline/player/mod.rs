@@ -1,0 +1,24 @@
+//! The logic of the timeline player: stepping through a run, the marks on the slider, playback speed, and the actions that
+//! readers can take.
+
+mod choices;
+mod event;
+mod marks;
+mod members;
+mod menu;
+mod message;
+mod playback;
+#[cfg(test)]
+pub(in crate::timeline) mod sample;
+#[cfg(test)]
+mod slider_tests;
+#[cfg(test)]
+mod untested_tests;
+
+use crate::player::{Track, scrub_step_ns};
+pub use choices::request_choices;
+pub(super) use choices::suggestions;
+pub use event::{event_ns, until_next_leader};
+pub use members::member_choices;
+pub use menu::{Menu, Subject};
+pub use playback::Playback;

@@ -1,0 +1,309 @@
+use super::{Track, marks};
+use crate::Shared;
+use crate::timeline::{Lane, layout::MAX_DETAILED};
+use core::ops::{Deref, RangeInclusive};
+use quorate_model::{
+    consistency::{self, Guarantee, Untested, Verdict},
+    results::{Run, Simulation},
+    scenario::Focus,
+    trace::{Event, EventKind, Trace},
+};
+use quorate_model::{metrics::Spans, util::OrderBy};
+
+/// A run prepared for the player. Titles, marks and verdicts of all modes are computed once, so that seeking is cheap.
+#[derive(Clone, Debug)]
+pub struct Playback {
+    run: Run,
+    /// The topic that the example demonstrates. `None` once the reader has changed the example.
+    focus: Option<Focus>,
+    infos: Vec<ModeInfo>,
+    track: Shared<Track>,
+    /// Screen reader announcements, each with its start time in nanoseconds.
+    announcements: Vec<(u64, String)>,
+    first_zoom: u32,
+}
+
+/// The precomputed data of one mode.
+#[derive(Clone, Debug)]
+struct ModeInfo {
+    title: String,
+    subtitle: String,
+    spans: Spans,
+    verdicts: Vec<Verdict>,
+}
+
+impl Playback {
+    /// Prepares a run for playback. Returns `None` if the run has no time view, or an error message if it can't be simulated.
+    pub fn new(run: &Run) -> Option<Result<Self, String>> {
+        let simulations = match run.simulations()?.all() {
+            Ok(simulations) => simulations,
+            Err(why) => return Some(Err(why.to_string())),
+        };
+        let titles = crate::timeline::text::titles(run.scenario());
+        let info = |(simulation, (title, subtitle)): (&Simulation, (String, String))| ModeInfo {
+            title,
+            subtitle,
+            spans: Spans::new(simulation.trace()),
+            verdicts: consistency::all(simulation.trace()),
+        };
+        let infos: Vec<ModeInfo> = simulations.iter().zip(titles).map(info).collect();
+        let each = || simulations.iter().map(Simulation::trace).zip(&infos);
+        let marks = each().flat_map(|(trace, info)| marks::of_mode(trace, run.scenario(), &info.verdicts));
+        let announced = each().flat_map(|(trace, info)| announcements(trace, info, simulations.len() > 1));
+        Some(Ok(Playback {
+            track: Shared::new(Track::new(run.scenario(), steps(simulations), marks.collect())),
+            announcements: join_announcements(announced.collect()),
+            focus: run.scenario().focus(),
+            first_zoom: first_zoom(run, simulations),
+            run: run.clone(),
+            infos,
+        }))
+    }
+
+    pub const fn run(&self) -> &Run {
+        &self.run
+    }
+
+    pub const fn focus(&self) -> Option<Focus> {
+        self.focus
+    }
+
+    /// One simulation per mode.
+    pub fn simulations(&self) -> &[Simulation] {
+        self.run.simulations().and_then(|simulations| simulations.all().ok()).unwrap_or_default()
+    }
+
+    pub fn trace(&self, mode: usize) -> Option<&Trace> {
+        self.simulations().get(mode).map(Simulation::trace)
+    }
+
+    pub fn spans(&self, mode: usize) -> Option<&Spans> {
+        self.infos.get(mode).map(|info| &info.spans)
+    }
+
+    pub fn verdicts(&self, mode: usize) -> &[Verdict] {
+        self.infos.get(mode).map_or(&[], |info| &info.verdicts)
+    }
+
+    /// Why a mode's run didn't test a guarantee, such as "no reads". Such a guarantee must not be shown as passed.
+    pub fn untested(&self, mode: usize, rule: Guarantee) -> Option<&'static str> {
+        let verdict = self.verdicts(mode).iter().find(|verdict| verdict.rule == rule)?;
+        verdict.untested.map(Untested::reason)
+    }
+
+    /// The title of a mode, and a short explanation.
+    pub fn title(&self, mode: usize) -> (&str, &str) {
+        self.infos.get(mode).map_or(("", ""), |info| (&info.title, &info.subtitle))
+    }
+
+    pub fn mode_count(&self) -> usize {
+        self.infos.len()
+    }
+
+    /// The modes as lanes of the sequence diagram.
+    pub fn lanes(&self) -> Vec<Lane<'_>> {
+        let pairs = self.simulations().iter().zip(&self.infos);
+        pairs
+            .map(|(simulation, info)| Lane {
+                title: info.title.clone(),
+                subtitle: info.subtitle.clone(),
+                trace: simulation.trace(),
+                spans: &info.spans,
+            })
+            .collect()
+    }
+
+    pub const fn track(&self) -> &Shared<Track> {
+        &self.track
+    }
+
+    /// The initial zoom level, which is 0 for most runs. Each level halves the time span shown.
+    pub const fn first_zoom(&self) -> u32 {
+        self.first_zoom
+    }
+
+    /// The height of the time axis in pixels. It grows with the number of messages in the initial view.
+    pub fn height(&self, limits: RangeInclusive<u32>) -> f64 {
+        const EACH: u32 = 12;
+        let most = self.simulations().iter().map(|simulation| messages(simulation.trace())).max().unwrap_or(0)
+            as u32;
+        f64::from((most >> self.first_zoom).saturating_mul(EACH).clamp(*limits.start(), *limits.end()))
+    }
+
+    /// The latest announcement at an instant: who leads, which node crashed, or which guarantee failed. Empty before the first
+    /// one.
+    pub fn announcement_at(&self, at_ns: u64) -> &str {
+        let known = self.announcements.partition_point(|(since_ns, _)| *since_ns <= at_ns);
+        known.checked_sub(1).and_then(|last| self.announcements.get(last)).map_or("", |(_, texts)| texts)
+    }
+
+    /// The guarantees that have failed by `until_ns`, each with the index of its mode.
+    pub fn violations_until(&self, until_ns: u64) -> impl Iterator<Item = (usize, &Verdict)> {
+        let each = self.infos.iter().enumerate();
+        each.flat_map(|(mode, info)| info.verdicts.iter().map(move |verdict| (mode, verdict))).filter(
+            move |(_, verdict)| verdict.violation().is_some_and(|violation| violation.at_ns <= until_ns),
+        )
+    }
+}
+
+/// The number of messages, excluding heartbeats.
+fn messages(trace: &Trace) -> usize {
+    trace.messages.iter().filter(|message| !message.topic.is_heartbeat()).count()
+}
+
+/// Chooses the initial zoom level. If there are too many messages to see each one, zooms in on a few requests. Runs with a script
+/// or a failover are always shown whole.
+fn first_zoom(run: &Run, simulations: &[Simulation]) -> u32 {
+    const REQUESTS: usize = 3;
+    let leads_later = |event: &Event| event.at_ns > 0 && matches!(event.what, EventKind::Leads { .. });
+    let has_news = !run.scenario().experiment().script().is_empty()
+        || simulations.iter().any(|simulation| simulation.trace().events.iter().any(leads_later));
+    if has_news
+        || simulations.iter().map(|simulation| messages(simulation.trace())).sum::<usize>() <= MAX_DETAILED
+    {
+        return 0;
+    }
+    let most = simulations.iter().map(|simulation| simulation.trace().operations.len()).max().unwrap_or(0);
+    (most / REQUESTS).checked_ilog2().unwrap_or(0)
+}
+
+/// True if the player stops at an event. It skips heartbeats and other upkeep.
+fn is_step(trace: &Trace, event: &Event) -> bool {
+    match event.what {
+        EventKind::Sent(at) | EventKind::Arrived(at) | EventKind::Lost(at) => {
+            !trace.message(at).topic.is_heartbeat()
+        }
+        _ => true,
+    }
+}
+
+fn steps(simulations: &[Simulation]) -> Vec<u64> {
+    let of = |simulation: &Simulation| -> Vec<u64> {
+        let trace = simulation.trace();
+        trace.events.iter().filter(|event| is_step(trace, event)).map(|event| event.at_ns).collect()
+    };
+    simulations.iter().flat_map(of).collect()
+}
+
+impl Deref for Playback {
+    type Target = Track;
+
+    fn deref(&self) -> &Track {
+        &self.track
+    }
+}
+
+/// Announcements for one mode: only role changes and failed guarantees.
+fn announcements(trace: &Trace, info: &ModeInfo, is_one_of_many: bool) -> Vec<(u64, String)> {
+    let titled = |texts: String| if is_one_of_many { format!("{}: {texts}", info.title) } else { texts };
+    let roles = trace.events.iter().filter(|event| event.at_ns > 0).filter_map(|event| {
+        let texts = match event.what {
+            EventKind::StepsDown { .. } | EventKind::Sloppy { .. } | EventKind::Short { .. } => {
+                crate::timeline::text::event(trace, &info.spans, event)
+            }
+            _ => crate::timeline::text::mark(trace, event)?,
+        };
+        Some((event.at_ns, format!("{texts}.")))
+    });
+    let broken = info
+        .verdicts
+        .iter()
+        .filter_map(|verdict| Some((verdict.violation()?.at_ns, titled(verdict.sentence.clone()))));
+    roles.chain(broken).collect()
+}
+
+/// Sorts announcements by time and joins simultaneous ones. An announcement shared by several modes is made only once.
+fn join_announcements(mut announced: Vec<(u64, String)>) -> Vec<(u64, String)> {
+    announced.order_by_key(|(at_ns, _)| *at_ns);
+    announced.dedup();
+    let mut joined: Vec<(u64, String)> = Vec::new();
+    for (at_ns, texts) in announced {
+        match joined.last_mut() {
+            Some((last_ns, whole)) if *last_ns == at_ns => {
+                if !whole.contains(&texts) {
+                    whole.push(' ');
+                    whole.push_str(&texts);
+                }
+            }
+            _ => joined.push((at_ns, texts)),
+        }
+    }
+    joined
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{
+        player::MarkKind,
+        timeline::player::sample::{CRASH, playback},
+    };
+    use quorate_model::scenario::parse;
+
+    const MS: u64 = 1_000_000;
+
+    #[test]
+    fn steps_follow_events_but_skip_heartbeats() {
+        let playback = playback(CRASH);
+        let steps = playback.steps();
+        assert!(steps.is_sorted_by(|a, b| a < b));
+        assert_eq!(playback.next_step(0), 2 * MS, "the first write, though heartbeats come at 5 ms");
+        assert!(steps.contains(&(35 * MS)));
+        let mut at_ns = playback.until_ns();
+        let mut count = 0;
+        while at_ns > 0 {
+            at_ns = playback.previous_step(at_ns);
+            count += 1;
+        }
+        assert!((steps.len()..=steps.len() + 1).contains(&count), "{count}");
+        assert_eq!(playback.next_step(playback.until_ns()), playback.until_ns());
+    }
+
+    #[test]
+    fn writes_crashes_leaders_and_violations_are_marked() {
+        let playback = playback(CRASH);
+        let texts: Vec<&str> = playback.marks().iter().map(|mark| mark.label.as_str()).collect();
+        for word in ["x=1", "x=2", "x=3", "n1 crashes", "n2 leads", "x=3 is lost"] {
+            assert_eq!(texts.iter().filter(|texts| **texts == word).count(), 1, "{word}: {texts:?}");
+        }
+        let lost =
+            playback.marks().iter().find(|mark| mark.kind == MarkKind::Violation).expect("a lost write");
+        assert_eq!(lost.label, "x=3 is lost");
+        assert_eq!(playback.label_at(35 * MS).replace('\u{202f}', " "), "35 ms: n1 crashes");
+        assert_eq!(playback.next_mark(23 * MS + 1).min(35 * MS), playback.next_mark(23 * MS + 1));
+    }
+
+    #[test]
+    fn only_role_changes_and_violations_are_announced() {
+        let playback = playback(CRASH);
+        assert_eq!(playback.announcement_at(34 * MS), "");
+        assert_eq!(playback.announcement_at(35 * MS), "n1 crashes.");
+        let last = playback.announcement_at(playback.until_ns());
+        assert!(last.contains("n2 leads.") && last.contains("Asynchronous: The write x=3"), "{last}");
+    }
+
+    #[test]
+    fn modes_with_the_same_ack_rule_have_different_titles() {
+        let playback =
+            playback("v=1&nodes=3&repl=leader&show=time&ack2=async&ship=0&ship2=12ms&do=2.put.x.1");
+        assert_ne!(playback.title(0).0, playback.title(1).0);
+    }
+
+    #[test]
+    fn a_long_run_in_which_every_part_looks_alike_starts_with_a_few_requests() {
+        let steady = playback("v=1&s=far-apart");
+        let (from_ns, to_ns) = steady.window(steady.until_ns(), steady.first_zoom());
+        assert_eq!(to_ns, steady.until_ns());
+        let asked = steady.trace(0).expect("it is simulated").operations.iter();
+        assert!((2..=6).contains(&asked.filter(|op| op.start_ns >= from_ns).count()));
+        assert!(steady.height(0..=9_999) < 1_200.0);
+        for address in [CRASH, "v=1&s=lag-alert", "v=1&s=far-apart&do=9000.kill.n4"] {
+            assert_eq!(playback(address).first_zoom(), 0, "{address}");
+        }
+    }
+
+    #[test]
+    fn there_is_no_playback_without_the_time_view() {
+        assert!(Playback::new(&Run::new(parse("v=1&s=ring").scenario)).is_none());
+    }
+}

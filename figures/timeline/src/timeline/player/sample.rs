@@ -1,0 +1,11 @@
+use super::Playback;
+use quorate_model::{results::Run, scenario::parse};
+
+/// Three writes, then the leader crashes. Compares three modes.
+pub(super) const CRASH: &str = "v=1&s=crash-modes&until=80ms&at=end";
+
+pub(in crate::timeline) fn playback(address: &str) -> Playback {
+    let parsed = parse(address);
+    assert!(parsed.problems.is_empty(), "{:?}", parsed.problems);
+    Playback::new(&Run::new(parsed.scenario)).expect("time").expect("a simulation")
+}

@@ -1,0 +1,351 @@
+use super::{
+    player::Playback,
+    sample::{MS, crash, many},
+    *,
+};
+use crate::picture::{Paint, Part, Value, legible::illegible};
+use quorate_model::{
+    metrics::Spans,
+    protocol::leader_follower::{Ack, Stage, Waits},
+    results::Run,
+    scenario::parse,
+    trace::{OpAt, Trace},
+};
+
+pub(crate) fn with_three<T>(draw: impl FnOnce(&[Lane<'_>]) -> T) -> T {
+    let traces: Vec<Trace> = (0..3).map(crash).collect();
+    with(&traces, draw)
+}
+
+fn with<T>(traces: &[Trace], draw: impl FnOnce(&[Lane<'_>]) -> T) -> T {
+    let spans: Vec<Spans> = traces.iter().map(Spans::new).collect();
+    let waits = [Waits::Leader, Waits::Any(1), Waits::All];
+    let lane = |((trace, spans), waits)| {
+        let (title, subtitle) = text::mode(Ack { waits, stage: Stage::Durable });
+        Lane { title, subtitle, trace, spans }
+    };
+    let lanes: Vec<Lane<'_>> = traces.iter().zip(&spans).zip(waits).map(lane).collect();
+    draw(&lanes)
+}
+
+const VIEW: View = View { from_ns: 0, to_ns: 56 * MS, height: 481.6 };
+
+fn at(now_ms: u64) -> Options {
+    Options { now_ns: Some(now_ms * MS), ..Options::default() }
+}
+
+#[test]
+fn each_mode_acknowledges_and_loses_the_expected_writes() {
+    with_three(|lanes| {
+        let results = lanes.iter().map(|lane| {
+            let facts = lane.spans.facts(lane.trace, 52 * MS);
+            (facts.mean_ns.expect("one was acknowledged") / MS, facts.acknowledged, facts.writes, facts.lost)
+        });
+        assert_eq!(results.collect::<Vec<_>>(), [(9, 3, 3, 1), (20, 2, 3, 0), (30, 1, 3, 0)]);
+    });
+}
+
+#[test]
+fn a_write_is_safe_once_a_second_node_has_it() {
+    with_three(|lanes| {
+        let windows = |lane: &Lane<'_>| -> Vec<(u64, u64)> {
+            let spans = lane.spans.exposed.all().iter();
+            spans.map(|span| (span.from_ns / MS, span.to_ns / MS)).collect()
+        };
+        assert_eq!(windows(&lanes[0]), [(8, 16), (19, 28), (29, u64::MAX / MS)]);
+        assert!(windows(&lanes[1]).is_empty() && windows(&lanes[2]).is_empty());
+        assert_eq!(lanes[0].spans.lost(46 * MS).count(), 0, "nobody else leads yet");
+        assert_eq!(lanes[0].spans.lost(47 * MS).collect::<Vec<_>>(), [(OpAt(2), 47 * MS)]);
+    });
+}
+
+#[test]
+fn nothing_after_the_current_time_is_drawn() {
+    with_three(|lanes| {
+        for now_ms in [0, 1, 5, 12, 27, 35, 47, 56] {
+            let layout = DiagramLayout::new(lanes, VIEW, at(now_ms), 1_216.0);
+            let now = layout.y(now_ms * MS);
+            for element in shapes(lanes, &layout).descendants() {
+                let Some(data) = element.attribute("d") else { continue };
+                let points = data.split(['M', 'L', 'Z']).filter_map(|point| point.split_once(' '));
+                for y in points.filter_map(|(_, y)| y.parse::<f64>().ok()) {
+                    // Flush squares and crosses are centred on their time, so they extend a little below it.
+                    assert!(y <= now + 5.1, "{y} is below {now} at {now_ms} ms: {data}");
+                }
+            }
+        }
+    });
+}
+
+#[test]
+fn the_slope_of_a_line_shows_the_latency_of_its_message() {
+    with_three(|lanes| {
+        let layout = DiagramLayout::new(lanes, VIEW, at(56), 1_216.0);
+        let per_ms = layout.y(11 * MS) - layout.y(10 * MS);
+        assert!((per_ms - 8.6).abs() < 1e-9 && layout.instant(layout.y(33 * MS)) == 33 * MS);
+        let lane = &layout.lanes[1];
+        for (at, row) in &lane.messages {
+            let message = lanes[1].trace.message(*at);
+            let Some(line) = lines::Line::new(&lanes[1], &layout, lane, (*at, *row), 56 * MS) else {
+                continue;
+            };
+            if line.end == lines::End::Head {
+                let (dx, dy) = (line.to.0 - line.from.0, line.to.1 - line.from.1);
+                let wide = (lane.x(message.to) - lane.x(message.from)).abs();
+                let quorate_model::trace::Arrival::At(ns) = message.arrival else { panic!("it has a head") };
+                let took_ms = (ns - message.sent_ns) as f64 / MS as f64;
+                assert!((dy / dx.abs() * wide - took_ms * per_ms).abs() < 1e-6, "{message:?}");
+            }
+        }
+    });
+}
+
+#[test]
+fn messages_are_level_in_a_flat_diagram() {
+    with_three(|lanes| {
+        let layout = DiagramLayout::new(lanes, VIEW, Options { is_flat: true, ..at(56) }, 1_216.0);
+        let mut rows = Vec::new();
+        for (lane, place) in lanes.iter().zip(&layout.lanes) {
+            for known in &place.messages {
+                let line = lines::Line::new(lane, &layout, place, *known, 56 * MS).expect("it is seen");
+                assert!((line.from.1 - line.to.1).abs() < 1e-9);
+                rows.push(line.from.1);
+            }
+        }
+        rows.sort_by(f64::total_cmp);
+        rows.dedup();
+        assert!(rows.windows(2).all(|pair| pair[1] - pair[0] > 20.0));
+    });
+}
+
+#[test]
+fn every_text_is_legible_at_any_width_and_window() {
+    with_three(|lanes| {
+        for width in (320..1_300).step_by(37).map(f64::from) {
+            for (from, to) in [(0, 56), (20, 40), (0, 400)] {
+                let view = View { from_ns: from * MS, to_ns: to * MS, ..VIEW };
+                let lanes = if width < 700.0 { &lanes[..1] } else { lanes };
+                let picture = sequence(lanes, view, Options::default(), width);
+                assert_eq!(illegible(&picture), [""; 0], "at {width}, {from} to {to} ms");
+            }
+        }
+    });
+}
+
+/// The texts of a picture, each with its horizontal and vertical position.
+fn texts(picture: &Element) -> Vec<(String, f64, f64)> {
+    let texts = picture.descendants().into_iter().filter(|element| element.tag() == "text");
+    let phrases = |element: &Element| {
+        let parts = element.nodes().iter().filter_map(|node| match node {
+            crate::picture::Node::Text(text) => Some(text.as_str()),
+            crate::picture::Node::Element(_) => None,
+        });
+        (parts.collect(), element.number("x"), element.number("y"))
+    };
+    texts.map(phrases).collect()
+}
+
+#[test]
+fn a_request_is_called_unanswered_only_after_the_crash_that_is_the_cause() {
+    let playback = player::sample::playback("v=1&s=crash-modes");
+    let lanes = playback.lanes();
+    for lanes in [&lanes[..], &lanes[1..2]] {
+        let layout = DiagramLayout::new(lanes, VIEW, Options::default(), 1_216.0);
+        let phrases = texts(&annotations(lanes, &layout));
+        let unanswered: Vec<_> =
+            phrases.iter().filter(|(phrases, ..)| phrases.ends_with(": no answer")).collect();
+        assert!(
+            !unanswered.is_empty() && unanswered.iter().all(|(.., y)| *y > layout.y(35 * MS)),
+            "{phrases:?}"
+        );
+    }
+}
+
+#[test]
+fn the_nodes_of_each_data_centre_are_below_its_name() {
+    let heads = |address: &str, width: f64| {
+        let playback = player::sample::playback(address);
+        let lanes = playback.lanes();
+        let layout = DiagramLayout::new(&lanes[..1], VIEW, Options::default(), width);
+        let mut phrases = texts(&background(&lanes[..1], &layout));
+        let row = layout.data_centres;
+        phrases.retain(|(.., y)| Some(*y) == row);
+        let nodes = |x: f64| {
+            let place = &layout.lanes[0];
+            let near = place.columns.iter().filter(|at| (place.x(**at) - x).abs() < 1.5 * place.pitch());
+            near.map(|at| text::actor(lanes[0].trace, *at)).collect::<Vec<_>>().join(" ")
+        };
+        phrases.iter().map(|(name, x, _)| format!("{name}: {}", nodes(*x))).collect::<Vec<_>>()
+    };
+    for width in [1_216.0, 358.0] {
+        let far = heads("v=1&s=far-apart", width);
+        assert_eq!(far, ["Virginia: n1 n2 n3", "Oregon: n4 n5 n6", "Ireland: n7 n8 n9"], "{width}");
+    }
+    let mixed = "v=1&repl=leader&show=time&do=2.put.x.1&nodes=d1.r1.n1_d2.r2.n2_d1.r1.n3_d2.r2.n4";
+    assert_eq!(heads(mixed, 1_216.0), ["Data centre d1: Node-A Node-C", "Data centre d2: Node-B Node-D"]);
+    assert_eq!(heads("v=1&s=crash-modes", 1_216.0), [""; 0]);
+}
+
+#[test]
+fn in_a_busy_run_only_the_replica_that_a_client_waited_for_is_in_the_foreground() {
+    let playback = player::sample::playback("v=1&s=dc-lost");
+    let lanes = playback.lanes();
+    let matter = |mode: usize| {
+        let sent =
+            lanes[mode].trace.messages.iter().enumerate().filter(|(_, message)| message.sent_ns < 90 * MS);
+        let matter = sent
+            .filter(|(at, _)| quorums::matters(&lanes[mode], quorate_model::trace::MessageAt(*at as u32)));
+        let nodes = matter.flat_map(|(_, message)| [message.from, message.to]);
+        let mut nodes: Vec<String> = nodes.map(|at| text::actor(lanes[mode].trace, at)).collect();
+        nodes.sort_unstable();
+        nodes.dedup();
+        nodes
+    };
+    assert_eq!(matter(0).len(), 3, "the client, the coordinator and a neighbour: {:?}", matter(0));
+    let far = |mode: usize| matter(mode).last().cloned();
+    assert!(far(0) < Some("n4".into()) && far(1) >= Some("n4".into()), "{:?}", matter(1));
+}
+
+/// Describes the network splits in the first mode. A wall is listed as the actors to its left, and a link as the actors at its
+/// ends.
+fn walls(address: &str) -> Vec<String> {
+    let playback = Playback::new(&Run::new(parse(address).scenario)).expect("time").expect("a simulation");
+    let lanes = playback.lanes();
+    let view = View { to_ns: playback.until_ns(), ..VIEW };
+    let layout = DiagramLayout::new(&lanes, view, Options::default(), 1_216.0);
+    let place = &layout.lanes[0];
+    let names = |is_meant: &dyn Fn(f64) -> bool| {
+        let actors = place.columns.iter().filter(|at| is_meant(place.x(**at)));
+        actors.map(|at| text::actor(lanes[0].trace, *at)).collect::<Vec<_>>().join(" ")
+    };
+    let shown = place.walls.iter().filter(|wall| wall.area(&layout, u64::MAX).is_some());
+    shown
+        .map(|wall| match wall.ends[..] {
+            [] => format!("{} |", names(&|x| x < wall.x)),
+            _ => format!("link {}", names(&|x| wall.ends.contains(&x))),
+        })
+        .collect()
+}
+
+#[test]
+fn a_network_split_is_one_wall_between_its_sides() {
+    assert_eq!(walls("v=1&s=split-brain"), ["c1 n1 |"]);
+    assert!(walls("v=1&s=crash-modes").is_empty());
+}
+
+#[test]
+fn a_broken_link_is_a_wall_only_if_it_cuts_off_all_nodes_behind_it() {
+    let walls = |script| walls(&format!("v=1&s=crash-modes&modes=1&do={script}_20.put.x.1&until=100ms"));
+    assert_eq!(walls("1.cut.n1-n2.n3"), ["client n1 n2 |"]);
+    assert_eq!(walls("1.cut.n3.n1-n2"), ["client n1 n2 |"]);
+    assert_eq!(walls("1.cut.n1.n3"), ["link n1 n3"]);
+    assert_eq!(walls("1.cut1.n1.n3"), ["link n1 n3"]);
+    assert_eq!(walls("1.cut.n1.n3_50.heal"), ["link n1 n3"; 2]);
+}
+
+#[test]
+fn every_message_and_operation_is_a_labelled_button() {
+    with_three(|lanes| {
+        let layout = DiagramLayout::new(lanes, VIEW, at(52), 1_216.0);
+        let layer = press_targets(lanes, &layout);
+        let hits: Vec<&Element> =
+            layer.descendants().into_iter().filter(|hit| hit.part().is_some()).collect();
+        let messages = hits.iter().filter(|hit| matches!(hit.part(), Some(Part::Message(..)))).count();
+        let sent: usize = lanes.iter().map(|lane| lane.trace.messages.len()).sum();
+        assert_eq!((messages, hits.len()), (sent, sent + 9));
+        let stops = hits.iter().filter(|hit| hit.attribute("tabindex") == Some("0")).count();
+        assert!(stops == 1 && hits.iter().all(|hit| hit.attribute("aria-label").is_some()));
+    });
+}
+
+#[test]
+fn ten_thousand_events_need_few_elements() {
+    let trace = many(600);
+    assert!(trace.events.len() > 10_000, "{}", trace.events.len());
+    with(&[trace], |lanes| {
+        let end_ns = lanes[0].trace.end_ns;
+        let view = View { from_ns: 0, to_ns: end_ns, height: 480.0 };
+        let picture = sequence(lanes, view, Options::default(), 744.0);
+        assert!(picture.descendants().len() < 120, "{}", picture.descendants().len());
+        let layout = DiagramLayout::new(lanes, view, Options::default(), 744.0);
+        assert!(!layout.is_detailed && press_targets(lanes, &layout).descendants().len() == 1);
+        let svg = crate::picture::to_svg(&picture, crate::picture::Palette::Light);
+        assert!(svg.contains("3,600 messages: too many to label") && svg.len() < 120_000, "{}", svg.len());
+
+        let near = View { from_ns: 500 * MS, to_ns: 525 * MS, height: 480.0 };
+        let layout = DiagramLayout::new(lanes, near, Options::default(), 744.0);
+        assert!(layout.is_detailed && layout.messages < 400);
+        let hits = press_targets(lanes, &layout).descendants().len();
+        assert!((100..500).contains(&hits), "{hits}");
+    });
+}
+
+#[test]
+fn only_messages_of_the_chosen_write_are_highlighted() {
+    with_three(|lanes| {
+        let options = Options { chosen: Some((1, OpAt(1))), ..at(52) };
+        let layout = DiagramLayout::new(lanes, VIEW, options, 1_216.0);
+        let layer = highlight(lanes, &layout);
+        let paths: Vec<&Element> =
+            layer.descendants().into_iter().filter(|path| path.tag() == "path").collect();
+        assert!(paths.iter().any(|path| path.attribute("stroke-width") == Some("2.5")));
+        let moves: usize = paths
+            .iter()
+            .filter(|path| {
+                path.attribute("stroke-width").is_some_and(|width| width == "2.5" || width == "2.8")
+            })
+            .filter_map(|path| path.attribute("d"))
+            .map(|data| data.matches('M').count())
+            .sum();
+        assert_eq!(moves, 6, "asked, shipped to two, confirmed by two, answered");
+        let none =
+            DiagramLayout::new(lanes, VIEW, Options { chosen: Some((7, OpAt(99))), ..at(52) }, 1_216.0);
+        assert_eq!(highlight(lanes, &none).descendants().len(), 1);
+        let dimmed = shapes(lanes, &layout);
+        let heads = |layer: &Element| {
+            let ink = ("fill", Value::Paint(Paint::Edge));
+            layer.descendants().iter().filter(|element| element.attributes().contains(&ink)).count()
+        };
+        assert_eq!(heads(&dimmed), 3);
+    });
+}
+
+#[test]
+fn an_empty_diagram_can_be_drawn() {
+    let picture = sequence(&[], View { from_ns: 5, to_ns: 5, height: 0.0 }, Options::default(), 0.0);
+    assert!(picture.descendants().len() > 3);
+    assert!(!crate::picture::to_svg(&picture, crate::picture::Palette::Dark).contains("NaN"));
+}
+
+#[test]
+fn nodes_that_are_off_when_the_window_starts_are_struck_through() {
+    with_three(|lanes| {
+        let view = View { from_ns: 40 * MS, ..VIEW };
+        let layout = DiagramLayout::new(&lanes[..1], view, Options::default(), 400.0);
+        let layer = background(&lanes[..1], &layout);
+        let struck =
+            layer.descendants().into_iter().filter(|name| name.attribute("text-decoration").is_some());
+        let names: Vec<Part> = layer
+            .descendants()
+            .into_iter()
+            .filter(|head| {
+                head.part().is_some()
+                    && head.descendants().iter().any(|name| name.attribute("text-decoration").is_some())
+            })
+            .filter_map(Element::part)
+            .collect();
+        assert_eq!((struck.count(), names), (1, vec![Part::node(quorate_model::util::NodeId(1))]));
+    });
+}
+
+#[test]
+fn a_mode_with_many_changes_is_named_in_full_on_a_phone() {
+    let playback =
+        player::sample::playback("v=1&model=3&s=phi-accrual&fence=none&fence2=epoch&ack=sync&ack2=async");
+    let picture = stacked(&playback.lanes()[..1], 1, VIEW, Options::default(), 320.0);
+    let html = crate::picture::to_html(&picture);
+    assert!(
+        html.contains(">Setup 1<") && html.contains("30\u{202f}ms</text>") && !html.contains('…'),
+        "{html}"
+    );
+}

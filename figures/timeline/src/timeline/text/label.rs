@@ -1,0 +1,252 @@
+//! Short labels for the sequence diagram: nodes, messages, versions and operations.
+
+use super::{instant, is_timeout, span};
+use crate::text::{capital, counted, several, short, short_key};
+use quorate_model::metrics::{Holdings, Spans};
+use quorate_model::trace::{
+    Actor, ActorAt, Keeps, Location, Message, MessageAt, Moment, OpAt, OpKind, Operation, Outcome, Role,
+    Running, Standing, TextAt, Topic, Trace, VersionAt,
+};
+use quorate_model::util::Unit;
+
+/// An actor's display name: "n1", "Node-A", "Ann", "monitor" or "c2". If the only client has no name, it is just "client".
+pub fn actor(trace: &Trace, at: ActorAt) -> String {
+    let is_client = |actor: &Actor| matches!(actor, Actor::Client(_));
+    let is_only_client =
+        || is_client(&trace.actor(at)) && trace.actors.iter().filter(|actor| is_client(actor)).count() == 1;
+    if trace.names.get(trace.actor(at)).is_none() && is_only_client() {
+        return "client".into();
+    }
+    short(&trace.name(at))
+}
+
+/// "Oregon", or "data centre d2" if the reader has not named it.
+pub(super) fn location(location: &Location) -> String {
+    let name = short(&location.name);
+    match location.unit {
+        Unit::Rack(_) if !location.has_own_name() => format!("rack {name}"),
+        Unit::Dc(_) if !location.has_own_name() => format!("data centre {name}"),
+        Unit::Area(_) if !location.has_own_name() => format!("region {name}"),
+        _ => name,
+    }
+}
+
+/// The name above the nodes of a data centre. An unnamed data centre uses its region's name, if there is one.
+pub fn data_centre(trace: &Trace, dc: &Location) -> String {
+    let is_region = |other: &&Location| matches!(other.unit, Unit::Area(_)) && other.nodes == dc.nodes;
+    let region = trace.locations.iter().find(is_region).filter(|region| region.has_own_name());
+    capital(&location(region.filter(|_| !dc.has_own_name()).unwrap_or(dc)))
+}
+
+/// An actor and its state: "n3 is a follower, log up to 2", or "client waits for 1 answer".
+pub fn node_state(trace: &Trace, moment: &Moment, at: ActorAt) -> String {
+    let name = actor(trace, at);
+    let Some(state) = moment.actor(at) else { return name };
+    if !matches!(trace.actor(at), Actor::Node(_)) {
+        return match state.waits.len() as u32 {
+            0 => name,
+            waits => format!("{name} waits for {}", several(waits, "answer", "answers")),
+        };
+    }
+    match state.standing {
+        Standing::Outside => return format!("{name} is not in the cluster yet"),
+        Standing::Joining if state.running == Running::On => return format!("{name} is joining"),
+        Standing::Left => return format!("{name} has left the cluster"),
+        _ => {}
+    }
+    let leads = || state.replicas.iter().any(|(_, replica)| matches!(replica.role, Role::Leads { .. }));
+    let role = match state.running {
+        Running::Off => "is down",
+        Running::Paused => "is paused",
+        Running::On if trace.keeps == Keeps::Versions => "is running",
+        Running::On if leads() => &format!("is the {}", trace.words.leader),
+        Running::On => &format!("is a {}", trace.words.follower),
+    };
+    if trace.keeps == Keeps::Versions {
+        return format!("{name} {role}");
+    }
+    let log = state.replicas.iter().map(|(_, replica)| replica.log.head()).max().unwrap_or(0);
+    format!("{name} {role}, log up to {}", counted(log))
+}
+
+/// The short label on a message's arrow.
+pub fn label(trace: &Trace, spans: &Spans, at: MessageAt) -> String {
+    let message = trace.message(at);
+    let operation = || message.op.map(|op| trace.operation(op));
+    let carried = || match message.version {
+        Some(version) => pair(trace, trace.versions.get(version).key, trace.versions.get(version).value),
+        None => carried(trace, spans, message),
+    };
+    match message.topic {
+        Topic::Request => match operation() {
+            Some(write) if write.kind == OpKind::Put && message.from == write.client => {
+                pair(trace, write.key, write.sent_value)
+            }
+            _ => carried(),
+        },
+        Topic::Done => match operation() {
+            Some(read) if read.kind == OpKind::Get => pair(trace, read.key, read.result),
+            Some(insert) if insert.kind == OpKind::Insert && insert.done_ns().is_some() => {
+                format!("ok, ID {}", trace.texts.get(insert.key))
+            }
+            _ => "ok".into(),
+        },
+        Topic::Refused if message.op.is_some_and(|op| is_timeout(trace, op, message.sent_ns)) => {
+            "timeout".into()
+        }
+        Topic::Refused => "refused".into(),
+        Topic::Missing => format!("{} asks for the log", actor(trace, message.from)),
+        Topic::Snapshot => "snapshot".into(),
+        Topic::Stream => "all data".into(),
+        Topic::Promotion => format!("be {}", trace.words.leader),
+        Topic::Repair => format!("repair {}", carried()),
+        Topic::Handoff => format!("hint {}", carried()),
+        Topic::Tree | Topic::Difference => "compare hashes".into(),
+        Topic::Exchange => "data that differs".into(),
+        Topic::Found if message.version.is_none() => {
+            // An answer names no version if the replica has none, or several.
+            let has_several = |key| {
+                let holdings = Holdings::of(trace, key);
+                let own = holdings
+                    .at(message.sent_ns)
+                    .filter(|it| it.node == message.from && it.hint_for.is_none());
+                own.count() > 1
+            };
+            match operation() {
+                Some(read) if !has_several(read.key) => pair(trace, read.key, None),
+                _ => "siblings".into(),
+            }
+        }
+        _ => carried(),
+    }
+}
+
+/// A short name for an operation: "x=3", "read x".
+pub fn operation_name(trace: &Trace, at: OpAt) -> String {
+    let op = trace.operation(at);
+    let key = short(trace.texts.get(op.key));
+    match op.kind {
+        OpKind::Get => format!("read {key}"),
+        OpKind::Put | OpKind::Cas => pair(trace, op.key, op.value),
+        OpKind::Delete => format!("delete {key}"),
+        OpKind::Increment => format!("{key}+1"),
+        OpKind::Insert => {
+            format!("insert {}", op.value.map_or_else(String::new, |value| short_key(trace.texts.get(value))))
+        }
+    }
+}
+
+/// The name of an operation as its client sent it: `t=NOW()`, and not the result.
+pub fn request_name(trace: &Trace, at: OpAt) -> String {
+    match trace.operation(at) {
+        write if write.kind == OpKind::Put => pair(trace, write.key, write.sent_value),
+        _ => operation_name(trace, at),
+    }
+}
+
+/// Formats a key and its value: "x=5", or "no x" if there is no value.
+pub fn pair(trace: &Trace, key: TextAt, value: Option<TextAt>) -> String {
+    let key = short(trace.texts.get(key));
+    match value {
+        Some(value) => format!("{key}={}", short_key(trace.texts.get(value))),
+        None => format!("no {key}"),
+    }
+}
+
+/// The label for a replica's response that carries an outdated version.
+pub fn old_copy(wording: &str) -> String {
+    format!("{wording} (old)")
+}
+
+/// The value that a read returned.
+fn read(trace: &Trace, op: &Operation) -> String {
+    op.result.map_or_else(|| "nothing".into(), |value| short_key(trace.texts.get(value)))
+}
+
+/// The writes that a message carries or confirms: "x=3", "6 writes".
+pub(super) fn carried(trace: &Trace, spans: &Spans, message: &Message) -> String {
+    if let Some(version) = message.version {
+        return self::version(trace, version);
+    }
+    if let Some(op) = message.op {
+        return operation_name(trace, op);
+    }
+    let [first, last] = message.positions;
+    if first > last || last == 0 {
+        return "nothing".into();
+    }
+    if first < last {
+        return several((last - first + 1) as u32, "write", "writes");
+    }
+    let op = spans.entry(message.partition, first, message.epoch);
+    op.map_or_else(|| format!("position {}", counted(first)), |op| operation_name(trace, op))
+}
+
+/// Formats a version: "x=5 v2". Versions are numbered separately for each key.
+pub fn version(trace: &Trace, at: VersionAt) -> String {
+    let version = trace.versions.get(at);
+    let (key, number) = (short(trace.texts.get(version.key)), trace.versions.number(at));
+    match version.value {
+        Some(value) => format!("{key}={} v{number}", short_key(trace.texts.get(value))),
+        None => format!("{key} deleted v{number}"),
+    }
+}
+
+/// The labels of the walls between lifelines: one for a full network split, and one for when only some links are down.
+pub const NETWORK_SPLIT: &str = "network split";
+pub const LINK_DOWN: &str = "link down";
+
+pub fn epoch(trace: &Trace, epoch: u64) -> String {
+    format!("{} {}", if trace.has_pipeline { "stamp" } else { "epoch" }, counted(epoch))
+}
+
+pub fn only_on(trace: &Trace, node: ActorAt) -> String {
+    format!("only on {}", actor(trace, node))
+}
+
+pub fn is_lost(op: &str) -> String {
+    format!("{op} is lost")
+}
+
+/// The label for an operation without a result: "no answer", or "unknown" after a timeout, because the write may still have taken
+/// effect.
+pub fn no_answer(op: &str, has_timed_out: bool) -> String {
+    format!("{op}: {}", if has_timed_out { "unknown" } else { "no answer" })
+}
+
+pub fn too_many(messages: u32) -> String {
+    format!("{} messages: too many to label", counted(messages.into()))
+}
+
+/// The client's request: "write x = 3".
+pub(super) fn request(trace: &Trace, op: &Operation) -> String {
+    let text = |at: Option<TextAt>| at.map_or("", |at| trace.texts.get(at));
+    let (key, value) = (trace.texts.get(op.key), text(op.value));
+    match op.kind {
+        OpKind::Get => format!("read {key}"),
+        OpKind::Put => format!("write {key} = {value}"),
+        OpKind::Delete => format!("delete {key}"),
+        OpKind::Cas => format!("write {key} = {value} if it is {}", text(op.expected)),
+        OpKind::Increment => format!("add 1 to {key}"),
+        OpKind::Insert => format!("insert {value}"),
+    }
+}
+
+/// An operation and its result in one line.
+pub fn operation(trace: &Trace, spans: &Spans, at: OpAt) -> String {
+    let op = trace.operation(at);
+    let sent = format!("{}: sent at {}", capital(&request(trace, op)), instant(op.start_ns));
+    let took = op.end_ns.map(|end_ns| span(end_ns.saturating_sub(op.start_ns)));
+    let end = match (op.outcome, took) {
+        (Outcome::Ok, Some(took)) if op.kind == OpKind::Get => {
+            format!("read {} after {took}", read(trace, op))
+        }
+        (Outcome::Ok, Some(took)) => format!("acknowledged after {took}"),
+        (Outcome::Fail, Some(took)) => format!("refused after {took}"),
+        (Outcome::Unknown, Some(took)) => format!("no answer after {took}"),
+        (_, None) => "no answer".into(),
+    };
+    let lost = spans.lost(u64::MAX).find(|(lost, _)| *lost == at);
+    let lost = lost.map_or_else(String::new, |(_, ns)| format!(", lost at {}", instant(ns)));
+    format!("{sent}, {end}{lost}")
+}

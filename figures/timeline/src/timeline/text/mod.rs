@@ -1,0 +1,58 @@
+//! Texts about simulated runs: replication modes, messages and events, a run's headline, and the explanation of its outcome.
+
+mod aftermath;
+mod catch_up;
+mod chart;
+mod event;
+mod guarantee;
+mod headline;
+mod label;
+mod latency;
+mod members;
+mod message;
+mod mode;
+mod nodes;
+mod outage;
+mod page;
+mod pipeline;
+mod quorum;
+mod quorum_mode;
+mod story;
+mod tables;
+#[cfg(test)]
+mod tests;
+mod verb;
+mod violation;
+mod why;
+
+pub use chart::{
+    EXPOSURE, LAG, LATENCY, READ_LATENCY, TIME_OF_A_WRITE, TIME_OF_THE_RUN, formula, most_exposed, most_lag,
+    quantiles, with_failures,
+};
+pub use event::{event, mark};
+pub use guarantee::{broken, rule};
+pub use headline::{headline, headline_mode};
+pub use label::pair;
+pub use label::{
+    LINK_DOWN, NETWORK_SPLIT, actor, data_centre, epoch, is_lost, label, no_answer, node_state, old_copy,
+    only_on, operation, operation_name, request_name, too_many, version,
+};
+pub use members::changed_members;
+pub use message::{Note, message, note};
+pub use mode::{Fact, facts, lane_facts, mode, titles};
+pub use nodes::nodes;
+pub use page::{
+    FIGURE, HINT, IN_ALL_MODES, NO_SCRIPT, OVERLAP_OFF, PROOF, TOO_FEW, clear, go_to, gone, happens_at,
+    line_label, modelled, nodes_at, overwritten_note, real_time_note, summary, tally,
+};
+pub use quorum::{answering_replicas, stale_copy};
+pub use quorum::{in_data_centre, is_timeout, too_few};
+pub use story::{description, title};
+pub use tables::{events, events_exact, modes, modes_exact};
+pub use verb::{ends, is_client_request, verb};
+pub use violation::is_cut_at_end;
+pub use why::why;
+
+pub use crate::text::{PACE, Unit, cannot, instant, position_in_run, sentences, short_instant, span};
+
+use headline::Story;

@@ -1,0 +1,248 @@
+//! The "Timeline" view: its entry in the menu, its controls, texts and tables.
+
+use super::{
+    Lane, Options, View as Window, charts,
+    player::{Playback, suggestions},
+    stacked, text,
+};
+use crate::{
+    Shared,
+    picture::Element,
+    quorums,
+    text::{in_words_of, words},
+    view::{
+        BarItem, ControlGroup, DataTable, Entry, Group, Headline, Model, Obstacle, Results, Section, View,
+    },
+};
+use quorate_model::{
+    real_systems::alike,
+    results::Run,
+    scenario::{Focus, Pane, Replication, Scenario},
+    trace::mermaid,
+};
+
+pub static ENTRY: Entry = Entry {
+    pane: Pane::Time,
+    title: "Timeline",
+    group: Group::Replication,
+    example: "v=1&s=crash-modes",
+    about: "Who told whom what, and when",
+    has_player: true,
+    is_tall: true,
+    check,
+};
+
+/// The view for widgets, without the texts and controls that only the page shows.
+pub static IN_WIDGETS: View = View { announcement: VIEW.announcement, key_figure: lag_figure, ..VIEW.bare() };
+
+pub static VIEW: View = View {
+    entry: &ENTRY,
+    add_results: |results| {
+        let playback = Playback::new(&results.run).and_then(Result::ok).map(Shared::new);
+        results.with(playback)
+    },
+    controls,
+    bar: |_| ["do"].map(|key| BarItem::Setting(key.into())).into(),
+    headline: |results| match results.get::<Playback>() {
+        Some(playback) => {
+            let Headline { title, second } = text::headline(playback, results.at_ns);
+            let [title, second] = [title, second].map(|text| in_system_terms(playback, &text));
+            Headline { title, second }
+        }
+        None => Headline { title: String::new(), second: String::new() },
+    },
+    why,
+    suggestions: |results| {
+        results.get::<Playback>().map_or_else(Vec::new, |playback| suggestions(playback, results.at_ns))
+    },
+    announcement: |results| match results.get::<Playback>() {
+        Some(playback) if results.at_ns < playback.until_ns() => {
+            in_system_terms(playback, playback.announcement_at(results.at_ns))
+        }
+        _ => (VIEW.headline)(results).title,
+    },
+    key_figure: |results, width| {
+        let playback = results.get::<Playback>()?;
+        if needs_latency_chart(playback) {
+            Some(charts::latency_chart(playback, width))
+        } else {
+            lag_figure(results, width)
+        }
+    },
+    sections: |results, width| {
+        let Some(playback) = results.get::<Playback>() else { return Vec::new() };
+        let latency = (!needs_latency_chart(playback)).then(|| charts::latency_chart(playback, width));
+        let charts = latency.into_iter().chain(charts::other_charts(playback, width));
+        charts.map(|chart| Section { is_folded: true, ..chart }).collect()
+    },
+    model: |results| results.get::<Playback>().map_or_else(Model::default, model),
+    tables,
+    width: 1_216.0,
+    picture,
+};
+
+fn check(run: &Run) -> Result<(), Obstacle> {
+    let refuse = |reason: &str| Err(Obstacle { reason: reason.into(), fix: None });
+    match run.scenario().experiment().replication() {
+        Replication::Single => {
+            return refuse("This cluster has one copy of the data, so there is nothing to replicate.");
+        }
+        Replication::Multi => return refuse("Several leaders have a view of their own."),
+        Replication::Raft => return refuse("Raft has a view of its own: Elections."),
+        Replication::Leader | Replication::Leaderless => {}
+    }
+    match run.simulations().map(|simulations| simulations.all()) {
+        Some(Err(why)) => {
+            let fix = quorums::check(run.scenario()).err().and_then(|obstacle| obstacle.fix);
+            Err(Obstacle { reason: text::cannot(why), fix })
+        }
+        _ => Ok(()),
+    }
+}
+
+/// The settings for leader-based replication, most important first.
+const WITH_LEADER: &[&str] = &[
+    "ack", "giveup", "each", "drop", "minrep", "lag", "elr", "hide", "reads", "concern", "causal", "detect",
+    "judge", "fence", "elect", "rejoin", "log", "store", "flush", "early", "ship", "beat", "answer", "once",
+    "order", "closed", "pipe", "replace",
+];
+const LEADERLESS: &[&str] = &[
+    "w", "r", "wl", "rl", "conflict", "stamp", "repair", "sloppy", "share", "pw", "pr", "ask", "spec",
+    "coord", "hint", "chint", "grace", "sweep", "gossip", "hangup", "wait", "rwait", "fsync", "sync",
+];
+
+fn controls(scenario: &Scenario) -> Vec<ControlGroup> {
+    let is_leaderless = scenario.experiment().replication() == Replication::Leaderless;
+    let rules = if is_leaderless { LEADERLESS } else { WITH_LEADER };
+    let mode = |(number, (title, _)): (usize, (String, String))| {
+        // If the mode models a real system, show that system's settings instead of the generic ones.
+        let has_system = scenario.modes().get(number - 1).is_some_and(|mode| mode.system.is_some());
+        let generic = rules.iter().filter(|_| !has_system).map(|key| format!("{key}{number}"));
+        ControlGroup { title, keys: [format!("sys{number}")].into_iter().chain(generic).collect() }
+    };
+    let has_in_sync = scenario.modes().iter().any(|mode| mode.leader.in_sync_lag_ns().is_some());
+    let replication: &[&str] = if has_in_sync && !is_leaderless {
+        &["repl", "modes", "model", "isr"]
+    } else {
+        &["repl", "modes", "model"]
+    };
+    let shared_groups = [
+        ControlGroup::new("Events", &["do", "until"]),
+        ControlGroup::new("Replication", replication),
+        ControlGroup::new("Network and disks", &["link", "disk", "apply", "seed"]),
+    ];
+    shared_groups.into_iter().chain((1..).zip(text::titles(scenario)).map(mode)).collect()
+}
+
+/// Rewords a text in the terms of the system that the reader chose.
+fn in_system_terms(playback: &Playback, text: &str) -> String {
+    in_words_of(words(playback.run().scenario()), text)
+}
+
+/// True if the example is about latency, and its run is so long that the diagram is too coarse to compare the modes.
+fn needs_latency_chart(playback: &Playback) -> bool {
+    playback.focus() == Some(Focus::Latency) && playback.first_zoom() > 0
+}
+
+fn lag_figure(results: &Results, width: f64) -> Option<Section> {
+    let playback = results.get::<Playback>()?;
+    (playback.focus() == Some(Focus::Lag)).then(|| charts::lag_chart(playback, results.at_ns, width))?
+}
+
+/// Draws the sequence diagram. A narrow picture stacks the modes vertically, and has no space for the legend.
+fn picture(results: &Results, width: f64) -> Option<Element> {
+    let playback = results.get::<Playback>()?;
+    let is_narrow = width < 700.0;
+    let height = if is_narrow { playback.height(260..=480) } else { 480.0 };
+    let (from_ns, to_ns) = playback.window(results.at_ns, playback.first_zoom());
+    let window = Window { from_ns, to_ns, height };
+    let options = Options { now_ns: Some(results.at_ns), has_legend: !is_narrow, ..Options::default() };
+    let lanes = lanes(results);
+    Some(stacked(&lanes, if is_narrow { 1 } else { lanes.len() }, window, options, width))
+}
+
+fn lanes(results: &Results) -> Vec<Lane<'_>> {
+    results.get::<Playback>().map_or_else(Vec::new, Playback::lanes)
+}
+
+/// Explains each mode's outcome, skipping modes with nothing to explain. A single mode needs no title.
+fn why(results: &Results) -> Vec<String> {
+    let Some(playback) = results.get::<Playback>() else { return Vec::new() };
+    let modes = 0..playback.mode_count();
+    let why = modes.map(|mode| {
+        (
+            playback.title(mode).0,
+            in_system_terms(playback, &text::why(playback, mode, results.at_ns).join(" ")),
+        )
+    });
+    let why: Vec<_> = why.filter(|(_, why)| !why.is_empty()).collect();
+    let is_one = playback.mode_count() == 1;
+    why.into_iter().map(|(title, why)| if is_one { why } else { format!("{title}: {why}") }).collect()
+}
+
+/// Describes the real system that each mode models. If the reader chose none, lists systems whose behaviour matches the mode's
+/// rules.
+fn model(playback: &Playback) -> Model {
+    /// The maximum number of systems listed per mode.
+    const LISTED: usize = 3;
+    let scenario = playback.run().scenario();
+    let mut model = Model::new(in_system_terms(playback, text::modelled(scenario)));
+    for (number, simulation) in playback.simulations().iter().enumerate() {
+        let mode = simulation.mode();
+        let systems = match &mode.system {
+            Some(chosen) => vec![chosen.clone()],
+            None => alike(scenario, mode).take(LISTED).collect(),
+        };
+        for chosen in systems {
+            let changes: Vec<String> =
+                chosen.changes().map(|(name, value)| format!("{name} = {value}")).collect();
+            let settings =
+                if changes.is_empty() { "the default settings".into() } else { changes.join(", ") };
+            let title = playback.title(number).0;
+            let version = if mode.system.is_some() {
+                format!("With {settings}. Chosen for “{title}”.")
+            } else {
+                format!(
+                    "With {settings}. It waits for the same replicas as “{title}”, but its repairs and timeouts can differ from this run."
+                )
+            };
+            let system = chosen.system();
+            let sources: Vec<&str> = system.manual().sources.iter().map(|source| source.title).collect();
+            model = model.with_system([
+                &chosen.title(),
+                &version,
+                &system.manual().simulated.replace('`', ""),
+                &system.manual().left_out.replace('`', ""),
+                &sources.join("; "),
+            ]);
+        }
+    }
+    model
+}
+
+fn tables(results: &Results) -> Vec<DataTable> {
+    /// The maximum number of rows shown per table.
+    const SHOWN: usize = 200;
+    let (lanes, at_ns) = (lanes(results), results.at_ns);
+    let modes = text::modes(&lanes, at_ns);
+    let modes = DataTable::new("Comparison", modes, lanes.len(), "quorate-modes.csv", results, |results| {
+        text::modes_exact(&self::lanes(results), results.at_ns).csv()
+    });
+    let events = lanes.iter().enumerate().map(|(mode, lane)| {
+        let title = format!("{}: all events", lane.title);
+        let shown = text::events(results.run.scenario(), lane, at_ns, SHOWN);
+        let count = lane.trace.events_until(at_ns);
+        let table = DataTable::new(title, shown, count, "quorate-events.csv", results, move |results| {
+            let lanes = self::lanes(results);
+            lanes
+                .get(mode)
+                .map_or_else(String::new, |lane| text::events_exact(results.run.scenario(), lane).csv())
+        });
+        let playback = results.shared::<Playback>();
+        table.with_notation("Mermaid", move || {
+            let trace = playback.as_ref().and_then(|playback| playback.trace(mode));
+            trace.map_or_else(String::new, mermaid)
+        })
+    });
+    [modes].into_iter().chain(events).collect()
+}

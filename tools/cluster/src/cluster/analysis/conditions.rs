@@ -1,0 +1,149 @@
+//! Assumptions that the pasted output can't confirm. Every tab states them next to its headline.
+
+use crate::cluster::words::Words;
+use quorate_cluster::own_cluster::{Cluster, Database, Dataset, Omission, Rules};
+
+const LOSSY_FAILOVER: &str = "A failover can lose the last acknowledged writes.";
+const LONE_LEADER: &str = " With `min.insync.replicas=1`, a leader whose followers lag confirms records alone, and its failure can lose them.";
+
+/// The conditions for surviving the failure of this many nodes.
+pub(in crate::cluster) fn unseen(cluster: &Cluster, rules: &Rules, failed: usize) -> String {
+    match cluster.database {
+        Database::Kafka => {
+            let is_assumed = cluster.datasets.iter().any(|topic| topic.min_in_sync.is_none());
+            let assumed = is_assumed.then(|| {
+                let count = rules.min_in_sync;
+                format!(" This assumes `min.insync.replicas={count}` where the output doesn't show it.")
+            });
+            let may_confirm_alone = |topic: &Dataset| {
+                topic.min_in_sync.unwrap_or(rules.min_in_sync) == 1
+                    && topic.partitions.iter().any(|it| it.replicas.len() > 1)
+            };
+            let loss = if cluster.datasets.iter().any(may_confirm_alone) { LONE_LEADER } else { "" };
+            voters(cluster, "controllers", failed) + &assumed.unwrap_or_default() + loss
+        }
+        Database::Elasticsearch => voters(cluster, "master-eligible nodes", failed),
+        Database::MongoDb => "A majority of the config servers must survive too. \
+             `sh.status()` doesn't mark arbiters, or show which members are down. Check `rs.status()` of each shard."
+            .into(),
+        Database::Couchbase if failed > 1 => {
+            format!("Auto-failover must allow {failed} nodes. Its default is 1. {LOSSY_FAILOVER}")
+        }
+        Database::Couchbase => format!(
+            "Auto-failover must be on, and its count reset after an earlier failover. {LOSSY_FAILOVER}"
+        ),
+        Database::Redis => LOSSY_FAILOVER.into(),
+        _ => String::new(),
+    }
+}
+
+/// A clause for a headline with good news, or nothing.
+pub(in crate::cluster) const fn unless(cluster: &Cluster) -> &'static str {
+    match (cluster.database, cluster.omission) {
+        // The output may list an arbiter like any other member. It votes, but can't acknowledge a write.
+        (Database::MongoDb, _) => ", unless a shard has an arbiter",
+        (_, Some(Omission::SearchReplicas)) => ", unless you lose a search replica",
+        (_, Some(Omission::UnreachableNodes)) => ", if the output is right",
+        (_, Some(Omission::EarlierStates)) => ", if the last output is right",
+        (_, Some(Omission::Observers | Omission::EligibleReplicas | Omission::Snapshots) | None) => "",
+    }
+}
+
+pub(in crate::cluster) const fn omission(cluster: &Cluster) -> &'static str {
+    match cluster.omission {
+        Some(Omission::SearchReplicas) => {
+            "We left out search replicas. By default, searches need one of them for each shard."
+        }
+        Some(Omission::UnreachableNodes) => {
+            "This output can list dead nodes as online, and hides `nofailover`. Paste `cluster nodes` to be sure."
+        }
+        Some(Omission::Observers) => {
+            "We left out observers. With `observerPromotionPolicy`, one can replace a failed replica, and writes go on."
+        }
+        Some(Omission::EligibleReplicas) => {
+            "We don't count the replicas under `Elr`. If one is running, it can take over, and reads go on."
+        }
+        Some(Omission::Snapshots) => {
+            "Frozen shards need no replicas: another frozen node can recover them from their snapshot."
+        }
+        Some(Omission::EarlierStates) => {
+            "Your outputs disagree on which nodes are down, and we used the last one. If they are from the same moment, check the network."
+        }
+        None => "",
+    }
+}
+
+/// Warns that a majority of voters must survive too. In a small cluster, the data nodes are often the only voters.
+fn voters(cluster: &Cluster, role: &str, failed: usize) -> String {
+    let down = failed + cluster.nodes.iter().filter(|node| !node.state.is_running()).count();
+    if 2 * down < cluster.nodes.len() {
+        return format!("A majority of the {role} must survive too.");
+    }
+    let nodes = Words::of(cluster.database).node.count(cluster.nodes.len());
+    format!(
+        "If these {nodes} are also your only {role}, losing {down} can stop all writes: no majority is left."
+    )
+}
+
+/// True if the answers rest on a guessed replication factor. They never do if the keyspaces were pasted.
+pub(in crate::cluster) fn guesses_replication(cluster: &Cluster) -> bool {
+    cluster.guesses.replication_factors && cluster.own_keyspaces().next().is_none()
+}
+
+/// Describes the guesses and missing facts that affect every answer.
+pub(in crate::cluster) fn guesses(cluster: &Cluster) -> String {
+    let guessed = match (cluster.guesses.racks, guesses_replication(cluster)) {
+        _ if cluster.ignores_racks && cluster.own_keyspaces().next().is_some() => {
+            "`SimpleStrategy` ignores racks."
+        }
+        _ if cluster.ignores_racks => {
+            "The nodes' shares show that replicas ignore racks. This keyspace probably uses `SimpleStrategy`."
+        }
+        (true, true) => "The racks and the replication factor are guesses.",
+        (true, false) => "The racks are guessed from the names.",
+        (false, true) => "The output doesn't show the replication factor, so it is a guess.",
+        (false, false) => "",
+    };
+    let racks = match cluster.nodes.iter().filter(|node| node.rack.is_none()).count() {
+        count if count == 0 || count == cluster.nodes.len() => String::new(),
+        count => {
+            let nodes = Words::of(cluster.database).node.count(count);
+            format!("The rack of {nodes} is unknown, so a rack failure may stop more.")
+        }
+    };
+    sentences([guessed, &racks, omission(cluster)])
+}
+
+/// Warns about topics with fewer replicas than `min.insync.replicas`. The verdicts follow recent Kafka brokers, which cap that
+/// setting at the number of replicas.
+pub(in crate::cluster) fn too_few_replicas(cluster: &Cluster, rules: &Rules) -> String {
+    let has_too_few = |topic: &&Dataset| {
+        let needed = topic.min_in_sync.unwrap_or(rules.min_in_sync) as usize;
+        topic.partitions.iter().any(|partition| partition.replicas.len() < needed)
+    };
+    let mut topics =
+        cluster.datasets.iter().filter(|_| cluster.database == Database::Kafka).filter(has_too_few);
+    let subject = match (topics.next(), topics.count()) {
+        (None, _) => return String::new(),
+        (Some(topic), 0) => format!("Topic {} has", topic.name),
+        (Some(_), more) => format!("{} topics have", more + 1),
+    };
+    format!(
+        "{subject} fewer replicas than `min.insync.replicas`, so brokers before 3.7 refuse writes there with `acks=all`."
+    )
+}
+
+/// Joins the sentences that are not empty.
+pub(in crate::cluster) fn sentences<const N: usize>(all: [&str; N]) -> String {
+    all.into_iter().filter(|sentence| !sentence.is_empty()).collect::<Vec<_>>().join(" ")
+}
+
+/// Limits a sentence about an assumed `min.insync.replicas` to the topics that it applies to: " for clicks". Empty if that is all of them.
+pub(super) fn topics_without_minimum(cluster: &Cluster) -> String {
+    let topics: Vec<_> = cluster.datasets.iter().filter(|topic| topic.min_in_sync.is_none()).collect();
+    match topics[..] {
+        _ if topics.len() == cluster.datasets.len() => String::new(),
+        [only] => format!(" for {}", crate::text::short(&only.name)),
+        _ => " for topics that don't show it".into(),
+    }
+}

@@ -1,0 +1,168 @@
+//! The screens before there is a cluster: the box to paste into, and the choice between several clusters.
+
+use super::{SYSTEMS, System, brief, heading};
+use crate::{
+    picture::{Element, Paint},
+    text::list,
+    tool::{
+        paste::{paste_box, promise, samples, top},
+        tags::{button, tag},
+    },
+};
+use quorate_cluster::own_cluster::read::{Reading, Recognised};
+use quorate_model::util::{OrderBy, shortened};
+
+/// Why no cluster could be read from the last paste, file or link.
+pub(in crate::cluster) struct Refusal {
+    title: &'static str,
+    detail: String,
+    nearest: Vec<&'static System>,
+}
+
+impl Refusal {
+    pub(in crate::cluster) fn cannot_open(reason: &dyn ToString) -> Self {
+        Refusal { title: "This cluster can't be opened", detail: reason.to_string(), nearest: Vec::new() }
+    }
+
+    pub(in crate::cluster) fn unrecognised(text: &str, reading: &Reading) -> Self {
+        if let Some(problem) = reading.problems.iter().find(|problem| problem.is_about_keyspace()) {
+            let detail = format!("{} {}", problem.message, problem.hint);
+            return Refusal { title: "We can't judge this keyspace", detail, nearest: Vec::new() };
+        }
+        let start = text[..text.floor_char_boundary(20_000)].to_ascii_lowercase();
+        let mut nearest: Vec<&System> = SYSTEMS.iter().collect();
+        nearest.order_by_key(|system| {
+            std::cmp::Reverse(system.clues.iter().filter(|clue| start.contains(**clue)).count())
+        });
+        nearest.truncate(3);
+        let (title, detail) =
+            match reading.problems.first().filter(|problem| problem.message.starts_with("Line")) {
+                Some(problem) => {
+                    ("No node could be read from this text", format!("{} {}", problem.message, problem.hint))
+                }
+                None => (
+                    "This doesn't look like output we know",
+                    "Is it one of these? Compare it with the samples.".into(),
+                ),
+            };
+        Refusal { title, detail, nearest }
+    }
+}
+
+pub(in crate::cluster) fn paste_screen(refusal: Option<&Refusal>, has_cluster: bool) -> Vec<Element> {
+    let (title, detail) = match refusal {
+        Some(refusal) => (refusal.title, refusal.detail.as_str()),
+        None => (
+            "Check your own cluster",
+            "Paste what your database prints. See which failures would hurt, then plan the change.",
+        ),
+    };
+    let back = has_cluster.then(|| button("input", "", "Back to your cluster"));
+    let nearest = refusal.map_or(&[][..], |refusal| &refusal.nearest);
+    let side = if nearest.is_empty() { commands() } else { comparison(nearest) };
+    let field = paste_box("Output of your cluster", "Paste the output here", SYSTEMS[0].id);
+    let names =
+        SYSTEMS.iter().map(|system| (system.id, system.name.split([',', ' ']).next().unwrap_or_default()));
+    let link = Element::new("a").with("href", "../play/#v=1&s=your-racks");
+    let by_hand = Element::new("p")
+        .with_text("No output at hand? ")
+        .child(link.with_text("Enter your nodes and racks"));
+    let ways = Element::new("div").children([field, promise(), samples(names), by_hand]);
+    let columns = tag("div", "wrap intake").child(ways);
+    vec![top(title.into(), detail, back), columns.child(side), preview()]
+}
+
+fn icon(view_box: &'static str) -> Element {
+    Element::new("svg").with("viewBox", view_box).with("aria-hidden", "true")
+}
+
+fn command(system: &System) -> Element {
+    // Prevent a line break between the two dashes of a command-line option.
+    let unbroken =
+        |code: Element, word: &str| code.child(Element::new("span").with_text(word)).with_text(" ");
+    let text = Element::new("div")
+        .child(Element::new("b").with_text(system.name))
+        .child(system.command.split(' ').fold(Element::new("code"), unbroken));
+    let copy = button("copy-text", system.command, "Copy")
+        .with("aria-label", format!("Copy the command for {}", system.name));
+    Element::new("li").child(text).child(copy)
+}
+
+fn commands() -> Element {
+    Element::new("div")
+        .child(heading("Commands that print it"))
+        .child(tag("ul", "commands").children(SYSTEMS.iter().map(command)))
+        .child(tag("p", "hint").with_text("None of them changes anything in your cluster."))
+}
+
+fn comparison(nearest: &[&System]) -> Element {
+    let with_sample = |system: &&System| {
+        let lines = system
+            .sample
+            .lines()
+            .take(5)
+            .map(|line| Element::new("code").with_text(line.replace('\t', "  ")));
+        command(system).child(tag("div", "excerpt").children(lines))
+    };
+    Element::new("div")
+        .child(heading("The nearest formats"))
+        .child(tag("ul", "commands").children(nearest.iter().map(with_sample)))
+        .child(tag("p", "hint").child(button("restart", "", "Show all commands")))
+}
+
+fn preview() -> Element {
+    let outline = |data: &str, paint| Element::path(data.into(), Paint::None).with("stroke", paint);
+    let racks = |leaders: &str| {
+        let cells: Vec<String> =
+            (0..9).map(|at| format!("M{} {}h34v17h-34z", 16 + at / 3 * 51, 17 + at % 3 * 22)).collect();
+        icon("0 0 168 96")
+            .child(outline("M10 10h46v76H10zM61 10h46v76H61zM112 10h46v76h-46z", Paint::Edge))
+            .child(outline(&cells.concat(), Paint::Lead))
+            .child(Element::path(leaders.into(), Paint::Lead))
+    };
+    let failure = racks("M67 17h34v17H67zM118 39h34v17h-34z")
+        .child(Element::path("M12 12h42v72H12z".into(), Paint::Paper))
+        .child(outline("M22 37l22 22m0-22L22 59", Paint::Bad));
+    let plan = icon("0 0 168 96")
+        .child(Element::path("M10 20h92v18H10zM102 56h56v18h-56z".into(), Paint::Lead))
+        .child(Element::path("M30 74l72-18v18z".into(), Paint::Line))
+        .child(outline("M102 20h40v18h-40M102 8v80", Paint::Ink));
+    let items = [
+        (failure, "What stops when a node or a rack fails"),
+        (
+            racks("M16 17h34v17H16zM67 39h34v17H67zM118 61h34v17h-34z"),
+            "Copies that share a rack, and full nodes",
+        ),
+        (plan, "A plan to add or remove nodes, in GB and minutes"),
+    ];
+    let item = |(picture, text): (Element, &str)| {
+        Element::new("li").child(picture).child(Element::new("b").with_text(text))
+    };
+    tag("section", "preview").child(
+        tag("div", "wrap")
+            .child(heading("What you will see"))
+            .child(Element::new("ul").children(items.map(item))),
+    )
+}
+
+pub(in crate::cluster) fn choice(clusters: &[Recognised]) -> Vec<Element> {
+    let option = |(index, found): (usize, &Recognised)| {
+        let mut names: Vec<String> =
+            found.cluster.nodes.iter().take(3).map(|node| shortened(&node.name)).collect();
+        names.extend((found.cluster.nodes.len() > 3).then(|| "others".into()));
+        let choose = button("cluster", &index.to_string(), "")
+            .child(Element::new("b").with_text(brief(&found.cluster)))
+            .child(tag("span", "soft").with_text(format!("Nodes: {}", list(&names))));
+        Element::new("li").child(choose)
+    };
+    let count = if clusters.len() == 2 { "two".into() } else { clusters.len().to_string() };
+    let restart = button("restart", "", "Paste something else");
+    vec![
+        top(
+            format!("These are {count} clusters. Which one?"),
+            "You can look at the others later.",
+            [restart],
+        ),
+        tag("ul", "wrap cluster-choice").children(clusters.iter().enumerate().map(option)),
+    ]
+}

@@ -1,0 +1,14 @@
+//! The tool "Check your own cluster". `input` turns pasted output into a cluster. [`today`], [`plan`] and [`review`] are its three
+//! tabs. The computations are in [`quorate_cluster::own_cluster`].
+
+mod analysis;
+mod input;
+mod page;
+pub mod plan;
+pub mod review;
+mod sharing;
+mod tabs;
+pub mod today;
+pub mod words;
+
+pub use page::Page;

@@ -1,0 +1,348 @@
+use super::{
+    analysis::conditions,
+    input::{Draft, Refusal, System, brief, choice, paste_screen},
+    sharing::{self, Sharing},
+    tabs::{Tab, Tabs},
+};
+use crate::{
+    picture::Element,
+    tool::{
+        Command, Tool,
+        tags::{button, prose, tag},
+    },
+};
+use quorate_cluster::own_cluster::{
+    Cluster,
+    read::{Reading, add_keyspaces, read},
+    saved,
+};
+
+const HEADLINE: Command = Command::Focus("h1");
+
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+enum Screen {
+    #[default]
+    Paste,
+    Choice,
+    Questions,
+    Results(Tab),
+}
+
+#[derive(Default)]
+pub struct Page {
+    screen: Screen,
+    /// All text that was pasted for this cluster. It is never included in the address.
+    text: String,
+    /// The result of parsing the text. It keeps its clusters only if there are several.
+    reading: Reading,
+    refusal: Option<Refusal>,
+    draft: Option<Draft>,
+    /// The address field that the cluster was loaded from. Cleared when the reader changes the cluster.
+    origin: Option<String>,
+    /// `None` until the results are first shown.
+    tabs: Option<Tabs>,
+    sharing: Sharing,
+    today: String,
+}
+
+impl Page {
+    pub fn cluster(&self) -> Option<&Cluster> {
+        self.draft.as_ref().map(|draft| &draft.cluster)
+    }
+
+    fn show(&mut self, screen: Screen) {
+        self.sharing = Sharing::Closed;
+        self.screen = match (screen, &self.draft) {
+            (Screen::Choice, _) if self.reading.clusters.len() > 1 => screen,
+            (Screen::Choice, _) | (_, None) => Screen::Paste,
+            (Screen::Results(tab), Some(draft)) => {
+                self.tabs.get_or_insert_with(|| Tabs::new(&draft.cluster)).open(
+                    tab,
+                    &draft.cluster,
+                    &self.today,
+                );
+                screen
+            }
+            _ => screen,
+        };
+    }
+
+    fn set_draft(&mut self, draft: Draft) {
+        (self.draft, self.tabs, self.origin, self.refusal) = (Some(draft), None, None, None);
+        self.show(Screen::Questions);
+    }
+
+    fn outdate_results(&mut self) {
+        self.origin = None;
+        if let Some(tabs) = &mut self.tabs {
+            tabs.is_stale = true;
+        }
+    }
+
+    fn refuse(&mut self, refusal: Refusal) {
+        self.refusal = Some(refusal);
+        self.show(Screen::Paste);
+    }
+
+    fn open(&mut self, saved: Result<Cluster, saved::OpenError>) {
+        match saved {
+            Ok(cluster) => {
+                (self.text, self.reading) = Default::default();
+                self.set_draft(Draft::opened(cluster));
+                self.show(Screen::Results(Tab::Today));
+            }
+            Err(error) => self.refuse(Refusal::cannot_open(&error)),
+        }
+    }
+
+    fn paste(&mut self, text: &str) {
+        if saved::is_file(text) {
+            return self.open(saved::from_file(text));
+        }
+        let reading = read(text);
+        let current = self.draft.as_mut().filter(|_| match self.screen {
+            Screen::Questions => true,
+            // A newer output replaces the cluster, because nodes may have left.
+            Screen::Results(_) => reading.clusters.is_empty(),
+            Screen::Paste | Screen::Choice => false,
+        });
+        match (current, &reading.clusters[..]) {
+            (Some(draft), []) => {
+                let reply = draft.add_list(text);
+                let next = if reply.is_ok() { self.screen } else { Screen::Questions };
+                draft.tell(reply);
+                self.outdate_results();
+                self.show(next);
+            }
+            (Some(draft), [found])
+                if !draft.is_sample && !self.text.is_empty() && overlap(&draft.cluster, &found.cluster) =>
+            {
+                self.append(text);
+            }
+            (None, []) => self.refuse(Refusal::unrecognised(text, &reading)),
+            _ => {
+                self.start(text.into(), reading);
+                self.skip_questions();
+            }
+        }
+    }
+
+    /// Goes straight to the results, since they state their own assumptions. Stays on the questions if some lines couldn't be
+    /// parsed, because the reader must see those.
+    fn skip_questions(&mut self) {
+        if self.screen == Screen::Questions && self.reading.problems.is_empty() {
+            self.show(Screen::Results(Tab::Today));
+        }
+    }
+
+    fn start(&mut self, text: String, reading: Reading) {
+        (self.text, self.reading) = (text, reading);
+        if self.reading.clusters.len() > 1 {
+            (self.draft, self.tabs, self.origin, self.refusal) = (None, None, None, None);
+            self.show(Screen::Choice);
+        } else if let Some(found) = self.reading.clusters.pop() {
+            self.set_draft(Draft::pasted(found.cluster, &self.text, &self.reading));
+        }
+    }
+
+    /// Appends more output to the earlier text and parses it again, keeping the reader's answers.
+    fn append(&mut self, more: &str) {
+        let (earlier, tabs) = (self.draft.take(), self.tabs.take());
+        let text = format!("{}\n$ # the next paste\n{more}", self.text.trim_end_matches('\n'));
+        let reading = read(&text);
+        self.start(text, reading);
+        if let Some((draft, earlier)) = self.draft.as_mut().zip(earlier) {
+            draft.cluster.keep_answers(&earlier.cluster);
+            add_keyspaces(&mut draft.cluster, more);
+            draft.tell(Ok("Added to your earlier paste.".into()));
+            self.tabs = tabs.filter(|_| keeps_indices(&earlier.cluster, &draft.cluster));
+            self.outdate_results();
+        }
+    }
+
+    fn try_sample(&mut self, id: &str) {
+        let Some(system) = System::named(id) else { return };
+        self.start(system.sample.into(), read(system.sample));
+        if let Some(draft) = &mut self.draft {
+            for (control, value) in system.answers {
+                draft.answer(control, value);
+            }
+            draft.forget_reply();
+            draft.is_sample = true;
+        }
+        self.origin = Some(format!("sample={id}"));
+    }
+
+    fn choose_cluster(&mut self, index: &str) {
+        if let Some(found) = index.parse().ok().and_then(|index: usize| self.reading.clusters.get(index)) {
+            self.set_draft(Draft::pasted(found.cluster.clone(), &self.text, &self.reading));
+            self.skip_questions();
+        }
+    }
+
+    /// Handles the controls that need a cluster.
+    fn use_with_cluster(&mut self, name: &str, value: &str) -> Option<Command> {
+        let place = self.place();
+        let draft = self.draft.as_mut()?;
+        match (name, self.screen) {
+            ("share", _) => Some(self.sharing.choose(&draft.cluster, value, &place)),
+            ("save", _) => {
+                self.sharing = Sharing::Closed;
+                Some(sharing::save(&draft.cluster, value))
+            }
+            (_, Screen::Results(tab)) => self.tabs.as_mut()?.use_control(tab, &draft.cluster, name, value),
+            _ => {
+                if draft.answer(name, value) {
+                    self.outdate_results();
+                }
+                matches!(name, "no-racks" | "confirm-factors")
+                    .then_some(Command::Focus(".questions .primary"))
+            }
+        }
+    }
+
+    fn place(&self) -> String {
+        match self.screen {
+            Screen::Paste => String::new(),
+            Screen::Choice => "step=choose".into(),
+            Screen::Questions => "step=check".into(),
+            Screen::Results(tab) => format!("tab={}", tab.id()),
+        }
+    }
+
+    fn results(&self, tab: Tab, tabs: &Tabs, draft: &Draft) -> Vec<Element> {
+        let cluster = &draft.cluster;
+        let switch = Tab::ALL.map(|it| {
+            button("tab", it.id(), it.title()).with("aria-pressed", if it == tab { "true" } else { "false" })
+        });
+        let end = tag("div", "buttons cluster-actions")
+            .child(tag("span", "soft").with_text(brief(cluster)))
+            .child(button("input", "", "Change the input"))
+            .child(button("share", "ask", "Copy link").with("data-key", "s"));
+        let bar = tag("div", "wrap")
+            .child(
+                tag("div", "cluster-tabs").with("role", "group").with("aria-label", "View").children(switch),
+            )
+            .children(tabs.bar(tab, cluster))
+            .child(end);
+        let frame = [tag("div", "tool").child(bar), self.sharing.element(), caveats(tab, draft)];
+        let folds = sharing::folds(cluster, tabs.playground.as_deref());
+        frame.into_iter().chain(tabs.elements(tab, cluster)).chain([folds]).collect()
+    }
+}
+
+fn overlap(old: &Cluster, new: &Cluster) -> bool {
+    old.database == new.database
+        && new.nodes.iter().any(|node| old.nodes.iter().any(|known| known.name == node.name))
+}
+
+/// True if nodes and datasets have the same indices in both clusters. The reader's choices refer to them by index.
+fn keeps_indices(old: &Cluster, new: &Cluster) -> bool {
+    old.nodes.iter().map(|node| &node.name).eq(new.nodes.iter().map(|node| &node.name))
+        && old.datasets.iter().zip(&new.datasets).all(|(old, new)| old.name == new.name)
+}
+
+/// The caveats that apply to every answer. Guesses are listed only on the plan tab, because the other tabs mention them already.
+fn caveats(tab: Tab, draft: &Draft) -> Element {
+    let cluster = &draft.cluster;
+    let caveats = [
+        (draft.is_sample, "This sample is invented."),
+        (cluster.guesses.layout, "The output had gaps, so nodes or data may be missing here."),
+        (cluster.omission.is_some() && tab == Tab::Plan, conditions::omission(cluster)),
+        (cluster.guesses.racks && tab == Tab::Plan, "The racks are a guess from the names."),
+        (cluster.guesses.replication_factors && tab == Tab::Plan, "The replication factor is a guess."),
+    ];
+    let texts: Vec<&str> = caveats.iter().filter(|(applies, _)| *applies).map(|(_, text)| *text).collect();
+    tag("div", "wrap caveats")
+        .children((!texts.is_empty()).then(|| prose(Element::new("p"), &texts.join(" "))))
+}
+
+impl Tool for Page {
+    fn go_to(&mut self, address: &str) {
+        let mut screen = None;
+        self.refusal = None;
+        for field in address.trim_start_matches('#').split('&').take(8) {
+            let is_new = self.origin.as_deref() != Some(field);
+            match field.split_once('=').unwrap_or_default() {
+                ("step", step) => {
+                    screen = Some(if step == "choose" { Screen::Choice } else { Screen::Questions });
+                }
+                ("tab", id) => screen = Tab::named(id).map(Screen::Results),
+                ("sample", id) if is_new => self.try_sample(id),
+                ("cluster", link) if is_new => {
+                    self.open(saved::from_link(link));
+                    if self.refusal.is_some() {
+                        return;
+                    }
+                    self.origin = Some(field.into());
+                }
+                _ => {}
+            }
+        }
+        let names_cluster = self.origin.as_ref().is_some_and(|origin| address.contains(origin));
+        self.show(screen.unwrap_or(if names_cluster { Screen::Results(Tab::Today) } else { Screen::Paste }));
+    }
+
+    fn address(&self) -> String {
+        match &self.origin {
+            Some(origin) if self.screen != Screen::Paste => format!("{}&{origin}", self.place()),
+            _ => self.place(),
+        }
+    }
+
+    fn use_control(&mut self, name: &str, value: &str) -> Option<Command> {
+        match name {
+            "paste" | "read" if value.trim().is_empty() => return None,
+            // The box also sends its text when it loses the focus, so the text may have been read already.
+            "read" if self.screen != Screen::Paste => {}
+            "paste" | "read" => self.paste(value),
+            "sample" => {
+                self.try_sample(value);
+                self.skip_questions();
+            }
+            "cluster" => self.choose_cluster(value),
+            "clusters" => self.show(Screen::Choice),
+            "input" => {
+                self.show(Screen::Questions);
+                if value == "size" && self.draft.as_ref().is_some_and(Draft::asks_for_sizes) {
+                    return Some(Command::Focus("[data-control^=size-]"));
+                }
+            }
+            "restart" => {
+                self.refusal = None;
+                self.show(Screen::Paste);
+            }
+            "tab" => {
+                self.show(Screen::Results(Tab::named(value)?));
+                return Some(Command::Focus(".cluster-tabs [aria-pressed=true]"));
+            }
+            "copy-text" => return Some(Command::Copy(value.into())),
+            _ => return self.use_with_cluster(name, value),
+        }
+        Some(HEADLINE)
+    }
+
+    fn work(&mut self) -> bool {
+        match (self.screen, &mut self.tabs, &self.draft) {
+            (Screen::Results(tab), Some(tabs), Some(draft)) => tabs.work(tab, &draft.cluster),
+            _ => false,
+        }
+    }
+
+    fn set_today(&mut self, date: &str) {
+        self.today = date.into();
+        self.show(self.screen);
+    }
+
+    fn elements(&self) -> Vec<Element> {
+        match (self.screen, &self.draft, &self.tabs) {
+            (Screen::Choice, _, _) => choice(&self.reading.clusters),
+            (Screen::Questions, Some(draft), tabs) => draft.elements(
+                self.reading.clusters.len() > 1,
+                tabs.as_ref().map_or(Tab::Today, |tabs| tabs.last),
+            ),
+            (Screen::Results(tab), Some(draft), Some(tabs)) => self.results(tab, tabs, draft),
+            _ => paste_screen(self.refusal.as_ref(), self.draft.is_some()),
+        }
+    }
+}

@@ -1,0 +1,110 @@
+//! Sharing by link or file. These contain the cluster's details, so the reader decides what goes into them.
+
+use crate::{
+    picture::Element,
+    tool::{
+        Command,
+        paste::{FOCUS_QUESTION, open_file, sharing_question},
+        tags::{button, fold, tag},
+    },
+};
+use quorate_cluster::own_cluster::{Cluster, Database, saved};
+
+/// The state of the sharing prompt below the toolbar.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub(super) enum Sharing {
+    #[default]
+    Closed,
+    Asking,
+    TooLarge,
+}
+
+impl Sharing {
+    /// Handles the control `share`. `place` is the part of the address that names the tab.
+    pub(super) fn choose(&mut self, cluster: &Cluster, value: &str, place: &str) -> Command {
+        let (state, command) = match value {
+            "ask" => (Sharing::Asking, FOCUS_QUESTION),
+            "replaced" | "original" => match saved::to_address(&with_names(cluster, value)) {
+                Some(address) => (Sharing::Closed, Command::CopyLink(format!("#{place}&{address}"))),
+                None => (Sharing::TooLarge, FOCUS_QUESTION),
+            },
+            _ => (Sharing::Closed, Command::Focus("[data-control=share]")),
+        };
+        *self = state;
+        command
+    }
+
+    pub(super) fn element(self) -> Element {
+        let (question, detail, choices) = match self {
+            Sharing::Closed => return tag("div", "wrap sharing"),
+            Sharing::Asking => (
+                "The link will contain your cluster. Replace the names first?",
+                "Nodes, servers, racks and data get names like “node-1”. Sizes, slots and tokens stay.",
+                [button("share", "replaced", "Replace names"), button("share", "original", "Keep names")],
+            ),
+            Sharing::TooLarge => (
+                "This cluster is too large for a link.",
+                "Save it as a file instead. Anybody can open that file on this page.",
+                [
+                    button("save", "replaced", "Save with names replaced"),
+                    button("save", "original", "Save as it is"),
+                ],
+            ),
+        };
+        tag("div", "wrap sharing").child(sharing_question(question, detail, choices))
+    }
+}
+
+fn with_names(cluster: &Cluster, names: &str) -> Cluster {
+    let mut cluster = cluster.clone();
+    if names != "original" {
+        cluster.replace_names();
+    }
+    cluster
+}
+
+pub(super) fn save(cluster: &Cluster, names: &str) -> Command {
+    let text = saved::to_file(&with_names(cluster, names));
+    Command::Download { file_name: format!("{}.quorate.txt", cluster.database.id()), text }
+}
+
+pub(super) fn folds(cluster: &Cluster, playground: Option<&str>) -> Element {
+    let paragraph = |text: &str| Element::new("p").with_text(text);
+    let open = match playground {
+        Some(address) => {
+            let link =
+                tag("a", "button").with("href", format!("../play/#{address}")).with("target", "_blank");
+            let limits = match cluster.database {
+                Database::Cassandra => {
+                    "It gets your tokens, so each key lands on the same nodes as in your cluster."
+                }
+                Database::Kafka => {
+                    "There, every running replica is in sync, and all topics share the highest min.insync.replicas."
+                }
+                _ => "There, every running replica is up to date, and the keys are only examples.",
+            };
+            Element::new("div")
+                .child(paragraph(&format!("The playground shows your nodes, racks and replicas. {limits}")))
+                .child(paragraph(
+                    "Its address contains your names, so they will be in your browser's history.",
+                ))
+                .child(link.with_text("Open in a new tab"))
+        }
+        None if cluster.datasets.is_empty() => {
+            paragraph("The playground needs to know where the data is, and this output doesn't say.")
+        }
+        None => paragraph(
+            "The playground can't show this layout exactly. It needs partitions of equal size that each have a node, or \
+             Murmur3 tokens, and all of them must fit into a link.",
+        ),
+    };
+    let buttons = [
+        button("save", "original", "Save as a file"),
+        button("save", "replaced", "Save with names replaced"),
+    ];
+    let save = Element::new("div")
+        .child(paragraph("The file has the layout and your answers. To open it again, drop it on this page."))
+        .child(tag("div", "buttons").children(buttons).child(open_file()));
+    let folds = [fold("Open in the playground", "racks", open), fold("Save this cluster", "as a file", save)];
+    tag("div", "folds cluster-folds").child(tag("div", "wrap").children(folds))
+}

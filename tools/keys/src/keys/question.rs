@@ -1,0 +1,219 @@
+//! Everything that the reader entered, as text. If it is invalid, the page says why.
+
+use quorate_keys::key_lookup::{
+    Field, KeyType, Node, NodeUse, Refusal, Request, SYSTEMS, Setting, SettingKind, System, find,
+};
+use quorate_model::util::counted;
+
+/// The maximum length of a field. Longer input is cut to one character over the limit, so that it still gets rejected.
+const FIELD_CHARS: usize = 4_000;
+/// These limits are lower than the JavaScript module's, because the page answers on every keystroke.
+const MAX_NUMBER: u32 = 100_000;
+const MAX_NODES: usize = 100;
+const MAX_WEIGHT: u32 = 1_000;
+const MAX_COLUMNS: usize = 4;
+const EXAMPLE_PIN: &str = "241294492511762325";
+
+pub(super) struct Question {
+    pub system: &'static System,
+    /// The key's columns. Never empty.
+    pub columns: Vec<(KeyType, String)>,
+    /// One value per setting of the system.
+    pub settings: Vec<String>,
+    /// A comma-separated list of nodes. Each is a name followed by a weight or tokens.
+    pub nodes: String,
+    /// The ID in the section about Pinterest.
+    pub pin: String,
+}
+
+impl Question {
+    pub(super) fn example(system: &'static System) -> Self {
+        let key = match system.id {
+            "pinterest" => EXAMPLE_PIN,
+            "mysql-hash" => "42",
+            _ => "user:42",
+        };
+        Question {
+            system,
+            columns: vec![(system.key_types[0], key.into())],
+            settings: system.settings.iter().map(|setting| example_value(system, setting).into()).collect(),
+            nodes: example_nodes(system),
+            pin: EXAMPLE_PIN.into(),
+        }
+    }
+
+    pub(super) fn read(address: &str) -> Self {
+        let fields = || form_urlencoded::parse(address.trim_start_matches('#').as_bytes());
+        let system = fields().find(|(name, _)| name == "system").and_then(|(_, id)| find(&id));
+        let mut question = Question::example(system.unwrap_or(&SYSTEMS[0]));
+        for (name, value) in fields() {
+            question.set(&name, &value);
+        }
+        question
+    }
+
+    pub(super) fn address(&self) -> String {
+        let example = Question::example(self.system);
+        let mut address = form_urlencoded::Serializer::new(String::new());
+        address.append_pair("system", self.system.id);
+        for (at, (key_type, text)) in self.columns.iter().enumerate() {
+            address.append_pair(KEY_CONTROLS[at], text);
+            if *key_type != self.system.key_types[0] {
+                address.append_pair(TYPE_CONTROLS[at], key_type.name);
+            }
+        }
+        let settings = self
+            .system
+            .settings
+            .iter()
+            .map(|setting| setting.id)
+            .zip(self.settings.iter().zip(&example.settings));
+        let others = [("nodes", (&self.nodes, &example.nodes)), ("pin", (&self.pin, &example.pin))];
+        for (name, (value, usual)) in settings.chain(others) {
+            if value != usual {
+                address.append_pair(name, value);
+            }
+        }
+        address.finish()
+    }
+
+    /// Sets a field. `name` is both its key in the address and the name of its control.
+    pub(super) fn set(&mut self, name: &str, value: &str) {
+        let text: String = value.chars().take(FIELD_CHARS + 1).collect();
+        let position = |names: &[&str]| names.iter().position(|known| *known == name);
+        if let Some(at) = position(&KEY_CONTROLS) {
+            if at == self.columns.len() {
+                self.add_column();
+            }
+            if let Some(column) = self.columns.get_mut(at) {
+                column.1 = text;
+            }
+        } else if let Some(column) = position(&TYPE_CONTROLS).and_then(|at| self.columns.get_mut(at)) {
+            column.0 = self.system.key_type(value).unwrap_or(column.0);
+        } else if let Some(at) = self.system.settings.iter().position(|setting| setting.id == name) {
+            self.settings[at] = match self.system.settings[at].kind {
+                SettingKind::Flag => (!matches!(value, "" | "false")).to_string(),
+                SettingKind::Word(words) if !words.contains(&value) => return,
+                _ => text,
+            };
+        } else if name == "nodes" && self.system.nodes != NodeUse::Nothing {
+            self.nodes = text;
+        } else if name == "pin" {
+            self.pin = text;
+        }
+    }
+
+    /// Switches to another system's example, keeping the reader's key if it is valid there.
+    pub(super) fn switched(&self, system: &'static System) -> Self {
+        let mut next = Question { pin: self.pin.clone(), ..Question::example(system) };
+        let (key_type, text) = &self.columns[0];
+        let key_type = system.type_with(key_type.encoding).unwrap_or(system.key_types[0]);
+        if self.columns[0] != Question::example(self.system).columns[0] && key_type.parse(text).is_ok() {
+            next.columns[0] = (key_type, text.clone());
+        }
+        next
+    }
+
+    pub(super) fn can_add_column(&self) -> bool {
+        self.columns.len() < self.system.columns.min(MAX_COLUMNS)
+    }
+
+    pub(super) fn add_column(&mut self) {
+        if self.can_add_column() {
+            self.columns.push((self.system.key_types[0], String::new()));
+        }
+    }
+
+    pub(super) fn request(&self) -> Result<Request, Refusal> {
+        let mut request = Request::new(self.system);
+        let column = |(key_type, text): &(KeyType, String)| {
+            check_length(text, Field::Key(0))?;
+            let refusal =
+                |allowed| Field::Key(0).refuses(format!("The type {} needs {allowed}.", key_type.name));
+            key_type.parse(text).map_err(refusal)
+        };
+        request.keys.push(self.columns.iter().map(column).collect::<Result<_, _>>()?);
+        for (setting, value) in self.system.settings.iter().zip(&self.settings) {
+            request.settings.push((setting.id, checked(setting, value)?));
+        }
+        check_length(&self.nodes, Field::Nodes)?;
+        let entries = self.nodes.split(',').map(str::trim).filter(|entry| !entry.is_empty());
+        request.nodes = entries.map(|entry| node(entry, self.system.nodes)).collect::<Result<_, _>>()?;
+        if request.nodes.len() > MAX_NODES {
+            return Err(Field::Nodes.refuses(format!("This page takes up to {MAX_NODES} nodes.")));
+        }
+        Ok(request)
+    }
+}
+
+pub(super) const KEY_CONTROLS: [&str; MAX_COLUMNS] = ["key", "key2", "key3", "key4"];
+pub(super) const TYPE_CONTROLS: [&str; MAX_COLUMNS] = ["type", "type2", "type3", "type4"];
+
+fn check_length(text: &str, field: Field) -> Result<(), Refusal> {
+    if text.chars().count() > FIELD_CHARS {
+        return Err(
+            field.refuses(format!("A field can have up to {} characters.", counted(FIELD_CHARS as u64)))
+        );
+    }
+    Ok(())
+}
+
+fn checked(setting: &Setting, value: &str) -> Result<String, Refusal> {
+    check_length(value, Field::Setting(setting.id))?;
+    let SettingKind::Number { max, .. } = setting.kind else { return Ok(value.into()) };
+    let value = value.trim();
+    let builds_table = max > MAX_NUMBER && setting.id != "maximumRingSize";
+    if builds_table && value.parse().is_ok_and(|number: u64| number > MAX_NUMBER.into()) {
+        let reason = format!("{} can be up to {} on this page.", setting.label, counted(MAX_NUMBER.into()));
+        return Err(Field::Setting(setting.id).refuses(reason));
+    }
+    Ok(value.into())
+}
+
+fn node(entry: &str, node_use: NodeUse) -> Result<Node, Refusal> {
+    let (name, numbers) = entry.split_once(' ').map_or((entry, ""), |(name, rest)| (name, rest.trim()));
+    match node_use {
+        NodeUse::Weights if !numbers.is_empty() => {
+            let weight =
+                numbers.trim_start_matches("weight=").parse().ok().filter(|n| (1..=MAX_WEIGHT).contains(n));
+            let rule =
+                "Put commas between servers. A weight is 1 to 1,000, and follows a space: 10.0.0.1:80 2";
+            Ok(Node { weight: weight.ok_or_else(|| Field::Nodes.refuses(rule))?, ..Node::new(name) })
+        }
+        NodeUse::Tokens => {
+            let tokens: Option<Vec<i128>> =
+                numbers.split_whitespace().map(|token| token.parse().ok()).collect();
+            let rule = "Write each node as a name and its tokens, such as: A -100 700, B 300";
+            let tokens =
+                tokens.filter(|tokens| !tokens.is_empty()).ok_or_else(|| Field::Nodes.refuses(rule))?;
+            Ok(Node { tokens, ..Node::new(name) })
+        }
+        _ => Ok(Node::new(entry)),
+    }
+}
+
+/// A setting's value in the example. Links omit these values, so they must never change.
+fn example_value(system: &System, setting: &Setting) -> &'static str {
+    match (setting.id, setting.default) {
+        ("partitions", None | Some("1")) if system.partition == "partition" => "12",
+        ("partitions", None | Some("1")) => "4",
+        ("bucket", _) => "users",
+        ("consistent", _) => "true",
+        ("rf", _) if system.nodes == NodeUse::Tokens => "3",
+        (_, default) => default.unwrap_or_default(),
+    }
+}
+
+fn example_nodes(system: &System) -> String {
+    let list = |count, name: &dyn Fn(i64) -> String| (1..=count).map(name).collect::<Vec<_>>().join(", ");
+    match (system.id, system.nodes) {
+        (_, NodeUse::Nothing) => String::new(),
+        (_, NodeUse::Tokens) => list(4, &|n| format!("node{n} {}", (2 * n - 5) << 61)),
+        ("redis", _) => list(3, &|n| format!("node {n}")),
+        ("riak", _) => list(5, &|n| format!("riak@n{n}")),
+        ("citus", _) => list(4, &|n| format!("worker{n}")),
+        ("pinterest", _) => list(8, &|n| format!("MySQL00{n}A")),
+        ("ketama" | "uhashring" | "pymemcache", _) => list(4, &|n| format!("10.0.0.{n}:11211")),
+        _ => list(4, &|n| format!("10.0.0.{n}:8080")),
+    }
+}

@@ -1,0 +1,200 @@
+//! Rates settings from theory, for arbitrary requests. The search varies only the failures, so it misses stories that need another
+//! client, a different timeout or a longer run. `attacks.rs` tests these ratings with random requests.
+
+use quorate_model::{
+    consistency::Guarantee::{
+        self, AcknowledgedKept, CausalOrder, FreshReads, Linearizable, MonotonicReads, OneWriter,
+        ReadYourWrites,
+    },
+    failure_detector::Detector,
+    protocol::{
+        leader_follower::{self, Elect, Fence, Judge, ReadConcern, Reads, Waits},
+        leaderless::{self, ReadRepair},
+        multi_leader::{Clock, Overwrite},
+        raft::{PreVote, ReadMethod},
+    },
+    scenario::{Replication, Scenario},
+    search::{FailureKind, Property, Question, Remedy},
+    storage::conflict::Conflict,
+};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Worth {
+    /// The setting upholds the guarantee, provided that its `Condition` holds.
+    Cure,
+    /// The guarantee survives any single failure, but not every combination.
+    Help,
+    /// The setting may pass the search, but only because it happens to suit these particular requests.
+    Luck,
+}
+
+/// An assumption that a cure relies on, but that the search doesn't test.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Condition {
+    NoLostWrite,
+    ExactClocks,
+    PowerSwitch,
+    LoyalFollowers,
+    MajorityElects,
+}
+
+impl Condition {
+    pub(super) const fn text(self) -> &'static str {
+        match self {
+            Condition::NoLostWrite => {
+                "It holds only until a failover loses a write, which this cluster still allows."
+            }
+            Condition::ExactClocks => "It holds only while all clocks are right.",
+            Condition::PowerSwitch => "It needs a power switch that works even when the network doesn’t.",
+            Condition::MajorityElects => {
+                "It works only because the next leader must then hear from more than half of the nodes. A lease alone doesn’t save the write."
+            }
+            Condition::LoyalFollowers => {
+                "Nodes must say no while they hear from the leader. In etcd’s Raft library, that needs CheckQuorum too."
+            }
+        }
+    }
+}
+
+pub(super) fn worth(remedy: &Remedy) -> Worth {
+    let Question { base, property, bounds, .. } = &remedy.question;
+    let Some(mode) = base.modes().first() else { return Worth::Luck };
+    let conflict = mode.quorum.conflict;
+    let is_cure = match (*property, base.experiment().replication()) {
+        // A client's clock can be as wrong as a node's.
+        _ if remedy.changes.iter().any(|change| change.key == "stamp") => false,
+        // A coordinator has one counter for all its clients, so one client's write can replace another's (Preguiça et al.,
+        // Dotted Version Vectors, 2010).
+        (_, Replication::Leaderless) if conflict == Conflict::Vectors => false,
+        // A single copy never returns two values at once.
+        (Property::Guarantee(Linearizable), Replication::Leaderless) if conflict != Conflict::Lww => false,
+        (Property::Guarantee(AcknowledgedKept), Replication::Leader) => {
+            return against_lost_writes(&mode.leader, base.now().replicas());
+        }
+        // Whatever the clock, one of two concurrent writes loses.
+        (Property::Guarantee(AcknowledgedKept), Replication::Multi) => conflict != Conflict::Lww,
+        // Without timestamps, a write can lose to the very write that it was meant to replace.
+        (Property::Guarantee(CausalOrder), Replication::Multi) if conflict == Conflict::Lww => {
+            !matches!(mode.multi.clock, Clock::None | Clock::Wall | Clock::Seconds)
+                || mode.multi.overwrite == Overwrite::Always
+        }
+        (Property::Guarantee(OneWriter), Replication::Leader) => stops_old_leader(&mode.leader),
+        (
+            Property::Guarantee(guarantee @ (Linearizable | FreshReads | MonotonicReads | ReadYourWrites)),
+            _,
+        ) => protects_reads(base, guarantee),
+        // Without PreVote, a node that was cut off comes back with a higher term (Ongaro's thesis, §9.6).
+        (Property::StableLeader, Replication::Raft) => base.raft().rules.pre_vote != PreVote::Off,
+        _ => true,
+    };
+    let trusts_wrong_clock = conditions(remedy).contains(&Condition::ExactClocks)
+        && bounds.kinds.contains(&FailureKind::ClockSkew);
+    if is_cure && !trusts_wrong_clock { Worth::Cure } else { Worth::Luck }
+}
+
+pub(super) fn conditions(remedy: &Remedy) -> Vec<Condition> {
+    let Question { base, property, .. } = &remedy.question;
+    let Some(mode) = base.modes().first() else { return Vec::new() };
+    let (rules, n) = (&mode.leader, base.now().replicas());
+    let (has_lease, has_switch) = (matches!(rules.fence, Fence::Lease(_)), rules.fence == Fence::Stonith);
+    let candidates = match (*property, base.experiment().replication()) {
+        (Property::Guarantee(OneWriter), Replication::Leader) => {
+            vec![(has_switch, Condition::PowerSwitch), (has_lease, Condition::ExactClocks)]
+        }
+        (Property::Guarantee(AcknowledgedKept), Replication::Leader) => {
+            let is_added = remedy.changes.iter().any(|change| change.key == "fence");
+            vec![(has_lease && is_added, Condition::MajorityElects)]
+        }
+        (
+            Property::Guarantee(Linearizable | FreshReads | MonotonicReads | ReadYourWrites),
+            Replication::Leader,
+        ) => {
+            let trusts_leader = rules.reads == Reads::Leader && rules.concern != ReadConcern::Linearizable;
+            vec![
+                (against_lost_writes(rules, n) != Worth::Cure, Condition::NoLostWrite),
+                (has_switch && trusts_leader, Condition::PowerSwitch),
+            ]
+        }
+        (Property::Guarantee(_), Replication::Leaderless) => {
+            vec![(mode.quorum.conflict == Conflict::Lww, Condition::ExactClocks)]
+        }
+        (Property::StableLeader, Replication::Raft) => {
+            vec![(!base.raft().rules.checks_quorum, Condition::LoyalFollowers)]
+        }
+        _ => Vec::new(),
+    };
+    candidates.into_iter().filter_map(|(applies, condition)| applies.then_some(condition)).collect()
+}
+
+/// Rates the rules against lost writes. A write survives a failover only if the election has to hear from a replica that has it.
+fn against_lost_writes(rules: &leader_follower::Rules, n: u32) -> Worth {
+    let followers = match rules.ack.waits {
+        _ if rules.give_up_ns.is_some() => 0,
+        // The in-sync set can shrink to just the leader. Any other node that takes over is then missing writes.
+        Waits::InSync => u32::from(rules.elect == Elect::Safe),
+        Waits::Nothing | Waits::Leader => 0,
+        Waits::Named(_) => 1,
+        Waits::Any(count) | Waits::AnyOf(count, _) | Waits::FirstOf(count, _) => count,
+        Waits::Majority => n / 2,
+        Waits::All => n - 1,
+    };
+    let hears_majority = rules.elect == Elect::Majority
+        || (matches!(rules.fence, Fence::Lease(_)) && rules.judge != Judge::Monitor);
+    match rules.elect {
+        _ if followers == 0 => Worth::Luck,
+        _ if followers + 1 >= n => Worth::Cure,
+        // Without fencing, a follower goes on confirming the writes of a leader that was replaced.
+        _ if rules.fence == Fence::None => Worth::Luck,
+        Elect::Safe => Worth::Cure,
+        Elect::First => Worth::Luck,
+        _ if hears_majority && followers >= n / 2 => Worth::Cure,
+        _ => Worth::Help,
+    }
+}
+
+/// True if the old leader is stopped before a failover, by STONITH or by a lease. Failover doesn't wait for a lease, so the
+/// lease must expire before the failure is detected.
+const fn stops_old_leader(rules: &leader_follower::Rules) -> bool {
+    match (rules.fence, rules.detect) {
+        (Fence::Lease(lease_ns), Detector::Timeout(timeout_ns)) => lease_ns < timeout_ns,
+        (fence, _) => matches!(fence, Fence::Stonith),
+    }
+}
+
+/// True if the read settings can keep this guarantee, provided that no write is lost.
+fn protects_reads(scenario: &Scenario, guarantee: Guarantee) -> bool {
+    let Some(mode) = scenario.modes().first() else { return true };
+    match scenario.experiment().replication() {
+        Replication::Leader => with_leader(&mode.leader, guarantee),
+        Replication::Leaderless => with_quorums(&mode.quorum, scenario.now().replicas(), guarantee),
+        // A lease depends on the leader's clock, and so does CheckQuorum (Ongaro's thesis, §6.4.1).
+        Replication::Raft => scenario.raft().rules.reads == ReadMethod::Index,
+        Replication::Single | Replication::Multi => true,
+    }
+}
+
+fn with_leader(rules: &leader_follower::Rules, guarantee: Guarantee) -> bool {
+    // A deposed leader keeps answering reads until it learns that it was replaced.
+    let asks_current_leader = rules.concern == ReadConcern::Linearizable
+        || (rules.reads == Reads::Leader && rules.fence == Fence::Stonith);
+    // A client's log position says nothing about other clients' writes.
+    let keeps_session = rules.reads == Reads::Position || rules.is_causal;
+    asks_current_leader || (keeps_session && matches!(guarantee, MonotonicReads | ReadYourWrites))
+}
+
+fn with_quorums(rules: &leaderless::Rules, n: u32, guarantee: Guarantee) -> bool {
+    let writes_back = rules.repair.read == ReadRepair::Blocking;
+    if rules.read_level.is_some() || rules.write_level.is_some() {
+        // Consistency levels override W and R, so only the search can tell whether the quorums overlap.
+        return !rules.is_sloppy && (writes_back || matches!(guarantee, FreshReads | ReadYourWrites));
+    }
+    let (w, r) = if rules.is_sloppy { (rules.primary_w, rules.primary_r) } else { (rules.w, rules.r) };
+    let sees_writes = w + r > n;
+    // A read can return an unfinished write. The next read must find it too (Attiya, Bar-Noy and Dolev, 1995).
+    let sees_reads = r >= n || (writes_back && 2 * r > n);
+    match guarantee {
+        Linearizable => sees_writes && sees_reads,
+        MonotonicReads => sees_reads,
+        _ => sees_writes,
+    }
+}

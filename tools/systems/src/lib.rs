@@ -1,0 +1,9 @@
+//! The pages that simulate a design: "Real systems", "Design review" and "Break a guarantee", and the forecast of a year.
+
+pub mod breaking;
+pub mod forecast;
+pub mod report;
+pub mod systems;
+
+use quorate_kit::{chart, picture, text, tool, view};
+use quorate_timeline::timeline;

@@ -1,0 +1,108 @@
+//! The designs that a review compares with the reader's own.
+
+use super::{
+    design::{Design, MOST_SERVERS, Site, required_servers},
+    words,
+};
+use quorate_model::real_systems::Chosen;
+
+/// A variant of the design with a single change.
+#[derive(Clone, Debug)]
+pub(super) struct Change {
+    /// An instruction, such as "Add a server in Ireland".
+    pub(super) name: String,
+    pub(super) design: Design,
+}
+
+/// The simulator rules that can change how a failure affects writes.
+const RULES_FOR_WRITES: &[&str] = &[
+    "ack", "lag", "giveup", "drop", "minrep", "store", "detect", "elect", "rejoin", "flush", "silence",
+    "isr", "w", "wl", "pw", "sloppy", "fsync", "sync",
+];
+
+impl Design {
+    /// Variants with the other waiting rules (how many replicas a write waits for), each named after its rule.
+    pub(super) fn waiting_rules(&self) -> Vec<Change> {
+        let mut names = vec![words::waiting_rule(self)];
+        let is_new = |rule: &Change| {
+            // In a single site, a local quorum is a quorum.
+            let is_new = !names.contains(&rule.name) && (self.sites.len() > 1 || rule.name != "LOCAL_QUORUM");
+            names.push(rule.name.clone());
+            is_new
+        };
+        let designs = self.chosen.waiting_rules().into_iter().map(|chosen| self.with(chosen));
+        designs.map(|design| Change { name: words::waiting_rule(&design), design }).filter(is_new).collect()
+    }
+
+    /// All variants with a single change: each offered value of each setting that affects writes, and an extra server in each
+    /// site.
+    pub(super) fn single_changes(&self) -> Vec<Change> {
+        let matters = |rules: Vec<&str>| rules.iter().any(|rule| RULES_FOR_WRITES.contains(rule));
+        let mut changes = Vec::new();
+        for setting in self.chosen.settings().filter(|setting| matters(self.chosen.effects(setting))) {
+            for value in setting.offered() {
+                let mut chosen = self.chosen.clone();
+                if chosen.set(setting.key, &value).is_ok() && chosen != self.chosen {
+                    let design = self.with(chosen);
+                    changes.push(Change {
+                        name: format!("Set {}", words::differences(&design, &self.chosen)),
+                        design,
+                    });
+                }
+            }
+        }
+        if self.servers().count() < MOST_SERVERS && required_servers(&self.chosen).is_none() {
+            changes.extend((0..self.sites.len()).map(|site| self.with_server_in(site)));
+        }
+        changes
+    }
+
+    fn with(&self, chosen: Chosen) -> Design {
+        Design { chosen, ..self.clone() }
+    }
+
+    fn with_server_in(&self, site: usize) -> Change {
+        let mut design = self.clone();
+        let server = self.unused_name();
+        design.sites[site].servers.push(server.clone());
+        let mut name = format!("Add a server in {}", self.sites[site].name);
+        // The new standby only helps if it is listed as one that writes can wait for.
+        let standbys = words::setting_value(self, "ssn");
+        if let Some(list) = standbys.strip_suffix(')').filter(|list| !list.contains('*'))
+            && design.set("ssn", &format!("{list}, {server})")).is_ok()
+        {
+            name += ", and list it in `synchronous_standby_names`";
+        }
+        Change { name, design }
+    }
+
+    /// Changes a setting. Translates the reader's standby names to node ids, because the simulator doesn't know those names.
+    pub(super) fn set(&mut self, key: &str, value: &str) -> Result<(), String> {
+        if key != "ssn" {
+            return self.chosen.set(key, value);
+        }
+        let id = |word: &str| Some(self.servers().find(|(.., name)| *name == word)?.0.to_string());
+        let value = words::replace_names(value, id);
+        self.chosen.set(key, &value)
+    }
+
+    pub(super) fn add_site(&mut self) {
+        let name = |number| format!("Site {number}");
+        let is_free = |name: &String| self.sites.iter().all(|site| site.name != *name);
+        let name = (self.sites.len() + 1..=3 * MOST_SERVERS).map(name).find(is_free).unwrap_or_default();
+        self.sites.push(Site { name, servers: vec![self.unused_name()] });
+    }
+
+    pub(super) fn remove_site(&mut self, site: usize) {
+        self.sites.remove(site);
+        self.distances.retain(|(ends, _)| !ends.contains(&site));
+        for end in self.distances.iter_mut().flat_map(|(ends, _)| ends).filter(|end| **end > site) {
+            *end -= 1;
+        }
+    }
+
+    fn unused_name(&self) -> String {
+        let is_free = |name: &String| self.servers().all(|(.., used)| used != name);
+        (1..=3 * MOST_SERVERS).map(|number| format!("new{number}")).find(is_free).unwrap_or_default()
+    }
+}

@@ -1,0 +1,140 @@
+//! The phrases that several parts of a review share.
+
+use super::design::Design;
+use crate::{
+    forecast::number::{duration, rounded},
+    text::{capital, list, several, tenths},
+};
+use quorate_model::{
+    forecast::{
+        Row,
+        review::{Case, Review},
+    },
+    protocol::leader_follower::{Rules, Waits},
+    real_systems::{Chosen, Protocol, Words},
+    scenario::Domain,
+};
+
+/// The name of the waiting rule, such as "One standby" or "QUORUM".
+pub(super) fn waiting_rule(design: &Design) -> String {
+    let system = design.chosen.system();
+    let Protocol::Leader(behave) = system.protocol else {
+        let level = design.chosen.write_level().map_or("", |setting| design.chosen.get(setting.key));
+        return if level.parse::<u32>().is_ok() { format!("W = {level}") } else { level.into() };
+    };
+    let mut rules = Rules::DEFAULT;
+    behave(&design.chosen, &mut rules);
+    let Words { follower, followers, .. } = system.words;
+    let count = match rules.ack.waits {
+        Waits::Nothing | Waits::Leader => 0,
+        Waits::Named(_) => 1,
+        Waits::Any(count) | Waits::AnyOf(count, _) | Waits::FirstOf(count, _) => count,
+        Waits::Majority => return "A majority".into(),
+        Waits::All => return format!("All {followers}"),
+        Waits::InSync => return "All in-sync replicas".into(),
+    };
+    match count {
+        0 => format!("No {follower}"),
+        1 => format!("One {follower}"),
+        2 if design.servers().count() == 3 => format!("Both {followers}"),
+        _ => format!("{count} {followers}"),
+    }
+}
+
+/// The settings in which a design differs from `other`, as code.
+pub(super) fn differences(design: &Design, other: &Chosen) -> String {
+    let chosen = &design.chosen;
+    let changed = chosen.settings().filter(|setting| chosen.get(setting.key) != other.get(setting.key));
+    let line =
+        |name: &str, value: String| format!("`{name} = {}`", if value.is_empty() { "''" } else { &value });
+    changed
+        .map(|setting| line(chosen.name(setting), setting_value(design, setting.key)))
+        .collect::<Vec<_>>()
+        .join(", ")
+}
+
+/// The value of a setting, with the reader's names for standbys.
+pub(super) fn setting_value(design: &Design, key: &str) -> String {
+    let name = |word: &str| {
+        Some(design.servers().find(|(id, ..)| key == "ssn" && id.to_string() == word)?.2.to_owned())
+    };
+    replace_names(design.chosen.get(key), name)
+}
+
+/// Replaces the names in a list such as `ANY 1 (s1, s2)`.
+pub(super) fn replace_names(text: &str, replacement: impl Fn(&str) -> Option<String>) -> String {
+    const SEPARATORS: [char; 4] = [' ', ',', '(', ')'];
+    let replace = |piece: &str| {
+        let word = piece.trim_end_matches(SEPARATORS);
+        replacement(word).map_or_else(|| piece.into(), |new| new + &piece[word.len()..])
+    };
+    text.split_inclusive(SEPARATORS).map(replace).collect()
+}
+
+/// The name of the site that fails, or the names of the servers.
+pub(super) fn subject(design: &Design, case: &Case) -> String {
+    let mut servers = design.servers().filter(|(id, ..)| case.nodes.contains(id));
+    if case.domain == Domain::Node {
+        return list(&servers.map(|(.., name)| name.to_owned()).collect::<Vec<_>>());
+    }
+    servers.next().map(|(_, site, _)| design.sites[site].name.clone()).unwrap_or_default()
+}
+
+/// "pg1 crashes" or "Frankfurt fails".
+pub(super) fn event(design: &Design, case: &Case) -> String {
+    format!("{} {}", subject(design, case), if case.domain == Domain::Node { "crashes" } else { "fails" })
+}
+
+/// "A standby", or "A server" if there is no leader.
+pub(super) fn any_follower(design: &Design) -> String {
+    let system = design.chosen.system();
+    capital(&format!("a {}", if system.has_leader() { system.words.follower } else { "server" }))
+}
+
+pub(super) fn milliseconds(ns: u64) -> String {
+    let ms = ns as f64 / 1e6;
+    format!("{} ms", if ms < 9.95 { tenths(ms) } else { rounded(ms) })
+}
+
+/// Formats a number with at most two significant digits, because the trials aren't more precise than that.
+pub(super) fn roughly(number: f64) -> String {
+    rounded(crate::forecast::number::two_digits(number))
+}
+
+/// The writes that one failure loses: "about 4 writes". `None` if no trial lost any.
+pub(super) fn loss(row: &Row, noun: &str) -> Option<String> {
+    match row.lost.mean {
+        ..=0.0 => None,
+        _ if row.loses_oldest => Some(format!("up to all {noun}s")),
+        ..0.75 => Some(format!("sometimes one {noun}")),
+        ..1.5 => Some(format!("about one {noun}")),
+        mean => Some(format!("about {} {noun}s", roughly(libm::round(mean)))),
+    }
+}
+
+/// The length of the pause: "for 25 seconds". `None` if it is less than a second.
+pub(super) fn pause(row: &Row) -> Option<String> {
+    if row.is_always_stuck {
+        return Some("until an operator steps in".into());
+    }
+    let time = duration(row.outage_ns.mean)?;
+    let seconds = libm::round(row.outage_ns.mean / 1e9) as u32;
+    let time = if seconds < 120 { several(seconds, "second", "seconds") } else { time };
+    Some(format!(
+        "for {time}{}",
+        if row.is_stuck { ", and sometimes until an operator steps in" } else { "" }
+    ))
+}
+
+pub(super) fn lost_per_year(review: &Review) -> String {
+    match review.lost_per_year().mean {
+        ..=0.0 => "0".into(),
+        ..0.01 => "practically none".into(),
+        mean => roughly(mean),
+    }
+}
+
+pub(super) fn minutes_per_year(review: &Review) -> String {
+    let minutes = review.minutes_per_year().mean;
+    format!("{}{}", if review.needs_operator() { "over " } else { "" }, roughly(minutes))
+}

@@ -1,0 +1,133 @@
+//! The forecast inputs that the reader enters: failure rates, write rate and network latency.
+
+use crate::text::{read_round_trips, round_trips};
+use quorate_model::scenario::{self, Scenario, parse};
+
+/// The links between the three servers. Each entry is (endpoints in address syntax, form field name, label).
+pub(crate) const LINKS: [(&str, &str, &str); 3] = [
+    ("n1.n2", "year n1.n2", "Between n1 and n2"),
+    ("n1.n3", "year n1.n3", "Between n1 and n3"),
+    ("n2.n3", "year n2.n3", "Between n2 and n3"),
+];
+
+/// The forecast inputs, as strings in address syntax. The `fail` setting is split into `servers` and `racks`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Numbers {
+    /// Each server's failures per year, and the duration of a failure: `2` and `10min`.
+    pub(crate) servers: [String; 2],
+    pub(crate) racks: [String; 2],
+    /// The number of racks that the three servers are in.
+    pub(crate) rack_count: String,
+    pub(crate) writes: String,
+    /// The median, 95th and 99th percentile round-trip times.
+    pub(crate) latency: [String; 3],
+    /// The latency of each of [`LINKS`], such as `rtt.80ms.90ms.120ms`, if it differs from `latency`.
+    pub(crate) links: [Option<String>; 3],
+}
+
+/// The value for something that never fails.
+pub(crate) const NEVER: &str = "never";
+
+impl Numbers {
+    pub(super) fn start() -> Numbers {
+        Numbers {
+            servers: [NEVER, "10min"].map(Into::into),
+            racks: [NEVER, "1h"].map(Into::into),
+            rack_count: "3".into(),
+            writes: "100".into(),
+            latency: ["1ms", "2ms", "5ms"].map(Into::into),
+            links: Default::default(),
+        }
+    }
+
+    /// Reads the fields of an address. Missing fields keep their defaults.
+    pub(crate) fn read(value: impl Fn(&str) -> Option<String>) -> Numbers {
+        let mut numbers = Numbers::start();
+        for item in value("fail").unwrap_or_default().split('_') {
+            if let [domain, often, long] = item.split('.').collect::<Vec<_>>()[..] {
+                let rate = [often, long].map(Into::into);
+                if domain == "rack" { numbers.racks = rate } else { numbers.servers = rate }
+            }
+        }
+        if let Some(racks) = value("racks") {
+            numbers.rack_count = racks;
+        }
+        if let Some(writes) = value("writes") {
+            numbers.writes = writes;
+        }
+        for item in value("link").unwrap_or_default().split('_') {
+            if let ["all", "rtt", median, p95, p99] = item.split('.').collect::<Vec<_>>()[..] {
+                numbers.latency = [median, p95, p99].map(Into::into);
+            }
+            for (link, (ends, ..)) in numbers.links.iter_mut().zip(LINKS) {
+                if let Some(latency) = item.strip_prefix(ends).and_then(|rest| rest.strip_prefix('.')) {
+                    *link = Some(latency.into());
+                }
+            }
+        }
+        numbers
+    }
+
+    /// Formats the inputs as address fields. Empty if the reader has entered nothing.
+    pub(crate) fn write(&self) -> String {
+        if *self == Numbers::start() {
+            return String::new();
+        }
+        let rates = [("node", &self.servers), ("rack", &self.racks)]
+            .into_iter()
+            .filter(|(_, [often, _])| often != NEVER);
+        let rates: Vec<String> =
+            rates.map(|(domain, [often, long])| format!("{domain}.{often}.{long}")).collect();
+        let fail = if rates.is_empty() { "none".into() } else { rates.join("_") };
+        let Numbers { rack_count, writes, latency, .. } = self;
+        let own = LINKS
+            .iter()
+            .zip(&self.links)
+            .filter_map(|((ends, ..), link)| Some(format!("_{ends}.{}", link.as_ref()?)));
+        let own: String = own.collect();
+        format!("&fail={fail}&racks={rack_count}&writes={writes}&link=all.rtt.{}{own}", latency.join("."))
+    }
+
+    /// The round trips of one of [`LINKS`] in milliseconds: "80, 90, 120". Empty if it has no latency of its own.
+    pub(crate) fn round_trips(&self, link: usize) -> String {
+        let latency = self.links[link].as_deref().and_then(|text| scenario::latency(text).ok());
+        latency.map(|latency| round_trips(&latency)).unwrap_or_default()
+    }
+
+    /// Stores the value that the reader entered in a form field.
+    pub(crate) fn set(&mut self, field: &str, value: &str) {
+        if let Some(at) = LINKS.iter().position(|(ends, ..)| *ends == field) {
+            self.links[at] = (!value.trim().is_empty()).then(|| read_round_trips(value));
+            return;
+        }
+        let field = match field {
+            "servers" => &mut self.servers[0],
+            "servers-for" => &mut self.servers[1],
+            "racks" => &mut self.racks[0],
+            "racks-for" => &mut self.racks[1],
+            "rack-count" => &mut self.rack_count,
+            "writes" => &mut self.writes,
+            "median" => &mut self.latency[0],
+            "p95" => &mut self.latency[1],
+            _ => &mut self.latency[2],
+        };
+        value.trim().clone_into(field);
+    }
+
+    pub(crate) fn has_failures(&self) -> bool {
+        self.servers[0] != NEVER || self.racks[0] != NEVER
+    }
+
+    /// Builds a three-node scenario from `systems` and the reader's inputs. The error explains an invalid input.
+    pub(super) fn scenario(&self, systems: &str) -> Result<Scenario, String> {
+        let address = format!(
+            "v=1&s=crash-modes&modes=1&model=2&do=none&nodes=3&disk=all.1ms{}&{systems}",
+            self.write()
+        );
+        let parsed = parse(&address);
+        match parsed.problems.first() {
+            None => Ok(parsed.scenario),
+            Some(problem) => Err(format!("{} {}.", problem.value, problem.message)),
+        }
+    }
+}

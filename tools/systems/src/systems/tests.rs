@@ -1,0 +1,328 @@
+use super::*;
+use crate::tool::Tool;
+use quorate_model::real_systems::{Chosen, SYSTEMS};
+
+#[test]
+fn an_address_keeps_the_trial() {
+    for system in SYSTEMS {
+        for incident in system.incidents() {
+            let trial = Trial::read(&format!("#sys={}&what={}", system.id, incident.id));
+            assert_eq!((trial.chosen.system(), trial.incident.id), (*system, incident.id));
+            assert_eq!(Trial::read(&trial.address()), trial);
+        }
+    }
+    assert_eq!(Trial::read("#nonsense&what=&sys=oracle"), Trial::read("#sys=postgresql"));
+}
+
+#[test]
+fn another_system_meets_the_same_incident_and_keeps_waiting_for_a_follower() {
+    let trial = Trial::read("#sys=postgresql.17&set=ssn.any-1&what=crash");
+    for system in SYSTEMS.iter().filter(|system| system.id != "postgresql") {
+        let switched = trial.switched(system);
+        assert_eq!(switched.chosen.system(), *system);
+        if switched.incident == trial.incident {
+            assert_eq!(switched.other.as_ref(), Some(&trial.chosen));
+            assert_eq!(switched.scenario().experiment().script(), trial.scenario().experiment().script());
+        }
+    }
+}
+
+#[test]
+fn a_comparison_changes_neither_the_settings_nor_the_results_of_its_systems() {
+    let fates = |trial: Trial| -> Vec<Vec<_>> {
+        let runs = Outcome::new(trial).unwrap().runs;
+        runs.iter().map(|run| run.requests.iter().map(|request| request.fate).collect()).collect()
+    };
+    let first = Trial::read("#sys=postgresql.17&set=ssn.any-1&what=crash");
+    let with_leader = SYSTEMS.iter().filter(|system| system.has_leader());
+    for both in with_leader.map(|system| first.switched(system)).filter(|trial| trial.other.is_some()) {
+        assert_eq!(Trial::read(&both.address()), both);
+        let alone = |chosen: &Chosen| fates(Trial { chosen: chosen.clone(), other: None, ..both.clone() });
+        assert_eq!(
+            fates(both.clone()),
+            [alone(&both.chosen), alone(&first.chosen)].concat(),
+            "{}",
+            both.address()
+        );
+        assert_eq!(Trial { other: None, ..both.switched(first.chosen.system()) }, first);
+    }
+}
+
+#[test]
+fn a_link_with_its_own_round_trips_reaches_the_forecast_and_the_address() {
+    let mut page = Page::new("");
+    page.use_control("year n1.n3", "80, 90, 120");
+    let trial = Trial::read(&page.address());
+    assert_eq!([0, 1, 2].map(|link| trial.numbers.round_trips(link)), ["", "80, 90, 120", ""]);
+    assert_eq!(trial.year().unwrap().experiment().links().len(), 2);
+    page.use_control("year n1.n3", "far away");
+    assert_eq!(Trial::read(&page.address()), trial);
+    page.use_control("year n1.n3", "");
+    assert_eq!(page.address(), Page::new("").address());
+}
+
+#[test]
+fn a_wrong_value_changes_nothing_but_the_message() {
+    let mut page = Page::new("");
+    let before = page.address();
+    page.use_control("set ttl", "soon");
+    assert_eq!(page.address(), before);
+    let html: String = page.elements().iter().map(crate::picture::to_html).collect();
+    assert!(html.contains("soon is not a number between 20 and 3600"), "{html}");
+    page.use_control("set ttl", "60");
+    assert!(page.address().contains("ttl.60"), "{}", page.address());
+}
+
+#[test]
+fn switching_there_and_back_changes_nothing() {
+    let trial = Trial::read("");
+    for system in SYSTEMS.iter().filter(|system| system.has_leader() && system.id != "postgresql") {
+        let back = trial.switched(system).switched(trial.chosen.system());
+        assert_eq!(back.chosen, trial.chosen, "{}", system.id);
+    }
+}
+
+#[test]
+fn a_pasted_file_may_name_its_own_standbys() {
+    for separator in [" =", ":", ""] {
+        let mut page = Page::new("");
+        page.use_control("paste", &format!("synchronous_standby_names{separator} 'ANY 1 (pg02, pg03)'"));
+        assert!(page.address().contains("ssn.any-1-n2-n3"), "{}", page.address());
+    }
+}
+
+#[test]
+fn a_paste_says_which_earlier_settings_it_kept_and_which_it_reset() {
+    let mut page = Page::new("v=1&sys=redis&set=fs.no_daf.5000");
+    page.use_control("paste", "appendonly yes");
+    let html: String = page.elements().iter().map(crate::picture::to_html).collect();
+    assert!(html.contains("back at the default: appendfsync was no."), "{html}");
+    assert!(html.contains("Kept from before: down-after-milliseconds is 5000."), "{html}");
+    assert!(page.address().contains("set=ao.yes_daf.5000"), "{}", page.address());
+
+    page.use_control("paste", "synchronous_commit = off");
+    let html: String = page.elements().iter().map(crate::picture::to_html).collect();
+    assert!(html.contains("the settings for Redis with Sentinel were dropped."), "{html}");
+}
+
+#[test]
+fn a_pasted_line_that_the_run_cannot_follow_gets_a_warning() {
+    for (text, warns) in [
+        ("fsync = off", true),
+        ("synchronous_standby_names = 'ANY 2 (a, b, c)'", true),
+        ("fsync = on", false),
+    ] {
+        let mut page = Page::new("");
+        page.use_control("paste", text);
+        let html: String = page.elements().iter().map(crate::picture::to_html).collect();
+        assert_eq!(html.contains("may not hold for your servers"), warns, "{text}");
+    }
+}
+
+#[test]
+fn the_warning_about_a_paste_stays_under_the_headline_until_the_line_is_replaced() {
+    let mut page = Page::new("");
+    for (control, value, unused) in [
+        ("paste", "fsync = off", Some("fsync")),
+        ("what", "power", Some("fsync")),
+        ("set ttl", "60", Some("fsync")),
+        ("paste", "synchronous_mode: true", Some("fsync and synchronous_mode")),
+        ("paste", "wal_level = replica", Some("fsync and synchronous_mode")),
+        ("paste", "fsync = on", Some("synchronous_mode")),
+        ("system", "mysql", Some("synchronous_mode")),
+        ("system", "kafka", None),
+        (
+            "paste",
+            "default.replication.factor=1\nacks=0\nmin.insync.replicas=2",
+            Some("default.replication.factor and acks"),
+        ),
+        ("paste", "acks=all", Some("default.replication.factor")),
+        ("defaults", "", None),
+    ] {
+        page.use_control(control, value);
+        let html: String = page.elements().iter().map(crate::picture::to_html).collect();
+        let next = html.split_once("</h1>").unwrap().1.split_once("</p>").unwrap().0;
+        let names = next.split_once("use your ").map(|(_, names)| names.trim_end_matches('.'));
+        assert_eq!(names, unused, "{control} {value}");
+    }
+}
+
+#[test]
+fn the_remedy_keeps_remote_apply_and_raises_weaker_values() {
+    for (before, after) in [("remote-apply", "remote_apply"), ("on", "on"), ("local", "on"), ("off", "on")] {
+        let outcome =
+            Outcome::new(Trial::read(&format!("sys=postgresql&set=sc.{before}&what=crash"))).unwrap();
+        let remedy = outcome.remedy().expect(before);
+        assert_eq!([remedy.get("sc"), remedy.get("ssn")], [after, "ANY 1 (*)"]);
+    }
+}
+
+#[test]
+fn only_systems_with_a_forecast_ask_for_failure_rates() {
+    for (id, asks) in [("postgresql", true), ("hdfs", false), ("cassandra", false)] {
+        let page = Page::new(&format!("#sys={id}"));
+        let html: String = page.elements().iter().map(crate::picture::to_html).collect();
+        assert_eq!(
+            (html.contains("Each server fails"), html.contains("can’t forecast")),
+            (asks, !asks),
+            "{id}"
+        );
+    }
+}
+
+#[test]
+fn a_lost_write_comes_with_its_reason_and_a_setting_that_prevents_it() {
+    let html = |page: &Page| page.elements().iter().map(crate::picture::to_html).collect::<String>();
+    let mut page = Page::new("#sys=postgresql&set=none&what=crash");
+    for text in ["lost 1 write", "before any standby had the data", "synchronous_standby_names = ANY 1"] {
+        assert!(html(&page).contains(text), "{text}");
+    }
+    page.use_control("remedy", "");
+    assert!(html(&page).contains("lost no confirmed write") && html(&page).contains("During an outage"));
+    assert!(!html(&page).contains("Wait for a standby"));
+}
+
+#[test]
+fn the_outcome_from_a_manual_is_told_only_with_its_settings() {
+    assert_eq!(Trial::read("#sys=kafka&set=acks.all&what=acks-1").documented_outcome(), None);
+    for system in SYSTEMS {
+        for incident in system.manual().incidents {
+            let trial = Trial::read("").switched(system).with_incident(incident.id);
+            assert_eq!(trial.documented_outcome(), Some(incident.outcome));
+        }
+    }
+}
+
+#[test]
+fn every_text_in_the_picture_of_an_incident_is_legible() {
+    let mut faults = Vec::new();
+    for system in SYSTEMS {
+        for incident in system.manual().incidents {
+            let outcome =
+                Outcome::new(Trial::read(&format!("#sys={}&what={}", system.id, incident.id))).unwrap();
+            let found = [608.0, 342.0]
+                .into_iter()
+                .flat_map(|width| crate::picture::legible::illegible(&outcome.picture(width)));
+            faults.extend(found.map(|fault| format!("{} {}: {fault}", system.id, incident.id)));
+        }
+    }
+    assert_eq!(faults, [""; 0]);
+}
+
+#[test]
+fn a_loss_is_blamed_on_the_disk_only_if_the_write_never_reached_it() {
+    let second = |address| Outcome::new(Trial::read(address)).unwrap().headline().second;
+    assert!(second("sys=postgresql.17&set=sc.off&what=power").contains("only in memory"));
+    assert!(second("sys=postgresql.17&set=none&what=crash").contains("before any standby had the data"));
+}
+
+#[test]
+fn the_lag_chart_is_not_about_an_old_leader_that_rejoins() {
+    let outcome = Outcome::new(Trial::read("sys=mysql&what=github-2018")).unwrap();
+    let sentence = outcome.runs[0].lag.as_ref().unwrap().sentence(outcome.trial.chosen.system());
+    assert!(sentence.starts_with("Don’t trust") && !sentence.contains("n1"), "{sentence}");
+}
+
+#[test]
+fn a_loss_without_a_power_failure_is_not_blamed_on_the_commit_log() {
+    for (trial, cause) in [
+        ("set=w.quorum_r.quorum&what=clock", "a later timestamp"),
+        ("set=w.all_r.all&what=clock", "a later timestamp"),
+        ("set=w.quorum_r.quorum_ggs.10&what=tombstone", "missed the deletion"),
+    ] {
+        let second = Outcome::new(Trial::read(&format!("#sys=cassandra&{trial}"))).unwrap().headline().second;
+        assert!(second.contains(cause) && !second.contains("commitlog"), "{trial}: {second}");
+    }
+}
+
+#[test]
+fn a_headline_hides_neither_a_duplicate_nor_an_overwritten_value() {
+    let title = |address| Outcome::new(Trial::read(address)).unwrap().headline().title;
+    assert_eq!(title("sys=kafka&what=behind&set=idem.false"), "Apache Kafka stored a write more than once");
+    assert_eq!(title("sys=cassandra&what=update"), "Cassandra confirmed a write, then silently discarded it");
+    assert_eq!(title("sys=riak&what=last-write"), "Riak KV confirmed a write, then silently discarded it");
+    assert!(!title("sys=riak&what=update").contains("discarded"), "siblings keep both writes");
+}
+
+#[test]
+fn settings_that_only_look_safe_come_with_a_warning() {
+    let second = |address| Outcome::new(Trial::read(address)).unwrap().headline().second;
+    assert!(second("sys=postgresql&set=ssn.any-1&what=crash").contains("synchronous_mode"));
+    for both in ["any-2", "any-2-n2-n3", "first-2-n2-n3"] {
+        let text = Outcome::new(Trial::read(&format!("sys=postgresql&set=ssn.{both}&what=crash")))
+            .unwrap()
+            .headline()
+            .second;
+        assert!(text.contains("every standby") && !text.contains("Patroni"), "{text}");
+    }
+    assert!(second("sys=cassandra&what=alone").contains("the lone replica may confirm"));
+    assert!(!second("sys=dynamo&what=alone").contains("the lone replica"));
+    assert!(second("sys=mariadb&what=power").contains("sync_binlog"));
+    assert!(!second("sys=mysql&what=power").contains("sync_binlog"));
+    assert!(second("sys=kafka&what=cut-off").contains("min.insync.replicas=2"));
+    assert!(!second("sys=kafka&what=power").contains("min.insync.replicas"));
+    assert!(!second("sys=kafka&set=mir.2&what=cut-off").contains("min.insync.replicas"));
+    assert!(second("sys=kafka&set=mir.3&what=follower").contains("writes need every replica"));
+    assert!(!second("sys=kafka&set=acks.1_mir.3&what=follower").contains("every replica"));
+}
+
+#[test]
+fn headlines_name_only_causes_and_times_that_the_run_shows() {
+    let headline = |address| Outcome::new(Trial::read(address)).unwrap().headline();
+    assert_eq!(headline("").title, "PostgreSQL lost 1 write", "the page opens with the defaults");
+    let unflushed = headline("sys=postgresql&what=remote-write&set=sc.remote-write_sm.quorum");
+    assert_eq!(unflushed.title, "PostgreSQL lost 1 write");
+    assert!(!headline("sys=kafka&what=unclean&set=ule.true_mir.2").second.contains("outage"));
+    assert!(headline("sys=kafka&what=crash").second.contains("clients retry after 12"));
+}
+
+#[test]
+fn a_write_that_was_lost_with_its_leader_is_not_called_lag() {
+    let lag = |address| Outcome::new(Trial::read(address)).unwrap().runs.remove(0).lag;
+    assert!(lag("sys=postgresql&set=none&what=crash").is_none());
+    assert!(lag("sys=mysql&set=none&what=crash").is_none());
+    let behind = lag("sys=postgresql&set=none&what=behind").unwrap();
+    assert!(behind.sentence(SYSTEMS[0]).starts_with("Don’t trust replay_lag"));
+}
+
+#[test]
+fn beginners_get_a_lesson_and_the_words_of_the_system() {
+    let html =
+        |address| Page::new(address).elements().iter().map(crate::picture::to_html).collect::<String>();
+    assert!(html("").contains("Here the leader is called “primary”, and a follower “standby”."));
+    assert!(!html("sys=kafka").contains("Here the leader is called"));
+    assert!(html("sys=cassandra").contains("../learn/quorums/"));
+}
+
+#[test]
+fn a_lucky_power_failure_is_no_all_clear_for_writes_that_are_confirmed_from_memory() {
+    for (settings, warns) in [
+        ("elasticsearch&set=td.async", true),
+        ("elasticsearch&set=none", false),
+        ("mongodb&set=w.1", true),
+        ("mongodb&set=w.2", true),
+        ("mongodb&set=wmj.false", true),
+        ("mongodb&set=w.2_j.true", false),
+        ("mongodb&set=none", false),
+    ] {
+        let headline = Outcome::new(Trial::read(&format!("sys={settings}&what=power"))).unwrap().headline();
+        assert!(headline.title.ends_with("lost none"), "{settings}: {}", headline.title);
+        assert_eq!(headline.second.contains("the last"), warns, "{settings}: {}", headline.second);
+    }
+    for (settings, warns) in [("w.quorum", true), ("w.quorum_cs.batch", false)] {
+        let trial = Trial::read(&format!("sys=cassandra&set={settings}&what=blackout"));
+        let headline = Outcome::new(trial).unwrap().headline();
+        assert!(headline.title.contains("lost no confirmed write"), "{settings}: {}", headline.title);
+        assert_eq!(headline.second.contains("the last 10 s"), warns, "{settings}: {}", headline.second);
+    }
+}
+
+#[test]
+fn a_comparison_keeps_the_warning_about_a_power_failure_for_either_system() {
+    for systems in
+        ["sys=mongodb&set=w.1&sys2=postgresql&set2=none", "sys=postgresql&set=none&sys2=mongodb&set2=w.1"]
+    {
+        let second = Outcome::new(Trial::read(&format!("{systems}&what=power"))).unwrap().headline().second;
+        assert!(second.starts_with("Same cluster") && second.contains("If all lose power"), "{second}");
+    }
+}

@@ -1,0 +1,164 @@
+use super::{Numbers, Outcome};
+use quorate_model::{
+    real_systems::{Chosen, Incident, SYSTEMS, System},
+    scenario::{Parsed, Scenario, parse},
+};
+
+/// The systems and incident that the reader chose, encoded in the address as `sys=mysql.8-4&what=crash`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Trial {
+    pub chosen: Chosen,
+    /// The previously chosen system, kept for comparison.
+    pub other: Option<Chosen>,
+    pub incident: &'static Incident,
+    pub numbers: Numbers,
+}
+
+/// The default address, used if the URL has none.
+const START: &str = "sys=postgresql.17&set=none&what=crash";
+
+impl Trial {
+    /// Parses an address. Missing or invalid fields get their defaults.
+    pub fn read(address: &str) -> Trial {
+        let address = address.trim_start_matches(['#', '?']);
+        let address = if address.is_empty() { START } else { address };
+        let value = |key: &str| field(address, key);
+        let scenario = parse_systems(address).scenario;
+        let mut systems = scenario
+            .modes()
+            .iter()
+            .map(|mode| mode.system.clone().filter(|chosen| SYSTEMS.contains(&chosen.system())));
+        let chosen = systems.next().flatten().unwrap_or_else(|| Chosen::new(SYSTEMS[0]));
+        let other = systems.next().flatten().filter(|other| *other != chosen);
+        let incident = incident(chosen.system(), value("what").unwrap_or_default());
+        let numbers = Numbers::read(|key| value(key).map(Into::into));
+        let trial = Trial { chosen, other, incident, numbers };
+        // If the link has no settings, use the incident's settings.
+        if value("set").is_some() { trial } else { trial.with_incident(incident.id) }
+    }
+
+    /// A message for the reader if [`read`](Self::read) can't use this address's system or settings and has to replace them.
+    pub(crate) fn problem(address: &str) -> Option<String> {
+        let address = address.trim_start_matches(['#', '?']);
+        let Parsed { scenario, problems, .. } = parse_systems(address);
+        let asked = scenario.modes().first().and_then(|mode| mode.system.as_ref());
+        let reason = match problems.iter().find(|problem| ["sys", "set"].contains(&&*problem.field)) {
+            Some(problem) if problem.field == "sys" => format!("“{}” {}", problem.value, problem.message),
+            Some(problem) => problem.message.clone(),
+            None => {
+                let system = asked.map(Chosen::system).filter(|system| !SYSTEMS.contains(system))?;
+                format!("only the playground can simulate {}", system.name)
+            }
+        };
+        let shown = Trial::read(address).chosen;
+        let shown = if asked == Some(&shown) { "its default settings".into() } else { shown.title() };
+        Some(format!("We can’t follow this link: {reason}. You see {shown} instead."))
+    }
+
+    /// The inverse of [`read`](Self::read).
+    pub fn address(&self) -> String {
+        format!("{}&what={}{}", self.systems(), self.incident.id, self.numbers.write())
+    }
+
+    /// The outcome reported in the source that documents the incident. `None` if the current settings differ from the documented
+    /// ones.
+    pub(super) fn documented_outcome(&self) -> Option<&'static str> {
+        let described = Chosen::new(self.chosen.system()).with_settings(self.incident.set);
+        let is_same =
+            self.chosen.settings().all(|setting| self.chosen.get(setting.key) == described.get(setting.key));
+        (is_same && !self.incident.outcome.is_empty()).then_some(self.incident.outcome)
+    }
+
+    /// The scenario for the one-year forecast.
+    pub(super) fn year(&self) -> Result<Scenario, String> {
+        self.numbers.scenario(&self.systems())
+    }
+
+    /// True if both trials have the same one-year forecast, so it can be reused.
+    pub(super) fn is_same_year(&self, other: &Trial) -> bool {
+        (&self.chosen, &self.numbers) == (&other.chosen, &other.numbers)
+    }
+
+    fn systems(&self) -> String {
+        let [system, settings] = self.chosen.address();
+        let mut address = format!("sys={system}&set={settings}");
+        if let Some(other) = &self.other {
+            let [system, settings] = other.address();
+            address.extend(["&sys2=", &system, "&set2=", &settings]);
+        }
+        address
+    }
+
+    /// The whole trial as a playground scenario. It stays at `model=2`, so that links to a trial keep their run.
+    pub fn scenario(&self) -> Scenario {
+        parse(&format!("v=1&s=crash-modes&modes=1&model=2&{}&{}", self.incident.params, self.systems()))
+            .scenario
+    }
+
+    /// The same trial on a different system, with settings as similar as possible. The previous system is kept for comparison.
+    #[must_use]
+    pub fn switched(&self, system: &'static System) -> Trial {
+        if *system == *self.chosen.system() {
+            return self.clone();
+        }
+        let incident = incident(system, self.incident.id);
+        if let Some(other) = self.other.clone().filter(|other| other.system() == system) {
+            // Switching back restores the previous system exactly as it was.
+            return Trial { chosen: other, other: Some(self.chosen.clone()), incident, ..self.clone() };
+        }
+        let is_comparable = incident.id == self.incident.id;
+        Trial {
+            chosen: self.chosen.like(system),
+            other: is_comparable.then(|| self.chosen.clone()),
+            incident,
+            numbers: self.numbers.clone(),
+        }
+    }
+
+    /// The same incident in all other systems of the same kind, with their defaults.
+    pub(super) fn in_other_systems(&self) -> Vec<Outcome> {
+        let others = SYSTEMS.iter().filter(|system| ***system != *self.chosen.system());
+        let trials = others.map(|system| Trial { chosen: Chosen::new(system), other: None, ..self.clone() });
+        let is_possible =
+            |trial: &Trial| incident(trial.chosen.system(), self.incident.id).id == self.incident.id;
+        trials.filter(is_possible).filter_map(|trial| Outcome::new(trial).ok()).collect()
+    }
+
+    /// Switches to another incident. A system-specific incident also applies the settings that it needs.
+    #[must_use]
+    pub fn with_incident(&self, id: &str) -> Trial {
+        let incident = incident(self.chosen.system(), id);
+        let mut next = Trial { incident, ..self.clone() };
+        if !self.incident.set.is_empty() && self.chosen == self.chosen.with_settings(self.incident.set) {
+            // Clear the settings that the previous incident applied.
+            next.chosen = self.chosen.with_settings("none");
+        }
+        if !incident.outcome.is_empty() {
+            next.chosen = self.chosen.with_settings(incident.set);
+            next.other = None;
+        }
+        next
+    }
+}
+
+/// The incident with this id, or else the first generic incident for this kind of system.
+fn incident(system: &'static System, id: &str) -> &'static Incident {
+    let mut incidents = system.incidents();
+    let first = system
+        .incidents()
+        .nth(system.manual().incidents.len())
+        .unwrap_or_else(|| unreachable!("every kind has some"));
+    incidents.find(|incident| incident.id == id).unwrap_or(first)
+}
+
+/// Parses the systems and their settings with the playground's parser.
+fn parse_systems(address: &str) -> Parsed {
+    let known = ["sys", "set", "sys2", "set2"]
+        .into_iter()
+        .filter_map(|key| Some(format!("&{key}={}", field(address, key)?)));
+    parse(&format!("v=1{}", known.collect::<String>()))
+}
+
+pub(crate) fn field<'a>(address: &'a str, key: &str) -> Option<&'a str> {
+    address.split('&').find_map(|field| field.strip_prefix(key)?.strip_prefix('='))
+}
