@@ -6,7 +6,7 @@ fn main() {
     for address in std::env::args().skip(1) {
         let parsed = parse(&address);
         for problem in &parsed.problems {
-            println!("{}={}: {}", problem.field, problem.value, problem.message);
+            println!("{problem}");
         }
         for mode in 0..parsed.scenario.modes().len() {
             match Simulation::new(&parsed.scenario, mode) {

@@ -88,3 +88,8 @@ pub use quorate_placement::{fault_tolerance, hash, partition, placement, quorum,
 pub use quorate_protocols::{failure_detector, pbs, protocol, sim, transactions};
 #[doc(inline)]
 pub use quorate_recorded::recorded;
+
+/// Runs the examples of the README as tests.
+#[cfg(doctest)]
+#[doc = include_str!("../README.md")]
+struct Readme;

@@ -7,6 +7,7 @@ mod cluster_failures;
 mod cluster_plans;
 mod conflicts;
 mod dumps;
+mod errors;
 mod experiment;
 mod golden;
 mod histories;

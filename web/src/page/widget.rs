@@ -95,12 +95,8 @@ fn OpenWidget(props: &WidgetProps) -> Html {
 }
 
 /// Shows the first problem with the address. `www/embed.js` reports all of them to the host page.
-fn unread(Problem { field, value, message, .. }: &Problem) -> Html {
-    refusal(Some(if field.is_empty() {
-        format!("{message}.")
-    } else {
-        format!("{field}={value} {message}.")
-    }))
+fn unread(problem: &Problem) -> Html {
+    refusal(Some(format!("{problem}.")))
 }
 
 /// Loads the address when the host page asks for it. Skips the first request, because the initial state already has that address.

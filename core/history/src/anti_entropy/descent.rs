@@ -27,6 +27,8 @@ impl fmt::Display for ShapeMismatch {
     }
 }
 
+impl core::error::Error for ShapeMismatch {}
+
 impl Descent {
     pub fn new(here: &Tree, there: &Tree) -> Result<Self, ShapeMismatch> {
         if here.shape() != there.shape() {

@@ -43,6 +43,8 @@ impl fmt::Display for ShapeError {
     }
 }
 
+impl core::error::Error for ShapeError {}
+
 impl Shape {
     /// Splits the range `(start, end]` into 2^depth leaves. If `start` equals `end`, the range is the whole ring. `bits` is the
     /// width of the hash space (1 to 128), and `depth` is 0 to [`limit::TREE_DEPTH`].

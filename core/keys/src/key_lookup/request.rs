@@ -6,7 +6,7 @@ use crate::{
     util::{counted, limit},
 };
 use alloc::{format, rc::Rc, string::String, vec::Vec};
-use core::fmt::Display;
+use core::fmt;
 
 /// Keys, and the cluster to look them up in.
 #[derive(Clone, Debug)]
@@ -56,6 +56,14 @@ pub struct Refusal {
     /// One or two whole sentences.
     pub reason: String,
 }
+
+impl fmt::Display for Refusal {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.reason)
+    }
+}
+
+impl core::error::Error for Refusal {}
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Field {
@@ -163,11 +171,11 @@ impl Request {
 }
 
 impl Placement {
-    pub(super) fn new(hash: impl Display, partition: impl Display) -> Self {
+    pub(super) fn new(hash: impl fmt::Display, partition: impl fmt::Display) -> Self {
         Placement { partition: Some(format!("{partition}")), ..Placement::anywhere(hash) }
     }
 
-    pub(super) fn anywhere(hash: impl Display) -> Self {
+    pub(super) fn anywhere(hash: impl fmt::Display) -> Self {
         Placement { hash: format!("{hash}"), partition: None, replicas: Vec::new() }
     }
 

@@ -31,6 +31,8 @@ impl fmt::Display for LongError {
     }
 }
 
+impl core::error::Error for LongError {}
+
 #[doc(hidden)]
 pub fn pack(params: &str) -> String {
     let packed = Base64UrlUnpadded::encode_string(&compress_to_vec(params.as_bytes(), 9));

@@ -2,6 +2,7 @@
 
 use crate::util::shortened;
 use alloc::string::{String, ToString};
+use core::fmt;
 use strum::{IntoStaticStr, VariantArray};
 
 /// Something wrong with one field of an address. The other fields still load.
@@ -17,6 +18,15 @@ pub struct Problem {
     /// A suggested fix: the nearest valid value, ready to use.
     pub hint: Option<String>,
 }
+
+impl fmt::Display for Problem {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Problem { field, value, message, .. } = self;
+        if field.is_empty() { f.write_str(message) } else { write!(f, "{field}={value} {message}") }
+    }
+}
+
+impl core::error::Error for Problem {}
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, VariantArray)]
 #[strum(serialize_all = "kebab-case")]

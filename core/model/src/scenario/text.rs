@@ -94,6 +94,8 @@ impl fmt::Display for TextError {
     }
 }
 
+impl core::error::Error for TextError {}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -116,6 +116,8 @@ impl fmt::Display for DecimalError {
     }
 }
 
+impl core::error::Error for DecimalError {}
+
 #[cfg(test)]
 mod tests {
     use super::*;

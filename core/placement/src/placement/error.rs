@@ -86,3 +86,5 @@ impl fmt::Display for PlacementError {
         }
     }
 }
+
+impl core::error::Error for PlacementError {}

@@ -40,3 +40,5 @@ impl fmt::Display for QuorumError {
         }
     }
 }
+
+impl core::error::Error for QuorumError {}

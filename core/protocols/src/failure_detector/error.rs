@@ -32,3 +32,5 @@ impl fmt::Display for DetectorError {
         }
     }
 }
+
+impl core::error::Error for DetectorError {}

@@ -89,6 +89,8 @@ impl fmt::Display for StalenessError {
     }
 }
 
+impl core::error::Error for StalenessError {}
+
 #[cfg(test)]
 mod tests {
     use super::*;

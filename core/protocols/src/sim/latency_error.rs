@@ -77,3 +77,5 @@ impl fmt::Display for LatencyError {
         }
     }
 }
+
+impl core::error::Error for LatencyError {}

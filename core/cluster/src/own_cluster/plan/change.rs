@@ -2,6 +2,7 @@
 
 use crate::own_cluster::Node;
 use alloc::vec::Vec;
+use core::fmt;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Change {
@@ -66,3 +67,30 @@ pub enum Obstacle {
         most: usize,
     },
 }
+
+impl fmt::Display for Obstacle {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Obstacle::NoLayout => f.write_str("the output doesn't say where the data is"),
+            Obstacle::Observers => f.write_str("a plan would drop the observers"),
+            Obstacle::ConfigServers => f.write_str("the change would remove or reuse a config server"),
+            Obstacle::TooFewNodes { needed, nodes, .. } => {
+                write!(f, "the replicas need {needed} nodes, but there would be {nodes}")
+            }
+            Obstacle::TooFewRacks { copies, racks } => {
+                write!(f, "{copies} replicas need a rack each, but there would be {racks}")
+            }
+            Obstacle::TooManyCopies { most } => write!(f, "the database keeps at most {most} replicas"),
+            Obstacle::UnevenRacks => f.write_str("the nodes of each shard can't be put into different racks"),
+            Obstacle::BelowMinInSync { min_in_sync, .. } => {
+                write!(f, "a topic would have fewer replicas than min.insync.replicas={min_in_sync}")
+            }
+            Obstacle::ChangeInProgress => f.write_str("another change is still in progress"),
+            Obstacle::DataOffline => f.write_str("some data has no running node to copy it from"),
+            Obstacle::NodeDown(_) => f.write_str("the change needs a node that is down"),
+            Obstacle::TooManySteps { most } => write!(f, "the change needs more than {most} steps"),
+        }
+    }
+}
+
+impl core::error::Error for Obstacle {}

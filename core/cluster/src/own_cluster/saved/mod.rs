@@ -84,6 +84,8 @@ impl fmt::Display for OpenError {
     }
 }
 
+impl core::error::Error for OpenError {}
+
 pub fn is_file(text: &str) -> bool {
     text.trim_start_matches(['\u{feff}', ' ', '\r', '\n']).starts_with(MAGIC)
 }

@@ -85,6 +85,8 @@ impl fmt::Display for HistoryError {
     }
 }
 
+impl core::error::Error for HistoryError {}
+
 impl History {
     /// Creates an empty history in which every key starts with the value `initial`. For [`Model::Kv`], `None` means the empty
     /// string.

@@ -5,6 +5,7 @@
 
 use crate::util::limit;
 use alloc::{string::String, vec::Vec};
+use core::fmt;
 
 /// The query returns a single value, so that every client prints it the same way. Records end with `;`, and `,` separates their
 /// fields. It needs PostgreSQL 10 or later.
@@ -91,6 +92,17 @@ pub enum Unreadable {
     /// The start of the output is valid, but the rest is truncated or altered.
     Damaged,
 }
+
+impl fmt::Display for Unreadable {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(match self {
+            Unreadable::NotTheOutput => "this is not the output of the query",
+            Unreadable::Damaged => "the output of the query is incomplete",
+        })
+    }
+}
+
+impl core::error::Error for Unreadable {}
 
 impl Status {
     /// Reads the last output in the text, and ignores everything around it.

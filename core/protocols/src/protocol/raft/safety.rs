@@ -4,6 +4,7 @@
 use super::{Entry, Payload, Position, Role, Server, ServerId, Store};
 use crate::util::IdMap;
 use alloc::vec::Vec;
+use core::fmt;
 use strum::{IntoStaticStr, VariantArray};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, VariantArray)]
@@ -27,6 +28,26 @@ pub struct Breach {
     /// Where the violation occurred: the term for election safety, or the entry's index for the other properties.
     pub place: u64,
 }
+
+impl fmt::Display for Breach {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Breach { property, server, place } = self;
+        match property {
+            Property::ElectionSafety => write!(f, "server {server} is a second leader of term {place}"),
+            Property::LogMatching => {
+                write!(f, "the log of server {server} differs from another at entry {place}")
+            }
+            Property::LeaderCompleteness => {
+                write!(f, "server {server} leads without the committed entry {place}")
+            }
+            Property::StateMachineSafety => {
+                write!(f, "server {server} applied something else at entry {place}")
+            }
+        }
+    }
+}
+
+impl core::error::Error for Breach {}
 
 /// Checks the safety properties against all server states observed so far.
 #[derive(Clone, Debug, Default)]
