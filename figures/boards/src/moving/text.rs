@@ -4,7 +4,7 @@ use super::story::Story;
 use crate::{
     text::{
         amount::{duration_ns, rounded, short, size, whole_percent},
-        capital, counted, list, several,
+        capital, counted, joined, several,
     },
     view::Headline,
 };
@@ -154,7 +154,7 @@ pub(super) fn headline(story: &Story) -> Headline {
     ];
     let others: Vec<String> = others.into_iter().flatten().collect();
     let (title, second) = damage.unwrap_or_else(|| ending(story));
-    let second = if others.is_empty() { second } else { format!("{second} Also, {}.", list(&others)) };
+    let second = if others.is_empty() { second } else { format!("{second} Also, {}.", joined(&others)) };
     Headline { title, second }
 }
 

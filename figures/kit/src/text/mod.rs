@@ -76,13 +76,21 @@ fn cut(text: &str, most: usize) -> String {
     text.chars().take(most - 1).chain(['…']).collect()
 }
 
-/// Joins names: "A", "A and B", "A, B and C". More than four become a count: "5 nodes".
+/// Joins the names of nodes, as [`joined`] does. More than four become a count: "5 nodes".
 pub fn list(names: &[String]) -> String {
-    match names {
-        [] => "no node".into(),
-        [one] => one.clone(),
-        [first @ .., last] if names.len() <= 4 => format!("{} and {last}", first.join(", ")),
-        _ => format!("{} nodes", counted(names.len() as u64)),
+    if names.is_empty() { "no node".into() } else { list_of(names, "nodes") }
+}
+
+/// Joins up to four items. More become a count with this plural: "5 racks".
+pub fn list_of(items: &[String], many: &str) -> String {
+    if items.len() <= 4 { joined(items) } else { format!("{} {many}", counted(items.len() as u64)) }
+}
+
+/// Joins all items: "A", "A and B", "A, B and C".
+pub fn joined(items: &[String]) -> String {
+    match items {
+        [first @ .., last] if !first.is_empty() => format!("{} and {last}", first.join(", ")),
+        _ => items.concat(),
     }
 }
 

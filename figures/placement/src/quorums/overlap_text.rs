@@ -41,7 +41,7 @@ fn factor(asked: &LevelPair<'_>) -> String {
                     format!("{} in {}", counted((*copies).into()), crate::text::short(name))
                 })
                 .collect();
-            format!("RF {}", crate::text::list(&each))
+            format!("RF {}", crate::text::joined(&each))
         }
     }
 }

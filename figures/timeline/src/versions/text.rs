@@ -1,7 +1,7 @@
 //! Texts for the chart that shows which node has which version of a key over time.
 
 use crate::{
-    text::{instant, list},
+    text::{instant, list_of},
     timeline::text::{actor, version},
 };
 use quorate_model::metrics::{Holding, Holdings};
@@ -22,7 +22,7 @@ pub fn description(trace: &Trace, holdings: &Holdings, at_ns: u64) -> String {
             .filter(|holding| holding.node == node)
             .map(|holding| version_text(trace, holding, holding.is_stale_at(at_ns)))
             .collect();
-        let held = if held.is_empty() { "nothing".into() } else { list(&held) };
+        let held = if held.is_empty() { "nothing".into() } else { list_of(&held, "versions") };
         format!("{} has {held}.", actor(trace, node))
     });
     let each: Vec<String> = each.collect();

@@ -1,7 +1,7 @@
 //! Headlines, times and other short texts about a checked history.
 
 use super::source::Checked;
-use crate::text::{counted, decimal, list, several};
+use crate::text::{counted, decimal, joined, several};
 use quorate_model::trace::{Outcome, TextAt};
 use quorate_recorded::recorded::{Finding, Operation, Recording, Rule, Stamp, Verdict};
 
@@ -139,7 +139,7 @@ fn milliseconds(ns: u64) -> String {
 /// "line 4", or "lines 4 and 9".
 fn lines(numbers: &[u32]) -> String {
     let texts: Vec<String> = numbers.iter().map(|line| counted(u64::from(*line))).collect();
-    format!("{} {}", if numbers.len() == 1 { "line" } else { "lines" }, list(&texts))
+    format!("{} {}", if numbers.len() == 1 { "line" } else { "lines" }, joined(&texts))
 }
 
 pub(super) fn lines_of(operation: &Operation) -> String {

@@ -11,7 +11,7 @@ use crate::{
     forecast::{self, ForecastTexts},
     picture::Element,
     text::{
-        list,
+        joined,
         system_settings::{Row, rows},
     },
     tool::{
@@ -239,7 +239,7 @@ impl Page {
         let (folded, shown) = if now.system().id == "postgresql" { (caveat, None) } else { (None, caveat) };
         let text = format!(
             "With {}, this run loses no confirmed write. Each write then takes at least one more round trip. {} ",
-            list(&changes),
+            joined(&changes),
             shown.unwrap_or_default()
         );
         let lesson =

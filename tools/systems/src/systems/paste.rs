@@ -1,7 +1,7 @@
 //! A configuration file that the reader pasted.
 
 use crate::picture::Element;
-use crate::text::list;
+use crate::text::joined;
 use crate::tool::tags::{button, tag};
 use quorate_model::{
     real_systems::{Chosen, ConfigFile, ConfigLine, LineEffect, System},
@@ -36,7 +36,7 @@ pub(super) fn warning<'a>(lines: impl Iterator<Item = &'a ConfigLine>) -> Option
     let differs = |line: &&ConfigLine| matches!(line.effect, LineEffect::Unsupported | LineEffect::Wrong);
     let names: Vec<String> = lines.filter(differs).map(|line| line.name.clone()).collect();
     (!names.is_empty())
-        .then(|| format!("The result may not hold for your servers: it doesn’t use your {}.", list(&names)))
+        .then(|| format!("The result may not hold for your servers: it doesn’t use your {}.", joined(&names)))
 }
 
 /// The file's warning, or else the number of lines that are used.

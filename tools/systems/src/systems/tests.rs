@@ -106,6 +106,16 @@ fn a_paste_says_which_earlier_settings_it_kept_and_which_it_reset() {
 }
 
 #[test]
+fn five_settings_that_the_run_cannot_follow_are_all_named() {
+    let mut page = Page::new("");
+    let lines =
+        "sync_binlog=0\ninnodb_flush_log_at_trx_commit=2\nwsrep_on=ON\nrpl_semi_sync_replica_enabled=OFF";
+    page.use_control("paste", &format!("[mysqld]\n{lines}\ngroup_replication_group_name=a"));
+    let html: String = page.elements().iter().map(crate::picture::to_html).collect();
+    assert!(html.contains("your sync_binlog, innodb") && !html.contains("5 nodes"), "{html}");
+}
+
+#[test]
 fn a_pasted_line_that_the_run_cannot_follow_gets_a_warning() {
     for (text, warns) in [
         ("fsync = off", true),

@@ -10,7 +10,7 @@ use crate::{
         bar,
         terms::{KAFKA, Terms},
     },
-    text::{list, short_key},
+    text::{list_of, short_key},
 };
 use quorate_model::{
     quorum::{Level, Operation},
@@ -179,7 +179,7 @@ pub fn copies_of(racks: &Racks, at: usize) -> String {
         .map(|site| unit(racks.cluster(), Unit::Rack(site.rack)))
         .collect();
     if !shared.is_empty() && sites.len() > 1 {
-        texts.push(format!("Several copies are in {}.", list(&shared)));
+        texts.push(format!("Several copies are in {}.", list_of(&shared, "racks")));
     }
     if Terms::of(racks.cluster()) == KAFKA {
         texts.push(format!("Kafka counts from 0, so it calls this partition {at}."));

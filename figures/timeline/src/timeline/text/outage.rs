@@ -2,7 +2,7 @@
 
 use super::{Story, actor, instant, operation_name, pipeline, span, story::is_async};
 use crate::{
-    text::{capital, list, lower, several},
+    text::{capital, joined, lower, several},
     timeline::Lane,
     view::Headline,
 };
@@ -314,7 +314,7 @@ fn circumstances(lane: &Lane<'_>, until_ns: u64) -> String {
             facts.insert(0, format!("{} down", several(count, "node was", "nodes were")));
         }
     }
-    format!("When the first one failed, {}.", list(&facts))
+    format!("When the first one failed, {}.", joined(&facts))
 }
 
 /// Points out that all failed requests went to one partition, if the clients used several.

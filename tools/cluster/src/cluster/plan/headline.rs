@@ -11,7 +11,7 @@ use crate::{
         words::{Words, node_name, size},
     },
     picture::Element,
-    text::{list, several},
+    text::{joined, several},
     tool::tags::{button, prose, tag},
 };
 use quorate_cluster::own_cluster::{
@@ -113,7 +113,7 @@ fn purpose(proposal: Proposal) -> String {
     ];
     let reasons: Vec<String> =
         reasons.iter().filter(|(applies, _)| *applies).map(|(_, text)| (*text).into()).collect();
-    if reasons.is_empty() { "applies the rules below".into() } else { list(&reasons) }
+    if reasons.is_empty() { "applies the rules below".into() } else { joined(&reasons) }
 }
 
 /// The number of nodes that have a replica of something.
