@@ -122,3 +122,16 @@ fn the_pasted_output_of_a_real_server_is_answered_and_stays_out_of_the_address()
     assert_eq!(page.url()?, address);
     page.check()
 }
+
+#[test]
+fn a_pasted_file_says_which_setting_it_has_reset() -> Outcome {
+    let page = open("#v=1&sys=redis&set=fs.no_daf.5000")?;
+    page.wait("the box", "document.querySelector('.paste summary')?.textContent === 'Paste redis.conf'")?;
+    page.find(".paste summary")?.click()?;
+    page.find(".paste textarea")?.type_keys("appendonly yes")?;
+    page.find(".paste button")?.click()?;
+    page.wait("the new settings", "location.hash.includes('set=ao.yes_daf.5000')")?;
+    page.settle()?;
+    assert!(page.find(".paste")?.text()?.contains("back at the default: appendfsync was no."));
+    page.check()
+}

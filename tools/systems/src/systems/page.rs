@@ -38,6 +38,8 @@ pub struct Page {
     /// The configuration files that the reader pasted, oldest first. They are kept when settings change, so that their warnings
     /// remain.
     files: Vec<ConfigFile>,
+    /// The text of the last file, until something else changes.
+    pasted: Option<String>,
     /// The one-year forecast from the reader's numbers. `None` until it is computed.
     year: Option<ForecastTexts>,
     forecasting: Option<Work<ForecastTexts>>,
@@ -131,6 +133,7 @@ impl Page {
             refusal: None,
             link_problem: None,
             files: Vec::new(),
+            pasted: None,
             year: None,
             others: Vec::new(),
             server_output: None,
@@ -155,6 +158,10 @@ impl Page {
     }
 
     fn paste(&mut self, text: &str) {
+        // A press on the button also leaves the field, and both send the text. Reading it again would hide what it has reset.
+        if self.pasted.as_deref() == Some(text) {
+            return;
+        }
         let file = paste::read(&self.files, text, &self.trial.chosen);
         let trial = Trial { chosen: file.chosen.clone(), ..self.trial.clone() };
         let mut files = std::mem::take(&mut self.files);
@@ -163,7 +170,7 @@ impl Page {
             !earlier.lines.is_empty()
         });
         files.push(file);
-        *self = Page { files, ..Page::of(trial) };
+        *self = Page { files, pasted: Some(text.into()), ..Page::of(trial) };
     }
 
     /// A warning for the headline if the simulation doesn't fully match the pasted files.

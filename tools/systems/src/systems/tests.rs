@@ -94,6 +94,8 @@ fn a_pasted_file_may_name_its_own_standbys() {
 #[test]
 fn a_paste_says_which_earlier_settings_it_kept_and_which_it_reset() {
     let mut page = Page::new("v=1&sys=redis&set=fs.no_daf.5000");
+    // Leaving the field and pressing the button both send the text.
+    page.use_control("paste", "appendonly yes");
     page.use_control("paste", "appendonly yes");
     let html: String = page.elements().iter().map(crate::picture::to_html).collect();
     assert!(html.contains("back at the default: appendfsync was no."), "{html}");
