@@ -1,5 +1,5 @@
-//! What a reader can choose, and what follows from it: scenarios and their addresses, real systems by name, the models behind
-//! the views, and the search for failures.
+//! The reader's choices and their results: scenarios and their addresses, real systems by name, the models behind the views,
+//! and the search for failures.
 //!
 //! It passes on the modules of the crates below it, so views need only this crate. Programs use `quorate-core`.
 #![no_std]

@@ -3,8 +3,9 @@
 use crate::picture::escape;
 use form_urlencoded::byte_serialize;
 
-/// What a frame may do. Without its own origin, Safari doesn't match `'self'` in the frame's security policy, and every browser
-/// needs CORS headers to load its files. Without the escape, the tab that "Open in Quorate" opens can't download or start workers.
+/// The frame's permissions. Without its own origin, Safari's engine doesn't match `'self'` in the frame's security policy,
+/// and every browser needs CORS headers to load its files. Without the escape, the tab that "Open in Quorate" opens can't
+/// download or start workers.
 const SANDBOX: &str = "allow-scripts allow-same-origin allow-popups allow-popups-to-escape-sandbox";
 
 /// A figure to embed in another website.

@@ -1,4 +1,4 @@
-//! What all views and tools are made of: the tree of elements, charts, words, the player, and what a view or a tool is.
+//! The parts that all views and tools share: the tree of elements, charts, words, the player, and the types `View` and `Tool`.
 
 pub mod board;
 pub mod chart;

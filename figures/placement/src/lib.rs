@@ -1,4 +1,4 @@
-//! The views of where data lives, and of which reads find it: rings, racks, quorums, stale reads and Merkle trees.
+//! The views of rings, racks, quorums and stale reads, and pictures of Merkle trees.
 
 pub mod merkle;
 pub mod quorums;

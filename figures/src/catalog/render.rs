@@ -85,7 +85,7 @@ impl Drawing {
 }
 
 impl Picture {
-    /// Each picture's name in the JavaScript API. `auto` is missing, because it stands for one of these.
+    /// Each picture's name in the JavaScript API. `auto` is missing, because it picks one of these.
     pub const NAMES: [(&'static str, Picture); 20] = [
         ("ring", Picture::Ring),
         ("walk", Picture::Walk),

@@ -6,10 +6,15 @@ use strum::VariantArray;
 ///
 /// ```
 /// # use quorate_placement as quorate_core;
-/// use quorate_core::{hash::HashFn, util::Named};
+/// use quorate_core::util::Named;
+/// use strum::{IntoStaticStr, VariantArray};
 ///
-/// assert_eq!(HashFn::Md5.id(), "md5");
-/// assert!(HashFn::words().contains(&("md5", HashFn::Md5)));
+/// #[derive(Clone, Copy, Debug, PartialEq, IntoStaticStr, VariantArray)]
+/// #[strum(serialize_all = "kebab-case")]
+/// enum Fault { Crash, LinkDown }
+///
+/// assert_eq!(Fault::LinkDown.id(), "link-down");
+/// assert_eq!(Fault::words()[0], ("crash", Fault::Crash));
 /// ```
 pub trait Named: Copy {
     fn id(self) -> &'static str;

@@ -1,4 +1,4 @@
-//! What the player needs from any view that changes over time: a track with steps and marks, and the pace of playback.
+//! The track of a view that changes over time, with its steps and marks, and the pace at which the player moves along it.
 
 mod mark;
 mod pace;
