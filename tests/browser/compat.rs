@@ -1,4 +1,4 @@
-//! What readers stored with earlier releases still works. `tests/compat` checks all that needs no browser.
+//! Values that readers stored with earlier releases still work. The checks that need no browser are in `tests/compat`.
 //!
 //! The values and links here are those that the releases wrote. Don't change them to follow the code.
 

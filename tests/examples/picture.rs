@@ -11,7 +11,7 @@ const ADDRESS: &str = "v=1&s=crash-modes";
 const WIDTH: u32 = 1280;
 const HEIGHT: u32 = 1070;
 
-/// What the picture must show: a description, a CSS selector, and a regular expression for the element's text.
+/// The picture must show these. Each has a description, a CSS selector, and a regular expression for the element's text.
 const EXPECTED: [(&str, &str, &str); 4] = [
     ("the figure with the crash", "svg.sequence text", "n1 crashes"),
     ("the lost write in the figure", "svg.sequence text", "is lost"),

@@ -9,7 +9,7 @@ fn states(cluster: &Cluster) -> Vec<bool> {
     cluster.nodes.iter().map(|node| node.state == NodeState::Down).collect()
 }
 
-/// A heading and a row for each of three nodes, of which the last two are down.
+/// A heading and a row for each of three nodes. The last two are down.
 fn table(heading: &str, row: impl Fn(usize, bool) -> String) -> String {
     let rows: Vec<String> = (1..).zip(STATES).map(|(node, is_down)| row(node, is_down)).collect();
     format!("{heading}\n{}\n", rows.join("\n"))

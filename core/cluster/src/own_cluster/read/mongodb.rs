@@ -81,8 +81,8 @@ impl<'a> Output<'a> {
         Ok(())
     }
 
-    /// Marks a running member with this address as down. `None` if there is none. If masked addresses are the same, we can't tell
-    /// which it is, so we take the first: several in one shard are the worst case.
+    /// Marks a running member with this address as down. `None` if there is none. Members with the same masked address can't be
+    /// told apart, so this takes the first. That puts the failures into one shard, which is the worst case.
     fn stop_member(&mut self, address: &str) -> Option<()> {
         let mut nodes = self.draft.cluster.nodes.iter_mut();
         nodes.find(|node| node.name == address && node.state != NodeState::Down)?.state = NodeState::Down;
