@@ -270,8 +270,8 @@ impl Choices {
 fn check_work(placement: PlacementName, partitions: u32, copies: u32, nodes: &Nodes) -> Result<(), ApiError> {
     let (rows, copies, count) = (u64::from(partitions), u64::from(copies), nodes.len() as u64);
     check_answer("partitions", rows * (copies + 1), nodes.longest_id())?;
-    // For each replica, these placements scan every node and all earlier replicas.
-    let is_slow = matches!(placement, PlacementName::Hdfs | PlacementName::Awareness | PlacementName::Spread);
+    // For each replica, such a placement scans every node and all earlier replicas.
+    let is_slow = PlacementKind::from(placement).scans_nodes();
     if is_slow && rows * copies * copies * count > limit::API_PLACEMENT_STEPS {
         let cause =
             format!("with {copies} replicas each on {count} nodes would take too long: ask for fewer");

@@ -86,8 +86,7 @@ impl Key {
     pub(crate) fn hash(&self, function: HashFn) -> hash::HashValue {
         match self {
             Key::Bytes(bytes) => function.hash(bytes),
-            Key::Utf16(units) if function == HashFn::JavaString => function.hash_utf16(units),
-            Key::Utf16(units) => function.hash(String::from_utf16_lossy(units).as_bytes()),
+            Key::Utf16(units) => function.hash_utf16(units),
         }
     }
 }

@@ -20,7 +20,8 @@ const MAX_PIXELS: u32 = 4_000;
 /// The default picture width, the same as in the playground.
 const PIXELS: u32 = 744;
 
-/// The views whose picture is drawn if the options name none. All others get the ring, which programs may rely on.
+/// The views whose picture is drawn if the options name none. All others get the ring, which programs may rely on. The list is
+/// closed: `auto` draws any view.
 const DRAWN_BY_DEFAULT: [Pane; 10] = [
     Pane::Leaders,
     Pane::Merging,

@@ -19,6 +19,7 @@ use quorate_core::results::Simulation;
 use quorate_core::scenario::{self, Pane, Replication, Scenario};
 use quorate_core::trace::{self, Ended, Trace};
 use quorate_core::util::{Digest, limit};
+use quorate_figures::catalog;
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 use tsify::{Ts, Tsify};
@@ -110,31 +111,41 @@ struct SimulatedMode {
     simulation: Simulation,
 }
 
+/// Says what to call instead of `run`, for a view that has no messages to simulate.
+const fn without_messages(pane: Pane) -> Option<&'static str> {
+    Some(match pane {
+        Pane::Ring | Pane::Racks | Pane::Time | Pane::Quorum | Pane::Stale | Pane::Leaders | Pane::Raft => {
+            return None;
+        }
+        Pane::Merging => {
+            "merges two copies, without any messages to simulate: call merge() for values, or render() for the picture"
+        }
+        Pane::Load => {
+            "shows hot spots, without any messages to simulate: call load() for numbers, or render() for the picture"
+        }
+        Pane::Ranges => {
+            "shows ranges, without any messages to simulate: call ranges() for numbers, or render() for the picture"
+        }
+        Pane::Groups => {
+            "shows many Raft groups, whose messages are only counted: call render() for the picture"
+        }
+        Pane::Commit => "shows transactions, which run() can’t describe: call render() for the picture",
+        Pane::Moving => "shows moving data, without any messages to simulate: call render() for the picture",
+        Pane::Queries => {
+            "shows queries, without any messages to simulate: call queries() for numbers, or render() for the picture"
+        }
+        Pane::Clocks => "shows clocks, without any messages to simulate: call render() for the picture",
+    })
+}
+
 impl SimulatedMode {
     fn new(address: Address, options: &RunOptions) -> Result<Self, ApiError> {
         let scenario = scenario::parse(&address.text()?).scenario;
         let refused = |cause: &str| ApiError::new(ErrorCode::Conflict, "address", cause);
-        if scenario.experiment().replication() == Replication::Single {
-            let cause = if scenario.shows(Pane::Merging) {
-                "merges two copies, without any messages to simulate: call merge() for values, or render() for the picture"
-            } else if scenario.shows(Pane::Load) {
-                "shows hot spots, without any messages to simulate: call load() for numbers, or render() for the picture"
-            } else if scenario.shows(Pane::Ranges) {
-                "shows ranges, without any messages to simulate: call ranges() for numbers, or render() for the picture"
-            } else if scenario.shows(Pane::Groups) {
-                "shows many Raft groups, whose messages are only counted: call render() for the picture"
-            } else if scenario.shows(Pane::Commit) {
-                "shows transactions, which run() can’t describe: call render() for the picture"
-            } else if scenario.shows(Pane::Moving) {
-                "shows moving data, without any messages to simulate: call render() for the picture"
-            } else if scenario.shows(Pane::Queries) {
-                "shows queries, without any messages to simulate: call queries() for numbers, or render() for the picture"
-            } else if scenario.shows(Pane::Clocks) {
-                "shows clocks, without any messages to simulate: call render() for the picture"
-            } else {
-                "has no replication to simulate: add repl=leader, and a script such as do=1.put.x.1"
-            };
-            return Err(refused(cause));
+        if !scenario.experiment().traits().is_simulated() {
+            let of_view = catalog::shown_entries(&scenario).find_map(|entry| without_messages(entry.pane));
+            let cause = "has no replication to simulate: add repl=leader, and a script such as do=1.put.x.1";
+            return Err(refused(of_view.unwrap_or(cause)));
         }
         let modes = scenario.modes().len() as u32;
         let mode = options.mode.as_ref().map_or(Ok(1), |mode| mode.integer(1..=modes));
@@ -146,7 +157,9 @@ impl SimulatedMode {
             Replication::Raft => {
                 Err("uses Raft, which run() can’t describe: call render() for the picture".into())
             }
-            _ => Simulation::new(&scenario, mode as usize - 1),
+            Replication::Single | Replication::Leader | Replication::Leaderless => {
+                Simulation::new(&scenario, mode as usize - 1)
+            }
         };
         let simulation = simulation.map_err(|cause| refused(&cause))?;
         Ok(SimulatedMode { scenario, mode, simulation })

@@ -39,15 +39,15 @@ fn shows(reader: &Reader, state: &State) -> Outcome {
     reader.says(".player .instant", &quorate_figures::text::position_in_run(at_ns, playback.until_ns()))?;
     let headline = quorate_figures::timeline::text::headline(&playback, at_ns);
     let told = [
-        ("h1", headline.title),
-        (".second", headline.second),
+        ("h1", headline.title.to_string()),
+        (".second", headline.second.to_string()),
         (".nodes-at summary", quorate_figures::timeline::text::nodes_at(at_ns)),
         (
             ".time-view [role=status]",
             if at_ns < playback.until_ns() {
                 playback.announcement_at(at_ns).into()
             } else {
-                quorate_figures::timeline::text::headline(&playback, at_ns).title
+                quorate_figures::timeline::text::headline(&playback, at_ns).title.into()
             },
         ),
     ];

@@ -27,6 +27,7 @@ mod schemes;
 mod search;
 mod settings;
 mod slices;
+mod source;
 mod stale_rate;
 mod staleness;
 mod stories;

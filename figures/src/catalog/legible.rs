@@ -1,7 +1,10 @@
 //! The texts in the pictures of all examples can be read.
 
 use super::*;
-use crate::picture::{Palette, legible::illegible};
+use crate::{
+    picture::{Palette, legible::illegible},
+    timeline,
+};
 use quorate_model::scenario::preset;
 
 /// The width of a figure on a wide screen and on a phone.

@@ -5,14 +5,15 @@ mod legible;
 mod render;
 #[cfg(test)]
 mod tests;
+mod views;
 
 pub use render::{Drawing, Picture, render};
+pub use views::{Download, ENTRIES, VIEWS};
 
 use crate::{
-    Shared, clocks, commit, elections, groups, hot_spots,
-    leaders::{self, Comparison},
-    merging, moving, queries, quorums, racks, ranges, ring, stale_reads,
-    timeline::{self, player::Playback},
+    Shared,
+    leaders::Comparison,
+    timeline::player::Playback,
     view::{Entry, Group, Results, View},
 };
 use quorate_model::{
@@ -21,44 +22,6 @@ use quorate_model::{
     scenario::{Pane, Scenario},
     util::Named,
 };
-
-/// All views in page order. The first view shown supplies the page's headline, so the most informative views come first.
-pub static VIEWS: [&View; 15] = [
-    &timeline::VIEW,
-    &leaders::VIEW,
-    &merging::VIEW,
-    &elections::VIEW,
-    &groups::VIEW,
-    &commit::VIEW,
-    &hot_spots::VIEW,
-    &ranges::VIEW,
-    &queries::VIEW,
-    &moving::VIEW,
-    &clocks::VIEW,
-    &quorums::VIEW,
-    &stale_reads::VIEW,
-    &racks::VIEW,
-    &ring::VIEW,
-];
-
-/// The menu entry of each view. The page loads all entries up front, but loads a view only when it is first shown.
-pub static ENTRIES: [&Entry; 15] = [
-    &timeline::ENTRY,
-    &leaders::ENTRY,
-    &merging::ENTRY,
-    &elections::ENTRY,
-    &groups::ENTRY,
-    &commit::ENTRY,
-    &hot_spots::ENTRY,
-    &ranges::ENTRY,
-    &queries::ENTRY,
-    &moving::ENTRY,
-    &clocks::ENTRY,
-    &quorums::ENTRY,
-    &stale_reads::ENTRY,
-    &racks::ENTRY,
-    &ring::ENTRY,
-];
 
 /// All views of a group, in the order that an address lists them.
 pub fn entries_of(group: Group) -> impl Iterator<Item = &'static Entry> {

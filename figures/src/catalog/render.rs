@@ -13,10 +13,12 @@ use crate::{
 };
 use quorate_model::metrics::Spans;
 use quorate_model::{quorum::Quorum, results::Run, scenario::Pane, workload::KeyCloud};
+use strum::{IntoStaticStr, VariantArray};
 
 /// The pictures that can be rendered by name, for the JavaScript API, downloads and tests. If a picture doesn't apply to a run,
 /// the ring is drawn instead.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, VariantArray)]
+#[strum(serialize_all = "kebab-case")]
 pub enum Picture {
     /// The main picture of the first view that the scenario shows.
     Auto,
@@ -85,30 +87,6 @@ impl Drawing {
 }
 
 impl Picture {
-    /// Each picture's name in the JavaScript API. `auto` is missing, because it picks one of these.
-    pub const NAMES: [(&'static str, Picture); 20] = [
-        ("ring", Picture::Ring),
-        ("walk", Picture::Walk),
-        ("owned", Picture::Owned),
-        ("moved", Picture::Moved),
-        ("racks", Picture::Racks),
-        ("sequence", Picture::Sequence),
-        ("sets", Picture::Sets),
-        ("matrix", Picture::Matrix),
-        ("versions", Picture::Versions),
-        ("staleness", Picture::Staleness),
-        ("leaders", Picture::Leaders),
-        ("merging", Picture::Merging),
-        ("groups", Picture::Groups),
-        ("commit", Picture::Commit),
-        ("ranges", Picture::Ranges),
-        ("load", Picture::Load),
-        ("queries", Picture::Queries),
-        ("moving", Picture::Moving),
-        ("elections", Picture::Elections),
-        ("clocks", Picture::Clocks),
-    ];
-
     /// The main picture of a view.
     pub const fn of(pane: Pane) -> Picture {
         match pane {

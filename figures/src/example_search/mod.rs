@@ -10,7 +10,7 @@ use crate::catalog;
 use core::cmp::Reverse;
 use quorate_model::{
     real_systems::{MULTI_LEADER, SYSTEMS, placement},
-    scenario::{Pane, Preset, Replication, Topic, preset},
+    scenario::{Pane, Preset, Topic, preset},
     util::OrderBy,
 };
 
@@ -82,30 +82,31 @@ impl SearchableExample {
 /// Extra search terms for an example: its topic, lesson and systems, and its id, which is often the name of an anomaly.
 pub fn keywords(preset: &'static Preset) -> String {
     let scenario = preset.scenario();
-    let replication = scenario.experiment().replication();
-    let systems = match (preset.views.first(), replication) {
-        (Some(Pane::Ring | Pane::Racks), _) => {
+    let traits = scenario.experiment().traits();
+    let replicated = |has_leader: bool| {
+        let systems =
+            SYSTEMS.iter().filter(|system| system.has_leader() == has_leader && !system.has_pipeline());
+        systems.map(|system| system.name).collect()
+    };
+    let systems = match preset.views.first() {
+        Some(Pane::Ring | Pane::Racks) => {
             vec![placement::by_placement(Some(scenario.now().placement())).name]
         }
-        (Some(Pane::Leaders), _) => {
+        Some(Pane::Leaders) => {
             MULTI_LEADER.iter().map(|system| system.name).chain(["multi-leader"]).collect()
         }
-        (Some(Pane::Merging), _) => vec!["Automerge", "Yjs"],
-        (Some(Pane::Groups), _) => vec!["Multi-Raft", "CockroachDB", "TiKV", "YugabyteDB"],
-        (Some(Pane::Commit), _) => vec!["two-phase commit", "2PC", "saga", "ACID", "isolation", "lock"],
-        (Some(Pane::Load), _) => vec!["DynamoDB", "Cassandra", "hot partition", "throttling", "throughput"],
-        (Some(Pane::Ranges), _) => vec!["HBase", "Bigtable", "CockroachDB", "TiKV", "MongoDB", "Spanner"],
-        (Some(Pane::Queries), _) => vec!["scatter-gather", "shard key"],
-        (Some(Pane::Moving), _) => vec!["resharding", "migration", "CDC", "Vitess", "Stripe"],
-        (Some(Pane::Raft), _) => vec!["Raft", "consensus", "etcd", "Consul", "ZooKeeper", "KRaft"],
-        (Some(Pane::Clocks), _) => vec!["Spanner", "TrueTime", "CockroachDB", "YugabyteDB", "HLC"],
-        (Some(Pane::Time), Replication::Single) => Vec::new(),
-        (pane, _) => {
-            let has_leader = pane == Some(&Pane::Time) && replication == Replication::Leader;
-            let systems =
-                SYSTEMS.iter().filter(|system| system.has_leader() == has_leader && !system.has_pipeline());
-            systems.map(|system| system.name).collect()
-        }
+        Some(Pane::Merging) => vec!["Automerge", "Yjs"],
+        Some(Pane::Groups) => vec!["Multi-Raft", "CockroachDB", "TiKV", "YugabyteDB"],
+        Some(Pane::Commit) => vec!["two-phase commit", "2PC", "saga", "ACID", "isolation", "lock"],
+        Some(Pane::Load) => vec!["DynamoDB", "Cassandra", "hot partition", "throttling", "throughput"],
+        Some(Pane::Ranges) => vec!["HBase", "Bigtable", "CockroachDB", "TiKV", "MongoDB", "Spanner"],
+        Some(Pane::Queries) => vec!["scatter-gather", "shard key"],
+        Some(Pane::Moving) => vec!["resharding", "migration", "CDC", "Vitess", "Stripe"],
+        Some(Pane::Raft) => vec!["Raft", "consensus", "etcd", "Consul", "ZooKeeper", "KRaft"],
+        Some(Pane::Clocks) => vec!["Spanner", "TrueTime", "CockroachDB", "YugabyteDB", "HLC"],
+        Some(Pane::Time) if !traits.is_simulated() => Vec::new(),
+        Some(Pane::Time) => replicated(traits.has_failover),
+        Some(Pane::Quorum | Pane::Stale) | None => replicated(false),
     };
     let group =
         preset.views.first().and_then(|pane| catalog::entry(*pane)).map_or("", |view| view.group.title());

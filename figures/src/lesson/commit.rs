@@ -2,11 +2,8 @@
 
 use super::{Scene, numbers::Number};
 use crate::{
-    commit::{
-        isolation::Story,
-        payment::{Payment, length},
-    },
-    text::amount::whole_percent,
+    commit::{isolation::Story, payment::Payment},
+    text::{amount::whole_percent, duration},
 };
 use quorate_model::{
     scenario::Pane,
@@ -17,7 +14,7 @@ pub(super) static NUMBERS: &[Number] = &[
     Number {
         name: "time locked",
         about: "the longest time for which the payment locked an account",
-        value: |scene, _| payment(scene).map(|payment| length(payment.locked_ns())),
+        value: |scene, _| payment(scene).map(|payment| duration::brief(payment.locked_ns())),
     },
     Number {
         name: "requests delayed",
@@ -27,7 +24,7 @@ pub(super) static NUMBERS: &[Number] = &[
     Number {
         name: "time in neither account",
         about: "the time for which others could see half of the payment",
-        value: |scene, _| payment(scene).map(|payment| length(payment.gap_ns())),
+        value: |scene, _| payment(scene).map(|payment| duration::brief(payment.gap_ns())),
     },
     Number {
         name: "money of Ann",

@@ -278,7 +278,7 @@ fn choices_of(
     let unlisted_start = values
         .iter()
         .all(|(value, _)| *value != start)
-        .then(|| (start.clone(), choice_label(&start, values)));
+        .then(|| (start.clone(), choice_label(key, &start, values)));
     let listed = values.iter().map(|(value, label)| ((*value).to_owned(), (*label).to_owned()));
     let values: Vec<(String, String)> = unlisted_start.into_iter().chain(listed).collect();
     let chosen = values.iter().position(|(value, _)| *value == now)?;

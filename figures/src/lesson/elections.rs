@@ -1,7 +1,7 @@
 //! The placeholders for the lesson about Raft.
 
 use super::{Scene, numbers::Number};
-use crate::elections::{story::Story, text::time};
+use crate::{elections::story::Story, text::duration};
 
 pub(super) static NUMBERS: &[Number] = &[
     Number {
@@ -12,7 +12,7 @@ pub(super) static NUMBERS: &[Number] = &[
     Number {
         name: "first timeout",
         about: "when it asked",
-        value: |scene, _| Some(time(story(scene)?.elections().next()?.at_ns)),
+        value: |scene, _| Some(duration::nearest_ms(story(scene)?.elections().next()?.at_ns)),
     },
     Number {
         name: "votes for ",

@@ -8,7 +8,10 @@ use super::{
 use crate::{
     hot_spots::story::Story,
     queries,
-    text::amount::{duration, duration_ns, rounded, whole_percent},
+    text::{
+        amount::{rounded, whole_percent},
+        duration::{duration, duration_ns},
+    },
     view::Choice,
 };
 use quorate_model::{

@@ -169,12 +169,10 @@ impl Figure {
             return headline;
         }
         match now.view() {
-            Some(view) if view.pane == Pane::Ring || now.run().modulo().is_some() => {
-                words::of_servers(&words::headline(now))
-            }
-            view => {
-                view.map_or_else(String::new, |view| words::of_servers(&(view.headline)(&now.results).title))
-            }
+            Some(view) if view.pane == Pane::Ring || now.run().modulo().is_some() => words::headline(now),
+            view => view.map_or_else(String::new, |view| {
+                (view.headline)(&now.results).title.in_terms(words::TERMS).into()
+            }),
         }
     }
 

@@ -1,19 +1,17 @@
 //! The placeholders for the lesson and the runbook about moving data.
 
 use super::{Scene, numbers::Number};
-use crate::moving::{
-    VIEW,
-    story::Story,
-    text::{length, many},
+use crate::{
+    moving::{VIEW, story::Story, text::many},
+    text::{amount::whole_percent, duration},
 };
-use crate::text::amount::whole_percent;
 use quorate_model::resharding::{FULL_SPEED_MB, Phase};
 
 pub(super) static NUMBERS: &[Number] = &[
     Number {
         name: "copy time",
         about: "how long the data is copied",
-        value: |scene, _| Some(length(story(scene)?.phase_ns(Phase::Copy))),
+        value: |scene, _| Some(duration::coarse(story(scene)?.phase_ns(Phase::Copy))),
     },
     Number {
         name: "copy load",
@@ -31,22 +29,22 @@ pub(super) static NUMBERS: &[Number] = &[
     Number {
         name: "verify time",
         about: "how long the two copies are compared",
-        value: |scene, _| Some(length(story(scene)?.phase_ns(Phase::Verify))),
+        value: |scene, _| Some(duration::coarse(story(scene)?.phase_ns(Phase::Verify))),
     },
     Number {
         name: "set-up time",
         about: "how long it takes until the copying starts",
-        value: |scene, _| Some(length(story(scene)?.phase_ns(Phase::SetUp))),
+        value: |scene, _| Some(duration::coarse(story(scene)?.phase_ns(Phase::SetUp))),
     },
     Number {
         name: "clean-up time",
         about: "how long it takes to remove the old copy",
-        value: |scene, _| Some(length(story(scene)?.phase_ns(Phase::CleanUp))),
+        value: |scene, _| Some(duration::coarse(story(scene)?.phase_ns(Phase::CleanUp))),
     },
     Number {
         name: "move time",
         about: "from the start of the move until the old copy is gone",
-        value: |scene, _| Some(length(story(scene)?.run.phase(Phase::CleanUp)?.to_ns)),
+        value: |scene, _| Some(duration::coarse(story(scene)?.run.phase(Phase::CleanUp)?.to_ns)),
     },
     Number {
         name: "changes",
@@ -56,12 +54,12 @@ pub(super) static NUMBERS: &[Number] = &[
     Number {
         name: "catch-up time",
         about: "how long the new partition applies them",
-        value: |scene, _| Some(length(story(scene)?.phase_ns(Phase::CatchUp))),
+        value: |scene, _| Some(duration::coarse(story(scene)?.phase_ns(Phase::CatchUp))),
     },
     Number {
         name: "write pause",
         about: "how long writes wait at the first switch",
-        value: |scene, _| Some(length(story(scene)?.run.pauses.first()?.span.ns())),
+        value: |scene, _| Some(duration::coarse(story(scene)?.run.pauses.first()?.span.ns())),
     },
     Number {
         name: "held writes",
@@ -81,7 +79,7 @@ pub(super) static NUMBERS: &[Number] = &[
     Number {
         name: "move outcome",
         about: "a sentence that says how the move ended",
-        value: |scene, _| story(scene).map(|_| (VIEW.headline)(&scene.results).title),
+        value: |scene, _| story(scene).map(|_| (VIEW.headline)(&scene.results).title.into()),
     },
 ];
 

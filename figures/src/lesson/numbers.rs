@@ -8,7 +8,7 @@ use super::{Scene, argument};
 use crate::{
     leaders::Comparison,
     stale_reads::TrialResults,
-    text::{counted, list, span},
+    text::{counted, duration, list, span},
     timeline::player::Playback,
 };
 use quorate_model::{
@@ -116,7 +116,7 @@ pub(super) static REPLICATION: &[Number] = &[
         about: "how long a client waited for a request",
         value: |scene, name| {
             let (_, operation) = operation(scene, name)?;
-            Some(time(operation.end_ns? - operation.start_ns))
+            Some(duration::nearest_ms(operation.end_ns? - operation.start_ns))
         },
     },
     Number {
@@ -124,7 +124,11 @@ pub(super) static REPLICATION: &[Number] = &[
         about: "between two moments: `split to leader`, `w3 to crash`, or from the answer to `w1` until `r1` begins",
         value: |scene, moments| {
             let (from, to) = moments.split_once(" to ")?;
-            Some(time(moment_ns(scene, to, Side::Start)?.checked_sub(moment_ns(scene, from, Side::End)?)?))
+            Some(duration::nearest_ms(moment_ns(scene, to, Side::Start)?.checked_sub(moment_ns(
+                scene,
+                from,
+                Side::End,
+            )?)?))
         },
     },
     Number {
@@ -216,7 +220,7 @@ pub(super) static REPLICATION: &[Number] = &[
         about: "from the crash of the leader until there was another one",
         value: |scene, _| {
             let leadership = Leadership::of(lane(scene, 0)?.0, PartitionId(1));
-            Some(time(leadership.failovers().first()?.length_ns()?))
+            Some(duration::nearest_ms(leadership.failovers().first()?.length_ns()?))
         },
     },
     Number {
@@ -265,7 +269,9 @@ pub(super) static REPLICATION: &[Number] = &[
         name: "slow writes",
         about: "one write in 100 takes longer than this",
         value: |scene, _| {
-            Some(rounded(scene.results.get::<TrialResults>()?.findings.write_latency(0.99).value as u64))
+            Some(duration::whole_ms(
+                scene.results.get::<TrialResults>()?.findings.write_latency(0.99).value as u64,
+            ))
         },
     },
 ];
@@ -305,16 +311,6 @@ fn count(number: u32) -> String {
 }
 
 const MS: u64 = 1_000_000;
-
-/// Formats a time, without decimals if it is 10 ms or more.
-fn time(ns: u64) -> String {
-    if ns < 10 * MS { span(ns) } else { rounded(ns) }
-}
-
-/// Formats a time in whole milliseconds.
-fn rounded(ns: u64) -> String {
-    span((ns + MS / 2) / MS * MS)
-}
 
 fn keys_per_server(scene: &Scene) -> impl Iterator<Item = u32> {
     scene.keys_per_node().into_iter().filter_map(|count| count.keys)

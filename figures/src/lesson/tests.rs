@@ -176,7 +176,7 @@ fn a_reply_says_whether_the_guess_was_right() {
 #[test]
 fn lessons_say_server_where_the_playground_says_node() {
     assert_eq!(
-        words::of_servers("Nodes: one node, 2 nodes, Node-A"),
+        crate::text::in_terms(words::TERMS, "Nodes: one node, 2 nodes, Node-A"),
         "Servers: one server, 2 servers, Node-A"
     );
 }

@@ -5,14 +5,12 @@ use super::{
     numbers::{self, Number},
     picture,
 };
-use crate::catalog;
 use crate::{
-    clocks, commit, elections, groups, hot_spots, leaders, lesson, merging, moving,
+    catalog::{self, Download},
+    downloaded, for_each_view, lesson,
     picture::Element,
-    queries, quorums,
-    racks::{self, racks_alone},
-    ranges, ring, stale_reads, timeline,
-    view::View,
+    racks,
+    view::{Headline, View},
 };
 use quorate_model::{
     results::Engines,
@@ -30,18 +28,39 @@ pub struct Toolkit {
     pub(super) legend: fn(&Scene, bool) -> Option<Element>,
 }
 
-/// A view as a lesson shows it: with the compact form of its board as the picture.
-macro_rules! compact {
-    ($view:ident) => {
+/// A view as a lesson shows it.
+macro_rules! in_lessons {
+    (whole $view:ident) => {
+        crate::$view::VIEW.bare()
+    };
+    (compact $view:ident) => {
         View {
             picture: |results, width| {
-                let draw = const { $view::BOARD.draw };
-                Some(draw(results, width, true).picture($view::ENTRY.title))
+                let draw = const { crate::$view::BOARD.draw };
+                Some(draw(results, width, true).picture(crate::$view::ENTRY.title))
             },
-            ..$view::VIEW.bare()
+            ..in_lessons!(whole $view)
         }
     };
+    (racks $view:ident) => {
+        View {
+            headline: |results| Headline::new(racks::text::statement(&results.run), String::new()),
+            picture: |results, width| racks::racks_alone(&results.run, width),
+            ..in_lessons!(whole $view)
+        }
+    };
+    // The toolkit draws the sequences.
+    (sequences $view:ident) => {
+        View { picture: |_, _| None, ..in_lessons!(whole $view) }
+    };
 }
+
+macro_rules! lesson_views {
+    ($($pane:ident: $view:ident { download: $download:ident, figure: $figure:ident, in_lessons: $form:ident })+) => {
+        const VIEWS: &[&View] = &[$(&in_lessons!($form $view)),+];
+    };
+}
+for_each_view!(lesson_views);
 
 const EMPTY: Toolkit = Toolkit {
     views: &[],
@@ -51,47 +70,34 @@ const EMPTY: Toolkit = Toolkit {
     legend: |_, _| None,
 };
 
-pub static PARTITIONING: Toolkit = Toolkit {
-    views: &[
-        &View { picture: |results, width| racks_alone(&results.run, width), ..racks::VIEW.bare() },
-        &ring::VIEW.bare(),
-    ],
-    engines: Engines::RACKS,
-    ..EMPTY
-};
+pub static PARTITIONING: Toolkit =
+    Toolkit { views: downloaded!(VIEWS: First | Racks), engines: Engines::RACKS, ..EMPTY };
 
 pub static REPLICATION: Toolkit = Toolkit {
-    views: &[
-        &View { picture: |_, _| None, ..timeline::VIEW.bare() },
-        &quorums::VIEW.bare(),
-        &stale_reads::VIEW.bare(),
-    ],
+    views: downloaded!(VIEWS: Timeline | Quorums),
     engines: Engines::SIMULATOR,
     numbers: &[numbers::REPLICATION],
     sequences: picture::sequences,
     legend: picture::sequence_legend,
 };
 
-pub static CONFLICTS: Toolkit = Toolkit {
-    views: &[&compact!(leaders), &merging::VIEW.bare()],
-    numbers: &[numbers::REPLICATION],
-    ..EMPTY
-};
+pub static CONFLICTS: Toolkit =
+    Toolkit { views: downloaded!(VIEWS: Leaders), numbers: &[numbers::REPLICATION], ..EMPTY };
 
 pub static LOAD: Toolkit = Toolkit {
-    views: &[&compact!(hot_spots), &compact!(ranges), &compact!(queries), &compact!(moving)],
+    views: downloaded!(VIEWS: Load),
     numbers: &[lesson::load::NUMBERS, lesson::moving::NUMBERS],
     ..EMPTY
 };
 
 pub static CONSENSUS: Toolkit = Toolkit {
-    views: &[&compact!(elections), &groups::VIEW.bare(), &compact!(clocks)],
+    views: downloaded!(VIEWS: Consensus),
     numbers: &[lesson::elections::NUMBERS, lesson::clocks::NUMBERS],
     ..EMPTY
 };
 
 pub static CHANGES: Toolkit =
-    Toolkit { views: &[&compact!(commit)], numbers: &[lesson::commit::NUMBERS], ..EMPTY };
+    Toolkit { views: downloaded!(VIEWS: Changes), numbers: &[lesson::commit::NUMBERS], ..EMPTY };
 
 /// Identifies a toolkit without linking in its code. Each has a program in `tools/src/bin`, such as `lesson-load.rs`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -111,13 +117,13 @@ impl Scope {
     }
 
     const fn of_view(pane: Pane) -> Self {
-        match pane {
-            Pane::Ring | Pane::Racks => Scope::Partitioning,
-            Pane::Time | Pane::Quorum | Pane::Stale => Scope::Replication,
-            Pane::Leaders | Pane::Merging => Scope::Conflicts,
-            Pane::Ranges | Pane::Load | Pane::Queries | Pane::Moving => Scope::Load,
-            Pane::Raft | Pane::Groups | Pane::Clocks => Scope::Consensus,
-            Pane::Commit => Scope::Changes,
+        match Download::of(pane) {
+            Download::First | Download::Racks => Scope::Partitioning,
+            Download::Timeline | Download::Quorums => Scope::Replication,
+            Download::Leaders => Scope::Conflicts,
+            Download::Load => Scope::Load,
+            Download::Consensus => Scope::Consensus,
+            Download::Changes => Scope::Changes,
         }
     }
 

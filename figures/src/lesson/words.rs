@@ -7,6 +7,9 @@ use crate::{
 };
 use quorate_model::util::NodeId;
 
+/// Lessons say "server" instead of "node".
+pub(super) const TERMS: &[(&str, &str)] = &[("node", "server"), ("nodes", "servers")];
+
 pub(super) fn headline(scene: &Scene) -> String {
     let names = |ids: &[NodeId]| list(&ids.iter().map(|id| scene.name(*id)).collect::<Vec<_>>());
     let moved = several(scene.moved_keys(), "key", "keys");
@@ -23,21 +26,6 @@ pub(super) fn headline(scene: &Scene) -> String {
         Change::CameOn(ids) => format!("{} came back, and {moved} moved.", names(&ids)),
         _ => format!("The cluster changed, and {moved} moved."),
     }
-}
-
-/// Rewords a playground text for lessons, which say "server" instead of "node".
-pub(super) fn of_servers(text: &str) -> String {
-    // Drop a leading "Yes." or "No.": it answers a question that only the playground asks.
-    let text = text.trim_start_matches("Yes. ").trim_start_matches("No. ");
-    let words = text.split_inclusive(|c: char| !c.is_alphanumeric() && c != '-');
-    let word = |word: &str| match word.trim_end_matches(|c: char| !c.is_alphanumeric()) {
-        name @ ("node" | "nodes" | "Node" | "Nodes") => {
-            let server = if name.starts_with('N') { "Server" } else { "server" };
-            format!("{server}{}", &word["node".len()..])
-        }
-        _ => word.into(),
-    };
-    words.map(word).collect()
 }
 
 /// Converts quotation marks and apostrophes to curly ones, to match the rest of the lesson.

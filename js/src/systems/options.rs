@@ -225,8 +225,7 @@ fn check_size(request: &Request) -> Result<(), ApiError> {
     let per_dc: u64 = request.rf_per_dc.iter().map(|(_, rf)| u64::from(*rf)).sum();
     let copies = match request.system.nodes {
         NodeUse::Nothing => rf,
-        // One node can have several replicas of a key.
-        _ if request.system.id == "riak" => rf,
+        _ if request.system.repeats_nodes => rf,
         _ => (rf * dcs).max(per_dc).min(request.nodes.len() as u64),
     };
     let longest = request.nodes.iter().map(|node| node.id.len()).max().unwrap_or(0);

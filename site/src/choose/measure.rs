@@ -40,7 +40,9 @@ impl Measurements {
             Replication::Multi => {
                 Simulation::with_several_leaders(&scenario, mode.clone(), None).map(|run| run.trace().clone())
             }
-            _ => Simulation::new(&scenario, at).map(|run| run.trace().clone()),
+            Replication::Single | Replication::Leader | Replication::Leaderless => {
+                Simulation::new(&scenario, at).map(|run| run.trace().clone())
+            }
         };
         let traces: Result<_, String> = scenario.modes().iter().enumerate().map(simulate).collect();
         Ok(Measurements { address, traces: traces.map_err(|problem| format!("{address}: {problem}"))? })

@@ -146,6 +146,10 @@ fn markup_in_keys_and_values_is_escaped_in_merkle_pictures() {
     }
 }
 
+fn named_pictures() -> impl Iterator<Item = (&'static str, Picture)> {
+    quorate_core::util::Named::words().into_iter().filter(|(_, picture)| *picture != Picture::Auto)
+}
+
 #[test]
 fn pictures_of_all_examples_are_valid_and_small() {
     for preset in preset::all() {
@@ -156,7 +160,7 @@ fn pictures_of_all_examples_are_valid_and_small() {
             !["ranges", "load", "queries", "moving", "groups", "commit", "clocks"].contains(name)
                 || run.scenario().show().words() == *name
         };
-        for (name, picture) in Picture::NAMES.into_iter().filter(is_own) {
+        for (name, picture) in named_pictures().filter(is_own) {
             for width in WIDTHS {
                 let svg =
                     render(&run, picture, Drawing::new(Size { width, height: 4_000.0 }, Palette::Light));
@@ -249,7 +253,7 @@ fn markup_in_node_names_and_keys_is_escaped() {
         let named = start.edited(&Edit::Rename(Unit::Node(start.now().nodes()[0].id), text.clone()));
         let picked = named.and_then(|named| named.edited(&Edit::set("pick", text.escaped())));
         let run = Run::new(picked.expect("a name and a key may be any text"));
-        for (name, picture) in Picture::NAMES {
+        for (name, picture) in named_pictures() {
             let svg =
                 render(&run, picture, Drawing::new(Size { width: 744.0, height: 744.0 }, Palette::Dark));
             check(&svg, MAX_TAGS_OF_RACKS, &format!("{name} with {text}"));

@@ -156,7 +156,7 @@ fn shuffling_leaves_time_for_the_elections_that_it_causes() {
     for _ in 0..20 {
         let results = catalog::results_for(Shared::new(Run::new(scenario.clone())));
         let title = (elections::VIEW.headline)(&results).title;
-        assert!(!title.starts_with("The run ended"), "{}", scenario.params());
+        assert!(!title.to_string().starts_with("The run ended"), "{}", scenario.params());
         let BarItem::Button(shuffle) = &(elections::VIEW.bar)(&results)[0] else { panic!("no button") };
         scenario = scenario.edited_together(&shuffle.edits).expect("a scenario");
     }

@@ -248,7 +248,7 @@ fn list(
 ) -> Html {
     let option = |(value, label): &(&'static str, &'static str)| html! { <option value={*value} selected={*value == now}>{ *label }</option> };
     let other = (!choices.iter().any(|(value, _)| *value == now)).then(
-        || html! { <option value={now.to_owned()} selected=true>{ choice_label(now, choices) }</option> },
+        || html! { <option value={now.to_owned()} selected=true>{ choice_label(setting.key, now, choices) }</option> },
     );
     let onchange = panel.on_value(move |value| Some(edit(&value)));
     html! { <Select name={setting.key} label={setting.label} chosen={now.to_owned()} {onchange}>{ for other }{ for choices.iter().map(option) }</Select> }

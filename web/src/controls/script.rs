@@ -12,7 +12,7 @@ use crate::{
 };
 use quorate_core::{
     protocol::leader_follower::Waits,
-    scenario::{Control, Edit, LinkRule, Mode, Pane, Replication, ScriptLine, Setting},
+    scenario::{Control, Edit, LinkRule, Mode, Pane, ScriptLine, Setting},
     sim::{Latency, Peer},
     util::OrderBy,
 };
@@ -165,7 +165,7 @@ pub(super) fn disk(panel: &Panel<'_>) -> Html {
 /// A drop-down that switches between leader-based and leaderless replication. Switching also fixes any mismatch between W, R and
 /// the number of replicas.
 pub(super) fn replication(panel: &Panel<'_>) -> Html {
-    let is_led = panel.scenario().experiment().replication() != Replication::Leaderless;
+    let is_led = panel.scenario().experiment().traits().has_leader;
     let fix = (quorums::ENTRY.check)(panel.run()).err().and_then(|obstacle| obstacle.fix);
     let fix = fix.map_or_else(Vec::new, |fix| fix.edits);
     let onchange = forward(panel.dispatch, move |event: Event| {

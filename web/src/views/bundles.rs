@@ -16,11 +16,12 @@ use quorate_core::{
     results::{Engines, Run},
     scenario::{Pane, Scenario},
 };
-use quorate_figures::catalog;
 use quorate_figures::{
-    Shared, clocks, commit, elections, groups, hot_spots, leaders, merging, moving,
+    Shared,
+    catalog::{self, Download},
+    downloaded, for_each_view,
     picture::Element,
-    queries, quorums, racks, ranges, ring, stale_reads, timeline,
+    ring, timeline,
     view::{Entry, Results, View},
 };
 use std::cell::{Cell, RefCell};
@@ -28,92 +29,103 @@ use yew::platform::spawn_local;
 
 /// A group of views, and the code that only they need.
 pub(crate) struct ViewBundle {
-    /// Views with their components. A view without a component is shown as a static picture.
-    views: &'static [(&'static View, Option<Draw>)],
+    /// Views with their components.
+    views: &'static [(&'static View, Draw)],
     controls: &'static [Special],
     pub(crate) engines: Engines,
 }
 
+/// The component that draws a view in the playground.
+macro_rules! component {
+    (board $view:ident) => {
+        |props, _| board::draw(&quorate_figures::$view::BOARD, props)
+    };
+    (own ring) => {
+        draw_with::<RingView>
+    };
+    (own racks) => {
+        draw_with::<RacksView>
+    };
+    (own timeline) => {
+        |props, _| ON_PAGE.draw(props)
+    };
+    (own quorums) => {
+        draw_with::<QuorumsView>
+    };
+    (own stale_reads) => {
+        draw_with::<StaleReadsView>
+    };
+}
+
+macro_rules! components {
+    ($($pane:ident: $view:ident { download: $download:ident, figure: $figure:ident, $($other:tt)* })+) => {
+        const VIEWS: &[(&View, Draw)] = &[$((&quorate_figures::$view::VIEW, component!($figure $view))),+];
+    };
+}
+for_each_view!(components);
+
 static FIRST: ViewBundle = ViewBundle {
-    views: &[(&ring::IN_WIDGETS, Some(draw_with::<RingView>))],
+    views: &[(&ring::IN_WIDGETS, draw_with::<RingView>)],
     controls: &[],
     engines: Engines::NONE,
 };
 
 /// The playground's version of the ring, which has more text and controls.
-static PLAYGROUND: ViewBundle = ViewBundle {
-    views: &[(&ring::VIEW, Some(draw_with::<RingView>))],
-    controls: &controls::PLAYGROUND,
-    engines: Engines::NONE,
-};
+static PLAYGROUND: ViewBundle =
+    ViewBundle { views: downloaded!(VIEWS: First), controls: &controls::PLAYGROUND, engines: Engines::NONE };
 
 part!(
     timeline_part in timeline: ViewBundle = ViewBundle {
-        views: &[(&timeline::VIEW, Some(|props, _| ON_PAGE.draw(props)))],
+        views: downloaded!(VIEWS: Timeline),
         controls: &controls::TIMELINE,
         engines: Engines::SIMULATOR,
     }
 );
 part!(
     widget_timeline_part in widget_timeline: ViewBundle = ViewBundle {
-        views: &[(&timeline::IN_WIDGETS, Some(|props, _| IN_WIDGETS.draw(props)))],
+        views: &[(&timeline::IN_WIDGETS, |props, _| IN_WIDGETS.draw(props))],
         controls: &[],
         engines: Engines::SIMULATOR,
     }
 );
 part!(
     quorums_part in quorums: ViewBundle = ViewBundle {
-        views: &[
-            (&quorums::VIEW, Some(draw_with::<QuorumsView>)),
-            (&stale_reads::VIEW, Some(draw_with::<StaleReadsView>)),
-        ],
+        views: downloaded!(VIEWS: Quorums),
         controls: &controls::LATENCY,
         engines: Engines::NONE,
     }
 );
 part!(
     racks_part in racks: ViewBundle = ViewBundle {
-        views: &[(&racks::VIEW, Some(draw_with::<RacksView>))],
+        views: downloaded!(VIEWS: Racks),
         controls: &controls::RACKS,
         engines: Engines::RACKS,
     }
 );
 part!(
     leaders_part in leaders: ViewBundle = ViewBundle {
-        views: &[
-            (&leaders::VIEW, Some(|props, _| board::draw(&leaders::BOARD, props))),
-            (&merging::VIEW, Some(|props, _| board::draw(&merging::BOARD, props))),
-        ],
+        views: downloaded!(VIEWS: Leaders),
         controls: &controls::LEADERS,
         engines: Engines::NONE,
     }
 );
 part!(
     load_part in load: ViewBundle = ViewBundle {
-        views: &[
-            (&hot_spots::VIEW, Some(|props, _| board::draw(&hot_spots::BOARD, props))),
-            (&ranges::VIEW, Some(|props, _| board::draw(&ranges::BOARD, props))),
-            (&queries::VIEW, Some(|props, _| board::draw(&queries::BOARD, props))),
-            (&moving::VIEW, Some(|props, _| board::draw(&moving::BOARD, props))),
-        ],
+        views: downloaded!(VIEWS: Load),
         controls: &[],
         engines: Engines::NONE,
     }
 );
 part!(
     consensus_part in consensus: ViewBundle = ViewBundle {
-        views: &[
-            (&elections::VIEW, Some(|props, _| board::draw(&elections::BOARD, props))),
-            (&groups::VIEW, Some(|props, _| board::draw(&groups::BOARD, props))),
-            (&clocks::VIEW, Some(|props, _| board::draw(&clocks::BOARD, props))),
-        ],
+        views: downloaded!(VIEWS: Consensus),
         controls: &controls::LATENCY,
         engines: Engines::NONE,
     }
 );
 part!(
     changes_part in changes: ViewBundle = ViewBundle {
-        views: &[(&commit::VIEW, Some(|props, _| board::draw(&commit::BOARD, props)))],
+        views: downloaded!(VIEWS: Changes),
         controls: &[],
         engines: Engines::NONE,
     }
@@ -126,16 +138,16 @@ thread_local! {
 
 /// Loads the part that contains a view.
 pub(crate) async fn load(pane: Pane) -> Result<&'static ViewBundle, NotLoaded> {
-    let part = match pane {
-        Pane::Time if HAS_PLAYGROUND.get() => timeline_part().await?,
-        Pane::Time => widget_timeline_part().await?,
-        Pane::Quorum | Pane::Stale => quorums_part().await?,
-        Pane::Leaders | Pane::Merging => leaders_part().await?,
-        Pane::Ranges | Pane::Load | Pane::Queries | Pane::Moving => load_part().await?,
-        Pane::Raft | Pane::Groups | Pane::Clocks => consensus_part().await?,
-        Pane::Commit => changes_part().await?,
-        Pane::Racks => racks_part().await?,
-        Pane::Ring => &FIRST,
+    let part = match Download::of(pane) {
+        Download::First => &FIRST,
+        Download::Racks => racks_part().await?,
+        Download::Timeline if HAS_PLAYGROUND.get() => timeline_part().await?,
+        Download::Timeline => widget_timeline_part().await?,
+        Download::Quorums => quorums_part().await?,
+        Download::Leaders => leaders_part().await?,
+        Download::Load => load_part().await?,
+        Download::Consensus => consensus_part().await?,
+        Download::Changes => changes_part().await?,
     };
     add(part);
     Ok(part)
@@ -165,7 +177,7 @@ pub(crate) fn prefetch(entry: &Entry) {
 }
 
 /// Looks up a loaded view, along with its component and the part that provides it.
-pub(crate) fn component(pane: Pane) -> Option<(&'static View, Option<Draw>, &'static ViewBundle)> {
+pub(crate) fn component(pane: Pane) -> Option<(&'static View, Draw, &'static ViewBundle)> {
     let find = |part: &&'static ViewBundle| {
         let (view, draw) = part.views.iter().find(|(view, _)| view.pane == pane)?;
         Some((*view, *draw, *part))

@@ -22,7 +22,7 @@ pub(crate) use player::{Command, Commands};
 pub(crate) use stale_reads::SpawnWorker;
 
 use crate::{
-    components::{Dispatch, Instant, figure},
+    components::{Dispatch, Instant},
     controls::Panel,
     state::State,
 };
@@ -34,7 +34,6 @@ use quorate_figures::{
     picture::Part,
     view::{Entry, Results, View},
 };
-use section::{Parts, section};
 use std::rc::Rc;
 use web_sys::Element;
 use yew::{html::BaseComponent, prelude::*, virtual_dom::VComp};
@@ -139,8 +138,7 @@ pub(crate) fn views(props: &ViewProps) -> Html {
             return story::obstacle(entry, &obstacle, &props);
         }
         match loaded(entry, run) {
-            Some((_, Some(draw), _)) => draw(props, entry.pane),
-            Some((view, None, _)) => still(view, &props),
+            Some((_, draw, _)) => draw(props, entry.pane),
             None => html! { <Loading key={entry.id()} pane={entry.pane} dispatch={props.dispatch} /> },
         }
     };
@@ -149,7 +147,7 @@ pub(crate) fn views(props: &ViewProps) -> Html {
 
 /// Returns a view if its code has loaded and this run has the engines it needs. The engines can still be missing if another
 /// widget loaded the code.
-fn loaded(entry: &Entry, run: &Run) -> Option<(&'static View, Option<Draw>, &'static bundles::ViewBundle)> {
+fn loaded(entry: &Entry, run: &Run) -> Option<(&'static View, Draw, &'static bundles::ViewBundle)> {
     bundles::component(entry.pane).filter(|(.., part)| run.has(part.engines))
 }
 
@@ -157,13 +155,4 @@ fn loaded(entry: &Entry, run: &Run) -> Option<(&'static View, Option<Draw>, &'st
 pub(crate) fn are_loaded(run: &Run) -> bool {
     catalog::shown_entries(run.scenario())
         .all(|entry| (entry.check)(run).is_err() || loaded(entry, run).is_some())
-}
-
-/// Renders a non-interactive view as a static picture, like the ones offered for download.
-fn still(view: &'static View, props: &ViewProps) -> Html {
-    let results = &props.results;
-    let label = (view.headline)(results).title;
-    let figure =
-        (view.picture)(results, view.width).map(|picture| figure("still", &Shared::new(picture), label));
-    section(view, props, results, Parts { figure: figure.unwrap_or_default(), ..Parts::default() })
 }

@@ -39,12 +39,12 @@ pub(super) fn Story(StoryProps { view, state, results, dispatch, level }: &Story
 
 /// A view's headline. If the last edit was rejected, the reason is shown too.
 pub(super) fn headline(view: &View, state: &State, results: &Results, level: u8) -> Html {
-    let Headline { title, second } = (view.headline)(results);
+    let Headline { title, second, .. } = (view.headline)(results);
     html! {
         <>
             <div class="headline">
-                { heading(level, &title) }
-                <p class="second">{ second }</p>
+                { heading(level, &title.to_string()) }
+                <p class="second">{ second.to_string() }</p>
                 <p class="visually-hidden" role="status">{ (view.announcement)(results) }</p>
             </div>
             { refusal(state.refusal().map(|text| format!("That doesn’t work: {text}."))) }

@@ -5,7 +5,7 @@ use super::{
 };
 use crate::{
     trace::{Keeps, OpAt, Trace},
-    util::OrderBy,
+    util::{OrderBy, opening},
 };
 use alloc::{format, string::String, vec::Vec};
 
@@ -136,11 +136,8 @@ pub struct Violation {
 }
 
 /// Capitalizes a sentence if it starts with an article. Names such as "n1" stay lowercase.
-pub(super) fn capitalized(mut sentence: String) -> String {
-    if sentence.starts_with("the ") || sentence.starts_with("an ") {
-        sentence[..1].make_ascii_uppercase();
-    }
-    sentence
+pub(super) fn capitalized(sentence: &str) -> String {
+    opening(sentence, &["the", "an"])
 }
 
 impl Verdict {
@@ -150,7 +147,7 @@ impl Verdict {
             Ok(Some(Counterexample { violation, sentence })) => (Finding::Violated(violation), sentence),
             Err(Undecided(sentence)) => (Finding::Undecided, sentence),
         };
-        Verdict { rule, finding, sentence: capitalized(sentence), untested: None }
+        Verdict { rule, finding, sentence: capitalized(&sentence), untested: None }
     }
 
     /// Marks a verdict that found nothing as not tested, if the run couldn't have shown a violation.

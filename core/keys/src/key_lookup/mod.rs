@@ -22,5 +22,5 @@ mod systems;
 pub use explanation::{Cell, Explanation, Step};
 pub use key::{Column, Encoding, Key, KeyType, hex};
 pub use request::{Field, Lookup, Node, Placement, Refusal, Request};
-pub use system::{NodeUse, Setting, SettingKind, System};
+pub use system::{NodeUse, Product, Setting, SettingKind, System};
 pub use systems::{PinterestId, SYSTEMS, find};

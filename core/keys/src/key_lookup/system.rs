@@ -6,6 +6,7 @@ use super::{Encoding, KeyType, Lookup, Refusal, Request};
 #[derive(Debug)]
 pub struct System {
     pub id: &'static str,
+    pub product: Product,
     pub name: &'static str,
     /// The meaning of [`Placement::hash`](super::Placement::hash) in this system.
     pub hash: &'static str,
@@ -15,6 +16,8 @@ pub struct System {
     pub owner: &'static str,
     pub settings: &'static [Setting],
     pub nodes: NodeUse,
+    /// True if one node can have several replicas of a key.
+    pub repeats_nodes: bool,
     /// The first type is the default.
     pub key_types: &'static [KeyType],
     /// The default type for numeric keys. `None` if the type must be given because the number's width affects the answer.
@@ -36,6 +39,32 @@ impl System {
     pub fn setting(&self, id: &str) -> Option<&'static Setting> {
         self.settings.iter().find(|setting| setting.id == id)
     }
+}
+
+/// Names a system, so that a `match` can't leave one out.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Product {
+    Cassandra,
+    Citus,
+    Couchbase,
+    Elasticsearch,
+    EnvoyMaglev,
+    EnvoyRing,
+    Kafka,
+    Ketama,
+    Librdkafka,
+    MongoDb,
+    MySqlHash,
+    MySqlKey,
+    Nginx,
+    Pinterest,
+    PostgreSql,
+    Pymemcache,
+    Redis,
+    Riak,
+    ScyllaDb,
+    Uhashring,
+    Vitess,
 }
 
 /// The node properties that a system needs to place a key.

@@ -8,10 +8,10 @@ use crate::{
         leaderless,
     },
     results::Simulation,
-    scenario::{Domain, Experiment, FailureRate, Load, Replication, Scenario},
+    scenario::{Domain, Experiment, FailureRate, Load, Scenario},
     sim::Route,
     trace::{Actor, Moment, Operation, Outcome, Trace},
-    util::{NodeId, Pace},
+    util::{NodeId, Pace, limit},
 };
 use alloc::{string::String, vec::Vec};
 
@@ -49,7 +49,7 @@ impl Baseline {
         pace: &Pace,
     ) -> Result<Self, String> {
         let experiment = scenario.experiment();
-        let is_leaderless = experiment.replication() == Replication::Leaderless;
+        let is_leaderless = !experiment.traits().has_leader;
         let longest_ns = rates.iter().map(|(_, rate)| rate.repair_ns).max().unwrap_or(0);
         let [period_ns, detect_ns, waits_ns] = match scenario.modes().get(mode) {
             Some(mode) if is_leaderless => leaderless_times_ns(&mode.quorum, experiment.timeout_ns()),
@@ -134,7 +134,7 @@ async fn writes_per_s(scenario: &Scenario, mode: usize, pace: &Pace) -> Result<(
         return Ok((GUESSED_WRITES_PER_S, Source::Guess));
     }
     let calm = scenario.with_run(Experiment { script: Vec::new(), ..experiment.clone() });
-    let trace = Simulation::world(&calm, mode, None)?.run_with(experiment.until_ns(), pace).await;
+    let trace = Simulation::simulate(&calm, mode, limit::SIM_STEPS, pace).await?;
     let is_write = |operation: &&Operation| operation.kind.is_write() && operation.outcome == Outcome::Ok;
     let writes = trace.operations.iter().filter(is_write).count();
     Ok((writes as f64 * 1e9 / trace.end_ns.max(1) as f64, Source::Load))

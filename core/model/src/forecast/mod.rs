@@ -36,7 +36,7 @@ mod trial;
 pub use estimate::Estimate;
 
 use crate::{
-    scenario::{Domain, FailureRate, Replication, Scenario},
+    scenario::{Domain, FailureRate, Scenario},
     util::{NodeId, Pace, Random, at_once},
 };
 use alloc::{string::String, vec::Vec};
@@ -126,7 +126,7 @@ impl Forecast {
 
     /// Explains why this kind of cluster can't be forecast, regardless of its failure rates. `None` if it can.
     pub fn obstacle(scenario: &Scenario, mode: usize) -> Option<&'static str> {
-        if scenario.experiment().replication() != Replication::Leader {
+        if !scenario.experiment().traits().has_forecast {
             return Some("A forecast needs replication with a leader.");
         }
         let has_pipeline = scenario.modes().get(mode).is_some_and(|mode| mode.leader.pipeline.is_some());

@@ -8,12 +8,13 @@ use crate::{
     consistency,
     protocol::{Behaviour, leaderless::Coordinate},
     results::Simulation,
-    scenario::{Case, Experiment, Mode, Replication, RequestOptions, Scenario, ScriptLine, Text, Verb},
+    scenario::{Case, Experiment, Mode, RequestOptions, Scenario, ScriptLine, Text, Verb},
     sim::Peer,
     trace::{Ended, OpAt, Outcome, Trace},
-    util::{NodeId, OrderBy, Pace, Random, Unit, distinct, limit},
+    util::{NodeId, OrderBy, Pace, Random, Task, Unit, distinct, limit},
 };
 use alloc::{
+    boxed::Box,
     format,
     string::{String, ToString},
     vec::Vec,
@@ -81,22 +82,29 @@ impl Simulator<'_> {
 }
 
 /// Runs a scenario to its end. On failure, returns a sentence to show to the user.
-pub(super) async fn run(scenario: &Scenario, mode: usize, seed: u64, pace: &Pace) -> Result<Trace, String> {
-    let until_ns = scenario.experiment().until_ns();
-    let trace = if scenario.experiment().replication() == Replication::Leaderless {
-        Simulation::leaderless_world(scenario, mode, None)?
-            .with_network_seed(seed)
-            .run_with(until_ns, pace)
-            .await
-    } else {
-        Simulation::world(scenario, mode, None)?.with_network_seed(seed).run_with(until_ns, pace).await
-    };
-    match trace.ended {
-        Ended::Until => Ok(trace),
-        Ended::Steps => {
-            Err("This cluster takes too long to simulate. Use fewer nodes, or rarer heartbeats.".into())
+pub(super) fn run<'a>(
+    scenario: &'a Scenario,
+    mode: usize,
+    seed: u64,
+    pace: &'a Pace,
+) -> Task<'a, Result<Trace, String>> {
+    Box::pin(async move {
+        let until_ns = scenario.experiment().until_ns();
+        let trace = if scenario.experiment().traits().has_leader {
+            Simulation::world(scenario, mode, None)?.with_network_seed(seed).run_with(until_ns, pace).await
+        } else {
+            Simulation::leaderless_world(scenario, mode, None)?
+                .with_network_seed(seed)
+                .run_with(until_ns, pace)
+                .await
+        };
+        match trace.ended {
+            Ended::Until => Ok(trace),
+            Ended::Steps => {
+                Err("This cluster takes too long to simulate. Use fewer nodes, or rarer heartbeats.".into())
+            }
         }
-    }
+    })
 }
 
 /// Crashes and restarts each affected node once, even if two of its failures overlap.
@@ -152,7 +160,7 @@ pub(super) fn with_writes(
     until_ns: u64,
     timeout_ns: u64,
 ) -> Scenario {
-    let is_leaderless = scenario.experiment().replication() == Replication::Leaderless;
+    let is_leaderless = !scenario.experiment().traits().has_leader;
     let write = |(number, at_ns): (u32, &u64)| {
         let text = |text: String| Text::new(&text).unwrap_or_else(|_| scenario.pick().clone());
         // Without a log, the next write to the same key would hide a loss.
@@ -182,8 +190,7 @@ pub(super) fn with_writes(
 /// again.
 fn coordinator(scenario: &Scenario, faults: &[ScriptLine], known_ns: u64) -> Option<NodeId> {
     let forgets = |mode: &Mode| matches!(mode.quorum.coordinate, Coordinate::Any | Coordinate::Replica);
-    if scenario.experiment().replication() != Replication::Leaderless || !scenario.modes().iter().any(forgets)
-    {
+    if scenario.experiment().traits().has_leader || !scenario.modes().iter().any(forgets) {
         return None;
     }
     let has_happened = |verb: Verb| faults.iter().any(|line| line.at_ns <= known_ns && line.verb == verb);

@@ -7,7 +7,7 @@ use crate::{
         leaderless::{self, Conflict, Coordinate},
     },
     quorum::Level,
-    scenario::{Mode, Replication, Scenario},
+    scenario::{Mode, Scenario},
 };
 use alloc::{string::String, vec, vec::Vec};
 
@@ -40,9 +40,10 @@ enum Wait {
 
 /// The real systems that handle requests as this mode does, in page order. Each has as few changed settings as possible.
 pub fn alike<'a>(scenario: &'a Scenario, mode: &'a Mode) -> impl Iterator<Item = Chosen> + 'a {
-    let wanted = match scenario.experiment().replication() {
-        Replication::Leaderless => of_leaderless(&mode.quorum, scenario),
-        _ => of_leader(&mode.leader, scenario),
+    let wanted = if scenario.experiment().traits().has_leader {
+        of_leader(&mode.leader, scenario)
+    } else {
+        of_leaderless(&mode.quorum, scenario)
     };
     SYSTEMS.iter().filter_map(move |system| settings_like(system, &wanted, scenario))
 }

@@ -1,6 +1,8 @@
 //! Google's `AlloyDB` for PostgreSQL, with a standby node in another zone.
 
-use super::{Chosen, Incident, Manual, Protocol, Source, System, Words};
+use super::{
+    Chosen, Incident, Manual, Protocol, Source, System, Words, config_file::ConfigFiles, record::Record,
+};
 use crate::{
     failure_detector::Detector,
     protocol::leader_follower::{Ack, Elect, Fence, Judge, LogKind, Rules, Stage, Waits},
@@ -14,7 +16,19 @@ const HIGH_AVAILABILITY: Source = Source {
     url: "https://docs.cloud.google.com/alloydb/docs/high-availability",
 };
 
-pub(super) static ALLOYDB: System = System {
+pub(super) const RECORD: Record = Record {
+    system: &ALLOYDB,
+    manual: &MANUAL,
+    gauge: None,
+    demotes_late: false,
+    has_pipeline: false,
+    has_status_check: false,
+    caveat: |_, _| None,
+    assumptions: &[],
+    config: &ConfigFiles::NONE,
+};
+
+static ALLOYDB: System = System {
     id: "alloydb",
     name: "AlloyDB",
     versions: &["14", "15", "16", "17", "18"],
@@ -30,7 +44,7 @@ pub(super) static ALLOYDB: System = System {
     cluster: |_| Vec::new(),
 };
 
-pub(super) static MANUAL: Manual = Manual {
+static MANUAL: Manual = Manual {
     incidents: &[Incident {
         id: "failover",
         title: "The active node fails",

@@ -1,9 +1,26 @@
 //! Apache Cassandra.
 
-use super::{Incident, Manual, Protocol, Source, System, SystemSetting, Values, Words, cql};
+use super::{
+    Chosen, Incident, Manual, Protocol, Source, System, SystemSetting, Values, Words,
+    config_file::{ConfigFiles, Fixed, Home},
+    cql,
+    record::Record,
+};
 use alloc::{format, vec};
 
-pub(super) static CASSANDRA: System = System {
+pub(super) const RECORD: Record = Record {
+    system: &CASSANDRA,
+    manual: &MANUAL,
+    gauge: None,
+    demotes_late: false,
+    has_pipeline: false,
+    has_status_check: false,
+    caveat,
+    assumptions: &[],
+    config: &FILES,
+};
+
+static CASSANDRA: System = System {
     id: "cassandra",
     name: "Cassandra",
     versions: &["3.11", "4.0", "4.1", "5.0"],
@@ -115,7 +132,38 @@ pub(super) static CASSANDRA: System = System {
     },
 };
 
-pub(super) static MANUAL: Manual = Manual {
+pub(super) const YAML: &[Home] = &[Home {
+    is_yaml: true,
+    keys: &["hhe", "mhw", "cs", "wrt", "rrt", "nt", "atf"],
+    signs: &["cluster_name", "endpoint_snitch", "partitioner"],
+}];
+
+static FILES: ConfigFiles = ConfigFiles {
+    homes: YAML,
+    has_sections: false,
+    fixed: &[
+        Fixed {
+            name: "commitlog_sync_period",
+            simulated: &["10000ms", "10s"],
+            difference: "Here the period is 10 s.",
+        },
+        Fixed {
+            name: "commitlog_sync_period_in_ms",
+            simulated: &["10000"],
+            difference: "Here the period is 10 s.",
+        },
+    ],
+    nearest: &[],
+    remark: |_, _| None,
+};
+
+pub(super) fn caveat(chosen: &Chosen, _servers: usize) -> Option<&'static str> {
+    (chosen.get("cs") == "periodic").then_some(
+        "With commitlog_sync: periodic, a power failure of all replicas can lose the last 10 s of writes, even at ALL.",
+    )
+}
+
+static MANUAL: Manual = Manual {
     incidents: INCIDENTS,
     simulated: "Which nodes own a key, when requests succeed, what reads return, and how replicas get writes that they missed.",
     left_out: "Lightweight transactions (IF and SERIAL), batches, counters, nodetool repair, the background read repair of 3.11 (dclocal_read_repair_chance), and how busy nodes and disks are. Hints go to disk at once here, but a real node that crashes can lose those of the last 10 s or more. Racks and data centres are those of your cluster, whatever the endpoint_snitch. The driver always asks the nearest replica, and notices a power failure only when a request times out.",

@@ -41,58 +41,9 @@ impl Chosen {
         format!("{} {}", self.system.name, self.version).trim_end().into()
     }
 
-    /// A warning if the settings can lose or block writes in a way that a run may not show. `servers` includes the leader.
-    pub fn caveat(&self, servers: usize) -> Option<&'static str> {
-        match self.system.id {
-            "mongodb"
-                if self.get("j") == "false"
-                    && (self.get("w") != "majority" || self.get("wmj") == "false") =>
-            {
-                Some(
-                    "With j: false, real members confirm from memory. If all lose power, the last 100 ms of writes can be lost.",
-                )
-            }
-            "elasticsearch" if self.get("td") == "async" => Some(
-                "With an async translog, the last 5 s of writes can be lost if all copies crash or lose power.",
-            ),
-            "cassandra" | "scylladb" if self.get("cs") == "periodic" => Some(
-                "With commitlog_sync: periodic, a power failure of all replicas can lose the last 10 s of writes, even at ALL.",
-            ),
-            "kafka" if self.get("acks") == "1" && self.number("mir") > 1 => {
-                Some("With acks=1, the leader confirms records alone, whatever min.insync.replicas says.")
-            }
-            "redis" | "redis-cluster" | "valkey" if self.number("wait") > 0 => Some(
-                "WAIT makes a loss less likely, but a failover can still promote a replica that lacks the write.",
-            ),
-            _ if !self.system.has_leader() || self.ack().0 < 2 => None,
-            "postgresql"
-                if self.get("fo") == "Patroni" && self.get("sm") != "off" && self.get("strict") == "off" =>
-            {
-                Some(
-                    "If no standby is left, Patroni lets the primary go on alone. synchronous_mode_strict prevents that.",
-                )
-            }
-            // Patroni can't promote the wrong standby if all standbys have every write.
-            "postgresql" if self.ack().0 as usize >= servers => {
-                Some("Writes wait for every standby, so they hang if one is gone.")
-            }
-            "postgresql" if self.get("fo") == "Patroni" && self.get("sm") == "off" => Some(
-                "Patroni can still promote a standby that a write didn’t wait for. Use its synchronous_mode instead, and make it strict. Writes then hang if too few standbys are left.",
-            ),
-            "kafka" if self.number("mir") == 1 => Some(
-                "If the followers drop out, the leader confirms records alone. min.insync.replicas=2 prevents that.",
-            ),
-            "kafka" if self.number("mir") > servers as u64 && self.version == "2.8" => {
-                Some("min.insync.replicas is higher than the number of replicas, so every write fails.")
-            }
-            "kafka" if self.number("mir") >= servers as u64 => Some(
-                "With this min.insync.replicas, writes need every replica. They wait or fail until a missing one has caught up.",
-            ),
-            "mysql" | "mariadb" => Some(
-                "Each replica must turn on semi-synchronous replication too, before it connects. If no replica answers in time, replication falls back to asynchronous.",
-            ),
-            _ => None,
-        }
+    /// The number of nodes that a write waits for in a cluster of three, the leader included.
+    pub(super) fn confirming_nodes(&self) -> usize {
+        self.ack().0 as usize
     }
 
     /// The settings available in this version.

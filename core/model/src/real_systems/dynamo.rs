@@ -1,6 +1,9 @@
 //! Dynamo, as Amazon described it in 2007. Cassandra, Riak and Voldemort are based on it. `DynamoDB` is a different system.
 
-use super::{Chosen, Incident, Manual, Protocol, Source, System, SystemSetting, Values, Words};
+use super::{
+    Chosen, Incident, Manual, Protocol, Source, System, SystemSetting, Values, Words,
+    config_file::ConfigFiles, record::Record,
+};
 use crate::{
     protocol::leaderless::{Conflict, Hints, ReadRepair, Repair, Rules},
     util::limit,
@@ -9,7 +12,19 @@ use alloc::vec;
 
 const SECOND: u64 = 1_000_000_000;
 
-pub(super) static DYNAMO: System = System {
+pub(super) const RECORD: Record = Record {
+    system: &DYNAMO,
+    manual: &MANUAL,
+    gauge: None,
+    demotes_late: false,
+    has_pipeline: false,
+    has_status_check: false,
+    caveat: |_, _| None,
+    assumptions: &[],
+    config: &ConfigFiles::NONE,
+};
+
+static DYNAMO: System = System {
     id: "dynamo",
     name: "Dynamo",
     versions: &["2007"],
@@ -52,7 +67,7 @@ pub(super) static DYNAMO: System = System {
     },
 };
 
-pub(super) static MANUAL: Manual = Manual {
+static MANUAL: Manual = Manual {
     incidents: INCIDENTS,
     simulated: "The first N healthy nodes of a key take its reads and writes. Stand-ins return their data later, and hash trees find what is still missing.",
     left_out: "Gossip, how nodes join, version vectors that are cut after ten entries, and writes that only one replica saves to disk. The paper doesn’t say how often nodes compare hash trees or return data: here, every minute and every 10 s.",

@@ -1,6 +1,10 @@
 //! Elasticsearch: one shard of an index, with a copy on each node.
 
-use super::{Chosen, Incident, Manual, Protocol, Source, System, SystemSetting, Values, Words};
+use super::{
+    Chosen, Incident, Manual, Protocol, Source, System, SystemSetting, Values, Words,
+    config_file::{ConfigFiles, Home},
+    record::Record,
+};
 use crate::{
     failure_detector::Detector,
     protocol::leader_follower::{Ack, Elect, LogKind, Rules, Stage, Waits},
@@ -11,7 +15,19 @@ const S: u64 = 1_000_000_000;
 /// The master gives up on a node after this many failed checks (`cluster.fault_detection.follower_check.retry_count`).
 const CHECKS: u64 = 3;
 
-pub(super) static ELASTICSEARCH: System = System {
+pub(super) const RECORD: Record = Record {
+    system: &ELASTICSEARCH,
+    manual: &MANUAL,
+    gauge: None,
+    demotes_late: false,
+    has_pipeline: false,
+    has_status_check: false,
+    caveat,
+    assumptions: &[],
+    config: &FILES,
+};
+
+static ELASTICSEARCH: System = System {
     id: "elasticsearch",
     name: "Elasticsearch",
     versions: &["7", "8", "9"],
@@ -54,7 +70,21 @@ pub(super) static ELASTICSEARCH: System = System {
     },
 };
 
-pub(super) static MANUAL: Manual = Manual {
+static FILES: ConfigFiles = ConfigFiles {
+    homes: &[Home { is_yaml: true, keys: &["fct"], signs: &["cluster.name", "node.name"] }],
+    has_sections: false,
+    fixed: &[],
+    nearest: &[],
+    remark: |_, _| None,
+};
+
+fn caveat(chosen: &Chosen, _servers: usize) -> Option<&'static str> {
+    (chosen.get("td") == "async").then_some(
+        "With an async translog, the last 5 s of writes can be lost if all copies crash or lose power.",
+    )
+}
+
+static MANUAL: Manual = Manual {
     incidents: INCIDENTS,
     simulated: "Writes that wait for all in-sync copies, and which copy becomes the primary.",
     left_out: "Refresh, searches, the election of the master, and new copies for those that are lost. Writes don’t wait for the disk here, but for the memory of all copies. Reads see only what all in-sync copies have; a real primary also shows newer writes. If only the link between the primary and a replica fails, writes wait for ever here; in Elasticsearch, they wait until TCP gives up.",

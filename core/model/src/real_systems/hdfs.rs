@@ -1,17 +1,31 @@
 //! HDFS: the last block of a file that one client keeps open and appends to, such as a log.
 
-use super::{Chosen, Incident, Manual, Protocol, Source, System, SystemSetting, Values, Words};
+use super::{
+    Chosen, Incident, Manual, Protocol, Source, System, SystemSetting, Values, Words,
+    config_file::ConfigFiles, record::Record,
+};
 use crate::{
     failure_detector::Detector,
     protocol::leader_follower::{Replace, Rules, Store, Waits},
 };
 use alloc::vec::Vec;
 
-const ID: &str = "hdfs";
 const S: u64 = 1_000_000_000;
 
-pub(super) static HDFS: System = System {
-    id: ID,
+pub(super) const RECORD: Record = Record {
+    system: &HDFS,
+    manual: &MANUAL,
+    gauge: None,
+    demotes_late: false,
+    has_pipeline: true,
+    has_status_check: false,
+    caveat: |_, _| None,
+    assumptions: &[],
+    config: &ConfigFiles::NONE,
+};
+
+static HDFS: System = System {
+    id: "hdfs",
     name: "HDFS",
     versions: &["3"],
     words: Words {
@@ -76,7 +90,7 @@ pub(super) static HDFS: System = System {
     cluster: |_| Vec::new(),
 };
 
-pub(super) static MANUAL: Manual = Manual {
+static MANUAL: Manual = Manual {
     incidents: INCIDENTS,
     simulated: "One client appends records to an open block, through a pipeline of DataNodes. After a failure, it builds a new pipeline with a new generation stamp, and readers no longer use the stale replica.",
     left_out: "Closing the file, new blocks and lease recovery: once the client gives up, nobody writes again, and a restarted DataNode serves no reads. Also racks, checksums, erasure coding, failures of the NameNode, and its repair of missing or stale replicas. A write that is under way when the client gives up counts as unanswered. A new connection to a stopped process times out here; a real one is refused at once. Only the first client may write, and it can’t increment, insert or compare-and-set.",
@@ -149,13 +163,6 @@ static INCIDENTS: &[Incident] = &[
         source: OUTPUT_STREAM,
     },
 ];
-
-impl System {
-    /// True if writes travel along a chain of nodes. Such a system has little in common with other leader-based systems.
-    pub fn has_pipeline(&self) -> bool {
-        self.id == ID
-    }
-}
 
 fn behave(chosen: &Chosen, rules: &mut Rules) {
     let replication = chosen.number("r") as u32;

@@ -1,6 +1,10 @@
 //! Apache Kafka: one partition of a topic, with a replica on each broker.
 
-use super::{Chosen, Incident, Manual, Protocol, Source, System, SystemSetting, Values, Words};
+use super::{
+    Chosen, Incident, Manual, Protocol, Source, System, SystemSetting, Values, Words,
+    config_file::{ConfigFiles, Fixed, Home, Nearest},
+    record::Record,
+};
 use crate::{
     failure_detector::Detector,
     protocol::leader_follower::{Ack, Elect, LogKind, Rules, Stage, Waits},
@@ -11,7 +15,19 @@ const MS: u64 = 1_000_000;
 /// Kafka lets the operating system decide when to write to disk. Linux does so after 30 s (`dirty_expire_centisecs`).
 const FLUSH_NS: u64 = 30_000 * MS;
 
-pub(super) static KAFKA: System = System {
+pub(super) const RECORD: Record = Record {
+    system: &KAFKA,
+    manual: &MANUAL,
+    gauge: None,
+    demotes_late: false,
+    has_pipeline: false,
+    has_status_check: false,
+    caveat,
+    assumptions: &[],
+    config: &FILES,
+};
+
+static KAFKA: System = System {
     id: "kafka",
     name: "Apache Kafka",
     versions: &["2.8", "3.9", "4.0", "4.1"],
@@ -86,7 +102,61 @@ pub(super) static KAFKA: System = System {
     },
 };
 
-pub(super) static MANUAL: Manual = Manual {
+static FILES: ConfigFiles = ConfigFiles {
+    homes: &[Home {
+        is_yaml: false,
+        keys: &["mir", "ule", "lag", "session"],
+        signs: &["broker.id", "log.dirs", "node.id"],
+    }],
+    has_sections: false,
+    fixed: &[
+        Fixed {
+            name: "default.replication.factor",
+            simulated: &["3"],
+            difference: "Here the topic has three replicas.",
+        },
+        Fixed {
+            name: "log.flush.interval.messages",
+            simulated: &["9223372036854775807"],
+            difference: "Here brokers never wait for a disk.",
+        },
+    ],
+    nearest: &[Nearest {
+        name: "acks",
+        spellings: &["0"],
+        simulated: "1",
+        difference: "The run uses acks=1 instead. Your producer waits for nothing, so it can lose more.",
+    }],
+    remark,
+};
+
+/// With eligible leader replicas, the controller turns its own value into a cluster-wide one, which outranks the brokers' files.
+fn remark(chosen: &Chosen, key: &str) -> Option<&'static str> {
+    ((chosen.version(), key) == ("4.1", "mir")).then_some(
+        "In a new cluster, a cluster-wide value overrides this line. Check with kafka-topics.sh --describe.",
+    )
+}
+
+fn caveat(chosen: &Chosen, servers: usize) -> Option<&'static str> {
+    Some(match chosen.number("mir") as usize {
+        2.. if chosen.get("acks") == "1" => {
+            "With acks=1, the leader confirms records alone, whatever min.insync.replicas says."
+        }
+        _ if chosen.confirming_nodes() < 2 => return None,
+        1 => {
+            "If the followers drop out, the leader confirms records alone. min.insync.replicas=2 prevents that."
+        }
+        minimum if minimum > servers && chosen.version() == "2.8" => {
+            "min.insync.replicas is higher than the number of replicas, so every write fails."
+        }
+        minimum if minimum >= servers => {
+            "With this min.insync.replicas, writes need every replica. They wait or fail until a missing one has caught up."
+        }
+        _ => return None,
+    })
+}
+
+static MANUAL: Manual = Manual {
     incidents: INCIDENTS,
     simulated: "In-sync replicas, when a record is acknowledged, which replica leads next, and what is lost. Since 3.7, min.insync.replicas is capped at the number of replicas, and new records stay hidden while too few are in sync.",
     left_out: "acks=0, transactions, consumer groups, batches, reads from followers, and the return to the preferred leader. Every broker has a replica, unless you choose fixed partitions. Kafka’s own default is a single replica (default.replication.factor). The producer gives up after 100 retries, not after delivery.timeout.ms. It only notices a crashed broker when a request times out. A real one notices at once, unless the machine lost power. Version 3.9 runs with KRaft here, not with ZooKeeper. If too few replicas stay in sync while a record waits, 2.8 answers NotEnoughReplicasAfterAppend. Here the request times out.",

@@ -3,9 +3,14 @@
 
 use super::{
     Chosen, Incident, Manual, Protocol, Source, System, SystemSetting, Values, Words,
-    mysql::{AFTER_COMMIT, BINLOG_FORMAT, fail_over, replicate},
+    config_file::{ConfigFiles, Fixed},
+    mysql::{self, AFTER_COMMIT, BINLOG_FORMAT, fail_over, replicate},
+    record::Record,
 };
-use crate::protocol::leader_follower::{Rejoin, Rules};
+use crate::{
+    metrics::Gauge,
+    protocol::leader_follower::{Rejoin, Rules},
+};
 use alloc::vec::Vec;
 
 const SEMI_SYNC: Source = Source {
@@ -13,7 +18,22 @@ const SEMI_SYNC: Source = Source {
     url: "https://mariadb.com/docs/server/ha-and-performance/standard-replication/semisynchronous-replication",
 };
 
-pub(super) static MARIADB: System = System {
+pub(super) const RECORD: Record = Record {
+    system: &MARIADB,
+    manual: &MANUAL,
+    gauge: Some(Gauge::SecondsBehindSource),
+    demotes_late: false,
+    has_pipeline: false,
+    has_status_check: false,
+    caveat: mysql::caveat,
+    assumptions: &[(
+        "power",
+        "This assumes sync_binlog = 1. With MariaDB’s default of 0, confirmed writes can be lost.",
+    )],
+    config: &FILES,
+};
+
+static MARIADB: System = System {
     id: "mariadb",
     name: "MariaDB",
     versions: &["10.6", "10.11", "11.4", "11.8"],
@@ -96,7 +116,20 @@ pub(super) static MARIADB: System = System {
     cluster: |_| Vec::new(),
 };
 
-pub(super) static MANUAL: Manual = Manual {
+static FILES: ConfigFiles = ConfigFiles {
+    homes: mysql::MY_CNF,
+    has_sections: true,
+    fixed: &[
+        mysql::SILENT_REPLICA,
+        mysql::SYNC_BINLOG,
+        Fixed { simulated: &["1", "3"], ..mysql::FLUSH_AT_COMMIT },
+        mysql::GALERA,
+    ],
+    nearest: &[],
+    remark: |_, _| None,
+};
+
+static MANUAL: Manual = Manual {
     incidents: &[
         Incident {
             id: "after-commit",

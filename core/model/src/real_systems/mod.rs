@@ -4,7 +4,7 @@
 //! simulated cluster. A [`Chosen`] system is what a user picks: "PostgreSQL 17 with `synchronous_commit = remote_apply`".
 //! In an address, that is `sys=postgresql.17&set=sc.remote-apply`.
 //!
-//! To add a system, copy the file of a similar one and add it to [`SYSTEMS`]. Its page, playground settings and tests are derived
+//! To add a system, copy the file of a similar one and add its record to `RECORDS`. Its page, playground settings and tests are derived
 //! automatically.
 //!
 //! [`placement`] lists the placement that each system uses.
@@ -31,6 +31,7 @@ mod postgresql;
 pub mod primary_status;
 pub mod ranges;
 mod rds;
+mod record;
 mod redis;
 mod riak;
 mod scylladb;
@@ -46,56 +47,44 @@ pub use multi_leader::{CASSANDRA_IN_TWO_DCS, MULTI_LEADER, multi_leader_manual};
 pub use system::{Manual, Protocol, Source, System, SystemSetting, Values};
 
 use crate::metrics::Gauge;
+use config_file::ConfigFiles;
+use record::{Record, column};
+
+const RECORDS: &[Record] = &[
+    postgresql::RECORD,
+    mysql::RECORD,
+    mongodb::RECORD,
+    redis::RECORD,
+    kafka::RECORD,
+    elasticsearch::RECORD,
+    cassandra::RECORD,
+    mariadb::RECORD,
+    rds::RECORD,
+    alloydb::RECORD,
+    redis::CLUSTER_RECORD,
+    redis::VALKEY_RECORD,
+    hdfs::RECORD,
+    scylladb::RECORD,
+    riak::RECORD,
+    voldemort::RECORD,
+    dynamo::RECORD,
+];
 
 /// The systems, in the order in which the page lists them.
-pub static SYSTEMS: &[&System] = &[
-    &postgresql::POSTGRESQL,
-    &mysql::MYSQL,
-    &mongodb::MONGODB,
-    &redis::REDIS,
-    &kafka::KAFKA,
-    &elasticsearch::ELASTICSEARCH,
-    &cassandra::CASSANDRA,
-    &mariadb::MARIADB,
-    &rds::RDS,
-    &alloydb::ALLOYDB,
-    &redis::REDIS_CLUSTER,
-    &redis::VALKEY,
-    &hdfs::HDFS,
-    &scylladb::SCYLLADB,
-    &riak::RIAK,
-    &voldemort::VOLDEMORT,
-    &dynamo::DYNAMO,
-];
-
-/// Each system's manual, in the same order as `SYSTEMS`.
-static MANUALS: [&Manual; SYSTEMS.len()] = [
-    &postgresql::MANUAL,
-    &mysql::MANUAL,
-    &mongodb::MANUAL,
-    &redis::MANUAL,
-    &kafka::MANUAL,
-    &elasticsearch::MANUAL,
-    &cassandra::MANUAL,
-    &mariadb::MANUAL,
-    &rds::MANUAL,
-    &alloydb::MANUAL,
-    &redis::CLUSTER_MANUAL,
-    &redis::VALKEY_MANUAL,
-    &hdfs::MANUAL,
-    &scylladb::MANUAL,
-    &riak::MANUAL,
-    &voldemort::MANUAL,
-    &dynamo::MANUAL,
-];
+pub static SYSTEMS: &[&System] = column!(RECORDS.system);
 
 #[cfg(test)]
 mod tests;
 
 impl System {
+    /// This system's entry in a column of the records. `None` for a system with several leaders.
+    fn entry<T: Copy>(&self, column: &[T]) -> Option<T> {
+        column.get(SYSTEMS.iter().position(|system| *system == self)?).copied()
+    }
+
     pub fn manual(&self) -> &'static Manual {
-        let at = SYSTEMS.iter().position(|system| *system == self).unwrap_or(0);
-        multi_leader_manual(self).unwrap_or(MANUALS[at])
+        let manuals = column!(RECORDS.manual);
+        multi_leader_manual(self).or_else(|| self.entry(manuals)).unwrap_or(manuals[0])
     }
 
     pub const fn has_leader(&self) -> bool {
@@ -104,16 +93,31 @@ impl System {
 
     /// The metric that this system's users watch for replication lag. `None` if we don't simulate one.
     pub fn gauge(&self) -> Option<Gauge> {
-        match self.id {
-            "postgresql" => Some(Gauge::ReplayLag),
-            "mysql" | "mariadb" => Some(Gauge::SecondsBehindSource),
-            _ => None,
-        }
+        self.entry(column!(RECORDS.gauge))?
     }
 
-    /// True if a separate program demotes an old leader, and only when it next looks. Patroni and Sentinel do that.
     pub(crate) fn demotes_late(&self) -> bool {
-        [&postgresql::POSTGRESQL, &redis::REDIS, &redis::VALKEY].contains(&self)
+        self.entry(column!(RECORDS.demotes_late)) == Some(true)
+    }
+
+    /// True if writes travel along a chain of nodes. Such a system has little in common with other leader-based systems.
+    pub fn has_pipeline(&self) -> bool {
+        self.entry(column!(RECORDS.has_pipeline)) == Some(true)
+    }
+
+    /// True if [`primary_status`] can judge a real server of this system.
+    pub fn has_status_check(&self) -> bool {
+        self.entry(column!(RECORDS.has_status_check)) == Some(true)
+    }
+
+    /// A sentence that says what the run of an incident assumes, if the real default differs.
+    pub fn assumption(&self, incident: &Incident) -> Option<&'static str> {
+        let assumptions = self.entry(column!(RECORDS.assumptions))?;
+        assumptions.iter().find(|(id, _)| *id == incident.id).map(|(_, sentence)| *sentence)
+    }
+
+    fn config(&self) -> &'static ConfigFiles {
+        self.entry(column!(RECORDS.config)).unwrap_or(&ConfigFiles::NONE)
     }
 
     /// The incidents specific to this system, followed by the generic ones for its kind.
@@ -129,6 +133,13 @@ impl System {
 
     fn has_one_follower(&'static self) -> bool {
         (self.cluster)(&Chosen::new(self)).contains(&("nodes", "2".into()))
+    }
+}
+
+impl Chosen {
+    /// A warning if the settings can lose or block writes in a way that a run may not show. `servers` includes the leader.
+    pub fn caveat(&self, servers: usize) -> Option<&'static str> {
+        self.system().entry(column!(RECORDS.caveat))?(self, servers)
     }
 }
 

@@ -1,6 +1,9 @@
 //! `MongoDB` replica sets.
 
-use super::{Chosen, Incident, Manual, Protocol, Source, System, SystemSetting, Values, Words};
+use super::{
+    Chosen, Incident, Manual, Protocol, Source, System, SystemSetting, Values, Words,
+    config_file::ConfigFiles, record::Record,
+};
 use crate::{
     failure_detector::Detector,
     protocol::leader_follower::{Ack, Elect, Fence, LogKind, ReadConcern, Reads, Rules, Stage, Waits},
@@ -9,7 +12,19 @@ use alloc::vec;
 
 const MS: u64 = 1_000_000;
 
-pub(super) static MONGODB: System = System {
+pub(super) const RECORD: Record = Record {
+    system: &MONGODB,
+    manual: &MANUAL,
+    gauge: None,
+    demotes_late: false,
+    has_pipeline: false,
+    has_status_check: false,
+    caveat,
+    assumptions: &[],
+    config: &ConfigFiles::NONE,
+};
+
+static MONGODB: System = System {
     id: "mongodb",
     name: "MongoDB",
     versions: &["4.4", "5.0", "6.0", "7.0", "8.0"],
@@ -127,7 +142,13 @@ pub(super) static MONGODB: System = System {
     },
 };
 
-pub(super) static MANUAL: Manual = Manual {
+fn caveat(chosen: &Chosen, _servers: usize) -> Option<&'static str> {
+    (chosen.get("j") == "false" && (chosen.get("w") != "majority" || chosen.get("wmj") == "false")).then_some(
+        "With j: false, real members confirm from memory. If all lose power, the last 100 ms of writes can be lost.",
+    )
+}
+
+static MANUAL: Manual = Manual {
     incidents: INCIDENTS,
     simulated: "When a write is acknowledged, elections, primaries that step down, and the rollback of writes that no majority had.",
     left_out: "Arbiters, priorities, wtimeout, transactions, and the balancer. Chained replication is off: secondaries copy only from the primary. By default, a real one that loses this link copies from another secondary. With `j: false`, the journal is saved at once here, and within 100 ms in MongoDB. A primary that restarts quickly leads again here; a real one comes back as a secondary, and waits for an election. Outside the incidents, `retryWrites` here sends a write again up to 60 times, not once.",

@@ -1,8 +1,13 @@
 //! `MySQL` with its classic replication, and Orchestrator for the failover.
 
-use super::{Chosen, Incident, Manual, Protocol, Source, System, SystemSetting, Values, Words};
+use super::{
+    Chosen, Incident, Manual, Protocol, Source, System, SystemSetting, Values, Words,
+    config_file::{ConfigFiles, Fixed, Home},
+    record::Record,
+};
 use crate::{
     failure_detector::Detector,
+    metrics::Gauge,
     protocol::leader_follower::{Ack, Elect, Fence, Judge, LogKind, Reads, Rejoin, Rules, Stage, Waits},
     util::limit,
 };
@@ -28,7 +33,19 @@ const READS: &[(&str, &str)] = &[
     ("replicas", "Clients read from replicas. These reads can be old."),
 ];
 
-pub(super) static MYSQL: System = System {
+pub(super) const RECORD: Record = Record {
+    system: &MYSQL,
+    manual: &MANUAL,
+    gauge: Some(Gauge::SecondsBehindSource),
+    demotes_late: false,
+    has_pipeline: false,
+    has_status_check: false,
+    caveat,
+    assumptions: &[],
+    config: &FILES,
+};
+
+static MYSQL: System = System {
     id: "mysql",
     name: "MySQL",
     versions: &["5.7", "8.0", "8.4", "9.x"],
@@ -112,7 +129,54 @@ pub(super) static MYSQL: System = System {
     cluster: |_| Vec::new(),
 };
 
-pub(super) static MANUAL: Manual = Manual {
+pub(super) const MY_CNF: &[Home] = &[Home {
+    is_yaml: false,
+    keys: &["semi", "count", "timeout", "point", "relay", "format"],
+    signs: &["datadir", "innodb_buffer_pool_size", "log_bin", "server_id"],
+}];
+pub(super) const SILENT_REPLICA: Fixed = Fixed {
+    name: "rpl_semi_sync_slave_enabled",
+    simulated: &["on", "true", "1", ""],
+    difference: "The run assumes ON. A replica with OFF never confirms a write.",
+};
+pub(super) const SYNC_BINLOG: Fixed = Fixed {
+    name: "sync_binlog",
+    simulated: &["1"],
+    difference: "The run uses 1. With your value, a power failure can lose confirmed writes.",
+};
+pub(super) const FLUSH_AT_COMMIT: Fixed = Fixed { name: "innodb_flush_log_at_trx_commit", ..SYNC_BINLOG };
+pub(super) const GALERA: Fixed = Fixed {
+    name: "wsrep_on",
+    simulated: &["off", "false", "0"],
+    difference: "The run uses classic replication, not Galera.",
+};
+
+static FILES: ConfigFiles = ConfigFiles {
+    homes: MY_CNF,
+    has_sections: true,
+    fixed: &[
+        SILENT_REPLICA,
+        Fixed { name: "rpl_semi_sync_replica_enabled", ..SILENT_REPLICA },
+        SYNC_BINLOG,
+        FLUSH_AT_COMMIT,
+        GALERA,
+        Fixed {
+            name: "group_replication_group_name",
+            simulated: &[],
+            difference: "The run uses classic replication, not Group Replication.",
+        },
+    ],
+    nearest: &[],
+    remark: |_, _| None,
+};
+
+pub(super) fn caveat(chosen: &Chosen, _servers: usize) -> Option<&'static str> {
+    (chosen.confirming_nodes() >= 2).then_some(
+        "Each replica must turn on semi-synchronous replication too, before it connects. If no replica answers in time, replication falls back to asynchronous.",
+    )
+}
+
+static MANUAL: Manual = Manual {
     incidents: INCIDENTS,
     simulated: "When a write is acknowledged, when the source stops waiting, who is promoted, what is lost.",
     left_out: "`sync_binlog` and `innodb_flush_log_at_trx_commit`: here both are 1. Also `rpl_semi_sync_source_wait_no_replica`, Group Replication, parallel applying, locks and the speed of your disks. Here an old source becomes a replica as soon as it is back. A real one can stay writable until somebody attaches it.",

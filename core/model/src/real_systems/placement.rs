@@ -3,6 +3,7 @@
 //! The page shows these texts next to the racks, so that nobody mistakes the model for the whole system.
 
 use crate::scenario::PlacementKind;
+use strum::VariantArray;
 
 /// A real system, or an algorithm from a paper, with the placement it uses.
 #[derive(Debug, PartialEq, Eq)]
@@ -143,11 +144,18 @@ pub const ALL: [PlacementModel; 13] = [
     },
 ];
 
+const _: () = {
+    let mut at = 0;
+    while at < PlacementKind::VARIANTS.len() {
+        let has_entry = matches!(ALL[at].placement, Some(placement) if placement as usize == at);
+        assert!(has_entry, "`ALL` needs an entry for each placement, in the order of `PlacementKind`");
+        at += 1;
+    }
+};
+
 /// The system that uses this placement. `None` means a table that the user wrote.
 pub fn by_placement(placement: Option<PlacementKind>) -> &'static PlacementModel {
-    let [.., table] = &ALL;
-    let is_it = |system: &&PlacementModel| system.placement.is_some() && system.placement == placement;
-    ALL.iter().find(is_it).unwrap_or(table)
+    &ALL[placement.map_or(ALL.len() - 1, |placement| placement as usize)]
 }
 
 /// The entry for partitions that are copied to the next nodes in the list.

@@ -1,8 +1,13 @@
 //! PostgreSQL with streaming replication, and Patroni for the failover.
 
-use super::{Chosen, Incident, Manual, Protocol, Source, System, SystemSetting, Values, Words};
+use super::{
+    Chosen, Incident, Manual, Protocol, Source, System, SystemSetting, Values, Words,
+    config_file::{ConfigFiles, Fixed, Home, Nearest},
+    record::Record,
+};
 use crate::{
     failure_detector::Detector,
+    metrics::Gauge,
     protocol::leader_follower::{
         self, Ack, Elect, Fence, Judge, LogKind, Reads, Rejoin, Rules, Stage, Waits,
     },
@@ -17,7 +22,19 @@ const LOOP_WAIT_NS: u64 = 10_000 * MS;
 /// Patroni's default timeout for reaching etcd, including retries.
 const RETRY_TIMEOUT_NS: u64 = 10_000 * MS;
 
-pub(super) static POSTGRESQL: System = System {
+pub(super) const RECORD: Record = Record {
+    system: &POSTGRESQL,
+    manual: &MANUAL,
+    gauge: Some(Gauge::ReplayLag),
+    demotes_late: true,
+    has_pipeline: false,
+    has_status_check: true,
+    caveat,
+    assumptions: &[],
+    config: &FILES,
+};
+
+static POSTGRESQL: System = System {
     id: "postgresql",
     name: "PostgreSQL",
     versions: &["14", "15", "16", "17", "18"],
@@ -145,7 +162,59 @@ pub(super) static POSTGRESQL: System = System {
     cluster: |_| Vec::new(),
 };
 
-pub(super) static MANUAL: Manual = Manual {
+static FILES: ConfigFiles = ConfigFiles {
+    homes: &[
+        Home {
+            is_yaml: false,
+            keys: &["sc", "ssn", "hs", "wst", "wwd"],
+            signs: &["listen_addresses", "max_connections", "max_wal_senders", "shared_buffers", "wal_level"],
+        },
+        // Patroni's YAML. It can set PostgreSQL's settings too, but those that it leaves out come from postgresql.conf.
+        Home {
+            is_yaml: true,
+            keys: &["ttl", "rewind", "sm", "strict"],
+            signs: &["loop_wait", "retry_timeout"],
+        },
+    ],
+    has_sections: false,
+    fixed: &[
+        Fixed {
+            name: "fsync",
+            simulated: &["on", "true", "yes", "1"],
+            difference: "Without fsync, a power failure can lose confirmed writes and corrupt the database.",
+        },
+        Fixed {
+            name: "synchronous_node_count",
+            simulated: &["1"],
+            difference: "Here Patroni waits for one standby.",
+        },
+    ],
+    nearest: &[Nearest {
+        name: "synchronous_mode",
+        spellings: &["on", "true", "yes", "1"],
+        simulated: "quorum",
+        difference: "The run uses quorum instead. Your writes wait for one particular standby, so they also stall when it fails.",
+    }],
+    remark: |_, _| None,
+};
+
+fn caveat(chosen: &Chosen, servers: usize) -> Option<&'static str> {
+    let has_patroni = chosen.get("fo") == "Patroni";
+    Some(match chosen.confirming_nodes() {
+        0 | 1 => return None,
+        _ if has_patroni && chosen.get("sm") != "off" && chosen.get("strict") == "off" => {
+            "If no standby is left, Patroni lets the primary go on alone. synchronous_mode_strict prevents that."
+        }
+        // Patroni can't promote the wrong standby if all standbys have every write.
+        nodes if nodes >= servers => "Writes wait for every standby, so they hang if one is gone.",
+        _ if has_patroni && chosen.get("sm") == "off" => {
+            "Patroni can still promote a standby that a write didn’t wait for. Use its synchronous_mode instead, and make it strict. Writes then hang if too few standbys are left."
+        }
+        _ => return None,
+    })
+}
+
+static MANUAL: Manual = Manual {
     incidents: INCIDENTS,
     simulated: "When a write is acknowledged, when clients wait, who is promoted, what is lost.",
     left_out: "Locks, vacuum, WAL archiving, replication slots, cascading and logical replication, and the speed of your disks. With `FIRST 1 (*)`, any standby counts. Of Patroni: the value `on` of `synchronous_mode`, which picks one standby (`quorum` is simulated), and `maximum_lag_on_failover`. A crash stops Patroni too, so it never restarts the database. A real primary that wakes from a pause takes writes until Patroni or a watchdog stops it, but here it refuses them. Here its synchronous mode needs a `synchronous_commit` that waits for standbys, and a failover then needs an answer from all but one of the servers.",

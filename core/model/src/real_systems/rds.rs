@@ -1,6 +1,9 @@
 //! Amazon RDS with one standby in another availability zone.
 
-use super::{Chosen, Incident, Manual, Protocol, Source, System, SystemSetting, Values, Words};
+use super::{
+    Chosen, Incident, Manual, Protocol, Source, System, SystemSetting, Values, Words,
+    config_file::ConfigFiles, record::Record,
+};
 use crate::{
     failure_detector::Detector,
     protocol::leader_follower::{Ack, Elect, Fence, Judge, LogKind, Rules, Stage, Waits},
@@ -14,7 +17,19 @@ const FAILOVER: Source = Source {
     url: "https://docs.aws.amazon.com/AmazonRDS/latest/UserGuide/Concepts.MultiAZ.Failover.html",
 };
 
-pub(super) static RDS: System = System {
+pub(super) const RECORD: Record = Record {
+    system: &RDS,
+    manual: &MANUAL,
+    gauge: None,
+    demotes_late: false,
+    has_pipeline: false,
+    has_status_check: false,
+    caveat: |_, _| None,
+    assumptions: &[],
+    config: &ConfigFiles::NONE,
+};
+
+static RDS: System = System {
     id: "rds",
     name: "Amazon RDS Multi-AZ",
     versions: &[""],
@@ -31,7 +46,7 @@ pub(super) static RDS: System = System {
     cluster: |_| vec![("nodes", "2".into())],
 };
 
-pub(super) static MANUAL: Manual = Manual {
+static MANUAL: Manual = Manual {
     incidents: &[Incident {
         id: "failover",
         title: "The primary fails",

@@ -1,6 +1,10 @@
 //! Redis with Sentinel, Redis Cluster, and Valkey.
 
-use super::{Chosen, Incident, Manual, Protocol, Source, System, SystemSetting, Values, Words};
+use super::{
+    Chosen, Incident, Manual, Protocol, Source, System, SystemSetting, Values, Words,
+    config_file::{ConfigFiles, Home},
+    record::Record,
+};
 use crate::{
     failure_detector::Detector,
     protocol::leader_follower::{
@@ -85,6 +89,42 @@ const NODE_TIMEOUT: SystemSetting = SystemSetting {
     help: "If a master is silent for this long, its replica takes over about a second later. A master that is cut off from the others stops after this time.",
 };
 
+pub(super) const RECORD: Record = Record {
+    system: &REDIS,
+    manual: &MANUAL,
+    gauge: None,
+    demotes_late: true,
+    has_pipeline: false,
+    has_status_check: false,
+    caveat,
+    assumptions: &[],
+    config: &FILES,
+};
+
+pub(super) const CLUSTER_RECORD: Record = Record {
+    system: &REDIS_CLUSTER,
+    manual: &CLUSTER_MANUAL,
+    gauge: None,
+    demotes_late: false,
+    has_pipeline: false,
+    has_status_check: false,
+    caveat,
+    assumptions: &[],
+    config: &FILES,
+};
+
+pub(super) const VALKEY_RECORD: Record = Record {
+    system: &VALKEY,
+    manual: &VALKEY_MANUAL,
+    gauge: None,
+    demotes_late: true,
+    has_pipeline: false,
+    has_status_check: false,
+    caveat,
+    assumptions: &[],
+    config: &FILES,
+};
+
 const WITH_SENTINEL: System = System {
     id: "redis",
     name: "Redis with Sentinel",
@@ -96,9 +136,9 @@ const WITH_SENTINEL: System = System {
     cluster: |_| Vec::new(),
 };
 
-pub(super) static REDIS: System = WITH_SENTINEL;
+static REDIS: System = WITH_SENTINEL;
 
-pub(super) static VALKEY: System = System {
+static VALKEY: System = System {
     id: "valkey",
     name: "Valkey with Sentinel",
     versions: &["7.2", "8.0", "8.1", "9.0"],
@@ -107,7 +147,7 @@ pub(super) static VALKEY: System = System {
     ..WITH_SENTINEL
 };
 
-pub(super) static REDIS_CLUSTER: System = System {
+static REDIS_CLUSTER: System = System {
     id: "redis-cluster",
     name: "Redis Cluster",
     settings: &[WAIT, MIN_REPLICAS, MAX_LAG, APPEND_ONLY, APPEND_FSYNC, NODE_TIMEOUT, READS],
@@ -115,15 +155,37 @@ pub(super) static REDIS_CLUSTER: System = System {
     ..WITH_SENTINEL
 };
 
+static FILES: ConfigFiles = ConfigFiles {
+    homes: &[
+        // sentinel.conf comes first, because it shares settings such as `dir` with redis.conf.
+        Home { is_yaml: false, keys: &["daf"], signs: &["sentinel"] },
+        Home {
+            is_yaml: false,
+            keys: &["mrw", "mrl", "ao", "fs", "cnt"],
+            signs: &["cluster_enabled", "dbfilename", "maxmemory", "replicaof", "save"],
+        },
+    ],
+    has_sections: false,
+    fixed: &[],
+    nearest: &[],
+    remark: |_, _| None,
+};
+
+fn caveat(chosen: &Chosen, _servers: usize) -> Option<&'static str> {
+    (chosen.number("wait") > 0).then_some(
+        "WAIT makes a loss less likely, but a failover can still promote a replica that lacks the write.",
+    )
+}
+
 const WITH_SENTINEL_MANUAL: Manual = Manual {
     incidents: INCIDENTS,
     simulated: "Replication that nobody waits for, restarts without data, failovers, and what is lost.",
     left_out: "Snapshots (save), several Sentinels that have to agree, replica-priority, and replica-serve-stale-data. With WAIT, a write here doesn’t wait for the master’s disk, even with appendfsync always.",
     sources: &[SENTINEL, PERSISTENCE, REPLICATION],
 };
-pub(super) static MANUAL: Manual = WITH_SENTINEL_MANUAL;
+static MANUAL: Manual = WITH_SENTINEL_MANUAL;
 
-pub(super) static VALKEY_MANUAL: Manual = Manual {
+static VALKEY_MANUAL: Manual = Manual {
     incidents: &[],
     left_out: "Snapshots (save), several Sentinels that have to agree, replica-priority, and replica-serve-stale-data. With WAIT, a write here doesn’t wait for the master’s disk, even with appendfsync always. These settings do the same as in Redis 7.2.",
     sources: &[Source {
@@ -133,7 +195,7 @@ pub(super) static VALKEY_MANUAL: Manual = Manual {
     ..WITH_SENTINEL_MANUAL
 };
 
-pub(super) static CLUSTER_MANUAL: Manual = Manual {
+static CLUSTER_MANUAL: Manual = Manual {
     incidents: CLUSTER_INCIDENTS,
     left_out: "The other masters: you see one of them, with its replicas. In a real cluster, no replica takes over while most masters are down. Here, it does. Also left out: cluster-require-full-coverage, cluster-replica-validity-factor, replicas that move to other masters, and moving slots. With WAIT, a write here doesn’t wait for the master’s disk, even with appendfsync always.",
     sources: &[CLUSTER_SPEC],

@@ -1,6 +1,9 @@
 //! Riak KV: sloppy quorums, and siblings for concurrent writes.
 
-use super::{Chosen, Incident, Manual, Protocol, Source, System, SystemSetting, Values, Words};
+use super::{
+    Chosen, Incident, Manual, Protocol, Source, System, SystemSetting, Values, Words,
+    config_file::ConfigFiles, record::Record,
+};
 use crate::{
     protocol::leaderless::{Conflict, Gossip, Hints, ReadRepair, Repair, Rules},
     util::limit,
@@ -9,7 +12,19 @@ use alloc::vec;
 
 const SECOND: u64 = 1_000_000_000;
 
-pub(super) static RIAK: System = System {
+pub(super) const RECORD: Record = Record {
+    system: &RIAK,
+    manual: &MANUAL,
+    gauge: None,
+    demotes_late: false,
+    has_pipeline: false,
+    has_status_check: false,
+    caveat: |_, _| None,
+    assumptions: &[],
+    config: &ConfigFiles::NONE,
+};
+
+static RIAK: System = System {
     id: "riak",
     name: "Riak KV",
     versions: &["2.2", "3.0", "3.2"],
@@ -98,7 +113,7 @@ pub(super) static RIAK: System = System {
     },
 };
 
-pub(super) static MANUAL: Manual = Manual {
+static MANUAL: Manual = Manual {
     incidents: INCIDENTS,
     simulated: "When requests succeed, which nodes stand in for others, what happens to concurrent writes, and how replicas are repaired.",
     left_out: "notfound_ok = false, last_write_wins, strongly consistent buckets, data types, and changes of the ring. Deletions are never forgotten, as with delete_mode = keep.",

@@ -1,9 +1,24 @@
 //! `ScyllaDB`: Cassandra's protocol and most of its settings, with different defaults.
 
-use super::{Incident, Manual, Protocol, Source, System, SystemSetting, Values, Words, cql};
+use super::{
+    Incident, Manual, Protocol, Source, System, SystemSetting, Values, Words, cassandra,
+    config_file::ConfigFiles, cql, record::Record,
+};
 use alloc::vec;
 
-pub(super) static SCYLLADB: System = System {
+pub(super) const RECORD: Record = Record {
+    system: &SCYLLADB,
+    manual: &MANUAL,
+    gauge: None,
+    demotes_late: false,
+    has_pipeline: false,
+    has_status_check: false,
+    caveat: cassandra::caveat,
+    assumptions: &[],
+    config: &FILES,
+};
+
+static SCYLLADB: System = System {
     id: "scylladb",
     name: "ScyllaDB",
     versions: &["5.4", "6.0", "6.1", "6.2", "2025.1", "2025.4", "2026.1"],
@@ -50,7 +65,15 @@ pub(super) static SCYLLADB: System = System {
     },
 };
 
-pub(super) static MANUAL: Manual = Manual {
+static FILES: ConfigFiles = ConfigFiles {
+    homes: cassandra::YAML,
+    has_sections: false,
+    fixed: &[],
+    nearest: &[],
+    remark: |_, _| None,
+};
+
+static MANUAL: Manual = Manual {
     incidents: INCIDENTS,
     simulated: "When requests succeed, what reads return, and how replicas get writes that they missed. Keys are divided as in a keyspace with tablets = {'enabled': false}.",
     left_out: "Tablets, which new keyspaces have by default since 6.0: they divide the keys differently, but writes and reads wait for the same replicas. Also lightweight transactions (IF), counters, repair, tombstone_gc, and how busy nodes and disks are. Hints go to disk at once here, but a real node that crashes can lose its latest ones.",

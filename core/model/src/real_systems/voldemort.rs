@@ -1,6 +1,9 @@
 //! Project Voldemort, `LinkedIn`'s open-source version of Dynamo. Its clients talk directly to the replicas.
 
-use super::{Chosen, Incident, Manual, Protocol, Source, System, SystemSetting, Values, Words};
+use super::{
+    Chosen, Incident, Manual, Protocol, Source, System, SystemSetting, Values, Words,
+    config_file::ConfigFiles, record::Record,
+};
 use crate::{
     protocol::leaderless::{Conflict, Coordinate, Hints, ReadRepair, Repair, Rules, Stamp},
     util::limit,
@@ -9,7 +12,19 @@ use alloc::vec;
 
 const SECOND: u64 = 1_000_000_000;
 
-pub(super) static VOLDEMORT: System = System {
+pub(super) const RECORD: Record = Record {
+    system: &VOLDEMORT,
+    manual: &MANUAL,
+    gauge: None,
+    demotes_late: false,
+    has_pipeline: false,
+    has_status_check: false,
+    caveat: |_, _| None,
+    assumptions: &[],
+    config: &ConfigFiles::NONE,
+};
+
+static VOLDEMORT: System = System {
     id: "voldemort",
     name: "Voldemort",
     versions: &["1.10"],
@@ -57,7 +72,7 @@ pub(super) static VOLDEMORT: System = System {
     },
 };
 
-pub(super) static MANUAL: Manual = Manual {
+static MANUAL: Manual = Manual {
     incidents: INCIDENTS,
     simulated: "The client sends reads and writes to the replicas itself, waits for the required number, and repairs replicas with old data.",
     left_out: "preferred-reads, preferred-writes and zones. Here, reads and writes go to all replicas at once, and the first answers count. In Voldemort, a write goes to one replica first, and reads ask only as many as they prefer.",

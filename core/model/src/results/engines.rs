@@ -27,22 +27,32 @@ type Place = for<'a> fn(
     &'a Pace,
 ) -> Task<'a, RackViews>;
 
+fn simulate<'a>(
+    scenario: &'a Scenario,
+    previous: Option<&'a Arc<Simulations>>,
+    pace: &'a Pace,
+) -> Task<'a, Arc<Simulations>> {
+    Box::pin(Simulations::reuse_or_build(scenario, previous, pace))
+}
+
+fn place<'a>(
+    scenario: &'a Scenario,
+    rings: [&'a Arc<ClusterRing>; 2],
+    previous: Option<&'a RackViews>,
+    pace: &'a Pace,
+) -> Task<'a, RackViews> {
+    Box::pin(RackViews::new(scenario, rings, previous, pace))
+}
+
 impl Engines {
     pub const NONE: Engines = Engines { simulate: None, next_leader_ns: None, place: None };
     pub const SIMULATOR: Engines = Engines {
-        simulate: Some(|scenario, previous, pace| {
-            Box::pin(Simulations::reuse_or_build(scenario, previous, pace))
-        }),
+        simulate: Some(simulate),
         next_leader_ns: Some(Simulations::next_leader_ns),
         ..Engines::NONE
     };
     /// The engine that places replicas in racks and works out which survive failures.
-    pub const RACKS: Engines = Engines {
-        place: Some(|scenario, rings, previous, pace| {
-            Box::pin(RackViews::new(scenario, rings, previous, pace))
-        }),
-        ..Engines::NONE
-    };
+    pub const RACKS: Engines = Engines { place: Some(place), ..Engines::NONE };
     pub const ALL: Engines = Engines { place: Engines::RACKS.place, ..Engines::SIMULATOR };
 
     /// The union of two sets of engines.

@@ -11,9 +11,10 @@ use crate::{
     scenario::{Cluster, Mode, Replication, Scenario},
     sim::{Machine, World},
     trace::{Actor, EventKind, Location, Moment, Trace},
-    util::{Pace, Unit, at_once, distinct, limit},
+    util::{Pace, Task, Unit, at_once, distinct, limit},
 };
 use alloc::{
+    boxed::Box,
     format,
     string::{String, ToString},
     sync::Arc,
@@ -79,25 +80,27 @@ impl Simulation {
         at_once(async |pace: &Pace| Self::simulate(scenario, mode, max_steps, pace).await)
     }
 
-    pub(crate) async fn simulate(
-        scenario: &Scenario,
+    pub(crate) fn simulate<'a>(
+        scenario: &'a Scenario,
         mode: usize,
         max_steps: u64,
-        pace: &Pace,
-    ) -> Result<Trace, String> {
-        let until_ns = scenario.experiment().until_ns();
-        Ok(match scenario.experiment().replication() {
-            Replication::Multi => return Err("this run has several leaders: open their own view".into()),
-            Replication::Raft => return Err("this run uses Raft: open the view of elections".into()),
-            Replication::Leaderless => {
-                Self::leaderless_world(scenario, mode, None)?
-                    .at_most(max_steps)
-                    .run_with(until_ns, pace)
-                    .await
-            }
-            Replication::Leader | Replication::Single => {
-                Self::world(scenario, mode, None)?.at_most(max_steps).run_with(until_ns, pace).await
-            }
+        pace: &'a Pace,
+    ) -> Task<'a, Result<Trace, String>> {
+        Box::pin(async move {
+            let until_ns = scenario.experiment().until_ns();
+            Ok(match scenario.experiment().replication() {
+                Replication::Multi => return Err("this run has several leaders: open their own view".into()),
+                Replication::Raft => return Err("this run uses Raft: open the view of elections".into()),
+                Replication::Leaderless => {
+                    Self::leaderless_world(scenario, mode, None)?
+                        .at_most(max_steps)
+                        .run_with(until_ns, pace)
+                        .await
+                }
+                Replication::Leader | Replication::Single => {
+                    Self::world(scenario, mode, None)?.at_most(max_steps).run_with(until_ns, pace).await
+                }
+            })
         })
     }
 

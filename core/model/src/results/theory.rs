@@ -3,7 +3,7 @@
 use crate::{
     protocol::leader_follower::{Rules, Stage, Store, Waits},
     quorum::order,
-    scenario::{Experiment, Replication, Scenario, SchemeKind},
+    scenario::{Experiment, Scenario, SchemeKind},
     sim::{Hops, Latency, Peer, Route},
     util::{ClientId, NodeId},
 };
@@ -30,7 +30,7 @@ impl<'a> Theory<'a> {
     pub fn new(scenario: &'a Scenario, mode: usize) -> Option<Self> {
         let (cluster, experiment) = (scenario.now(), scenario.experiment());
         let rules = &scenario.modes().get(mode)?.leader;
-        if experiment.replication() == Replication::Leaderless || !takes_two_flushes(rules) {
+        if !experiment.traits().has_leader || !takes_two_flushes(rules) {
             return None;
         }
         let nodes: Vec<NodeId> = cluster.nodes().iter().map(|node| node.id).collect();

@@ -34,22 +34,23 @@ impl ScriptLine {
         if let Some(absent) = self.verb.units().into_iter().find(|unit| !cluster.has_unit(*unit)) {
             return Some(format!("is about {absent}, which is not in the cluster"));
         }
-        match (replication, &self.verb) {
-            (Replication::Raft, Verb::Add(id) | Verb::Remove(id)) if !cluster.has(*id) => {
-                return Some(format!("is about {id}, which is not among the servers: raise their number"));
+        match replication {
+            Replication::Single | Replication::Leader => None,
+            Replication::Leaderless => Some(format!("needs a leader: {}", self.verb.needs_leader()?)),
+            Replication::Multi => {
+                matches!(self.verb, Verb::Transfer(..) | Verb::Upgrade(_) | Verb::Rebuild(_))
+                    .then(|| "is not simulated with several leaders".into())
             }
-            (Replication::Raft, Verb::Insert(..) | Verb::Upgrade(_) | Verb::Rebuild(_)) => {
-                return Some("is not simulated with Raft".into());
-            }
-            _ => {}
+            Replication::Raft => match &self.verb {
+                Verb::Add(id) | Verb::Remove(id) if !cluster.has(*id) => {
+                    Some(format!("is about {id}, which is not among the servers: raise their number"))
+                }
+                Verb::Insert(..) | Verb::Upgrade(_) | Verb::Rebuild(_) => {
+                    Some("is not simulated with Raft".into())
+                }
+                _ => None,
+            },
         }
-        if replication == Replication::Multi
-            && matches!(self.verb, Verb::Transfer(..) | Verb::Upgrade(_) | Verb::Rebuild(_))
-        {
-            return Some("is not simulated with several leaders".into());
-        }
-        let why = self.verb.needs_leader().filter(|_| replication == Replication::Leaderless)?;
-        Some(format!("needs a leader: {why}"))
     }
 }
 

@@ -1,7 +1,7 @@
 //! The settings of the simulation: replication, network, disks, clocks, clients, and a script of operations and faults.
 //! [`Simulation`](crate::results::Simulation) runs them.
 
-use super::{Case, Cluster, Mode, Text, grammar};
+use super::{Case, Cluster, Mode, Replication, ReplicationTraits, Text, grammar};
 use crate::{
     protocol::Behaviour,
     quorum::Level,
@@ -10,7 +10,6 @@ use crate::{
     workload::Arrival,
 };
 use alloc::{string::String, vec::Vec};
-use strum::{IntoStaticStr, VariantArray};
 
 /// The settings of a simulation. Times are in ns.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -91,6 +90,10 @@ impl Experiment {
 
     pub const fn replication(&self) -> Replication {
         self.replication
+    }
+
+    pub const fn traits(&self) -> ReplicationTraits {
+        self.replication.traits()
     }
 
     pub const fn behaviour(&self) -> Behaviour {
@@ -308,22 +311,6 @@ impl Experiment {
             None => Ok(()),
         }
     }
-}
-
-/// The method that keeps replicas in sync.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, VariantArray)]
-#[strum(serialize_all = "kebab-case")]
-pub enum Replication {
-    /// There is only one copy of the data.
-    Single,
-    /// One replica leads, and the others follow its log.
-    Leader,
-    /// All replicas accept writes, as in Dynamo and Cassandra.
-    Leaderless,
-    /// Each data centre has a leader that accepts writes.
-    Multi,
-    /// Servers elect a leader, and a majority commits each write.
-    Raft,
 }
 
 /// The latency of one link or of all links.

@@ -44,20 +44,85 @@ pub enum PlacementKind {
     Spread,
 }
 
+#[allow(clippy::struct_excessive_bools, reason = "each answers a question of its own")]
+struct Traits {
+    walks_ring: bool,
+    counts_per_dc: bool,
+    draws: bool,
+    respects_racks: bool,
+    scans_nodes: bool,
+}
+
 impl PlacementKind {
+    const fn traits(self) -> Traits {
+        match self {
+            PlacementKind::Walk => Traits {
+                walks_ring: true,
+                counts_per_dc: false,
+                draws: false,
+                respects_racks: false,
+                scans_nodes: false,
+            },
+            PlacementKind::Nts | PlacementKind::Nts2 => Traits {
+                walks_ring: true,
+                counts_per_dc: true,
+                draws: false,
+                respects_racks: true,
+                scans_nodes: false,
+            },
+            PlacementKind::Kafka | PlacementKind::Kraft | PlacementKind::Redis => Traits {
+                walks_ring: false,
+                counts_per_dc: false,
+                draws: true,
+                respects_racks: true,
+                scans_nodes: false,
+            },
+            PlacementKind::Hdfs => Traits {
+                walks_ring: false,
+                counts_per_dc: false,
+                draws: true,
+                respects_racks: true,
+                scans_nodes: true,
+            },
+            PlacementKind::Awareness | PlacementKind::Spread => Traits {
+                walks_ring: false,
+                counts_per_dc: false,
+                draws: false,
+                respects_racks: true,
+                scans_nodes: true,
+            },
+            PlacementKind::Copysets | PlacementKind::Random => Traits {
+                walks_ring: false,
+                counts_per_dc: false,
+                draws: true,
+                respects_racks: false,
+                scans_nodes: false,
+            },
+        }
+    }
+
     /// True if this placement works on a ring. All other placements need numbered partitions.
     pub const fn walks_ring(self) -> bool {
-        matches!(self, PlacementKind::Walk | PlacementKind::Nts | PlacementKind::Nts2)
+        self.traits().walks_ring
     }
 
     /// True if the replication factor is a number per data centre.
     pub const fn counts_per_dc(self) -> bool {
-        matches!(self, PlacementKind::Nts | PlacementKind::Nts2)
+        self.traits().counts_per_dc
     }
 
     /// True if the result depends on the random seed.
     pub const fn draws(self) -> bool {
-        use PlacementKind::{Awareness, Nts, Nts2, Spread, Walk};
-        !matches!(self, Walk | Nts | Nts2 | Awareness | Spread)
+        self.traits().draws
+    }
+
+    /// True if it tries to put the replicas of a partition in different racks.
+    pub const fn respects_racks(self) -> bool {
+        self.traits().respects_racks
+    }
+
+    /// True if it looks at every node for each replica, which is slow in a large cluster.
+    pub const fn scans_nodes(self) -> bool {
+        self.traits().scans_nodes
     }
 }

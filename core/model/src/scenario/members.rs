@@ -34,7 +34,7 @@ impl Experiment {
     /// The script's membership changes. Empty for Raft, "Hot spots" and "Ranges", which interpret `add` and `rm` lines themselves.
     pub fn member_plan(&self, cluster: &Cluster) -> MemberPlan {
         let mut plan = MemberPlan::default();
-        if matches!(self.replication, Replication::Single | Replication::Raft) {
+        if !self.traits().has_member_plan {
             return plan;
         }
         let mut at = 0;
@@ -75,9 +75,7 @@ impl Experiment {
         let last = self.script[..line].iter().rev().find_map(|line| match line.verb {
             Verb::Kill(unit) | Verb::Crash(unit) if has(unit) => Some(true),
             Verb::Up(unit) if has(unit) => Some(false),
-            Verb::Upgrade(of) | Verb::Rebuild(of) if of == id && self.replication == Replication::Leader => {
-                Some(false)
-            }
+            Verb::Upgrade(of) | Verb::Rebuild(of) if of == id && self.traits().has_failover => Some(false),
             _ => None,
         });
         last.unwrap_or_else(|| cluster.is_down(id))
@@ -102,12 +100,13 @@ impl Experiment {
                 && leaves != Some(id);
             !joins_later && plan.changes.iter().all(|change| change.leaves != Some(id))
         };
-        let is_multi = self.replication == Replication::Multi;
-        let peers = cluster.nodes().iter().filter(|node| !is_multi || node.site.dc == site.dc);
+        let traits = self.traits();
+        let peers =
+            cluster.nodes().iter().filter(|node| !traits.has_leader_per_dc || node.site.dc == site.dc);
         let staying = peers.filter(|node| is_member(node.id) && leaves != Some(node.id)).count() as u32;
-        let needed = self.modes.iter().map(|mode| match (self.replication, mode.leader.ack.waits) {
-            (Replication::Leader, Waits::Any(followers)) => followers.saturating_add(1),
-            (Replication::Leaderless, _) => cluster.total_copies(),
+        let needed = self.modes.iter().map(|mode| match mode.leader.ack.waits {
+            _ if !traits.has_leader => cluster.total_copies(),
+            Waits::Any(followers) if traits.has_failover => followers.saturating_add(1),
             _ => 1,
         });
         let is_swap = joins.and(leaves).is_some();
@@ -115,18 +114,18 @@ impl Experiment {
         let is_placed = |id: NodeId| {
             self.first_leader == Some(id) || cluster.assigned().iter().any(|nodes| nodes.contains(&id))
         };
-        let why = match self.replication {
+        let why = match (joins, leaves) {
             _ if plan.changes.len() >= limit::MEMBER_CHANGES => "is one change of members too many",
-            Replication::Leader if !is_ring => {
+            _ if traits.has_failover && !is_ring => {
                 "changes the members, which is not simulated with fixed partitions"
             }
-            Replication::Leaderless if !is_ring && !is_swap => {
+            _ if !traits.has_leader && !is_ring && !is_swap => {
                 "needs a ring: with fixed partitions, a node can only be replaced"
             }
-            _ if joins.is_some_and(|id| is_named(id, &self.script[..line]) || is_placed(id)) => {
+            (Some(id), _) if is_named(id, &self.script[..line]) || is_placed(id) => {
                 "adds a node that is or was a member: add a new one"
             }
-            _ if leaves.is_some_and(|id| !is_member(id)) => "removes a node that is not a member",
+            (_, Some(id)) if !is_member(id) => "removes a node that is not a member",
             _ if staying == 0 || (!is_swap && needed.max().is_some_and(|needed| staying < needed)) => {
                 "needs more nodes that stay in the cluster"
             }
@@ -150,6 +149,6 @@ fn unsupported(mode: &Mode, replication: Replication) -> Option<&'static str> {
         _ if rules.concern != ReadConcern::Local => "read concerns",
         _ if matches!(rules.fence, Fence::Lease(_)) => "leases",
         _ if rules.judge == Judge::Monitor => "a monitor that judges alone",
-        _ => return None,
+        Replication::Single | Replication::Leader | Replication::Raft => return None,
     })
 }

@@ -2,7 +2,7 @@
 //!
 //! - [`Scenario`], [`Cluster`] and [`Keys`] are plain data and always valid.
 //! - [`Edit`] is the only way to change them.
-//! - [`SETTINGS`] is the table of all settings. To add one, start there.
+//! - [`SETTINGS`] is the table of all settings. To add one, start there. Those in which real systems differ are [`Rule`]s.
 //! - [`Experiment`] has the settings of the simulation. It runs up to three [`Mode`]s side by side. They differ in their
 //!   rules, and share a script of [`ScriptLine`]s.
 //! - [`StalenessOptions`] has the settings of the probability calculations, and [`ForecastOptions`] those of the forecast.
@@ -44,6 +44,7 @@ mod rack_layout;
 mod raft_options;
 mod range_options;
 mod replicas;
+mod replication;
 mod script_edit;
 mod settings;
 mod several_leaders;
@@ -60,7 +61,7 @@ pub use clock_options::{ClockOptions, ClockStory, Safeguard};
 pub use cluster::{Cluster, Departure, Node, TokenRule, TokenSpec};
 pub use commit_options::{CommitOptions, CommitStory};
 pub use edit::Edit;
-pub use experiment::{Experiment, LinkRule, Load, Replication, RequestOptions, ScriptLine, Verb};
+pub use experiment::{Experiment, LinkRule, Load, RequestOptions, ScriptLine, Verb};
 pub use forecast_options::{Domain, FailureRate, FailureRates, ForecastOptions};
 pub use grammar::latency::latency;
 pub use group_options::GroupOptions;
@@ -80,7 +81,8 @@ pub use rack_layout::RackLayout;
 pub use raft_options::RaftOptions;
 pub use range_options::{RangeChange, RangeOptions};
 pub use replicas::Replicas;
-pub use settings::{Control, SETTINGS, Setting};
+pub use replication::{Replication, ReplicationTraits};
+pub use settings::{Control, Family, Rule, RuleId, RuleTopic, SETTINGS, Setting};
 pub use show::{Pane, Show};
 pub use staleness_options::{LatencySource, StalenessOptions};
 pub use text::{Text, TextError};

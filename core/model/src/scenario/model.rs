@@ -3,7 +3,7 @@
 use super::{
     ClockOptions, Cluster, CommitOptions, Experiment, Focus, ForecastOptions, GroupOptions, Keys,
     LoadOptions, MergingOptions, Mode, MoveOptions, Pane, Preset, QueryOptions, RaftOptions, RangeOptions,
-    Replication, SchemeKind, Show, StalenessOptions, Text, Vocabulary, preset,
+    SchemeKind, Show, StalenessOptions, Text, Vocabulary, preset,
 };
 use crate::{
     protocol::Behaviour,
@@ -69,7 +69,7 @@ impl Scenario {
     /// don't change.
     #[must_use]
     pub fn opened(mut self) -> Scenario {
-        if matches!(self.experiment.replication, Replication::Leader | Replication::Leaderless) {
+        if self.experiment.traits().has_timeline() {
             self.experiment.behaviour = Behaviour::V3;
         }
         self
@@ -139,10 +139,7 @@ impl Scenario {
             Pane::Racks => self.shows_racks(),
             Pane::Time => self.shows_time(),
             // Multi-leader replication and Raft have their own views, which replace the timeline.
-            Pane::Leaders if self.show.has_time() && self.experiment.replication == Replication::Multi => {
-                true
-            }
-            Pane::Raft if self.show.has_time() && self.experiment.replication == Replication::Raft => true,
+            pane if self.show.has_time() && self.experiment.traits().pane == Some(pane) => true,
             pane => self.show.has(pane),
         }
     }
@@ -150,8 +147,8 @@ impl Scenario {
     /// True if the ring view is shown. It requires a ring or hash mod N, and is the fallback for the time view if there is
     /// nothing to simulate.
     pub fn shows_ring(&self) -> bool {
-        let is_chosen = self.show.has_ring()
-            || (self.show == Show::TIME && self.experiment.replication == Replication::Single);
+        let is_chosen =
+            self.show.has_ring() || (self.show == Show::TIME && !self.experiment.traits().is_simulated());
         is_chosen && matches!(self.now.scheme(), SchemeKind::Ring | SchemeKind::Mod)
     }
 
@@ -163,8 +160,7 @@ impl Scenario {
 
     /// True if the time view is shown. It requires replication, since otherwise there is nothing to simulate.
     pub fn shows_time(&self) -> bool {
-        self.show.has_time()
-            && matches!(self.experiment.replication, Replication::Leader | Replication::Leaderless)
+        self.show.has_time() && self.experiment.traits().has_timeline()
     }
 
     /// The settings of the simulation.

@@ -40,7 +40,9 @@ pub enum Pane {
 
 /// A set of views, never empty.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Show(u16);
+pub struct Show(u32);
+
+const _: () = assert!(Pane::VARIANTS.len() <= u32::BITS as usize, "`Show` needs a bit for each view");
 
 impl Show {
     pub const RING: Show = Show::only(Pane::Ring);

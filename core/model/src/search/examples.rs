@@ -7,7 +7,7 @@ use super::{
 };
 use crate::{
     consistency::Guarantee,
-    scenario::{Replication, Scenario, parse},
+    scenario::{Scenario, parse},
 };
 use alloc::{format, vec::Vec};
 
@@ -41,10 +41,7 @@ impl Example {
         let [from_ns, to_ns, step_ns] = self.window_ms.map(|ms| ms * MS);
         let (mut kinds, duration_ns) = (Vec::from(self.kinds), self.duration_ms * MS);
         // A coordinator sends a write to all replicas at once. Without network splits, W = 1 would look as durable as W = 3.
-        if property == KEPT
-            && base.experiment().replication() == Replication::Leaderless
-            && !kinds.contains(&Split)
-        {
+        if property == KEPT && !base.experiment().traits().has_leader && !kinds.contains(&Split) {
             kinds.push(Split);
         }
         let bounds = Bounds { kinds, from_ns, to_ns, step_ns, duration_ns, ..Bounds::of(&base) };

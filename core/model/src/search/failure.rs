@@ -4,7 +4,7 @@ use crate::{
     scenario::{Cluster, Scenario, ScriptLine, Verb},
     sim::{Ends, Peer},
     trace::time_text,
-    util::{NodeId, OrderBy, Unit},
+    util::{NodeId, OrderBy, Unit, joined},
 };
 use alloc::{
     format,
@@ -154,12 +154,7 @@ impl Failure {
         let node = |id: &NodeId| cluster.name(*id);
         let cut_off = |side: &Ends| {
             let names: Vec<String> = side.iter().map(name).collect();
-            match names.as_slice() {
-                [first @ .., last] if !first.is_empty() => {
-                    format!("{} and {last} are cut off from the rest", first.join(", "))
-                }
-                _ => format!("{} is cut off from the rest", names.concat()),
-            }
+            format!("{} {} cut off from the rest", joined(&names), if names.len() > 1 { "are" } else { "is" })
         };
         let message = |from, to, nth: &u32| {
             let which = ["next", "second", "third", "fourth"].get((*nth as usize).saturating_sub(1));

@@ -4,7 +4,7 @@ use super::{Ending, Question, Story, failure::with_failures, trial::Trial};
 use crate::{
     consistency::Finding,
     metrics::{Latencies, Operations},
-    scenario::{Control, Edit, Replication, Scenario, Setting},
+    scenario::{Control, Edit, Scenario, Setting},
     trace::{Outcome, Trace},
     util::{OrderBy, Pace},
 };
@@ -149,15 +149,8 @@ async fn is_postponed(question: &Question, story: &Story, pace: &Pace) -> bool {
 
 /// All alternative values that the playground offers, for each setting that can affect a guarantee.
 fn changes(base: &Scenario) -> Vec<Change> {
-    let keys: &[&str] = match base.experiment().replication() {
-        Replication::Single | Replication::Leader => {
-            &["ack", "elect", "fence", "reads", "concern", "judge", "rejoin", "store", "early", "once"]
-        }
-        Replication::Leaderless => &["w", "r", "repair", "sloppy", "conflict", "stamp", "fsync", "ask"],
-        Replication::Multi => &["conflict", "clock", "topology", "overwrite"],
-        Replication::Raft => &["prevote", "check-quorum", "read", "change", "once"],
-    };
-    let settings = keys.iter().filter_map(|key| Setting::find(key)).map(|(setting, _)| setting);
+    let rules = base.experiment().traits().family.remedies();
+    let settings = rules.filter_map(|rule| Setting::find(rule.key)).map(|(setting, _)| setting);
     let of_setting = |setting: &'static Setting| {
         let others = values(setting, base).into_iter().filter(|value| *value != setting.write(base, ""));
         others.map(|value| Change { key: setting.key, value })

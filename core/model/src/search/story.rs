@@ -9,7 +9,7 @@ use crate::{
     consistency::{Finding, Violation},
     scenario::{Cluster, Scenario},
     trace::{Event, EventKind, OpKind, Operation, Outcome, Trace},
-    util::OrderBy,
+    util::{OrderBy, opening},
 };
 use alloc::{format, string::String, vec::Vec};
 
@@ -66,7 +66,7 @@ impl Story {
 
 /// Turns a phrase into a sentence. Capitalizes a leading "the", but never a node's name.
 fn sentence(text: &str) -> String {
-    text.strip_prefix("the ").map_or_else(|| format!("{text}."), |rest| format!("The {rest}."))
+    opening(text, &["the"]) + "."
 }
 
 fn event_text(trace: &Trace, cluster: &Cluster, event: &Event) -> Option<String> {

@@ -41,6 +41,14 @@ struct Facts {
     bits: u32,
     signed: bool,
     note: &'static str,
+    /// True if similar keys get unrelated values.
+    scatters: bool,
+    /// True if hash mod N clears the sign bit first, as Kafka does.
+    drops_sign: bool,
+    /// Computes the whole value, if it has more bits than a ring position.
+    wide: Option<fn(&[u8]) -> HashValue>,
+    /// Computes a signed value from UTF-16, if that differs from the value of the same text in UTF-8.
+    of_utf16: Option<fn(&[u16]) -> i32>,
 }
 
 static CRC16: crc::Crc<u16> = crc::Crc::<u16>::new(&crc::CRC_16_XMODEM);
@@ -51,6 +59,7 @@ impl HashFn {
     /// All hash functions, in the order in which the page lists them.
     pub const ALL: &'static [HashFn] = HashFn::VARIANTS;
 
+    #[allow(clippy::too_many_lines, reason = "a table")]
     const fn facts(self) -> Facts {
         match self {
             HashFn::Murmur3Cassandra => Facts {
@@ -59,6 +68,10 @@ impl HashFn {
                 bits: 64,
                 signed: true,
                 note: "the default of Cassandra and ScyllaDB. It differs from the standard Murmur3 for some keys with special characters",
+                scatters: true,
+                drops_sign: false,
+                wide: None,
+                of_utf16: None,
             },
             HashFn::Murmur3X64 => Facts {
                 id: "murmur3-x64-128",
@@ -66,6 +79,10 @@ impl HashFn {
                 bits: 64,
                 signed: false,
                 note: "the first 64 of its 128 bits",
+                scatters: true,
+                drops_sign: false,
+                wide: None,
+                of_utf16: None,
             },
             HashFn::Murmur3X86 => Facts {
                 id: "murmur3-x86-32",
@@ -73,6 +90,10 @@ impl HashFn {
                 bits: 32,
                 signed: false,
                 note: "only 32 bits, so tokens can collide on a large ring",
+                scatters: true,
+                drops_sign: false,
+                wide: None,
+                of_utf16: None,
             },
             HashFn::Murmur2 => Facts {
                 id: "murmur2",
@@ -80,6 +101,10 @@ impl HashFn {
                 bits: 32,
                 signed: true,
                 note: "Kafka uses it to choose the partition of a key",
+                scatters: true,
+                drops_sign: true,
+                wide: None,
+                of_utf16: None,
             },
             HashFn::Crc16 => Facts {
                 id: "crc16",
@@ -87,6 +112,10 @@ impl HashFn {
                 bits: 16,
                 signed: false,
                 note: "a checksum with 65,536 values. Redis Cluster divides them into 16,384 slots",
+                scatters: true,
+                drops_sign: false,
+                wide: None,
+                of_utf16: None,
             },
             HashFn::Crc32 => Facts {
                 id: "crc32",
@@ -94,6 +123,10 @@ impl HashFn {
                 bits: 32,
                 signed: false,
                 note: "a checksum, made to detect errors. librdkafka chooses partitions with it",
+                scatters: true,
+                drops_sign: false,
+                wide: None,
+                of_utf16: None,
             },
             HashFn::Md5 => Facts {
                 id: "md5",
@@ -101,6 +134,10 @@ impl HashFn {
                 bits: 128,
                 signed: false,
                 note: "spreads keys evenly, but is slower than most others",
+                scatters: true,
+                drops_sign: false,
+                wide: None,
+                of_utf16: None,
             },
             HashFn::Sha1 => Facts {
                 id: "sha1",
@@ -108,6 +145,10 @@ impl HashFn {
                 bits: 160,
                 signed: false,
                 note: "spreads keys evenly. A ring uses 128 of its 160 bits",
+                scatters: true,
+                drops_sign: false,
+                wide: Some(|key| HashValue::from_sha1(Sha1::digest(key).into())),
+                of_utf16: None,
             },
             HashFn::Xxh64 => Facts {
                 id: "xxh64",
@@ -115,6 +156,10 @@ impl HashFn {
                 bits: 64,
                 signed: false,
                 note: "spreads keys evenly, and is fast",
+                scatters: true,
+                drops_sign: false,
+                wide: None,
+                of_utf16: None,
             },
             HashFn::Fnv1a32 => Facts {
                 id: "fnv1a-32",
@@ -122,6 +167,10 @@ impl HashFn {
                 bits: 32,
                 signed: false,
                 note: fnv::WHY_IT_CLUSTERS,
+                scatters: false,
+                drops_sign: false,
+                wide: None,
+                of_utf16: None,
             },
             HashFn::Fnv1a64 => Facts {
                 id: "fnv1a-64",
@@ -129,6 +178,10 @@ impl HashFn {
                 bits: 64,
                 signed: false,
                 note: fnv::WHY_IT_CLUSTERS,
+                scatters: false,
+                drops_sign: false,
+                wide: None,
+                of_utf16: None,
             },
             HashFn::JavaString => Facts {
                 id: "java-string",
@@ -136,6 +189,10 @@ impl HashFn {
                 bits: 32,
                 signed: true,
                 note: "similar short keys get neighbouring values, so on a ring they end up on one node",
+                scatters: false,
+                drops_sign: false,
+                wide: None,
+                of_utf16: Some(|units| java::hash_code_of_units(units.iter().copied())),
             },
         }
     }
@@ -170,19 +227,20 @@ impl HashFn {
         self.facts().signed
     }
 
+    /// True if similar keys get unrelated values. Only then is a node's share of the ring also its share of the data.
+    pub const fn scatters(self) -> bool {
+        self.facts().scatters
+    }
+
     pub fn hash(self, key: &[u8]) -> HashValue {
-        match self {
-            HashFn::Sha1 => HashValue::from_sha1(Sha1::digest(key).into()),
-            _ => HashValue::from_point(self.point(key)),
-        }
+        self.facts().wide.map_or_else(|| HashValue::from_point(self.point(key)), |hash| hash(key))
     }
 
     /// Hashes a UTF-16 string from Java or JavaScript. `java-string` treats an unpaired surrogate as a normal character. All
     /// other functions replace it with U+FFFD and hash the text as UTF-8.
     pub fn hash_utf16(self, units: &[u16]) -> HashValue {
-        if self == HashFn::JavaString {
-            let code = java::hash_code_of_units(units.iter().copied());
-            return HashValue::from_point(self.signed(i64::from(code)));
+        if let Some(hash) = self.facts().of_utf16 {
+            return HashValue::from_point(self.signed(i64::from(hash(units))));
         }
         self.hash(String::from_utf16_lossy(units).as_bytes())
     }
@@ -230,7 +288,7 @@ impl HashFn {
         let n = u64::from(n.max(1));
         let offset = value.offset(self);
         let least = self.least_residue(n);
-        if self == HashFn::Murmur2 {
+        if self.facts().drops_sign {
             return ((offset.as_u64() & 0x7fff_ffff) % n) as u32;
         }
         (((offset % ethnum::U256::from(n)).as_u64() + least) % n) as u32
@@ -238,7 +296,7 @@ impl HashFn {
 
     /// The function's smallest value, modulo `n`. Always 0 for unsigned functions.
     pub(crate) fn least_residue(self, n: u64) -> u64 {
-        if !self.is_signed() || self == HashFn::Murmur2 {
+        if !self.is_signed() || self.facts().drops_sign {
             return 0;
         }
         let magnitude = 1_u64 << (self.bits() - 1);
@@ -247,7 +305,7 @@ impl HashFn {
 
     /// The number of hash bits used for hash mod N. This is the full width, except that Murmur2 drops its sign bit.
     pub(crate) const fn residue_bits(self) -> u32 {
-        if matches!(self, HashFn::Murmur2) { 31 } else { self.bits() }
+        self.bits() - self.facts().drops_sign as u32
     }
 }
 

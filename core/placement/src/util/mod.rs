@@ -41,4 +41,4 @@ pub use random::Random;
 pub use span::{Nanos, SECOND_NS};
 #[doc(hidden)]
 pub use text::letter_at;
-pub use text::{counted, shortened};
+pub use text::{Noun, capital, counted, either, joined, opening, shortened};

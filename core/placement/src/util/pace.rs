@@ -18,6 +18,9 @@ pub struct Pace {
 }
 
 /// A computation that can be paused and resumed.
+///
+/// An `async fn` is compiled again in every crate that awaits it, at that crate's optimization level. A plain function that returns
+/// a `Task` is compiled once, so use one in front of a simulator.
 pub type Task<'a, T> = Pin<Box<dyn Future<Output = T> + 'a>>;
 
 impl Pace {

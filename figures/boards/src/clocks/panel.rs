@@ -2,7 +2,10 @@
 
 use crate::{
     picture::Paint,
-    text::{amount::duration_ns, counted},
+    text::{
+        self,
+        duration::{self},
+    },
     view::Headline,
 };
 use quorate_model::{
@@ -77,18 +80,15 @@ impl Step {
 
 /// Writes all times of a story in the same unit, so that readers can compare them.
 #[derive(Clone, Copy)]
-pub(super) struct Unit(i64, &'static str);
+pub(super) struct Unit(text::Unit);
 
 impl Unit {
     pub(super) fn of(options: &ClockOptions) -> Self {
-        if start_ns(options) < 10_000 * MS { Unit(MS, "ms") } else { Unit(1_000 * MS, "s") }
+        if start_ns(options) < 10_000 * MS { Unit(text::Unit::Ms) } else { Unit(text::Unit::S) }
     }
 
     pub(super) fn time(self, ns: i64) -> String {
-        let thousandths = ns.max(0) as u64 / (self.0 as u64 / 1_000);
-        let decimals = format!(".{:03}", thousandths % 1_000);
-        let decimals = decimals.trim_end_matches('0').trim_end_matches('.');
-        format!("{}{decimals}\u{202f}{}", counted(thousandths / 1_000), self.1)
+        self.0.truncated(ns.max(0) as u64)
     }
 
     pub(super) fn timestamp(self, timestamp: Timestamp) -> String {
@@ -99,7 +99,7 @@ impl Unit {
 
 /// Formats a duration, rounded down to a microsecond. This hides the extra nanosecond at the end of each wait.
 pub fn length(ns: i64) -> String {
-    if ns < 1_000 { "0\u{202f}ms".into() } else { duration_ns(ns as u64 / 1_000 * 1_000) }
+    duration::brief(ns.max(0) as u64 / 1_000 * 1_000)
 }
 
 /// Describes a node's clock error: "n1’s clock is 3 ms ahead."
@@ -110,7 +110,7 @@ pub(super) fn error_of(node: usize, options: &ClockOptions) -> String {
 }
 
 pub(super) fn headline(title: impl Into<String>, second: impl Into<String>) -> Headline {
-    Headline { title: title.into(), second: second.into() }
+    Headline::new(title.into(), second.into())
 }
 
 /// The verdict on a read of Ben's balance, which began after Ann's "ok".

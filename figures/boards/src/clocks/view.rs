@@ -34,7 +34,7 @@ pub static VIEW: View = View {
     headline: |results| headline(options(results)),
     why: |results| describe(options(results).story).why.iter().map(ToString::to_string).collect(),
     suggestions: |results| suggestions(options(results)),
-    announcement: |results| headline(options(results)).title,
+    announcement: |results| headline(options(results)).title.to_string(),
     key_figure: |_, _| None,
     sections: |_, _| Vec::new(),
     model: |results| model(options(results).story),
@@ -149,7 +149,7 @@ fn headline(options: &ClockOptions) -> Headline {
             ("The follower missed Ann’s payment. When it checked first, Ben saw it.".into(), last)
         }
     };
-    Headline { title, second: detailed_panel.headline.second.clone() }
+    Headline::new(title, detailed_panel.headline.second.to_string())
 }
 
 fn suggestions(options: &ClockOptions) -> Vec<Choice> {

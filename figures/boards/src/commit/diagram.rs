@@ -3,13 +3,13 @@
 use super::{
     choices,
     labels::Labels,
-    payment::{NAMES, Payment, event_label, length, message_label},
+    payment::{NAMES, Payment, event_label, message_label},
 };
 use crate::{
     board::{Area, Board, Handle, Ink, Target},
     marks::{self, hatch},
     picture::{Element, Paint},
-    text::several,
+    text::{duration, several},
     time_scale::TimeScale,
 };
 use quorate_model::{
@@ -312,7 +312,7 @@ impl Diagram<'_> {
             self.labels.reserve([x - 11.0, y - 11.0, 22.0, 22.0]);
             if event == Event::Crashes {
                 let target = choices::coordinator(self.scenario, payment.setup.method);
-                let title = format!("The coordinator crashes at {}", length(at_ns));
+                let title = format!("The coordinator crashes at {}", duration::brief(at_ns));
                 self.handle(
                     (x, y),
                     "crash",
@@ -322,10 +322,14 @@ impl Diagram<'_> {
             match event {
                 Event::Restarts if payment.setup.servers() == 1 => {}
                 Event::Recovers(_) => {
-                    let verb = if payment.setup.servers() > 1 { "takes over," } else { "restarts," };
-                    notes.push((Ink::LABEL, vec![verb, event_label(event)], (x, y), -14.0));
+                    let [verb, alone] = if payment.setup.servers() > 1 {
+                        ["takes over,", "takes over"]
+                    } else {
+                        ["restarts,", "restarts"]
+                    };
+                    notes.push((Ink::LABEL, vec![verb, event_label(event)], Some(alone), (x, y), -14.0));
                 }
-                _ => notes.push((Ink::LABEL, vec![event_label(event)], (x, y), -14.0)),
+                _ => notes.push((Ink::LABEL, vec![event_label(event)], None, (x, y), -14.0)),
             }
         }
         let last = payment.setup.servers() - 1;
@@ -333,15 +337,18 @@ impl Diagram<'_> {
             |it: &&(u64, usize, Record)| it.1 == last && matches!(it.2, Record::Commit | Record::Abort);
         if let Some(&(at_ns, _, record)) = payment.run.saved.iter().find(is_decision).filter(|_| last > 0) {
             let at = (self.x(Party::Server(last)), self.y(at_ns));
-            notes.insert(0, (TEXT, vec![event_label(Event::Logs(record))], at, -8.0));
+            notes.insert(0, (TEXT, vec![event_label(Event::Logs(record))], None, at, -8.0));
         }
         for request in payment.run.requests.iter().filter(|request| request.closes) {
             let (account, at) =
                 (request.account, (self.x(Party::Account(request.account)), self.y(request.arrives_ns)));
             self.board.add(Element::disc(at, 5.5).with("fill", Paint::Ink).with("stroke", Paint::Paper));
             self.labels.reserve([at.0 - 6.0, at.1 - 6.0, 12.0, 12.0]);
-            let title =
-                format!("{} asks to close the account at {}", NAMES[account], length(request.arrives_ns));
+            let title = format!(
+                "{} asks to close the account at {}",
+                NAMES[account],
+                duration::brief(request.arrives_ns)
+            );
             let target = choices::account(self.scenario, payment, account);
             self.handle(
                 at,
@@ -350,7 +357,7 @@ impl Diagram<'_> {
             );
             let has_waited = request.served.is_none_or(|(ns, _)| ns > request.arrives_ns);
             let lines = if has_waited { vec!["wants", "to close"] } else { vec![NAMES[account], "closes"] };
-            notes.push((TEXT, lines, at, if has_waited || account == ANN { -12.0 } else { 11.0 }));
+            notes.push((TEXT, lines, None, at, if has_waited || account == ANN { -12.0 } else { 11.0 }));
         }
         if let Some((at_ns, balance)) = payment.undone_read() {
             let at = (self.x(Party::Account(ANN)), self.y(at_ns));
@@ -358,9 +365,11 @@ impl Diagram<'_> {
             self.labels.reserve([at.0 - 5.0, at.1 - 5.0, 10.0, 10.0]);
             self.labels.place_near(self.board, BAD, &["someone", &format!("reads {balance}")], at, -9.0);
         }
-        for (ink, lines, at, gap) in notes {
-            if !self.labels.place_near(self.board, ink, &lines, at, gap) && lines[0].ends_with(',') {
-                self.labels.place_near(self.board, ink, &[lines[0].trim_end_matches(',')], at, gap);
+        for (ink, lines, shorter, at, gap) in notes {
+            if !self.labels.place_near(self.board, ink, &lines, at, gap)
+                && let Some(shorter) = shorter
+            {
+                self.labels.place_near(self.board, ink, &[shorter], at, gap);
             }
         }
     }
@@ -369,7 +378,8 @@ impl Diagram<'_> {
     fn explain(&mut self) {
         let (payment, run) = (self.payment, &self.payment.run);
         if let Some((from_ns, to_ns)) = run.gap_ns().filter(|_| payment.gap_ns() > 5 * MS) {
-            let (amount, time) = (format!("{AMOUNT} is in"), format!("for {}", length(payment.gap_ns())));
+            let (amount, time) =
+                (format!("{AMOUNT} is in"), format!("for {}", duration::brief(payment.gap_ns())));
             let time = if to_ns < run.until_ns { time } else { "until the end".into() };
             let (x, from, to) = (self.x(Party::Account(ANN)) + LOCK + 15.0, self.y(from_ns), self.y(to_ns));
             let corners = [0.5, 0.65, 0.8, 0.35, 0.2].map(|share| (x, from + (to - from) * share - 30.0));
@@ -492,21 +502,18 @@ impl Diagram<'_> {
         let run = &self.payment.run;
         for &account in self.accounts() {
             let (x, locked_ns) = (self.x(Party::Account(account)), run.locked_ns(account));
-            let (ink, locked, verb) = match locked_ns {
-                _ if run.is_locked(account) => (BAD, "still locked".into(), "waiting"),
-                0 => (Ink::LABEL, "no lock".into(), "waited"),
-                _ => (Ink::LABEL, format!("locked {}", length(locked_ns)), "waited"),
+            let (ink, start, locked, verb) = match locked_ns {
+                _ if run.is_locked(account) => (BAD, "still ", "locked".into(), "waiting"),
+                0 => (Ink::LABEL, "", "no lock".into(), "waited"),
+                _ => (Ink::LABEL, "locked ", duration::brief(locked_ns), "waited"),
             };
             let count = run.delayed().filter(|it| it.account == account || self.is_local()).count() as u32;
             let what =
                 if self.has_client() { several(count, "request", "requests") } else { count.to_string() };
             if self.width < 340.0 {
-                self.board.add(Ink { is_bold: false, ..ink }.centred(
-                    (x - 3.0, bottom + 22.0),
-                    locked.trim_start_matches("locked ").trim_start_matches("still "),
-                ));
+                self.board.add(Ink { is_bold: false, ..ink }.centred((x - 3.0, bottom + 22.0), &locked));
             } else {
-                self.board.add(ink.centred((x, bottom + 22.0), &locked));
+                self.board.add(ink.centred((x, bottom + 22.0), &format!("{start}{locked}")));
             }
             if count > 0 {
                 self.board.add(TEXT.centred((x, bottom + 39.0), &format!("{what} {verb}")));

@@ -1,7 +1,10 @@
 //! A simulated payment, and the texts that describe its outcome.
 
 use crate::{
-    text::{amount::duration_ns, several},
+    text::{
+        duration::{self},
+        several,
+    },
     view::Headline,
 };
 use quorate_model::{
@@ -20,12 +23,8 @@ pub struct Payment {
     pub run: PaymentRun,
 }
 
-pub fn length(ns: u64) -> String {
-    if ns == 0 { "0\u{202f}ms".into() } else { duration_ns(ns) }
-}
-
 pub(super) fn headline(title: impl Into<String>, second: impl Into<String>) -> Headline {
-    Headline { title: title.into(), second: second.into() }
+    Headline::new(title.into(), second.into())
 }
 
 impl Payment {
@@ -136,7 +135,10 @@ impl Payment {
         let usual_ns = Payment::new(Setup { lost: None, ..self.setup.clone() }).event_ns(begin);
         Some(match self.event_ns(begin).zip(usual_ns) {
             Some((ns, usual_ns)) if ns > usual_ns => {
-                format!("Sending the lost log entry again delayed the start by {}.", length(ns - usual_ns))
+                format!(
+                    "Sending the lost log entry again delayed the start by {}.",
+                    duration::brief(ns - usual_ns)
+                )
             }
             _ => "The first log entry was lost on its way to the other coordinators.".into(),
         })
@@ -158,7 +160,7 @@ impl Payment {
             (Method::Local, Ending::Paid) => headline(
                 format!(
                     "Both accounts changed at once, and were locked for only {}.",
-                    length(self.locked_ns())
+                    duration::brief(self.locked_ns())
                 ),
                 "They are in the same partition, so there is no coordinator that could crash.",
             ),
@@ -167,12 +169,15 @@ impl Payment {
                 "Nothing ties them together. If one gets lost, the other stays.",
             ),
             (_, Ending::Paid) => headline(
-                format!("Ben got his {AMOUNT}. For {}, it was in neither account.", length(self.gap_ns())),
+                format!(
+                    "Ben got his {AMOUNT}. For {}, it was in neither account.",
+                    duration::brief(self.gap_ns())
+                ),
                 "Each step commits on its own, so others can see the payment half done.",
             ),
             (_, Ending::Undone) => headline(
                 format!("Ben’s account was closed, so Ann got her {AMOUNT} back."),
-                format!("For {}, the money was in neither account.", length(self.gap_ns())),
+                format!("For {}, the money was in neither account.", duration::brief(self.gap_ns())),
             ),
             (_, Ending::Halfway) => self.halfway_headline(),
             (Method::Local, _) => headline(
@@ -221,7 +226,7 @@ impl Payment {
     }
 
     fn two_phase_headline(&self, ending: Ending) -> Headline {
-        let (locked, delayed) = (length(self.locked_ns()), self.delayed());
+        let (locked, delayed) = (duration::brief(self.locked_ns()), self.delayed());
         let result =
             if ending == Ending::Paid { "Both accounts changed." } else { "Neither account changed." };
         let recovery = self.run.events.iter().find_map(|event| match event.2 {
@@ -291,7 +296,7 @@ impl Payment {
         Some(headline(
             format!(
                 "{message} got lost, and {name}’s account stayed locked for {}.",
-                length(self.locked_ns())
+                duration::brief(self.locked_ns())
             ),
             if self.run.ending() == Ending::Paid {
                 "The coordinator repeated its decision, and both accounts changed."
@@ -317,14 +322,16 @@ impl Payment {
         let locks = match self.run.ending() {
             _ if self.run.locks.is_empty() => "Two-phase commit locked nothing.".into(),
             Ending::Blocked => "Two-phase commit was stuck with its locks.".into(),
-            _ => format!("Two-phase commit held its locks for {}.", length(self.locked_ns())),
+            _ => format!("Two-phase commit held its locks for {}.", duration::brief(self.locked_ns())),
         };
         let is_stuck = saga.event_ns(Event::Logs(Record::Stuck)).is_some();
         let gap = match saga.run.ending() {
             Ending::Halfway if is_stuck => "The saga’s undo failed.".into(),
             Ending::Halfway if !saga.is_abandoned() => "The saga was still running at the end.".into(),
             Ending::Halfway => "The saga stopped halfway.".into(),
-            Ending::Paid | Ending::Undone => format!("The saga was half done for {}.", length(saga.gap_ns())),
+            Ending::Paid | Ending::Undone => {
+                format!("The saga was half done for {}.", duration::brief(saga.gap_ns()))
+            }
             Ending::NotPaid | Ending::Blocked => "The saga changed nothing.".into(),
         };
         let has_no_decision = self

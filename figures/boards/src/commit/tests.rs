@@ -73,6 +73,6 @@ fn suggestions_show_what_their_labels_promise() {
         let choice = (VIEW.suggestions)(&before).into_iter().find(|choice| choice.label == label).unwrap();
         let after = before.run.scenario().edited_together(&choice.edits).unwrap();
         let title = (VIEW.headline)(&Results::for_views(Shared::new(Run::new(after)), [&VIEW])).title;
-        assert!(title.contains(result), "{example}: {title}");
+        assert!(title.to_string().contains(result), "{example}: {title}");
     }
 }

@@ -1,13 +1,13 @@
 use super::{
     choices, crossing, diagram,
     isolation::Story,
-    payment::{NAMES, Payment, event_label, length, message_label},
+    payment::{NAMES, Payment, event_label, message_label},
 };
 use crate::{
     board::{Board, BoardView, Ink, Target},
     picture::{Element, Paint},
     player::{Mark, MarkKind, Track},
-    text::{Sheet, decimal},
+    text::{Sheet, decimal, duration},
     view::{
         BarItem, Choice, ControlGroup, DataTable, Entry, Group, Headline, Model, Obstacle, Results, View,
     },
@@ -41,7 +41,7 @@ pub static VIEW: View = View {
     headline: |results| headline(results.run.scenario()),
     why: |results| why(results.run.scenario().commit().story).map(String::from).into(),
     suggestions: |results| choices::suggestions(results.run.scenario()),
-    announcement: |results| headline(results.run.scenario()).title,
+    announcement: |results| headline(results.run.scenario()).title.to_string(),
     key_figure: |_, _| None,
     sections: |_, _| Vec::new(),
     model: |results| model(results.run.scenario().commit().story),
@@ -98,7 +98,7 @@ fn headline(scenario: &Scenario) -> Headline {
     let headline =
         payments.get(1).map_or_else(|| payments[0].headline(), |saga| payments[0].comparison(saga));
     match payments[0].lost_entry() {
-        Some(note) => Headline { second: format!("{} {note}", headline.second), ..headline },
+        Some(note) => headline.then(note),
         None => headline,
     }
 }
@@ -189,7 +189,7 @@ fn events(payments: &[Payment]) -> Sheet {
         for request in &run.requests {
             let action = if request.closes { "close it" } else { "read it" };
             let result = request.served.map_or("still waits".into(), |(ns, balance)| {
-                format!("waits {} and sees {balance}", length(ns - request.arrives_ns))
+                format!("waits {} and sees {balance}", duration::brief(ns - request.arrives_ns))
             });
             lines.push((
                 request.arrives_ns,
@@ -325,7 +325,7 @@ fn tabs(board: &mut Board, scenario: &Scenario, width: f64) -> f64 {
         let frame = Element::rect((x, 2.0), (each, 64.0)).with("rx", "6").with("fill", Paint::Paper);
         let frame = frame.with("stroke", if is_chosen { Paint::Accent } else { Paint::Edge });
         board.add(frame.with("stroke-width", if is_chosen { "2" } else { "1" }));
-        let locked = format!("locked {}", length(payment.locked_ns()));
+        let locked = format!("locked {}", duration::brief(payment.locked_ns()));
         let delayed = format!("{} waited", payment.run.delayed().count());
         board.add(Ink::LABEL.text((x + 8.0, 22.0), payment.title().0));
         board.add(Ink::SOFT.text((x + 8.0, 40.0), &locked));

@@ -132,7 +132,7 @@ impl Diagram<'_> {
                 let late = if members.is_majority(one.votes) { ",\nnot in time" } else { "" };
                 let short = format!("{} of {}{late}", one.votes.len(), members.all_voters().len());
                 let long = format!("term {}: {short}", one.term);
-                let stacked = long.replace(": ", ":\n");
+                let stacked = format!("term {}:\n{short}", one.term);
                 let reason = refusal(story, one).map(|reason| format!("\n{reason}")).unwrap_or_default();
                 let label = Label::new(
                     Rank::Note,

@@ -4,11 +4,11 @@ use super::{
     ending::Ending,
     logs::standing,
     story::{Story, Write, operation},
-    text::time,
 };
 use crate::{
     board::Target,
     player::snap_ns,
+    text::duration,
     timeline::player::event_ns,
     view::{BarItem, Choice},
 };
@@ -257,7 +257,7 @@ pub(super) fn of_server(story: &Story, id: ServerId, at_ns: u64) -> Target {
             add(format!("Make {name} a voter"), format!("add.{node}"))
         },
     ];
-    let title = format!("{name} at {}: {role}, term {}", time(at_ns), state.term);
+    let title = format!("{name} at {}: {role}, term {}", duration::nearest_ms(at_ns), state.term);
     Target::new(title, fact, choices.into_iter().flatten().collect())
 }
 
@@ -266,7 +266,7 @@ pub(super) fn of_gap(story: &Story, side: Servers, at_ns: u64) -> Target {
     let others = story.run.servers().except(side);
     let fact = format!("{} on the left, {} on the right.", story.names(side), story.names(others));
     Target::new(
-        format!("The network at {}", time(at_ns)),
+        format!("The network at {}", duration::nearest_ms(at_ns)),
         fact,
         split_or_heal(story, side, at_ns).into_iter().collect(),
     )
@@ -275,7 +275,7 @@ pub(super) fn of_gap(story: &Story, side: Servers, at_ns: u64) -> Target {
 pub(super) fn of_write(story: &Story, write: &Write) -> Target {
     let request = story.trace().operation(write.op);
     let fact = match write.committed_ns {
-        Some(at_ns) => format!("It was committed {} later.", time(at_ns - write.at_ns)),
+        Some(at_ns) => format!("It was committed {} later.", duration::nearest_ms(at_ns - write.at_ns)),
         None => format!("It reached {}, and wasn’t committed.", story.names(story.holders(write))),
     };
     let mut lines = story.scenario.experiment().script().iter();
@@ -284,7 +284,7 @@ pub(super) fn of_write(story: &Story, write: &Write) -> Target {
         "{} took {} at {}",
         story.name(write.server),
         operation(story.trace(), write.op),
-        time(write.at_ns)
+        duration::nearest_ms(write.at_ns)
     );
     let choices = line.map(|at| Choice::new("Remove this write", [Edit::RemoveLine(at)]));
     Target { repeat: Some(repeat(write.position)), ..Target::new(title, fact, choices.into_iter().collect()) }
@@ -300,7 +300,10 @@ pub(super) fn of_entry(story: &Story, entry: &Entry, word: &str, at_ns: u64) -> 
         story.run.committed.get(index as usize - 1).filter(|(_, other)| other.position == entry.position);
     let state = match committed {
         Some((commit_ns, _)) if *commit_ns <= at_ns => {
-            format!("It was committed at {}. Followers hear of that a little later.", time(*commit_ns))
+            format!(
+                "It was committed at {}. Followers hear of that a little later.",
+                duration::nearest_ms(*commit_ns)
+            )
         }
         _ => "It isn’t committed, so a later leader may overwrite it.".into(),
     };
@@ -323,11 +326,14 @@ pub(super) fn of_tab(story: &Story, key: &'static str, at_ns: u64) -> Target {
     let step_ns = event_ns(story.end_ns(), story.end_ns()) / 10;
     let times = [at_ns.saturating_sub(step_ns), (at_ns + step_ns).min(story.end_ns())];
     let choice = |to_ns: u64| {
-        Choice::new(format!("Show the logs at {}", time(to_ns)), [Edit::set(key, format!("{to_ns}ns"))])
+        Choice::new(
+            format!("Show the logs at {}", duration::nearest_ms(to_ns)),
+            [Edit::set(key, format!("{to_ns}ns"))],
+        )
     };
     let choices = times.into_iter().filter(|to_ns| *to_ns != at_ns).map(choice).collect();
     Target::new(
-        format!("The logs at {}", time(at_ns)),
+        format!("The logs at {}", duration::nearest_ms(at_ns)),
         "Drag this tab to choose another time.".into(),
         choices,
     )

@@ -1,7 +1,10 @@
 //! The texts below the picture: answers, checks, and how real systems differ.
 
 use super::{story::Story, text};
-use crate::{text::several, view::Section};
+use crate::{
+    text::{duration, several},
+    view::Section,
+};
 use quorate_model::{consistency::Guarantee, protocol::raft::Property, real_systems::consensus};
 
 pub(super) fn all(story: &Story) -> Vec<Section> {
@@ -22,7 +25,7 @@ fn checks(story: &Story) -> Section {
     let steps = several(story.trace().steps as u32, "step", "steps");
     let entry = |(property, name, is_tested): (Property, &str, bool)| match story.run.breach {
         Some((at_ns, breach)) if breach.property == property => {
-            (format!("✕ {name}"), format!("Failed at {}.", text::time(at_ns)))
+            (format!("✕ {name}"), format!("Failed at {}.", duration::nearest_ms(at_ns)))
         }
         _ if is_tested => (format!("✓ {name}"), format!("Passed after each of {steps}.")),
         _ => (format!("– {name}"), "Not tested: too little happened in this run.".into()),

@@ -3,7 +3,7 @@ use super::{
     story::{Story, operation},
 };
 use crate::{
-    text::{Sheet, Unit},
+    text::{Sheet, duration},
     view::DataTable,
 };
 use quorate_model::{
@@ -19,10 +19,6 @@ pub(super) fn all(story: &Story) -> Vec<DataTable> {
     ]
 }
 
-fn milliseconds(ns: u64) -> String {
-    Unit::Ms.number(ns, 3).replace(',', "")
-}
-
 fn elections(story: &Story) -> Sheet {
     let rows = story.candidacies.iter().map(|one| {
         let kind = match one.campaign {
@@ -31,9 +27,9 @@ fn elections(story: &Story) -> Sheet {
             Campaign::Transfer => "handover",
         };
         let votes: Vec<String> = one.votes.iter().map(|id| story.name(id)).collect();
-        let won = one.won_ns.map(milliseconds).unwrap_or_default();
+        let won = one.won_ns.map(duration::for_csv).unwrap_or_default();
         vec![
-            milliseconds(one.at_ns),
+            duration::for_csv(one.at_ns),
             story.name(one.server),
             kind.into(),
             one.term.to_string(),
@@ -56,10 +52,10 @@ fn requests(story: &Story) -> Sheet {
             _ if request.kind.is_write() => "ok",
             result => result.map_or("nothing", |value| trace.texts.get(value)),
         };
-        let [committed, answered] =
-            [story.run.commit_ns(op), request.done_ns()].map(|ns| ns.map(milliseconds).unwrap_or_default());
+        let [committed, answered] = [story.run.commit_ns(op), request.done_ns()]
+            .map(|ns| ns.map(duration::for_csv).unwrap_or_default());
         vec![
-            milliseconds(request.start_ns),
+            duration::for_csv(request.start_ns),
             trace.name(request.client),
             operation(trace, op),
             committed,

@@ -6,7 +6,7 @@ use super::{
     story::{Candidacy, Outage, Rival, Story, Write, acknowledged_writes, operation, server},
 };
 use crate::{
-    text::{several, span},
+    text::{duration, several},
     view::Headline,
 };
 use quorate_model::{
@@ -18,12 +18,6 @@ use quorate_model::{
 /// A question, used as a title, and its answer.
 pub(super) type Answer = (String, String);
 
-/// A time in whole milliseconds, unless it is very short.
-pub fn time(ns: u64) -> String {
-    const MS: u64 = 1_000_000;
-    span(if ns < 10 * MS { ns } else { (ns + MS / 2) / MS * MS })
-}
-
 pub(super) fn headline(story: &Story) -> Headline {
     let (title, second) = match (&story.run.breach, &story.rival) {
         (Some(_), _) => (
@@ -34,14 +28,14 @@ pub(super) fn headline(story: &Story) -> Headline {
         (None, _) => of_ending(story),
     };
     match story.trace().ended {
-        Ended::Until => Headline { title, second: hasty_timeouts(story).unwrap_or(second) },
-        Ended::Steps => Headline {
+        Ended::Until => Headline::new(title, hasty_timeouts(story).unwrap_or(second)),
+        Ended::Steps => Headline::new(
             title,
-            second: format!(
+            format!(
                 "The simulation stopped at {}: there were too many messages.",
-                time(story.end_ns())
+                duration::nearest_ms(story.end_ns())
             ),
-        },
+        ),
     }
 }
 
@@ -107,7 +101,7 @@ fn of_ending(story: &Story) -> (String, String) {
             format!("{} took over without waiting for a timeout.", name(one.server)),
             format!(
                 "The old leader told it to start an election, which took {}.",
-                time(one.won_ns.unwrap_or(one.at_ns) - one.at_ns)
+                duration::nearest_ms(one.won_ns.unwrap_or(one.at_ns) - one.at_ns)
             ),
         ),
         Ending::CaughtUp(id) => (
@@ -119,7 +113,7 @@ fn of_ending(story: &Story) -> (String, String) {
             format!("It took {} elections until {} had a majority.", one.term, name(one.server)),
             format!(
                 "Until then nobody won, so the cluster was without a leader for {}.",
-                time(one.won_ns.unwrap_or(0))
+                duration::nearest_ms(one.won_ns.unwrap_or(0))
             ),
         ),
         Ending::Elected(one) => elected(story, one),
@@ -261,7 +255,8 @@ fn no_majority(story: &Story) -> (String, String) {
 
 fn leaderless(story: &Story, outage: &Outage) -> (String, String) {
     let (end_ns, rules, old) = (story.end_ns(), story.scenario.raft().rules, story.name(outage.leader));
-    let title = format!("For the last {}, no leader could commit.", time(end_ns - outage.from_ns));
+    let title =
+        format!("For the last {}, no leader could commit.", duration::nearest_ms(end_ns - outage.from_ns));
     let calm_ns = story.last_fault_ns().max(outage.from_ns);
     let tries = || story.candidacies.iter().filter(|one| one.at_ns > calm_ns);
     let refuser = |reason| {
@@ -335,7 +330,7 @@ fn disturbed(story: &Story, outage: &Outage, by: ServerId) -> (String, String) {
         title,
         format!(
             "Nobody could commit for {}.{advice}",
-            time(outage.end.map_or(0, |(to_ns, _)| to_ns - outage.from_ns))
+            duration::nearest_ms(outage.end.map_or(0, |(to_ns, _)| to_ns - outage.from_ns))
         ),
     )
 }
@@ -391,7 +386,7 @@ fn changed(story: &Story) -> (String, String) {
 fn recovered(story: &Story, outage: &Outage) -> (String, String) {
     let Outage { from_ns, leader: old, term, end } = *outage;
     let ((to_ns, new), rules) = (end.unwrap_or((from_ns, old)), story.scenario.raft().rules);
-    let (name, gap) = (story.name(old), time(to_ns - from_ns));
+    let (name, gap) = (story.name(old), duration::nearest_ms(to_ns - from_ns));
     let what = match () {
         () if story.is_paused(old, from_ns) => "paused",
         () if !story.running(from_ns).has(old) => "crashed",
@@ -562,8 +557,8 @@ fn why_reads(story: &Story) -> Answer {
         ReadMethod::Index => "Before it answers, the leader asks a majority whether it still leads (ReadIndex). That costs a round trip. A leader that is cut off can’t answer at all.".into(),
         ReadMethod::Lease => format!(
             "The leader answers at once for {} after each heartbeat that a majority confirmed. Followers vote for nobody else for {}. This is safe while the leader’s clock is at most 9% slower than theirs.",
-            time(rules.lease_ns()),
-            time(rules.loyalty_ns())
+            duration::nearest_ms(rules.lease_ns()),
+            duration::nearest_ms(rules.loyalty_ns())
         ),
         ReadMethod::Leader => format!(
             "Here they aren’t. A leader answers at once, without checking that it still leads. If it is cut off and replaced, it returns old values {}.",
@@ -580,7 +575,7 @@ fn why_won(story: &Story, one: &Candidacy) -> Answer {
     let start = match rivals {
         0 => format!(
             "It asked for votes at {}, and was the only candidate in term {}.",
-            time(one.at_ns),
+            duration::nearest_ms(one.at_ns),
             one.term
         ),
         _ => format!(
@@ -615,8 +610,8 @@ fn why_random(story: &Story) -> Option<Answer> {
         format!(
             "At the start, {} had a timeout of {}, and the next server one of {}. If timeouts are too close, the votes split.",
             story.name(one.server),
-            time(one.length_ns),
-            time(other.length_ns)
+            duration::nearest_ms(one.length_ns),
+            duration::nearest_ms(other.length_ns)
         )
     };
     Some(("Why are timeouts random?".into(), format!("So that one server asks before the others. {race}")))

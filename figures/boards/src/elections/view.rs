@@ -9,7 +9,7 @@ use crate::{
 };
 use quorate_model::{
     results::Run,
-    scenario::{Edit, Pane, Replication, ScriptLine, Verb},
+    scenario::{Edit, Family, Pane, RuleTopic, ScriptLine, Verb},
 };
 
 pub static ENTRY: Entry = Entry {
@@ -30,10 +30,18 @@ pub static VIEW: View = View {
         results.with(story)
     },
     controls: |_| {
+        let about = |topic| Family::Raft.controls_about(topic);
         vec![
-            ControlGroup::new("Elections", &["nodes", "timer", "beat", "prevote", "check-quorum", "seed"]),
-            ControlGroup::new("Clients", &["read", "lease", "once", "timeout", "retry"]),
-            ControlGroup::new("Members", &["change", "learners", "witnesses", "first", "keep"]),
+            ControlGroup::new("Elections", &["nodes", "timer", "beat"])
+                .and(about(RuleTopic::Failover))
+                .and(["seed"]),
+            ControlGroup::new("Clients", &[]).and(about(RuleTopic::Reads)).and(["once", "timeout", "retry"]),
+            ControlGroup::new("Members", &[]).and(about(RuleTopic::Members)).and([
+                "learners",
+                "witnesses",
+                "first",
+                "keep",
+            ]),
             ControlGroup::new("Run", &["link", "loss", "drift", "until", "rival"]),
         ]
     },
@@ -41,7 +49,7 @@ pub static VIEW: View = View {
     headline,
     why: |_| Vec::new(),
     suggestions: |results| of_story(results, choices::suggestions),
-    announcement: |results| headline(results).title,
+    announcement: |results| headline(results).title.to_string(),
     key_figure: |_, _| None,
     sections: |results, _| of_story(results, sections::all),
     model: |_| Model::new(MODEL),
@@ -61,7 +69,7 @@ const MODEL: &str = "Raft as in Diego Ongaro’s thesis, with every message simu
 
 fn check(run: &Run) -> Result<(), Obstacle> {
     let reason = match run.scenario().check_raft() {
-        _ if run.scenario().experiment().replication() != Replication::Raft => {
+        _ if run.scenario().experiment().traits().pane != Some(ENTRY.pane) => {
             "This view needs servers that run Raft.".into()
         }
         Err(why) => cannot(&why),
@@ -79,14 +87,14 @@ fn of_story<T: Default>(results: &Results, read: impl Fn(&Story) -> T) -> T {
 fn headline(results: &Results) -> Headline {
     match results.get::<Result<Story, String>>() {
         Some(Ok(story)) => text::headline(story),
-        Some(Err(why)) => Headline { title: "Nothing to show here".into(), second: cannot(why) },
-        None => Headline { title: String::new(), second: String::new() },
+        Some(Err(why)) => Headline::new("Nothing to show here".into(), cannot(why)),
+        None => Headline::default(),
     }
 }
 
 fn draw(results: &Results, width: f64, is_compact: bool) -> Board {
     let mut board = of_story(results, |story| figure::draw(story, results.at_ns, width, is_compact));
-    let Headline { title, second } = headline(results);
+    let Headline { title, second, .. } = headline(results);
     board.description =
         format!("Elections and writes over time, and the log of each server. {title} {second}");
     board

@@ -7,7 +7,7 @@ use super::{
 use crate::{
     board::{Board, Ink, Target},
     picture::{Element, Paint, Path},
-    text::{amount::duration_ns, counted, several},
+    text::{counted, duration::duration_ns, several},
 };
 use quorate_model::multi_raft::NodeSample;
 

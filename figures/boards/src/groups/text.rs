@@ -6,8 +6,10 @@ use super::{
 };
 use crate::{
     text::{
-        amount::{duration_ns, rounded, short, whole_percent},
-        capital, counted, several,
+        amount::{rounded, short, whole_percent},
+        capital, counted,
+        duration::duration_ns,
+        several,
     },
     view::Headline,
 };
@@ -33,7 +35,7 @@ pub(super) fn headline(outcome: &Outcome) -> Headline {
     if !outcome.is_fully_simulated() {
         second = format!("This run has only {}. {second}", groups(outcome.run.setup.options.count));
     }
-    Headline { title, second }
+    Headline::new(title, second)
 }
 
 fn steady(outcome: &Outcome) -> Headline {
@@ -82,7 +84,7 @@ fn steady(outcome: &Outcome) -> Headline {
             },
         ),
     };
-    Headline { title, second }
+    Headline::new(title, second)
 }
 
 fn failover(outcome: &Outcome, crash: &PowerChange) -> (String, String) {

@@ -4,7 +4,7 @@ use crate::{
     board::{Board, BoardView, Ink},
     picture::{Element, Paint},
     player::{Mark, MarkKind, Track},
-    text::{Sheet, amount::duration_ns, counted, several},
+    text::{Sheet, counted, duration::duration_ns, several},
     view::{Choice, ControlGroup, DataTable, Entry, Group, Model, Obstacle, Results, Section, View},
 };
 use quorate_model::{
@@ -42,7 +42,7 @@ pub static VIEW: View = View {
     headline: |results| text::headline(&Outcome::of(results)),
     why,
     suggestions: |results| choices::suggestions(&Outcome::of(results), results.at_ns),
-    announcement: |results| (VIEW.headline)(results).title,
+    announcement: |results| (VIEW.headline)(results).title.to_string(),
     key_figure: |_, _| None,
     sections: |results, _| {
         let entries = text::savings(&Outcome::of(results).setup);

@@ -74,7 +74,7 @@ pub(super) fn cures_for(story: &Story, case: usize, cause: &Cause, at_ns: u64) -
 /// Choices that move or remove the cures applied at `at_ns`.
 pub(super) fn of_step(story: &Story, case: usize, at_ns: u64) -> Vec<Choice> {
     let step_ns = story.run.until_ns / 18;
-    let step = crate::text::amount::duration_ns(step_ns);
+    let step = crate::text::duration::duration_ns(step_ns);
     let changed = |label: String, to_ns: Option<u64>| {
         let moved = |&(ns, cure): &(u64, Cure)| {
             if ns == at_ns { to_ns.map(|to_ns| (to_ns, cure)) } else { Some((ns, cure)) }

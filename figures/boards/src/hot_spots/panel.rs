@@ -9,7 +9,10 @@ use crate::{
     board::{Board, Ink, Target},
     chart::strip::{Scale, TimeAxis},
     picture::{Element, Paint},
-    text::amount::{duration, duration_ns, rounded, whole_percent},
+    text::{
+        amount::{rounded, whole_percent},
+        duration::{duration, duration_ns},
+    },
 };
 use quorate_model::{
     load::{Cause, NodeSample, SAMPLES, Sample, Status},

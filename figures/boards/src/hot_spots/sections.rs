@@ -7,8 +7,9 @@ use crate::{
     picture::Paint,
     text::{
         Sheet,
-        amount::{duration, duration_ns, rounded, short, size, whole_percent},
+        amount::{rounded, short, size, whole_percent},
         decimal,
+        duration::{duration, duration_ns},
     },
     view::Section,
 };

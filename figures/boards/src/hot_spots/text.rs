@@ -6,8 +6,10 @@ use super::{
 };
 use crate::{
     text::{
-        amount::{duration, duration_ns, rounded, size, whole_percent},
-        capital, list, several,
+        amount::{rounded, size, whole_percent},
+        capital,
+        duration::{duration, duration_ns},
+        either, list, several,
     },
     timeline,
     view::Headline,
@@ -124,7 +126,7 @@ pub(super) fn fact(story: &Story, node: &NodeSample) -> String {
 }
 
 fn headline_of(title: impl Into<String>, second: impl Into<String>) -> Headline {
-    Headline { title: title.into(), second: second.into() }
+    Headline::new(title.into(), second.into())
 }
 
 pub(super) fn headline(scenario: &Scenario, stories: &[Story]) -> Headline {
@@ -184,7 +186,7 @@ fn comparison(stories: &[Story]) -> Headline {
             "{} cooled {}, but not {}.",
             capital(cures::words(cure).noun),
             names(cured),
-            names(others).replace(" and ", " or ")
+            either(&others.iter().map(|story| subject(&story.case)).collect::<Vec<_>>())
         ),
         second,
     )
@@ -196,7 +198,7 @@ fn cascade(scenario: &Scenario, story: &Story) -> Option<Headline> {
     let first = story.run.samples.iter().position(|sample| evicted(sample) > 0)?;
     let last = story.run.samples.iter().position(|sample| evicted(sample) == count)?;
     let time = duration_ns(story.run.start_ns(last.saturating_sub(first) + 1));
-    let failed = whole_percent(story.last().failed / story.last().wanted.max(1.0));
+    let failed = story.last().failed / story.last().wanted.max(1.0);
     let why = if scenario.now().replicas() > 1 {
         "The load of the first ones went to the nodes that were left, and made them slow too."
     } else {
@@ -207,7 +209,7 @@ fn cascade(scenario: &Scenario, story: &Story) -> Option<Headline> {
             format!("{count} of {all} nodes were declared dead, all within {time} of the first."),
             format!(
                 "{why} In the end, {} of the requests failed.",
-                if failed == "0%" { "none" } else { &failed }
+                if failed > 1e-6 { whole_percent(failed) } else { "none".into() }
             ),
         )
     })

@@ -8,10 +8,7 @@ use super::{
 use crate::{
     board::{Board, Ink, Target},
     picture::{Element, Paint},
-    text::{
-        Sheet,
-        amount::{duration, whole_percent},
-    },
+    text::{Sheet, amount::whole_percent, duration::duration},
     view::Choice,
 };
 use quorate_model::{

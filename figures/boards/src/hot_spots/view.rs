@@ -50,7 +50,8 @@ pub static VIEW: View = View {
         with_trials(results, |trials| choices::suggestions(results.run.scenario(), &stories(results), trials))
     },
     announcement: |results| {
-        check(&results.run).map_or_else(|obstacle| obstacle.reason, |()| (VIEW.headline)(results).title)
+        check(&results.run)
+            .map_or_else(|obstacle| obstacle.reason, |()| (VIEW.headline)(results).title.to_string())
     },
     key_figure: |_, _| None,
     sections: |results, width| sections::all(results.run.scenario(), &stories(results), width),

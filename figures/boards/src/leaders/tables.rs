@@ -1,6 +1,6 @@
 use super::{Comparison, RuleRun, rules::describe, text};
 use crate::{
-    text::{Sheet, Unit, span},
+    text::{Sheet, duration, span},
     timeline::text::rule,
     view::Section,
 };
@@ -9,10 +9,6 @@ use quorate_model::{
     results::{HomeComparison, Locality},
     trace::{Operation, Outcome, VersionAt},
 };
-
-fn milliseconds(ns: u64) -> String {
-    Unit::of(1_000_000).number(ns, 3).replace(',', "")
-}
 
 pub(super) fn checks(run: &RuleRun) -> Section {
     let entry = |verdict: &Verdict| match verdict.is_ok() {
@@ -46,10 +42,10 @@ pub(super) fn under_load(run: &RuleRun) -> Option<Section> {
     let rows = LOADS.into_iter().map(row).collect::<Option<_>>().filter(|_| run.dc_count() > 1)?;
     let paragraphs = [
         format!(
-            "Each row is {} writes to {} keys on your network, one every {}\u{202f}ms.",
+            "Each row is {} writes to {} keys on your network, one every {}.",
             HomeComparison::WRITES,
             HomeComparison::USERS,
-            HomeComparison::INTERVAL_MS
+            span(HomeComparison::INTERVAL_MS as u64 * 1_000_000)
         ),
         "If users stay in their region, one home per key is just as fast, and it has no conflicts. Several leaders pay off when writes come from far away, or must go on while a link is down.".into(),
     ];
@@ -70,7 +66,7 @@ pub(super) fn merges(run: &RuleRun) -> Sheet {
             .map(|(node, count)| format!("{}: {count}", trace.name(node)))
             .collect();
         vec![
-            milliseconds(merge.at_ns),
+            duration::for_csv(merge.at_ns),
             trace.name(merge.node),
             trace.texts.get(merge.key).into(),
             run.write(merge.version),
@@ -103,9 +99,9 @@ pub(super) fn requests(run: &RuleRun) -> Sheet {
             Outcome::Unknown => "none",
         };
         let latency =
-            request.end_ns.map_or_else(String::new, |end_ns| milliseconds(end_ns - request.start_ns));
+            request.end_ns.map_or_else(String::new, |end_ns| duration::for_csv(end_ns - request.start_ns));
         vec![
-            milliseconds(request.start_ns),
+            duration::for_csv(request.start_ns),
             run.trace().name(request.client),
             kind.into(),
             run.trace().texts.get(request.key).into(),
@@ -126,7 +122,7 @@ pub(super) fn rules(comparison: &Comparison) -> Sheet {
         vec![
             rule.title.into(),
             text::verdict(run).1,
-            run.slowest_write_ns().map_or_else(String::new, milliseconds),
+            run.slowest_write_ns().map_or_else(String::new, duration::for_csv),
             rule.price.into(),
         ]
     };

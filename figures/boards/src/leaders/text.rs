@@ -2,7 +2,7 @@
 
 use super::{RuleRun, comparison::Ending, rules::describe};
 use crate::{
-    text::{instant, several, span},
+    text::{Unit, instant, several, span},
     timeline::text::{changed_members, is_cut_at_end},
     view::Headline,
 };
@@ -95,10 +95,10 @@ pub(super) fn headline(run: &RuleRun) -> Headline {
             ),
         ),
         Ending::NoConflict => changed_members(trace, u64::MAX)
-            .map_or_else(|| no_conflict(run), |headline| (headline.title, headline.second)),
+            .map_or_else(|| no_conflict(run), |headline| (headline.title.to_string(), headline.second.to_string())),
     };
     let system = run.system().map(|(chosen, _)| format!("{}: ", chosen.title()));
-    Headline { title, second: system.unwrap_or_default() + &second }
+    Headline::new(title, system.unwrap_or_default() + &second)
 }
 
 /// Describes the rule's cost. For a real system, returns only the first sentence, because the rest may not apply: Galera, for
@@ -442,7 +442,7 @@ pub(super) fn timestamp(run: &RuleRun, version: VersionAt) -> Option<String> {
     match run.clock() {
         _ if !matches!(run.rule(), Conflict::Lww | Conflict::ShowOne) => None,
         Clock::None => None,
-        Clock::Seconds => Some(format!("timestamp {}\u{202f}s", stamp / 1_000_000)),
+        Clock::Seconds => Some(format!("timestamp {}", Unit::S.after(&(stamp / 1_000_000).to_string()))),
         Clock::Wall => Some(format!("timestamp {time}{}", clock_error(run, version))),
         Clock::Hybrid => Some(format!("timestamp {time}, counter {}", hybrid_counter(run, version))),
         Clock::Lamport => Some(format!("Lamport time {stamp}")),

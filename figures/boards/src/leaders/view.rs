@@ -11,7 +11,7 @@ use crate::{
 };
 use quorate_model::{
     results::Run,
-    scenario::{Edit, Pane, Replication, ScriptLine, Verb},
+    scenario::{Edit, Family, Pane, RuleTopic, ScriptLine, Verb},
 };
 
 pub static ENTRY: Entry = Entry {
@@ -33,13 +33,11 @@ pub static VIEW: View = View {
         results.with(leaders)
     },
     controls: |_| {
+        let about = |topic| Family::MultiLeader.controls_about(topic);
         vec![
-            ControlGroup::new(
-                "Conflicts",
-                &["conflict", "clock", "overwrite", "deletes", "strict", "offset"],
-            ),
+            ControlGroup::new("Conflicts", &["conflict"]).and(about(RuleTopic::Conflicts)),
             ControlGroup::new("Real system", &["sys"]),
-            ControlGroup::new("Between data centres", &["topology", "exchange", "wan"]),
+            ControlGroup::new("Between data centres", &[]).and(about(RuleTopic::Connections)).and(["wan"]),
             ControlGroup::new("Within a data centre", &["ack", "detect"]),
             ControlGroup::new("Run", &["until"]),
         ]
@@ -48,7 +46,7 @@ pub static VIEW: View = View {
     headline,
     why: |results| of_run(results, text::why),
     suggestions: |results| Comparison::of(results).map_or_else(Vec::new, choices::suggestions),
-    announcement: |results| headline(results).title,
+    announcement: |results| headline(results).title.to_string(),
     key_figure: |_, _| None,
     sections: |results, _| {
         of_run(results, |run| {
@@ -87,7 +85,7 @@ pub static BOARD: BoardView = BoardView {
 
 fn check(run: &Run) -> Result<(), Obstacle> {
     let reason = match run.scenario().check_several_leaders() {
-        _ if run.scenario().experiment().replication() != Replication::Multi => {
+        _ if run.scenario().experiment().traits().pane != Some(ENTRY.pane) => {
             "This view needs a leader in each data centre.".into()
         }
         Err(why) => cannot(&why),
@@ -105,8 +103,8 @@ fn of_run<T: Default>(results: &Results, read: impl Fn(&RuleRun) -> T) -> T {
 fn headline(results: &Results) -> Headline {
     match results.get::<Result<Comparison, String>>() {
         Some(Ok(comparison)) => text::headline(&comparison.chosen),
-        Some(Err(why)) => Headline { title: "Nothing to show here".into(), second: cannot(why) },
-        None => Headline { title: String::new(), second: String::new() },
+        Some(Err(why)) => Headline::new("Nothing to show here".into(), cannot(why)),
+        None => Headline::default(),
     }
 }
 
@@ -125,7 +123,7 @@ fn draw(results: &Results, width: f64, is_compact: bool) -> Board {
     if !is_compact {
         cards::draw(&mut board, comparison);
     }
-    let Headline { title, second } = headline(results);
+    let Headline { title, second, .. } = headline(results);
     board.description = format!("The value on each node over time. {title} {second}");
     board
 }

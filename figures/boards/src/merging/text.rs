@@ -1,6 +1,6 @@
 use super::NAMES;
 use crate::{
-    text::{capital, lower, several},
+    text::{capital, several},
     view::Headline,
 };
 use quorate_model::{
@@ -13,6 +13,8 @@ use quorate_model::{
 pub(super) struct Finding {
     pub(super) is_good: bool,
     pub(super) verdict: String,
+    /// The verdict for the middle of a sentence.
+    clause: String,
     pub(super) how: String,
 }
 
@@ -62,7 +64,7 @@ pub(super) fn changes(merging: &Merging, kind: DataKind, copy: usize) -> String 
 
 /// The result of merging with `method`. `None` if the method doesn't apply to this kind of data.
 pub(super) fn finding(merging: &Merging, kind: DataKind, method: MergeMethod) -> Option<Finding> {
-    let (is_good, verdict) = match kind {
+    let (is_good, clause) = match kind {
         DataKind::Text => of_text(merging, method),
         _ if method == MergeMethod::Ot => return None,
         DataKind::Likes => of_likes(merging, method),
@@ -79,7 +81,7 @@ pub(super) fn finding(merging: &Merging, kind: DataKind, method: MergeMethod) ->
         (_, DataKind::Cart) => "Each addition has a tag, and a removed tag never returns.".into(),
         (_, DataKind::Text) => "Each letter knows which letter it follows.".into(),
     };
-    Some(Finding { is_good, verdict, how })
+    Some(Finding { is_good, verdict: capital(&clause), clause, how })
 }
 
 fn of_likes(merging: &Merging, method: MergeMethod) -> (bool, String) {
@@ -88,8 +90,8 @@ fn of_likes(merging: &Merging, method: MergeMethod) -> (bool, String) {
         core::cmp::Ordering::Less => {
             (false, format!("{} lost", several(all - count, "like is", "likes are")))
         }
-        core::cmp::Ordering::Equal => (true, format!("All {all} likes are there")),
-        core::cmp::Ordering::Greater => (false, format!("There are {} too many", count - all)),
+        core::cmp::Ordering::Equal => (true, format!("all {all} likes are there")),
+        core::cmp::Ordering::Greater => (false, format!("there are {} too many", count - all)),
     }
 }
 
@@ -102,15 +104,15 @@ fn of_cart(merging: &Merging, method: MergeMethod) -> (bool, String) {
         })
     };
     if let Some(item) = removed().find(|item| cart.contains(item) && !wanted.contains(item)) {
-        return (false, format!("The {item} came back"));
+        return (false, format!("the {item} came back"));
     }
     if let Some(item) = wanted.iter().find(|item| !cart.contains(item)) {
-        return (false, format!("The {item} {} lost", verb(item)));
+        return (false, format!("the {item} {} lost", verb(item)));
     }
     let verdict = match removed().next() {
-        Some(item) if cart.contains(&item) => format!("The new {item} stayed in"),
-        Some(item) => format!("The {item} stayed out"),
-        None => "Every item is there".into(),
+        Some(item) if cart.contains(&item) => format!("the new {item} stayed in"),
+        Some(item) => format!("the {item} stayed out"),
+        None => "every item is there".into(),
     };
     (true, verdict)
 }
@@ -121,12 +123,12 @@ fn of_text(merging: &Merging, method: MergeMethod) -> (bool, String) {
     let is_right =
         [MergeMethod::Crdt, MergeMethod::Ot].iter().any(|method| merging.texts(*method)[0] == text);
     match method {
-        _ if text != other => (false, "The copies differ".into()),
-        _ if is_right => (true, "Every edit is there".into()),
+        _ if text != other => (false, "the copies differ".into()),
+        _ if is_right => (true, "every edit is there".into()),
         MergeMethod::Lww => {
             (false, format!("{}’s edit is lost", NAMES[1 - merging.last_writer(DataKind::Text)]))
         }
-        _ => (false, "An edit hit the wrong place".into()),
+        _ => (false, "an edit hit the wrong place".into()),
     }
 }
 
@@ -151,10 +153,10 @@ pub(super) fn shift(merging: &Merging) -> String {
 /// A headline that contrasts the last merge method with one that fails.
 pub(super) fn headline(options: &MergingOptions, merging: &Merging) -> Headline {
     if merging.changes.is_empty() {
-        return Headline {
-            title: "Both copies are in sync.".into(),
-            second: "Press Ann’s or Ben’s copy to edit it offline.".into(),
-        };
+        return Headline::new(
+            "Both copies are in sync.".into(),
+            "Press Ann’s or Ben’s copy to edit it offline.".into(),
+        );
     }
     // Describe the reader's latest edit. If the example is unchanged, describe the cart.
     let is_untouched = options.edits == preset::first().scenario().merging().edits;
@@ -176,12 +178,7 @@ pub(super) fn headline(options: &MergingOptions, merging: &Merging) -> Headline 
             MergeMethod::Ot => "with transformed edits",
             MergeMethod::Crdt => "with a CRDT",
         };
-        let is_name = NAMES.iter().any(|name| result.verdict.starts_with(name));
-        format!(
-            "{}, {}.",
-            capital(with),
-            if is_name { result.verdict.clone() } else { lower(&result.verdict) }
-        )
+        format!("{}, {}.", capital(with), result.clause)
     };
     let title = match &results[..] {
         [] => "Operational transformation is only shown for the text.".into(),
@@ -202,5 +199,5 @@ pub(super) fn headline(options: &MergingOptions, merging: &Merging) -> Headline 
         "Ann and Ben edited their copies offline. A CRDT is a data type that remembers enough to merge them."
             .into()
     };
-    Headline { title, second }
+    Headline::new(title, second)
 }

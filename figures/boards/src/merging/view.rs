@@ -33,7 +33,7 @@ pub static VIEW: View = View {
     headline: |results| text::headline(options(results), &merging(results)),
     why: |results| vec![why(options(results))],
     suggestions: |results| choices::suggestions(options(results)),
-    announcement: |results| text::headline(options(results), &merging(results)).title,
+    announcement: |results| text::headline(options(results), &merging(results)).title.to_string(),
     key_figure: |_, _| None,
     sections: |results, _| sections(options(results), &merging(results)),
     model: |_| {

@@ -3,6 +3,7 @@
 use super::{story::Story, text};
 use crate::{
     board::Target,
+    text::duration,
     view::{BarItem, Choice},
 };
 use quorate_model::{
@@ -32,14 +33,14 @@ pub(super) fn lag(story: &Story, lag_ns: u64) -> String {
     if lag_ns >= story.phase_ns(Phase::Copy) {
         "no catch-up".into()
     } else {
-        format!("{} behind", text::length(lag_ns))
+        format!("{} behind", duration::coarse(lag_ns))
     }
 }
 
 pub(super) fn lags(story: &Story) -> Vec<Choice> {
     let choice = |&(lag_ns, _): &(u64, u64)| {
         let edits = [Edit::set("cutover", format!("{lag_ns}ns")), Edit::set("hold", "never")];
-        Choice::new(format!("Switch at a lag of {}", text::length(lag_ns)), edits)
+        Choice::new(format!("Switch at a lag of {}", duration::coarse(lag_ns)), edits)
     };
     story.pauses.iter().map(choice).collect()
 }

@@ -4,7 +4,7 @@ use super::{choices, lanes, story::Story, text};
 use crate::{
     board::{Board, Ink, Target},
     picture::{Element, Paint},
-    text::{counted, several},
+    text::{counted, duration, several},
 };
 use quorate_model::{
     resharding::{Phase, Side, Span},
@@ -131,7 +131,7 @@ fn pauses(board: &mut Board, story: &Story, _: u64, (x, top): (f64, f64), width:
     let longest = story.pauses.iter().map(|(_, ns)| *ns).fold(1, u64::max) as f64;
     for (&(lag_ns, pause_ns), choice) in story.pauses.iter().zip(choices::lags(story)) {
         let is_chosen = lag_ns == story.options().cutover_ns;
-        let (ink, pause) = (if is_chosen { Ink::BOLD } else { Ink::PLAIN }, text::length(pause_ns));
+        let (ink, pause) = (if is_chosen { Ink::BOLD } else { Ink::PLAIN }, duration::coarse(pause_ns));
         let length = ((width - 170.0) * pause_ns as f64 / longest).max(1.5);
         board.add(ink.text((x, top + 16.0), &choices::lag(story, lag_ns)));
         board.fill([x + 106.0, top + 5.0, length, 13.0], Paint::Bad);

@@ -10,7 +10,7 @@ use crate::{
     board::{Board, Ink},
     chart::strip::TimeAxis,
     picture::{Element, Paint, Path},
-    text::amount::rounded,
+    text::{amount::rounded, duration},
 };
 use quorate_model::resharding::{Pause, Side};
 
@@ -35,7 +35,7 @@ pub(super) fn draw(board: &mut Board, story: &Story, pause: &Pause, axis: &TimeA
     hatched(board, [start, bar, third, HEIGHT]);
     board.add(Ink::BAD.centred(
         (start + third / 2.0, bar - 9.0),
-        &format!("writes wait {}", text::length(pause.span.ns())),
+        &format!("writes wait {}", duration::coarse(pause.span.ns())),
     ));
     let floor = steps(board, story, pause, axis, bar + HEIGHT + 7.0);
     let (left, width) = (axis.left + 12.0, axis.width - 24.0);
@@ -58,7 +58,7 @@ fn steps(board: &mut Board, story: &Story, pause: &Pause, axis: &TimeAxis, top: 
     let (mut x, mut bottom) = (axis.left + third, top);
     for (index, (step, ns)) in steps.iter().enumerate() {
         let (length, label) =
-            (third * *ns as f64 / pause.span.ns() as f64, format!("{step}: {}", text::length(*ns)));
+            (third * *ns as f64 / pause.span.ns() as f64, format!("{step}: {}", duration::coarse(*ns)));
         let (middle, is_last) = (x + length / 2.0, index > 0 && index + 1 == steps.len());
         let y = top + 20.0 + if is_last { 0.0 } else { 18.0 * index as f64 };
         let tick = if is_last { x + length - 1.0 } else { middle };

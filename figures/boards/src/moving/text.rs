@@ -3,8 +3,10 @@
 use super::story::Story;
 use crate::{
     text::{
-        amount::{duration_ns, rounded, short, size, whole_percent},
-        capital, counted, joined, several,
+        amount::{rounded, short, size, whole_percent},
+        capital, counted,
+        duration::{self},
+        joined, several,
     },
     view::Headline,
 };
@@ -16,17 +18,6 @@ use quorate_model::{
 
 /// A pause of at least this length counts as a problem, because many clients would time out.
 const LONG_PAUSE_NS: u64 = 5 * SECOND_NS;
-
-/// Formats a duration in the largest unit that fits: "550 ms", "28 min", "9 days".
-pub fn length(ns: u64) -> String {
-    let minutes = ns as f64 / 60e9;
-    match minutes as u64 {
-        0..2 => duration_ns(ns),
-        2..120 => format!("{}\u{202f}min", rounded(minutes)),
-        120..2_880 => format!("{}\u{202f}h", short(minutes / 60.0)),
-        _ => format!("{}\u{202f}days", short(minutes / 1_440.0)),
-    }
-}
 
 /// A rounded count: "1,100", "3.4 million".
 pub fn many(count: u64) -> String {
@@ -63,7 +54,7 @@ pub(super) fn phase_length(story: &Story, (phase, span): (Phase, Span)) -> Strin
     let is_over = phase == Phase::Stop || (phase, story.options().method) == (Phase::CleanUp, Method::Redis);
     match (phase, span.ns()) {
         (Phase::CatchUp, 0) => "skipped".into(),
-        (_, ns) if ns > 0 && !is_over => length(ns),
+        (_, ns) if ns > 0 && !is_over => duration::coarse(ns),
         _ => String::new(),
     }
 }
@@ -100,8 +91,10 @@ pub(super) fn held(pause: &Pause) -> String {
 pub(super) fn phase_fact(story: &Story, (phase, span): (Phase, Span)) -> String {
     let (old, new) = (story.name(Side::Old), story.name(Side::New));
     if let Some(pause) = pause_in(story, span) {
-        let steps: Vec<_> =
-            steps(story, pause).iter().map(|(step, ns)| format!("{step} {}", length(*ns))).collect();
+        let steps: Vec<_> = steps(story, pause)
+            .iter()
+            .map(|(step, ns)| format!("{step} {}", duration::coarse(*ns)))
+            .collect();
         return format!("{}. {}", capital(&steps.join(", ")), held(pause));
     }
     match (phase, story.options().method) {
@@ -155,7 +148,7 @@ pub(super) fn headline(story: &Story) -> Headline {
     let others: Vec<String> = others.into_iter().flatten().collect();
     let (title, second) = damage.unwrap_or_else(|| ending(story));
     let second = if others.is_empty() { second } else { format!("{second} Also, {}.", joined(&others)) };
-    Headline { title, second }
+    Headline::new(title, second)
 }
 
 fn wrong_reads(story: &Story) -> Option<String> {
@@ -255,7 +248,7 @@ fn ending(story: &Story) -> (String, String) {
         Ending::DiskFull => (
             format!(
                 "The disk of {new} was full after {}.",
-                length(run.phase(Phase::Stop).map_or(0, |span| span.from_ns))
+                duration::coarse(run.phase(Phase::Stop).map_or(0, |span| span.from_ns))
             ),
             progress_at_full_disk(story),
         ),
@@ -287,7 +280,7 @@ fn ending(story: &Story) -> (String, String) {
 }
 
 fn longest_pause(story: &Story) -> String {
-    length(story.run.pauses.iter().map(|pause| pause.span.ns()).max().unwrap_or(0))
+    duration::coarse(story.run.pauses.iter().map(|pause| pause.span.ns()).max().unwrap_or(0))
 }
 
 fn progress_at_full_disk(story: &Story) -> String {
@@ -339,7 +332,7 @@ fn moved(story: &Story) -> (String, String) {
             } else {
                 format!(
                     "The copy alone took {}. Writes went on meanwhile, and were applied to p9 afterwards.",
-                    length(copy_ns)
+                    duration::coarse(copy_ns)
                 )
             },
         ),
@@ -347,7 +340,7 @@ fn moved(story: &Story) -> (String, String) {
             format!(
                 "{} rows were copied in {}. No write had to wait.",
                 many(setup.size_bytes() / record),
-                length(copy_ns)
+                duration::coarse(copy_ns)
             ),
             format!(
                 "The copier moved {} rows per second, while clients wrote to both clusters.",
@@ -355,11 +348,11 @@ fn moved(story: &Story) -> (String, String) {
             ),
         ),
         Method::Redis => (
-            format!("{all} moved in {}, one key at a time.", length(copy_ns)),
+            format!("{all} moved in {}, one key at a time.", duration::coarse(copy_ns)),
             "Clients that asked the wrong node were redirected: with ASK while a slot moved, and with MOVED afterwards.".into(),
         ),
         Method::Kafka => (
-            format!("The new replica caught up after {}.", length(copy_ns)),
+            format!("The new replica caught up after {}.", duration::coarse(copy_ns)),
             format!(
                 "It fetched {}, including the records that came in meanwhile.",
                 bytes(run.points.last().map_or(0, |point| point.copied))
@@ -374,8 +367,8 @@ fn survived_crash(story: &Story, outage: Span) -> (String, String) {
         "The copier crashed, but no write was lost or doubled.".into(),
         format!(
             "It was down for {}, and then went on. The copy took {}.",
-            length(outage.ns()),
-            length(story.phase_ns(Phase::Copy))
+            duration::coarse(outage.ns()),
+            duration::coarse(story.phase_ns(Phase::Copy))
         ),
     )
 }
@@ -395,7 +388,7 @@ fn mishap(story: &Story) -> Option<String> {
     if let Some(outage) = run.outage {
         return Some(format!(
             "The copier was down for {}, and then went on. No write was lost or doubled.",
-            length(outage.ns())
+            duration::coarse(outage.ns())
         ));
     }
     let is_fenced =

@@ -2,7 +2,7 @@ use super::{choices, list, panels, story::Story, text, timeline};
 use crate::{
     board::{Board, BoardView},
     player::{Mark, MarkKind, Track},
-    text::Sheet,
+    text::{Sheet, duration},
     view::{Choice, ControlGroup, DataTable, Entry, Group, Model, Obstacle, Results, Section, View},
 };
 use quorate_model::{
@@ -48,7 +48,7 @@ pub static VIEW: View = View {
             .collect()
     },
     suggestions: |results| choices::suggestions(&Story::of(results)),
-    announcement: |results| (VIEW.headline)(results).title,
+    announcement: |results| (VIEW.headline)(results).title.to_string(),
     key_figure: |_, _| None,
     sections: |_, _| {
         let entries = DESCRIBED.map(|(name, text)| (name.into(), text.into())).into();
@@ -195,7 +195,7 @@ fn track(results: &Results) -> Track {
     };
     let steps = story.run.points.iter().map(|point| story.player_ns(point.at_ns)).collect();
     Track::new(&story.scenario, steps, story.run.phases.iter().map(mark).collect())
-        .scaled_to(story.run.until_ns(), text::length)
+        .scaled_to(story.run.until_ns(), duration::coarse)
 }
 
 fn draw(results: &Results, width: f64, is_compact: bool) -> Board {
@@ -216,7 +216,7 @@ fn phases(story: &Story) -> Sheet {
         let name = text::phase_name(story, phase).into();
         vec![
             name,
-            text::length(span.from_ns),
+            duration::coarse(span.from_ns),
             text::phase_length(story, (phase, span)),
             text::phase_fact(story, (phase, span)),
         ]

@@ -5,7 +5,7 @@ use crate::{
     board::{Board, Ink, Target},
     marks,
     picture::{Element, Paint},
-    text::{Sheet, amount::duration_ns, capital, several},
+    text::{Sheet, capital, duration::duration_ns, several},
     view::{Choice, Headline},
 };
 use quorate_model::{
@@ -69,12 +69,12 @@ pub(super) fn headline(options: &QueryOptions) -> Headline {
             "The search came {} after the write, and the index only heard of it after {}.",
             times[0], times[1]
         );
-        return Headline { title: format!("The {name} missed a row that was already saved."), second };
+        return Headline::new(format!("The {name} missed a row that was already saved."), second);
     }
-    Headline {
-        title: format!("With a {name}, the search asked {}.", several(asked, "partition", "partitions")),
-        second: format!("{} {}", verdict(options, search), cost(search)),
-    }
+    Headline::new(
+        format!("With a {name}, the search asked {}.", several(asked, "partition", "partitions")),
+        format!("{} {}", verdict(options, search), cost(search)),
+    )
 }
 
 /// Returns the bottom edge.

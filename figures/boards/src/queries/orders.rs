@@ -41,12 +41,12 @@ pub(super) fn headline(key: OrderKey) -> Headline {
         design.multi_partition_percent()
     );
     let writes = if design.written.len() == 1 { " All new orders also went to one partition." } else { "" };
-    Headline {
+    Headline::new(
         title,
-        second: format!(
+        format!(
             "A query can only go straight to its partition if it knows the key. Your mix of queries will differ.{writes}"
         ),
-    }
+    )
 }
 
 /// Returns the bottom edge.

@@ -5,9 +5,8 @@ use crate::{
     chart::strip::{Scale, TimeAxis},
     picture::{Element, Paint},
     text::{
-        Sheet,
-        amount::{duration, duration_ns},
-        counted,
+        Sheet, counted,
+        duration::{duration, duration_ns},
     },
     view::{Choice, Headline},
 };
@@ -54,7 +53,7 @@ pub(super) fn headline(scenario: &Scenario) -> Headline {
             "Their old maps still work for every other partition. Gossip needs no such service.",
         ),
     };
-    Headline { title, second: second.into() }
+    Headline::new(title, second.into())
 }
 
 /// Returns the bottom edge.

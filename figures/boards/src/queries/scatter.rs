@@ -3,11 +3,7 @@
 use crate::{
     board::{Board, Ink, Target},
     picture::{Element, Paint, Path},
-    text::{
-        Sheet,
-        amount::{duration_ns, whole_percent},
-        counted, setting_value, several,
-    },
+    text::{Sheet, amount::whole_percent, counted, duration::duration_ns, setting_value, several},
     view::{Choice, Headline},
 };
 use quorate_model::{
@@ -47,7 +43,7 @@ pub(super) fn headline(scenario: &Scenario) -> Headline {
             "{answers} of the answers are slow, but a query waits for its last one. In the long run, {expected} of the queries are slow."
         ),
     };
-    Headline { title, second }
+    Headline::new(title, second)
 }
 
 /// Returns the bottom edge.

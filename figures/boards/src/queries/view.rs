@@ -46,7 +46,7 @@ pub static VIEW: View = View {
             QueryPanel::Routing => routing::suggestions(scenario),
         }
     },
-    announcement: |results| headline(results.run.scenario()).title,
+    announcement: |results| headline(results.run.scenario()).title.to_string(),
     key_figure: |_, _| None,
     sections: |_, _| Vec::new(),
     model: |results| {

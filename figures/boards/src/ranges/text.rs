@@ -4,7 +4,8 @@ use super::{choices::chosen_system, panel::splits};
 use crate::{
     text::{
         MONTHS,
-        amount::{duration_ns, rounded, short, size, whole_percent},
+        amount::{rounded, short, size, whole_percent},
+        duration::duration_ns,
         several,
     },
     view::Headline,
@@ -107,9 +108,9 @@ pub(super) fn headline(scenario: &Scenario, runs: &[RangeRun]) -> Headline {
     let (title, second) = special.unwrap_or_else(|| growth(scenario, run));
     let is_frozen = scenario.ranges().is_frozen_in_surge && scenario.load().is_surge(run.until_ns - 1);
     if is_frozen && busy(scenario, run).or_else(|| giant(scenario, run)).is_none() {
-        return Headline { title, second: "Automatic splits and moves were switched off.".into() };
+        return Headline::new(title, "Automatic splits and moves were switched off.".into());
     }
-    Headline { title, second }
+    Headline::new(title, second)
 }
 
 /// Says what a range is, and then explains the event that the headline is about.
@@ -258,11 +259,12 @@ fn membership(scenario: &Scenario, run: &RangeRun) -> Option<(String, String)> {
         )
         .collect();
     let later = &moves[moves.partition_point(|(at_ns, _)| *at_ns < line.at_ns)..];
-    let (mb, change) = (
-        later.iter().map(|(_, mb)| mb).sum::<f64>(),
-        crate::timeline::text::verb(scenario.now(), &line.verb),
-    );
-    let change = change.replace("joins", "joined").replace("leaves", "was told to leave");
+    let mb = later.iter().map(|(_, mb)| mb).sum::<f64>();
+    let change = match line.verb {
+        Verb::Add(id) => format!("{} joined", scenario.now().name(id)),
+        Verb::Remove(id) => format!("{} was told to leave", scenario.now().name(id)),
+        _ => return None,
+    };
     let Some((last_ns, _)) = later.last() else {
         return Some((format!("{change}, but no range had moved by the end."), String::new()));
     };

@@ -4,11 +4,7 @@ use crate::{
     board::{Board, BoardView, Ink},
     picture::Paint,
     player::{Mark, MarkKind, Track},
-    text::{
-        Sheet,
-        amount::{duration_ns, size},
-        short,
-    },
+    text::{Sheet, amount::size, duration::duration_ns, short},
     view::{Choice, ControlGroup, DataTable, Entry, Group, Model, Obstacle, Results, View},
 };
 use quorate_model::{
@@ -48,7 +44,7 @@ pub static VIEW: View = View {
     headline: |results| text::headline(results.run.scenario(), &runs(results)),
     why: |results| text::why(results.run.scenario(), &runs(results)),
     suggestions: |results| choices::suggestions(results.run.scenario()),
-    announcement: |results| (VIEW.headline)(results).title,
+    announcement: |results| (VIEW.headline)(results).title.to_string(),
     key_figure: |_, _| None,
     sections: |results, width| {
         let scenario = results.run.scenario();

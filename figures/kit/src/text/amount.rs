@@ -21,21 +21,6 @@ pub fn short(number: f64) -> String {
     if number < 9.95 { decimal(libm::round(number * 10.0) as u64, 1) } else { rounded(number) }
 }
 
-/// Formats a duration given in seconds: "4.6 ms", "17 ms", "4 s", "7 min 32 s".
-pub fn duration(seconds: f64) -> String {
-    let whole = libm::round(seconds) as u64;
-    match (whole / 60, whole % 60) {
-        _ if seconds > 0.0 && seconds < 0.9995 => format!("{}\u{202f}ms", short((seconds * 1e3).max(0.1))),
-        _ if whole <= 180 => format!("{}\u{202f}s", short(seconds)),
-        (minutes, 0) => format!("{minutes}\u{202f}min"),
-        (minutes, rest) => format!("{minutes}\u{202f}min {rest}\u{202f}s"),
-    }
-}
-
-pub fn duration_ns(ns: u64) -> String {
-    duration(ns as f64 / 1e9)
-}
-
 /// Formats a size given in MB: "256 MB", "2.5 GB".
 pub fn size(mb: f64) -> String {
     let units = [(1_048_576.0, "TB"), (1_024.0, "GB"), (1.0, "MB")];
@@ -59,6 +44,7 @@ pub fn decimal_size(bytes: u64) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::text::duration::duration;
 
     #[test]
     fn amounts_are_rounded_to_what_a_reader_needs() {

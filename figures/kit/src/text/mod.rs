@@ -2,10 +2,12 @@
 //! run, and every number in a sentence is read from that run, so the text always agrees with the figure next to it.
 
 pub mod amount;
+pub mod duration;
 pub mod glossary;
 mod mark;
 mod number;
 mod round_trips;
+mod sentence;
 mod setting;
 pub mod sheet;
 pub mod system_settings;
@@ -13,15 +15,16 @@ mod terms;
 mod time;
 
 pub use mark::mark;
-pub use number::{decimal, thousandths};
+pub use number::{approximate, decimal, thousandths};
 pub use number::{degrees, percent, share, tenths};
 pub use round_trips::{read_round_trips, round_trips};
+pub use sentence::Sentence;
 pub use setting::{choice_label, setting_value, stop_of};
 pub use sheet::{Sheet, quoted, shown_of};
-pub use terms::{in_words_of, words};
+pub use terms::{in_terms, in_words_of, terms_of, words};
 pub use time::{PACE, Unit, instant, position_in_run, short_instant, span};
 
-pub use quorate_model::util::counted;
+pub use quorate_model::util::{Noun, capital, counted, either, joined, opening};
 use quorate_model::{results::Run, util::NodeId};
 
 pub const MONTHS: [&str; 12] =
@@ -32,14 +35,6 @@ pub fn name(run: &Run, id: NodeId) -> String {
     let scenario = run.scenario();
     let cluster = if scenario.now().has(id) { scenario.now() } else { scenario.before() };
     cluster.name(id)
-}
-
-/// Capitalizes the first letter.
-pub fn capital(text: &str) -> String {
-    let mut text = text.to_owned();
-    // ASCII is enough, because our texts begin with an ASCII letter. Unicode case tables would add 14 KB.
-    text.get_mut(..1).into_iter().for_each(str::make_ascii_uppercase);
-    text
 }
 
 /// Lower-cases the first letter of a title, for use mid-sentence. Abbreviations keep their capitals.
@@ -84,14 +79,6 @@ pub fn list(names: &[String]) -> String {
 /// Joins up to four items. More become a count with this plural: "5 racks".
 pub fn list_of(items: &[String], many: &str) -> String {
     if items.len() <= 4 { joined(items) } else { format!("{} {many}", counted(items.len() as u64)) }
-}
-
-/// Joins all items: "A", "A and B", "A, B and C".
-pub fn joined(items: &[String]) -> String {
-    match items {
-        [first @ .., last] if !first.is_empty() => format!("{} and {last}", first.join(", ")),
-        _ => items.concat(),
-    }
 }
 
 /// A count with its noun: "1 node", "2 nodes".

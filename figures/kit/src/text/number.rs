@@ -1,5 +1,6 @@
 //! Formats numbers as text. It uses integers, because the standard library's float formatting would add 20 KB to the download.
 
+use super::counted;
 use quorate_model::util::Share;
 
 /// A share as a percentage with one decimal, or two below 1%. Whole percentages have no decimals.
@@ -31,6 +32,21 @@ pub fn percent(number: f64) -> String {
 pub fn tenths(number: f64) -> String {
     let tenths = libm::round(number.abs().min(1e9) * 10.0) as u64;
     format!("{}.{}", tenths / 10, tenths % 10)
+}
+
+/// Rounds to a whole number at 10 and above, to one decimal between 1 and 10, and to one significant digit below 1.
+pub fn approximate(number: f64) -> String {
+    let whole = |number: f64| counted(libm::round(number) as u64);
+    if number >= 9.95 {
+        whole(number)
+    } else if number >= 0.095 {
+        tenths(number).trim_end_matches(".0").to_owned()
+    } else if number >= 0.000_95 {
+        let (places, scale) = if number >= 0.0095 { (2, 1e2) } else { (3, 1e3) };
+        decimal(libm::round(number * scale) as u64, places)
+    } else {
+        "0".into()
+    }
 }
 
 /// `scaled` divided by 10 to the power of `places`, without trailing zeros: `decimal(1250, 3)` is "1.25".

@@ -48,14 +48,14 @@ fn percent(ppm: u64) -> String {
 
 /// The label for a value in a drop-down list. For a value that isn't in `choices`, adapts a similar choice's label by replacing
 /// the number: `timeout.25s` becomes "after 25 s of silence".
-pub fn choice_label(value: &str, choices: &[(&str, &str)]) -> String {
+pub fn choice_label(key: &str, value: &str, choices: &[(&str, &str)]) -> String {
     if let Some((_, label)) = choices.iter().find(|(known, _)| *known == value) {
         return (*label).to_owned();
     }
     if let Some(("sync", node)) = value.split_once('.') {
         return format!("on the disk of {node}");
     }
-    if let Some(label) = listed_followers(value).or_else(|| count_and_time(value, choices)) {
+    if let Some(label) = listed_followers(value).or_else(|| count_and_time(key, value)) {
         return label;
     }
     let (word, number) = word_and_number(value);
@@ -80,11 +80,11 @@ fn listed_followers(value: &str) -> Option<String> {
 }
 
 /// Labels `2.10s` as "2 followers heard within 10 s", or in a list of retries as "2 retries after 10 s".
-fn count_and_time(value: &str, choices: &[(&str, &str)]) -> Option<String> {
+fn count_and_time(key: &str, value: &str) -> Option<String> {
     let (count, time) = value.split_once('.')?;
     let (count, "", _) = parse(count)? else { return None };
     parse(time)?;
-    if choices.iter().any(|(_, label)| label.contains("retries")) {
+    if key == "retry" {
         return Some(format!("{} after {}", several(count as u32, "retry", "retries"), readable(time)));
     }
     Some(format!("{} heard within {}", several(count as u32, "follower", "followers"), readable(time)))
@@ -129,7 +129,7 @@ mod tests {
             else {
                 panic!("{key} is no list")
             };
-            choice_label(value, choices)
+            choice_label(key, value, choices)
         };
         assert_eq!(label("detect", "timeout.25s"), "after 25 s of silence");
         assert_eq!(label("fence", "lease.15ms"), "a lease of 15 ms");

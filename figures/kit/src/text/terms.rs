@@ -1,19 +1,29 @@
-//! Rewords texts with each system's own terms for leaders and followers.
+//! Our texts use one term for each thing. This module swaps them for the terms that a system or a lesson uses.
 
 use quorate_model::{real_systems::Words, scenario::Scenario};
 
-/// Replaces our terms with a system's own: "The follower waits" becomes "The standby waits".
-pub fn in_words_of(words: Words, text: &str) -> String {
+/// Our terms, each with that of a system.
+pub const fn terms_of(words: Words) -> [(&'static str, &'static str); 4] {
     let ours = Words::OURS;
-    let pairs = [
+    [
         (ours.followers, words.followers),
         (ours.follower, words.follower),
         (ours.leader, words.leader),
         (ours.partition, words.partition),
-    ];
+    ]
+}
+
+/// Replaces our terms with a system's own: "The follower waits" becomes "The standby waits".
+pub fn in_words_of(words: Words, text: &str) -> String {
+    in_terms(&terms_of(words), text)
+}
+
+/// Replaces whole words, and keeps their capital. Names such as "Node-A" stay.
+pub fn in_terms(pairs: &[(&str, &str)], text: &str) -> String {
+    let is_gap = |c: char| !c.is_alphanumeric() && c != '-';
     let mut translated = String::with_capacity(text.len());
-    for word in text.split_inclusive(|c: char| !c.is_alphanumeric()) {
-        let letters = word.trim_end_matches(|c: char| !c.is_alphanumeric());
+    for word in text.split_inclusive(is_gap) {
+        let letters = word.trim_end_matches(is_gap);
         let same = pairs.iter().find(|(ours, _)| ours.eq_ignore_ascii_case(letters));
         match same {
             Some((_, theirs)) if letters.starts_with(char::is_uppercase) => {
@@ -47,5 +57,6 @@ mod tests {
         let expected = "Standbys wait. The primary’s leadership ends, one standby leads.";
         assert_eq!(in_words_of(postgres, text), expected);
         assert_eq!(in_words_of(Words::OURS, text), text);
+        assert_eq!(in_words_of(postgres, "leader-1 is the leader."), "leader-1 is the primary.");
     }
 }

@@ -47,6 +47,17 @@ impl Unit {
         self.row().1
     }
 
+    /// Puts the symbol after a number, with a space that doesn't break.
+    pub fn after(self, number: &str) -> String {
+        format!("{number}\u{202f}{}", self.symbol())
+    }
+
+    /// A time in this unit, cut off after three decimals.
+    pub fn truncated(self, ns: u64) -> String {
+        let step = (self.row().0 / 1_000).max(1);
+        self.after(&self.number(ns / step * step, 3))
+    }
+
     /// Converts `ns` to this unit, with at most `decimals` decimals (up to 3) and without the unit symbol.
     pub fn number(self, ns: u64, decimals: u32) -> String {
         let (size, parts) = (u128::from(self.row().0), u128::from(10_u32.pow(decimals.min(3))));
@@ -64,7 +75,7 @@ impl Unit {
 /// A duration: "9 ms", "3.5 µs".
 pub fn span(ns: u64) -> String {
     let unit = if ns == 0 { Unit::Ms } else { Unit::of(ns) };
-    format!("{}\u{202f}{}", unit.number(ns, 1), unit.symbol())
+    unit.after(&unit.number(ns, 1))
 }
 
 /// Formats a point in time to the microsecond: "35.25 ms", "30 s".
@@ -82,7 +93,7 @@ pub fn short_instant(ns: u64) -> String {
 pub fn position_in_run(at_ns: u64, until_ns: u64) -> String {
     let unit = Unit::of(until_ns.max(1));
     let decimals = u32::from(unit.number(until_ns, 0).len() <= 2);
-    let text = |ns: u64| format!("{}\u{202f}{}", unit.number(ns, decimals), unit.symbol());
+    let text = |ns: u64| unit.after(&unit.number(ns, decimals));
     format!("{} of {}", text(at_ns), text(until_ns))
 }
 

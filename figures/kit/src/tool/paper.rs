@@ -16,7 +16,7 @@ pub fn head(title: &str, date: &str, answer: &Headline) -> Element {
     let answer = tag("div", "wrap answer")
         .with("role", "status")
         .child(Element::new("h1").with_text(answer.title.clone()))
-        .child(prose(tag("p", "lede"), &answer.second));
+        .child(prose(tag("p", "lede"), &answer.second.to_string()));
     Element::new("div").child(top).child(answer)
 }
 

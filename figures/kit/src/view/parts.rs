@@ -1,7 +1,10 @@
 //! The parts of a view other than its figure.
 
 use super::Results;
-use crate::{picture::Element, text::Sheet};
+use crate::{
+    picture::Element,
+    text::{Sentence, Sheet},
+};
 use quorate_model::scenario::Edit;
 
 /// Settings that belong together.
@@ -16,6 +19,17 @@ pub struct ControlGroup {
 impl ControlGroup {
     pub fn new(title: impl Into<String>, keys: &[&str]) -> Self {
         ControlGroup { title: title.into(), keys: keys.iter().map(ToString::to_string).collect() }
+    }
+
+    /// Adds the settings that the group doesn't have yet.
+    #[must_use]
+    pub fn and(mut self, keys: impl IntoIterator<Item = &'static str>) -> Self {
+        for key in keys.into_iter().map(String::from) {
+            if !self.keys.contains(&key) {
+                self.keys.push(key);
+            }
+        }
+        self
     }
 }
 
@@ -46,11 +60,25 @@ pub enum BarItem {
 }
 
 /// The most important result of a run.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Headline {
-    pub title: String,
+    pub title: Sentence,
     /// The text below the headline. May be empty.
-    pub second: String,
+    pub second: Sentence,
+    /// The first mode that the title names, if it is not about all of them.
+    pub about_mode: Option<usize>,
+}
+
+impl Headline {
+    pub fn new(title: String, second: String) -> Self {
+        Headline { title: title.into(), second: second.into(), about_mode: None }
+    }
+
+    /// Adds to the text below the headline.
+    #[must_use]
+    pub fn then(self, more: impl Into<Sentence>) -> Self {
+        Headline { second: self.second.then(more), ..self }
+    }
 }
 
 /// An action offered to the reader: a label, and the edits to apply as one step.

@@ -9,7 +9,7 @@ use crate::{
 use quorate_model::{
     quorum::{Level, Quorum},
     results::Run,
-    scenario::{Edit, Pane, Replication, Scenario},
+    scenario::{Edit, Pane, Scenario},
     util::limit,
 };
 
@@ -34,7 +34,7 @@ pub static VIEW: View = View {
     headline: |results| headline(results.run.scenario()),
     why: |_| Vec::new(),
     suggestions: |results| quorum(&results.run).map_or_else(Vec::new, suggestions),
-    announcement: |results| headline(results.run.scenario()).title,
+    announcement: |results| headline(results.run.scenario()).title.to_string(),
     key_figure: |results, _| quorum(&results.run).map(|quorum| availability(results.run.scenario(), quorum)),
     sections: |results, _| quorum(&results.run).map_or_else(Vec::new, |quorum| vec![myths(quorum)]),
     model: |_| {
@@ -53,16 +53,17 @@ fn quorum(run: &Run) -> Option<Quorum> {
 
 fn headline(scenario: &Scenario) -> Headline {
     let wording = |text: fn(Quorum) -> String| scenario.quorum().map_or_else(|_| String::new(), text);
-    sloppy_headline(scenario)
-        .unwrap_or_else(|| Headline { title: wording(text::headline), second: wording(text::second) })
+    sloppy_headline(scenario).unwrap_or_else(|| Headline::new(wording(text::headline), wording(text::second)))
 }
 
 /// The headline for when W + R > N, but a sloppy quorum voids the guarantee.
 pub fn sloppy_headline(scenario: &Scenario) -> Option<Headline> {
     let quorum = scenario.quorum().ok()?;
-    (quorum.is_strong() && has_stand_ins(scenario, quorum.n())).then(|| Headline {
-        title: "A read can miss the latest write, because the quorum is sloppy.".into(),
-        second: "Other nodes may stand in for replicas. The results below hold only if none does.".into(),
+    (quorum.is_strong() && has_stand_ins(scenario, quorum.n())).then(|| {
+        Headline::new(
+            "A read can miss the latest write, because the quorum is sloppy.".into(),
+            "Other nodes may stand in for replicas. The results below hold only if none does.".into(),
+        )
     })
 }
 
@@ -82,7 +83,8 @@ pub fn check(scenario: &Scenario) -> Result<(), Obstacle> {
 
 /// Like `check`, but also rejects leaders and consistency levels: this view and the stale-reads view only know numbers for W and R.
 pub fn check_counts(scenario: &Scenario) -> Result<(), Obstacle> {
-    if !matches!(scenario.experiment().replication(), Replication::Single | Replication::Leaderless) {
+    let traits = scenario.experiment().traits();
+    if traits.is_simulated() && traits.has_leader {
         let mut fix = majorities(scenario);
         fix.edits.insert(0, Edit::set("repl", "leaderless"));
         return Err(Obstacle {
@@ -172,8 +174,8 @@ mod tests {
     #[test]
     fn a_sloppy_quorum_is_not_promised_fresh_reads() {
         let title = |rest| headline(&parse(&format!("v=1&s=sloppy{rest}")).scenario).title;
-        assert!(title("").starts_with("A read can miss"), "{}", title(""));
-        assert!(title("&sloppy=off").starts_with("Every read"));
-        assert!(title("&pw=2&pr=2").starts_with("Every read"));
+        assert!(title("").to_string().starts_with("A read can miss"), "{}", title(""));
+        assert!(title("&sloppy=off").to_string().starts_with("Every read"));
+        assert!(title("&pw=2&pr=2").to_string().starts_with("Every read"));
     }
 }

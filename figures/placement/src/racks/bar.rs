@@ -1,6 +1,6 @@
 //! The controls above the racks. They read as a sentence: "Cassandra with 12 nodes in 3 racks, 3 copies, at QUORUM".
 
-use super::terms::Terms;
+use super::terms::{Levels, PlacementWords, Terms};
 use crate::{
     text::{counted, several, short},
     view::{BarItem, Choice},
@@ -13,7 +13,6 @@ use quorate_model::{
 
 /// A real system or a generic placement rule that the reader can pick, with its settings.
 struct System {
-    name: &'static str,
     placement: PlacementKind,
     copies: u32,
     /// Other settings to apply, as key-value pairs.
@@ -22,49 +21,37 @@ struct System {
 
 const SYSTEMS: [System; 8] = [
     System {
-        name: "Cassandra",
         placement: PlacementKind::Nts,
         copies: 3,
         settings: &[("scheme", "ring"), ("hash", "murmur3-cassandra"), ("level", "quorum")],
     },
     System {
-        name: "Kafka",
         placement: PlacementKind::Kraft,
         copies: 3,
         settings: &[("scheme", "slots"), ("hash", "murmur2"), ("level", "acks-all"), ("isr", "2")],
     },
     System {
-        name: "Redis Cluster",
         placement: PlacementKind::Redis,
         copies: 2,
         settings: &[("scheme", "slots"), ("hash", "crc16"), ("level", "one")],
     },
     System {
-        name: "Elasticsearch",
         placement: PlacementKind::Awareness,
         copies: 2,
         settings: &[("scheme", "slots"), ("level", "one")],
     },
+    System { placement: PlacementKind::Hdfs, copies: 3, settings: &[("scheme", "slots"), ("level", "one")] },
     System {
-        name: "HDFS",
-        placement: PlacementKind::Hdfs,
-        copies: 3,
-        settings: &[("scheme", "slots"), ("level", "one")],
-    },
-    System {
-        name: "Evenly spread",
         placement: PlacementKind::Spread,
         copies: 3,
         settings: &[("scheme", "slots"), ("level", "quorum")],
     },
     System {
-        name: "Random placement",
         placement: PlacementKind::Random,
         copies: 3,
         settings: &[("scheme", "slots"), ("level", "quorum")],
     },
     System {
-        name: "Copysets",
         placement: PlacementKind::Copysets,
         copies: 3,
         settings: &[("scheme", "slots"), ("level", "quorum")],
@@ -76,22 +63,19 @@ const REDIS_MASTERS: u32 = 3;
 
 /// The short name of the system whose placement this cluster uses.
 pub(super) fn system_name(cluster: &Cluster) -> &'static str {
-    let placement = cluster.placement();
-    match placement {
-        _ if !cluster.assigned().is_empty() => "Custom placement",
-        PlacementKind::Walk if cluster.scheme() != SchemeKind::Ring => "Next nodes in the list",
-        PlacementKind::Walk if cluster.sites().len() > 1 => "Cassandra, SimpleStrategy",
-        PlacementKind::Walk => "Cassandra",
-        PlacementKind::Nts2 => "Cassandra 2",
-        PlacementKind::Kafka => "Kafka with ZooKeeper",
-        _ => SYSTEMS.iter().find(|system| system.placement == placement).map_or("", |system| system.name),
+    let walks = cluster.assigned().is_empty() && cluster.placement() == PlacementKind::Walk;
+    if walks && cluster.scheme() != SchemeKind::Ring {
+        "Next nodes in the list"
+    } else if walks && cluster.sites().len() > 1 {
+        "Cassandra, SimpleStrategy"
+    } else {
+        PlacementWords::of_cluster(cluster).name
     }
 }
 
 /// True if the copies are placed by a real system that is rack-aware.
 pub(super) fn respects_racks(cluster: &Cluster) -> bool {
-    use PlacementKind::{Copysets, Random, Spread, Walk};
-    cluster.assigned().is_empty() && !matches!(cluster.placement(), Walk | Copysets | Random | Spread)
+    PlacementWords::of_cluster(cluster).rack_setting.is_some()
 }
 
 pub(super) fn bar(scenario: &Scenario) -> Vec<BarItem> {
@@ -143,7 +127,8 @@ fn numbers(
 }
 
 fn system(cluster: &Cluster) -> BarItem {
-    let choice = |system: &System| Choice::new(system.name, system.edits(cluster));
+    let choice =
+        |system: &System| Choice::new(PlacementWords::of(system.placement).name, system.edits(cluster));
     list("System", system_name(cluster), SYSTEMS.iter().map(choice).collect())
 }
 
@@ -251,8 +236,7 @@ fn copies(cluster: &Cluster) -> [BarItem; 2] {
 }
 
 fn is_kafka(cluster: &Cluster) -> bool {
-    matches!(cluster.placement(), PlacementKind::Kafka | PlacementKind::Kraft)
-        && cluster.assigned().is_empty()
+    PlacementWords::of_cluster(cluster).levels == Levels::Acks
 }
 
 /// The consistency level. `None` for systems without levels, where a single copy is always enough.
@@ -275,9 +259,7 @@ fn level(scenario: &Scenario) -> Option<BarItem> {
         Some([reads, writes]) => format!("{} for reads, {} for writes", name(reads), name(writes)),
         None => name(scenario.level()),
     };
-    let has_levels =
-        !matches!(cluster.placement(), PlacementKind::Redis | PlacementKind::Awareness | PlacementKind::Hdfs)
-            || !cluster.assigned().is_empty();
+    let has_levels = PlacementWords::of_cluster(cluster).levels != Levels::None;
     if !has_levels && now == Level::One.label() {
         return None;
     }

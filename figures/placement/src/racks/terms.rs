@@ -35,25 +35,69 @@ pub(super) const ELASTICSEARCH: Terms =
     Terms { roles: Some(["primary", "replica"]), voters: Some("master-eligible nodes"), ..REDIS };
 pub(super) const HDFS: Terms = Terms { partition: ["block", "blocks"], roles: None, ..PLAIN };
 
+/// How the rack view speaks of a placement.
+pub(super) struct PlacementWords {
+    /// The short name of its system.
+    pub(super) name: &'static str,
+    terms: Terms,
+    pub(super) levels: Levels,
+    /// For a real system that keeps copies in different racks: the setting that it needs, as the start of a sentence.
+    pub(super) rack_setting: Option<&'static str>,
+    /// True if the system never moves a partition by itself, so that only new ones follow its rules.
+    pub(super) places_only_new: bool,
+}
+
+/// How a client says how many copies must answer.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Levels {
+    /// A single copy is always enough.
+    None,
+    /// ONE, QUORUM and so on.
+    Named,
+    /// Kafka's `acks`.
+    Acks,
+}
+
+impl PlacementWords {
+    pub(super) const fn of(placement: PlacementKind) -> Self {
+        const NTS: Option<&str> = Some("With NetworkTopologyStrategy, ");
+        const BROKER_RACK: Option<&str> = Some("With broker.rack set, ");
+        let (name, terms, levels, rack_setting, places_only_new) = match placement {
+            PlacementKind::Walk => ("Cassandra", RING, Levels::Named, None, false),
+            PlacementKind::Nts => ("Cassandra", RING, Levels::Named, NTS, false),
+            PlacementKind::Nts2 => ("Cassandra 2", RING, Levels::Named, NTS, false),
+            PlacementKind::Kafka => ("Kafka with ZooKeeper", KAFKA, Levels::Acks, BROKER_RACK, true),
+            PlacementKind::Kraft => ("Kafka", KAFKA, Levels::Acks, BROKER_RACK, true),
+            PlacementKind::Redis => ("Redis Cluster", REDIS, Levels::None, Some(""), false),
+            PlacementKind::Hdfs => ("HDFS", HDFS, Levels::None, Some(""), false),
+            PlacementKind::Awareness => {
+                ("Elasticsearch", ELASTICSEARCH, Levels::None, Some("With allocation awareness on, "), false)
+            }
+            PlacementKind::Copysets => ("Copysets", PLAIN, Levels::Named, None, false),
+            PlacementKind::Random => ("Random placement", PLAIN, Levels::Named, None, false),
+            PlacementKind::Spread => ("Evenly spread", PLAIN, Levels::Named, None, false),
+        };
+        PlacementWords { name, terms, levels, rack_setting, places_only_new }
+    }
+
+    pub(super) fn of_cluster(cluster: &Cluster) -> Self {
+        if cluster.assigned().is_empty() {
+            return PlacementWords::of(cluster.placement());
+        }
+        PlacementWords { name: "Custom placement", ..PlacementWords::of(PlacementKind::Random) }
+    }
+}
+
 impl Terms {
     pub fn of(cluster: &Cluster) -> Terms {
-        match cluster.placement() {
-            _ if !cluster.assigned().is_empty() => PLAIN,
-            PlacementKind::Walk | PlacementKind::Nts | PlacementKind::Nts2 => {
-                if cluster.scheme() == SchemeKind::Ring { RING } else { PLAIN }
-            }
-            PlacementKind::Kafka | PlacementKind::Kraft => KAFKA,
-            PlacementKind::Redis => REDIS,
-            PlacementKind::Awareness => ELASTICSEARCH,
-            PlacementKind::Hdfs => HDFS,
-            PlacementKind::Copysets | PlacementKind::Random | PlacementKind::Spread => PLAIN,
-        }
+        let lacks_ring = cluster.placement().walks_ring() && cluster.scheme() != SchemeKind::Ring;
+        if lacks_ring { PLAIN } else { PlacementWords::of_cluster(cluster).terms }
     }
 }
 
 /// False for systems that have no consistency levels, unless the reader has chosen one anyway.
 pub(super) fn has_levels(racks: &Racks) -> bool {
-    !matches!(Terms::of(racks.cluster()), REDIS | ELASTICSEARCH | HDFS) || racks.levels() != [Level::One; 2]
+    PlacementWords::of_cluster(racks.cluster()).levels != Levels::None || racks.levels() != [Level::One; 2]
 }
 
 /// The number of partitions that a node leads. Always 0 in systems without leaders.

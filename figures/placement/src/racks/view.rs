@@ -1,7 +1,7 @@
 use super::{
     bar::bar,
     level_text, load_text, loads, racks, replicas, tables,
-    terms::{self, Terms},
+    terms::{self, Levels, PlacementWords, Terms},
     text,
 };
 use crate::{
@@ -31,7 +31,7 @@ pub static VIEW: View = View {
     add_results: |results| results,
     controls,
     bar: |results| bar(results.run.scenario()),
-    headline: |results| Headline { title: text::headline(&results.run), second: text::second(&results.run) },
+    headline: |results| Headline::new(text::headline(&results.run), text::second(&results.run)),
     why: |results| text::reasons(&results.run),
     suggestions: |results| {
         results.run.racks().map_or_else(Vec::new, |racks| suggestions(&results.run, racks))
@@ -58,7 +58,7 @@ fn controls(scenario: &Scenario) -> Vec<ControlGroup> {
         }
         _ => {}
     }
-    let is_kafka = matches!(now.placement(), PlacementKind::Kafka | PlacementKind::Kraft);
+    let is_kafka = PlacementWords::of(now.placement()).levels == Levels::Acks;
     if is_kafka || matches!(scenario.level(), Level::AcksAll { .. }) {
         more.push("isr");
     }
@@ -132,7 +132,7 @@ fn other_placement(run: &Run, racks: &Racks) -> Option<Choice> {
         PlacementKind::Nts | PlacementKind::Nts2 => Choice::new(IGNORE, [Edit::Place(PlacementKind::Walk)]),
         PlacementKind::Spread => Choice::new(IGNORE, [Edit::Place(PlacementKind::Random)]),
         PlacementKind::Walk if is_ring => Choice::new(RESPECT, [Edit::Place(PlacementKind::Nts)]),
-        PlacementKind::Walk | PlacementKind::Random | PlacementKind::Copysets => {
+        placement if !placement.respects_racks() => {
             Choice::new(RESPECT, [Edit::Place(PlacementKind::Spread)])
         }
         _ => Choice::new("Compare with random placement", [Edit::Compare(Some(PlacementKind::Random))]),

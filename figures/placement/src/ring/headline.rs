@@ -4,7 +4,6 @@ use super::{balanced, remainders_text};
 use crate::text::{counted, list, name, several, share};
 use core::cmp::Reverse;
 use quorate_model::{
-    hash::HashFn,
     results::Run,
     scenario::{Cluster, Focus, Keys},
     util::{NodeId, OrderBy, Share},
@@ -235,10 +234,7 @@ pub(super) fn moved_verb(run: &Run) -> &'static str {
 
 /// A node's share of the ring is its share of the data only if the hash function scatters similar keys.
 pub(super) fn share_of(run: &Run) -> &'static str {
-    match run.scenario().now().hash() {
-        HashFn::Fnv1a32 | HashFn::Fnv1a64 | HashFn::JavaString => "of the ring",
-        _ => "of the data",
-    }
+    if run.scenario().now().hash().scatters() { "of the data" } else { "of the ring" }
 }
 
 /// Names the whole for a node's share. The share of the ring is exact, while the keys are only a sample.

@@ -44,7 +44,7 @@ pub static VIEW: View = View {
     },
     headline: |results| {
         let moved_keys = results.keys.as_ref().and_then(|keys| results.run.keys_moved(keys));
-        Headline { title: headline(&results.run), second: second(&results.run, moved_keys) }
+        Headline::new(headline(&results.run), second(&results.run, moved_keys))
     },
     why: |results| why(&results.run).into_iter().collect(),
     suggestions: |results| {

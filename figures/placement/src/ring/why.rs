@@ -2,7 +2,7 @@
 //! change.
 
 use super::{Change, remainders_text};
-use crate::text::{degrees, list, name, several, short_key};
+use crate::text::{degrees, joined, list, name, several, short_key};
 use quorate_model::{
     partition::WalkStep,
     results::{FollowedKey, Run},
@@ -128,13 +128,6 @@ fn copies(run: &Run, followed: &FollowedKey) -> String {
         return format!("The next node {way}, {other}, keeps the other copy. {lack}");
     }
     format!("The next nodes {way}, {}, keep the other copies. {lack}", joined(&others))
-}
-
-fn joined(items: &[String]) -> String {
-    match items {
-        [first @ .., last] if !first.is_empty() => format!("{} and {last}", first.join(", ")),
-        _ => items.concat(),
-    }
 }
 
 /// The tokens that the walk skipped before it reached the next node: " (after 2 more tokens of Node-A)"

@@ -35,9 +35,8 @@ pub static VIEW: View = View {
     },
     bar: |_| ["wars", "rf", "w1", "r1"].map(|key| BarItem::Setting(key.into())).into(),
     headline: |results| {
-        answer(results).unwrap_or_else(|| Headline {
-            title: "How soon do reads see a write?".into(),
-            second: "Simulating reads…".into(),
+        answer(results).unwrap_or_else(|| {
+            Headline::new("How soon do reads see a write?".into(), "Simulating reads…".into())
         })
     },
     why: |_| Vec::new(),
@@ -47,7 +46,7 @@ pub static VIEW: View = View {
             .quorum()
             .map_or_else(|_| Vec::new(), |quorum| text::next(StalenessQuestion::source_of(scenario), quorum))
     },
-    announcement: |results| answer(results).map_or_else(String::new, |answer| answer.title),
+    announcement: |results| answer(results).map_or_else(String::new, |answer| answer.title.to_string()),
     key_figure: |_, _| None,
     sections: |results, _| {
         let trials = results.get::<TrialResults>();
@@ -68,9 +67,11 @@ pub static VIEW: View = View {
 /// The headline. `None` until the trials have run.
 fn answer(results: &Results) -> Option<Headline> {
     let TrialResults { question, findings } = results.get::<TrialResults>()?;
-    Some(quorums::sloppy_headline(results.run.scenario()).unwrap_or_else(|| Headline {
-        title: text::headline(question.settings(), findings),
-        second: text::second(question.settings(), findings),
+    Some(quorums::sloppy_headline(results.run.scenario()).unwrap_or_else(|| {
+        Headline::new(
+            text::headline(question.settings(), findings),
+            text::second(question.settings(), findings),
+        )
     }))
 }
 
@@ -146,8 +147,8 @@ mod tests {
             let run = Run::new(parse(&format!("v=1&s=sloppy&show=stale&trials=1000{rest}")).scenario);
             (VIEW.headline)(&with_trials(Results::for_views(Shared::new(run), [&VIEW]))).title
         };
-        assert!(title("").starts_with("A read can miss"), "{}", title(""));
-        assert!(title("&sloppy=off").starts_with("No stale reads"));
-        assert!(title("&pw=2&pr=2").starts_with("No stale reads"));
+        assert!(title("").to_string().starts_with("A read can miss"), "{}", title(""));
+        assert!(title("&sloppy=off").to_string().starts_with("No stale reads"));
+        assert!(title("&pw=2&pr=2").to_string().starts_with("No stale reads"));
     }
 }

@@ -9,7 +9,7 @@ use crate::{
     Shared,
     picture::Element,
     quorums,
-    text::{in_words_of, words},
+    text::{in_words_of, terms_of, words},
     view::{
         BarItem, ControlGroup, DataTable, Entry, Group, Headline, Model, Obstacle, Results, Section, View,
     },
@@ -17,7 +17,7 @@ use crate::{
 use quorate_model::{
     real_systems::alike,
     results::Run,
-    scenario::{Focus, Pane, Replication, Scenario},
+    scenario::{Family, Focus, Pane, Replication, Scenario},
     trace::mermaid,
 };
 
@@ -45,11 +45,15 @@ pub static VIEW: View = View {
     bar: |_| ["do"].map(|key| BarItem::Setting(key.into())).into(),
     headline: |results| match results.get::<Playback>() {
         Some(playback) => {
-            let Headline { title, second } = text::headline(playback, results.at_ns);
-            let [title, second] = [title, second].map(|text| in_system_terms(playback, &text));
-            Headline { title, second }
+            let headline = text::headline(playback, results.at_ns);
+            let terms = terms_of(words(playback.run().scenario()));
+            Headline {
+                title: headline.title.in_terms(&terms),
+                second: headline.second.in_terms(&terms),
+                ..headline
+            }
         }
-        None => Headline { title: String::new(), second: String::new() },
+        None => Headline::default(),
     },
     why,
     suggestions: |results| {
@@ -59,7 +63,7 @@ pub static VIEW: View = View {
         Some(playback) if results.at_ns < playback.until_ns() => {
             in_system_terms(playback, playback.announcement_at(results.at_ns))
         }
-        _ => (VIEW.headline)(results).title,
+        _ => (VIEW.headline)(results).title.to_string(),
     },
     key_figure: |results, width| {
         let playback = results.get::<Playback>()?;
@@ -100,28 +104,17 @@ fn check(run: &Run) -> Result<(), Obstacle> {
     }
 }
 
-/// The settings for leader-based replication, most important first.
-const WITH_LEADER: &[&str] = &[
-    "ack", "giveup", "each", "drop", "minrep", "lag", "elr", "hide", "reads", "concern", "causal", "detect",
-    "judge", "fence", "elect", "rejoin", "log", "store", "flush", "early", "ship", "beat", "answer", "once",
-    "order", "closed", "pipe", "replace",
-];
-const LEADERLESS: &[&str] = &[
-    "w", "r", "wl", "rl", "conflict", "stamp", "repair", "sloppy", "share", "pw", "pr", "ask", "spec",
-    "coord", "hint", "chint", "grace", "sweep", "gossip", "hangup", "wait", "rwait", "fsync", "sync",
-];
-
 fn controls(scenario: &Scenario) -> Vec<ControlGroup> {
-    let is_leaderless = scenario.experiment().replication() == Replication::Leaderless;
-    let rules = if is_leaderless { LEADERLESS } else { WITH_LEADER };
+    let has_leader = scenario.experiment().traits().has_leader;
+    let rules = if has_leader { Family::Leader } else { Family::Leaderless };
     let mode = |(number, (title, _)): (usize, (String, String))| {
         // If the mode models a real system, show that system's settings instead of the generic ones.
         let has_system = scenario.modes().get(number - 1).is_some_and(|mode| mode.system.is_some());
-        let generic = rules.iter().filter(|_| !has_system).map(|key| format!("{key}{number}"));
+        let generic = rules.controls().filter(|_| !has_system).map(|key| format!("{key}{number}"));
         ControlGroup { title, keys: [format!("sys{number}")].into_iter().chain(generic).collect() }
     };
     let has_in_sync = scenario.modes().iter().any(|mode| mode.leader.in_sync_lag_ns().is_some());
-    let replication: &[&str] = if has_in_sync && !is_leaderless {
+    let replication: &[&str] = if has_in_sync && has_leader {
         &["repl", "modes", "model", "isr"]
     } else {
         &["repl", "modes", "model"]

@@ -1,31 +1,11 @@
 //! Each database's names for its parts. Operators know their own system's words, so the page uses them.
 
 use crate::text::{
+    Noun,
     amount::{decimal_size, short},
     counted,
 };
 use quorate_cluster::own_cluster::{Cluster, Database, Dataset, Partition};
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Noun {
-    pub one: &'static str,
-    pub many: &'static str,
-}
-
-impl Noun {
-    pub const fn new(one: &'static str, many: &'static str) -> Self {
-        Noun { one, many }
-    }
-
-    /// "1 broker", "1,000 brokers".
-    pub fn count(self, count: usize) -> String {
-        format!("{} {}", counted(count as u64), self.form(count))
-    }
-
-    pub const fn form(self, count: usize) -> &'static str {
-        if count == 1 { self.one } else { self.many }
-    }
-}
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Words {

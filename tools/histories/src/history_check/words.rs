@@ -1,7 +1,7 @@
 //! Headlines, times and other short texts about a checked history.
 
 use super::source::Checked;
-use crate::text::{counted, decimal, joined, several};
+use crate::text::{counted, duration, joined, several};
 use quorate_model::trace::{Outcome, TextAt};
 use quorate_recorded::recorded::{Finding, Operation, Recording, Rule, Stamp, Verdict};
 
@@ -125,15 +125,10 @@ pub(super) const fn position(recording: &Recording, stamp: Stamp) -> u64 {
 /// The label of a position on the time axis.
 pub(super) fn position_text(recording: &Recording, position: u64) -> String {
     if recording.is_timed {
-        return milliseconds(position);
+        return duration::exact_ms(position);
     }
     let mut stamps = recording.operations.iter().flat_map(|it| [Some(it.start), it.end]).flatten();
     stamps.find(|stamp| stamp.rank == position).map(|stamp| lines(&[stamp.line])).unwrap_or_default()
-}
-
-fn milliseconds(ns: u64) -> String {
-    let fraction = decimal(ns % 1_000_000, 6);
-    format!("{}{}\u{202f}ms", counted(ns / 1_000_000), fraction.trim_start_matches('0'))
 }
 
 /// "line 4", or "lines 4 and 9".
@@ -148,10 +143,10 @@ pub(super) fn lines_of(operation: &Operation) -> String {
 
 /// Says when an operation ran, and which lines of the input record it.
 pub(super) fn when(recording: &Recording, operation: &Operation) -> String {
-    let start = milliseconds(operation.start.time_ns);
+    let start = duration::exact_ms(operation.start.time_ns);
     let time = match operation.end.filter(|_| operation.outcome != Outcome::Unknown) {
         Some(_) if !recording.is_timed => "See".into(),
-        Some(end) => format!("From {start} to {}, in", milliseconds(end.time_ns)),
+        Some(end) => format!("From {start} to {}, in", duration::exact_ms(end.time_ns)),
         None if recording.is_timed => format!("It may take effect at any time after {start}. See"),
         None => "It may take effect at any later time. See".into(),
     };

@@ -1,7 +1,7 @@
 //! Builds a command that checks our answer against the real system.
 
 use super::question::Question;
-use quorate_keys::key_lookup::{Column, Encoding, KeyType, Request, hex};
+use quorate_keys::key_lookup::{Column, Encoding, KeyType, Product, Request, hex};
 use std::fmt::Write;
 
 pub(super) struct Check {
@@ -13,16 +13,17 @@ pub(super) struct Check {
 pub(super) fn check(question: &Question, request: &Request) -> Check {
     let key = Literals { columns: question.columns.iter().zip(&request.keys[0]).collect() };
     let value = |id| request.value(id).unwrap_or_default();
-    let (command, note) = match question.system.id {
-        "redis" => (
+    let with_header = || format!("curl -H {} localhost", shell(&[b"X-Key: ", key.header()].concat()));
+    let (command, note) = match question.system.product {
+        Product::Redis => (
             format!("redis-cli CLUSTER KEYSLOT {}", key.shell()),
             "`CLUSTER SHARDS` shows who has that slot today.",
         ),
-        "cassandra" | "scylladb" => (
+        Product::Cassandra | Product::ScyllaDb => (
             format!("nodetool getendpoints my_keyspace my_table -- {}", key.nodetool()),
             "It takes a key, and lists its replicas. In CQL, `SELECT token(id)` shows the tokens of stored rows.",
         ),
-        "kafka" => (
+        Product::Kafka => (
             format!(
                 "Utils.toPositive(Utils.murmur2(HexFormat.of().parseHex(\"{}\"))) % {}",
                 hex(key.bytes()),
@@ -30,7 +31,7 @@ pub(super) fn check(question: &Question, request: &Request) -> Check {
             ),
             "This is Java, with `org.apache.kafka.common.utils.Utils`. `kafka-topics --describe` shows the partition’s leader.",
         ),
-        "librdkafka" => (
+        Product::Librdkafka => (
             format!(
                 "echo test | kcat -P -vvv -b localhost -t scratch -X topic.partitioner={} -k {}",
                 value("partitioner"),
@@ -38,15 +39,15 @@ pub(super) fn check(question: &Question, request: &Request) -> Check {
             ),
             "This writes a message, so use a scratch topic with the same number of partitions. A shell can’t pass a key with a zero byte.",
         ),
-        "elasticsearch" => (
+        Product::Elasticsearch => (
             format!("GET /my-index/_search_shards?routing={}", key.url()),
             "It lists the shards for this routing value, and their nodes. It reads a comma as the start of another value.",
         ),
-        "mongodb" => (
+        Product::MongoDb => (
             format!("convertShardKeyToHashed({})", key.bson()),
             "Run it in `mongosh`. `sh.status()` shows today’s chunks.",
         ),
-        "riak" => (
+        Product::Riak => (
             format!(
                 "curl localhost:8098/types/{}/buckets/{}/keys/{}/preflist",
                 url(if value("bucketType").is_empty() { "default" } else { value("bucketType") }.as_bytes()),
@@ -55,15 +56,15 @@ pub(super) fn check(question: &Question, request: &Request) -> Check {
             ),
             "It lists the partitions and today’s nodes.",
         ),
-        "couchbase" => (
+        Product::Couchbase => (
             format!("cbc hash -U couchbase://localhost/my_bucket {}", key.shell()),
             "It prints the vBucket and its nodes.",
         ),
-        "vitess" => (
+        Product::Vitess => (
             format!("SELECT hex_keyspace_id, shard FROM my_vindex WHERE id = {};", key.mysql()),
             "Use the name that the vindex has in your VSchema.",
         ),
-        "postgresql" => (
+        Product::PostgreSql => (
             format!(
                 "SELECT r FROM generate_series(0, {0} - 1) r\nWHERE satisfies_hash_partition('my_table'::regclass, {0}, r, {1});",
                 value("partitions"),
@@ -71,39 +72,36 @@ pub(super) fn check(question: &Question, request: &Request) -> Check {
             ),
             "The table must be partitioned by hash, on columns of these types.",
         ),
-        "citus" => (
+        Product::Citus => (
             format!("SELECT get_shard_id_for_distribution_column('my_table', {});", key.postgresql()),
             "Subtract the table’s lowest shard id to get our number.",
         ),
-        "mysql-key" | "mysql-hash" => (
+        Product::MySqlKey | Product::MySqlHash => (
             format!("EXPLAIN PARTITIONS SELECT * FROM my_table WHERE {};", key.mysql_condition()),
             "Look at the column `partitions`. In MySQL 8, leave out the word `PARTITIONS`.",
         ),
-        "ketama" => (
+        Product::Ketama => (
             format!("print_r($memcached->getServerByKey(hex2bin('{}')));", hex(key.bytes())),
             "This is PHP, with your servers added. `OPT_LIBKETAMA_COMPATIBLE` turns on the weighted distribution.",
         ),
-        "uhashring" => (
+        Product::Uhashring => (
             format!("HashRing(nodes, hash_fn=\"ketama\").get_node({})", string(key.text())),
             "This is Python, with your list of nodes.",
         ),
-        "pymemcache" => (
+        Product::Pymemcache => (
             format!("RendezvousHash(nodes).get_node({})", string(key.text())),
             "This is Python, with your list of nodes.",
         ),
-        "pinterest" => {
+        Product::Pinterest => {
             (format!("echo $(( {} >> 46 ))", key.columns[0].1.integer()), "Any shell can find the shard.")
         }
-        id => (
-            format!("curl -H {} localhost", shell(&[b"X-Key: ", key.header()].concat())),
-            if id == "nginx" && value("consistent") == "true" {
-                "Use `hash $http_x_key consistent`, and log `$upstream_addr`."
-            } else if id == "nginx" {
-                "Use `hash $http_x_key`, and log `$upstream_addr`."
-            } else {
-                "Hash the header `x-key`, and log `%UPSTREAM_HOST%`."
-            },
-        ),
+        Product::Nginx if value("consistent") == "true" => {
+            (with_header(), "Use `hash $http_x_key consistent`, and log `$upstream_addr`.")
+        }
+        Product::Nginx => (with_header(), "Use `hash $http_x_key`, and log `$upstream_addr`."),
+        Product::EnvoyRing | Product::EnvoyMaglev => {
+            (with_header(), "Hash the header `x-key`, and log `%UPSTREAM_HOST%`.")
+        }
     };
     Check { command, note }
 }

@@ -1,7 +1,7 @@
 //! Everything that the reader entered, as text. If it is invalid, the page says why.
 
 use quorate_keys::key_lookup::{
-    Field, KeyType, Node, NodeUse, Refusal, Request, SYSTEMS, Setting, SettingKind, System, find,
+    Field, KeyType, Node, NodeUse, Product, Refusal, Request, SYSTEMS, Setting, SettingKind, System, find,
 };
 use quorate_model::util::counted;
 
@@ -28,16 +28,12 @@ pub(super) struct Question {
 
 impl Question {
     pub(super) fn example(system: &'static System) -> Self {
-        let key = match system.id {
-            "pinterest" => EXAMPLE_PIN,
-            "mysql-hash" => "42",
-            _ => "user:42",
-        };
+        let (key, nodes) = example_input(system);
         Question {
             system,
             columns: vec![(system.key_types[0], key.into())],
             settings: system.settings.iter().map(|setting| example_value(system, setting).into()).collect(),
-            nodes: example_nodes(system),
+            nodes,
             pin: EXAMPLE_PIN.into(),
         }
     }
@@ -204,16 +200,32 @@ fn example_value(system: &System, setting: &Setting) -> &'static str {
     }
 }
 
-fn example_nodes(system: &System) -> String {
+/// The key and the nodes of the example. Links omit these too.
+fn example_input(system: &System) -> (&'static str, String) {
+    const KEY: &str = "user:42";
     let list = |count, name: &dyn Fn(i64) -> String| (1..=count).map(name).collect::<Vec<_>>().join(", ");
-    match (system.id, system.nodes) {
-        (_, NodeUse::Nothing) => String::new(),
-        (_, NodeUse::Tokens) => list(4, &|n| format!("node{n} {}", (2 * n - 5) << 61)),
-        ("redis", _) => list(3, &|n| format!("node {n}")),
-        ("riak", _) => list(5, &|n| format!("riak@n{n}")),
-        ("citus", _) => list(4, &|n| format!("worker{n}")),
-        ("pinterest", _) => list(8, &|n| format!("MySQL00{n}A")),
-        ("ketama" | "uhashring" | "pymemcache", _) => list(4, &|n| format!("10.0.0.{n}:11211")),
-        _ => list(4, &|n| format!("10.0.0.{n}:8080")),
-    }
+    let servers = |port: u16| list(4, &|n| format!("10.0.0.{n}:{port}"));
+    let (key, nodes) = match system.product {
+        Product::Cassandra | Product::ScyllaDb => {
+            (KEY, list(4, &|n| format!("node{n} {}", (2 * n - 5) << 61)))
+        }
+        Product::Redis => (KEY, list(3, &|n| format!("node {n}"))),
+        Product::Riak => (KEY, list(5, &|n| format!("riak@n{n}"))),
+        Product::Citus => (KEY, list(4, &|n| format!("worker{n}"))),
+        Product::Pinterest => (EXAMPLE_PIN, list(8, &|n| format!("MySQL00{n}A"))),
+        Product::Ketama | Product::Uhashring | Product::Pymemcache => (KEY, servers(11211)),
+        Product::MySqlHash => ("42", servers(8080)),
+        Product::Couchbase
+        | Product::Elasticsearch
+        | Product::EnvoyMaglev
+        | Product::EnvoyRing
+        | Product::Kafka
+        | Product::Librdkafka
+        | Product::MongoDb
+        | Product::MySqlKey
+        | Product::Nginx
+        | Product::PostgreSql
+        | Product::Vitess => (KEY, servers(8080)),
+    };
+    (key, if system.nodes == NodeUse::Nothing { String::new() } else { nodes })
 }

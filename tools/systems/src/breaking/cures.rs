@@ -8,7 +8,7 @@ use super::{
     headline::has_failures,
     replay::Replay,
     study::{Cure, Study},
-    words::{self, failures},
+    words::{self, failures, more_failures},
 };
 use crate::{
     picture::Element,
@@ -233,7 +233,7 @@ pub(super) fn others(cure: &Cure, is_busy: bool) -> (&'static str, String) {
     match tally.violated {
         // The search stops at the fewest failures that break the guarantee, so its tally doesn't cover all stories.
         1.. if has_failures(&question.base) => {
-            let more = failures(fewest_failures(report)).replace(' ', " more ");
+            let more = more_failures(fewest_failures(report));
             ("bad", format!("✗ still fails in your scenario, with {more}"))
         }
         1.. => ("bad", format!("✗ still fails with {}", failures(fewest_failures(report)))),

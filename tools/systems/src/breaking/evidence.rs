@@ -6,7 +6,6 @@ use crate::{
     timeline::text,
 };
 use quorate_model::{
-    scenario::Replication,
     trace::{Actor, ActorAt, Event, EventKind, Keeps, OpAt, Topic, Trace},
     util::distinct,
 };
@@ -33,8 +32,8 @@ impl<'a> Evidence<'a> {
     /// A client at the start of a sentence: "The client", "Client c2", "Ann".
     pub(super) fn subject(&self, client: ActorAt) -> String {
         match self.name(client) {
-            name if name == "client" => "The client".into(),
-            name if name == self.trace.actor(client).to_string() => format!("Client {name}"),
+            _ if text::is_the_client(self.trace, client) => "The client".into(),
+            name if self.trace.names.get(self.trace.actor(client)).is_none() => format!("Client {name}"),
             name => name,
         }
     }
@@ -77,7 +76,7 @@ impl<'a> Evidence<'a> {
                 _ => {}
             }
         }
-        (self.replay.scenario.experiment().replication() != Replication::Raft).then(|| distinct(nodes))
+        (!self.replay.scenario.experiment().traits().has_elections).then(|| distinct(nodes))
     }
 
     /// Says which nodes have stored a write before the event with this index.

@@ -4,7 +4,7 @@
 use super::replay::Replay;
 use quorate_model::{
     consistency::Guarantee,
-    scenario::{Edit, Replication, Scenario, ScriptLine, Verb},
+    scenario::{Edit, Scenario, ScriptLine, Verb},
     search::{Property, Question},
     trace::{Actor, Event, EventKind},
     util::Unit,
@@ -35,7 +35,7 @@ fn lasting(base: &Scenario, until_ns: u64) -> Option<Scenario> {
 
 /// The time at which a new leader takes over if the first one crashes at `crash_ns`. Applies only if a monitor handles failover.
 fn failover_ns(question: &Question, base: &Scenario, crash_ns: u64) -> Option<u64> {
-    if base.experiment().replication() != Replication::Leader {
+    if !base.experiment().traits().has_failover {
         return None;
     }
     let takeover = |scenario: &Scenario, from_ns| {
@@ -60,7 +60,7 @@ pub(super) fn lacks_failover(question: &Question) -> bool {
             && question.judge(base).is_ok_and(|(trace, ..)| !trace.events.iter().any(is_later))
     };
     matches!(property, Property::Guarantee(Guarantee::AcknowledgedKept | Guarantee::OneWriter))
-        && base.experiment().replication() == Replication::Leader
+        && base.experiment().traits().has_failover
         && [bounds.from_ns, bounds.from_ns.midpoint(bounds.to_ns)]
             .into_iter()
             .all(|crash_ns| failover_ns(question, base, crash_ns).is_none_or(is_too_late))

@@ -10,7 +10,7 @@ use crate::{
     text::{several, span},
     tool::tags::{fold, tag},
 };
-use quorate_model::{protocol::leader_follower::Judge, scenario::Replication};
+use quorate_model::protocol::leader_follower::Judge;
 
 pub(super) const EXAMPLES: [(&str, &str); 5] = [
     ("#guarantee=acknowledged-kept&cluster=async", "A failover loses a write"),
@@ -32,7 +32,7 @@ pub(super) fn folds(study: &Study) -> Element {
     let history = paragraph("Do you have a recording of a real database, from Jepsen or as CSV? ")
         .child(link("../history/", "Check which guarantees it kept"));
     let experiment = study.question.base.experiment();
-    let asks_followers = experiment.replication() == Replication::Leader
+    let asks_followers = experiment.traits().has_failover
         && experiment.modes().first().is_some_and(|mode| mode.leader.judge == Judge::Followers);
     tag("div", "wrap folds")
         .child(searched(study))

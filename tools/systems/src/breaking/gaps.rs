@@ -60,32 +60,39 @@ pub(super) fn worth(remedy: &Remedy) -> Worth {
     let Question { base, property, bounds, .. } = &remedy.question;
     let Some(mode) = base.modes().first() else { return Worth::Luck };
     let conflict = mode.quorum.conflict;
-    let is_cure = match (*property, base.experiment().replication()) {
+    let is_cure = match (base.experiment().replication(), *property) {
         // A client's clock can be as wrong as a node's.
         _ if remedy.changes.iter().any(|change| change.key == "stamp") => false,
         // A coordinator has one counter for all its clients, so one client's write can replace another's (Preguiça et al.,
         // Dotted Version Vectors, 2010).
-        (_, Replication::Leaderless) if conflict == Conflict::Vectors => false,
+        (Replication::Leaderless, _) if conflict == Conflict::Vectors => false,
         // A single copy never returns two values at once.
-        (Property::Guarantee(Linearizable), Replication::Leaderless) if conflict != Conflict::Lww => false,
-        (Property::Guarantee(AcknowledgedKept), Replication::Leader) => {
+        (Replication::Leaderless, Property::Guarantee(Linearizable)) if conflict != Conflict::Lww => false,
+        (Replication::Leader, Property::Guarantee(AcknowledgedKept)) => {
             return against_lost_writes(&mode.leader, base.now().replicas());
         }
         // Whatever the clock, one of two concurrent writes loses.
-        (Property::Guarantee(AcknowledgedKept), Replication::Multi) => conflict != Conflict::Lww,
+        (Replication::Multi, Property::Guarantee(AcknowledgedKept)) => conflict != Conflict::Lww,
         // Without timestamps, a write can lose to the very write that it was meant to replace.
-        (Property::Guarantee(CausalOrder), Replication::Multi) if conflict == Conflict::Lww => {
+        (Replication::Multi, Property::Guarantee(CausalOrder)) if conflict == Conflict::Lww => {
             !matches!(mode.multi.clock, Clock::None | Clock::Wall | Clock::Seconds)
                 || mode.multi.overwrite == Overwrite::Always
         }
-        (Property::Guarantee(OneWriter), Replication::Leader) => stops_old_leader(&mode.leader),
+        (Replication::Leader, Property::Guarantee(OneWriter)) => stops_old_leader(&mode.leader),
         (
-            Property::Guarantee(guarantee @ (Linearizable | FreshReads | MonotonicReads | ReadYourWrites)),
             _,
+            Property::Guarantee(guarantee @ (Linearizable | FreshReads | MonotonicReads | ReadYourWrites)),
         ) => protects_reads(base, guarantee),
         // Without PreVote, a node that was cut off comes back with a higher term (Ongaro's thesis, §9.6).
-        (Property::StableLeader, Replication::Raft) => base.raft().rules.pre_vote != PreVote::Off,
-        _ => true,
+        (Replication::Raft, Property::StableLeader) => base.raft().rules.pre_vote != PreVote::Off,
+        (
+            Replication::Single
+            | Replication::Leader
+            | Replication::Leaderless
+            | Replication::Multi
+            | Replication::Raft,
+            _,
+        ) => true,
     };
     let trusts_wrong_clock = conditions(remedy).contains(&Condition::ExactClocks)
         && bounds.kinds.contains(&FailureKind::ClockSkew);
@@ -121,7 +128,14 @@ pub(super) fn conditions(remedy: &Remedy) -> Vec<Condition> {
         (Property::StableLeader, Replication::Raft) => {
             vec![(!base.raft().rules.checks_quorum, Condition::LoyalFollowers)]
         }
-        _ => Vec::new(),
+        (
+            _,
+            Replication::Single
+            | Replication::Leader
+            | Replication::Leaderless
+            | Replication::Multi
+            | Replication::Raft,
+        ) => Vec::new(),
     };
     candidates.into_iter().filter_map(|(applies, condition)| applies.then_some(condition)).collect()
 }

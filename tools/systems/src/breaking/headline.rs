@@ -4,7 +4,7 @@
 use super::{
     replay::Replay,
     study::Study,
-    words::{self, failures, stories},
+    words::{self, failures, more_failures, stories},
 };
 use crate::{
     text::{capital, counted, span},
@@ -13,7 +13,7 @@ use crate::{
 };
 use quorate_model::{
     consistency::{Finding, Guarantee, Untested},
-    scenario::{Replication, Scenario},
+    scenario::Scenario,
     search::{Failure, Phase, Question, Report, Story},
     storage::conflict::Conflict,
 };
@@ -35,7 +35,7 @@ pub(super) fn of(study: &Study, shown: Option<&Replay>) -> Headline {
         }
         _ => nothing_found(study, &report),
     };
-    Headline { title, second }
+    Headline::new(title, second)
 }
 
 fn searching(study: &Study, report: &Report) -> (String, String) {
@@ -93,7 +93,7 @@ fn found(study: &Study, report: &Report, story: &Story, replay: &Replay) -> (Str
         }
         (_, 0) if has_own => "This scenario already breaks it".into(),
         (_, 0) => "This breaks without a failure".into(),
-        _ if has_own => format!("{} {}", capital(&failures(count).replace(' ', " more ")), words.harm),
+        _ if has_own => format!("{} {}", capital(&more_failures(count)), words.harm),
         _ => format!("{} {}", capital(&failures(count)), words.harm),
     };
     let shorter = &report.levels[..count.min(report.levels.len())];
@@ -209,7 +209,7 @@ fn untested_crashes(study: &Study, report: &Report) -> Option<String> {
 /// True if a write can lose to a concurrent one without counting as lost.
 fn overwrites_freely(Question { base, property, .. }: &Question) -> bool {
     *property == Guarantee::AcknowledgedKept.into()
-        && base.experiment().replication() == Replication::Leaderless
+        && !base.experiment().traits().has_leader
         && base.modes().first().is_some_and(|mode| mode.quorum.conflict == Conflict::Lww)
 }
 
@@ -227,7 +227,7 @@ fn stranded(study: &Study, report: &Report) -> (String, String) {
     let count = report.levels.iter().take_while(|level| level.tally.undecided == 0).count();
     let cause = match count {
         0 => "This scenario".into(),
-        _ if has_failures(&study.question.base) => failures(count).replace(' ', " more "),
+        _ if has_failures(&study.question.base) => failures(count),
         _ => failures(count),
     };
     let tally = report.tally();

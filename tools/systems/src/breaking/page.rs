@@ -17,7 +17,7 @@ use crate::{
     },
 };
 use quorate_model::{
-    scenario::{Replication, Scenario, parse},
+    scenario::{Scenario, parse},
     search::{Example, FaultProperty, Property},
 };
 
@@ -132,7 +132,7 @@ impl Tool for Page {
 }
 
 fn is_payment_or_move(scenario: &Scenario) -> bool {
-    scenario.experiment().replication() == Replication::Single && !FaultProperty::of(scenario).is_empty()
+    !scenario.experiment().traits().is_simulated() && !FaultProperty::of(scenario).is_empty()
 }
 
 fn parse_cell(text: &str) -> Option<[usize; 2]> {

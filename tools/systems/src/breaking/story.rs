@@ -9,7 +9,7 @@ use crate::{
 };
 use quorate_model::{
     consistency::Finding,
-    scenario::{Replication, ScriptLine, Verb},
+    scenario::{ScriptLine, Verb},
     sim::Peer,
     trace::{Actor, ActorAt, Event, EventKind, MessageAt, OpAt, Outcome},
     util::OrderBy,
@@ -110,10 +110,13 @@ impl Teller<'_> {
                     if let Verb::Lose(..) | Verb::Delay(..) = line.verb {
                         return self.message_fault(line);
                     }
-                    let fault = words::fault(replay.scenario.now(), &self.without_idle_monitor(&line.verb));
-                    // If there is only one client, the diagram doesn't show its number.
-                    let is_single = replay.scenario.experiment().clients() == 1;
-                    if is_single { fault.replace(" c1 on ", " the client on ") } else { fault }
+                    match self.without_idle_monitor(&line.verb) {
+                        // If there is only one client, the diagram doesn't show its number.
+                        Verb::Split(groups) if replay.scenario.experiment().clients() == 1 => {
+                            words::split(replay.scenario.now(), &groups, Some("the client"))
+                        }
+                        verb => words::fault(replay.scenario.now(), &verb),
+                    }
                 }
                 EventKind::Killed
                 | EventKind::Crashed
@@ -136,7 +139,7 @@ impl Teller<'_> {
     fn without_idle_monitor(&self, verb: &Verb) -> Verb {
         let mut verb = verb.clone();
         if let Verb::Split(groups) = &mut verb
-            && self.evidence.replay.scenario.experiment().replication() == Replication::Raft
+            && self.evidence.replay.scenario.experiment().traits().has_elections
         {
             for group in groups.iter_mut().filter(|group| group.len() > 1) {
                 group.retain(|peer| *peer != Peer::Monitor);

@@ -5,7 +5,7 @@ use crate::{
 };
 use quorate_model::{
     consistency::Guarantee,
-    scenario::{Control, Setting, parse},
+    scenario::{Control, Rule, Setting, parse},
     search::{Bounds, Level, Question, Report, Tally},
 };
 
@@ -24,7 +24,7 @@ fn html(page: &Page) -> String {
 }
 
 fn headline(page: &Page) -> String {
-    super::headline::of(&page.study, page.shown()).title
+    super::headline::of(&page.study, page.shown()).title.to_string()
 }
 
 fn story(params: &str, guarantee: Guarantee) -> Vec<String> {
@@ -308,9 +308,11 @@ fn the_settings_say_which_story_they_are_about() {
 
 #[test]
 fn every_value_of_a_setting_is_named_in_everyday_words() {
-    for (key, ..) in advice::ACTIONS {
-        let Some(Control::List(choices)) = Setting::find(key).map(|(setting, _)| setting.control()) else {
-            panic!("{key} has no list of values");
+    for Rule { key, .. } in Rule::ALL.iter().filter(|rule| !rule.remedy.is_empty()) {
+        let choices = match Setting::find(key).map(|(setting, _)| setting.control()) {
+            Some(Control::List(choices)) => choices,
+            Some(Control::Replicas) => &[("1", ""), ("3", "")],
+            _ => panic!("{key} has no list of values"),
         };
         for (value, _) in choices {
             assert!(advice::action(key, value).is_some(), "{key}={value}");

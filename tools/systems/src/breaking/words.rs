@@ -1,13 +1,14 @@
 //! The wording for guarantees and failures.
 
 use crate::{
-    text::{capital, counted, decimal},
+    text::{counted, decimal, joined, list, opening},
     timeline::text,
 };
 use quorate_model::{
     consistency::Guarantee,
-    scenario::{Cluster, Mode, Replication, Scenario, Verb},
+    scenario::{Cluster, Mode, Scenario, Verb},
     search::{Bounds, FailureKind, Precondition, Property, Question},
+    sim::{Ends, Peer},
 };
 
 pub(super) struct Words {
@@ -52,10 +53,19 @@ pub(super) fn of(property: Property) -> Words {
 
 /// "no failure", "one failure", "two failures"
 pub(super) fn failures(count: usize) -> String {
+    counted_failures(count, "")
+}
+
+/// "one more failure", "two more failures".
+pub(super) fn more_failures(count: usize) -> String {
+    counted_failures(count, "more ")
+}
+
+fn counted_failures(count: usize, more: &str) -> String {
     let number = ["no", "one", "two", "three", "four"]
         .get(count)
         .map_or_else(|| count.to_string(), |word| (*word).into());
-    format!("{number} {}", if count < 2 { "failure" } else { "failures" })
+    format!("{number} {more}{}", if count < 2 { "failure" } else { "failures" })
 }
 
 /// Why the runs of a search may not test its property: "no write succeeded".
@@ -93,17 +103,13 @@ pub(super) const fn too_little(property: Property) -> &'static str {
 /// True if "not decided" means that an acknowledged write is only on nodes that are down. With several leaders, it can also mean
 /// that a write is still on its way.
 pub(super) fn strands_writes(property: Property, scenario: &Scenario) -> bool {
-    property == Guarantee::AcknowledgedKept.into()
-        && scenario.experiment().replication() != Replication::Multi
+    property == Guarantee::AcknowledgedKept.into() && !scenario.experiment().traits().has_leader_per_dc
 }
 
 /// Names the kinds of failure that the bounds allow: "crashes and broken links".
 pub(super) fn kinds(bounds: &Bounds) -> String {
     let labels: Vec<&str> = bounds.kinds.iter().map(|kind| kind.label()).collect();
-    match labels.as_slice() {
-        [first @ .., last] if !first.is_empty() => format!("{} and {last}", first.join(", ")),
-        _ => labels.concat(),
-    }
+    joined(&labels)
 }
 
 pub(super) fn stories(count: u64) -> String {
@@ -112,11 +118,7 @@ pub(super) fn stories(count: u64) -> String {
 
 /// Starts a phrase with a capital letter, unless it starts with a name.
 pub(super) fn sentence_case(phrase: &str) -> String {
-    if ["the ", "messages ", "all "].iter().any(|word| phrase.starts_with(word)) {
-        capital(phrase)
-    } else {
-        phrase.into()
-    }
+    opening(phrase, &["the", "messages", "all"])
 }
 
 /// A failure as a sentence, without the full stop.
@@ -126,10 +128,7 @@ pub(super) fn fault(cluster: &Cluster, verb: &Verb) -> String {
         Verb::Cut(one, other, false) if one.len() == 1 && other.len() == 1 => {
             format!("The link between {} and {} breaks", ends(one), ends(other))
         }
-        Verb::Split(groups) => match &groups.iter().map(ends).collect::<Vec<_>>()[..] {
-            [one, other] => format!("The network splits, with {one} on one side and {other} on the other"),
-            groups => format!("The network splits into {}", groups.join("; ")),
-        },
+        Verb::Split(groups) => split(cluster, groups, None),
         _ => sentence_case(&text::verb(cluster, verb)),
     }
 }
@@ -148,4 +147,19 @@ pub(super) fn with_articles(sentence: &str) -> String {
         _ => String::from(word),
     };
     sentence.split(' ').enumerate().map(word).collect::<Vec<_>>().join(" ")
+}
+
+/// A network split as a sentence. A client without a name of its own is called `client`, or else by its number.
+pub(super) fn split(cluster: &Cluster, groups: &[Ends], client: Option<&str>) -> String {
+    let name = |peer: &Peer| match (*peer, client) {
+        (Peer::Client(id), Some(client)) if cluster.client_names().all(|(named, _)| named != id) => {
+            client.into()
+        }
+        _ => text::ends(cluster, &vec![*peer]),
+    };
+    let side = |group: &Ends| list(&group.iter().map(name).collect::<Vec<_>>());
+    match &groups.iter().map(side).collect::<Vec<_>>()[..] {
+        [one, other] => format!("The network splits, with {one} on one side and {other} on the other"),
+        groups => format!("The network splits into {}", groups.join("; ")),
+    }
 }

@@ -1,8 +1,5 @@
-use super::{
-    noun,
-    number::{duration, frequency, rounded},
-};
-use crate::text::counted;
+use super::{noun, number::frequency};
+use crate::text::{approximate, counted, duration};
 use quorate_model::{
     forecast::{Assumption, Source},
     real_systems::Words,
@@ -44,10 +41,10 @@ fn sentence(scenario: &Scenario, words: Words, assumption: Assumption) -> String
                 Source::Load => ", which is what the clients of this run send",
                 Source::Guess => ", because you have not entered how many you have",
             };
-            format!("There are {} writes per second{why}.", rounded(writes))
+            format!("There are {} writes per second{why}.", approximate(writes))
         }
         Assumption::Fails(domain, rate) => {
-            let repair = duration(rate.repair_ns as f64).unwrap_or_default();
+            let repair = duration::spoken(rate.repair_ns as f64).unwrap_or_default();
             format!("Each {} fails {}, for {repair}.", noun(domain), frequency(rate.per_year()))
         }
         Assumption::NeverFails(domain) => {

@@ -12,10 +12,10 @@ mod tests;
 pub use assumptions::AssumptionText;
 
 use crate::{
-    text::{capital, lower},
+    text::{capital, duration, lower},
     view::{DataTable, Headline},
 };
-use number::{duration, frequency, writes};
+use number::{frequency, writes};
 use quorate_model::{
     forecast::{Failure, Forecast, Row},
     real_systems::Words,
@@ -52,7 +52,7 @@ pub fn texts(scenario: &Scenario, mode: usize, forecast: &Result<Forecast, Strin
     };
     let run = |row: &Row| Some((capital(&event(row.failure, words)), row.example.as_ref()?.address()));
     ForecastTexts {
-        headline: Headline { title: title(forecast), second: worst(forecast, words) },
+        headline: Headline::new(title(forecast), worst(forecast, words)),
         table: Some(table::table(forecast, words)),
         assumptions: assumptions::texts(scenario, words, &forecast.assumptions),
         runs: forecast.rows.iter().filter_map(run).collect(),
@@ -60,7 +60,7 @@ pub fn texts(scenario: &Scenario, mode: usize, forecast: &Result<Forecast, Strin
 }
 
 fn without_numbers(title: &str, second: &str) -> ForecastTexts {
-    let headline = Headline { title: title.into(), second: second.into() };
+    let headline = Headline::new(title.into(), second.into());
     ForecastTexts { headline, table: None, assumptions: Vec::new(), runs: Vec::new() }
 }
 
@@ -70,7 +70,7 @@ fn title(forecast: &Forecast) -> String {
         |is_open: bool, amount: String| if is_open { format!("at least {amount}") } else { amount };
     let lost =
         writes(forecast.lost_per_year().mean).map(|lost| at_least(usual().any(|row| row.loses_oldest), lost));
-    let outage = duration(forecast.minutes_per_year().mean * 60e9)
+    let outage = duration::spoken(forecast.minutes_per_year().mean * 60e9)
         .map(|time| at_least(usual().any(|row| row.is_always_stuck), time));
     match (lost, outage) {
         (Some(lost), Some(outage)) => format!("Expect to lose {lost} a year, and {outage} without writes"),
@@ -108,7 +108,7 @@ fn effects(row: &Row, words: Words) -> String {
         "1 write" => "about 1 write is lost".into(),
         _ => format!("about {lost} are lost"),
     });
-    let outage = duration(row.outage_ns.mean).map(|outage| {
+    let outage = duration::spoken(row.outage_ns.mean).map(|outage| {
         let time =
             if row.is_always_stuck { "until someone steps in".into() } else { format!("for {outage}") };
         format!("nobody can write {time}")

@@ -1,6 +1,6 @@
 //! Numbers as people say them: "9 writes", "42 minutes", "once in 5 years".
 
-use crate::text::{counted, decimal, tenths};
+use crate::text::approximate;
 
 /// Anything rarer than once in this many years counts as "practically none".
 const YEARS: f64 = 100.0;
@@ -10,39 +10,9 @@ pub(crate) fn writes(count: f64) -> Option<String> {
     if count < 1.0 / YEARS {
         return None;
     }
-    let number = rounded(count);
+    let number = approximate(count);
     let noun = if number == "1" { "write" } else { "writes" };
     Some(format!("{number} {noun}"))
-}
-
-/// Rounds to a whole number at 10 and above, to one decimal between 1 and 10, and to one significant digit below 1.
-pub(crate) fn rounded(number: f64) -> String {
-    let whole = |number: f64| counted(libm::round(number) as u64);
-    if number >= 9.95 {
-        whole(number)
-    } else if number >= 0.095 {
-        tenths(number).trim_end_matches(".0").to_owned()
-    } else if number >= 0.000_95 {
-        let (places, scale) = if number >= 0.0095 { (2, 1e2) } else { (3, 1e3) };
-        decimal(libm::round(number * scale) as u64, places)
-    } else {
-        "0".into()
-    }
-}
-
-/// Formats a duration in words. `None` if it is less than a second.
-pub(crate) fn duration(ns: f64) -> Option<String> {
-    let seconds = ns / 1e9;
-    let (number, unit) = match seconds {
-        ..0.95 => return None,
-        ..59.5 => (seconds, "second"),
-        ..3_570.0 => (seconds / 60.0, "minute"),
-        ..86_000.0 => (seconds / 3_600.0, "hour"),
-        _ => (seconds / 86_400.0, "day"),
-    };
-    let number = rounded(number);
-    let plural = if number == "1" { "" } else { "s" };
-    Some(format!("{number} {unit}{plural}"))
 }
 
 /// Rounds numbers of 100 or more to two significant digits.
@@ -60,9 +30,9 @@ pub(crate) fn frequency(per_year: f64) -> String {
     match per_year {
         // A number would be meaningless here: none of the assumptions holds for a million years.
         ..1e-6 => "practically never".into(),
-        ..0.75 => format!("once in {} years", rounded(two_digits(1.0 / per_year))),
+        ..0.75 => format!("once in {} years", approximate(two_digits(1.0 / per_year))),
         _ if is_whole(per_year) && per_year < 1.5 => "once a year".into(),
         _ if is_whole(per_year) && per_year < 2.5 => "twice a year".into(),
-        _ => format!("{} times a year", rounded(per_year)),
+        _ => format!("{} times a year", approximate(per_year)),
     }
 }

@@ -1,9 +1,9 @@
 use super::{
     event,
-    number::{duration, frequency, rounded, writes},
+    number::{frequency, writes},
 };
 use crate::{
-    text::{Sheet, capital},
+    text::{Sheet, approximate, capital, duration},
     view::DataTable,
 };
 use quorate_model::{
@@ -17,7 +17,7 @@ pub(super) fn table(forecast: &Forecast, words: Words) -> DataTable {
     let [lost, minutes] = [forecast.lost_per_year(), forecast.minutes_per_year()].map(|sum| sum.mean);
     let has_rare = forecast.rows.iter().any(Row::is_rare);
     let all = if has_rare { "A year, without what is rarer than once in 100 years" } else { "A year" };
-    rows.push([all, "", "", "", &rounded(lost), &rounded(minutes)].map(String::from).into());
+    rows.push([all, "", "", "", &approximate(lost), &approximate(minutes)].map(String::from).into());
     let heads = &[
         "Failure",
         "How often",
@@ -38,15 +38,15 @@ pub(super) fn table(forecast: &Forecast, words: Words) -> DataTable {
 }
 
 fn row(row: &Row, words: Words) -> Vec<String> {
-    let outage = duration(row.outage_ns.mean).unwrap_or_else(|| "less than a second".into());
+    let outage = duration::spoken(row.outage_ns.mean).unwrap_or_else(|| "less than a second".into());
     vec![
         name(row.failure, words),
         frequency(row.per_year),
-        writes(row.lost.mean).map_or_else(|| "practically none".into(), |_| rounded(row.lost.mean))
+        writes(row.lost.mean).map_or_else(|| "practically none".into(), |_| approximate(row.lost.mean))
             + if row.loses_oldest { ", or all" } else { "" },
         if row.is_stuck { format!("{outage}, or until someone helps") } else { outage },
-        rounded(row.lost_per_year().mean),
-        rounded(row.minutes_per_year().mean),
+        approximate(row.lost_per_year().mean),
+        approximate(row.minutes_per_year().mean),
     ]
 }
 

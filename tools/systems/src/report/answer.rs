@@ -5,10 +5,10 @@ use super::{
     changes::Change,
     design::Design,
     study::{LEAST_GAIN, Study, savings},
-    words::{self, event, milliseconds, subject},
+    words::{self, event, subject},
 };
 use crate::{
-    text::{capital, several},
+    text::{capital, duration, several},
     view::Headline,
 };
 use quorate_model::{
@@ -66,7 +66,7 @@ pub(super) fn headline(design: &Design, review: &Review) -> Headline {
     if needs_third_site && harmful(Domain::Node).next().is_none() {
         second += " The failover service must survive too, which takes a third site.";
     }
-    Headline { title, second }
+    Headline::new(title, second)
 }
 
 fn consequence(design: &Design, case: &Case) -> String {
@@ -89,8 +89,8 @@ fn names(design: &Design, cases: &[&Case]) -> Vec<String> {
 /// The key figures, which are shown in large type. Yearly figures are left out if the reader gave no failure rates.
 pub(super) fn numbers(design: &Design, review: &Review) -> Vec<(String, String)> {
     let times = review.write_times;
-    let typical = format!("for a typical write. 99% finish within {}.", milliseconds(times.p99_ns));
-    let mut numbers = vec![(milliseconds(times.median_ns), typical)];
+    let typical = format!("for a typical write. 99% finish within {}.", duration::latency(times.p99_ns));
+    let mut numbers = vec![(duration::latency(times.median_ns), typical)];
     if design.numbers.has_failures() {
         let operator = if review.needs_operator() { ", plus the wait for an operator" } else { "" };
         let minutes = words::roughly(review.minutes_per_year().mean);
@@ -184,8 +184,11 @@ pub(super) fn effect(review: &Review, after: &Review) -> String {
         _ => None,
     };
     let [usual_ns, then_ns] = [review, after].map(|review| review.write_times.median_ns);
-    let slower =
-        format!("A typical write takes {} instead of {}.", milliseconds(then_ns), milliseconds(usual_ns));
+    let slower = format!(
+        "A typical write takes {} instead of {}.",
+        duration::latency(then_ns),
+        duration::latency(usual_ns)
+    );
     let sentences = [
         operator,
         compare("Lost writes", lost, words::lost_per_year),

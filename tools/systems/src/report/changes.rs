@@ -4,7 +4,7 @@ use super::{
     design::{Design, MOST_SERVERS, Site, required_servers},
     words,
 };
-use quorate_model::real_systems::Chosen;
+use quorate_model::{real_systems::Chosen, scenario::Rule};
 
 /// A variant of the design with a single change.
 #[derive(Clone, Debug)]
@@ -14,11 +14,11 @@ pub(super) struct Change {
     pub(super) design: Design,
 }
 
-/// The simulator rules that can change how a failure affects writes.
-const RULES_FOR_WRITES: &[&str] = &[
-    "ack", "lag", "giveup", "drop", "minrep", "store", "detect", "elect", "rejoin", "flush", "silence",
-    "isr", "w", "wl", "pw", "sloppy", "fsync", "sync",
-];
+/// True if this setting of the simulator can change how a failure affects writes. The minimum of in-sync replicas belongs to the
+/// cluster, and so is no rule.
+fn affects_writes(key: &str) -> bool {
+    key == "isr" || Rule::find(key).is_some_and(|rule| rule.affects_writes)
+}
 
 impl Design {
     /// Variants with the other waiting rules (how many replicas a write waits for), each named after its rule.
@@ -37,7 +37,7 @@ impl Design {
     /// All variants with a single change: each offered value of each setting that affects writes, and an extra server in each
     /// site.
     pub(super) fn single_changes(&self) -> Vec<Change> {
-        let matters = |rules: Vec<&str>| rules.iter().any(|rule| RULES_FOR_WRITES.contains(rule));
+        let matters = |rules: Vec<&str>| rules.into_iter().any(affects_writes);
         let mut changes = Vec::new();
         for setting in self.chosen.settings().filter(|setting| matters(self.chosen.effects(setting))) {
             for value in setting.offered() {

@@ -1,9 +1,9 @@
 //! The two pictures in a review: the cluster, and the write latency.
 
-use super::{design::Design, words::milliseconds};
+use super::design::Design;
 use crate::{
-    forecast::number::rounded,
     picture::{Element, Paint, text_width},
+    text::{approximate, duration},
     tool::tags::tag,
 };
 use quorate_model::{forecast::review::WriteTimes, util::NodeId};
@@ -41,7 +41,7 @@ pub(super) fn write_times(rows: &[(String, WriteTimes, bool)]) -> Element {
     let x = |ns: u64| left + (WIDTH - left - 28.0) * ns as f64 / (ticks * step_ns) as f64;
     let tick = |at: u64| {
         let (x, unit) = (x(at * step_ns), if at == ticks { " ms" } else { "" });
-        let label = Element::text(x, bottom + 16.0, rounded((at * step_ns) as f64 / 1e6) + unit);
+        let label = Element::text(x, bottom + 16.0, approximate((at * step_ns) as f64 / 1e6) + unit);
         let label = label.with("font-size", 13.0).with("text-anchor", "middle").with("fill", Paint::Soft);
         [Element::line((x, 0.0), (x, bottom), Paint::Line, 1.0), label]
     };
@@ -62,7 +62,7 @@ pub(super) fn write_times(rows: &[(String, WriteTimes, bool)]) -> Element {
         ]
     };
     let sentence = |(name, times, _): &(String, WriteTimes, bool)| {
-        let [median, p99, p999] = [times.median_ns, times.p99_ns, times.p999_ns].map(milliseconds);
+        let [median, p99, p999] = [times.median_ns, times.p99_ns, times.p999_ns].map(duration::latency);
         format!("{name}: median {median}, 99% within {p99}, 99.9% within {p999}.")
     };
     let description = rows.iter().map(sentence).collect::<Vec<_>>().join(" ");

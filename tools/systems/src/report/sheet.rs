@@ -5,13 +5,13 @@ use super::{
     design::Design,
     pictures,
     study::Study,
-    words::{self, milliseconds},
+    words,
 };
 use crate::{
-    forecast::number::{duration, frequency, rounded},
+    forecast::number::frequency,
     picture::Element,
     systems::numbers::LINKS,
-    text::{Sheet, counted, decimal, lower, round_trips, setting_value, several},
+    text::{Sheet, approximate, counted, decimal, duration, lower, round_trips, setting_value, several},
     tool::{
         paper::{self, Cell, Row, columns, note, section},
         tags::{button, prose},
@@ -23,7 +23,7 @@ use quorate_model::{
         self,
         review::{Case, Review},
     },
-    protocol::leaderless::Coordinate,
+    protocol::{leader_follower::Waits, leaderless::Coordinate},
     scenario::{self, Domain, FailureRate, Scenario},
     util::OrderBy,
 };
@@ -32,7 +32,7 @@ pub(super) fn sheet(design: &Design, study: &Study, date: &str) -> Element {
     let title = if design.title.is_empty() { design.chosen.title() } else { design.title.clone() };
     let head = |answer: &Headline| paper::head(&format!("Design review: {title}"), date, answer);
     let without_numbers = |title: &str, second: &str| {
-        let answer = Headline { title: title.into(), second: second.into() };
+        let answer = Headline::new(title.into(), second.into());
         paper::sheet([head(&answer), columns(cluster(design), assumptions(design, None))])
     };
     let review = match &study.review {
@@ -148,7 +148,8 @@ fn kept(row: &forecast::Row) -> Cell {
 }
 
 fn new_writes(case: &Case, review: &Review) -> Cell {
-    let slower = case.degraded_ns.filter(|ns| 2 * ns > 3 * review.write_times.median_ns).map(milliseconds);
+    let slower =
+        case.degraded_ns.filter(|ns| 2 * ns > 3 * review.write_times.median_ns).map(duration::latency);
     match (words::pause(&case.row), slower) {
         (Some(pause), _) if case.stops_writes() => Cell::Bad(format!("stop {pause}")),
         (Some(pause), Some(time)) => Cell::Plain(format!("stop {pause}, then take {time}")),
@@ -174,7 +175,7 @@ fn comparison(design: &Design, rules: &[Rule]) -> Element {
             words::differences(rule.design, &design.chosen)
         };
         let mut cells =
-            vec![Cell::Plain(change), Cell::Number(milliseconds(rule.review.write_times.median_ns))];
+            vec![Cell::Plain(change), Cell::Number(duration::latency(rule.review.write_times.median_ns))];
         if has_year {
             cells.extend(
                 [words::lost_per_year(rule.review), words::minutes_per_year(rule.review)].map(Cell::Number),
@@ -185,9 +186,10 @@ fn comparison(design: &Design, rules: &[Rule]) -> Element {
     let table =
         paper::table(&heads[..if has_year { 5 } else { 3 }], &rules.iter().map(row).collect::<Vec<_>>());
     let rule = words::waiting_rule(design);
-    let title = match rule.strip_prefix("No ") {
-        Some(follower) => format!("Why not wait for a {follower}?"),
-        None if design.chosen.system().has_leader() => format!("Why wait for {}?", lower(&rule)),
+    let system = design.chosen.system();
+    let title = match words::waits(design) {
+        Some(Waits::Nothing | Waits::Leader) => format!("Why not wait for a {}?", system.words.follower),
+        Some(_) => format!("Why wait for {}?", lower(&rule)),
         None => format!("Why write with {rule}?"),
     };
     section(title, [table].into_iter().chain((!has_year).then(|| note(NO_RATES))))
@@ -227,7 +229,7 @@ fn assumptions(design: &Design, review: Option<&Review>) -> Element {
     let Ok((scenario, rates)) = design.scenario() else { return section("Assumptions", []) };
     let writes = several(scenario.forecast().writes_per_s().unwrap_or(0), "write", "writes");
     let fails = |what: &str, rate: FailureRate| {
-        let time = duration(rate.repair_ns as f64).unwrap_or_default();
+        let time = duration::spoken(rate.repair_ns as f64).unwrap_or_default();
         match rate.times {
             0 => format!("A {what} that fails is back after {time}"),
             _ => format!("Each {what} fails {}, for {time}", frequency(rate.per_year())),
@@ -252,7 +254,7 @@ fn clients(design: &Design, scenario: &Scenario) -> String {
     if design.chosen.system().has_leader() {
         return format!("Clients and the failover service are next to {site}, and never fail");
     }
-    let timeout = duration(scenario.experiment().timeout_ns() as f64).unwrap_or_default();
+    let timeout = duration::spoken(scenario.experiment().timeout_ns() as f64).unwrap_or_default();
     let route = match scenario.modes().first().map(|mode| mode.quorum.coordinate) {
         Some(Coordinate::Client) => "write to all replicas themselves".into(),
         Some(Coordinate::Driver) => format!("use its first server that answers within {timeout}"),
@@ -287,7 +289,7 @@ pub(super) fn data(design: &Design, review: &Review) -> Sheet {
         let yearly = [row.per_year, row.lost_per_year().mean, row.minutes_per_year().mean];
         let yearly = yearly.map(|number| if row.per_year > 0.0 { exact(number) } else { String::new() });
         let trials = counted(row.lost.trials.into());
-        [name, trials, lost, rounded(row.outage_ns.mean / 1e9)].into_iter().chain(yearly).collect()
+        [name, trials, lost, approximate(row.outage_ns.mean / 1e9)].into_iter().chain(yearly).collect()
     };
     let cases =
         review.cases.iter().chain(&review.pairs).map(|case| row(words::subject(design, case), &case.row));

@@ -303,5 +303,5 @@ fn a_loss_of_all_data_is_not_given_as_a_count() {
     let parsed = parse("v=1&model=3&repl=leader&nodes=3&racks=1&sys=redis.7-4&fail=rack.1.1h");
     assert_eq!(parsed.problems, []);
     let forecast = crate::forecast::of(&parsed.scenario, 0).headline;
-    assert!(forecast.title.starts_with("Expect to lose at least"), "{}", forecast.title);
+    assert!(forecast.title.to_string().starts_with("Expect to lose at least"), "{}", forecast.title);
 }

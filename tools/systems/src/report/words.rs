@@ -1,10 +1,7 @@
 //! The phrases that several parts of a review share.
 
 use super::design::Design;
-use crate::{
-    forecast::number::{duration, rounded},
-    text::{capital, list, several, tenths},
-};
+use crate::text::{approximate, capital, duration, list, several};
 use quorate_model::{
     forecast::{
         Row,
@@ -15,17 +12,23 @@ use quorate_model::{
     scenario::Domain,
 };
 
+/// The followers that a write waits for. `None` in a system without a leader.
+pub(super) fn waits(design: &Design) -> Option<Waits> {
+    let Protocol::Leader(behave) = design.chosen.system().protocol else { return None };
+    let mut rules = Rules::DEFAULT;
+    behave(&design.chosen, &mut rules);
+    Some(rules.ack.waits)
+}
+
 /// The name of the waiting rule, such as "One standby" or "QUORUM".
 pub(super) fn waiting_rule(design: &Design) -> String {
     let system = design.chosen.system();
-    let Protocol::Leader(behave) = system.protocol else {
+    let Some(waits) = waits(design) else {
         let level = design.chosen.write_level().map_or("", |setting| design.chosen.get(setting.key));
         return if level.parse::<u32>().is_ok() { format!("W = {level}") } else { level.into() };
     };
-    let mut rules = Rules::DEFAULT;
-    behave(&design.chosen, &mut rules);
     let Words { follower, followers, .. } = system.words;
-    let count = match rules.ack.waits {
+    let count = match waits {
         Waits::Nothing | Waits::Leader => 0,
         Waits::Named(_) => 1,
         Waits::Any(count) | Waits::AnyOf(count, _) | Waits::FirstOf(count, _) => count,
@@ -91,14 +94,9 @@ pub(super) fn any_follower(design: &Design) -> String {
     capital(&format!("a {}", if system.has_leader() { system.words.follower } else { "server" }))
 }
 
-pub(super) fn milliseconds(ns: u64) -> String {
-    let ms = ns as f64 / 1e6;
-    format!("{} ms", if ms < 9.95 { tenths(ms) } else { rounded(ms) })
-}
-
 /// Formats a number with at most two significant digits, because the trials aren't more precise than that.
 pub(super) fn roughly(number: f64) -> String {
-    rounded(crate::forecast::number::two_digits(number))
+    approximate(crate::forecast::number::two_digits(number))
 }
 
 /// The writes that one failure loses: "about 4 writes". `None` if no trial lost any.
@@ -117,7 +115,7 @@ pub(super) fn pause(row: &Row) -> Option<String> {
     if row.is_always_stuck {
         return Some("until an operator steps in".into());
     }
-    let time = duration(row.outage_ns.mean)?;
+    let time = duration::spoken(row.outage_ns.mean)?;
     let seconds = libm::round(row.outage_ns.mean / 1e9) as u32;
     let time = if seconds < 120 { several(seconds, "second", "seconds") } else { time };
     Some(format!(

@@ -92,22 +92,21 @@ impl Tool for Page {
         if let Some(output) = &self.server_output {
             return own_server::screen(output);
         }
-        let (Headline { title, second }, run) = match &self.outcome {
+        let (Headline { title, second, .. }, run) = match &self.outcome {
             Ok(outcome) => (outcome.headline(), self.run(outcome)),
-            Err(why) => (
-                Headline { title: "This can’t be simulated".into(), second: why.clone() },
-                Element::new("section"),
-            ),
+            Err(why) => {
+                (Headline::new("This can’t be simulated".into(), why.clone()), Element::new("section"))
+            }
         };
         let headline = tag("div", "wrap answer")
             .with("role", "status")
             .children(self.link_problem.as_ref().map(|text| tag("p", "refusal").with_text(text)))
             .child(Element::new("h1").with_text(title))
             .children(self.paste_warning())
-            .child(prose(tag("p", "lede"), &second))
+            .child(prose(tag("p", "lede"), &second.to_string()))
             .children(self.advice());
         let halves = tag("div", "wrap halves").child(run).child(self.settings());
-        let invitation = (self.trial.chosen.system().id == "postgresql").then(own_server::invitation);
+        let invitation = self.trial.chosen.system().has_status_check().then(own_server::invitation);
         let top = Element::new("div").children(invitation).child(self.for_beginners());
         vec![self.bar(), top, headline, halves, self.year(), self.folds()]
     }
@@ -243,7 +242,7 @@ impl Page {
         let follower = now.system().words.follower;
         // Collapse PostgreSQL's caveat: it is about Patroni, and the top of the page already explains it.
         let caveat = safer.caveat(SERVERS);
-        let (folded, shown) = if now.system().id == "postgresql" { (caveat, None) } else { (None, caveat) };
+        let (folded, shown) = if now.system().has_status_check() { (caveat, None) } else { (None, caveat) };
         let text = format!(
             "With {}, this run loses no confirmed write. Each write then takes at least one more round trip. {} ",
             joined(&changes),

@@ -42,7 +42,7 @@ pub(super) fn draw(outcome: &Outcome, width: f64) -> Element {
     let legend =
         Element::group().with("transform", format!("translate(0 {})", axis_top + 44.0)).children(legend);
     let headline = outcome.headline();
-    Element::svg((width, axis_top + 44.0 + high), headline.title, headline.second)
+    Element::svg((width, axis_top + 44.0 + high), headline.title.into(), headline.second.into())
         .children(failures)
         .children(runs)
         .children(axis(scale, axis_top))

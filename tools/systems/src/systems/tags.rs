@@ -43,6 +43,6 @@ pub(super) fn sources(sources: &[Source]) -> Element {
 /// The picture, labelled with the headline for screen readers. The table below the figure has the details.
 pub(super) fn picture(outcome: &Outcome, width: f64) -> Element {
     let picture = outcome.picture(width);
-    let Headline { title, second } = outcome.headline();
+    let Headline { title, second, .. } = outcome.headline();
     picture.with("role", "img").with("aria-label", format!("{title}. {second}"))
 }

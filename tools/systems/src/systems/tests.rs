@@ -224,8 +224,12 @@ fn every_text_in_the_picture_of_an_incident_is_legible() {
 #[test]
 fn a_loss_is_blamed_on_the_disk_only_if_the_write_never_reached_it() {
     let second = |address| Outcome::new(Trial::read(address)).unwrap().headline().second;
-    assert!(second("sys=postgresql.17&set=sc.off&what=power").contains("only in memory"));
-    assert!(second("sys=postgresql.17&set=none&what=crash").contains("before any standby had the data"));
+    assert!(second("sys=postgresql.17&set=sc.off&what=power").to_string().contains("only in memory"));
+    assert!(
+        second("sys=postgresql.17&set=none&what=crash")
+            .to_string()
+            .contains("before any standby had the data")
+    );
 }
 
 #[test]
@@ -243,7 +247,10 @@ fn a_loss_without_a_power_failure_is_not_blamed_on_the_commit_log() {
         ("set=w.quorum_r.quorum_ggs.10&what=tombstone", "missed the deletion"),
     ] {
         let second = Outcome::new(Trial::read(&format!("#sys=cassandra&{trial}"))).unwrap().headline().second;
-        assert!(second.contains(cause) && !second.contains("commitlog"), "{trial}: {second}");
+        assert!(
+            second.to_string().contains(cause) && !second.to_string().contains("commitlog"),
+            "{trial}: {second}"
+        );
     }
 }
 
@@ -253,29 +260,32 @@ fn a_headline_hides_neither_a_duplicate_nor_an_overwritten_value() {
     assert_eq!(title("sys=kafka&what=behind&set=idem.false"), "Apache Kafka stored a write more than once");
     assert_eq!(title("sys=cassandra&what=update"), "Cassandra confirmed a write, then silently discarded it");
     assert_eq!(title("sys=riak&what=last-write"), "Riak KV confirmed a write, then silently discarded it");
-    assert!(!title("sys=riak&what=update").contains("discarded"), "siblings keep both writes");
+    assert!(!title("sys=riak&what=update").to_string().contains("discarded"), "siblings keep both writes");
 }
 
 #[test]
 fn settings_that_only_look_safe_come_with_a_warning() {
     let second = |address| Outcome::new(Trial::read(address)).unwrap().headline().second;
-    assert!(second("sys=postgresql&set=ssn.any-1&what=crash").contains("synchronous_mode"));
+    assert!(second("sys=postgresql&set=ssn.any-1&what=crash").to_string().contains("synchronous_mode"));
     for both in ["any-2", "any-2-n2-n3", "first-2-n2-n3"] {
         let text = Outcome::new(Trial::read(&format!("sys=postgresql&set=ssn.{both}&what=crash")))
             .unwrap()
             .headline()
             .second;
-        assert!(text.contains("every standby") && !text.contains("Patroni"), "{text}");
+        assert!(
+            text.to_string().contains("every standby") && !text.to_string().contains("Patroni"),
+            "{text}"
+        );
     }
-    assert!(second("sys=cassandra&what=alone").contains("the lone replica may confirm"));
-    assert!(!second("sys=dynamo&what=alone").contains("the lone replica"));
-    assert!(second("sys=mariadb&what=power").contains("sync_binlog"));
-    assert!(!second("sys=mysql&what=power").contains("sync_binlog"));
-    assert!(second("sys=kafka&what=cut-off").contains("min.insync.replicas=2"));
-    assert!(!second("sys=kafka&what=power").contains("min.insync.replicas"));
-    assert!(!second("sys=kafka&set=mir.2&what=cut-off").contains("min.insync.replicas"));
-    assert!(second("sys=kafka&set=mir.3&what=follower").contains("writes need every replica"));
-    assert!(!second("sys=kafka&set=acks.1_mir.3&what=follower").contains("every replica"));
+    assert!(second("sys=cassandra&what=alone").to_string().contains("the lone replica may confirm"));
+    assert!(!second("sys=dynamo&what=alone").to_string().contains("the lone replica"));
+    assert!(second("sys=mariadb&what=power").to_string().contains("sync_binlog"));
+    assert!(!second("sys=mysql&what=power").to_string().contains("sync_binlog"));
+    assert!(second("sys=kafka&what=cut-off").to_string().contains("min.insync.replicas=2"));
+    assert!(!second("sys=kafka&what=power").to_string().contains("min.insync.replicas"));
+    assert!(!second("sys=kafka&set=mir.2&what=cut-off").to_string().contains("min.insync.replicas"));
+    assert!(second("sys=kafka&set=mir.3&what=follower").to_string().contains("writes need every replica"));
+    assert!(!second("sys=kafka&set=acks.1_mir.3&what=follower").to_string().contains("every replica"));
 }
 
 #[test]
@@ -284,8 +294,8 @@ fn headlines_name_only_causes_and_times_that_the_run_shows() {
     assert_eq!(headline("").title, "PostgreSQL lost 1 write", "the page opens with the defaults");
     let unflushed = headline("sys=postgresql&what=remote-write&set=sc.remote-write_sm.quorum");
     assert_eq!(unflushed.title, "PostgreSQL lost 1 write");
-    assert!(!headline("sys=kafka&what=unclean&set=ule.true_mir.2").second.contains("outage"));
-    assert!(headline("sys=kafka&what=crash").second.contains("clients retry after 12"));
+    assert!(!headline("sys=kafka&what=unclean&set=ule.true_mir.2").second.to_string().contains("outage"));
+    assert!(headline("sys=kafka&what=crash").second.to_string().contains("clients retry after 12"));
 }
 
 #[test]
@@ -318,14 +328,28 @@ fn a_lucky_power_failure_is_no_all_clear_for_writes_that_are_confirmed_from_memo
         ("mongodb&set=none", false),
     ] {
         let headline = Outcome::new(Trial::read(&format!("sys={settings}&what=power"))).unwrap().headline();
-        assert!(headline.title.ends_with("lost none"), "{settings}: {}", headline.title);
-        assert_eq!(headline.second.contains("the last"), warns, "{settings}: {}", headline.second);
+        assert!(headline.title.to_string().ends_with("lost none"), "{settings}: {}", headline.title);
+        assert_eq!(
+            headline.second.to_string().contains("the last"),
+            warns,
+            "{settings}: {}",
+            headline.second
+        );
     }
     for (settings, warns) in [("w.quorum", true), ("w.quorum_cs.batch", false)] {
         let trial = Trial::read(&format!("sys=cassandra&set={settings}&what=blackout"));
         let headline = Outcome::new(trial).unwrap().headline();
-        assert!(headline.title.contains("lost no confirmed write"), "{settings}: {}", headline.title);
-        assert_eq!(headline.second.contains("the last 10 s"), warns, "{settings}: {}", headline.second);
+        assert!(
+            headline.title.to_string().contains("lost no confirmed write"),
+            "{settings}: {}",
+            headline.title
+        );
+        assert_eq!(
+            headline.second.to_string().contains("the last 10 s"),
+            warns,
+            "{settings}: {}",
+            headline.second
+        );
     }
 }
 
@@ -335,6 +359,10 @@ fn a_comparison_keeps_the_warning_about_a_power_failure_for_either_system() {
         ["sys=mongodb&set=w.1&sys2=postgresql&set2=none", "sys=postgresql&set=none&sys2=mongodb&set2=w.1"]
     {
         let second = Outcome::new(Trial::read(&format!("{systems}&what=power"))).unwrap().headline().second;
-        assert!(second.starts_with("Same cluster") && second.contains("If all lose power"), "{second}");
+        assert!(
+            second.to_string().starts_with("Same cluster")
+                && second.to_string().contains("If all lose power"),
+            "{second}"
+        );
     }
 }

@@ -15,7 +15,7 @@ pub(super) const SERVERS: usize = 3;
 
 pub(super) fn headline(outcome: &Outcome) -> Headline {
     let [run, others @ ..] = &*outcome.runs else {
-        return Headline { title: String::new(), second: String::new() };
+        return Headline::default();
     };
     let title = format!("{} {}", run.system.system().name, summary(run));
     let known = outcome.trial.documented_outcome();
@@ -26,12 +26,12 @@ pub(super) fn headline(outcome: &Outcome) -> Headline {
     if outcome.trial.incident.id == "alone" && others.is_empty() && is_every_write_quick(run) {
         second.insert_str(0, "With these settings, the lone replica may confirm writes. The other two don’t see them until the network heals. ");
     }
-    if outcome.trial.incident.id == "power"
-        && outcome.runs.iter().any(|run| run.system.system().id == "mariadb")
+    if let Some(assumption) =
+        outcome.runs.iter().find_map(|run| run.system.system().assumption(outcome.trial.incident))
     {
-        second += " This assumes sync_binlog = 1. With MariaDB’s default of 0, confirmed writes can be lost.";
+        second = format!("{second} {assumption}");
     }
-    Headline { title, second }
+    Headline::new(title, second)
 }
 
 fn is_every_write_quick(run: &SystemRun) -> bool {

@@ -13,7 +13,7 @@ use yew::{platform::spawn_local, prelude::*};
 pub(super) fn pictures(view: &'static View, results: &Results, link: &str, host: Host) -> Html {
     let scenario = results.run.scenario();
     let name = format!("quorate-{}", scenario.preset().id);
-    let alt = (view.headline)(results).title;
+    let alt = (view.headline)(results).title.to_string();
     let palette = if host.theme == Theme::Dark { Palette::Dark } else { Palette::Light };
     let draw = {
         let results = results.clone();

@@ -8,7 +8,7 @@ use super::{
 };
 use crate::{
     own_cluster::{Cluster, Database, Dataset, Move, NodeState, Omission, Partition},
-    util::{OrderBy, limit, shortened},
+    util::{OrderBy, joined, limit, shortened},
 };
 use alloc::{boxed::Box, collections::BTreeMap, format, string::String, vec, vec::Vec};
 
@@ -128,7 +128,7 @@ impl<'a> Row<'a> {
         let behind = match behind[..] {
             [] => return None,
             [broker] => format!("Broker {broker} is behind."),
-            [ref others @ .., last] => format!("Brokers {} and {last} are behind.", others.join(", ")),
+            _ => format!("Brokers {} are behind.", joined(&behind)),
         };
         Some(if self.in_sync == leader {
             format!("{behind} Broker {leader} has the only up-to-date copy.")

@@ -256,7 +256,7 @@ impl<'a> Scan<'a> {
             if words::is_filtered(text) {
                 self.flaws.excerpt(text, "This command leaves out lines, so nodes or data may be missing.");
             }
-            self.flaws.remark(text, "Skipped: this is a command, not its output.");
+            self.flaws.remark(text, problem::SKIPPED_COMMAND);
             self.readers.iter_mut().for_each(|reader| reader.command(text));
         } else if !words::is_decoration(text) {
             self.skip(text);

@@ -8,6 +8,7 @@ const MAX_PROBLEMS: usize = 100;
 pub(super) const COPY_ALL: &str = "Copy the whole output, or save it to a file and open that.";
 pub(super) const OTHER_KEYSPACE: &str =
     "Run nodetool status with the name of a keyspace that uses NetworkTopologyStrategy.";
+pub(super) const SKIPPED_COMMAND: &str = "Skipped: this is a command, not its output.";
 const COPY_AGAIN: &str = "Copy the output again, without editing it.";
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -24,6 +25,11 @@ impl Problem {
     /// True if the output was read, but its keyspace can't be judged.
     pub fn is_about_keyspace(&self) -> bool {
         self.hint == OTHER_KEYSPACE
+    }
+
+    /// True for the remark that a line is a command, and was skipped.
+    pub fn is_skipped_command(&self) -> bool {
+        self.message == SKIPPED_COMMAND
     }
 }
 

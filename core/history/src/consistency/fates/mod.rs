@@ -58,7 +58,7 @@ pub enum LossReason {
 impl Lost {
     /// Explains in one sentence what happened to the write.
     pub fn sentence(&self, names: &Names) -> String {
-        let write = super::verdict::capitalized(names.in_words(self.op));
+        let write = super::verdict::capitalized(&names.in_words(self.op));
         let fate = match self.acknowledged_ns {
             Some(at_ns) => format!("{write} was acknowledged at {} and is lost", time_text(at_ns)),
             None => format!("{write} was never acknowledged and is gone"),

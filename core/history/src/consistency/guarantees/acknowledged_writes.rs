@@ -1,7 +1,7 @@
 //! Checks that no acknowledged write is lost. [`Fates`](crate::consistency::Fates) defines when a write counts as lost.
 
 use super::{Counterexample, Judgement, Nodes, Undecided};
-use crate::consistency::Violation;
+use crate::{consistency::Violation, util::joined};
 use alloc::{format, string::String, vec::Vec};
 
 /// The maximum number of additional writes to list by name.
@@ -15,7 +15,7 @@ pub(super) fn judge(nodes: &Nodes<'_>) -> Judgement {
         let others = match others.as_slice() {
             [] => String::new(),
             [one] => format!(" So is {one}."),
-            few if few.len() <= NAMED => format!(" So are {}.", listed(few)),
+            few if few.len() <= NAMED => format!(" So are {}.", joined(few)),
             many => format!(" So are {} more.", many.len()),
         };
         return Ok(Some(Counterexample { violation, sentence: first.sentence(&nodes.names) + &others }));
@@ -27,14 +27,5 @@ pub(super) fn judge(nodes: &Nodes<'_>) -> Judgement {
             "Not decided: only nodes that are down have {} acknowledged writes.",
             many.len()
         ))),
-    }
-}
-
-/// Joins names into a list such as "w3, w4 and w5".
-pub(super) fn listed(names: &[String]) -> String {
-    match names {
-        [] => String::new(),
-        [one] => one.clone(),
-        [first @ .., last] => format!("{} and {last}", first.join(", ")),
     }
 }

@@ -4,14 +4,14 @@
 //! A run may end while some replicas are still catching up. If the missing data is in flight, we can't tell whether they will
 //! converge.
 
-use super::{Counterexample, Judgement, Nodes, Undecided, acknowledged_writes::listed};
+use super::{Counterexample, Judgement, Nodes, Undecided};
 use crate::{
     consistency::Violation,
     trace::{
         ActorAt, Arrival, EventKind, Keeps, Moment, Replica, Running, Standing, StoredValue, TextAt, Topic,
         Trace, VersionAt,
     },
-    util::{IdMap, OrderBy, PartitionId, distinct},
+    util::{IdMap, OrderBy, PartitionId, distinct, joined},
 };
 use alloc::{format, string::String, vec::Vec};
 
@@ -45,7 +45,7 @@ pub(super) fn judge(nodes: &Nodes<'_>) -> Judgement {
     }
     match behind.as_slice() {
         [] => Ok(None),
-        few if few.len() <= NAMED => Err(Undecided(format!("Not decided: at the end {}.", listed(few)))),
+        few if few.len() <= NAMED => Err(Undecided(format!("Not decided: at the end {}.", joined(few)))),
         many => {
             Err(Undecided(format!("Not decided: at the end {} replicas are still catching up.", many.len())))
         }

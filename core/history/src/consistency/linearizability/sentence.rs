@@ -1,5 +1,8 @@
 use super::{Cell, History, HistoryNames, HistoryOp, Kind};
-use crate::{consistency::verdict::capitalized, util::limit};
+use crate::{
+    consistency::verdict::capitalized,
+    util::{joined, limit},
+};
 use alloc::{
     format,
     string::{String, ToString},
@@ -31,7 +34,7 @@ pub(super) fn of_witness(history: &History, operations: &[u32]) -> String {
     };
     let told = story.nowhere().or_else(|| story.too_early()).or_else(|| story.stale());
     let told = told.or_else(|| story.step_back()).or_else(|| story.same_base());
-    capitalized(told.unwrap_or_else(|| story.in_general()))
+    capitalized(&told.unwrap_or_else(|| story.in_general()))
 }
 
 struct Story<'a> {
@@ -139,7 +142,7 @@ impl<'a> Story<'a> {
             (Some((only, [])), _) => {
                 return format!("No order of the operations explains the result of {only}.");
             }
-            (Some((last, rest)), 0) => format!("{} and {last}", rest.join(", ")),
+            (Some(_), 0) => joined(&names),
             (Some(_), more) => format!("{} and {more} more", names.join(", ")),
         };
         format!("No order of {list} explains what they were told.")

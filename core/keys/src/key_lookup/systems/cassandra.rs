@@ -4,8 +4,8 @@
 use crate::{
     hash::HashFn,
     key_lookup::{
-        Column, Encoding, Explanation, Field, KeyType, Lookup, Node, NodeUse, Placement, Refusal, Request,
-        Setting, System,
+        Column, Encoding, Explanation, Field, KeyType, Lookup, Node, NodeUse, Placement, Product, Refusal,
+        Request, Setting, System,
     },
     partition::{Ring, RingNode},
     placement::{Copies, NetworkTopology, NetworkTopology2, PlacementError, RingWalk, SimpleStrategy},
@@ -25,12 +25,14 @@ pub(super) const STRATEGY: Setting = Setting::word(
 
 pub(super) const CASSANDRA: System = System {
     id: "cassandra",
+    product: Product::Cassandra,
     name: "Cassandra",
     hash: "the token",
     partition: "token",
     owner: "The token is the same in every cluster with this partitioner. The node depends on the tokens that you list.",
     settings: &[PARTITIONER, RF, STRATEGY],
     nodes: NodeUse::Tokens,
+    repeats_nodes: false,
     key_types: &[
         KeyType::TEXT,
         KeyType::integer("int", 4),

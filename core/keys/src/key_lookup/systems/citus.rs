@@ -3,7 +3,9 @@
 
 use super::{lookup3, postgresql::POSTGRESQL};
 use crate::{
-    key_lookup::{Encoding, Field, Lookup, Node, NodeUse, Placement, Refusal, Request, Setting, System},
+    key_lookup::{
+        Encoding, Field, Lookup, Node, NodeUse, Placement, Product, Refusal, Request, Setting, System,
+    },
     util::OrderBy,
 };
 use alloc::{format, vec::Vec};
@@ -13,12 +15,14 @@ const RF: Setting = Setting::rf("Replication factor");
 
 pub(super) const CITUS: System = System {
     id: "citus",
+    product: Product::Citus,
     name: "Citus",
     hash: "PostgreSQL’s 32-bit hash of the column, signed",
     partition: "shard",
     owner: "Shards count from 0 within the table. The worker is right for the first table of a cluster, until shards move.",
     settings: &[SHARDS, RF],
     nodes: NodeUse::Names,
+    repeats_nodes: false,
     columns: 1,
     look_up,
     ..POSTGRESQL

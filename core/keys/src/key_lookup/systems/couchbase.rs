@@ -3,7 +3,7 @@
 use crate::{
     hash::HashFn,
     key_lookup::{
-        KeyType, Lookup, NodeUse, Placement, Refusal, Request, Setting, System, explanation::AS_SENT,
+        KeyType, Lookup, NodeUse, Placement, Product, Refusal, Request, Setting, System, explanation::AS_SENT,
     },
 };
 
@@ -11,12 +11,14 @@ const VBUCKETS: Setting = Setting::partitions("vBuckets", 32_768).or("1024");
 
 pub(super) const COUCHBASE: System = System {
     id: "couchbase",
+    product: Product::Couchbase,
     name: "Couchbase",
     hash: "CRC-32 of the key",
     partition: "vBucket",
     owner: "The node can’t be computed: clients look it up in a map that the cluster sends them.",
     settings: &[VBUCKETS],
     nodes: NodeUse::Nothing,
+    repeats_nodes: false,
     key_types: KeyType::TEXT_OR_BYTES,
     number_type: Some(KeyType::TEXT),
     columns: 1,

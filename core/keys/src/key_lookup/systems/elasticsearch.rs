@@ -4,7 +4,9 @@
 
 use crate::{
     hash::HashFn,
-    key_lookup::{Column, Field, KeyType, Lookup, NodeUse, Placement, Refusal, Request, Setting, System},
+    key_lookup::{
+        Column, Field, KeyType, Lookup, NodeUse, Placement, Product, Refusal, Request, Setting, System,
+    },
 };
 use alloc::{format, vec::Vec};
 
@@ -15,12 +17,14 @@ const PARTITION_SIZE: Setting =
 
 pub(super) const ELASTICSEARCH: System = System {
     id: "elasticsearch",
+    product: Product::Elasticsearch,
     name: "Elasticsearch",
     hash: "Murmur3 of the routing value in UTF-16, signed",
     partition: "shard",
     owner: "The version that created the index counts. The node can’t be computed, because shards move.",
     settings: &[SHARDS, ROUTING_SHARDS, PARTITION_SIZE],
     nodes: NodeUse::Nothing,
+    repeats_nodes: false,
     key_types: &[KeyType::TEXT],
     number_type: Some(KeyType::TEXT),
     columns: 2,

@@ -4,8 +4,8 @@ use super::continuum::sent;
 use crate::{
     hash::HashFn,
     key_lookup::{
-        Column, Encoding, Explanation, Field, KeyType, Lookup, NodeUse, Placement, Refusal, Request, Setting,
-        System,
+        Column, Encoding, Explanation, Field, KeyType, Lookup, NodeUse, Placement, Product, Refusal, Request,
+        Setting, System,
     },
     partition::{EnvoyRing, Maglev, RingSize},
     util::{Point, limit},
@@ -21,12 +21,14 @@ const SORT_HOSTS: Setting = Setting::flag("sortHosts", "Sort the hosts, as curre
 
 pub(super) const RING_HASH: System = System {
     id: "envoy-ring",
+    product: Product::EnvoyRing,
     name: "Envoy, ring hash",
     hash: "XXH64 of the key",
     partition: "point",
     owner: "The key is the value of the hashed header. This is Envoy’s choice while all hosts are healthy.",
     settings: &[MINIMUM, MAXIMUM],
     nodes: NodeUse::Weights,
+    repeats_nodes: false,
     key_types: &[KeyType::TEXT, KeyType::BYTES, KeyType::HASH],
     number_type: Some(KeyType::TEXT),
     columns: 1,
@@ -35,6 +37,7 @@ pub(super) const RING_HASH: System = System {
 
 pub(super) const MAGLEV: System = System {
     id: "envoy-maglev",
+    product: Product::EnvoyMaglev,
     name: "Envoy, Maglev",
     partition: "slot",
     settings: &[TABLE_SIZE, SORT_HOSTS],

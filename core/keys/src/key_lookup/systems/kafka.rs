@@ -5,7 +5,7 @@
 use crate::{
     hash::HashFn,
     key_lookup::{
-        Column, Explanation, KeyType, Lookup, NodeUse, Placement, Refusal, Request, Setting, System,
+        Column, Explanation, KeyType, Lookup, NodeUse, Placement, Product, Refusal, Request, Setting, System,
     },
     util::limit,
 };
@@ -19,12 +19,14 @@ const PARTITIONER: Setting = Setting::word(
 
 pub(super) const JAVA_CLIENT: System = System {
     id: "kafka",
+    product: Product::Kafka,
     name: "Kafka, Java client",
     hash: "Murmur2 of the key, signed",
     partition: "partition",
     owner: "Adding partitions changes this. The broker can’t be computed: Kafka starts at a random one.",
     settings: &[PARTITIONS],
     nodes: NodeUse::Nothing,
+    repeats_nodes: false,
     key_types: &[KeyType::TEXT, KeyType::integer("int", 4), KeyType::integer("long", 8), KeyType::BYTES],
     number_type: None,
     columns: 1,
@@ -33,6 +35,7 @@ pub(super) const JAVA_CLIENT: System = System {
 
 pub(super) const LIBRDKAFKA: System = System {
     id: "librdkafka",
+    product: Product::Librdkafka,
     name: "Kafka, librdkafka",
     hash: "CRC-32 of the key, or its signed Murmur2 or FNV-1a",
     settings: &[PARTITIONS, PARTITIONER],

@@ -5,7 +5,8 @@ use super::continuum::{Continuum, sent, total_weight};
 use crate::{
     hash::HashFn,
     key_lookup::{
-        KeyType, Lookup, Node, NodeUse, Placement, Refusal, Request, Setting, System, explanation::AS_SENT,
+        KeyType, Lookup, Node, NodeUse, Placement, Product, Refusal, Request, Setting, System,
+        explanation::AS_SENT,
     },
     util::OrderBy,
 };
@@ -23,12 +24,14 @@ const SORT_HOSTS: Setting = Setting::flag("sortHosts", "Sort the servers");
 
 pub(super) const LIBMEMCACHED: System = System {
     id: "ketama",
+    product: Product::Ketama,
     name: "Memcached, libmemcached",
     hash: "the 32-bit hash of the key",
     partition: "point",
     owner: "The client chooses the server. This is its choice while all servers are up.",
     settings: &[MODE, HASH, SORT_HOSTS],
     nodes: NodeUse::Weights,
+    repeats_nodes: false,
     key_types: KeyType::TEXT_OR_BYTES,
     number_type: Some(KeyType::TEXT),
     columns: 1,
@@ -37,6 +40,7 @@ pub(super) const LIBMEMCACHED: System = System {
 
 pub(super) const UHASHRING: System = System {
     id: "uhashring",
+    product: Product::Uhashring,
     name: "Memcached, uhashring",
     settings: &[],
     key_types: &[KeyType::TEXT],

@@ -2,7 +2,8 @@
 //! Embedded documents and `Decimal128` are left out.
 
 use crate::key_lookup::{
-    Column, Encoding, Explanation, KeyType, Lookup, NodeUse, Placement, Refusal, Request, Setting, System,
+    Column, Encoding, Explanation, KeyType, Lookup, NodeUse, Placement, Product, Refusal, Request, Setting,
+    System,
 };
 use crate::{hash::HashFn, util::limit};
 use alloc::vec::Vec;
@@ -12,12 +13,14 @@ const DOUBLE: KeyType = KeyType::new("double", Encoding::Double);
 
 pub(super) const MONGODB: System = System {
     id: "mongodb",
+    product: Product::MongoDb,
     name: "MongoDB, hashed",
     hash: "the hashed shard key, signed",
     partition: "chunk",
     owner: "Chunks count from 0, as they are in a new collection. The shard can’t be computed: MongoDB shuffles and moves chunks.",
     settings: &[CHUNKS],
     nodes: NodeUse::Nothing,
+    repeats_nodes: false,
     key_types: &[
         KeyType::new("string", Encoding::Text),
         KeyType::integer("int", 4),

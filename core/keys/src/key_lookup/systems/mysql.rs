@@ -4,7 +4,8 @@
 
 use super::collation;
 use crate::key_lookup::{
-    Column, Encoding, Explanation, KeyType, Lookup, NodeUse, Placement, Refusal, Request, Setting, System,
+    Column, Encoding, Explanation, KeyType, Lookup, NodeUse, Placement, Product, Refusal, Request, Setting,
+    System,
 };
 use alloc::vec::Vec;
 
@@ -15,12 +16,14 @@ const BIGINT: KeyType = KeyType::integer("bigint", 8);
 
 pub(super) const BY_KEY: System = System {
     id: "mysql-key",
+    product: Product::MySqlKey,
     name: "MariaDB and MySQL, KEY",
     hash: "the server’s own hash of the columns, in 32 bits",
     partition: "partition",
     owner: "All partitions are on the same server. For text, the collation matters, and we don’t support MySQL 8’s default.",
     settings: &[PARTITIONS, LINEAR, COLLATION],
     nodes: NodeUse::Nothing,
+    repeats_nodes: false,
     key_types: &[
         KeyType::new("varchar", Encoding::Text),
         KeyType::new("varbinary", Encoding::Bytes),
@@ -37,6 +40,7 @@ pub(super) const BY_KEY: System = System {
 
 pub(super) const BY_HASH: System = System {
     id: "mysql-hash",
+    product: Product::MySqlHash,
     name: "MariaDB and MySQL, HASH",
     hash: "the number itself",
     owner: "All partitions are on the same server.",

@@ -4,7 +4,9 @@
 use super::continuum::{Continuum, sent, total_weight};
 use crate::{
     hash::HashFn,
-    key_lookup::{Explanation, KeyType, Lookup, Node, NodeUse, Placement, Refusal, Request, Setting, System},
+    key_lookup::{
+        Explanation, KeyType, Lookup, Node, NodeUse, Placement, Product, Refusal, Request, Setting, System,
+    },
 };
 use alloc::{format, vec::Vec};
 
@@ -13,12 +15,14 @@ const CONSISTENT: Setting = Setting::flag("consistent", "consistent");
 
 pub(super) const NGINX: System = System {
     id: "nginx",
+    product: Product::Nginx,
     name: "nginx",
     hash: "CRC-32 of the key",
     partition: "point",
     owner: "This is nginx’s choice while all servers are up.",
     settings: &[CONSISTENT],
     nodes: NodeUse::Weights,
+    repeats_nodes: false,
     key_types: KeyType::TEXT_OR_BYTES,
     number_type: Some(KeyType::TEXT),
     columns: 1,

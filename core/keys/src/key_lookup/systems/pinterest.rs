@@ -1,7 +1,9 @@
 //! Pinterest's IDs, which contain their shard (Weiner, "Sharding Pinterest: How we scaled our MySQL fleet", 2015). Servers hold
 //! equal ranges of shards, as in the article's first configuration.
 
-use crate::key_lookup::{Encoding, KeyType, Lookup, NodeUse, Placement, Refusal, Request, Setting, System};
+use crate::key_lookup::{
+    Encoding, KeyType, Lookup, NodeUse, Placement, Product, Refusal, Request, Setting, System,
+};
 use alloc::format;
 
 const SHARDS: Setting = Setting::partitions("Open shards", 1 << PinterestId::SHARD_BITS).or("4096");
@@ -9,12 +11,14 @@ const ID: KeyType = KeyType::new("id", Encoding::Wide);
 
 pub(super) const PINTEREST: System = System {
     id: "pinterest",
+    product: Product::Pinterest,
     name: "Pinterest IDs",
     hash: "the ID itself",
     partition: "shard",
     owner: "The shard is part of the ID. The server assumes equal ranges of shards, as Pinterest had at first.",
     settings: &[SHARDS],
     nodes: NodeUse::Names,
+    repeats_nodes: false,
     key_types: &[ID],
     number_type: Some(ID),
     columns: 1,

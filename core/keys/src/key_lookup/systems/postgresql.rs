@@ -3,7 +3,7 @@
 
 use super::lookup3;
 use crate::{
-    key_lookup::{Encoding, KeyType, Lookup, NodeUse, Placement, Refusal, Request, Setting, System},
+    key_lookup::{Encoding, KeyType, Lookup, NodeUse, Placement, Product, Refusal, Request, Setting, System},
     util::limit,
 };
 use alloc::vec::Vec;
@@ -14,12 +14,14 @@ const INT8: KeyType = KeyType::integer("int8", 8);
 
 pub(super) const POSTGRESQL: System = System {
     id: "postgresql",
+    product: Product::PostgreSql,
     name: "PostgreSQL",
     hash: "the extended hash of the column, or the combined hash of several columns, signed",
     partition: "remainder",
     owner: "With PARTITION BY HASH, each partition is a table on the same server.",
     settings: &[MODULUS],
     nodes: NodeUse::Nothing,
+    repeats_nodes: false,
     key_types: &[
         KeyType::TEXT,
         KeyType::integer("int2", 2),

@@ -2,7 +2,7 @@
 
 use super::continuum::sent;
 use crate::{
-    key_lookup::{Field, KeyType, Lookup, NodeUse, Placement, Refusal, Request, System},
+    key_lookup::{Field, KeyType, Lookup, NodeUse, Placement, Product, Refusal, Request, System},
     partition::Rendezvous,
     util::limit,
 };
@@ -10,12 +10,14 @@ use alloc::{format, vec::Vec};
 
 pub(super) const PYMEMCACHE: System = System {
     id: "pymemcache",
+    product: Product::Pymemcache,
     name: "Memcached, pymemcache",
     hash: "the highest score",
     partition: "server",
     owner: "With rendezvous hashing, every server gets a score for the key, and the highest score wins.",
     settings: &[],
     nodes: NodeUse::Names,
+    repeats_nodes: false,
     key_types: &[KeyType::TEXT],
     number_type: Some(KeyType::TEXT),
     columns: 1,

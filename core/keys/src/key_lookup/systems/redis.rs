@@ -3,7 +3,8 @@
 use crate::{
     hash::{HashFn, hash_tag},
     key_lookup::{
-        Field, KeyType, Lookup, NodeUse, Placement, Refusal, Request, Setting, System, explanation::AS_SENT,
+        Field, KeyType, Lookup, NodeUse, Placement, Product, Refusal, Request, Setting, System,
+        explanation::AS_SENT,
     },
     placement::{Copies, RedisCli, RedisPlan},
     topology::{Member, Topology},
@@ -16,12 +17,14 @@ const RF: Setting = Setting::rf("Copies per slot");
 
 pub(super) const REDIS: System = System {
     id: "redis",
+    product: Product::Redis,
     name: "Redis Cluster",
     hash: "CRC-16 of the key or its hash tag",
     partition: "slot",
     owner: "The slot is the same in every cluster. The node is right for a new cluster, until slots move or a master fails.",
     settings: &[RF],
     nodes: NodeUse::Names,
+    repeats_nodes: false,
     key_types: KeyType::TEXT_OR_BYTES,
     number_type: Some(KeyType::TEXT),
     columns: 1,

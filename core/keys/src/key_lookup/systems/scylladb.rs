@@ -2,13 +2,14 @@
 //! Tokens and replicas work as in Cassandra. Tables with tablets are left out, because they keep their own map.
 
 use super::cassandra::{self, CASSANDRA, OWNER_RULE, Partitioner, RF, STRATEGY};
-use crate::key_lookup::{Lookup, Placement, Refusal, Request, Setting, System};
+use crate::key_lookup::{Lookup, Placement, Product, Refusal, Request, Setting, System};
 
 const SHARDS: Setting = Setting::partitions("Shards per node", 65_536);
 const IGNORE_MSB: Setting = Setting::number("ignoreMsb", "Ignored bits", 0, 63).or("12");
 
 pub(super) const SCYLLADB: System = System {
     id: "scylladb",
+    product: Product::ScyllaDb,
     name: "ScyllaDB",
     partition: "shard",
     owner: "A shard is one CPU core of a node. The node depends on the tokens that you list. Tables with tablets use their own map instead.",

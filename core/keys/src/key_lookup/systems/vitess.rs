@@ -3,8 +3,8 @@
 use crate::{
     hash::HashFn,
     key_lookup::{
-        Column, Encoding, Explanation, KeyType, Lookup, NodeUse, Placement, Refusal, Request, Setting,
-        System, hex,
+        Column, Encoding, Explanation, KeyType, Lookup, NodeUse, Placement, Product, Refusal, Request,
+        Setting, System, hex,
     },
 };
 use alloc::{format, string::String, vec, vec::Vec};
@@ -19,12 +19,14 @@ const INTEGER: KeyType = KeyType::new("integer", Encoding::Wide);
 
 pub(super) const VITESS: System = System {
     id: "vitess",
+    product: Product::Vitess,
     name: "Vitess",
     hash: "the keyspace id, in hexadecimal",
     partition: "keyspace id",
     owner: "A shard is named after its range of keyspace ids. We assume ranges of equal size.",
     settings: &[VINDEX, SHARDS],
     nodes: NodeUse::Nothing,
+    repeats_nodes: false,
     key_types: &[KeyType::TEXT, INTEGER, KeyType::BYTES],
     number_type: Some(INTEGER),
     columns: 1,

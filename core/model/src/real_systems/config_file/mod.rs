@@ -6,13 +6,13 @@ mod home;
 mod tests;
 
 use super::{Chosen, SYSTEMS, System, SystemSetting, Values};
-use crate::util::{NodeId, distinct, edit_distance};
+use crate::util::{NodeId, distinct, edit_distance, either};
 use alloc::{
     format,
     string::{String, ToString},
     vec::Vec,
 };
-use home::Home;
+pub(super) use home::Home;
 
 /// A parsed configuration file: the resulting settings, and the effect of each line.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -146,56 +146,38 @@ impl ConfigFile {
     }
 }
 
-const UNFLUSHED: &str = "The run uses 1. With your value, a power failure can lose confirmed writes.";
-const SILENT_REPLICA: &str = "The run assumes ON. A replica with OFF never confirms a write.";
-const GALERA: &str = "The run uses classic replication, not Galera.";
+/// What we know about the configuration files of a system.
+pub(super) struct ConfigFiles {
+    /// A paste is the first of these files that it fits.
+    pub(super) homes: &'static [Home],
+    /// True if the files have sections such as `[mysqld]`.
+    pub(super) has_sections: bool,
+    pub(super) fixed: &'static [Fixed],
+    pub(super) nearest: &'static [Nearest],
+    /// A warning for a line that sets the setting with this key.
+    pub(super) remark: fn(&Chosen, &str) -> Option<&'static str>,
+}
 
-/// Settings that matter but are fixed in the simulation. Each entry is (system, setting, simulated values, note on the
-/// difference).
-const FIXED: &[(&str, &str, &[&str], &str)] = &[
-    (
-        "postgresql",
-        "fsync",
-        &["on", "true", "yes", "1"],
-        "Without fsync, a power failure can lose confirmed writes and corrupt the database.",
-    ),
-    ("postgresql", "synchronous_node_count", &["1"], "Here Patroni waits for one standby."),
-    ("mysql", "rpl_semi_sync_replica_enabled", &["on", "true", "1", ""], SILENT_REPLICA),
-    ("mysql", "rpl_semi_sync_slave_enabled", &["on", "true", "1", ""], SILENT_REPLICA),
-    ("mariadb", "rpl_semi_sync_slave_enabled", &["on", "true", "1", ""], SILENT_REPLICA),
-    ("mysql", "sync_binlog", &["1"], UNFLUSHED),
-    ("mysql", "innodb_flush_log_at_trx_commit", &["1"], UNFLUSHED),
-    (
-        "mysql",
-        "group_replication_group_name",
-        &[],
-        "The run uses classic replication, not Group Replication.",
-    ),
-    ("mysql", "wsrep_on", &["off", "false", "0"], GALERA),
-    ("mariadb", "sync_binlog", &["1"], UNFLUSHED),
-    ("mariadb", "innodb_flush_log_at_trx_commit", &["1", "3"], UNFLUSHED),
-    ("mariadb", "wsrep_on", &["off", "false", "0"], GALERA),
-    ("kafka", "default.replication.factor", &["3"], "Here the topic has three replicas."),
-    ("kafka", "log.flush.interval.messages", &["9223372036854775807"], "Here brokers never wait for a disk."),
-    ("cassandra", "commitlog_sync_period", &["10000ms", "10s"], "Here the period is 10 s."),
-    ("cassandra", "commitlog_sync_period_in_ms", &["10000"], "Here the period is 10 s."),
-];
+impl ConfigFiles {
+    pub(super) const NONE: ConfigFiles =
+        ConfigFiles { homes: &[], has_sections: false, fixed: &[], nearest: &[], remark: |_, _| None };
+}
 
-/// Valid values that we don't simulate. Each entry is (setting, spellings, nearest simulated value, note on the difference).
-const NEAREST: &[(&str, &[&str], &str, &str)] = &[
-    (
-        "synchronous_mode",
-        &["on", "true", "yes", "1"],
-        "quorum",
-        "The run uses quorum instead. Your writes wait for one particular standby, so they also stall when it fails.",
-    ),
-    (
-        "acks",
-        &["0"],
-        "1",
-        "The run uses acks=1 instead. Your producer waits for nothing, so it can lose more.",
-    ),
-];
+/// A setting that matters, but is fixed in the simulation.
+pub(super) struct Fixed {
+    pub(super) name: &'static str,
+    /// The spellings of the value that is simulated.
+    pub(super) simulated: &'static [&'static str],
+    pub(super) difference: &'static str,
+}
+
+/// A valid value that we don't simulate, and the nearest one that we do.
+pub(super) struct Nearest {
+    pub(super) name: &'static str,
+    pub(super) spellings: &'static [&'static str],
+    pub(super) simulated: &'static str,
+    pub(super) difference: &'static str,
+}
 
 /// One setting in a file.
 #[derive(Debug)]
@@ -317,7 +299,8 @@ fn guess_system(entries: &[Assignment], before: &'static System) -> &'static Sys
         let known = entries.iter().filter(|entry| system.settings.iter().any(|setting| entry.is(setting)));
         (is_named, known.count(), *system == *before)
     };
-    let with_file = |system: &&System| !system.file.is_empty() && (!has_sections || system.file == "my.cnf");
+    let with_file =
+        |system: &&System| !system.file.is_empty() && (!has_sections || system.config().has_sections);
     let systems = SYSTEMS.iter().copied().filter(with_file);
     // Ties go to the first system in the list.
     let best = systems.rev().max_by_key(|system| score(system));
@@ -353,11 +336,12 @@ fn apply(entry: &Assignment, chosen: &mut Chosen, nodes: &[(NodeId, &str)]) -> (
     let Some(setting) = chosen.settings().find(|setting| Some(setting.key) == key) else {
         return without_setting(entry, chosen);
     };
-    let nearest = NEAREST.iter().find(|(name, values, ..)| *name == entry.name && entry.has_value(values));
-    if let Some((.., value, difference)) = nearest
-        && chosen.set(setting.key, value).is_ok()
+    let config = chosen.system().config();
+    let nearest = config.nearest.iter().find(|it| it.name == entry.name && entry.has_value(it.spellings));
+    if let Some(nearest) = nearest
+        && chosen.set(setting.key, nearest.simulated).is_ok()
     {
-        return (LineEffect::Unsupported, (*difference).into());
+        return (LineEffect::Unsupported, nearest.difference.into());
     }
     let value = match setting.values {
         Values::Standbys => match standbys(&entry.value, nodes) {
@@ -378,9 +362,8 @@ fn apply(entry: &Assignment, chosen: &mut Chosen, nodes: &[(NodeId, &str)]) -> (
     let name = chosen.name(setting);
     let is_default = chosen.get(setting.key) == chosen.default(setting);
     let effect = if is_default { LineEffect::Default } else { LineEffect::Used };
-    // With eligible leader replicas, the controller turns its own value into a cluster-wide one, which outranks the brokers' files.
-    if (chosen.system().id, chosen.version(), setting.key) == ("kafka", "4.1", "mir") {
-        return (effect, "In a new cluster, a cluster-wide value overrides this line. Check with kafka-topics.sh --describe.".into());
+    if let Some(remark) = (config.remark)(chosen, setting.key) {
+        return (effect, remark.into());
     }
     let is_renamed = !name.contains(' ') && !name.eq_ignore_ascii_case(&entry.name);
     (effect, if is_renamed { format!("{} calls it {name}.", chosen.title()) } else { String::new() })
@@ -388,9 +371,9 @@ fn apply(entry: &Assignment, chosen: &mut Chosen, nodes: &[(NodeId, &str)]) -> (
 
 /// Classifies an unrecognized name as either a typo or a setting that we don't simulate.
 fn without_setting(entry: &Assignment, chosen: &Chosen) -> (LineEffect, String) {
-    let fixed = FIXED.iter().find(|(system, name, ..)| *system == chosen.system().id && *name == entry.name);
-    if let Some((.., difference)) = fixed.filter(|(_, _, simulated, _)| !entry.has_value(simulated)) {
-        return (LineEffect::Unsupported, (*difference).into());
+    let fixed = chosen.system().config().fixed.iter().find(|fixed| fixed.name == entry.name);
+    if let Some(fixed) = fixed.filter(|fixed| !entry.has_value(fixed.simulated)) {
+        return (LineEffect::Unsupported, fixed.difference.into());
     }
     let names = chosen.settings().map(|setting| chosen.name(setting));
     let near = names.min_by_key(|name| edit_distance(&entry.name, name));
@@ -423,8 +406,7 @@ fn standbys(value: &str, nodes: &[(NodeId, &str)]) -> Result<String, String> {
 
 /// The error for an unknown standby: `s3 is not in the simulated cluster. Choose s1 or s2.`
 fn absent(name: &str, nodes: &[(NodeId, &str)]) -> String {
-    let mut known: Vec<&str> = nodes.iter().skip(1).map(|(_, name)| *name).take(4).collect();
-    let last = known.pop().unwrap_or("*");
-    let choices = if known.is_empty() { last.into() } else { format!("{} or {last}", known.join(", ")) };
+    let known: Vec<&str> = nodes.iter().skip(1).map(|(_, name)| *name).take(4).collect();
+    let choices = if known.is_empty() { "*".into() } else { either(&known) };
     format!("{name} is not in the simulated cluster. Choose {choices}.")
 }

@@ -6,48 +6,33 @@ mod crdts;
 mod documents;
 mod sql;
 
-use super::{Manual, System};
+use super::{Manual, System, record::column};
 use crate::protocol::multi_leader::{Overwrite, Rules};
 
-pub static MULTI_LEADER: &[&System] = &[
-    &sql::MYSQL,
-    &sql::MARIADB,
-    &sql::GALERA,
-    &sql::PGLOGICAL,
-    &sql::BDR,
-    &documents::COUCHDB,
-    &documents::DYNAMODB,
-    &documents::COSMOS,
-    &documents::DIRECTORY,
-    &crdts::REDIS,
-    &crdts::RIAK,
-    &crdts::AUTOMERGE,
-    &crdts::YJS,
+const RECORDS: &[(&System, &Manual)] = &[
+    (&sql::MYSQL, &sql::MYSQL_MANUAL),
+    (&sql::MARIADB, &sql::MARIADB_MANUAL),
+    (&sql::GALERA, &sql::GALERA_MANUAL),
+    (&sql::PGLOGICAL, &sql::PGLOGICAL_MANUAL),
+    (&sql::BDR, &sql::BDR_MANUAL),
+    (&documents::COUCHDB, &documents::COUCHDB_MANUAL),
+    (&documents::DYNAMODB, &documents::DYNAMODB_MANUAL),
+    (&documents::COSMOS, &documents::COSMOS_MANUAL),
+    (&documents::DIRECTORY, &documents::DIRECTORY_MANUAL),
+    (&crdts::REDIS, &crdts::REDIS_MANUAL),
+    (&crdts::RIAK, &crdts::RIAK_MANUAL),
+    (&crdts::AUTOMERGE, &crdts::AUTOMERGE_MANUAL),
+    (&crdts::YJS, &crdts::YJS_MANUAL),
 ];
+
+pub static MULTI_LEADER: &[&System] = column!(RECORDS.0);
 
 /// The two edits from the `two-leaders` example, run on Cassandra with one replica in each data centre.
 pub const CASSANDRA_IN_TWO_DCS: &str = "v=1&s=crash-modes&modes=1&model=2&sys=cassandra&nodes=d1.r1.n1_d2.r2.n2&names=d1.Paris_d2.New-20York_c1.Ann_c2.Ben&rf=d1.1_d2.1&wl=one&link=all.const.2ms_n1.n2.const.40ms&until=110ms&at=end&do=9.put.title.Bar.c2.n2_13.put.title.Foo.c1.n1";
 
-/// Each system's manual, in the same order as `MULTI_LEADER`.
-static MANUALS: [&Manual; MULTI_LEADER.len()] = [
-    &sql::MYSQL_MANUAL,
-    &sql::MARIADB_MANUAL,
-    &sql::GALERA_MANUAL,
-    &sql::PGLOGICAL_MANUAL,
-    &sql::BDR_MANUAL,
-    &documents::COUCHDB_MANUAL,
-    &documents::DYNAMODB_MANUAL,
-    &documents::COSMOS_MANUAL,
-    &documents::DIRECTORY_MANUAL,
-    &crdts::REDIS_MANUAL,
-    &crdts::RIAK_MANUAL,
-    &crdts::AUTOMERGE_MANUAL,
-    &crdts::YJS_MANUAL,
-];
-
 /// The manual of a system with several leaders. `None` for all other systems.
 pub fn multi_leader_manual(system: &System) -> Option<&'static Manual> {
-    MULTI_LEADER.iter().position(|other| *other == system).map(|at| MANUALS[at])
+    MULTI_LEADER.iter().position(|other| *other == system).map(|at| column!(RECORDS.1)[at])
 }
 
 const STREAMING: Rules = Rules { exchange_ns: 0, ..Rules::DEFAULT };

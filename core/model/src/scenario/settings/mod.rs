@@ -6,9 +6,11 @@
 
 mod kind;
 mod owner;
+mod rule;
 mod table;
 
 pub use kind::Control;
+pub use rule::{Family, Rule, RuleId, RuleTopic};
 pub(super) use table::RING_SETTINGS;
 pub use table::SETTINGS;
 
@@ -94,6 +96,22 @@ impl Scenario {
             .map_or_else(String::new, |(setting, variant)| setting.write(self, variant))
     }
 }
+
+/// Generates a field's getter and setter: `plain!(Cluster.vnodes: Count(1..=9))`. The field is named only once, so a copied row
+/// can't read one field and write another. Write [`Plain`] by hand if the value needs a conversion.
+macro_rules! plain {
+    ([$($path:tt)+] $field:ident: $kind:expr) => {
+        plain!($($path)+.$field: $kind)
+    };
+    ($owner:ident.$($field:ident).+: $kind:expr) => {
+        &Plain {
+            kind: $kind,
+            get: |owner: &$owner| owner.$($field).+.clone(),
+            set: |owner, value| owner.$($field).+ = value,
+        }
+    };
+}
+use plain;
 
 /// An ordinary field: its kind, and how to get and set the value.
 struct Plain<T, K: Kind> {

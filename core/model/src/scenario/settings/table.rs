@@ -1,19 +1,20 @@
 //! The table of settings.
 //!
 //! Rows are in the same order as the fields of an address. A new row may go anywhere, but never reorder existing rows: that would
-//! change links.
+//! change links. The rules of protocols have a table of their own, in `rule/`.
 
 use super::{
     Grammar, Plain, Setting,
-    kind::{Auto, Choices, Control, Count, Custom, Duration, Listed, Or, Rate, Shown, Switch, Word},
+    kind::{Control, Count, Custom, Duration, Listed, Or, Rate, Shown, Switch, Word},
+    plain,
+    rule::{LEADER, LEADERLESS, MULTI_LEADER, RAFT},
 };
 use crate::{
-    quorum::Level,
     scenario::{
-        Case, Cluster, Generated, Mode, Scenario, Show, Text,
+        Case, Cluster, Generated, Scenario, Show, Text,
         grammar::{
-            failures, latency, load, merging, nodes, page, partitions, quorum, raft, rule, system, time,
-            tokens, unit, value, verb,
+            failures, latency, load, merging, nodes, page, partitions, raft, system, time, tokens, unit,
+            value, verb,
         },
         merging_options::FIRST_EDITS,
     },
@@ -42,39 +43,40 @@ const REQUESTS: &[&str] = &[
     "0", "100", "250", "500", "750", "1000", "1250", "1500", "2000", "2400", "3000", "4000", "5000", "7500",
     "10000", "20000", "50000", "100000",
 ];
-const WRITE_LEVELS: Choices = &[
-    ("any", "ANY"),
-    ("none", "same as above"),
-    ("one", "ONE"),
-    ("two", "TWO"),
-    ("three", "THREE"),
-    ("quorum", "QUORUM"),
-    ("all", "ALL"),
-    ("local-one", "LOCAL_ONE"),
-    ("local-quorum", "LOCAL_QUORUM"),
-    ("each-quorum", "EACH_QUORUM"),
-];
-/// All write levels except ANY. ANY relies on hints, and hints can't serve reads.
-const READ_LEVELS: Choices = WRITE_LEVELS.split_at(1).1;
 
-/// Generates a field's getter and setter: `plain!(Cluster.vnodes: Count(1..=9))`. The field is named only once, so a copied row
-/// can't read one field and write another. Write [`Plain`] by hand if the value needs a conversion.
-macro_rules! plain {
-    ($owner:ident.$($field:ident).+: $kind:expr) => {
-        &Plain {
-            kind: $kind,
-            get: |owner: &$owner| owner.$($field).+.clone(),
-            set: |owner, value| owner.$($field).+ = value,
-        }
-    };
+/// The parts of the table. The two consistency levels come later in an address than the other leaderless rules.
+const PARTS: &[&[Setting]] = &[
+    CLUSTER_AND_MODES,
+    LEADER,
+    LEADERLESS.split_at(2).1,
+    MULTI_LEADER,
+    MERGING,
+    RAFT,
+    RUN,
+    LEADERLESS.split_at(2).0,
+    VIEWS,
+];
+
+pub static SETTINGS: &[Setting] = &joined::<{ length(PARTS) }>(PARTS);
+
+const fn length(parts: &[&[Setting]]) -> usize {
+    if let [first, others @ ..] = parts { first.len() + length(others) } else { 0 }
 }
 
-/// Strips the documentation-only fields from wasm builds, which makes the page 6 KB smaller.
-const fn strip_docs_in_wasm<const N: usize>(mut rows: [Setting; N]) -> [Setting; N] {
-    let mut at = 0;
-    while cfg!(target_arch = "wasm32") && at < N {
-        (rows[at].help, rows[at].default, rows[at].group) = ("", "", "");
-        at += 1;
+/// Joins the parts at compile time. Wasm builds lose the documentation-only fields, which makes the page 6 KB smaller.
+const fn joined<const N: usize>(mut parts: &[&[Setting]]) -> [Setting; N] {
+    let (mut rows, mut at) = ([parts[0][0]; N], 0);
+    while let [part, later_parts @ ..] = parts {
+        let mut part = *part;
+        while let [row, later_rows @ ..] = part {
+            rows[at] = if cfg!(target_arch = "wasm32") {
+                Setting { help: "", default: "", group: "", ..*row }
+            } else {
+                *row
+            };
+            (part, at) = (later_rows, at + 1);
+        }
+        parts = later_parts;
     }
     rows
 }
@@ -100,7 +102,7 @@ const fn rows<const N: usize>(keys: [&str; N]) -> [Setting; N] {
     rows
 }
 
-pub static SETTINGS: &[Setting] = &strip_docs_in_wasm([
+const CLUSTER_AND_MODES: &[Setting] = &[
     Setting {
         key: "nodes",
         label: "Nodes",
@@ -316,636 +318,9 @@ pub static SETTINGS: &[Setting] = &strip_docs_in_wasm([
         group: "Real systems",
         field: &Grammar { read: system::read_settings, write: system::write_settings },
     },
-    Setting {
-        key: "ack",
-        label: "Confirm a write when it is",
-        help: "When the leader tells the client that a write succeeded. You can list the followers that count: `any.1.n2-n3` waits for one of them, `first.1.n2-n3` for the first one that is connected, and `remote-apply.first.1.n2-n3` until that one has applied the write.",
-        default: "async",
-        group: "With a leader",
-        field: plain!(Mode.leader.ack: Listed(Custom(rule::read_ack, rule::write_ack), &[
-            ("off", "in the leader’s memory"), ("async", "on the leader’s disk"),
-            ("remote-write", "in a follower’s memory"), ("semi.1", "on a follower’s disk"),
-            ("semi.2", "on two followers’ disks"), ("remote-apply", "visible on a follower"),
-            ("quorum", "on the disks of a majority"), ("sync", "on every follower’s disk"),
-            ("in-sync", "on all in-sync replicas"),
-        ])),
-    },
-    Setting {
-        key: "lag",
-        label: "In-sync replicas may lag for",
-        help: "With it, the leader keeps a list of in-sync replicas, as Kafka does (`replica.lag.time.max.ms`). A follower that hasn’t caught up for this long leaves the list. With `elect=safe` and `elr=off`, it then can’t become the leader. `auto` is 30 s with `ack=in-sync`, and otherwise no list. With a list, `giveup`, `minrep`, `rejoin`, `concern` and `fence` have no effect.",
-        default: "auto",
-        group: "With a leader",
-        field: plain!(Mode.leader.lag_ns: Listed(Auto(rule::PERIOD), &[
-            ("auto", "30 s, if writes wait for them"), ("50ms", "50 ms"), ("100ms", "100 ms"), ("1s", "1 s"), ("10s", "10 s"), ("30s", "30 s"),
-        ])),
-    },
-    Setting {
-        key: "elr",
-        label: "Eligible leader replicas",
-        help: "With `on`, as in Kafka 4.1, a replica that is no longer in sync may still lead if it has every acknowledged write. Only with in-sync replicas.",
-        default: "off",
-        group: "With a leader",
-        field: plain!(Mode.leader.has_eligible_replicas: Listed(Switch, &[
-            ("off", "not known"), ("on", "can lead"),
-        ])),
-    },
-    Setting {
-        key: "hide",
-        label: "With too few replicas in sync",
-        help: "With `on`, as since Kafka 3.7, reads see no new writes while fewer than `isr` replicas are in sync, and `isr` is capped at their total.",
-        default: "on",
-        group: "With a leader",
-        field: plain!(Mode.leader.has_strict_minimum: Listed(Switch, &[
-            ("on", "hide new writes"), ("off", "show them"),
-        ])),
-    },
-    Setting {
-        key: "giveup",
-        label: "Stop waiting for followers after",
-        help: "How long a write may wait for them. Then the leader confirms writes alone, until the followers have caught up.",
-        default: "never",
-        group: "With a leader",
-        field: plain!(Mode.leader.give_up_ns: Listed(Or("never", Duration(rule::PERIOD)), &[
-            ("never", "never"), ("20ms", "20 ms"), ("50ms", "50 ms"), ("100ms", "100 ms"), ("1s", "1 s"), ("10s", "10 s"),
-        ])),
-    },
-    Setting {
-        key: "each",
-        label: "After that time",
-        help: "What the leader does if a write has waited for too long. With `off`, it stops waiting for followers altogether, as in MySQL. With `on`, it confirms only that write, and the next one waits again, as with `WAIT` in Redis.",
-        default: "off",
-        group: "With a leader",
-        field: plain!(Mode.leader.gives_up_each: Listed(Switch, &[
-            ("off", "confirm all writes alone"), ("on", "confirm only that write"),
-        ])),
-    },
-    Setting {
-        key: "drop",
-        label: "Drop absent followers every",
-        help: "If too few are left, writes still wait, and nobody is promoted until enough have caught up. Needs `judge=monitor` and `elect=safe`, without `giveup` or `each`.",
-        default: "never",
-        group: "With a leader",
-        field: plain!(Mode.leader.drop_ns: Listed(Or("never", Duration(rule::PERIOD)), &[
-            ("never", "never"), ("10s", "10 s"),
-        ])),
-    },
-    Setting {
-        key: "minrep",
-        label: "Writes need",
-        help: "How many followers must be connected. Otherwise the leader refuses writes. `1.10s` needs one that has reported its log within 10 seconds, like `min-replicas-to-write` and `min-replicas-max-lag` in Redis. Followers report with every heartbeat.",
-        default: "off",
-        group: "With a leader",
-        field: plain!(Mode.leader.min_followers: Listed(
-            Or("off", Custom(rule::read_min_followers, rule::write_min_followers)),
-            &[
-                ("off", "no follower"), ("1.100ms", "1 follower heard within 100 ms"),
-                ("1.10s", "1 follower heard within 10 s"), ("2.10s", "2 followers heard within 10 s"),
-            ],
-        )),
-    },
-    Setting {
-        key: "log",
-        label: "Send to followers",
-        help: "What the leader’s log contains.",
-        default: "row",
-        group: "With a leader",
-        field: plain!(Mode.leader.log: Listed(
-            Word::new(),
-            &[("statement", "statements"), ("statement-and-time", "statements and the time (MySQL)"), ("wal", "changed bytes (WAL)"), ("row", "changed rows")],
-        )),
-    },
-    Setting {
-        key: "store",
-        label: "Replicas keep data",
-        help: "With `disk`, followers get a write once it is on the leader’s disk, unless there are in-sync replicas. With `system`, they get it at once, and the operating system writes it to disk later. With `memory`, a node that restarts has lost everything.",
-        default: "disk",
-        group: "With a leader",
-        field: plain!(Mode.leader.store: Listed(Word::new(), &[
-            ("disk", "on disk"), ("system", "in memory, and later on disk"), ("memory", "only in memory"),
-        ])),
-    },
-    Setting {
-        key: "reads",
-        label: "Read from",
-        help: "Which replica answers a read.",
-        default: "leader",
-        group: "With a leader",
-        field: plain!(Mode.leader.reads: Listed(Custom(rule::read_reads, rule::write_reads), &[
-            ("leader", "the leader"), ("any", "any replica"), ("sticky", "always the same follower"),
-            ("nearest", "the nearest replica"), ("bounded.2s", "any at most 2 s behind"),
-            ("position", "any that has all the client wrote or read"),
-            ("window.2s", "the leader for 2 s after a write"), ("followers", "any follower"),
-            ("followers-first", "any follower, else the leader"),
-            ("leader-first", "the leader, else any follower"),
-        ])),
-    },
-    Setting {
-        key: "detect",
-        label: "Failover starts",
-        help: "When the monitor believes that the leader has failed, and promotes a follower.",
-        default: "timeout.1s",
-        group: "With a leader",
-        field: plain!(Mode.leader.detect: Listed(Custom(rule::read_detector, rule::write_detector), &[
-            ("timeout.5ms", "after 5 ms of silence"), ("timeout.8ms", "after 8 ms of silence"),
-            ("timeout.40ms", "after 40 ms of silence"), ("timeout.1s", "after 1 s of silence"),
-            ("phi.8", "at phi 8 (as in Cassandra)"), ("phi-normal.8", "at phi 8 (as in its paper)"),
-            ("phi-logistic.8", "at phi 8 (as in Akka)"), ("none", "never"),
-        ])),
-    },
-    Setting {
-        key: "judge",
-        label: "The leader has failed if",
-        help: "Who has to lose contact with it. With `monitor`, a lease comes from the monitor, and a leader that gives up on its followers can’t be replaced until they have caught up (if `elect=safe`).",
-        default: "followers",
-        group: "With a leader",
-        field: plain!(Mode.leader.judge: Listed(
-            Word::new(),
-            &[
-                ("followers", "no follower hears it"), ("monitor", "the monitor doesn’t hear it"),
-                ("both", "nobody hears it"),
-            ],
-        )),
-    },
-    Setting {
-        key: "fence",
-        label: "Fencing",
-        help: "What stops an old leader from accepting writes after it was replaced. The failover doesn’t wait for a lease to end, so a lease must be shorter than the time to detect a failure.",
-        default: "epoch",
-        group: "With a leader",
-        field: plain!(Mode.leader.fence: Listed(Custom(rule::read_fence, rule::write_fence), &[
-            ("none", "none"), ("epoch", "epochs"), ("lease.30ms", "a lease of 30 ms"),
-            ("lease.2s", "a lease of 2 s"), ("stonith", "switch it off"),
-        ])),
-    },
-    Setting {
-        key: "elect",
-        label: "Next leader",
-        help: "Which follower is promoted. With in-sync replicas, it is one of them. If none is running, `safe` waits for one, and the others promote any replica that runs (an unclean election). Even `safe` can lose a write that waited for no follower.",
-        default: "freshest",
-        group: "With a leader",
-        field: plain!(Mode.leader.elect: Listed(
-            Word::new(),
-            &[
-                ("freshest", "the most up-to-date that answers"),
-                ("safe", "only one with every write that followers confirmed"), ("first", "the first that answers"),
-                ("majority", "the most up-to-date in a majority"),
-            ],
-        )),
-    },
-    Setting {
-        key: "rejoin",
-        label: "An old leader that comes back",
-        help: "What a node does with writes that the new leader never got. `heal` discards them. `out` can’t follow the new leader until it is rebuilt (`rebuild.n1` in the script), as in PostgreSQL. `keep` follows it, but still has their data, as in MySQL.",
-        default: "heal",
-        group: "With a leader",
-        field: plain!(Mode.leader.rejoin: Listed(Word::new(), &[
-            ("heal", "drops its extra writes"), ("out", "stays out until it is rebuilt"),
-            ("keep", "keeps its extra writes"),
-        ])),
-    },
-    Setting {
-        key: "flush",
-        label: "Write the leader’s log to disk",
-        help: "How often. With 0, each write goes there at once. A power failure loses later writes. With `store=disk` and no in-sync replicas, so does a crash of the database.",
-        default: "0",
-        group: "With a leader",
-        field: plain!(Mode.leader.flush_ns: Listed(Custom(rule::read_shipping, unit::write_time), &[
-            ("0", "at once"), ("10ms", "every 10 ms"), ("100ms", "every 100 ms"), ("200ms", "every 200 ms"),
-            ("1s", "every 1 s"),
-        ])),
-    },
-    Setting {
-        key: "early",
-        label: "Reads see a write",
-        help: "With `on`, reads at the leader don’t wait until enough followers have it. They may return a value that is lost later.",
-        default: "off",
-        group: "With a leader",
-        field: plain!(Mode.leader.is_visible_early: Listed(Switch, &[
-            ("off", "once it is confirmed"), ("on", "once the leader has it"),
-        ])),
-    },
-    Setting {
-        key: "concern",
-        label: "Reads return",
-        help: "Which data a read may return. With `linearizable`, the leader first asks a majority whether it still leads. These are MongoDB’s read concerns. A failover can still lose a write that no majority confirmed.",
-        default: "local",
-        group: "With a leader",
-        field: plain!(Mode.leader.concern: Listed(Word::new(), &[
-            ("local", "all that the replica has"), ("majority", "only what a majority has"),
-            ("linearizable", "the last write that wasn’t lost"),
-        ])),
-    },
-    Setting {
-        key: "causal",
-        label: "Reads wait for the client’s own data",
-        help: "With `on`, a replica answers a read only once it has everything that the client has read or written before.",
-        default: "off",
-        group: "With a leader",
-        field: plain!(Mode.leader.is_causal: Listed(Switch, &[("off", "no"), ("on", "yes")])),
-    },
-    Setting {
-        key: "ship",
-        label: "Send changes to followers",
-        help: "How often the leader sends new log entries. With 0, it sends them at once.",
-        default: "0",
-        group: "With a leader",
-        field: plain!(Mode.leader.ship_ns: Listed(Custom(rule::read_shipping, unit::write_time), &[
-            ("0", "at once"), ("1ms", "every 1 ms"), ("2ms", "every 2 ms"), ("5ms", "every 5 ms"), ("12ms", "every 12 ms"),
-            ("20ms", "every 20 ms"), ("50ms", "every 50 ms"), ("100ms", "every 100 ms"), ("1s", "every 1 s"),
-        ])),
-    },
-    Setting {
-        key: "keep",
-        label: "Log entries kept",
-        help: "How many the leader keeps for followers that lag behind. If a follower needs older ones, it gets a full copy. A Raft server takes a snapshot after this many.",
-        default: "1000",
-        group: "With a leader",
-        field: plain!(Mode.leader.keep: Count(1..=limit::LOG_ENTRIES)),
-    },
-    Setting {
-        key: "silence",
-        label: "Connection is lost after",
-        help: "How long a follower may be silent. After that, the leader no longer waits for it if it lists its followers (`ack=first.1.n2-n3`). If only a process ends, its connection closes at once.",
-        default: "auto",
-        group: "With a leader",
-        field: plain!(Mode.leader.silence_ns: Listed(Auto(rule::PERIOD), &[
-            ("100ms", "100 ms"), ("1s", "1 s"), ("10s", "10 s"), ("60s", "60 s"),
-        ])),
-    },
-    Setting {
-        key: "beat",
-        label: "Heartbeat interval",
-        help: "How often nodes tell the monitor that they are alive, or a Raft leader tells its followers.",
-        default: "auto",
-        group: "With a leader",
-        field: plain!(Mode.leader.beat_ns: Listed(Auto(rule::PERIOD), &[
-            ("1ms", "1 ms"), ("4ms", "4 ms"), ("5ms", "5 ms"), ("10ms", "10 ms"), ("50ms", "50 ms"),
-            ("100ms", "100 ms"), ("1s", "1 s"),
-        ])),
-    },
-    Setting {
-        key: "answer",
-        label: "Failover waits for answers",
-        help: "How long the monitor waits for followers that don’t answer. `auto` is the timeout of `detect`, or else three heartbeats.",
-        default: "auto",
-        group: "With a leader",
-        field: plain!(Mode.leader.answer_ns: Listed(Auto(rule::PERIOD), &[
-            ("auto", "as long as for the leader"), ("100ms", "100 ms"), ("1s", "1 s"), ("10s", "10 s"),
-        ])),
-    },
-    Setting {
-        key: "once",
-        label: "A retried write",
-        help: "Whether the leader recognizes a write that it already has, so that it takes effect only once. Except with Raft, only from `model=2` on.",
-        default: "on",
-        group: "With a leader",
-        field: plain!(Mode.leader.is_idempotent: Listed(Switch, &[
-            ("on", "takes effect once"), ("off", "may take effect twice"),
-        ])),
-    },
-    Setting {
-        key: "order",
-        label: "Writes of one client",
-        help: "Whether the leader refuses a write that has overtaken an earlier one, as in Kafka. Only if clients retry.",
-        default: "off",
-        group: "With a leader",
-        field: plain!(Mode.leader.keeps_order: Listed(Switch, &[
-            ("off", "can overtake each other"), ("on", "keep their order"),
-        ])),
-    },
-    Setting {
-        key: "closed",
-        label: "A killed process is noticed",
-        help: "A killed process closes its connections. With `on`, as in Elasticsearch, it leaves the in-sync replicas at once.",
-        default: "off",
-        group: "With a leader",
-        field: plain!(Mode.leader.notices_kill: Listed(Switch, &[
-            ("off", "like any silence"), ("on", "at once"),
-        ])),
-    },
-    Setting {
-        key: "pipe",
-        label: "Write pipeline",
-        help: "The number of nodes that pass each write along a chain, as in HDFS. Without a ring, only the partition’s replicas take part. Only the first client writes, and it waits for all of them. Of the other rules, only `replace`, `store`, `flush`, `beat` and the timeout of `detect` count then.",
-        default: "off",
-        group: "With a leader",
-        field: plain!(Mode.leader.pipeline: Listed(Or("off", Count(1..=9)), &[
-            ("off", "none"), ("2", "2 nodes"), ("3", "3 nodes"),
-        ])),
-    },
-    Setting {
-        key: "replace",
-        label: "A failed node of the pipeline",
-        help: "Whether the client replaces it. With `required`, the client stops writing if it finds no other node. Only with `pipe`.",
-        default: "required",
-        group: "With a leader",
-        field: plain!(Mode.leader.replace: Listed(Word::new(), &[
-            ("never", "is not replaced"), ("best-effort", "is replaced if possible"), ("required", "must be replaced"),
-        ])),
-    },
-    Setting {
-        key: "w",
-        label: "Write quorum (W)",
-        help: "How many replicas must confirm a write before the client gets its “ok”.",
-        default: "2",
-        group: "Without a leader",
-        field: plain!(Mode.quorum.w: Shown(Count(1..=limit::REPLICAS), Control::Replicas)),
-    },
-    Setting {
-        key: "r",
-        label: "Read quorum (R)",
-        help: "How many replicas must answer before the client gets the value.",
-        default: "2",
-        group: "Without a leader",
-        field: plain!(Mode.quorum.r: Shown(Count(1..=limit::REPLICAS), Control::Replicas)),
-    },
-    Setting {
-        key: "pw",
-        label: "Confirmed by replicas (PW)",
-        help: "With a sloppy quorum, how many confirmations of a write must come from replicas themselves. Riak calls it `pw`.",
-        default: "0",
-        group: "Without a leader",
-        field: plain!(Mode.quorum.primary_w: Count(0..=limit::REPLICAS)),
-    },
-    Setting {
-        key: "pr",
-        label: "Answered by replicas (PR)",
-        help: "With a sloppy quorum, how many answers to a read must come from replicas themselves. Riak calls it `pr`.",
-        default: "0",
-        group: "Without a leader",
-        field: plain!(Mode.quorum.primary_r: Count(0..=limit::REPLICAS)),
-    },
-    Setting {
-        key: "ask",
-        label: "Reads ask",
-        help: "All replicas for the value, or just enough replicas: one for the value, the others for a short digest.",
-        default: "all",
-        group: "Without a leader",
-        field: plain!(Mode.quorum.ask: Listed(
-            Word::new(),
-            &[("all", "all replicas"), ("digest", "as few as possible")],
-        )),
-    },
-    Setting {
-        key: "spec",
-        label: "Slow reads ask one more replica",
-        help: "For reads that ask as few replicas as possible (`ask=digest`). A read is slow after a time, or when it takes longer than a percentile of past reads, such as `p99` or `p999`. Cassandra calls it `speculative_retry`.",
-        default: "none",
-        group: "Without a leader",
-        field: plain!(Mode.quorum.speculate: Listed(Custom(quorum::read_speculate, quorum::write_speculate), &[
-            ("none", "never"), ("p99", "if slower than 99% of reads"), ("10ms", "after 10 ms"),
-            ("50ms", "after 50 ms"), ("always", "always"),
-        ])),
-    },
-    Setting {
-        key: "coord",
-        label: "Coordinator",
-        help: "Who passes a request on to the replicas.",
-        default: "replica",
-        group: "Without a leader",
-        field: plain!(Mode.quorum.coordinate: Listed(
-            Word::new(),
-            &[("replica", "the nearest replica"), ("any", "any node"), ("client", "the client"), ("driver", "a local node")],
-        )),
-    },
-    Setting {
-        key: "conflict",
-        label: "Conflicts are resolved by",
-        help: "What happens if two clients write the same key at the same time. All rules after `merge` need several leaders.",
-        default: "lww",
-        group: "Without a leader",
-        field: plain!(Mode.quorum.conflict: Listed(
-            Word::new(),
-            &[
-                ("lww", "the later timestamp"), ("siblings", "keeping both (siblings)"),
-                ("vectors", "version vectors per node"), ("merge", "merging both"),
-            ],
-        )),
-    },
-    Setting {
-        key: "stamp",
-        label: "Timestamps come from",
-        help: "Whose clock gives a write its timestamp, if the later timestamp wins. Cassandra’s drivers use the client’s.",
-        default: "coordinator",
-        group: "Without a leader",
-        field: plain!(Mode.quorum.stamp: Listed(
-            Word::new(),
-            &[("coordinator", "the coordinator"), ("client", "the client")],
-        )),
-    },
-    Setting {
-        key: "repair",
-        label: "Repair",
-        help: "How replicas get writes that they missed: `read` (after the answer), `block` (before it), `hint` and `merkle`, joined by `-`.",
-        default: "read-hint",
-        group: "Without a leader",
-        field: plain!(Mode.quorum.repair: Listed(Custom(quorum::read_repair, quorum::write_repair), &[
-            ("none", "none"), ("read", "by reads, after the answer"),
-            ("block", "by reads, before the answer"), ("hint", "by hints"),
-            ("read-hint", "by reads and hints"), ("block-hint", "by reads (before the answer) and hints"),
-            ("merkle", "by comparing hash trees"), ("read-hint-merkle", "by reads, hints and hash trees"),
-        ])),
-    },
-    Setting {
-        key: "sloppy",
-        label: "Sloppy quorum",
-        help: "Lets other nodes confirm a write for replicas that are down.",
-        default: "off",
-        group: "Without a leader",
-        field: plain!(Mode.quorum.is_sloppy: Listed(Switch, &[
-            ("off", "no"), ("on", "yes"),
-        ])),
-    },
-    Setting {
-        key: "share",
-        label: "Stand-ins",
-        help: "Which nodes may confirm a write for replicas that are down. With `on`, also a node that has a replica, and one node for several. Riak does that if too few nodes are left.",
-        default: "off",
-        group: "Without a leader",
-        field: plain!(Mode.quorum.shares_stand_ins: Listed(Switch, &[
-            ("off", "one node for each replica"), ("on", "any node, several times"),
-        ])),
-    },
-    Setting {
-        key: "hint",
-        label: "Keep hints for",
-        help: "How long a node may be down before others stop keeping its writes. Also how many per node, and how often they are sent: `3h.10000.1s`.",
-        default: "3h",
-        group: "Without a leader",
-        field: plain!(Mode.quorum.hints: Listed(Custom(quorum::read_hints, quorum::write_hints), &[
-            ("30ms.10000.20ms", "30 ms"), ("1s.10000.50ms", "1 s"), ("3h", "3 hours"),
-        ])),
-    },
-    Setting {
-        key: "chint",
-        label: "Clients leave hints",
-        help: "If the client is the coordinator, it can ask a node to keep a write for a replica that is down, as in Voldemort.",
-        default: "off",
-        group: "Without a leader",
-        field: plain!(Mode.quorum.clients_leave_hints: Listed(Switch, &[
-            ("off", "no"), ("on", "on another node"),
-        ])),
-    },
-    Setting {
-        key: "grace",
-        label: "Remember deletions for",
-        help: "If a replica misses a deletion for longer than this, it can bring the value back.",
-        default: "10d",
-        group: "Without a leader",
-        field: plain!(Mode.quorum.grace_ns: Listed(Custom(unit::long_time, unit::write_long_time), &[
-            ("20ms", "20 ms"), ("100ms", "100 ms"), ("1s", "1 s"), ("10d", "10 days"),
-        ])),
-    },
-    Setting {
-        key: "sweep",
-        label: "Compare hash trees every",
-        help: "How often a node compares its data with another one, using Merkle trees.",
-        default: "1s",
-        group: "Without a leader",
-        field: plain!(Mode.quorum.sweep_ns: Listed(Duration(rule::PERIOD), &[
-            ("20ms", "20 ms"), ("50ms", "50 ms"), ("100ms", "100 ms"), ("1s", "1 s"),
-        ])),
-    },
-    Setting {
-        key: "gossip",
-        label: "Gossip",
-        help: "How often nodes exchange heartbeats. A silent node counts as down from phi 8 on, or from another threshold: `1s.12`. Without gossip, nodes notice missing answers.",
-        default: "off",
-        group: "Without a leader",
-        field: plain!(Mode.quorum.gossip: Listed(Custom(quorum::read_gossip, quorum::write_gossip), &[
-            ("off", "off"), ("10ms", "every 10 ms"), ("100ms", "every 100 ms"), ("1s", "every second (as in Cassandra)"),
-        ])),
-    },
-    Setting {
-        key: "hangup",
-        label: "Nodes notice a killed process",
-        help: "A killed process closes its connections. With `on`, as in Riak, the other nodes then know at once that it is down. A power failure closes nothing.",
-        default: "off",
-        group: "Without a leader",
-        field: plain!(Mode.quorum.notices_kill: Listed(Switch, &[
-            ("off", "like any silence"), ("on", "at once"),
-        ])),
-    },
-    Setting {
-        key: "wait",
-        label: "Coordinator timeout",
-        help: "How long a coordinator waits for replicas before it reports a failure.",
-        default: "auto",
-        group: "Without a leader",
-        field: plain!(Mode.quorum.wait_ns: Listed(Auto(1..=limit::SIM_NS), &[
-            ("auto", "half of the client’s"), ("10ms", "10 ms"), ("20ms", "20 ms"), ("50ms", "50 ms"),
-        ])),
-    },
-    Setting {
-        key: "rwait",
-        label: "Coordinator timeout for reads",
-        help: "How long a coordinator waits for replicas when it reads.",
-        default: "auto",
-        group: "Without a leader",
-        field: plain!(Mode.quorum.read_wait_ns: Listed(Auto(1..=limit::SIM_NS), &[
-            ("auto", "as for writes"), ("10ms", "10 ms"), ("20ms", "20 ms"), ("50ms", "50 ms"), ("5s", "5 s"),
-        ])),
-    },
-    Setting {
-        key: "fsync",
-        label: "Confirm writes from",
-        help: "Whether a replica saves a write to disk before it confirms it.",
-        default: "on",
-        group: "Without a leader",
-        field: plain!(Mode.quorum.is_durable: Listed(Switch, &[
-            ("on", "disk"), ("off", "memory"),
-        ])),
-    },
-    Setting {
-        key: "sync",
-        label: "Write each log to disk",
-        help: "How often a replica does it. With 0, each write goes there at once. Writes wait for it, unless `fsync=off`. Then a power failure loses the latest ones, as in Cassandra with its 10 s.",
-        default: "0",
-        group: "Without a leader",
-        field: plain!(Mode.quorum.sync_ns: Listed(Custom(rule::read_shipping, unit::write_time), &[
-            ("0", "at once"), ("10ms", "every 10 ms"), ("100ms", "every 100 ms"), ("1s", "every second"),
-            ("10s", "every 10 s"),
-        ])),
-    },
-    Setting {
-        key: "topology",
-        label: "Leaders send changes",
-        help: "Which leaders talk to each other. Each passes on the changes that it gets.",
-        default: "all",
-        group: "Several leaders",
-        field: plain!(Mode.multi.topology: Listed(Word::new(), &[
-            ("all", "to all others"), ("ring", "around a ring"),
-            ("star", "through the first (star)"),
-        ])),
-    },
-    Setting {
-        key: "exchange",
-        label: "Leaders sync",
-        help: "How often a leader sends its changes to other leaders. With 0, it sends them at once.",
-        default: "20ms",
-        group: "Several leaders",
-        field: plain!(Mode.multi.exchange_ns: Listed(Custom(rule::read_shipping, unit::write_time), &[
-            ("0", "at once"), ("10ms", "every 10 ms"),
-            ("20ms", "every 20 ms"), ("40ms", "every 40 ms"),
-            ("100ms", "every 100 ms"), ("1s", "every 1 s"),
-        ])),
-    },
-    Setting {
-        key: "clock",
-        label: "Timestamps",
-        help: "How a leader stamps a write. If two timestamps are equal, the node with the higher number wins.",
-        default: "wall",
-        group: "Several leaders",
-        field: plain!(Mode.multi.clock: Listed(Word::new(), &[
-            ("wall", "wall clock"), ("seconds", "wall clock, whole seconds"),
-            ("lamport", "Lamport clock"), ("hybrid", "hybrid logical clock"),
-            ("edits", "number of edits"), ("edits-then-time", "number of edits, then time"),
-            ("none", "none"),
-        ])),
-    },
-    Setting {
-        key: "overwrite",
-        label: "A write replaces a value it has seen",
-        help: "Under last write wins, whether a write can lose to the very value that it was meant to replace.",
-        default: "if-newer",
-        group: "Several leaders",
-        field: plain!(Mode.multi.overwrite: Listed(Word::new(), &[
-            ("if-newer", "if its timestamp is later"), ("locally", "always in its own data centre"),
-            ("always", "always"),
-        ])),
-    },
-    Setting {
-        key: "deletes",
-        label: "In a conflict, a deletion",
-        help: "For rules that choose one write by its timestamp. `lose` implies `overwrite=always`. `win` also works without a rule.",
-        default: "equal",
-        group: "Several leaders",
-        field: plain!(Mode.multi.deletes: Listed(Word::new(), &[
-            ("equal", "is like any write"), ("win", "wins"),
-            ("lose", "loses"),
-        ])),
-    },
-    Setting {
-        key: "strict",
-        label: "A duplicate or missing row",
-        help: "With `on`, as in MySQL, a leader stops replicating if another one inserts a key that it has, or changes a key that it lacks.",
-        default: "off",
-        group: "Several leaders",
-        field: plain!(Mode.multi.is_strict: Listed(Switch, &[
-            ("off", "is left to the rule"), ("on", "stops replication"),
-        ])),
-    },
-    Setting {
-        key: "offset",
-        label: "Auto-increment ids",
-        help: "With `on`, each data centre has ids of its own, such as odd and even ones.",
-        default: "off",
-        group: "Several leaders",
-        field: plain!(Mode.multi.interleaves_ids: Listed(Switch, &[
-            ("off", "all count 1, 2, 3"), ("on", "data centres take turns"),
-        ])),
-    },
+];
+
+const MERGING: &[Setting] = &[
     Setting {
         key: "wan",
         label: "Distance",
@@ -994,72 +369,9 @@ pub static SETTINGS: &[Setting] = &strip_docs_in_wasm([
         group: "Merging",
         field: plain!(Scenario.merging.syncs: Count(1..=3)),
     },
-    Setting {
-        key: "timer",
-        label: "Election timeout",
-        help: "The shortest and the longest time that a server waits for its leader: `150ms.300ms`. With one time, all servers wait equally long.",
-        default: "150ms.300ms",
-        group: "Raft",
-        field: plain!(Scenario.raft.rules.timeout_ns: Listed(Custom(raft::read_timeouts, raft::write_timeouts), &[
-            ("200ms", "always 200 ms"), ("200ms.220ms", "200 to 220 ms"), ("15ms.30ms", "15 to 30 ms"),
-            ("150ms.300ms", "150 to 300 ms"), ("300ms.600ms", "300 to 600 ms"), ("1s.2s", "1 to 2 s"),
-        ])),
-    },
-    Setting {
-        key: "prevote",
-        label: "PreVote",
-        help: "Whether a server asks if it could win, before it starts an election. With `log-only`, the others say yes even while they have a leader.",
-        default: "off",
-        group: "Raft",
-        field: plain!(Scenario.raft.rules.pre_vote: Listed(Word::new(), &[("off", "off"), ("on", "on")])),
-    },
-    Setting {
-        key: "check-quorum",
-        label: "A leader without a majority",
-        help: "Whether a leader steps down when most servers stop answering. If so, followers also ignore candidates while they hear from it.",
-        default: "off",
-        group: "Raft",
-        field: plain!(Scenario.raft.rules.checks_quorum: Listed(Switch, &[("off", "goes on"), ("on", "steps down")])),
-    },
-    Setting {
-        key: "read",
-        label: "Reads",
-        help: "Who answers a read, and how it knows that its data is current.",
-        default: "index",
-        group: "Raft",
-        field: plain!(Scenario.raft.rules.reads: Listed(Word::new(), &[
-            ("index", "ask a majority first"), ("lease", "rely on a lease"), ("leader", "trust the leader"),
-            ("stale", "use any server"),
-        ])),
-    },
-    Setting {
-        key: "lease",
-        label: "Lease",
-        help: "How long a leader may answer reads after a majority has answered a heartbeat. Followers wait at least a ninth longer before they vote. `auto` is 90% of the shortest election timeout.",
-        default: "auto",
-        group: "Raft",
-        field: plain!(Scenario.raft.rules.lease_ns: Listed(Auto(limit::ELECTION_NS), &[
-            ("auto", "90% of the timeout"), ("500ms", "500 ms"), ("1s", "1 s"), ("2s", "2 s"),
-        ])),
-    },
-    Setting {
-        key: "change",
-        label: "Add and remove servers",
-        help: "How `add` and `rm` in the script change the voters. A server that is added later starts outside the cluster.",
-        default: "single",
-        group: "Raft",
-        field: plain!(Scenario.raft.rules.change: Listed(Word::new(), &[
-            ("single", "one at a time"), ("joint", "by joint consensus"),
-        ])),
-    },
-    Setting {
-        key: "batch",
-        label: "Entries per message",
-        help: "The most entries that a leader sends at once.",
-        default: "64",
-        group: "Raft",
-        field: plain!(Scenario.raft.rules.batch: Count(1..=limit::LOG_ENTRIES)),
-    },
+];
+
+const RUN: &[Setting] = &[
     Setting {
         key: "learners",
         label: "Learners",
@@ -1476,22 +788,9 @@ pub static SETTINGS: &[Setting] = &strip_docs_in_wasm([
         group: "Replicas",
         field: &Grammar { read: page::read_level, write: page::write_level },
     },
-    Setting {
-        key: "wl",
-        label: "Write level",
-        help: "The consistency level of writes. Without it, simulations use `w`, and racks use `level`.",
-        default: "none",
-        group: "Replicas",
-        field: plain!(Mode.quorum.write_level: Listed(LEVEL, WRITE_LEVELS)),
-    },
-    Setting {
-        key: "rl",
-        label: "Read level",
-        help: "The consistency level of reads. Without it, simulations use `r`, and racks use `level`.",
-        default: "none",
-        group: "Replicas",
-        field: plain!(Mode.quorum.read_level: Listed(LEVEL, READ_LEVELS)),
-    },
+];
+
+const VIEWS: &[Setting] = &[
     Setting {
         key: "wars",
         label: "Network and disk speed",
@@ -2094,7 +1393,7 @@ pub static SETTINGS: &[Setting] = &strip_docs_in_wasm([
         group: "Page",
         field: plain!(Scenario.text: Word::new()),
     },
-]);
+];
 
 const NODES: Custom<Vec<NodeId>> = Custom(raft::read_nodes, |ids| raft::write_nodes(&ids));
 const CLOCK_TIME: Shown<Duration> = Shown(Duration(0..=limit::CLOCK_NS), Control::Slider(CLOCK_TIMES));
@@ -2103,4 +1402,3 @@ const PAYMENT_TIME: Shown<Or<Duration>> = Shown(
     Control::Slider(&["never", "4ms", "7ms", "10ms", "15ms", "21ms", "24ms", "29ms", "40ms", "50ms", "70ms"]),
 );
 const SHORT_TEXT: Custom<Text> = Custom(value::text, |text| text.escaped());
-const LEVEL: Or<Custom<Level>> = Or("none", Custom(quorum::level, |level| level.id().into()));

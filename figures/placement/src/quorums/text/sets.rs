@@ -20,13 +20,12 @@ pub fn sets_description(quorum: Quorum) -> String {
         if first == last { format!("copy {first}") } else { format!("copies {first} to {last}") }
     };
     format!(
-        "The write is on {}, and the read asks {}. {}.",
+        "The write is on {}, and the read asks {}. {} {}.",
         span(1, w),
         span(from, n),
-        middle(quorum).trim_end_matches('.')
-    ) + " "
-        + &meeting(quorum)
-        + "."
+        middle(quorum),
+        meeting(quorum)
+    )
 }
 
 /// The label of the write set's outline.

@@ -35,6 +35,19 @@ pub fn description(run: &Run) -> String {
 
 /// Says whether the cluster survives its current failures or, if nothing is down, what can safely be switched off.
 pub fn headline(run: &Run) -> String {
+    headline_with(run, short_verdict)
+}
+
+/// The headline without "Yes" or "No", for a page that doesn't ask the example's question.
+pub fn statement(run: &Run) -> String {
+    headline_with(run, |racks| match (is_in_trouble(racks), is_lucky(racks)) {
+        (true, _) => outcome(racks),
+        (_, true) => verdict(racks),
+        _ => format!("{}.", still_works(racks)),
+    })
+}
+
+fn headline_with(run: &Run, answer: fn(&Racks) -> String) -> String {
     let (Some(racks), Some(before)) = (run.racks(), run.racks_before()) else { return String::new() };
     if let Some(fault) = racks.layout().fault() {
         return format!("The copies can’t be placed: {fault}.");
@@ -43,7 +56,7 @@ pub fn headline(run: &Run) -> String {
         return if run.racks_other().is_some() {
             format!("{}: {}", system_name(racks), outcome(racks))
         } else if QUESTIONS.contains(&run.scenario().preset().id) {
-            short_verdict(racks)
+            answer(racks)
         } else {
             outcome(racks)
         };
@@ -89,9 +102,7 @@ pub(super) fn is_lucky(racks: &Racks) -> bool {
         let nodes = cluster.nodes().iter().filter(|node| node.is_in(unit));
         matches!(unit, Unit::Rack(_)) && nodes.count() >= too_many as usize
     };
-    let ignores_racks =
-        matches!(cluster.placement(), PlacementKind::Walk | PlacementKind::Random | PlacementKind::Copysets)
-            && cluster.assigned().is_empty();
+    let ignores_racks = !cluster.placement().respects_racks() && cluster.assigned().is_empty();
     ignores_racks && !is_in_trouble(racks) && cluster.off().any(could_hold_too_many)
 }
 

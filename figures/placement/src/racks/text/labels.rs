@@ -6,7 +6,7 @@ use crate::{
         layout::{Detail, RacksLayout},
         terms::{self, Terms},
     },
-    text::{counted, list, several, short},
+    text::{counted, joined, list, opening, several, short},
 };
 use quorate_model::{
     placement::Copies,
@@ -122,12 +122,7 @@ pub(super) fn nodes(racks: &Racks, places: &[u32]) -> String {
 pub(super) fn several_nodes(racks: &Racks, places: &[u32]) -> String {
     const MAX: usize = 9;
     let names: Vec<String> = places.iter().map(|place| node(racks, *place)).collect();
-    match names.split_last() {
-        Some((last, first)) if !first.is_empty() && names.len() <= MAX => {
-            format!("{} and {last}", first.join(", "))
-        }
-        _ => list(&names),
-    }
+    if (1..=MAX).contains(&names.len()) { joined(&names) } else { list(&names) }
 }
 
 /// Describes a node's load: "9 copies, leads 2", or a shorter form if `width` (in px) is small. For Redis Cluster, says whether
@@ -323,10 +318,5 @@ pub fn units(cluster: &Cluster, units: &[Unit]) -> String {
 
 /// Capitalizes our own words at the start of a sentence, but leaves node names as the reader typed them.
 pub(super) fn capitalised(text: &str) -> String {
-    for (small, capital) in [("rack ", "Rack "), ("data centre ", "Data centre "), ("region ", "Region ")] {
-        if let Some(rest) = text.strip_prefix(small) {
-            return format!("{capital}{rest}");
-        }
-    }
-    text.into()
+    opening(text, &["rack", "data centre", "region"])
 }

@@ -6,7 +6,7 @@ mod labels;
 mod why;
 
 pub use breaks::{breaks, breaks_title, meeting};
-pub use headline::{description, headline, power_act, safety, second, verdict};
+pub use headline::{description, headline, power_act, safety, second, statement, verdict};
 pub(super) use labels::partition_noun;
 pub use labels::{
     chip_label, dc_label, dc_note, dc_title, health_words, hint, level, load_change, node_count, node_label,

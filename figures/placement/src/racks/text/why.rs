@@ -8,7 +8,7 @@ use super::labels::{
 use crate::{
     racks::{
         bar,
-        terms::{KAFKA, Terms},
+        terms::{KAFKA, PlacementWords, Terms},
     },
     text::{list_of, short_key},
 };
@@ -64,13 +64,8 @@ fn spread(racks: &Racks) -> Option<String> {
             "Here no replica shares a rack with its master. Redis knows nothing about racks, so you must arrange that yourself.".into(),
         ),
         0 if bar::respects_racks(cluster) => {
-            let (with, new) = match cluster.placement() {
-                PlacementKind::Nts | PlacementKind::Nts2 => ("With NetworkTopologyStrategy, ", ""),
-                // Kafka never moves a partition by itself.
-                PlacementKind::Kafka | PlacementKind::Kraft => ("With broker.rack set, ", "new "),
-                PlacementKind::Awareness => ("With allocation awareness on, ", ""),
-                _ => ("", ""),
-            };
+            let words = PlacementWords::of_cluster(cluster);
+            let (with, new) = (words.rack_setting?, if words.places_only_new { "new " } else { "" });
             let (system, noun) = (bar::system_name(cluster), partition_noun(racks));
             Some(format!("{with}{system} puts the copies of each {new}{noun} in different racks."))
         }

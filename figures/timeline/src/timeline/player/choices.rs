@@ -10,7 +10,7 @@ use crate::{
 };
 use quorate_model::{
     quorum::Quorum,
-    scenario::{Edit, Replication, RequestOptions, ScriptLine, Text, Verb},
+    scenario::{Edit, RequestOptions, ScriptLine, Text, Verb},
     sim::{Latency, Peer},
     trace::{Actor, Moment, Running},
     util::{ClientId, NodeId, OrderBy, Unit},
@@ -116,10 +116,10 @@ pub(in crate::timeline) fn suggestions(playback: &Playback, at_ns: u64) -> Vec<C
     let violation =
         first_ns.map(|ns| Choice::go_to(format!("Go to {}, when it goes wrong", instant(ns)), ns));
     let repair = repair_first(playback);
-    let other = match playback.run().scenario().experiment().replication() {
-        Replication::Leaderless if repair.is_some() => None,
-        Replication::Leaderless => other_quorum(playback),
-        _ => slow_link(playback),
+    let other = match repair {
+        _ if playback.run().scenario().experiment().traits().has_leader => slow_link(playback),
+        Some(_) => None,
+        None => other_quorum(playback),
     };
     violation
         .into_iter()

@@ -3,7 +3,7 @@
 use super::scrub_step_ns;
 use quorate_model::{
     results::Run,
-    scenario::{Edit, Replication, Scenario, ScriptLine, Verb},
+    scenario::{Edit, Scenario, ScriptLine, Verb},
 };
 
 /// The maximum factor by which a run is extended.
@@ -25,7 +25,7 @@ pub fn until_next_leader(run: &Run, scenario: Scenario, event: &ScriptLine) -> S
     let is_crash = matches!(event.verb, Verb::Kill(_) | Verb::Crash(_));
     let simulations = run.simulations().and_then(|simulations| simulations.all().ok()).unwrap_or_default();
     let is_long = simulations.iter().any(|simulation| simulation.trace().steps > MAX_STEPS);
-    if is_long || !is_crash || scenario.experiment().replication() != Replication::Leader {
+    if is_long || !is_crash || !scenario.experiment().traits().has_failover {
         return scenario;
     }
     let lasting = |ns: u64| scenario.edited(&Edit::set("until", format!("{ns}ns"))).ok();

@@ -1,7 +1,11 @@
 //! Adds a run's remaining problems to its headline. A stuck mode breaks no guarantee, so without them it would look best.
 
 use super::{Story, outage};
-use crate::{text::several, timeline::Lane, view::Headline};
+use crate::{
+    text::{Sentence, several},
+    timeline::Lane,
+    view::Headline,
+};
 use quorate_model::{
     consistency::Untested,
     protocol::{
@@ -12,34 +16,38 @@ use quorate_model::{
 };
 
 /// Adds each mode's worst trouble, unless the headline mentions it already.
-pub(super) fn add(story: &Story<'_>, Headline { title, mut second }: Headline) -> Headline {
+pub(super) fn add(story: &Story<'_>, mut headline: Headline) -> Headline {
     type Trouble = fn(&Story<'_>, &Lane<'_>) -> Option<String>;
     const WORST_FIRST: [Trouble; 5] = [stranded, leaderless, unconfirmed, unanswered, unstable];
     let worst = |lane| WORST_FIRST.iter().find_map(|trouble| trouble(story, lane));
-    let sentences: Vec<Option<String>> = story.lanes.iter().map(worst).collect();
+    let sentences: Vec<Option<Sentence>> =
+        story.lanes.iter().map(|lane| worst(lane).map(Sentence::from)).collect();
     for sentence in sentences.iter().flatten() {
-        if !title.contains(sentence) && !second.contains(sentence) {
+        if !headline.title.includes(sentence) && !headline.second.includes(sentence) {
             let modes = (0..sentences.len()).filter(|mode| sentences[*mode].as_ref() == Some(sentence));
             let modes: Vec<usize> = modes.collect();
             // After a sentence about one mode, a sentence without names would seem to be about the same one.
-            let all =
-                if modes.len() == sentences.len() && title.starts_with('“') { "All setups: " } else { "" };
-            second = format!("{second} {all}{}", story.in_modes(&modes, sentence.clone()));
+            let all = if modes.len() == sentences.len() && headline.about_mode.is_some() {
+                "All setups:"
+            } else {
+                ""
+            };
+            headline = headline.then(all).then(story.in_modes(&modes, sentence.clone()));
         }
     }
     let gaps = story.lanes.iter().map(|lane| Untested::gap_in_model(lane.trace).and_then(Untested::danger));
     let (modes, dangers): (Vec<usize>, Vec<&str>) =
         (0..).zip(gaps).filter_map(|(mode, gap)| Some((mode, gap?))).unzip();
     if let Some(danger) = dangers.first() {
-        second = format!("{second} {}", story.in_modes(&modes, (*danger).into()));
+        headline = headline.then(story.in_modes(&modes, *danger));
     }
     // Otherwise a local read would seem to cross the ocean in Cassandra too.
     let asks_all =
         story.playback.simulations().iter().all(|simulation| simulation.mode().quorum.ask == Ask::All);
     if story.has_local_level() && asks_all {
-        second += " Here every read asks all reachable replicas. Cassandra asks fewer, and at a LOCAL level only local ones.";
+        headline = headline.then("Here every read asks all reachable replicas. Cassandra asks fewer, and at a LOCAL level only local ones.");
     }
-    Headline { title, second: second.trim().into() }
+    headline
 }
 
 fn stranded(story: &Story<'_>, lane: &Lane<'_>) -> Option<String> {

@@ -28,11 +28,8 @@ pub(super) fn lag(story: &Story<'_>) -> Option<Headline> {
         LAG_WARNING_NS.. => format!("A read from it could miss the last {} of writes.", span(ns)),
         _ => format!("So far, an alert with a limit of {warning} would stay quiet."),
     };
-    Some(Headline {
-        title: story
-            .in_modes(&[0], format!("The follower {} {how} {} behind.", actor(trace, follower), span(ns))),
-        second,
-    })
+    let title = format!("The follower {} {how} {} behind.", actor(trace, follower), span(ns));
+    Some(story.about(&[0], Headline::new(title, second)))
 }
 
 /// A headline about a stand-in: a node that confirmed a write although it is not a replica.
@@ -45,12 +42,11 @@ pub(super) fn stand_in(story: &Story<'_>) -> Option<Headline> {
     };
     let found = story.lanes.iter().enumerate().find_map(|(mode, lane)| Some((mode, stand_in(lane)?)));
     let (mode, (who, write)) = found?;
-    Some(Headline {
-        title: story.in_modes(&[mode], format!("{write} was confirmed by a stand-in, {who}.")),
-        second: format!(
-            "Reads don’t look at what a stand-in keeps. Until {who} delivers the write, they can miss it or fail."
-        ),
-    })
+    let title = format!("{write} was confirmed by a stand-in, {who}.");
+    let second = format!(
+        "Reads don’t look at what a stand-in keeps. Until {who} delivers the write, they can miss it or fail."
+    );
+    Some(story.about(&[mode], Headline::new(title, second)))
 }
 
 /// A headline about the first replica that caught up on missed writes.
@@ -59,7 +55,7 @@ pub(super) fn repaired(story: &Story<'_>) -> Option<Headline> {
         story.lanes.iter().map(|lane| repaired_in(lane, story.until_ns)).collect();
     let first = each.iter().flatten().next()?;
     let alike: Vec<usize> = (0..each.len()).filter(|mode| each[*mode].as_ref() == Some(first)).collect();
-    Some(Headline { title: story.in_modes(&alike, first.title.clone()), second: first.second.clone() })
+    Some(story.about(&alike, first.clone()))
 }
 
 fn repaired_in(lane: &Lane<'_>, until_ns: u64) -> Option<Headline> {
@@ -106,5 +102,5 @@ fn repaired_in(lane: &Lane<'_>, until_ns: u64) -> Option<Headline> {
             "Two replicas compared hash trees to find the difference, not all their data.".into(),
         ),
     };
-    Some(Headline { title, second })
+    Some(Headline::new(title, second))
 }

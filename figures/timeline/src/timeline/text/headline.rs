@@ -3,13 +3,15 @@
 
 use super::{aftermath, catch_up, latency, members, outage, violation};
 use crate::{
-    text::lower,
+    text::Sentence,
     timeline::{Lane, player::Playback},
     view::Headline,
 };
 use quorate_model::{
     consistency::{Guarantee, Verdict},
-    scenario::Focus,
+    protocol::leader_follower::Waits,
+    quorum::Level,
+    scenario::{Focus, Mode},
     trace::{Operation, Outcome},
 };
 
@@ -63,8 +65,7 @@ pub fn headline(playback: &Playback, until_ns: u64) -> Headline {
 
 /// The mode to show if there is room for only one: the first that the run's final headline mentions.
 pub fn headline_mode(playback: &Playback) -> usize {
-    let title = headline(playback, playback.until_ns()).title;
-    playback.lanes().iter().position(|lane| title.starts_with(&format!("“{}”", lane.title))).unwrap_or(0)
+    headline(playback, playback.until_ns()).about_mode.unwrap_or(0)
 }
 
 fn answered_reads(lane: &Lane<'_>) -> usize {
@@ -87,9 +88,9 @@ impl Story<'_> {
     }
 
     /// Adds the worst violation to a headline that is about something else, so that good news doesn't hide a failed check.
-    fn with_worst(&self, Headline { title, second }: Headline) -> Headline {
-        let worst = self.worst().map(|worst| format!("Note that {}", lower(&worst.title)));
-        Headline { title, second: format!("{} {second}", worst.unwrap_or_default()).trim().into() }
+    fn with_worst(&self, headline: Headline) -> Headline {
+        let worst = self.worst().map(|worst| Sentence::from("Note that").then(worst.title.lowered()));
+        Headline { second: worst.unwrap_or_default().then(headline.second), ..headline }
     }
 
     /// The number of writes that got no “ok” in `other`, but did in `lane`.
@@ -112,20 +113,25 @@ impl Story<'_> {
             is_told.then(|| (mode, violation::headline(&self.lanes[mode], verdict, self.until_ns)))
         });
         let broken: Vec<(usize, Headline)> = broken.collect();
-        let (first, Headline { title, second }) = broken.first()?;
+        let (first, headline) = broken.first()?;
         // The same guarantee can be violated in several ways: for example, modes can lose different numbers of writes.
-        let (alike, others): (Vec<_>, Vec<_>) = broken.iter().partition(|(_, other)| other.title == *title);
-        let others =
-            others.iter().map(|(mode, other)| format!(" {}", self.in_modes(&[*mode], other.title.clone())));
-        let second = format!("{second}{}", others.collect::<String>());
+        let (alike, others): (Vec<_>, Vec<_>) =
+            broken.iter().partition(|(_, other)| other.title == headline.title);
+        let others = others.iter().map(|(mode, other)| self.in_modes(&[*mode], other.title.clone()));
+        let headline = others.fold(headline.clone(), Headline::then);
         let alike: Vec<usize> = alike.iter().map(|(mode, _)| *mode).collect();
         let lane = &self.lanes[*first];
-        let title = match alike.as_slice() {
+        let headline = match alike.as_slice() {
             // "Asynchronous replication lost …" reads better than "Asynchronous: … was lost".
-            [_] if rule == Guarantee::AcknowledgedKept && lane.title.ends_with("ynchronous") => {
-                format!("{} replication lost {}.", lane.title, violation::lost_writes(lane, self.until_ns))
+            [mode] if rule == Guarantee::AcknowledgedKept && self.is_named_after_synchrony(*mode) => {
+                let title = format!(
+                    "{} replication lost {}.",
+                    lane.title,
+                    violation::lost_writes(lane, self.until_ns)
+                );
+                Headline { title: title.into(), ..headline }
             }
-            alike => self.in_modes(alike, title.clone()),
+            alike => self.about(alike, headline),
         };
         // Replicas that can't reach each other only agree by chance, and dropping one of two siblings is no cure.
         let is_chance = rule == Guarantee::Converged && violation::is_cut_at_end(lane.trace)
@@ -149,43 +155,59 @@ impl Story<'_> {
                 1 => " (where a write got no “ok”)",
                 _ => " (where writes got no “ok”)",
             };
-            format!("“{}”{price}", other.title)
+            (format!("“{}”{price}", other.title), !price.is_empty())
         };
-        let held: Vec<String> = held.map(|mode| name(&self.lanes[mode])).collect();
-        let second = match held.as_slice() {
-            [] => second,
+        let (held, has_price): (Vec<String>, Vec<bool>) = held.map(|mode| name(&self.lanes[mode])).unzip();
+        let headline = match held.as_slice() {
+            [] => headline,
             held => {
                 // After "or", a price would seem to apply to both modes.
-                let or = if held.iter().any(|name| name.ends_with(')')) { ", nor with " } else { " or " };
+                let or = if has_price.contains(&true) { ", nor with " } else { " or " };
                 // With monotonic reads, "this" would seem to mean an old read, and those still happen.
                 let this = if rule == Guarantee::MonotonicReads {
                     "No read went back in time"
                 } else {
                     "This did not happen"
                 };
-                format!("{second} {this} with {}.", held.join(or))
+                headline.then(format!("{this} with {}.", held.join(or)))
             }
         };
         let undecided =
             |mode: &usize| self.verdict(*mode, rule).is_some_and(|verdict| verdict.is_ok().is_none());
         let stuck = modes().filter(undecided).find_map(|mode| {
             let lane = &self.lanes[mode];
-            Some(format!(" With “{}”, {}", lane.title, outage::no_leader(lane, self.until_ns)?))
+            Some(with_mode(lane, outage::no_leader(lane, self.until_ns)?))
         });
-        Some(Headline { title, second: second + &stuck.unwrap_or_default() })
+        Some(headline.then(stuck.unwrap_or_default()))
+    }
+
+    /// True if a mode's title is just "Asynchronous", "Semi-synchronous" or "Synchronous".
+    fn is_named_after_synchrony(&self, mode: usize) -> bool {
+        self.playback.simulations().get(mode).is_some_and(|simulation| {
+            let ack = simulation.mode().leader.ack;
+            matches!(ack.waits, Waits::Leader | Waits::Any(1) | Waits::All)
+                && self.lanes[mode].title == super::mode(ack).0
+        })
     }
 
     /// Says that a guarantee held in all modes, once the run is over.
     fn held(&self, rule: Guarantee) -> Option<Headline> {
         let held = (0..self.lanes.len()).map(|mode| self.passed(mode, rule).filter(|_| self.is_over()));
         let title = held.collect::<Option<Vec<_>>>()?.first()?.sentence.clone();
-        let second = outage::failover(self).map_or_else(String::new, |failover| failover.title);
-        Some(Headline { title, second })
+        let second = outage::failover(self).unwrap_or_default().title;
+        Some(Headline { title: title.into(), second, about_mode: None })
     }
 
-    /// True if a mode both reads and writes at a level such as `LOCAL_QUORUM`.
+    /// True if the reader has set a mode to both read and write at a level such as `LOCAL_QUORUM`.
     pub(super) fn has_local_level(&self) -> bool {
-        self.lanes.iter().any(|lane| lane.title.starts_with("LOCAL_") || lane.subtitle.starts_with("LOCAL_"))
+        let scenario = self.playback.run().scenario();
+        let is_local = |mode: &Mode| {
+            let [read, write] = mode.levels();
+            mode.system.is_none()
+                && read == write
+                && matches!(read, Some(Level::LocalOne(_) | Level::LocalQuorum(_)))
+        };
+        !scenario.experiment().traits().has_leader && scenario.modes().iter().any(is_local)
     }
 
     pub(super) fn is_over(&self) -> bool {
@@ -193,11 +215,22 @@ impl Story<'_> {
     }
 
     /// Adds the names of `modes` to a sentence, unless the sentence applies to all modes.
-    pub(super) fn in_modes(&self, modes: &[usize], sentence: String) -> String {
+    pub(super) fn in_modes(&self, modes: &[usize], sentence: impl Into<Sentence>) -> Sentence {
         if modes.len() == self.lanes.len() {
-            return sentence;
+            return sentence.into();
         }
         let titles: Vec<String> = modes.iter().map(|mode| format!("“{}”", self.lanes[*mode].title)).collect();
-        format!("{}: {sentence}", titles.join(" and "))
+        Sentence::from(titles.join(" and ") + ":").then(sentence)
     }
+
+    /// Adds the names of `modes` to a headline, unless it applies to all modes.
+    pub(super) fn about(&self, modes: &[usize], headline: Headline) -> Headline {
+        let about_mode = modes.first().copied().filter(|_| modes.len() < self.lanes.len());
+        Headline { title: self.in_modes(modes, headline.title), about_mode, ..headline }
+    }
+}
+
+/// "With “Synchronous”, n2 became the leader."
+pub(super) fn with_mode(lane: &Lane<'_>, sentence: String) -> Sentence {
+    Sentence::from(format!("With “{}”,", lane.title)).then(sentence)
 }

@@ -11,13 +11,15 @@ use quorate_model::util::Unit;
 
 /// An actor's display name: "n1", "Node-A", "Ann", "monitor" or "c2". If the only client has no name, it is just "client".
 pub fn actor(trace: &Trace, at: ActorAt) -> String {
+    if is_the_client(trace, at) { "client".into() } else { short(&trace.name(at)) }
+}
+
+/// True for the only client of a run, unless the reader has named it.
+pub fn is_the_client(trace: &Trace, at: ActorAt) -> bool {
     let is_client = |actor: &Actor| matches!(actor, Actor::Client(_));
-    let is_only_client =
-        || is_client(&trace.actor(at)) && trace.actors.iter().filter(|actor| is_client(actor)).count() == 1;
-    if trace.names.get(trace.actor(at)).is_none() && is_only_client() {
-        return "client".into();
-    }
-    short(&trace.name(at))
+    trace.names.get(trace.actor(at)).is_none()
+        && is_client(&trace.actor(at))
+        && trace.actors.iter().filter(|actor| is_client(actor)).count() == 1
 }
 
 /// "Oregon", or "data centre d2" if the reader has not named it.

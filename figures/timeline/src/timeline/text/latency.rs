@@ -21,13 +21,13 @@ pub(super) fn headline(story: &Story<'_>) -> Headline {
     };
     // Add a caveat for LOCAL levels. Our clients read and write in the same data centre, so "0 stale reads" alone would mislead.
     let caveat = if story.has_local_level() {
-        " With a LOCAL level, a read in another data centre can be stale."
+        "With a LOCAL level, a read in another data centre can be stale."
     } else {
         ""
     };
     // The averages count only requests that succeeded.
-    let failed = outage::unanswered(story).map(|failed| format!(" {}", failed.title)).unwrap_or_default();
-    Headline { title, second: (second() + &failed + caveat).trim().into() }
+    let failed = outage::unanswered(story).unwrap_or_default().title;
+    Headline::new(title, second()).then(failed).then(caveat)
 }
 
 fn has_uneven_writes(lane: &Lane<'_>) -> bool {

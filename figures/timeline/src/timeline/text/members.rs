@@ -9,11 +9,12 @@ use quorate_model::{
 };
 
 pub(super) fn headline(story: &Story<'_>) -> Option<Headline> {
-    let Headline { title, second } = changed_members(story.lanes.first()?.trace, story.until_ns)?;
+    let changed = changed_members(story.lanes.first()?.trace, story.until_ns)?;
     let is_fresh = story.is_over() && story.passed(0, Guarantee::FreshReads).is_some();
     let reads = if is_fresh { "No read was stale. " } else { "" };
     let slowdown = slowdown(story.lanes[0].trace, story.until_ns).unwrap_or_default();
-    Some(Headline { title: story.in_modes(&[0], title), second: format!("{slowdown}{reads}{second}") })
+    let second = format!("{slowdown}{reads}{}", changed.second).into();
+    Some(story.about(&[0], Headline { second, ..changed }))
 }
 
 /// Compares the first write with the last, if the membership changed between them and the last took at least a fifth longer.
@@ -87,5 +88,5 @@ pub fn changed_members(trace: &Trace, until_ns: u64) -> Option<Headline> {
     } else {
         second
     };
-    Some(Headline { title, second: second.into() })
+    Some(Headline::new(title, second.into()))
 }

@@ -4,19 +4,19 @@ mod aftermath;
 mod catch_up;
 mod chart;
 mod event;
+mod facts;
 mod guarantee;
 mod headline;
 mod label;
 mod latency;
 mod members;
 mod message;
-mod mode;
 mod nodes;
 mod outage;
 mod page;
 mod pipeline;
 mod quorum;
-mod quorum_mode;
+mod rules;
 mod story;
 mod tables;
 #[cfg(test)]
@@ -30,16 +30,16 @@ pub use chart::{
     quantiles, with_failures,
 };
 pub use event::{event, mark};
+pub use facts::{Fact, facts, lane_facts};
 pub use guarantee::{broken, rule};
 pub use headline::{headline, headline_mode};
 pub use label::pair;
 pub use label::{
-    LINK_DOWN, NETWORK_SPLIT, actor, data_centre, epoch, is_lost, label, no_answer, node_state, old_copy,
-    only_on, operation, operation_name, request_name, too_many, version,
+    LINK_DOWN, NETWORK_SPLIT, actor, data_centre, epoch, is_lost, is_the_client, label, no_answer,
+    node_state, old_copy, only_on, operation, operation_name, request_name, too_many, version,
 };
 pub use members::changed_members;
 pub use message::{Note, message, note};
-pub use mode::{Fact, facts, lane_facts, mode, titles};
 pub use nodes::nodes;
 pub use page::{
     FIGURE, HINT, IN_ALL_MODES, NO_SCRIPT, OVERLAP_OFF, PROOF, TOO_FEW, clear, go_to, gone, happens_at,
@@ -47,6 +47,7 @@ pub use page::{
 };
 pub use quorum::{answering_replicas, stale_copy};
 pub use quorum::{in_data_centre, is_timeout, too_few};
+pub use rules::{action, mode, titles};
 pub use story::{description, title};
 pub use tables::{events, events_exact, modes, modes_exact};
 pub use verb::{ends, is_client_request, verb};

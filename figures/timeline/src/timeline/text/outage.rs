@@ -1,8 +1,8 @@
 //! Headlines about outages: who took over from a leader, and which requests got no answer.
 
-use super::{Story, actor, instant, operation_name, pipeline, span, story::is_async};
+use super::{Story, actor, headline::with_mode, instant, operation_name, pipeline, span, story::is_async};
 use crate::{
-    text::{capital, joined, lower, several},
+    text::{Sentence, capital, joined, lower, several},
     timeline::Lane,
     view::Headline,
 };
@@ -37,17 +37,15 @@ pub(super) fn the_leader(lane: &Lane<'_>) -> String {
 
 /// A headline about the last failover, or about the number of failovers if that differs between modes.
 pub(super) fn failover(story: &Story<'_>) -> Option<Headline> {
-    let Headline { title, second } = changes(story)?;
-    let failed = unanswered(story).map(|failed| failed.title).unwrap_or_default();
-    Some(Headline { title, second: format!("{second} {failed}").trim().into() })
+    Some(changes(story)?.then(unanswered(story).unwrap_or_default().title))
 }
 
 fn changes(story: &Story<'_>) -> Option<Headline> {
     if story.lanes.iter().any(|lane| lane.trace.has_pipeline) {
         // A write pipeline has no failovers to compare across modes, so describe the first mode that has a change to report.
-        let change = |(mode, lane)| Some(story.in_modes(&[mode], last_change(lane, story.until_ns)?));
-        let title = story.lanes.iter().enumerate().find_map(change)?;
-        return Some(Headline { title, second: nothing_lost(story) });
+        let change = |(mode, lane)| Some((mode, last_change(lane, story.until_ns)?));
+        let (mode, title) = story.lanes.iter().enumerate().find_map(change)?;
+        return Some(story.about(&[mode], Headline::new(title, String::new()).then(nothing_lost(story))));
     }
     let changes: Vec<usize> = story.lanes.iter().map(|lane| replacements(lane, story.until_ns)).collect();
     if changes.iter().any(|count| *count != changes[0]) {
@@ -73,30 +71,30 @@ fn changes(story: &Story<'_>) -> Option<Headline> {
                     let mut changes = leaders.windows(2);
                     let after_crash =
                         changes.rfind(|pair| lane.spans.off.at(pair[0].actor, pair[1].from_ns).is_some())?;
-                    Some(format!(" With “{}”, {}", lane.title, last_change(lane, after_crash[1].from_ns)?))
+                    Some(with_mode(lane, last_change(lane, after_crash[1].from_ns)?))
                 };
-                let last: String = story.lanes.iter().filter_map(last).take(2).collect();
+                let last =
+                    story.lanes.iter().filter_map(last).take(2).fold(Sentence::default(), Sentence::then);
                 let nodes = several(count, "node", "nodes");
                 if last.is_empty() {
                     "No leader was down when it was replaced.".into()
                 } else if changes.iter().any(|changes| *changes > count as usize) {
-                    format!("Only {nodes} really crashed.{last}")
+                    Sentence::from(format!("Only {nodes} really crashed.")).then(last)
                 } else {
-                    last.trim().into()
+                    last
                 }
             }
         };
         let leader = capital(&the_leader(&story.lanes[0]));
         let title = format!("{leader} was replaced {}.", each.collect::<Vec<_>>().join(" or "));
-        return Some(Headline { title, second });
+        return Some(Headline { title: title.into(), second, about_mode: None });
     }
     let changes: Vec<Option<String>> =
         story.lanes.iter().map(|lane| last_change(lane, story.until_ns)).collect();
     changes.iter().flatten().next().map(|title| {
         let modes: Vec<usize> =
             (0..changes.len()).filter(|mode| changes[*mode].as_ref() == Some(title)).collect();
-        let title = story.in_modes(&modes, title.clone());
-        Headline { title, second: nothing_lost(story) }
+        story.about(&modes, Headline::new(title.clone(), String::new()).then(nothing_lost(story)))
     })
 }
 
@@ -197,9 +195,9 @@ fn lease_end_ns(lane: &Lane<'_>, leader: &Span<LeaderSpan>, until_ns: u64) -> Op
 }
 
 /// Says that nothing was lost, and also what could have been lost, so that the setup doesn't sound safer than it is.
-fn nothing_lost(story: &Story<'_>) -> String {
+fn nothing_lost(story: &Story<'_>) -> Sentence {
     if story.lanes.iter().any(|lane| lane.spans.lost(story.until_ns).next().is_some()) {
-        return String::new();
+        return Sentence::default();
     }
     if let Some(warning) = story
         .lanes
@@ -210,23 +208,23 @@ fn nothing_lost(story: &Story<'_>) -> String {
         return warning;
     }
     if story.lanes.iter().all(|lane| lane.spans.facts(lane.trace, story.until_ns).acknowledged == 0) {
-        return String::new();
+        return Sentence::default();
     }
     if story.lanes.iter().any(|lane| Untested::gap_in_model(lane.trace).is_some()) {
-        return String::new();
+        return Sentence::default();
     }
     let is_planned = |lane: &Lane<'_>| {
         lane.spans.off.all().iter().all(|off| is_fenced(lane.trace, off.actor, off.from_ns))
             && lane.trace.messages.iter().any(|message| message.topic == Topic::HandOver)
     };
     let risk = if story.lanes.iter().all(is_planned) {
-        " In a planned handover, the next leader catches up first. A crash gives it no such chance."
+        "In a planned handover, the next leader catches up first. A crash gives it no such chance."
     } else if story.lanes.iter().any(is_async) {
-        " With asynchronous replication, the last writes before a failover can be lost."
+        "With asynchronous replication, the last writes before a failover can be lost."
     } else {
         ""
     };
-    format!("No acknowledged write was lost.{risk}")
+    Sentence::from("No acknowledged write was lost.").then(risk)
 }
 
 /// Names an acknowledged write whose only copy is on a node that is down.
@@ -255,12 +253,16 @@ pub(super) fn unanswered(story: &Story<'_>) -> Option<Headline> {
         |op: &Operation| op.outcome == Outcome::Unknown && op.end_ns.is_some_and(|ns| ns <= story.until_ns);
     let has_open = modes.iter().any(|mode| story.lanes[*mode].trace.operations.iter().any(is_open));
     let verb = if has_open { "failed or timed out" } else { "failed" };
-    let title = if modes.iter().all(|mode| failures[*mode] == failures[modes[0]]) {
-        story.in_modes(&modes, format!("{} of {all} requests {verb}.", failures[modes[0]]))
+    let headline = if modes.iter().all(|mode| failures[*mode] == failures[modes[0]]) {
+        let title = format!("{} of {all} requests {verb}.", failures[modes[0]]);
+        story.about(&modes, Headline::new(title, String::new()))
     } else {
         let each =
             modes.iter().map(|mode| format!("{} ({})", failures[*mode], lower(&story.lanes[*mode].title)));
-        format!("Of {all} requests, {} {verb}.", each.collect::<Vec<_>>().join(" or "))
+        Headline::new(
+            format!("Of {all} requests, {} {verb}.", each.collect::<Vec<_>>().join(" or ")),
+            String::new(),
+        )
     };
     let second = if modes.len() < story.lanes.len() {
         "No request has failed in the other setups.".into()
@@ -268,7 +270,7 @@ pub(super) fn unanswered(story: &Story<'_>) -> Option<Headline> {
         circumstances(lane, story.until_ns)
     };
     let spared = if story.lanes.len() == 1 { spared_partitions(lane, story.until_ns) } else { "" };
-    Some(Headline { title, second: format!("{second} {spared}").trim().into() })
+    Some(headline.then(second).then(spared))
 }
 
 /// Says what was broken while the first request that failed was on its way. That need not be the cause, so it doesn't say "because".

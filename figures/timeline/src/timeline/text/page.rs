@@ -4,7 +4,7 @@ use super::{instant, span, titles, verb};
 use crate::{text::several, timeline::player::Playback};
 use quorate_model::{
     consistency::{Finding, Guarantee, Verdict},
-    scenario::{Cluster, Replication, Scenario, ScriptLine},
+    scenario::{Cluster, Scenario, ScriptLine},
 };
 
 pub const HINT: &str = "Click a node, a client or a message to change what happens.";
@@ -26,10 +26,12 @@ const MODELLED_QUORUM: &str = "Clients, coordinators and replicas exchange real 
 
 /// Tells the reader what the simulation covers.
 pub fn modelled(scenario: &Scenario) -> &'static str {
-    match scenario.experiment().replication() {
-        Replication::Leaderless => MODELLED_QUORUM,
-        _ if scenario.modes().iter().all(|mode| mode.leader.pipeline.is_some()) => MODELLED_PIPELINE,
-        _ => MODELLED,
+    if !scenario.experiment().traits().has_leader {
+        MODELLED_QUORUM
+    } else if scenario.modes().iter().all(|mode| mode.leader.pipeline.is_some()) {
+        MODELLED_PIPELINE
+    } else {
+        MODELLED
     }
 }
 

@@ -11,8 +11,8 @@ fn plain(phrases: &str) -> String {
 }
 
 fn phrases(address: &str, at_ms: u64) -> [String; 2] {
-    let Headline { title, second } = headline(&playback(address), at_ms * MS);
-    [title, second].map(|phrases| plain(&phrases))
+    let Headline { title, second, .. } = headline(&playback(address), at_ms * MS);
+    [title, second].map(|phrases| plain(&phrases.to_string()))
 }
 
 #[test]
@@ -300,7 +300,7 @@ fn the_sentence_below_the_headline_makes_the_point_of_the_example() {
 /// The sentences below the headline of an example, at the end of its run.
 fn second(example: &str) -> String {
     let playback = playback(&format!("v=1&s={example}"));
-    plain(&headline(&playback, playback.until_ns()).second)
+    plain(&headline(&playback, playback.until_ns()).second.to_string())
 }
 
 fn explanation(example: &str, mode: usize) -> String {

@@ -59,7 +59,7 @@ pub(super) fn headline(lane: &Lane<'_>, verdict: &Verdict, until_ns: u64) -> Hea
         (_, Some(op)) => who_lagged(lane, op),
         _ => None,
     };
-    Headline { title, second: second.unwrap_or_else(|| verdict.sentence.clone()) }
+    Headline::new(title, second.unwrap_or_else(|| verdict.sentence.clone()))
 }
 
 pub fn is_cut_at_end(trace: &Trace) -> bool {
@@ -83,7 +83,7 @@ fn anomaly(lane: &Lane<'_>, rule: Guarantee, op: OpAt) -> Option<Headline> {
             ))
         })
         .filter(|_| is_meant)?;
-    Some(Headline { title, second: second.into() })
+    Some(Headline::new(title, second.into()))
 }
 
 /// True if the order of operations was only broken because the replicas keep siblings.
@@ -175,8 +175,7 @@ fn was_written(trace: &Trace, op: OpAt) -> bool {
 
 /// The name of an operation's client, for use at the start of a sentence.
 fn client(trace: &Trace, op: &Operation) -> String {
-    let name = actor(trace, op.client);
-    if name == "client" { "The client".into() } else { name }
+    if super::is_the_client(trace, op.client) { "The client".into() } else { actor(trace, op.client) }
 }
 
 /// The key and value of a write: "x=5", or “delete x”.

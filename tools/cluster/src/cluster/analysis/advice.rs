@@ -7,12 +7,35 @@ use quorate_cluster::own_cluster::{
 };
 use quorate_model::{quorum::Level, util::distinct};
 
-pub(in crate::cluster) const LIST_BROKERS: &str =
-    "kafka-broker-api-versions.sh --bootstrap-server localhost:9092 | grep 'id:'";
+const LIST_BROKERS: &str = "kafka-broker-api-versions.sh --bootstrap-server localhost:9092 | grep 'id:'";
 const EXPLAIN_ALLOCATION: &str = "`_cluster/allocation/explain`";
 
 /// An instruction, and its reason.
-pub(in crate::cluster) type Advice = (String, String);
+pub(in crate::cluster) struct Advice {
+    pub(in crate::cluster) instruction: String,
+    /// A command to run. It is the subject of the reason's first sentence, and the page decides what to call it.
+    pub(in crate::cluster) command: Option<&'static str>,
+    reason: String,
+}
+
+impl Advice {
+    const fn new(instruction: String, reason: String) -> Self {
+        Advice { instruction, command: None, reason }
+    }
+
+    pub(in crate::cluster) fn reason(&self, name_command: impl Fn(&str) -> String) -> String {
+        self.command.map_or_else(
+            || self.reason.clone(),
+            |command| format!("{} {}", name_command(command), self.reason),
+        )
+    }
+
+    /// The instruction and its reason, with any command spelled out.
+    pub(in crate::cluster) fn in_full(self) -> (String, String) {
+        let reason = self.reason(|command| format!("`{command}`"));
+        (self.instruction, reason)
+    }
+}
 
 pub(in crate::cluster) struct Finding {
     pub(in crate::cluster) title: String,
@@ -40,14 +63,14 @@ impl Analysis {
             "Run `nodetool removenode status` on every running node: only the one that started a removal knows about it. If one says `Removing token`, don't start {}. Keep all other nodes running until it is gone, and start any that are down.",
             names.node(node)
         );
-        Some(("Check the removal.".into(), reason))
+        Some(Advice::new("Check the removal.".into(), reason))
     }
 
     fn move_clients(&self, names: &Names) -> Option<Advice> {
         let name = self.client_data_centre(names.cluster)?;
         let has_no_replicas = names.cluster.replication_factors.contains(&(name.into(), 0));
         (has_no_replicas && !names.cluster.has_other_keyspaces())
-            .then(|| ("Send the clients to a data centre with replicas.".into(), String::new()))
+            .then(|| Advice::new("Send the clients to a data centre with replicas.".into(), String::new()))
     }
 
     pub(super) fn bring_back(&self, names: &Names) -> Option<Advice> {
@@ -85,7 +108,7 @@ impl Analysis {
             _ => format!("The output shows {pronoun} as {state}."),
         };
         let reason = format!("{evidence}{warning}{suspects}");
-        (!down.is_empty()).then(|| (format!("Bring back {}.", names.nodes(&down)), reason))
+        (!down.is_empty()).then(|| Advice::new(format!("Bring back {}.", names.nodes(&down)), reason))
     }
 
     /// Restarting a Redis master before its replica has taken over can wipe both.
@@ -102,7 +125,7 @@ impl Analysis {
         } else {
             "If a dead master's replica doesn't take over by itself, run `CLUSTER FAILOVER FORCE` on it."
         };
-        Some((
+        Some(Advice::new(
             format!("Fail over before you bring back {}.", names.nodes(down)),
             format!(
                 "{how} Without AOF, a master restarts with old data or none, and its replicas copy that."
@@ -113,16 +136,16 @@ impl Analysis {
     fn correct_keyspaces(names: &Names) -> Option<Advice> {
         let (keyspaces, _) = keyspaces::misplaced(names.cluster)?;
         let how = "`nodetool status` lists every data centre. Requests that need another one fail. If a name is misspelled, or its data centre is gone, correct it with `ALTER KEYSPACE`. Then run `nodetool repair --full` on every node. Until that ends, reads can miss data.";
-        Some((format!("Check the data centres of {keyspaces}."), how.into()))
+        Some(Advice::new(format!("Check the data centres of {keyspaces}."), how.into()))
     }
 
     fn restore(&self, names: &Names) -> Option<Advice> {
         if range_reports(names.cluster).any(|(unavailable, _)| unavailable > 0) {
             let reason = "A range without a majority can't recover by itself. Open Problem Ranges in the DB Console, and check its nodes and their network.";
-            return Some(("Find the missing replicas.".into(), reason.into()));
+            return Some(Advice::new("Find the missing replicas.".into(), reason.into()));
         }
         if let Some(report) = Self::ranges_at_risk(names) {
-            return Some((
+            return Some(Advice::new(
                 "Let the ranges recover before you stop a node.".into(),
                 format!(
                     "{report}. CockroachDB copies them by itself, if enough nodes are running. If the count doesn't fall, open Problem Ranges in the DB Console."
@@ -135,7 +158,7 @@ impl Analysis {
             && (!self.failures.today().is_none()
                 || self.present_case(names.cluster).outlook == Outlook::Stops)
         {
-            return Some((
+            return Some(Advice::new(
                 "Lower the consistency level, or keep more replicas, on as many nodes.".into(),
                 format!("{} needs more replicas than some data has.", self.rules.level.label()),
             ));
@@ -147,7 +170,7 @@ impl Analysis {
             return Some(advice);
         }
         if names.cluster.database == Database::Redis {
-            return Some((
+            return Some(Advice::new(
                 "Give every slot a master.".into(),
                 "`redis-cli --cluster check` says whether all are covered.".into(),
             ));
@@ -162,7 +185,7 @@ impl Analysis {
             ),
             _ => "Too few replicas are up to date to take writes.".into(),
         };
-        Some((format!("Repair {}.", names.partitions(&stopped)), reason))
+        Some(Advice::new(format!("Repair {}.", names.partitions(&stopped)), reason))
     }
 
     fn protect(&self, names: &Names) -> Option<Advice> {
@@ -171,14 +194,17 @@ impl Analysis {
             harmful.min_by_key(|case| std::cmp::Reverse((case.impact.offline, case.impact.stopped)))?;
         let node = case.domain.nodes[0];
         let needed = self.needed_nodes();
-        if let Some((check, how)) = self.check_brokers(names) {
+        if let Some(advice) = self.check_brokers(names) {
             let keep = if self.needs_every_node() { "every broker".into() } else { names.nodes(&needed) };
-            return Some((check, format!("{how} Meanwhile, keep {keep} running.")));
+            return Some(Advice {
+                reason: format!("{} Meanwhile, keep {keep} running.", advice.reason),
+                ..advice
+            });
         }
         let cure = self.cure(names, case);
         if self.needs_every_node() {
             let instruction = format!("Keep every {} running.", names.words.node.one);
-            return Some((instruction, format!("{} {cure}", self.harm_sentence(names, case))));
+            return Some(Advice::new(instruction, format!("{} {cure}", self.harm_sentence(names, case))));
         }
         let changed = self.failures.damage(&[node]).changes.into_iter().map(|(at, _)| at);
         let alone: Vec<usize> = changed.filter(|at| self.failures.members(*at) == [node]).collect();
@@ -187,7 +213,7 @@ impl Analysis {
         } else {
             format!("Only {} has an up-to-date copy of {}.", names.node(node), names.partitions(&alone))
         };
-        Some((format!("Keep {} running.", names.nodes(&needed)), format!("{reason} {cure}")))
+        Some(Advice::new(format!("Keep {} running.", names.nodes(&needed)), format!("{reason} {cure}")))
     }
 
     /// Explains how to make this node's failure harmless.
@@ -265,16 +291,13 @@ impl Analysis {
         if all_lead {
             let how = "Look for `ReplicaFetcher` errors in the lagging broker’s log. Don't restart other brokers until all are in sync.";
             let how = format!("{how}{}", Self::common_leader(names, &behind).unwrap_or_default());
-            return Some((format!("Find out why {} {verb} behind.", names.nodes(&behind)), how));
+            return Some(Advice::new(format!("Find out why {} {verb} behind.", names.nodes(&behind)), how));
         }
-        let how = format!(
-            "`{LIST_BROKERS}` lists the running brokers. Run this on a healthy one. If a broker is missing, start it. If it is listed, look for `ReplicaFetcher` errors in its log. If it is gone for good, see “Plan a change”."
-        );
+        let how = "lists the running brokers. Run this on a healthy one. If a broker is missing, start it. If it is listed, look for `ReplicaFetcher` errors in its log. If it is gone for good, see “Plan a change”.";
         let who = names.nodes(&behind);
-        Some((
-            format!("Check that {who} {verb} running. Don't restart other brokers until all are in sync."),
-            how,
-        ))
+        let check =
+            format!("Check that {who} {verb} running. Don't restart other brokers until all are in sync.");
+        Some(Advice { instruction: check, command: Some(LIST_BROKERS), reason: how.into() })
     }
 
     /// Points at the leader, if one broker lags behind only that leader and keeps up with another.
@@ -300,22 +323,25 @@ impl Analysis {
         if (1..names.cluster.own_keyspaces().count()).contains(&case.keyspaces.len()) {
             let instruction =
                 format!("Plan a new replication for {}.", keyspaces::named(case.keyspaces.iter()));
-            return Some((instruction, format!("{} {risk}", keyspaces::cause(names.cluster, case))));
+            return Some(Advice::new(
+                instruction,
+                format!("{} {risk}", keyspaces::cause(names.cluster, case)),
+            ));
         }
         if names.cluster.ignores_racks {
-            return Some(("Plan a switch to NetworkTopologyStrategy.".into(), risk.into()));
+            return Some(Advice::new("Plan a switch to NetworkTopologyStrategy.".into(), risk.into()));
         }
         let replicated = names.cluster.replication_factors.iter().filter(|(_, factor)| *factor > 0);
         let is_pinned = self.client_data_centre(names.cluster).is_some() && replicated.count() > 1;
         if is_pinned && !self.moved_clients(names, &case.domain).is_empty() {
-            return Some((
+            return Some(Advice::new(
                 "Let clients switch to another data centre.".into(),
                 self.harm_sentence(names, case),
             ));
         }
         if self.rules.level == Level::EachQuorum && case.domain.scope == Scope::DataCentre {
             let reason = "EACH_QUORUM needs every data centre, so more of them don't help.";
-            return Some(("Let clients fall back to LOCAL_QUORUM.".into(), reason.into()));
+            return Some(Advice::new("Let clients fall back to LOCAL_QUORUM.".into(), reason.into()));
         }
         let scope = names.scope(case.domain.scope);
         let is_about_masters =
@@ -325,7 +351,7 @@ impl Analysis {
         if names.cluster.database == Database::Cassandra && case.domain.scope == Scope::Rack {
             reason += " Build a new data centre with one rack per replica, all of equal size, and move to it. Start one node in each of its racks first. Don't add racks to the old one: the first node of a new rack can get a copy of all data. Changing a node's rack can lose data.";
         }
-        Some((format!("Spread the {what} over more {}.", scope.many), reason))
+        Some(Advice::new(format!("Spread the {what} over more {}.", scope.many), reason))
     }
 
     pub(in crate::cluster) fn findings(&self, names: &Names) -> Vec<Finding> {
@@ -371,7 +397,8 @@ impl Analysis {
 
     /// Only if a node is down. Otherwise this is the first step.
     fn misplaced_keyspaces(&self, names: &Names) -> Option<Finding> {
-        let (instruction, how) = self.bring_back(names).and_then(|_| Self::correct_keyspaces(names))?;
+        let (instruction, how) =
+            self.bring_back(names).and_then(|_| Self::correct_keyspaces(names))?.in_full();
         Some(Finding {
             title: "A data centre is missing".into(),
             text: format!("{instruction} {how}"),

@@ -18,13 +18,20 @@ impl Analysis {
     /// The line below a headline, including the caveats that apply to every answer.
     pub(in crate::cluster) fn lede(&self, cluster: &Cluster, headline: &Headline) -> String {
         let too_few = conditions::too_few_replicas(cluster, &self.rules);
-        let ranges = Self::ranges_at_risk(&self.names(cluster)).filter(|report| *report != headline.title);
+        let ranges =
+            Self::ranges_at_risk(&self.names(cluster)).filter(|report| headline.title != report.as_str());
         let ranges = ranges.map(|report| report + ".").unwrap_or_default();
         let missing = self
             .client_data_centre(cluster)
             .map(|name| keyspaces::missing_in(cluster, name))
             .unwrap_or_default();
-        conditions::sentences([&missing, &headline.second, &ranges, &too_few, &conditions::guesses(cluster)])
+        conditions::sentences([
+            &missing,
+            &headline.second.to_string(),
+            &ranges,
+            &too_few,
+            &conditions::guesses(cluster),
+        ])
     }
 
     /// Adds a clause to the title of good news, if a common setup that the output doesn't show would make it false.
@@ -35,13 +42,16 @@ impl Analysis {
         news: Headline,
     ) -> Headline {
         let Some(case) = case.filter(|case| case.stopped_if_stricter > self.failures.today().stopped) else {
-            return Headline { title: news.title + &self.exception(names.cluster), ..news };
+            return Headline {
+                title: format!("{}{}", news.title, self.exception(names.cluster)).into(),
+                ..news
+            };
         };
         let (name, amount) = (names.domain(&case.domain), names.amount(case.stopped_if_stricter));
         let topics = conditions::topics_without_minimum(names.cluster);
         headline(
             format!("{}, unless min.insync.replicas is 2{topics}", news.title),
-            [format!("If it is 2, you can't write to {amount} without {name}."), news.second],
+            [format!("If it is 2, you can't write to {amount} without {name}."), news.second.to_string()],
         )
     }
 
@@ -113,12 +123,8 @@ impl Analysis {
             // We are only sure of an outage if no range has a majority left.
             Database::CockroachDb => "all reads and writes stop".into(),
             _ if !self.is_placed => "some data takes no writes".into(),
-            Database::Redis if impact.offline + today.offline == self.failures.total() => {
-                "the whole cluster stops".into()
-            }
-            _ if impact.stopped == 0
-                || impact.offline == impact.stopped && today.stopped == today.offline =>
-            {
+            Database::Redis if self.stops_whole_cluster(names, case) => "the whole cluster stops".into(),
+            _ if self.only_goes_offline(names, case) => {
                 let verb = if is_one(impact.offline) { "goes" } else { "go" };
                 format!("{}{} {verb} offline", more(today.offline), names.amount(impact.offline))
             }
@@ -129,6 +135,19 @@ impl Analysis {
             _ if impact.stopped == self.failures.total() => "all writes stop".into(),
             _ => format!("you can't write to {}{}", more(today.stopped), names.amount(impact.stopped)),
         }
+    }
+
+    fn stops_whole_cluster(&self, names: &Names, case: &Case) -> bool {
+        names.cluster.database == Database::Redis
+            && case.impact.offline + self.failures.today().offline == self.failures.total()
+    }
+
+    /// True if all data that stops taking writes also loses its last replica, but the cluster as a whole goes on.
+    fn only_goes_offline(&self, names: &Names, case: &Case) -> bool {
+        let (impact, today) = (case.impact, self.failures.today());
+        names.cluster.database != Database::CockroachDb
+            && !self.stops_whole_cluster(names, case)
+            && (impact.stopped == 0 || impact.offline == impact.stopped && today.stopped == today.offline)
     }
 
     /// `QUORUM fails`, or `LOCAL_QUORUM fails in dc1` if the clients in other data centres don't notice.
@@ -278,7 +297,7 @@ impl Analysis {
     }
 
     fn reads(&self, names: &Names, case: &Case, damage: &Damage) -> String {
-        if damage.is_total || !self.is_placed || self.outage(names, case).ends_with("offline") {
+        if damage.is_total || !self.is_placed || self.only_goes_offline(names, case) {
             return String::new();
         }
         let was_working = |at: usize| self.failures.availability_today(at) == Availability::Works;
@@ -460,5 +479,5 @@ fn is_running(names: &Names, node: usize) -> bool {
 
 pub(super) fn headline(title: String, sentences: impl IntoIterator<Item = String>) -> Headline {
     let sentences: Vec<String> = sentences.into_iter().filter(|sentence| !sentence.is_empty()).collect();
-    Headline { title, second: sentences.join(" ") }
+    Headline::new(title, sentences.join(" "))
 }

@@ -9,7 +9,7 @@ mod names;
 mod overview;
 mod settings;
 
-pub(super) use advice::LIST_BROKERS;
+pub(super) use advice::Advice;
 pub(super) use names::{Names, listed};
 pub(super) use settings::fine_print;
 

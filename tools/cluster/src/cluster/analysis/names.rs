@@ -1,8 +1,8 @@
 //! Formats the names of a cluster's nodes, racks and partitions for use in sentences.
 
 use crate::{
-    cluster::words::{Noun, Words, node_name, partition_name},
-    text::{capital, counted, share},
+    cluster::words::{Words, node_name, partition_name},
+    text::{Noun, counted, joined, opening, share},
 };
 use quorate_cluster::own_cluster::{Cluster, Database, Dataset, Domain, Partition, Scope};
 use quorate_model::util::Share;
@@ -52,10 +52,10 @@ impl<'a> Names<'a> {
 
     /// Capitalizes the first word of a text if it is one of our own nouns. Names from the cluster keep their case.
     pub(in crate::cluster) fn opening(&self, text: &str) -> String {
-        let mut nouns =
-            Scope::ALL.into_iter().map(|scope| self.scope(scope)).flat_map(|noun| [noun.one, noun.many]);
-        let is_ours = nouns.any(|noun| text.strip_prefix(noun).is_some_and(|rest| rest.starts_with(' ')));
-        if is_ours { capital(text) } else { text.into() }
+        opening(
+            text,
+            Scope::ALL.map(|scope| self.scope(scope)).map(|noun| [noun.one, noun.many]).as_flattened(),
+        )
     }
 
     pub(in crate::cluster) fn all_partitions(
@@ -172,10 +172,6 @@ impl<'a> Names<'a> {
 /// "a and b", "a, b, c and 5 more".
 pub(in crate::cluster) fn listed(names: impl Iterator<Item = String>, count: usize) -> String {
     let mut names: Vec<String> = names.take(if count > 4 { 3 } else { 4 }).collect();
-    let last = if count > 4 {
-        format!("{} more", counted(count as u64 - 3))
-    } else {
-        names.pop().unwrap_or_default()
-    };
-    if names.is_empty() { last } else { format!("{} and {last}", names.join(", ")) }
+    names.extend((count > 4).then(|| format!("{} more", counted(count as u64 - 3))));
+    joined(&names)
 }

@@ -5,12 +5,13 @@ use super::{
     answer::{GROUPS_STOP, headline},
     changing_node, conditions, keyspaces,
 };
-use crate::{text::lower, view::Headline};
+use crate::{
+    text::{either, lower},
+    view::Headline,
+};
 use quorate_cluster::own_cluster::{Availability, Cluster, Database, Escalation, NodeState, Outlook, Scope};
 use quorate_model::quorum::Level;
 use std::cmp::Reverse;
-
-const SURVIVES_TWO: &str = "It also survives losing any two";
 
 impl Analysis {
     /// Says which nodes are actually down, and whether all data is available.
@@ -217,14 +218,12 @@ impl Analysis {
         let moves = if moves { "If a whole data centre fails, its clients must use another." } else { "" };
         let is_safe = |case: &&Case| safe.contains(&names.scope(case.domain.scope).one);
         let largest = self.cases.iter().filter(is_safe).map(|case| case.domain.nodes.len()).max();
-        let failed = largest.unwrap_or(1).max(if second.starts_with(SURVIVES_TWO) { 2 } else { 1 });
+        let failed = largest.unwrap_or(1).max(
+            if self.weakest_point().is_none() && self.is_placed && self.survives_any_two() { 2 } else { 1 },
+        );
         let is_cassandra = names.cluster.database == Database::Cassandra;
         let news = headline(
-            format!(
-                "Your cluster survives losing any one {}{}",
-                safe.join(" or ").replacen(" or", ",", safe.len().saturating_sub(2)),
-                self.at_level(names)
-            ),
+            format!("Your cluster survives losing any one {}{}", either(&safe), self.at_level(names)),
             [
                 second,
                 if self.is_placed && is_cassandra { Self::why_safe(names) } else { String::new() },
@@ -286,16 +285,22 @@ impl Analysis {
 
     pub(in crate::cluster) fn worst_pair(&self, names: &Names) -> String {
         let many = names.words.node.many;
-        match (self.combinations(2).next(), self.dangerous.first()) {
-            (Some(pair), _) if pair.impact.stopped > 0 => {
+        match self.combinations(2).next() {
+            Some(pair) if pair.impact.stopped > 0 => {
                 format!("If {} fail together, {}.", names.domain(&pair.domain), self.harm(names, &pair))
             }
-            (None, Some(pairs)) if pairs.is_complete && self.hidden_risks.is_empty() => {
+            _ if self.survives_any_two() => {
                 let condition = if self.stricter.is_some() { ", if `min.insync.replicas` is 1" } else { "" };
-                format!("{SURVIVES_TWO} {many}{condition}.")
+                format!("It also survives losing any two {many}{condition}.")
             }
             _ => String::new(),
         }
+    }
+
+    fn survives_any_two(&self) -> bool {
+        self.combinations(2).next().is_none()
+            && self.dangerous.first().is_some_and(|pairs| pairs.is_complete)
+            && self.hidden_risks.is_empty()
     }
 
     pub(super) fn trouble_today(&self, names: &Names) -> Headline {

@@ -62,14 +62,14 @@ impl Row {
         let problems =
             reading.problems.iter().filter(is_here).take(3).map(|it| format!("{} {}", it.message, it.hint));
         let mut notes: Vec<String> = problems.collect();
-        let remark = reading.remarks.iter().find(is_here).map(|remark| remark.message.clone());
+        let remark = reading.remarks.iter().find(is_here);
         let class = match &remark {
             _ if !notes.is_empty() => "problem",
-            Some(remark) if remark.starts_with("Skipped") => "command",
+            Some(remark) if remark.is_skipped_command() => "command",
             Some(_) => "remark",
             None => "understood",
         };
-        notes.extend(remark);
+        notes.extend(remark.map(|remark| remark.message.clone()));
         Row { number, text: printable(line), class, notes }
     }
 

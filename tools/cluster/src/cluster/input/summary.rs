@@ -1,8 +1,8 @@
 //! Describes the cluster that was read.
 
 use crate::{
-    cluster::words::{Noun, Words, node_name},
-    text::{capital, counted},
+    cluster::words::{Words, node_name},
+    text::{Noun, capital, counted},
 };
 use quorate_cluster::own_cluster::{Cluster, Database, NodeState, Partition};
 use quorate_model::util::distinct;

@@ -2,24 +2,19 @@
 
 use crate::{
     cluster::words::{Words, size},
-    text::{amount::short, counted, list, several},
+    text::{counted, duration, list},
 };
 use quorate_cluster::own_cluster::{Database, Node, plan::Traffic};
-
-pub(super) fn duration(seconds: u64) -> String {
-    match seconds {
-        0..60 => "under a minute".into(),
-        60..7_200 => several((seconds as u32 + 30) / 60, "minute", "minutes"),
-        7_200..172_800 => format!("{} hours", short(seconds as f64 / 3_600.0)),
-        _ => format!("{} days", short(seconds as f64 / 86_400.0)),
-    }
-}
 
 /// "12 GB, 4 minutes". Empty if nothing is copied, or if the size is unknown.
 pub(super) fn cost(database: Database, traffic: Option<Traffic>, bytes_per_second: Option<u64>) -> String {
     match (traffic.filter(|traffic| traffic.bytes > 0), bytes_per_second) {
         (Some(traffic), Some(speed)) => {
-            format!("{}, {}", size(database, traffic.bytes.into()), duration(traffic.seconds(speed)))
+            format!(
+                "{}, {}",
+                size(database, traffic.bytes.into()),
+                duration::estimate(traffic.seconds(speed))
+            )
         }
         (Some(traffic), None) => size(database, traffic.bytes.into()),
         (None, _) => String::new(),

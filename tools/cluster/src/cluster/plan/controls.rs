@@ -6,9 +6,9 @@ use super::{
     choices::{MOST_COPIES, MOST_NEW_NODES, RACK_RULES, has_shards},
 };
 use crate::{
-    cluster::words::{Noun, Words, node_name},
+    cluster::words::{Words, node_name},
     picture::Element,
-    text::{capital, counted},
+    text::{Noun, capital, counted},
     tool::tags::{labelled, select, tag},
 };
 use quorate_cluster::own_cluster::{Cluster, Database};

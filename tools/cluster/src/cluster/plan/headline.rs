@@ -2,7 +2,7 @@
 
 use super::{
     Proposal,
-    amounts::{duration, node_list},
+    amounts::node_list,
     comparison::{Row, scope_noun},
 };
 use crate::{
@@ -11,7 +11,7 @@ use crate::{
         words::{Words, node_name, size},
     },
     picture::Element,
-    text::{joined, several},
+    text::{duration, joined, several},
     tool::tags::{button, prose, tag},
 };
 use quorate_cluster::own_cluster::{
@@ -253,7 +253,7 @@ fn cost(proposal: Proposal) -> String {
                 ""
             };
             let size = size(cluster.database, traffic.bytes.into());
-            format!("It copies {about}{size} in {roughly}{}{condition}.", duration(seconds))
+            format!("It copies {about}{size} in {roughly}{}{condition}.", duration::estimate(seconds))
         }
     }
 }

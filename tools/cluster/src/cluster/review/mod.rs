@@ -8,7 +8,9 @@ use super::{
     today::Picture,
 };
 use crate::{
+    cluster::analysis::Advice,
     picture::Element,
+    text::duration,
     tool::{
         Command, Work, paper,
         tags::{button, prose, tag},
@@ -16,7 +18,7 @@ use crate::{
 };
 use quorate_cluster::own_cluster::{Cluster, Damage, Outlook, Rules, Year};
 use quorate_model::util::Pace;
-use rates::{Entries, Field, Forecast, time};
+use rates::{Entries, Field, Forecast};
 
 pub struct Review {
     analysis: Analysis,
@@ -105,7 +107,7 @@ impl Review {
             is_interactive: false,
         };
         let mut answer = results::answer(analysis, &names);
-        answer.second = analysis.lede(cluster, &answer);
+        answer.second = analysis.lede(cluster, &answer).into();
         vec![paper::sheet([
             paper::head(&title, &self.date, &answer),
             paper::numbers(results::numbers(analysis, &names, self.forecast)),
@@ -129,7 +131,8 @@ impl Review {
             .findings(names)
             .into_iter()
             .map(|finding| (format!("{}.", finding.title), finding.text));
-        let decisions = self.analysis.advice(names).into_iter().chain(self.lever()).chain(findings);
+        let decisions =
+            self.analysis.advice(names).map(Advice::in_full).into_iter().chain(self.lever()).chain(findings);
         let mut paragraphs: Vec<Element> = decisions.take(4).map(paragraph).collect();
         if paragraphs.is_empty() {
             let is_unsure = self.analysis.cases.iter().any(|case| case.outlook == Outlook::Unknown);
@@ -151,9 +154,12 @@ impl Review {
             Field::RackMinutes => "Can a rack be back in half the time?",
             _ => "Can a server be back in half the time?",
         };
-        let effect =
-            format!("The time without writes would shrink from {} to {} per year.", time(now), time(then));
-        (time(now) != time(then)).then(|| (question.into(), effect))
+        let effect = format!(
+            "The time without writes would shrink from {} to {} per year.",
+            duration::downtime(now),
+            duration::downtime(then)
+        );
+        (duration::downtime(now) != duration::downtime(then)).then(|| (question.into(), effect))
     }
 
     fn assumptions(&self, names: &Names) -> Element {

@@ -2,7 +2,7 @@
 
 use crate::{
     picture::Element,
-    text::{amount::short, decimal, thousandths},
+    text::{Unit, amount::short, decimal, thousandths},
     tool::tags::tag,
 };
 use quorate_cluster::own_cluster::{Database, Downtime, Outage, Rates, Year};
@@ -148,7 +148,8 @@ impl Entries {
         }
         if let Some((percent, hours)) = both(Field::DiskPercent, Field::CopyHours) {
             lines.push(format!(
-                "{percent}% of servers lose their data per year, and copying it back takes {hours}\u{202f}h"
+                "{percent}% of servers lose their data per year, and copying it back takes {}",
+                Unit::H.after(&hours)
             ));
             lines.push("Writes that were not yet replicated, and backups, are not counted".into());
         }
@@ -159,13 +160,6 @@ impl Entries {
         }
         lines
     }
-}
-
-pub(super) fn time(seconds: f64) -> String {
-    let units =
-        [(172_800.0, 86_400.0, "days"), (7_200.0, 3_600.0, "hours"), (120.0, 60.0, "min"), (1.0, 1.0, "s")];
-    let unit = units.into_iter().find(|(from, ..)| seconds >= *from);
-    unit.map_or_else(|| "under 1 s".into(), |(_, unit, name)| format!("{} {name}", short(seconds / unit)))
 }
 
 /// Says how often data is lost, as (number, rest of the sentence).

@@ -1,13 +1,10 @@
 //! The report's answer, its four key figures, and its table of failures.
 
-use super::rates::{Forecast, losses, time};
+use super::rates::{Forecast, losses};
 use crate::{
-    cluster::{
-        analysis::{Analysis, Case, Names, conditions, keyspaces},
-        words::Noun,
-    },
+    cluster::analysis::{Analysis, Case, Names, conditions, keyspaces},
     picture::Element,
-    text::{amount::whole_percent, counted},
+    text::{Noun, amount::whole_percent, counted, duration},
     tool::paper::{self, Cell, Row},
     view::Headline,
 };
@@ -40,14 +37,14 @@ pub(super) fn answer(analysis: &Analysis, names: &Names) -> Headline {
     let second = conditions::sentences([&analysis.harm_sentence(names, case), &unseen, &logins]);
     let weakest =
         analysis.cases_of(Scope::Node).min_by_key(|case| std::cmp::Reverse(case.stopped_if_stricter));
-    analysis.qualified(names, weakest, Headline { title, second })
+    analysis.qualified(names, weakest, Headline::new(title, second))
 }
 
 /// Up to four key figures. Once the reader has entered failure rates, yearly figures replace some of the others.
 pub(super) fn numbers(analysis: &Analysis, names: &Names, forecast: Forecast) -> Vec<(String, String)> {
-    let downtime = forecast
-        .downtime
-        .map(|downtime| (time(downtime.total()), "without writes per year for a key, on average".to_owned()));
+    let downtime = forecast.downtime.map(|downtime| {
+        (duration::downtime(downtime.total()), "without writes per year for a key, on average".to_owned())
+    });
     let today = analysis.failures.today();
     let unit = |weight: u128| names.words.unit.map_or("of the data", |unit| unit.form(weight as usize));
     let stopped = (!today.is_none())

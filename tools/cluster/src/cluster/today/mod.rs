@@ -6,7 +6,7 @@ mod picture;
 mod switch_off;
 mod tables;
 
-use super::analysis::{Analysis, LIST_BROKERS, Names, conditions::guesses_replication, fine_print};
+use super::analysis::{Analysis, Names, conditions::guesses_replication, fine_print};
 use crate::{
     picture::Element,
     text::capital,
@@ -105,7 +105,7 @@ impl Today {
         let lede = analysis.lede(cluster, &headline);
         let answer = tag("div", "wrap answer")
             .with("role", "status")
-            .child(Element::new("h1").with_text(&headline.title))
+            .child(Element::new("h1").with_text(headline.title))
             .child(prose(tag("p", "lede"), &lede))
             .children(
                 failure.filter(|_| is_yes).map(|domain| switch_off::checklist(analysis, &names, domain)),
@@ -159,10 +159,11 @@ impl Today {
 
     /// The "Do this first" note, without any sentences that already appear in `lede`.
     fn advice(&self, names: &Names, lede: &str) -> Option<Element> {
-        let (instruction, reason) = self.analysis.advice(names)?;
+        let advice = self.analysis.advice(names)?;
+        let reason = advice.reason(|_| "The command below".into());
         let reason: String =
             reason.split_inclusive(". ").filter(|sentence| !lede.contains(sentence.trim())).collect();
-        let text = Element::new("p").child(Element::new("b").with_text(instruction));
+        let text = Element::new("p").child(Element::new("b").with_text(advice.instruction));
         let runbook = Element::new("a")
             .with("href", "../runbooks/replication-lag/#check-this-in-the-next-five-minutes");
         let runbook = runbook.with("target", "_blank").with_text("Why replicas fall behind");
@@ -170,8 +171,8 @@ impl Today {
         let lags = !matches!(names.cluster.database, Database::Redis | Database::Cassandra)
             && !self.analysis.nodes_behind().is_empty();
         let note = note("Do this first").with("class", "first-step");
-        let command = reason.contains(LIST_BROKERS).then(|| copyable(LIST_BROKERS, "Copy the command"));
-        let reason = format!(" {reason}").replace(&format!("`{LIST_BROKERS}`"), "The command below");
+        let command = advice.command.map(|command| copyable(command, "Copy the command"));
+        let reason = format!(" {reason}");
         Some(note.child(prose(text, &reason)).children(command).children(lags.then_some(runbook)))
     }
 

@@ -2,12 +2,9 @@
 
 use super::id;
 use crate::{
-    cluster::{
-        analysis::{Analysis, Names},
-        words::Noun,
-    },
+    cluster::analysis::{Analysis, Names},
     picture::{Element, Path},
-    text::{capital, counted},
+    text::{Noun, capital, counted},
     tool::tags::{button, tag},
 };
 use quorate_cluster::own_cluster::{Availability, Damage, Database, Domain, Holding, NodeState, Scope};

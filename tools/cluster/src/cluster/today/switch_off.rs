@@ -24,7 +24,7 @@ pub(super) fn verdict(analysis: &Analysis, names: &Names, case: &Case, effect: H
     }
     let action = format!("switch off {}{}", names.domain(&case.domain), analysis.at_level(names));
     let explained =
-        |title| Headline { title, second: sentences([&format!("{}.", effect.title), &effect.second]) };
+        |title| Headline::new(title, sentences([&format!("{}.", effect.title), &effect.second.to_string()]));
     match (case.outlook, Analysis::change_in_progress(names)) {
         (Outlook::Stops, _) => (explained(format!("No, you can't {action}")), false),
         (Outlook::Unknown, _) => (explained(format!("It may not be safe to {action}")), false),
@@ -33,7 +33,7 @@ pub(super) fn verdict(analysis: &Analysis, names: &Names, case: &Case, effect: H
             let title = format!("Not yet: {change}");
             let second =
                 "Until it is done, some writes need an extra replica. Wait, then paste again.".into();
-            (Headline { title, second }, false)
+            (Headline::new(title, second), false)
         }
         (Outlook::Works, None) => {
             let moved = analysis.moved_clients(names, &case.domain);
@@ -58,10 +58,10 @@ pub(super) fn verdict(analysis: &Analysis, names: &Names, case: &Case, effect: H
                 &logins,
             ]);
             (
-                Headline {
-                    title: format!("Yes, you can {action}{condition}{}", analysis.exception(names.cluster)),
+                Headline::new(
+                    format!("Yes, you can {action}{condition}{}", analysis.exception(names.cluster)),
                     second,
-                },
+                ),
                 true,
             )
         }

@@ -6,7 +6,9 @@ mod search;
 
 use crate::{
     hash::HashFn,
-    key_lookup::{Field, KeyType, Lookup, Node, NodeUse, Placement, Refusal, Request, Setting, System},
+    key_lookup::{
+        Field, KeyType, Lookup, Node, NodeUse, Placement, Product, Refusal, Request, Setting, System,
+    },
     util::{OrderBy, limit},
 };
 use alloc::{format, vec::Vec};
@@ -19,12 +21,14 @@ const CLAIM: Setting = Setting::word("claim", "Claim algorithm", &["v2", "v4", "
 
 pub(super) const RIAK: System = System {
     id: "riak",
+    product: Product::Riak,
     name: "Riak",
     hash: "SHA-1 of bucket and key, in hexadecimal",
     partition: "partition",
     owner: "Nodes are those of a new cluster, where all joined the first by name in one plan. A cluster that grew in steps differs.",
     settings: &[BUCKET, BUCKET_TYPE, RING_SIZE, N_VAL, CLAIM],
     nodes: NodeUse::Names,
+    repeats_nodes: true,
     key_types: KeyType::TEXT_OR_BYTES,
     number_type: Some(KeyType::TEXT),
     columns: 1,

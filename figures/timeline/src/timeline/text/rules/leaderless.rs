@@ -1,7 +1,6 @@
 //! Names for modes of leaderless replication.
 
-use super::{mode::distinguished, span};
-use crate::text::{capital, setting_value};
+use crate::text::{capital, setting_value, span};
 use quorate_model::{
     protocol::leaderless::{Ask, Conflict, Coordinate, ReadRepair, Rules, Speculate, Stamp},
     quorum::Level,
@@ -9,22 +8,8 @@ use quorate_model::{
     util::Unit,
 };
 
-/// A title and an explanation for each mode. Modes are named after their consistency levels or, if they all share them, after the
-/// first rule that differs.
-pub(super) fn titles(scenario: &Scenario) -> Vec<(String, String)> {
-    type Name = fn(&Rules) -> (String, String);
-    const NAMES: [Name; 16] = [
-        conflict, repair, sloppy, hints, grace, sweep, ask, coordinate, durable, stamp, sync, speculate,
-        gossip, primaries, share, kill,
-    ];
-    let rules = || scenario.modes().iter().map(|mode| &mode.quorum);
-    let waits: Vec<(String, String)> = rules().map(|rules| waits(rules, scenario)).collect();
-    let others = NAMES.iter().map(|name| rules().map(name).collect::<Vec<_>>());
-    distinguished([waits].into_iter().chain(others).collect(), scenario)
-}
-
 /// The consistency levels of reads and writes, and how many replicas they need.
-fn waits(rules: &Rules, scenario: &Scenario) -> (String, String) {
+pub(super) fn waits(rules: &Rules, scenario: &Scenario) -> (String, String) {
     let of = |level: Option<Level>, count: u32| match level {
         Some(level) => (level.label().to_string(), needs(level, scenario)),
         None => (count.to_string(), format!("{count} of {}", scenario.now().total_copies())),
@@ -62,7 +47,7 @@ fn needs(level: Level, scenario: &Scenario) -> String {
     }
 }
 
-fn conflict(rules: &Rules) -> (String, String) {
+pub(super) fn conflict(rules: &Rules) -> (String, String) {
     let (title, what) = match rules.conflict {
         Conflict::Lww if rules.stamp == Stamp::Client => ("Last write wins", "by the client’s clock"),
         Conflict::Lww => ("Last write wins", "by the coordinator’s clock"),
@@ -74,7 +59,7 @@ fn conflict(rules: &Rules) -> (String, String) {
     (title.into(), what.into())
 }
 
-fn repair(rules: &Rules) -> (String, String) {
+pub(super) fn repair(rules: &Rules) -> (String, String) {
     let read = match rules.repair.read {
         ReadRepair::None => None,
         ReadRepair::Background => Some("read repair"),
@@ -88,7 +73,7 @@ fn repair(rules: &Rules) -> (String, String) {
     }
 }
 
-fn sloppy(rules: &Rules) -> (String, String) {
+pub(super) fn sloppy(rules: &Rules) -> (String, String) {
     let (title, what) = if rules.is_sloppy {
         ("Sloppy quorum", "other nodes may stand in")
     } else {
@@ -97,19 +82,19 @@ fn sloppy(rules: &Rules) -> (String, String) {
     (title.into(), what.into())
 }
 
-fn hints(rules: &Rules) -> (String, String) {
+pub(super) fn hints(rules: &Rules) -> (String, String) {
     (format!("Hints for {}", span(rules.hints.window_ns)), "while a node is down".into())
 }
 
-fn grace(rules: &Rules) -> (String, String) {
+pub(super) fn grace(rules: &Rules) -> (String, String) {
     (format!("Tombstones for {}", span(rules.grace_ns)), "then deletions are forgotten".into())
 }
 
-fn sweep(rules: &Rules) -> (String, String) {
+pub(super) fn sweep(rules: &Rules) -> (String, String) {
     (format!("Compare every {}", span(rules.sweep_ns)), "with hash trees".into())
 }
 
-fn ask(rules: &Rules) -> (String, String) {
+pub(super) fn ask(rules: &Rules) -> (String, String) {
     let (title, what) = match rules.ask {
         Ask::All => ("Reads ask all replicas", "the first answers count"),
         Ask::Digest => ("Reads ask for digests", "from as few replicas as possible"),
@@ -117,7 +102,7 @@ fn ask(rules: &Rules) -> (String, String) {
     (title.into(), what.into())
 }
 
-fn coordinate(rules: &Rules) -> (String, String) {
+pub(super) fn coordinate(rules: &Rules) -> (String, String) {
     let (title, what) = match rules.coordinate {
         Coordinate::Replica => ("A replica coordinates", "the nearest one"),
         Coordinate::Any => ("Any node coordinates", "a random one for each request"),
@@ -127,7 +112,7 @@ fn coordinate(rules: &Rules) -> (String, String) {
     (title.into(), what.into())
 }
 
-fn durable(rules: &Rules) -> (String, String) {
+pub(super) fn durable(rules: &Rules) -> (String, String) {
     let (title, what) = if rules.is_durable {
         ("Confirm from disk", "a replica saves the write first")
     } else {
@@ -136,7 +121,7 @@ fn durable(rules: &Rules) -> (String, String) {
     (title.into(), what.into())
 }
 
-fn stamp(rules: &Rules) -> (String, String) {
+pub(super) fn stamp(rules: &Rules) -> (String, String) {
     let (title, what) = match rules.stamp {
         Stamp::Coordinator => ("Coordinators set timestamps", "by the clock of a node"),
         Stamp::Client => ("Clients set timestamps", "by their own clocks"),
@@ -144,13 +129,14 @@ fn stamp(rules: &Rules) -> (String, String) {
     (title.into(), what.into())
 }
 
-fn sync(rules: &Rules) -> (String, String) {
+pub(super) fn sync(rules: &Rules) -> (String, String) {
     match rules.sync_ns {
         0 => ("Log to disk at once".into(), "with each write".into()),
         ns => (format!("Log to disk every {}", span(ns)), "a power cut loses later writes".into()),
     }
 }
-fn speculate(rules: &Rules) -> (String, String) {
+
+pub(super) fn speculate(rules: &Rules) -> (String, String) {
     match rules.speculate {
         Speculate::Never => ("No extra replica".into(), "a read waits for those it has asked".into()),
         Speculate::Always => ("One extra replica".into(), "the fastest answers count".into()),
@@ -162,18 +148,18 @@ fn speculate(rules: &Rules) -> (String, String) {
     }
 }
 
-fn gossip(rules: &Rules) -> (String, String) {
+pub(super) fn gossip(rules: &Rules) -> (String, String) {
     match rules.gossip {
         None => ("No gossip".into(), "nodes notice missing answers".into()),
         Some(gossip) => (format!("Gossip every {}", span(gossip.every_ns)), "tells nodes who is up".into()),
     }
 }
 
-fn primaries(rules: &Rules) -> (String, String) {
+pub(super) fn primaries(rules: &Rules) -> (String, String) {
     (format!("PW={}, PR={}", rules.primary_w, rules.primary_r), "answers from replicas themselves".into())
 }
 
-fn share(rules: &Rules) -> (String, String) {
+pub(super) fn share(rules: &Rules) -> (String, String) {
     let (title, what) = if rules.shares_stand_ins {
         ("Any node stands in", "also for several replicas")
     } else {
@@ -182,7 +168,7 @@ fn share(rules: &Rules) -> (String, String) {
     (title.into(), what.into())
 }
 
-fn kill(rules: &Rules) -> (String, String) {
+pub(super) fn kill(rules: &Rules) -> (String, String) {
     let (title, what) = if rules.notices_kill {
         ("Kills are noticed", "when connections are closed")
     } else {

@@ -1,0 +1,38 @@
+//! One record for each real system, with everything that sets it apart. It stands in the system's own file.
+
+use super::{Chosen, Manual, System, config_file::ConfigFiles};
+use crate::metrics::Gauge;
+
+#[derive(Clone, Copy)]
+pub(super) struct Record {
+    pub(super) system: &'static System,
+    pub(super) manual: &'static Manual,
+    /// The metric that its users watch for replication lag, if we simulate one.
+    pub(super) gauge: Option<Gauge>,
+    /// True if a separate program demotes an old leader, and only when it next looks. Patroni and Sentinel do that.
+    pub(super) demotes_late: bool,
+    /// True if writes travel along a chain of nodes.
+    pub(super) has_pipeline: bool,
+    /// True if [`primary_status`](super::primary_status) can judge a real server.
+    pub(super) has_status_check: bool,
+    /// See [`Chosen::caveat`].
+    pub(super) caveat: fn(&Chosen, usize) -> Option<&'static str>,
+    /// What runs assume, although the real default differs. Each entry is (incident, sentence).
+    pub(super) assumptions: &'static [(&'static str, &'static str)],
+    pub(super) config: &'static ConfigFiles,
+}
+
+/// Copies one field out of every record at compile time, so that a program downloads only the fields that it uses.
+macro_rules! column {
+    ($records:ident.$field:tt) => {
+        &const {
+            let (mut column, mut at) = ([$records[0].$field; $records.len()], 0);
+            while at < column.len() {
+                column[at] = $records[at].$field;
+                at += 1;
+            }
+            column
+        }
+    };
+}
+pub(super) use column;

@@ -1,0 +1,114 @@
+//! The table of views. The lists of the menu, the lessons and the page's downloads all follow from it.
+//!
+//! It is a macro, because a table in a static would link every view into the first download.
+
+use crate::view::{Entry, View};
+use quorate_model::scenario::Pane;
+
+/// Calls a macro with a row for each view, in page order. The first view shown supplies the page's headline, so the most
+/// informative views come first.
+///
+/// A row has the view's [`Pane`] and module, and then:
+///
+/// - `download`: the [`Download`] that brings it.
+/// - `figure`: `board` if the module has a `BOARD`, or `own` if `web` has a component for it.
+/// - `in_lessons`: `compact` for the compact form of its board, or `whole` for its picture. `lesson/toolkit.rs` has further forms.
+#[macro_export]
+macro_rules! for_each_view {
+    ($then:ident) => {
+        $then! {
+            Time: timeline { download: Timeline, figure: own, in_lessons: sequences }
+            Leaders: leaders { download: Leaders, figure: board, in_lessons: compact }
+            Merging: merging { download: Leaders, figure: board, in_lessons: whole }
+            Raft: elections { download: Consensus, figure: board, in_lessons: compact }
+            Groups: groups { download: Consensus, figure: board, in_lessons: whole }
+            Commit: commit { download: Changes, figure: board, in_lessons: compact }
+            Load: hot_spots { download: Load, figure: board, in_lessons: compact }
+            Ranges: ranges { download: Load, figure: board, in_lessons: compact }
+            Queries: queries { download: Load, figure: board, in_lessons: compact }
+            Moving: moving { download: Load, figure: board, in_lessons: compact }
+            Clocks: clocks { download: Consensus, figure: board, in_lessons: compact }
+            Quorum: quorums { download: Quorums, figure: own, in_lessons: whole }
+            Stale: stale_reads { download: Quorums, figure: own, in_lessons: whole }
+            Racks: racks { download: Racks, figure: own, in_lessons: racks }
+            Ring: ring { download: First, figure: own, in_lessons: whole }
+        }
+    };
+}
+
+/// A group of views that the page loads together.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Download {
+    /// Comes with the page itself.
+    First,
+    Racks,
+    Timeline,
+    Quorums,
+    Leaders,
+    Load,
+    Consensus,
+    Changes,
+}
+
+macro_rules! lists {
+    ($($pane:ident: $view:ident { download: $download:ident, $($other:tt)* })+) => {
+        const DOWNLOADS: &[Download] = &[$(Download::$download),+];
+
+        /// All views in page order.
+        pub static VIEWS: [&View; DOWNLOADS.len()] = [$(&crate::$view::VIEW),+];
+
+        /// The menu entry of each view. The page loads all entries up front, but loads a view only when it is first shown.
+        pub static ENTRIES: [&Entry; DOWNLOADS.len()] = [$(&crate::$view::ENTRY),+];
+
+        impl Download {
+            #[allow(clippy::match_same_arms, reason = "each view has a row of its own")]
+            pub const fn of(pane: Pane) -> Download {
+                match pane {
+                    $(Pane::$pane => Download::$download,)+
+                }
+            }
+        }
+
+        $(const _: () = assert!(matches!(crate::$view::ENTRY.pane, Pane::$pane), "the entry names another pane");)+
+    };
+}
+for_each_view!(lists);
+
+/// Takes a constant with an item for each view, and keeps the items of these downloads. This happens at compile time, so the other
+/// items are not linked.
+#[macro_export]
+macro_rules! downloaded {
+    ($all:ident: $($download:ident)|+) => {{
+        use $crate::catalog::Download;
+        const CHOSEN: &[Download] = &[$(Download::$download),+];
+        &const { Download::select::<_, { Download::count(CHOSEN) }>(CHOSEN, $all) }
+    }};
+}
+
+#[doc(hidden)]
+impl Download {
+    const fn is_among(self, downloads: &[Download]) -> bool {
+        matches!(downloads, [first, others @ ..] if *first as u8 == self as u8 || self.is_among(others))
+    }
+
+    pub const fn count(chosen: &[Download]) -> usize {
+        let (mut count, mut at) = (0, 0);
+        while at < DOWNLOADS.len() {
+            count += DOWNLOADS[at].is_among(chosen) as usize;
+            at += 1;
+        }
+        count
+    }
+
+    pub const fn select<T: Copy, const N: usize>(chosen: &[Download], all: &[T]) -> [T; N] {
+        let (mut items, mut found, mut at) = ([all[0]; N], 0, 0);
+        while found < N {
+            if DOWNLOADS[at].is_among(chosen) {
+                items[found] = all[at];
+                found += 1;
+            }
+            at += 1;
+        }
+        items
+    }
+}
