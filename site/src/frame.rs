@@ -1,9 +1,9 @@
 //! The templates, and the header and footer of every page.
 
-use minijinja::{Environment, Error, Output, State, UndefinedBehavior, Value, context, path_loader};
+use minijinja::{Environment, Error, Output, State, UndefinedBehavior, Value, context};
 use pulldown_cmark_escape::{FmtWriter, escape_html};
 
-use crate::{Outcome, Page, source};
+use crate::{Outcome, Page, sources};
 
 /// The links in the header. A link is left out if its page doesn't exist.
 const HEADER: [(&str, &str); 4] =
@@ -20,13 +20,13 @@ const TOOLS: [&str; 7] = ["break/", "cluster/", "history/", "keys/", "systems/",
 /// The playground's path. This crate links to that page but doesn't generate it.
 const PLAYGROUND: &str = "play/";
 
-/// The Jinja templates in `templates/`. They are read at run time, so editing one needs no recompilation.
+/// The Jinja templates in `templates/`.
 pub struct Templates(Environment<'static>);
 
 impl Templates {
     pub fn new() -> Self {
         let mut environment = Environment::new();
-        environment.set_loader(path_loader(source("templates")));
+        environment.set_loader(|name| Ok(sources::read(&format!("templates/{name}")).ok().map(String::from)));
         environment.set_undefined_behavior(UndefinedBehavior::Strict);
         environment.set_formatter(escape);
         Templates(environment)

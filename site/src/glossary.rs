@@ -5,14 +5,13 @@ use quorate_figures::text::glossary::Term;
 
 use crate::frame::Templates;
 use crate::markdown;
-use crate::{Outcome, Page, path::poster, scenario, source};
+use crate::{Outcome, Page, path::poster, scenario, sources};
 
 /// The glossary's file name, both in this crate and on the site.
 pub(crate) const FILE: &str = "glossary.md";
 
 pub(crate) fn text() -> Outcome<String> {
-    let file = source(FILE);
-    std::fs::read_to_string(&file).map_err(|error| format!("cannot read {}: {error}", file.display()))
+    sources::read(FILE).map(String::from)
 }
 
 /// All terms, in alphabetical order.

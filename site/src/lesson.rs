@@ -50,7 +50,7 @@ pub(crate) fn runbooks(templates: &Templates, lessons: &[Lesson]) -> Outcome<Vec
         let place = context! { level => "Runbook", number => (), next => lesson.row(ROOT)? };
         page(templates, "runbooks", slug, &runbook, place)
     };
-    let files = texts("runbooks")?;
+    let files = texts("runbooks");
     let pages = files
         .iter()
         .map(|(slug, file)| page(slug, file).map_err(|error| format!("site/runbooks/{slug}.md: {error}")));
@@ -231,7 +231,7 @@ mod tests {
 
     #[test]
     fn every_number_comes_from_a_run_or_is_a_declared_constant() {
-        let files = ["lessons", "runbooks"].map(|folder| super::texts(folder).expect("the folder exists"));
+        let files = ["lessons", "runbooks"].map(super::texts);
         for (slug, file) in files.concat() {
             let document = super::Document::new(&file).expect("a valid head");
             let constants: Vec<&str> =

@@ -16,16 +16,15 @@ mod path;
 #[cfg(any(test, feature = "previews"))]
 mod preview;
 mod search;
+mod sources;
 mod systems;
 mod tools;
-
-use std::fs;
-use std::path::{Path, PathBuf};
 
 use frame::Templates;
 use markdown::Document;
 use minijinja::{Value, context};
 use quorate_core::scenario::{Scenario, parse};
+use sources::texts;
 
 /// This crate's result type. The error message names the file and the problem.
 pub type Outcome<T = ()> = Result<T, String>;
@@ -53,43 +52,42 @@ impl Page {
     }
 }
 
-/// Writes all pages and the search index into a folder. If the site's address is known, also writes a sitemap and a feed.
-pub fn write(folder: &Path, site: Option<&str>) -> Outcome {
+/// A file of the site: its path, and its content.
+pub type File = (String, Vec<u8>);
+
+/// All pages and the search index. If the site's address is known, also a sitemap and a feed.
+pub fn files(site: Option<&str>) -> Outcome<Vec<File>> {
     let templates = Templates::new();
     let pages = pages(&templates)?;
+    let mut files = Vec::new();
+    let mut add = |path: &str, text: String| files.push((path.to_owned(), text.into_bytes()));
     for page in &pages {
-        let file = folder.join(&page.path).join("index.html");
-        write_file(&file, &templates.framed(page, &pages)?)?;
+        add(&format!("{}index.html", page.path), templates.framed(page, &pages)?);
     }
     // Publish the glossary's source too, because the playground uses it to explain terms.
-    write_file(&folder.join(glossary::FILE), &glossary::text()?)?;
+    add(glossary::FILE, glossary::text()?);
     let entries = search::entries(&pages, &path::lessons()?, &glossary::terms()?);
-    write_file(&folder.join("search.json"), &templates.fill("search.json", context! { entries })?)?;
-    let Some(site) = site else { return Ok(()) };
-    #[cfg(feature = "previews")]
-    write_previews(folder, &pages)?;
+    add("search.json", templates.fill("search.json", context! { entries })?);
+    let Some(site) = site else { return Ok(files) };
     let site = site.trim_end_matches('/');
-    let paths: Vec<String> = pages.into_iter().map(|page| page.path).collect();
-    write_file(&folder.join("sitemap.xml"), &templates.fill("sitemap.xml", context! { site, paths })?)?;
+    let paths: Vec<String> = pages.iter().map(|page| page.path.clone()).collect();
+    add("sitemap.xml", templates.fill("sitemap.xml", context! { site, paths })?);
     let lessons = path::newest()?;
-    write_file(&folder.join("feed.xml"), &templates.fill("feed.xml", context! { site, lessons })?)
+    add("feed.xml", templates.fill("feed.xml", context! { site, lessons })?);
+    #[cfg(feature = "previews")]
+    files.extend(previews(&pages)?);
+    Ok(files)
 }
 
 #[cfg(feature = "previews")]
-fn write_previews(folder: &Path, pages: &[Page]) -> Outcome {
+fn previews(pages: &[Page]) -> Outcome<Vec<File>> {
     let (playground, posters) = preview::PLAYGROUND;
-    write_file(&folder.join(playground).join("preview.png"), preview::png(&posters)?)?;
+    let mut files = vec![(format!("{playground}preview.png"), preview::png(&posters)?)];
     for page in pages.iter().filter(|page| !page.posters.is_empty()) {
         let posters: Vec<&str> = page.posters.iter().map(String::as_str).collect();
-        write_file(&folder.join(&page.path).join("preview.png"), preview::png(&posters)?)?;
+        files.push((format!("{}preview.png", page.path), preview::png(&posters)?));
     }
-    Ok(())
-}
-
-fn write_file(file: &Path, text: impl AsRef<[u8]>) -> Outcome {
-    fs::create_dir_all(file.parent().unwrap_or(file))
-        .and_then(|()| fs::write(file, text))
-        .map_err(|error| format!("cannot write {}: {error}", file.display()))
+    Ok(files)
 }
 
 /// All pages, without header and footer.
@@ -103,7 +101,7 @@ pub fn pages(templates: &Templates) -> Outcome<Vec<Page>> {
     ];
     let lessons = path::lessons()?;
     pages.extend(tools::pages(templates, &lessons)?);
-    for (slug, text) in texts("pages")? {
+    for (slug, text) in texts("pages") {
         let page = reference(templates, &slug, &text);
         pages.push(page.map_err(|error| format!("site/pages/{slug}.md: {error}"))?);
     }
@@ -153,31 +151,6 @@ fn scenario(address: &str) -> Outcome<Scenario> {
     }
 }
 
-/// Reads the Markdown files in one of this crate's folders. Returns each file's stem and contents, sorted by name.
-fn texts(folder: &str) -> Outcome<Vec<(String, String)>> {
-    let folder = source(folder);
-    let wrong = |error| format!("cannot read {}: {error}", folder.display());
-    let mut texts = Vec::new();
-    for entry in fs::read_dir(&folder).map_err(wrong)? {
-        let file = entry.map_err(wrong)?.path();
-        if let (Some("md"), Some(name)) = (extension(&file), file.file_stem()) {
-            let text = fs::read_to_string(&file).map_err(wrong)?;
-            texts.push((name.to_string_lossy().into_owned(), text));
-        }
-    }
-    texts.sort();
-    Ok(texts)
-}
-
-fn extension(file: &Path) -> Option<&str> {
-    file.extension()?.to_str()
-}
-
-/// The full path of a file or folder in this crate.
-fn source(name: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join(name)
-}
-
 #[cfg(test)]
 mod tests {
     use std::collections::BTreeSet;
@@ -214,7 +187,8 @@ mod tests {
             let html = templates.framed(page, &pages).expect("the frame is valid");
             for link in links(&html) {
                 let target = target(page, link).unwrap_or_else(|| panic!("{}: {link}", page.path));
-                let is_file = super::source("../www").join(&target).is_file();
+                let is_file =
+                    std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../www").join(&target).is_file();
                 assert!(is_file || known.contains(&target), "{} has a dead link: {link}", page.path);
             }
         }

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use minijinja::{Value, context};
 
 use crate::markdown::Document;
-use crate::{Outcome, source, texts};
+use crate::{Outcome, sources, texts};
 
 /// The levels that lessons are grouped into. The last level builds on the earlier ones, and its lessons can be read in any order.
 const LEVELS: [(&str, &str); 5] = [
@@ -68,7 +68,7 @@ pub(crate) fn lessons() -> Outcome<Vec<Lesson>> {
         let at = format!("site/lessons/{slug}.md");
         Lesson::new(slug, &file).map_err(|error| format!("{at}: {error}"))
     };
-    let mut lessons: Vec<_> = texts("lessons")?.into_iter().map(lesson).collect::<Outcome<_>>()?;
+    let mut lessons: Vec<_> = texts("lessons").into_iter().map(lesson).collect::<Outcome<_>>()?;
     lessons.sort_by_key(|lesson| lesson.place);
     Ok(lessons)
 }
@@ -102,14 +102,12 @@ pub(crate) fn posters(lessons: &[Lesson]) -> Outcome<BTreeMap<&str, Value>> {
 
 /// A lesson's thumbnail, which contains no text. Defaults to a picture of a cluster.
 pub(crate) fn poster(slug: &str) -> Outcome<Value> {
-    let file = source("posters").join(format!("{slug}.svg"));
-    let file = if file.is_file() { file } else { file.with_file_name("partitions-with-replicas.svg") };
-    let svg =
-        std::fs::read_to_string(&file).map_err(|error| format!("cannot read {}: {error}", file.display()))?;
-    Ok(Value::from_safe_string(svg))
+    let svg = sources::read(&format!("posters/{slug}.svg"))
+        .or_else(|_| sources::read("posters/partitions-with-replicas.svg"))?;
+    Ok(Value::from_safe_string(svg.into()))
 }
 
 /// An SVG drawing of a lesson's short answer, if `sketches/` has one.
 pub(crate) fn sketch(slug: &str) -> Option<Value> {
-    std::fs::read_to_string(source("sketches").join(format!("{slug}.svg"))).ok().map(Value::from_safe_string)
+    sources::read(&format!("sketches/{slug}.svg")).ok().map(|svg| Value::from_safe_string(svg.into()))
 }

@@ -15,23 +15,23 @@ use crate::run::{Run, all, timed};
 use crate::setup::{self, For};
 use crate::{core_crates, dist, module, root};
 
-/// Optimizes core for size, which cuts the page by 80 KB and each tool by a sixth. Not used for the JavaScript module, which needs speed.
+/// Optimizes core for size, which cuts the page by 80 KB and each tool by a sixth.
 fn small_core() -> impl Iterator<Item = String> {
     core_crates::opt_level("release", "'z'")
 }
 
 /// Cargo arguments to build the two native programs that generate the site.
 const WRITERS: &str = "build -q -p quorate-bundle -p quorate-site";
-const PAGE: &str = "quorate.wasm";
-const MODULE: &str = "quorate_js.wasm";
+pub(crate) const PAGE: &str = "quorate.wasm";
+pub(crate) const MODULE: &str = "quorate_js.wasm";
 /// The site's subfolder for the tools' wasm programs.
-const PROGRAMS: &str = "programs";
-const FIX: &str = "fix the errors above, then build again";
+pub(crate) const PROGRAMS: &str = "programs";
+pub(crate) const FIX: &str = "fix the errors above, then build again";
 
 /// Installs any missing tools, then builds the site.
 pub fn run(site: Option<&str>) -> Outcome {
     setup::run(For::Building)?;
-    timed("build", "the site for readers, in dist/; about 4 minutes the first time", || site_into_dist(site))
+    timed("build", "the site for readers, in dist/; several minutes the first time", || site_into_dist(site))
 }
 
 /// Builds into `dist/`, unless it is up to date.
@@ -41,17 +41,27 @@ pub fn site_into_dist(site: Option<&str>) -> Outcome {
         None => println!("without --site, pages have no canonical link and no previews on social networks"),
     }
     let writers = Run::cargo(WRITERS).args(site.map(|_| "--features=quorate-site/previews"));
-    all([writers].into_iter().chain(release_compilers(false))).map_err(|failure| failure.or_next(FIX))?;
+    all([writers].into_iter().chain(release_compilers())).map_err(|failure| failure.or_next(FIX))?;
     write_dist(site)
 }
 
-/// The commands that compile the release builds of the page, the JavaScript module and the tools. With `has_checks`, they also
-/// compile the cross-platform checks in `tests/everywhere`.
-pub fn release_compilers(has_checks: bool) -> [Run; 2] {
-    let page =
-        compiler("quorate-web", "release").args(["--package=quorate-tools", "--features=quorate-web/split"]);
-    let fast = compiler("quorate-js", "release");
-    [page.args(small_core()), fast.args(has_checks.then_some("--package=quorate-everywhere"))]
+/// The commands that compile the page and the tools for size, and the JavaScript module for speed.
+fn release_compilers() -> [Run; 2] {
+    [page_compiler(), compiler("quorate-js", "release")]
+}
+
+/// The command that compiles the page and the tools as they are published, and the cross-platform checks in `tests/everywhere`.
+/// Here the JavaScript module shares the page's core, which makes it slower, but saves compiling everything a second time.
+pub fn compiler_for_tests() -> Run {
+    page_compiler()
+        .args(["--package=quorate-js", "--package=quorate-everywhere"])
+        .args(["--config=profile.release.package.quorate-js.opt-level='z'"])
+}
+
+fn page_compiler() -> Run {
+    compiler("quorate-web", "release")
+        .args(["--package=quorate-tools", "--features=quorate-web/split"])
+        .args(small_core())
 }
 
 /// The command that lints the page and the tools. It uses the release build's options, so that Cargo can reuse the compiled proc
@@ -94,32 +104,8 @@ pub fn write_dist(site: Option<&str>) -> Outcome {
     write(&mark, fingerprint)
 }
 
-/// Makes a fast development build of the pages, with live reload and without code splitting. A failed build leaves the folder
-/// unchanged.
-pub fn pages_for_work(folder: &Path) -> Outcome {
-    all([compiler("quorate-web", "quick"), Run::cargo(WRITERS).args(["--no-default-features"])])
-        .map_err(|failure| failure.or_next(FIX))?;
-    let staged = root().join("target/site-quick");
-    copy_static_files(&staged)?;
-    let (program, bundling) = quick_bundle("page", PAGE);
-    all(bundling.into_iter().chain([Run::new(native("quorate-site"), [&staged])]))?;
-    copy_all(&program, &staged)?;
-    page::finish(&staged, Options { site: None, reloads: true })?;
-    replace(folder, &staged)
-}
-
-/// Adds the tools' programs to the output of [`pages_for_work`]. This is a separate step because the other pages can start without
-/// them.
-pub fn tools_for_work(folder: &Path) -> Outcome {
-    compiler("quorate-tools", "quick").quietly().map_err(|failure| failure.or_next(FIX))?;
-    let (programs, bundling): (Vec<_>, Vec<_>) =
-        tools()?.iter().map(|tool| quick_bundle("tool", tool)).unzip();
-    all(bundling.into_iter().flatten())?;
-    programs.iter().try_for_each(|program| copy_all(program, &folder.join(PROGRAMS)))
-}
-
 /// The names of the tools' compiled programs, such as `systems.wasm`.
-fn tools() -> Outcome<Vec<String>> {
+pub(crate) fn tools() -> Outcome<Vec<String>> {
     let sources = files_under(&root().join("tools/src/bin"))?;
     Ok(sources
         .iter()
@@ -128,40 +114,19 @@ fn tools() -> Outcome<Vec<String>> {
         .collect())
 }
 
-/// Adds the JavaScript module to the output of [`pages_for_work`]. This is a separate step because the pages can start without
-/// it.
-pub fn module_for_work(folder: &Path) -> Outcome {
-    compiler("quorate-js", "quick").quietly().map_err(|failure| failure.or_next(FIX))?;
-    let (program, bundling) = quick_bundle("module", MODULE);
-    all(bundling)?;
-    copy_all(&program, &folder.join(module::FOLDER))?;
-    module::publish(folder)
-}
-
-/// Returns the output folder for a development bundle (wasm and script), and the command that generates it. The command is `None`
-/// if the bundle is up to date.
-fn quick_bundle(kind: &str, file: &str) -> (PathBuf, Option<Run>) {
-    let (wasm, folder) = (wasm("quick", file), target().join("bundles").join(file));
-    let modified = |file: &PathBuf| fs::metadata(file).and_then(|file| file.modified()).ok();
-    let oldest = files_under(&folder).unwrap_or_default().iter().filter_map(modified).min();
-    let is_stale = oldest <= modified(&wasm).max(modified(&native("quorate-bundle")));
-    let command = is_stale.then(|| bundle(kind, &wasm, &folder));
-    (folder, command)
-}
-
-fn compiler(package: &str, profile: &str) -> Run {
+pub(crate) fn compiler(package: &str, profile: &str) -> Run {
     Run::cargo(&format!("build -p {package} --target wasm32-unknown-unknown --profile {profile}"))
 }
 
-fn bundle(kind: &str, wasm: &Path, folder: &Path) -> Run {
+pub(crate) fn bundle(kind: &str, wasm: &Path, folder: &Path) -> Run {
     Run::new(native("quorate-bundle"), [kind]).args([wasm, folder])
 }
 
-fn target() -> PathBuf {
+pub(crate) fn target() -> PathBuf {
     std::env::var_os("CARGO_TARGET_DIR").map_or_else(|| root().join("target"), PathBuf::from)
 }
 
-fn wasm(profile: &str, file: &str) -> PathBuf {
+pub(crate) fn wasm(profile: &str, file: &str) -> PathBuf {
     target().join("wasm32-unknown-unknown").join(profile).join(file)
 }
 
@@ -170,7 +135,7 @@ pub(crate) fn native(program: &str) -> PathBuf {
 }
 
 /// Copies `www/` and the playground's HTML into an empty folder, as the first step of a site build.
-fn copy_static_files(folder: &Path) -> Outcome {
+pub(crate) fn copy_static_files(folder: &Path) -> Outcome {
     replace(folder, &root().join("www"))?;
     copy(&root().join("index.html"), &folder.join(PLAYGROUND))
 }
@@ -231,7 +196,7 @@ pub fn files_under(folder: &Path) -> Outcome<Vec<PathBuf>> {
 }
 
 /// Replaces the old site with the finished new one.
-fn replace(old: &Path, new: &Path) -> Outcome {
+pub(crate) fn replace(old: &Path, new: &Path) -> Outcome {
     clear(old)?;
     copy_all(new, old)
 }
@@ -245,7 +210,7 @@ pub fn clear(folder: &Path) -> Outcome {
     Ok(())
 }
 
-fn copy_all(from: &Path, to: &Path) -> Outcome {
+pub(crate) fn copy_all(from: &Path, to: &Path) -> Outcome {
     for file in files_under(from)? {
         if let Ok(name) = file.strip_prefix(from) {
             copy(&file, &to.join(name))?;
@@ -254,10 +219,11 @@ fn copy_all(from: &Path, to: &Path) -> Outcome {
     Ok(())
 }
 
-/// Copies a file, creating the destination folder if necessary.
+/// Copies a file, creating the destination folder if necessary. The copy appears at once, so that a server never sends half of it.
 pub fn copy(from: &Path, to: &Path) -> Outcome {
+    let partial = to.with_added_extension("partial");
     fs::create_dir_all(to.parent().unwrap_or(to))
-        .and_then(|()| fs::copy(from, to))
-        .map_err(|e| Failure::new(format!("cannot copy {} to {}: {e}", from.display(), to.display())))?;
-    Ok(())
+        .and_then(|()| fs::copy(from, &partial))
+        .and_then(|_| fs::rename(&partial, to))
+        .map_err(|e| Failure::new(format!("cannot copy {} to {}: {e}", from.display(), to.display())))
 }

@@ -89,9 +89,9 @@ pub fn run(names: &[String]) -> Outcome {
     setup::run(For::Testing)?;
     let chosen: Vec<_> =
         STEPS.iter().filter(|step| names.is_empty() || names.iter().any(|name| name == step.name)).collect();
-    // Start the release build in the background while the lints run, since each mostly uses just one core.
+    // The release build runs in the background until a step needs it, so that no core is idle.
     let is_later = chosen.iter().skip(1).any(|step| step.name == "build");
-    let mut build = is_later.then(|| thread::spawn(compile_release_quietly));
+    let mut build = is_later.then(|| thread::spawn(release_quietly));
     for step in &chosen {
         timed(step.name, step.claim, || {
             if let Some(build) = build.take_if(|_| step.name == "build") {
@@ -162,19 +162,23 @@ fn no_std() -> Outcome {
 /// Builds the release site. The Cargo command includes a test target, so that the site generators reuse the dependencies already
 /// compiled for the tests.
 fn release() -> Outcome {
-    let writers = cargo(&format!(
-        "build -q --profile test {FEATURES} --bin quorate-bundle --bin quorate-site --test browser"
-    ));
-    all([writers].into_iter().chain(build::release_compilers(true)))?;
+    all([writers(), build::compiler_for_tests()])?;
     build::publish_checks()?;
     build::write_dist(None)
 }
 
-fn compile_release_quietly() -> Outcome {
-    build::release_compilers(true).into_iter().try_for_each(Run::quietly)?;
+fn writers() -> Run {
+    cargo(&format!(
+        "build -q --profile test {FEATURES} --bin quorate-bundle --bin quorate-site --test browser"
+    ))
+}
+
+fn release_quietly() -> Outcome {
+    build::compiler_for_tests().quietly()?;
     // This only fills Cargo's cache. The step `clippy-wasm` reports any findings.
     drop(build::page_linter().quietly());
-    Ok(())
+    writers().quietly()?;
+    release()
 }
 
 fn sizes() -> Outcome {

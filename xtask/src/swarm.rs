@@ -4,7 +4,8 @@
 use crate::failure::{Failure, Outcome};
 use crate::run::{Run, timed};
 
-const FAMILIES: [&str; 8] = ["leader", "leaderless", "multi", "crdts", "raft", "commit", "moving", "members"];
+const FAMILIES: [&str; 9] =
+    ["leader", "leaderless", "multi", "crdts", "raft", "commit", "moving", "members", "systems"];
 
 /// Builds an optimized program and runs the seeds on all cores.
 pub fn run(words: &[String]) -> Outcome {

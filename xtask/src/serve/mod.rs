@@ -3,15 +3,16 @@
 
 mod reload;
 pub mod server;
+mod stages;
 mod watch;
 
 use std::io::{IsTerminal, stdout};
 use std::path::{Path, PathBuf};
 
 use crate::failure::{Failure, Outcome};
+use crate::root;
 use crate::run::timed;
 use crate::setup::{self, For};
-use crate::{build, root};
 pub use reload::Reloads;
 use server::{Server, Site};
 
@@ -24,14 +25,11 @@ const TRIES: u16 = 20;
 pub fn run(port: Option<u16>) -> Outcome {
     setup::run(For::Serving)?;
     let folder = root().join("target/serve");
-    timed(
-        "build",
-        "the site for development; several minutes the first time, seconds after an edit",
-        || build::pages_for_work(&folder),
-    )?;
-    // Start watching before the first page is served, so that no edit is missed.
+    // Start watching before the first build, so that no edit is missed.
     let edits = watch::Edits::of_the_site()?;
     let reloads = Reloads::default();
+    reloads.set_building(true);
+    timed("build", "the pages; under two minutes the first time", || stages::pages(&folder))?;
     let server = start(port, folder.clone(), reloads.clone())?;
     let url = server.url();
     println!("\nQuorate is at {url}\nEdit anything, and the page reloads. Ctrl-C stops.");
@@ -39,27 +37,34 @@ pub fn run(port: Option<u16>) -> Outcome {
         // Ignore errors: a headless machine has no browser to open, and the URL has already been printed.
         let _ = open::that_detached(&url);
     }
-    add_programs(&folder, &reloads);
+    add_programs(&folder);
     loop {
+        reloads.set_building(false);
         println!("\n{} changed", edits.next()?);
-        match timed("build", "the site again", || build::pages_for_work(&folder)) {
+        reloads.set_building(true);
+        match timed("build", "the pages again", || stages::pages(&folder)) {
             Ok(()) => {
                 reloads.reload();
-                add_programs(&folder, &reloads);
+                add_programs(&folder);
             }
             Err(failure) => println!("\n✗ {failure}\nThe page still shows the last good build."),
         }
     }
 }
 
-fn add_programs(folder: &Path, reloads: &Reloads) {
-    match timed("tools", "the tools; the other pages work already", || build::tools_for_work(folder)) {
-        Ok(()) => reloads.reload_tools(),
-        Err(failure) => println!("\n✗ {failure}"),
-    }
-    let says = "the JavaScript module; the pages work already";
-    if let Err(failure) = timed("module", says, || build::module_for_work(folder)) {
-        println!("\n✗ {failure}");
+/// Adds the programs to the pages. A page that asks for its program earlier waits for it.
+fn add_programs(folder: &Path) {
+    type Stage = fn(&Path) -> Outcome;
+    const STAGES: [(&str, &str, Stage); 4] = [
+        ("playground", "the program of the playground and the widget", stages::playground),
+        ("lessons", "the programs of the lessons", stages::lessons),
+        ("tools", "the programs of the tools", stages::tool_pages),
+        ("module", "the JavaScript module", stages::javascript_module),
+    ];
+    for (name, says, stage) in STAGES {
+        if let Err(failure) = timed(name, says, || stage(folder)) {
+            println!("\n✗ {failure}");
+        }
     }
 }
 

@@ -9,35 +9,38 @@ use std::time::Duration;
 /// `EventSource` reconnects automatically, so this survives a server restart.
 pub(super) const SCRIPT: &str = r#"let build;
 new EventSource(new URL("reload", document.currentScript.src)).onmessage = ({ data }) => {
-  const [pages, tools] = data.split(" ");
-  const latest = document.getElementById("tool") ? tools : pages;
-  build ??= latest;
-  if (latest !== build) location.reload();
+  build ??= data;
+  if (data !== build) location.reload();
 };
 "#;
 
 /// The heartbeat interval for idle connections. A failed write tells us that the page was closed, and ends the connection.
 const HEARTBEAT: Duration = Duration::from_secs(15);
 
-/// The number of builds so far. The tools are built after the other pages, so they have their own count.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default)]
 struct Builds {
-    pages: u32,
-    tools: u32,
+    count: u32,
+    /// True while files are still being added to the site.
+    is_building: bool,
 }
 
-/// The build counts, and a condition variable that wakes the pages' connections when a count changes.
+/// The state of the builds, and a condition variable that wakes the pages' connections when it changes.
 #[derive(Clone, Debug, Default)]
 pub struct Reloads(Arc<(Mutex<Builds>, Condvar)>);
 
 impl Reloads {
-    /// Reloads all open pages, except the tools' pages.
+    /// Reloads all open pages.
     pub fn reload(&self) {
-        self.announce(|builds| builds.pages += 1);
+        self.announce(|builds| builds.count += 1);
     }
 
-    pub fn reload_tools(&self) {
-        self.announce(|builds| builds.tools += 1);
+    /// While this is true, a request for a missing file waits for it.
+    pub fn set_building(&self, is_building: bool) {
+        self.announce(|builds| builds.is_building = is_building);
+    }
+
+    pub(super) fn is_building(&self) -> bool {
+        self.0.0.lock().unwrap_or_else(PoisonError::into_inner).is_building
     }
 
     fn announce(&self, count: impl FnOnce(&mut Builds)) {
@@ -52,16 +55,16 @@ impl Reloads {
             b"HTTP/1.1 200 OK\r\nContent-Type: text/event-stream\r\nCache-Control: no-cache\r\n\r\n",
         )?;
         let (build, changed) = &*self.0;
-        let mut current = *build.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut current = build.lock().unwrap_or_else(PoisonError::into_inner).count;
         loop {
             // The process id makes sure that a restarted server counts as a new build.
             let id = std::process::id();
-            write!(page, "data: {id}-{} {id}-{}\n\n", current.pages, current.tools)?;
+            write!(page, "data: {id}-{current}\n\n")?;
             let seen = build.lock().unwrap_or_else(PoisonError::into_inner);
             let (now, _) = changed
-                .wait_timeout_while(seen, HEARTBEAT, |build| *build == current)
+                .wait_timeout_while(seen, HEARTBEAT, |build| build.count == current)
                 .unwrap_or_else(PoisonError::into_inner);
-            current = *now;
+            current = now.count;
         }
     }
 }

@@ -27,6 +27,8 @@ use crate::security_policy::POLICY;
 const MAX_HEAD: u64 = 64 * 1024;
 /// The fastest compression level.
 const FAST: u8 = 1;
+/// How often to look for a file that a build may still add.
+const RETRY: Duration = Duration::from_millis(100);
 /// The time to wait for a request before closing the connection.
 const TIMEOUT: Duration = Duration::from_secs(30);
 
@@ -112,6 +114,17 @@ impl Site {
         Ok(Server { address, prefix, requests, is_over })
     }
 
+    /// Like [`find`](Self::find), but a file that is missing during a build may still come.
+    fn wait_for(&self, path: &str) -> Found {
+        loop {
+            let is_building = self.reloads.as_ref().is_some_and(Reloads::is_building);
+            match self.find(path) {
+                Found::Nothing if is_building => thread::sleep(RETRY),
+                found => return found,
+            }
+        }
+    }
+
     /// Finds the file for a URL path. The path must not include a query string.
     fn find(&self, path: &str) -> Found {
         self.requests.fetch_add(1, Ordering::Relaxed);
@@ -187,7 +200,7 @@ fn answer(mut stream: TcpStream, site: &Site) -> std::io::Result<()> {
     {
         return reloads.stream(stream);
     }
-    let (status, mime, body, location) = match site.find(path) {
+    let (status, mime, body, location) = match site.wait_for(path) {
         _ if !matches!(method, "GET" | "HEAD") => {
             ("405 Method Not Allowed", "text/plain", b"GET only".to_vec(), None)
         }
@@ -276,7 +289,7 @@ fn mime(file: &Path) -> &'static str {
 
 #[cfg(test)]
 mod tests {
-    use super::{Found, Site};
+    use super::{Found, Ordering, Reloads, Site, thread};
     use miniz_oxide::inflate::decompress_to_vec_zlib;
     use std::io::{Read, Write};
     use std::net::TcpStream;
@@ -311,6 +324,25 @@ mod tests {
         ] {
             assert!(!is_file(&here(), path), "{path}");
         }
+    }
+
+    #[test]
+    fn a_request_during_a_build_waits_for_its_file() {
+        let folder = std::env::temp_dir().join(format!("quorate-building-{}", std::process::id()));
+        let reloads = Reloads::default();
+        let site = Site::new(&folder).reloading(reloads.clone());
+        reloads.set_building(true);
+        thread::scope(|scope| {
+            let request = scope.spawn(|| site.wait_for("/late.rs"));
+            while site.requests.load(Ordering::Relaxed) < 2 && !request.is_finished() {
+                thread::yield_now();
+            }
+            crate::build::copy(&here().folder.join("lib.rs"), &folder.join("late.rs")).expect("a copy");
+            assert!(matches!(request.join(), Ok(Found::File(..))));
+        });
+        reloads.set_building(false);
+        assert!(matches!(site.wait_for("/never.rs"), Found::Nothing));
+        crate::build::clear(&folder).expect("our own folder");
     }
 
     #[test]

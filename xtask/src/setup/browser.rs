@@ -11,12 +11,17 @@ const PACKAGES: &str =
 
 /// Makes sure that a browser and its chromedriver are installed. Installs them with apt-get if possible.
 pub(super) fn chrome_and_driver() -> Outcome {
-    if is_there() {
-        return Ok(());
-    }
-    if is_debian() && is_root() {
-        println!("setup: installing chromium and chromium-driver with apt-get (about 1 minute, once)");
-        apt().map_err(|failure| failure.or_next(advice()))?;
+    let can_install = is_debian() && is_root();
+    // The full browser works too, but takes more than twice as long.
+    let wants_shell = tools::headless_shell().is_none() && std::env::var_os("CHROME").is_none();
+    if can_install && (!is_there() || wants_shell) {
+        println!(
+            "setup: installing Chromium, its driver and its headless shell with apt-get (about 1 minute, once)"
+        );
+        match apt() {
+            Err(failure) if !is_there() => return Err(failure.or_next(advice())),
+            _ => {}
+        }
     }
     if is_there() {
         Ok(())

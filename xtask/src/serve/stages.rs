@@ -1,0 +1,86 @@
+//! The development build, in the order in which a reader needs its parts. It has live reload and no code splitting.
+//!
+//! Everything is compiled once, for WebAssembly: the generator of the pages runs in Node.js.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use crate::build::{
+    FIX, MODULE, PAGE, PROGRAMS, bundle, compiler, copy_all, copy_static_files, files_under, native, replace,
+    target, tools, wasm,
+};
+use crate::failure::Outcome;
+use crate::module;
+use crate::page::{self, Options};
+use crate::run::{Run, all};
+
+const PROFILE: &str = "quick";
+const GENERATOR: &str = "quorate-site";
+
+/// Replaces the folder with the pages, which lack their programs. A failed build leaves it unchanged.
+pub(super) fn pages(folder: &Path) -> Outcome {
+    shared_compiler().args(["--bin", GENERATOR]).go().map_err(|failure| failure.or_next(FIX))?;
+    let (generator, written) = (wasm(PROFILE, &format!("{GENERATOR}.wasm")), output(GENERATOR));
+    if is_stale(&written, &[&generator]) {
+        crate::build::clear(&written)?;
+        Run::new("node", ["xtask/node/site.mjs"]).args([&generator, &written]).go()?;
+    }
+    let staged = target().join("site-quick");
+    copy_static_files(&staged)?;
+    copy_all(&written, &staged)?;
+    page::finish(&staged, Options { site: None, reloads: true })?;
+    replace(folder, &staged)
+}
+
+pub(super) fn playground(folder: &Path) -> Outcome {
+    let bundler = Run::cargo("build -q -p quorate-bundle --no-default-features");
+    add(all([shared_compiler().args(["--lib"]), bundler]), "page", &[PAGE.into()], folder)
+}
+
+pub(super) fn lessons(folder: &Path) -> Outcome {
+    programs(folder, true)
+}
+
+pub(super) fn tool_pages(folder: &Path) -> Outcome {
+    programs(folder, false)
+}
+
+pub(super) fn javascript_module(folder: &Path) -> Outcome {
+    add(compiler("quorate-js", PROFILE).quietly(), "module", &[MODULE.into()], &folder.join(module::FOLDER))?;
+    module::publish(folder)
+}
+
+fn programs(folder: &Path, of_lessons: bool) -> Outcome {
+    let mut files = tools()?;
+    files.retain(|file| file.starts_with("lesson-") == of_lessons);
+    let names = files.iter().map(|file| format!("--bin={}", file.trim_end_matches(".wasm")));
+    add(shared_compiler().args(names).quietly(), "tool", &files, &folder.join(PROGRAMS))
+}
+
+/// Every stage names the same packages, so that Cargo picks the same features and reuses what the earlier ones compiled.
+fn shared_compiler() -> Run {
+    compiler("quorate-web", PROFILE).args(["--package=quorate-tools", "--package=quorate-site"])
+}
+
+/// Copies each program and its script to a folder. Only those that have changed are bundled again. If they didn't compile, the last
+/// good ones are copied.
+fn add(compiled: Outcome, kind: &str, files: &[String], folder: &Path) -> Outcome {
+    let bundler = native("quorate-bundle");
+    let bundling = files.iter().filter_map(|file| {
+        let (program, bundled) = (wasm(PROFILE, file), output(file));
+        is_stale(&bundled, &[&program, &bundler]).then(|| bundle(kind, &program, &bundled))
+    });
+    let bundled = compiled.map_err(|failure| failure.or_next(FIX)).and_then(|()| all(bundling));
+    bundled.and(files.iter().try_for_each(|file| copy_all(&output(file), folder)))
+}
+
+/// The folder that keeps what was made of a program.
+fn output(program: &str) -> PathBuf {
+    target().join("bundles").join(program)
+}
+
+fn is_stale(output: &Path, inputs: &[&PathBuf]) -> bool {
+    let modified = |file: &PathBuf| fs::metadata(file).and_then(|file| file.modified()).ok();
+    let oldest = files_under(output).unwrap_or_default().iter().filter_map(modified).min();
+    oldest <= inputs.iter().filter_map(|input| modified(input)).max()
+}
