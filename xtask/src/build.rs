@@ -15,7 +15,7 @@ use crate::run::{Run, all, timed};
 use crate::setup::{self, For};
 use crate::{core_crates, dist, module, root};
 
-/// Optimizes core for size, which cuts the page by 80 KB and each tool by a sixth.
+/// Optimizes core for size, which cuts the page by 80 KB and each tool by a sixth. Not used for the JavaScript module, which needs speed.
 fn small_core() -> impl Iterator<Item = String> {
     core_crates::opt_level("release", "'z'")
 }
@@ -41,27 +41,17 @@ pub fn site_into_dist(site: Option<&str>) -> Outcome {
         None => println!("without --site, pages have no canonical link and no previews on social networks"),
     }
     let writers = Run::cargo(WRITERS).args(site.map(|_| "--features=quorate-site/previews"));
-    all([writers].into_iter().chain(release_compilers())).map_err(|failure| failure.or_next(FIX))?;
+    all([writers].into_iter().chain(release_compilers(false))).map_err(|failure| failure.or_next(FIX))?;
     write_dist(site)
 }
 
-/// The commands that compile the page and the tools for size, and the JavaScript module for speed.
-fn release_compilers() -> [Run; 2] {
-    [page_compiler(), compiler("quorate-js", "release")]
-}
-
-/// The command that compiles the page and the tools as they are published, and the cross-platform checks in `tests/everywhere`.
-/// Here the JavaScript module shares the page's core, which makes it slower, but saves compiling everything a second time.
-pub fn compiler_for_tests() -> Run {
-    page_compiler()
-        .args(["--package=quorate-js", "--package=quorate-everywhere"])
-        .args(["--config=profile.release.package.quorate-js.opt-level='z'"])
-}
-
-fn page_compiler() -> Run {
-    compiler("quorate-web", "release")
-        .args(["--package=quorate-tools", "--features=quorate-web/split"])
-        .args(small_core())
+/// The commands that compile the release builds of the page, the JavaScript module and the tools. With `has_checks`, they also
+/// compile the cross-platform checks in `tests/everywhere`.
+pub fn release_compilers(has_checks: bool) -> [Run; 2] {
+    let page =
+        compiler("quorate-web", "release").args(["--package=quorate-tools", "--features=quorate-web/split"]);
+    let fast = compiler("quorate-js", "release");
+    [page.args(small_core()), fast.args(has_checks.then_some("--package=quorate-everywhere"))]
 }
 
 /// The command that lints the page and the tools. It uses the release build's options, so that Cargo can reuse the compiled proc

@@ -132,8 +132,11 @@ fn deny() -> Outcome {
 }
 
 fn unit() -> Outcome {
-    cargo(&format!("test --no-fail-fast {FEATURES} --lib --bins --test native")).go()?;
-    cargo(&format!("test {FEATURES} --doc")).go()
+    let tests = || cargo(&format!("test --no-fail-fast {FEATURES} --lib --bins --test native"));
+    tests().args(["--no-run"]).go()?;
+    // Doc tests use one core, so they run while the release build still uses the other.
+    cargo(&format!("test {FEATURES} --doc")).go()?;
+    tests().go()
 }
 
 fn quick() -> Outcome {
@@ -162,7 +165,7 @@ fn no_std() -> Outcome {
 /// Builds the release site. The Cargo command includes a test target, so that the site generators reuse the dependencies already
 /// compiled for the tests.
 fn release() -> Outcome {
-    all([writers(), build::compiler_for_tests()])?;
+    all([writers()].into_iter().chain(build::release_compilers(true)))?;
     build::publish_checks()?;
     build::write_dist(None)
 }
@@ -174,7 +177,7 @@ fn writers() -> Run {
 }
 
 fn release_quietly() -> Outcome {
-    build::compiler_for_tests().quietly()?;
+    build::release_compilers(true).into_iter().try_for_each(Run::quietly)?;
     // This only fills Cargo's cache. The step `clippy-wasm` reports any findings.
     drop(build::page_linter().quietly());
     writers().quietly()?;

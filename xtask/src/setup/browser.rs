@@ -12,7 +12,7 @@ const PACKAGES: &str =
 /// Makes sure that a browser and its chromedriver are installed. Installs them with apt-get if possible.
 pub(super) fn chrome_and_driver() -> Outcome {
     let can_install = is_debian() && is_root();
-    // The full browser works too, but takes more than twice as long.
+    // The full browser works too, but is slower.
     let wants_shell = tools::headless_shell().is_none() && std::env::var_os("CHROME").is_none();
     if can_install && (!is_there() || wants_shell) {
         println!(
