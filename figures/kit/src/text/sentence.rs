@@ -9,71 +9,75 @@ use core::fmt;
 /// quorate_kit::text::Sentence::from("No write was lost.").starts_with("No");
 /// ```
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Sentence {
-    /// Never empty strings. They are shown with a space between them.
-    parts: Vec<String>,
-}
+pub struct Sentence(String);
+
+/// Separates the parts that a sentence was put together from. It is shown as a space.
+const SEAM: char = '\u{1f}';
 
 impl Sentence {
     pub const fn is_empty(&self) -> bool {
-        self.parts.is_empty()
+        self.0.is_empty()
     }
 
     /// Goes on after a space.
     #[must_use]
-    pub fn then(mut self, next: impl Into<Sentence>) -> Self {
-        self.parts.append(&mut next.into().parts);
-        self
+    pub fn then(self, next: impl Into<Sentence>) -> Self {
+        match next.into() {
+            next if next.is_empty() => self,
+            next if self.is_empty() => next,
+            next => Sentence(format!("{}{SEAM}{}", self.0, next.0)),
+        }
     }
 
     /// True if this was put together from `statement` and others, with [`then`](Self::then).
     pub fn includes(&self, statement: &Sentence) -> bool {
-        statement.parts.iter().all(|part| self.parts.contains(part))
+        statement.0.split(SEAM).all(|wanted| self.0.split(SEAM).any(|part| part == wanted))
     }
 
     /// The form for the middle of another sentence.
     #[must_use]
-    pub fn lowered(mut self) -> Self {
-        if let Some(first) = self.parts.first_mut() {
-            *first = lower(first);
-        }
-        self
+    pub fn lowered(self) -> Self {
+        Sentence(lower(&self.0))
     }
 
     /// The same statement for readers who use other terms: see [`in_terms`].
     #[must_use]
     pub fn in_terms(&self, terms: &[(&str, &str)]) -> Self {
-        Sentence { parts: self.parts.iter().map(|part| in_terms(terms, part)).collect() }
+        Sentence(in_terms(terms, &self.0))
+    }
+
+    fn shown(&self) -> String {
+        self.0.chars().map(|letter| if letter == SEAM { ' ' } else { letter }).collect()
     }
 }
 
 impl From<String> for Sentence {
     fn from(text: String) -> Self {
-        Sentence { parts: if text.is_empty() { Vec::new() } else { vec![text] } }
+        Sentence(text)
     }
 }
 
 impl From<&str> for Sentence {
     fn from(text: &str) -> Self {
-        String::from(text).into()
+        Sentence(text.into())
     }
 }
 
 impl From<Sentence> for String {
     fn from(sentence: Sentence) -> Self {
-        sentence.parts.join(" ")
+        sentence.shown()
     }
 }
 
 impl fmt::Display for Sentence {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.parts.join(" "))
+        f.write_str(&self.shown())
     }
 }
 
 impl PartialEq<&str> for Sentence {
     fn eq(&self, text: &&str) -> bool {
-        self.parts.join(" ") == *text
+        self.shown() == *text
     }
 }
 
