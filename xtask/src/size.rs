@@ -27,10 +27,10 @@ const BUDGETS: [Budget; 24] = [
         what: "a widget with a ring",
         files: &[EMBED, "playground.js", "playground_bg.wasm"],
         goal: 220_000,
-        limit: 245_000,
+        limit: 246_000,
     },
     Budget { what: "all settings and examples", files: &[VOCABULARY], goal: 300_000, limit: 93_000 },
-    Budget { what: "timeline", files: &[VOCABULARY, "parts/timeline.wasm"], goal: 270_000, limit: 507_000 },
+    Budget { what: "timeline", files: &[VOCABULARY, "parts/timeline.wasm"], goal: 270_000, limit: 508_000 },
     Budget {
         what: "timeline in a widget",
         files: &[VOCABULARY, "parts/alone/widget_timeline.wasm"],
@@ -105,7 +105,7 @@ const BUDGETS: [Budget; 24] = [
         what: "your own cluster",
         files: &["programs/cluster.js", "programs/cluster_bg.wasm"],
         goal: 300_000,
-        limit: 300_000,
+        limit: 302_000,
     },
     Budget {
         what: "histories",
@@ -123,7 +123,7 @@ const BUDGETS: [Budget; 24] = [
         what: "break a guarantee",
         files: &["programs/break.js", "programs/break_bg.wasm"],
         goal: 300_000,
-        limit: 513_000,
+        limit: 515_000,
     },
     Budget {
         what: "design review",

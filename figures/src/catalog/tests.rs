@@ -101,3 +101,17 @@ fn a_fix_removes_its_obstacle() {
         assert!(fixed.shows(pane), "{address}");
     }
 }
+
+#[test]
+fn every_rule_with_a_control_has_it_in_the_view_of_its_protocol() {
+    for example in ["crash-modes", "cart", "two-leaders", "raft"] {
+        let scenario = parse(&format!("v=1&s={example}")).scenario;
+        let traits = scenario.experiment().traits();
+        let view = VIEWS.into_iter().find(|view| Some(view.pane) == traits.pane).unwrap();
+        let keys: Vec<String> = (view.controls)(&scenario).into_iter().flat_map(|group| group.keys).collect();
+        for key in traits.family.controls() {
+            let has_control = keys.iter().any(|shown| shown.trim_end_matches('1') == key);
+            assert!(has_control, "{} lists no rules with the topic of `{key}`", view.title);
+        }
+    }
+}

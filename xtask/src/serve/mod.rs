@@ -29,7 +29,7 @@ pub fn run(port: Option<u16>) -> Outcome {
     let edits = watch::Edits::of_the_site()?;
     let reloads = Reloads::default();
     reloads.set_building(true);
-    timed("build", "the pages; under two minutes the first time", || stages::pages(&folder))?;
+    timed("build", "the pages; one or two minutes the first time", || stages::pages(&folder))?;
     let server = start(port, folder.clone(), reloads.clone())?;
     let url = server.url();
     println!("\nQuorate is at {url}\nEdit anything, and the page reloads. Ctrl-C stops.");
@@ -63,7 +63,7 @@ fn add_programs(folder: &Path) {
     ];
     for (name, says, stage) in STAGES {
         if let Err(failure) = timed(name, says, || stage(folder)) {
-            println!("\n✗ {failure}");
+            println!("\n✗ {failure}\nThe page still has the last good build of this, if there was one.");
         }
     }
 }

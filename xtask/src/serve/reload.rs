@@ -34,7 +34,7 @@ impl Reloads {
         self.announce(|builds| builds.count += 1);
     }
 
-    /// While this is true, a request for a missing file waits for it.
+    /// While this is true, a request for a missing program waits for it.
     pub fn set_building(&self, is_building: bool) {
         self.announce(|builds| builds.is_building = is_building);
     }

@@ -114,12 +114,14 @@ impl Site {
         Ok(Server { address, prefix, requests, is_over })
     }
 
-    /// Like [`find`](Self::find), but a file that is missing during a build may still come.
+    /// Like [`find`](Self::find), but a program or its script that is missing during a build may still come.
     fn wait_for(&self, path: &str) -> Found {
+        let is_program =
+            Path::new(path).extension().is_some_and(|kind| kind == "wasm" || kind == "js" || kind == "mjs");
         loop {
             let is_building = self.reloads.as_ref().is_some_and(Reloads::is_building);
             match self.find(path) {
-                Found::Nothing if is_building => thread::sleep(RETRY),
+                Found::Nothing if is_building && is_program => thread::sleep(RETRY),
                 found => return found,
             }
         }
@@ -332,16 +334,17 @@ mod tests {
         let reloads = Reloads::default();
         let site = Site::new(&folder).reloading(reloads.clone());
         reloads.set_building(true);
+        assert!(matches!(site.wait_for("/mistyped/"), Found::Nothing));
         thread::scope(|scope| {
-            let request = scope.spawn(|| site.wait_for("/late.rs"));
+            let request = scope.spawn(|| site.wait_for("/late.js"));
             while site.requests.load(Ordering::Relaxed) < 2 && !request.is_finished() {
                 thread::yield_now();
             }
-            crate::build::copy(&here().folder.join("lib.rs"), &folder.join("late.rs")).expect("a copy");
+            crate::build::copy(&here().folder.join("lib.rs"), &folder.join("late.js")).expect("a copy");
             assert!(matches!(request.join(), Ok(Found::File(..))));
         });
         reloads.set_building(false);
-        assert!(matches!(site.wait_for("/never.rs"), Found::Nothing));
+        assert!(matches!(site.wait_for("/never.js"), Found::Nothing));
         crate::build::clear(&folder).expect("our own folder");
     }
 

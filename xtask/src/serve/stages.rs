@@ -23,7 +23,11 @@ pub(super) fn pages(folder: &Path) -> Outcome {
     let (generator, written) = (wasm(PROFILE, &format!("{GENERATOR}.wasm")), output(GENERATOR));
     if is_stale(&written, &[&generator]) {
         crate::build::clear(&written)?;
-        Run::new("node", ["xtask/node/site.mjs"]).args([&generator, &written]).go()?;
+        Run::new("node", ["xtask/node/site.mjs"]).args([&generator, &written]).go().map_err(|failure| {
+            failure.or_next(
+                "if no message is above, it panicked: `cargo run -p quorate-site target/pages` says where",
+            )
+        })?;
     }
     let staged = target().join("site-quick");
     copy_static_files(&staged)?;
@@ -46,8 +50,9 @@ pub(super) fn tool_pages(folder: &Path) -> Outcome {
 }
 
 pub(super) fn javascript_module(folder: &Path) -> Outcome {
-    add(compiler("quorate-js", PROFILE).quietly(), "module", &[MODULE.into()], &folder.join(module::FOLDER))?;
-    module::publish(folder)
+    let compiled = compiler("quorate-js", PROFILE).quietly();
+    let added = add(compiled, "module", &[MODULE.into()], &folder.join(module::FOLDER));
+    added.and(module::publish(folder))
 }
 
 fn programs(folder: &Path, of_lessons: bool) -> Outcome {

@@ -11,9 +11,9 @@ use crate::{
     scenario::{Domain, Experiment, FailureRate, Load, Scenario},
     sim::Route,
     trace::{Actor, Moment, Operation, Outcome, Trace},
-    util::{NodeId, Pace, limit},
+    util::{NodeId, Pace, Task},
 };
-use alloc::{string::String, vec::Vec};
+use alloc::{boxed::Box, string::String, vec::Vec};
 
 /// The cluster's roles and timings in a run without failures.
 #[derive(Clone, Debug)]
@@ -134,8 +134,12 @@ async fn writes_per_s(scenario: &Scenario, mode: usize, pace: &Pace) -> Result<(
         return Ok((GUESSED_WRITES_PER_S, Source::Guess));
     }
     let calm = scenario.with_run(Experiment { script: Vec::new(), ..experiment.clone() });
-    let trace = Simulation::simulate(&calm, mode, limit::SIM_STEPS, pace).await?;
+    let trace = run_with_leader(&calm, mode, pace)?.await;
     let is_write = |operation: &&Operation| operation.kind.is_write() && operation.outcome == Outcome::Ok;
     let writes = trace.operations.iter().filter(is_write).count();
     Ok((writes as f64 * 1e9 / trace.end_ns.max(1) as f64, Source::Load))
+}
+
+fn run_with_leader<'a>(scenario: &Scenario, mode: usize, pace: &'a Pace) -> Result<Task<'a, Trace>, String> {
+    Ok(Box::pin(Simulation::world(scenario, mode, None)?.run_with(scenario.experiment().until_ns(), pace)))
 }

@@ -23,6 +23,7 @@ pub(super) const RECORD: Record = Record {
     has_pipeline: false,
     has_status_check: false,
     caveat,
+    is_caveat_known: false,
     assumptions: &[],
     config: &FILES,
 };

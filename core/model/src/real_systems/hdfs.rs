@@ -20,6 +20,7 @@ pub(super) const RECORD: Record = Record {
     has_pipeline: true,
     has_status_check: false,
     caveat: |_, _| None,
+    is_caveat_known: false,
     assumptions: &[],
     config: &ConfigFiles::NONE,
 };

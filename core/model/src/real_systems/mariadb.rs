@@ -26,6 +26,7 @@ pub(super) const RECORD: Record = Record {
     has_pipeline: false,
     has_status_check: false,
     caveat: mysql::caveat,
+    is_caveat_known: false,
     assumptions: &[(
         "power",
         "This assumes sync_binlog = 1. With MariaDB’s default of 0, confirmed writes can be lost.",

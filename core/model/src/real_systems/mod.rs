@@ -110,6 +110,11 @@ impl System {
         self.entry(column!(RECORDS.has_status_check)) == Some(true)
     }
 
+    /// True if the top of this system's page already explains what its [caveats](Chosen::caveat) are about.
+    pub fn is_caveat_known(&self) -> bool {
+        self.entry(column!(RECORDS.is_caveat_known)) == Some(true)
+    }
+
     /// A sentence that says what the run of an incident assumes, if the real default differs.
     pub fn assumption(&self, incident: &Incident) -> Option<&'static str> {
         let assumptions = self.entry(column!(RECORDS.assumptions))?;

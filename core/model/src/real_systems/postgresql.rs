@@ -30,6 +30,7 @@ pub(super) const RECORD: Record = Record {
     has_pipeline: false,
     has_status_check: true,
     caveat,
+    is_caveat_known: true,
     assumptions: &[],
     config: &FILES,
 };

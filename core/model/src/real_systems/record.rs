@@ -1,9 +1,10 @@
-//! One record for each real system, with everything that sets it apart. It stands in the system's own file.
+//! One record for each real system, with everything that sets it apart. It is in the system's own file.
 
 use super::{Chosen, Manual, System, config_file::ConfigFiles};
 use crate::metrics::Gauge;
 
 #[derive(Clone, Copy)]
+#[allow(clippy::struct_excessive_bools, reason = "each answers a question of its own")]
 pub(super) struct Record {
     pub(super) system: &'static System,
     pub(super) manual: &'static Manual,
@@ -17,6 +18,8 @@ pub(super) struct Record {
     pub(super) has_status_check: bool,
     /// See [`Chosen::caveat`].
     pub(super) caveat: fn(&Chosen, usize) -> Option<&'static str>,
+    /// True if the top of its page already explains what its caveats are about, so that they can be folded.
+    pub(super) is_caveat_known: bool,
     /// What runs assume, although the real default differs. Each entry is (incident, sentence).
     pub(super) assumptions: &'static [(&'static str, &'static str)],
     pub(super) config: &'static ConfigFiles,

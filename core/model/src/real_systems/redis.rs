@@ -97,6 +97,7 @@ pub(super) const RECORD: Record = Record {
     has_pipeline: false,
     has_status_check: false,
     caveat,
+    is_caveat_known: false,
     assumptions: &[],
     config: &FILES,
 };
@@ -109,6 +110,7 @@ pub(super) const CLUSTER_RECORD: Record = Record {
     has_pipeline: false,
     has_status_check: false,
     caveat,
+    is_caveat_known: false,
     assumptions: &[],
     config: &FILES,
 };
@@ -121,6 +123,7 @@ pub(super) const VALKEY_RECORD: Record = Record {
     has_pipeline: false,
     has_status_check: false,
     caveat,
+    is_caveat_known: false,
     assumptions: &[],
     config: &FILES,
 };

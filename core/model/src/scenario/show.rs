@@ -4,7 +4,7 @@ use crate::util::Named;
 use alloc::{string::String, vec::Vec};
 use strum::{IntoStaticStr, VariantArray};
 
-/// A view. The variants are in page order.
+/// A view. An address lists views in the order of the variants.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, VariantArray)]
 #[strum(serialize_all = "kebab-case")]
 pub enum Pane {

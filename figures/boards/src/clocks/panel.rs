@@ -2,10 +2,7 @@
 
 use crate::{
     picture::Paint,
-    text::{
-        self,
-        duration::{self},
-    },
+    text::{self, duration},
     view::Headline,
 };
 use quorate_model::{

@@ -1,10 +1,7 @@
 //! A simulated payment, and the texts that describe its outcome.
 
 use crate::{
-    text::{
-        duration::{self},
-        several,
-    },
+    text::{duration, several},
     view::Headline,
 };
 use quorate_model::{

@@ -4,9 +4,7 @@ use super::story::Story;
 use crate::{
     text::{
         amount::{rounded, short, size, whole_percent},
-        capital, counted,
-        duration::{self},
-        joined, several,
+        capital, counted, duration, joined, several,
     },
     view::Headline,
 };

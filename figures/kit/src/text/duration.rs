@@ -5,7 +5,7 @@
 use super::{
     Unit,
     amount::{rounded, short},
-    approximate, counted, decimal, several, span, tenths,
+    approximate, counted, decimal, is_about_one, several, span, tenths,
 };
 
 const MS: u64 = 1_000_000;
@@ -79,7 +79,7 @@ pub fn spoken(ns: f64) -> Option<String> {
         ..86_000.0 => (seconds / 3_600.0, "hour"),
         _ => (seconds / 86_400.0, "day"),
     };
-    let plural = if libm::round(number * 10.0) as u64 == 10 { "" } else { "s" };
+    let plural = if is_about_one(number) { "" } else { "s" };
     Some(format!("{} {unit}{plural}", approximate(number)))
 }
 

@@ -15,7 +15,7 @@ mod terms;
 mod time;
 
 pub use mark::mark;
-pub use number::{approximate, decimal, thousandths};
+pub use number::{approximate, decimal, is_about_one, thousandths};
 pub use number::{degrees, percent, share, tenths};
 pub use round_trips::{read_round_trips, round_trips};
 pub use sentence::Sentence;

@@ -49,6 +49,11 @@ pub fn approximate(number: f64) -> String {
     }
 }
 
+/// True if [`approximate`] shows this number as "1", so that its noun is singular.
+pub fn is_about_one(number: f64) -> bool {
+    libm::round(number * 10.0) as u64 == 10
+}
+
 /// `scaled` divided by 10 to the power of `places`, without trailing zeros: `decimal(1250, 3)` is "1.25".
 pub fn decimal(scaled: u64, places: u32) -> String {
     let (one, places) = (10_u64.pow(places), places as usize);

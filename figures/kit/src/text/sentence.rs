@@ -8,7 +8,7 @@ use core::fmt;
 /// ```compile_fail,E0599
 /// quorate_kit::text::Sentence::from("No write was lost.").starts_with("No");
 /// ```
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, Eq)]
 pub struct Sentence(String);
 
 /// Separates the parts that a sentence was put together from. It is shown as a space.
@@ -75,6 +75,12 @@ impl fmt::Display for Sentence {
     }
 }
 
+impl PartialEq for Sentence {
+    fn eq(&self, other: &Sentence) -> bool {
+        self.shown() == other.shown()
+    }
+}
+
 impl PartialEq<&str> for Sentence {
     fn eq(&self, text: &&str) -> bool {
         self.shown() == *text
@@ -91,6 +97,11 @@ mod tests {
             Sentence::default().then("n1 leads.").then("").then("n2 follows."),
             "n1 leads. n2 follows."
         );
+    }
+
+    #[test]
+    fn sentences_that_read_the_same_are_equal() {
+        assert_eq!(Sentence::from("A.").then("B."), Sentence::from("A. B."));
     }
 
     #[test]

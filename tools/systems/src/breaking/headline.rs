@@ -227,7 +227,7 @@ fn stranded(study: &Study, report: &Report) -> (String, String) {
     let count = report.levels.iter().take_while(|level| level.tally.undecided == 0).count();
     let cause = match count {
         0 => "This scenario".into(),
-        _ if has_failures(&study.question.base) => failures(count),
+        _ if has_failures(&study.question.base) => more_failures(count),
         _ => failures(count),
     };
     let tally = report.tally();

@@ -5,7 +5,7 @@ use crate::{
 };
 use quorate_model::{
     consistency::Guarantee,
-    scenario::{Control, Rule, Setting, parse},
+    scenario::{Control, Edit, Rule, ScriptLine, Setting, parse},
     search::{Bounds, Level, Question, Report, Tally},
 };
 
@@ -289,6 +289,14 @@ fn a_write_on_a_crashed_node_is_not_reported_as_kept() {
     assert_eq!(headline(&page), "Two failures left a write only on nodes that are down");
     assert!(html(&page).contains("n1 and the client on the other"));
     assert!(html(&page).contains("no running node has the acknowledged write"));
+}
+
+#[test]
+fn a_stranded_write_does_not_blame_the_search_for_the_readers_failures() {
+    let mut page = searched("guarantee=acknowledged-kept&cluster=weak-quorum");
+    let base = &mut page.study.question.base;
+    *base = base.edited(&Edit::AddLine(ScriptLine::read("1.pause.n3.1ms").unwrap())).unwrap();
+    assert_eq!(headline(&page), "Two more failures left a write only on nodes that are down");
 }
 
 #[test]

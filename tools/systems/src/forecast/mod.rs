@@ -12,7 +12,7 @@ mod tests;
 pub use assumptions::AssumptionText;
 
 use crate::{
-    text::{capital, duration, lower},
+    text::{capital, duration, is_about_one, lower},
     view::{DataTable, Headline},
 };
 use number::{frequency, writes};
@@ -103,10 +103,11 @@ fn worst(forecast: &Forecast, words: Words) -> String {
 
 /// Describes the effects of a failure in a sentence. Empty if it has no noticeable effect.
 fn effects(row: &Row, words: Words) -> String {
-    let lost = writes(row.lost.mean).map(|lost| match lost.as_str() {
-        _ if row.loses_oldest => "even the oldest writes can be lost".into(),
-        "1 write" => "about 1 write is lost".into(),
-        _ => format!("about {lost} are lost"),
+    let lost = writes(row.lost.mean).map(|lost| {
+        if row.loses_oldest {
+            return "even the oldest writes can be lost".into();
+        }
+        format!("about {lost} {} lost", if is_about_one(row.lost.mean) { "is" } else { "are" })
     });
     let outage = duration::spoken(row.outage_ns.mean).map(|outage| {
         let time =

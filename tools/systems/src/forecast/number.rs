@@ -1,6 +1,6 @@
 //! Numbers as people say them: "9 writes", "42 minutes", "once in 5 years".
 
-use crate::text::approximate;
+use crate::text::{approximate, is_about_one};
 
 /// Anything rarer than once in this many years counts as "practically none".
 const YEARS: f64 = 100.0;
@@ -10,9 +10,7 @@ pub(crate) fn writes(count: f64) -> Option<String> {
     if count < 1.0 / YEARS {
         return None;
     }
-    let number = approximate(count);
-    let noun = if number == "1" { "write" } else { "writes" };
-    Some(format!("{number} {noun}"))
+    Some(format!("{} {}", approximate(count), if is_about_one(count) { "write" } else { "writes" }))
 }
 
 /// Rounds numbers of 100 or more to two significant digits.

@@ -240,9 +240,8 @@ impl Page {
             .map(|setting| format!("`{} = {}`", safer.name(setting), safer.get(setting.key)))
             .collect();
         let follower = now.system().words.follower;
-        // Collapse PostgreSQL's caveat: it is about Patroni, and the top of the page already explains it.
         let caveat = safer.caveat(SERVERS);
-        let (folded, shown) = if now.system().has_status_check() { (caveat, None) } else { (None, caveat) };
+        let (folded, shown) = if now.system().is_caveat_known() { (caveat, None) } else { (None, caveat) };
         let text = format!(
             "With {}, this run loses no confirmed write. Each write then takes at least one more round trip. {} ",
             joined(&changes),
