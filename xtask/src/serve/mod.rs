@@ -42,7 +42,7 @@ pub fn run(port: Option<u16>) -> Outcome {
         reloads.set_building(false);
         println!("\n{} changed", edits.next()?);
         reloads.set_building(true);
-        match timed("build", "the pages again", || stages::pages(&folder)) {
+        match timed("build", "the pages again", || stages::pages_again(&folder)) {
             Ok(()) => {
                 reloads.reload();
                 add_programs(&folder);

@@ -36,6 +36,12 @@ pub(super) fn pages(folder: &Path) -> Outcome {
     replace(folder, &staged)
 }
 
+/// Like [`pages`], after an edit. Little has changed then, so the other core can compile the playground meanwhile.
+pub(super) fn pages_again(folder: &Path) -> Outcome {
+    shared_compiler().args(["--lib", "--bin", GENERATOR]).go().map_err(|failure| failure.or_next(FIX))?;
+    pages(folder)
+}
+
 pub(super) fn playground(folder: &Path) -> Outcome {
     let bundler = Run::cargo("build -q -p quorate-bundle --no-default-features");
     add(all([shared_compiler().args(["--lib"]), bundler]), "page", &[PAGE.into()], folder)
