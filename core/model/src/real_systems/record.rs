@@ -20,7 +20,7 @@ pub(super) struct Record {
     pub(super) caveat: fn(&Chosen, usize) -> Option<&'static str>,
     /// True if the top of its page already explains what its caveats are about, so that they can be folded.
     pub(super) is_caveat_known: bool,
-    /// What runs assume, although the real default differs. Each entry is (incident, sentence).
+    /// Assumptions of runs that differ from the real defaults. Each entry is (incident, sentence).
     pub(super) assumptions: &'static [(&'static str, &'static str)],
     pub(super) config: &'static ConfigFiles,
 }

@@ -83,7 +83,7 @@ pub fn spoken(ns: f64) -> Option<String> {
     Some(format!("{} {unit}{plural}", approximate(number)))
 }
 
-/// How long some work will take: "under a minute", "4 minutes", "2.5 hours".
+/// The expected time for some work: "under a minute", "4 minutes", "2.5 hours".
 pub fn estimate(seconds: u64) -> String {
     match seconds {
         0..60 => "under a minute".into(),

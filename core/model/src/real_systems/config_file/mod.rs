@@ -146,7 +146,7 @@ impl ConfigFile {
     }
 }
 
-/// What we know about the configuration files of a system.
+/// The configuration files of a system.
 pub(super) struct ConfigFiles {
     /// A paste is the first of these files that it fits.
     pub(super) homes: &'static [Home],

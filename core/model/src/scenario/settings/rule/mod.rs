@@ -13,7 +13,7 @@ pub enum Family {
     Raft,
 }
 
-/// What a rule is about. Controls are listed in this order.
+/// The subject of a rule. Controls are listed in this order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::VariantArray)]
 pub enum RuleTopic {
     Waiting,
@@ -31,7 +31,7 @@ pub enum RuleTopic {
     Members,
 }
 
-/// What a rule means for the rest of Quorate. Its label and values are in the [`Setting`](super::Setting) with the same key.
+/// The part of a rule in controls, searches and reviews. Its label and values are in the [`Setting`](super::Setting) with the same key.
 #[derive(Clone, Copy, Debug)]
 pub struct Rule {
     pub id: RuleId,
