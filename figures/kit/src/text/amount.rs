@@ -1,4 +1,4 @@
-//! Formats the results of the fluid models: rates, loads, latencies and sizes. These are averages, so they are rounded.
+//! Formats the results of the fluid models: rates, loads and sizes. These are averages, so they are rounded.
 
 use super::{counted, decimal};
 
@@ -44,17 +44,12 @@ pub fn decimal_size(bytes: u64) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::text::duration::duration;
 
     #[test]
     fn amounts_are_rounded_to_what_a_reader_needs() {
         let plain = |text: String| text.replace('\u{202f}', " ");
         assert_eq!([0.2, 9.96, 2_333.3].map(rounded), ["0", "10", "2,330"]);
         assert_eq!([0.0, 0.001, 2.333].map(whole_percent), ["0%", "under 1%", "233%"]);
-        assert_eq!(
-            [0.0, 0.004_61, 0.9996, 120.0, 452.0].map(duration).map(plain),
-            ["0 s", "4.6 ms", "1 s", "120 s", "7 min 32 s"]
-        );
         assert_eq!([0.0, 0.5, 256.0, 2_560.0].map(size).map(plain), ["0 MB", "512 KB", "256 MB", "2.5 GB"]);
     }
 }

@@ -105,6 +105,13 @@ mod tests {
     use super::*;
 
     #[test]
+    fn averages_are_rounded_to_what_a_reader_needs() {
+        let shown =
+            [0.0, 0.004_61, 0.9996, 120.0, 452.0].map(|seconds| duration(seconds).replace('\u{202f}', " "));
+        assert_eq!(shown, ["0 s", "4.6 ms", "1 s", "120 s", "7 min 32 s"]);
+    }
+
+    #[test]
     fn a_spoken_duration_is_singular_only_if_it_shows_as_one() {
         let said =
             [0.5, 0.96, 1.04, 1.06, 60.0, 7_200.0].map(|seconds| spoken(seconds * 1e9).unwrap_or_default());

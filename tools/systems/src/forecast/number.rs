@@ -1,4 +1,4 @@
-//! Numbers as people say them: "9 writes", "42 minutes", "once in 5 years".
+//! Numbers as people say them: "9 writes", "once in 5 years".
 
 use crate::text::{approximate, is_about_one};
 

@@ -2,7 +2,7 @@
 //!
 //! To add a setting, add a field to the scenario, copy a row of [`SETTINGS`], and change it. A row connects a field of an
 //! [`Owner`] with a [`Kind`], the type of its value. Values with a custom grammar are read and written in
-//! [`grammar`](super::grammar).
+//! [`grammar`](super::grammar). The rules of protocols have their rows in `rule/`.
 
 mod kind;
 mod owner;

@@ -1,4 +1,4 @@
-//! Formats sizes, durations and lists of nodes for the plan.
+//! Formats costs and lists of nodes for the plan.
 
 use crate::{
     cluster::words::{Words, size},

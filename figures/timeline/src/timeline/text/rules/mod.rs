@@ -106,8 +106,6 @@ fn changes(chosen: &Chosen) -> String {
     let is_changed = |setting: &&SystemSetting| chosen.get(setting.key) != chosen.default(setting);
     let changed = chosen.settings().filter(is_changed);
     let texts = changed.map(|setting| format!("{} = {}", chosen.name(setting), chosen.get(setting.key)));
-    match texts.collect::<Vec<_>>() {
-        none if none.is_empty() => "with its defaults".into(),
-        some => some.join(", "),
-    }
+    let texts: Vec<String> = texts.collect();
+    if texts.is_empty() { "with its defaults".into() } else { texts.join(", ") }
 }
