@@ -3,11 +3,13 @@
 pub mod board;
 pub mod chart;
 pub mod embedding;
+pub mod grip;
 pub mod history;
 pub mod marks;
 pub mod picture;
 pub mod player;
 mod shared;
+pub mod target;
 pub mod text;
 pub mod time_scale;
 pub mod tool;

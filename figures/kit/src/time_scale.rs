@@ -23,6 +23,11 @@ impl TimeScale {
         TimeScale(vec![(0, start), (until_ns, end)])
     }
 
+    /// An axis through these times and positions, which must be in order. It starts at the first.
+    pub const fn through(knots: Vec<(u64, f64)>) -> Self {
+        TimeScale(knots)
+    }
+
     /// An axis with room for `marks`, each a time and a lifeline. It stays even if there are too many of them.
     pub fn with_room((start, end): (f64, f64), until_ns: u64, mut marks: Vec<(u64, usize)>) -> Self {
         marks.retain(|(at_ns, _)| *at_ns <= until_ns);
@@ -68,7 +73,7 @@ impl TimeScale {
     /// The position of a time. Times after the end are drawn at the end.
     pub fn position(&self, at_ns: u64) -> f64 {
         let next = self.0.partition_point(|(known_ns, _)| *known_ns <= at_ns);
-        let (from_ns, from) = self.0[next - 1];
+        let Some((from_ns, from)) = next.checked_sub(1).map(|at| self.0[at]) else { return self.0[0].1 };
         self.0.get(next).map_or(from, |(to_ns, to)| {
             from + (to - from) * (at_ns - from_ns) as f64 / (to_ns - from_ns) as f64
         })
@@ -80,7 +85,7 @@ impl TimeScale {
             let share = (position - pair[0].1) / (pair[1].1 - pair[0].1);
             (pair[1].0 - pair[0].0).min((share * (pair[1].0 - pair[0].0) as f64) as u64)
         };
-        self.0.windows(2).map(passed).sum()
+        self.0[0].0 + self.0.windows(2).map(passed).sum::<u64>()
     }
 }
 

@@ -126,25 +126,23 @@ impl Element {
         self
     }
 
-    /// Crops `pixels` off the top of the picture.
+    /// Makes the picture show what is drawn from `top` downwards.
     #[must_use]
-    pub fn without_top(mut self, pixels: f64) -> Self {
-        let number = |value: &Value| match value {
-            Value::Text(text) => crate::text::thousandths(text).unwrap_or(0) as f64 / 1e3,
-            Value::Paint(_) => 0.0,
-        };
-        let of = |name| {
-            self.attributes.iter().find(|(known, _)| *known == name).map_or(0.0, |(_, value)| number(value))
-        };
-        let (width, height) = (of("width"), of("height") - pixels);
-        for (name, value) in &mut self.attributes {
-            match *name {
-                "viewBox" => *value = format!("0 {} {} {}", px(pixels), px(width), px(height)).into(),
-                "height" => *value = height.into(),
-                _ => {}
-            }
+    pub fn with_top(mut self, top: f64) -> Self {
+        if let Some((_, Value::Text(view_box))) = self.attributes.iter_mut().find(|(name, _)| *name == "viewBox") {
+            *view_box = view_box.replacen("0 0", &format!("0 {}", px(top)), 1).into();
         }
         self
+    }
+
+    /// Makes the element a button that the page can recognize. Without `is_stop`, only the arrow keys reach it.
+    #[must_use]
+    pub fn pressable(self, part: Part, class: &'static str, label: String, is_stop: bool) -> Self {
+        self.with("role", "button")
+            .with("class", class)
+            .with("tabindex", if is_stop { "0" } else { "-1" })
+            .with("aria-label", label)
+            .with_part(part)
     }
 
     /// Removes the picture's buttons, for pages that aren't interactive.

@@ -13,6 +13,7 @@ mod marks;
 pub mod measure;
 mod page;
 mod part;
+mod room;
 mod svg;
 
 pub use colours::{Paint, Palette, has_slit};
@@ -21,5 +22,6 @@ pub use html::to_html;
 pub use marks::{mark_at, marks};
 pub use measure::text_width;
 pub use part::Part;
+pub use room::Room;
 pub use svg::escape;
 pub use svg::to_svg;

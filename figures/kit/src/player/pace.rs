@@ -8,7 +8,7 @@ pub const SPEEDS: [Speed; 8] =
 
 /// The wall-clock time to play a whole run at normal speed, in milliseconds. It is the same for all runs, so even a run of
 /// microseconds is slow enough to watch.
-const WHOLE_MS: f64 = 12_000.0;
+const WHOLE_MS: f64 = 7_000.0;
 /// Frame times are capped at this many milliseconds. After a longer pause, playback continues instead of jumping ahead.
 const LATEST_MS: f64 = 250.0;
 /// The duration of each step in reduced-motion mode, in milliseconds at normal speed.

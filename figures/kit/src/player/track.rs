@@ -127,6 +127,14 @@ impl Track {
         before(&self.marks, at_ns, |mark| mark.at_ns).unwrap_or(0)
     }
 
+    /// The labels of the last marks at or before an instant, and their time.
+    pub fn caption(&self, at_ns: u64) -> Option<(u64, String)> {
+        let named = || self.marks.iter().filter(|mark| !mark.label.is_empty());
+        let last_ns = named().rfind(|mark| mark.at_ns <= at_ns)?.at_ns;
+        let labels: Vec<&str> = named().filter(|mark| mark.at_ns == last_ns).map(|mark| mark.label.as_str()).collect();
+        Some((last_ns, labels.join(", ")))
+    }
+
     /// Describes a time and the marks at that time: "35 ms: n1 crashes". Includes marks less than one scrub step earlier.
     pub fn label_at(&self, at_ns: u64) -> String {
         let from_ns = at_ns.saturating_sub(super::scrub_step_ns(self.until_ns()).saturating_sub(1));

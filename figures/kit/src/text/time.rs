@@ -98,7 +98,7 @@ pub fn position_in_run(at_ns: u64, until_ns: u64) -> String {
 }
 
 /// Explains the player's speed menu.
-pub const PACE: &str = "At × 1, the run in the picture takes 12 seconds";
+pub const PACE: &str = "At × 1, the run in the picture takes 7 seconds";
 
 #[cfg(test)]
 mod tests {

@@ -6,7 +6,7 @@
 mod parts;
 mod results;
 
-pub use parts::{BarItem, Chart, Choice, ControlGroup, DataTable, Headline, Model, Obstacle, Section};
+pub use parts::{BarItem, Chart, Choice, Comparing, ControlGroup, DataTable, Headline, Model, Obstacle, Section};
 pub use results::Results;
 
 use crate::picture::{Element, Palette, to_svg};
@@ -39,9 +39,11 @@ pub struct View {
     pub entry: &'static Entry,
     /// Adds the results that only this view needs and that are too slow to compute for every run.
     pub add_results: fn(Results) -> Results,
+    /// Completes an edit of this run, for example by making it long enough to show the effects. `None` changes nothing.
+    pub finish: fn(&Run, &Scenario) -> Option<Scenario>,
     /// The settings that matter for a scenario, the most useful first. The first group is always visible.
     pub controls: fn(&Scenario) -> Vec<ControlGroup>,
-    /// The two or three controls above the figure.
+    /// The sentence above the figure, and the buttons below it.
     pub bar: fn(&Results) -> Vec<BarItem>,
     pub headline: fn(&Results) -> Headline,
     /// Explains the result in a few sentences. Empty if the figure already shows the reason.
@@ -102,6 +104,7 @@ impl View {
     #[must_use]
     pub const fn bare(&self) -> View {
         View {
+            finish: |_, _| None,
             controls: |_| Vec::new(),
             bar: |_| Vec::new(),
             why: |_| Vec::new(),

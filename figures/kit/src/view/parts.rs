@@ -14,11 +14,13 @@ pub struct ControlGroup {
     pub title: String,
     /// The settings' keys in the settings table, such as `vnodes` or `ack2`.
     pub keys: Vec<String>,
+    /// The 0-based mode that the settings belong to. The page shows those of one mode at a time.
+    pub mode: Option<usize>,
 }
 
 impl ControlGroup {
     pub fn new(title: impl Into<String>, keys: &[&str]) -> Self {
-        ControlGroup { title: title.into(), keys: keys.iter().map(ToString::to_string).collect() }
+        ControlGroup { title: title.into(), keys: keys.iter().map(ToString::to_string).collect(), mode: None }
     }
 
     /// Adds the settings that the group doesn't have yet.
@@ -33,11 +35,16 @@ impl ControlGroup {
     }
 }
 
-/// One item of the bar above the figure. The bar holds the few controls that matter most; all others are in the settings.
+/// One of the few controls that matter most. Together they read as a sentence above the picture, and buttons are below it. All
+/// other controls are in the settings.
 #[derive(Clone, Debug, PartialEq)]
 pub enum BarItem {
-    /// Words between two controls, so that the bar can read as a sentence.
+    /// Words between two controls, with their spaces.
     Words(String),
+    /// The menu of views. If a sentence has none, it begins with it.
+    Kind,
+    /// The button "Compare".
+    Compare(Comparing),
     /// The control for a setting, identified by its key in the settings table.
     Setting(String),
     /// A slider for one item of a setting, such as the clock of `n4` in `skew`.
@@ -59,6 +66,42 @@ pub enum BarItem {
     Button(Choice),
 }
 
+/// What the button "Compare" does.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Comparing {
+    Start(Vec<Edit>),
+    Stop(Vec<Edit>),
+    /// Opens the explanations, which begin with a comparison.
+    Explain,
+}
+
+impl BarItem {
+    pub fn words(words: &str) -> Self {
+        BarItem::Words(words.into())
+    }
+
+    /// A list in which `now` is chosen. It is added if no choice has that label.
+    pub fn list(label: &str, now: &str, mut choices: Vec<Choice>) -> Self {
+        let chosen = choices.iter().position(|choice| choice.label == now).unwrap_or_else(|| {
+            choices.push(Choice::new(now, []));
+            choices.len() - 1
+        });
+        BarItem::List { label: label.into(), chosen, choices }
+    }
+
+    /// A list of numbers that includes the present one. `noun` follows each in the singular or the plural, unless it is empty.
+    pub fn numbers(
+        (label, [one, many]): (&str, [&str; 2]),
+        now: u32,
+        values: impl IntoIterator<Item = u32>,
+        edits: impl Fn(u32) -> Vec<Edit>,
+    ) -> Self {
+        let text = |value| several(value, one, many).trim_end().to_owned();
+        let values = distinct(values.into_iter().chain([now]));
+        BarItem::list(label, &text(now), values.into_iter().map(|value| Choice::new(text(value), edits(value))).collect())
+    }
+}
+
 /// The most important result of a run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Headline {
@@ -67,11 +110,13 @@ pub struct Headline {
     pub second: Sentence,
     /// The first mode that the title names, if it is not about all of them.
     pub about_mode: Option<usize>,
+    /// The time of the event that the title is about, in nanoseconds.
+    pub about_ns: Option<u64>,
 }
 
 impl Headline {
     pub fn new(title: String, second: String) -> Self {
-        Headline { title: title.into(), second: second.into(), about_mode: None }
+        Headline { title: title.into(), second: second.into(), ..Headline::default() }
     }
 
     /// Adds to the text below the headline.

@@ -28,47 +28,12 @@ pub struct Board {
     pub size: (f64, f64),
     /// The name and area of each thing that is drawn in several places, such as an item's tag.
     pub repeats: Vec<(String, Area)>,
+    /// The height at which the board starts. It is 0 except on later pages.
+    top: f64,
     elements: Vec<Element>,
-}
-
-/// Something that readers can point at or press.
-#[derive(Clone, Default)]
-pub struct Target {
-    pub title: String,
-    pub fact: String,
-    pub choices: Vec<Choice>,
-    pub field: Option<Field>,
-    /// `Some` if this target is one of several options. Pressing an option applies its only choice without opening a menu.
-    pub is_chosen: Option<bool>,
-    /// `Some` if readers can drag this target.
-    pub handle: Option<Handle>,
-    /// The name of the entries in `repeats` to outline while the reader points at this target.
-    pub repeat: Option<String>,
-}
-
-/// Lets readers choose an instant by dragging along a time axis.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Handle {
-    /// The setting that holds the instant.
-    pub key: &'static str,
-    /// True if the axis is horizontal.
-    pub is_across: bool,
-    pub axis: TimeScale,
-}
-
-impl Handle {
-    /// The instant at a position along the axis.
-    pub fn at_ns(&self, position: f64) -> u64 {
-        snap_ns(self.axis.at_ns(position), self.axis.until_ns())
-    }
-}
-
-/// A text field in a menu.
-#[derive(Clone)]
-pub struct Field {
-    pub label: &'static str,
-    pub value: String,
-    pub edit: Rc<dyn Fn(Text) -> Edit>,
+    /// The first bold text, which names the first page.
+    title: Option<String>,
+    breaks: Vec<Break>,
 }
 
 /// Left, top, width and height.
@@ -118,20 +83,11 @@ impl Ink {
     }
 }
 
-impl Target {
-    pub fn new(title: String, fact: String, choices: Vec<Choice>) -> Self {
-        Target { title, fact, choices, ..Target::default() }
-    }
-
-    pub fn label(&self) -> String {
-        format!("{}. {}", self.title, self.fact)
-    }
-}
-
 impl Board {
     pub fn picture(&self, title: &str) -> Element {
         Element::svg(self.size, title.into(), self.description.clone())
             .children(self.elements.iter().cloned())
+            .with_top(self.top)
     }
 
     pub const fn height(&self) -> f64 {
@@ -142,14 +98,7 @@ impl Board {
     pub fn buttons(&self) -> Element {
         let button = |(at, ([x, y, width, height], target)): (u32, &(Area, Target))| {
             let button = Element::rect((*x, *y), (width.max(1.0), height.max(1.0)))
-                .with(
-                    "class",
-                    match target.handle {
-                        Some(Handle { is_across: true, .. }) => "press handle across",
-                        Some(_) => "press handle",
-                        None => "press",
-                    },
-                )
+                .with("class", if target.grip.is_some() { "press handle" } else { "press" })
                 .with("fill", "transparent")
                 .with("role", "button")
                 .with("tabindex", if at == 0 || target.is_chosen.is_some() { "0" } else { "-1" })
@@ -218,13 +167,20 @@ impl Board {
             if at > 0 && at % across == 0 {
                 row_top = bottom + 28.0;
             }
+            if at % across == 0 {
+                self.allow_break(row_top - 2.0);
+            }
             bottom = bottom.max(draw(self, at, ((each + GAP) * (at % across) as f64, row_top), each));
         }
+        self.allow_break(bottom + 4.0);
         bottom
     }
 
     /// Draws text below `top`, wrapped to `width`. Returns its bottom edge.
     pub fn paragraph(&mut self, (x, mut top): (f64, f64), width: f64, ink: Ink, text: &str) -> f64 {
+        if ink.is_bold {
+            self.breaks.last_mut().map_or(&mut self.title, |last| &mut last.title).get_or_insert_with(|| text.into());
+        }
         for line in wrapped(text, ink.size, ink.is_bold, width) {
             self.add(ink.text((x, top + 14.0), &line));
             top += Ink::LINE;
