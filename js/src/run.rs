@@ -2,6 +2,8 @@ pub mod events;
 pub mod metrics;
 pub mod names;
 pub mod operations;
+pub mod raft;
+mod simulated;
 pub mod verdicts;
 pub mod versions;
 
@@ -14,13 +16,13 @@ use events::Events;
 use metrics::RunMetrics;
 use names::{ActorName, Digits, Nanoseconds};
 use operations::Operations;
-use quorate_core::consistency;
-use quorate_core::results::Simulation;
-use quorate_core::scenario::{self, Pane, Replication, Scenario};
-use quorate_core::trace::{self, Ended, Trace};
+use quorate_core::scenario::{self, Pane, Scenario};
+use quorate_core::trace::{Ended, Trace};
 use quorate_core::util::{Digest, limit};
 use quorate_figures::catalog;
+use raft::RunRaft;
 use serde::{Deserialize, Serialize};
+use simulated::Simulated;
 use std::rc::Rc;
 use tsify::{Ts, Tsify};
 use verdicts::{RunLost, RunVerdict};
@@ -45,7 +47,7 @@ pub struct RunResult {
     /// The address's parameters in the canonical form that the playground uses.
     address: String,
     mode: u32,
-    /// The number of modes that the address compares.
+    /// The number of modes that the address compares. Always 1 with `repl=raft`.
     modes: u32,
     /// A hash of the run, identical on every machine.
     digest: String,
@@ -55,15 +57,18 @@ pub struct RunResult {
     steps: Digits,
     /// Clients, then nodes, then the monitor if there is one.
     actors: Vec<ActorName>,
-    /// All versions, in the order they were written. Empty with `repl=leader`.
+    /// All versions, in the order they were written. Empty with `repl=leader` and `repl=raft`.
     #[tsify(type = "RunVersion[]")]
     versions: Versions,
     /// Acknowledged writes that the cluster no longer has.
     lost: Vec<RunLost>,
-    /// Writes that were never acknowledged and are gone. No client was told that they succeeded.
+    /// Writes that were never acknowledged and are gone. No client was told that they succeeded. With Raft, a write is gone once a
+    /// later leader has committed an entry without it.
     discarded: Vec<RunLost>,
     verdicts: Vec<RunVerdict>,
     metrics: RunMetrics,
+    /// Elections, and the final state of each server. Null unless the address has `repl=raft`.
+    raft: Option<RunRaft>,
     /// All client operations, in the order they started.
     #[tsify(type = "RunOperation[]")]
     operations: Operations,
@@ -83,7 +88,7 @@ words! {
 pub struct MermaidText(String);
 
 /// Simulates the scenario in an address and checks which consistency guarantees held. The address needs `repl=leader`,
-/// `repl=multi` or `repl=leaderless`.
+/// `repl=multi`, `repl=leaderless` or `repl=raft`.
 ///
 /// ```js
 /// run("s=crash-modes").lost[0].sentence
@@ -100,7 +105,7 @@ pub fn run(address: Ts<Address>, options: Option<Ts<RunOptions>>) -> Answer<RunR
 pub fn mermaid(address: Ts<Address>, options: Option<Ts<RunOptions>>) -> Answer<MermaidText> {
     call_at(address, options, |address, options| {
         let mode = SimulatedMode::new(address, &options)?;
-        Ok(MermaidText(trace::mermaid(mode.simulation.trace())))
+        Ok(MermaidText(mode.simulation.mermaid()))
     })
 }
 
@@ -108,7 +113,7 @@ pub fn mermaid(address: Ts<Address>, options: Option<Ts<RunOptions>>) -> Answer<
 struct SimulatedMode {
     scenario: Scenario,
     mode: u32,
-    simulation: Simulation,
+    simulation: Simulated,
 }
 
 /// Says what to call instead of `run`, for a view that has no messages to simulate.
@@ -147,21 +152,10 @@ impl SimulatedMode {
             let cause = "has no replication to simulate: add repl=leader, and a script such as do=1.put.x.1";
             return Err(refused(of_view.unwrap_or(cause)));
         }
-        let modes = scenario.modes().len() as u32;
+        let modes = Simulated::modes(&scenario);
         let mode = options.mode.as_ref().map_or(Ok(1), |mode| mode.integer(1..=modes));
         let mode = mode.map_err(|error| error.at("mode"))?;
-        let simulation = match scenario.experiment().replication() {
-            Replication::Multi => {
-                Simulation::with_several_leaders(&scenario, scenario.modes()[mode as usize - 1].clone(), None)
-            }
-            Replication::Raft => {
-                Err("uses Raft, which run() can’t describe: call render() for the picture".into())
-            }
-            Replication::Single | Replication::Leader | Replication::Leaderless => {
-                Simulation::new(&scenario, mode as usize - 1)
-            }
-        };
-        let simulation = simulation.map_err(|cause| refused(&cause))?;
+        let simulation = Simulated::new(&scenario, mode as usize - 1).map_err(|cause| refused(&cause))?;
         Ok(SimulatedMode { scenario, mode, simulation })
     }
 }
@@ -175,11 +169,11 @@ impl RunResult {
         }
         let simulation = Rc::new(simulation);
         let trace = simulation.trace();
-        let fates = consistency::fates(trace);
+        let fates = simulation.fates();
         Ok(RunResult {
             address: scenario.address(),
             mode,
-            modes: scenario.modes().len() as u32,
+            modes: Simulated::modes(&scenario),
             digest: format!("{:016x}", Digest::of(trace).value()),
             end: trace.end_ns.into(),
             ended: trace.ended.into(),
@@ -188,8 +182,9 @@ impl RunResult {
             versions: Versions(Rc::clone(&simulation)),
             lost: RunLost::all(trace, &fates.lost),
             discarded: RunLost::all(trace, &fates.dropped),
-            verdicts: consistency::all(trace).into_iter().map(RunVerdict::new).collect(),
-            metrics: RunMetrics::new(trace),
+            verdicts: simulation.verdicts().into_iter().map(RunVerdict::new).collect(),
+            metrics: RunMetrics::new(&simulation),
+            raft: simulation.raft().map(RunRaft::new),
             operations: Operations(Rc::clone(&simulation)),
             events: has_events.then(|| Events(Rc::clone(&simulation))),
         })
@@ -239,6 +234,22 @@ mod tests {
         ] {
             assert!(events.contains(event), "{event}");
         }
+    }
+
+    #[test]
+    fn a_raft_run_has_elections_and_loses_no_acknowledged_write() {
+        let run = serde_json::to_value(result("s=raft", "{}").unwrap()).unwrap();
+        assert_eq!((&run["lost"], &run["raft"]["leader"]), (&json!([]), &json!("n4")));
+        assert_eq!([&run["discarded"][0]["operation"], &run["discarded"][1]["operation"]], [2, 3]);
+        assert_eq!(run["operations"][0]["position"], "2");
+        assert_eq!(run["metrics"]["atRisk"], json!({ "most": 0, "total": "0" }));
+        assert!(result("s=crash-modes", "{}").unwrap().raft.is_none());
+    }
+
+    #[test]
+    fn raft_has_one_mode() {
+        assert_eq!(result("s=crash-modes&repl=raft", "{}").unwrap().modes, 1);
+        assert_eq!(result("s=crash-modes&repl=raft", r#"{"mode": 2}"#).err().unwrap().field, "mode");
     }
 
     #[test]

@@ -43,7 +43,7 @@ function recordCalls() {
 }
 
 function recordAddresses() {
-  // Some views, such as Raft, have no function in the module. For these, tests/addresses/v1.txt pins the run.
+  // Some views, such as Clocks, have no function in the module. For these, tests/addresses/v1.txt pins the run.
   const answered = addressCalls(quorate, links)
     .map((call) => ({ call, values: valuesByPath(answer(quorate, call)) }))
     .filter(({ values }) => !values.has("$.refused"));

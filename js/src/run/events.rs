@@ -1,6 +1,6 @@
 use super::names::{ActorName, Digits, Nanoseconds, RunPartition, SignedDigits};
+use super::simulated::Simulated;
 use crate::words::words;
-use quorate_core::results::Simulation;
 use quorate_core::trace::{
     Arrival, DropReason, Event, EventKind, Loss, MessageAt, OpAt, Standing, StoreReason, Style, Topic, Trace,
     VersionAt,
@@ -55,6 +55,9 @@ pub struct RunEvent<'a> {
 /// | `out-of-sync`, `in-sync` | is the leader and continues without the follower `whom`, or waits for it again |
 /// | `suspects`, `trusts` | no longer hears from its leader `whom`, or hears from it again |
 /// | `incompatible` | can't apply what its leader sends, because their software versions differ |
+///
+/// With Raft, `epoch` is the term. Of these kinds it has `accepted`, `applied`, `installed`, `leads` and `steps-down`. A write that a
+/// leader has `accepted` may never be committed. The logs and commits are in the result's `raft`.
 ///
 /// Without a leader:
 ///
@@ -333,7 +336,7 @@ impl RunMessage {
 }
 
 /// All events of a run. Each is built only as it is serialized, because a long run has hundreds of thousands.
-pub(super) struct Events(pub(super) Rc<Simulation>);
+pub(super) struct Events(pub(super) Rc<Simulated>);
 
 impl Serialize for Events {
     fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {

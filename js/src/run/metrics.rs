@@ -1,5 +1,7 @@
 use super::names::{Nanoseconds, RunPartition};
-use quorate_core::metrics::{Failover, Latencies, Leadership, MessageCost, Operations, Risk};
+use super::simulated::Simulated;
+use quorate_core::metrics::{Failover, Interval, Latencies, Leadership, MessageCost, Operations, Risk};
+use quorate_core::results::RaftOutage;
 use quorate_core::trace::{Event, EventKind, Trace};
 use quorate_core::util::{PartitionId, distinct};
 use serde::Serialize;
@@ -24,6 +26,7 @@ pub struct RunLatencies {
     fail: u32,
     unknown: u32,
     /// The average number of messages per operation that wasn't refused, including replication messages. Null if there was none.
+    /// Also null for reads with Raft, whose leader may confirm them with heartbeats.
     messages: Option<f64>,
     mean: Option<Nanoseconds>,
     p50: Option<Nanoseconds>,
@@ -41,26 +44,36 @@ pub struct RunRisk {
     total: Nanoseconds,
 }
 
-/// The periods during which a partition had no leader.
+/// The periods during which a partition had no leader. With Raft, a leader only counts while it reaches a majority.
 #[derive(Serialize, Tsify)]
 pub struct RunLeadership {
     partition: RunPartition,
-    /// The total time without a leader.
+    /// The total time without a leader. With Raft, this includes the time until the first election is won.
     unled: Nanoseconds,
     /// The time from each leader failure until a new leader took over. An entry is null if no node took over before the run ended.
     failovers: Vec<Option<Nanoseconds>>,
 }
 
 impl RunMetrics {
-    pub(super) fn new(trace: &Trace) -> Self {
-        let risk = Risk::of(trace);
+    pub(super) fn new(simulated: &Simulated) -> Self {
+        let trace = simulated.trace();
+        let ([writes, reads], most, total_ns) = if let Some(raft) = simulated.raft() {
+            let at_risk = raft.writes_at_risk();
+            let windows = at_risk.intervals(trace.end_ns, |writes| writes > 0);
+            ([raft.write_cost().mean(), None], at_risk.greatest(0, u64::MAX), Interval::total_ns(&windows))
+        } else {
+            let costs =
+                [Operations::Writes, Operations::Reads].map(|kind| MessageCost::of(trace, kind).mean());
+            let risk = Risk::of(trace);
+            (costs, risk.greatest(), risk.total_ns())
+        };
         RunMetrics {
-            writes: RunLatencies::new(trace, Operations::Writes),
-            reads: RunLatencies::new(trace, Operations::Reads),
-            at_risk: RunRisk { most: risk.greatest(), total: risk.total_ns().into() },
+            writes: RunLatencies::new(trace, Operations::Writes, writes),
+            reads: RunLatencies::new(trace, Operations::Reads, reads),
+            at_risk: RunRisk { most, total: total_ns.into() },
             partitions: distinct(trace.events.iter().filter_map(led))
                 .into_iter()
-                .map(|partition| RunLeadership::new(trace, partition))
+                .map(|partition| RunLeadership::new(simulated, partition))
                 .collect(),
         }
     }
@@ -71,7 +84,7 @@ const fn led(event: &Event) -> Option<PartitionId> {
 }
 
 impl RunLatencies {
-    fn new(trace: &Trace, operations: Operations) -> Self {
+    fn new(trace: &Trace, operations: Operations, messages: Option<f64>) -> Self {
         let latencies = Latencies::of(trace, operations);
         let quantiles = latencies.quantiles_ns();
         let [p50, p90, p99, p999] = quantiles.map_or([None; 4], |all| all.map(|ns| Some(ns.into())));
@@ -79,7 +92,7 @@ impl RunLatencies {
             ok: latencies.count(),
             fail: latencies.failed(),
             unknown: latencies.unknown(),
-            messages: MessageCost::of(trace, operations).mean(),
+            messages,
             mean: latencies.mean_ns().map(Nanoseconds),
             p50,
             p90,
@@ -90,8 +103,14 @@ impl RunLatencies {
 }
 
 impl RunLeadership {
-    fn new(trace: &Trace, partition: PartitionId) -> Self {
-        let leadership = Leadership::of(trace, partition);
+    fn new(simulated: &Simulated, partition: PartitionId) -> Self {
+        if let Some(raft) = simulated.raft() {
+            let length =
+                |outage: &RaftOutage| outage.end.map(|(end_ns, _)| Nanoseconds(end_ns - outage.from_ns));
+            let failovers = raft.outages().iter().map(length).collect();
+            return RunLeadership { partition: partition.into(), unled: raft.unled_ns().into(), failovers };
+        }
+        let leadership = Leadership::of(simulated.trace(), partition);
         let length = |failover: &Failover| failover.length_ns().map(Nanoseconds);
         RunLeadership {
             partition: partition.into(),

@@ -1,7 +1,7 @@
 use super::names::{ActorName, Digits, Nanoseconds, RunPartition};
+use super::simulated::Simulated;
 use crate::words::words;
-use quorate_core::results::Simulation;
-use quorate_core::trace::{OpKind, Operation, Outcome, Trace};
+use quorate_core::trace::{OpAt, OpKind, Operation, Outcome, Trace};
 use serde::{Serialize, Serializer};
 use std::rc::Rc;
 use tsify::Tsify;
@@ -29,7 +29,7 @@ pub struct RunOperation<'a> {
     /// The node that answered, if the outcome is `ok`.
     acknowledged_by: Option<ActorName>,
     partition: RunPartition,
-    /// For a write, its log position. For a read, the last log position that it saw.
+    /// For a write, its log position. For a read, the last log position that it saw, or null with Raft.
     position: Option<Digits>,
     /// The number of times the client retried the request.
     retries: u32,
@@ -71,11 +71,16 @@ impl<'a> RunOperation<'a> {
 }
 
 /// All operations of a run.
-pub(super) struct Operations(pub(super) Rc<Simulation>);
+pub(super) struct Operations(pub(super) Rc<Simulated>);
 
 impl Serialize for Operations {
     fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
         let trace = self.0.trace();
-        to.collect_seq(trace.operations.iter().map(|operation| RunOperation::new(trace, operation)))
+        to.collect_seq((0..).map(OpAt).zip(&trace.operations).map(|(at, operation)| {
+            let row = RunOperation::new(trace, operation);
+            // Raft's clients aren't told the position.
+            let raft = self.0.raft().filter(|_| operation.outcome == Outcome::Ok);
+            RunOperation { position: row.position.or_else(|| raft?.commit_index(at).map(Digits)), ..row }
+        }))
     }
 }

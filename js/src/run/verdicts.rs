@@ -34,7 +34,7 @@ words! {
     /// |---|---|
     /// | `acknowledged-kept` | No acknowledged write is lost. |
     /// | `applied-once` | Each write is applied once, even if its client had to send it again. |
-    /// | `one-writer` | While a node leads, no other node accepts writes. |
+    /// | `one-writer` | While a node leads, no other node accepts writes. Not checked for Raft, where a deposed leader may accept writes but can't commit them. |
     /// | `linearizable` | Each operation seems to take effect at one instant between its start and its end. |
     /// | `sequential` | One order of all operations explains every response, but it may differ from the real-time order. |
     /// | `causal` | No client sees an effect without its causes. |

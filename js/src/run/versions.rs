@@ -1,5 +1,5 @@
 use super::names::{ActorName, SignedDigits};
-use quorate_core::results::Simulation;
+use super::simulated::Simulated;
 use quorate_core::trace::{Trace, VersionAt};
 use serde::{Serialize, Serializer};
 use std::rc::Rc;
@@ -40,7 +40,7 @@ impl<'a> RunVersion<'a> {
 }
 
 /// All versions of a run.
-pub(super) struct Versions(pub(super) Rc<Simulation>);
+pub(super) struct Versions(pub(super) Rc<Simulated>);
 
 impl Serialize for Versions {
     fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {

@@ -12,6 +12,7 @@ mod etcd_scenarios;
 mod logs;
 mod statistics;
 mod swarm;
+mod verdicts;
 
 use quorate_core::{
     protocol::raft::{Event, ServerId},

@@ -150,6 +150,11 @@ impl Verdict {
         Verdict { rule, finding, sentence: capitalized(&sentence), untested: None }
     }
 
+    /// The verdict of a check that found no violation.
+    pub fn held(rule: Guarantee) -> Self {
+        Verdict::new(rule, Ok(None))
+    }
+
     /// Marks a verdict that found nothing as not tested, if the run couldn't have shown a violation.
     fn in_run(self, trace: &Trace) -> Self {
         let untested = if self.finding == Finding::Held { self.rule.untested_by(trace) } else { None };

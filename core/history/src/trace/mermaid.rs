@@ -19,10 +19,29 @@ const RESERVE: usize = 2_000;
 /// events are left out. Mermaid rejects input longer than [`limit::MERMAID_CHARS`], so the diagram of a longer run ends early and
 /// says how much is missing.
 pub fn mermaid(trace: &Trace) -> String {
+    let actors = (0..trace.actors.len() as u16).map(ActorAt);
     let phrases = Phrases::new(trace);
+    sequence(&phrases, &actors.map(|at| participant(&phrases, at)).collect::<Vec<_>>())
+}
+
+/// Like [`mermaid`], in the words of Raft. In place of a monitor, Raft has an operator, who is only drawn if it asks for a change.
+pub fn mermaid_of_raft(trace: &Trace) -> String {
+    let phrases = Phrases::of_raft(trace);
+    let participants = (0..trace.actors.len() as u16).map(ActorAt).filter_map(|at| match trace.actor(at) {
+        Actor::Monitor => {
+            let is_involved = trace.messages.iter().any(|message| message.from == at);
+            is_involved.then(|| format!("actor {} as operator", id(&phrases, at)))
+        }
+        Actor::Client(_) | Actor::Node(_) => Some(participant(&phrases, at)),
+    });
+    sequence(&phrases, &participants.collect::<Vec<_>>())
+}
+
+fn sequence(phrases: &Phrases, participants: &[String]) -> String {
+    let trace = phrases.trace;
     let mut diagram = Diagram { text: "sequenceDiagram\n".to_string(), waits: Vec::new() };
-    for at in (0..trace.actors.len() as u16).map(ActorAt) {
-        diagram.push(&participant(&phrases, at));
+    for participant in participants {
+        diagram.push(participant);
     }
     let returns = returns(trace);
     for (at, event) in trace.events.iter().enumerate() {
@@ -30,7 +49,7 @@ pub fn mermaid(trace: &Trace) -> String {
             diagram.end(trace, &format!("{} more events", trace.events.len() - at));
             return diagram.text;
         }
-        diagram.draw(&phrases, event, &returns);
+        diagram.draw(phrases, event, &returns);
     }
     let under_way = trace.messages.iter().filter(|message| is_under_way(message));
     for (at, message) in under_way.clone().enumerate() {
@@ -38,7 +57,7 @@ pub fn mermaid(trace: &Trace) -> String {
             diagram.end(trace, &format!("{} more messages under way", under_way.count() - at));
             return diagram.text;
         }
-        diagram.message(&phrases, message, " (under way)");
+        diagram.message(phrases, message, " (under way)");
     }
     diagram.close();
     diagram.text

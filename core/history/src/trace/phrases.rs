@@ -16,6 +16,8 @@ pub(super) struct Phrases<'a> {
     pub(super) names: Names<'a>,
     /// True if the trace has several partitions. Otherwise descriptions don't mention the partition.
     has_partitions: bool,
+    /// True if descriptions use the words of Raft.
+    is_raft: bool,
 }
 
 impl<'a> Phrases<'a> {
@@ -24,12 +26,21 @@ impl<'a> Phrases<'a> {
         let mut all = of_events.chain(trace.operations.iter().map(|operation| operation.partition));
         let first = all.next();
         let has_partitions = all.any(|partition| Some(partition) != first);
-        Phrases { trace, names: Names::new(trace), has_partitions }
+        Phrases { trace, names: Names::new(trace), has_partitions, is_raft: false }
+    }
+
+    pub(super) fn of_raft(trace: &'a Trace) -> Self {
+        Phrases { is_raft: true, ..Phrases::new(trace) }
+    }
+
+    /// The word for the period of one leader.
+    const fn epoch(&self) -> &'static str {
+        if self.is_raft { "term" } else { "epoch" }
     }
 
     /// Describes a message, for example "entries 1–2".
     pub(super) fn message(&self, message: &Message) -> String {
-        let topic = message.topic.id().replace('-', " ");
+        let topic = message.topic.id().replace('-', " ").replace("epoch", self.epoch());
         let op = message.op.map_or_else(String::new, |op| match message.topic {
             Topic::Request => format!(" {}", self.names.full(op)),
             Topic::Done => format!(" {}", self.result(op, message)),
@@ -45,7 +56,10 @@ impl<'a> Phrases<'a> {
             None => positions,
         };
         let partition = if self.has_partitions { format!(", {}", message.partition) } else { String::new() };
-        format!("{topic}{op}{positions}{partition}")
+        let asks_for_vote =
+            self.is_raft && matches!(message.topic, Topic::RequestVote | Topic::RequestPreVote);
+        let term = if asks_for_vote { format!(", term {}", message.epoch) } else { String::new() };
+        format!("{topic}{op}{positions}{partition}{term}")
     }
 
     /// The name of the operation and, for a read, the result.
@@ -143,9 +157,9 @@ impl<'a> Phrases<'a> {
     fn of_leader(&self, what: EventKind) -> Option<String> {
         Some(match what {
             EventKind::Leads { epoch, position, .. } => {
-                format!("leads in epoch {epoch}, log up to {position}")
+                format!("leads in {} {epoch}, log up to {position}", self.epoch())
             }
-            EventKind::StepsDown { epoch, .. } => format!("steps down from epoch {epoch}"),
+            EventKind::StepsDown { epoch, .. } => format!("steps down from {} {epoch}", self.epoch()),
             EventKind::LeaseEnded { .. } => "has no lease any more".to_string(),
             EventKind::Unreplicated { op, copies } => {
                 format!("stops waiting for {}: {copies} followers have it", self.names.op(op))

@@ -7,12 +7,11 @@ use super::{
 };
 use crate::{
     consistency::{self, Finding, Guarantee, Violation, history::History},
-    protocol::raft::{Log, Payload, Role},
     results::worlds::raft_world,
     results::{RaftRun, Simulation},
     scenario::{Scenario, Verb},
     sim::Peer,
-    trace::{Actor, Arrival, Ended, EventKind, Message, Names, OpAt, Trace, time_text},
+    trace::{Actor, Arrival, Ended, EventKind, Message, OpAt, Trace, time_text},
     util::{NodeId, limit},
 };
 use alloc::{format, string::String, vec::Vec};
@@ -63,56 +62,9 @@ fn invariants(run: &RaftRun) -> (Finding, String) {
     )
 }
 
-/// A write counts as lost if it was acknowledged in one term, and the leader of a later term doesn't have it.
 fn acknowledged_kept(run: &RaftRun) -> (Finding, String) {
-    let trace = &run.trace;
-    for event in &trace.events {
-        let EventKind::Acknowledged(op) = event.what else { continue };
-        let Some(by) = run.servers().iter().find(|id| run.actor(*id) == event.actor) else { continue };
-        let term = run.state(by, event.at_ns).term;
-        let states = run.servers().iter().flat_map(|id| run.history(id).iter().map(move |state| (id, state)));
-        let later = states.filter(|(_, (_, state))| state.role == Some(Role::Leader) && state.term > term);
-        let lacking = later.filter(|(_, (_, state))| !has_write(&state.log, trace, op));
-        if let Some((id, (since_ns, _))) = lacking.min_by_key(|(_, (since_ns, _))| *since_ns) {
-            let sentence = format!(
-                "{} was acknowledged and is lost: the new leader {} does not have it.",
-                Names::new(trace).full(op),
-                trace.name(run.actor(id))
-            );
-            return violated(event.at_ns.max(*since_ns), Some(op), sentence);
-        }
-    }
-    match run.breach {
-        None if has_stranded_write(run) => {
-            (Finding::Undecided, "Not decided: only nodes that are down have an acknowledged write.".into())
-        }
-        Some(_) => {
-            (Finding::Undecided, "Not decided: the run ended when Raft broke one of its rules.".into())
-        }
-        None => (Finding::Held, "No acknowledged write is lost.".into()),
-    }
-}
-
-/// True if some acknowledged write is missing from every server that is up at the end.
-fn has_stranded_write(run: &RaftRun) -> bool {
-    let is_available = |op| {
-        let is_there = |id| {
-            let state = run.state(id, run.trace.end_ns);
-            state.role.is_some() && has_write(&state.log, &run.trace, op)
-        };
-        run.servers().iter().any(is_there)
-    };
-    run.trace
-        .events
-        .iter()
-        .any(|event| matches!(event.what, EventKind::Acknowledged(op) if !is_available(op)))
-}
-
-/// True if the write is in the log, or its index is in the snapshot.
-fn has_write(log: &Log, trace: &Trace, op: OpAt) -> bool {
-    let is_compacted = |what| matches!(what, EventKind::Accepted { op: it, position, .. } if it == op && position <= log.snapshot.last.index);
-    log.entries.iter().any(|entry| matches!(entry.payload, Payload::Command(command) if command.op == op))
-        || trace.events.iter().any(|event| is_compacted(event.what))
+    let verdict = run.acknowledged_kept();
+    (verdict.finding, verdict.sentence)
 }
 
 fn stable_leader(scenario: &Scenario, trace: &Trace) -> (Finding, String) {

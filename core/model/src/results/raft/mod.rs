@@ -1,10 +1,16 @@
 //! Simulates a scenario with Raft. It records each server's state over time, and checks Raft's safety after every step.
 
+mod elections;
+mod outages;
+mod verdicts;
+mod writes;
+
+pub use elections::Candidacy;
+pub use outages::RaftOutage;
+
 use super::Simulation;
 use crate::{
-    protocol::raft::{
-        Breach, Bug, Entry, Event, Log, Node, Payload, Raft, Role, Safety, Server, ServerId, Servers,
-    },
+    protocol::raft::{Breach, Bug, Entry, Event, Log, Node, Raft, Role, Safety, Server, ServerId, Servers},
     results::worlds::raft_world,
     scenario::Scenario,
     trace::{Actor, ActorAt, OpAt, Trace},
@@ -22,6 +28,9 @@ pub struct RaftRun {
     pub committed: Vec<(u64, Entry)>,
     /// The first safety violation and its time. The run ends there.
     pub breach: Option<(u64, Breach)>,
+    witnesses: Servers,
+    /// True if servers recognize a request that they have already applied.
+    has_sessions: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -51,9 +60,10 @@ impl RaftRun {
         };
         let mut trace = world.end(breach.map_or(until_ns, |(at_ns, _)| at_ns));
         Simulation::name_actors(&mut trace, scenario.now());
-        let Recorder { states, events, commit_times, safety, .. } = recorder;
+        let Recorder { states, events, commit_times, safety, witnesses, .. } = recorder;
         let committed = commit_times.into_iter().zip(safety.committed().copied()).collect();
-        Ok(RaftRun { trace, states, events, committed, breach })
+        let has_sessions = scenario.modes()[0].leader.is_idempotent;
+        Ok(RaftRun { trace, states, events, committed, breach, witnesses, has_sessions })
     }
 
     pub fn servers(&self) -> Servers {
@@ -64,6 +74,11 @@ impl RaftRun {
     pub fn actor(&self, id: ServerId) -> ActorAt {
         let clients = self.trace.actors.iter().filter(|actor| matches!(actor, Actor::Client(_)));
         ActorAt((clients.count() + id) as u16)
+    }
+
+    /// The server that an actor represents. `None` for clients and the operator.
+    fn server(&self, actor: ActorAt) -> Option<ServerId> {
+        actor.at().checked_sub(self.actor(0).at()).filter(|id| *id < self.states.len())
     }
 
     /// The states of a server, with the time at which each began.
@@ -78,8 +93,7 @@ impl RaftRun {
 
     /// When an operation was first committed.
     pub fn commit_ns(&self, op: OpAt) -> Option<u64> {
-        let is_it = |entry: &Entry| matches!(entry.payload, Payload::Command(command) if command.op == op);
-        self.committed.iter().find(|(_, entry)| is_it(entry)).map(|(at_ns, _)| *at_ns)
+        self.committed.iter().find(|(_, entry)| writes::operation(entry) == Some(op)).map(|(at_ns, _)| *at_ns)
     }
 }
 

@@ -1,0 +1,102 @@
+//! Finds the periods in which no leader could commit. Counting leaders isn't enough for that, because a leader without a majority
+//! keeps its role until it hears of a later term.
+
+use super::{RaftRun, ServerState};
+use crate::{
+    protocol::raft::{Role, ServerId},
+    trace::{Event, EventKind},
+    util::distinct,
+};
+use alloc::vec::Vec;
+use core::ops::Range;
+
+/// A period after the first election in which no leader could commit.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct RaftOutage {
+    pub from_ns: u64,
+    /// The last leader before the outage, and its term.
+    pub leader: ServerId,
+    pub term: u64,
+    /// When a leader could commit again, and which one.
+    pub end: Option<(u64, ServerId)>,
+}
+
+/// A leader and its term.
+type Reign = (ServerId, u64);
+
+impl RaftRun {
+    /// The outages in order. If a leader takes over from one that could still commit, the outage has no length.
+    pub fn outages(&self) -> Vec<RaftOutage> {
+        let (mut outages, mut before) = (Vec::<RaftOutage>::new(), None);
+        for (at_ns, now) in self.working_leaders() {
+            if let Some((leader, term)) = before.filter(|_| now != before) {
+                outages.push(RaftOutage { from_ns: at_ns, leader, term, end: None });
+            }
+            if let (Some(outage), Some((leader, _))) = (outages.last_mut(), now) {
+                outage.end.get_or_insert((at_ns, leader));
+            }
+            before = now;
+        }
+        // A server can win with votes that were sent just before it lost its majority.
+        if outages.is_empty() && before.is_none() {
+            outages.extend(self.candidacies().iter().rev().find_map(|one| {
+                Some(RaftOutage { from_ns: one.won_ns?, leader: one.server, term: one.term, end: None })
+            }));
+        }
+        outages
+    }
+
+    /// The total time in which no leader could commit, including the time before the first election.
+    pub fn unled_ns(&self) -> u64 {
+        let mut leaders = self.working_leaders();
+        leaders.insert(0, (0, None));
+        leaders.push((self.trace.end_ns, None));
+        leaders.windows(2).filter(|pair| pair[0].1.is_none()).map(|pair| pair[1].0 - pair[0].0).sum()
+    }
+
+    /// The leader that could commit, at each time at which that may have changed.
+    fn working_leaders(&self) -> Vec<(u64, Option<Reign>)> {
+        let pauses = self.pauses();
+        let gist = |state: &ServerState| (state.role, state.term, state.log.membership());
+        let steps = self.servers().iter().flat_map(|id| self.history(id).windows(2));
+        let changes = steps.filter(|pair| gist(&pair[0].1) != gist(&pair[1].1)).map(|pair| pair[1].0);
+        let splits = self.trace.splits.iter().flat_map(|split| [split.from_ns, split.to_ns]);
+        let times =
+            changes.chain(splits).chain(pauses.iter().flat_map(|(_, pause)| [pause.start, pause.end]));
+        let times = distinct(times.filter(|at_ns| *at_ns <= self.trace.end_ns));
+        times.into_iter().map(|at_ns| (at_ns, self.working_leader(at_ns, &pauses))).collect()
+    }
+
+    /// The leader that reaches a majority, of which nobody has moved on to a later term.
+    fn working_leader(&self, at_ns: u64, pauses: &[(ServerId, Range<u64>)]) -> Option<Reign> {
+        let state = |id| self.state(id, at_ns);
+        let is_paused = |id| pauses.iter().any(|(paused, pause)| *paused == id && pause.contains(&at_ns));
+        let running = || self.servers().iter().filter(|id| state(*id).role.is_some() && !is_paused(*id));
+        let are_apart = |one, other| {
+            let mut splits = self.trace.splits.iter().filter(|it| (it.from_ns..it.to_ns).contains(&at_ns));
+            splits.any(|split| split.separates(self.actor(one), self.actor(other)))
+        };
+        let leader = running().filter(|id| state(*id).role == Some(Role::Leader)).find(|&leader| {
+            let followers =
+                running().filter(|id| !are_apart(leader, *id) && state(*id).term <= state(leader).term);
+            state(leader).log.membership().is_majority(followers.collect())
+        })?;
+        Some((leader, state(leader).term))
+    }
+
+    /// When servers were paused, and when they ran again or stopped.
+    fn pauses(&self) -> Vec<(ServerId, Range<u64>)> {
+        let events = &self.trace.events;
+        let pause = |(at, event): (usize, &Event)| {
+            let is_end = |what| matches!(what, EventKind::Resumed | EventKind::Killed | EventKind::Crashed);
+            let end = events[at..].iter().find(|other| other.actor == event.actor && is_end(other.what));
+            Some((self.server(event.actor)?, event.at_ns..end.map_or(u64::MAX, |end| end.at_ns)))
+        };
+        events
+            .iter()
+            .enumerate()
+            .filter(|(_, event)| event.what == EventKind::Paused)
+            .filter_map(pause)
+            .collect()
+    }
+}

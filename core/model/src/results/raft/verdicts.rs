@@ -1,0 +1,148 @@
+//! Checks the guarantees of a Raft run. [`consistency`] judges what clients saw. The other checks read the servers' states,
+//! because the trace doesn't show the logs of followers.
+
+use super::{RaftRun, writes::operation};
+use crate::{
+    consistency::{self, Finding, Guarantee, Untested, Verdict, Violation, history::History},
+    protocol::raft::{Payload, Property, ServerId},
+    trace::{Arrival, EventKind, Message, Names, OpAt, Topic},
+    util::{IdMap, OrderBy, joined},
+};
+use alloc::{format, string::String, vec::Vec};
+
+impl RaftRun {
+    /// Checks every guarantee that applies to Raft.
+    ///
+    /// [`Guarantee::OneWriter`] doesn't apply. A deposed leader may go on accepting writes, because it can't commit them.
+    pub fn verdicts(&self) -> Vec<Verdict> {
+        let mut verdicts = consistency::of_history(&History::of_trace(&self.trace));
+        for verdict in &mut verdicts {
+            if let Finding::Violated(violation) = &mut verdict.finding {
+                violation.event = violation.op.and_then(|op| self.response_event(op));
+            }
+        }
+        verdicts.extend([self.acknowledged_kept(), self.applied_once(), self.same_data(), self.converged()]);
+        verdicts.order_by_key(|verdict| verdict.rule);
+        verdicts.into_iter().map(|verdict| self.qualified(verdict)).collect()
+    }
+
+    /// Makes sure that finding nothing only counts as a pass if the run could have shown a violation.
+    fn qualified(&self, verdict: Verdict) -> Verdict {
+        match (verdict.finding, self.breach) {
+            (Finding::Held, Some(_)) => undecided(verdict.rule, BREACHED),
+            (Finding::Held, None) => {
+                Verdict { untested: verdict.rule.untested_by(&self.trace).or(verdict.untested), ..verdict }
+            }
+            _ => verdict,
+        }
+    }
+
+    fn response_event(&self, op: OpAt) -> Option<u32> {
+        self.trace.events.iter().position(|event| event.what == EventKind::Returned(op)).map(|at| at as u32)
+    }
+
+    pub(crate) fn acknowledged_kept(&self) -> Verdict {
+        let (rule, fates) = (Guarantee::AcknowledgedKept, self.fates());
+        match fates.lost.first() {
+            Some(lost) => {
+                let violation = Violation { at_ns: lost.at_ns, event: Some(lost.event), op: Some(lost.op) };
+                violated(rule, violation, lost.sentence(&Names::new(&self.trace)))
+            }
+            None if self.breach.is_some() => undecided(rule, BREACHED),
+            None if fates.unreachable.is_empty() => Verdict::held(rule),
+            None => undecided(rule, "only nodes that are down have an acknowledged write"),
+        }
+    }
+
+    fn applied_once(&self) -> Verdict {
+        let (rule, names) = (Guarantee::AppliedOnce, Names::new(&self.trace));
+        // A server that restarts applies the same entries again, so only another index counts.
+        let mut first_index: IdMap<u64, OpAt> = IdMap::default();
+        for (at, event) in (0..).zip(&self.trace.events) {
+            let EventKind::Applied { position, .. } = event.what else { continue };
+            let entry = self.committed.get(position as usize - 1);
+            let Some(op) = entry.and_then(|(_, entry)| operation(entry)) else { continue };
+            if first_index.get(op).is_some_and(|first| *first != position) {
+                let (node, write) = (names.actor(event.actor), names.in_words(op));
+                let sentence =
+                    format!("{node} applied {write} a second time, because the request had arrived twice.");
+                return violated(
+                    rule,
+                    Violation { at_ns: event.at_ns, event: Some(at), op: Some(op) },
+                    sentence,
+                );
+            }
+            first_index.insert(op, position);
+        }
+        match self.pending_repetition() {
+            Some(op) => undecided(
+                rule,
+                &format!("{} was sent again, and could still be applied twice", names.in_words(op)),
+            ),
+            None => Verdict::held(rule),
+        }
+    }
+
+    /// A write that is in the logs twice, or once while a second request is under way. Sessions would recognize it.
+    fn pending_repetition(&self) -> Option<OpAt> {
+        let mut attempts = self.attempts();
+        attempts.retain(|attempt| !self.has_sessions && self.overruling_term(attempt).is_none());
+        let is_under_way = |message: &&Message| {
+            message.topic == Topic::Request && matches!(message.arrival, Arrival::InTransit(_))
+        };
+        let requests = self.trace.messages.iter().filter(is_under_way).filter_map(|message| message.op);
+        let all: Vec<OpAt> = attempts.iter().map(|attempt| attempt.op).chain(requests).collect();
+        attempts.iter().map(|attempt| attempt.op).find(|op| all.iter().filter(|it| *it == op).count() > 1)
+    }
+
+    /// The data of all servers was compared after every step.
+    fn same_data(&self) -> Verdict {
+        match self.breach.filter(|(_, breach)| breach.property == Property::StateMachineSafety) {
+            Some((at_ns, breach)) => {
+                let node = self.trace.name(self.actor(breach.server));
+                let sentence =
+                    format!("At log position {}, {node} differs from another server.", breach.place);
+                violated(Guarantee::SameData, Violation { at_ns, event: None, op: None }, sentence)
+            }
+            None => Verdict::held(Guarantee::SameData),
+        }
+    }
+
+    /// Compares the running members that keep data. They apply the same log, so one can only be behind another.
+    fn converged(&self) -> Verdict {
+        let rule = Guarantee::Converged;
+        let last_change = self.committed.iter().rev().find_map(|(_, entry)| match entry.payload {
+            Payload::Membership(membership) => Some(membership),
+            _ => None,
+        });
+        let members = last_change.unwrap_or_else(|| self.state(0, 0).log.snapshot.membership).all();
+        let state = |id| self.state(id, self.trace.end_ns);
+        let running: Vec<ServerId> =
+            members.except(self.witnesses).iter().filter(|id| state(*id).role.is_some()).collect();
+        let applied_writes = |id: &ServerId| {
+            let entries = self.committed.iter().take(state(*id).commit_index as usize);
+            entries.filter_map(|(_, entry)| operation(entry)).count()
+        };
+        let most = running.iter().map(applied_writes).max().unwrap_or(0);
+        let behind = running.iter().filter(|id| applied_writes(id) < most);
+        let names: Vec<String> = behind.map(|id| self.trace.name(self.actor(*id))).collect();
+        match names.len() {
+            0 => Verdict {
+                untested: (running.len() < 2).then_some(Untested::NoSecondNode),
+                ..Verdict::held(rule)
+            },
+            1 => undecided(rule, &format!("at the end {} is still behind", names[0])),
+            _ => undecided(rule, &format!("at the end {} are still behind", joined(&names))),
+        }
+    }
+}
+
+const BREACHED: &str = "the run ended when Raft broke one of its rules";
+
+const fn violated(rule: Guarantee, violation: Violation, sentence: String) -> Verdict {
+    Verdict { rule, finding: Finding::Violated(violation), sentence, untested: None }
+}
+
+fn undecided(rule: Guarantee, why: &str) -> Verdict {
+    Verdict { rule, finding: Finding::Undecided, sentence: format!("Not decided: {why}."), untested: None }
+}

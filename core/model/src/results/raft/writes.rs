@@ -1,0 +1,206 @@
+//! What became of the writes of a Raft run, and what they cost. The trace doesn't show the logs of followers, so
+//! [`fates`](crate::consistency::fates) and [`Risk`](crate::metrics::Risk) would take every write for a single copy. This module
+//! reads the servers' states instead.
+
+use super::RaftRun;
+use crate::{
+    consistency::{Fates, LossReason, Lost},
+    metrics::{MessageCost, StepFunction},
+    protocol::raft::{Entry, Log, Payload, Position, Role, ServerId},
+    trace::{ActorAt, EventKind, Message, OpAt, Topic},
+    util::{IdMap, OrderBy, distinct},
+};
+use alloc::{rc::Rc, vec::Vec};
+
+/// The first acknowledgement of a write.
+struct Acknowledgement {
+    op: OpAt,
+    at_ns: u64,
+    /// Index in the trace's events.
+    event: u32,
+    /// The term of the server that sent it.
+    term: u64,
+    /// The index at which the write was committed.
+    index: Option<u64>,
+}
+
+/// A leader appended a write to its log. Each retry is a separate attempt.
+pub(super) struct Attempt {
+    pub(super) op: OpAt,
+    at_ns: u64,
+    position: Position,
+}
+
+impl RaftRun {
+    /// The log index at which an operation was first committed.
+    pub fn commit_index(&self, op: OpAt) -> Option<u64> {
+        let entry = self.committed.iter().find(|(_, entry)| operation(entry) == Some(op));
+        entry.map(|(_, entry)| entry.position.index)
+    }
+
+    /// The writes that the cluster no longer has.
+    ///
+    /// An acknowledged write is lost if the leader of a later term lacks it. Any other write is dropped once such a leader has
+    /// committed an entry. Until then, a server that has the write could still be elected and commit it.
+    pub fn fates(&self) -> Fates {
+        let acknowledged = self.acknowledgements();
+        let mut lost: Vec<Lost> = acknowledged.iter().filter_map(|write| self.loss(write)).collect();
+        lost.order_by_key(|lost| (lost.at_ns, lost.op));
+        let is_available = |write: &Acknowledgement| {
+            let is_up = |id: &ServerId| self.state(*id, self.trace.end_ns).role.is_some();
+            self.holders(write, self.trace.end_ns).any(|id| is_up(&id))
+        };
+        let unreachable = acknowledged.iter().filter(|write| !is_available(write)).map(|write| write.op);
+        let unreachable = unreachable.filter(|op| lost.iter().all(|lost| lost.op != *op)).collect();
+        Fates { lost, dropped: self.dropped(), unreachable }
+    }
+
+    /// The number of acknowledged writes that only one server has, over time. The disk of a server that is down counts, and a
+    /// witness doesn't.
+    pub fn writes_at_risk(&self) -> StepFunction<u32> {
+        let acknowledged = self.acknowledgements();
+        let steps = self.servers().iter().flat_map(|id| self.history(id).windows(2));
+        let changes = steps.filter(|pair| !Rc::ptr_eq(&pair[0].1.log, &pair[1].1.log)).map(|pair| pair[1].0);
+        let mut at_risk = StepFunction::new(0);
+        for at_ns in distinct(changes.chain(acknowledged.iter().map(|write| write.at_ns))) {
+            let is_alone =
+                |write: &&Acknowledgement| write.at_ns <= at_ns && self.holders(write, at_ns).count() == 1;
+            at_risk.set(at_ns, acknowledged.iter().filter(is_alone).count() as u32);
+        }
+        at_risk
+    }
+
+    /// The messages between clients and servers about writes, the messages that carry writes to followers, and their
+    /// confirmations. Elections, heartbeats and a new leader's empty entry are left out.
+    pub fn write_cost(&self) -> MessageCost {
+        let trace = &self.trace;
+        // By leader, follower, term and last index. A follower confirms an index again when it hears of its commit.
+        let mut unconfirmed: IdMap<u32, (ActorAt, ActorAt, u64, u64)> = IdMap::default();
+        let is_counted = |message: &&Message| {
+            let Message { from, to, epoch, positions: [first, last], .. } = **message;
+            match message.topic {
+                Topic::Request | Topic::Done | Topic::Refused => {
+                    message.op.is_some_and(|op| trace.operation(op).kind.is_write())
+                }
+                Topic::Entries => {
+                    let log = self.server(from).map(|id| &self.state(id, message.sent_ns).log);
+                    let has_write = (first..=last)
+                        .any(|index| log.and_then(|log| operation(log.entry(index)?)).is_some());
+                    if has_write {
+                        *unconfirmed.get_or_default((from, to, epoch, last)) += 1;
+                    }
+                    has_write
+                }
+                Topic::Confirm => {
+                    let count = unconfirmed.get_or_default((to, from, epoch, last));
+                    core::mem::replace(count, count.saturating_sub(1)) > 0
+                }
+                _ => false,
+            }
+        };
+        MessageCost {
+            messages: trace.messages.iter().filter(is_counted).count() as u32,
+            operations: trace.operations.iter().filter(|op| op.kind.is_write()).count() as u32,
+        }
+    }
+
+    pub(super) fn attempts(&self) -> Vec<Attempt> {
+        let attempts = self.trace.events.iter().filter_map(|event| {
+            let EventKind::Accepted { op, position: index, epoch: term, .. } = event.what else {
+                return None;
+            };
+            Some(Attempt { op, at_ns: event.at_ns, position: Position { term, index } })
+        });
+        attempts.collect()
+    }
+
+    /// The term of the leader that ruled out an attempt for good. `None` if it is committed, or still could be.
+    pub(super) fn overruling_term(&self, attempt: &Attempt) -> Option<u64> {
+        let mut committed = self.committed.iter().map(|(_, entry)| entry.position);
+        // Terms never decrease along a log, so the attempt can't come after an entry of a later term.
+        let decisive = committed.find(|it| *it == attempt.position || it.term > attempt.position.term)?;
+        (decisive != attempt.position).then_some(decisive.term)
+    }
+
+    fn dropped(&self) -> Vec<Lost> {
+        let attempts = self.attempts();
+        let drop = |op: OpAt| {
+            let own = || attempts.iter().filter(|attempt| attempt.op == op);
+            let terms: Option<Vec<u64>> = own().map(|attempt| self.overruling_term(attempt)).collect();
+            let event = self.election_event(terms?.into_iter().max()?)?;
+            let elected = self.trace.events[event as usize];
+            // A deposed leader can go on accepting writes until it hears of its successor.
+            let at_ns = own().map(|attempt| attempt.at_ns).fold(elected.at_ns, u64::max);
+            let why = LossReason::LeaderLacks { since_ns: elected.at_ns };
+            Some(Lost { op, acknowledged_ns: None, at_ns, event, node: elected.actor, why })
+        };
+        let ops = distinct(attempts.iter().map(|attempt| attempt.op));
+        let mut dropped: Vec<Lost> = ops.into_iter().filter_map(drop).collect();
+        dropped.order_by_key(|lost| (lost.at_ns, lost.op));
+        dropped
+    }
+
+    /// The index of the event at which the leader of a term took over.
+    fn election_event(&self, term: u64) -> Option<u32> {
+        let mut events = self.trace.events.iter();
+        let is_it = |what| matches!(what, EventKind::Leads { epoch, .. } if epoch == term);
+        events.position(|event| is_it(event.what)).map(|at| at as u32)
+    }
+
+    fn acknowledgements(&self) -> Vec<Acknowledgement> {
+        let mut all: Vec<Acknowledgement> = Vec::new();
+        for (event, happened) in (0..).zip(&self.trace.events) {
+            // A compare-and-set that didn't match has changed nothing that could be lost.
+            if let EventKind::Acknowledged(op) = happened.what
+                && self.trace.operation(op).matched
+                && all.iter().all(|earlier| earlier.op != op)
+                && let Some(server) = self.server(happened.actor)
+            {
+                let (at_ns, index) = (happened.at_ns, self.commit_index(op));
+                all.push(Acknowledgement { op, at_ns, event, term: self.state(server, at_ns).term, index });
+            }
+        }
+        all
+    }
+
+    fn loss(&self, write: &Acknowledgement) -> Option<Lost> {
+        let states = self.servers().iter().flat_map(|id| self.history(id).iter().map(move |it| (id, it)));
+        let later =
+            states.filter(|(_, (_, state))| state.role == Some(Role::Leader) && state.term > write.term);
+        let lacking = later.filter(|(_, (_, state))| !write.is_in(&state.log));
+        let (id, &(since_ns, ref state)) = lacking.min_by_key(|(_, (since_ns, _))| *since_ns)?;
+        Some(Lost {
+            op: write.op,
+            acknowledged_ns: Some(write.at_ns),
+            at_ns: write.at_ns.max(since_ns),
+            event: self.election_event(state.term).unwrap_or(0).max(write.event),
+            node: self.actor(id),
+            why: LossReason::LeaderLacks { since_ns },
+        })
+    }
+
+    /// The servers that have a write's data, whether or not they are running.
+    fn holders(&self, write: &Acknowledgement, at_ns: u64) -> impl Iterator<Item = ServerId> {
+        self.servers()
+            .except(self.witnesses)
+            .iter()
+            .filter(move |id| write.is_in(&self.state(*id, at_ns).log))
+    }
+}
+
+impl Acknowledgement {
+    /// True if the write is in the log or in its snapshot.
+    fn is_in(&self, log: &Log) -> bool {
+        let is_it = |entry: &Entry| operation(entry) == Some(self.op);
+        match self.index {
+            Some(index) => index <= log.snapshot.last.index || log.entry(index).is_some_and(is_it),
+            // The run ended with a breach before the commit was recorded.
+            None => log.entries.iter().any(is_it),
+        }
+    }
+}
+
+/// The client's operation that an entry holds, if any.
+pub(super) const fn operation(entry: &Entry) -> Option<OpAt> {
+    if let Payload::Command(command) = entry.payload { Some(command.op) } else { None }
+}
