@@ -25,7 +25,8 @@ pub struct Parsed {
     errors: Vec<AddressError>,
 }
 
-/// A parameter that could not be read.
+/// A parameter that could not be read, or an event that names a node, rack, data centre or region that the cluster doesn't have.
+/// Such an event has the code `node` and the field `do`. It stays in the scenario and in its address, but has no effect.
 #[derive(Debug, PartialEq, Eq, Serialize, Tsify)]
 pub struct AddressError {
     code: AddressErrorCode,
@@ -246,7 +247,7 @@ pub enum ScenarioKeys {
 /// Parses a playground address. It never throws for a string argument: problems are reported in `errors`.
 ///
 /// ```js
-/// parse("s=quarter&vnodes=0").errors[0].message // → "vnodes=0 must be between 1 and 1,024"
+/// parse("v=1&s=quarter&vnodes=0").errors[0].message // → "vnodes=0 must be between 1 and 1,024"
 /// ```
 #[wasm_bindgen]
 pub fn parse(address: Ts<Address>) -> Answer<Parsed> {
@@ -257,7 +258,7 @@ impl Parsed {
     fn new(address: &Address) -> Self {
         let (scenario, errors) = match address {
             Address::Text(text) => {
-                let parsed = scenario::parse(text);
+                let parsed = scenario::parse_and_check_events(text);
                 (parsed.scenario, parsed.problems.into_iter().map(AddressError::new).collect())
             }
             Address::TooLong(characters) => {
@@ -493,6 +494,73 @@ mod tests {
         assert_eq!(experiment["disksNs"], json!({ "n2": 9_000_000 }));
         assert_eq!(experiment["script"], json!([{ "atNs": 150_000_000, "act": "kill.n3" }]));
         assert_eq!(experiment["atNs"], 1_000_000_000);
+    }
+
+    fn messages(address: &str) -> Vec<String> {
+        Parsed::new(&Address::Text(address.into())).errors.into_iter().map(|error| error.message).collect()
+    }
+
+    #[test]
+    fn an_event_about_a_missing_node_is_reported_and_kept() {
+        let parsed = parsed("v=1&s=crash-modes&do=10.kill.n9");
+        let message = "do=10.kill.n9 names n9, which is not in the cluster, so the event is ignored: add it to the \
+                       cluster, or change the event";
+        let error =
+            json!({ "code": "node", "field": "do", "value": "10.kill.n9", "message": message, "hint": null });
+        assert_eq!(parsed["errors"], json!([error]));
+        assert_eq!(parsed["address"], "v=1&s=crash-modes&do=10.kill.n9");
+        assert_eq!(scenario::parse("v=1&s=crash-modes&do=10.kill.n9").problems, []);
+    }
+
+    #[test]
+    fn every_kind_of_event_is_checked() {
+        for (event, absent) in [
+            ("cut.n1.n9", "n9, which is"),
+            ("split.n1-n8.n2-n9", "n8 and n9, which are"),
+            ("put.x.1.n9", "n9, which is"),
+            ("crash.r7", "r7, which is"),
+            ("up.d2", "d2, which is"),
+            ("kill.g2", "g2, which is"),
+            ("pause.n4.5ms", "n4, which is"),
+            ("add.n4", "n4, which is"),
+            ("rm.n4", "n4, which is"),
+        ] {
+            let messages = messages(&format!("v=1&s=crash-modes&do=1.kill.n1_10.{event}"));
+            assert!(
+                messages.len() == 1 && messages[0].contains(&format!(" names {absent} ")),
+                "{event}: {messages:?}"
+            );
+        }
+    }
+
+    #[test]
+    fn an_event_of_the_example_says_where_it_comes_from() {
+        let messages = messages("v=1&s=three-servers&nodes=1");
+        assert_eq!(messages.len(), 1);
+        assert!(
+            messages[0].starts_with("do=740.put.x.2.n2 comes from the example and names n2, "),
+            "{messages:?}"
+        );
+    }
+
+    #[test]
+    fn a_node_that_hot_spots_adds_exists_from_then_on() {
+        assert_eq!(messages("v=1&s=likes&do=10s.add.n30_20s.kill.n30"), [""; 0]);
+        assert_eq!(messages("v=1&s=likes&do=10s.kill.n30_20s.add.n30").len(), 1);
+    }
+
+    #[test]
+    fn no_example_has_an_event_without_its_node() {
+        for preset in scenario::preset::all() {
+            assert_eq!(messages(&format!("v=1&s={}", preset.id)), [""; 0]);
+        }
+    }
+
+    #[test]
+    fn events_count_towards_the_limit_of_errors() {
+        let events: Vec<String> = (1..=20).map(|ms| format!("{ms}.kill.n9")).collect();
+        let messages = messages(&format!("v=1&s=crash-modes&vnodes=0&do={}", events.join("_")));
+        assert_eq!((messages.len(), messages[16].as_str()), (17, "There are 5 more problems"));
     }
 
     #[test]

@@ -408,7 +408,9 @@ test("no string makes parse throw", async () => {
     const parsed = parse(address);
     assert.deepEqual(Object.keys(parsed), ["address", "scenario", "errors"]);
     assert.equal(parse(parsed.address).address, parsed.address);
-    assert.deepEqual(parse(parsed.address).errors, []);
+    // The canonical address keeps events whose node is missing.
+    const isAboutEvents = ({ code, field }) => (code === "node" && field === "do") || code === "more";
+    assert.deepEqual(parse(parsed.address).errors.filter((error) => !isAboutEvents(error)), []);
     for (const call of [survive, breakers, load, ranges, queries, briefSearch]) {
       const error = thrown(() => call(address));
       if (error !== undefined) checkError(error, `${call.name}(${address.slice(0, 99)})`);

@@ -1,11 +1,15 @@
 //! Parses and formats script lines, and explains why a line has no effect.
 
-use super::{Cluster, Problem, Replication, RequestOptions, ScriptLine, Verb, grammar};
+use super::{Cluster, Code, Pane, Problem, Replication, RequestOptions, Scenario, ScriptLine, Verb, grammar};
 use crate::{
     sim::Peer,
-    util::{NodeId, Unit},
+    util::{NodeId, Unit, distinct, joined},
 };
-use alloc::{format, string::String, vec::Vec};
+use alloc::{
+    format,
+    string::{String, ToString},
+    vec::Vec,
+};
 
 impl ScriptLine {
     /// Formats the line for an address: `150.kill.n3`.
@@ -51,6 +55,40 @@ impl ScriptLine {
                 _ => None,
             },
         }
+    }
+}
+
+impl Scenario {
+    /// A problem for each script line that names a node, rack, data centre or region outside the cluster.
+    pub(super) fn events_without_target(&self) -> Vec<Problem> {
+        let script = self.experiment.script();
+        let origin =
+            if script == self.example().experiment.script() { "comes from the example and " } else { "" };
+        // In "Hot spots" and "Ranges", `add` creates its node. A simulation of messages needs all nodes from the start.
+        let creates_nodes =
+            !self.experiment.traits().is_simulated() || self.shows(Pane::Load) || self.shows(Pane::Ranges);
+        let (mut created, mut problems) = (Vec::new(), Vec::new());
+        for line in script {
+            let mut units = line.verb.units();
+            match line.verb {
+                Verb::Add(id) if creates_nodes => created.push(Unit::Node(id)),
+                Verb::Add(id) | Verb::Remove(id) => units.push(Unit::Node(id)),
+                _ => {}
+            }
+            units.retain(|unit| !self.now.has_unit(*unit) && !created.contains(unit));
+            let absent: Vec<String> = distinct(units).iter().map(ToString::to_string).collect();
+            let (is, it) = match absent.len() {
+                0 => continue,
+                1 => ("is", "it"),
+                _ => ("are", "them"),
+            };
+            let message = format!(
+                "{origin}names {}, which {is} not in the cluster, so the event is ignored: add {it} to the cluster, or change the event",
+                joined(&absent)
+            );
+            problems.push(Problem::new(Code::Node, &line.line(), message).for_field("do"));
+        }
+        problems
     }
 }
 

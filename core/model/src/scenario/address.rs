@@ -50,6 +50,19 @@ pub fn parse(address: &str) -> Parsed {
     Vocabulary::FULL.parse(address)
 }
 
+/// Like [`parse`], but also reports events that name a node, rack, data centre or region that the cluster doesn't have. The
+/// scenario is the same, and keeps those events. The playground doesn't call this, because it keeps the events of a node that the
+/// reader has removed.
+pub fn parse_and_check_events(address: &str) -> Parsed {
+    let (params, origin) = params_of(address);
+    let mut reader = Reader::new(Vocabulary::FULL, origin);
+    let scenario = reader.scenario(params);
+    for problem in scenario.events_without_target() {
+        reader.report(problem);
+    }
+    Parsed { scenario, problems: reader.into_problems() }
+}
+
 impl Vocabulary {
     /// Like [`parse`], but settings and examples outside this vocabulary count as unknown.
     pub fn parse(&'static self, address: &str) -> Parsed {
@@ -108,11 +121,16 @@ impl Reader {
     }
 
     fn parse(mut self, params: &str) -> Parsed {
+        let scenario = self.scenario(params);
+        Parsed { scenario, problems: self.into_problems() }
+    }
+
+    fn scenario(&mut self, params: &str) -> Scenario {
         let unpacked = self.unpacked(params);
         let fields = self.fields(&unpacked);
         let mut scenario = self.preset(&fields).scenario_in(self.vocabulary);
         self.apply(&fields, &mut scenario);
-        Parsed { scenario, problems: self.into_problems() }
+        scenario
     }
 
     fn report(&mut self, problem: Problem) {

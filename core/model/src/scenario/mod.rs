@@ -56,7 +56,7 @@ mod vocabulary;
 
 pub use crate::protocol::MemberChange;
 pub use crate::workload::Attachment;
-pub use address::{Parsed, parse};
+pub use address::{Parsed, parse, parse_and_check_events};
 pub use clock_options::{ClockOptions, ClockStory, Safeguard};
 pub use cluster::{Cluster, Departure, Node, TokenRule, TokenSpec};
 pub use commit_options::{CommitOptions, CommitStory};
