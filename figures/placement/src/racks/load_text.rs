@@ -1,7 +1,7 @@
 //! Texts for the charts that show the load on each node and each rack.
 
 use super::terms::{self, Terms};
-use crate::text::{capital, counted, several, short};
+use crate::text::{capital, counted, several, share, short};
 use quorate_model::{
     results::Racks,
     topology::Site,
@@ -16,22 +16,43 @@ pub fn title(racks: &Racks) -> String {
 /// The title of the per-rack chart.
 pub const RACKS_TITLE: &str = "Copies per rack";
 
-/// The number next to a bar: "9, leads 2", "7, down"
+/// The number next to a bar, which is what the bar's length shows. It counts copies if all partitions are about the same size:
+/// "9, leads 2", "7, down". Otherwise it is a share of all data: "40%, leads 12%".
 pub fn value(racks: &Racks, place: u32) -> String {
-    let copies = counted(racks.loads().copies[place as usize].into());
-    match (racks.is_on(place), terms::leads(racks, place)) {
-        (false, _) => format!("{copies}, down"),
-        (true, 0) => copies,
-        (true, leads) => format!("{copies}, leads {}", counted(leads.into())),
+    let (at, leads) = (place as usize, terms::leads(racks, place));
+    let [held, leading] = if weigh_alike(racks) {
+        [racks.loads().copies[at], leads].map(|copies| counted(copies.into()))
+    } else {
+        [racks.loads().weight[at], led(racks, place)].map(|weight| share_of_data(racks, weight))
+    };
+    match (racks.is_on(place), leads) {
+        (false, _) => format!("{held}, down"),
+        (true, 0) => held,
+        (true, _) => format!("{held}, leads {leading}"),
     }
+}
+
+/// A total size of partitions, as a share of the data without its copies.
+fn share_of_data(racks: &Racks, weight: Count) -> String {
+    share(Share { num: weight, den: racks.layout().weights().iter().copied().sum() })
+}
+
+/// The total size of the partitions that a node leads or, in a system without leaders, of all its partitions.
+pub(super) fn led(racks: &Racks, place: u32) -> Count {
+    if Terms::of(racks.cluster()).roles.is_none() {
+        return if racks.is_on(place) { racks.loads().weight[place as usize] } else { Count::ZERO };
+    }
+    let weights = racks.layout().weights();
+    let led = racks.partitions_on(place).filter(|partition| racks.leader(*partition) == Some(place));
+    led.map(|partition| weights[partition]).sum()
 }
 
 /// The legend. A bar shows the number of copies, or the amount of data if partitions differ in size.
 pub fn note(racks: &Racks) -> String {
-    let size = if weigh_alike(racks) { "copies" } else { "data" };
+    let size = if weigh_alike(racks) { "copies on the node" } else { "share of all data" };
     match Terms::of(racks.cluster()).roles {
-        Some([leader, _]) => format!("Bar: {size} on the node. Filled part: as {leader}."),
-        None => format!("Bar: {size} on the node."),
+        Some([leader, _]) => format!("Bar: {size}. Filled part: as {leader}."),
+        None => format!("Bar: {size}."),
     }
 }
 
@@ -45,13 +66,17 @@ pub fn weigh_alike(racks: &Racks) -> bool {
 
 /// Describes the per-node chart for screen readers.
 pub fn description(racks: &Racks) -> String {
-    let loads = &racks.loads().copies;
-    let (least, most) = (loads.iter().min().copied(), loads.iter().max().copied());
-    between(
-        &format!("{} hold", capital(Terms::of(racks.cluster()).node[1])),
-        least.unwrap_or(0),
-        most.unwrap_or(0),
-    )
+    let (who, loads) = (format!("{} hold", capital(Terms::of(racks.cluster()).node[1])), racks.loads());
+    if weigh_alike(racks) {
+        let [least, most] = [loads.copies.iter().min(), loads.copies.iter().max()];
+        return between(&who, least.copied().unwrap_or(0), most.copied().unwrap_or(0));
+    }
+    let [least, most] = [loads.weight.iter().min(), loads.weight.iter().max()]
+        .map(|weight| share_of_data(racks, weight.copied().unwrap_or(Count::ZERO)));
+    if least == most {
+        return format!("{who} {most} of all data each.");
+    }
+    format!("{who} {least} to {most} of all data.")
 }
 
 /// Describes the per-rack chart for screen readers.

@@ -1,7 +1,6 @@
 //! A bar chart of the data on each node. A bar is solid for the partitions that the node leads, and outlined for the rest. In
 //! leaderless systems, the whole bar is solid.
 
-use super::terms::Terms;
 use crate::chart::{
     backend::{PictureBackend, Stroke, filled, outlined},
     rows::{self, Area, DrawResult, FOOT, ROW, Root, Row, bar, draw_text, middle, struck, text},
@@ -73,23 +72,13 @@ fn draw_node(
     if held != Count::ZERO {
         bar(area, (0.0, held.approx()), middle, 1.0, outlined(Paint::Edge, stroke))?;
     }
-    let led = led(racks, place);
+    let led = crate::racks::load_text::led(racks, place);
     if led != Count::ZERO {
         bar(area, (0.0, led.approx()), middle, 0.0, filled(Paint::Lead))?;
     }
     let paint = if is_on { Paint::Ink } else { Paint::Soft };
     let value = crate::racks::load_text::value(racks, place);
     draw_text(root, value, (width as i32 - 1, middle), text(15.0, paint, HPos::Right, is_on))
-}
-
-/// The total size of the partitions that a node leads or, in a system without leaders, of all its partitions.
-fn led(racks: &Racks, place: u32) -> Count {
-    if Terms::of(racks.cluster()).roles.is_none() {
-        return if racks.is_on(place) { racks.loads().weight[place as usize] } else { Count::ZERO };
-    }
-    let weights = racks.layout().weights();
-    let led = racks.partitions_on(place).filter(|partition| racks.leader(*partition) == Some(place));
-    led.map(|partition| weights[partition]).sum()
 }
 
 #[cfg(test)]
@@ -113,6 +102,18 @@ mod tests {
         }
         assert_eq!(svg.matches("line-through").count(), 1);
         assert!(!svg.contains("NaN") && !svg.contains("inf"));
+    }
+
+    #[test]
+    fn labels_are_shares_if_partitions_differ_in_size() {
+        let labels = |address: &str| -> Vec<String> {
+            let (run, _) = drawn(address, 400.0);
+            (0..2).map(|place| crate::racks::load_text::value(run.racks().expect("racks"), place)).collect()
+        };
+        let ring = "v=1&s=quarter&nodes=2&rf=1&show=racks";
+        assert_eq!(labels(&format!("{ring}&tokens=n1.90deg_n2.180deg")), ["75%", "25%"]);
+        assert_eq!(labels(&format!("{ring}&tokens=n1.90deg_n2.180deg&down=n2")), ["75%", "25%, down"]);
+        assert_eq!(labels(&format!("{ring}&tokens=n1.90deg_n2.270deg")), ["1", "1"]);
     }
 
     #[test]
