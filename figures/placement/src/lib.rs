@@ -4,6 +4,7 @@ pub mod merkle;
 pub mod quorums;
 pub mod racks;
 pub mod ring;
+mod simulated_key;
 pub mod stale_reads;
 
 use quorate_kit::{Shared, chart, marks, picture, text, time_scale, view};

@@ -5,6 +5,7 @@
 
 mod balanced;
 mod clusters;
+mod followed_key;
 mod hash_mod_n;
 mod movement;
 mod naive;

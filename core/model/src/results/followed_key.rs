@@ -1,10 +1,18 @@
 //! Follows one key around the ring: where it hashes to, which tokens it passes, and which nodes hold its replicas.
+//!
+//! The replicas follow from the same placement rule as in the rack view and in the simulator. Only one key is placed here, so
+//! that needs no [engine](super::Engines).
 
-use super::{Racks, ring_cache::ClusterRing};
+use super::{
+    Racks, Run,
+    placement::{copies_of, topology_of},
+    ring_cache::{ClusterRing, node_index},
+};
 use crate::{
     hash::HashValue,
-    partition::{Ring, WalkStep},
-    scenario::Scenario,
+    partition::{Assignment, Ring, WalkStep},
+    placement::{NetworkTopology, NetworkTopology2, RingWalk},
+    scenario::{Cluster, PlacementKind, Replication, Scenario, SchemeKind},
     util::{Digest, Encode, NodeId},
 };
 use alloc::vec::Vec;
@@ -14,86 +22,168 @@ use alloc::vec::Vec;
 pub struct FollowedKey {
     pub value: HashValue,
     /// The tokens passed clockwise from the key, up to the last replica's token. If there are more than 4,096, only tokens that
-    /// lead to a new node are kept. Empty without a ring.
+    /// lead to a replica are kept. Empty without a ring.
     pub walk: Vec<WalkStep>,
-    /// The nodes that hold the key, owner first. The list is shorter than the replication factor if too few nodes are running.
+    /// The nodes that hold the key, in the order of the placement. The list is shorter than the replication factor if the ring has
+    /// too few nodes.
     pub replicas: Vec<NodeId>,
     pub replicas_before: Vec<NodeId>,
+    /// The replicas if no node is skipped, as in the rack view. They differ from `replicas` only if the ring leaves out nodes that
+    /// are down.
+    pub home_replicas: Vec<NodeId>,
 }
 
-/// Walks longer than this keep only the tokens that lead to a new node: the full list would be too long to read.
+/// Where a simulation over time keeps the followed key, compared with its [home replicas](FollowedKey::home_replicas).
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum SimulatedReplicas {
+    /// On the same nodes, or nothing is simulated.
+    Same,
+    /// All keys are in one partition, which all nodes share.
+    AllNodes,
+    /// Nodes join or leave during the run.
+    Changing,
+    /// On these nodes. The simulator deals out fixed partitions evenly, whereas the rack view moves as few as possible from the
+    /// cluster before the change.
+    Dealt(Vec<NodeId>),
+}
+
+/// Walks longer than this keep only the tokens that lead to a replica: the full list would be too long to read.
 const MAX_STEPS: usize = 4_096;
 
 impl FollowedKey {
-    /// Follows the key. If the rack view is on, the replicas come from its placement instead of from the ring alone.
+    /// Follows the key. `whole_ring` is `ring` including the nodes that are down.
     pub(super) fn new(
         scenario: &Scenario,
-        [ring, ring_before]: [&ClusterRing; 2],
+        [ring, ring_before, whole_ring]: [&ClusterRing; 3],
         racks: Option<&Racks>,
     ) -> Self {
-        let (now, before) = (scenario.now(), scenario.before());
-        let key = scenario.pick().as_str().as_bytes();
+        let (now, key) = (scenario.now(), scenario.pick().as_str().as_bytes());
         let value = now.hash().hash(key);
-        let replicas_before = match &ring_before.modulo {
-            Some(modulo) => modulo.replicas(before.hash().hash(key), before.replicas() as usize).collect(),
-            None => copies(&walk(&ring_before.ring, before.hash().hash(key), before.replicas())),
-        };
-        if let Some((racks, partition)) = racks.and_then(|racks| Some((racks, racks.followed()?))) {
-            let places = racks.table().replicas(partition);
-            let replicas: Vec<NodeId> = places.iter().map(|place| racks.node(*place)).collect();
-            let walk = walk_to(&ring.ring, value, &replicas);
-            return FollowedKey { value, walk, replicas, replicas_before };
+        let home_replicas = in_racks(racks).unwrap_or_else(|| placed(now, whole_ring, key));
+        let is_whole = ring.ring.ring_nodes().len() == now.nodes().len();
+        let replicas = if is_whole { home_replicas.clone() } else { placed(now, ring, key) };
+        FollowedKey {
+            value,
+            walk: walk_to(&ring.ring, value, &replicas),
+            replicas,
+            replicas_before: placed(scenario.before(), ring_before, key),
+            home_replicas,
         }
-        if let Some(modulo) = &ring.modulo {
-            let replicas = modulo.replicas(value, now.replicas() as usize).collect();
-            return FollowedKey { value, walk: Vec::new(), replicas, replicas_before };
-        }
-        let walk = walk(&ring.ring, value, now.replicas());
-        FollowedKey { value, replicas: copies(&walk), replicas_before, walk }
     }
 
     /// The node that holds the first replica.
     pub fn owner(&self) -> Option<NodeId> {
         self.replicas.first().copied()
     }
+
+    /// The 1-based position of a node among the replicas. It can differ from the order in which the walk reaches them.
+    pub fn replica_number(&self, node: NodeId) -> Option<usize> {
+        self.replicas.iter().position(|replica| *replica == node).map(|at| at + 1)
+    }
+
+    /// The followed key as the digest of a run has it: racks only count if the rack view has placed the key. Digests of old
+    /// addresses must not change.
+    pub(super) fn for_digest(
+        &self,
+        scenario: &Scenario,
+        [ring, ring_before]: [&ClusterRing; 2],
+        racks: Option<&Racks>,
+    ) -> Self {
+        let key = scenario.pick().as_str().as_bytes();
+        FollowedKey {
+            replicas: in_racks(racks).unwrap_or_else(|| next_nodes(scenario.now(), ring, key)),
+            replicas_before: next_nodes(scenario.before(), ring_before, key),
+            ..self.clone()
+        }
+    }
 }
 
-fn copies(walk: &[WalkStep]) -> Vec<NodeId> {
-    walk.iter().filter(|step| step.is_new).map(|step| step.node).collect()
+impl SimulatedReplicas {
+    pub fn of(run: &Run) -> Self {
+        let (cluster, experiment) = (run.scenario().now(), run.scenario().experiment());
+        let home = &run.followed().home_replicas;
+        let is_one_partition = match experiment.replication() {
+            Replication::Single => return SimulatedReplicas::Same,
+            Replication::Leader => cluster.scheme() == SchemeKind::Ring,
+            Replication::Leaderless => false,
+            Replication::Multi | Replication::Raft => true,
+        };
+        if is_one_partition && home.len() < cluster.nodes().len() {
+            return SimulatedReplicas::AllNodes;
+        }
+        if !experiment.member_plan(cluster).changes.is_empty() {
+            return SimulatedReplicas::Changing;
+        }
+        let dealt = run.racks().filter(|_| !is_one_partition).and_then(dealt);
+        dealt.filter(|dealt| dealt != home).map_or(SimulatedReplicas::Same, SimulatedReplicas::Dealt)
+    }
+}
+
+/// The key's replicas if fixed partitions are dealt out evenly. `None` if the placement doesn't depend on the cluster's past.
+fn dealt(racks: &Racks) -> Option<Vec<NodeId>> {
+    let (cluster, partition) = (racks.cluster(), racks.followed()?);
+    let follows_list = cluster.placement() == PlacementKind::Walk && cluster.assigned().is_empty();
+    let partitions = racks.layout().assignment().filter(|_| follows_list)?.len();
+    let even = Assignment::even(cluster.nodes().iter().map(|node| node.id).collect(), partitions);
+    let places = even.replicas(partition as u32, cluster.replicas() as usize);
+    Some(places.map(|place| racks.node(place)).collect())
+}
+
+/// The key's replicas in the rack view. `None` if that view is off, or its placement has failed.
+fn in_racks(racks: Option<&Racks>) -> Option<Vec<NodeId>> {
+    let racks = racks?;
+    Some(racks.table().replicas(racks.followed()?).iter().map(|place| racks.node(*place)).collect())
+}
+
+/// The key's replicas among the nodes of a ring, by the cluster's placement.
+fn placed(cluster: &Cluster, built: &ClusterRing, key: &[u8]) -> Vec<NodeId> {
+    let ring = &built.ring;
+    if ring.is_empty() || cluster.placement() == PlacementKind::Walk {
+        return next_nodes(cluster, built, key);
+    }
+    let topology = topology_of(cluster, |id| node_index(ring, id).is_some());
+    let copies = copies_of(cluster, &topology);
+    let (at, mut places) = (ring.successor(cluster.hash().point(key)), Vec::new());
+    let mut follow = |walk: &mut dyn RingWalk| walk.replicas_from(at, &mut places);
+    let walked = match cluster.placement() {
+        PlacementKind::Nts => {
+            NetworkTopology { ring }.walk(&topology, &copies).map(|mut walk| follow(&mut walk))
+        }
+        PlacementKind::Nts2 => {
+            NetworkTopology2 { ring }.walk(&topology, &copies).map(|mut walk| follow(&mut walk))
+        }
+        _ => return next_nodes(cluster, built, key),
+    };
+    let nodes = places.iter().map(|place| ring.ring_nodes()[*place as usize].id);
+    walked.map_or_else(|_| Vec::new(), |()| nodes.collect())
+}
+
+/// The key's owner and the nodes after it, whatever their racks.
+fn next_nodes(cluster: &Cluster, built: &ClusterRing, key: &[u8]) -> Vec<NodeId> {
+    let (value, count) = (cluster.hash().hash(key), cluster.replicas() as usize);
+    if let Some(modulo) = &built.modulo {
+        return modulo.replicas(value, count).collect();
+    }
+    built.ring.walk(value.point()).filter(|step| step.is_new).map(|step| step.node).take(count).collect()
 }
 
 /// Walks the ring until it has visited all `replicas`. Nodes that the placement skips, for example because of their rack, aren't
 /// marked `is_new`.
 fn walk_to(ring: &Ring, value: HashValue, replicas: &[NodeId]) -> Vec<WalkStep> {
-    let mut steps = Vec::new();
-    let mut left = replicas.len();
-    for step in ring.walk(value.point()).take(if left == 0 { 0 } else { MAX_STEPS }) {
-        let is_new = step.is_new && replicas.contains(&step.node);
-        steps.push(WalkStep { is_new, ..step });
-        left -= usize::from(is_new);
-        if left == 0 {
-            break;
-        }
-    }
-    steps
-}
-
-fn walk(ring: &Ring, value: HashValue, replicas: u32) -> Vec<WalkStep> {
-    let mut copies = 0;
-    let mut steps = Vec::new();
-    let mut is_long = false;
+    let (mut steps, mut left, mut is_long) = (Vec::new(), replicas.len(), false);
     for step in ring.walk(value.point()) {
-        copies += u32::from(step.is_new);
-        if step.is_new || !is_long {
-            steps.push(step);
-        }
-        if copies == replicas {
+        if left == 0 {
             break;
         }
         if !is_long && steps.len() == MAX_STEPS {
             is_long = true;
             steps.retain(|step: &WalkStep| step.is_new);
         }
+        let is_new = step.is_new && replicas.contains(&step.node);
+        if is_new || !is_long {
+            steps.push(WalkStep { is_new, ..step });
+        }
+        left -= usize::from(is_new);
     }
     steps
 }

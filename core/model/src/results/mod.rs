@@ -24,7 +24,7 @@ pub use balanced_tokens::balanced_tokens;
 pub use customers::Customers;
 pub use engines::Engines;
 pub use failure_sets::{FailureSets, SetCount};
-pub use followed_key::FollowedKey;
+pub use followed_key::{FollowedKey, SimulatedReplicas};
 pub use home_regions::{HomeComparison, Locality, WriteCost};
 pub use merging::{Document, Merging};
 pub use placement::{PartitionLayout, place_numbered};

@@ -75,7 +75,7 @@ impl PartitionLayout {
         keys: &Keys,
         pace: &Pace,
     ) -> Self {
-        let topology = topology_of(cluster);
+        let topology = topology_of(cluster, |_| true);
         let copies = copies_of(cluster, &topology);
         let mut partitions = match cluster.scheme() {
             SchemeKind::Ring => Partitions::Ring(Arc::clone(ring)),
@@ -269,8 +269,9 @@ impl PartitionLayout {
     }
 }
 
-/// Builds a cluster's topology. Racks and data centres are named by their ids, as in an address.
-fn topology_of(cluster: &Cluster) -> Topology {
+/// Builds a cluster's topology, with all its racks and data centres but only the nodes that `has_node` accepts. Racks and data
+/// centres are named by their ids, as in an address.
+pub(super) fn topology_of(cluster: &Cluster, has_node: impl Fn(NodeId) -> bool) -> Topology {
     let mut topology = Topology::new();
     // Sort racks and data centres by number. Otherwise their order would depend on the order of the nodes and regions.
     for dc in cluster.dcs() {
@@ -280,7 +281,7 @@ fn topology_of(cluster: &Cluster) -> Topology {
         let dc = topology.dc(&site.dc.to_string());
         topology.rack(dc, Some(&site.rack.to_string()));
     }
-    for node in cluster.nodes() {
+    for node in cluster.nodes().iter().filter(|node| has_node(node.id)) {
         let dc = topology.dc(&node.site.dc.to_string());
         let rack = topology.rack(dc, Some(&node.site.rack.to_string()));
         topology.push(Member { id: node.id, rack, weight: cluster.weight(node.id), is_fenced: false });
@@ -288,7 +289,7 @@ fn topology_of(cluster: &Cluster) -> Topology {
     topology
 }
 
-fn copies_of(cluster: &Cluster, topology: &Topology) -> Copies {
+pub(super) fn copies_of(cluster: &Cluster, topology: &Topology) -> Copies {
     if !cluster.assigned().is_empty() {
         return Copies::AsPlaced;
     }

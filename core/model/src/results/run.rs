@@ -21,6 +21,8 @@ pub struct Run {
     scenario: Scenario,
     before: Arc<ClusterRing>,
     now: Arc<ClusterRing>,
+    /// Like `now`, but with the nodes that are down.
+    whole: Arc<ClusterRing>,
     movement: Arc<Movement<NodeId>>,
     modulo_moved: Share,
     followed: Arc<FollowedKey>,
@@ -57,7 +59,8 @@ impl Run {
     pub fn with(engines: Engines, scenario: Scenario) -> Self {
         let before = Arc::new(ClusterRing::new(&ring_cluster(&scenario, scenario.before()), &[]));
         let now = ClusterRing::reuse_or_build(&ring_cluster(&scenario, scenario.now()), &[&before]);
-        Run::from_rings(scenario, before, now, None).add(engines)
+        let whole = ClusterRing::reuse_or_build(&scenario.now().all_on(), &[&now, &before]);
+        Run::from_rings(scenario, [now, before, whole], None).add(engines)
     }
 
     /// The same run, plus the results of additional engines.
@@ -87,6 +90,7 @@ impl Run {
             &ring_cluster(&scenario, scenario.now()),
             &[&self.now, &self.before, &before],
         );
+        let whole = ClusterRing::reuse_or_build(&scenario.now().all_on(), &[&now, &self.whole, &before]);
         let rack_views = match engines.place.filter(|_| scenario.shows_racks()) {
             Some(place) => Some(place(&scenario, [&now, &before], self.rack_views.as_ref(), pace).await),
             None => None,
@@ -96,18 +100,29 @@ impl Run {
             None => None,
         };
         if Arc::ptr_eq(&before, &self.before) && Arc::ptr_eq(&now, &self.now) {
-            let followed =
-                Arc::new(FollowedKey::new(&scenario, [&now, &before], rack_views.as_ref().map(|s| &*s.now)));
+            let followed = Arc::new(FollowedKey::new(
+                &scenario,
+                [&now, &before, &whole],
+                rack_views.as_ref().map(|s| &*s.now),
+            ));
             let stored = stored(&scenario, [&now, &before], rack_views.as_ref());
-            return Run { scenario, followed, rack_views, stored, simulations, engines, ..self.clone() };
+            return Run {
+                scenario,
+                whole,
+                followed,
+                rack_views,
+                stored,
+                simulations,
+                engines,
+                ..self.clone()
+            };
         }
-        Run { simulations, engines, ..Run::from_rings(scenario, before, now, rack_views) }
+        Run { simulations, engines, ..Run::from_rings(scenario, [now, before, whole], rack_views) }
     }
 
     fn from_rings(
         scenario: Scenario,
-        before: Arc<ClusterRing>,
-        now: Arc<ClusterRing>,
+        [now, before, whole]: [Arc<ClusterRing>; 3],
         rack_views: Option<RackViews>,
     ) -> Self {
         let same_space = before.ring.bits() == now.ring.bits();
@@ -124,13 +139,17 @@ impl Run {
             Modulo::new(scenario.now().hash(), ring_cluster(&scenario, cluster).live().collect())
         };
         let modulo_moved = modulo(scenario.before()).moved(&modulo(scenario.now()), 1);
-        let followed =
-            Arc::new(FollowedKey::new(&scenario, [&now, &before], rack_views.as_ref().map(|s| &*s.now)));
+        let followed = Arc::new(FollowedKey::new(
+            &scenario,
+            [&now, &before, &whole],
+            rack_views.as_ref().map(|s| &*s.now),
+        ));
         let stored = stored(&scenario, [&now, &before], rack_views.as_ref());
         Run {
             scenario,
             before,
             now,
+            whole,
             movement: Arc::new(movement),
             modulo_moved,
             followed,
@@ -404,7 +423,7 @@ impl Encode for Run {
         self.ring().encode(digest);
         self.movement.encode(digest);
         self.modulo_moved.num.encode(digest);
-        self.followed().encode(digest);
+        self.followed.for_digest(&self.scenario, [&self.now, &self.before], self.racks()).encode(digest);
         if let Some(rack_views) = &self.rack_views {
             rack_views.before.encode(digest);
             rack_views.now.encode(digest);

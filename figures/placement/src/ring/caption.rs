@@ -124,7 +124,8 @@ pub fn ring_description(run: &Run) -> String {
 pub fn walk_title(run: &Run) -> String {
     let followed = run.followed();
     let copies: Vec<String> = followed.replicas.iter().map(|id| name(run, *id)).collect();
-    format!("{} is stored on {}", run.scenario().pick(), list(&copies))
+    let skipping = if skips_home_replica(run) { "Without the nodes that are down, " } else { "" };
+    format!("{skipping}{} is stored on {}", run.scenario().pick(), list(&copies))
 }
 
 /// The heading of the enlarged walk.
@@ -136,6 +137,9 @@ const WORDS: [&str; 9] = ["no", "one", "two", "three", "four", "five", "six", "s
 
 /// The rule that the walk follows, shown next to its title.
 pub fn walk_rule(run: &Run) -> String {
+    if skips_home_replica(run) {
+        return "clockwise from the key, without the nodes that are down".into();
+    }
     if is_placed_otherwise(run) {
         return "clockwise from the key, spread over the racks".into();
     }
@@ -151,7 +155,18 @@ pub fn walk_rule(run: &Run) -> String {
 
 /// True if the placement skips nodes, for example because their rack already has a copy.
 pub(super) fn is_placed_otherwise(run: &Run) -> bool {
-    run.racks().is_some() && run.scenario().now().placement() != PlacementKind::Walk
+    run.modulo().is_none() && run.scenario().now().placement() != PlacementKind::Walk
+}
+
+/// True if this view puts the key on other nodes than the rack view, because it leaves out nodes that are down.
+pub(super) fn skips_home_replica(run: &Run) -> bool {
+    run.followed().replicas != run.followed().home_replicas
+}
+
+/// The number of copies that each key should have, across all data centres.
+pub(super) fn wanted_copies(run: &Run) -> u32 {
+    let cluster = run.scenario().now();
+    if is_placed_otherwise(run) { cluster.total_copies() } else { cluster.replicas() }
 }
 
 /// The label below the walk that names the previous owner of a moved range.
@@ -161,10 +176,18 @@ pub fn taken_from(run: &Run, id: NodeId) -> String {
 
 /// Explains why the walk skips a token.
 pub fn skipped(run: &Run, id: NodeId) -> String {
-    if is_placed_otherwise(run) && !run.followed().replicas.contains(&id) {
-        return "its rack has a copy".into();
+    let (cluster, replicas) = (run.scenario().now(), &run.followed().replicas);
+    let Some(site) = cluster.site(id).filter(|_| !replicas.contains(&id)) else {
+        return format!("{} has a copy", crate::text::mark(&name(run, id)));
+    };
+    let sites = || replicas.iter().filter_map(|replica| cluster.site(*replica));
+    if sites().any(|other| other == site) {
+        "its rack has a copy".into()
+    } else if sites().any(|other| other.dc == site.dc) {
+        "its data centre has enough".into()
+    } else {
+        "its data centre gets none".into()
     }
-    format!("{} has a copy", crate::text::mark(&name(run, id)))
 }
 
 /// Labels a token by its number among its node's tokens: "token 19".

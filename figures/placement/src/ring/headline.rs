@@ -161,7 +161,7 @@ pub fn headline(run: &Run) -> String {
 
 /// Says how many copies each key has, and if there are too few nodes for all of them.
 pub(super) fn copies(run: &Run) -> String {
-    let (wanted, found) = (run.scenario().now().replicas(), run.followed().replicas.len() as u32);
+    let (wanted, found) = (super::caption::wanted_copies(run), run.followed().replicas.len() as u32);
     if found < wanted {
         return format!("Each key should have {wanted} copies, but there are only enough nodes for {found}.");
     }

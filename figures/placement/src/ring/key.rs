@@ -111,7 +111,6 @@ pub(super) fn walk_outside(run: &Run, geometry: &Geometry) -> Element {
     let mut stops = vec![start];
     let mut marks = Vec::new();
     let sides = sets::sides(run);
-    let mut copies = 0;
     for step in &followed.walk {
         let turn = reach(step.at);
         let (from, to) = (geometry.at(turn, geometry.band.1 + 2.0), geometry.at(turn, radius - 11.0));
@@ -119,13 +118,12 @@ pub(super) fn walk_outside(run: &Run, geometry: &Geometry) -> Element {
             // A single copy needs no number.
             stops.push(turn);
             marks.push(Element::line(from, geometry.at(turn, radius), Paint::Ink, 2.0));
-        } else if step.is_new {
-            copies += 1;
+        } else if let Some(number) = followed.replica_number(step.node).filter(|_| step.is_new) {
             stops.push(turn);
             marks.push(Element::line(from, to, Paint::Ink, 2.0));
             let (x, y) = geometry.at(turn, radius);
-            marks.push(copy_disc((x, y), copies));
-            marks.extend(sets::outlines_of(sides.get(copies - 1), (x - 12.0, y - 12.0), (24.0, 24.0)));
+            marks.push(copy_disc((x, y), number));
+            marks.extend(sets::outlines_of(sides.get(number - 1), (x - 12.0, y - 12.0), (24.0, 24.0)));
         } else {
             let (x, y) = geometry.at(turn, radius);
             marks.push(

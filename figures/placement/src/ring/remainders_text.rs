@@ -117,6 +117,6 @@ mod tests {
             "{text}"
         );
         let all_down = why_text(&run("&down=n1-n2-n3-n4"));
-        assert!(all_down.ends_with("All nodes are down, so no node stores it."), "{all_down}");
+        assert!(all_down.contains("All nodes are down, so no node stores it."), "{all_down}");
     }
 }

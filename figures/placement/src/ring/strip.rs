@@ -201,27 +201,25 @@ impl Strip<'_> {
             .child(diamond((key, KEY - 5.0), 8.0))
             .child(key_label((key + 14.0, KEY), self.run, "start"));
         let sides = sets::sides(self.run);
-        let mut copies = 0;
         // Label the copies first, then the skipped tokens, then the old owner of a moved range. A label that would overlap is
         // left out.
         let mut taken: Vec<(f64, f64)> = Vec::new();
         let mut passes = Vec::new();
         for step in &followed.walk {
             let x = self.scale.x(ring.token(step.at));
-            if step.is_new {
-                copies += 1;
-                if copies > MAX_PASSES {
+            if let Some(number) = followed.replica_number(step.node).filter(|_| step.is_new) {
+                if number > MAX_PASSES {
                     continue;
                 }
                 layer = layer
                     .child(Element::line((x, DISCS + 12.0), (x, BAND.1 + 1.0), Paint::Ink, 2.0))
-                    .child(copy_disc((x, DISCS), copies))
+                    .child(copy_disc((x, DISCS), number))
                     .children(sets::outlines_of(
-                        sides.get(copies - 1),
+                        sides.get(number - 1),
                         (x - 12.0, DISCS - 12.0),
                         (24.0, 24.0),
                     ))
-                    .children(self.copy_name(x, copies, step, &mut taken));
+                    .children(self.copy_name(x, number, step, &mut taken));
             } else if passes_drawn {
                 passes.push((x, step.node));
             }

@@ -1,13 +1,21 @@
 //! Explains why the followed key is on its nodes: its hash, the placement rule, its replicas, and where it was before the last
 //! change.
 
-use super::{Change, remainders_text};
-use crate::text::{degrees, joined, list, name, several, short_key};
+use super::{
+    Change,
+    caption::{is_placed_otherwise, skips_home_replica},
+    remainders_text,
+};
+use crate::{
+    simulated_key,
+    text::{degrees, joined, list, name, several, short_key},
+};
 use quorate_model::{
     partition::WalkStep,
+    real_systems::placement::by_placement,
     results::{FollowedKey, Run},
-    scenario::PlacementKind,
-    util::{IdSet, NodeId},
+    scenario::{PlacementKind, Replicas},
+    util::{IdSet, NodeId, Unit},
 };
 
 /// A part of a sentence in one text style.
@@ -51,21 +59,51 @@ pub fn why(run: &Run) -> Vec<Phrase> {
     };
     let key = code(short_key(run.scenario().pick().as_str()));
     let mut texts = vec![key, plain(" hashes to "), code(hex), plain(place)];
-    let Some(owner) = followed.owner().map(|id| name(run, id)) else {
-        texts.push(plain("All nodes are down, so no node stores it."));
-        return texts;
-    };
-    texts.push(plain(rule(run, followed, &owner)));
-    texts.push(strong(format!("{owner} stores the key")));
-    texts.push(plain(". "));
-    texts.push(plain(copies(run, followed)));
-    if run.racks().is_none() && run.scenario().now().placement() != PlacementKind::Walk {
-        texts.push(plain(
-            "On its own, this view ignores racks. The racks view shows where the copies really are. ",
-        ));
+    if let Some(owner) = followed.owner().map(|id| name(run, id)) {
+        texts.push(plain(rule(run, followed, &owner)));
+        texts.push(strong(format!("{owner} stores the key")));
+        texts.push(plain(". "));
+        texts.push(plain(copies(run, followed)));
+    } else if run.scenario().now().live().next().is_some() {
+        texts.push(plain("All nodes that could store it are down. "));
+    } else {
+        texts.push(plain("All nodes are down, so no node stores it. "));
     }
+    let differences = [ignored_setting(run).map(String::from), home(run), simulated_key::difference(run)];
+    texts.extend(differences.into_iter().flatten().map(|sentence| plain(sentence + " ")));
     texts.push(plain(before(run, followed)));
     texts
+}
+
+/// Explains a combination of settings that the rack view refuses, but that this view draws anyway.
+fn ignored_setting(run: &Run) -> Option<&'static str> {
+    let cluster = run.scenario().now();
+    match (cluster.placement(), cluster.copies()) {
+        (PlacementKind::Walk, Replicas::PerDc(_)) => {
+            Some("This placement ignores data centres, so this view adds up their numbers of copies.")
+        }
+        (PlacementKind::Walk, Replicas::Each(_)) => None,
+        _ => run.modulo().map(|_| "The chosen placement needs a hash ring, so this view ignores racks."),
+    }
+}
+
+/// Says where the rack view has the key, if this view has moved it away from nodes that are down.
+fn home(run: &Run) -> Option<String> {
+    let node = |id: &NodeId| {
+        format!("{}{}", name(run, *id), if run.scenario().now().is_down(*id) { " (down)" } else { "" })
+    };
+    let nodes: Vec<String> = run.followed().home_replicas.iter().map(node).collect();
+    skips_home_replica(run).then(|| {
+        format!(
+            "This view skips nodes that are down. In the racks view, the key stays on {}.",
+            all_names(&nodes)
+        )
+    })
+}
+
+/// Joins the names of replicas. Three data centres with three replicas each are still worth listing.
+fn all_names(names: &[String]) -> String {
+    if (1..=9).contains(&names.len()) { joined(names) } else { list(names) }
 }
 
 /// The start of the sentence that explains the key's owner: "The next token clockwise belongs to A, so ".
@@ -73,9 +111,18 @@ fn rule(run: &Run, followed: &FollowedKey, owner: &str) -> String {
     if let Some(nodes) = run.modulo() {
         return remainders_text::rule(run, nodes);
     }
-    let token = followed.walk.first().map(|first| run.ring().token(first.at));
+    let cluster = run.scenario().now();
+    let step = followed.walk.iter().find(|step| step.is_new);
+    let token = step.map(|step| run.ring().token(step.at));
     let wraps = if token.is_some_and(|token| token < followed.value.point()) { ", past 0°," } else { "" };
-    format!("The next token clockwise{wraps} belongs to {owner}, so ")
+    let next_node = run.ring().owner(followed.value).filter(|next| Some(*next) != followed.owner());
+    let skipping = next_node.and_then(|id| cluster.site(id)).map_or_else(String::new, |site| {
+        format!(
+            "The data centre {} gets no copies, so its tokens don’t count. ",
+            cluster.name_of(Unit::Dc(site.dc))
+        )
+    });
+    format!("{skipping}The next token clockwise{wraps} belongs to {owner}, so ")
 }
 
 /// The explanation as plain text.
@@ -84,11 +131,12 @@ pub fn why_text(run: &Run) -> String {
 }
 
 fn copies(run: &Run, followed: &FollowedKey) -> String {
-    if let Some(racks) = run.racks()
-        && run.scenario().now().placement() != PlacementKind::Walk
-    {
+    if is_placed_otherwise(run) {
         let names: Vec<String> = followed.replicas.iter().map(|id| name(run, *id)).collect();
-        return format!("{} puts its copies on {}. ", racks.layout().system().name, list(&names));
+        let system = by_placement(Some(run.scenario().now().placement())).name;
+        // Cassandra itself would not skip a node that is down.
+        let who = if skips_home_replica(run) { "The placement" } else { system };
+        return format!("{who} puts its copies on {}. ", all_names(&names));
     }
     let wanted = run.scenario().now().replicas() as usize;
     if wanted == 1 {

@@ -223,7 +223,8 @@ pub fn followed(run: &Run, racks: &Racks) -> Option<String> {
     };
     let nodes = several_nodes(racks, racks.table().replicas(at));
     let place = if run.scenario().other().is_some() { "In the first picture, " } else { "" };
-    Some(format!("{place}{key} is in {}{keys}, on {nodes}.", partition(racks, at)))
+    let simulated = crate::simulated_key::difference(run).map_or_else(String::new, |it| format!(" {it}"));
+    Some(format!("{place}{key} is in {}{keys}, on {nodes}.{simulated}", partition(racks, at)))
 }
 
 #[cfg(test)]

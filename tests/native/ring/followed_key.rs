@@ -1,0 +1,175 @@
+//! The ring, the racks and the simulator must have the followed key on the same nodes, or say where they differ.
+
+use proptest::{prelude::*, sample::select};
+use quorate_core::{
+    results::{Engines, Run, SimulatedReplicas, Simulation},
+    scenario::{Edit, Scenario, parse},
+    trace::{Actor, EventKind},
+    util::{NodeId, Unit, distinct},
+};
+use quorate_figures::{racks, ring};
+use quorate_tests::tries;
+
+/// Mostly those that work on a ring, because the others never show one.
+const PLACEMENTS: [&str; 20] = [
+    "walk",
+    "walk",
+    "walk",
+    "walk",
+    "nts",
+    "nts",
+    "nts",
+    "nts",
+    "nts2",
+    "nts2",
+    "nts2",
+    "nts2",
+    "kafka",
+    "kraft",
+    "redis",
+    "hdfs",
+    "awareness",
+    "copysets",
+    "random",
+    "spread",
+];
+
+/// Clusters of up to nine nodes in uneven racks and data centres. Some have just grown, and some have nodes that are down.
+fn clusters() -> impl Strategy<Value = String> {
+    let nodes = prop::collection::vec((1..=2_u32, 0..3_u32, prop::bool::weighted(0.15)), 2..=9);
+    let scheme = select(
+        &["ring", "ring", "ring", "ring", "ring&alloc=balanced", "mod", "slots", "range&splits=k3_k6"][..],
+    );
+    let rf = select(&["1", "2", "2", "3", "3", "4", "d1.2_d2.1", "d1.1_d2.3", "d2.2"][..]);
+    let assign = prop::option::weighted(0.05, Just("&assign=p1.n2.n1_p2.n1_p3.n2"));
+    let rest = (select(&PLACEMENTS[..]), 1..=6_u32, any::<bool>(), 0..1_000_u32);
+    (nodes, scheme, rf, assign, rest).prop_map(|(nodes, scheme, rf, assign, (place, vnodes, has_grown, key))| {
+        let numbered = || (1..).zip(&nodes);
+        let all: Vec<String> = numbered().map(|(id, (dc, rack, _))| format!("d{dc}.r{}.n{id}", dc * 3 + rack)).collect();
+        let down: Vec<String> = numbered().filter(|(_, node)| node.2).map(|(id, _)| format!("n{id}")).collect();
+        format!(
+            "v=1&s=ring&nodes={}&nodes0={}&down={}&scheme={scheme}&place={place}&rf={rf}&vnodes={vnodes}&pick=k{key}{}",
+            all.join("_"),
+            all[..all.len() - usize::from(has_grown)].join("_"),
+            if down.is_empty() { "none".into() } else { down.join("-") },
+            assign.unwrap_or_default(),
+        )
+    })
+}
+
+fn scenario(cluster: &str, more: &str) -> Scenario {
+    parse(&format!("{cluster}&{more}")).scenario
+}
+
+fn in_racks(run: &Run) -> Option<Vec<NodeId>> {
+    let racks = run.racks()?;
+    Some(racks.table().replicas(racks.followed()?).iter().map(|place| racks.node(*place)).collect())
+}
+
+/// The nodes that apply or store a write of the key, when all are running. `None` if the simulator refuses the cluster.
+fn written_to(scenario: &Scenario) -> Option<Vec<NodeId>> {
+    let simulation = Simulation::new(scenario, 0).ok()?;
+    let trace = simulation.trace();
+    let writes = trace
+        .events
+        .iter()
+        .filter(|it| matches!(it.what, EventKind::Stored { .. } | EventKind::Applied { .. }));
+    Some(distinct(
+        writes.filter_map(|it| if let Actor::Node(id) = trace.actor(it.actor) { Some(id) } else { None }),
+    ))
+}
+
+proptest! {
+    #![proptest_config(tries(1_000))]
+
+    #[test]
+    fn the_ring_alone_has_the_key_where_the_racks_have_it(cluster in clusters()) {
+        let alone = Run::with(Engines::NONE, scenario(&cluster, "show=ring"));
+        let with_racks = Run::new(scenario(&cluster, "show=racks"));
+        if !alone.scenario().shows_ring() {
+            prop_assert!(alone.scenario().shows_racks());
+            return Ok(());
+        }
+        let (followed, why, now) = (alone.followed(), ring::why_text(&alone), alone.scenario().now());
+        let Some(expected) = in_racks(&with_racks) else {
+            prop_assert!(why.contains("this view adds up") || why.contains("this view ignores racks"), "{why}");
+            return Ok(());
+        };
+        prop_assert_eq!(&followed.home_replicas, &expected);
+        let still_loading = Run::with(Engines::NONE, scenario(&cluster, "show=ring_racks"));
+        prop_assert_eq!(&still_loading.followed().replicas, &expected);
+        prop_assert!(followed.replicas.iter().all(|id| !now.is_down(*id)));
+        if followed.replicas == expected {
+            prop_assert!(!why.contains("racks view"), "{why}");
+        } else {
+            prop_assert!(now.live().count() < now.nodes().len());
+            let (_, stays) = why.split_once("In the racks view, the key stays on").unwrap_or_default();
+            prop_assert!(expected.iter().all(|id| stays.contains(&now.name(*id))), "{why}");
+        }
+        if alone.modulo().is_none() {
+            let marked = followed.walk.iter().filter(|step| step.is_new).map(|step| step.node);
+            prop_assert_eq!(distinct(marked), distinct(followed.replicas.iter().copied()));
+        }
+    }
+
+    #[test]
+    fn an_edit_follows_the_key_as_a_new_run_does(cluster in clusters(), node in 1..=2_u32, is_on: bool) {
+        let run = Run::with(Engines::NONE, scenario(&cluster, "show=ring"));
+        for edit in [Edit::Power(Unit::Node(NodeId(node)), is_on), Edit::AddNode, Edit::set("rf", 2)] {
+            let Ok(edited) = run.scenario().edited(&edit) else { continue };
+            let [next, new] = [run.next(edited.clone()), Run::with(Engines::NONE, edited)];
+            prop_assert_eq!(format!("{:?}", next.followed()), format!("{:?}", new.followed()));
+        }
+    }
+
+    #[test]
+    fn the_simulator_writes_the_key_where_the_racks_have_it(cluster in clusters(), has_leader: bool) {
+        let key = parse(&cluster).scenario.pick().escaped();
+        let protocol = if has_leader { "repl=leader" } else { "repl=leaderless&w=1&r=1" };
+        // The first of two equal fields counts.
+        let all_on = format!("down=none&{cluster}");
+        let run = Run::new(scenario(&all_on, &format!("{protocol}&show=racks_time&until=200ms&do=1.put.{key}.1")));
+        let Some((home, written)) = in_racks(&run).zip(written_to(run.scenario())) else { return Ok(()) };
+        let text = run.racks().and_then(|racks| racks::text::followed(&run, racks)).unwrap_or_default();
+        let simulated = SimulatedReplicas::of(&run);
+        prop_assert_eq!(text.contains("simulation over time"), simulated != SimulatedReplicas::Same);
+        let expected = match simulated {
+            SimulatedReplicas::Same | SimulatedReplicas::Changing => home,
+            SimulatedReplicas::AllNodes => run.scenario().now().live().collect(),
+            SimulatedReplicas::Dealt(nodes) => nodes,
+        };
+        prop_assert_eq!(written, distinct(expected));
+    }
+}
+
+fn why(fields: &str) -> String {
+    ring::why_text(&Run::with(Engines::NONE, scenario("v=1&s=quarter&show=ring", fields)))
+}
+
+#[test]
+fn the_ring_alone_spreads_copies_over_racks() {
+    let text = why("racks=2&rf=2&place=nts");
+    assert!(text.contains("Cassandra, NetworkTopologyStrategy puts its copies on D and C."), "{text}");
+}
+
+#[test]
+fn a_ring_that_skips_a_node_says_where_the_racks_view_has_the_key() {
+    let text = why("racks=2&rf=2&place=nts&down=n3");
+    let expected = "The placement puts its copies on D and A. This view skips nodes that are down. In the racks view, the key \
+                    stays on D and C (down).";
+    assert!(text.contains(expected), "{text}");
+}
+
+#[test]
+fn a_data_centre_without_copies_does_not_own_the_key() {
+    let text = why("dcs=2&racks=1&place=nts&rf=d1.1");
+    assert!(text.contains("The data centre d2 gets no copies, so its tokens don’t count."), "{text}");
+    assert!(text.contains("C stores the key"), "{text}");
+}
+
+#[test]
+fn the_ring_says_when_the_simulation_uses_other_nodes() {
+    assert!(why("rf=2&repl=leader").contains("all keys are in one partition"));
+    assert!(why("rf=2&repl=leaderless&do=5.rm.n1").contains("nodes join or leave"));
+    assert!(!why("rf=2&repl=leaderless").contains("simulation"));
+}
