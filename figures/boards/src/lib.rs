@@ -11,5 +11,5 @@ pub mod moving;
 pub mod queries;
 pub mod ranges;
 
-use quorate_kit::{Shared, board, chart, marks, picture, player, text, time_scale, view};
+use quorate_kit::{Shared, board, chart, grip, marks, picture, player, target, text, time_scale, view};
 use quorate_timeline::timeline;

@@ -39,6 +39,8 @@ pub enum Move {
     Edit(Vec<Edit>, Option<Part>),
     /// Shows another instant, in nanoseconds.
     Seek(u64),
+    /// Has the view show more of a part.
+    Open(Part),
 }
 
 impl Move {

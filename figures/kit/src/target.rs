@@ -22,7 +22,7 @@ pub struct Target {
     pub removal: Option<Choice>,
     /// True if a press applies the first choice, without a menu.
     pub is_direct: bool,
-    /// `Some` if this target is one of several options.
+    /// `Some` if this target is one of several options. A press then applies its choice, too.
     pub is_chosen: Option<bool>,
     pub grip: Option<Rc<dyn Grip>>,
     /// The name of the entries in a board's `repeats` to outline while the reader points at this target.

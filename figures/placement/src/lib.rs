@@ -6,5 +6,6 @@ pub mod racks;
 pub mod ring;
 mod simulated_key;
 pub mod stale_reads;
+pub mod unit_menu;
 
-use quorate_kit::{Shared, chart, marks, picture, text, time_scale, view};
+use quorate_kit::{Shared, chart, grip, marks, picture, target, text, time_scale, view};

@@ -1,5 +1,6 @@
 //! The list of all views, and functions to look them up. No other module knows about every view.
 
+mod kinds;
 #[cfg(test)]
 mod legible;
 mod render;
@@ -7,6 +8,7 @@ mod render;
 mod tests;
 mod views;
 
+pub use kinds::Kind;
 pub use render::{Drawing, Picture, render};
 pub use views::{Download, ENTRIES, VIEWS};
 

@@ -7,7 +7,7 @@ use crate::{
     racks, ranges,
     ring::{self, moved},
     stale_reads,
-    timeline::{Lane, Options, View, sequence},
+    timeline::{self, Heading, Height, Options, View, sequence},
     versions,
     view::Results,
 };
@@ -180,32 +180,20 @@ const DEFAULT_HEIGHT: f64 = 481.6;
 const MAX_HEIGHT: f64 = 4_000.0;
 
 fn sequence_of_run(run: &Run, drawing: Drawing) -> Option<Element> {
-    let simulations = run.simulations()?.all().ok()?;
-    let spans: Vec<Spans> = simulations.iter().map(|simulation| Spans::new(simulation.trace())).collect();
-    let lanes: Vec<Lane<'_>> = simulations
-        .iter()
-        .zip(&spans)
-        .zip(crate::timeline::text::titles(run.scenario()))
-        .map(|((simulation, spans), (title, subtitle))| Lane {
-            title,
-            subtitle,
-            trace: simulation.trace(),
-            spans,
-        })
-        .collect();
-    let experiment = run.scenario().experiment();
+    let results = Results::for_views(Shared::new(run.clone()), [&timeline::VIEW]);
+    let results = Results { at_ns: drawing.at_ns.unwrap_or(results.at_ns), ..results };
+    let lanes = Some((timeline::SEQUENCE.lanes)(&results)).filter(|lanes| !lanes.is_empty())?;
     let asked = drawing.size.height;
-    let height = if asked < MAX_HEIGHT { asked } else { DEFAULT_HEIGHT };
-    let view = View { from_ns: 0, to_ns: experiment.until_ns(), height };
+    let height = Height::Axis(if asked < MAX_HEIGHT { asked } else { DEFAULT_HEIGHT });
+    let view = View { from_ns: 0, to_ns: run.scenario().experiment().until_ns(), height };
     let options = Options {
-        now_ns: Some(drawing.at_ns.unwrap_or_else(|| experiment.moment_ns())),
         is_flat: drawing.is_flat,
         has_upkeep: drawing.has_upkeep,
-        hides_epochs: false,
         has_legend: drawing.has_legend,
-        chosen: None,
+        heading: Heading::Full,
+        ..timeline::SEQUENCE.still(&results, lanes.len())
     };
-    Some(sequence(&lanes, view, options, drawing.size.width))
+    Some(sequence(&lanes, view, &options, drawing.size.width))
 }
 
 /// The ring positions of a run's generated keys. Empty if there are too many keys.

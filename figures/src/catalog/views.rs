@@ -11,16 +11,16 @@ use quorate_model::scenario::Pane;
 /// A row has the view's [`Pane`] and module, and then:
 ///
 /// - `download`: the [`Download`] that brings it.
-/// - `figure`: `board` if the module has a `BOARD`, or `own` if `web` has a component for it.
+/// - `figure`: `board` if the module has a `BOARD`, `sequence` if it has a `SEQUENCE`, or `own` if `web` has a component for it.
 /// - `in_lessons`: `compact` for the compact form of its board, or `whole` for its picture. `lesson/toolkit.rs` has further forms.
 #[macro_export]
 macro_rules! for_each_view {
     ($then:ident) => {
         $then! {
-            Time: timeline { download: Timeline, figure: own, in_lessons: sequences }
-            Leaders: leaders { download: Leaders, figure: board, in_lessons: compact }
+            Time: timeline { download: Timeline, figure: sequence, in_lessons: sequences }
+            Leaders: leaders { download: Leaders, figure: sequence, in_lessons: alone }
             Merging: merging { download: Leaders, figure: board, in_lessons: whole }
-            Raft: elections { download: Consensus, figure: board, in_lessons: compact }
+            Raft: elections { download: Consensus, figure: sequence, in_lessons: whole }
             Groups: groups { download: Consensus, figure: board, in_lessons: whole }
             Commit: commit { download: Changes, figure: board, in_lessons: compact }
             Load: hot_spots { download: Load, figure: board, in_lessons: compact }

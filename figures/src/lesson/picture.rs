@@ -157,11 +157,13 @@ fn window<'a>(
     playback: &'a Playback,
     has_upkeep: bool,
 ) -> (Vec<timeline::Lane<'a>>, timeline::View, Options) {
-    let window = timeline::View { from_ns: 0, to_ns: playback.until_ns(), height: TIME };
+    let window = timeline::View { from_ns: 0, to_ns: playback.until_ns(), height: timeline::Height::Axis(TIME) };
     // It takes a network split to get two leaders at once. Without a split, epochs would only puzzle beginners.
     let hides_epochs = playback.trace(0).is_none_or(|trace| trace.splits.is_empty());
+    let about_ns = timeline::text::headline(playback, playback.until_ns()).about_ns;
+    let heading = if playback.mode_count() > 1 { timeline::Heading::Full } else { timeline::Heading::None };
     let options =
-        Options { now_ns: Some(scene.results.at_ns), has_upkeep, hides_epochs, ..Options::default() };
+        Options { now_ns: Some(scene.results.at_ns), about_ns, heading, has_upkeep, hides_epochs, ..Options::default() };
     (playback.lanes(), window, options)
 }
 
@@ -169,12 +171,8 @@ fn window<'a>(
 pub(super) fn sequences(scene: &Scene, width: f64, has_upkeep: bool) -> Vec<Element> {
     let Some(playback) = scene.results.get::<Playback>() else { return Vec::new() };
     let (lanes, window, options) = window(scene, playback, has_upkeep);
-    let draw = |shown: &[timeline::Lane<'_>]| {
-        let picture = timeline::sequence(shown, window, options, width);
-        let head = DiagramLayout::new(shown, window, options, width).head_height();
-        if lanes.len() > 1 { picture } else { picture.without_top(head) }
-    };
-    lanes.chunks(if width < WIDE { 1 } else { lanes.len().max(1) }).map(draw).collect()
+    let columns = if DiagramLayout::has_room_for(&lanes, width) { lanes.len().max(1) } else { 1 };
+    lanes.chunks(columns).map(|shown| timeline::sequence(shown, window, &options, width)).collect()
 }
 
 fn rings(scene: &Scene, wish: &Wish<'_>) -> Vec<Element> {

@@ -42,6 +42,10 @@ macro_rules! in_lessons {
             ..in_lessons!(whole $view)
         }
     };
+    // Without the second picture.
+    (alone $view:ident) => {
+        View { picture: |results, width| crate::$view::picture(results, width, false), ..in_lessons!(whole $view) }
+    };
     (racks $view:ident) => {
         View {
             headline: |results| Headline::new(racks::text::statement(&results.run), String::new()),

@@ -3,5 +3,5 @@
 pub mod timeline;
 pub mod versions;
 
-use quorate_kit::{Shared, chart, marks, picture, player, text, time_scale, view};
+use quorate_kit::{Shared, board, chart, grip, marks, picture, player, target, text, time_scale, view};
 use quorate_placement_views::quorums;

@@ -2,9 +2,16 @@ use super::{
     ViewProps,
     details::Details,
     ring::{Companions, companions},
+    script::Script,
     section::{Parts, classes},
-    story::{Story, why},
+    story::{Next, Words},
+    surface::Surface,
     tables::DataTables,
+};
+use crate::{
+    components::{Prose, form_elements::button},
+    controls::Actions,
+    page::Tab,
 };
 use quorate_figures::view::{Results, View};
 use yew::prelude::*;
@@ -12,7 +19,7 @@ use yew::prelude::*;
 /// The text and tables shown around figures in the playground. Widgets omit them and don't load this code.
 pub(crate) struct Extras {
     pub(super) section: fn(&'static View, &ViewProps, &Results, Parts) -> Html,
-    pub(super) ring: fn(Companions) -> [Html; 2],
+    pub(super) ring: fn(Companions) -> Html,
 }
 
 /// Always equal, because there is only one instance.
@@ -24,26 +31,50 @@ impl PartialEq for Extras {
 
 pub(crate) static EXTRAS: Extras = Extras { section, ring: companions };
 
-fn section(
-    view: &'static View,
-    ViewProps { state, dispatch, level, .. }: &ViewProps,
-    results: &Results,
-    Parts { figure, companions, folds, menu, .. }: Parts,
-) -> Html {
-    let results = results.clone();
-    // The details describe the whole run, so fix the instant at 0 to stop them from re-rendering during playback.
-    let of_run = Results { at_ns: 0, ..results.clone() };
+/// The first view fills the frame. A second one shares the picture's place, and has only a heading.
+fn section(view: &'static View, props: &ViewProps, results: &Results, parts: Parts) -> Html {
+    let ViewProps { state, dispatch, level, frame, .. } = props;
+    let Parts { figure, handlers, dock, drawer, announced_ns, is_question } = parts;
+    let is_first = *level == 1;
+    let title = frame.as_ref().filter(|_| is_first).map(|frame| frame.title.clone());
+    let content = match frame.as_ref().and_then(|frame| frame.tab) {
+        Some(Tab::Why) => why(view, props, results, drawer),
+        Some(Tab::Events) if is_first => html! { <Script state={state.clone()} dispatch={dispatch.clone()} /> },
+        Some(Tab::Key) if is_first => html! { <>{ drawer }<p>{ button("help", "", "All views and shortcuts".into(), false, Callback::from(|_| crate::browser::open_dialog("help"))) }</p></> },
+        Some(Tab::Settings) if is_first => drawer,
+        _ => Html::default(),
+    };
+    let slot = frame.as_ref().filter(|frame| frame.tab.is_some()).and_then(|frame| frame.slots[usize::from(!is_first)].cast());
     html! {
-        <section class={classes(view)} aria-label={view.title}>
-            <div class="stage">
-                <Story {view} state={state.clone()} results={results.clone()} dispatch={dispatch.clone()} level={*level} />
-                <div class="figures">{ figure }</div>
-                { why(view, &results) }
-            </div>
-            <div class="companions">{ companions }</div>
-            <Details {view} results={of_run} text={state.scenario().text()}>{ folds }<DataTables {view} {results} /></Details>
-            // Use an empty node as a placeholder: if the number of children changed, Yew would recreate them all.
-            { menu.unwrap_or_default() }
-        </section>
+        <>
+            <Surface class={classes!(classes(view), (!is_first).then_some("beside"))} {handlers} state={state.clone()} dispatch={dispatch.clone()}>
+                <div class="story"><Words {view} state={state.clone()} results={results.clone()} level={*level} {announced_ns} {is_question} {title} /></div>
+                { figure }
+                if is_first {
+                    <div class="dock">{ dock }<Actions {view} results={results.clone()} dispatch={dispatch.clone()} /></div>
+                    <Next {view} state={state.clone()} results={results.clone()} dispatch={dispatch.clone()} {is_question} />
+                }
+            </Surface>
+            { slot.map(|slot| create_portal(content, slot)).unwrap_or_default() }
+        </>
+    }
+}
+
+/// The tab "Why": the explanation, what the view adds, charts, and tables.
+fn why(view: &'static View, ViewProps { state, level, .. }: &ViewProps, results: &Results, own: Html) -> Html {
+    let (example, second) = (state.scenario().preset(), (view.headline)(results).second.to_string());
+    let because: Vec<String> = (view.why)(results);
+    let about = (*level == 1 && !state.is_changed() && !example.is_blank()).then(|| {
+        let lesson = html! { <a href={format!("../learn/{}/", example.lesson)}>{ "Read the lesson" }</a> };
+        html! { <section class="about"><h2>{ example.title }</h2><Prose paragraphs={vec![example.about.to_owned()]} /><p>{ lesson }</p></section> }
+    });
+    html! {
+        <>
+            if *level > 1 { <h2>{ view.title }</h2> }
+            <section class="because"><p class="again">{ second }</p><Prose paragraphs={because} /></section>
+            { own }
+            { for about }
+            <Details {view} results={results.clone()}><DataTables {view} results={results.clone()} /></Details>
+        </>
     }
 }

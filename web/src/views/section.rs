@@ -1,19 +1,31 @@
-use super::{Controls, ViewProps, story::headline};
-use quorate_figures::view::{Results, View};
+//! Puts a view's figure into the frame of the playground, or into a widget.
+
+use super::{
+    Controls, ViewProps,
+    story::Words,
+    surface::{Handlers, Surface},
+};
+use crate::components::use_room;
+use quorate_figures::{
+    picture::Room,
+    view::{Results, View},
+};
 use yew::prelude::*;
 
 /// A view's figure and its other interactive parts.
 #[derive(Default)]
 pub(super) struct Parts {
+    /// An element with the class `stage`.
     pub(super) figure: Html,
-    /// Content shown below the figure and the headline.
-    pub(super) companions: Html,
-    /// In a widget, the single control or the player.
-    pub(super) control: Option<Html>,
-    /// Collapsible sections, made with [`super::details::fold`].
-    pub(super) folds: Html,
-    /// The open menu, if any. It is rendered last to keep the headings in order, since its heading has the deepest level.
-    pub(super) menu: Option<Html>,
+    pub(super) handlers: Handlers,
+    /// What is below the figure: the player, and in a widget the single control.
+    pub(super) dock: Html,
+    /// What the view adds to the open tab of the drawer.
+    pub(super) drawer: Html,
+    /// The instant that screen readers hear about, if it isn't that of the results.
+    pub(super) announced_ns: Option<u64>,
+    /// True while an example plays for the first time, and hasn't reached its answer.
+    pub(super) is_question: bool,
 }
 
 /// Renders a view's figure with its text and controls. Widgets omit most of these to save space.
@@ -21,21 +33,45 @@ pub(super) fn section(view: &'static View, props: &ViewProps, results: &Results,
     if let Some(extras) = props.extras {
         return (extras.section)(view, props, results, parts);
     }
-    let Parts { figure, control, menu, .. } = parts;
+    let Parts { figure, handlers, dock, announced_ns, .. } = parts;
     let controls = props.widget.as_ref().map_or(Controls::None, |widget| widget.controls);
-    let control = control.filter(|_| controls != Controls::None);
+    let words = html! { <Words {view} state={props.state.clone()} results={results.clone()} level={props.level} {announced_ns} /> };
     html! {
-        <div class={classes(view)}>
+        <Surface class={classes(view)} {handlers} state={props.state.clone()} dispatch={props.dispatch.clone()}>
             <div class="body">
-                <div class="figures">{ figure }</div>
-                if controls != Controls::Play { <div class="words">{ headline(view, &props.state, results, props.level) }</div> }
+                { figure }
+                if controls != Controls::Play { <div class="words">{ words }</div> }
             </div>
-            if controls != Controls::Play || control.is_some() { <div class="foot">{ control.unwrap_or_default() }</div> }
-            { menu.unwrap_or_default() }
-        </div>
+            <div class="foot">if controls != Controls::None { { dock } }</div>
+        </Surface>
     }
 }
 
 pub(super) fn classes(view: &View) -> Classes {
     classes!("view", format!("{}-view", view.id()))
+}
+
+/// The room for a view's picture, and the element that has it. For a projector the room is smaller, so that the picture is enlarged.
+#[hook]
+pub(super) fn use_stage(props: &ViewProps) -> (NodeRef, Room) {
+    let stage = use_node_ref();
+    let room = use_room(&stage, props.first_room());
+    (stage, if props.is_large() && room.width > 600.0 { room.enlarged(1.25) } else { room })
+}
+
+/// Buttons that choose one of several pictures, if there is room for only one.
+pub(super) fn tabs(labels: impl IntoIterator<Item = Html>, chosen: usize, on_choose: &Callback<usize>) -> Html {
+    let tab = |(at, label): (usize, Html)| {
+        html! { <button type="button" name="page" aria-pressed={(at == chosen).to_string()} onclick={on_choose.reform(move |_| at)}>{ label }</button> }
+    };
+    let tabs: Vec<Html> = labels.into_iter().enumerate().map(tab).collect();
+    html! { if tabs.len() > 1 { <div class="pages" role="group" aria-label="Parts of the picture">{ for tabs }</div> } }
+}
+
+/// State that starts with its default, and the callback that sets it.
+#[hook]
+pub(super) fn use_choice<T: Default + PartialEq + Clone + 'static>() -> (T, Callback<T>) {
+    let state = use_state_eq(T::default);
+    let set = state.setter();
+    ((*state).clone(), use_callback((), move |value, ()| set.set(value)))
 }

@@ -1,61 +1,97 @@
+//! The words next to a picture: the headline, and what to try next.
+
 use super::{ViewProps, details::KeyFigure};
 use crate::{
+    browser,
     components::{
-        Dispatch, Prose,
-        form_elements::{button, choices, on_click, refusal},
+        Dispatch,
+        form_elements::{choices, refusal},
     },
-    state::{Action, State},
+    state::State,
 };
 use quorate_figures::{
     Shared,
     view::{Entry, Headline, Obstacle, Results, View},
 };
+use std::cell::RefCell;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
-pub(super) struct StoryProps {
+pub(super) struct WordsProps {
     pub(super) view: &'static View,
     pub(super) state: Shared<State>,
     pub(super) results: Results,
-    pub(super) dispatch: Dispatch,
     pub(super) level: u8,
-}
-
-/// A view's headline, its explanation, and suggestions for what to try next.
-#[component]
-pub(super) fn Story(StoryProps { view, state, results, dispatch, level }: &StoryProps) -> Html {
-    // An undo button for narrow screens. Wide screens have one in the header.
-    let undo = state
-        .can_undo()
-        .then(|| button("next", "narrow", "Undo".into(), false, on_click(dispatch, Action::Undo)));
-    html! {
-        <div class="story">
-            { headline(view, state, results, *level) }
-            <KeyFigure {view} results={results.clone()} text={state.scenario().text()} />
-            <section class="try"><h2>{ "Try next" }</h2><div class="row">{ choices("next", (view.suggestions)(results), dispatch) }{ for undo }</div></section>
-        </div>
-    }
+    pub(super) announced_ns: Option<u64>,
+    /// Shows the example's title, and keeps the answer back.
+    #[prop_or_default]
+    pub(super) is_question: bool,
+    /// Where the page keeps its title, if this headline gives it.
+    #[prop_or_default]
+    pub(super) title: Option<Shared<RefCell<String>>>,
 }
 
 /// A view's headline. If the last edit was rejected, the reason is shown too.
-pub(super) fn headline(view: &View, state: &State, results: &Results, level: u8) -> Html {
-    let Headline { title, second, .. } = (view.headline)(results);
+#[component]
+pub(super) fn Words(WordsProps { view, state, results, level, announced_ns, is_question, title }: &WordsProps) -> Html {
+    let headline = use_memo(results.clone(), view.headline);
+    let Headline { title: answer, second, .. } = &*headline;
+    let example = state.scenario().preset();
+    let name = if state.is_changed() || example.is_blank() { answer.to_string() } else { example.title.into() };
+    use_effect_with((title.clone(), name), |(title, name)| {
+        if let Some(title) = title {
+            name.trim_end_matches('.').clone_into(&mut title.borrow_mut());
+            browser::document().set_title(&format!("{} – Quorate", title.borrow()));
+        }
+    });
+    let (first, second) = if *is_question { (example.title.into(), String::new()) } else { (answer.to_string(), second.to_string()) };
+    // A drag would have screen readers start over with every step.
+    let announced = Results { at_ns: announced_ns.unwrap_or(results.at_ns), ..results.clone() };
+    let status = if state.is_dragging() { String::new() } else { (view.announcement)(&announced) };
     html! {
         <>
-            <div class="headline">
-                { heading(level, &title.to_string()) }
-                <p class="second">{ second.to_string() }</p>
-                <p class="visually-hidden" role="status">{ (view.announcement)(results) }</p>
+            <div class={classes!("headline", length_class(&first))}>
+                { heading(*level, &first) }
+                <p class="second">{ second }</p>
+                <p class="visually-hidden" role="status">{ status }</p>
             </div>
             { refusal(state.refusal().map(|text| format!("That doesn’t work: {text}."))) }
         </>
     }
 }
 
-/// Explains the result in a few sentences.
-pub(super) fn why(view: &View, results: &Results) -> Html {
-    let why = (view.why)(results);
-    html! { if !why.is_empty() { <section class="because"><h2>{ "Why?" }</h2><Prose paragraphs={why} /></section> } }
+/// A long headline gets smaller type, so that it fits its place.
+fn length_class(title: &str) -> Option<&'static str> {
+    match title.chars().count() {
+        ..=56 => None,
+        57..=84 => Some("long"),
+        _ => Some("longer"),
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub(super) struct NextProps {
+    pub(super) view: &'static View,
+    pub(super) state: Shared<State>,
+    pub(super) results: Results,
+    pub(super) dispatch: Dispatch,
+    pub(super) is_question: bool,
+}
+
+/// Suggestions, and the chart that goes with the headline. Suggestions may take several runs, so they wait for the end of a drag.
+#[component]
+pub(super) fn Next(NextProps { view, state, results, dispatch, is_question }: &NextProps) -> Html {
+    let settled = use_mut_ref(|| results.clone());
+    if !state.is_dragging() {
+        settled.replace(results.clone());
+    }
+    let suggestions = use_memo(settled.borrow().clone(), view.suggestions);
+    html! {
+        <div class={classes!("next", state.is_dragging().then_some("stale"), is_question.then_some("secret"))}>
+            if !suggestions.is_empty() { <section class="try"><h2>{ "Try next" }</h2><div class="row">{ choices("next", (*suggestions).clone(), dispatch) }</div></section> }
+            <KeyFigure {view} results={results.clone()} />
+        </div>
+    }
 }
 
 fn heading(level: u8, text: &str) -> Html {
@@ -69,7 +105,7 @@ fn heading(level: u8, text: &str) -> Html {
 /// Explains why a view has nothing to show, and offers a fix.
 pub(super) fn obstacle(view: &Entry, Obstacle { reason, fix }: &Obstacle, props: &ViewProps) -> Html {
     html! {
-        <section key={view.id()} class={classes!("view", format!("{}-view", view.id()))} aria-label={view.title}>
+        <section key={view.id()} class={classes!("view", "obstacle", format!("{}-view", view.id()), (props.frame.is_some() && props.level > 1).then_some("beside"))} aria-label={view.title}>
             <div class="headline">{ heading(props.level, "Nothing to show here") }<p class="second" role="alert">{ reason }</p></div>
             if props.has_controls() { <div class="row">{ choices("fix", fix.clone(), &props.dispatch) }</div> }
         </section>

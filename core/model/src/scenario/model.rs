@@ -101,7 +101,7 @@ impl Scenario {
         let is_same_cluster =
             (&self.now, &self.before, &self.other) == (&start.now, &start.before, &start.other);
         let is_same = is_same_cluster && self.experiment.is_same_except_time_shown(&start.experiment);
-        is_same.then_some(self.preset.focus)
+        (is_same && !self.preset.is_blank()).then_some(self.preset.focus)
     }
 
     /// The cluster after the change shown.

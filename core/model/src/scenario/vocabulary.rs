@@ -18,6 +18,7 @@ pub struct Vocabulary {
     /// In the order of [`SETTINGS`]. This points to a static, because the compiler would otherwise copy the table.
     settings: &'static &'static [Setting],
     presets: fn(Topic) -> &'static [Preset],
+    blanks: fn() -> &'static [Preset],
     /// Decompresses the field `z` of a long address.
     pub(super) unpack: Option<Unpack>,
     /// Checks a line of the script, and returns it as an address would have it.
@@ -31,6 +32,7 @@ static FULL: Vocabulary = Vocabulary {
     is_full: true,
     settings: &SETTINGS,
     presets: Topic::presets,
+    blanks: preset::blanks,
     unpack: Some(compressed::unpack),
     normalize: Some(|line| ScriptLine::read(&line.line())),
 };
@@ -38,6 +40,7 @@ static RING: Vocabulary = Vocabulary {
     is_full: false,
     settings: &RING_SETTINGS,
     presets: |topic| if topic == Topic::SpreadingData { preset::spreading_data::ALL } else { &[] },
+    blanks: || &[],
     unpack: None,
     normalize: None,
 };
@@ -61,14 +64,14 @@ impl Vocabulary {
     }
 
     pub fn preset(&self, id: &str) -> Option<&'static Preset> {
-        self.presets().find(|preset| preset.id == id)
+        self.presets().chain((self.blanks)()).find(|preset| preset.id == id)
     }
 
     pub(super) fn presets(&self) -> impl Iterator<Item = &'static Preset> + Clone + use<> {
         Topic::ALL.iter().copied().flat_map(self.presets)
     }
 
-    pub(super) fn settings(&self) -> &'static [Setting] {
+    pub fn settings(&self) -> &'static [Setting] {
         self.settings
     }
 }

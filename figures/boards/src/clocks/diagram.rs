@@ -3,7 +3,7 @@
 
 use super::panel::{Bar, Look, Panel, Step, Unit};
 use crate::{
-    board::{Board, Ink, Target},
+    board::{Board, Ink}, target::{Target},
     marks,
     picture::{Element, Paint, Path},
 };

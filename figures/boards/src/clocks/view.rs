@@ -29,6 +29,7 @@ pub static ENTRY: Entry = Entry {
 pub static VIEW: View = View {
     entry: &ENTRY,
     add_results: |results| results,
+    finish: |_, _| None,
     controls: |scenario| vec![ControlGroup::new("", describe(scenario.clocks().story).settings)],
     bar: |results| bar(options(results).story),
     headline: |results| headline(options(results)),

@@ -6,7 +6,7 @@ use super::{
     payment::{NAMES, Payment, event_label, message_label},
 };
 use crate::{
-    board::{Area, Board, Handle, Ink, Target},
+    board::{Area, Board, Ink}, target::{Target}, grip::TimeGrip,
     marks::{self, hatch},
     picture::{Element, Paint},
     text::{duration, several},
@@ -275,14 +275,14 @@ impl Diagram<'_> {
     }
 
     fn handle(&mut self, (x, y): (f64, f64), key: &'static str, target: Target) {
-        let handle = Handle {
+        let handle = TimeGrip {
             key,
             is_across: false,
             axis: TimeScale::even((self.top, self.top + HEIGHT), self.until_ns),
         };
         self.board
             .targets
-            .push(([x - 16.0, y - 16.0, 32.0, 32.0], Target { handle: Some(handle), ..target }));
+            .push(([x - 16.0, y - 16.0, 32.0, 32.0], target.with_grip(handle, &[])));
     }
 
     fn marks(&mut self) {

@@ -2,7 +2,7 @@
 
 use super::payment::{NAMES, headline};
 use crate::{
-    board::{Board, Ink, Target},
+    board::{Board, Ink}, target::{Target},
     picture::{Element, Paint},
     text::Sheet,
     view::{Choice, Headline},

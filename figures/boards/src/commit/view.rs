@@ -4,7 +4,7 @@ use super::{
     payment::{NAMES, Payment, event_label, message_label},
 };
 use crate::{
-    board::{Board, BoardView, Ink, Target},
+    board::{Board, BoardView, Ink}, target::{Target},
     picture::{Element, Paint},
     player::{Mark, MarkKind, Track},
     text::{Sheet, decimal, duration},
@@ -33,6 +33,7 @@ pub static ENTRY: Entry = Entry {
 pub static VIEW: View = View {
     entry: &ENTRY,
     add_results: |results| results,
+    finish: |_, _| None,
     controls: |scenario| vec![ControlGroup::new("", settings(scenario.commit().story))],
     bar: |results| {
         let keys = settings(results.run.scenario().commit().story).iter().take(3);

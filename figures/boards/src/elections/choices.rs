@@ -6,7 +6,7 @@ use super::{
     story::{Story, Write, operation},
 };
 use crate::{
-    board::Target,
+    target::{Target},
     player::snap_ns,
     text::duration,
     timeline::player::event_ns,
@@ -59,52 +59,32 @@ fn crash_leader(story: &Story, at_ns: u64) -> Option<Choice> {
     )
 }
 
-/// Repairs the network if it is split at `at_ns`. Otherwise, cuts off `side`.
-fn split_or_heal(story: &Story, side: Servers, at_ns: u64) -> Option<Choice> {
-    if story.trace().splits.iter().any(|split| (split.from_ns..split.to_ns).contains(&at_ns)) {
-        return event(story, "Repair the network".into(), at_ns, "heal");
-    }
-    let ids = |side: Servers| side.iter().map(|id| story.node(id).to_string()).collect::<Vec<_>>().join("-");
-    let others = story.run.servers().except(side);
-    let smaller = if others.len() < side.len() { others } else { side };
-    event(
-        story,
-        format!("Cut off {}", story.names(smaller)),
-        at_ns,
-        &format!("split.{}.{}", ids(side), ids(others)),
-    )
-}
-
-/// The control bar. If the player is at the end of the run, new events are added after the end, which extends the run.
-pub(super) fn bar(story: &Story, at_ns: u64) -> Vec<BarItem> {
-    let at_ns = snap_ns(at_ns, story.end_ns());
-    let setting = match Ending::of(story) {
-        _ if story.trace().operations.iter().any(|op| !op.kind.is_write())
-            && story.scenario.experiment().retries() == 0 =>
-        {
-            Some("read")
-        }
-        Ending::Disturbed(..) | Ending::HeldBack(_) => Some("prevote"),
-        Ending::Repeated(_) => Some("once"),
-        Ending::Changed => Some("change"),
-        Ending::NeverLed | Ending::Duel(_) | Ending::Elected(_) => Some("timer"),
-        _ => None,
+/// "3 servers with an elected leader (Raft), timeouts of 150 to 300 ms, PreVote off", and the button that draws new timeouts.
+pub(super) fn bar(story: &Story) -> Vec<BarItem> {
+    let (words, setting) = (BarItem::words, |key: &str| BarItem::Setting(key.into()));
+    let has_reads = story.trace().operations.iter().any(|op| !op.kind.is_write());
+    let (before, last) = match Ending::of(story) {
+        _ if has_reads && story.scenario.experiment().retries() == 0 => (", reads: ", "read"),
+        Ending::Repeated(_) => (", a retried write ", "once"),
+        Ending::Changed => (", members change: ", "change"),
+        _ => (", PreVote ", "prevote"),
     };
-    let leader = story.leader(at_ns);
-    let split =
-        split_or_heal(story, Servers::NONE.with(leader.unwrap_or(0)), at_ns).filter(|_| setting.is_none());
-    // The first button is always there, so that it stays under the pointer.
-    let buttons = [
-        Some(Choice { label: "Shuffle".into(), ..shuffle(story) }),
-        leader.and_then(|id| power(story, id, at_ns)),
-        split,
-    ];
-    let buttons = buttons.into_iter().flatten().map(BarItem::Button);
-    buttons.chain(setting.map(|key| BarItem::Setting(key.into()))).chain([systems(&story.scenario)]).collect()
+    let rival = |value| vec![Edit::set("rival", value)];
+    vec![
+        sentence::nodes(&story.scenario, ["server", "servers"]),
+        words(" with "),
+        BarItem::Kind,
+        words(", timeouts of "),
+        setting("timer"),
+        words(before),
+        setting(last),
+        BarItem::Compare(if story.rival.is_some() { Comparing::Stop(rival("off")) } else { Comparing::Start(rival("on")) }),
+        BarItem::Button(Choice { label: "Shuffle".into(), ..shuffle(story) }),
+    ]
 }
 
 /// A list of real systems' settings. Choosing one rescales the script's times, so that the story stays about the same.
-fn systems(scenario: &Scenario) -> BarItem {
+pub fn systems(scenario: &Scenario) -> BarItem {
     let apply = |system: &RaftSettings| scenario.edited_together(&system.edits()).ok();
     let choice = |system: &RaftSettings| {
         let [old_ns, new_ns] =
@@ -147,7 +127,7 @@ fn systems(scenario: &Scenario) -> BarItem {
 pub(super) fn suggestions(story: &Story) -> Vec<Choice> {
     let (scenario, end_ns, rules) = (&story.scenario, story.end_ns(), story.scenario.raft().rules);
     let is_split = story.trace().splits.iter().any(|split| split.to_ns > end_ns);
-    let repair = split_or_heal(story, Servers::NONE, end_ns).filter(|_| is_split);
+    let repair = event(story, "Repair the network".into(), end_ns, "heal").filter(|_| is_split);
     let restart = story
         .run
         .servers()
@@ -157,7 +137,7 @@ pub(super) fn suggestions(story: &Story) -> Vec<Choice> {
         .and_then(|id| power(story, id, end_ns));
     let follower = story.running(end_ns).iter().filter(|id| story.leader(end_ns) != Some(*id)).last();
     let choices = match Ending::of(story) {
-        _ if story.rival.is_some() => [Some(set("Show Raft’s logs", "rival", "off")), None],
+        _ if story.rival.is_some() => [Some(set("Show only Raft", "rival", "off")), None],
         Ending::StaleRead(_) => [
             (rules.reads == ReadMethod::Lease).then(|| set("Repair the clock", "drift", "none")),
             Some(set("Ask a majority first", "read", "index")),
@@ -214,80 +194,21 @@ fn power(story: &Story, id: ServerId, at_ns: u64) -> Option<Choice> {
     event(story, format!("{action} {}", story.name(id)), at_ns, &format!("{verb}.{}", story.node(id)))
 }
 
-/// The press target for a server at `at_ns`. Its choices take effect at that time.
-pub(super) fn of_server(story: &Story, id: ServerId, at_ns: u64) -> Target {
-    let (state, name, node) = (story.run.state(id, at_ns), story.name(id), story.node(id));
-    let role = match state.role {
-        None => "down",
-        Some(Role::Leader) => "leader",
-        Some(Role::Candidate | Role::PreCandidate) => "candidate",
-        Some(Role::Follower) => standing(story, id, at_ns).unwrap_or("follower"),
-    };
-    let fact = format!(
-        "Its log ends at entry {}, and its commit index is {}.",
-        state.log.last().index,
-        state.commit_index
-    );
-    let (membership, operations) =
-        (story.membership(story.leader(at_ns).unwrap_or(id), at_ns), &story.trace().operations);
-    // The client that used this server last is likely to reach it.
-    let last = story
-        .writes
-        .iter()
-        .rfind(|write| write.server == id)
-        .map(|write| story.trace().operation(write.op).client);
-    let client =
-        last.map_or(Actor::Client(quorate_model::util::ClientId(1)), |client| story.trace().actor(client));
+/// The choices in a server's menu that only Raft has. They take effect at `at_ns`.
+pub(super) fn of_server(story: &Story, id: ServerId, at_ns: u64) -> Vec<Choice> {
+    let (name, node) = (story.name(id), story.node(id));
+    let membership = story.membership(story.leader(at_ns).unwrap_or(id), at_ns);
     let add = |label: String, verb: String| event(story, label, at_ns, &verb);
-    let (is_running, is_leader) = (story.running(at_ns).has(id), state.role == Some(Role::Leader));
-    let can_lead = membership.voters.except(story.witnesses()).has(id);
+    let can_lead = story.running(at_ns).has(id) && membership.voters.except(story.witnesses()).has(id);
     let choices = [
-        add(format!("Send {name} a write"), format!("put.x.{}.{client}.{node}", operations.len() + 10))
-            .filter(|_| is_running),
-        add(format!("Read from {name}"), format!("get.x.{client}.{node}")).filter(|_| is_running),
-        power(story, id, at_ns),
-        add(format!("Pause {name}: it keeps its memory"), format!("pause.{node}")).filter(|_| is_running),
-        split_or_heal(story, Servers::NONE.with(id), at_ns),
-        add(format!("Make {name} the leader"), format!("transfer.p1.{node}"))
-            .filter(|_| is_running && can_lead && !is_leader),
+        add(format!("Make {name} the leader"), format!("transfer.p1.{node}")).filter(|_| can_lead && story.leader(at_ns) != Some(id)),
         if membership.voters.has(id) {
-            add(format!("Remove {name} from the cluster"), format!("rm.{node}"))
-                .filter(|_| membership.voters.len() > 1)
+            add(format!("Remove {name} from the cluster"), format!("rm.{node}")).filter(|_| membership.voters.len() > 1)
         } else {
             add(format!("Make {name} a voter"), format!("add.{node}"))
         },
     ];
-    let title = format!("{name} at {}: {role}, term {}", duration::nearest_ms(at_ns), state.term);
-    Target::new(title, fact, choices.into_iter().flatten().collect())
-}
-
-/// The press target for the gap to the right of the servers in `side`.
-pub(super) fn of_gap(story: &Story, side: Servers, at_ns: u64) -> Target {
-    let others = story.run.servers().except(side);
-    let fact = format!("{} on the left, {} on the right.", story.names(side), story.names(others));
-    Target::new(
-        format!("The network at {}", duration::nearest_ms(at_ns)),
-        fact,
-        split_or_heal(story, side, at_ns).into_iter().collect(),
-    )
-}
-
-pub(super) fn of_write(story: &Story, write: &Write) -> Target {
-    let request = story.trace().operation(write.op);
-    let fact = match write.committed_ns {
-        Some(at_ns) => format!("It was committed {} later.", duration::nearest_ms(at_ns - write.at_ns)),
-        None => format!("It reached {}, and wasn’t committed.", story.names(story.holders(write))),
-    };
-    let mut lines = story.scenario.experiment().script().iter();
-    let line = lines.position(|line| line.at_ns == request.start_ns && line.verb.request_options().is_some());
-    let title = format!(
-        "{} took {} at {}",
-        story.name(write.server),
-        operation(story.trace(), write.op),
-        duration::nearest_ms(write.at_ns)
-    );
-    let choices = line.map(|at| Choice::new("Remove this write", [Edit::RemoveLine(at)]));
-    Target { repeat: Some(repeat(write.position)), ..Target::new(title, fact, choices.into_iter().collect()) }
+    choices.into_iter().flatten().collect()
 }
 
 fn repeat(position: Position) -> String {
@@ -321,20 +242,3 @@ pub(super) fn of_entry(story: &Story, entry: &Entry, word: &str, at_ns: u64) -> 
     Target { repeat: Some(repeat(entry.position)), ..target }
 }
 
-/// The press target for a tab on the time axis, which marks when the logs are shown. `key` is the setting that holds its time.
-pub(super) fn of_tab(story: &Story, key: &'static str, at_ns: u64) -> Target {
-    let step_ns = event_ns(story.end_ns(), story.end_ns()) / 10;
-    let times = [at_ns.saturating_sub(step_ns), (at_ns + step_ns).min(story.end_ns())];
-    let choice = |to_ns: u64| {
-        Choice::new(
-            format!("Show the logs at {}", duration::nearest_ms(to_ns)),
-            [Edit::set(key, format!("{to_ns}ns"))],
-        )
-    };
-    let choices = times.into_iter().filter(|to_ns| *to_ns != at_ns).map(choice).collect();
-    Target::new(
-        format!("The logs at {}", duration::nearest_ms(at_ns)),
-        "Drag this tab to choose another time.".into(),
-        choices,
-    )
-}

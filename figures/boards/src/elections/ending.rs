@@ -68,6 +68,24 @@ impl<'a> Ending<'a> {
         let quiet = if first.term > 1 { Ending::Duel(first) } else { Ending::Elected(first) };
         repeated(story).map(Ending::Repeated).or(last).or(held_back.map(Ending::HeldBack)).unwrap_or(quiet)
     }
+
+    /// When it happened.
+    pub(super) fn at_ns(&self, story: &Story) -> u64 {
+        match self {
+            Ending::StaleRead(op) => story.trace().operation(*op).end_ns,
+            Ending::Repeated(write) => write.committed_ns,
+            Ending::Stranded(write) => Some(write.at_ns),
+            Ending::NeverLed => story.candidacies.first().map(|one| one.at_ns),
+            Ending::NoMajority => story.outages.last().map(|outage| outage.from_ns),
+            Ending::Leaderless(outage) | Ending::Disturbed(outage, _) => Some(outage.from_ns),
+            Ending::Recovered(outage) => outage.end.map(|(at_ns, _)| at_ns),
+            Ending::Refused(one) | Ending::HeldBack(one) => Some(one.at_ns),
+            Ending::HandedOver(one) | Ending::Duel(one) | Ending::Elected(one) => one.won_ns,
+            Ending::Changed => story.changes().next_back().map(|(at_ns, _)| at_ns),
+            Ending::CaughtUp(_) => caught_up(story).map(|(at_ns, _)| at_ns),
+        }
+        .unwrap_or(0)
+    }
 }
 
 /// A write that was committed twice. Prefers an increment, because the reader can see its duplicate in the value.

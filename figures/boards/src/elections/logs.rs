@@ -1,12 +1,6 @@
 //! The logs of all servers at one instant: a column for each server, and a row for each index.
 
-use super::{
-    ballots::candidate,
-    choices,
-    diagram::{TAB, tab},
-    layout,
-    story::{Story, operation},
-};
+use super::{choices, story::{Story, operation}};
 use crate::{
     board::{Area, Board, Ink},
     marks,
@@ -25,13 +19,11 @@ const ROW: f64 = 31.0;
 /// The width of the column of indexes.
 const INDEX: f64 = 24.0;
 
-pub(super) struct Logs<'a> {
-    pub(super) story: &'a Story,
-    pub(super) at_ns: u64,
-    /// True if each entry shows the number of its term, in addition to the term's colour.
-    pub(super) has_terms: bool,
+struct Logs<'a> {
+    story: &'a Story,
+    at_ns: u64,
     /// True for the instant that the player shows.
-    pub(super) is_now: bool,
+    is_now: bool,
 }
 
 /// The hue of a term. Consecutive terms differ. Term 1 isn't blue, because blue marks leaders.
@@ -40,12 +32,12 @@ pub(super) const fn hue(term: u64) -> Paint {
 }
 
 /// A server's role as a small shape with a letter.
-pub(super) fn badge(story: &Story, id: ServerId, at_ns: u64, point: (f64, f64)) -> Element {
+fn badge(story: &Story, id: ServerId, at_ns: u64, point: (f64, f64)) -> Element {
     let follower = |is_off| marks::role(Actor::Node(story.node(id)), Keeps::Log, false, is_off, point);
     match story.run.state(id, at_ns).role {
         None => marks::death(point),
         Some(Role::Leader) => marks::leader(point, 22.0),
-        Some(role @ (Role::Candidate | Role::PreCandidate)) => candidate(point, role == Role::PreCandidate),
+        Some(role @ (Role::Candidate | Role::PreCandidate)) => marks::candidate(point, role == Role::PreCandidate),
         Some(Role::Follower) => follower(!story.membership(id, at_ns).all_voters().has(id)),
     }
 }
@@ -90,21 +82,26 @@ pub(super) fn contents(story: &Story, state: &ServerState, entry: &Entry) -> Str
     }
 }
 
+/// The logs at an instant. Those at an earlier one, before something was repaired, go above them or to their left.
+pub(super) fn board(story: &Story, now_ns: u64, width: f64) -> Option<Board> {
+    const KEY: &str = "The small number is the entry’s term, which also gives its colour. Dashed: not known to be committed. The black line is the commit index. Crossed out: the entry that was there before. Each new leader adds a no-op, an entry without data.";
+    story.winners().next()?;
+    let now = Logs { story, at_ns: now_ns.min(story.end_ns()), is_now: true };
+    let title = if now.are_equal() { "Logs, all the same" } else { "Logs" };
+    let earlier = story.earlier().map(|(at_ns, title)| (Logs { story, at_ns, is_now: false }, title));
+    let all: Vec<(Logs<'_>, &str)> = earlier.into_iter().chain([(now, title)]).collect();
+    let mut board = Board::default();
+    let bottom = board.columns((0.0, width), (all.len(), 440.0), |board, at, corner, width| all[at].0.draw(board, corner, width, all[at].1));
+    board.size = (width, board.paragraph((0.0, bottom + 6.0), width, Ink::SOFT, KEY) + 4.0);
+    board.description = "The log of each server.".into();
+    Some(board)
+}
+
 impl Logs<'_> {
     /// Returns the bottom edge.
-    pub(super) fn draw(&self, board: &mut Board, (left, top): (f64, f64), width: f64, title: &str) -> f64 {
-        let unit = layout::unit(self.story.scenario.experiment().until_ns());
-        let time = format!(
-            "{}\u{202f}{}",
-            unit.number(self.at_ns, if unit == Unit::Ms { 0 } else { 3 }),
-            unit.symbol()
-        );
-        let tab_width = Ink::LABEL.width(&time) + 14.0;
-        tab(board, [left + 1.0, top + 2.0, tab_width, TAB + 2.0], &time, self.is_now);
-        let title_left = left + tab_width + 11.0;
-        let top =
-            board.paragraph((title_left, top + 4.0), left + width - title_left, Ink::TITLE, title) + 12.0;
-        let order = layout::order(self.story);
+    fn draw(&self, board: &mut Board, (left, top): (f64, f64), width: f64, title: &str) -> f64 {
+        let top = board.paragraph((left, top), width, Ink::TITLE, &format!("{title}, at {}", duration::nearest_ms(self.at_ns))) + 8.0;
+        let order = self.story.run.servers().iter().collect::<Vec<_>>();
         let each = ((width - INDEX) / order.len() as f64).min(130.0);
         let (first, rows) = self.rows();
         for (column, id) in order.into_iter().enumerate() {
@@ -137,7 +134,7 @@ impl Logs<'_> {
         (longest.saturating_sub(rows) + 1, rows)
     }
 
-    fn head(&self, board: &mut Board, id: ServerId, area @ [x, y, width, _]: Area) {
+    fn head(&self, board: &mut Board, id: ServerId, [x, y, width, _]: Area) {
         let (story, name) = (self.story, self.story.name(id));
         let has_badge = width >= 28.0 + Ink::LABEL.width(&name);
         if has_badge {
@@ -155,7 +152,6 @@ impl Logs<'_> {
         if let Some(word) = words.into_iter().flatten().find(|word| Ink::SOFT.width(word) <= width) {
             board.add(Ink::SOFT.text((x, y + 41.0), &word));
         }
-        board.targets.push((area, choices::of_server(story, id, self.at_ns)));
     }
 
     fn column(
@@ -199,12 +195,10 @@ impl Logs<'_> {
         let (plain, baseline) = (Ink { is_bold: false, ..ink }, y + height / 2.0 + 4.5);
         let (number, word) = (term.to_string(), contents(self.story, state, entry));
         let ink = if matches!(entry.payload, Payload::Empty | Payload::Omitted) { plain } else { ink };
-        let rule = x + if self.has_terms { plain.width(&number) + 7.0 } else { 2.0 };
+        let rule = x + plain.width(&number) + 7.0;
         if rule + 3.0 + ink.width(&word) <= x + width + 1.0 {
-            if self.has_terms {
                 board.add(plain.text((x + 4.0, baseline), &number));
                 board.fill([rule, y + 6.0, 1.0, height - 12.0], ink.paint);
-            }
             board.add(ink.text((rule + 4.0, baseline), &word));
             let rest = rule + 7.0 + ink.width(&word);
             if let Some(old) =
@@ -223,7 +217,7 @@ impl Logs<'_> {
     }
 
     /// The entry that this server previously had at the same index, if any.
-    pub(super) fn replaced(&self, id: ServerId, entry: &Entry) -> Option<String> {
+    fn replaced(&self, id: ServerId, entry: &Entry) -> Option<String> {
         let earlier = self.story.run.history(id).iter().filter(|(from_ns, _)| *from_ns <= self.at_ns);
         earlier.rev().find_map(|(_, state)| {
             let old = state.log.entry(entry.position.index).filter(|old| old.position != entry.position)?;
@@ -231,7 +225,7 @@ impl Logs<'_> {
         })
     }
 
-    pub(super) fn are_equal(&self) -> bool {
+    fn are_equal(&self) -> bool {
         let last = |id| self.story.run.state(id, self.at_ns).log.last();
         last(0).index > 0 && self.story.run.servers().iter().all(|id| last(id) == last(0))
     }

@@ -1,16 +1,13 @@
-//! The "Elections" view: Raft over time on the left, and every server's log at two instants on the right.
+//! The "Elections" view: Raft in the sequence diagram, and every server's whole log at two instants.
 //!
 //! `story.rs` finds the elections, leaders and writes in a run, and `ending.rs` decides which of them the headline is about.
 
 mod ballots;
 mod choices;
-mod diagram;
 mod ending;
-mod figure;
-mod labels;
-mod layout;
+mod lane;
 mod logs;
-mod requests;
+mod notes;
 mod sections;
 pub mod story;
 mod tables;
@@ -19,4 +16,5 @@ mod tests;
 pub mod text;
 mod view;
 
-pub use view::{BOARD, ENTRY, VIEW};
+pub use choices::systems;
+pub use view::{ENTRY, SEQUENCE, VIEW};

@@ -1,5 +1,7 @@
 //! The facts about a Raft run that the picture and the texts are built from.
 
+use super::{ballots, notes};
+pub(super) use quorate_model::results::{Candidacy, RaftOutage as Outage};
 use crate::{text::short_key, timeline::text::is_client_request, view::Results};
 use core::ops::Range;
 use quorate_model::{
@@ -23,18 +25,10 @@ pub struct Story {
     pub(super) linearizable: Option<Verdict>,
     pub(super) stale_reads: Vec<OpAt>,
     pub(super) rival: Option<Rival>,
-}
-
-/// One attempt by a server to become the leader.
-pub struct Candidacy {
-    pub server: ServerId,
-    pub at_ns: u64,
-    pub term: u64,
-    pub(crate) campaign: Campaign,
-    /// The servers that said yes, including the candidate.
-    pub votes: Servers,
-    pub(super) refusals: Vec<(u64, ServerId, Refusal)>,
-    pub(crate) won_ns: Option<u64>,
+    pub(super) spans: Spans,
+    pub(super) overlay: Overlay,
+    /// The messages that the diagram has, in order.
+    pub(super) shown_messages: Vec<MessageAt>,
 }
 
 /// A write that a leader appended to its log. Each retry is a separate `Write`.
@@ -46,19 +40,10 @@ pub struct Write {
     pub committed_ns: Option<u64>,
 }
 
-#[derive(Clone, Copy)]
-pub(super) struct Outage {
-    pub(super) from_ns: u64,
-    /// The last leader before the outage, and its term.
-    pub(super) leader: ServerId,
-    pub(super) term: u64,
-    /// When a leader could commit again, and which one.
-    pub(super) end: Option<(u64, ServerId)>,
-}
-
 /// A run of the same script with semi-synchronous replication, for comparison with Raft.
 pub(super) struct Rival {
     pub(super) simulation: Simulation,
+    pub(super) spans: Spans,
     /// The acknowledged writes that it lost.
     pub(super) lost: Vec<OpAt>,
 }
@@ -71,11 +56,14 @@ impl Story {
         let is_violated = linearizable.as_ref().is_some_and(|verdict| verdict.is_ok() == Some(false));
         let stale = consistency::stale_reads(&run.trace).into_iter().map(|(read, _)| read);
         let stale_reads = stale.filter(|_| is_violated).collect();
-        let (candidacies, writes) = (candidacies(&run), writes(&run));
+        let (candidacies, writes) = (run.candidacies(), writes(&run));
         let story = Story {
             scenario: scenario.clone(),
             pauses: pauses(&run),
-            outages: Vec::new(),
+            outages: run.outages(),
+            spans: Spans::new(&run.trace),
+            overlay: Overlay::default(),
+            shown_messages: Vec::new(),
             run,
             candidacies,
             writes,
@@ -84,7 +72,7 @@ impl Story {
             rival: None,
         };
         let rival = scenario.raft().has_rival.then(|| story.run_rival()).transpose()?;
-        Ok(Story { rival, outages: story.find_outages(), ..story })
+        Ok(Story { rival, overlay: notes::overlay(&story), shown_messages: ballots::messages(&story), ..story })
     }
 
     pub fn of(results: &Results) -> Option<&Story> {
@@ -109,7 +97,7 @@ impl Story {
         ];
         let simulation = Simulation::with_one_leader(&self.scenario.edited_together(&edits)?)?;
         let lost = consistency::lost(simulation.trace()).iter().map(|lost| lost.op).collect();
-        Ok(Rival { simulation, lost })
+        Ok(Rival { spans: Spans::new(simulation.trace()), simulation, lost })
     }
 
     /// The time of the last scripted event that is not a request, or 0.
@@ -207,31 +195,6 @@ impl Story {
         )
     }
 
-    fn find_outages(&self) -> Vec<Outage> {
-        let gist = |state: &ServerState| (state.role, state.term, state.log.membership());
-        let steps = self.run.servers().iter().flat_map(|id| self.run.history(id).windows(2));
-        let changes = steps.filter(|pair| gist(&pair[0].1) != gist(&pair[1].1)).map(|pair| pair[1].0);
-        let splits = self.trace().splits.iter().flat_map(|split| [split.from_ns, split.to_ns]);
-        let pauses = self.pauses.iter().flat_map(|(_, pause)| [pause.start, pause.end]);
-        let (mut outages, mut before) = (Vec::<Outage>::new(), None);
-        for at_ns in distinct(changes.chain(splits).chain(pauses).filter(|at_ns| *at_ns <= self.end_ns())) {
-            let now = self.working_leader(at_ns).map(|id| (id, self.run.state(id, at_ns).term));
-            if let Some((leader, term)) = before.filter(|_| now != before) {
-                outages.push(Outage { from_ns: at_ns, leader, term, end: None });
-            }
-            if let (Some(outage), Some((leader, _))) = (outages.last_mut(), now) {
-                outage.end.get_or_insert((at_ns, leader));
-            }
-            before = now;
-        }
-        // A server can win with votes that were sent just before it lost its majority.
-        let unlucky = self.winners().next_back().filter(|_| outages.is_empty() && before.is_none());
-        outages.extend(unlucky.and_then(|one| {
-            Some(Outage { from_ns: one.won_ns?, leader: one.server, term: one.term, end: None })
-        }));
-        outages
-    }
-
     /// True if a write wasn't committed, and not merely because the run ended too soon.
     pub(super) fn is_stranded(&self, write: &Write) -> bool {
         let is_replaced = self.run.committed.len() as u64 >= write.position.index;
@@ -265,7 +228,7 @@ impl Story {
     /// The earlier instant at which the logs are shown, and a title for it. By default, it is just before the first repair.
     pub(super) fn earlier(&self) -> Option<(u64, &'static str)> {
         if let Some(at_ns) = self.scenario.raft().earlier_ns {
-            return Some((at_ns.min(self.end_ns()), "Logs at that time"));
+            return Some((at_ns.min(self.end_ns()), "Earlier logs"));
         }
         let heal = self.trace().splits.iter().map(|split| split.to_ns).find(|to_ns| *to_ns <= self.end_ns());
         let is_back = |what| matches!(what, EventKind::Restarted | EventKind::Resumed);
@@ -304,44 +267,6 @@ pub(super) fn operation(trace: &Trace, op: OpAt) -> String {
 
 pub(super) fn acknowledged_writes(trace: &Trace) -> u32 {
     trace.operations.iter().filter(|op| op.kind.is_write() && op.outcome == Outcome::Ok).count() as u32
-}
-
-fn candidacies(run: &RaftRun) -> Vec<Candidacy> {
-    let mut all: Vec<Candidacy> = Vec::new();
-    for &(at_ns, server, event) in &run.events {
-        match event {
-            Event::Campaigns(campaign, term) => {
-                let votes = Servers::NONE.with(server);
-                all.push(Candidacy {
-                    server,
-                    at_ns,
-                    term,
-                    campaign,
-                    votes,
-                    refusals: Vec::new(),
-                    won_ns: None,
-                });
-            }
-            Event::Ballot { candidate, term, is_pre_vote, refusal } => {
-                let is_it = |one: &&mut Candidacy| {
-                    (one.server, one.term, one.campaign == Campaign::PreVote)
-                        == (candidate, term, is_pre_vote)
-                };
-                match (all.iter_mut().rfind(is_it), refusal) {
-                    (Some(one), None) => one.votes = one.votes.with(server),
-                    (Some(one), Some(refusal)) => one.refusals.push((at_ns, server, refusal)),
-                    (None, _) => {}
-                }
-            }
-            Event::Leads(_) => {
-                if let Some(one) = all.iter_mut().rfind(|one| one.server == server) {
-                    one.won_ns = Some(at_ns);
-                }
-            }
-            Event::Waits(_) | Event::StepsDown(..) => {}
-        }
-    }
-    all
 }
 
 fn pauses(run: &RaftRun) -> Vec<(ServerId, Range<u64>)> {

@@ -1,4 +1,5 @@
-use super::{choices, figure, sections, story::Story, tables, text};
+use super::{choices, ending::Ending, lane, logs, sections, story::{Story, operation}, tables, text};
+use crate::{picture::Element, timeline::{SequenceView, editor}};
 use crate::{
     Shared,
     board::{Board, BoardView},
@@ -29,10 +30,11 @@ pub static VIEW: View = View {
         let story = check(&results.run).is_ok().then(|| Shared::new(Story::new(results.run.scenario())));
         results.with(story)
     },
+    finish: |run, next| editor::finished(run, next, |scenario| RaftRun::new(scenario, None).into_iter().map(|run| run.trace).collect()),
     controls: |_| {
         let about = |topic| Family::Raft.controls_about(topic);
         vec![
-            ControlGroup::new("Elections", &["nodes", "timer", "beat"])
+            ControlGroup::new("Elections", &["raft-system", "timer", "beat"])
                 .and(about(RuleTopic::Failover))
                 .and(["seed"]),
             ControlGroup::new("Clients", &[]).and(about(RuleTopic::Reads)).and(["once", "timeout", "retry"]),
@@ -42,10 +44,10 @@ pub static VIEW: View = View {
                 "first",
                 "keep",
             ]),
-            ControlGroup::new("Run", &["link", "loss", "drift", "until", "rival"]),
+            ControlGroup::new("Run", &["link", "loss", "drift", "until", "then", "rival"]),
         ]
     },
-    bar: |results| of_story(results, |story| choices::bar(story, results.at_ns)),
+    bar: |results| of_story(results, choices::bar),
     headline,
     why: |_| Vec::new(),
     suggestions: |results| of_story(results, choices::suggestions),
@@ -55,15 +57,29 @@ pub static VIEW: View = View {
     model: |_| Model::new(MODEL),
     tables: |results| of_story(results, tables::all),
     width: 1_216.0,
-    picture: |results, width| Story::of(results).map(|_| draw(results, width, false).picture(ENTRY.title)),
+    picture,
 };
 
-pub static BOARD: BoardView = BoardView {
+pub static SEQUENCE: SequenceView = SequenceView {
     view: &VIEW,
-    draw,
-    track,
-    hint: "Time runs down. A thin bar is an election timeout. Press a server’s line to crash it, or a gap to split the network. Drag a tab to see the logs at another time.",
+    lanes: lane::lanes,
+    track: |results| Shared::new(track(results)),
+    aside: |results, width| logs::board(Story::of(results)?, results.at_ns, width),
+    key: &[
+        "A card holds the end of a server’s log. An entry has the colour of its term, and is dashed until the server knows that it is committed.",
+        "A hollow bar is an election timeout. A triangle asks for votes, and a dashed one only asks if it could win. A check mark on a server is a commit.",
+        "Heartbeats and confirmations are dots in the cluster, and have no arrows.",
+    ],
 };
+
+/// Programs that only draw pictures must not link the rest of the view.
+static BARE: View = VIEW.bare();
+
+/// The diagram, with the whole logs below it.
+fn picture(results: &Results, width: f64) -> Option<Element> {
+    let has_logs = Story::of(results)?.rival.is_none();
+    SequenceView { view: &BARE, ..SEQUENCE }.picture(results, (width, 420.0), has_logs)
+}
 
 const MODEL: &str = "Raft as in Diego Ongaro’s thesis, with every message simulated. Votes and entries are on disk before a server confirms them. All keys are in one log, and only the script sends requests. Clients follow redirects. A witness keeps the index and term of each entry, and never leads. Left out: the size of messages and snapshots, flow control, corrupt disks, and up-to-date reads through followers.";
 
@@ -86,18 +102,10 @@ fn of_story<T: Default>(results: &Results, read: impl Fn(&Story) -> T) -> T {
 
 fn headline(results: &Results) -> Headline {
     match results.get::<Result<Story, String>>() {
-        Some(Ok(story)) => text::headline(story),
+        Some(Ok(story)) => Headline { about_ns: Some(Ending::of(story).at_ns(story)), ..text::headline(story) },
         Some(Err(why)) => Headline::new("Nothing to show here".into(), cannot(why)),
         None => Headline::default(),
     }
-}
-
-fn draw(results: &Results, width: f64, is_compact: bool) -> Board {
-    let mut board = of_story(results, |story| figure::draw(story, results.at_ns, width, is_compact));
-    let Headline { title, second, .. } = headline(results);
-    board.description =
-        format!("Elections and writes over time, and the log of each server. {title} {second}");
-    board
 }
 
 fn track(results: &Results) -> Track {
@@ -120,7 +128,12 @@ fn track(results: &Results) -> Track {
                 kind: MarkKind::Role,
             })
         });
-        let marks: Vec<Mark> = faults.chain(leaders).collect();
+        let requests = story.trace().operations.iter().zip((0..).map(OpAt)).map(|(request, op)| Mark {
+            at_ns: request.start_ns,
+            label: operation(story.trace(), op),
+            kind: MarkKind::Request,
+        });
+        let marks: Vec<Mark> = faults.chain(leaders).chain(requests).collect();
         let states = story.run.servers().iter().flat_map(|id| story.run.history(id).windows(2));
         // A lease renewal doesn't count as a step.
         let changes =

@@ -6,7 +6,7 @@ use super::{
     view::{Outcome, per_second},
 };
 use crate::{
-    board::{Area, Board, Ink, Target},
+    board::{Area, Board, Ink}, target::{Target},
     picture::{Element, Paint},
     text::{
         Sheet,

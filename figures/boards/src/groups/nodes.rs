@@ -5,7 +5,7 @@ use super::{
     view::{Outcome, STATES, legend},
 };
 use crate::{
-    board::{Board, Ink, Target},
+    board::{Board, Ink}, target::{Target},
     picture::{Element, Paint, Path},
     text::{counted, duration::duration_ns, several},
 };

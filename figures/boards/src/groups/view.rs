@@ -31,6 +31,7 @@ pub static VIEW: View = View {
         let outcome = check(&results.run).ok().map(|()| Outcome::of(&results));
         results.with(outcome)
     },
+    finish: |_, _| None,
     controls: |_| {
         vec![
             ControlGroup::new("", &["groups", "busy", "coalesce", "idle", "balance"]),

@@ -6,7 +6,7 @@ use super::{
     text,
 };
 use crate::{
-    board::{Board, Ink, Target},
+    board::{Board, Ink}, target::{Target},
     chart::strip::{Scale, TimeAxis},
     picture::{Element, Paint},
     text::{

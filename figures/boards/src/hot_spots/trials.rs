@@ -6,7 +6,7 @@ use super::{
     story::{COOL, Effect, FULL},
 };
 use crate::{
-    board::{Board, Ink, Target},
+    board::{Board, Ink}, target::{Target},
     picture::{Element, Paint},
     text::{Sheet, amount::whole_percent, duration::duration},
     view::Choice,

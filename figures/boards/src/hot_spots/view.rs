@@ -40,6 +40,7 @@ pub static VIEW: View = View {
         let (stories, trials) = (stories(&results), results.shared::<OnceCell<Trials>>());
         results.with(Some(stories)).with(trials.or_else(|| Some(Shared::new(OnceCell::new()))))
     },
+    finish: |_, _| None,
     controls,
     bar: |results| choices::bar(results.run.scenario(), results.at_ns),
     headline: |results| text::headline(results.run.scenario(), &stories(results)),

@@ -1,8 +1,8 @@
 //! Draws a card for each rule, showing the final value in each data centre. Pressing a card selects its rule.
 
-use super::{Comparison, RuleRun, diagram::fill, rules::describe, text};
+use super::{Comparison, RuleRun, rules::describe, text};
 use crate::{
-    board::{Board, Ink, Target},
+    board::{Board, Ink}, target::{Target},
     picture::{
         Element, Paint,
         measure::{fitting, text_width, wrapped},
@@ -17,12 +17,12 @@ use quorate_model::{
 const GAP: f64 = 20.0;
 const MIN_WIDTH: f64 = 205.0;
 
-/// Adds the cards below the diagram.
-pub(super) fn draw(board: &mut Board, comparison: &Comparison) {
-    let (width, mut bottom) = board.size;
+pub(super) fn board(comparison: &Comparison, width: f64) -> Option<Board> {
+    let (mut whole, mut bottom) = (Board::default(), -12.0);
+    let board = &mut whole;
     let columns = (((width + GAP) / (MIN_WIDTH + GAP)) as usize).clamp(1, 5);
     let each = (width + GAP) / columns as f64 - GAP;
-    let (resolving, avoiding) = comparison.cards.split_at(5);
+    let (resolving, avoiding) = comparison.cards().split_at_checked(5)?;
     for (title, cards) in
         [("The same edits under five rules", resolving), ("Or avoid conflicts, and wait", avoiding)]
     {
@@ -42,7 +42,9 @@ pub(super) fn draw(board: &mut Board, comparison: &Comparison) {
             }
         }
     }
-    board.size.1 = bottom + 2.0;
+    board.size = (width, bottom + 2.0);
+    board.description = "The same edits under other rules.".into();
+    Some(whole)
 }
 
 /// A choice that switches to a card's rule and plays its run from just before the first conflict.
@@ -110,10 +112,7 @@ fn tiles(run: &RuleRun, merge: &Merge) -> Vec<(String, Paint)> {
     match run.rule() {
         _ if merge.kept.len() < 2 => Vec::new(),
         Conflict::Siblings => {
-            let sibling = |at: &_| (run.value(trace.versions.get(*at).value), run.hue(*at));
-            let mut siblings: Vec<_> = merge.kept.iter().map(sibling).collect();
-            siblings.order_by(|a, b| a.0.cmp(&b.0));
-            siblings
+            run.siblings(merge).into_iter().flatten().map(|at| (run.value(trace.versions.get(at).value), run.hue(at))).collect()
         }
         Conflict::CrdtText => {
             let letters = merge.letters(trace).into_iter();
@@ -121,4 +120,18 @@ fn tiles(run: &RuleRun, merge: &Merge) -> Vec<(String, Paint)> {
         }
         _ => Vec::new(),
     }
+}
+
+/// Fills an area with the hue of a value's writer. A merged value is neutral, with its writers' hues along the bottom.
+fn fill(board: &mut Board, run: &RuleRun, merge: &Merge, area @ [x, y, width, height]: Area) -> Ink {
+    let paint = super::lane::paint(run, merge);
+    board.plate(area, paint);
+    if merge.kept.len() > 1 {
+        let (each, foot) = (width / merge.kept.len() as f64, height.min(5.0));
+        // Nodes receive the versions in different orders, but equal values must look the same.
+        for (at, version) in distinct(merge.kept.iter()).into_iter().enumerate() {
+            board.plate([x + each * at as f64, y + height - foot, each, foot], run.hue(*version));
+        }
+    }
+    Ink::on(paint)
 }

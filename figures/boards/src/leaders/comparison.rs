@@ -1,3 +1,4 @@
+use std::cell::OnceCell;
 use super::{choices::choose_rule, rules::describe};
 use crate::{
     picture::Paint,
@@ -19,8 +20,8 @@ use quorate_model::{
 #[derive(Debug)]
 pub struct Comparison {
     pub chosen: RuleRun,
-    /// Five rules that resolve conflicts, then two that avoid them.
-    pub(super) cards: Vec<(RuleRun, Vec<Edit>)>,
+    /// Computed when they are first needed, because a drag can't wait for seven more runs.
+    cards: OnceCell<Vec<(RuleRun, Vec<Edit>)>>,
 }
 
 #[derive(Clone, Debug)]
@@ -35,6 +36,8 @@ pub struct RuleRun {
     dcs: Vec<usize>,
     /// Each takeover as (time, new leader).
     pub(super) takeovers: Vec<(u64, ActorAt)>,
+    /// What the diagram needs. Only the chosen rule has it.
+    pub(super) drawn: Option<(Spans, Overlay)>,
 }
 
 /// The most important thing that happened in a run.
@@ -62,8 +65,15 @@ pub(super) enum Ending<'a> {
 
 impl Comparison {
     pub fn new(scenario: &Scenario) -> Result<Self, String> {
-        let chosen = RuleRun::new(scenario.clone())?;
-        let card = |rule| {
+        let run = RuleRun::new(scenario.clone())?;
+        let drawn = Some((Spans::new(run.trace()), super::notes::overlay(&run)));
+        Ok(Comparison { chosen: RuleRun { drawn, ..run }, cards: OnceCell::new() })
+    }
+
+    /// The run under each rule with the edits that choose it: five that resolve conflicts, then two that avoid them.
+    pub(super) fn cards(&self) -> &[(RuleRun, Vec<Edit>)] {
+        let (chosen, scenario) = (&self.chosen, &self.chosen.scenario);
+        let card = |rule| -> Result<_, String> {
             if rule == chosen.rule() {
                 return Ok((chosen.clone(), Vec::new()));
             }
@@ -80,8 +90,7 @@ impl Comparison {
             }
             Ok((run, edits))
         };
-        let cards = suitable_rules(scenario).into_iter().map(card).collect::<Result<_, String>>()?;
-        Ok(Comparison { chosen, cards })
+        self.cards.get_or_init(|| suitable_rules(scenario).into_iter().map(card).collect::<Result<_, _>>().unwrap_or_default())
     }
 
     /// The comparison that the view added to the results. `None` if the scenario can't run.
@@ -89,18 +98,10 @@ impl Comparison {
         results.get::<Result<Self, String>>()?.as_ref().ok()
     }
 
-    /// A choice that switches to a rule. It also extends the run if the rule's card needed a longer one.
-    pub fn choice(&self, rule: Conflict) -> Choice {
-        let card = self.cards.iter().find(|(run, _)| run.rule() == rule);
-        Choice::new(
-            describe(rule).title,
-            card.map_or_else(|| choose_rule(&self.chosen.scenario, rule), |(_, edits)| edits.clone()),
-        )
-    }
 }
 
 /// The rules that suit the scenario's data. Counts, lists and texts each need their own merge function and CRDT.
-fn suitable_rules(scenario: &Scenario) -> [Conflict; 7] {
+pub(super) fn suitable_rules(scenario: &Scenario) -> [Conflict; 7] {
     let has = |is_it: fn(&Verb) -> bool| scenario.experiment().script().iter().any(|line| is_it(&line.verb));
     let [by_hand, crdt] = if has(|verb| matches!(verb, Verb::Increment(..))) {
         [Conflict::Higher, Conflict::CrdtCounter]
@@ -127,6 +128,7 @@ impl RuleRun {
             verdicts: merges.verdicts(trace),
             dcs: trace.actors.iter().map(|actor| scenario.dc_index(*actor)).collect(),
             takeovers: takeovers.map(|event| (event.at_ns, event.actor)).collect(),
+            drawn: None,
             scenario,
             merges,
             simulation,
@@ -248,25 +250,27 @@ impl RuleRun {
         periods
     }
 
-    /// The periods in which the nodes had different values. A period that outlasts the run ends at `u64::MAX`.
-    pub(super) fn disagreements(&self) -> Vec<(u64, u64)> {
-        let mut values = vec![None; self.dcs.len()];
-        let mut periods: Vec<(u64, u64)> = Vec::new();
-        for merge in self.shown() {
-            values[merge.node.at()] = merge.value;
-            let mut replicas = self
-                .merges
-                .running
-                .iter()
-                .filter(|node| self.trace().standing(**node, merge.at_ns).is_replica());
-            let agree = replicas.all(|node| values[node.at()] == merge.value);
-            match periods.last_mut().filter(|(_, to_ns)| *to_ns == u64::MAX) {
-                Some((_, to_ns)) if agree => *to_ns = merge.at_ns,
-                None if !agree => periods.push((merge.at_ns, u64::MAX)),
-                _ => {}
+    /// The versions that a node keeps side by side, in the order of their values. `None` unless it has several.
+    pub(super) fn siblings(&self, merge: &Merge) -> Option<Vec<VersionAt>> {
+        let mut siblings = (self.rule() == Conflict::Siblings && merge.kept.len() > 1).then(|| merge.kept.clone())?;
+        siblings.order_by_key(|at| self.value(self.trace().versions.get(*at).value));
+        Some(siblings)
+    }
+
+    /// The time of the event that the headline is about.
+    pub(super) fn ending_ns(&self) -> Option<u64> {
+        let written = |version: VersionAt| self.trace().operation(self.trace().versions.get(version).op).start_ns;
+        match self.ending() {
+            Ending::Lost(_, merge) | Ending::Merged(merge) => Some(merge.at_ns),
+            Ending::Unanswered(request) | Ending::Refused(request) => Some(request.start_ns),
+            Ending::TakenAway(version) | Ending::Stranded(version) | Ending::ClaimedTwice([_, version]) | Ending::Replaced([_, version]) => Some(written(version)),
+            Ending::Halted(node, version) => {
+                self.trace().events.iter().find(|event| (event.actor, event.what) == (node, EventKind::Halted(version))).map(|event| event.at_ns)
+            }
+            Ending::Miscounted { .. } | Ending::Diverged | Ending::AppliedTwice | Ending::Unsettled | Ending::NoConflict => {
+                self.shown().last().map(|merge| merge.at_ns)
             }
         }
-        periods
     }
 
     pub(super) fn dc(&self, actor: ActorAt) -> usize {

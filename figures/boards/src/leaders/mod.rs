@@ -1,16 +1,16 @@
-//! The "Several leaders" view. Time runs down, and a coloured band shows the value on each node. The cards below show how other
-//! rules would handle the same writes.
+//! The "Several leaders" view. In the sequence diagram, a coloured stripe shows the value on each node. Cards show how other rules
+//! would handle the same writes.
 
 mod cards;
 mod choices;
 mod comparison;
-mod diagram;
-mod layout;
+mod lane;
 mod notes;
 pub mod rules;
 mod tables;
 mod text;
 mod view;
 
+pub use choices::clock;
 pub use comparison::{Comparison, RuleRun};
-pub use view::{BOARD, ENTRY, VIEW};
+pub use view::{ENTRY, SEQUENCE, VIEW, picture};

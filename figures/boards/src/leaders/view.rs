@@ -1,4 +1,5 @@
-use super::{Comparison, RuleRun, cards, choices, diagram, tables, text};
+use super::{Comparison, RuleRun, cards, choices, lane, notes, tables, text};
+use crate::{picture::Element, timeline::{SequenceView, editor}};
 use crate::{
     Shared,
     board::{Board, BoardView},
@@ -32,10 +33,16 @@ pub static VIEW: View = View {
             check(&results.run).is_ok().then(|| Shared::new(Comparison::new(results.run.scenario())));
         results.with(leaders)
     },
+    finish: |run, next| {
+        editor::finished(run, next, |scenario| {
+            let simulation = Simulation::with_several_leaders(scenario, scenario.modes()[0].clone(), None);
+            simulation.into_iter().map(|simulation| simulation.trace().clone()).collect()
+        })
+    },
     controls: |_| {
         let about = |topic| Family::MultiLeader.controls_about(topic);
         vec![
-            ControlGroup::new("Conflicts", &["conflict"]).and(about(RuleTopic::Conflicts)),
+            ControlGroup::new("Conflicts", &["conflict", "skew"]).and(about(RuleTopic::Conflicts)),
             ControlGroup::new("Real system", &["sys"]),
             ControlGroup::new("Between data centres", &[]).and(about(RuleTopic::Connections)).and(["wan"]),
             ControlGroup::new("Within a data centre", &["ack", "detect"]),
@@ -44,7 +51,7 @@ pub static VIEW: View = View {
     },
     bar: |results| of_run(results, choices::bar),
     headline,
-    why: |results| of_run(results, text::why),
+    why: |results| of_run(results, |run| text::why(run).into_iter().chain(notes::decisions(run)).collect()),
     suggestions: |results| Comparison::of(results).map_or_else(Vec::new, choices::suggestions),
     announcement: |results| headline(results).title.to_string(),
     key_figure: |_, _| None,
@@ -71,17 +78,24 @@ pub static VIEW: View = View {
         ]
     },
     width: 1_216.0,
-    picture: |results, width| {
-        Comparison::of(results).map(|_| draw(results, width, false).picture(ENTRY.title))
-    },
+    picture: |results, width| picture(results, width, true),
 };
 
-pub static BOARD: BoardView = BoardView {
+pub static SEQUENCE: SequenceView = SequenceView {
     view: &VIEW,
-    draw,
-    track,
-    hint: "Time runs down. Press a client (C), a leader (L), a follower (F), an arrow or a data centre to change what happens.",
+    lanes: lane::lanes,
+    track: |results| Shared::new(track(results)),
+    aside: |results, width| cards::board(Comparison::of(results)?, width),
+    key: &["A stripe next to a node is the value that it has, in the colour of the data centre that wrote it. A grey one is merged from several writes."],
 };
+
+/// Programs that only draw pictures must not link the rest of the view.
+static BARE: View = VIEW.bare();
+
+/// The diagram, and optionally the cards of the other rules below it.
+pub fn picture(results: &Results, width: f64, has_cards: bool) -> Option<Element> {
+    SequenceView { view: &BARE, ..SEQUENCE }.picture(results, (width, 360.0), has_cards)
+}
 
 fn check(run: &Run) -> Result<(), Obstacle> {
     let reason = match run.scenario().check_several_leaders() {
@@ -102,7 +116,7 @@ fn of_run<T: Default>(results: &Results, read: impl Fn(&RuleRun) -> T) -> T {
 
 fn headline(results: &Results) -> Headline {
     match results.get::<Result<Comparison, String>>() {
-        Some(Ok(comparison)) => text::headline(&comparison.chosen),
+        Some(Ok(Comparison { chosen, .. })) => Headline { about_ns: chosen.ending_ns(), ..text::headline(chosen) },
         Some(Err(why)) => Headline::new("Nothing to show here".into(), cannot(why)),
         None => Headline::default(),
     }
@@ -114,18 +128,6 @@ fn system(run: &RuleRun) -> Option<Section> {
     let entries = [("Simulated", manual.simulated), ("Left out", manual.left_out)].into_iter().chain(sources);
     let entries = entries.map(|(term, text)| (term.into(), text.replace('`', ""))).collect();
     Some(Section { name: "findings", title: chosen.title(), entries, ..Section::default() })
-}
-
-fn draw(results: &Results, width: f64, is_compact: bool) -> Board {
-    let Some(comparison) = Comparison::of(results) else { return Board::default() };
-    let mut board =
-        diagram::draw(&comparison.chosen, results.at_ns, width, if is_compact { 340.0 } else { 420.0 });
-    if !is_compact {
-        cards::draw(&mut board, comparison);
-    }
-    let Headline { title, second, .. } = headline(results);
-    board.description = format!("The value on each node over time. {title} {second}");
-    board
 }
 
 fn track(results: &Results) -> Track {

@@ -2,7 +2,7 @@
 
 use super::NAMES;
 use crate::{
-    board::Field,
+    target::{Field},
     view::{BarItem, Choice},
 };
 use quorate_model::{
@@ -30,11 +30,7 @@ pub(super) fn field(
     change: impl Fn(Text) -> OfflineChange + 'static,
 ) -> Field {
     let edits = options.edits.clone();
-    Field {
-        label,
-        value: String::new(),
-        edit: Rc::new(move |text| appended(&edits, OfflineEdit::Change(copy, change(text)))),
-    }
+    Field::text(label, String::new(), move |text| appended(&edits, OfflineEdit::Change(copy, change(text))))
 }
 
 pub fn like(options: &MergingOptions, copy: usize) -> Choice {

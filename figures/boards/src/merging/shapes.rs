@@ -2,7 +2,7 @@
 
 use super::{NAMES, choices, text};
 use crate::{
-    board::{Area, Board, Field, Ink, Target},
+    board::{Area, Board, Ink}, target::{Field, Target},
     picture::{Element, Paint, Path, measure::fitting, text_width},
     view::Choice,
 };
@@ -246,7 +246,7 @@ impl Cell<'_> {
     ) {
         self.board
             .targets
-            .push((area, Target { field, ..Target::new(title, fact, choice.into_iter().collect()) }));
+            .push((area, Target { fields: field.into_iter().collect(), ..Target::new(title, fact, choice.into_iter().collect()) }));
     }
 }
 

@@ -28,6 +28,7 @@ pub static VIEW: View = View {
         let merging = merging(&results);
         results.with(Some(merging))
     },
+    finish: |_, _| None,
     controls: |_| vec![ControlGroup::new("", &["merge", "data", "syncs", "edits"])],
     bar: |results| choices::bar(options(results), &merging(results)),
     headline: |results| text::headline(options(results), &merging(results)),

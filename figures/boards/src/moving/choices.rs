@@ -2,7 +2,7 @@
 
 use super::{story::Story, text};
 use crate::{
-    board::Target,
+    target::{Target},
     text::duration,
     view::{BarItem, Choice},
 };

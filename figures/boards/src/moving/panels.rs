@@ -2,7 +2,7 @@
 
 use super::{choices, lanes, story::Story, text};
 use crate::{
-    board::{Board, Ink, Target},
+    board::{Board, Ink}, target::{Target},
     picture::{Element, Paint},
     text::{counted, duration, several},
 };

@@ -8,7 +8,7 @@ use super::{
     switch, text,
 };
 use crate::{
-    board::{Board, Handle, Ink, Target},
+    board::{Board, Ink}, target::{Target}, grip::TimeGrip,
     chart::strip::TimeAxis,
     marks::hatch,
     picture::{Element, Paint},
@@ -275,7 +275,7 @@ fn handle(board: &mut Board, story: &Story, axis: &TimeAxis, bottom: f64) {
     board.add(Element::line((x, y - 6.0), (x, y + 6.0), Paint::Paper, 1.5));
     let fact = "Drag it to the left to switch earlier. More changes are left, so writes wait longer.";
     let handle =
-        Some(Handle { key: "cutover", is_across: true, axis: TimeScale::even((right, left), most_ns) });
+        TimeGrip { key: "cutover", is_across: true, axis: TimeScale::even((right, left), most_ns) };
     let target = Target::new("The start of the switch".into(), fact.into(), choices::lags(story));
-    board.targets.push(([x - 14.0, y - 22.0, 28.0, 44.0], Target { handle, ..target }));
+    board.targets.push(([x - 14.0, y - 22.0, 28.0, 44.0], target.with_grip(handle, &[])));
 }

@@ -29,6 +29,7 @@ pub static VIEW: View = View {
         let story = check(&results.run).ok().map(|()| Story::of(&results));
         results.with(story)
     },
+    finish: |_, _| None,
     controls,
     bar: |results| choices::bar(&Story::of(results)),
     headline: |results| text::headline(&Story::of(results)),

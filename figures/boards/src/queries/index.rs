@@ -2,7 +2,7 @@
 //! count.
 
 use crate::{
-    board::{Board, Ink, Target},
+    board::{Board, Ink}, target::{Target},
     marks,
     picture::{Element, Paint},
     text::{Sheet, capital, duration::duration_ns, several},

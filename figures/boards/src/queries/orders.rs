@@ -1,7 +1,7 @@
 //! Compares three partition keys for the same table of orders, showing which partitions each query touches.
 
 use crate::{
-    board::{Board, Ink, Target},
+    board::{Board, Ink}, target::{Target},
     picture::{Element, Paint},
     text::Sheet,
     view::{Choice, Headline},

@@ -1,7 +1,7 @@
 //! The hops of a request for three kinds of routing, and how long routers keep an old partition map.
 
 use crate::{
-    board::{Board, Ink, Target},
+    board::{Board, Ink}, target::{Target},
     chart::strip::{Scale, TimeAxis},
     picture::{Element, Paint},
     text::{

@@ -1,7 +1,7 @@
 //! Twenty queries, one per line, with a dot for each partition's answer. Next to them, a curve shows how many queries are slow.
 
 use crate::{
-    board::{Board, Ink, Target},
+    board::{Board, Ink}, target::{Target},
     picture::{Element, Paint, Path},
     text::{Sheet, amount::whole_percent, counted, duration::duration_ns, setting_value, several},
     view::{Choice, Headline},

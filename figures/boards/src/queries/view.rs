@@ -24,6 +24,7 @@ pub static ENTRY: Entry = Entry {
 pub static VIEW: View = View {
     entry: &ENTRY,
     add_results: |results| results,
+    finish: |_, _| None,
     controls: |scenario| {
         let panels = scenario
             .queries()
@@ -155,6 +156,7 @@ fn draw(results: &Results, width: f64, is_compact: bool) -> Board {
     for (position, panel) in scenario.queries().panels.iter().take(max_panels).enumerate() {
         if position > 0 {
             board.add(Element::line((0.0, y + 20.0), (width, y + 20.0), Paint::Line, 1.0));
+            board.allow_break(y + 30.0);
             y += 36.0;
         }
         y = match panel {

@@ -2,7 +2,7 @@
 
 use super::{choices, text};
 use crate::{
-    board::{Board, Ink, Target},
+    board::{Board, Ink}, target::{Target},
     chart::strip::ticks,
     picture::{Element, Paint, Path},
     text::{

@@ -31,6 +31,7 @@ pub static VIEW: View = View {
         let runs = runs(&results);
         results.with(Some(runs))
     },
+    finish: |_, _| None,
     controls: |_| {
         vec![
             ControlGroup::new("", &["presplit", "split", "split-first", "join", "splits", "ops"]),

@@ -1,14 +1,17 @@
 //! A picture whose marks have their own menus. The page can show it, play it and handle input without knowing which view drew it.
 
+mod pages;
+
+pub use pages::{Fit, Page};
+
 use crate::{
     marks,
     picture::{Element, Paint, Part, Path, measure::wrapped, text_width},
-    player::{Track, snap_ns},
-    time_scale::TimeScale,
-    view::{Choice, Results, View},
+    player::Track,
+    target::Target,
+    view::{Results, View},
 };
-use quorate_model::scenario::{Edit, Text};
-use std::rc::Rc;
+use pages::Break;
 
 /// A view whose figure is a [`Board`] with a player.
 pub struct BoardView {
@@ -88,6 +91,11 @@ impl Board {
         Element::svg(self.size, title.into(), self.description.clone())
             .children(self.elements.iter().cloned())
             .with_top(self.top)
+    }
+
+    /// Everything that is drawn, for use inside another picture.
+    pub fn layer(&self) -> Element {
+        Element::group().children(self.elements.iter().cloned())
     }
 
     pub const fn height(&self) -> f64 {

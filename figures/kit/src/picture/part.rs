@@ -1,7 +1,6 @@
 use quorate_model::{
-    topology::Unit,
     trace::{ActorAt, MessageAt, OpAt},
-    util::{AreaId, ClientId, DcId, NodeId, PartitionId, RackId},
+    util::{AreaId, ClientId, DcId, NodeId, PartitionId, RackId, Unit},
 };
 
 /// The thing that an element of a picture shows. The page writes it to the `data-part` attribute, and reads it back when the

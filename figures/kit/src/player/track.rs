@@ -80,19 +80,6 @@ impl Track {
         }
     }
 
-    /// The visible part of the run in nanoseconds. When zoomed in, the window follows the current instant in jumps of half a
-    /// window.
-    pub fn window(&self, at_ns: u64, zoom: u32) -> (u64, u64) {
-        let until_ns = self.until_ns();
-        let length = (until_ns >> zoom.min(20)).max(1);
-        if zoom == 0 {
-            return (0, until_ns);
-        }
-        let half = (length / 2).max(1);
-        let from_ns = (at_ns / half * half).saturating_sub(half / 2).min(until_ns - length.min(until_ns));
-        (from_ns, from_ns + length)
-    }
-
     pub fn steps(&self) -> &[u64] {
         &self.steps
     }

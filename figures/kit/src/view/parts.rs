@@ -3,9 +3,9 @@
 use super::Results;
 use crate::{
     picture::Element,
-    text::{Sentence, Sheet},
+    text::{Sentence, Sheet, several},
 };
-use quorate_model::scenario::Edit;
+use quorate_model::{scenario::Edit, util::distinct};
 
 /// Settings that belong together.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -6,5 +6,6 @@ pub mod sets;
 pub mod text;
 mod view;
 
+pub(crate) use view::sentence;
 pub use view::{ENTRY, VIEW};
 pub use view::{check, check_counts, sloppy_headline};

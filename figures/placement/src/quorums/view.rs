@@ -27,10 +27,11 @@ pub static ENTRY: Entry = Entry {
 pub static VIEW: View = View {
     entry: &ENTRY,
     add_results: |results| results,
+    finish: |_, _| None,
     controls: |_| {
         vec![ControlGroup::new("Quorums", &["w1", "r1", "rf"]), ControlGroup::new("Failures", &["p"])]
     },
-    bar: |_| ["rf", "w1", "r1"].map(|key| BarItem::Setting(key.into())).into(),
+    bar: |results| sentence(results.run.scenario()),
     headline: |results| headline(results.run.scenario()),
     why: |_| Vec::new(),
     suggestions: |results| quorum(&results.run).map_or_else(Vec::new, suggestions),
@@ -178,4 +179,22 @@ mod tests {
         assert!(title("&sloppy=off").to_string().starts_with("Every read"));
         assert!(title("&pw=2&pr=2").to_string().starts_with("Every read"));
     }
+}
+
+/// "5 copies, writes wait for 3, reads for 3".
+pub(crate) fn sentence(scenario: &Scenario) -> Vec<BarItem> {
+    let (now, rules) = (scenario.now(), &scenario.modes()[0].quorum);
+    let copies = |count: u32| {
+        let nodes = (count as usize > now.nodes().len()).then(|| Edit::set("nodes", count));
+        let quorums = [Edit::set("w1", rules.w.min(count)), Edit::set("r1", rules.r.min(count))];
+        nodes.into_iter().chain([Edit::set("rf", count)]).chain(quorums).collect()
+    };
+    let quorum = |label, key, size| BarItem::numbers((label, ["", ""]), size, 1..=now.replicas().min(15), |size| vec![Edit::set(key, size)]);
+    vec![
+        BarItem::numbers(("Copies", ["copy", "copies"]), now.replicas(), 1..=9, copies),
+        BarItem::words(", writes wait for "),
+        quorum("Write quorum", "w1", rules.w),
+        BarItem::words(", reads for "),
+        quorum("Read quorum", "r1", rules.r),
+    ]
 }

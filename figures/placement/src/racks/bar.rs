@@ -1,5 +1,9 @@
-//! The controls above the racks. They read as a sentence: "Cassandra with 12 nodes in 3 racks, 3 copies, at QUORUM".
+//! The controls above the racks. They read as a sentence: 
+//! "12 nodes in racks: 3 racks in 1 data centre, placed like Cassandra, 3 copies, at QUORUM".
 
+use super::handles::listed;
+use crate::{text::capital, view::Comparing};
+use quorate_model::{scenario::Node, topology::Site, util::{NodeId, RackId}};
 use super::terms::{Levels, PlacementWords, Terms};
 use crate::{
     text::{counted, several, short},
@@ -79,57 +83,50 @@ pub(super) fn respects_racks(cluster: &Cluster) -> bool {
 }
 
 pub(super) fn bar(scenario: &Scenario) -> Vec<BarItem> {
-    let cluster = scenario.now();
-    let words = |text: &str| BarItem::Words(text.into());
-    let mut items = vec![system(cluster)];
-    let [_, nodes] = Terms::of(cluster).node;
-    if cluster.assigned().is_empty() {
-        items.extend([words("with"), node_count(cluster), words(&format!("{nodes} in"))]);
-        items.extend(racks(cluster));
-        items.extend(copies(cluster));
-    } else {
-        // Every partition lists its nodes explicitly, so the node count isn't editable here.
-        let count = cluster.nodes().len() as u32;
-        let racks = several(cluster.sites().len() as u32, "rack", "racks");
-        let node = Terms::of(cluster).node;
-        items.push(BarItem::Words(format!("with {} in {racks}", several(count, node[0], node[1]))));
-    }
-    if let Some(level) = level(scenario) {
-        if let Some(BarItem::Words(last)) = items.last_mut() {
-            last.push_str(if is_kafka(cluster) { ", with" } else { ", at" });
-        }
-        items.push(level);
-    }
+    let (cluster, words) = (scenario.now(), BarItem::words);
+    let (node, is_table) = (Terms::of(cluster).node, !cluster.assigned().is_empty());
+    let least = if cluster.placement() == PlacementKind::Redis { REDIS_MASTERS * cluster.total_copies() } else { 1 };
+    let mut items = vec![node_count(cluster, least, node), words(" in "), BarItem::Kind, words(": ")];
+    let several_dcs = if cluster.dcs().len() > 1 { " in each of " } else { " in " };
+    items.extend([racks(cluster), words(several_dcs), data_centres(cluster), words(", placed like "), system(cluster)]);
+    // Each partition of a table lists its own copies.
+    items.extend([words(", "), copies(cluster)].into_iter().filter(|_| !is_table));
+    items.extend(level(scenario).into_iter().flat_map(|level| [words(if is_kafka(cluster) { ", with " } else { ", at " }), level]));
+    let compare = Edit::Compare(scenario.other().is_none().then(|| other_placement(cluster)));
+    items.push(BarItem::Compare(if scenario.other().is_some() { Comparing::Stop } else { Comparing::Start }(vec![compare])));
+    let last = cluster.sites().last().map_or(DcId(1), |site| site.dc);
+    let additions = [(capital(node[0]), vec![Edit::AddNode]), ("Rack".into(), vec![Edit::AddRack(last)]), ("Data centre".into(), another_dc(cluster))];
+    items.extend(additions.map(|(label, edits)| BarItem::Button(Choice::new(format!("+ {label}"), edits))));
     items
 }
 
-/// A drop-down list with the current value selected. The value is added to `choices` if it is missing.
-fn list(label: &str, now: &str, mut choices: Vec<Choice>) -> BarItem {
-    let chosen = choices.iter().position(|choice| choice.label == now).unwrap_or_else(|| {
-        choices.push(Choice::new(now, []));
-        choices.len() - 1
-    });
-    BarItem::List { label: label.into(), chosen, choices }
+/// The placement that differs most from the cluster's.
+fn other_placement(cluster: &Cluster) -> PlacementKind {
+    match (cluster.placement().respects_racks(), cluster.scheme() == SchemeKind::Ring) {
+        (true, true) => PlacementKind::Walk,
+        (true, false) => PlacementKind::Random,
+        (false, true) => PlacementKind::Nts,
+        (false, false) => PlacementKind::Spread,
+    }
 }
 
-/// A list of numbers that always includes the current value.
-fn numbers(
-    label: &str,
-    now: u32,
-    values: impl IntoIterator<Item = u32>,
-    edits: impl Fn(u32) -> Vec<Edit>,
-) -> BarItem {
-    let mut values: Vec<u32> = values.into_iter().filter(|value| *value != now).collect();
-    values.push(now);
-    values.order();
-    let choice = |value: u32| Choice::new(counted(value.into()), edits(value));
-    list(label, &counted(now.into()), values.into_iter().map(choice).collect())
+/// The edits that add a data centre like the last one.
+fn another_dc(cluster: &Cluster) -> Vec<Edit> {
+    let sites = cluster.sites();
+    let (dc, racks) = (sites.iter().map(|site| site.dc).max().unwrap_or(DcId(1)), sites.iter().map(|site| site.rack.0).max().unwrap_or(0));
+    let twins = cluster.nodes().iter().filter(|node| node.site.dc == dc).zip(cluster.next_id().0..).map(|(node, id)| {
+        let number = sites.iter().filter(|site| site.dc == dc).position(|site| *site == node.site).unwrap_or(0);
+        Node { id: NodeId(id), site: Site { dc: DcId(dc.0 + 1), rack: RackId(racks + 1 + number as u32), ..node.site } }
+    });
+    let nodes = Edit::set("nodes", listed(cluster.nodes().iter().copied().chain(twins)));
+    let copies = matches!(cluster.copies(), Replicas::PerDc(_)).then(|| Edit::ReplicasIn(DcId(dc.0 + 1), cluster.copies().in_dc(dc)));
+    [nodes].into_iter().chain(copies).collect()
 }
 
 fn system(cluster: &Cluster) -> BarItem {
     let choice =
         |system: &System| Choice::new(PlacementWords::of(system.placement).name, system.edits(cluster));
-    list("System", system_name(cluster), SYSTEMS.iter().map(choice).collect())
+    BarItem::list("System", system_name(cluster), SYSTEMS.iter().map(choice).collect())
 }
 
 impl System {
@@ -167,72 +164,67 @@ fn racks_per_dc(cluster: &Cluster) -> u32 {
     cluster.sites().len().div_ceil(cluster.dcs().len().max(1)) as u32
 }
 
-fn node_count(cluster: &Cluster) -> BarItem {
-    const COUNTS: [u32; 11] = [3, 4, 5, 6, 9, 12, 15, 20, 30, 60, 100];
-    let copies = cluster.total_copies();
-    let least = if cluster.placement() == PlacementKind::Redis { REDIS_MASTERS * copies } else { copies };
-    let fewest = least.max(cluster.sites().len() as u32);
-    let counts = COUNTS.into_iter().filter(|count| *count >= fewest);
-    let label = crate::text::capital(Terms::of(cluster).node[1]);
-    numbers(&label, cluster.nodes().len() as u32, counts, |count| set_nodes(cluster, count))
+/// The list for the number of nodes. A table names its nodes, so there it can only grow.
+pub(crate) fn node_count(cluster: &Cluster, least: u32, noun: [&str; 2]) -> BarItem {
+    let (now, is_table) = (cluster.nodes().len() as u32, !cluster.assigned().is_empty());
+    let fewest = if is_table { now } else { least.max(cluster.sites().len() as u32) };
+    let counts = (1..=10).chain([12, 15, 20, 30, 60, 100]).filter(|count| *count >= fewest);
+    let edits = |count: u32| if is_table { vec![Edit::AddNode; (count - now) as usize] } else { set_nodes(cluster, count) };
+    BarItem::numbers((&capital(noun[1]), noun), now, counts, edits)
 }
 
-/// The controls for the rack count. They read "3 racks," or "2 data centres with 3 racks each,".
-fn racks(cluster: &Cluster) -> Vec<BarItem> {
-    const MAX: u32 = 6;
-    let (nodes, dcs, now) = (cluster.nodes().len() as u32, cluster.dcs().len() as u32, racks_per_dc(cluster));
-    let edits = |racks: u32| {
-        let mut edits = vec![Edit::set("racks", racks)];
-        if cluster.rack_layout().is_none() {
-            edits.splice(0..0, [Edit::set("nodes", nodes), Edit::set("dcs", dcs)]);
-            edits.extend(same_copies(cluster));
-        }
-        // Readers who add racks want copies spread across them. A placement that ignores racks must be chosen explicitly.
-        if racks * dcs > 1 && cluster.placement() == PlacementKind::Walk {
-            let is_ring = cluster.scheme() == SchemeKind::Ring;
-            edits.push(Edit::Place(if is_ring { PlacementKind::Nts } else { PlacementKind::Spread }));
-        }
-        edits
-    };
-    let count = numbers("Racks", now, (1..=MAX).filter(|racks| racks * dcs <= nodes), edits);
-    let noun = if now == 1 { "rack" } else { "racks" };
-    if dcs == 1 {
-        return vec![count, BarItem::Words(format!("{noun},"))];
+/// The edits that spread the nodes evenly over racks and data centres. Each rack gets at least one.
+fn spread(cluster: &Cluster, racks: u32, dcs: u32) -> Vec<Edit> {
+    let nodes = (cluster.nodes().len() as u32).max(racks * dcs);
+    let mut edits = vec![Edit::set("nodes", nodes), Edit::set("areas", 1), Edit::set("racks", racks), Edit::set("dcs", dcs)];
+    if dcs as usize == cluster.dcs().len() {
+        edits.retain(|edit| cluster.rack_layout().is_none() || !matches!(edit, Edit::Set(key, _) if key == "areas" || key == "dcs"));
+        edits.extend(same_copies(cluster));
     }
-    vec![
-        BarItem::Words(format!("{} with", several(dcs, "data centre", "data centres"))),
-        count,
-        BarItem::Words(format!("{noun} each,")),
-    ]
+    // Readers who add racks want copies spread across them. A placement that ignores racks must be chosen explicitly.
+    if racks * dcs > 1 && cluster.placement() == PlacementKind::Walk && cluster.assigned().is_empty() {
+        edits.push(Edit::Place(other_placement(cluster)));
+    }
+    // A data centre can't have more copies than nodes.
+    let counts_per_dc = cluster.placement().counts_per_dc() || edits.contains(&Edit::Place(PlacementKind::Nts));
+    if counts_per_dc && dcs as usize != cluster.dcs().len() && cluster.assigned().is_empty() {
+        edits.push(Edit::set("rf", cluster.copies().in_dc(cluster.dcs()[0]).clamp(1, nodes / dcs)));
+    }
+    edits
 }
 
-/// The controls for the replication factor. They read "3 copies", "3 copies in each" (data centre) or, for Redis, "1 replica per
-/// master".
-fn copies(cluster: &Cluster) -> [BarItem; 2] {
-    const MAX: u32 = 5;
+fn racks(cluster: &Cluster) -> BarItem {
+    let dcs = cluster.dcs().len() as u32;
+    BarItem::numbers(("Racks", ["rack", "racks"]), racks_per_dc(cluster), 1..=6, |racks| spread(cluster, racks, dcs))
+}
+
+fn data_centres(cluster: &Cluster) -> BarItem {
+    let (now, noun) = (cluster.dcs().len() as u32, ["data centre", "data centres"]);
+    BarItem::numbers(("Data centres", noun), now, 1..=5, |dcs| spread(cluster, racks_per_dc(cluster), dcs))
+}
+
+/// The list for the replication factor. It reads "3 copies", "3 copies in each" (data centre) or, for Redis, "1 replica per master".
+fn copies(cluster: &Cluster) -> BarItem {
+    const MAX: u32 = 7;
     let (nodes, dcs) = (cluster.nodes().len() as u32, cluster.dcs());
     let edits = |copies: u32| vec![Edit::set("rf", copies)];
     if cluster.placement() == PlacementKind::Redis {
         let counts = (0..MAX).filter(|replicas| nodes / (replicas + 1) >= REDIS_MASTERS);
-        let now = cluster.replicas().saturating_sub(1);
-        let list = numbers("Replicas", now, counts, |replicas| edits(replicas + 1));
-        let noun = if now == 1 { "replica per master" } else { "replicas per master" };
-        return [list, BarItem::Words(noun.into())];
+        let noun = ["replica per master", "replicas per master"];
+        return BarItem::numbers(("Replicas", noun), cluster.replicas().saturating_sub(1), counts, |replicas| edits(replicas + 1));
     }
-    let counts = (1..=MAX).filter(|copies| *copies <= nodes);
+    let counts = 1..=MAX.min(nodes);
     let has_each = dcs.len() > 1 && cluster.placement().counts_per_dc();
+    let noun @ [one, many] = if has_each { ["copy in each", "copies in each"] } else { ["copy", "copies"] };
     let each: Vec<u32> = match cluster.copies() {
         Replicas::PerDc(_) => dcs.iter().map(|dc| cluster.copies().in_dc(*dc)).collect(),
         Replicas::Each(copies) => vec![*copies],
     };
     if each.iter().all(|copies| *copies == each[0]) {
-        let noun = if each[0] == 1 { "copy" } else { "copies" };
-        let noun = if has_each { format!("{noun} in each") } else { noun.into() };
-        return [numbers("Copies", each[0], counts, edits), BarItem::Words(noun)];
+        return BarItem::numbers(("Copies", noun), each[0], counts, edits);
     }
-    let now = each.iter().map(u32::to_string).collect::<Vec<_>>().join(" + ");
-    let choices = counts.map(|copies| Choice::new(copies.to_string(), edits(copies))).collect();
-    [list("Copies", &now, choices), BarItem::Words("copies".into())]
+    let now = each.iter().map(u32::to_string).collect::<Vec<_>>().join(" + ") + " copies";
+    BarItem::list("Copies", &now, counts.map(|copies| Choice::new(several(copies, one, many), edits(copies))).collect())
 }
 
 fn is_kafka(cluster: &Cluster) -> bool {
@@ -280,7 +272,7 @@ fn level(scenario: &Scenario) -> Option<BarItem> {
         }
         choices
     };
-    Some(list("Consistency level", &now, choices))
+    Some(BarItem::list("Consistency level", &now, choices))
 }
 
 #[cfg(test)]

@@ -1,3 +1,4 @@
+use quorate_model::util::PartitionId;
 use super::{
     controls::press_target,
     glyph,
@@ -15,7 +16,7 @@ use quorate_model::{
 
 /// Draws a chip, the small box that represents one copy of a partition. It shows the copy's role, if any, and the partition's
 /// number and health.
-pub(super) fn chip(racks: &Racks, node: u32, partition: usize, place: Rect) -> Element {
+pub(super) fn chip(racks: &Racks, (node, partition): (u32, usize), place: Rect, is_stop: bool) -> Element {
     let is_on = racks.is_on(node);
     let number = (partition + 1).to_string();
     let marks = match racks.health(partition) {
@@ -27,7 +28,7 @@ pub(super) fn chip(racks: &Racks, node: u32, partition: usize, place: Rect) -> E
     Element::group()
         .children(marks)
         .children(is_crowded(racks, node, partition).then(|| double_outline(place)).into_iter().flatten())
-        .child(press_target(Part::partition(partition), label, false, place).keyed("press"))
+        .child(press_target(Part::Copy(PartitionId(partition as u32 + 1), racks.node(node)), label, is_stop, place).keyed("press"))
 }
 
 /// The chip for a partition that has no running copy.

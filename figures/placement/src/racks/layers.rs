@@ -1,3 +1,5 @@
+use crate::picture::Room;
+use quorate_model::util::distinct;
 use super::{
     chip,
     layout::{Detail, RacksLayout, Rect, View},
@@ -22,20 +24,32 @@ pub struct StaticLayers {
     pub layers: Element,
 }
 
-/// Draws the cluster, or the part of it that `view` selects.
-pub fn static_layers(run: &Run, racks: &Racks, view: View, width: f64) -> StaticLayers {
-    let mut layout = RacksLayout::new(racks, view, width);
-    let has_dcs = racks.layout().topology().dcs().len() > 1;
+/// The height that the cluster and its legend need at a width.
+pub fn height(run: &Run, racks: &Racks, view: View, width: f64) -> f64 {
+    let mut layout = RacksLayout::new(racks, view, width, 0.0);
+    legend::draw(run, racks, &mut layout);
+    layout.size.1
+}
+
+/// Draws the cluster, or the part of it that `view` selects. The racks grow to fill the room's height.
+pub fn static_layers(run: &Run, racks: &Racks, view: View, room: Room) -> StaticLayers {
+    let mut layout = RacksLayout::new(racks, view, room.width, 0.0);
+    if let Some(height) = room.height {
+        let rows = distinct(layout.racks.iter().map(|(_, place)| place.at.1 as u32)).len().max(1);
+        layout = RacksLayout::new(racks, view, room.width, ((height - self::height(run, racks, view, room.width)) / rows as f64).max(0.0));
+    }
+    // With more copies, the Tab key would take too long to get past them. Page up and Page down reach them all.
+    let has_stops = layout.chips.len() <= 36;
     let dcs =
-        (0..).zip(&layout.dcs).map(|(at, (site, place))| rack::dc(racks, &layout, *site, *place, at == 0));
-    let boxes = (0..).zip(&layout.racks).map(|(at, (site, place))| {
-        let nodes = layout.nodes.iter().filter(|(_, node)| is_inside(node.at, place));
+        layout.dcs.iter().map(|(site, place)| rack::dc(racks, *site, *place));
+    let boxes = layout.racks.iter().map(|(site, place)| {
+        let nodes = layout.nodes.iter().filter(|(_, node)| place.contains(node.at));
         let node = |(at, place): &(u32, Rect)| {
             let chips = layout.chips.iter().filter(|(node, ..)| node == at);
-            let chips = chips.map(|(node, partition, place)| chip::chip(racks, *node, *partition, *place));
+            let chips = chips.map(|(node, partition, place)| chip::chip(racks, (*node, *partition), *place, has_stops));
             Element::group().child(NodeCard::new(run, racks, layout.detail, *at).draw(*place)).children(chips)
         };
-        rack::rack(racks, &layout, *site, *place, at == 0 && !has_dcs).children(nodes.map(node))
+        rack::rack(racks, &layout, *site, *place).children(nodes.map(node))
     });
     let layers = Element::group().children(dcs).children(boxes);
     let layers = layers.children(quorum(run, racks, &layout));
@@ -53,10 +67,6 @@ fn quorum(run: &Run, racks: &Racks, layout: &RacksLayout) -> Option<Element> {
         sets::outlines_of(side, place.at, place.size)
     });
     (!sides.is_empty()).then(|| Element::group().with("aria-hidden", "true").children(outlined))
-}
-
-fn is_inside((x, y): (f64, f64), place: &Rect) -> bool {
-    x >= place.at.0 && x < place.right() && y >= place.at.1 && y < place.bottom()
 }
 
 /// The partition to outline by default: the one that holds the followed key. `None` unless the reader chose a key or the ring is

@@ -28,6 +28,10 @@ impl Rect {
         self.at.1 + self.size.1
     }
 
+    pub(super) fn contains(&self, (x, y): (f64, f64)) -> bool {
+        (self.at.0..self.right()).contains(&x) && (self.at.1..self.bottom()).contains(&y)
+    }
+
     /// The rectangle with each edge moved outwards by `by` pixels.
     pub(super) fn grown(&self, by: f64) -> Rect {
         Rect { at: (self.at.0 - by, self.at.1 - by), size: (self.size.0 + 2.0 * by, self.size.1 + 2.0 * by) }
@@ -63,6 +67,8 @@ pub struct RacksLayout {
     pub(super) outline_entry: (f64, f64),
     pub(super) detail: Detail,
     pub(super) view: View,
+    /// Extra height for each rack, so that a small cluster fills its room and has space to drop a node into.
+    spare: f64,
 }
 
 /// If any node has more copies than this, all nodes show counts instead of chips.
@@ -77,6 +83,8 @@ const GAP: f64 = 14.0;
 const PAD: f64 = 6.0;
 /// The minimum width of a rack that shares its row with other racks.
 const RACK: f64 = 190.0;
+/// The same in a narrow picture, where racks below each other wouldn't fit the screen.
+const NARROW_RACK: f64 = 126.0;
 pub(super) const DC_HEAD: f64 = 32.0;
 pub(super) const RACK_HEAD: f64 = 31.0;
 pub(super) const NODE_HEAD: f64 = 27.0;
@@ -86,7 +94,7 @@ const CHIP_GAP: f64 = 5.0;
 const COUNTS: f64 = 30.0;
 
 impl RacksLayout {
-    pub(super) fn new(racks: &Racks, view: View, width: f64) -> Self {
+    pub(super) fn new(racks: &Racks, view: View, width: f64, spare: f64) -> Self {
         let sites = shown_sites(racks, view);
         let mut layout = RacksLayout {
             size: (width, 0.0),
@@ -98,6 +106,7 @@ impl RacksLayout {
             outline_entry: (0.0, 0.0),
             detail: detail(racks, view),
             view,
+            spare,
         };
         let mut y = 0.0;
         let mut rest = sites.as_slice();
@@ -115,7 +124,7 @@ impl RacksLayout {
     /// Lays out the racks of a data centre in rows. Returns the bottom of the last row.
     fn lay_dc(&mut self, racks: &Racks, sites: &[Site], mut y: f64) -> f64 {
         let width = self.size.0;
-        let fits = ((width + GAP) / (RACK + GAP)) as usize;
+        let fits = ((width + GAP) / (if width < 3.2 * RACK { NARROW_RACK } else { RACK } + GAP)) as usize;
         // At most three racks per row, so that they are easy to compare. Racks that show only counts can be narrower.
         let most = if self.detail == Detail::Rack { 5 } else { 3 };
         let columns = fits.clamp(1, most).min(sites.len().max(1));
@@ -128,7 +137,7 @@ impl RacksLayout {
             let max_nodes = row.iter().map(nodes).max().unwrap_or(0) as f64;
             let height = match self.detail {
                 Detail::Rack => RACK_HEAD + COUNTS + PAD,
-                _ => RACK_HEAD + max_nodes * (node_height + PAD) + 2.0,
+                _ => RACK_HEAD + max_nodes * (node_height + PAD) + 2.0 + self.spare,
             };
             for (column, site) in row.iter().enumerate() {
                 let x = column as f64 * (rack_width + GAP);

@@ -9,6 +9,7 @@ mod checks;
 mod chip;
 mod controls;
 mod glyph;
+mod handles;
 mod health_counts;
 mod layers;
 mod layout;
@@ -24,15 +25,18 @@ pub mod tables;
 mod terms;
 pub mod text;
 mod view;
+pub use handles::target;
 pub use loads::loads;
 pub use replicas::replicas;
 pub use view::{ENTRY, VIEW};
 
-pub use layers::{StaticLayers, chosen, followed_partition, static_layers};
+pub use layers::{StaticLayers, chosen, followed_partition, height, static_layers};
 pub use layout::{RacksLayout, View};
+pub(crate) use bar::node_count;
 pub use strip::{strip, strip_label};
 pub use terms::Terms;
 
+use crate::picture::Room;
 use super::picture::Element;
 use quorate_model::results::Run;
 
@@ -53,7 +57,7 @@ pub fn racks_alone(run: &Run, width: f64) -> Option<Element> {
 /// Draws the racks with free space below them. Also returns the height without that space.
 fn picture(run: &Run, width: f64, below: f64) -> Option<(Element, f64)> {
     let racks = run.racks()?;
-    let still = static_layers(run, racks, View::All, width);
+    let still = static_layers(run, racks, View::All, Room { width, height: None });
     let (width, height) = still.layout.size;
     let picture = Element::svg((width, height + below), text::title(racks), text::description(run))
         .child(still.layers)

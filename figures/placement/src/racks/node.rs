@@ -2,7 +2,7 @@
 //!
 //! ```text
 //!   ┌──────────────────────────────────┐
-//!   │ Node-B  down  4 copies, leads 1  │   header: press to stop or restart the node
+//!   │ Node-B  down  4 copies, leads 1  │   header: drag it to another rack, or press its power switch
 //!   ├──────────────────────────────────┤
 //!   │ ◐ 3   ✓ 1                        │   replicas by health: press to zoom in
 //!   └──────────────────────────────────┘
@@ -21,6 +21,7 @@
 //! assert!(svg.contains(r#"text-decoration="line-through">Node-B</text>"#)); // the second node is down
 //! ```
 
+use crate::racks::controls::power_button;
 use super::{
     controls::{press_target, zoom_target},
     health_counts::HealthCounts,
@@ -42,7 +43,8 @@ const NOTE_SIZE: f64 = 13.0;
 /// The distance from the top of the card to the baseline of its header.
 const BASELINE: f64 = 18.5;
 const PADDING_LEFT: f64 = 9.0;
-const PADDING_RIGHT: f64 = 7.0;
+/// The room for the power switch.
+const PADDING_RIGHT: f64 = 31.0;
 /// The gap between the node's name and the "down" label.
 const DOWN_GAP: f64 = 5.0;
 /// The width of the "down" label, including its gap.
@@ -125,7 +127,8 @@ impl NodeCard {
             .child(name.keyed("name"))
             .children(down.map(|down| down.keyed("down")))
             .children(load.map(|load| load.keyed("load")))
-            .child(press_target(Part::Unit(self.unit), self.label.clone(), false, button).keyed("press"))
+            .child(press_target(Part::Unit(self.unit), self.label.clone(), true, button).keyed("press"))
+            .child(power_button(self.unit, &self.name, (area.right() - 14.0, top + 13.5)).keyed("power"))
             .children(counts.map(|counts| counts.keyed("counts")))
     }
 }
@@ -141,7 +144,7 @@ struct Header<'a> {
 impl<'a> Header<'a> {
     fn new(card: &'a NodeCard, width: f64) -> Self {
         let down_width = if card.says_down { DOWN_WIDTH } else { 0.0 };
-        let name_width = width - (PADDING_LEFT + PADDING_RIGHT) - down_width;
+        let name_width = (width - (PADDING_LEFT + PADDING_RIGHT) - down_width) / 0.9;
         let name = fitting(&card.name, NAME_SIZE, true, name_width);
         let name_end = PADDING_LEFT + text_width(&name, NAME_SIZE, true);
         let load_width = width - name_end - down_width - PADDING_RIGHT;

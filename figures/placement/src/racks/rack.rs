@@ -8,11 +8,8 @@ use super::{
 use crate::picture::{Element, Paint, Part, measure::fitting, text_width};
 use quorate_model::{results::Racks, topology::Site, util::Unit};
 
-/// The minimum width at which the "Click a node or rack…" hint is shown.
-const HINT_MIN_WIDTH: f64 = 640.0;
-
 /// Draws a rack, but not the nodes in it.
-pub(super) fn rack(racks: &Racks, layout: &RacksLayout, site: Site, place: Rect, is_first: bool) -> Element {
+pub(super) fn rack(racks: &Racks, layout: &RacksLayout, site: Site, place: Rect) -> Element {
     let unit = Unit::Rack(site.rack);
     let is_on = racks.has_power(unit);
     let outline = Element::rect(place.at, place.size).with("rx", "6");
@@ -41,13 +38,13 @@ pub(super) fn rack(racks: &Racks, layout: &RacksLayout, site: Site, place: Rect,
     Element::group()
         .child(outline)
         .child(name)
-        .children(power_button((place.right() - 19.0, place.at.1 + 16.0)))
-        .child(press_target(Part::Unit(unit), crate::racks::text::rack_label(racks, site), is_first, head))
+        .child(press_target(Part::Unit(unit), crate::racks::text::rack_label(racks, site), true, head))
+        .child(power_button(unit, &racks.cluster().name_of(unit), (place.right() - 19.0, place.at.1 + 16.0)))
         .children(counts)
 }
 
 /// Draws the heading of a data centre. If there are several data centres, the heading is a button.
-pub(super) fn dc(racks: &Racks, layout: &RacksLayout, site: Site, place: Rect, is_first: bool) -> Element {
+pub(super) fn dc(racks: &Racks, site: Site, place: Rect) -> Element {
     let unit = Unit::Dc(site.dc);
     let base = place.at.1 + 19.0;
     let is_many = racks.layout().topology().dcs().len() > 1;
@@ -55,9 +52,6 @@ pub(super) fn dc(racks: &Racks, layout: &RacksLayout, site: Site, place: Rect, i
     let title =
         fitting(&crate::racks::text::dc_title(racks, site.dc), 16.0, true, place.size.0 - button_width);
     let note_x = 8.0 + text_width(&title, 16.0, true);
-    let has_hint = is_first && layout.view == super::View::All && place.size.0 >= HINT_MIN_WIDTH;
-    let hint = has_hint.then(|| crate::racks::text::hint(racks, layout));
-    let hint_width = hint.as_ref().map_or(0.0, |hint| text_width(hint, 13.0, false));
     let words = Element::group()
         .child(
             Element::text(place.at.0, base, title)
@@ -66,7 +60,7 @@ pub(super) fn dc(racks: &Racks, layout: &RacksLayout, site: Site, place: Rect, i
                 .with("fill", Paint::Ink),
         )
         .children(
-            crate::racks::text::dc_note(racks, site.dc, place.size.0 - note_x - 40.0 - hint_width).map(
+            crate::racks::text::dc_note(racks, site.dc, place.size.0 - note_x - 40.0).map(
                 |note| {
                     Element::text(place.at.0 + note_x, base, note)
                         .with("font-size", "13")
@@ -74,21 +68,11 @@ pub(super) fn dc(racks: &Racks, layout: &RacksLayout, site: Site, place: Rect, i
                 },
             ),
         );
-    let hint_end = place.right() - if is_many { 34.0 } else { 0.0 };
-    let words = words.children(hint.map(|hint| {
-        Element::text(hint_end, base, hint)
-            .with("font-size", "13")
-            .with("text-anchor", "end")
-            .with("fill", Paint::Soft)
-    }));
     if !is_many {
         return words;
     }
     let hit = Rect { at: place.at, size: (place.size.0, place.size.1 - 2.0) };
-    words.children(power_button((place.right() - 14.0, place.at.1 + 14.0))).child(press_target(
-        Part::Unit(unit),
-        crate::racks::text::dc_label(racks, site.dc),
-        is_first,
-        hit,
-    ))
+    words
+        .child(press_target(Part::Unit(unit), crate::racks::text::dc_label(racks, site.dc), true, hit))
+        .child(power_button(unit, &racks.cluster().name_of(unit), (place.right() - 14.0, place.at.1 + 14.0)))
 }

@@ -29,6 +29,7 @@ pub static ENTRY: Entry = Entry {
 pub static VIEW: View = View {
     entry: &ENTRY,
     add_results: |results| results,
+    finish: |_, _| None,
     controls,
     bar: |results| bar(results.run.scenario()),
     headline: |results| Headline::new(text::headline(&results.run), text::second(&results.run)),

@@ -49,7 +49,7 @@ impl Geometry {
         };
         let height = size.height.clamp(160.0, 4_000.0);
         let space = f64::min(width - 2.0 * side, height - top - bottom);
-        let outer = (space / 2.0).clamp(50.0, 277.0);
+        let outer = (space / 2.0).clamp(50.0, 400.0);
         let rings = if has_discs { Rings::with_discs(outer) } else { Rings::with_spikes(outer) };
         let x = if is_wide { width / 2.0 + 16.0 } else { width / 2.0 };
         Geometry {

@@ -30,6 +30,7 @@ pub static IN_WIDGETS: View = View { announcement: VIEW.announcement, ..VIEW.bar
 pub static VIEW: View = View {
     entry: &ENTRY,
     add_results: |results| results,
+    finish: |_, _| None,
     controls: |scenario| {
         vec![
             ControlGroup::new("Nodes", node_settings(scenario)),
@@ -37,11 +38,7 @@ pub static VIEW: View = View {
             ControlGroup::new("Keys", &["keys"]),
         ]
     },
-    bar: |results| {
-        let scenario = results.run.scenario();
-        let settings = if has_uneven_tokens(scenario.now()) { &["nodes"] } else { node_settings(scenario) };
-        settings.iter().map(|key| BarItem::Setting((*key).into())).collect()
-    },
+    bar: |results| bar(results.run.scenario()),
     headline: |results| {
         let moved_keys = results.keys.as_ref().and_then(|keys| results.run.keys_moved(keys));
         Headline::new(headline(&results.run), second(&results.run, moved_keys))
@@ -72,6 +69,24 @@ pub static VIEW: View = View {
     },
 };
 
+/// "4 nodes on a ring, 16 tokens each, 3 copies", and the buttons that add and remove a node.
+fn bar(scenario: &Scenario) -> Vec<BarItem> {
+    let (now, words) = (scenario.now(), BarItem::words);
+    let mut items = vec![crate::racks::node_count(now, 1, ["node", "nodes"]), words(" on "), BarItem::Kind, words(", ")];
+    if now.scheme() == SchemeKind::Mod {
+        items.extend([words("but with "), BarItem::Setting("scheme".into()), words(", ")]);
+    } else if !has_uneven_tokens(now) {
+        let counts = [1, 2, 3, 4, 8, 16, 32, 64, 128, 256, 1_024];
+        items.extend([BarItem::numbers(("Tokens per node", ["token", "tokens"]), now.vnodes(), counts, |count| vec![Edit::set("vnodes", count)]), words(" each, ")]);
+    }
+    let copies = 1..=(now.nodes().len() as u32).min(7);
+    items.push(BarItem::numbers(("Copies", ["copy", "copies"]), now.replicas(), copies, |count| vec![Edit::set("rf", count)]));
+    items.push(BarItem::Primary(Choice::new(format!("+ Add {}", short(&now.name(now.next_id()))), [Edit::AddNode])));
+    let last = now.nodes().last().filter(|_| now.nodes().len() > 1);
+    items.extend(last.map(|node| BarItem::Button(Choice::new(format!("− Remove {}", short(&now.name(node.id))), [Edit::RemoveNode(node.id)]))));
+    items
+}
+
 /// The node settings to show. Token settings are left out for hash mod N, which has no tokens.
 fn node_settings(scenario: &Scenario) -> &'static [&'static str] {
     if scenario.now().scheme() == SchemeKind::Mod { &["nodes"] } else { &["nodes", "vnodes"] }
@@ -101,7 +116,7 @@ fn why(run: &Run) -> Option<String> {
     let without = "Without a ring, the node would be the remainder of hash ÷ number of nodes, and most remainders change.";
     let now = run.scenario().now();
     let is_about_shares = run.scenario().focus() == Some(Focus::Balance);
-    let copies = match now.replicas() {
+    let copies = match super::caption::wanted_copies(run) {
         ..2 => String::new(),
         count if is_about_shares && balanced::shows_copies(run) => {
             format!(" These numbers count all {count} copies of each key.")

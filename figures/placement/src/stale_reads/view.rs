@@ -28,12 +28,16 @@ pub static ENTRY: Entry = Entry {
 pub static VIEW: View = View {
     entry: &ENTRY,
     add_results: with_trials,
+    finish: |_, _| None,
     controls: |scenario| {
         let is_own = StalenessQuestion::source_of(scenario) == LatencySource::OwnLinks;
         let simulation: &[&str] = if is_own { &["wars", "link", "trials"] } else { &["wars", "trials"] };
         vec![ControlGroup::new("Simulation", simulation), ControlGroup::new("Quorums", &["w1", "r1", "rf"])]
     },
-    bar: |_| ["wars", "rf", "w1", "r1"].map(|key| BarItem::Setting(key.into())).into(),
+    bar: |results| {
+        let network = vec![BarItem::words(", on "), BarItem::Setting("wars".into())];
+        [quorums::sentence(results.run.scenario()), network].concat()
+    },
     headline: |results| {
         answer(results).unwrap_or_else(|| {
             Headline::new("How soon do reads see a write?".into(), "Simulating reads…".into())

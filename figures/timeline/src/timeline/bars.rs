@@ -15,9 +15,7 @@ use quorate_model::trace::{ActorAt, OpAt, Outcome};
 use quorate_model::{metrics::Span, util::OrderBy};
 
 /// Half the width of the hatched window in which writes can be lost.
-pub(super) const WINDOW: f64 = 30.0;
-/// How far the lifelines and the leader bars, respectively, extend above the start of the time axis.
-const ABOVE: (f64, f64) = (14.0, 10.0);
+const WINDOW: f64 = 22.0;
 const WAIT: f64 = 6.0;
 /// The spacing between a client's waiting bars.
 const SLOT: f64 = 8.5;
@@ -60,20 +58,21 @@ fn stretches<'a, T: 'a>(
 }
 
 pub(super) fn window_half(place: &LaneLayout) -> f64 {
-    WINDOW.min(place.pitch() * 0.36)
+    WINDOW.min(place.pitch * 0.36)
 }
 
 fn windows(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout, until_ns: u64) -> Vec<Element> {
     let half = window_half(place);
     let mut drawn = Vec::new();
-    let view = layout.scale.view;
-    for (at, x) in place.xs.iter().enumerate() {
+    let view = &layout.axis;
+    for (at, x) in place.lifelines() {
         for stays in [false, true] {
             let spans = lane
                 .spans
                 .exposed
                 .within(view.from_ns, until_ns)
-                .filter(|span| span.actor.at() == at && span.value.is_copied != stays);
+                .filter(|span| span.actor.at() == at && span.value.is_copied != stays)
+                .filter(|span| stays || view.shows(span.from_ns));
             for (top, foot, is_open) in stretches(layout, spans, until_ns, 1.0) {
                 let high = (foot - top).max(1.0);
                 drawn.push(hatch((x - half, top), (2.0 * half, high)));
@@ -99,9 +98,9 @@ fn windows(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout, until_ns
 
 fn lifelines(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout, until_ns: u64) -> [Element; 2] {
     let (mut solid, mut dotted) = (Path::default(), Path::default());
-    let view = layout.scale.view;
-    for (at, x) in place.xs.iter().enumerate() {
-        let mut y = layout.scale.top - ABOVE.0;
+    let view = &layout.axis;
+    for (at, x) in place.lifelines() {
+        let mut y = layout.below_cards();
         let off = lane.spans.off.within(view.from_ns, until_ns).filter(|span| span.actor.at() == at);
         let actor = ActorAt(at as u16);
         let absences = lane.trace.absences(actor).filter(|(_, to_ns)| *to_ns > view.from_ns);
@@ -131,12 +130,12 @@ fn lifelines(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout, until_
 
 fn leads(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout, until_ns: u64) -> Element {
     let mut path = Path::default();
-    let view = layout.scale.view;
-    for (at, x) in place.xs.iter().enumerate() {
+    let view = &layout.axis;
+    for (at, x) in place.lifelines() {
         let spans = lane.spans.leads.within(view.from_ns, until_ns).filter(|span| span.actor.at() == at);
         let begins = lane.spans.leads.at(ActorAt(at as u16), view.from_ns).is_some();
         for (number, (top, foot, _)) in stretches(layout, spans, until_ns, 0.0).into_iter().enumerate() {
-            let top = if number == 0 && begins { layout.scale.top - ABOVE.1 } else { top };
+            let top = if number == 0 && begins { layout.below_cards() } else { top };
             path = boxed(path, (x - 4.0, top), (8.0, foot - top));
         }
     }
@@ -146,12 +145,12 @@ fn leads(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout, until_ns: 
 /// Draws a bar next to a client's lifeline while the client waits for a response. Concurrent operations get bars side by side.
 fn waits(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout, until_ns: u64) -> [Element; 2] {
     let (mut answered, mut unanswered) = (Path::default(), Path::default());
-    let view = layout.scale.view;
-    for (at, x) in place.xs.iter().enumerate() {
+    let view = &layout.axis;
+    for (at, x) in place.lifelines() {
         // A slot is one column of bars. For each, track when it becomes free, and the bottom and style of its last bar.
         let mut slots: Vec<(u64, f64, bool)> = Vec::new();
         let spans = lane.spans.waits.within(view.from_ns, view.to_ns).filter(|span| span.actor.at() == at);
-        for span in spans {
+        for span in spans.filter(|span| view.shows(span.from_ns.max(view.from_ns)) || view.shows(span.to_ns)) {
             let free = slots.iter().position(|(taken, ..)| *taken <= span.from_ns);
             let slot = free.unwrap_or(slots.len()).min(SLOTS - 1);
             if slot == slots.len() {
@@ -206,8 +205,8 @@ pub(super) fn in_vain_since_ns(lane: &Lane<'_>, span: &Span<OpAt>) -> Option<u64
 
 fn pauses(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout, until_ns: u64) -> Option<Element> {
     let mut path = Path::default();
-    let view = layout.scale.view;
-    for (at, x) in place.xs.iter().enumerate() {
+    let view = &layout.axis;
+    for (at, x) in place.lifelines() {
         let spans = lane.spans.pauses.within(view.from_ns, until_ns).filter(|span| span.actor.at() == at);
         for (top, foot, _) in stretches(layout, spans, until_ns, 0.0) {
             path = boxed(path, (x - 6.0, top), (12.0, (foot - top).max(1.0)));

@@ -6,13 +6,14 @@ use super::{
     bars::{in_vain_since_ns, learns_outcome, window_half},
     label::{Area, Label, LabelSpace, Side},
     layout::{DiagramLayout, LaneLayout},
-    lines::{End, Line, Lines},
-    marks, quorums,
+    lines::{End, Line, Lines, carried},
+    clock, marks, overlay, pills, quorums,
 };
 use crate::picture::{Element, Paint, Path};
 use quorate_model::util::IdSet;
 use quorate_model::{
-    trace::{Arrival, EventKind, Message, Operation, Outcome, Standing, Topic},
+    scenario::Verb,
+    trace::{Actor, ActorAt, Arrival, Event, EventKind, Message, OpAt, Operation, Outcome, Standing, Topic},
     util::OrderBy,
 };
 
@@ -20,69 +21,42 @@ type Point = (f64, f64);
 
 /// Half the width of the mark for a disk flush.
 const DISK: f64 = 5.5;
-/// In a crowded diagram, marks closer together than this are merged.
-const CELL: f64 = 5.0;
-/// In a crowded diagram, response rings closer together than this are merged.
-const RINGS: f64 = 18.0;
-const MAX_LINES: f64 = 1_500.0;
-
-/// Draws each disk flush as a hollow bar, with a solid square where it completes.
-pub(super) fn disks(
-    lane: &Lane<'_>,
-    layout: &DiagramLayout,
-    place: &LaneLayout,
-    until_ns: u64,
-) -> [Element; 2] {
-    let (mut bars, mut squares) = (Path::default(), Path::default());
-    let mut last = vec![f64::NEG_INFINITY; place.xs.len()];
-    let view = layout.scale.view;
-    for span in lane.spans.flushes.within(view.from_ns, until_ns.min(view.to_ns)) {
-        let (x, top) = (place.x(span.actor), layout.y(span.from_ns));
-        let Some(last) = last.get_mut(span.actor.at()) else { continue };
-        if top - *last < CELL && !layout.is_detailed {
-            continue;
-        }
-        *last = top;
-        let foot = layout.y(span.to_ns.min(until_ns));
+/// Draws each disk flush as a hollow bar. Its end has the colour of the value that is now saved.
+pub(super) fn disks(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout, until_ns: u64) -> Vec<Element> {
+    let (mut bars, mut squares) = (Path::default(), Vec::<(Paint, Path)>::new());
+    let spans = lane.spans.flushes.within(layout.axis.from_ns, until_ns).filter(|span| layout.axis.shows(span.from_ns));
+    for span in spans.filter(|_| layout.is_detailed) {
+        let (x, top, foot) = (place.x(span.actor), layout.y(span.from_ns), layout.y(span.to_ns.min(until_ns)));
         bars = marks::boxed(bars, (x - DISK, top), (2.0 * DISK, (foot - top).max(1.0)));
-        if span.value && layout.is_detailed && span.is_over(until_ns) && span.to_ns <= view.to_ns {
-            squares = marks::boxed(squares, (x - DISK - 0.75, foot - 5.0), (2.0 * DISK + 1.5, 10.0));
+        if span.value && span.is_over(until_ns) {
+            let paint = last_write(lane, span.actor, span.from_ns).map_or(Paint::Ink, |op| lane.protocol.hue(op));
+            let path = squares.iter().position(|(known, _)| *known == paint).map(|at| squares.swap_remove(at).1);
+            squares.push((paint, marks::boxed(path.unwrap_or_default(), (x - DISK, foot - 6.0), (2.0 * DISK, 8.0))));
         }
     }
-    let paint = if layout.is_detailed { Paint::Ink } else { Paint::Edge };
-    let bars = Element::path(bars.0, Paint::Paper).with("stroke", paint);
-    let bars = bars.with("stroke-width", if layout.is_detailed { "1.5" } else { "1" });
-    [bars, Element::path(squares.0, paint)]
+    let outlined = |(paint, path): (Paint, Path)| Element::path(path.0, paint).with("stroke", Paint::Ink).with("stroke-width", "1.2");
+    [(Paint::Paper, bars)].into_iter().chain(squares).map(outlined).collect()
+}
+
+/// The write that a node got last.
+fn last_write(lane: &Lane<'_>, node: ActorAt, at_ns: u64) -> Option<OpAt> {
+    /// A flush that comes more events than this after its write stays grey.
+    const RECENT: usize = 200;
+    let events = lane.trace.events[..lane.trace.events_until(at_ns)].iter().rev().take(RECENT);
+    events.filter(|event| event.actor == node).find_map(|event| match event.what {
+        EventKind::Accepted { op, .. } | EventKind::Received { op, .. } => Some(op),
+        EventKind::Arrived(at) => carried(lane, lane.trace.message(at)).filter(|op| lane.trace.operation(*op).kind.is_write()),
+        _ => None,
+    })
 }
 
 /// A lane's messages sent by `until_ns`, split into background and foreground.
-pub(super) fn messages(
-    lane: &Lane<'_>,
-    layout: &DiagramLayout,
-    place: &LaneLayout,
-    until_ns: u64,
-) -> [Lines; 2] {
+pub(super) fn messages(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout, until_ns: u64) -> [Lines; 2] {
     let mut lines = [Lines::default(), Lines::default()];
-    let actors = place.xs.len();
-    let pairs = (actors * actors) as f64;
-    let cell = CELL.max(layout.scale.view.height * pairs / MAX_LINES);
-    let mut last = vec![f64::NEG_INFINITY; actors * actors];
-    for known in &place.messages {
-        let message = lane.trace.message(known.0);
-        if message.sent_ns > until_ns {
-            break;
-        }
-        if !layout.is_detailed {
-            let y = layout.scale.height_of(message.sent_ns as f64);
-            let Some(last) = last.get_mut(message.from.at() * actors + message.to.at()) else { continue };
-            if y - *last < cell {
-                continue;
-            }
-            *last = y;
-        }
-        if let Some(line) = Line::new(lane, layout, place, *known, until_ns) {
-            let is_in_front = !layout.is_busy || quorums::matters(lane, known.0);
-            lines[usize::from(is_in_front)].add(message, &line, layout.is_detailed);
+    for at in &place.messages {
+        if let Some(line) = Line::new(lane, layout, place, *at, until_ns) {
+            let is_in_front = !layout.is_busy || quorums::matters(lane, *at);
+            lines[usize::from(is_in_front)].add(lane.trace.message(*at), &line, layout.is_detailed);
         }
     }
     lines
@@ -92,23 +66,18 @@ pub(super) fn messages(
 /// refused.
 pub(super) fn answers(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout, until_ns: u64) -> Element {
     let (mut rings, mut inner) = (Path::default(), Path::default());
-    let mut last = f64::NEG_INFINITY;
-    let view = layout.scale.view;
+    let view = &layout.axis;
     let mut ends: Vec<(u64, usize)> = lane
         .spans
         .waits
         .within(view.from_ns, view.to_ns)
-        .filter(|span| span.to_ns <= until_ns.min(view.to_ns) && learns_outcome(lane, span.value))
+        .filter(|span| span.to_ns <= until_ns && view.shows(span.to_ns) && learns_outcome(lane, span.value))
         .map(|span| (span.to_ns, span.value.at()))
         .collect();
     ends.order();
     for (end_ns, op) in ends {
         let op = &lane.trace.operations[op];
         let at = (place.x(op.client), layout.y(end_ns));
-        if !layout.is_detailed && at.1 - last < RINGS {
-            continue;
-        }
-        last = at.1;
         (rings, inner) = match op.outcome {
             Outcome::Ok if op.kind.is_write() => marks::acknowledged(rings, inner, at),
             Outcome::Fail => marks::refused(rings, inner, at),
@@ -133,10 +102,13 @@ impl Annotations {
         let mut annotations = Annotations { labels: Vec::new(), marks: Vec::new() };
         let mut space = label_space(lane, layout, place);
         annotations.marks.extend(quorums::coordinators(lane, layout, place));
+        annotations.marks.extend(overlay::symbols(lane, layout, place, &mut space));
         let changes = annotations.state_changes(lane, layout, place, &mut space);
         annotations.losses(lane, layout, place, &mut space);
-        let walls = place.walls.iter().filter_map(|wall| wall.label(layout));
-        for (at_ns, places) in walls.chain(changes) {
+        let is_of_network = |verb: &Verb| matches!(verb, Verb::Cut(..) | Verb::Split(_) | Verb::Heal(_));
+        let walls = place.walls.iter().filter(|wall| !place.has_pill(lane, wall.from_ns, is_of_network));
+        let walls = walls.filter_map(|wall| wall.label(layout));
+        for (at_ns, places) in walls.chain(changes).chain(overlay::labels(lane, layout, place)) {
             annotations.place(&mut space, at_ns, places);
         }
         if layout.is_detailed {
@@ -164,7 +136,7 @@ impl Annotations {
             self.marks.iter().filter(|(from_ns, _)| *from_ns <= until_ns).map(|(_, mark)| mark.clone());
         Element::group()
             .child(Element::path(background.0, Paint::Paper))
-            .children(labels.into_iter().map(Label::draw))
+            .children(labels.into_iter().flat_map(Label::draw))
             .children(marks)
     }
 
@@ -185,12 +157,12 @@ impl Annotations {
         place: &LaneLayout,
         space: &mut LabelSpace,
     ) -> Vec<(u64, Vec<Label>)> {
-        let view = layout.scale.view;
+        let view = &layout.axis;
         let events = &lane.trace.events;
         let first = events.partition_point(|event| event.at_ns < view.from_ns);
         let within = events[first..].iter().take_while(|event| event.at_ns <= view.to_ns);
         // Skip events at time 0: the initial state is already shown at the top of each lifeline.
-        let marked = within.filter(|event| event.at_ns > 0 && has_mark(event.what));
+        let marked = within.filter(|event| event.at_ns > 0 && has_mark(event.what) && view.shows(event.at_ns));
         // Don't mark a node as leaving if it is down. It is simply removed.
         let marked = marked.filter(|event| {
             event.what != EventKind::Becomes(Standing::Leaving)
@@ -205,7 +177,7 @@ impl Annotations {
                     (Some(Element::line((at.0 - 11.0, at.1), (at.0 + 11.0, at.1), Paint::Ink, 3.0)), 11.0)
                 }
                 EventKind::Killed | EventKind::Crashed => {
-                    (Some(marks::fitted(marks::death(at), at, place.pitch())), 12.0)
+                    (Some(marks::fitted(marks::death(at), at, place.pitch)), 12.0)
                 }
                 EventKind::Restarted => (Some(marks::restart(at)), 10.0),
                 EventKind::Leads { .. } => (Some(marks::leader(at, 20.0)), 12.0),
@@ -214,6 +186,9 @@ impl Annotations {
             let area = [at.0 - reach, at.1 - reach, at.0 + reach, at.1 + reach];
             space.reserve(area);
             self.marks.extend(mark.map(|mark| (at_ns, mark)));
+            if is_named_elsewhere(lane, place, event) {
+                continue;
+            }
             if let Some(text) = crate::timeline::text::mark(lane.trace, event) {
                 changes.push((at_ns, event.what, text, area));
                 continue;
@@ -238,7 +213,7 @@ impl Annotations {
             let short = matches!(what, EventKind::LeaseEnded { .. }).then(|| "no lease".to_owned());
             let texts = long.into_iter().chain([text]).chain(short);
             let sizes = texts.flat_map(|text| {
-                [15.0, 13.0]
+                [14.0, 13.0]
                     .map(|size| Label::new(text.clone(), (0.0, 0.0), Side::Left).bold().sized(size).vital())
             });
             (at_ns, sizes.flat_map(|label| label.around(area)).collect())
@@ -257,7 +232,7 @@ impl Annotations {
         /// The distance between candidate positions.
         const STEP: f64 = 12.0;
         const PLACES: u32 = 8;
-        let view = layout.scale.view;
+        let view = &layout.axis;
         let half = window_half(place) + 3.0;
         let mut annotate = |x: f64, from_ns: u64, text: String| {
             let label = Label::new(text, (0.0, 0.0), Side::Left).bold().in_paint(Paint::Bad).vital();
@@ -269,15 +244,15 @@ impl Annotations {
             self.place(space, from_ns, places);
         };
         let mut told = Vec::new();
-        for span in lane.spans.exposed.within(view.from_ns, view.to_ns).take(MAX_MARKS) {
+        for span in lane.spans.exposed.within(view.from_ns, view.to_ns).filter(|span| !span.value.is_copied).take(MAX_MARKS) {
             let x = place.x(span.actor);
-            let lost_ns = span.value.lost_ns.filter(|ns| (view.from_ns..=view.to_ns).contains(ns));
+            let lost_ns = span.value.lost_ns.filter(|ns| view.shows(*ns));
             if let Some(lost_ns) = lost_ns {
                 let name = crate::timeline::text::operation_name(lane.trace, span.value.op);
                 annotate(x, lost_ns, crate::timeline::text::is_lost(&name));
             }
             // Label each node only once, even if several of its writes are at risk.
-            if !span.value.is_copied && !told.contains(&span.actor) {
+            if view.shows(span.from_ns) && !told.contains(&span.actor) {
                 told.push(span.actor);
                 annotate(x, span.from_ns, crate::timeline::text::only_on(lane.trace, span.actor));
             }
@@ -292,12 +267,12 @@ impl Annotations {
         place: &LaneLayout,
         space: &mut LabelSpace,
     ) {
-        let (trace, view) = (lane.trace, layout.scale.view);
+        let (trace, view) = (lane.trace, &layout.axis);
         let is_statement = |write: &&Operation| write.value.is_some_and(|value| trace.is_statement(value));
         for write in trace.operations.iter().filter(is_statement).take(MAX_MARKS) {
             let stored = trace.stored_value(write);
             for (applied, value) in trace.results(write) {
-                if (view.from_ns..=view.to_ns).contains(&applied.at_ns) {
+                if view.shows(applied.at_ns) {
                     let (x, y) = (place.x(applied.actor), layout.y(applied.at_ns));
                     let text = crate::timeline::text::pair(trace, write.key, Some(value));
                     let paint = if stored == Some(value) { Paint::Ink } else { Paint::Bad };
@@ -327,16 +302,16 @@ impl Annotations {
         space: &mut LabelSpace,
     ) {
         const MAX_LABELS: usize = 8;
-        let view = layout.scale.view;
+        let view = &layout.axis;
         let waiting = lane.spans.waits.within(view.from_ns, view.to_ns);
         let in_vain = waiting.filter_map(|span| Some((span, in_vain_since_ns(lane, span)?)));
-        for (span, since_ns) in in_vain.filter(|(_, ns)| *ns <= view.to_ns).take(MAX_LABELS) {
+        for (span, since_ns) in in_vain.filter(|(_, ns)| view.shows(*ns)).take(MAX_LABELS) {
             let has_timed_out =
                 lane.spans.requests.get(span.value).is_some_and(|request| request.short.is_some());
             let name = crate::timeline::text::operation_name(lane.trace, span.value);
             let text = crate::timeline::text::no_answer(&name, has_timed_out);
             let is_crash = since_ns < span.to_ns;
-            let label = Label::new(text, (0.0, 0.0), Side::Left).sized(14.0);
+            let label = Label::new(text, (0.0, 0.0), Side::Left).sized(13.0);
             let (x, y) = (place.x(span.actor), layout.y(since_ns));
             // Keep the label below a crash, or it would appear before its cause.
             let rows = if is_crash { [17.0, 34.0, 51.0, 68.0] } else { [-9.0, -26.0, 17.0, 34.0] };
@@ -360,11 +335,15 @@ impl Annotations {
         let is_quiet = place.messages.len() <= FEW;
         let (mut shipped, mut compared) = (IdSet::default(), Vec::new());
         for known in &place.messages {
-            let message = lane.trace.message(known.0);
+            let message = lane.trace.message(*known);
             let carries_nothing = message.positions[0] > message.positions[1];
             // Two replicas need many messages to compare their data. One label for each kind is enough.
             let pair = (message.topic, message.from.min(message.to), message.from.max(message.to));
-            if !pass.has(message.topic) || carries_nothing || compared.contains(&pair) {
+            let is_waiting = ends_with_pause(lane, message);
+            let has_pill = matches!(lane.trace.actor(message.from), Actor::Client(_))
+                && !is_waiting
+                && place.has_pill(lane, message.sent_ns, |verb| verb.request_options().is_some());
+            if !pass.has(message.topic) || has_pill || carries_nothing || compared.contains(&pair) {
                 continue;
             }
             let what = match message.version {
@@ -374,16 +353,16 @@ impl Annotations {
             let is_repeated = pass == Pass::Replication && shipped.contains((message.partition, what));
             let is_for_newcomer = message.topic == Topic::Snapshot
                 && !lane.trace.standing(message.to, message.sent_ns).is_replica();
-            if is_repeated && !is_for_newcomer || layout.is_busy && !quorums::matters(lane, known.0) {
+            if is_repeated && !is_for_newcomer || layout.is_busy && !quorums::matters(lane, *known) {
                 continue;
             }
             let Some(line) = Line::new(lane, layout, place, *known, u64::MAX) else { continue };
-            let text = crate::timeline::text::label(lane.trace, lane.spans, known.0);
+            let text = crate::timeline::text::label(lane.trace, lane.spans, *known);
             // The replicas' answers cross each other, so each says whose it is.
             let text = match message.topic {
                 Topic::Found => format!("{}: {text}", crate::timeline::text::actor(lane.trace, message.from)),
                 // The request arrived in time, and its line is only so steep because the node read it late.
-                Topic::Request if ends_with_pause(lane, message) => format!("{text} waits out the pause"),
+                Topic::Request if is_waiting => format!("{text} waits out the pause"),
                 _ => text,
             };
             let label = Label::new(text, (0.0, 0.0), Side::Left);
@@ -396,7 +375,7 @@ impl Annotations {
                 _ if message.topic == Topic::Exchange => label.sized(13.0).vital(),
                 Pass::ReplicaReads | Pass::Replication => label.sized(13.0),
             };
-            let label = if quorums::is_old_copy(lane, known.0) {
+            let label = if quorums::is_old_copy(lane, *known) {
                 Label { text: crate::timeline::text::old_copy(&label.text), ..label }.in_paint(Paint::Soft)
             } else {
                 label
@@ -448,6 +427,18 @@ pub(super) const fn has_mark(what: EventKind) -> bool {
     )
 }
 
+/// True if a pill or the protocol's overlay labels a change of state.
+fn is_named_elsewhere(lane: &Lane<'_>, place: &LaneLayout, event: &Event) -> bool {
+    let has_pill = |is_kind: fn(&Verb) -> bool| place.has_pill(lane, event.at_ns, is_kind);
+    match event.what {
+        EventKind::Killed | EventKind::Crashed => has_pill(|verb| matches!(verb, Verb::Kill(_) | Verb::Crash(_))),
+        EventKind::Restarted => has_pill(|verb| matches!(verb, Verb::Up(_))),
+        EventKind::Paused => has_pill(|verb| matches!(verb, Verb::Pause(..))),
+        EventKind::Leads { .. } => lane.protocol.names_leaders(),
+        _ => false,
+    }
+}
+
 fn ends_with_pause(lane: &Lane<'_>, message: &Message) -> bool {
     let pauses = lane.spans.pauses.all();
     pauses.iter().any(|pause| pause.actor == message.to && message.arrival == Arrival::At(pause.to_ns))
@@ -455,21 +446,22 @@ fn ends_with_pause(lane: &Lane<'_>, message: &Message) -> bool {
 
 /// Builds the space for labels, reserving everything that they must avoid.
 fn label_space(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout) -> LabelSpace {
-    let view = layout.scale.view;
-    let (top, foot) = (layout.scale.top, layout.scale.bottom());
+    let view = &layout.axis;
+    let (top, foot) = (layout.top, layout.bottom());
     let right = (place.left + place.width + 8.0).min(layout.size.0);
     let mut space = LabelSpace::new([place.left - 4.0, top - 14.0, right, foot - 1.0]);
     let half = window_half(place);
     for area in place.walls.iter().filter_map(|wall| wall.area(layout, u64::MAX)) {
         space.reserve(area);
     }
-    for area in &layout.reserved {
-        space.reserve(*area);
+    let pills = place.pills.iter().map(|pill| pill.area).chain(pills::invitation(lane, layout, place));
+    for area in layout.reserved.iter().copied().chain(pills).chain(clock::fold_areas(layout)) {
+        space.reserve(area);
     }
-    for x in &place.xs {
+    for (_, x) in place.lifelines() {
         space.avoid([x - 1.0, top - 14.0, x + 1.0, foot]);
     }
-    for span in lane.spans.exposed.within(view.from_ns, view.to_ns) {
+    for span in lane.spans.exposed.within(view.from_ns, view.to_ns).filter(|span| view.shows(span.from_ns)) {
         let x = place.x(span.actor);
         space.avoid([x - half, layout.y(span.from_ns), x + half, layout.y(span.to_ns)]);
     }
@@ -485,22 +477,20 @@ fn label_space(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout) -> L
     for span in lane.spans.pauses.within(view.from_ns, view.to_ns) {
         claim(place.x(span.actor), 7.0, span.from_ns, span.to_ns);
     }
-    for span in lane.spans.waits.within(view.from_ns, view.to_ns) {
+    for span in lane.spans.waits.within(view.from_ns, view.to_ns).filter(|span| view.shows(span.from_ns)) {
         claim(place.x(span.actor) - 3.0, 4.0, span.from_ns, span.to_ns);
     }
     let mut ring = |(x, y): Point, reach: f64| space.reserve([x - reach, y - reach, x + reach, y + reach]);
-    for span in lane.spans.flushes.within(view.from_ns, view.to_ns).filter(|span| span.to_ns <= view.to_ns) {
+    for span in lane.spans.flushes.within(view.from_ns, view.to_ns).filter(|span| view.shows(span.to_ns)) {
         ring((place.x(span.actor), layout.y(span.to_ns)), 6.0);
     }
     for span in lane.spans.waits.within(view.from_ns, view.to_ns) {
-        if span.to_ns <= view.to_ns && learns_outcome(lane, span.value) {
+        if view.shows(span.to_ns) && learns_outcome(lane, span.value) {
             ring((place.x(span.actor), layout.y(span.to_ns)), 8.0);
         }
     }
-    for (who, from_ns) in lane.spans.requests.iter().filter_map(|(_, request)| request.coordinator) {
-        if (view.from_ns..=view.to_ns).contains(&from_ns) {
-            ring((place.x(who), quorums::mark_y(lane, layout, who, from_ns)), 11.0);
-        }
+    for (_, at) in quorums::coordinator_places(lane, layout, place) {
+        ring(at, 11.0);
     }
     quorums::reserve_work(lane, layout, place, &mut space);
     for known in &place.messages {

@@ -2,7 +2,7 @@
 //! label that doesn't fit anywhere is left out.
 
 use super::marks::boxed;
-use crate::picture::{Element, Paint, Path, text_width};
+use crate::{board::Ink, picture::{Element, Paint, Path, text_width}};
 
 /// A rectangle, as `[left, top, right, bottom]`.
 pub(super) type Area = [f64; 4];
@@ -43,7 +43,7 @@ pub(super) enum Side {
 
 impl Label {
     pub(super) fn new(text: impl Into<String>, at: Point, side: Side) -> Self {
-        Label { text: text.into(), at, side, size: 15.0, is_bold: false, paint: Paint::Ink, is_vital: false }
+        Label { text: text.into(), at, side, size: 14.0, is_bold: false, paint: Paint::Ink, is_vital: false }
     }
 
     pub(super) fn bold(self) -> Self {
@@ -70,8 +70,8 @@ impl Label {
     /// Candidate positions around an area: right, left, below and above.
     pub(super) fn around(&self, [left, top, right, foot]: Area) -> Vec<Label> {
         const GAP: f64 = 4.0;
-        let middle = f64::midpoint(top, foot) + self.size / 3.0;
-        let (below, above) = (foot + self.size, top - GAP);
+        let middle = f64::midpoint(top, foot) + self.size / 3.0 - self.more_lines() / 2.0;
+        let (below, above) = (foot + self.size, top - GAP - self.more_lines());
         vec![
             self.moved((right + GAP, middle), Side::Left),
             self.moved((left - GAP, middle), Side::Right),
@@ -82,12 +82,17 @@ impl Label {
         ]
     }
 
+    /// The height of all lines after the first.
+    fn more_lines(&self) -> f64 {
+        LINE * self.text.lines().skip(1).count() as f64
+    }
+
     pub(super) fn area(&self) -> Area {
         // Scale the width down, because `text_width` overestimates.
-        let width = text_width(&self.text, self.size, self.is_bold) * 0.94;
+        let width = self.text.lines().map(|line| text_width(line, self.size, self.is_bold)).fold(0.0, f64::max) * 0.94;
         let (x, y) = self.at;
         let left = if self.side == Side::Left { x } else { x - width };
-        [left, y - self.size * 0.8, left + width, y + self.size * 0.25]
+        [left, y - self.size * 0.8, left + width, y + self.size * 0.25 + self.more_lines()]
     }
 
     /// Adds the background that hides lines behind the text.
@@ -96,15 +101,16 @@ impl Label {
         boxed(path, (left - 1.0, top), (right - left + 2.0, foot - top))
     }
 
-    pub(super) fn draw(&self) -> Element {
-        let text = Element::text(self.at.0, self.at.1, self.text.clone())
-            .with("font-size", self.size)
-            .with("fill", self.paint);
-        let text = if self.is_bold { text.with("font-weight", "700") } else { text };
-        if self.side == Side::Right { text.with("text-anchor", "end") } else { text }
+    pub(super) fn draw(&self) -> impl Iterator<Item = Element> {
+        let ink = Ink { size: self.size, is_bold: self.is_bold, paint: self.paint };
+        self.text.lines().enumerate().map(move |(row, line)| {
+            let at = (self.at.0, self.at.1 + LINE * row as f64);
+            if self.side == Side::Right { ink.ending(at, line) } else { ink.text(at, line) }
+        })
     }
 }
 
+const LINE: f64 = 15.0;
 /// The minimum distance between two labels in a row.
 const GAP: f64 = 3.0;
 
@@ -152,7 +158,7 @@ impl LabelSpace {
     }
 }
 
-fn touch(one: &Area, other: &Area) -> bool {
+pub(super) fn touch(one: &Area, other: &Area) -> bool {
     one[0] < other[2] && other[0] < one[2] && one[1] < other[3] && other[1] < one[3]
 }
 

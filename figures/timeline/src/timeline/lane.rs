@@ -1,8 +1,12 @@
-use quorate_model::metrics::Spans;
-use quorate_model::trace::{OpAt, Trace};
+use super::{Axis, Protocol};
+use quorate_model::{
+    metrics::Spans,
+    scenario::ScriptLine,
+    trace::Trace,
+};
 
 /// The run of one mode, drawn as a column of the sequence diagram.
-#[derive(Clone, Debug)]
+#[derive(Clone)]
 pub struct Lane<'a> {
     /// For example "Asynchronous".
     pub title: String,
@@ -11,6 +15,16 @@ pub struct Lane<'a> {
     pub trace: &'a Trace,
     /// The intervals derived from `trace`, such as when each node was leader.
     pub spans: &'a Spans,
+    /// The lines to draw as pills. Without them, events get plain labels.
+    pub script: &'a [ScriptLine],
+    pub protocol: &'a dyn Protocol,
+}
+
+impl<'a> Lane<'a> {
+    /// A lane that shows nothing but its trace.
+    pub fn new((title, subtitle): (String, String), trace: &'a Trace, spans: &'a Spans) -> Self {
+        Lane { title, subtitle, trace, spans, script: &[], protocol: &super::protocol::Plain }
+    }
 }
 
 /// The time window that is shown.
@@ -18,16 +32,37 @@ pub struct Lane<'a> {
 pub struct View {
     pub from_ns: u64,
     pub to_ns: u64,
-    /// In pixels.
-    pub height: f64,
+    pub height: Height,
 }
 
+/// A height in pixels.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Height {
+    /// The length of the time axis. The cluster comes on top of it.
+    Axis(f64),
+    /// The height of the whole picture.
+    Whole(f64),
+}
+
+/// What is written above a lane.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Heading {
+    None,
+    /// The title, the verdict and one number.
+    Short,
+    /// The title, its explanation and all statistics.
+    #[default]
+    Full,
+}
+
+#[derive(Clone, Debug, Default, PartialEq)]
 #[expect(clippy::struct_excessive_bools, reason = "each is a choice of its own")]
 pub struct Options {
     /// The current time in nanoseconds. Nothing after it is drawn. `None` is the end of the view.
     pub now_ns: Option<u64>,
-    /// Gives every step the same height and draws messages horizontally.
+    /// The time of the event that the headline is about. It is marked, and never folded away.
+    pub about_ns: Option<u64>,
+    /// Gives every step the same height.
     pub is_flat: bool,
     /// Shows heartbeats and the monitor.
     pub has_upkeep: bool,
@@ -35,6 +70,13 @@ pub struct Options {
     pub hides_epochs: bool,
     /// Adds a legend below the diagram.
     pub has_legend: bool,
-    /// The operation to highlight along with its messages, as (lane number, operation).
-    pub chosen: Option<(u8, OpAt)>,
+    pub heading: Heading,
+    /// Outlines what readers can drag, and adds buttons.
+    pub is_editable: bool,
+    /// Makes the axis a slider.
+    pub has_slider: bool,
+    /// The number of the first lane, for a diagram that shows one mode of several.
+    pub first_lane: u8,
+    /// An axis to use again, so that the picture holds still during a drag.
+    pub axis: Option<Axis>,
 }

@@ -123,7 +123,7 @@ impl Mark {
             let (trace, spans) = (lane.trace, lane.spans);
             let has_log = trace.keeps == Keeps::Log;
             let has_heartbeat = |is_heartbeat: bool, is_it: fn(&Message) -> bool| {
-                let mut messages = place.messages.iter().map(|(at, _)| trace.message(*at));
+                let mut messages = place.messages.iter().map(|at| trace.message(*at));
                 messages.any(|message| message.topic.is_heartbeat() == is_heartbeat && is_it(message))
             };
             let has = |is_it| has_heartbeat(false, is_it);

@@ -6,7 +6,7 @@ use super::{
     layout::{DiagramLayout, LaneLayout},
 };
 use crate::picture::{Element, Paint, Path};
-use quorate_model::trace::{Arrival, Loss, Message, MessageAt, Style, Topic};
+use quorate_model::trace::{Arrival, Loss, Message, MessageAt, OpAt, Style, Topic};
 
 type Point = (f64, f64);
 
@@ -44,7 +44,7 @@ impl Line {
         lane: &Lane<'_>,
         layout: &DiagramLayout,
         place: &LaneLayout,
-        (at, row): (MessageAt, Option<f64>),
+        at: MessageAt,
         until_ns: u64,
     ) -> Option<Line> {
         let message = lane.trace.message(at);
@@ -64,18 +64,16 @@ impl Line {
                 (ns, ends, ends)
             }
         };
-        let takes = (end_ns - message.sent_ns).max(1) as f64;
-        let share = |ns: u64| (ns as f64 - message.sent_ns as f64) / takes * whole;
-        let seen = layout.scale.view;
-        let first = share(seen.from_ns).max(START / wide);
-        let last = share(until_ns.min(seen.to_ns)).min(ends);
+        // The line is straight, also where the axis is uneven.
+        let [top, foot] = [message.sent_ns, end_ns].map(|ns| layout.axis.position_beyond(ns));
+        let high = (foot - top).max(1e-6);
+        let share = |ns: u64| if ns >= end_ns { whole } else { (layout.axis.position(ns) - top) / high * whole };
+        let first = if message.sent_ns < layout.axis.from_ns { share(layout.axis.from_ns) } else { 0.0 }.max(START / wide);
+        let last = share(until_ns.min(layout.axis.to_ns)).min(ends);
         if last <= first {
             return None;
         }
-        let point = |share: f64| {
-            let ns = message.sent_ns as f64 + share / whole * takes;
-            (left + (right - left) * share, row.unwrap_or_else(|| layout.scale.height_of(ns)))
-        };
+        let point = |share: f64| (left + (right - left) * share, layout.top + top + share / whole * high);
         let end = match message.arrival {
             _ if last < ends => End::Cut,
             Arrival::At(_) => End::Head,
@@ -138,6 +136,20 @@ impl Line {
         let (foot_x, foot_y) = (self.to.0 - x * length, self.to.1 - y * length);
         [(foot_x - y * half, foot_y + x * half), (foot_x + y * half, foot_y - x * half)]
     }
+}
+
+/// When a message arrives, or would have.
+pub(super) const fn end_ns(message: &Message) -> u64 {
+    let (Arrival::At(ns) | Arrival::InTransit(ns) | Arrival::Lost(ns, _)) = message.arrival;
+    ns
+}
+
+/// The operation that a message is about. If it carries several writes, the last one.
+pub fn carried(lane: &Lane<'_>, message: &Message) -> Option<OpAt> {
+    let [first, last] = message.positions;
+    let has_entries = matches!(message.topic, Topic::Entries | Topic::Confirm | Topic::Snapshot) && first <= last;
+    let entry = || lane.spans.entry(message.partition, last, message.epoch).filter(|_| has_entries);
+    message.op.or_else(|| Some(lane.trace.versions.get(message.version?).op)).or_else(entry)
 }
 
 /// The gap between the end of a message and its lifeline.

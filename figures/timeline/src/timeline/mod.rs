@@ -1,21 +1,21 @@
-//! The sequence diagram of the messages between actors. Time runs down, and the slope of a message shows how long it took. Each
-//! mode is a lane, and the lanes sit side by side on one time scale.
+//! The one diagram for one leader, several leaders, no leader and Raft. A cluster is on top, and below it time runs down: the slope
+//! of a message shows how long it took. Each mode is a lane, and the lanes sit side by side on one [`Axis`].
 //!
-//! [`Spans`](quorate_model::metrics::Spans) reads a trace once. [`DiagramLayout`] computes the layout of a time window.
-//! The layers are drawn from both:
+//! [`Spans`](quorate_model::metrics::Spans) reads a trace once, and a [`Protocol`] adds what a trace doesn't have.
+//! [`DiagramLayout`] decides where things go. [`background`], [`shapes`], [`annotations`] and [`script`] draw the run, and only
+//! [`clusters`], [`clock()`] and [`veil`] change while it plays. [`editor`] says what pressing and dragging do.
 //!
-//! - [`background`] changes only with the window.
-//! - [`shapes`], [`annotations`] and [`press_targets`] also change with the current time, which [`current_time`] marks.
-//! - [`highlight`] changes with the operation that the reader points at.
-//!
-//! The SVG stays small even for busy runs. Lines of the same kind share one path. If there are too many messages to label
-//! individually, the picture shows a message count instead.
+//! The SVG stays small even for busy runs. Lines of the same kind share one path, and what doesn't fit is folded away.
 
-mod actors;
+mod axis;
 mod bars;
 mod charts;
+mod clock;
+mod cluster;
+pub mod editor;
 mod events;
 mod head;
+mod hits;
 mod label;
 mod lag;
 mod lane;
@@ -25,49 +25,71 @@ mod layout;
 pub mod legend;
 mod lines;
 mod numbered;
+mod overlay;
+mod pills;
 pub mod player;
+mod protocol;
 mod quorums;
 #[cfg(any(test, feature = "samples"))]
 pub mod sample;
-mod scale;
+pub mod sentence;
+mod sequence_view;
 #[cfg(test)]
 pub(crate) mod tests;
 pub mod text;
 mod view;
 mod wall;
-pub use actors::actors;
-pub use lag::{exposure, lag};
-pub use lane::{Lane, Options, View};
-pub use latency::{distribution, latency};
-pub use layers::{annotations, background, current_time, highlight, press_targets, shapes};
-pub use layout::DiagramLayout;
-pub use numbered::{StepMark, numbered};
-pub use view::{ENTRY, IN_WIDGETS, VIEW};
 
-use super::{
+pub use axis::{Axis, Fold};
+pub use clock::{clock, clock_line, veil};
+pub use cluster::{Card, Look, Role, Value};
+pub use hits::{invitation, knobs, press_targets};
+pub use lag::{exposure, lag};
+pub use lane::{Heading, Height, Lane, Options, View};
+pub use latency::{distribution, latency};
+pub use layers::{annotations, background, clusters, highlight, script, shapes};
+pub use layout::DiagramLayout;
+pub use lines::carried;
+pub use numbered::{StepMark, numbered};
+pub use protocol::{Knob, NO_OVERLAY, Note, Overlay, Protocol, Stripe, Symbol, Tone};
+pub use sequence_view::SequenceView;
+pub use view::{ENTRY, IN_WIDGETS, SEQUENCE, VIEW};
+
+use crate::{
     marks,
     picture::{Element, px},
-    time_scale::round_step,
 };
 
-/// The whole diagram, with a title and a description.
-pub fn sequence(lanes: &[Lane<'_>], view: View, options: Options, width: f64) -> Element {
-    stacked(lanes, lanes.len(), view, options, width)
+/// The whole diagram as a still picture, with a title and a description.
+pub fn sequence(lanes: &[Lane<'_>], view: View, options: &Options, width: f64) -> Element {
+    let (size, rows) = stacked(lanes, lanes.len(), view, options, width);
+    Element::svg(size, text::title(lanes), text::description(lanes, options.now_ns.unwrap_or(view.to_ns))).children(rows)
 }
 
-/// Draws a diagram whose lanes wrap into rows, with at most `columns` lanes each.
-fn stacked(lanes: &[Lane<'_>], columns: usize, view: View, options: Options, width: f64) -> Element {
+/// Draws lanes in rows of at most `columns`. Returns their size too.
+fn stacked(lanes: &[Lane<'_>], columns: usize, view: View, options: &Options, width: f64) -> ((f64, f64), Vec<Element>) {
     /// The space between two rows.
     const GAP: f64 = 24.0;
     let rows = if lanes.is_empty() { vec![lanes] } else { lanes.chunks(columns.max(1)).collect() };
-    let (mut size, mut now_ns, mut drawn) = ((0.0, -GAP), 0, Vec::new());
+    let (mut size, mut drawn) = ((0.0, -GAP), Vec::new());
     for lanes in rows {
-        let layout = DiagramLayout::new(lanes, view, options, width);
-        let top = size.1 + GAP;
-        let layers = [background, shapes, current_time, annotations, highlight];
-        let row = Element::group().children(layers.map(|draw| draw(lanes, &layout)));
+        let layout = DiagramLayout::new(lanes, view, options.clone(), width);
+        let (top, row) = (size.1 + GAP, Element::group().children(layers_of(lanes, &layout)));
         drawn.push(if top > 0.0 { row.with("transform", format!("translate(0 {})", px(top))) } else { row });
-        (size, now_ns) = ((layout.size.0, top + layout.size.1), layout.now_ns);
+        size = (layout.size.0, top + layout.size.1);
     }
-    Element::svg(size, text::title(lanes), text::description(lanes, now_ns)).children(drawn)
+    (size, drawn)
+}
+
+fn layers_of(lanes: &[Lane<'_>], layout: &DiagramLayout) -> [Element; 7] {
+    let now_ns = layout.now_ns;
+    [
+        background(lanes, layout),
+        shapes(lanes, layout),
+        clock_line(layout, now_ns),
+        annotations(lanes, layout),
+        script(lanes, layout),
+        clusters(lanes, layout, now_ns),
+        clock(layout, now_ns),
+    ]
 }

@@ -1,9 +1,8 @@
 //! The sequence diagram of one run, with numbered badges that match the steps of the accompanying explanation.
 
 use super::{
-    DiagramLayout, Lane, Options, View, annotations, background, current_time,
+    DiagramLayout, Heading, Lane, Options, View,
     label::{Label, Side},
-    shapes,
 };
 use crate::picture::{Element, Paint, Path};
 use quorate_model::trace::ActorAt;
@@ -28,7 +27,8 @@ pub struct StepMark {
 /// Draws a lane without its heading, and numbers the steps from 1.
 pub fn numbered(lane: &Lane<'_>, view: View, width: f64, steps: &[StepMark]) -> Element {
     let lanes = std::slice::from_ref(lane);
-    let options = Options { hides_epochs: true, ..Options::default() };
+    let about_ns = steps.last().map(|step| step.at_ns);
+    let options = Options { hides_epochs: true, heading: Heading::None, about_ns, ..Options::default() };
     let mut layout = DiagramLayout::new(lanes, view, options, width);
     let centres = centres(&layout, steps);
     // The diagram labels some lost writes itself.
@@ -40,26 +40,23 @@ pub fn numbered(lane: &Lane<'_>, view: View, width: f64, steps: &[StepMark]) -> 
         .find_map(|(step, centre)| Some(label(step.violation?, *centre, layout.size.0)));
     let areas = centres.iter().map(|(x, y)| [x - RADIUS, y - RADIUS, x + RADIUS, y + RADIUS]);
     layout.reserved = areas.chain(label.iter().map(Label::area)).collect();
-    let label = label
-        .into_iter()
-        .flat_map(|label| [Element::path(label.background(Path::default()).0, Paint::Paper), label.draw()]);
+    let label = label.iter().flat_map(|label| [Element::path(label.background(Path::default()).0, Paint::Paper)].into_iter().chain(label.draw()));
     let numbers = (1..)
         .zip(steps.iter().zip(centres))
         .map(|(number, (step, centre))| badge(number, centre, step.violation.is_some()));
     Element::svg(layout.size, lane.title.clone(), lane.subtitle.clone())
         .with("role", "img")
         .with("aria-label", "Timeline of the story, with a number for each step")
-        .children([background, shapes, current_time, annotations].map(|draw| draw(lanes, &layout)))
+        .children(super::layers_of(lanes, &layout))
         .children(label)
         .children(numbers)
-        .without_top(layout.head_height())
 }
 
 fn centres(layout: &DiagramLayout, steps: &[StepMark]) -> Vec<Point> {
     let Some(lane) = layout.lanes.first() else { return Vec::new() };
     let mut centres: Vec<Point> = Vec::new();
     for step in steps {
-        let (x, y) = (lane.x(step.actor), layout.y(step.at_ns).max(layout.scale.top));
+        let (x, y) = (lane.x(step.actor), layout.y(step.at_ns).max(layout.top));
         let is_free = |(x, y): &Point| {
             let is_apart = |other: &Point| (x - other.0).abs().max((y - other.1).abs()) > 2.0 * RADIUS;
             let is_inside = x + RADIUS < layout.size.0 && y + RADIUS < layout.size.1;

@@ -12,7 +12,7 @@ use crate::picture::{Element, Paint, Path};
 use quorate_model::{
     consistency::{self, LossReason},
     metrics::Request,
-    trace::{Actor, ActorAt, Event, EventKind, MessageAt, OpKind, Operation, Topic, Trace},
+    trace::{Actor, ActorAt, Event, EventKind, Keeps, MessageAt, OpKind, Operation, Topic, Trace},
     util::OrderBy,
 };
 
@@ -42,26 +42,27 @@ pub(super) fn reserve_work(
     space: &mut LabelSpace,
 ) {
     for (x, from_ns, request) in coordinated(lane, layout, place) {
-        let to_ns = ended_ns(lane, request).unwrap_or(layout.scale.view.to_ns);
+        let to_ns = ended_ns(lane, request).unwrap_or(layout.axis.to_ns);
         space.reserve_line((x, layout.y(from_ns)), (x, layout.y(to_ns)));
     }
 }
 
-/// Draws a coordinator mark where a node starts coordinating. Operations that start together share one mark.
-pub(super) fn coordinators(
-    lane: &Lane<'_>,
-    layout: &DiagramLayout,
-    place: &LaneLayout,
-) -> Vec<(u64, Element)> {
+/// Draws a coordinator mark where a node starts coordinating.
+pub(super) fn coordinators(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout) -> Vec<(u64, Element)> {
+    coordinator_places(lane, layout, place).into_iter().map(|(at_ns, at)| (at_ns, marks::coordinator(at))).collect()
+}
+
+/// The time and the place of each coordinator mark. Operations that start together share one.
+pub(super) fn coordinator_places(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout) -> Vec<(u64, (f64, f64))> {
     const HEIGHT: f64 = 21.0;
     let mut last: Vec<(f64, f64)> = Vec::new();
     let marks = coordinated(lane, layout, place).filter_map(|(x, from_ns, request)| {
         let y = mark_y(lane, layout, request.coordinator?.0, from_ns);
-        let is_apart = from_ns >= layout.scale.view.from_ns
+        let is_apart = from_ns >= layout.axis.from_ns
             && !last.iter().any(|at| (x - at.0).abs() < HEIGHT && (y - at.1).abs() < HEIGHT);
         is_apart.then(|| {
             last.push((x, y));
-            (from_ns, marks::coordinator((x, y)))
+            (from_ns, (x, y))
         })
     });
     marks.collect()
@@ -69,7 +70,7 @@ pub(super) fn coordinators(
 
 /// The height of a coordinator's mark. It moves up if it would hide the node's own disk write, except on phones, where
 /// labels need that room.
-pub(super) fn mark_y(lane: &Lane<'_>, layout: &DiagramLayout, node: ActorAt, from_ns: u64) -> f64 {
+fn mark_y(lane: &Lane<'_>, layout: &DiagramLayout, node: ActorAt, from_ns: u64) -> f64 {
     const CLEARANCE: f64 = 15.0;
     let flushes = lane.spans.flushes.within(from_ns, from_ns + 1).filter(|_| layout.size.0 > 500.0);
     let own = flushes.filter(|span| span.actor == node && span.from_ns == from_ns);
@@ -82,11 +83,11 @@ fn coordinated<'a>(
     layout: &'a DiagramLayout,
     place: &'a LaneLayout,
 ) -> impl Iterator<Item = (f64, u64, &'a Request)> {
-    let view = layout.scale.view;
-    let requests = lane.spans.requests.iter().filter(|_| layout.is_detailed);
+    let view = &layout.axis;
+    let requests = lane.spans.requests.iter().filter(|_| layout.is_detailed && lane.trace.keeps == Keeps::Versions);
     requests.filter_map(move |(_, request)| {
         let (who, from_ns) = request.coordinator?;
-        let is_seen = from_ns <= view.to_ns && ended_ns(lane, request).is_none_or(|ns| ns >= view.from_ns);
+        let is_seen = view.shows(from_ns.max(view.from_ns)) && ended_ns(lane, request).is_none_or(|ns| ns >= view.from_ns);
         let is_node = matches!(lane.trace.actor(who), Actor::Node(_));
         (is_seen && is_node).then(|| (place.x(who), from_ns, request))
     })
@@ -106,8 +107,8 @@ pub(super) fn deciding(
         lane.spans.requests.iter().filter_map(|(_, request)| request.decided_by).collect();
     decided.order();
     let mut lines = Lines::default();
-    for known in place.messages.iter().filter(|known| decided.binary_search(&known.0).is_ok()) {
-        let message = lane.trace.message(known.0);
+    for known in place.messages.iter().filter(|known| decided.binary_search(known).is_ok()) {
+        let message = lane.trace.message(*known);
         if let Some(line) = Line::new(lane, layout, place, *known, until_ns) {
             lines.add(message, &line, true);
         }
@@ -196,7 +197,7 @@ fn own_result(trace: &Trace, read: &Operation, request: &Request) -> Option<Stri
 /// nanoseconds, text, whether it reports a problem).
 fn losses(lane: &Lane<'_>) -> Vec<(ActorAt, u64, String, bool)> {
     let (trace, mut labels) = (lane.trace, Vec::new());
-    if let Some((op, lost_ns)) = lane.spans.lost(u64::MAX).next()
+    if let Some((op, lost_ns)) = lane.spans.lost(u64::MAX).next().filter(|_| trace.keeps == Keeps::Versions)
         && let Some(Request { coordinator: Some((node, _)), made: Some(made), .. }) =
             lane.spans.requests.get(op)
     {
@@ -225,15 +226,15 @@ pub(super) fn words(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout)
         let around = |down: &f64| label.around([x - REACH, y - REACH + down, x + REACH, y + REACH + down]);
         (at_ns, offsets.iter().flat_map(around).collect())
     };
-    let view = layout.scale.view;
+    let view = &layout.axis;
     let events = &lane.trace.events;
     let first = events.partition_point(|event| event.at_ns < view.from_ns);
-    let within = events[first..].iter().take_while(|event| event.at_ns <= view.to_ns);
+    let within = events[first..].iter().take_while(|event| event.at_ns <= view.to_ns).filter(|event| view.shows(event.at_ns));
     let notes = within.filter_map(|event| {
         note(lane.trace, event).map(|(text, is_bad)| (event.actor, event.at_ns, text, is_bad))
     });
     let losses =
-        losses(lane).into_iter().filter(|(_, at_ns, ..)| (view.from_ns..=view.to_ns).contains(at_ns));
+        losses(lane).into_iter().filter(|(_, at_ns, ..)| view.shows(*at_ns));
     let notes = losses.chain(notes).map(|(node, at_ns, text, is_bad)| {
         let label = label(text);
         let label =
@@ -242,7 +243,7 @@ pub(super) fn words(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout)
     });
     let results = lane.spans.requests.iter().filter(|_| layout.is_detailed).filter_map(|(op, request)| {
         let read = lane.trace.operation(op);
-        let done_ns = read.done_ns().filter(|ns| (view.from_ns..=view.to_ns).contains(ns))?;
+        let done_ns = read.done_ns().filter(|ns| view.shows(*ns))?;
         let label = label(own_result(lane.trace, read, request)?).bold().vital();
         // A result never moves down, where it would seem to come after a repair.
         Some(places(label, read.client, done_ns, &[0.0]))

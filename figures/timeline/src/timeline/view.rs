@@ -1,13 +1,14 @@
 //! The "Timeline" view: its entry in the menu, its controls, texts and tables.
 
 use super::{
-    Lane, Options, View as Window, charts,
+    Lane, SequenceView, charts, editor,
     player::{Playback, suggestions},
-    stacked, text,
+    text,
 };
 use crate::{
     Shared,
     picture::Element,
+    player::Track,
     quorums,
     text::{in_words_of, terms_of, words},
     view::{
@@ -16,8 +17,8 @@ use crate::{
 };
 use quorate_model::{
     real_systems::alike,
-    results::Run,
-    scenario::{Family, Focus, Pane, Replication, Scenario},
+    results::{Run, Simulation},
+    scenario::{Family, Focus, Mode, Pane, Replication, RuleTopic, Scenario},
     trace::mermaid,
 };
 
@@ -33,7 +34,21 @@ pub static ENTRY: Entry = Entry {
 };
 
 /// The view for widgets, without the texts and controls that only the page shows.
-pub static IN_WIDGETS: View = View { announcement: VIEW.announcement, key_figure: lag_figure, ..VIEW.bare() };
+pub static IN_WIDGETS: View = View { finish: VIEW.finish, announcement: VIEW.announcement, key_figure: lag_figure, ..VIEW.bare() };
+
+pub static SEQUENCE: SequenceView = SequenceView {
+    view: &VIEW,
+    lanes,
+    track: |results| {
+        let empty = || Shared::new(Track::new(results.run.scenario(), Vec::new(), Vec::new()));
+        results.get::<Playback>().map_or_else(empty, |playback| playback.track().clone())
+    },
+    aside: |_, _| None,
+    key: &[],
+};
+
+/// Looking ahead after an edit stops after this many steps of each mode.
+const LOOK_AHEAD_STEPS: u64 = 30_000;
 
 pub static VIEW: View = View {
     entry: &ENTRY,
@@ -41,8 +56,13 @@ pub static VIEW: View = View {
         let playback = Playback::new(&results.run).and_then(Result::ok).map(Shared::new);
         results.with(playback)
     },
+    finish: |run, next| {
+        editor::finished(run, next, |scenario| {
+            (0..scenario.modes().len()).filter_map(|mode| Simulation::trace_at_most(scenario, mode, LOOK_AHEAD_STEPS).ok()).collect()
+        })
+    },
     controls,
-    bar: |_| ["do"].map(|key| BarItem::Setting(key.into())).into(),
+    bar: |results| super::sentence::sentence(results.run.scenario()),
     headline: |results| match results.get::<Playback>() {
         Some(playback) => {
             let headline = text::headline(playback, results.at_ns);
@@ -107,25 +127,31 @@ fn check(run: &Run) -> Result<(), Obstacle> {
 fn controls(scenario: &Scenario) -> Vec<ControlGroup> {
     let has_leader = scenario.experiment().traits().has_leader;
     let rules = if has_leader { Family::Leader } else { Family::Leaderless };
-    let mode = |(number, (title, _)): (usize, (String, String))| {
+    let of_mode = |(at, mode): (usize, &Mode)| {
+        let group = move |title: &str, keys: Vec<String>| ControlGroup { title: title.into(), keys, mode: Some(at) };
+        let numbered = move |key| format!("{key}{}", at + 1);
         // If the mode models a real system, show that system's settings instead of the generic ones.
-        let has_system = scenario.modes().get(number - 1).is_some_and(|mode| mode.system.is_some());
-        let generic = rules.controls().filter(|_| !has_system).map(|key| format!("{key}{number}"));
-        ControlGroup { title, keys: [format!("sys{number}")].into_iter().chain(generic).collect() }
+        let topics = TOPICS.iter().filter(|_| mode.system.is_none());
+        let generic = topics.map(|(title, topics)| group(title, topics.iter().flat_map(|topic| rules.controls_about(*topic)).map(numbered).collect()));
+        generic.chain([group("Real system", vec![numbered("sys")])]).collect::<Vec<_>>()
     };
     let has_in_sync = scenario.modes().iter().any(|mode| mode.leader.in_sync_lag_ns().is_some());
-    let replication: &[&str] = if has_in_sync && has_leader {
-        &["repl", "modes", "model", "isr"]
-    } else {
-        &["repl", "modes", "model"]
-    };
-    let shared_groups = [
-        ControlGroup::new("Events", &["do", "until"]),
-        ControlGroup::new("Replication", replication),
-        ControlGroup::new("Network and disks", &["link", "disk", "apply", "seed"]),
+    let shared = [
+        ControlGroup::new("Network and disks", &["link", "disk", "apply"]),
+        ControlGroup::new("Cluster", &["dcs", "racks"]).and((has_in_sync && has_leader).then_some("isr")),
+        ControlGroup::new("Run", &["until", "modes", "model", "seed"]),
     ];
-    shared_groups.into_iter().chain((1..).zip(text::titles(scenario)).map(mode)).collect()
+    scenario.modes().iter().enumerate().flat_map(of_mode).chain(shared).collect()
 }
+
+/// The headings in the settings, and the rules below each.
+const TOPICS: [(&str, &[RuleTopic]); 5] = [
+    ("Replication", &[RuleTopic::Waiting, RuleTopic::Levels, RuleTopic::InSync, RuleTopic::Coordinator]),
+    ("Reads", &[RuleTopic::Reads]),
+    ("Conflicts and repair", &[RuleTopic::Conflicts, RuleTopic::Repair]),
+    ("Failover", &[RuleTopic::Failover, RuleTopic::Upkeep, RuleTopic::Members]),
+    ("Log and disk", &[RuleTopic::Log, RuleTopic::Connections, RuleTopic::Disk]),
+];
 
 /// Rewords a text in the terms of the system that the reader chose.
 fn in_system_terms(playback: &Playback, text: &str) -> String {
@@ -134,7 +160,7 @@ fn in_system_terms(playback: &Playback, text: &str) -> String {
 
 /// True if the example is about latency, and its run is so long that the diagram is too coarse to compare the modes.
 fn needs_latency_chart(playback: &Playback) -> bool {
-    playback.focus() == Some(Focus::Latency) && playback.first_zoom() > 0
+    playback.focus() == Some(Focus::Latency) && playback.is_crowded()
 }
 
 fn lag_figure(results: &Results, width: f64) -> Option<Section> {
@@ -142,17 +168,12 @@ fn lag_figure(results: &Results, width: f64) -> Option<Section> {
     (playback.focus() == Some(Focus::Lag)).then(|| charts::lag_chart(playback, results.at_ns, width))?
 }
 
-/// Draws the sequence diagram. A narrow picture stacks the modes vertically, and has no space for the legend.
 fn picture(results: &Results, width: f64) -> Option<Element> {
-    let playback = results.get::<Playback>()?;
-    let is_narrow = width < 700.0;
-    let height = if is_narrow { playback.height(260..=480) } else { 480.0 };
-    let (from_ns, to_ns) = playback.window(results.at_ns, playback.first_zoom());
-    let window = Window { from_ns, to_ns, height };
-    let options = Options { now_ns: Some(results.at_ns), has_legend: !is_narrow, ..Options::default() };
-    let lanes = lanes(results);
-    Some(stacked(&lanes, if is_narrow { 1 } else { lanes.len() }, window, options, width))
+    SequenceView { view: &BARE, ..SEQUENCE }.picture(results, (width, if width < 700.0 { 340.0 } else { 440.0 }), false)
 }
+
+/// Programs that only draw pictures must not link the rest of the view.
+static BARE: View = VIEW.bare();
 
 fn lanes(results: &Results) -> Vec<Lane<'_>> {
     results.get::<Playback>().map_or_else(Vec::new, Playback::lanes)

@@ -24,7 +24,7 @@ const DOT: f64 = 4.0;
 pub(super) struct Wall {
     pub(super) x: f64,
     pub(super) from_ns: u64,
-    to_ns: u64,
+    pub(super) to_ns: u64,
     name: String,
     /// For a broken or repaired link, the x positions of the lifelines at its ends, from left to right. Empty for a wall.
     pub(super) ends: Vec<f64>,
@@ -34,18 +34,12 @@ fn group(split: &NetworkSplit, actor: ActorAt) -> Option<usize> {
     split.groups.iter().position(|group| group.contains(&actor))
 }
 
-/// Orders the actors from left to right, grouping nodes by data centre. Nodes on the same side of a split are also grouped, so
-/// that one wall can separate the sides.
-pub(super) fn columns(trace: &Trace, shown: &[Actor]) -> Vec<ActorAt> {
-    let mut columns: Vec<ActorAt> = (0..shown.len() as u16).map(ActorAt).collect();
-    let is_node = |actor: &ActorAt| matches!(trace.actor(*actor), Actor::Node(_));
-    let nodes = columns.iter().position(is_node).unwrap_or(columns.len());
-    let end = columns.iter().rposition(is_node).map_or(nodes, |last| last + 1);
-    columns[nodes..end].order_by_key(|actor| trace.data_centre(*actor).map(|dc| dc.unit));
-    if let Some(split) = trace.splits.iter().find(|split| is_of_all(split, &columns)) {
-        columns.order_by_key(|actor| group(split, *actor));
+/// Puts the actors on each side of the first split next to each other, so that one wall can separate the sides.
+pub(super) fn group_sides(trace: &Trace, columns: &mut [ActorAt]) {
+    if let Some(split) = trace.splits.iter().find(|split| is_of_all(split, columns)) {
+        let before = columns.to_vec();
+        columns.order_by_key(|actor| before.iter().position(|other| group(split, *other) == group(split, *actor)));
     }
-    columns
 }
 
 fn is_of_all(split: &NetworkSplit, columns: &[ActorAt]) -> bool {
@@ -71,7 +65,7 @@ pub(super) fn walls(trace: &Trace, columns: &[ActorAt], xs: &[f64]) -> Vec<Wall>
             let name = if is_of_all { text::NETWORK_SPLIT } else { text::LINK_DOWN };
             let NetworkSplit { from_ns, to_ns, .. } = *split;
             let wall = |pair| Wall { x: x(pair), from_ns, to_ns, name: name.into(), ends: Vec::new() };
-            walls.extend(gaps().map(wall).filter(|wall| !is_crossed(trace, xs, wall)));
+            walls.extend(gaps().map(wall).filter(|wall| !is_crossed(trace, columns, xs, wall)));
         }
         if let Some(pair) = gaps().next().filter(|_| walls.len() == count) {
             walls.extend(link(trace, split, x(pair), members.iter().map(|actor| xs[actor.at()]).collect()));
@@ -81,9 +75,9 @@ pub(super) fn walls(trace: &Trace, columns: &[ActorAt], xs: &[f64]) -> Vec<Wall>
 }
 
 /// True if a message gets through the wall, which can happen when only some links are down.
-fn is_crossed(trace: &Trace, xs: &[f64], wall: &Wall) -> bool {
+fn is_crossed(trace: &Trace, columns: &[ActorAt], xs: &[f64], wall: &Wall) -> bool {
     trace.messages.iter().any(|message| {
-        let ends = [message.from, message.to].map(|actor| xs.get(actor.at()).copied());
+        let ends = [message.from, message.to].map(|actor| columns.contains(&actor).then(|| xs[actor.at()]));
         let [Some(from), Some(to)] = ends else { return false };
         matches!(message.arrival, Arrival::At(_)) && wall.stops(from, to, message.sent_ns)
     })
@@ -106,12 +100,16 @@ fn link(trace: &Trace, split: &NetworkSplit, x: f64, ends: Vec<f64>) -> [Wall; 2
 impl Wall {
     /// True if a message sent at `sent_ns` would have to cross the wall.
     pub(super) fn stops(&self, from: f64, to: f64, sent_ns: u64) -> bool {
-        (from < self.x) != (to < self.x) && (self.from_ns..self.to_ns).contains(&sent_ns)
+        (from < self.x) != (to < self.x) && self.is_up(sent_ns)
+    }
+
+    pub(super) fn is_up(&self, at_ns: u64) -> bool {
+        (self.from_ns..self.to_ns).contains(&at_ns)
     }
 
     /// The wall's area as of `until_ns`. `None` if the wall hasn't appeared yet.
     pub(super) fn area(&self, layout: &DiagramLayout, until_ns: u64) -> Option<Area> {
-        let view = layout.scale.view;
+        let view = &layout.axis;
         let is_seen = self.from_ns < until_ns.min(view.to_ns) && self.to_ns > view.from_ns;
         let (top, foot) = (layout.y(self.from_ns), layout.y(self.to_ns.min(until_ns)));
         is_seen.then_some(match self.ends.first().zip(self.ends.last()) {

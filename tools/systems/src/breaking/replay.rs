@@ -48,7 +48,7 @@ impl Replay {
     pub(super) fn lane(&self) -> Lane<'_> {
         let sentences: Vec<&str> = self.steps.iter().map(|step| step.sentence.as_str()).collect();
         let (title, subtitle) = ("Messages over time".into(), sentences.join(" "));
-        Lane { title, subtitle, trace: &self.trace, spans: &self.spans }
+        Lane::new((title, subtitle), &self.trace, &self.spans)
     }
 
     /// The part of the run in which the story happens, in nanoseconds.
@@ -79,7 +79,7 @@ impl Replay {
             violation: label.filter(|_| number == steps.len()),
         };
         let marks: Vec<StepMark> = (1..).zip(steps).map(mark).collect();
-        let view = View { from_ns, to_ns: to_ns.min(self.trace.end_ns).max(from_ns + 1), height: size.1 };
+        let view = View { from_ns, to_ns: to_ns.min(self.trace.end_ns).max(from_ns + 1), height: timeline::Height::Axis(size.1) };
         let draw =
             |(class, width)| tag("div", class).child(timeline::numbered(&self.lane(), view, width, &marks));
         tag("div", "run").children([("wide", size.0), ("narrow", NARROW)].map(draw))

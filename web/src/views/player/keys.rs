@@ -1,46 +1,36 @@
 //! Keyboard shortcuts for every figure with a player.
 
 use super::PlayerAction;
-use crate::components::focus;
-use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlInputElement};
+use quorate_figures::picture::Part;
+use web_sys::Element;
+use yew::prelude::*;
 
-pub(crate) fn action(key: &str, target: &Element) -> Option<PlayerAction> {
-    // When a slider has the focus, the up arrow moves forward in time.
-    let is_range = target.tag_name() == "INPUT";
-    Some(match key {
-        " " => PlayerAction::Toggle,
-        "." => PlayerAction::Step(true),
-        "," => PlayerAction::Step(false),
-        "ArrowRight" => PlayerAction::Nudge(true),
-        "ArrowLeft" => PlayerAction::Nudge(false),
-        "ArrowUp" if is_range => PlayerAction::Nudge(true),
-        "ArrowDown" if is_range => PlayerAction::Nudge(false),
-        "PageUp" if is_range => PlayerAction::Mark(true),
-        "PageDown" if is_range => PlayerAction::Mark(false),
-        "Home" if is_range => PlayerAction::Seek(0),
-        "End" if is_range => PlayerAction::Seek(u64::MAX),
-        "]" => PlayerAction::Mark(true),
-        "[" => PlayerAction::Mark(false),
-        "r" => PlayerAction::Reset,
-        digit => {
-            let tenths = digit.parse::<u64>().ok().filter(|tenths| *tenths < 10)?;
-            PlayerAction::Tenth(tenths)
-        }
+/// Passes the keys that a mark doesn't need to the player.
+pub(crate) fn on_key(on_action: &Callback<PlayerAction>) -> Callback<(KeyboardEvent, Option<Part>), bool> {
+    let on_action = on_action.clone();
+    Callback::from(move |(event, part): (KeyboardEvent, Option<Part>)| {
+        let is_range = event.target_dyn_into::<Element>().is_some_and(|target| target.tag_name() == "INPUT");
+        action(&event.key(), is_range, part).map(|action| on_action.emit(action)).is_some()
     })
 }
 
-/// True for form fields that need arrow keys and letters for their own input.
-pub(crate) fn takes_keys(target: &Element) -> bool {
-    let kind = target.dyn_ref::<HtmlInputElement>().map(HtmlInputElement::type_);
-    matches!(target.tag_name().as_str(), "SELECT" | "TEXTAREA") || kind.is_some_and(|kind| kind != "range")
-}
-
-/// Moves the focus to the next or previous part in the same layer of the diagram.
-pub(crate) fn walk(element: Option<&Element>, forth: bool) -> bool {
-    let Some(element) = element else { return false };
-    let next = if forth { element.next_element_sibling() } else { element.previous_element_sibling() };
-    let Some(next) = next.filter(|next| next.has_attribute("data-part")) else { return true };
-    focus(&next);
-    true
+fn action(key: &str, is_range: bool, part: Option<Part>) -> Option<PlayerAction> {
+    let is_clock = part == Some(Part::Clock);
+    let (is_on_mark, is_slider) = (part.is_some() && !is_clock, is_range || is_clock);
+    Some(match key {
+        " " if !is_on_mark => PlayerAction::Toggle,
+        "." => PlayerAction::Step(true),
+        "," => PlayerAction::Step(false),
+        "ArrowRight" if !is_on_mark => PlayerAction::Nudge(true),
+        "ArrowLeft" if !is_on_mark => PlayerAction::Nudge(false),
+        // On a range, up is forward. On the axis, time runs down.
+        "ArrowUp" | "ArrowDown" if is_range => PlayerAction::Nudge(key == "ArrowUp"),
+        "PageUp" | "PageDown" if is_slider => PlayerAction::Mark((key == "PageUp") == is_range),
+        "Home" if is_slider => PlayerAction::Seek(0),
+        "End" if is_slider => PlayerAction::Seek(u64::MAX),
+        "]" => PlayerAction::Mark(true),
+        "[" => PlayerAction::Mark(false),
+        "r" => PlayerAction::Seek(0),
+        digit => PlayerAction::Tenth(digit.parse().ok().filter(|tenths| *tenths < 10)?),
+    })
 }

@@ -1,11 +1,17 @@
+use super::{
+    animation::{Animation, Pace},
+    commands::use_commands,
+    events::use_player_events,
+};
 use crate::{
     browser::{self, Frames, VisibilityWatch},
-    components::Dispatch,
+    components::{Dispatch, Instant},
     state::Action,
+    views::ViewProps,
 };
 use quorate_figures::{
     Shared,
-    player::{SPEEDS, Track, elapsed_ns, scrub_step_ns, step_ms},
+    player::{SPEEDS, Track, scrub_step_ns},
 };
 use std::{
     cell::{Cell, RefCell},
@@ -16,7 +22,11 @@ use yew::prelude::*;
 /// The state of the player, and the callbacks that change it.
 #[derive(Clone, PartialEq)]
 pub(crate) struct PlayerState {
+    /// The instant shown, in nanoseconds.
+    pub(crate) at_ns: u64,
     pub(crate) is_playing: bool,
+    /// True while a run plays by itself, on arrival.
+    pub(crate) is_introducing: bool,
     /// An index into [`SPEEDS`].
     pub(crate) speed: usize,
     pub(crate) set_speed: Callback<usize>,
@@ -35,87 +45,120 @@ pub(crate) enum PlayerAction {
     Step(bool),
     /// Skips a little forward or back, as the arrow keys do.
     Nudge(bool),
-    /// Jumps to the next or previous notable moment marked on the slider.
+    /// Jumps to the next or previous notable moment.
     Mark(bool),
     /// Seeks to this position, in tenths of the run.
     Tenth(u64),
-    Reset,
 }
 
 /// Normal speed: the index of `× 1` in [`SPEEDS`].
 const FIRST_SPEED: usize = 3;
 
-/// Manages playback of a run. Playback slows down when the picture is zoomed in, and is suspended while `root` is off screen.
-#[hook]
-pub(crate) fn use_player_state(
-    track: &Shared<Track>,
+#[derive(Clone, Copy, Default, PartialEq)]
+enum Motion {
+    #[default]
+    Paused,
+    Playing,
+    /// Playing on arrival, and now at this time. That time isn't in the address, so the link stays as the reader got it.
+    Introducing(u64),
+}
+
+/// The player between two renders. Several frames or actions may come before the page has caught up.
+#[derive(Default)]
+struct Live {
     at_ns: u64,
-    zoom: u32,
-    dispatch: &Dispatch,
-    root: &NodeRef,
-) -> PlayerState {
-    let is_playing = use_state_eq(|| false);
-    let speed = use_state_eq(|| FIRST_SPEED);
-    let here = use_mut_ref(|| at_ns);
-    *here.borrow_mut() = at_ns;
-    // Like `here`, this is up to date if several actions come before the next render.
-    let is_running = use_mut_ref(|| false);
-    *is_running.borrow_mut() = *is_playing;
-    let is_visible = use_visibility(root);
+    motion: Motion,
+    pace: Option<Pace>,
+}
+
+#[derive(Clone)]
+struct Transport {
+    live: Rc<RefCell<Live>>,
+    set_motion: UseStateSetter<Motion>,
+    track: Shared<Track>,
+    dispatch: Dispatch,
+}
+
+impl Transport {
+    fn set(&self, motion: Motion) {
+        self.live.borrow_mut().motion = motion;
+        self.set_motion.set(motion);
+    }
+
+    fn seek(&self, at_ns: u64) {
+        self.live.borrow_mut().at_ns = at_ns.min(self.track.until_ns());
+        self.dispatch.emit(Action::Seek((at_ns < self.track.until_ns()).then_some(at_ns)));
+    }
+
+    fn frame(&self, animation: &mut Animation, ms: f64) {
+        let (at_ns, motion, pace) = {
+            let live = self.live.borrow();
+            (live.at_ns, live.motion, live.pace.clone())
+        };
+        let Some(to_ns) = animation.frame(at_ns, ms, pace.as_ref()) else { return };
+        match motion {
+            Motion::Paused => return,
+            Motion::Playing => self.seek(to_ns),
+            Motion::Introducing(_) => {
+                self.live.borrow_mut().at_ns = to_ns;
+                self.set(Motion::Introducing(to_ns));
+            }
+        }
+        if to_ns >= self.track.until_ns() {
+            self.set(Motion::Paused);
+        }
+    }
+
+    fn act(&self, action: PlayerAction) {
+        let (at_ns, was_playing) = (self.live.borrow().at_ns, self.live.borrow().motion != Motion::Paused);
+        let plays = action == PlayerAction::Play || action == PlayerAction::Toggle && !was_playing;
+        // Round the time when pausing, to keep the address short.
+        let tenth = (scrub_step_ns(self.track.until_ns()) / 10).max(1);
+        let stopped = || was_playing.then_some(if plays { at_ns } else { at_ns / tenth * tenth });
+        if let Some(to_ns) = if plays && self.track.shows_result(at_ns) { Some(0) } else { target(&self.track, at_ns, action).or_else(stopped) } {
+            self.seek(to_ns);
+        }
+        self.set(if plays { Motion::Playing } else { Motion::Paused });
+    }
+}
+
+/// Manages playback of a run, which is suspended while `root` is off screen. A view with a pace also plays once on arrival.
+#[hook]
+pub(crate) fn use_player(props: &ViewProps, track: &Shared<Track>, root: &NodeRef, pace: Option<Pace>) -> PlayerState {
+    let ViewProps { state, dispatch, widget, results, .. } = props;
+    let wants_introduction = pace.is_some() && widget.is_none() && state.may_play() && !props.is_presenting() && !track.steps().is_empty();
+    let first = || if wants_introduction && !browser::prefers_reduced_motion() { Motion::Introducing(0) } else { Motion::Paused };
+    let (motion, speed, live) = (use_state_eq(first), use_state_eq(|| FIRST_SPEED), use_mut_ref(Live::default));
+    let Instant(shown_ns) = use_context().unwrap_or(Instant(track.until_ns()));
+    // An edit ends the introduction at once, and not only in the next frame.
+    let now = if matches!(*motion, Motion::Introducing(_)) && !wants_introduction { Motion::Paused } else { *motion };
+    let at_ns = if let Motion::Introducing(at_ns) = now { at_ns } else { shown_ns };
+    live.replace(Live { at_ns, motion: now, pace });
+    let transport = Transport { live, set_motion: motion.setter(), track: track.clone(), dispatch: dispatch.clone() };
     {
-        let (dispatch, here, going) = (dispatch.clone(), Rc::clone(&here), is_playing.setter());
-        let deps = (*is_playing, *speed, zoom, track.clone());
-        use_effect_with(deps, move |(is_playing, speed, zoom, track)| {
-            let eighths = SPEEDS.get(*speed).map_or(8, |speed| speed.0);
-            let frames = is_playing.then(|| {
-                let mut animation = Animation::new(track.clone(), eighths, *zoom);
-                Frames::start(move |ms| {
-                    if !is_visible.get() {
-                        return;
-                    }
-                    let at_ns = *here.borrow();
-                    let Some(to_ns) = animation.frame(at_ns, ms) else { return };
-                    // Store the new time right away, because the next animation frame may fire before the page re-renders.
-                    *here.borrow_mut() = to_ns;
-                    let is_over = to_ns >= animation.track.until_ns();
-                    dispatch.emit(Action::Seek((!is_over).then_some(to_ns)));
-                    if is_over {
-                        going.set(false);
-                    }
-                })
-            });
+        let (transport, first) = (transport.clone(), first());
+        use_effect_with((state.arrivals(), wants_introduction), move |_| {
+            if first != Motion::Paused || transport.live.borrow().motion != Motion::Playing {
+                transport.set(first);
+            }
+        });
+    }
+    let (is_playing, is_visible) = (now != Motion::Paused, use_visibility(root));
+    {
+        let transport = transport.clone();
+        use_effect_with((is_playing, *speed, track.clone()), move |(is_playing, speed, track)| {
+            let mut animation = Animation::new(track.clone(), SPEEDS.get(*speed).map_or(8, |speed| speed.0));
+            let frames = is_playing.then(|| Frames::start(move |ms| _ = is_visible.get().then(|| transport.frame(&mut animation, ms))));
             move || drop(frames)
         });
     }
-    let on_action = {
-        let (track, dispatch, is_playing) = (track.clone(), dispatch.clone(), is_playing.clone());
-        Callback::from(move |action: PlayerAction| {
-            let (at_ns, was_playing) = (*here.borrow(), *is_running.borrow());
-            let plays = match action {
-                PlayerAction::Toggle => !was_playing,
-                PlayerAction::Play => true,
-                _ => false,
-            };
-            let restarts = plays && track.shows_result(at_ns);
-            // Round the time when pausing, to keep the address short.
-            let tenth = (scrub_step_ns(track.until_ns()) / 10).max(1);
-            let stopped = || (was_playing && !plays).then_some(at_ns / tenth * tenth);
-            let start_ns = track.window(track.until_ns(), zoom).0;
-            let to_ns =
-                if restarts { Some(start_ns) } else { target(&track, at_ns, action).or_else(stopped) };
-            if let Some(to_ns) = to_ns.map(|to_ns| to_ns.min(track.until_ns())) {
-                *here.borrow_mut() = to_ns;
-                dispatch.emit(Action::Seek((to_ns < track.until_ns()).then_some(to_ns)));
-            }
-            *is_running.borrow_mut() = plays;
-            is_playing.set(plays);
-        })
-    };
-    let set_speed = {
-        let speed = speed.setter();
-        Callback::from(move |to: usize| speed.set(to))
-    };
-    PlayerState { is_playing: *is_playing, speed: *speed, set_speed, on_action }
+    let on_action = use_callback(track.clone(), move |action, _| transport.act(action));
+    use_replays(state.replays(), &on_action);
+    use_commands(widget.as_ref().and_then(|widget| widget.commands.clone()), &on_action);
+    use_player_events(widget.as_ref().map(|widget| &widget.host), track, at_ns, results);
+    let set_speed = speed.setter();
+    let set_speed = use_callback((), move |speed, ()| set_speed.set(speed));
+    PlayerState { at_ns, is_playing, is_introducing: matches!(now, Motion::Introducing(_)), speed: *speed, set_speed, on_action }
 }
 
 /// The time that an action seeks to, in nanoseconds.
@@ -134,50 +177,7 @@ fn target(track: &Track, at_ns: u64, action: PlayerAction) -> Option<u64> {
         PlayerAction::Mark(true) => track.next_mark(at_ns),
         PlayerAction::Mark(false) => track.previous_mark(at_ns),
         PlayerAction::Tenth(tenths) => track.until_ns() / 10 * tenths.min(10),
-        PlayerAction::Reset => 0,
     })
-}
-
-/// Works out the instant to show in each animation frame.
-struct Animation {
-    track: Shared<Track>,
-    eighths: u32,
-    zoom: u32,
-    /// If true, playback jumps from step to step.
-    prefers_reduced_motion: bool,
-    /// The last time emitted, in nanoseconds, as both an integer and a float. Without the fractional part, slow playback of a
-    /// short run would never advance.
-    emitted: Option<(u64, f64)>,
-    /// Milliseconds since the current step appeared.
-    rest: f64,
-}
-
-impl Animation {
-    fn new(track: Shared<Track>, eighths: u32, zoom: u32) -> Self {
-        let prefers_reduced_motion = browser::prefers_reduced_motion();
-        Self { track, eighths, zoom, prefers_reduced_motion, emitted: None, rest: 0.0 }
-    }
-
-    /// Advances playback by one frame of `ms` milliseconds. Returns the new time in nanoseconds, or `None` if it is unchanged.
-    fn frame(&mut self, at_ns: u64, ms: f64) -> Option<u64> {
-        if self.prefers_reduced_motion || self.track.has_stages {
-            // Each stage changes the whole picture, so show it for three times as long as a normal step.
-            self.rest += if self.track.has_stages { ms / 3.0 } else { ms };
-            if self.rest < step_ms(self.eighths) {
-                return None;
-            }
-            self.rest = 0.0;
-            return Some(self.track.next_step(at_ns));
-        }
-        let whole = match self.emitted {
-            Some((emitted, whole)) if emitted == at_ns => whole,
-            _ => at_ns as f64,
-        };
-        let whole = whole + elapsed_ns(self.track.until_ns() >> self.zoom, self.eighths, ms);
-        let to_ns = (whole as u64).min(self.track.until_ns());
-        self.emitted = Some((to_ns, whole));
-        (to_ns != at_ns).then_some(to_ns)
-    }
 }
 
 /// True while the element is on the screen. Kept in a `Cell`, so that a change doesn't trigger a render.
@@ -199,7 +199,7 @@ fn use_visibility(root: &NodeRef) -> Rc<Cell<bool>> {
 
 /// Resumes playback when the reader adds an event to a finished run.
 #[hook]
-pub(crate) fn use_replays(count: u32, on_action: &Callback<PlayerAction>) {
+fn use_replays(count: u32, on_action: &Callback<PlayerAction>) {
     let (last, on_action) = (use_mut_ref(|| count), on_action.clone());
     use_effect_with(count, move |count| {
         if last.replace(*count) != *count {

@@ -3,6 +3,7 @@
 //! To add an example, add a row to the file of its topic. Never change the `params` of an existing one: shared links start from
 //! them, and `v=1` promises that they keep their meaning.
 
+pub(super) mod blank;
 mod catching_up;
 mod clocks;
 mod conflicts;
@@ -39,7 +40,7 @@ pub struct Preset {
     pub views: &'static [Pane],
     /// The subject of the example's headline, as long as the user has changed nothing.
     pub focus: Focus,
-    /// The slug of the lesson that explains the example.
+    /// The slug of the lesson that explains the example. Empty for an empty start.
     pub lesson: &'static str,
     /// The default names of the nodes, such as n1 or Node-A.
     pub(super) naming: Naming,
@@ -155,11 +156,21 @@ pub const fn first() -> &'static Preset {
     &spreading_data::ALL[0]
 }
 
+/// The empty starts, which are in no list of examples.
+pub fn blanks() -> &'static [Preset] {
+    blank::ALL
+}
+
 pub fn find(id: &str) -> Option<&'static Preset> {
     Vocabulary::FULL.preset(id)
 }
 
 impl Preset {
+    /// True for an empty start, whose title names a kind of cluster and no story.
+    pub const fn is_blank(&self) -> bool {
+        self.lesson.is_empty()
+    }
+
     /// The heading that the example is listed under.
     pub fn topic(&self) -> Topic {
         let lists_it = |topic: &&Topic| topic.presets().iter().any(|preset| preset.id == self.id);

@@ -17,12 +17,6 @@ use quorate_model::{
     util::{DcId, OrderBy, Unit},
 };
 
-pub fn hint(racks: &Racks, layout: &RacksLayout) -> String {
-    if layout.detail == Detail::Rack {
-        return "Click a rack’s name to stop or restart it.".into();
-    }
-    format!("Click a {} or rack to stop or restart it.", Terms::of(racks.cluster()).node[0])
-}
 
 pub fn level(racks: &Racks, level: Level) -> String {
     match level {

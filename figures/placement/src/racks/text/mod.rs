@@ -9,7 +9,7 @@ pub use breaks::{breaks, breaks_title, meeting};
 pub use headline::{description, headline, power_act, safety, second, statement, verdict};
 pub(super) use labels::partition_noun;
 pub use labels::{
-    chip_label, dc_label, dc_note, dc_title, health_words, hint, level, load_change, node_count, node_label,
+    chip_label, dc_label, dc_note, dc_title, health_words, level, load_change, node_count, node_label,
     node_load, partition, partitions, rack_label, rack_title, system_name, title, unit, units,
     with_system_name,
 };

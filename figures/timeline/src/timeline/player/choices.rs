@@ -1,7 +1,7 @@
-//! The actions that a menu offers at an instant, such as crashing a node, cutting a link or sending a request. Each one adds a
-//! line to the script.
+//! What the timeline suggests to try next.
 
-use super::{Playback, event_ns, scrub_step_ns};
+use super::{Playback, scrub_step_ns};
+use crate::timeline::editor::adding;
 use crate::{
     quorums,
     text::{instant, short, span},
@@ -22,39 +22,6 @@ const MS: u64 = 1_000_000;
 /// `LOCAL_QUORUM`, his read is stale. The example itself can't show this, because its only client is in Virginia.
 const READER_IN_OREGON: &str = "v=1&s=far-apart&load=none&names=d1.Virginia_d2.Oregon_d3.Ireland_c1.Ann_c2.Ben&link=all.table.aws-2013_c2.n4.const.1ms&ask=digest&do=5.cut.n1-n2-n3.n4-n5-n6_10.put.x.1.c1.n1_150.heal_200.get.x.c2.n4&until=600ms";
 
-fn at(at_ns: u64, label: String, verb: Verb) -> Choice {
-    Choice::new(label, [Edit::AddLine(ScriptLine { at_ns, verb })])
-}
-
-/// The menu actions for a node: crash, pause or slow it down if it is running, and otherwise bring it back.
-pub(super) fn node_choices(playback: &Playback, moment: &Moment, id: NodeId) -> Vec<Choice> {
-    let (unit, name) = (Unit::Node(id), name(playback, id));
-    let now = |label: String, verb| at(moment.at_ns(), label, verb);
-    let up = |label: &str| vec![now(format!("{label} {name}"), Verb::Up(unit))];
-    match running(playback, moment, id) {
-        Running::Off => up("Restart"),
-        Running::Paused => up("Resume"),
-        Running::On => vec![
-            now(format!("Crash {name}"), Verb::Kill(unit)),
-            now(format!("Cut the power of {name}, which loses unsaved data"), Verb::Crash(unit)),
-            now(format!("Pause {name}"), Verb::Pause(id, None)),
-            slow_down(playback, moment.at_ns(), id),
-            now(format!("Disconnect {name}"), isolate(playback, id)),
-        ],
-    }
-}
-
-/// A new delay replaces the node's earlier one, so this adds them up.
-fn slow_down(playback: &Playback, at_ns: u64, id: NodeId) -> Choice {
-    let mut script = playback.run().scenario().experiment().script().iter().rev();
-    let earlier_ns = script.find_map(|line| match line.verb {
-        Verb::Slow(node, ns) if node == id && line.at_ns <= at_ns => Some(ns),
-        _ => None,
-    });
-    let label = format!("Slow {} down by {}", name(playback, id), span(10 * MS));
-    at(at_ns, label, Verb::Slow(id, earlier_ns.unwrap_or(0) + 10 * MS))
-}
-
 fn name(playback: &Playback, id: NodeId) -> String {
     short(&playback.run().scenario().now().name(id))
 }
@@ -64,28 +31,12 @@ fn running(playback: &Playback, moment: &Moment, id: NodeId) -> Running {
     node.and_then(|at| moment.actor(at)).map_or(Running::On, |state| state.running)
 }
 
-/// Cuts all links of a node.
-fn isolate(playback: &Playback, id: NodeId) -> Verb {
-    let me = Peer::Node(id);
-    let all = playback.trace(0).map_or(&[][..], |trace| trace.actors.as_slice());
-    let others = all.iter().map(|actor| peer(*actor)).filter(|peer| *peer != me).collect();
-    Verb::Cut([me].into(), others, false)
-}
-
-pub(super) const fn peer(actor: Actor) -> Peer {
-    match actor {
-        Actor::Client(id) => Peer::Client(id),
-        Actor::Node(id) => Peer::Node(id),
-        Actor::Monitor => Peer::Monitor,
-    }
-}
-
 fn nodes(playback: &Playback) -> Vec<NodeId> {
     playback.run().scenario().now().nodes().iter().map(|node| node.id).collect()
 }
 
 /// A crash action for each running node, leaders first. The crash happens at `at_ns`, which may be earlier than `moment`.
-pub(super) fn crash_choices(playback: &Playback, moment: &Moment, at_ns: u64) -> Vec<Choice> {
+fn crash_choices(playback: &Playback, moment: &Moment, at_ns: u64) -> Vec<Choice> {
     let Some(trace) = playback.trace(0) else { return Vec::new() };
     let leads = |id: NodeId| {
         moment
@@ -97,16 +48,9 @@ pub(super) fn crash_choices(playback: &Playback, moment: &Moment, at_ns: u64) ->
     on.order_by_key(|id| !leads(*id));
     let kill = |id: NodeId| {
         let role = if leads(id) { format!(" (the {})", trace.words.leader) } else { String::new() };
-        at(at_ns, format!("Crash {}{role}", name(playback, id)), Verb::Kill(Unit::Node(id)))
+        adding(format!("Crash {}{role}", name(playback, id)), at_ns, Verb::Kill(Unit::Node(id)))
     };
     on.into_iter().map(kill).collect()
-}
-
-/// The menu actions that make the first client write or read.
-pub fn request_choices(playback: &Playback, at_ns: u64) -> Vec<Choice> {
-    let first = playback.trace(0).and_then(|trace| trace.actors.first().copied());
-    let Some(Actor::Client(id)) = first else { return Vec::new() };
-    client_choices(playback, event_ns(at_ns, playback.until_ns()), id)
 }
 
 /// Suggests what to try next: jump to where a guarantee fails, crash a node, change the quorum, or slow down a link.
@@ -169,7 +113,7 @@ fn other_crash(playback: &Playback, at_ns: u64) -> Option<Choice> {
         let line = ScriptLine { at_ns, verb: line.verb.clone() };
         return Some(Choice::new(label, [Edit::ReplaceLine(place, line)]));
     }
-    let crash_ns = event_ns(at_ns, playback.until_ns());
+    let crash_ns = if at_ns < playback.until_ns() { at_ns } else { playback.until_ns() / 2 / step_ns * step_ns };
     let moment = Moment::new(playback.trace(0)?, crash_ns);
     let crash = crash_choices(playback, &moment, crash_ns).into_iter().next()?;
     let when = if crash_ns == at_ns { String::new() } else { format!(" at {}", instant(crash_ns)) };
@@ -205,65 +149,6 @@ fn other_quorum(playback: &Playback) -> Option<Choice> {
     let count = if quorum.is_strong() { 1 } else { quorum.n() / 2 + 1 };
     let other = Quorum::new(quorum.n(), count, count).ok().filter(|other| *other != quorum)?;
     Some(Choice::new(quorums::text::take(other), Edit::quorum(other)))
-}
-
-/// The menu actions that slow down a node from now on, or a link for the whole run.
-pub(super) fn delay_choices(playback: &Playback, at_ns: u64) -> Vec<Choice> {
-    let nodes = nodes(playback);
-    let mut choices: Vec<Choice> = nodes.iter().map(|id| slow_down(playback, at_ns, *id)).collect();
-    let experiment = playback.run().scenario().experiment();
-    let Some((first, others)) = nodes.split_first() else { return choices };
-    for other in others {
-        let (one, two) = (Peer::Node(*first), Peer::Node(*other));
-        if let Latency::Constant(ns) = experiment.latency(one, two) {
-            let longer = ns.saturating_mul(2).max(MS);
-            let (from, to) = (name(playback, *first), name(playback, *other));
-            let label = format!("{from} to {to} takes {}, from the start", span(longer));
-            let edit = Edit::set_item("link", format!("{one}.{two}"), format!("const.{longer}ns"));
-            choices.push(Choice::new(label, [edit]));
-        }
-    }
-    choices
-}
-
-/// The menu actions that take links down, plus one that restores all links.
-pub(super) fn cut_choices(playback: &Playback, at_ns: u64) -> Vec<Choice> {
-    let nodes = nodes(playback);
-    let off = |id: &NodeId| at(at_ns, format!("Disconnect {}", name(playback, *id)), isolate(playback, *id));
-    let mut choices: Vec<Choice> = nodes.iter().map(off).collect();
-    if let Some((first, others)) = nodes.split_first() {
-        choices.extend(others.iter().map(|other| {
-            let cut = Verb::Cut([Peer::Node(*first)].into(), [Peer::Node(*other)].into(), false);
-            let (one, two) = (name(playback, *first), name(playback, *other));
-            at(at_ns, format!("Disconnect {one} from {two}"), cut)
-        }));
-    }
-    choices.push(at(at_ns, "Restore all connections".into(), Verb::Heal(None)));
-    choices
-}
-
-/// The menu actions that make a client write or read. They use the last key that the script writes, or else `x`.
-pub(super) fn client_choices(playback: &Playback, at_ns: u64, id: ClientId) -> Vec<Choice> {
-    let script = playback.run().scenario().experiment().script();
-    let last = script.iter().rev().find_map(|line| match &line.verb {
-        Verb::Put(key, value, _) => Some((key.clone(), value.as_str().parse::<u64>().ok())),
-        _ => None,
-    });
-    let (key, value) = match last {
-        Some((key, value)) => (key, value.map_or(1, |value| value.saturating_add(1))),
-        None => match Text::new("x") {
-            Ok(key) => (key, 1),
-            Err(_) => return Vec::new(),
-        },
-    };
-    let first = playback.trace(0).and_then(|trace| trace.actors.first().copied());
-    let client = Some(id).filter(|_| first != Some(Actor::Client(id)));
-    let asked = RequestOptions { client, ..RequestOptions::default() };
-    let Ok(next) = Text::new(&value.to_string()) else { return Vec::new() };
-    vec![
-        at(at_ns, format!("Write {} = {value}", key.as_str()), Verb::Put(key.clone(), next, asked)),
-        at(at_ns, format!("Read {}", key.as_str()), Verb::Get(key, asked)),
-    ]
 }
 
 #[cfg(test)]

@@ -2,11 +2,8 @@
 //! readers can take.
 
 mod choices;
-mod event;
 mod marks;
 mod members;
-mod menu;
-mod message;
 mod playback;
 #[cfg(test)]
 pub(in crate::timeline) mod sample;
@@ -16,9 +13,6 @@ mod slider_tests;
 mod untested_tests;
 
 use crate::player::{Track, scrub_step_ns};
-pub use choices::request_choices;
 pub(super) use choices::suggestions;
-pub use event::{event_ns, until_next_leader};
 pub use members::member_choices;
-pub use menu::{Menu, Subject};
 pub use playback::Playback;

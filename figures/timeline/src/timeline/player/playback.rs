@@ -1,6 +1,6 @@
 use super::{Track, marks};
 use crate::Shared;
-use crate::timeline::{Lane, layout::MAX_DETAILED};
+use crate::timeline::Lane;
 use core::ops::{Deref, RangeInclusive};
 use quorate_model::{
     consistency::{self, Guarantee, Untested, Verdict},
@@ -20,7 +20,6 @@ pub struct Playback {
     track: Shared<Track>,
     /// Screen reader announcements, each with its start time in nanoseconds.
     announcements: Vec<(u64, String)>,
-    first_zoom: u32,
 }
 
 /// The precomputed data of one mode.
@@ -54,7 +53,6 @@ impl Playback {
             track: Shared::new(Track::new(run.scenario(), steps(simulations), marks.collect())),
             announcements: join_announcements(announced.collect()),
             focus: run.scenario().focus(),
-            first_zoom: first_zoom(run, simulations),
             run: run.clone(),
             infos,
         }))
@@ -105,10 +103,8 @@ impl Playback {
         let pairs = self.simulations().iter().zip(&self.infos);
         pairs
             .map(|(simulation, info)| Lane {
-                title: info.title.clone(),
-                subtitle: info.subtitle.clone(),
-                trace: simulation.trace(),
-                spans: &info.spans,
+                script: self.run.scenario().experiment().script(),
+                ..Lane::new((info.title.clone(), info.subtitle.clone()), simulation.trace(), &info.spans)
             })
             .collect()
     }
@@ -117,17 +113,10 @@ impl Playback {
         &self.track
     }
 
-    /// The initial zoom level, which is 0 for most runs. Each level halves the time span shown.
-    pub const fn first_zoom(&self) -> u32 {
-        self.first_zoom
-    }
-
-    /// The height of the time axis in pixels. It grows with the number of messages in the initial view.
-    pub fn height(&self, limits: RangeInclusive<u32>) -> f64 {
-        const EACH: u32 = 12;
-        let most = self.simulations().iter().map(|simulation| messages(simulation.trace())).max().unwrap_or(0)
-            as u32;
-        f64::from((most >> self.first_zoom).saturating_mul(EACH).clamp(*limits.start(), *limits.end()))
+    /// True if a mode has too many messages to draw them all.
+    pub fn is_crowded(&self) -> bool {
+        const MANY: usize = 400;
+        self.simulations().iter().map(|simulation| messages(simulation.trace())).sum::<usize>() > MANY
     }
 
     /// The latest announcement at an instant: who leads, which node crashed, or which guarantee failed. Empty before the first
@@ -149,22 +138,6 @@ impl Playback {
 /// The number of messages, excluding heartbeats.
 fn messages(trace: &Trace) -> usize {
     trace.messages.iter().filter(|message| !message.topic.is_heartbeat()).count()
-}
-
-/// Chooses the initial zoom level. If there are too many messages to see each one, zooms in on a few requests. Runs with a script
-/// or a failover are always shown whole.
-fn first_zoom(run: &Run, simulations: &[Simulation]) -> u32 {
-    const REQUESTS: usize = 3;
-    let leads_later = |event: &Event| event.at_ns > 0 && matches!(event.what, EventKind::Leads { .. });
-    let has_news = !run.scenario().experiment().script().is_empty()
-        || simulations.iter().any(|simulation| simulation.trace().events.iter().any(leads_later));
-    if has_news
-        || simulations.iter().map(|simulation| messages(simulation.trace())).sum::<usize>() <= MAX_DETAILED
-    {
-        return 0;
-    }
-    let most = simulations.iter().map(|simulation| simulation.trace().operations.len()).max().unwrap_or(0);
-    (most / REQUESTS).checked_ilog2().unwrap_or(0)
 }
 
 /// True if the player stops at an event. It skips heartbeats and other upkeep.

@@ -48,6 +48,13 @@ pub fn facts(lane: &Lane<'_>, until_ns: u64) -> Vec<Fact> {
     texts
 }
 
+/// The two statistics for a narrow header: what was lost or stale, and the first other one.
+pub fn verdict_and_number(lane: &Lane<'_>, until_ns: u64) -> Vec<Fact> {
+    let mut facts = facts(lane, until_ns);
+    let verdict = facts.remove(facts.iter().position(|fact| fact.is_bad).unwrap_or(facts.len() - 1));
+    [verdict].into_iter().chain(facts).take(2).collect()
+}
+
 /// A lane's statistics as of `until_ns`, plus the mean number of messages per write and per read over the whole run.
 pub fn lane_facts(lane: &Lane<'_>, until_ns: u64) -> Vec<Fact> {
     let has_refusal = |is_write: bool| {

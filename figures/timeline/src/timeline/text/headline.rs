@@ -12,7 +12,7 @@ use quorate_model::{
     protocol::leader_follower::Waits,
     quorum::Level,
     scenario::{Focus, Mode},
-    trace::{Operation, Outcome},
+    trace::{EventKind, Operation, Outcome, StoreReason},
 };
 
 /// All guarantees, ordered by how serious a violation is, worst first.
@@ -60,7 +60,21 @@ pub fn headline(playback: &Playback, until_ns: u64) -> Headline {
         .or_else(|| outage::unanswered(&story))
         .or_else(|| catch_up::repaired(&story))
         .unwrap_or_else(|| latency::headline(&story));
-    aftermath::add(&story, headline)
+    let headline = aftermath::add(&story, headline);
+    let about_ns = headline.about_ns.or_else(|| last_news_ns(lanes.get(headline.about_mode.unwrap_or(0))?, until_ns));
+    Headline { about_ns, ..headline }
+}
+
+/// The time of what a headline without a violation is about: the last change of leader or members, the first request without an
+/// "ok", the last repair, or else the first answer.
+fn last_news_ns(lane: &Lane<'_>, until_ns: u64) -> Option<u64> {
+    let events = &lane.trace.events[..lane.trace.events_until(until_ns)];
+    let last = |is_it: fn(EventKind) -> bool| events.iter().rfind(|event| event.at_ns > 0 && is_it(event.what)).map(|event| event.at_ns);
+    let mut requests = lane.trace.operations.iter().filter(|op| op.start_ns <= until_ns);
+    last(|what| matches!(what, EventKind::Leads { .. } | EventKind::Becomes(_)))
+        .or_else(|| requests.clone().find(|op| op.outcome != Outcome::Ok && op.end_ns.is_some()).map(|op| op.start_ns))
+        .or_else(|| last(|what| matches!(what, EventKind::Stored { why: StoreReason::Repair | StoreReason::Hint | StoreReason::Sweep, .. })))
+        .or_else(|| requests.next().map(|op| op.end_ns.filter(|ns| *ns <= until_ns).unwrap_or(op.start_ns)))
 }
 
 /// The mode to show if there is room for only one: the first that the run's final headline mentions.
@@ -110,7 +124,8 @@ impl Story<'_> {
         let broken = modes().filter_map(|mode| {
             let verdict = self.verdict(mode, rule)?;
             let is_told = verdict.violation().is_some_and(|violation| violation.at_ns <= self.until_ns);
-            is_told.then(|| (mode, violation::headline(&self.lanes[mode], verdict, self.until_ns)))
+            let about_ns = verdict.violation().map(|violation| violation.at_ns);
+            is_told.then(|| (mode, Headline { about_ns, ..violation::headline(&self.lanes[mode], verdict, self.until_ns) }))
         });
         let broken: Vec<(usize, Headline)> = broken.collect();
         let (first, headline) = broken.first()?;
@@ -195,7 +210,7 @@ impl Story<'_> {
         let held = (0..self.lanes.len()).map(|mode| self.passed(mode, rule).filter(|_| self.is_over()));
         let title = held.collect::<Option<Vec<_>>>()?.first()?.sentence.clone();
         let second = outage::failover(self).unwrap_or_default().title;
-        Some(Headline { title: title.into(), second, about_mode: None })
+        Some(Headline { title: title.into(), second, ..Headline::default() })
     }
 
     /// True if the reader has set a mode to both read and write at a level such as `LOCAL_QUORUM`.

@@ -30,7 +30,7 @@ pub use chart::{
     quantiles, with_failures,
 };
 pub use event::{event, mark};
-pub use facts::{Fact, facts, lane_facts};
+pub use facts::{Fact, facts, lane_facts, verdict_and_number};
 pub use guarantee::{broken, rule};
 pub use headline::{headline, headline_mode};
 pub use label::pair;

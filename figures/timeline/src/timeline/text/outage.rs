@@ -87,7 +87,7 @@ fn changes(story: &Story<'_>) -> Option<Headline> {
         };
         let leader = capital(&the_leader(&story.lanes[0]));
         let title = format!("{leader} was replaced {}.", each.collect::<Vec<_>>().join(" or "));
-        return Some(Headline { title: title.into(), second, about_mode: None });
+        return Some(Headline { title: title.into(), second, ..Headline::default() });
     }
     let changes: Vec<Option<String>> =
         story.lanes.iter().map(|lane| last_change(lane, story.until_ns)).collect();

@@ -1,0 +1,46 @@
+//! The empty starts that "New" offers. They are in no topic, so no list of examples has them.
+
+use super::{Focus, Naming, Pane, Preset};
+
+const fn blank(id: &'static str, title: &'static str, about: &'static str, views: &'static [Pane], params: &'static str) -> Preset {
+    Preset { id, title, about, views, focus: Focus::Availability, lesson: "", naming: Naming::Numbers("n"), params }
+}
+
+pub(in crate::scenario) static ALL: &[Preset] = &[
+    blank(
+        "blank-leader",
+        "One leader",
+        "Followers copy it, and one takes over.",
+        &[Pane::Time],
+        "nodes=3&repl=leader&show=time&model=3&link=all.const.4ms&disk=all.2ms&beat=4ms&detect=timeout.15ms&timeout=80ms&until=100ms",
+    ),
+    blank(
+        "blank-leaders",
+        "Several leaders",
+        "Each site takes writes, and they sync later.",
+        &[Pane::Leaders],
+        "nodes=d1.r1.n1_d2.r2.n2&names=d1.Paris_d2.New-20York_c1.Ann_c2.Ben&repl=multi&show=leaders&clients=2&link=all.const.2ms&wan=40ms&detect=timeout.20ms&until=100ms",
+    ),
+    blank(
+        "blank-leaderless",
+        "No leader",
+        "Reads and writes wait for a quorum.",
+        &[Pane::Time, Pane::Quorum],
+        "nodes=3&repl=leaderless&show=time&model=3&coord=client&repair=read&wait=20ms&link=all.const.4ms&disk=all.1ms&until=200ms",
+    ),
+    Preset {
+        naming: Naming::Numbers("S"),
+        ..blank(
+            "blank-raft",
+            "Raft",
+            "A majority elects the leader.",
+            &[Pane::Raft],
+            "nodes=3&repl=raft&show=raft&first=n1&link=all.uniform.8ms.12ms&timeout=500ms&until=1s",
+        )
+    },
+    Preset {
+        naming: Naming::Letters(""),
+        ..blank("blank-ring", "Ring", "Where keys go, and what moves.", &[Pane::Ring, Pane::Racks], "nodes=3&vnodes=1&tokens=n1.60deg_n2.180deg_n3.300deg")
+    },
+    blank("blank-racks", "Racks", "What still works during an outage.", &[Pane::Racks, Pane::Ring], "nodes=6&place=nts&show=racks"),
+];

@@ -1,0 +1,146 @@
+//! What Raft adds to the sequence diagram: terms and logs on the cards, and handles for the first leader and for timeouts.
+
+use super::{
+    choices, logs,
+    story::{Story, server},
+};
+use crate::{
+    grip::{Direction, Grip, Move, Point},
+    picture::{Paint, Part},
+    target::Target,
+    text::span,
+    timeline::{Card, Lane, Look, Overlay, Protocol, Role, Value, editor::Ruler},
+    view::{Choice, Results},
+};
+use quorate_model::{
+    protocol::raft::{self, Entry, Payload},
+    scenario::{Edit, Scenario},
+    trace::{ActorAt, MessageAt, Moment, OpAt},
+    util::NodeId,
+};
+
+/// Raft, and the semi-synchronous run that it is compared with.
+pub(super) fn lanes(results: &Results) -> Vec<Lane<'_>> {
+    let Some(story) = Story::of(results) else { return Vec::new() };
+    let script = story.scenario.experiment().script();
+    let lane = |(title, subtitle): (&str, &str), trace, spans| Lane { script, ..Lane::new((title.into(), subtitle.into()), trace, spans) };
+    let raft = Lane { protocol: story, ..lane(("Raft", "a majority must have each write"), story.trace(), &story.spans) };
+    let rival = story.rival.iter().map(|rival| lane(("Semi-synchronous", "one follower must have each write"), rival.simulation.trace(), &rival.spans));
+    [raft].into_iter().chain(rival).collect()
+}
+
+impl Protocol for Story {
+    fn card(&self, _: &Lane<'_>, moment: &Moment, node: ActorAt) -> Card {
+        let (id, at_ns) = (server(self.trace(), node).unwrap_or(0), moment.at_ns());
+        let (state, standing) = (self.run.state(id, at_ns), logs::standing(self, id, at_ns));
+        let role = match state.role {
+            None => Role::Down,
+            _ if self.is_paused(id, at_ns) => Role::Paused,
+            Some(raft::Role::Leader) => Role::Leader,
+            Some(raft::Role::Candidate | raft::Role::PreCandidate) => Role::Candidate,
+            Some(raft::Role::Follower) if !self.membership(id, at_ns).all().has(id) => Role::Outside,
+            Some(raft::Role::Follower) => Role::Follower,
+        };
+        let value = |entry: &Entry| {
+            let label = logs::contents(self, state, entry);
+            let short = match entry.payload {
+                Payload::Command(command) => self.trace().operation(command.op).value.map_or("·", |value| self.trace().texts.get(value)),
+                Payload::Empty | Payload::Omitted => "–",
+                Payload::Membership(_) => "±",
+            };
+            let look = if entry.position.index <= state.commit_index { Look::Solid } else { Look::Pending };
+            Value { label, short: short.into(), paint: logs::hue(entry.position.term), look }
+        };
+        let last = state.log.entries.iter().skip(state.log.entries.len().saturating_sub(3));
+        Card { role, note: standing.map_or_else(|| format!("term {}", state.term), String::from), values: last.map(value).collect() }
+    }
+
+    fn hue(&self, op: OpAt) -> Paint {
+        self.writes.iter().rfind(|write| write.op == op).map_or(Paint::Well, |write| logs::hue(write.position.term))
+    }
+
+    fn shows(&self, message: MessageAt) -> bool {
+        self.shown_messages.binary_search(&message).is_ok()
+    }
+
+    fn overlay(&self) -> &Overlay {
+        &self.overlay
+    }
+
+    fn names_leaders(&self) -> bool {
+        true
+    }
+
+    fn choices(&self, _: &Scenario, _: &Lane<'_>, node: ActorAt, at_ns: u64) -> Vec<Choice> {
+        server(self.trace(), node).map_or_else(Vec::new, |id| choices::of_server(self, id, at_ns))
+    }
+
+    fn knob(&self, index: usize, ruler: Ruler) -> Option<Target> {
+        let knob = self.overlay.knobs.get(index)?;
+        if knob.is_on_stripe {
+            let timeout_ns @ [least_ns, most_ns] = self.scenario.raft().rules.timeout_ns;
+            let fact = format!("Each server waits between {} and {}.", span(least_ns), span(most_ns));
+            let grip = TimerGrip { ruler, end_ns: knob.at_ns, timeout_ns };
+            return Some(Target::new(knob.label.clone(), fact, Vec::new()).with_grip(grip, &[("↑ Shorter", Direction::Up), ("↓ Longer", Direction::Down)]));
+        }
+        let grip = FirstGrip { node: self.node(server(self.trace(), knob.actor)?), ruler };
+        let others = grip.ruler.nodes().filter(|(id, ..)| *id != grip.node);
+        let moves = others.map(|(id, name, _)| (format!("{name} leads first"), grip.to(id))).collect();
+        let target = Target::new(knob.label.clone(), "The server that you choose asks for votes as soon as the run starts.".into(), Vec::new());
+        Some(Target { moves, ..target }.with_grip(grip, &[]))
+    }
+}
+
+/// The mark of the first leader. It is always the first knob.
+struct FirstGrip {
+    ruler: Ruler,
+    node: NodeId,
+}
+
+impl FirstGrip {
+    fn to(&self, node: NodeId) -> Move {
+        if node == self.node { Move::STAY } else { Move::Edit(vec![Edit::set("first", node)], Some(Part::Knob(self.ruler.lane, 0))) }
+    }
+}
+
+impl Grip for FirstGrip {
+    fn drag(&self, from: Point, to: Point) -> Move {
+        self.to(self.ruler.moved_node(self.node, from, to))
+    }
+
+    fn step(&self, direction: Direction, _: u32) -> Option<Move> {
+        self.ruler.stepped_node(self.node, direction).filter(|_| !direction.is_vertical()).map(|node| self.to(node))
+    }
+}
+
+/// The end of a timeout. It moves the longest timeout of all servers, and the shortest too if it has to.
+struct TimerGrip {
+    ruler: Ruler,
+    end_ns: u64,
+    timeout_ns: [u64; 2],
+}
+
+impl TimerGrip {
+    fn to(&self, at_ns: u64) -> Move {
+        const MS: u64 = 1_000_000;
+        let [least_ns, most_ns] = self.timeout_ns;
+        let step_ns = self.ruler.stepped_ns(self.end_ns, Direction::Down, 1) - self.end_ns;
+        let longest_ns = (((most_ns + at_ns).saturating_sub(self.end_ns) + step_ns / 2) / step_ns * step_ns).max(MS);
+        let shortest_ns = if least_ns == most_ns { longest_ns } else { least_ns.min(longest_ns) };
+        if at_ns == self.end_ns { Move::STAY } else { Move::of(Edit::set("timer", format!("{shortest_ns}ns.{longest_ns}ns"))) }
+    }
+}
+
+impl Grip for TimerGrip {
+    fn drag(&self, from: Point, to: Point) -> Move {
+        self.to(self.ruler.moved_ns(self.end_ns, from, to))
+    }
+
+    fn step(&self, direction: Direction, steps: u32) -> Option<Move> {
+        direction.is_vertical().then(|| self.to(self.ruler.stepped_ns(self.end_ns, direction, steps)))
+    }
+
+    fn hint(&self) -> &'static str {
+        "This changes the timeouts of all servers. Esc: put it back."
+    }
+}

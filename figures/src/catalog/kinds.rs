@@ -1,0 +1,147 @@
+//! The menu in the sentence that chooses the view, and what choosing does to a scenario. A view that needs nothing else shows the
+//! scenario as it is. Any other borrows the settings that it lacks from its own example, and leaves the cluster and its events.
+
+use super::{ENTRIES, entry, shown_entries};
+use crate::view::{Entry, Group};
+use quorate_model::{
+    results::{Engines, Run},
+    scenario::{Edit, Pane, Replication, Scenario, SchemeKind},
+};
+
+/// A view, and for those of replication the kind that it shows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Kind {
+    pub pane: Pane,
+    replication: Option<Replication>,
+}
+
+/// The kinds that read as part of a sentence, each with its words and its empty start.
+const MAIN: [(Kind, &str, &str); 6] = [
+    (Kind { pane: Pane::Time, replication: Some(Replication::Leader) }, "one leader", "blank-leader"),
+    (Kind { pane: Pane::Leaders, replication: Some(Replication::Multi) }, "several leaders", "blank-leaders"),
+    (Kind { pane: Pane::Time, replication: Some(Replication::Leaderless) }, "no leader", "blank-leaderless"),
+    (Kind { pane: Pane::Raft, replication: Some(Replication::Raft) }, "an elected leader (Raft)", "blank-raft"),
+    (Kind { pane: Pane::Ring, replication: None }, "a ring", "blank-ring"),
+    (Kind { pane: Pane::Racks, replication: None }, "racks", "blank-racks"),
+];
+
+/// The settings that a kind of replication takes from its empty start, unless the scenario has chosen them.
+const TIMING: [&str; 9] = ["link", "disk", "beat", "detect", "wait", "wan", "first", "timeout", "until"];
+
+impl Kind {
+    /// The kind that a scenario shows.
+    pub fn of(scenario: &Scenario) -> Kind {
+        let pane = shown_entries(scenario).next().map_or(Pane::Ring, |entry| entry.pane);
+        let own = Kind { pane, replication: Some(scenario.experiment().replication()) };
+        let same_pane = Kind::all().find(|kind| kind.pane == pane);
+        Kind::all().find(|kind| *kind == own).or(same_pane).unwrap_or(own)
+    }
+
+    /// All kinds, the main ones first.
+    pub fn all() -> impl Iterator<Item = Kind> {
+        let others = ENTRIES.into_iter().filter(|entry| MAIN.iter().all(|(kind, ..)| kind.pane != entry.pane));
+        MAIN.into_iter().map(|(kind, ..)| kind).chain(others.map(|entry| Kind { pane: entry.pane, replication: None }))
+    }
+
+    fn main(self) -> Option<(&'static str, &'static str)> {
+        MAIN.into_iter().find(|(kind, ..)| *kind == self).map(|(_, label, start)| (label, start))
+    }
+
+    pub fn entry(self) -> &'static Entry {
+        entry(self.pane).unwrap_or(ENTRIES[0])
+    }
+
+    pub fn label(self) -> &'static str {
+        self.main().map_or(self.entry().title, |(label, _)| label)
+    }
+
+    /// The kind's name in the menu's markup.
+    pub fn id(self) -> &'static str {
+        self.replication.map_or(self.pane.id(), Replication::id)
+    }
+
+    /// The heading that it is listed under. `None` for the main kinds.
+    pub fn group(self) -> Option<Group> {
+        self.main().is_none().then(|| self.entry().group)
+    }
+
+    /// The same scenario in this view. `None` if the view can't show it, for example because it has too many nodes.
+    pub fn showing(self, scenario: &Scenario) -> Option<Scenario> {
+        let can_show = |next: &Scenario| {
+            next.shows(self.pane) && (self.entry().check)(&Run::with(Engines::NONE, next.clone())).is_ok()
+        };
+        let shown = set(scenario.clone(), "show", self.pane.id());
+        let is_about_cluster = matches!(self.pane, Pane::Ring | Pane::Racks | Pane::Quorum | Pane::Stale);
+        let next = match self.replication {
+            Some(replication) => self.replicated(shown, replication),
+            None if (is_about_cluster || scenario.preset().views.contains(&self.pane)) && can_show(&shown) => return Some(shown),
+            None if self.pane == Pane::Ring => set(set(shown, "assign", "none"), "scheme", SchemeKind::Ring.id()),
+            None if is_about_cluster => with_possible_quorums(shown),
+            None => self.with_story(shown),
+        };
+        can_show(&next).then_some(next)
+    }
+
+    fn replicated(self, scenario: Scenario, replication: Replication) -> Scenario {
+        let (old, new) = (scenario.experiment().traits(), replication.traits());
+        let start = self.main().and_then(|(_, id)| scenario.vocabulary().preset(id)).filter(|_| old != new);
+        let Some(start) = start.map(|preset| scenario.vocabulary().parse(&format!("v=1&s={}", preset.id)).scenario) else {
+            return with_possible_quorums(scenario);
+        };
+        let is_default = |key: &&str| scenario.vocabulary().setting(key).is_some_and(|(setting, _)| scenario.setting(key) == setting.default);
+        let is_too_short = |key: &&str| *key == "until" && new.has_elections && scenario.experiment().until_ns() < start.experiment().until_ns();
+        // Raft's heartbeats must suit its own timeouts.
+        let borrowed = TIMING.into_iter().filter(|key| !old.is_simulated() && is_default(key) || is_too_short(key) || new.has_elections && ["first", "beat"].contains(key));
+        let mut next = borrowed.fold(scenario.clone(), |next, key| set(next, key, &start.setting(key)));
+        if scenario.modes()[0].system.is_some() {
+            next = set(next, "sys", "none");
+        }
+        for (key, value) in [("modes", "1"), ("rival", "off"), ("repl", replication.id()), ("at", "end")] {
+            next = set(next, key, value);
+        }
+        if !new.has_timeline() {
+            next = set(next, "load", "none");
+        }
+        if new.has_leader_per_dc && next.now().dcs().len() == 1 {
+            let count = next.now().nodes().len().max(2).to_string();
+            next = [("nodes", count.as_str()), ("racks", "1"), ("dcs", "2")].into_iter().fold(next, |next, (key, value)| set(next, key, value));
+        }
+        if !new.has_leader && next.modes()[0].quorum.conflict.needs_leaders() {
+            next = set(next, "conflict", "lww");
+        }
+        with_possible_quorums(if old.is_simulated() { next } else { next.opened() })
+    }
+
+    /// Adds the traffic, the length and the other settings of the view's example.
+    fn with_story(self, scenario: Scenario) -> Scenario {
+        let example = scenario.vocabulary().parse(self.entry().example).scenario;
+        let is_kept = |key: &str| ["show", "theme", "text", "repl"].contains(&key) || key == "do" && !scenario.experiment().script().is_empty();
+        let mut next = scenario.clone();
+        for setting in scenario.vocabulary().settings().iter().filter(|setting| !setting.is_of_cluster() && !is_kept(setting.key)) {
+            for variant in setting.variants().iter().filter(|variant| variant.is_empty() || !setting.is_of_mode()) {
+                let (key, value) = (format!("{}{variant}", setting.key), setting.write(&example, variant));
+                let is_chosen = value != setting.default || !variant.is_empty() || ["at", "until"].contains(&setting.key);
+                if is_chosen && !value.is_empty() && value != next.setting(&key) {
+                    next = set(next, &key, &value);
+                }
+            }
+        }
+        next
+    }
+}
+
+/// A setting that can't be made is left as it is. The view's check decides whether that matters.
+fn set(scenario: Scenario, key: &str, value: &str) -> Scenario {
+    scenario.edited(&Edit::set(key, value)).unwrap_or(scenario)
+}
+
+/// Lowers the number of copies to that of the nodes, and W and R to that of the copies.
+fn with_possible_quorums(mut scenario: Scenario) -> Scenario {
+    let nodes = scenario.now().nodes().len() as u32;
+    if scenario.now().replicas() > nodes {
+        scenario = set(scenario, "rf", &nodes.to_string());
+    }
+    let (copies, rules) = (scenario.now().total_copies(), &scenario.modes()[0].quorum);
+    let too_large = [("w", rules.w), ("r", rules.r)].into_iter().filter(|(_, size)| *size > copies);
+    too_large.collect::<Vec<_>>().into_iter().fold(scenario, |next, (key, _)| set(next, key, &copies.to_string()))
+}

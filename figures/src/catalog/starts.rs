@@ -1,0 +1,86 @@
+//! The cards that "New" shows: an empty start, a sketch of it, and real systems that work that way.
+
+use crate::{
+    grip::Point,
+    marks,
+    picture::{Element, Paint, Path},
+};
+use quorate_model::{
+    scenario::{Preset, Scenario},
+    trace::{Actor, Keeps},
+    util::{ClientId, NodeId},
+};
+
+pub struct Start {
+    pub preset: &'static Preset,
+    pub sketch: Element,
+    pub systems: &'static str,
+}
+
+#[derive(Clone, Copy)]
+enum Mark {
+    Client,
+    Leader,
+    Follower,
+    Replica,
+    Candidate,
+}
+
+const SIZE: Point = (160.0, 110.0);
+
+/// All starts that a scenario's vocabulary has.
+pub fn starts(scenario: &Scenario) -> Vec<Start> {
+    use Mark::{Candidate, Client, Follower, Leader, Replica};
+    let all = [
+        ("blank-leader", "PostgreSQL, MySQL, Redis", star(&[(Leader, 76.0, 55.0), (Client, 24.0, 55.0), (Follower, 132.0, 26.0), (Follower, 132.0, 84.0)])),
+        ("blank-leaders", "CouchDB, offline apps", pairs()),
+        ("blank-leaderless", "Cassandra, Riak", star(&[(Client, 32.0, 55.0), (Replica, 126.0, 22.0), (Replica, 126.0, 55.0), (Replica, 126.0, 88.0)])),
+        ("blank-raft", "etcd, Consul", star(&[(Leader, 80.0, 22.0), (Follower, 38.0, 50.0), (Follower, 122.0, 50.0), (Follower, 58.0, 88.0), (Candidate, 102.0, 88.0)])),
+        ("blank-ring", "Dynamo, memcached", ring()),
+        ("blank-racks", "Cassandra, Kafka", racks()),
+    ];
+    let start = |(id, systems, drawn): (&str, _, Element)| {
+        let sketch = Element::svg(SIZE, String::new(), String::new()).with("aria-hidden", "true").child(drawn);
+        Some(Start { preset: scenario.vocabulary().preset(id)?, sketch, systems })
+    };
+    all.into_iter().filter_map(start).collect()
+}
+
+/// Marks that are all wired to the first one.
+fn star(all: &[(Mark, f64, f64)]) -> Element {
+    let wires = all[1..].iter().map(|(_, x, y)| Element::line((all[0].1, all[0].2), (*x, *y), Paint::Edge, 1.5));
+    let mark = |&(mark, x, y): &(Mark, f64, f64)| match mark {
+        Mark::Client => marks::role(Actor::Client(ClientId(1)), Keeps::Log, false, false, (x, y)),
+        Mark::Leader => marks::leader((x, y), 24.0),
+        Mark::Follower => marks::role(Actor::Node(NodeId(1)), Keeps::Log, false, false, (x, y)),
+        Mark::Replica => marks::role(Actor::Node(NodeId(1)), Keeps::Versions, false, false, (x, y)),
+        Mark::Candidate => marks::candidate((x, y), false),
+    };
+    Element::group().children(wires).children(all.iter().map(mark))
+}
+
+fn pairs() -> Element {
+    let site = |x| star(&[(Mark::Leader, x, 34.0), (Mark::Client, x, 84.0)]);
+    Element::group().child(Element::line((40.0, 34.0), (120.0, 34.0), Paint::Edge, 1.5)).children([40.0, 120.0].map(site))
+}
+
+fn ring() -> Element {
+    let corners = [(80.0, 17.0), (116.0, 67.0), (58.0, 86.0), (80.0, 17.0)];
+    let arc = |(pair, hue): (&[Point], u8)| {
+        let path = Path::default().to(pair[0]).arc(38.0, false, true, pair[1]);
+        Element::path(path.0, Paint::None).with("stroke", Paint::Hue(hue)).with("stroke-width", "11")
+    };
+    Element::group().children(corners.windows(2).zip(1..).map(arc))
+}
+
+fn racks() -> Element {
+    let rack = |(x, hue): (f64, u8)| {
+        let frame = Element::rect((x, 16.0), (36.0, 78.0)).with("rx", "4").with("fill", Paint::Paper).with("stroke", Paint::Edge);
+        let node = |row: u8| {
+            let fill = if row == hue { Paint::Hue(5) } else { Paint::Line };
+            Element::rect((x + 5.0, 22.0 + 23.0 * f64::from(row)), (26.0, 19.0)).with("rx", "3").with("fill", fill)
+        };
+        Element::group().child(frame).children((0..3).map(node))
+    };
+    Element::group().children([(18.0, 0), (62.0, 2), (106.0, 1)].map(rack))
+}

@@ -1,0 +1,194 @@
+//! What pressing and dragging in the diagram do. [`Editor::target`] answers that for one part at a time, so a picture with hundreds
+//! of handles costs nothing until one is touched.
+
+mod additions;
+mod event;
+mod finish;
+mod link;
+mod message;
+pub mod modes;
+mod node;
+mod split;
+
+pub use additions::ADDITIONS;
+pub use finish::finished;
+
+use super::{Axis, DiagramLayout, Lane, text};
+use crate::{
+    grip::{Direction, Grip, Move, Point},
+    picture::Part,
+    player::scrub_step_ns,
+    target::Target,
+    time_scale::round_step,
+    view::Choice,
+};
+use quorate_model::{
+    scenario::{Edit, Load, Scenario, ScriptLine, Verb},
+    sim::Peer,
+    trace::{Actor, ActorAt},
+    util::NodeId,
+};
+
+/// A diagram as it is on the screen.
+pub struct Editor<'a> {
+    pub scenario: &'a Scenario,
+    pub lanes: &'a [Lane<'a>],
+    pub layout: &'a DiagramLayout,
+    /// The instant that the clock shows.
+    pub at_ns: u64,
+}
+
+/// The measures of a lane, which a grip keeps during a drag.
+#[derive(Clone)]
+pub struct Ruler {
+    axis: Axis,
+    top: f64,
+    /// The actors from left to right, each with its name and position.
+    columns: Vec<(Peer, String, f64)>,
+    pub lane: u8,
+}
+
+impl Ruler {
+    /// The round time at which something at `at_ns` ends up, if the pointer goes from one point to another.
+    pub fn moved_ns(&self, at_ns: u64, from: Point, to: Point) -> u64 {
+        /// A sideways drag is never quite level, and shouldn't change the time.
+        const SLACK: f64 = 4.0;
+        let down = to.1 - from.1;
+        if down.abs() < SLACK { at_ns } else { self.axis.snapped_ns(self.axis.position(at_ns) + down) }
+    }
+
+    /// The time that is some arrow keys away from `at_ns`.
+    pub fn stepped_ns(&self, at_ns: u64, direction: Direction, steps: u32) -> u64 {
+        direction.apply(at_ns, self.axis.step_ns(at_ns.min(self.axis.to_ns)) * u64::from(steps))
+    }
+
+    /// The nodes from left to right, each with its name and position.
+    pub fn nodes(&self) -> impl Iterator<Item = (NodeId, &str, f64)> {
+        self.columns.iter().filter_map(|(peer, name, x)| if let Peer::Node(id) = peer { Some((*id, name.as_str(), *x)) } else { None })
+    }
+
+    /// The node that a mark on `start` ends up on, if the pointer goes from one point to another.
+    pub fn moved_node(&self, start: NodeId, from: Point, to: Point) -> NodeId {
+        let x = self.nodes().find(|(id, ..)| *id == start).map_or(from.0, |(.., x)| x) + to.0 - from.0;
+        self.nodes().min_by_key(|(.., other)| (other - x).abs() as u32).map_or(start, |(id, ..)| id)
+    }
+
+    /// The neighbour of a node. `None` at the edge.
+    pub fn stepped_node(&self, start: NodeId, direction: Direction) -> Option<NodeId> {
+        let at = self.nodes().position(|(id, ..)| id == start)?;
+        self.nodes().nth(if direction.is_forward() { at + 1 } else { at.checked_sub(1)? }).map(|(id, ..)| id)
+    }
+}
+
+/// The axis as a slider.
+struct ClockGrip(Ruler, u64);
+
+impl Grip for ClockGrip {
+    fn drag(&self, _: Point, (_, y): Point) -> Move {
+        Move::Seek(self.0.axis.snapped_ns(y - self.0.top))
+    }
+
+    fn step(&self, direction: Direction, steps: u32) -> Option<Move> {
+        Some(Move::Seek(self.0.stepped_ns(self.1, direction, steps)))
+    }
+
+    fn press(&self, at: Point) -> Option<Move> {
+        Some(self.drag(at, at))
+    }
+}
+
+pub(super) const fn peer(actor: Actor) -> Peer {
+    match actor {
+        Actor::Client(id) => Peer::Client(id),
+        Actor::Node(id) => Peer::Node(id),
+        Actor::Monitor => Peer::Monitor,
+    }
+}
+
+/// A choice that adds a line to the script.
+pub fn adding(label: impl Into<String>, at_ns: u64, verb: Verb) -> Choice {
+    Choice::new(label, [Edit::AddLine(ScriptLine { at_ns, verb })])
+}
+
+/// The time of a new event while the clock shows `at_ns`. At the end of the run, that is a little after the last event, so that
+/// readers can tell a story from top to bottom.
+pub fn event_ns(scenario: &Scenario, at_ns: u64) -> u64 {
+    let experiment = scenario.experiment();
+    let (until_ns, step_ns) = (experiment.until_ns(), scrub_step_ns(experiment.until_ns()));
+    if at_ns < until_ns / 10 * 9 {
+        return at_ns;
+    }
+    let pause_ns = round_step(until_ns / 20).max(step_ns);
+    match experiment.script().iter().rfind(|line| line.at_ns <= until_ns) {
+        Some(last) => (last.at_ns + pause_ns) / step_ns * step_ns,
+        None if experiment.load() == Load::None => pause_ns,
+        None => until_ns / 2 / step_ns * step_ns,
+    }
+}
+
+/// One lane of the diagram, and the time at which new events happen in it.
+#[derive(Clone, Copy)]
+struct Spot<'a> {
+    scenario: &'a Scenario,
+    lane: &'a Lane<'a>,
+    ruler: &'a Ruler,
+    at_ns: u64,
+}
+
+impl Spot<'_> {
+    fn name(&self, actor: ActorAt) -> String {
+        text::actor(self.lane.trace, actor)
+    }
+
+    fn peer(&self, actor: ActorAt) -> Peer {
+        peer(self.lane.trace.actor(actor))
+    }
+
+    fn adding(&self, label: impl Into<String>, verb: Verb) -> Choice {
+        adding(label, self.at_ns, verb)
+    }
+}
+
+impl Editor<'_> {
+    /// What a part offers. `point` is where it was pressed, or `None` for the keyboard.
+    pub fn target(&self, part: Part, point: Option<Point>) -> Option<Target> {
+        let number = match part {
+            Part::Message(lane, _)
+            | Part::Arrowhead(lane, _)
+            | Part::Operation(lane, _)
+            | Part::Actor(lane, _)
+            | Part::Lifeline(lane, _)
+            | Part::Site(lane, _)
+            | Part::Wire(lane, ..)
+            | Part::Event(lane, _)
+            | Part::Repair(lane, _)
+            | Part::Knob(lane, _) => lane,
+            _ => self.layout.options.first_lane,
+        };
+        let (lane, place) = self.lanes.iter().zip(&self.layout.lanes).find(|(_, place)| place.number == number)?;
+        let column = |at: &ActorAt| (peer(lane.trace.actor(*at)), text::actor(lane.trace, *at), place.x(*at));
+        let (axis, top) = (self.layout.axis.clone(), self.layout.top);
+        let ruler = Ruler { axis, top, columns: place.columns.iter().map(column).collect(), lane: number };
+        let pressed_ns = point.filter(|_| matches!(part, Part::Lifeline(..))).map(|(_, y)| ruler.axis.snapped_ns(y - top));
+        let at_ns = pressed_ns.unwrap_or_else(|| event_ns(self.scenario, self.at_ns));
+        let spot = Spot { scenario: self.scenario, lane, ruler: &ruler, at_ns };
+        match part {
+            Part::Clock => Some(Target::default().with_grip(ClockGrip(ruler, self.at_ns), &[])),
+            Part::Event(_, line) => event::of_line(spot, line as usize),
+            Part::Repair(_, line) => event::of_open_end(spot, line as usize),
+            Part::Actor(_, actor) => Some(split::with_grip(node::menu(spot, actor), spot, actor, self.layout.card_size())),
+            Part::Lifeline(_, actor) => Some(node::menu(spot, actor)),
+            Part::Site(_, node) => node::of_site(spot, node),
+            Part::Wire(_, one, other) => Some(link::of_wire(spot, one, other)),
+            Part::Arrowhead(_, message) => link::of_arrowhead(spot, message),
+            Part::Message(_, message) => message::of_message(spot, message),
+            Part::Operation(_, op) => message::of_operation(spot, op),
+            Part::Knob(_, index) => lane.protocol.knob(index as usize, ruler),
+            Part::Addition(index) => additions::target(spot, index as usize),
+            Part::Plus => additions::node(self.scenario).map(Target::direct),
+            Part::Keep(mode) => Some(Target::direct(Choice::new("Keep", modes::keep(self.scenario, mode.into())))),
+            Part::Close(mode) => Some(Target::direct(Choice::new("Remove", modes::remove(self.scenario, mode.into())))),
+            _ => None,
+        }
+    }
+}

@@ -1,0 +1,122 @@
+//! The sentence above the timeline: "3 nodes, one leader that confirms at once, reads from the leader".
+
+use super::editor::modes;
+use crate::{
+    text::choice_label,
+    view::{BarItem, Choice},
+};
+use quorate_model::{
+    scenario::{Control, Edit, Replication, Scenario, Setting},
+    util::{NodeId, distinct, limit},
+};
+
+/// The ways to confirm a write, worded to follow "that confirms".
+const CONFIRMS: [(&str, &str); 9] = [
+    ("off", "from memory"),
+    ("async", "at once"),
+    ("remote-write", "once a follower heard"),
+    ("semi.1", "after one follower"),
+    ("semi.2", "after two followers"),
+    ("remote-apply", "once a follower shows it"),
+    ("quorum", "after a majority"),
+    ("sync", "after all followers"),
+    ("in-sync", "after all in sync"),
+];
+
+pub(super) fn sentence(scenario: &Scenario) -> Vec<BarItem> {
+    let words = BarItem::words;
+    let mut items = vec![nodes(scenario, ["node", "nodes"]), words(", "), BarItem::Kind];
+    if scenario.experiment().traits().has_leader {
+        let reads = Setting::find("reads").map(|(setting, _)| setting.control());
+        let reads = if let Some(Control::List(choices)) = reads { choices } else { &[] };
+        items.extend([words(" that confirms "), rule(scenario, ("Confirm a write", "ack"), &CONFIRMS)]);
+        items.extend([words(", reads from "), rule(scenario, ("Read from", "reads"), reads)]);
+    } else {
+        items.extend([words(", "), copies(scenario), words(", writes wait for "), quorum(scenario, "Write quorum", 'w')]);
+        items.extend([words(", reads for "), quorum(scenario, "Read quorum", 'r')]);
+    }
+    items.push(BarItem::Compare(modes::comparing(scenario)));
+    items
+}
+
+/// The value of a rule in each mode.
+fn values(scenario: &Scenario, key: &str) -> Vec<String> {
+    (1..=scenario.modes().len()).map(|mode| scenario.setting(&format!("{key}{mode}"))).collect()
+}
+
+/// A list that sets a rule in all modes. If they differ, it says in how many ways.
+fn rule(scenario: &Scenario, (label, key): (&str, &'static str), choices: &[(&'static str, &'static str)]) -> BarItem {
+    let now = match &distinct(values(scenario, key))[..] {
+        [value] => choice_label(key, value, choices),
+        several => format!("in {} ways", several.len()),
+    };
+    BarItem::list(label, &now, choices.iter().map(|(value, words)| Choice::new(*words, [Edit::set(key, value)])).collect())
+}
+
+/// A list for W or R. Choosing a number drops a consistency level, which would override it.
+fn quorum(scenario: &Scenario, label: &str, letter: char) -> BarItem {
+    let (key, level) = (letter.to_string(), format!("{letter}l"));
+    let each = values(scenario, &level).into_iter().zip(values(scenario, &key));
+    let each = distinct(each.map(|(level, count)| if level == "none" { count } else { level.to_uppercase().replace('-', "_") }));
+    let choice = |count: u32| Choice::new(count.to_string(), [Edit::set(&level, "none"), Edit::set(&key, count)]);
+    BarItem::list(label, &each.join(" or "), (1..=scenario.now().total_copies().min(9)).map(choice).collect())
+}
+
+fn copies(scenario: &Scenario) -> BarItem {
+    let now = scenario.now();
+    let is_per_dc = now.placement().counts_per_dc() && now.dcs().len() > 1;
+    let noun = if is_per_dc { ["copy per data centre", "copies per data centre"] } else { ["copy", "copies"] };
+    let most = (now.nodes().len() / if is_per_dc { now.dcs().len() } else { 1 }) as u32;
+    BarItem::numbers(("Copies", noun), now.replicas(), 1..=most.min(9), |count| with_copies(scenario, &ids(scenario, u32::MAX), count))
+}
+
+/// The list for the number of nodes.
+pub fn nodes(scenario: &Scenario, noun: [&str; 2]) -> BarItem {
+    let (now, least) = (scenario.now().nodes().len() as u32, scenario.now().sites().len() as u32);
+    let counts = (least..=9).chain([12, 15].into_iter().filter(|count| *count <= most_nodes(scenario)));
+    BarItem::numbers(("Nodes", noun), now, counts, |count| with_nodes(scenario, count))
+}
+
+pub fn most_nodes(scenario: &Scenario) -> u32 {
+    match scenario.experiment().replication() {
+        Replication::Raft => limit::RAFT_SERVERS as u32,
+        Replication::Multi => limit::MULTI_NODES as u32,
+        Replication::Single | Replication::Leader | Replication::Leaderless => limit::SIM_NODES,
+    }
+}
+
+/// The ids of the nodes, if there were at most this many.
+fn ids(scenario: &Scenario, most: u32) -> Vec<NodeId> {
+    scenario.now().nodes().iter().map(|node| node.id).take(most as usize).collect()
+}
+
+/// The edits that change the number of nodes. The others keep their racks. With a leader, a copy on every node stays one.
+pub fn with_nodes(scenario: &Scenario, count: u32) -> Vec<Edit> {
+    let (now, mut nodes) = (scenario.now(), ids(scenario, count));
+    let added = count as usize - nodes.len();
+    let mut edits: Vec<Edit> = now.nodes()[nodes.len()..].iter().rev().map(|node| Edit::RemoveNode(node.id)).collect();
+    edits.extend(core::iter::repeat_n(Edit::AddNode, added));
+    nodes.extend((now.next_id().0..).map(NodeId).take(added));
+    let copies = now.assigned().first().map_or(now.total_copies(), |replicas| replicas.len() as u32);
+    let is_everywhere = scenario.experiment().traits().has_leader && copies as usize >= now.nodes().len();
+    if now.dcs().len() == 1 && (is_everywhere || copies > count) {
+        edits.extend(with_copies(scenario, &nodes, count));
+    }
+    edits
+}
+
+/// The edits that change the number of copies, on these nodes. W and R shrink if they must.
+fn with_copies(scenario: &Scenario, nodes: &[NodeId], count: u32) -> Vec<Edit> {
+    let mut edits = vec![Edit::set("rf", count)];
+    let table = (1..).zip(scenario.now().assigned()).map(|(number, replicas): (u32, _)| {
+        let (kept, others) = (replicas.iter().filter(|id| nodes.contains(id)), nodes.iter().filter(|id| !replicas.contains(id)));
+        kept.chain(others).take(count as usize).fold(format!("p{number}"), |row, id| format!("{row}.{id}"))
+    });
+    let table: Vec<String> = table.collect();
+    edits.extend((!table.is_empty()).then(|| Edit::set("assign", table.join("_"))));
+    for (number, mode) in (1..).zip(scenario.modes()) {
+        let too_large = [("w", mode.quorum.w), ("r", mode.quorum.r)].into_iter().filter(|(_, size)| *size > count);
+        edits.extend(too_large.map(|(key, _)| Edit::set(&format!("{key}{number}"), count)));
+    }
+    edits
+}

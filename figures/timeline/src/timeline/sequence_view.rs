@@ -1,0 +1,43 @@
+use super::{DiagramLayout, Heading, Height, Lane, Options, View as Window, stacked, text};
+use crate::{
+    Shared,
+    board::Board,
+    picture::{Element, px},
+    player::Track,
+    view::{Results, View},
+};
+
+/// A view whose figure is the sequence diagram.
+pub struct SequenceView {
+    pub view: &'static View,
+    /// One lane for each mode. Empty if the scenario can't run.
+    pub lanes: fn(&Results) -> Vec<Lane<'_>>,
+    pub track: fn(&Results) -> Shared<Track>,
+    /// A second picture that comes with the explanations, at a width in pixels.
+    pub aside: fn(&Results, f64) -> Option<Board>,
+    /// Explains the marks that only this view has.
+    pub key: &'static [&'static str],
+}
+
+impl SequenceView {
+    /// The options for a still picture of the whole run, as of the results' instant.
+    pub fn still(&self, results: &Results, lanes: usize) -> Options {
+        let at_end = Results { at_ns: results.run.scenario().experiment().until_ns(), ..results.clone() };
+        let heading = if lanes > 1 { Heading::Full } else { Heading::None };
+        Options { now_ns: Some(results.at_ns), about_ns: (self.view.headline)(&at_end).about_ns, heading, ..Options::default() }
+    }
+
+    /// The diagram without controls, and optionally the second picture below it. Lanes that don't fit side by side are stacked.
+    pub fn picture(&self, results: &Results, (width, axis): (f64, f64), has_aside: bool) -> Option<Element> {
+        let lanes = Some((self.lanes)(results)).filter(|lanes| !lanes.is_empty())?;
+        let window = Window { from_ns: 0, to_ns: results.run.scenario().experiment().until_ns(), height: Height::Axis(axis) };
+        let columns = if DiagramLayout::has_room_for(&lanes, width) { lanes.len() } else { 1 };
+        let ((width, top), rows) = stacked(&lanes, columns, window, &self.still(results, lanes.len()), width);
+        let aside = has_aside.then(|| (self.aside)(results, width)).flatten();
+        let height = top + aside.as_ref().map_or(0.0, |board| board.height() + 8.0);
+        let aside = aside.map(|board| board.layer().with("transform", format!("translate(0 {})", px(top + 8.0))));
+        let headline = (self.view.headline)(results);
+        let description = format!("{} {} {}", text::FIGURE.to_owned() + ".", headline.title, headline.second);
+        Some(Element::svg((width, height), self.view.title.into(), description).children(rows).children(aside))
+    }
+}

@@ -1,0 +1,112 @@
+//! Shows any view whose figure is a [`Board`]: the picture, a menu on each mark, and the player.
+
+use super::{
+    ViewProps,
+    player::{Player, keys, speed, use_player},
+    section::{Parts, section, tabs, use_choice, use_stage},
+    surface::{Handlers, Surface},
+    widget_control,
+};
+use crate::{
+    components::{Dispatch, Layer, use_width},
+    controls::first_control,
+    page::Tab,
+    state::State,
+};
+use quorate_figures::{
+    Shared,
+    board::{Board, BoardView, Fit},
+    picture::Part,
+    view::Results,
+};
+use yew::prelude::*;
+
+pub(crate) fn draw(board: &'static BoardView, view: ViewProps) -> Html {
+    html! { <Figure key={board.view.id()} {board} {view} /> }
+}
+
+#[derive(Properties)]
+struct FigureProps {
+    board: &'static BoardView,
+    view: ViewProps,
+}
+
+impl PartialEq for FigureProps {
+    fn eq(&self, other: &Self) -> bool {
+        self.board.view == other.board.view && self.view == other.view
+    }
+}
+
+#[component]
+fn Figure(FigureProps { board: BoardView { view, draw, track, hint }, view: props }: &FigureProps) -> Html {
+    let (is_page, (stage, room)) = (props.widget.is_none(), use_stage(props));
+    let track = Shared(use_memo(props.results.clone(), track));
+    let playing = use_player(props, &track, &stage, None);
+    // The pages stay as they are during a drag.
+    let settled = use_mut_ref(|| props.results.clone());
+    if !props.state.is_dragging() {
+        settled.replace(props.results.clone());
+    }
+    let fit = use_memo((settled.borrow().clone(), room), |(results, room)| {
+        let results = Results { at_ns: track.until_ns(), ..results.clone() };
+        Fit::new(*room, |width| draw(&results, width, !is_page))
+    });
+    let (page, on_page) = use_choice::<usize>();
+    let page = page.min(fit.pages.len().saturating_sub(1));
+    let results = Results { at_ns: playing.at_ns, ..props.results.clone() };
+    let board = Shared(use_memo((results, fit.clone(), page), |(results, fit, page)| {
+        let whole = draw(results, fit.width, !is_page);
+        if fit.pages.len() > 1 { whole.only(&fit.pages[*page]) } else { whole }
+    }));
+    let (picture, handlers) = use_board(&board, view.title, props.has_controls());
+    let labels = (1..).zip(&fit.pages).map(|(number, page): (u32, _)| html! { <span>{ if page.title.is_empty() { format!("Part {number}") } else { page.title.clone() } }</span> });
+    let figure = html! { <div class="stage" ref={stage}>{ tabs(labels, page, &on_page) }{ picture }</div> };
+    let setting = widget_control(props, &props.results, |panel| first_control(view, panel));
+    let drawer = match props.tab() {
+        Some(Tab::Settings) => html! { <fieldset><legend>{ "Player" }</legend>{ speed(&playing) }</fieldset> },
+        Some(Tab::Key) => html! { <p>{ *hint }</p> },
+        _ => Html::default(),
+    };
+    let handlers = Handlers { on_key: keys::on_key(&playing.on_action), ..handlers };
+    let dock = html! { <>{ for setting }<Player {track} {playing} is_brief={!is_page} has_slider=true is_presenting={props.is_presenting()} /></> };
+    section(view, props, &props.results, Parts { figure, handlers, dock, drawer, ..Parts::default() })
+}
+
+/// Draws a board, and connects its targets.
+#[hook]
+fn use_board(board: &Shared<Board>, title: &'static str, has_controls: bool) -> (Html, Handlers) {
+    let (pointed, on_point) = use_choice::<Option<Part>>();
+    let pointed = if let Some(Part::Target(at)) = pointed { Some(at as usize) } else { None };
+    let picture = use_memo((board.clone(), pointed, has_controls), |(board, pointed, has_controls)| {
+        let picture = board.picture(title).with("class", "picture board").with("role", "group").with("aria-label", board.description.clone());
+        picture.child(board.outlines(*pointed)).children(has_controls.then(|| board.buttons()))
+    });
+    let board = board.clone();
+    let target = Callback::from(move |(part, _)| {
+        let Part::Target(at) = part else { return None };
+        board.targets.get(at as usize).map(|(_, target)| target.clone())
+    });
+    (html! { <Layer layer={Shared(picture)} /> }, Handlers { target, on_point, ..Handlers::default() })
+}
+
+#[derive(Properties, PartialEq)]
+pub(super) struct AsideProps {
+    /// Draws the board at a width.
+    pub(super) draw: Callback<f64, Option<Board>>,
+    pub(super) state: Shared<State>,
+    pub(super) dispatch: Dispatch,
+}
+
+/// A board in the drawer.
+#[component]
+pub(super) fn Aside(AsideProps { draw, state, dispatch }: &AsideProps) -> Html {
+    let root = use_node_ref();
+    let width = use_width(&root, 310);
+    let board = Shared(use_memo((draw.clone(), width), |(draw, width)| draw.emit(f64::from(*width)).unwrap_or_default()));
+    let (picture, handlers) = use_board(&board, "", true);
+    html! {
+        <div ref={root} class="aside">
+            if board.height() > 0.0 { <Surface class="figure" {handlers} state={state.clone()} dispatch={dispatch.clone()}>{ picture }</Surface> }
+        </div>
+    }
+}

@@ -1,0 +1,128 @@
+//! Shows the views whose figure is the sequence diagram: one leader, several leaders, no leader and Raft.
+
+mod diagram;
+mod drawer;
+mod keys;
+
+pub(super) use drawer::{Opened, contents};
+
+use super::{
+    ViewProps,
+    details::draw as draw_section,
+    player::{Player, PlayerAction, use_player},
+    section::{Parts, section, tabs, use_choice, use_stage},
+    surface::Handlers,
+};
+use crate::components::form_elements::button;
+use diagram::{Diagram, Sight, use_scene};
+use quorate_figures::{
+    picture::Part,
+    timeline::{DiagramLayout, Lane, SequenceView, editor::ADDITIONS, text},
+    view::Results,
+};
+use yew::prelude::*;
+
+/// A sequence view, with what it has in the drawer. Widgets have an edition that doesn't download any of that.
+pub(crate) struct Edition {
+    pub(crate) sequence: &'static SequenceView,
+    pub(super) drawer: fn(&Opened<'_>) -> Html,
+}
+
+impl PartialEq for Edition {
+    fn eq(&self, other: &Self) -> bool {
+        std::ptr::eq(self, other)
+    }
+}
+
+impl Edition {
+    pub(crate) const fn new(sequence: &'static SequenceView) -> Self {
+        Edition { sequence, drawer: contents }
+    }
+
+    pub(crate) const fn without_drawer(sequence: &'static SequenceView) -> Self {
+        Edition { sequence, drawer: |_| Html::default() }
+    }
+
+    pub(crate) fn draw(&'static self, view: ViewProps) -> Html {
+        html! { <Sequence key={self.sequence.view.id()} edition={self} {view} /> }
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct SequenceProps {
+    edition: &'static Edition,
+    view: ViewProps,
+}
+
+#[component]
+fn Sequence(SequenceProps { edition, view: props }: &SequenceProps) -> Html {
+    let (sequence, state) = (edition.sequence, &props.state);
+    let (is_page, (stage, room)) = (props.widget.is_none(), use_stage(props));
+    let (track, until_ns) = ((*use_memo(props.results.clone(), sequence.track)).clone(), state.scenario().experiment().until_ns());
+    // The headline is about the whole run, wherever the clock is.
+    let results = Results { at_ns: until_ns, ..props.results.clone() };
+    let headline = use_memo(results.clone(), sequence.view.headline);
+    let (sight, set_sight) = use_choice::<Sight>();
+    let (hint, on_hold) = use_choice::<Option<&'static str>>();
+    let (pointed, on_point) = use_choice::<Option<Part>>();
+    use_effect_with((state.scenario().preset().id, set_sight.clone()), |(_, set_sight)| set_sight.emit(Sight::default()));
+
+    let lanes = (sequence.lanes)(&results);
+    // The lane stays the same during a drag, even if the headline turns to another.
+    let first_choice = use_mut_ref(|| 0);
+    if hint.is_none() {
+        first_choice.replace(headline.about_mode.unwrap_or(0));
+    }
+    let only = sight.lane.filter(|lane| *lane < lanes.len()).unwrap_or(*first_choice.borrow());
+    let only = (!DiagramLayout::has_room_for(&lanes, room.width)).then_some(only);
+    let is_editable = props.has_controls() && !props.is_presenting();
+    let scene = use_scene(sequence, &results, (room, sight, only), (headline.about_ns, is_editable, is_page), hint.is_some());
+    let playing = use_player(props, &track, &stage, Some(scene.pace()));
+    let at_ns = if hint.is_some() { until_ns } else { playing.at_ns };
+
+    // A widget has room for one picture, so it shows the example's main chart if there is one.
+    let chart = props.widget.as_ref().and_then(|_| (sequence.view.key_figure)(&Results { at_ns, ..results.clone() }, room.width));
+    let on_lane = set_sight.reform(move |lane| Sight { lane: Some(lane), ..sight });
+    let is_invited = is_page && !state.can_undo() && !playing.is_playing && hint.is_none();
+    let figure = html! {
+        <div class={classes!("stage", hint.map(|_| "held"))} ref={stage}>
+            if let Some(chart) = chart { { draw_section(chart) } } else {
+                if let Some(only) = only { { tabs(lanes.iter().map(|lane| lane_label(lane, at_ns)), only, &on_lane) } }
+                <Diagram scene={scene.clone()} {at_ns} is_secret={playing.is_introducing} {is_invited} is_held={hint.is_some()} {pointed} />
+                if sight.window.is_some() { { button("whole-run", "", "Show the whole run".into(), false, set_sight.reform(move |_| Sight { window: None, ..sight })) } }
+            }
+        </div>
+    };
+    let handlers = Handlers {
+        target: scene.targets(at_ns),
+        on_press: scene.on_fold(&set_sight.reform(move |window| Sight { window: Some(window), ..sight })),
+        on_key: keys::on_key(&scene, at_ns, props, &playing.on_action),
+        on_seek: playing.on_action.reform(PlayerAction::Seek),
+        on_hold,
+        on_point,
+    };
+    // During playback, the texts change only once per step.
+    let described_ns = if playing.is_playing { track.step_at(at_ns) } else { at_ns };
+    let opened = props.tab().map(|tab| Opened { tab, sequence, props, at_ns: described_ns, playing: &playing, scene: &scene, sight, set_sight: &set_sight });
+    let drawer = opened.as_ref().map(edition.drawer).unwrap_or_default();
+    let is_question = playing.is_introducing && !state.is_changed() && headline.about_ns.is_some_and(|about_ns| at_ns < about_ns);
+    let announced_ns = (!playing.is_introducing).then_some(described_ns);
+    let dock = html! {
+        <>
+            <Player {track} {playing} is_brief={!is_page} has_slider={!is_page} is_presenting={props.is_presenting()} {hint} />
+            if is_page { <div class="additions" role="group" aria-label="Add an event">{ for (0..).zip(ADDITIONS).map(addition) }</div> }
+        </>
+    };
+    section(sequence.view, props, &results, Parts { figure, handlers, dock, drawer, announced_ns, is_question })
+}
+
+fn addition((number, label): (u32, &'static str)) -> Html {
+    html! { <button type="button" name={format!("add-{}", label.to_lowercase())} data-part={Part::Addition(number).name()}><span aria-hidden="true">{ "+" }</span>{ label }</button> }
+}
+
+/// A lane's title and its verdict.
+fn lane_label(lane: &Lane<'_>, at_ns: u64) -> Html {
+    let verdict = text::verdict_and_number(lane, at_ns).into_iter().next();
+    let verdict = verdict.map(|fact| html! { <strong class={fact.is_bad.then_some("bad")}>{ format!("{} {}", fact.number, fact.what) }</strong> });
+    html! { <><span>{ &lane.title }</span>{ for verdict }</> }
+}

@@ -1,0 +1,141 @@
+//! Follows a mouse or a finger while it drags a mark.
+
+use super::{Hands, part_of};
+use crate::{browser, state::Action};
+use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
+use quorate_figures::{
+    grip::{Grip, Move, Point},
+    picture::Part,
+};
+use std::{cell::RefCell, rc::Rc};
+use wasm_bindgen::JsCast;
+use web_sys::{Element, SvgGraphicsElement};
+use yew::prelude::*;
+
+/// The distance in pixels that the pointer must move before a press becomes a drag.
+const SLACK: f64 = 5.0;
+
+/// Converts positions in the window to pixels of a picture, wherever that is and however it is scaled.
+#[derive(Clone, Copy)]
+pub(super) struct Projection {
+    origin: Point,
+    scale: f64,
+}
+
+impl Projection {
+    /// That of the picture around an element.
+    pub(super) fn of(element: &Element) -> Option<Self> {
+        let matrix = element.closest("svg").ok()??.dyn_into::<SvgGraphicsElement>().ok()?.get_screen_ctm()?;
+        Some(Projection { origin: (matrix.e().into(), matrix.f().into()), scale: matrix.a().into() })
+    }
+
+    pub(super) fn apply(self, (x, y): Point) -> Point {
+        ((x - self.origin.0) / self.scale, (y - self.origin.1) / self.scale)
+    }
+}
+
+/// A pointer that is down on a mark.
+struct Hold {
+    grip: Rc<dyn Grip>,
+    part: Part,
+    picture: Element,
+    projection: Projection,
+    pointer: i32,
+    from: Point,
+    /// `None` until the press has become a drag.
+    last: Option<Move>,
+    /// Listens for Escape.
+    _cancel: EventListener,
+}
+
+pub(super) struct Drag {
+    pub(super) start: Callback<PointerEvent>,
+    pub(super) follow: Callback<PointerEvent>,
+    pub(super) finish: Callback<PointerEvent>,
+    /// The word that follows the pointer, and its position in the window.
+    pub(super) ghost: Option<(String, Point)>,
+}
+
+#[derive(Clone)]
+struct Dragger {
+    hands: Hands,
+    hold: Rc<RefCell<Option<Hold>>>,
+    set_ghost: UseStateSetter<Option<(String, Point)>>,
+}
+
+fn position(event: &PointerEvent) -> Point {
+    (event.client_x().into(), event.client_y().into())
+}
+
+impl Dragger {
+    fn start(&self, event: &PointerEvent) -> Option<()> {
+        let (part, element) = part_of(event).filter(|_| event.button() == 0 && event.is_primary())?;
+        let (projection, from) = (Projection::of(&element)?, position(event));
+        let grip = self.hands.handlers.target.emit((part, Some(projection.apply(from))))?.grip?;
+        let (this, options) = (self.clone(), EventListenerOptions { phase: EventListenerPhase::Capture, passive: false });
+        let cancel = EventListener::new_with_options(&browser::window(), "keydown", options, move |event| {
+            if event.dyn_ref::<KeyboardEvent>().is_some_and(|event| event.key() == "Escape") {
+                event.stop_propagation();
+                this.clone().end(Action::Cancel);
+            }
+        });
+        let picture = element.closest("svg").ok()??;
+        self.hold.replace(Some(Hold { grip, part, picture, projection, pointer: event.pointer_id(), from, last: None, _cancel: cancel }));
+        Some(())
+    }
+
+    fn follow(&self, event: &PointerEvent) -> Option<()> {
+        if event.buttons() == 0 {
+            // The button was released outside the picture, before the press became a drag.
+            self.end(Action::Drop);
+        }
+        let (mut hold, to) = (self.hold.borrow_mut(), position(event));
+        let Hold { grip, picture, projection, from, last, .. } = hold.as_mut().filter(|hold| hold.pointer == event.pointer_id())?;
+        let is_first = last.is_none();
+        if is_first && (to.0 - from.0).abs().max((to.1 - from.1).abs()) < SLACK {
+            return None;
+        }
+        // The capture also keeps the click at the end of the drag from opening the mark's menu.
+        _ = picture.set_pointer_capture(event.pointer_id());
+        let (moved, hint) = (grip.drag(projection.apply(*from), projection.apply(to)), grip.hint());
+        let is_new = last.replace(moved.clone()).as_ref() != Some(&moved);
+        self.set_ghost.set(grip.ghost().map(|text| (text, to)));
+        drop(hold);
+        match moved {
+            _ if !is_new => {}
+            Move::Edit(edits, _) => {
+                if is_first {
+                    self.hands.handlers.on_hold.emit(Some(hint));
+                }
+                self.hands.dispatch.emit(Action::Drag(edits.into()));
+            }
+            other => self.hands.apply(other),
+        }
+        Some(())
+    }
+
+    fn end(&self, action: Action) {
+        let Some(Hold { part, last: Some(Move::Edit(_, moved_to)), .. }) = self.hold.take() else { return };
+        self.hands.follow(moved_to.filter(|_| matches!(action, Action::Drop)).unwrap_or(part));
+        self.set_ghost.set(None);
+        self.hands.dispatch.emit(action);
+        self.hands.handlers.on_hold.emit(None);
+    }
+}
+
+#[hook]
+pub(super) fn use_drag(hands: &Hands) -> Drag {
+    let ghost = use_state_eq(|| None);
+    let dragger = Dragger { hands: hands.clone(), hold: use_mut_ref(|| None), set_ghost: ghost.setter() };
+    let handler = |handle: fn(&Dragger, &PointerEvent)| {
+        let dragger = dragger.clone();
+        Callback::from(move |event| handle(&dragger, &event))
+    };
+    Drag {
+        start: handler(|dragger, event| _ = dragger.start(event)),
+        follow: handler(|dragger, event| _ = dragger.follow(event)),
+        // The browser cancels a pointer when it takes the gesture for scrolling.
+        finish: handler(|dragger, event| dragger.end(if event.type_() == "pointerup" { Action::Drop } else { Action::Cancel })),
+        ghost: (*ghost).clone(),
+    }
+}

@@ -1,0 +1,214 @@
+//! Makes a picture an editor. Every element with a `data-part` can be pressed, dragged and moved with the keyboard. What that does
+//! is up to its [`Target`], so this code knows no view.
+
+mod drag;
+mod keys;
+
+use crate::{
+    components::{Dispatch, TargetMenu, focus, place_popup},
+    state::{Action, State},
+};
+use drag::use_drag;
+use quorate_figures::{
+    Shared,
+    grip::{Move, Point},
+    picture::Part,
+    target::Target,
+};
+use std::{cell::RefCell, rc::Rc};
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
+use yew::prelude::*;
+
+/// How a view takes part in editing.
+#[derive(Clone, PartialEq)]
+pub(crate) struct Handlers {
+    /// What a part offers. The point is in the picture's pixels, and `None` for the keyboard.
+    pub(crate) target: Callback<(Part, Option<Point>), Option<Target>>,
+    /// Sees each press first. True means that it is dealt with.
+    pub(crate) on_press: Callback<Part, bool>,
+    /// Sees each key first. True means that it is dealt with.
+    pub(crate) on_key: Callback<(KeyboardEvent, Option<Part>), bool>,
+    pub(crate) on_seek: Callback<u64>,
+    /// Gets the grip's hint when a drag begins, and `None` when it ends.
+    pub(crate) on_hold: Callback<Option<&'static str>>,
+    /// Gets the part under the pointer, or with the focus.
+    pub(crate) on_point: Callback<Option<Part>>,
+}
+
+impl Default for Handlers {
+    fn default() -> Self {
+        Handlers {
+            target: Callback::from(|_| None),
+            on_press: Callback::from(|_| false),
+            on_key: Callback::from(|_| false),
+            on_seek: Callback::noop(),
+            on_hold: Callback::noop(),
+            on_point: Callback::noop(),
+        }
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct SurfaceProps {
+    pub(crate) class: Classes,
+    pub(crate) handlers: Handlers,
+    pub(crate) state: Shared<State>,
+    pub(crate) dispatch: Dispatch,
+    pub(crate) children: Html,
+}
+
+/// An open menu.
+#[derive(Clone, Copy, PartialEq)]
+struct Open {
+    part: Part,
+    in_picture: Option<Point>,
+    in_window: Point,
+}
+
+/// Everything that an event handler needs.
+#[derive(Clone)]
+struct Hands {
+    handlers: Handlers,
+    dispatch: Dispatch,
+    state: Shared<State>,
+    set_menu: UseStateSetter<Option<Open>>,
+    /// The part to focus once the page has moved on from this state.
+    next_focus: Rc<RefCell<Option<(Part, Shared<State>)>>>,
+}
+
+impl Hands {
+    fn apply(&self, moved: Move) {
+        match moved {
+            Move::Edit(edits, _) => self.dispatch.emit(Action::Edits(edits.into())),
+            Move::Seek(at_ns) => self.handlers.on_seek.emit(at_ns),
+            Move::Open(part) => _ = self.handlers.on_press.emit(part),
+        }
+    }
+
+    /// Keeps the focus on a mark, although the edit draws it anew.
+    fn follow(&self, part: Part) {
+        self.next_focus.replace(Some((part, self.state.clone())));
+    }
+
+    fn press(&self, open @ Open { part, in_picture, .. }: Open) {
+        if self.handlers.on_press.emit(part) {
+            return;
+        }
+        let Some(target) = self.handlers.target.emit((part, in_picture)) else { return };
+        let choice = target.choices.first().filter(|_| target.is_direct || target.is_chosen.is_some());
+        match (target.grip.as_ref().zip(in_picture).and_then(|(grip, at)| grip.press(at)), choice) {
+            (Some(moved), _) => self.apply(moved),
+            (None, Some(choice)) => self.apply(Move::Edit(choice.edits.clone(), None)),
+            (None, None) if target.title.is_empty() => {}
+            (None, None) => self.set_menu.set(Some(open)),
+        }
+    }
+}
+
+#[component]
+pub(crate) fn Surface(SurfaceProps { class, handlers, state, dispatch, children }: &SurfaceProps) -> Html {
+    let (root, menu, tip) = (use_node_ref(), use_state_eq(|| None::<Open>), use_state_eq(|| None::<(String, Point)>));
+    let next_focus = use_mut_ref(|| None);
+    let hands = Hands { handlers: handlers.clone(), dispatch: dispatch.clone(), state: state.clone(), set_menu: menu.setter(), next_focus };
+    use_next_focus(&root, &hands, menu.is_some());
+    let drag = use_drag(&hands);
+    let onclick = {
+        let hands = hands.clone();
+        move |event: MouseEvent| {
+            let Some((part, element)) = part_of(&event) else { return };
+            let at = (f64::from(event.client_x()), f64::from(event.client_y()));
+            let in_picture = drag::Projection::of(&element).map(|projection| projection.apply(at));
+            if event.type_() == "contextmenu" {
+                event.prevent_default();
+            }
+            // A click from the keyboard or a screen reader has no position.
+            let has_position = at != (0.0, 0.0) && in_picture.is_some();
+            hands.press(if has_position { Open { part, in_picture, in_window: at } } else { Open::below(part, &element) });
+        }
+    };
+    let onkeydown = {
+        let hands = hands.clone();
+        move |event: KeyboardEvent| keys::keydown(&hands, &event)
+    };
+    let point = {
+        let (on_point, tip) = (handlers.on_point.clone(), tip.setter());
+        Callback::from(move |found: Option<(Part, Element, Point)>| {
+            on_point.emit(found.as_ref().map(|(part, ..)| *part));
+            let explained = found.filter(|(part, ..)| matches!(part, Part::Message(..) | Part::Operation(..) | Part::Target(_)));
+            tip.set(explained.and_then(|(_, element, at)| Some((element.get_attribute("aria-label")?, at))));
+        })
+    };
+    let onpointerover = point.reform(|event: PointerEvent| {
+        let at = (f64::from(event.client_x()), f64::from(event.client_y()));
+        part_of(&event).filter(|_| event.pointer_type() != "touch").map(|(part, element)| (part, element, at))
+    });
+    let onfocusin = point.reform(|event: FocusEvent| part_of(&event).map(|(part, element)| (part, element.clone(), Open::below(part, &element).in_window)));
+    let popup = match (*menu, &*tip) {
+        (Some(open), _) => popup(&hands, open),
+        (None, Some((text, at))) if drag.ghost.is_none() && !state.is_dragging() => html! { <Tip class="tip" text={text.clone()} at={*at} /> },
+        _ => drag.ghost.map(|(text, at)| html! { <Tip class="tip ghost" {text} {at} /> }).unwrap_or_default(),
+    };
+    html! {
+        <div ref={root} class={class.clone()} onclick={onclick.clone()} oncontextmenu={onclick} {onkeydown} {onpointerover} {onfocusin}
+            onpointerout={point.reform(|_| None)} onfocusout={point.reform(|_| None)}
+            onpointerdown={drag.start} onpointermove={drag.follow} onpointerup={&drag.finish} onpointercancel={drag.finish}>
+            { children.clone() }
+            { popup }
+        </div>
+    }
+}
+
+impl Open {
+    fn below(part: Part, element: &Element) -> Self {
+        let bounds = element.get_bounding_client_rect();
+        Open { part, in_picture: None, in_window: (bounds.left(), bounds.top() + bounds.height().min(72.0)) }
+    }
+}
+
+fn popup(hands: &Hands, open: Open) -> Html {
+    let Some(target) = hands.handlers.target.emit((open.part, open.in_picture)) else { return Html::default() };
+    let on_move = {
+        let hands = hands.clone();
+        Callback::from(move |moved: Move| {
+            hands.set_menu.set(if let Move::Edit(_, part) = moved { Some(Open { part: part.unwrap_or(open.part), ..open }) } else { None });
+            if let Move::Edit(_, Some(part)) = moved {
+                hands.follow(part);
+            }
+            hands.apply(moved);
+        })
+    };
+    let set_menu = hands.set_menu.clone();
+    html! { <TargetMenu target={Shared::new(target)} point={open.in_window} dispatch={hands.dispatch.clone()} {on_move} on_close={move |()| set_menu.set(None)} /> }
+}
+
+#[hook]
+fn use_next_focus(root: &NodeRef, hands: &Hands, is_menu_open: bool) {
+    let (root, next, state) = (root.clone(), Rc::clone(&hands.next_focus), hands.state.clone());
+    use_effect(move || {
+        let due = next.borrow_mut().take_if(|(_, before)| *before != state && !is_menu_open);
+        let element = due.and_then(|(part, _)| root.cast::<Element>()?.query_selector(&format!("[data-part={}]", part.name())).ok()?);
+        element.iter().for_each(focus);
+    });
+}
+
+/// The part that contains an event's target, and its element.
+fn part_of(event: &Event) -> Option<(Part, Element)> {
+    let element = event.target()?.dyn_into::<Element>().ok()?.closest("[data-part]").ok()??;
+    Some((Part::parse(&element.get_attribute("data-part")?)?, element))
+}
+
+#[derive(Properties, PartialEq)]
+struct TipProps {
+    class: &'static str,
+    text: String,
+    at: Point,
+}
+
+/// A text next to the pointer.
+#[component]
+fn Tip(TipProps { class, text, at }: &TipProps) -> Html {
+    let root = use_node_ref();
+    use_effect_with((root.clone(), *at), |(root, (x, y))| root.cast::<HtmlElement>().iter().for_each(|tip| place_popup(tip, (x + 10.0, y + 8.0))));
+    html! { <div class={*class} ref={root} aria-hidden="true">{ text }</div> }
+}
