@@ -1,6 +1,7 @@
 //! The menu in the sentence that chooses the view, and what choosing does to a scenario. A view that needs nothing else shows the
 //! scenario as it is. Any other borrows the settings that it lacks from its own example, and leaves the cluster and its events.
 
+use quorate_model::util::Named;
 use super::{ENTRIES, entry, shown_entries};
 use crate::view::{Entry, Group};
 use quorate_model::{
@@ -53,6 +54,11 @@ impl Kind {
 
     pub fn label(self) -> &'static str {
         self.main().map_or(self.entry().title, |(label, _)| label)
+    }
+
+    /// The address of an example of this kind.
+    pub fn example(self) -> &'static str {
+        if self == MAIN[2].0 { "v=1&s=failed-write" } else { self.entry().example }
     }
 
     /// The kind's name in the menu's markup.

@@ -4,12 +4,14 @@ mod kinds;
 #[cfg(test)]
 mod legible;
 mod render;
+mod starts;
 #[cfg(test)]
 mod tests;
 mod views;
 
 pub use kinds::Kind;
 pub use render::{Drawing, Picture, render};
+pub use starts::{Start, starts};
 pub use views::{Download, ENTRIES, VIEWS};
 
 use crate::{

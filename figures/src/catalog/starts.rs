@@ -6,7 +6,7 @@ use crate::{
     picture::{Element, Paint, Path},
 };
 use quorate_model::{
-    scenario::{Preset, Scenario},
+    scenario::{Preset, Scenario, Vocabulary},
     trace::{Actor, Keeps},
     util::{ClientId, NodeId},
 };
@@ -28,8 +28,8 @@ enum Mark {
 
 const SIZE: Point = (160.0, 110.0);
 
-/// All starts that a scenario's vocabulary has.
-pub fn starts(scenario: &Scenario) -> Vec<Start> {
+/// All starts that a vocabulary has.
+pub fn starts(vocabulary: &Vocabulary) -> Vec<Start> {
     use Mark::{Candidate, Client, Follower, Leader, Replica};
     let all = [
         ("blank-leader", "PostgreSQL, MySQL, Redis", star(&[(Leader, 76.0, 55.0), (Client, 24.0, 55.0), (Follower, 132.0, 26.0), (Follower, 132.0, 84.0)])),
@@ -41,7 +41,7 @@ pub fn starts(scenario: &Scenario) -> Vec<Start> {
     ];
     let start = |(id, systems, drawn): (&str, _, Element)| {
         let sketch = Element::svg(SIZE, String::new(), String::new()).with("aria-hidden", "true").child(drawn);
-        Some(Start { preset: scenario.vocabulary().preset(id)?, sketch, systems })
+        Some(Start { preset: vocabulary.preset(id)?, sketch, systems })
     };
     all.into_iter().filter_map(start).collect()
 }

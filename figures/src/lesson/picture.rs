@@ -105,7 +105,7 @@ pub(super) fn sequence_legend(scene: &Scene, has_upkeep: bool) -> Option<Element
     let playback = scene.results.get::<Playback>()?;
     let (lanes, window, options) = window(scene, playback, has_upkeep);
     let layout = DiagramLayout::new(&lanes, window, options, WIDE);
-    Some(legend::over_time(&lanes, &layout))
+    Some(timeline::legend::list(&lanes, &layout))
 }
 
 /// A picture for the page, with its description as a label.

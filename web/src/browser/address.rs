@@ -41,3 +41,15 @@ pub(crate) fn full_link(address: &str) -> String {
     let part = |part: Result<String, JsValue>| part.unwrap_or_default();
     format!("{}{}#{address}", part(location.origin()), part(location.pathname()))
 }
+
+/// The query of the URL, with its question mark.
+pub(crate) fn query() -> String {
+    window().location().search().unwrap_or_default()
+}
+
+/// Changes the query of the URL without adding a history entry.
+pub(crate) fn set_query(query: &str) {
+    let location = window().location();
+    let url = format!("{}{query}{}", location.pathname().unwrap_or_default(), location.hash().unwrap_or_default());
+    let _ = window().history().and_then(|history| history.replace_state_with_url(&JsValue::NULL, "", Some(&url)));
+}

@@ -16,7 +16,7 @@ mod worker;
 
 pub use trials::Trials;
 
-pub(crate) use address::{fragment, full_link, on_address, push, replace, site};
+pub(crate) use address::{fragment, full_link, on_address, push, query, replace, set_query, site};
 pub(crate) use address_errors::address_errors;
 pub(crate) use events::{announce, is_typing, measure_edit, start_edit};
 pub(crate) use files::{copy, download, fetch_text, read_chunks, save, text_blob, text_of};
@@ -25,7 +25,7 @@ pub(crate) use image::download_png;
 pub(crate) use share::{can_share, share_link};
 pub(crate) use size::Size;
 pub(crate) use slice::{Slice, now_ms};
-pub(crate) use theme::{is_dark, large_text, theme};
+pub(crate) use theme::{is_dark, theme};
 pub(crate) use vnode::vnode;
 pub(crate) use worker::{Worker, WorkerMessage};
 
@@ -49,15 +49,6 @@ pub(crate) fn fresh_seed() -> u64 {
 pub(crate) fn window_size() -> (f64, f64) {
     let root = document().document_element();
     root.map_or((1280.0, 800.0), |root| (root.client_width().into(), root.client_height().into()))
-}
-
-/// Scrolls just far enough to bring the first element that matches a selector into view.
-pub(crate) fn scroll_to(selector: &str) {
-    let options = web_sys::ScrollIntoViewOptions::new();
-    options.set_block(web_sys::ScrollLogicalPosition::Nearest);
-    if let Ok(Some(element)) = document().query_selector(selector) {
-        element.scroll_into_view_with_scroll_into_view_options(&options);
-    }
 }
 
 /// Clicks the first element that matches a selector.

@@ -12,11 +12,6 @@ pub(crate) fn theme(root: &Element, theme: Theme) {
     set(root, "data-theme", word);
 }
 
-/// Turns large text on or off. It is meant for projectors.
-pub(crate) fn large_text(root: &Element, text: TextSize) {
-    set(root, "data-text", (text == TextSize::Large).then_some("large"));
-}
-
 fn set(root: &Element, name: &str, value: Option<&str>) {
     // Can't fail, because the names are valid.
     let _ = match value {

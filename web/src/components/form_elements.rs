@@ -32,6 +32,12 @@ pub(crate) fn icon_button(
     html! { <button type="button" {name} class="icon" aria-label={label.to_owned()} title={label.to_owned()} disabled={is_disabled} {onclick}>{ content }</button> }
 }
 
+/// A checkbox with its label.
+pub(crate) fn check(name: &'static str, label: &str, is_on: bool, on_check: &Callback<bool>) -> Html {
+    let onchange = super::forward(on_check, |event: Event| Some(event.target_dyn_into::<web_sys::HtmlInputElement>()?.checked()));
+    html! { <label class="radio"><input type="checkbox" {name} checked={is_on} {onchange} />{ label }</label> }
+}
+
 /// An input with its label.
 pub(crate) fn field(label: &'static str, name: &'static str, kind: &'static str, value: String) -> Html {
     html! { <label>{ label }<input type={kind} {name} {value} autocomplete="off" spellcheck="false" /></label> }

@@ -140,3 +140,13 @@ pub(crate) fn place_popup(menu: &HtmlElement, (at_x, at_y): (f64, f64)) {
     let _ = style.set_property("left", &(px(x) + "px"));
     let _ = style.set_property("top", &(px(y) + "px"));
 }
+
+/// Focuses an HTML or SVG element.
+pub(crate) fn focus(element: &Element) {
+    // Can't fail for an element in the document.
+    let _ = match (element.dyn_ref::<HtmlElement>(), element.dyn_ref::<web_sys::SvgElement>()) {
+        (Some(element), _) => element.focus(),
+        (_, Some(element)) => element.focus(),
+        _ => Ok(()),
+    };
+}

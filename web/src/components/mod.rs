@@ -6,23 +6,16 @@ mod follow;
 pub(crate) mod form_elements;
 mod menu;
 mod menu_button;
-mod node_chart;
 mod prose;
-mod run_menu;
-mod width;
+mod room;
 
 pub(crate) use dialog::{DialogButton, use_modal};
 pub(crate) use figure::{Layer, SharedElement, figure};
 pub(crate) use follow::Follow;
-pub(crate) use menu::{MenuAt, UnitMenu, place_popup, power_toggle, use_popup, value_of};
+pub(crate) use menu::{TargetMenu, focus, place_popup, use_popup};
 pub(crate) use menu_button::MenuButton;
-pub(crate) use node_chart::{NodeChart, focus};
 pub(crate) use prose::{Glossary, Prose, use_glossary};
-pub(crate) use run_menu::{RunMenu, RunMenuAt};
-pub(crate) use width::use_width;
-
-use crate::state::Action;
-use yew::Callback;
+pub(crate) use room::{use_room, use_width};
 
 /// The callback that receives the user's actions.
 pub(crate) type Dispatch = Callback<Action>;
@@ -43,4 +36,12 @@ pub(crate) fn forward<E: 'static, T: 'static>(
             to.emit(meaning);
         }
     })
+}
+
+/// State that starts with its default, and the callback that sets it.
+#[yew::hook]
+pub(crate) fn use_choice<T: Default + PartialEq + Clone + 'static>() -> (T, Callback<T>) {
+    let state = yew::use_state_eq(T::default);
+    let set = state.setter();
+    ((*state).clone(), yew::use_callback((), move |value, ()| set.set(value)))
 }

@@ -1,16 +1,21 @@
 //! Controls for settings. A control's appearance, label and values come from the table of settings in core. Settings made up of
-//! several values have custom controls, listed in [`PLAYGROUND`], [`RACKS`], [`QUORUMS`] and [`TIMELINE`].
+//! several values have custom controls, listed in [`PLAYGROUND`], [`RACKS`], [`TIMELINE`] and so on.
 
 mod cluster;
-mod conflict;
+mod consensus;
+mod leaders;
 mod keys;
 mod nodes;
 mod script;
+mod sentence;
+mod settings;
 mod slider;
 mod system;
 
 pub(crate) use keys::MissingKeys;
 pub(crate) use nodes::nodes;
+pub(crate) use sentence::{Actions, Sentence};
+pub(crate) use settings::Settings;
 
 use crate::{
     components::{
@@ -80,21 +85,22 @@ pub(crate) const RACKS: [Special; 5] = [
     ("place2", cluster::compared),
 ];
 
-/// Controls that load together with the quorums, stale-reads and elections views.
+/// Controls that load together with Raft.
+pub(crate) const CONSENSUS: [Special; 2] = [("link", script::links), ("raft-system", consensus::system)];
+
+/// Controls that load together with the quorums and stale-reads views.
 pub(crate) const LATENCY: [Special; 1] = [("link", script::links)];
 
 /// Controls that load together with the multi-leader view.
-pub(crate) const LEADERS: [Special; 2] =
-    [("conflict", conflict::rule), ("sys", |panel| system::system(panel, 0, MULTI_LEADER))];
+pub(crate) const LEADERS: [Special; 3] =
+    [("conflict", leaders::rule), ("skew", leaders::skew), ("sys", |panel| system::system(panel, 0, MULTI_LEADER))];
 
 /// Controls that load together with the timeline.
-pub(crate) const TIMELINE: [Special; 9] = [
+pub(crate) const TIMELINE: [Special; 7] = [
     ("sys1", |panel| system::system(panel, 0, SYSTEMS)),
     ("sys2", |panel| system::system(panel, 1, SYSTEMS)),
     ("sys3", |panel| system::system(panel, 2, SYSTEMS)),
-    ("do", script::faults),
     ("modes", script::modes),
-    ("repl", script::replication),
     ("link", script::links),
     ("disk", script::disk),
     ("seed", script::seed),
@@ -109,7 +115,7 @@ pub(crate) fn add_custom(controls: &[Special]) {
     CUSTOM.with_borrow_mut(|custom| custom.extend_from_slice(controls));
 }
 
-#[derive(Properties, PartialEq)]
+#[derive(Clone, PartialEq)]
 pub(crate) struct ControlsProps {
     /// The page's views that have finished loading.
     pub(crate) views: Vec<&'static View>,
@@ -119,73 +125,33 @@ pub(crate) struct ControlsProps {
     pub(crate) dispatch: Dispatch,
 }
 
-/// The control bar, which has the main controls for the page's first view.
-#[component]
-pub(crate) fn Bar(ControlsProps { views, state, results, dispatch }: &ControlsProps) -> Html {
-    let Instant(at_ns) = use_context().unwrap_or(Instant(0));
-    let results = Results { at_ns, ..results.clone() };
-    let panel = Panel { state, results: &results, dispatch };
-    let items = main_view(views, state).map_or_else(Vec::new, |view| (view.bar)(&results));
-    let item = |item: BarItem| match item {
-        BarItem::Words(words) => html! { <span>{ words }</span> },
-        BarItem::Setting(key) => control(&panel, &key),
-        BarItem::List { label, chosen, choices } => {
-            html! { <BarList {label} {chosen} {choices} dispatch={dispatch.clone()} /> }
-        }
-        BarItem::ItemSlider { label, key, item, value, stops } => {
-            slider(&panel, (key, &label), &value, stops, move |value| Edit::set_item(key, &item, value))
-        }
-        BarItem::Primary(choice) => act("primary", choice, dispatch),
-        BarItem::Button(choice) => act("", choice, dispatch),
-    };
-    html! { <div class="bar" role="group" aria-label="Main controls">{ for items.into_iter().map(item) }</div> }
+impl ControlsProps {
+    /// The sentence and the buttons of the page's first view. Empty until that has loaded.
+    fn bar(&self, at_ns: u64) -> Vec<BarItem> {
+        let first = catalog::shown_entries(self.state.scenario()).next().filter(|first| (first.check)(self.state.run()).is_ok());
+        let view = first.and_then(|first| self.views.iter().find(|view| view.pane == first.pane));
+        view.map_or_else(Vec::new, |view| (view.bar)(&Results { at_ns, ..self.results.clone() }))
+    }
 }
 
-fn main_view(views: &[&'static View], state: &State) -> Option<&'static View> {
-    let first = catalog::shown_entries(state.scenario()).next()?;
-    views.iter().copied().find(|view| view.pane == first.pane)
+/// A drop-down whose options may each change several settings.
+fn choice_list(dispatch: &Dispatch, label: &str, chosen: usize, choices: Vec<Choice>) -> Html {
+    let option = |(at, choice): (usize, &Choice)| html! { <option value={at.to_string()} selected={at == chosen}>{ &choice.label }</option> };
+    let options: Html = choices.iter().enumerate().map(option).collect();
+    let onchange = forward(dispatch, move |event: Event| {
+        let choice = choices.get(value_of(&event)?.parse::<usize>().ok()?)?;
+        Some(Action::Edits(choice.edits.clone().into()))
+    });
+    html! { <Select name="list" label={label.to_owned()} chosen={chosen.to_string()} {onchange}>{ options }</Select> }
 }
 
-fn act(class: &'static str, Choice { label, edits }: Choice, dispatch: &Dispatch) -> Html {
-    button("act", class, label, false, on_click(dispatch, Action::Edits(edits.into())))
-}
-
-#[derive(Properties, PartialEq)]
-struct BarListProps {
-    label: String,
-    chosen: usize,
-    choices: Vec<Choice>,
-    dispatch: Dispatch,
-}
-
-/// A drop-down in the control bar. Each option may change several settings at once.
-#[component]
-fn BarList(BarListProps { label, chosen, choices, dispatch }: &BarListProps) -> Html {
-    let onchange = {
-        let choices = choices.clone();
-        forward(dispatch, move |event: Event| {
-            let choice = choices.get(value_of(&event)?.parse::<usize>().ok()?)?;
-            Some(Action::Edits(choice.edits.clone().into()))
-        })
-    };
-    let option = |(at, choice): (usize, &Choice)| html! { <option value={at.to_string()} selected={at == *chosen}>{ &choice.label }</option> };
-    html! { <Select name="list" label={label.clone()} chosen={chosen.to_string()} {onchange}>{ for choices.iter().enumerate().map(option) }</Select> }
-}
-
-/// All settings for the views on the page, in named groups. Settings that are already in the bar are left out.
-#[component]
-pub(crate) fn Settings(ControlsProps { views, state, results, dispatch }: &ControlsProps) -> Html {
-    let panel = Panel { state, results, dispatch };
-    let bar = main_view(views, state).map_or_else(Vec::new, |view| (view.bar)(results));
-    let is_elsewhere =
-        |key: &String| bar.iter().any(|item| matches!(item, BarItem::Setting(bar) if bar == key));
-    let groups = view::settings(views, state.scenario());
-    let group = |ControlGroup { title, mut keys }: ControlGroup| {
-        keys.retain(|key| !is_elsewhere(key));
-        let fields = keys.iter().map(|key| control(&panel, key));
-        (!keys.is_empty()).then(|| html! { <fieldset><legend>{ title }</legend>{ for fields }</fieldset> })
-    };
-    html! { <>{ for groups.into_iter().filter_map(group) }</> }
+/// An item of a sentence as a field in the drawer.
+fn field_of(panel: &Panel<'_>, name: &'static str, item: BarItem) -> Html {
+    match item {
+        BarItem::List { label, chosen, choices } => labelled(name, &label, choice_list(panel.dispatch, &label, chosen, choices)),
+        BarItem::ItemSlider { label, key, item, value, stops } => slider(panel, (key, &label), &value, stops, move |value| Edit::set_item(key, &item, value)),
+        _ => Html::default(),
+    }
 }
 
 /// The most useful control of a view.

@@ -1,4 +1,4 @@
-//! Controls for a simulated run: faults, links, disks, and how many modes run side by side.
+//! Controls for a simulated run: links, disks, and how many modes run side by side.
 
 use super::{Panel, labelled, slider::slider};
 use crate::{
@@ -32,91 +32,8 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// The maximum number of faults that get a slider.
-const FAULTS: usize = 3;
 /// The maximum number of individual links that get a slider.
 const LINKS: usize = 2;
-
-/// Fault controls: a button to add an event at the current instant, and time sliders for the script's first few faults. Sliders
-/// are sorted by kind of fault, not by time, so that they don't swap places during a drag.
-pub(super) fn faults(panel: &Panel<'_>) -> Html {
-    let experiment = panel.scenario().experiment();
-    let script = experiment.script().iter().enumerate();
-    let mut faults: Vec<(usize, &ScriptLine)> =
-        script.filter(|(_, line)| !is_client_request(&line.verb) && line.at_ns > 0).take(FAULTS).collect();
-    faults.order_by_key(|(at, line)| (line.verb.words(), *at));
-    let slider = |(at, line): (usize, &ScriptLine)| {
-        html! { <FaultSlider key={line.verb.words()} label={verb(panel.scenario().now(), &line.verb)} place={at} line={line.clone()} until_ns={experiment.until_ns()} dispatch={panel.dispatch.clone()} /> }
-    };
-    let button = panel
-        .results
-        .shared::<Playback>()
-        .map(|playback| add_event(&playback, panel.results.at_ns, panel.dispatch));
-    html! { <>{ for button }{ for faults.into_iter().map(slider) }</> }
-}
-
-/// A button with a menu of events that the reader can add at the instant shown.
-fn add_event(playback: &Shared<Playback>, at_ns: u64, dispatch: &Dispatch) -> Html {
-    let content = {
-        let (playback, dispatch) = (playback.clone(), dispatch.clone());
-        Callback::from(move |close: Callback<()>| {
-            let choice = |Choice { label, edits }: Choice| {
-                let (dispatch, close) = (dispatch.clone(), close.clone());
-                let onclick = Callback::from(move |_: MouseEvent| {
-                    close.emit(());
-                    dispatch.emit(Action::Edits(edits.clone().into()));
-                });
-                button("choice", "", label, false, onclick)
-            };
-            let group = |Menu { title, choices, .. }: Menu| html! { <section><h3>{ title }</h3>{ for choices.into_iter().map(choice) }</section> };
-            let menus =
-                Subject::EVENTS.into_iter().filter_map(|subject| Menu::new(&playback, at_ns, subject));
-            html! { { for menus.map(group) } }
-        })
-    };
-    html! { <MenuButton name="event" title="Add an event" label={html! { "+ Add an event" }} {content} /> }
-}
-
-#[derive(Properties, PartialEq)]
-struct FaultSliderProps {
-    label: String,
-    /// The fault's index in the script.
-    place: usize,
-    line: ScriptLine,
-    until_ns: u64,
-    dispatch: Dispatch,
-}
-
-/// A slider for the time of one fault.
-#[component]
-fn FaultSlider(FaultSliderProps { label, place, line, until_ns, dispatch }: &FaultSliderProps) -> Html {
-    // Remember the line's index from when the drag began, because every edit in a drag applies to the original script.
-    let held = use_memo((), |()| Rc::new(Cell::new(None::<usize>)));
-    let oninput = {
-        let (held, verb, place) = (Rc::clone(&held), line.verb.clone(), *place);
-        let until_ns = *until_ns;
-        forward(dispatch, move |event: InputEvent| {
-            let input: HtmlInputElement = event.target()?.dyn_into().ok()?;
-            let place = held.get().unwrap_or(place);
-            held.set(Some(place));
-            let at_ns = snap_ns(input.value_as_number() as u64, until_ns);
-            Some(Action::Drag(Edit::ReplaceLine(place, ScriptLine { at_ns, verb: verb.clone() })))
-        })
-    };
-    let onchange = {
-        let held = Rc::clone(&held);
-        dispatch.reform(move |_: Event| {
-            held.set(None);
-            Action::Drop
-        })
-    };
-    let at = instant(line.at_ns);
-    html! {
-        <label class="field slider"><span class="label">{ format!("{label} at: ") }<strong>{ &at }</strong></span>
-            <input type="range" name="fault" min="0" max={until_ns.to_string()} step={scrub_step_ns(*until_ns).to_string()} value={line.at_ns.to_string()} aria-valuetext={format!("{label} at {at}")} {oninput} {onchange} />
-        </label>
-    }
-}
 
 /// A slider for one duration in a list-valued setting, such as one link's latency.
 fn time_of_item(panel: &Panel<'_>, key: &'static str, item: String, label: &str, now: &str) -> Html {
@@ -162,28 +79,12 @@ pub(super) fn disk(panel: &Panel<'_>) -> Html {
     time_of_item(panel, "disk", "all".into(), "Disk latency", &now)
 }
 
-/// A drop-down that switches between leader-based and leaderless replication. Switching also fixes any mismatch between W, R and
-/// the number of replicas.
-pub(super) fn replication(panel: &Panel<'_>) -> Html {
-    let is_led = panel.scenario().experiment().traits().has_leader;
-    let fix = (quorums::ENTRY.check)(panel.run()).err().and_then(|obstacle| obstacle.fix);
-    let fix = fix.map_or_else(Vec::new, |fix| fix.edits);
-    let onchange = forward(panel.dispatch, move |event: Event| {
-        let edits: Vec<Edit> =
-            fix.iter().cloned().chain([Edit::set("repl", super::value_of(&event)?)]).collect();
-        Some(Action::Edits(edits.into()))
-    });
-    let options = vec![("leader", "With a leader"), ("leaderless", "Without a leader")];
-    let chosen = if is_led { "leader" } else { "leaderless" };
-    html! { <label class="field"><span class="label">{ "Replication" }</span>{ choice("replication", options, chosen, onchange) }</label> }
-}
-
 /// The control for the number of modes to compare side by side.
 pub(super) fn modes(panel: &Panel<'_>) -> Html {
-    let now = panel.scenario().modes().to_vec();
-    let count = now.len();
+    let now = panel.scenario().clone();
+    let count = now.modes().len();
     let onchange = forward(panel.dispatch, move |event: Event| {
-        Some(Action::Edits(resized(&now, super::value_of(&event)?.parse().ok()?).into()))
+        Some(Action::Edits(quorate_figures::timeline::editor::modes::resized(&now, super::value_of(&event)?.parse().ok()?).into()))
     });
     let option = |(at, label): (usize, &'static str)| html! { <option value={at.to_string()} selected={at == count}>{ label }</option> };
     html! {
@@ -191,24 +92,6 @@ pub(super) fn modes(panel: &Panel<'_>) -> Html {
             <Select name="modes" chosen={count.to_string()} {onchange}>{ for [(1, "1 setup"), (2, "2 setups"), (3, "3 setups")].into_iter().map(option) }</Select>
         </label>
     }
-}
-
-/// The edits that change the number of modes to `count`. Each new mode copies the first, but gets an acknowledgement rule and
-/// quorum sizes that no other mode uses.
-fn resized(now: &[Mode], count: usize) -> Vec<Edit> {
-    let acks = [(Waits::Leader, "async"), (Waits::Any(1), "semi.1"), (Waits::All, "sync")];
-    let is_new = |(waits, _): &(Waits, _)| !now.iter().any(|mode| mode.leader.ack.waits == *waits);
-    let mut acks = acks.into_iter().filter(is_new);
-    let is_new = |counts: &(u32, u32)| !now.iter().any(|mode| (mode.quorum.w, mode.quorum.r) == *counts);
-    let mut counts = [(2, 2), (1, 1), (3, 1), (1, 3)].into_iter().filter(is_new);
-    let mut edits = vec![Edit::set("modes", count)];
-    for mode in now.len() + 1..=count {
-        edits.extend(acks.next().map(|(_, ack)| Edit::set(&format!("ack{mode}"), ack)));
-        if let Some((w, r)) = counts.next() {
-            edits.extend([Edit::set(&format!("w{mode}"), w), Edit::set(&format!("r{mode}"), r)]);
-        }
-    }
-    edits
 }
 
 /// The control for the random seed.

@@ -18,7 +18,7 @@ pub(super) fn slider(
         let stops: Vec<String> = stops.iter().map(ToString::to_string).collect();
         forward(panel.dispatch, move |event: InputEvent| {
             let input: HtmlInputElement = event.target()?.dyn_into().ok()?;
-            Some(Action::Drag(edit(stops.get(input.value().parse::<usize>().ok()?)?)))
+            Some(Action::Drag([edit(stops.get(input.value().parse::<usize>().ok()?)?)].into()))
         })
     };
     let onchange = panel.dispatch.reform(|_: Event| Action::Drop);

@@ -75,3 +75,8 @@ fn setting(panel: &Panel<'_>, mode: usize, chosen: &Chosen, row: &Row) -> Html {
         </div>
     }
 }
+
+/// The names of a system's settings.
+pub(super) fn names(chosen: &Chosen) -> impl Iterator<Item = &'static str> {
+    rows(chosen, None).into_iter().map(|row| row.name)
+}

@@ -1,3 +1,5 @@
+use crate::dialogs::new_button;
+use std::cell::RefCell;
 use crate::{
     browser,
     components::{
@@ -23,47 +25,17 @@ const THEME: (&str, &str) =
     ("Switch between light and dark", "M10 3a7 7 0 1 0 0 14a7 7 0 1 0 0-14M10 3v14a7 7 0 0 1 0-14");
 const MENU: &str = "M3 5.5h14M3 10h14M3 14.5h14";
 
-/// The top of the page: the site header, and a row with the current example and its buttons. On narrow screens they share one
-/// row, and most buttons move into a menu.
-pub(super) fn header(state: &Shared<State>, dispatch: &Dispatch, on_help: &Callback<()>) -> Html {
-    let example = state.scenario().preset();
-    let about =
-        if state.is_changed() { "Changed from the example. Reset brings it back." } else { example.about };
+const PRESENT: &str = "M3 4h14v9H3zM10 13v3M7 16.5h6";
+
+/// The site's header, with the buttons for the scenario. On narrow screens, most of them are only in the menu.
+pub(super) fn header(state: &Shared<State>, dispatch: &Dispatch, title: &Shared<RefCell<String>>, on_present: &Callback<bool>) -> Html {
     let draw = Callback::from(|(scenario, width)| Box::pin(bundles::picture(scenario, width)) as _);
-    let undo = (!state.can_undo(), on_click(dispatch, Action::Undo));
-    let redo = (!state.can_redo(), on_click(dispatch, Action::Redo));
     // `www/site.js` handles the theme and search buttons. We only need to clear any theme in the address, which would override
     // the reader's new choice.
     let forget_theme = on_click(dispatch, Action::Edit(Edit::set("theme", Theme::Auto.id())));
-    let reset =
-        || button("reset", "", "Reset".into(), !state.is_changed(), on_click(dispatch, Action::Reset));
-    let help = || button("help", "", "Help".into(), false, forward_click(on_help));
-    // Close the menu before opening a dialog. Otherwise the dialog would later try to return the focus to a menu item that is
-    // gone.
-    let press = |name, label: &str, close: &Callback<()>, other: &'static str| {
-        let close = close.clone();
-        let onclick = Callback::from(move |_: MouseEvent| {
-            close.emit(());
-            Timeout::new(0, move || browser::click(other)).forget();
-        });
-        button(name, "", label.into(), false, onclick)
-    };
-    let first = move |close: Callback<()>| {
-        html! {
-            <>
-                { press("share", "Share", &close, ".example > [name=share]") }
-                { press("find", "Search", &close, ".site [name=search]") }
-            </>
-        }
-    };
-    let menu = html! {
-        <>
-            { button("undo", "", "Undo".into(), undo.0, undo.1.clone()) }
-            { button("redo", "", "Redo".into(), redo.0, redo.1.clone()) }
-            { reset() }
-            { button("theme", "", THEME.0.into(), false, forget_theme.clone()) }
-            { help() }
-        </>
+    let content = {
+        let (state, dispatch) = (state.clone(), dispatch.clone());
+        Callback::from(move |close| menu(&state, &dispatch, &close))
     };
     html! {
         <header class="top">
@@ -77,25 +49,45 @@ pub(super) fn header(state: &Shared<State>, dispatch: &Dispatch, on_help: &Callb
                     <a href="../tools/">{ "Tools" }</a>
                 </nav>
                 <div class="acts">
-                    { help() }
-                    <button type="button" name="search" aria-label="Search, or ask a question">
-                        { icon(SEARCH, "none") }<span>{ "Search, or ask a question" }</span><kbd>{ "/" }</kbd>
-                    </button>
+                    { new_button(dispatch) }
+                    { examples_button(state.scenario().preset(), dispatch, draw) }
+                    { icon_button("undo", "Undo (Ctrl+Z)", icon(UNDO, "none"), !state.can_undo(), on_click(dispatch, Action::Undo)) }
+                    { icon_button("redo", "Redo (Ctrl+Shift+Z)", icon(REDO, "none"), !state.can_redo(), on_click(dispatch, Action::Redo)) }
+                    { icon_button("search", "Search, or ask a question", icon(SEARCH, "none"), false, Callback::noop()) }
                     { icon_button("theme", THEME.0, icon(THEME.1, "currentColor"), false, forget_theme) }
+                    <button type="button" name="present" class="labelled" aria-label="Present" onclick={on_present.reform(|_| true)}>{ icon(PRESENT, "none") }<span>{ "Present" }</span></button>
+                    { share_button(state, bundles::shown(state.scenario()), title) }
+                    <MenuButton name="menu" class="icon" title="Menu" label={icon(MENU, "none")} {content} />
                 </div>
-            </div>
-            <div class="example">
-                { examples_button(example, dispatch, draw) }
-                <div class="about"><p class="title">{ example.title }</p><Prose class="note" paragraphs={vec![about.to_owned()]} /></div>
-                <div class="acts" role="toolbar" aria-label="Example">
-                    { icon_button("undo", "Undo (Ctrl+Z)", icon(UNDO, "none"), undo.0, undo.1) }
-                    { icon_button("redo", "Redo (Ctrl+Shift+Z)", icon(REDO, "none"), redo.0, redo.1) }
-                    { reset() }
-                </div>
-                { share_button(state, bundles::shown(state.scenario())) }
-                <MenuButton name="menu" class="icon" title="Menu" label={icon(MENU, "none")} content={Callback::from(move |close| html! { <>{ first(close) }{ menu.clone() }</> })} />
             </div>
         </header>
+    }
+}
+
+fn menu(state: &State, dispatch: &Dispatch, close: &Callback<()>) -> Html {
+    // Close the menu first. Otherwise a dialog would later try to return the focus to a menu item that is gone.
+    let item = |name, class, label: &str, is_disabled, then: Callback<()>| {
+        let close = close.clone();
+        let onclick = Callback::from(move |_: MouseEvent| {
+            close.emit(());
+            let then = then.clone();
+            Timeout::new(0, move || then.emit(())).forget();
+        });
+        button(name, class, label.into(), is_disabled, onclick)
+    };
+    let narrow = |label, name: &'static str, is_disabled| {
+        item("narrow", "narrow", label, is_disabled, Callback::from(move |()| browser::click(&format!(".acts > [name={name}]"))))
+    };
+    html! {
+        <>
+            { narrow("Open an example", "examples", false) }
+            { narrow("Search", "search", false) }
+            { narrow("Redo", "redo", !state.can_redo()) }
+            { narrow("Present", "present", false) }
+            { narrow(THEME.0, "theme", false) }
+            { item("reset", "", "Start this example again", !state.is_changed(), dispatch.reform(|()| Action::Reset)) }
+            { item("help", "", "Help", false, Callback::from(|()| browser::open_dialog("help"))) }
+        </>
     }
 }
 

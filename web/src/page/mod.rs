@@ -1,14 +1,16 @@
 //! The two Yew apps: the full playground page and the embeddable widget.
 
+mod drawer;
+mod frame;
 mod header;
 mod hooks;
 mod playground;
 mod prefetch;
+mod present;
 mod problems;
 mod progress;
 mod start;
-mod toolbar;
-mod views_menu;
 mod widget;
 
+pub(crate) use frame::{Frame, Tab};
 pub use start::{Mounted, mount, start};

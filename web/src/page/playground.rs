@@ -1,9 +1,10 @@
+use super::{Frame, Tab, drawer::{Drawer, opener}, present::use_present};
+use crate::{components::{form_elements::icon, use_choice}, controls::{ControlsProps, Sentence}};
 use super::{
     header::header,
     hooks::{use_highlight, use_page, use_results, use_without_instant},
     prefetch::use_prefetch,
     problems::problems,
-    toolbar::Toolbar,
 };
 use crate::{
     browser,
@@ -48,49 +49,63 @@ pub(crate) fn Playground(PlaygroundProps { address, spawn_worker }: &PlaygroundP
     let instant = Instant(present.scenario().experiment().moment_ns());
     let (highlighted, on_highlight) = use_highlight(&state);
     use_address(&present, &dispatch);
-    use_text_size(&state);
     use_prefetch(state.scenario());
     let glossary = use_glossary();
     use_shortcuts(&dispatch);
-    let top = use_memo(state.clone(), |state| {
-        let help = Callback::from(|()| browser::open_dialog("help"));
-        let header = header(state, &dispatch, &help);
+    let (is_presenting, on_present) = use_present(&state, &dispatch);
+    let (tab, on_tab) = use_choice::<Option<Tab>>();
+    let title = Shared(use_mut_ref(String::new));
+    let frame = Frame { tab: tab.filter(|_| !is_presenting), slots: [use_node_ref(), use_node_ref()], title: title.clone(), is_presenting };
+    let top = use_memo((state.clone(), on_present.clone()), |(state, on_present)| {
+        let header = header(state, &dispatch, &title, on_present);
         html! { <>{ header }{ problems(state.problems(), &dispatch) }{ notice(state, &dispatch) }</> }
     });
-    let is_side_by_side = catalog::shown_entries(state.scenario()).count() > 1;
+    let controls = ControlsProps { views: bundles::shown(state.scenario()), state: state.clone(), results: results.clone(), dispatch: dispatch.clone() };
     let props = ViewProps {
         state: state.clone(),
-        results: results.clone(),
+        results,
         dispatch: dispatch.clone(),
         level: 1,
         highlighted,
         on_highlight,
         spawn_worker: spawn_worker.clone(),
         extras: Some(&EXTRAS),
+        frame: Some(frame.clone()),
         widget: None,
     };
+    let is_side_by_side = catalog::shown_entries(state.scenario()).count() > 1;
+    let open = |name, tab, label| opener(name, label, (tab, frame.tab), &on_tab);
     html! {
-        <div class="quorate page">
-            <ContextProvider<Instant> context={instant}>
-                <ContextProvider<Glossary> context={glossary.clone()}>{ (*top).clone() }</ContextProvider<Glossary>>
-                <MissingKeys state={state.clone()} dispatch={dispatch.clone()} />
+        <div class={classes!("quorate", "page", "fit", is_presenting.then_some("present"))}>
+            <ContextProvider<Instant> context={instant}><ContextProvider<Glossary> context={glossary}>
+                { (*top).clone() }
+                <MissingKeys {state} {dispatch} />
                 { progress.unwrap_or_default() }
-                <main id="main">
-                    <Toolbar views={bundles::shown(state.scenario())} {state} {results} {dispatch} />
-                    <ContextProvider<Glossary> context={glossary}>
-                        <div class={classes!("views", is_side_by_side.then_some("two-columns"))}>{ views(&props) }</div>
-                    </ContextProvider<Glossary>>
+                <main id="main" class={classes!(is_side_by_side.then_some("two-columns"), frame.tab.map(|_| "with-drawer"))}>
+                    <div class="setup">
+                        <Sentence controls={controls.clone()} on_explain={on_tab.reform(|()| Some(Tab::Why))} />
+                        { open("settings", Tab::Settings, html! { <>{ icon(SLIDERS, "none") }<span>{ "Settings" }</span></> }) }
+                    </div>
+                    { views(&props) }
+                    <div class="more">
+                        { open("why", Tab::Why, html! { <>{ "Why" }<span>{ ", step by step" }</span></> }) }
+                        { open("key-to-marks", Tab::Key, html! { "Key to the marks" }) }
+                        if is_presenting { { button("leave", "", "Leave (Esc)".into(), false, on_present.reform(|_| false)) } }
+                    </div>
+                    <Drawer frame={frame.clone()} {controls} on_tab={on_tab.clone()} />
                 </main>
-            </ContextProvider<Instant>>
-            <footer class="foot"><p>{ "See what happens inside a distributed database. Everything runs in this tab, and nothing is sent." }</p></footer>
+            </ContextProvider<Glossary>></ContextProvider<Instant>>
         </div>
     }
 }
 
+/// The icon for the settings button: two sliders.
+const SLIDERS: &str = "M4 6h5M13 6h3M4 14h3M11 14h5M9 6a2 2 0 1 0 4 0a2 2 0 1 0-4 0M7 14a2 2 0 1 0 4 0a2 2 0 1 0-4 0";
+
 /// Returns `address`, or a simple starter example if it is empty.
 fn or_start(address: &str) -> &str {
     const START: &str = "v=1&s=quarter";
-    if address.trim_start_matches(['#', '?']).is_empty() { START } else { address }
+    if address.trim_start_matches(['#', '?']).is_empty() || address == super::present::QUERY { START } else { address }
 }
 
 /// True if a fragment or query resolves to `address`.
@@ -139,24 +154,12 @@ fn use_address(state: &Shared<State>, dispatch: &Dispatch) {
         };
         move || drop(timer)
     });
-    let title = state.scenario().preset().title;
-    use_effect_with(title, |title| browser::document().set_title(&format!("{title} – Quorate")));
     let dispatch = dispatch.clone();
     use_effect_with((), move |()| {
         // Load even the address that is shown, because it replaces one that may be waiting for its code.
         let listener =
             browser::on_address(move |fragment| dispatch.emit(Action::Load(or_start(&fragment).into())));
         move || drop(listener)
-    });
-}
-
-/// Applies the text size to the whole document. `www/site.js` does the same with the theme.
-#[hook]
-fn use_text_size(state: &Shared<State>) {
-    use_effect_with(state.scenario().text(), |text| {
-        if let Some(root) = browser::document().document_element() {
-            browser::large_text(&root, *text);
-        }
     });
 }
 

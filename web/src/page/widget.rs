@@ -76,6 +76,7 @@ fn OpenWidget(props: &WidgetProps) -> Html {
         on_highlight,
         spawn_worker: None,
         extras: None,
+        frame: None,
         widget: Some(WidgetOptions { host: host.clone(), controls: *controls, width: *width, commands }),
     };
     html! {

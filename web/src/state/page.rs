@@ -23,8 +23,16 @@ pub struct State {
     /// The undo history. It is behind an `Rc` because playback clones the state on every frame.
     past: Rc<Vec<Scenario>>,
     future: Rc<Vec<Scenario>>,
-    /// The latest edit of the drag in progress, such as a slider drag.
-    drag: Option<Edit>,
+    /// The state in which the drag in progress began.
+    drag: Option<Shared<State>>,
+    /// The scenario that the reader left for another view, and what became of it there. Unless that is edited, the way back loses
+    /// nothing.
+    detour: Option<Rc<[Scenario; 2]>>,
+    /// Finds a view, if it has loaded.
+    views: fn(Pane) -> Option<&'static View>,
+    /// True from the arrival of an example until the reader does something.
+    may_play: bool,
+    arrivals: u32,
     /// Keys from the user's own file. The scenario has only their count and a digest.
     user_keys: Option<Shared<UserKeys>>,
     problems: Vec<Problem>,
@@ -49,11 +57,14 @@ pub enum Action {
     Edit(Edit),
     /// Several edits in one undo step. No undo step is added if only the instant changes.
     Edits(Rc<[Edit]>),
-    /// One edit during a drag. The whole drag is one undo step, and the page shows how the cluster has changed since the drag
-    /// began.
-    Drag(Edit),
+    /// A step of a drag. Steps don't add up: each starts from the scenario before the drag, and the whole drag is one undo step.
+    Drag(Rc<[Edit]>),
     /// Ends a drag.
     Drop,
+    /// Ends a drag, and takes it back.
+    Cancel,
+    /// Shows the scenario in another view, or with another kind of replication.
+    Switch(Kind),
     /// Moves to an instant in nanoseconds, or to the end of the run. This isn't an edit and can't be undone.
     Seek(Option<u64>),
     /// Chooses the views on the page. If a view has nothing to show for this cluster, that view's own example opens.
@@ -77,15 +88,20 @@ pub enum Action {
 impl State {
     /// Creates the state for an address. Parse errors are collected in [`Self::problems`].
     pub fn open(address: &str) -> Self {
-        State::with(Vocabulary::FULL, Engines::ALL, address)
+        State::with(Vocabulary::FULL, (Engines::ALL, |pane| VIEWS.into_iter().find(|view| view.pane == pane)), address)
     }
 
     /// Opens an address with only some of the program. The page starts without engines, and [`Action::AddPart`] adds them as they
     /// load.
-    pub fn with(vocabulary: &'static Vocabulary, engines: Engines, address: &str) -> Self {
+    pub fn with(vocabulary: &'static Vocabulary, (engines, views): (Engines, fn(Pane) -> Option<&'static View>), address: &str) -> Self {
         let parsed = vocabulary.parse(address);
+        let (scenario, may_play) = arrived(parsed.scenario, address);
         State {
-            run: Shared::new(Run::with(engines, parsed.scenario)),
+            run: Shared::new(Run::with(engines, scenario)),
+            detour: None,
+            views,
+            may_play,
+            arrivals: 0,
             plan: None,
             past: Rc::default(),
             future: Rc::default(),
@@ -158,10 +174,14 @@ impl State {
         sizes(self) == sizes(other)
             && has_same_words
             && self.user_keys == other.user_keys
-            && (self.replays, self.parts) == (other.replays, other.parts)
+            && self.counters() == other.counters()
             && self.run.has_same_rings(&other.run)
             && self.run.has_same_simulations(&other.run)
             && at_end(self.scenario()) == at_end(other.scenario())
+    }
+
+    const fn counters(&self) -> (u32, u32, u32, bool) {
+        (self.replays, self.parts, self.arrivals, self.may_play)
     }
 
     pub fn problems(&self) -> &[Problem] {
@@ -183,6 +203,16 @@ impl State {
         self.replays
     }
 
+    /// True if the run has just arrived, and should play by itself.
+    pub const fn may_play(&self) -> bool {
+        self.may_play
+    }
+
+    /// A counter that goes up with each example or link that is opened.
+    pub const fn arrivals(&self) -> u32 {
+        self.arrivals
+    }
+
     /// True if the cluster differs from the example's.
     pub fn is_changed(&self) -> bool {
         !is_same_cluster(&self.scenario().unedited(), self.scenario())
@@ -200,11 +230,14 @@ impl State {
         if !matches!(action, Action::Seek(_) | Action::AddPart(_)) {
             next.notice = None;
         }
+        next.may_play &= matches!(action, Action::AddPart(_) | Action::Dismiss);
         match action {
             Action::Edit(edit) => next.edits(core::slice::from_ref(edit)),
             Action::Edits(edits) => next.edits(edits),
-            Action::Drag(edit) => next.drag(edit),
-            Action::Drop => next.drag = None,
+            Action::Drag(edits) => next.drag(edits),
+            Action::Drop => next.drop(),
+            Action::Cancel => next.cancel(),
+            Action::Switch(kind) => next.switch(*kind),
             Action::Seek(at_ns) => next.seek(*at_ns),
             Action::Show(show) => next.show(*show),
             Action::CountKeys(keys) => next.count_keys(keys),
@@ -237,19 +270,55 @@ impl State {
 
     fn edits(&mut self, edits: &[Edit]) {
         self.drag = None;
-        let event =
-            edits.iter().find_map(|edit| if let Edit::AddLine(line) = edit { Some(line) } else { None });
-        match (edited(self.scenario(), edits), event) {
-            (Ok(scenario), None) => {
-                self.set_scenario(scenario);
-                // If the edits end by setting an instant, playback resumes from that instant.
-                self.replays += u32::from(matches!(edits, [_, .., Edit::Set(key, _)] if key == "at"));
-            }
-            (Ok(scenario), Some(event)) => {
-                self.add_event(until_next_leader(&self.run, scenario, event), event.at_ns);
-            }
-            (Err(refusal), _) => self.refusal = Some(refusal),
+        let scenario = match edited(self.scenario(), edits) {
+            Ok(scenario) => scenario,
+            Err(refusal) => return self.refusal = Some(refusal),
+        };
+        if let [Edit::Preset(_)] = edits {
+            return self.arrive(scenario, "");
         }
+        let event = edits.iter().find_map(|edit| if let Edit::AddLine(line) = edit { Some(line) } else { None });
+        match (self.finished(&self.run, &scenario), event) {
+            (None, Some(event)) => self.add_event(scenario, event.at_ns),
+            (finished, _) => {
+                self.set_scenario(finished.unwrap_or(scenario));
+                // If the edits end by setting an instant, playback resumes from that instant.
+                self.replays += u32::from(matches!(edits, [_, .., Edit::Set(key, at)] if key == "at" && at != "end"));
+            }
+        }
+    }
+
+    /// What the first view adds to an edit of a run.
+    fn finished(&self, run: &Run, next: &Scenario) -> Option<Scenario> {
+        let view = (self.views)(shown_entries(next).next()?.pane)?;
+        (view.finish)(run, next)
+    }
+
+    fn arrive(&mut self, scenario: Scenario, address: &str) {
+        let (scenario, may_play) = arrived(scenario, address);
+        (self.may_play, self.arrivals) = (may_play, self.arrivals + 1);
+        self.set_scenario(scenario);
+    }
+
+    fn switch(&mut self, kind: Kind) {
+        self.drag = None;
+        let detour = self.detour.take().filter(|detour| is_same_cluster(&detour[1], self.scenario()));
+        let origin = detour.map_or_else(|| self.scenario().clone(), |detour| detour[0].clone());
+        let next = if Kind::of(&origin) == kind { Some(origin.clone()) } else { kind.showing(&origin) };
+        match next {
+            Some(next) => {
+                self.set_scenario(with(&LOOK[1..], self.scenario(), next));
+                self.detour = Some(Rc::new([origin, self.scenario().clone()]));
+            }
+            None => self.open_instead(kind.example(), kind.label()),
+        }
+    }
+
+    /// Opens a view's example, because it can't show the reader's scenario.
+    fn open_instead(&mut self, example: &str, view: &str) {
+        self.drag = None;
+        self.set_scenario(with(&LOOK[1..], self.scenario(), self.parse(example).scenario.opened()));
+        self.notice = Some(format!("“{view}” can’t show this scenario, so here is an example. Undo brings yours back."));
     }
 
     /// Switches to a scenario with a newly added event. If the run is over, or too short to show the event's effects, playback
@@ -276,13 +345,7 @@ impl State {
         let Some(view) = views.find(|view| !self.can_show(view)) else {
             return self.edits(&[Edit::set("show", show.words())]);
         };
-        let left = self.scenario().preset().title;
-        self.drag = None;
-        self.set_scenario(with(&LOOK[1..], self.scenario(), self.parse(view.example).scenario.opened()));
-        self.notice = Some(format!(
-            "“{left}” has nothing to show in the view {}, so this is another example. Undo brings the last one back.",
-            view.title
-        ));
+        self.open_instead(view.example, view.title);
     }
 
     /// True if a view suits the example, or is at least able to show the reader's edited cluster.
@@ -311,17 +374,28 @@ impl State {
         self.plan(scenario, Engines::NONE);
     }
 
-    /// Applies one edit of a drag. Edits don't accumulate: each starts from the scenario as it was before the drag.
-    fn drag(&mut self, edit: &Edit) {
-        if !self.drag.as_ref().is_some_and(|drag| drag.is_like(edit)) {
-            self.edits(core::slice::from_ref(edit));
-            self.drag = self.refusal.is_none().then(|| edit.clone());
-            return;
-        }
-        let start = self.past.last().unwrap_or(self.scenario());
-        match edited(start, core::slice::from_ref(edit)) {
-            Ok(scenario) => self.set_run(scenario),
+    fn drag(&mut self, edits: &[Edit]) {
+        let start = self.drag.clone().unwrap_or_else(|| Shared::new(self.clone()));
+        match edited(start.scenario(), edits) {
+            Ok(scenario) => {
+                self.cancel();
+                self.set_scenario(scenario);
+            }
             Err(refusal) => self.refusal = Some(refusal),
+        }
+        self.drag = Some(start);
+    }
+
+    fn drop(&mut self) {
+        if let Some(finished) = self.drag.take().and_then(|start| self.finished(&start.run, self.scenario())) {
+            self.set_run(finished);
+        }
+    }
+
+    fn cancel(&mut self) {
+        if let Some(start) = self.drag.take() {
+            (self.past, self.future) = (Rc::clone(&start.past), Rc::clone(&start.future));
+            self.set_run(start.scenario().clone());
         }
     }
 
@@ -360,18 +434,19 @@ impl State {
         }
     }
 
-    /// Restores a scenario from the undo history, keeping the current display settings. If it is a different example, its view is
-    /// restored too, because the current view may not apply to it.
+    /// Restores a scenario from the undo history, keeping the current display settings. If the current view may not apply to it,
+    /// its own view is restored too.
     fn go_back_to(&mut self, scenario: Scenario, now: &Scenario) {
-        let is_same_example = scenario.preset() == now.preset();
-        self.set_run(with(if is_same_example { &LOOK[..] } else { &LOOK[1..] }, now, scenario));
+        let story = |scenario: &Scenario| (scenario.preset().id, scenario.experiment().traits());
+        let suits = story(&scenario) == story(now) && shown_entries(now).all(|view| scenario.preset().views.contains(&view.pane));
+        self.set_run(with(if suits { &LOOK[..] } else { &LOOK[1..] }, now, scenario));
     }
 
     fn load(&mut self, address: &str) {
         let parsed = self.parse(address);
         self.problems = parsed.problems;
         self.drag = None;
-        self.set_scenario(parsed.scenario);
+        self.arrive(parsed.scenario, address);
     }
 
     fn use_hint(&mut self, at: usize) {
@@ -398,14 +473,17 @@ impl PartialEq for State {
             && self.user_keys == other.user_keys
             && self.problems == other.problems
             && (&self.refusal, &self.notice) == (&other.refusal, &other.notice)
-            && (self.replays, self.parts) == (other.replays, other.parts)
+            && self.counters() == other.counters()
     }
 }
 
 /// Applies edits to a scenario. If the edits add racks that the placement would ignore, also switches to a rack-aware placement.
 /// The switch comes first, so that the page shows the effect of the new rack, not of the new placement.
 fn edited(start: &Scenario, edits: &[Edit]) -> Result<Scenario, String> {
-    let apply = |start: Scenario| edits.iter().try_fold(start, |scenario, edit| scenario.edited(edit));
+    let is_one_change = edits.len() > 1 && !edits.iter().any(|edit| matches!(edit, Edit::Replay(..) | Edit::Preset(_)));
+    let apply = |start: Scenario| {
+        if is_one_change { start.edited_together(edits) } else { edits.iter().try_fold(start, |scenario, edit| scenario.edited(edit)) }
+    };
     let next = apply(start.clone())?;
     let (before, now) = (start.now(), next.now());
     let has_more_racks = next.preset() == start.preset() && now.sites().len() > before.sites().len();
@@ -418,6 +496,18 @@ fn edited(start: &Scenario, edits: &[Edit]) -> Result<Scenario, String> {
     let is_ring = now.scheme() == SchemeKind::Ring && now.placement() == PlacementKind::Walk;
     let placement = if is_ring { PlacementKind::Nts } else { PlacementKind::Spread };
     apply(start.edited(&Edit::Place(placement))?)
+}
+
+/// A scenario as it opens, and whether it plays by itself. An example's own instant means nothing in a much longer run.
+fn arrived(scenario: Scenario, address: &str) -> (Scenario, bool) {
+    if address.split(['#', '?', '&']).any(|field| field.starts_with("at=")) {
+        return (scenario, false);
+    }
+    let (experiment, example) = (scenario.experiment(), scenario.example());
+    let is_inherited = experiment.at_ns().is_some() && experiment.at_ns() == example.experiment().at_ns();
+    let is_much_longer = experiment.until_ns() >= 2 * example.experiment().until_ns();
+    let may_play = !scenario.preset().is_blank() && (is_inherited || experiment.at_ns().is_none());
+    (at_end(&scenario).filter(|_| is_inherited && is_much_longer).unwrap_or(scenario), may_play)
 }
 
 /// Copies the settings named in `keys` from one scenario to another.

@@ -39,7 +39,7 @@ impl PartialEq for FigureProps {
 
 #[component]
 fn Figure(FigureProps { board: BoardView { view, draw, track, hint }, view: props }: &FigureProps) -> Html {
-    let (is_page, (stage, room)) = (props.widget.is_none(), use_stage(props));
+    let (is_page, (stage, room)) = (props.widget.is_none(), use_stage(props, false));
     let track = Shared(use_memo(props.results.clone(), track));
     let playing = use_player(props, &track, &stage, None);
     // The pages stay as they are during a drag.
@@ -78,7 +78,7 @@ fn use_board(board: &Shared<Board>, title: &'static str, has_controls: bool) -> 
     let (pointed, on_point) = use_choice::<Option<Part>>();
     let pointed = if let Some(Part::Target(at)) = pointed { Some(at as usize) } else { None };
     let picture = use_memo((board.clone(), pointed, has_controls), |(board, pointed, has_controls)| {
-        let picture = board.picture(title).with("class", "picture board").with("role", "group").with("aria-label", board.description.clone());
+        let picture = board.picture(title).with("class", "picture board").with("preserveAspectRatio", "xMidYMin").with("role", "group").with("aria-label", board.description.clone());
         picture.child(board.outlines(*pointed)).children(has_controls.then(|| board.buttons()))
     });
     let board = board.clone();

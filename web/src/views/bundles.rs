@@ -46,8 +46,14 @@ macro_rules! component {
     (own racks) => {
         draw_with::<RacksView>
     };
-    (own timeline) => {
+    (sequence timeline) => {
         |props, _| ON_PAGE.draw(props)
+    };
+    (sequence $view:ident) => {
+        |props, _| {
+            static EDITION: super::sequence::Edition = super::sequence::Edition::new(&quorate_figures::$view::SEQUENCE);
+            EDITION.draw(props)
+        }
     };
     (own quorums) => {
         draw_with::<QuorumsView>
@@ -119,7 +125,7 @@ part!(
 part!(
     consensus_part in consensus: ViewBundle = ViewBundle {
         views: downloaded!(VIEWS: Consensus),
-        controls: &controls::LATENCY,
+        controls: &controls::CONSENSUS,
         engines: Engines::NONE,
     }
 );

@@ -12,23 +12,16 @@ use yew::prelude::*;
 pub(super) struct DetailsProps {
     pub(super) view: &'static View,
     pub(super) results: Results,
-    pub(super) text: TextSize,
     /// Additional collapsible sections.
     pub(super) children: Html,
 }
 
-/// The minimum column width, and the gap between columns. Both must match `.sections` in `style.css`.
-const COLUMN: u32 = 304;
-const GAP: u32 = 32;
-
-/// Explanations and charts, in as many columns as fit. Collapsed sections come last.
+/// Explanations and charts. Collapsed sections come last.
 #[component]
-pub(super) fn Details(DetailsProps { view, results, text, children }: &DetailsProps) -> Html {
+pub(super) fn Details(DetailsProps { view, results, children }: &DetailsProps) -> Html {
     let root = use_node_ref();
-    let width = use_width(&root, 1_216, *text);
-    let columns = ((width + GAP) / (COLUMN + GAP)).max(1);
-    let column_width = (width + GAP) / columns - GAP;
-    let sections = use_memo((results.clone(), column_width), |(results, width)| {
+    let width = use_width(&root, 310);
+    let sections = use_memo((results.clone(), width), |(results, width)| {
         let sections = (view.sections)(results, f64::from(*width)).into_iter();
         let (folded, open): (Vec<Section>, Vec<Section>) = sections.partition(|section| section.is_folded);
         [open, folded].map(|sections| sections.into_iter().map(draw).collect::<Html>())
@@ -83,18 +76,26 @@ fn Folded(FoldedProps { section }: &FoldedProps) -> Html {
 pub(super) struct KeyFigureProps {
     pub(super) view: &'static View,
     pub(super) results: Results,
-    pub(super) text: TextSize,
+    /// False if there is only room for a chart.
+    pub(super) has_text: bool,
+    /// Shown if the view has no key figure.
+    #[prop_or_default]
+    pub(super) children: Html,
 }
 
-/// The chart or text right below the headline.
+/// The chart or text that goes with the headline.
 #[component]
-pub(super) fn KeyFigure(KeyFigureProps { view, results, text }: &KeyFigureProps) -> Html {
+pub(super) fn KeyFigure(KeyFigureProps { view, results, has_text, children }: &KeyFigureProps) -> Html {
     let root = use_node_ref();
-    let width = use_width(&root, 440, *text);
+    let width = use_width(&root, 310);
     let section = use_memo((results.clone(), width), |(results, width)| {
-        (view.key_figure)(results, f64::from(*width)).map(draw)
+        let section = (view.key_figure)(results, f64::from(*width))?;
+        if *has_text {
+            return Some(draw(section));
+        }
+        Some(draw(Section { chart: Some(section.chart?), name: section.name, title: section.title, ..Section::default() }))
     });
-    html! { <div class="key-figure" ref={root}>{ for (*section).clone() }</div> }
+    html! { <div class="key-figure" ref={root}>{ (*section).clone().unwrap_or_else(|| children.clone()) }</div> }
 }
 
 pub(super) fn draw(section: Section) -> Html {

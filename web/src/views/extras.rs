@@ -19,7 +19,7 @@ use yew::prelude::*;
 /// The text and tables shown around figures in the playground. Widgets omit them and don't load this code.
 pub(crate) struct Extras {
     pub(super) section: fn(&'static View, &ViewProps, &Results, Parts) -> Html,
-    pub(super) ring: fn(Companions) -> Html,
+    pub(super) ring: fn(&Companions) -> [Html; 2],
 }
 
 /// Always equal, because there is only one instance.
@@ -34,7 +34,7 @@ pub(crate) static EXTRAS: Extras = Extras { section, ring: companions };
 /// The first view fills the frame. A second one shares the picture's place, and has only a heading.
 fn section(view: &'static View, props: &ViewProps, results: &Results, parts: Parts) -> Html {
     let ViewProps { state, dispatch, level, frame, .. } = props;
-    let Parts { figure, handlers, dock, drawer, announced_ns, is_question } = parts;
+    let Parts { figure, handlers, dock, rail, drawer, announced_ns, is_question } = parts;
     let is_first = *level == 1;
     let title = frame.as_ref().filter(|_| is_first).map(|frame| frame.title.clone());
     let content = match frame.as_ref().and_then(|frame| frame.tab) {
@@ -52,7 +52,7 @@ fn section(view: &'static View, props: &ViewProps, results: &Results, parts: Par
                 { figure }
                 if is_first {
                     <div class="dock">{ dock }<Actions {view} results={results.clone()} dispatch={dispatch.clone()} /></div>
-                    <Next {view} state={state.clone()} results={results.clone()} dispatch={dispatch.clone()} {is_question} />
+                    <Next {view} state={state.clone()} results={results.clone()} dispatch={dispatch.clone()} {is_question}>{ rail }</Next>
                 }
             </Surface>
             { slot.map(|slot| create_portal(content, slot)).unwrap_or_default() }
@@ -61,7 +61,7 @@ fn section(view: &'static View, props: &ViewProps, results: &Results, parts: Par
 }
 
 /// The tab "Why": the explanation, what the view adds, charts, and tables.
-fn why(view: &'static View, ViewProps { state, level, .. }: &ViewProps, results: &Results, own: Html) -> Html {
+fn why(view: &'static View, ViewProps { state, level, dispatch, .. }: &ViewProps, results: &Results, own: Html) -> Html {
     let (example, second) = (state.scenario().preset(), (view.headline)(results).second.to_string());
     let because: Vec<String> = (view.why)(results);
     let about = (*level == 1 && !state.is_changed() && !example.is_blank()).then(|| {
@@ -72,7 +72,9 @@ fn why(view: &'static View, ViewProps { state, level, .. }: &ViewProps, results:
         <>
             if *level > 1 { <h2>{ view.title }</h2> }
             <section class="because"><p class="again">{ second }</p><Prose paragraphs={because} /></section>
+            <div class="again">{ try_next((view.suggestions)(results), dispatch) }</div>
             { own }
+            <KeyFigure {view} results={results.clone()} has_text=true />
             { for about }
             <Details {view} results={results.clone()}><DataTables {view} results={results.clone()} /></Details>
         </>

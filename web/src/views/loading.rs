@@ -13,23 +13,25 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub(super) struct LoadingProps {
     pub(super) pane: Pane,
+    /// True for the second of two views.
+    pub(super) is_beside: bool,
     pub(super) dispatch: Dispatch,
 }
 
 /// Loads a view and shows a placeholder until it is ready.
 #[component]
-pub(super) fn Loading(LoadingProps { pane, dispatch }: &LoadingProps) -> Html {
-    let pane = *pane;
+pub(super) fn Loading(LoadingProps { pane, is_beside, dispatch }: &LoadingProps) -> Html {
+    let (pane, class) = (*pane, classes!("view", "loading", is_beside.then_some("beside")));
     let on_load = dispatch.reform(|part: &'static ViewBundle| Action::AddPart(part.engines));
     match use_loading(move || load(pane), on_load) {
         Some(retry) => html! {
-            <section class="view loading" role="alert">
+            <section {class} role="alert">
                 <p>{ NOT_LOADED }</p>
                 { button("load", "primary", "Try again".into(), false, forward_click(&retry)) }
             </section>
         },
         None => {
-            html! { <section class="view loading" aria-busy="true"><p role="status">{ "Loading …" }</p></section> }
+            html! { <section {class} aria-busy="true"><p role="status">{ "Loading …" }</p></section> }
         }
     }
 }

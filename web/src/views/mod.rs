@@ -12,8 +12,10 @@ mod racks;
 mod ring;
 mod script;
 mod section;
+mod sequence;
 mod stale_reads;
 mod story;
+mod surface;
 mod tables;
 mod timeline;
 
@@ -63,6 +65,8 @@ pub(crate) struct ViewProps {
     pub(crate) spawn_worker: Option<SpawnWorker>,
     /// The text and tables around the figure. `None` in widgets.
     pub(crate) extras: Option<&'static Extras>,
+    /// `None` in widgets.
+    pub(crate) frame: Option<crate::page::Frame>,
     /// Widget-specific settings. `None` in the playground.
     pub(crate) widget: Option<Widget>,
 }
@@ -73,14 +77,30 @@ impl ViewProps {
         self.widget.as_ref().is_none_or(|widget| widget.controls == Controls::Basic)
     }
 
-    /// A figure's assumed width in pixels before measurement. For widgets it must match `figure.css`, or the layout shifts.
-    fn first_width(&self, on_page: u32, has_text_column: bool) -> u32 {
+    /// The open tab of the drawer.
+    fn tab(&self) -> Option<crate::page::Tab> {
+        self.frame.as_ref()?.tab
+    }
+
+    fn is_presenting(&self) -> bool {
+        self.frame.as_ref().is_some_and(|frame| frame.is_presenting)
+    }
+
+    /// True if the picture is for a projector.
+    fn is_large(&self) -> bool {
+        self.is_presenting() || self.state.scenario().text() == quorate_core::scenario::TextSize::Large
+    }
+
+    /// The picture's room before it is measured. It follows `style.css` and `figure.css`, which saves drawing it twice.
+    fn first_room(&self, has_text_column: bool) -> Room {
         let Some(widget) = &self.widget else {
-            let window = crate::browser::window_size().0 as u32;
-            return if (600..900).contains(&window) { window - 48 } else { on_page };
+            let (width, height) = crate::browser::window_size();
+            let (width, height) = if width < 800.0 { (width - 16.0, height - 360.0) } else { (width - (0.28 * width).clamp(320.0, 400.0) - 32.0, height - 168.0) };
+            return Room { width: width.round().max(120.0), height: Some(height.max(200.0)) };
         };
-        let inside = widget.width.saturating_sub(38);
-        if has_text_column && widget.width >= 562 { (inside - 12) * 57 / 100 } else { inside }
+        let inside = widget.width.saturating_sub(38).max(120);
+        let width = if has_text_column && widget.width >= 562 { (inside - 12) * 57 / 100 } else { inside };
+        Room { width: width.into(), height: None }
     }
 }
 
@@ -139,10 +159,10 @@ pub(crate) fn views(props: &ViewProps) -> Html {
         }
         match loaded(entry, run) {
             Some((_, draw, _)) => draw(props, entry.pane),
-            None => html! { <Loading key={entry.id()} pane={entry.pane} dispatch={props.dispatch} /> },
+            None => html! { <Loading key={entry.id()} pane={entry.pane} is_beside={at > 0} dispatch={props.dispatch} /> },
         }
     };
-    html! { { for catalog::shown_entries(scenario).enumerate().map(view) } }
+    html! { { for catalog::shown_entries(scenario).take(if props.frame.is_some() { 2 } else { usize::MAX }).enumerate().map(view) } }
 }
 
 /// Returns a view if its code has loaded and this run has the engines it needs. The engines can still be missing if another

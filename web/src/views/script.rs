@@ -11,8 +11,16 @@ use yew::prelude::*;
 
 const MAX: usize = 100;
 
+#[derive(Properties, PartialEq)]
+pub(super) struct ScriptProps {
+    pub(super) state: Shared<State>,
+    pub(super) dispatch: Dispatch,
+}
+
 /// Lists the lines of the run's script, each with a remove button.
-pub(super) fn script(scenario: &Scenario, at_ns: u64, requests: Vec<Choice>, dispatch: &Dispatch) -> Html {
+#[component]
+pub(super) fn Script(ScriptProps { state, dispatch }: &ScriptProps) -> Html {
+    let (scenario, Instant(at_ns)) = (state.scenario(), use_context().unwrap_or(Instant(u64::MAX)));
     let lines = scenario.experiment().script();
     let idle = scenario.experiment().ignored_lines(scenario.now());
     let line = |(at, line): (usize, &Line)| {
@@ -42,7 +50,7 @@ pub(super) fn script(scenario: &Scenario, at_ns: u64, requests: Vec<Choice>, dis
             <h2>{ "Events you can change" }</h2>
             if lines.is_empty() { <p class="note">{ text::NO_SCRIPT }</p> }
             <ol>{ for lines.iter().enumerate().take(MAX).map(line) }{ for rest }</ol>
-            <div class="row">{ clear }{ choices("ask", requests, dispatch) }</div>
+            <div class="row">{ clear }</div>
         </section>
     }
 }

@@ -20,6 +20,8 @@ pub(super) struct Parts {
     pub(super) handlers: Handlers,
     /// What is below the figure: the player, and in a widget the single control.
     pub(super) dock: Html,
+    /// A chart below the headline, if the view has no key figure.
+    pub(super) rail: Html,
     /// What the view adds to the open tab of the drawer.
     pub(super) drawer: Html,
     /// The instant that screen readers hear about, if it isn't that of the results.
@@ -53,9 +55,9 @@ pub(super) fn classes(view: &View) -> Classes {
 
 /// The room for a view's picture, and the element that has it. For a projector the room is smaller, so that the picture is enlarged.
 #[hook]
-pub(super) fn use_stage(props: &ViewProps) -> (NodeRef, Room) {
+pub(super) fn use_stage(props: &ViewProps, has_text_column: bool) -> (NodeRef, Room) {
     let stage = use_node_ref();
-    let room = use_room(&stage, props.first_room());
+    let room = use_room(&stage, props.first_room(has_text_column));
     (stage, if props.is_large() && room.width > 600.0 { room.enlarged(1.25) } else { room })
 }
 
@@ -66,12 +68,4 @@ pub(super) fn tabs(labels: impl IntoIterator<Item = Html>, chosen: usize, on_cho
     };
     let tabs: Vec<Html> = labels.into_iter().enumerate().map(tab).collect();
     html! { if tabs.len() > 1 { <div class="pages" role="group" aria-label="Parts of the picture">{ for tabs }</div> } }
-}
-
-/// State that starts with its default, and the callback that sets it.
-#[hook]
-pub(super) fn use_choice<T: Default + PartialEq + Clone + 'static>() -> (T, Callback<T>) {
-    let state = use_state_eq(T::default);
-    let set = state.setter();
-    ((*state).clone(), use_callback((), move |value, ()| set.set(value)))
 }

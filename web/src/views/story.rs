@@ -76,11 +76,12 @@ pub(super) struct NextProps {
     pub(super) results: Results,
     pub(super) dispatch: Dispatch,
     pub(super) is_question: bool,
+    pub(super) children: Html,
 }
 
 /// Suggestions, and the chart that goes with the headline. Suggestions may take several runs, so they wait for the end of a drag.
 #[component]
-pub(super) fn Next(NextProps { view, state, results, dispatch, is_question }: &NextProps) -> Html {
+pub(super) fn Next(NextProps { view, state, results, dispatch, is_question, children }: &NextProps) -> Html {
     let settled = use_mut_ref(|| results.clone());
     if !state.is_dragging() {
         settled.replace(results.clone());
@@ -88,10 +89,14 @@ pub(super) fn Next(NextProps { view, state, results, dispatch, is_question }: &N
     let suggestions = use_memo(settled.borrow().clone(), view.suggestions);
     html! {
         <div class={classes!("next", state.is_dragging().then_some("stale"), is_question.then_some("secret"))}>
-            if !suggestions.is_empty() { <section class="try"><h2>{ "Try next" }</h2><div class="row">{ choices("next", (*suggestions).clone(), dispatch) }</div></section> }
-            <KeyFigure {view} results={results.clone()} />
+            { try_next((*suggestions).clone(), dispatch) }
+            <KeyFigure {view} results={results.clone()} has_text=false>{ children.clone() }</KeyFigure>
         </div>
     }
+}
+
+pub(super) fn try_next(suggestions: Vec<quorate_figures::view::Choice>, dispatch: &Dispatch) -> Html {
+    html! { if !suggestions.is_empty() { <section class="try"><h2>{ "Try next" }</h2><div class="row">{ choices("next", suggestions, dispatch) }</div></section> } }
 }
 
 fn heading(level: u8, text: &str) -> Html {

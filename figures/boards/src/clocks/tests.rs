@@ -42,7 +42,7 @@ fn extreme_settings_give_a_legible_picture_and_working_suggestions() {
 fn choosing_a_story_brings_the_settings_that_show_it() {
     let example = |id| preset::find(id).unwrap().scenario();
     let start = example("clock-jump");
-    let BarItem::List { choices, .. } = &(VIEW.bar)(&results(start.clone()))[1] else { panic!("a list") };
+    let BarItem::List { choices, .. } = &(VIEW.bar)(&results(start.clone()))[2] else { panic!("a list") };
     for (choice, id) in choices.iter().zip(["commit-wait", "read-restart", "causal-reverse", "follower-read"])
     {
         let chosen = choice.edits.iter().try_fold(start.clone(), |now, edit| now.edited(edit)).unwrap();

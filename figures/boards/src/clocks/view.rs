@@ -123,7 +123,7 @@ fn bar(story: ClockStory) -> Vec<BarItem> {
         Choice::new(title, edits.collect::<Vec<_>>())
     };
     let choices = ClockStory::words().into_iter().map(choice).collect();
-    [BarItem::Words("Show".into()), BarItem::List { label: "Show".into(), chosen: story as usize, choices }]
+    [BarItem::Kind, BarItem::words(", showing "), BarItem::List { label: "Show".into(), chosen: story as usize, choices }]
         .into_iter()
         .chain(describe(story).settings.iter().take(2).map(|key| BarItem::Setting((*key).into())))
         .collect()

@@ -1,5 +1,6 @@
 //! The edits that the view offers: the bar, the suggestions, and each mark's menu.
 
+use crate::view::Comparing;
 use super::{
     ending::Ending,
     logs::standing,
@@ -9,7 +10,7 @@ use crate::{
     target::{Target},
     player::snap_ns,
     text::duration,
-    timeline::player::event_ns,
+    timeline::{editor::event_ns, sentence},
     view::{BarItem, Choice},
 };
 use quorate_model::{

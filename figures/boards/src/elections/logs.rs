@@ -1,5 +1,6 @@
 //! The logs of all servers at one instant: a column for each server, and a row for each index.
 
+use crate::text::duration;
 use super::{choices, story::{Story, operation}};
 use crate::{
     board::{Area, Board, Ink},

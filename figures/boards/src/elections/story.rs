@@ -1,5 +1,8 @@
 //! The facts about a Raft run that the picture and the texts are built from.
 
+use quorate_model::metrics::Spans;
+use crate::timeline::Overlay;
+use quorate_model::trace::MessageAt;
 use super::{ballots, notes};
 pub(super) use quorate_model::results::{Candidacy, RaftOutage as Outage};
 use crate::{text::short_key, timeline::text::is_client_request, view::Results};

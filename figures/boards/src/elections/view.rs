@@ -1,3 +1,5 @@
+use quorate_model::results::RaftRun;
+use quorate_model::trace::OpAt;
 use super::{choices, ending::Ending, lane, logs, sections, story::{Story, operation}, tables, text};
 use crate::{picture::Element, timeline::{SequenceView, editor}};
 use crate::{

@@ -41,7 +41,9 @@ pub(super) fn of_node(outcome: &Outcome, node: usize, is_up: bool, at_ns: u64) -
 
 pub(super) fn bar(outcome: &Outcome) -> Vec<BarItem> {
     let second = if outcome.run.power_changes.is_empty() { "coalesce" } else { "balance" };
-    ["groups", second, "idle"].map(|key| BarItem::Setting(key.into())).into()
+    let nodes = BarItem::nodes(outcome.scenario.now(), outcome.scenario.now().replicas());
+    let settings = ["groups", second, "idle"].map(|key| BarItem::Setting(key.into()));
+    [BarItem::Kind, BarItem::words(" on "), nodes].into_iter().chain(settings).collect()
 }
 
 pub(super) fn suggestions(outcome: &Outcome, at_ns: u64) -> Vec<Choice> {

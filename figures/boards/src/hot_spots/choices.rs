@@ -133,16 +133,13 @@ pub(super) fn bar(scenario: &Scenario, at_ns: u64) -> Vec<BarItem> {
                 .into_iter()
                 .chain([Edit::set("cases", 1)])
                 .collect();
-            BarItem::Button(Choice::new(crate::text::capital(super::text::subject(case)), edits))
+            Choice::new(super::text::subject(case), edits)
         };
-        let words = BarItem::Words("Try all cures on".into());
-        return [words]
-            .into_iter()
-            .chain(experiment.cases().iter().enumerate().map(alone))
-            .chain([setting("cap")])
-            .collect();
+        let cases = experiment.cases().iter().enumerate().map(alone).collect();
+        let cases = BarItem::list("Try all cures on", &format!("{} cases", experiment.cases().len()), cases);
+        return vec![BarItem::Kind, BarItem::words(" in "), cases, setting("cap")];
     }
-    match () {
+    let settings = match () {
         () if options.evict_ns.is_some() || is_slowed(scenario) => vec![setting("evict"), setting("rps")],
         () if !experiment.script().is_empty() => {
             vec![setting("move"), setting("approve"), BarItem::Button(add_node(scenario, at_ns))]
@@ -154,7 +151,8 @@ pub(super) fn bar(scenario: &Scenario, at_ns: u64) -> Vec<BarItem> {
             vec![pattern(scenario), setting("counts"), setting("surge")]
         }
         () => vec![pattern(scenario), setting("surge"), setting("mix")],
-    }
+    };
+    [vec![BarItem::Kind, BarItem::words(" on "), BarItem::nodes(scenario.now(), 1)], settings].concat()
 }
 
 fn retries(scenario: &Scenario) -> BarItem {

@@ -105,7 +105,7 @@ fn check(run: &Run) -> Result<(), Obstacle> {
 fn controls(scenario: &Scenario) -> Vec<ControlGroup> {
     let of_case = |(at, case)| {
         let keys = ["surge", "load", "layout", "cures"].map(|key| format!("{key}{}", choices::suffix(at)));
-        ControlGroup { title: crate::text::capital(text::subject(case)), keys: keys.into() }
+        ControlGroup { title: crate::text::capital(text::subject(case)), keys: keys.into(), mode: None }
     };
     let others = [
         ControlGroup::new("Traffic", &["rps", "mix", "from", "lasts", "counts", "cases", "until"]),

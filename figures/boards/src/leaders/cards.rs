@@ -1,5 +1,7 @@
 //! Draws a card for each rule, showing the final value in each data centre. Pressing a card selects its rule.
 
+use crate::board::Area;
+use quorate_model::util::distinct;
 use super::{Comparison, RuleRun, rules::describe, text};
 use crate::{
     board::{Board, Ink}, target::{Target},

@@ -1,5 +1,6 @@
 //! The actions available to readers: the control bar, the suggestions, and each mark's menu.
 
+use crate::view::Comparing;
 use super::rules;
 use crate::{text::lower, timeline::editor::adding};
 use super::{Comparison, RuleRun, comparison::Ending, rules::describe};
@@ -7,7 +8,7 @@ use crate::{
     target::{Field, Target},
     player::scrub_step_ns,
     text::{instant, span},
-    timeline::player::{event_ns, member_choices},
+    timeline::{editor::event_ns, player::member_choices},
     view::{BarItem, Choice},
 };
 use quorate_model::{
@@ -39,14 +40,17 @@ pub(super) fn choose_rule(scenario: &Scenario, rule: Conflict) -> Vec<Edit> {
 /// "2 sites, several leaders that sync every 20 ms, last write wins".
 pub(super) fn bar(run: &RuleRun) -> Vec<BarItem> {
     let (scenario, words) = (&run.scenario, BarItem::words);
-    let rule = |rule| Choice::new(lower(describe(rule).title), choose_rule(scenario, rule));
     let counts = (1..=limit::MULTI_DCS as u32).filter(|count| with_sites(scenario, *count as usize).is_some());
     let sites = BarItem::numbers(("Sites", ["site", "sites"]), run.dc_count() as u32, counts, |count| with_sites(scenario, count as usize).unwrap_or_default());
-    let rules = BarItem::list("Rule for conflicts", &rule(run.rule()).label, rules::ALL.map(rule).into());
-    let mut items = vec![sites, words(", "), BarItem::Kind, words(" that sync "), BarItem::Setting("exchange".into()), words(", "), rules];
+    let mut items = vec![sites, words(", "), BarItem::Kind, words(" that sync "), BarItem::Setting("exchange".into()), words(", "), rule_list(scenario)];
     items.extend(keys(run).into_iter().flat_map(|keys| [words(", showing "), keys]));
     items.push(BarItem::Compare(Comparing::Explain));
     items
+}
+
+pub fn rule_list(scenario: &Scenario) -> BarItem {
+    let rule = |rule| Choice::new(lower(describe(rule).title), choose_rule(scenario, rule));
+    BarItem::list("Rule for conflicts", &rule(scenario.modes()[0].quorum.conflict).label, rules::ALL.map(rule).into())
 }
 
 /// The slider for the clock of the last data centre's leader.

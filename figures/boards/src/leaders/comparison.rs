@@ -1,3 +1,6 @@
+use quorate_model::metrics::Spans;
+use crate::timeline::Overlay;
+use quorate_model::util::OrderBy;
 use std::cell::OnceCell;
 use super::{choices::choose_rule, rules::describe};
 use crate::{

@@ -11,6 +11,6 @@ mod tables;
 mod text;
 mod view;
 
-pub use choices::clock;
+pub use choices::{clock, rule_list};
 pub use comparison::{Comparison, RuleRun};
 pub use view::{ENTRY, SEQUENCE, VIEW, picture};

@@ -1,5 +1,6 @@
 //! The labels that only several leaders have: timestamps, conflicts, and what became of each write.
 
+use quorate_model::storage::conflict::Conflict;
 use super::{RuleRun, lane, text};
 use crate::{
     text::capital,

@@ -128,6 +128,6 @@ pub(super) fn rules(comparison: &Comparison) -> Sheet {
     };
     Sheet {
         heads: &["Rule", "Result", "Slowest write (ms)", "Its price"],
-        rows: comparison.cards.iter().map(|(run, _)| row(run)).collect(),
+        rows: comparison.cards().iter().map(|(run, _)| row(run)).collect(),
     }
 }

@@ -1,3 +1,4 @@
+use quorate_model::results::Simulation;
 use super::{Comparison, RuleRun, cards, choices, lane, notes, tables, text};
 use crate::{picture::Element, timeline::{SequenceView, editor}};
 use crate::{

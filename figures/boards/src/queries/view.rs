@@ -116,7 +116,7 @@ fn bar(scenario: &Scenario) -> Vec<BarItem> {
         chosen: first as usize,
         choices: QueryPanel::words().into_iter().map(choice).collect(),
     };
-    [BarItem::Words("Show".into()), list]
+    [BarItem::Kind, BarItem::words(", showing "), list]
         .into_iter()
         .chain(describe(first).settings.iter().take(2).map(|key| BarItem::Setting((*key).into())))
         .collect()

@@ -4,6 +4,7 @@
 //! Pictures can be tested without a browser. An element can be tagged with the [`Part`] that it shows, so that the page can tell
 //! what was pressed.
 
+mod key_list;
 mod colours;
 mod element;
 mod html;
@@ -16,6 +17,7 @@ mod part;
 mod room;
 mod svg;
 
+pub use key_list::key_list;
 pub use colours::{Paint, Palette, has_slit};
 pub use element::{Element, FONT, MONO, Node, Path, Value, px, view_box};
 pub use html::to_html;

@@ -5,5 +5,5 @@ mod pace;
 mod track;
 
 pub use mark::{Mark, MarkKind};
-pub use pace::{SPEEDS, Speed, elapsed_ns, scrub_step_ns, snap_ns, step_ms};
+pub use pace::{SPEEDS, Speed, elapsed_share, scrub_step_ns, snap_ns, step_ms};
 pub use track::Track;

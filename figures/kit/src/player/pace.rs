@@ -14,10 +14,9 @@ const LATEST_MS: f64 = 250.0;
 /// The duration of each step in reduced-motion mode, in milliseconds at normal speed.
 const STEP_MS: f64 = 600.0;
 
-/// The simulated nanoseconds that elapse during a frame of `frame_ms`.
-pub fn elapsed_ns(until_ns: u64, eighths: u32, frame_ms: f64) -> f64 {
-    let frame_ms = frame_ms.clamp(0.0, LATEST_MS);
-    until_ns as f64 / WHOLE_MS * frame_ms * f64::from(eighths) / 8.0
+/// The share of the whole playback that passes during a frame of `frame_ms`.
+pub fn elapsed_share(eighths: u32, frame_ms: f64) -> f64 {
+    frame_ms.clamp(0.0, LATEST_MS) / WHOLE_MS * f64::from(eighths) / 8.0
 }
 
 /// The duration of each step in reduced-motion mode, in milliseconds at the given speed.
@@ -60,9 +59,8 @@ mod tests {
 
     #[test]
     fn every_run_plays_equally_long_and_late_frames_do_not_jump() {
-        let whole = |until_ns: u64| until_ns as f64 / elapsed_ns(until_ns, 8, 10.0);
-        assert!((whole(56 * MS) - 1_200.0).abs() < 1e-6 && (whole(MS) - 1_200.0).abs() < 1e-6);
-        assert!(elapsed_ns(MS, 8, 60_000.0) < 25_000.0);
+        assert!((1.0 / elapsed_share(8, 10.0) - 700.0).abs() < 1e-6);
+        assert!(elapsed_share(8, 60_000.0) < 0.04);
         assert!(step_ms(16) < step_ms(8));
     }
 }

@@ -89,6 +89,12 @@ impl BarItem {
         BarItem::List { label: label.into(), chosen, choices }
     }
 
+    /// The list for the number of nodes in a cluster without racks.
+    pub fn nodes(cluster: &quorate_model::scenario::Cluster, least: u32) -> Self {
+        let counts = (least..=10).chain([12, 15, 20, 30]);
+        BarItem::numbers(("Nodes", ["node", "nodes"]), cluster.nodes().len() as u32, counts, |count| vec![Edit::set("nodes", count)])
+    }
+
     /// A list of numbers that includes the present one. `noun` follows each in the singular or the plural, unless it is empty.
     pub fn numbers(
         (label, [one, many]): (&str, [&str; 2]),

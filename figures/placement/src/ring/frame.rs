@@ -78,8 +78,8 @@ fn hint(geometry: &Geometry, is_high: bool) -> Element {
     };
     Element::group()
         .with("class", "note")
-        .child(line(y, "Click a segment to see"))
-        .child(line(y + 17.0, "who owns it."))
+        .child(line(y, "Drag a token, or press"))
+        .child(line(y + 17.0, "a segment."))
 }
 
 /// Labels the ring's three layers. A line connects each label to a wide piece of its layer, near the bottom of the ring.

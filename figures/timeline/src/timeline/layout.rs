@@ -69,6 +69,10 @@ pub(super) const PLUS: f64 = 48.0;
 const MIN_PITCH: f64 = 50.0;
 
 impl DiagramLayout {
+    pub const fn is_editable(&self) -> bool {
+        self.options.is_editable
+    }
+
     pub fn new(lanes: &[Lane<'_>], view: View, options: Options, width: f64) -> Self {
         let width = width.clamp(280.0, 4_000.0);
         let window = (view.from_ns, view.to_ns.max(view.from_ns.saturating_add(1)));

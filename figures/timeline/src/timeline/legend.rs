@@ -70,7 +70,7 @@ fn entries(lanes: &[Lane<'_>]) -> impl Iterator<Item = (Mark, f64, String)> {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Mark {
+enum Mark {
     Client,
     Leader,
     Follower,
@@ -116,9 +116,34 @@ pub(super) fn legend(layout: &DiagramLayout, lanes: &[Lane<'_>]) -> Element {
     layer
 }
 
+/// The entries of [`list`].
+const OVER_TIME: [Entry; 15] = [
+    (Mark::Client, 28.0, "client"),
+    (Mark::Leader, 24.0, "leader: takes the writes"),
+    (Mark::Follower, 26.0, "follower: copies the leader"),
+    (Mark::Monitor, 26.0, "monitor: chooses the next leader"),
+    (Mark::Coordinates, 22.0, "server that handles the request"),
+    (Mark::Call, 33.0, "request"),
+    (Mark::Reply, 33.0, "answer"),
+    (Mark::Decides, 33.0, "the last answer it waited for"),
+    (Mark::OneWay, 33.0, "sent without waiting"),
+    (Mark::Heartbeat, 27.0, "heartbeat"),
+    (Mark::Lost, 13.0, "lost message"),
+    (Mark::Disk, 13.0, "saved on disk"),
+    (Mark::Acknowledged, 18.0, "“ok”"),
+    (Mark::Waits, 8.0, "the client waits"),
+    (Mark::Exposed, 29.0, "“ok” was sent, but only one server has it"),
+];
+
+/// The marks that a run has, as an HTML list.
+pub fn list(lanes: &[Lane<'_>], layout: &DiagramLayout) -> Element {
+    let marks = OVER_TIME.into_iter().filter(|(mark, ..)| mark.is_in(lanes, layout));
+    crate::picture::key_list(marks.map(|(mark, width, text)| (draw(mark), width, text.into())))
+}
+
 impl Mark {
     /// True if this mark appears anywhere in the run.
-    pub fn is_in(self, lanes: &[Lane<'_>], layout: &DiagramLayout) -> bool {
+    fn is_in(self, lanes: &[Lane<'_>], layout: &DiagramLayout) -> bool {
         lanes.iter().zip(&layout.lanes).any(|(lane, place)| {
             let (trace, spans) = (lane.trace, lane.spans);
             let has_log = trace.keeps == Keeps::Log;
@@ -157,7 +182,7 @@ impl Mark {
 }
 
 /// Draws a mark to the right of the origin.
-pub fn draw(mark: Mark) -> Element {
+fn draw(mark: Mark) -> Element {
     let line = |to: f64| Element::line((0.0, 0.0), (to, 0.0), Paint::Ink, 1.6);
     let head = || Element::path("M32 0L23 3.6L23 -3.6Z".into(), Paint::Ink);
     match mark {

@@ -1,5 +1,6 @@
 //! The sentence above the timeline: "3 nodes, one leader that confirms at once, reads from the leader".
 
+use crate::text::capital;
 use super::editor::modes;
 use crate::{
     text::choice_label,
@@ -25,7 +26,15 @@ const CONFIRMS: [(&str, &str); 9] = [
 
 pub(super) fn sentence(scenario: &Scenario) -> Vec<BarItem> {
     let words = BarItem::words;
-    let mut items = vec![nodes(scenario, ["node", "nodes"]), words(", "), BarItem::Kind];
+    let (now, mut items) = (scenario.now(), vec![nodes(scenario, ["node", "nodes"])]);
+    let places = |noun: [&str; 2], key, count: usize| BarItem::numbers((&capital(noun[1]), noun), count as u32, 1..=(now.nodes().len() as u32).min(5), |count| vec![Edit::set(key, count)]);
+    match (now.dcs().len(), now.sites().len()) {
+        _ if now.rack_layout().is_none() => {}
+        (dcs @ 2.., _) => items.extend([words(" in "), places(["data centre", "data centres"], "dcs", dcs)]),
+        (_, racks @ 2..) => items.extend([words(" in "), places(["rack", "racks"], "racks", racks)]),
+        _ => {}
+    }
+    items.extend([words(", "), BarItem::Kind]);
     if scenario.experiment().traits().has_leader {
         let reads = Setting::find("reads").map(|(setting, _)| setting.control());
         let reads = if let Some(Control::List(choices)) = reads { choices } else { &[] };

@@ -4,6 +4,7 @@ mod copy_line;
 mod pictures;
 mod preview;
 
+use std::cell::RefCell;
 use super::{Dialogs, LazyDialog};
 use crate::{
     browser,
@@ -33,10 +34,10 @@ use web_sys::{EventTarget, HtmlInputElement};
 use yew::prelude::*;
 
 /// The button that opens the dialog. `views` are the views on the page.
-pub(crate) fn share_button(state: &Shared<State>, views: Vec<&'static View>) -> Html {
-    let state = state.clone();
+pub(crate) fn share_button(state: &Shared<State>, views: Vec<&'static View>, title: &Shared<RefCell<String>>) -> Html {
+    let (state, title) = (state.clone(), title.clone());
     let content = Callback::from(move |on_close: Callback<Event>| {
-        let props = ShareProps { state: state.clone(), views: views.clone(), on_close: on_close.clone() };
+        let props = ShareProps { state: state.clone(), views: views.clone(), name: title.borrow().clone(), on_close: on_close.clone() };
         let content = Callback::from(move |dialogs: &'static Dialogs| (dialogs.share)(props.clone()));
         html! { <LazyDialog {content} {on_close} /> }
     });
@@ -48,11 +49,13 @@ pub(super) struct ShareProps {
     /// The page's state, except for the instant shown, which is in the [`Instant`] context.
     state: Shared<State>,
     views: Vec<&'static View>,
+    /// The page's title.
+    name: String,
     on_close: Callback<Event>,
 }
 
 #[component]
-pub(super) fn Share(ShareProps { state, views, on_close }: &ShareProps) -> Html {
+pub(super) fn Share(ShareProps { state, views, name, on_close }: &ShareProps) -> Html {
     let (dialog, close) = use_modal();
     let now = use_context::<Instant>();
     // Capture the instant once, because the player may still be running.
@@ -66,11 +69,10 @@ pub(super) fn Share(ShareProps { state, views, on_close }: &ShareProps) -> Html 
     });
     let scenario = shown.scenario();
     let link = browser::full_link(&scenario.address());
-    let example = scenario.preset().title;
     let embedding = Embedding {
         site: browser::site(),
         address: with_theme(scenario, host.theme).address(),
-        example: example.into(),
+        example: name.clone(),
         title: (*title).clone(),
         width: host.width,
         heights: host.heights(),
@@ -92,11 +94,11 @@ pub(super) fn Share(ShareProps { state, views, on_close }: &ShareProps) -> Html 
     html! {
         <dialog ref={dialog} class="share" aria-labelledby="share-title" onclose={on_close}>
             <div class="head">
-                <h2 id="share-title">{ format!("Share “{example}”") }</h2>
+                <h2 id="share-title">{ format!("Share “{name}”") }</h2>
                 { icon_button("close", "Close", icon(CROSS, "none"), false, forward_click(&close)) }
             </div>
             <div class="ways">
-                { for send(example, &link) }
+                { for send(name, &link) }
                 <section>
                     <h3>{ "Link" }</h3>
                     <CopyLine name="copy" what="link" text={link.clone()} is_first=true />
@@ -150,8 +152,8 @@ fn with_theme(scenario: &Scenario, theme: Theme) -> Scenario {
 }
 
 /// A button that opens the native share sheet. Only shown on phones and tablets that have one.
-fn send(title: &'static str, link: &str) -> Option<Html> {
-    let link = link.to_owned();
-    let onclick = Callback::from(move |_: MouseEvent| browser::share_link(title, &link));
+fn send(title: &str, link: &str) -> Option<Html> {
+    let (title, link) = (title.to_owned(), link.to_owned());
+    let onclick = Callback::from(move |_: MouseEvent| browser::share_link(&title, &link));
     browser::can_share().then(|| button("send", "primary", "Send the link …".into(), false, onclick))
 }

@@ -61,7 +61,7 @@ pub(super) fn Player(PlayerProps { track, playing, is_brief, has_slider, is_pres
             <button type="button" name="play" class="primary" onclick={does(PlayerAction::Toggle)}>{ icon(drawn, fill) }<span>{ word }</span></button>
             if !is_brief {
                 { icon_button("step-back", "Previous step (,)", icon(BACK, "none"), false, does(step(false))) }
-                { icon_button("step", "Next step (.)", icon(FORWARD, "none"), false, does(step(true))) }
+                { icon_button("step", "Next step (.)", icon(FORWARD, "none"), false, does(if *is_presenting && at_ns >= track.until_ns() { PlayerAction::Seek(0) } else { step(true) })) }
             }
             if *has_slider {
                 <Slider track={track.clone()} {at_ns} on_action={playing.on_action.clone()} has_marks={!is_brief} />

@@ -1,5 +1,7 @@
 //! The quorums view: the worst-case overlap of a write set and a read set, and a matrix for choosing W and R.
 
+use super::section::{tabs, use_stage};
+use crate::{components::use_choice, page::Tab};
 use super::{
     ViewProps,
     section::{Parts, section},
@@ -22,29 +24,36 @@ use web_sys::Element;
 use yew::prelude::*;
 
 /// The minimum width for showing the two pictures side by side.
-const SIDE_BY_SIDE: u32 = 900;
-/// The width of the left picture in the side-by-side layout, and the gap between the pictures.
-const LEFT: u32 = 400;
-const GAP: u32 = 40;
+const SIDE_BY_SIDE: f64 = 700.0;
+/// The gap between the pictures. It must match `.pair` in `style.css`.
+const GAP: f64 = 32.0;
+
+const KEY: &str = "N copies of each key, W that must confirm a write, R that must answer a read. In cells with a solid outline, every read reaches a copy that confirmed the last write. Press a cell to choose it.";
 
 #[component]
 pub(crate) fn QuorumsView(props: &ViewProps) -> Html {
     let ViewProps { state, dispatch, .. } = props;
-    let root = use_node_ref();
-    let width = use_width(&root, props.first_width(1_216, true), state.scenario().text());
+    let ((stage, room), (page, on_page)) = (use_stage(props, true), use_choice::<usize>());
     let Ok(quorum) = state.scenario().quorum() else { return Html::default() };
     let is_page = props.widget.is_none();
-    let is_side_by_side = is_page && width >= SIDE_BY_SIDE;
-    let (left, right) = if is_side_by_side { (LEFT, width - LEFT - GAP) } else { (width, width) };
-    let worst = Shared::new(sets::picture(quorum, f64::from(left.min(560))));
+    let is_pair = is_page && room.width >= SIDE_BY_SIDE;
+    let (left, right) = if is_pair { (0.42 * room.width, 0.58 * room.width - GAP) } else { (room.width, room.width) };
+    let worst = figure("sets", &Shared::new(sets::picture(quorum, left.min(560.0).round())), text::sets_description(quorum));
+    let matrix = html! { <Matrix {quorum} width={right.min(760.0) as u32} dispatch={dispatch.clone()} /> };
+    let titles = [html! { <span>{ "The worst case" }</span> }, html! { <span>{ text::matrix_title(quorum) }</span> }];
     let figure = html! {
-        <div ref={root} class={classes!("pair", is_side_by_side.then_some("two-columns"))}>
-            <section class="sets"><h2>{ "The worst case" }</h2>{ figure("sets", &worst, text::sets_description(quorum)) }</section>
-            if is_page { <section class="matrix"><h2>{ text::matrix_title(quorum) }</h2><Matrix {quorum} width={right.min(760)} dispatch={dispatch.clone()} /><p class="note">{ "Click a cell to choose it." }</p></section> }
+        <div ref={stage} class={classes!("stage", is_pair.then_some("pair"))}>
+            if is_pair {
+                { for titles.into_iter().zip([worst, matrix]).map(|(title, figure)| html! { <section><h2>{ title }</h2>{ figure }</section> }) }
+            } else {
+                if is_page { { tabs(titles, page, &on_page) } }
+                { if page == 0 { worst } else { matrix } }
+            }
         </div>
     };
-    let control = widget_control(props, &props.results, |panel| first_control(&VIEW, panel));
-    section(&VIEW, props, &props.results, Parts { figure, control, ..Parts::default() })
+    let drawer = html! { if props.tab() == Some(Tab::Key) { <p>{ KEY }</p> } };
+    let dock = widget_control(props, &props.results, |panel| first_control(&VIEW, panel)).unwrap_or_default();
+    section(&VIEW, props, &props.results, Parts { figure, dock, drawer, ..Parts::default() })
 }
 
 #[derive(Properties, PartialEq)]
@@ -87,14 +96,14 @@ fn Matrix(MatrixProps { quorum, width, dispatch }: &MatrixProps) -> Html {
         to
     });
     html! {
-        <div ref={root} class="figure" role="group" aria-label={text::matrix_description(quorum)} {onclick} {onkeydown}><Layer layer={Shared(drawn)} /></div>
+        <div ref={root} class="figure matrix" role="group" aria-label={text::matrix_description(quorum)} {onclick} {onkeydown}><Layer layer={Shared(drawn)} /></div>
     }
 }
 
 /// The quorum for the matrix cell that contains an event's target.
 fn cell_of(target: Option<web_sys::EventTarget>, quorum: Quorum) -> Option<Quorum> {
     let element = target?.dyn_into::<Element>().ok()?.closest("[data-part]").ok()??;
-    match Part::parse_matrix(&element.get_attribute("data-part")?)? {
+    match Part::parse(&element.get_attribute("data-part")?)? {
         Part::Quorum { w, r } => Quorum::new(quorum.n(), w, r).ok(),
         _ => None,
     }

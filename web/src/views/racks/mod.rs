@@ -2,6 +2,10 @@
 
 mod figure;
 
+use self::figure::{Drawn, SIDE_BY_SIDE};
+use super::{section::{tabs, use_stage}, surface::Handlers};
+use crate::{components::{Dispatch, form_elements::button, use_choice}, page::Tab, state::Action};
+use quorate_figures::{Shared, picture::Room, unit_menu};
 use super::{
     ViewProps,
     section::{Parts, section},
@@ -22,52 +26,87 @@ use quorate_figures::{
 };
 use yew::prelude::*;
 
+const KEY: [&str; 3] = [
+    "Every small box is a copy of a partition, on the node that stores it. The strip below shows which partitions still work.",
+    "Press a power switch to stop or restart a node, a rack or a data centre. This view ignores timing: every running copy counts as up to date.",
+    "Drag a node to another rack, or a copy to another node. Press it for a menu with the same edits.",
+];
+
 #[component]
 pub(crate) fn RacksView(props: &ViewProps) -> Html {
-    let ViewProps { state, dispatch, highlighted, on_highlight, widget, .. } = props;
-    let run = state.run();
-    let menu = use_state_eq(|| None::<MenuAt>);
-    let zoom = use_state_eq(|| None::<Unit>);
-    let pinned = use_state_eq(|| None::<usize>);
-    let column = use_node_ref();
-    let width = use_width(&column, props.first_width(728, false), state.scenario().text());
+    let ViewProps { state, dispatch, highlighted, on_highlight, .. } = props;
+    let (run, (stage, room)) = (state.run(), use_stage(props, false));
+    let ((zoom, on_zoom), (pinned, on_pin), (page, on_page)) = (use_choice::<Option<Unit>>(), use_choice::<Option<usize>>(), use_choice::<usize>());
+    let (view, has_tabs) = (zoomed(run, zoom), run.racks_other().is_some() && room.width < SIDE_BY_SIDE);
+    let drawn = use_memo((run.clone(), view, room, page), |_| match has_tabs {
+        true => Drawn::new(run, &[page == 1], view, Room { height: room.height.map(|height| height - 48.0), ..room }),
+        false => Drawn::new(run, &[false, true], view, room),
+    });
     let Some(racks) = run.racks() else { return Html::default() };
-    let set_menu = {
-        let menu = menu.setter();
-        Callback::from(move |at: Option<MenuAt>| menu.set(at))
-    };
-    let on_zoom = {
-        let zoom = zoom.setter();
-        Callback::from(move |unit: Option<Unit>| zoom.set(unit))
-    };
-    let on_choose = {
-        let pinned = pinned.clone();
-        Callback::from(move |partition: usize| {
-            pinned.set((*pinned != Some(partition)).then_some(partition));
-        })
-    };
-    let partition = chosen_partition(run, racks, *highlighted, *pinned);
-    let (is_page, on_menu) = (widget.is_none(), set_menu.reform(Some));
+    let partition = chosen_partition(run, racks, *highlighted, pinned);
+    let names = [Some(racks), run.racks_other()].into_iter().flatten().filter(|_| has_tabs).map(|racks| html! { <span>{ text::system_name(racks) }</span> });
     let figure = html! {
-        <div ref={column}>
-            <RacksFigure run={run.clone()} {width} view={zoomed(run, *zoom)} chosen={partition} highlighted={*highlighted} on_highlight={on_highlight.clone()} {on_choose} on_power={power_toggle(dispatch, run)} {on_menu} on_zoom={on_zoom.clone()} />
+        <div class="stage" ref={stage}>
+            { tabs(names, page, &on_page) }
+            { drawn.html(run, partition, *highlighted) }
+            if view != View::All { { button("all-racks", "", "← All racks".into(), false, on_zoom.reform(|_| None)) } }
         </div>
     };
-    let why = partition.filter(|_| is_page && !racks.is_empty()).map(|partition| {
+    let target = {
+        let run = run.clone();
+        Callback::from(move |(part, _)| quorate_figures::racks::target(&run, drawn.layout()?, part))
+    };
+    let handlers = Handlers {
+        target,
+        on_key: on_key(run, dispatch, &on_zoom),
+        on_press: Callback::from(move |part| match part {
+            Part::Partition(id) => Some(on_pin.emit(Some(id.0 as usize - 1).filter(|at| pinned != Some(*at)))),
+            Part::Look(unit) => Some(on_zoom.emit(Some(unit))),
+            _ => None,
+        }.is_some()),
+        on_point: on_highlight.reform(|part| match part? {
+            Part::Partition(id) | Part::Copy(id, _) => Some(Part::Partition(id)),
+            Part::Unit(unit @ Unit::Node(_)) | Part::Look(unit @ Unit::Node(_)) => Some(Part::Unit(unit)),
+            _ => None,
+        }),
+        ..Handlers::default()
+    };
+    let drawer = match props.tab() {
+        Some(Tab::Why) => why(run, racks, partition, dispatch),
+        Some(Tab::Key) => KEY.into_iter().map(|text| html! { <p>{ text }</p> }).collect(),
+        _ => Html::default(),
+    };
+    let dock = widget_control(props, &props.results, |panel| first_control(&VIEW, panel)).unwrap_or_default();
+    section(&VIEW, props, &props.results, Parts { figure, handlers, dock, drawer, ..Parts::default() })
+}
+
+/// The space bar and `k` toggle the power, and Escape shows all racks again.
+fn on_key(run: &Shared<Run>, dispatch: &Dispatch, on_zoom: &Callback<Option<Unit>>) -> Callback<(KeyboardEvent, Option<Part>), bool> {
+    let (run, dispatch, on_zoom) = (run.clone(), dispatch.clone(), on_zoom.clone());
+    Callback::from(move |(event, part): (KeyboardEvent, Option<Part>)| {
+        match (event.key().as_str(), part) {
+            ("k" | " ", Some(Part::Unit(unit))) => dispatch.emit(Action::Edits(unit_menu::power(&run, unit).edits.into())),
+            ("Escape", _) => on_zoom.emit(None),
+            _ => return false,
+        }
+        true
+    })
+}
+
+/// Says where the copies of the chosen partition and of the followed key are.
+fn why(run: &Shared<Run>, racks: &Racks, partition: Option<usize>, dispatch: &Dispatch) -> Html {
+    let copies = partition.filter(|_| !racks.is_empty()).map(|partition| {
         html! { <section class="why"><h2>{ text::copies_title(run, racks, partition) }</h2><p>{ text::copies_of(racks, partition) }</p></section> }
     });
-    // Skip the text about the followed key if the replica list above already shows its partition.
-    let followed = text::followed(run, racks).filter(|_| is_page && partition != racks.followed());
-    let companions = html! {
+    // Skip the text about the followed key if the list above already shows its partition.
+    let followed = text::followed(run, racks).filter(|_| partition != racks.followed());
+    html! {
         <>
-            { for why }
-            if is_page { <Follow run={run.clone()} dispatch={dispatch.clone()} is_brief=true /> }
+            { for copies }
+            <Follow run={run.clone()} dispatch={dispatch.clone()} is_brief=true />
             { for followed.map(|text| html! { <p class="note">{ text }</p> }) }
         </>
-    };
-    let menu = menu.map(|at| html! { <UnitMenu run={run.clone()} {at} dispatch={dispatch.clone()} on_close={set_menu.reform(|()| None)} on_look={on_zoom.reform(Some)} /> });
-    let control = widget_control(props, &props.results, |panel| first_control(&VIEW, panel));
-    section(&VIEW, props, &props.results, Parts { figure, companions, control, menu, ..Parts::default() })
+    }
 }
 
 /// The partition whose replicas are outlined and listed. In order of priority: the highlighted partition, the one that the reader

@@ -1,3 +1,4 @@
+use crate::{components::Layer, state::State, views::surface::{Handlers, Surface}};
 use crate::components::{Dispatch, Follow, MenuAt, NodeChart, figure, use_width};
 use quorate_core::{results::Run, util::Unit, workload::KeyCloud};
 use quorate_figures::{
@@ -10,42 +11,45 @@ use yew::prelude::*;
 /// Properties for the text and controls shown around the ring.
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct Companions {
-    pub(super) run: Shared<Run>,
+    pub(super) state: Shared<State>,
     pub(super) keys: Option<Shared<KeyCloud>>,
     pub(super) highlighted: Option<Part>,
-    /// The width of the ring in pixels.
-    pub(super) width: u32,
     pub(super) dispatch: Dispatch,
-    pub(super) on_menu: Callback<MenuAt>,
-    pub(super) on_highlight: Callback<Option<Part>>,
+    pub(super) handlers: Handlers,
 }
 
-/// Renders two blocks: the path of the key that the user follows (shown below the ring), and each node's share of the ring.
-pub(crate) fn companions(props: Companions) -> [Html; 2] {
-    let (run, dispatch) = (props.run.clone(), props.dispatch.clone());
-    [
-        html! { <Walk run={run.clone()} width={props.width} /> },
-        html! { <><Owners ..props /><Follow {run} {dispatch} /></> },
-    ]
+/// Each node's share of the ring, for the place below the headline. For the drawer, that and the path of the followed key.
+pub(crate) fn companions(props: &Companions) -> [Html; 2] {
+    let Companions { state, dispatch, handlers, .. } = props.clone();
+    let (run, owners) = (state.run().clone(), html! { <Owners ..props.clone() /> });
+    let why = html! {
+        <>
+            <Surface class="shares" {handlers} {state} dispatch={dispatch.clone()}>{ owners.clone() }</Surface>
+            <Follow run={run.clone()} {dispatch} />
+            <Walk run={run.clone()} />
+        </>
+    };
+    [if run.scenario().now().nodes().len() <= 8 { owners } else { Html::default() }, why]
 }
 
 #[derive(PartialEq, Properties)]
 struct WalkProps {
     run: Shared<Run>,
-    width: u32,
 }
 
 #[component]
-fn Walk(WalkProps { run, width }: &WalkProps) -> Html {
-    let size = Size { width: f64::from(*width), height: 4_000.0 };
-    let label = || format!("{}. {}", ring::walk_title(run), ring::why_text(run));
-    html! { { for ring::walk(run, size).map(|walk| figure("walk", &Shared::new(walk), label())) } }
-}
-
-#[component]
-fn Owners(Companions { run, keys, highlighted, on_menu, on_highlight, .. }: &Companions) -> Html {
+fn Walk(WalkProps { run }: &WalkProps) -> Html {
     let root = use_node_ref();
-    let width = use_width(&root, 416, run.scenario().text());
+    let size = Size { width: use_width(&root, 310).into(), height: 4_000.0 };
+    let label = || format!("{}. {}", ring::walk_title(run), ring::why_text(run));
+    html! { <div ref={root}>{ for ring::walk(run, size).map(|walk| figure("walk", &Shared::new(walk), label())) }</div> }
+}
+
+/// A chart with one row per node. Each row is a button.
+#[component]
+fn Owners(Companions { state, keys, highlighted, .. }: &Companions) -> Html {
+    let (root, run) = (use_node_ref(), state.run());
+    let width = use_width(&root, 310);
     let chosen = match highlighted {
         Some(Part::Unit(Unit::Node(id))) => Some(*id),
         Some(Part::Range(at)) if (*at as usize) < run.ring().len() => Some(run.ring().node_at(*at as usize)),
@@ -55,7 +59,13 @@ fn Owners(Companions { run, keys, highlighted, on_menu, on_highlight, .. }: &Com
         ring::ownership(run, keys.as_deref(), *chosen, f64::from(*width))
     });
     let title = ring::shares_title(run);
-    html! { <div ref={root}><NodeChart {title} chart={Shared(chart)} note={balance(run)} {on_menu} {on_highlight} /></div> }
+    html! {
+        <section ref={root} class="owned">
+            <h2>{ &title }</h2>
+            <div class="figure" role="group" aria-label={format!("{title}: press a node to change it")}><Layer layer={Shared(chart)} /></div>
+            <p class="note">{ balance(run) }</p>
+        </section>
+    }
 }
 
 /// A caption on how evenly the data is spread, such as "The fullest node holds 1.04 times the

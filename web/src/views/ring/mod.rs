@@ -6,6 +6,10 @@ mod hashed_keys;
 
 pub(super) use companions::{Companions, companions};
 
+use self::figure::Drawn;
+use super::{section::use_stage, surface::Handlers};
+use crate::{page::Tab, state::Action};
+use quorate_figures::unit_menu;
 use super::{
     ViewProps, bundles,
     section::{Parts, section},
@@ -27,59 +31,76 @@ use quorate_figures::{
 };
 use yew::prelude::*;
 
-/// The maximum height of the ring in a widget.
+/// The height of the ring in a widget that may be as high as it likes.
 const WIDGET_HEIGHT: f64 = 320.0;
+
+const KEY: [&str; 3] = [
+    "All keys are on a circle, and each segment belongs to a node. Follow the circle clockwise from a key, and the first node you meet stores it.",
+    "Data that has just moved is marked outside the ring in the colour of its new node, and inside in that of its old one.",
+    "Drag a token along the ring to move it, or off the ring to remove its node. Drag the “+” onto the ring to add a node there. Press a token or a segment for a menu with the same edits.",
+];
 
 #[component]
 pub(crate) fn RingView(props: &ViewProps) -> Html {
     let ViewProps { state, dispatch, highlighted, on_highlight, .. } = props;
-    let run = state.run();
-    let menu = use_state_eq(|| None::<MenuAt>);
+    let (run, (stage, room)) = (state.run(), use_stage(props, true));
     let keys = use_hashed_keys(run, state.user_keys());
-    let column = use_node_ref();
-    let width = use_width(&column, props.first_width(744, true), state.scenario().text());
+    let size = Size { width: room.width, height: room.height.unwrap_or(WIDGET_HEIGHT) };
     // If a partition is highlighted in the racks view, highlight the matching range of the ring.
     let highlighted = match *highlighted {
         Some(Part::Partition(id)) => Some(Part::Range(id.0 - 1)),
         highlighted => highlighted,
     };
-    let set_menu = {
-        let menu = menu.setter();
-        Callback::from(move |at: Option<MenuAt>| menu.set(at))
-    };
-    let (is_page, has_controls) = (props.widget.is_none(), props.has_controls());
-    let on_menu = if has_controls { set_menu.reform(Some) } else { Callback::noop() };
-    let on_kill =
-        if has_controls { power_toggle(dispatch, run).reform(Unit::Node) } else { Callback::noop() };
-    let height =
-        if is_page { (browser::window_size().1 - 215.0).clamp(460.0, 4_000.0) } else { WIDGET_HEIGHT };
-    let tiles = run.modulo().map(|_| {
-        let size = Size { width: f64::from(width), height: f64::from(width) };
-        static_figure("ring", &Shared::new(ring::ring(run, None, None, size)), ring::ring_description(run))
+    let (has_key, is_editable) = (props.widget.is_none() || ring::is_about_key(run), props.has_controls() && !props.is_presenting());
+    let drawn = use_memo((run.clone(), keys.clone(), room, has_key, is_editable), |_| {
+        let draw = if has_key { ring::static_layers } else { ring::layers_without_key };
+        let ring::StaticLayers { geometry, layers } = draw(run, keys.as_deref(), size);
+        Drawn { geometry, layers: Shared::new(layers), handles: is_editable.then(|| Shared::new(ring::handles(run, &geometry))) }
     });
-    let [walk, companions] = props.extras.map_or_else(Default::default, |extras| {
-        (extras.ring)(Companions {
-            run: run.clone(),
-            keys: keys.clone(),
-            highlighted,
-            width,
-            dispatch: dispatch.clone(),
-            on_menu: on_menu.clone(),
-            on_highlight: on_highlight.clone(),
-        })
-    });
+    let handlers = handlers(props, drawn.geometry);
+    let handlers = if is_editable { handlers } else { Handlers { on_point: handlers.on_point, ..Handlers::default() } };
     let figure = html! {
-        <div ref={column}>
-            if let Some(tiles) = tiles { { tiles } } else {
-                <RingFigure run={run.clone()} keys={keys.clone()} size={(width, height as u32)} has_key={is_page || ring::is_about_key(run)} {highlighted} on_highlight={on_highlight.clone()} on_menu={on_menu.clone()} {on_kill} />
+        <div class="stage" ref={stage}>
+            if let Some(tiles) = ring::remainders(run, room.width) { { static_figure("ring", &Shared::new(tiles), ring::ring_description(run)) } } else {
+                <RingFigure run={run.clone()} drawn={Shared(drawn)} {highlighted} on_highlight={on_highlight.clone()} />
             }
-            { walk }
         </div>
     };
-    let menu = menu.map(|at| html! { <UnitMenu run={run.clone()} {at} dispatch={dispatch.clone()} on_close={set_menu.reform(|()| None)} /> });
+    let companions = Companions { state: state.clone(), keys: keys.clone(), highlighted, dispatch: dispatch.clone(), handlers: handlers.clone() };
+    let [rail, why] = props.extras.map_or_else(Default::default, |extras| (extras.ring)(&companions));
+    let drawer = match props.tab() {
+        Some(Tab::Why) => why,
+        Some(Tab::Key) => KEY.into_iter().map(|text| html! { <p>{ text }</p> }).collect(),
+        _ => Html::default(),
+    };
     let results = Results { keys, user_keys: state.user_keys().cloned(), ..props.results.clone() };
-    let control = widget_control(props, &results, nodes);
+    let dock = widget_control(props, &results, nodes).unwrap_or_default();
     // Use the playground's full version of this view if it has loaded, otherwise the reduced one for widgets.
     let view = bundles::find(Pane::Ring).unwrap_or(&IN_WIDGETS);
-    section(view, props, &results, Parts { figure, companions, control, menu, ..Parts::default() })
+    section(view, props, &results, Parts { figure, handlers, dock, rail, drawer, ..Parts::default() })
+}
+
+fn handlers(ViewProps { state, dispatch, on_highlight, .. }: &ViewProps, geometry: ring::Geometry) -> Handlers {
+    let (run, dispatch) = (state.run().clone(), dispatch.clone());
+    let node = {
+        let run = run.clone();
+        move |part| match part {
+            Part::Token(id, _) | Part::Unit(Unit::Node(id)) => Some(id),
+            Part::Range(at) => ((at as usize) < run.ring().len()).then(|| run.ring().node_at(at as usize)),
+            _ => None,
+        }
+    };
+    let on_key = {
+        let run = run.clone();
+        Callback::from(move |(event, part): (KeyboardEvent, Option<Part>)| {
+            let id = part.and_then(&node).filter(|_| event.key() == "k");
+            id.map(|id| dispatch.emit(Action::Edits(unit_menu::power(&run, Unit::Node(id)).edits.into()))).is_some()
+        })
+    };
+    Handlers {
+        target: Callback::from(move |(part, point)| ring::target(&run, &geometry, part, point)),
+        on_key,
+        on_point: on_highlight.reform(|part| if let Some(Part::Token(id, _)) = part { Some(Part::node(id)) } else { part.filter(|part| *part != Part::Plus) }),
+        ..Handlers::default()
+    }
 }

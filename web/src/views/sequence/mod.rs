@@ -57,7 +57,7 @@ struct SequenceProps {
 #[component]
 fn Sequence(SequenceProps { edition, view: props }: &SequenceProps) -> Html {
     let (sequence, state) = (edition.sequence, &props.state);
-    let (is_page, (stage, room)) = (props.widget.is_none(), use_stage(props));
+    let (is_page, (stage, room)) = (props.widget.is_none(), use_stage(props, false));
     let (track, until_ns) = ((*use_memo(props.results.clone(), sequence.track)).clone(), state.scenario().experiment().until_ns());
     // The headline is about the whole run, wherever the clock is.
     let results = Results { at_ns: until_ns, ..props.results.clone() };
@@ -113,7 +113,7 @@ fn Sequence(SequenceProps { edition, view: props }: &SequenceProps) -> Html {
             if is_page { <div class="additions" role="group" aria-label="Add an event">{ for (0..).zip(ADDITIONS).map(addition) }</div> }
         </>
     };
-    section(sequence.view, props, &results, Parts { figure, handlers, dock, drawer, announced_ns, is_question })
+    section(sequence.view, props, &results, Parts { figure, handlers, dock, drawer, announced_ns, is_question, ..Parts::default() })
 }
 
 fn addition((number, label): (u32, &'static str)) -> Html {

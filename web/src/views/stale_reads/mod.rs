@@ -3,6 +3,8 @@
 
 mod trials;
 
+use super::section::use_stage;
+use crate::page::Tab;
 use super::{
     ViewProps,
     section::{Parts, section},
@@ -31,13 +33,15 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 /// The maximum width of the chart in pixels.
-const CHART: u32 = 744;
+const CHART: u32 = 680;
+
+const KEY: &str = "The curve shows how many reads find a write, by the time since it was saved. It comes from simulated reads, and the band around it is the uncertainty (95%).";
 
 #[component]
 pub(crate) fn StaleReadsView(props: &ViewProps) -> Html {
     let ViewProps { state, spawn_worker, widget, .. } = props;
-    let root = use_node_ref();
-    let width = use_width(&root, props.first_width(CHART, false), state.scenario().text()).min(CHART);
+    let (stage, room) = use_stage(props, false);
+    let width = (room.width as u32).min(CHART);
     let after = use_state_eq(|| None::<u64>);
     let question = StalenessQuestion::new(state.scenario()).ok();
     let trials = use_findings(question.clone(), state.scenario().address(), spawn_worker.clone());
@@ -66,15 +70,15 @@ pub(crate) fn StaleReadsView(props: &ViewProps) -> Html {
     });
     let is_busy = done.is_none_or(|done| done.question != question);
     let figure = html! {
-        <div ref={root} class="stale-chart" aria-busy={is_busy.to_string()}>
-            { progress(&trials, &question) }
+        <div ref={stage} class="stage stale-chart" aria-busy={is_busy.to_string()}>
             { for (*chart).clone() }
-            { for slider }
+            { progress(&trials, &question) }
         </div>
     };
     let results = props.results.clone().with(trials.done.clone());
-    let control = widget_control(props, &results, |panel| first_control(&VIEW, panel));
-    section(&VIEW, props, &results, Parts { figure, control, ..Parts::default() })
+    let dock = widget_control(props, &results, |panel| first_control(&VIEW, panel)).or(slider).unwrap_or_default();
+    let drawer = html! { if props.tab() == Some(Tab::Key) { <p>{ KEY }</p> } };
+    section(&VIEW, props, &results, Parts { figure, dock, drawer, ..Parts::default() })
 }
 
 fn chart(TrialResults { question, findings }: &TrialResults, at_ns: u64, width: u32) -> Html {

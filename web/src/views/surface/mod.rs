@@ -118,7 +118,7 @@ pub(crate) fn Surface(SurfaceProps { class, handlers, state, dispatch, children 
         move |event: MouseEvent| {
             let Some((part, element)) = part_of(&event) else { return };
             let at = (f64::from(event.client_x()), f64::from(event.client_y()));
-            let in_picture = drag::Projection::of(&element).map(|projection| projection.apply(at));
+            let in_picture = in_picture(&element, &event);
             if event.type_() == "contextmenu" {
                 event.prevent_default();
             }
@@ -211,4 +211,9 @@ fn Tip(TipProps { class, text, at }: &TipProps) -> Html {
     let root = use_node_ref();
     use_effect_with((root.clone(), *at), |(root, (x, y))| root.cast::<HtmlElement>().iter().for_each(|tip| place_popup(tip, (x + 10.0, y + 8.0))));
     html! { <div class={*class} ref={root} aria-hidden="true">{ text }</div> }
+}
+
+/// Where a pointer is, in the pixels of the picture around an element.
+pub(super) fn in_picture(element: &Element, event: &MouseEvent) -> Option<Point> {
+    Some(drag::Projection::of(element)?.apply((event.client_x().into(), event.client_y().into())))
 }

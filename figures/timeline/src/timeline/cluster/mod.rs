@@ -93,7 +93,7 @@ pub(super) fn draw(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout, 
     Element::group()
         .child(wires.draw())
         .child(wires.travellers())
-        .child(Element::group().children(place.columns.iter().zip(&cards).map(draw)))
+        .child(Element::group().with("class", "cards").children(place.columns.iter().zip(&cards).map(draw)))
         .children(plus.map(|plus| plus.pressable(Part::Plus, "press", "Add a node".into(), true)))
 }
 
