@@ -27,5 +27,8 @@ if (location.search === "?share") {
   history.replaceState(null, "", location.pathname + location.hash);
   presses.push(["share", 0, { bubbles: true }]);
 }
+// `present` can be anywhere in a link. The program finds it in the query, and the scenario in the fragment.
+const words = (location.hash || location.search).slice(1).split("&"), others = words.filter((word) => word !== "present");
+if (others.length < words.length) history.replaceState(null, "", `?present${others.length ? "#" : ""}${others.join("&")}`);
 // The prerendered picture is only right for an empty address, so flag any other.
 document.documentElement.classList.toggle("other", (location.hash || location.search).length > 1);

@@ -4,9 +4,10 @@ const figures = new Set();
 const waiting = new CSSStyleSheet(), style = new CSSStyleSheet();
 let engine, parts, blocked, losses = 0;
 
-waiting.replaceSync(`:host { display: block; min-width: min(100%, 320px); min-height: clamp(410px, 99 * (600px - 100vw), 560px); }
+waiting.replaceSync(`:host { display: block; min-width: min(100%, 320px); }
 :host([hidden]), [hidden] { display: none; }
-:host > div { display: grid; grid-template-columns: minmax(0, 1fr); min-height: inherit; }
+:host > div { display: grid; grid-template-columns: minmax(0, 1fr); min-height: var(--quorate-room, clamp(410px, 99 * (600px - 100vw), 560px)); }
+:host > .fit { grid-template-rows: minmax(0, 1fr); min-height: 0; }
 :host > div > *, ::slotted(*) { grid-area: 1 / 1; }
 :host > :has(> [role=alert]) { align-content: start; div { grid-row: 2; } }
 ::slotted(*) { align-self: start; }`);
@@ -61,7 +62,19 @@ addEventListener("quorate-panic", () => {
 });
 
 const near = new IntersectionObserver((all) => all.forEach((it) => it.isIntersecting && it.target.start()), { rootMargin: "400px" });
+const resized = new ResizeObserver((all) => requestAnimationFrame(() => all.forEach((it) => fit(it.target))));
 const make = (tag) => document.createElement(tag);
+
+/**
+ * Makes a figure as high as the page says, with `height`, `max-height` or `min-height`. Without that, its content decides.
+ * @param {HTMLElement} host
+ */
+function fit(host) {
+  const room = host.shadowRoot.firstChild, given = getComputedStyle(host), endless = 9999;
+  room.style.height = `${endless}px`;
+  const most = parseFloat(given.height), height = most < endless ? most : parseFloat(given.minHeight);
+  room.style.height = room.classList.toggle("fit", height >= 200) ? `${height}px` : "";
+}
 
 class QuorateSim extends HTMLElement {
   static observedAttributes = ["scenario", "label", "controls"];
@@ -83,6 +96,8 @@ class QuorateSim extends HTMLElement {
   }
 
   connectedCallback() {
+    fit(this);
+    resized.observe(this);
     if (this.getAttribute("loading") === "eager") this.start();
     else near.observe(this);
   }
@@ -90,6 +105,7 @@ class QuorateSim extends HTMLElement {
   disconnectedCallback() {
     queueMicrotask(() => {
       if (this.isConnected) return; // moved
+      resized.unobserve(this);
       this.#mounted?.unmount();
       this.#end();
     });

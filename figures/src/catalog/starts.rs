@@ -6,7 +6,7 @@ use crate::{
     picture::{Element, Paint, Path},
 };
 use quorate_model::{
-    scenario::{Preset, Scenario, Vocabulary},
+    scenario::{Preset, Vocabulary},
     trace::{Actor, Keeps},
     util::{ClientId, NodeId},
 };

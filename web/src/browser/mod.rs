@@ -51,6 +51,15 @@ pub(crate) fn window_size() -> (f64, f64) {
     root.map_or((1280.0, 800.0), |root| (root.client_width().into(), root.client_height().into()))
 }
 
+/// Scrolls just far enough to bring the first element that matches a selector into view.
+pub(crate) fn scroll_to(selector: &str) {
+    let options = web_sys::ScrollIntoViewOptions::new();
+    options.set_block(web_sys::ScrollLogicalPosition::Nearest);
+    if let Ok(Some(element)) = document().query_selector(selector) {
+        element.scroll_into_view_with_scroll_into_view_options(&options);
+    }
+}
+
 /// Clicks the first element that matches a selector.
 pub(crate) fn click(selector: &str) {
     use wasm_bindgen::JsCast;

@@ -1,7 +1,7 @@
 //! The menu of a mark in a picture, and how menus are placed.
 
 use super::{
-    Dispatch, focus,
+    Dispatch,
     form_elements::{button, choices, field, forward_click, on_click, refusal},
     forward,
 };

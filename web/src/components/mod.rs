@@ -1,5 +1,7 @@
 //! Components shared by several views, controls and pages.
 
+use crate::state::Action;
+use yew::Callback;
 mod dialog;
 mod figure;
 mod follow;
@@ -12,7 +14,7 @@ mod room;
 pub(crate) use dialog::{DialogButton, use_modal};
 pub(crate) use figure::{Layer, SharedElement, figure};
 pub(crate) use follow::Follow;
-pub(crate) use menu::{TargetMenu, focus, place_popup, use_popup};
+pub(crate) use menu::{TargetMenu, focus, value_of, place_popup, use_popup};
 pub(crate) use menu_button::MenuButton;
 pub(crate) use prose::{Glossary, Prose, use_glossary};
 pub(crate) use room::{use_room, use_width};

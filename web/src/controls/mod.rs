@@ -19,8 +19,8 @@ pub(crate) use settings::Settings;
 
 use crate::{
     components::{
-        Dispatch, Instant,
-        form_elements::{Select, button, icon_button, on_click},
+        Dispatch,
+        form_elements::{Select, icon_button, on_click},
         forward,
     },
     state::{Action, State},
@@ -34,7 +34,7 @@ use quorate_figures::catalog;
 use quorate_figures::{
     Shared,
     text::choice_label,
-    view::{self, BarItem, Choice, ControlGroup, Results, View},
+    view::{BarItem, Choice, Results, View},
 };
 use slider::slider;
 use std::cell::RefCell;

@@ -4,32 +4,16 @@ use super::{Panel, labelled, slider::slider};
 use crate::{
     browser,
     components::{
-        Dispatch, MenuButton,
-        form_elements::{Select, button, choice},
+        form_elements::{Select, button},
         forward,
     },
     state::Action,
 };
 use quorate_core::{
-    protocol::leader_follower::Waits,
-    scenario::{Control, Edit, LinkRule, Mode, Pane, ScriptLine, Setting},
+    scenario::{Control, Edit, LinkRule, Pane, Setting},
     sim::{Latency, Peer},
-    util::OrderBy,
 };
-use quorate_figures::{
-    Shared,
-    player::{scrub_step_ns, snap_ns},
-    quorums,
-    text::{instant, read_round_trips, round_trips},
-    timeline::{
-        player::{Menu, Playback, Subject},
-        text::{is_client_request, verb},
-    },
-    view::Choice,
-};
-use std::{cell::Cell, rc::Rc};
-use wasm_bindgen::JsCast;
-use web_sys::HtmlInputElement;
+use quorate_figures::text::{read_round_trips, round_trips};
 use yew::prelude::*;
 
 /// The maximum number of individual links that get a slider.

@@ -8,7 +8,7 @@ use crate::{
 use quorate_core::scenario::{Control, Edit, Scenario, Setting};
 use quorate_figures::{
     catalog::Kind,
-    text::{choice_label, lower, setting_value, stop_of},
+    text::{choice_label, lower, setting_value},
     view::{BarItem, Choice, Comparing, Group, Results, View},
 };
 use yew::prelude::*;

@@ -1,7 +1,7 @@
 //! All settings of the views on the page, in the drawer.
 
 use super::{ControlsProps, Panel, control};
-use crate::components::{form_elements::button, use_choice};
+use crate::components::use_choice;
 use quorate_core::scenario::{Control, Scenario};
 use quorate_figures::view::{self, ControlGroup};
 use yew::prelude::*;

@@ -4,11 +4,11 @@ use super::{Dialogs, LazyDialog};
 use crate::{
     browser,
     components::{DialogButton, Dispatch, form_elements::{CROSS, forward_click, icon, icon_button}, use_modal},
-    state::{Action, State},
+    state::Action,
     vocabulary,
 };
 use quorate_core::scenario::Edit;
-use quorate_figures::{Shared, catalog::{Start, starts}};
+use quorate_figures::catalog::{Start, starts};
 use yew::prelude::*;
 
 /// A sheet of paper with a plus.

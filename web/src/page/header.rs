@@ -3,8 +3,8 @@ use std::cell::RefCell;
 use crate::{
     browser,
     components::{
-        Dispatch, MenuButton, Prose,
-        form_elements::{UNDO, button, forward_click, icon, icon_button, on_click},
+        Dispatch, MenuButton,
+        form_elements::{UNDO, button, icon, icon_button, on_click},
     },
     dialogs::{examples_button, share_button},
     state::{Action, State},

@@ -1,3 +1,6 @@
+use quorate_core::scenario::Pane;
+use quorate_figures::catalog::Kind;
+use quorate_figures::view::View;
 use quorate_core::{
     results::{Engines, Run},
     scenario::{
@@ -6,7 +9,7 @@ use quorate_core::{
     util::{Pace, at_once},
     workload::UserKeys,
 };
-use quorate_figures::{Shared, catalog::ENTRIES, timeline::player::until_next_leader, view::Entry};
+use quorate_figures::{Shared, catalog::{ENTRIES, VIEWS, shown_entries}, view::Entry};
 use std::rc::Rc;
 
 /// The maximum number of undo steps.

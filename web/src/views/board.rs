@@ -1,9 +1,10 @@
 //! Shows any view whose figure is a [`Board`]: the picture, a menu on each mark, and the player.
 
+use crate::components::use_choice;
 use super::{
     ViewProps,
     player::{Player, keys, speed, use_player},
-    section::{Parts, section, tabs, use_choice, use_stage},
+    section::{Parts, section, tabs,  use_stage},
     surface::{Handlers, Surface},
     widget_control,
 };

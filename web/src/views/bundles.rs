@@ -175,13 +175,6 @@ fn add(part: &'static ViewBundle) {
     });
 }
 
-/// Loads a view in the background, so that it is ready when the reader opens it.
-pub(crate) fn prefetch(entry: &Entry) {
-    let pane = entry.pane;
-    // Ignore errors. The view retries when it is opened, and reports any failure then.
-    spawn_local(async move { drop(load(pane).await) });
-}
-
 /// Looks up a loaded view, along with its component and the part that provides it.
 pub(crate) fn component(pane: Pane) -> Option<(&'static View, Draw, &'static ViewBundle)> {
     let find = |part: &&'static ViewBundle| {

@@ -1,6 +1,5 @@
 use super::tables::table;
 use crate::components::{Prose, figure, use_width};
-use quorate_core::scenario::TextSize;
 use quorate_figures::{
     Shared,
     view::{Chart, Model, Results, Section, View},

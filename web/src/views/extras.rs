@@ -1,3 +1,5 @@
+use crate::views::details::KeyFigure;
+use crate::views::story::try_next;
 use super::{
     ViewProps,
     details::Details,

@@ -23,8 +23,9 @@ pub(crate) use extras::{EXTRAS, Extras};
 pub(crate) use player::{Command, Commands};
 pub(crate) use stale_reads::SpawnWorker;
 
+use quorate_figures::picture::Room;
 use crate::{
-    components::{Dispatch, Instant},
+    components::Dispatch,
     controls::Panel,
     state::State,
 };
@@ -91,7 +92,7 @@ impl ViewProps {
         self.is_presenting() || self.state.scenario().text() == quorate_core::scenario::TextSize::Large
     }
 
-    /// The picture's room before it is measured. It follows `style.css` and `figure.css`, which saves drawing it twice.
+    /// The picture's room before it is measured. It follows `frame.css` and `figure.css`, which saves drawing it twice.
     fn first_room(&self, has_text_column: bool) -> Room {
         let Some(widget) = &self.widget else {
             let (width, height) = crate::browser::window_size();

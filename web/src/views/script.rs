@@ -1,12 +1,15 @@
+use crate::components::Instant;
+use crate::state::State;
+use quorate_figures::Shared;
 use crate::{
     components::{
         Dispatch,
-        form_elements::{button, choices, icon_button, on_click},
+        form_elements::{button, icon_button, on_click},
     },
     state::Action,
 };
-use quorate_core::scenario::{Edit, Scenario, ScriptLine as Line};
-use quorate_figures::{text::shown_of, timeline::text, view::Choice};
+use quorate_core::scenario::{Edit, ScriptLine as Line};
+use quorate_figures::{text::shown_of, timeline::text};
 use yew::prelude::*;
 
 const MAX: usize = 100;

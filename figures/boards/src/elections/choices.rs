@@ -3,21 +3,18 @@
 use crate::view::Comparing;
 use super::{
     ending::Ending,
-    logs::standing,
-    story::{Story, Write, operation},
+    story::Story,
 };
 use crate::{
     target::{Target},
-    player::snap_ns,
     text::duration,
-    timeline::{editor::event_ns, sentence},
+    timeline::sentence,
     view::{BarItem, Choice},
 };
 use quorate_model::{
-    protocol::raft::{ChangeMethod, Entry, Payload, Position, PreVote, ReadMethod, Role, ServerId, Servers},
+    protocol::raft::{ChangeMethod, Entry, Payload, Position, PreVote, ReadMethod, ServerId},
     real_systems::consensus::{self, RaftSettings},
     scenario::{Edit, Scenario, ScriptLine},
-    trace::Actor,
     util::limit,
 };
 

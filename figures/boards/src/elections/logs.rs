@@ -6,7 +6,6 @@ use crate::{
     board::{Area, Board, Ink},
     marks,
     picture::{Element, Paint},
-    text::Unit,
 };
 use quorate_model::{
     protocol::raft::{Entry, Membership, Payload, Position, Role, ServerId},

@@ -9,11 +9,11 @@ use crate::{text::short_key, timeline::text::is_client_request, view::Results};
 use core::ops::Range;
 use quorate_model::{
     consistency::{self, Guarantee, Verdict, history::History},
-    protocol::raft::{Campaign, Event, Membership, Payload, Position, Refusal, Role, ServerId, Servers},
-    results::{RaftRun, ServerState, Simulation},
+    protocol::raft::{Campaign, Membership, Payload, Position, Role, ServerId, Servers},
+    results::{RaftRun, Simulation},
     scenario::{Edit, Scenario},
     trace::{Actor, ActorAt, EventKind, OpAt, OpKind, Outcome, Trace},
-    util::{NodeId, distinct},
+    util::NodeId,
 };
 
 pub struct Story {

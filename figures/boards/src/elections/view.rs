@@ -4,7 +4,6 @@ use super::{choices, ending::Ending, lane, logs, sections, story::{Story, operat
 use crate::{picture::Element, timeline::{SequenceView, editor}};
 use crate::{
     Shared,
-    board::{Board, BoardView},
     player::{Mark, MarkKind, Track},
     text::cannot,
     timeline::text::{is_client_request, verb},

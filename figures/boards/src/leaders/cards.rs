@@ -13,7 +13,7 @@ use crate::{
     view::Choice,
 };
 use quorate_model::{
-    consistency::Merge, scenario::Edit, storage::conflict::Conflict, trace::Outcome, util::OrderBy,
+    consistency::Merge, scenario::Edit, storage::conflict::Conflict, trace::Outcome,
 };
 
 const GAP: f64 = 20.0;

@@ -6,19 +6,15 @@ use crate::{text::lower, timeline::editor::adding};
 use super::{Comparison, RuleRun, comparison::Ending, rules::describe};
 use crate::{
     target::{Field, Target},
-    player::scrub_step_ns,
-    text::{instant, span},
-    timeline::{editor::event_ns, player::member_choices},
     view::{BarItem, Choice},
 };
 use quorate_model::{
     protocol::multi_leader::Clock,
     scenario::{Edit, RequestOptions, Scenario, ScriptLine, Text, Verb},
     storage::conflict::Conflict,
-    trace::{Actor, ActorAt, EventKind, Message, OpKind, Operation},
+    trace::{Actor, OpKind},
     util::{ClientId, Named, Unit, distinct, limit},
 };
-use std::rc::Rc;
 
 const SKEWS: &[&str] = &["0", "1ms", "2ms", "3ms", "4ms", "5ms", "10ms", "20ms", "40ms", "60ms", "100ms"];
 /// Names for new data centres.

@@ -2,11 +2,11 @@ use quorate_model::metrics::Spans;
 use crate::timeline::Overlay;
 use quorate_model::util::OrderBy;
 use std::cell::OnceCell;
-use super::{choices::choose_rule, rules::describe};
+use super::choices::choose_rule;
 use crate::{
     picture::Paint,
     text::short_key,
-    view::{Choice, Results},
+    view::Results,
 };
 use quorate_model::{
     consistency::{Guarantee, Merge, Merges, Verdict},

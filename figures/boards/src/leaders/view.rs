@@ -3,7 +3,6 @@ use super::{Comparison, RuleRun, cards, choices, lane, notes, tables, text};
 use crate::{picture::Element, timeline::{SequenceView, editor}};
 use crate::{
     Shared,
-    board::{Board, BoardView},
     player::{Mark, MarkKind, Track},
     text::cannot,
     timeline::text::{is_client_request, verb},

@@ -10,7 +10,6 @@ use quorate_model::{
     scenario::{DataKind, Edit, MergingOptions, OfflineChange, OfflineEdit, Text},
     util::OrderBy,
 };
-use std::rc::Rc;
 
 fn appended(edits: &[OfflineEdit], edit: OfflineEdit) -> Edit {
     Edit::set("edits", OfflineEdit::words(&[edits, &[edit]].concat()))

@@ -6,13 +6,13 @@ use crate::{text::capital, view::Comparing};
 use quorate_model::{scenario::Node, topology::Site, util::{NodeId, RackId}};
 use super::terms::{Levels, PlacementWords, Terms};
 use crate::{
-    text::{counted, several, short},
+    text::{several, short},
     view::{BarItem, Choice},
 };
 use quorate_model::{
     quorum::Level,
     scenario::{Cluster, Edit, PlacementKind, Replicas, Scenario, SchemeKind},
-    util::{DcId, OrderBy, Unit},
+    util::{DcId, Unit},
 };
 
 /// A real system or a generic placement rule that the reader can pick, with its settings.

@@ -12,7 +12,7 @@ use crate::{
     quorums,
     text::{in_words_of, terms_of, words},
     view::{
-        BarItem, ControlGroup, DataTable, Entry, Group, Headline, Model, Obstacle, Results, Section, View,
+        ControlGroup, DataTable, Entry, Group, Headline, Model, Obstacle, Results, Section, View,
     },
 };
 use quorate_model::{

@@ -8,7 +8,7 @@ use super::{
     widget_control,
 };
 use crate::{
-    components::{Dispatch, Layer, figure, focus, forward, use_width},
+    components::{Dispatch, Layer, figure, focus, forward},
     controls::first_control,
     state::Action,
 };
@@ -25,7 +25,7 @@ use yew::prelude::*;
 
 /// The minimum width for showing the two pictures side by side.
 const SIDE_BY_SIDE: f64 = 700.0;
-/// The gap between the pictures. It must match `.pair` in `style.css`.
+/// The gap between the pictures. It must match `.pair` in `figure.css`.
 const GAP: f64 = 32.0;
 
 const KEY: &str = "N copies of each key, W that must confirm a write, R that must answer a read. In cells with a solid outline, every read reaches a copy that confirmed the last write. Press a cell to choose it.";

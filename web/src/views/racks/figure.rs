@@ -31,7 +31,7 @@ impl Drawn {
         let all: Vec<(bool, &Racks)> = which.iter().filter_map(|is_other| Some((*is_other, shown(run, *is_other)?))).collect();
         let (count, top) = (all.len().max(1) as f64, if all.len() > 1 { NAME } else { 0.0 });
         let each = |width: f64| ((width + GAP) / count - GAP).floor();
-        let around = |racks, width| top + GAP + racks::strip(racks, each(width)).1;
+        let around = |racks: &Racks, width: f64| top + GAP + racks::strip(racks, each(width)).1;
         let width = room.best_width(|width| all.iter().map(|(_, racks)| racks::height(run, racks, view, each(width)) + around(racks, width)).fold(1.0, f64::max));
         let mut height = 0.0_f64;
         let draw = |(&(is_other, racks), column): (&(bool, &Racks), u8)| {

@@ -12,10 +12,9 @@ use super::{
     widget_control,
 };
 use crate::{
-    components::{Follow, MenuAt, UnitMenu, power_toggle, use_width},
+    components::Follow,
     controls::first_control,
 };
-use figure::RacksFigure;
 use quorate_core::{
     results::{Racks, Run},
     util::Unit,
@@ -54,7 +53,7 @@ pub(crate) fn RacksView(props: &ViewProps) -> Html {
     };
     let target = {
         let run = run.clone();
-        Callback::from(move |(part, _)| quorate_figures::racks::target(&run, drawn.layout()?, part))
+        Callback::from(move |(part, _)| racks::target(&run, drawn.layout()?, part))
     };
     let handlers = Handlers {
         target,

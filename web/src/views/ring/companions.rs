@@ -1,5 +1,5 @@
 use crate::{components::Layer, state::State, views::surface::{Handlers, Surface}};
-use crate::components::{Dispatch, Follow, MenuAt, NodeChart, figure, use_width};
+use crate::components::{Dispatch, Follow,   figure, use_width};
 use quorate_core::{results::Run, util::Unit, workload::KeyCloud};
 use quorate_figures::{
     Shared,

@@ -1,15 +1,10 @@
-use crate::components::{Layer, MenuAt, SharedElement, forward};
-use quorate_core::{
-    results::Run,
-    util::{NodeId, Unit},
-    workload::KeyCloud,
-};
+use crate::components::{Layer,  SharedElement, forward};
+use quorate_core::results::Run;
 use quorate_figures::{
     Shared,
     picture::{Part, px, view_box},
     ring,
 };
-use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 

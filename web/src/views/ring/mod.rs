@@ -16,8 +16,7 @@ use super::{
     widget_control,
 };
 use crate::{
-    browser,
-    components::{MenuAt, UnitMenu, figure as static_figure, power_toggle, use_width},
+    components::figure as static_figure,
     controls::nodes,
 };
 use figure::RingFigure;

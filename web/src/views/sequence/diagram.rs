@@ -49,9 +49,10 @@ pub(super) fn use_scene(
     sequence: &'static SequenceView,
     results: &Results,
     shown: (Room, Sight, Option<usize>),
-    (about_ns, is_editable, has_slider): (Option<u64>, bool, bool),
+    marks: (Option<u64>, bool, bool),
     is_held: bool,
 ) -> Scene {
+    let (about_ns, is_editable, has_slider) = marks;
     let last_axis = use_mut_ref(|| None::<Axis>);
     let layout = use_memo((results.clone(), shown, is_editable, is_held), |(results, (room, sight, only), ..)| {
         let (lanes, until_ns) = (lanes(sequence, results, *only), results.at_ns);

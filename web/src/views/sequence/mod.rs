@@ -6,11 +6,12 @@ mod keys;
 
 pub(super) use drawer::{Opened, contents};
 
+use crate::components::use_choice;
 use super::{
     ViewProps,
     details::draw as draw_section,
     player::{Player, PlayerAction, use_player},
-    section::{Parts, section, tabs, use_choice, use_stage},
+    section::{Parts, section, tabs,  use_stage},
     surface::Handlers,
 };
 use crate::components::form_elements::button;

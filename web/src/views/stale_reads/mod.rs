@@ -14,7 +14,7 @@ use crate::{
     components::{
         figure,
         form_elements::{button, forward_click},
-        forward, use_width,
+        forward,
     },
     controls::first_control,
 };

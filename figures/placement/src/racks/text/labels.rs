@@ -3,7 +3,6 @@
 use crate::{
     racks::{
         bar,
-        layout::{Detail, RacksLayout},
         terms::{self, Terms},
     },
     text::{counted, joined, list, opening, several, short},

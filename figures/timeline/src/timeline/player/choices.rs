@@ -10,10 +10,10 @@ use crate::{
 };
 use quorate_model::{
     quorum::Quorum,
-    scenario::{Edit, RequestOptions, ScriptLine, Text, Verb},
+    scenario::{Edit, ScriptLine, Verb},
     sim::{Latency, Peer},
     trace::{Actor, Moment, Running},
-    util::{ClientId, NodeId, OrderBy, Unit},
+    util::{NodeId, OrderBy, Unit},
 };
 
 const MS: u64 = 1_000_000;

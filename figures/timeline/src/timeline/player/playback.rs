@@ -1,7 +1,7 @@
 use super::{Track, marks};
 use crate::Shared;
 use crate::timeline::Lane;
-use core::ops::{Deref, RangeInclusive};
+use core::ops::Deref;
 use quorate_model::{
     consistency::{self, Guarantee, Untested, Verdict},
     results::{Run, Simulation},
