@@ -22,10 +22,9 @@ use quorate_figures::{
     downloaded, for_each_view,
     picture::Element,
     ring, timeline,
-    view::{Entry, Results, View},
+    view::{Results, View},
 };
 use std::cell::{Cell, RefCell};
-use yew::platform::spawn_local;
 
 /// A group of views, and the code that only they need.
 pub(crate) struct ViewBundle {

@@ -62,6 +62,12 @@ pub struct UnreplicatedWrite {
 }
 
 impl Spans {
+    /// The spans of a Raft run. Its trace doesn't say what followers have stored, and none of its writes is ever at risk, because
+    /// an "ok" needs a majority.
+    pub fn of_raft(trace: &Trace) -> Self {
+        Spans { exposed: Timeline::new(Vec::new()), lost: Vec::new(), ..Spans::new(trace) }
+    }
+
     pub fn new(trace: &Trace) -> Self {
         let mut open = Open::default();
         for event in &trace.events {

@@ -20,7 +20,6 @@ use quorate_model::{
 };
 
 const AXIS: f64 = 30.0;
-const HEIGHT: f64 = 480.0;
 /// Half the width of a lock's bar.
 const LOCK: f64 = 8.0;
 /// Below this width, the client has no lifeline.
@@ -53,7 +52,7 @@ pub(super) fn draw(
     let (title, subtitle) = payment.title();
     board.add(Element::line((left, top), (left + width, top), Paint::Ink, 2.0));
     let top = board.heading((left, top + 6.0), width, title, subtitle) + 72.0;
-    let bottom = top + HEIGHT * shown_ns as f64 / until_ns as f64;
+    let bottom = top + height(width) * shown_ns as f64 / until_ns as f64;
     let labels = Labels::new([left + AXIS, top - 10.0, width - AXIS, bottom - top + 8.0]);
     let mut diagram = Diagram { board, scenario, payment, left, width, top, until_ns, labels };
     diagram.grid(shown_ns);
@@ -68,9 +67,14 @@ pub(super) fn draw(
     diagram.totals(bottom)
 }
 
+/// The length of the time axis. It is shorter on a phone, where the whole picture would otherwise shrink.
+fn height(width: f64) -> f64 {
+    if width < 420.0 { 300.0 } else { 480.0 }
+}
+
 impl Diagram<'_> {
     fn y(&self, ns: u64) -> f64 {
-        self.top + HEIGHT * ns.min(self.payment.run.until_ns) as f64 / self.until_ns as f64
+        self.top + height(self.width) * ns.min(self.payment.run.until_ns) as f64 / self.until_ns as f64
     }
 
     fn now(&self) -> f64 {
@@ -113,7 +117,7 @@ impl Diagram<'_> {
             };
         self.board.add(Ink::SOFT.ending((self.left + AXIS - 6.0, self.top - 14.0), "ms"));
         for ns in (0..=shown_ns / step_ns).map(|step| step * step_ns) {
-            let y = self.top + HEIGHT * ns as f64 / self.until_ns as f64;
+            let y = self.top + height(self.width) * ns as f64 / self.until_ns as f64;
             self.board.add(Element::line(
                 (self.left + AXIS, y),
                 (self.left + self.width, y),
@@ -278,7 +282,7 @@ impl Diagram<'_> {
         let handle = TimeGrip {
             key,
             is_across: false,
-            axis: TimeScale::even((self.top, self.top + HEIGHT), self.until_ns),
+            axis: TimeScale::even((self.top, self.top + height(self.width)), self.until_ns),
         };
         self.board
             .targets

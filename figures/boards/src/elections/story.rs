@@ -64,7 +64,7 @@ impl Story {
             scenario: scenario.clone(),
             pauses: pauses(&run),
             outages: run.outages(),
-            spans: Spans::new(&run.trace),
+            spans: Spans::of_raft(&run.trace),
             overlay: Overlay::default(),
             shown_messages: Vec::new(),
             run,

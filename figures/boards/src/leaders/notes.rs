@@ -26,7 +26,7 @@ pub(super) fn overlay(run: &RuleRun) -> Overlay {
     let refusals = refusals.filter_map(|op| Some(Note::new(op.client, op.end_ns?, Tone::Bad, &["“no”"])));
     let stamps = run.shown().filter(|merge| trace.versions.get(merge.version).dot.0 == merge.node).filter_map(|merge| {
         let stamp = text::timestamp(run, merge.version)?;
-        Some(Note::new(merge.node, merge.at_ns, Tone::Plain, &[&stamp.replace(", ", ",\n"), &stamp.replace(' ', "\n")]))
+        Some(Note::new(merge.node, merge.at_ns, Tone::Plain, &[&stamp.replace(", ", ",\n"), &stamp.split(", ").next()?.replacen(' ', "\n", 1)]))
     });
     let notes = merges.filter_map(|merge| of_merge(run, merge)).chain(events).chain(refusals).chain(stamps);
     Overlay { notes: notes.collect(), stripes: lane::stripes(run), knobs: Vec::new() }

@@ -82,7 +82,10 @@ impl Grid<'_> {
             [&columns[..2]].into_iter().chain(results.chunks(across)).collect()
         };
         let mut y = 2.0;
-        for kind in &self.options.data {
+        for (at, kind) in self.options.data.iter().enumerate() {
+            if at > 0 {
+                self.board.allow_break(y - 2.0);
+            }
             self.board.add(Element::line((0.0, y), (width, y), Paint::Ink, 2.0));
             y = self.board.paragraph((0.0, y + 8.0), width, Ink::TITLE, text::row(*kind).0);
             for row in &rows {

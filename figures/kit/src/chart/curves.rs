@@ -1,5 +1,6 @@
 //! Draws line charts. Used for the latency, lag and staleness charts.
 
+use crate::picture::Room;
 use super::{
     backend::{PictureBackend, Stroke, filled, outlined},
     rows::{DrawResult, Root, draw_text, text},
@@ -78,9 +79,11 @@ pub const LOOKS: [(Paint, Stroke); 4] = [
 
 impl Curves<'_> {
     /// Draws the chart, and returns its size.
-    pub fn draw(&self, width: f64) -> ((f64, f64), Vec<Element>) {
-        let width = width.clamp(200.0, 2_000.0) as u32;
-        let height = self.legend_rows(width) * ROW + HEIGHT + FOOT;
+    pub fn draw(&self, room: impl Into<Room>) -> ((f64, f64), Vec<Element>) {
+        let room = room.into();
+        let width = room.width.clamp(200.0, 2_000.0) as u32;
+        let around = self.legend_rows(width) * ROW + FOOT;
+        let height = room.height.map_or(around + HEIGHT, |height| (height as u32).max(around + HEIGHT / 2));
         let mut drawn = Vec::new();
         // Drawing to our backend can't fail, so the result is safe to ignore.
         let _ = self.draw_in((width, height), &mut drawn);
@@ -106,11 +109,11 @@ impl Curves<'_> {
     fn draw_in(&self, size: (u32, u32), drawn: &mut Vec<Element>) -> DrawResult {
         let root = PictureBackend::new(size, drawn).into_drawing_area();
         let top = (self.legend_rows(size.0) * ROW) as i32;
-        let most = self.most();
-        let numbers = numbers(self.y, most.1, f64::from(HEIGHT) / NUMBERS.1);
+        let (most, height) = (self.most(), size.1 - FOOT - top as u32);
+        let numbers = numbers(self.y, most.1, f64::from(height) / NUMBERS.1);
         let widest = numbers.iter().map(|(_, label)| text_width(label, 13.0, false)).fold(0.0, f64::max);
         let (left, right) = (widest as i32 + 10, size.0 as i32 - EDGE);
-        let frame = Frame { left, right, top: top + 10, foot: top + HEIGHT as i32 - 8, most };
+        let frame = Frame { left, right, top: top + 10, foot: top + height as i32 - 8, most };
         self.periods.iter().try_for_each(|period| shade(&root, &frame, period))?;
         self.draw_axes(&root, &frame, numbers)?;
         let (x, y) = (0.0..most.0, 0.0..most.1);

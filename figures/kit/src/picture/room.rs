@@ -6,6 +6,13 @@ pub struct Room {
     pub height: Option<f64>,
 }
 
+impl From<f64> for Room {
+    /// A room of this width, and of any height.
+    fn from(width: f64) -> Self {
+        Room { width, height: None }
+    }
+}
+
 impl Room {
     /// The same room for a picture that is then enlarged by this factor.
     #[must_use]

@@ -1,5 +1,6 @@
 //! Plots the probability that a read sees a write, against the time from the write's acknowledgement to the start of the read.
 
+use crate::picture::Room;
 use crate::chart::backend::Stroke;
 use crate::chart::curves::{Curves, Measure, StyledCurve};
 use crate::{
@@ -14,7 +15,7 @@ const POINTS: u32 = 240;
 
 /// Draws the curve with its confidence band. Two times are marked and explained: the chosen read time `at_ns`, and the time after
 /// which a share `q` of all reads see the write.
-pub fn staleness(findings: &Findings, ask: TrialSettings, at_ns: f64, q: f64, width: f64) -> Element {
+pub fn staleness(findings: &Findings, ask: TrialSettings, at_ns: f64, q: f64, room: impl Into<Room>) -> Element {
     let visibility = findings.visibility(q);
     let seen_ns = visibility.value;
     let end = end(findings, seen_ns.max(at_ns));
@@ -49,7 +50,7 @@ pub fn staleness(findings: &Findings, ask: TrialSettings, at_ns: f64, q: f64, wi
     }
     let sentences = [asked(ask, findings.trials()), seen_at(at_ns, here), visible(q, seen_ns)];
     let (size, drawn) =
-        Curves { shown, alerts: &[], periods: &[], y: Measure::Share, x_title: AFTER }.draw(width);
+        Curves { shown, alerts: &[], periods: &[], y: Measure::Share, x_title: AFTER }.draw(room);
     Element::svg(size, TITLE.into(), crate::text::sentences(&sentences)).children(drawn)
 }
 

@@ -68,7 +68,8 @@ fn quorum(scenario: &Scenario, label: &str, letter: char) -> BarItem {
     let each = values(scenario, &level).into_iter().zip(values(scenario, &key));
     let each = distinct(each.map(|(level, count)| if level == "none" { count } else { level.to_uppercase().replace('-', "_") }));
     let choice = |count: u32| Choice::new(count.to_string(), [Edit::set(&level, "none"), Edit::set(&key, count)]);
-    BarItem::list(label, &each.join(" or "), (1..=scenario.now().total_copies().min(9)).map(choice).collect())
+    let shown = if each.concat().len() > 12 && each.len() > 1 { format!("{} levels", each.len()) } else { each.join(" or ") };
+    BarItem::list(label, &shown, (1..=scenario.now().total_copies().min(9)).map(choice).collect())
 }
 
 fn copies(scenario: &Scenario) -> BarItem {
@@ -76,7 +77,7 @@ fn copies(scenario: &Scenario) -> BarItem {
     let is_per_dc = now.placement().counts_per_dc() && now.dcs().len() > 1;
     let noun = if is_per_dc { ["copy per data centre", "copies per data centre"] } else { ["copy", "copies"] };
     let most = (now.nodes().len() / if is_per_dc { now.dcs().len() } else { 1 }) as u32;
-    BarItem::numbers(("Copies", noun), now.replicas(), 1..=most.min(9), |count| with_copies(scenario, &ids(scenario, u32::MAX), count))
+    BarItem::numbers(("Copies", noun), now.replicas().min(most), 1..=most.min(9), |count| with_copies(scenario, &ids(scenario, u32::MAX), count))
 }
 
 /// The list for the number of nodes.

@@ -3,6 +3,7 @@
 
 mod trials;
 
+use quorate_figures::picture::Room;
 use super::section::use_stage;
 use crate::page::Tab;
 use super::{
@@ -32,8 +33,6 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// The maximum width of the chart in pixels.
-const CHART: u32 = 680;
 
 const KEY: &str = "The curve shows how many reads find a write, by the time since it was saved. It comes from simulated reads, and the band around it is the uncertainty (95%).";
 
@@ -41,15 +40,14 @@ const KEY: &str = "The curve shows how many reads find a write, by the time sinc
 pub(crate) fn StaleReadsView(props: &ViewProps) -> Html {
     let ViewProps { state, spawn_worker, widget, .. } = props;
     let (stage, room) = use_stage(props, false);
-    let width = (room.width as u32).min(CHART);
     let after = use_state_eq(|| None::<u64>);
     let question = StalenessQuestion::new(state.scenario()).ok();
     let trials = use_findings(question.clone(), state.scenario().address(), spawn_worker.clone());
     let done = trials.done.as_ref();
     let (step_ns, count) = done.map_or((1, 1), |done| stops(&done.findings, QUANTILE));
     let at_ns = after.unwrap_or(step_ns * (count / 5)).min(step_ns * count);
-    let chart = use_memo((trials.done.clone(), at_ns, width), |(done, at_ns, width)| {
-        done.as_ref().map(|done| chart(done, *at_ns, *width))
+    let chart = use_memo((trials.done.clone(), at_ns, room), |(done, at_ns, room)| {
+        done.as_ref().map(|done| chart(done, *at_ns, *room))
     });
     let Some(question) = question else { return Html::default() };
     let oninput = {
@@ -81,9 +79,9 @@ pub(crate) fn StaleReadsView(props: &ViewProps) -> Html {
     section(&VIEW, props, &results, Parts { figure, dock, drawer, ..Parts::default() })
 }
 
-fn chart(TrialResults { question, findings }: &TrialResults, at_ns: u64, width: u32) -> Html {
+fn chart(TrialResults { question, findings }: &TrialResults, at_ns: u64, room: Room) -> Html {
     let (ask, at_ns) = (question.settings(), at_ns as f64);
-    let drawn = staleness(findings, ask, at_ns, QUANTILE, f64::from(width));
+    let drawn = staleness(findings, ask, at_ns, QUANTILE, room);
     let description = sentences(&[
         text::asked(ask, findings.trials()),
         text::seen_at(at_ns, findings.consistent_at(at_ns)),

@@ -104,6 +104,7 @@ pub fn label(trace: &Trace, spans: &Spans, at: MessageAt) -> String {
         Topic::Repair => format!("repair {}", carried()),
         Topic::Handoff => format!("hint {}", carried()),
         Topic::Tree | Topic::Difference => "compare hashes".into(),
+        Topic::Exchange if message.version.is_some() => carried(),
         Topic::Exchange => "data that differs".into(),
         Topic::Found if message.version.is_none() => {
             // An answer names no version if the replica has none, or several.
