@@ -1,6 +1,7 @@
 //! Draws sequence diagrams of handwritten runs into a folder:
 //! `cargo run -p quorate-figures --features samples --example timeline -- OUT`.
 
+use quorate_figures::timeline::Height;
 use quorate_figures::{
     picture::{Palette, to_svg},
     timeline::{
@@ -28,29 +29,28 @@ fn main() -> std::io::Result<()> {
         .map(|((trace, spans), waits)| {
             let (title, subtitle) =
                 quorate_figures::timeline::text::mode(Ack { waits, stage: Stage::Durable });
-            Lane { title, subtitle, trace, spans }
+            Lane::new((title, subtitle), trace, spans)
         })
         .collect();
-    let view = View { from_ns: 0, to_ns: 56 * MS, height: 481.6 };
+    let view = View { from_ns: 0, to_ns: 56 * MS, height: Height::Axis(481.6) };
     let now = Options { now_ns: Some(52 * MS), has_legend: true, ..Options::default() };
     let draw =
-        |name: &str, lanes: &[Lane<'_>], view: View, options: Options, width: f64, palette: Palette| {
+        |name: &str, lanes: &[Lane<'_>], view: View, options: &Options, width: f64, palette: Palette| {
             let svg = to_svg(&sequence(lanes, view, options, width), palette);
             std::fs::write(format!("{out}/{name}.svg"), svg)
         };
-    draw("three", &lanes, view, now, 1216.0, Palette::Light)?;
-    draw("three-dark", &lanes, view, now, 1216.0, Palette::Dark)?;
-    draw("three-768", &lanes, view, now, 704.0, Palette::Light)?;
-    draw("early", &lanes, view, Options { now_ns: Some(27 * MS + 500_000), ..now }, 1216.0, Palette::Light)?;
-    draw("flat", &lanes, view, Options { is_flat: true, ..now }, 1216.0, Palette::Light)?;
-    draw("chosen", &lanes, view, Options { chosen: Some((1, OpAt(1))), ..now }, 1216.0, Palette::Light)?;
-    draw("narrow", &lanes[..1], view, now, 328.0, Palette::Light)?;
-    draw("zoomed", &lanes, View { from_ns: 20 * MS, to_ns: 40 * MS, ..view }, now, 1216.0, Palette::Light)?;
+    draw("three", &lanes, view, &now, 1216.0, Palette::Light)?;
+    draw("three-dark", &lanes, view, &now, 1216.0, Palette::Dark)?;
+    draw("three-768", &lanes, view, &now, 704.0, Palette::Light)?;
+    draw("early", &lanes, view, &Options { now_ns: Some(27 * MS + 500_000), ..now.clone() }, 1216.0, Palette::Light)?;
+    draw("flat", &lanes, view, &Options { is_flat: true, ..now.clone() }, 1216.0, Palette::Light)?;
+    draw("narrow", &lanes[..1], view, &now, 328.0, Palette::Light)?;
+    draw("zoomed", &lanes, View { from_ns: 20 * MS, to_ns: 40 * MS, ..view }, &now, 1216.0, Palette::Light)?;
     let many = sample::many(600);
     let spans = Spans::new(&many);
-    let lane = [Lane { trace: &many, spans: &spans, ..lanes[1].clone() }];
+    let lane = [Lane::new((lanes[1].title.clone(), String::new()), &many, &spans)];
     let all = View { from_ns: 0, to_ns: many.end_ns, ..view };
-    draw("dense", &lane, all, Options { has_legend: true, ..Options::default() }, 744.0, Palette::Light)?;
+    draw("dense", &lane, all, &Options { has_legend: true, ..Options::default() }, 744.0, Palette::Light)?;
     let scenario = quorate_model::scenario::parse("v=1&s=crash-modes").scenario;
     for sheet in [
         quorate_figures::timeline::text::modes(&lanes, 52 * MS),

@@ -1,5 +1,6 @@
 //! Golden pictures of the time page, for hand-written runs.
 
+use quorate_figures::timeline::Height;
 use quorate_core::metrics::Spans;
 use quorate_core::{
     protocol::leader_follower::{Ack, Stage, Waits},
@@ -16,7 +17,7 @@ use quorate_figures::{
 };
 
 const WAITS: [Waits; 3] = [Waits::Leader, Waits::Any(1), Waits::All];
-const CRASH: View = View { from_ns: 0, to_ns: 56 * MS, height: 481.6 };
+const CRASH: View = View { from_ns: 0, to_ns: 56 * MS, height: Height::Axis(481.6) };
 
 /// All pictures with their names.
 pub(crate) fn pictures() -> Vec<(&'static str, String)> {
@@ -31,21 +32,19 @@ pub(crate) fn pictures() -> Vec<(&'static str, String)> {
     let busy = many(600);
     let busy_spans = Spans::new(&busy);
     let dense = [lane(&busy, &busy_spans, WAITS[1])];
-    let all = View { from_ns: 0, to_ns: busy.end_ns, height: 480.0 };
+    let all = View { from_ns: 0, to_ns: busy.end_ns, height: Height::Axis(480.0) };
     let now = Options { now_ns: Some(52 * MS), has_legend: true, ..Options::default() };
-    let early = Options { now_ns: Some(27 * MS + MS / 2), ..now };
-    let chosen = Options { chosen: Some((1, OpAt(1))), ..now };
-    let draw = |lanes: &[Lane<'_>], view, options, width, palette| {
+    let early = Options { now_ns: Some(27 * MS + MS / 2), ..now.clone() };
+    let draw = |lanes: &[Lane<'_>], view, options: &Options, width, palette| {
         written(&sequence(lanes, view, options, width).with("role", "img"), palette)
     };
     vec![
-        ("sequence", draw(&three, CRASH, now, 1_216.0, Palette::Light)),
-        ("sequence-dark", draw(&three, CRASH, now, 1_216.0, Palette::Dark)),
-        ("sequence-early", draw(&three, CRASH, early, 1_216.0, Palette::Light)),
-        ("sequence-chosen", draw(&three, CRASH, chosen, 1_216.0, Palette::Dark)),
-        ("sequence-flat", draw(&three, CRASH, Options { is_flat: true, ..now }, 1_216.0, Palette::Light)),
-        ("sequence-narrow", draw(&three[..1], CRASH, now, 328.0, Palette::Light)),
-        ("sequence-dense", draw(&dense, all, Options { now_ns: None, ..now }, 744.0, Palette::Light)),
+        ("sequence", draw(&three, CRASH, &now, 1_216.0, Palette::Light)),
+        ("sequence-dark", draw(&three, CRASH, &now, 1_216.0, Palette::Dark)),
+        ("sequence-early", draw(&three, CRASH, &early, 1_216.0, Palette::Light)),
+        ("sequence-flat", draw(&three, CRASH, &Options { is_flat: true, ..now.clone() }, 1_216.0, Palette::Light)),
+        ("sequence-narrow", draw(&three[..1], CRASH, &now, 328.0, Palette::Light)),
+        ("sequence-dense", draw(&dense, all, &Options { now_ns: None, ..now.clone() }, 744.0, Palette::Light)),
         ("write-times", written(&write_times(&three), Palette::Light)),
         ("exposed-writes", written(&exposed(&three[0]), Palette::Dark)),
     ]
@@ -57,7 +56,7 @@ fn written(picture: &quorate_figures::picture::Element, palette: Palette) -> Str
 
 fn lane<'a>(trace: &'a Trace, spans: &'a Spans, waits: Waits) -> Lane<'a> {
     let (title, subtitle) = quorate_figures::timeline::text::mode(Ack { waits, stage: Stage::Durable });
-    Lane { title, subtitle, trace, spans }
+    Lane::new((title, subtitle), trace, spans)
 }
 
 fn write_times(lanes: &[Lane<'_>]) -> quorate_figures::picture::Element {

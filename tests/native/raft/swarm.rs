@@ -81,7 +81,7 @@ fn any_run_can_be_drawn_and_every_choice_in_its_menus_works() {
     use quorate_core::{results::Run, scenario::parse};
     use quorate_figures::{
         Shared,
-        elections::{BOARD, VIEW},
+        elections::{SEQUENCE, VIEW},
         picture::Palette,
         view::BarItem,
     };
@@ -102,9 +102,9 @@ fn any_run_can_be_drawn_and_every_choice_in_its_menus_works() {
             BarItem::List { choices, .. } => choices,
             _ => Vec::new(),
         });
-        let targets = (BOARD.draw)(&results, width, false).targets.into_iter().step_by(7);
+        let targets = SEQUENCE.targets(&results, width).into_iter().step_by(7);
         for choice in
-            targets.flat_map(|(_, target)| target.choices).chain(bar).chain((VIEW.suggestions)(&results))
+            targets.flat_map(|(_, target)| target.choices.into_iter().chain(target.groups.into_iter().flat_map(|(_, choices)| choices))).chain(bar).chain((VIEW.suggestions)(&results))
         {
             let refusal = results.run.scenario().edited_together(&choice.edits).err();
             assert_eq!(refusal, None, "{}: {address}", choice.label);

@@ -2,7 +2,7 @@ use quorate_core::{protocol::multi_leader::Bug, results::Run, scenario::parse};
 use quorate_figures::catalog;
 use quorate_figures::{
     Shared,
-    leaders::{BOARD, VIEW},
+    leaders::{SEQUENCE, VIEW},
     picture::Palette,
 };
 use quorate_tests::swarm::{crdts, multi_leader};
@@ -38,8 +38,8 @@ fn any_run_can_be_drawn_and_every_choice_in_its_menus_works() {
         let width = [160.0, 358.0, 1_216.0][seed as usize % 3];
         let svg = VIEW.svg(&results, width, Palette::Light).expect("a picture");
         assert!(!svg.contains("width=\"-") && !svg.contains("height=\"-"), "{address}");
-        let targets = (BOARD.draw)(&results, width, false).targets.into_iter();
-        for choice in targets.flat_map(|(_, target)| target.choices).chain((VIEW.suggestions)(&results)) {
+        let targets = SEQUENCE.targets(&results, width).into_iter();
+        for choice in targets.flat_map(|(_, target)| target.choices.into_iter().chain(target.groups.into_iter().flat_map(|(_, choices)| choices))).chain((VIEW.suggestions)(&results)) {
             assert_eq!(
                 results.run.scenario().edited_together(&choice.edits).err(),
                 None,

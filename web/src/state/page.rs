@@ -556,7 +556,7 @@ mod tests {
         let start = State::open("v=1&s=four-each");
         let dragged = [3, 9, 27]
             .iter()
-            .fold(start.clone(), |state, vnodes| state.after(&Action::Drag(Edit::set("vnodes", vnodes))));
+            .fold(start.clone(), |state, vnodes| state.after(&Action::Drag([Edit::set("vnodes", vnodes)].into())));
         let dropped = dragged.after(&Action::Drop);
         assert_eq!((dropped.scenario().now().vnodes(), dropped.scenario().before().vnodes()), (27, 4));
         assert_eq!(dropped.after(&Action::Undo).scenario(), start.scenario());

@@ -49,10 +49,12 @@ fn random_faults_give_a_legible_picture_and_working_suggestions() {
 #[test]
 fn the_crash_can_be_dragged() {
     let board = (BOARD.draw)(&results("v=1&s=blocked"), 1_216.0, false);
-    let ([_, top, _, height], target) = board.targets.iter().find(|(_, it)| it.handle.is_some()).unwrap();
-    let handle = target.handle.as_ref().unwrap();
-    let crash_ns = preset::find("blocked").unwrap().scenario().commit().crash_ns;
-    assert_eq!((handle.key, Some(handle.at_ns(top + height / 2.0))), ("crash", crash_ns));
+    let (area, grip) = board.targets.iter().find_map(|(area, it)| Some((area, it.grip.as_ref()?))).unwrap();
+    let crash_ms = preset::find("blocked").unwrap().scenario().commit().crash_ns.unwrap() / 1_000_000;
+    let middle = (area[0], area[1] + area[3] / 2.0);
+    // The axis has 4 px for each millisecond.
+    let crate::grip::Move::Edit(edits, _) = grip.drag(middle, (middle.0, middle.1 + 40.0)) else { panic!("no edit") };
+    assert_eq!(edits, [quorate_model::scenario::Edit::set("crash", format!("{}ms", crash_ms + 10))]);
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! Servers without a majority hold elections until the run ends. Drawing them must stay cheap.
 
-use super::{ballots, figure, story::Story};
+use super::{ballots, story::Story};
 use quorate_model::{scenario, trace::Topic};
 use std::cell::Cell;
 
@@ -19,9 +19,8 @@ fn story(settings: &str) -> Story {
 fn four_times_the_elections_take_about_four_times_the_work() {
     for faults in ["nodes=4&do=221.crash.n3_400.crash.n1", "nodes=5&do=221.split.n1-n2.n3-n4.n5"] {
         let work = |seconds: u32| {
-            let story = story(&format!("{faults}&until={seconds}s"));
             LOOKUPS.set(0);
-            figure::draw(&story, u64::MAX, 744.0, false);
+            story(&format!("{faults}&until={seconds}s"));
             LOOKUPS.get()
         };
         let (short, long) = (work(10), work(40));
@@ -34,7 +33,7 @@ fn votes_from_one_side_share_the_line_of_the_farthest_voter() {
     let story = story("nodes=7&until=400ms");
     let winner = story.winners().next().unwrap();
     let votes =
-        ballots::messages(&story).into_iter().filter(|it| it.topic == Topic::Vote && it.epoch == winner.term);
+        ballots::messages(&story).into_iter().map(|at| story.trace().message(at)).filter(|it| it.topic == Topic::Vote && it.epoch == winner.term);
     let mut voters: Vec<_> =
         votes.filter(|vote| vote.to == story.run.actor(winner.server)).map(|vote| vote.from).collect();
     voters.sort();

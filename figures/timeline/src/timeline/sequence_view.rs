@@ -20,6 +20,18 @@ pub struct SequenceView {
 }
 
 impl SequenceView {
+    /// Everything that a reader can press or drag in the diagram of a whole run.
+    #[cfg(any(test, feature = "samples"))]
+    pub fn targets(&self, results: &Results, width: f64) -> Vec<(crate::picture::Part, crate::target::Target)> {
+        let (lanes, scenario) = ((self.lanes)(results), results.run.scenario());
+        let window = Window { from_ns: 0, to_ns: scenario.experiment().until_ns(), height: Height::Whole(630.0) };
+        let layout = DiagramLayout::new(&lanes, window, Options { is_editable: true, ..Options::default() }, width);
+        let layers = [super::background, super::press_targets, super::knobs, super::script].map(|draw| draw(&lanes, &layout));
+        let picture = Element::group().children(layers).child(super::clusters(&lanes, &layout, results.at_ns));
+        let editor = super::editor::Editor { scenario, lanes: &lanes, layout: &layout, at_ns: results.at_ns };
+        picture.descendants().into_iter().filter_map(Element::part).filter_map(|part| Some((part, editor.target(part, None)?))).collect()
+    }
+
     /// The options for a still picture of the whole run, as of the results' instant.
     pub fn still(&self, results: &Results, lanes: usize) -> Options {
         let at_end = Results { at_ns: results.run.scenario().experiment().until_ns(), ..results.clone() };

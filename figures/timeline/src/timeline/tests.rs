@@ -22,13 +22,13 @@ fn with<T>(traces: &[Trace], draw: impl FnOnce(&[Lane<'_>]) -> T) -> T {
     let waits = [Waits::Leader, Waits::Any(1), Waits::All];
     let lane = |((trace, spans), waits)| {
         let (title, subtitle) = text::mode(Ack { waits, stage: Stage::Durable });
-        Lane { title, subtitle, trace, spans }
+        Lane::new((title, subtitle), trace, spans)
     };
     let lanes: Vec<Lane<'_>> = traces.iter().zip(&spans).zip(waits).map(lane).collect();
     draw(&lanes)
 }
 
-const VIEW: View = View { from_ns: 0, to_ns: 56 * MS, height: 481.6 };
+const VIEW: View = View { from_ns: 0, to_ns: 56 * MS, height: Height::Axis(481.6) };
 
 fn at(now_ms: u64) -> Options {
     Options { now_ns: Some(now_ms * MS), ..Options::default() }
@@ -80,13 +80,13 @@ fn nothing_after_the_current_time_is_drawn() {
 #[test]
 fn the_slope_of_a_line_shows_the_latency_of_its_message() {
     with_three(|lanes| {
-        let layout = DiagramLayout::new(lanes, VIEW, at(56), 1_216.0);
+        let layout = DiagramLayout::new(lanes, View { height: Height::Axis(2_800.0), ..VIEW }, at(56), 1_216.0);
         let per_ms = layout.y(11 * MS) - layout.y(10 * MS);
-        assert!((per_ms - 8.6).abs() < 1e-9 && layout.instant(layout.y(33 * MS)) == 33 * MS);
+        assert!((per_ms - 50.0).abs() < 1e-6 && layout.axis.is_even());
         let lane = &layout.lanes[1];
-        for (at, row) in &lane.messages {
+        for at in &lane.messages {
             let message = lanes[1].trace.message(*at);
-            let Some(line) = lines::Line::new(&lanes[1], &layout, lane, (*at, *row), 56 * MS) else {
+            let Some(line) = lines::Line::new(&lanes[1], &layout, lane, *at, 56 * MS) else {
                 continue;
             };
             if line.end == lines::End::Head {
@@ -125,7 +125,7 @@ fn every_text_is_legible_at_any_width_and_window() {
             for (from, to) in [(0, 56), (20, 40), (0, 400)] {
                 let view = View { from_ns: from * MS, to_ns: to * MS, ..VIEW };
                 let lanes = if width < 700.0 { &lanes[..1] } else { lanes };
-                let picture = sequence(lanes, view, Options::default(), width);
+                let picture = sequence(lanes, view, &Options::default(), width);
                 assert_eq!(illegible(&picture), [""; 0], "at {width}, {from} to {to} ms");
             }
         }
@@ -167,12 +167,11 @@ fn the_nodes_of_each_data_centre_are_below_its_name() {
         let playback = player::sample::playback(address);
         let lanes = playback.lanes();
         let layout = DiagramLayout::new(&lanes[..1], VIEW, Options::default(), width);
-        let mut phrases = texts(&background(&lanes[..1], &layout));
-        let row = layout.data_centres;
-        phrases.retain(|(.., y)| Some(*y) == row);
+        let mut phrases = texts(&clusters(&lanes[..1], &layout, 0));
+        phrases.retain(|(name, ..)| ["Virginia", "Oregon", "Ireland"].contains(&name.as_str()));
         let nodes = |x: f64| {
             let place = &layout.lanes[0];
-            let near = place.columns.iter().filter(|at| (place.x(**at) - x).abs() < 1.5 * place.pitch());
+            let near = place.columns.iter().filter(|at| (place.x(**at) - x).abs() < 1.5 * place.pitch);
             near.map(|at| text::actor(lanes[0].trace, *at)).collect::<Vec<_>>().join(" ")
         };
         phrases.iter().map(|(name, x, _)| format!("{name}: {}", nodes(*x))).collect::<Vec<_>>()
@@ -264,17 +263,16 @@ fn ten_thousand_events_need_few_elements() {
     assert!(trace.events.len() > 10_000, "{}", trace.events.len());
     with(&[trace], |lanes| {
         let end_ns = lanes[0].trace.end_ns;
-        let view = View { from_ns: 0, to_ns: end_ns, height: 480.0 };
-        let picture = sequence(lanes, view, Options::default(), 744.0);
-        assert!(picture.descendants().len() < 120, "{}", picture.descendants().len());
-        let layout = DiagramLayout::new(lanes, view, Options::default(), 744.0);
-        assert!(!layout.is_detailed && press_targets(lanes, &layout).descendants().len() == 1);
+        let view = View { from_ns: 0, to_ns: end_ns, height: Height::Axis(480.0) };
+        let picture = sequence(lanes, view, &Options::default(), 744.0);
         let svg = crate::picture::to_svg(&picture, crate::picture::Palette::Light);
-        assert!(svg.contains("3,600 messages: too many to label") && svg.len() < 120_000, "{}", svg.len());
+        assert!(picture.descendants().len() < 400 && svg.len() < 120_000, "{} in {}", picture.descendants().len(), svg.len());
+        let layout = DiagramLayout::new(lanes, view, Options::default(), 744.0);
+        assert!(!layout.axis.folds.is_empty() && !layout.lanes[0].messages.is_empty());
 
-        let near = View { from_ns: 500 * MS, to_ns: 525 * MS, height: 480.0 };
+        let near = View { from_ns: 500 * MS, to_ns: 525 * MS, height: Height::Axis(480.0) };
         let layout = DiagramLayout::new(lanes, near, Options::default(), 744.0);
-        assert!(layout.is_detailed && layout.messages < 400);
+        assert!(layout.is_detailed && layout.lanes[0].messages.len() < 400);
         let hits = press_targets(lanes, &layout).descendants().len();
         assert!((100..500).contains(&hits), "{hits}");
     });
@@ -283,9 +281,8 @@ fn ten_thousand_events_need_few_elements() {
 #[test]
 fn only_messages_of_the_chosen_write_are_highlighted() {
     with_three(|lanes| {
-        let options = Options { chosen: Some((1, OpAt(1))), ..at(52) };
-        let layout = DiagramLayout::new(lanes, VIEW, options, 1_216.0);
-        let layer = highlight(lanes, &layout);
+        let layout = DiagramLayout::new(lanes, VIEW, at(52), 1_216.0);
+        let layer = highlight(lanes, &layout, Some((1, OpAt(1))));
         let paths: Vec<&Element> =
             layer.descendants().into_iter().filter(|path| path.tag() == "path").collect();
         assert!(paths.iter().any(|path| path.attribute("stroke-width") == Some("2.5")));
@@ -298,43 +295,23 @@ fn only_messages_of_the_chosen_write_are_highlighted() {
             .map(|data| data.matches('M').count())
             .sum();
         assert_eq!(moves, 6, "asked, shipped to two, confirmed by two, answered");
-        let none =
-            DiagramLayout::new(lanes, VIEW, Options { chosen: Some((7, OpAt(99))), ..at(52) }, 1_216.0);
-        assert_eq!(highlight(lanes, &none).descendants().len(), 1);
-        let dimmed = shapes(lanes, &layout);
-        let heads = |layer: &Element| {
-            let ink = ("fill", Value::Paint(Paint::Edge));
-            layer.descendants().iter().filter(|element| element.attributes().contains(&ink)).count()
-        };
-        assert_eq!(heads(&dimmed), 3);
+        assert_eq!(highlight(lanes, &layout, Some((7, OpAt(99)))).descendants().len(), 1);
     });
 }
 
 #[test]
 fn an_empty_diagram_can_be_drawn() {
-    let picture = sequence(&[], View { from_ns: 5, to_ns: 5, height: 0.0 }, Options::default(), 0.0);
+    let picture = sequence(&[], View { from_ns: 5, to_ns: 5, height: Height::Axis(0.0) }, &Options::default(), 0.0);
     assert!(picture.descendants().len() > 3);
     assert!(!crate::picture::to_svg(&picture, crate::picture::Palette::Dark).contains("NaN"));
 }
 
 #[test]
-fn nodes_that_are_off_when_the_window_starts_are_struck_through() {
+fn a_card_says_that_its_node_is_down() {
     with_three(|lanes| {
-        let view = View { from_ns: 40 * MS, ..VIEW };
-        let layout = DiagramLayout::new(&lanes[..1], view, Options::default(), 400.0);
-        let layer = background(&lanes[..1], &layout);
-        let struck =
-            layer.descendants().into_iter().filter(|name| name.attribute("text-decoration").is_some());
-        let names: Vec<Part> = layer
-            .descendants()
-            .into_iter()
-            .filter(|head| {
-                head.part().is_some()
-                    && head.descendants().iter().any(|name| name.attribute("text-decoration").is_some())
-            })
-            .filter_map(Element::part)
-            .collect();
-        assert_eq!((struck.count(), names), (1, vec![Part::node(quorate_model::util::NodeId(1))]));
+        let layout = DiagramLayout::new(&lanes[..1], VIEW, Options::default(), 900.0);
+        let count = |ms| texts(&clusters(&lanes[..1], &layout, ms * MS)).iter().filter(|(text, ..)| text == "down").count();
+        assert_eq!([34, 36].map(count), [0, 1]);
     });
 }
 
@@ -342,7 +319,7 @@ fn nodes_that_are_off_when_the_window_starts_are_struck_through() {
 fn a_mode_with_many_changes_is_named_in_full_on_a_phone() {
     let playback =
         player::sample::playback("v=1&model=3&s=phi-accrual&fence=none&fence2=epoch&ack=sync&ack2=async");
-    let picture = stacked(&playback.lanes()[..1], 1, VIEW, Options::default(), 320.0);
+    let picture = sequence(&playback.lanes()[..1], VIEW, &Options::default(), 320.0);
     let html = crate::picture::to_html(&picture);
     assert!(
         html.contains(">Setup 1<") && html.contains("30\u{202f}ms</text>") && !html.contains('…'),

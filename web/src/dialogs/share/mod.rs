@@ -41,7 +41,7 @@ pub(crate) fn share_button(state: &Shared<State>, views: Vec<&'static View>, tit
         let content = Callback::from(move |dialogs: &'static Dialogs| (dialogs.share)(props.clone()));
         html! { <LazyDialog {content} {on_close} /> }
     });
-    html! { <DialogButton name="share" title="Share" label={html! { "Share" }} {content} /> }
+    html! { <DialogButton name="share" class="primary" title="Share" label={html! { "Share" }} {content} /> }
 }
 
 #[derive(Clone, Properties, PartialEq)]

@@ -67,7 +67,7 @@ pub(super) fn Player(PlayerProps { track, playing, is_brief, has_slider, is_pres
                 <Slider track={track.clone()} {at_ns} on_action={playing.on_action.clone()} has_marks={!is_brief} />
                 if !is_brief { <output class="instant">{ track.position(at_ns) }</output> }
             } else {
-                <p class="caption">{ hint.map(Html::from).or(caption).unwrap_or_else(|| html! { if !is_presenting { { "Drag anything with a blue outline." } } }) }</p>
+                <p class="caption">{ hint.map(Html::from).or(caption).unwrap_or_else(|| html! { if !is_presenting { { "Drag the blue marks." } } }) }</p>
             }
         </div>
     }

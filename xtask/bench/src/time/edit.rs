@@ -7,7 +7,7 @@ use quorate_core::{
 };
 use quorate_figures::{
     picture::{Palette, to_svg},
-    timeline::{Lane, Options, View, sequence},
+    timeline::{Height, Lane, Options, View, sequence},
 };
 use xtask::failure::{Failure, Outcome};
 
@@ -61,7 +61,7 @@ fn draw(scenario: &Scenario, from_ns: u64) -> String {
     let Ok(simulation) = Simulation::new(scenario, 0) else { return String::new() };
     let spans = Spans::new(simulation.trace());
     let lane =
-        Lane { title: "Semi".into(), subtitle: String::new(), trace: simulation.trace(), spans: &spans };
-    let view = View { from_ns, to_ns: scenario.experiment().until_ns(), height: 1_000.0 };
-    to_svg(&sequence(&[lane], view, Options::default(), 744.0), Palette::Light)
+        Lane::new(("Semi".into(), String::new()), simulation.trace(), &spans);
+    let view = View { from_ns, to_ns: scenario.experiment().until_ns(), height: Height::Axis(1_000.0) };
+    to_svg(&sequence(&[lane], view, &Options::default(), 744.0), Palette::Light)
 }

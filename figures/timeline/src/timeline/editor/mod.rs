@@ -9,6 +9,8 @@ mod message;
 pub mod modes;
 mod node;
 mod split;
+#[cfg(test)]
+mod tests;
 
 pub use additions::ADDITIONS;
 pub use finish::finished;

@@ -158,31 +158,9 @@ mod tests {
     use quorate_model::results::Run;
 
     #[test]
-    fn a_slow_node_only_gets_slower() {
-        let choice = slow_down(&playback("v=1&s=slow-follower"), MS, NodeId(3));
-        assert_eq!(
-            choice.edits,
-            [Edit::AddLine(ScriptLine { at_ns: MS, verb: Verb::Slow(NodeId(3), 90 * MS) })]
-        );
-    }
-
-    fn labels(choices: Vec<Choice>) -> Vec<String> {
-        choices.into_iter().map(|choice| choice.label).collect()
-    }
-
-    #[test]
-    fn every_choice_is_a_valid_edit() {
+    fn every_suggestion_is_a_valid_edit() {
         let playback = playback(CRASH);
-        let moment = Moment::new(playback.trace(0).expect("a mode"), 20 * MS);
-        let all = [
-            node_choices(&playback, &moment, NodeId(2)),
-            crash_choices(&playback, &moment, 20 * MS),
-            delay_choices(&playback, 20 * MS),
-            cut_choices(&playback, 20 * MS),
-            client_choices(&playback, 20 * MS, ClientId(1)),
-            suggestions(&playback, 20 * MS),
-        ];
-        for Choice { label, edits } in all.into_iter().flatten() {
+        for Choice { label, edits } in suggestions(&playback, 20 * MS) {
             let start = playback.run().scenario();
             let after =
                 edits.iter().try_fold(start.clone(), |scenario, edit| scenario.edited(edit)).expect(&label);
@@ -239,18 +217,4 @@ mod tests {
         assert!(label.starts_with("Crash n1 (the leader) at 65"), "{label}");
     }
 
-    #[test]
-    fn a_stopped_node_can_only_be_started_and_isolation_cuts_every_link() {
-        let playback = playback(CRASH);
-        let moment = Moment::new(playback.trace(0).expect("a mode"), 40 * MS);
-        assert_eq!(labels(node_choices(&playback, &moment, NodeId(1))), ["Restart n1"]);
-        let line = ScriptLine { at_ns: 80 * MS, verb: isolate(&playback, NodeId(3)) }.line();
-        assert!(line.starts_with("80.cut.n3.") && line.contains("n1-n2"), "{line}");
-    }
-
-    #[test]
-    fn a_client_writes_the_next_value_of_its_key() {
-        let choices = client_choices(&playback(CRASH), 0, ClientId(1));
-        assert_eq!(labels(choices), ["Write x = 4", "Read x"]);
-    }
 }

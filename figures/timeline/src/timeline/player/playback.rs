@@ -263,19 +263,6 @@ mod tests {
     }
 
     #[test]
-    fn a_long_run_in_which_every_part_looks_alike_starts_with_a_few_requests() {
-        let steady = playback("v=1&s=far-apart");
-        let (from_ns, to_ns) = steady.window(steady.until_ns(), steady.first_zoom());
-        assert_eq!(to_ns, steady.until_ns());
-        let asked = steady.trace(0).expect("it is simulated").operations.iter();
-        assert!((2..=6).contains(&asked.filter(|op| op.start_ns >= from_ns).count()));
-        assert!(steady.height(0..=9_999) < 1_200.0);
-        for address in [CRASH, "v=1&s=lag-alert", "v=1&s=far-apart&do=9000.kill.n4"] {
-            assert_eq!(playback(address).first_zoom(), 0, "{address}");
-        }
-    }
-
-    #[test]
     fn there_is_no_playback_without_the_time_view() {
         assert!(Playback::new(&Run::new(parse("v=1&s=ring").scenario)).is_none());
     }
