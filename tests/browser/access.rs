@@ -18,7 +18,7 @@ use crate::reader::Reader;
 /// A script that lists the texts in pictures that are cut off or overlap, as measured with the browser's own fonts.
 const ILLEGIBLE: &str = "
     const shared = (a, b, from, to) => Math.min(a[to], b[to]) - Math.max(a[from], b[from]);
-    return [...document.querySelectorAll('.stage .figure svg')].flatMap(svg => {
+    return [...document.querySelectorAll('.stage svg.board')].flatMap(svg => {
         const texts = [...svg.querySelectorAll('text')].map(text => [text.textContent, text.getBoundingClientRect()]);
         const isCut = box => shared(box, svg.getBoundingClientRect(), 'left', 'right') < box.width - 1;
         const overlap = (a, b) => a !== b && shared(a, b, 'left', 'right') > 1
@@ -32,9 +32,9 @@ fn of_racks() -> impl Iterator<Item = &'static Preset> {
 
 /// Checks every example in one theme and at one width. A run of axe takes a second, so examples with the same views are checked
 /// only once.
-fn faultless(width: u32, theme: Theme) -> Outcome {
+fn faultless((width, height): (u32, u32), least_share: f64, theme: Theme) -> Outcome {
     let reader = Reader::open("v=1")?;
-    reader.width(width)?;
+    reader.size(width, height)?;
     reader.prefers(theme, true)?;
     let mut seen = BTreeSet::new();
     for Preset { id, .. } in preset::all() {
@@ -42,6 +42,7 @@ fn faultless(width: u32, theme: Theme) -> Outcome {
         let what = |failure| Failure::new(format!("{id} at {width}, {}: {failure:?}", theme.name()));
         reader.check().map_err(what)?;
         assert_eq!(reader.js(ILLEGIBLE)?, json!([]), "{id} at {width}");
+        crate::frame::check_picture(&reader, id, least_share).map_err(what)?;
         let scenario = parse(&format!("v=1&s={id}")).scenario;
         let replication = format!("{:?}", scenario.experiment().replication());
         if seen.insert((scenario.show().words(), replication, scenario.modes().len())) {
@@ -52,30 +53,30 @@ fn faultless(width: u32, theme: Theme) -> Outcome {
 }
 
 #[test]
-fn examples_are_accessible_on_wide_screens() -> Outcome {
-    faultless(1280, Theme::Light)
+fn examples_fill_the_window_and_are_accessible_on_wide_screens() -> Outcome {
+    faultless((1280, 800), 0.5, Theme::Light)
 }
 
 #[test]
-fn examples_are_accessible_on_narrow_screens() -> Outcome {
-    faultless(390, Theme::Dark)
+fn examples_fill_the_window_and_are_accessible_on_narrow_screens() -> Outcome {
+    faultless((390, 844), 0.45, Theme::Dark)
 }
 
 #[test]
 fn menus_and_dialogs_are_accessible() -> Outcome {
-    let reader = Reader::open("v=1&s=quarter&text=large&frob=1")?;
+    let reader = Reader::open("v=1&s=quarter&frob=1")?;
     reader.check_access()?;
-    reader.find(".exact summary")?.click()?;
-    reader.find(".tables > summary")?.click()?;
+    reader.reveal(".exact summary")?.click()?;
+    reader.reveal(".tables > summary")?.click()?;
     reader.check_access()?;
-    reader.find(".owned .press")?.click()?;
+    reader.reveal(".shares .press")?.click()?;
     reader.check_access()?;
     reader.press("close")?;
     reader.press("keys")?;
     reader.check_access()?;
     reader.keys("{Escape}")?;
-    reader.find(".tables > summary")?.click()?;
-    for menu in ["examples", "share", "more-views"] {
+    reader.reveal(".tables > summary")?.click()?;
+    for menu in ["examples", "share", "new"] {
         reader.press(menu)?;
         reader.check_access()?;
         reader.keys("{Escape}")?;
@@ -93,15 +94,14 @@ fn fits(address: &str, opened: &str) -> Outcome {
     let reader = Reader::blank()?;
     reader.width(320)?;
     reader.follow(address)?;
-    reader.press("settings")?;
-    reader.find(opened)?.click()?;
+    reader.reveal(opened)?.click()?;
     reader.settle()?;
     reader.check()
 }
 
 #[test]
 fn nothing_scrolls_sideways_at_320_pixels() -> Outcome {
-    fits("v=1&s=thousand&text=large", ".exact summary")?;
+    fits("v=1&s=thousand", ".exact summary")?;
     fits("v=1&vnodes=99999999999999999999999999", "button[name=keys]")
 }
 
@@ -122,10 +122,11 @@ fn racks_never_scroll_sideways_at_any_width_or_text_size() -> Outcome {
 
 #[test]
 fn menus_and_dialogs_of_the_racks_view_are_accessible() -> Outcome {
-    let reader = Reader::open("v=1&s=rack-blind&text=large")?;
-    reader.find(".tables > summary")?.click()?;
-    reader.find(".modelled > summary")?.click()?;
-    reader.press("settings")?;
+    let reader = Reader::open("v=1&s=rack-blind")?;
+    reader.reveal(".tables > summary")?.click()?;
+    reader.reveal(".modelled > summary")?.click()?;
+    reader.check_access()?;
+    reader.tab("settings")?;
     reader.check_access()?;
     reader.focus_on(".racks [data-part=r1]")?;
     reader.keys("{Enter}")?;
@@ -228,7 +229,7 @@ fn reduced_motion_is_respected() -> Outcome {
     let moving = "return document.getAnimations().length";
     let reader = Reader::open("v=1&s=quarter")?;
     reader.js("window.moved = 0; document.addEventListener('animationstart', () => moved++)")?;
-    reader.press("add")?;
+    reader.act("Add")?;
     reader.open_example("ring")?;
     assert_eq!(reader.js(moving)?, 0);
     reader.rest()?;

@@ -70,7 +70,7 @@ fn invalid_addresses_get_an_error_and_a_working_suggestion() -> Outcome {
     reader.js(button)?;
     reader.wait("1024 tokens", "location.hash.includes('vnodes=1024')")?;
     // This example places its four tokens by hand, so no slider may claim that there are 1,024 per node.
-    assert_eq!(reader.js("return document.querySelector('.bar [name=vnodes]') === null")?, true);
+    assert_eq!(reader.js("return document.querySelector('.sentence').innerText.includes('1,024') === false")?, true);
     assert!(!reader.text(".problems")?.contains("vnodes"));
     let address = reader.address()?;
     assert_eq!(quorate_core::scenario::parse(&address).problems, vec![]);
@@ -98,7 +98,7 @@ fn hostile_fragments_neither_run_scripts_nor_break_the_page() -> Outcome {
         // The page still works afterwards.
         reader.follow_here("v=1&s=quarter")?;
         reader.says("h1", "D joined")?;
-        reader.press("add")?;
+        reader.act("Add")?;
         reader.says("h1", "E joined")?;
     }
     reader.check()
@@ -131,7 +131,7 @@ fn long_and_expensive_fragments_do_not_break_the_page() -> Outcome {
     }
     reader.follow_here("v=1&s=quarter")?;
     reader.says("h1", "D joined")?;
-    reader.press("add")?;
+    reader.act("Add")?;
     reader.says("h1", "E joined")?;
     reader.check()
 }
@@ -143,10 +143,11 @@ fn names_and_keys_that_look_like_markup_stay_text() -> Outcome {
     let address =
         format!("v=1&s=quarter&names=n1.{text}_n2.-22-3E-3Csvg-20onload-3D1-3E&pick={text}&kpre=-3Cb-3E");
     reader.follow(&address)?;
+    reader.tab("why")?;
     reader.says(".why", "<img src=x onerror")?;
-    reader.find(".exact summary")?.click()?;
-    reader.find(".tables > summary")?.click()?;
-    reader.find(".owned .press")?.click()?;
+    reader.reveal(".exact summary")?.click()?;
+    reader.reveal(".tables > summary")?.click()?;
+    reader.reveal(".shares .press")?.click()?;
     reader.says(".tables", "<b>")?;
     reader.press("close")?;
     reader.press("keys")?;

@@ -13,22 +13,13 @@ fn a_reader_sees_foo_vanish_and_finds_a_rule_that_keeps_it() -> Outcome {
     let reader = Reader::open("v=1&s=two-leaders")?;
     reader.says("h1", "Foo was silently lost")?;
     reader.check_access()?;
-    reader.find(&mark("Ann sets"))?.click()?;
+    reader.find(".sequence [aria-label^='title=Foo']")?.click()?;
     reader.focus_on(".menu input")?;
     reader.keys("{End}d{Enter}")?;
     reader.says("h1", "Food was silently lost")?;
-    reader.focus_on(&mark("Last write wins"))?;
-    reader.keys("{ArrowRight}{Enter}")?;
+    reader.press_words(".try", "Keep both")?;
     reader.says("h1", "Bar or Food")?;
-    reader.wait("the focus on its card", "document.activeElement.getAttribute('aria-pressed') === 'true'")?;
-    reader.says(".board", "Readers now get")?;
-    reader
-        .wait("the replay to end", "!location.hash.includes('at=') && location.hash.includes('siblings')")?;
-    reader.press("first")?;
-    reader.wait(
-        "an empty diagram",
-        "!document.querySelector('.board').textContent.includes('finds a conflict')",
-    )?;
+    assert!(reader.address()?.contains("siblings"));
     reader.check()
 }
 

@@ -111,7 +111,7 @@ fn keys_work_inside_a_figure() -> Outcome {
     assert_ne!(post.inside(0, "inside.activeElement.getAttribute('aria-valuetext')")?, first);
     post.page.keys("{Enter}")?;
     post.page.settle()?;
-    assert_eq!(post.inside(0, "inside.activeElement.name")?, "power", "the menu takes the focus");
+    assert_eq!(post.inside(0, "inside.activeElement.name")?, "choice", "the menu takes the focus");
     post.page.check_access()?;
     post.page.keys("{Enter}")?;
     post.wait_for("change", 1)?;
@@ -135,7 +135,7 @@ fn pressing_a_rack_in_a_figure_fires_an_event() -> Outcome {
         json!([true, true])
     );
     let press = |part: &str| {
-        post.inside(0, &format!("inside.querySelector('.racks [data-part={part}][role=button]').dispatchEvent(new MouseEvent('click', {{ bubbles: true }}))"))
+        post.inside(0, &format!("inside.querySelector('.racks [data-part=power-{part}]').dispatchEvent(new MouseEvent('click', {{ bubbles: true }}))"))
     };
     let acts = [
         ("r3", Unit::Rack(RackId(3)), false),
@@ -604,7 +604,7 @@ fn a_figure_about_lag_is_a_chart_that_follows_the_player() -> Outcome {
     let shows = |lag: &str| {
         post.page.wait(
             lag,
-            &format!("lag.shadowRoot.querySelector('.time-chart').textContent.includes('n3: up to {lag}')"),
+            &format!("lag.shadowRoot.querySelector('.stage').textContent.includes('n3: up to {lag}')"),
         )
     };
     shows("29")?;
@@ -620,5 +620,29 @@ fn a_figure_that_starts_hidden_causes_no_error() -> Outcome {
         Post::open("<div hidden><quorate-sim loading=eager scenario='v=1&s=quarter'></quorate-sim></div>")?;
     post.wait_for("ready", 1)?;
     post.page.settle()?;
+    post.page.check()
+}
+
+#[test]
+fn a_figure_fits_the_height_that_it_is_given_or_that_was_reserved_for_it() -> Outcome {
+    const EXAMPLES: [&str; 8] =
+        ["crash-modes", "raft", "two-leaders", "quarter", "cassandra-racks", "five", "payment", "pbs-disk"];
+    let styles = ["height: 480px", "min-height: 655px"];
+    let figures = EXAMPLES.iter().enumerate().map(|(at, id)| {
+        figure(at, &format!("v=1&s={id}"), &format!("loading=eager label=Title style='max-width: 640px; {}'", styles[at % 2]))
+    });
+    let post = Post::open(&figures.collect::<Outcome<String>>()?)?;
+    post.wait_for("ready", EXAMPLES.len())?;
+    for width in [1280, 390] {
+        post.page.width(width)?;
+        post.page.settle()?;
+        post.page.settle()?;
+        for (at, id) in EXAMPLES.into_iter().enumerate() {
+            let seen = "[figure.offsetHeight, [...inside.querySelectorAll('.stage svg, .words, .foot, footer')] \
+                .every(it => it.getBoundingClientRect().bottom <= figure.getBoundingClientRect().bottom + 1), \
+                inside.querySelector('.stage').offsetHeight > 100]";
+            assert_eq!(post.inside(at, seen)?, json!([if at % 2 == 0 { 480 } else { 655 }, true, true]), "{id} at {width}");
+        }
+    }
     post.page.check()
 }

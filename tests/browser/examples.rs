@@ -70,12 +70,12 @@ fn on_phones_a_press_opens_the_example() -> Outcome {
     reader.prefers(Theme::Dark, true)?;
     for (width, id) in [(320, "crash-modes"), (390, "five")] {
         reader.width(width)?;
-        reader.press("examples")?;
+        reader.browse()?;
         reader.settle()?;
         reader.check()?;
         reader.check_access()?;
         reader.find(&format!("#example-{id}"))?.click()?;
-        reader.says(".example .title", preset::find(id).expect("an example").title)?;
+        reader.shows_example(id)?;
     }
     reader.check()
 }

@@ -65,7 +65,7 @@ fn on_phones_the_question_about_racks_begins_with_the_readers_cluster() -> Outco
     page.go(&format!("{}tools/", site()?.url()))?;
     page.find("a[href*=your-racks]")?.click()?;
     page.wait("the racks", "document.querySelector('svg.racks')")?;
-    let ends = "return ['.bar', '.headline'].map(name => document.querySelector(name).getBoundingClientRect().bottom)";
+    let ends = "return ['.sentence', '.headline'].map(name => document.querySelector(name).getBoundingClientRect().bottom)";
     let ends = page.js(ends)?;
     let (settings, answer) = (ends[0].as_f64(), ends[1].as_f64());
     assert!(settings < answer && answer < Some(844.0), "both fit the first screen: {ends}");

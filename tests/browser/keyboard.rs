@@ -14,8 +14,9 @@ use crate::reader::{Reader, edited};
 const FOCUSABLE: &str = "return [...document.querySelectorAll('a[href], button:not(:disabled), input, select, summary, textarea, [tabindex=\"0\"]')]\
     .filter(one => (one.closest('.explained') ?? one).checkVisibility()).map(one => one.getAttribute('name') || one.getAttribute('class') || one.tagName.toLowerCase())";
 /// A script that returns true if the focused element has a visible outline (or a stroke, inside a picture).
-const IS_MARKED: &str = "const style = getComputedStyle(document.activeElement); return style.outlineStyle !== 'none' || \
-    !['none', 'rgba(0, 0, 0, 0)'].includes(style.stroke)";
+const IS_MARKED: &str = "const it = document.activeElement, style = getComputedStyle(it.closest('.word') ?? it); \
+    return style.outlineStyle !== 'none' || !['none', 'rgba(0, 0, 0, 0)'].includes(style.stroke) || \
+    [...it.querySelectorAll('.frame, .knob')].some(part => getComputedStyle(part).strokeWidth === '2.5px')";
 
 /// Presses Tab until the focus leaves the page, and returns the elements visited.
 fn tab_stops(reader: &Reader) -> Outcome<Vec<String>> {
@@ -37,36 +38,12 @@ fn tab_stops(reader: &Reader) -> Outcome<Vec<String>> {
 #[test]
 fn tab_reaches_everything_in_reading_order() -> Outcome {
     let reader = Reader::open("v=1&s=quarter")?;
-    reader.wait("the glossary", "document.querySelector('.term')")?;
     let reached = tab_stops(&reader)?;
     assert_eq!(reader.js(FOCUSABLE)?, serde_json::json!(reached));
-    let order = [
-        "skip",
-        "mark",
-        "help",
-        "search",
-        "theme",
-        "examples",
-        "share",
-        "show-ring",
-        "show-racks",
-        "more-views",
-        "add",
-        "remove",
-        "vnodes",
-        "settings",
-        "next",
-        "hit",
-        "press",
-        "key",
-        "follow",
-    ];
+    let order = ["skip", "mark", "new", "examples", "search", "theme", "present", "share", "list", "kind", "settings", "hit", "act", "next", "why"];
     let places: Vec<_> = order.map(|name| reached.iter().position(|reached| reached == name)).into();
     assert!(places.iter().all(Option::is_some) && places.is_sorted(), "{reached:?}");
-    // Focusing a term opens its explanation, whose link is the next tab stop. Tabbing backwards skips that link, because the
-    // explanation isn't open yet.
-    let is_in_explanation = |at: usize| reached[at] == "a" && at > 0 && reached[at - 1] == "term";
-    for at in (0..reached.len()).rev().filter(|at| !is_in_explanation(*at)) {
+    for at in (0..reached.len()).rev() {
         reader.keys("{Shift+Tab}")?;
         assert_eq!(reader.focus()?, reached[at], "on the way back");
     }
@@ -102,7 +79,7 @@ fn arrow_keys_move_along_the_ring_and_enter_opens_the_owners_menu() -> Outcome {
     reader.says(".centre", "320° to 350°")?;
     reader.keys("{Enter}")?;
     reader.says(".menu h3", "A")?;
-    assert_eq!(reader.focus()?, "power");
+    assert_eq!(reader.focus()?, "choice");
     reader.keys("{Escape}")?;
     reader.wait("the menu to close", "!document.querySelector('.menu')")?;
     assert_eq!(reader.focus()?, "hit", "the focus comes back");
@@ -155,6 +132,7 @@ fn arrow_keys_move_along_the_chart_and_its_menu_returns_the_focus() -> Outcome {
 fn each_arrow_key_press_on_the_slider_can_be_undone() -> Outcome {
     let start = State::open("v=1&s=cassandra-16");
     let reader = Reader::open("v=1&s=cassandra-16")?;
+    reader.tab("settings")?;
     reader.focus_on("[name=vnodes]")?;
     reader.keys("{ArrowRight}")?;
     let more = edited(&start, Edit::set("vnodes", 24));
@@ -180,28 +158,27 @@ fn each_arrow_key_press_on_the_slider_can_be_undone() -> Outcome {
 fn a_question_mark_opens_help_except_in_text_fields() -> Outcome {
     let reader = Reader::open("v=1&s=quarter")?;
     let is_open = || reader.js("return document.querySelector('#help').open");
-    reader.find("[name=key]")?.type_keys("?")?;
+    reader.reveal("[name=key]")?.type_keys("?")?;
     assert_eq!(is_open()?, false);
     reader.keys("{Control+z}")?;
     reader.shows(&State::open("v=1&s=quarter"))?;
-    reader.focus_on("[name=help]")?;
+    reader.focus_on("[name=menu]")?;
     reader.keys("?")?;
     assert_eq!(is_open()?, true);
     reader.check_access()?;
     reader.keys("{Escape}")?;
-    assert_eq!((is_open()?, reader.focus()?), (false.into(), "help".into()));
+    assert_eq!((is_open()?, reader.focus()?), (false.into(), "menu".into()));
     Ok(())
 }
 
 #[test]
 fn the_focus_is_never_left_nowhere() -> Outcome {
     let reader = Reader::open("v=1&s=quarter&vnodes=8")?;
-    reader.focus_on("[name=reset]")?;
-    reader.keys("{Enter}")?;
-    reader.wait("the focus on the headline", "document.activeElement.matches('h1')")?;
+    reader.press("reset")?;
+    assert_eq!(reader.focus()?, "menu");
     reader.press("settings")?;
     reader.wait("the settings", "document.querySelector('.settings')")?;
-    reader.focus_on(".settings [name=text]")?;
+    reader.focus_on(".settings [name=side-by-side]")?;
     reader.keys("{Escape}")?;
     reader.wait("the settings to close", "!document.querySelector('.settings')")?;
     assert_eq!(reader.focus()?, "settings");

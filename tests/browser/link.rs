@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use crate::reader::{Reader, edited, link};
 
 /// Selectors for every part of the page that depends on the address.
-const SHOWN: [&str; 7] = [".headline", ".ring", ".walk", ".bars", ".owned", ".why", ".bar"];
+const SHOWN: [&str; 7] = [".headline", ".ring", ".walk", ".bars", ".shares", ".why", ".sentence"];
 
 /// The markup of the elements that match some selectors. Attributes are sorted, because their order has no meaning.
 pub(crate) fn shown(reader: &Reader, selectors: &[&str]) -> Outcome<Value> {
@@ -45,7 +45,7 @@ pub(crate) fn assert_same(here: &Value, there: &Value, what: &str) {
 fn sharing_copies_the_full_link_to_the_clipboard() -> Outcome {
     let reader = Reader::open("v=1&s=quarter")?;
     allow_clipboard(&reader)?;
-    reader.press("add")?;
+    reader.act("Add")?;
     let link = link(&edited(&State::open("v=1&s=quarter"), Edit::AddNode).scenario().address())?;
     reader.press("share")?;
     reader.press("copy")?;
@@ -60,10 +60,12 @@ fn a_copied_link_reproduces_the_page_exactly() -> Outcome {
     reader.open_example("cassandra-16")?;
     reader.press("more")?;
     reader.choose("hash", "md5")?;
-    reader.press("remove")?;
-    reader.find("[name=key]")?.type_keys("é \u{1f600}&<b>\u{e007}")?;
-    for act in ["add", "next", "undo", "theme"] {
+    reader.act("Remove")?;
+    reader.reveal("[name=key]")?.type_keys("é \u{1f600}&<b>\u{e007}")?;
+    for act in ["act", "next", "undo", "theme"] {
+        reader.press("close-drawer")?;
         reader.press(act)?;
+        reader.tab("why")?;
         reader.rest()?;
         // Move the mouse away, so that nothing is highlighted.
         reader.hover(640, 5)?;
@@ -72,6 +74,7 @@ fn a_copied_link_reproduces_the_page_exactly() -> Outcome {
         reader.rest()?;
         let here = shown(&reader, &SHOWN)?;
         reader.follow(&address)?;
+        reader.tab("why")?;
         reader.hover(640, 5)?;
         reader.rest()?;
         let there = shown(&reader, &SHOWN)?;
@@ -80,7 +83,7 @@ fn a_copied_link_reproduces_the_page_exactly() -> Outcome {
             assert_same(one, other, &format!("after {act}: {address}"));
         }
         assert_eq!(here.as_array().map(Vec::len), Some(7));
-        reader.press("add")?;
+        reader.act("Add")?;
     }
     reader.check()
 }
@@ -105,7 +108,7 @@ fn a_query_string_works_as_an_address_and_keeps_foreign_fields() -> Outcome {
     reader.rest()?;
     reader.says("h1", "Node-L joined")?;
     assert_eq!(reader.text(".problems")?, "(not there)");
-    reader.press("remove")?;
+    reader.act("Remove")?;
     assert_eq!(reader.address()?, "v=1&s=twelve&nodes=11&nodes0=12");
     reader.check()
 }

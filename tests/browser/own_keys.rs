@@ -126,7 +126,7 @@ fn the_page_stays_responsive_while_counting_a_million_keys() -> Outcome {
     assert_eq!(reader.find("[name=own-keys]")?.property("value")?, "", "the field does not hold them");
     reader.keys("{Escape}")?;
     // Adding a node is as fast as with generated keys.
-    reader.press("add")?;
+    reader.act("Add")?;
     reader.says("h1", "Node-E joined")?;
     reader.says(".second", "of your 1,000,000 keys moved")?;
     reader.check()

@@ -49,7 +49,7 @@ fn without_an_address_the_page_opens_an_example_that_is_easy_to_read() -> Outcom
     let reader = Reader::open("")?;
     reader.shows_example("quarter")?;
     assert_eq!(reader.address()?, "", "an empty address stays empty until something changes");
-    reader.press("show-racks")?;
+    reader.view("racks")?;
     reader.wait("the racks", "document.querySelector('svg.racks')")?;
     reader.js("history.back()")?;
     reader.shows_example("quarter")?;
@@ -60,6 +60,7 @@ fn without_an_address_the_page_opens_an_example_that_is_easy_to_read() -> Outcom
 #[test]
 fn a_term_is_explained_when_it_has_the_focus() -> Outcome {
     let reader = Reader::open("v=1&s=quarter")?;
+    reader.tab("why")?;
     reader.wait("the glossary", "document.querySelector('.because .term')")?;
     reader.js("document.querySelector('.because .term').focus()")?;
     reader.wait("the meaning", "document.querySelector('.meaning:popover-open')")?;
@@ -77,10 +78,10 @@ fn every_edit_shows_its_effect_and_can_be_undone() -> Outcome {
     let start = State::open("v=1&s=ring");
     let reader = Reader::open("v=1&s=ring")?;
     reader.shows(&start)?;
-    reader.press("add")?;
+    reader.act("Add")?;
     let five = edited(&start, Edit::AddNode);
     reader.shows(&five)?;
-    reader.press("remove")?;
+    reader.act("Remove")?;
     let four = edited(&five, Edit::RemoveNode(NodeId(5)));
     reader.shows(&four)?;
     reader.press("more")?;
@@ -114,11 +115,10 @@ fn examples_and_views_are_steps_of_the_back_button_but_tuning_is_not() -> Outcom
         reader.js("return document.title")?,
         format!("{} – Quorate", twelve.scenario().preset().title)
     );
-    reader.press("remove")?;
+    reader.act("Remove")?;
     let eleven = edited(&twelve, Edit::RemoveNode(NodeId(12)));
     // Continue immediately, before the last edit has been written to the address.
-    reader.press("more-views")?;
-    reader.find("button[name=view][value=racks]")?.click()?;
+    reader.view("racks")?;
     reader.wait("the racks", "document.querySelector('svg.racks')")?;
     reader.open_example("quarter")?;
     reader.shows(&State::open("v=1&s=quarter"))?;
@@ -134,14 +134,13 @@ fn examples_and_views_are_steps_of_the_back_button_but_tuning_is_not() -> Outcom
 }
 
 #[test]
-fn a_view_that_does_not_fit_opens_its_own_example_and_undo_returns() -> Outcome {
+fn another_view_keeps_the_cluster_and_undo_returns() -> Outcome {
     let reader = Reader::open("v=1&s=quarter")?;
-    reader.press("more-views")?;
-    reader.find("button[name=view][value=time]")?.click()?;
-    reader.shows_example("crash-modes")?;
-    reader.says(".notice", State::open("v=1&s=quarter").scenario().preset().title)?;
+    reader.view("leaderless")?;
+    reader.says(".sentence", "4 nodes")?;
+    reader.wait("the nodes of the ring", "document.querySelector('.cards [aria-label^=\"D is\"]')")?;
     reader.check_access()?;
-    reader.press("back")?;
+    reader.press("undo")?;
     reader.shows(&State::open("v=1&s=quarter"))?;
     reader.check()
 }
@@ -152,7 +151,7 @@ fn an_impossible_edit_explains_itself_and_changes_nothing() -> Outcome {
     reader.press("more")?;
     reader.says(".refusal", "must be between 1 and 1,000")?;
     reader.shows(&State::open("v=1&s=ring&rf=1000&rf0=1000"))?;
-    reader.press("add")?;
+    reader.act("Add")?;
     let refusals = reader
         .js("return [...document.querySelectorAll('.refusal')].map(one => one.textContent).join('')")?;
     assert_eq!(refusals, "", "what was said goes with the next act");
@@ -160,15 +159,13 @@ fn an_impossible_edit_explains_itself_and_changes_nothing() -> Outcome {
 }
 
 #[test]
-fn the_text_size_is_in_the_address_and_a_chosen_theme_replaces_that_of_the_address() -> Outcome {
+fn a_chosen_theme_replaces_that_of_the_address() -> Outcome {
     let reader = Reader::open("v=1&s=ring&theme=dark")?;
     let paper = "return getComputedStyle(document.documentElement).backgroundColor";
     let dark = reader.js(paper)?;
     reader.press("theme")?;
     assert_eq!(reader.address()?, "v=1&s=ring");
     assert_ne!(reader.js(paper)?, dark);
-    reader.reveal("input[name=text]")?.click()?;
-    assert_eq!(reader.address()?, "v=1&s=ring&text=large");
     Ok(())
 }
 
@@ -176,7 +173,7 @@ fn the_text_size_is_in_the_address_and_a_chosen_theme_replaces_that_of_the_addre
 fn the_node_menu_sets_name_weight_and_power() -> Outcome {
     let start = State::open("v=1&s=quarter");
     let reader = Reader::open("v=1&s=quarter")?;
-    let open = |node: &str| reader.find(&format!("[data-part={node}][role=button]"))?.click();
+    let open = |node: &str| reader.find(&format!(".owned [data-part={node}][role=button]"))?.click();
     // Clear hover and focus first, or the middle of the ring would describe the row's node.
     let shows = |state: &State| -> Outcome {
         reader.hover(640, 5)?;
@@ -184,28 +181,28 @@ fn the_node_menu_sets_name_weight_and_power() -> Outcome {
         reader.shows(state)
     };
     let fill = |field: &str, text: &str| -> Outcome {
-        let field = reader.find(&format!(".menu [name={field}]"))?;
+        let field = reader.find(&format!(".menu form:{field}-of-type input"))?;
         field.clear()?;
         field.type_keys(text)
     };
     open("n2")?;
     reader.says(".menu h3", "B")?;
-    reader.press("power")?;
+    reader.press_words(".menu", "Stop B")?;
     let off = edited(&start, Edit::Power(Unit::Node(NodeId(2)), false));
     shows(&off)?;
     open("n3")?;
-    fill("rename", "señor\u{e007}")?;
+    fill("first", "señor\u{e007}")?;
     let name = quorate_core::scenario::Text::new("señor").expect("a text");
     let named = edited(&off, Edit::Rename(Unit::Node(NodeId(3)), name));
     shows(&named)?;
     open("n1")?;
-    fill("weight", "none\u{e007}")?;
+    fill("last", "none\u{e007}")?;
     reader.says(".menu .refusal", "The capacity must be a whole number between 1 and 10000.")?;
-    fill("weight", "300\u{e007}")?;
+    fill("last", "300\u{e007}")?;
     let weighed = edited(&named, Edit::Weigh(NodeId(1), 300));
     shows(&weighed)?;
     open("n4")?;
-    reader.press("remove-this")?;
+    reader.press_words(".menu", "Remove D")?;
     shows(&edited(&weighed, Edit::RemoveNode(NodeId(4))))?;
     let back = (0..4).fold(weighed.after(&Action::Undo), |state, _| state.after(&Action::Undo));
     assert_eq!(back.scenario(), start.scenario());
@@ -215,8 +212,9 @@ fn the_node_menu_sets_name_weight_and_power() -> Outcome {
 #[test]
 fn a_typed_key_is_traced_in_text_and_picture() -> Outcome {
     let reader = Reader::open("v=1&s=ring")?;
+    reader.tab("why")?;
     let walk = reader.text(".walk")?;
-    let field = reader.find("[name=key]")?;
+    let field = reader.reveal("[name=key]")?;
     field.clear()?;
     field.type_keys("user:alice\u{e007}")?;
     let text = quorate_core::scenario::Text::new("user:alice").expect("a text");

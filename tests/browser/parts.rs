@@ -32,14 +32,17 @@ fn a_view_that_cannot_be_fetched_can_be_tried_again() -> Outcome {
         let reader = Reader::blank()?;
         block(&reader, &[file])?;
         reader.follow("v=1&s=quarter")?;
-        reader.press("more-views")?;
-        reader.find(&format!("button[name=view][value={view}]"))?.click()?;
+        reader.view(match view {
+            "time" => "leader",
+            "leaders" => "multi",
+            view => view,
+        })?;
         reader.says(".loading", "could not be loaded")?;
         reader.press("load")?;
         reader.says(".loading", "could not be loaded")?;
         block(&reader, &[])?;
         reader.press("load")?;
-        reader.wait(view, &format!("document.querySelector('.{view}-view .figures svg')"))?;
+        reader.wait(view, &format!("document.querySelector('.{view}-view .stage svg')"))?;
         // The rest of the page still works.
         reader.press("examples")?;
         reader.find("dialog.browse")?;
@@ -65,7 +68,7 @@ fn a_view_from_another_build_is_refused() -> Outcome {
     let reader = Reader::blank()?;
     update(&reader, "parts/racks.wasm")?;
     reader.follow("v=1&s=quarter")?;
-    reader.press("show-racks")?;
+    reader.view("racks")?;
     reader.says(".loading", "the site may have been updated")
 }
 
@@ -143,14 +146,13 @@ fn a_view_or_link_waits_for_the_other_settings() -> Outcome {
         if is_link {
             reader.js("location.hash = 'v=1&s=crash-modes'")?;
         } else {
-            reader.press("more-views")?;
-            reader.find("button[name=view][value=time]")?.click()?;
+            reader.view("leader")?;
         }
         reader.says(".working", "could not be loaded")?;
         reader.find(".ring-view svg")?;
         block(&reader, &[])?;
         reader.press("load")?;
-        reader.wait("the timeline", "document.querySelector('.time-view .figures svg')")?;
+        reader.wait("the timeline", "document.querySelector('.time-view .stage svg')")?;
         reader.shows_example("crash-modes")?;
     }
     Ok(())

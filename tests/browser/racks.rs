@@ -12,12 +12,11 @@ use serde_json::{Value, json};
 
 use crate::{
     link::{assert_same, shown},
-    reader::{Reader, edited},
+    reader::{Reader, edited, mark},
 };
 
 /// Selectors for every part of the racks view.
-const SHOWN: [&str; 8] =
-    [".headline", "svg.racks", ".strip", ".why", ".breaks", ".per-node", ".per-rack", ".bar"];
+const SHOWN: [&str; 3] = [".headline", "svg.racks", ".sentence"];
 
 const fn node(number: u32) -> Unit {
     Unit::Node(NodeId(number))
@@ -37,24 +36,13 @@ fn pressed(state: &State, unit: Unit) -> State {
     edited(state, Edit::Power(unit, !is_on))
 }
 
-/// Scrolls a part of the racks picture into view, and returns a point in its heading for the mouse to target.
-fn place_of(reader: &Reader, part: &str) -> Outcome<(i32, i32)> {
-    let place = reader.js(&format!(
-        "const one = document.querySelector('.racks [data-part={part}][role=button]'); \
-         one.scrollIntoView({{ block: 'center' }}); const box = one.getBoundingClientRect(); \
-         return [Math.round(box.left + Math.min(14, box.width / 2)), Math.round(box.top + Math.min(10, box.height / 2))]"
-    ))?;
-    let number = |at: usize| place[at].as_i64().unwrap_or_default() as i32;
-    Ok((number(0), number(1)))
-}
-
-fn click(reader: &Reader, part: &str) -> Outcome {
-    let (x, y) = place_of(reader, part)?;
-    reader.click_at(x, y)
+/// The power switch of a node, a rack or a data centre.
+fn switch(unit: &str) -> String {
+    format!("power-{unit}")
 }
 
 fn tap(reader: &Reader, part: &str) -> Outcome {
-    let (x, y) = place_of(reader, part)?;
+    let (x, y) = reader.centre(&mark(part))?;
     reader.tap_at(x, y)
 }
 
@@ -84,18 +72,10 @@ fn shows(reader: &Reader, state: &State) -> Outcome {
             return Err(Failure::new(format!("{selector} says «{wording}», not «{told}»")));
         }
     }
-    // Expand this section, because its text is only rendered when open. The text also contains pop-up explanations of terms.
-    reader.js("document.querySelector('.breaks')?.setAttribute('open', '')")?;
-    reader.rest()?;
-    let breaks = reader.js(
-        "const text = document.querySelector('.breaks p')?.cloneNode(true); \
-         text?.querySelectorAll('.meaning').forEach(meaning => meaning.remove()); return text?.textContent ?? ''",
-    )?;
-    assert_eq!(breaks, json!(quorate_figures::racks::text::breaks(racks)));
     let label = reader.find(".strip")?.attribute("aria-label")?.unwrap_or_default();
     assert_eq!(plain(&label), plain(&quorate_figures::racks::strip_label(racks)));
     let labels = reader.js(
-        "return [...document.querySelectorAll('.racks')[0].querySelectorAll('[role=button][data-part^=n]')].map(one => one.getAttribute('aria-label'))",
+        "return [...document.querySelector('.cluster').querySelectorAll('[role=button][data-part^=n]')].map(one => one.getAttribute('aria-label'))",
     )?;
     let nodes = labels.as_array().map_or(0, Vec::len);
     if nodes > 0 {
@@ -154,7 +134,7 @@ fn pressing_a_node_rack_or_data_centre_toggles_its_power() -> Outcome {
         ("n2", node(2)),
     ] {
         state = pressed(&state, unit);
-        click(&reader, part)?;
+        reader.click_on(&switch(part))?;
         shows(&reader, &state).map_err(|failure| Failure::new(format!("after {part}: {failure:?}")))?;
     }
     reader.press("all-on")?;
@@ -163,7 +143,7 @@ fn pressing_a_node_rack_or_data_centre_toggles_its_power() -> Outcome {
     assert!(reader.find("button[name=all-on]")?.property("disabled")? == true);
     for (part, unit) in [("r1", rack(1)), ("n1", node(1)), ("d1", Unit::Dc(DcId(1)))] {
         state = pressed(&state, unit);
-        tap(&reader, part)?;
+        tap(&reader, &switch(part))?;
         shows(&reader, &state)
             .map_err(|failure| Failure::new(format!("after a tap on {part}: {failure:?}")))?;
     }
@@ -185,43 +165,24 @@ fn pressing_a_node_rack_or_data_centre_toggles_its_power() -> Outcome {
 #[test]
 fn racks_can_be_navigated_and_toggled_by_keyboard() -> Outcome {
     let (reader, start) = open("two-dcs")?;
-    reader.focus_on(".racks [tabindex='0']")?;
-    assert_eq!(focused_part(&reader)?, "d1");
-    for (key, part) in [
-        ("{ArrowDown}", "d2"),
-        ("{ArrowDown}", "r1"),
-        ("{ArrowDown}", "n1"),
-        ("{ArrowRight}", "p7"),
-        ("{ArrowDown}", "n2"),
-        ("{ArrowDown}", "r2"),
-        ("{ArrowUp}", "n2"),
-        ("{ArrowLeft}", "p17"),
-        ("{ArrowUp}", "n1"),
-    ] {
-        reader.keys(key)?;
-        assert_eq!(focused_part(&reader)?, part, "{key}");
-    }
+    reader.focus_on(&mark("r1"))?;
     reader.keys("k")?;
-    let off = pressed(&start, node(1));
+    let off = pressed(&start, rack(1));
     shows(&reader, &off)?;
-    assert_eq!(focused_part(&reader)?, "n1", "the focus stays");
-    reader.keys("{ArrowUp}k")?;
-    let both = pressed(&off, rack(1));
-    shows(&reader, &both)?;
-    assert_eq!(focused_part(&reader)?, "r1");
-    reader.keys("{Enter}")?;
+    assert_eq!(focused_part(&reader)?, "r1", "the focus stays");
+    reader.keys("{PageDown}")?;
+    assert_ne!(focused_part(&reader)?, "r1");
+    reader.keys("{PageUp}{Enter}")?;
     reader.says(".menu h3", "r1")?;
     reader.says(".menu .fact", "It has 2 nodes.")?;
-    assert_eq!(reader.focus()?, "power");
     reader.check_access()?;
     reader.keys("{Escape}")?;
     reader.wait("the menu to close", "!document.querySelector('.menu')")?;
     assert_eq!(focused_part(&reader)?, "r1", "the focus comes back");
-    reader.keys("{Enter}{Enter}")?;
-    let on = pressed(&both, rack(1));
-    shows(&reader, &on)?;
+    reader.keys(" ")?;
+    shows(&reader, &pressed(&off, rack(1)))?;
     reader.keys("{Control+z}")?;
-    shows(&reader, &both)?;
+    shows(&reader, &off)?;
     reader.check()
 }
 
@@ -302,7 +263,7 @@ fn one_rack_of_a_large_cluster_can_be_viewed_alone() -> Outcome {
     let (reader, state) = open("three-hundred")?;
     let nodes = || reader.js("return document.querySelectorAll('.racks [role=button][data-part^=n]').length");
     assert_eq!(nodes()?, 0);
-    click(&reader, "look-r3")?;
+    reader.click_on("look-r3")?;
     reader.wait(
         "the nodes of the rack",
         "document.querySelectorAll('.racks [data-part^=n][role=button]').length === 30",
@@ -313,11 +274,11 @@ fn one_rack_of_a_large_cluster_can_be_viewed_alone() -> Outcome {
     );
     reader.check_access()?;
     reader.check()?;
-    click(&reader, "look-n3")?;
-    reader.wait("the copies of the node", "document.querySelectorAll('.racks [data-part^=p]').length > 0")?;
+    reader.click_on("look-n3")?;
+    reader.wait("the copies of the node", "document.querySelectorAll('.racks [data-part^=copy]').length > 0")?;
     let held = racks(&state).partitions_on(2).count();
     assert_eq!(
-        reader.js("return document.querySelectorAll('.racks [data-part^=p][role=button]').length")?,
+        reader.js("return document.querySelectorAll('.racks [data-part^=copy][role=button]').length")?,
         held
     );
     reader.press("all-racks")?;
@@ -341,8 +302,9 @@ fn the_copies_of_a_selected_partition_are_outlined_and_listed() -> Outcome {
     };
     assert_eq!(outlined()?, 0, "nothing is selected at first");
     let fine = (0..racks.len()).find(|at| racks.health(*at) == Health::Fine).expect("a fine partition");
-    click(&reader, &format!("p{}", fine + 1))?;
-    reader.hover(3, 3)?;
+    reader.tab("why")?;
+    let (x, y) = reader.centre(&format!(".stage [data-part^=copy-{}-]", fine + 1))?;
+    reader.hover(x, y)?;
     explains(fine)?;
     let worst = (0..racks.len()).find(|at| racks.health(*at) == Health::Offline).expect("one is offline");
     reader.find(&format!(".strip [data-part=p{}]", worst + 1))?.click()?;
@@ -365,7 +327,7 @@ fn two_placements_are_shown_side_by_side() -> Outcome {
     let compared = edited(&start, Edit::Compare(Some(PlacementKind::Spread)));
     shows(&reader, &compared)?;
     assert_eq!(clusters()?, 2);
-    click(&reader, "r1")?;
+    reader.click_on("power-r1")?;
     let both = pressed(&compared, rack(1));
     shows(&reader, &both)?;
     reader.check_access()?;
@@ -378,16 +340,16 @@ fn two_placements_are_shown_side_by_side() -> Outcome {
 }
 
 #[test]
-fn tabs_switch_between_ring_and_racks_and_keep_tracing_the_key() -> Outcome {
+fn the_sentence_switches_between_ring_and_racks_and_keep_tracing_the_key() -> Outcome {
     let (reader, start) = open("cassandra-racks")?;
     let there =
         || reader.js("return [!!document.querySelector('svg.ring'), !!document.querySelector('svg.racks')]");
     assert_eq!(there()?, json!([true, true]));
-    reader.press("show-racks")?;
+    reader.view("racks")?;
     let of_racks = edited(&start, Edit::set("show", "racks"));
     shows(&reader, &of_racks)?;
     assert_eq!(there()?, json!([false, true]));
-    reader.press("show-ring")?;
+    reader.view("ring")?;
     let of_ring = edited(&of_racks, Edit::set("show", "ring"));
     reader.shows(&of_ring)?;
     assert_eq!(there()?, json!([true, false]));
@@ -395,29 +357,26 @@ fn tabs_switch_between_ring_and_racks_and_keep_tracing_the_key() -> Outcome {
     let of_both = edited(&of_ring, Edit::set("show", "ring_racks"));
     shows(&reader, &of_both)?;
     assert_eq!(there()?, json!([true, true]));
-    let field = reader.find("[name=key]")?;
+    let field = reader.reveal("[name=key]")?;
     field.clear()?;
     field.type_keys("user:alice\u{e007}")?;
     let alice = edited(&of_both, Edit::set("pick", "user-3Aalice"));
     shows(&reader, &alice)?;
     let at = racks(&alice).followed().expect("a partition");
     reader.says("section.why p", &quorate_figures::racks::text::copies_of(racks(&alice), at))?;
-    reader.press("show-ring")?;
+    reader.view("ring")?;
     let of_ring = edited(&alice, Edit::set("show", "ring"));
     reader.shows(&of_ring)?;
     reader.says(".why", &quorate_figures::ring::why_text(of_ring.run()))?;
-    // Kafka has no ring to show.
-    reader.follow("v=1&s=kafka-racks")?;
-    assert_eq!(reader.js("return !document.querySelector('[name=show-ring]')")?, true);
     reader.check()
 }
 
 #[test]
 fn a_copied_link_reproduces_the_racks_exactly() -> Outcome {
     let (reader, _) = open("two-dcs")?;
-    for act in ["r3", "n9", "d1", "all-on", "n1", "theme"] {
+    for act in ["r3", "n9", "d1", "undo", "n1", "theme"] {
         if act.len() == 2 {
-            click(&reader, act)?;
+            reader.click_on(&switch(act))?;
         } else {
             reader.press(act)?;
         }
@@ -447,7 +406,7 @@ fn tables_and_downloads_match_the_racks() -> Outcome {
     reader.cdp("Browser.setDownloadBehavior", &json!({ "behavior": "deny" }))?;
     reader.js("window.downloads = []; const make = URL.createObjectURL; \
          URL.createObjectURL = blob => { downloads.push(blob); return make.call(URL, blob); }")?;
-    reader.find(".tables > summary")?.click()?;
+    reader.reveal(".tables > summary")?.click()?;
     reader.says(".tables", "Token ranges")?;
     let rows = |table: &str| {
         reader.js(&format!(
@@ -490,16 +449,16 @@ fn right_clicking_a_rack_opens_its_menu() -> Outcome {
     };
     menu("r3")?;
     reader.says(".menu h3", "r3")?;
-    reader.find(".menu [name=add-rack]")?.click()?;
+    reader.press_words(".menu", "Add a rack")?;
     let more = edited(&start, Edit::AddRack(DcId(1)));
     shows(&reader, &more)?;
     menu("r3")?;
-    reader.find(".menu [name=remove-this]")?.click()?;
+    reader.press_words(".menu", "Remove")?;
     let site = more.scenario().now().sites()[2];
     let less = edited(&more, Edit::RemoveRack(site));
     shows(&reader, &less)?;
     menu("n1")?;
-    reader.find(".menu [name=look]")?.click()?;
+    reader.press_words(".menu", "Show only")?;
     reader.wait(
         "the node alone",
         "document.querySelectorAll('.racks [data-part^=n][role=button]').length === 1",

@@ -64,11 +64,69 @@ impl Reader {
 
     /// Presses the first button with this name, and waits until the view or dialog that it opens has loaded.
     pub(crate) fn press(&self, name: &str) -> Outcome {
+        if ["reset", "help"].contains(&name) {
+            self.press("menu")?;
+        }
         self.reveal(&format!("button[name={name}]"))?.click()?;
-        if ["examples", "keys", "choose", "share"].contains(&name) {
+        if ["examples", "new", "keys", "choose", "share"].contains(&name) {
             self.wait("the dialog", "document.querySelector('dialog[open]')")?;
         }
         self.wait("the view", "!document.querySelector('.loading[aria-busy]')")
+    }
+
+    /// Presses the button whose name or text contains these words, within the elements that match a selector.
+    pub(crate) fn press_words(&self, within: &str, words: &str) -> Outcome {
+        let button = format!(
+            "[...document.querySelectorAll('{within} button')].find(it => (it.ariaLabel ?? it.textContent).includes({words:?}))"
+        );
+        self.wait(&format!("a button «{words}»"), &button)?;
+        self.js(&format!("{button}.click()"))?;
+        self.settle()
+    }
+
+    /// Presses one of the buttons below the picture, such as "Add".
+    pub(crate) fn act(&self, words: &str) -> Outcome {
+        self.press_words(".actions", words)
+    }
+
+    /// Opens a tab of the drawer.
+    pub(crate) fn tab(&self, name: &str) -> Outcome {
+        self.js("document.querySelector('.drawer[hidden]') && document.querySelector('[name=settings]').click()")?;
+        self.settle()?;
+        self.js(&format!("document.querySelector('[name=tab-{name}]')?.click()"))?;
+        self.settle()
+    }
+
+    /// Changes a word of the sentence. `list` is the name that screen readers give its menu.
+    pub(crate) fn pick(&self, list: &str, words: &str) -> Outcome {
+        let list = format!(".sentence select[aria-label={list:?}]");
+        let at = self.js(&format!("return [...document.querySelector({list:?}).options].findIndex(it => it.text === {words:?}) + 1"))?;
+        self.find(&format!("{list} option:nth-child({at})"))?.click()?;
+        self.settle()
+    }
+
+    /// Changes to another view, or another kind of replication.
+    pub(crate) fn view(&self, id: &str) -> Outcome {
+        self.choose("kind", id)?;
+        self.settle()?;
+        self.wait("the view", "!document.querySelector('.loading[aria-busy]')")
+    }
+
+    /// The middle of an element, in the window.
+    pub(crate) fn centre(&self, selector: &str) -> Outcome<(i32, i32)> {
+        self.wait(selector, &format!("document.querySelector({selector:?})"))?;
+        let centre = self.js(&format!(
+            "const box = document.querySelector({selector:?}).getBoundingClientRect(); \
+             return [box.x + box.width / 2, box.y + box.height / 2].map(Math.round)"
+        ))?;
+        Ok([0, 1].map(|at| centre[at].as_i64().unwrap_or_default() as i32).into())
+    }
+
+    /// Clicks the middle of a mark in the picture.
+    pub(crate) fn click_on(&self, part: &str) -> Outcome {
+        let (x, y) = self.centre(&mark(part))?;
+        self.click_at(x, y)?;
+        self.settle()
     }
 
     /// Selects an option from a list.
@@ -76,21 +134,33 @@ impl Reader {
         self.reveal(&format!("select[name={list}] option[value={id}]"))?.click()
     }
 
+    /// Opens the list of examples. Narrow windows have its button in the menu.
+    pub(crate) fn browse(&self) -> Outcome {
+        if self.js("return document.querySelector('[name=examples]').checkVisibility()")? == true {
+            return self.press("examples");
+        }
+        self.press("menu")?;
+        self.press_words(".menu", "Open an example")?;
+        self.wait("the dialog", "document.querySelector('dialog[open]')")
+    }
+
     /// Opens an example from the list.
     pub(crate) fn open_example(&self, id: &str) -> Outcome {
-        self.press("examples")?;
+        self.browse()?;
         self.find(&format!("#example-{id}"))?.click()?;
         // Narrow windows have no preview, and open the example at once.
         self.settle()?;
         self.js("document.querySelector('[name=open-example]')?.click()").map(drop)
     }
 
-    /// Finds an element, opening the settings first if the element isn't on the page yet.
+    /// Finds an element. If it isn't on the page, looks through the tabs of the drawer.
     pub(crate) fn reveal(&self, selector: &str) -> Outcome<Element<'_>> {
-        self.js(&format!(
-            "if (!document.querySelector({selector:?})) document.querySelector('[name=settings][aria-expanded=false]')?.click()"
-        ))?;
         self.settle()?;
+        for tab in ["settings", "why", "events"] {
+            if self.js(&format!("return !document.querySelector({selector:?})"))? == true {
+                self.tab(tab)?;
+            }
+        }
         self.find(selector)
     }
 
@@ -120,7 +190,7 @@ impl Reader {
     /// Waits until the page shows an example.
     pub(crate) fn shows_example(&self, id: &str) -> Outcome {
         let title = preset::find(id).map_or("", |preset| preset.title);
-        self.says(".example .title", title)?;
+        self.wait(title, &format!("document.title === {:?}", format!("{} – Quorate", title.trim_end_matches('.'))))?;
         self.rest()
     }
 
@@ -158,6 +228,11 @@ impl Reader {
     pub(crate) fn focus_on(&self, selector: &str) -> Outcome {
         self.js(&format!("document.querySelector({selector:?}).focus({{ focusVisible: true }})")).map(drop)
     }
+}
+
+/// The selector of a mark in the picture.
+pub(crate) fn mark(part: &str) -> String {
+    format!(".stage [data-part={part}]")
 }
 
 pub(crate) fn edited(state: &State, edit: Edit) -> State {

@@ -15,12 +15,12 @@ pub(crate) fn click_and_panic(button: &str) -> String {
     )
 }
 
-const ADD: &str = "document.querySelector('button[name=add]')";
+const ADD: &str = "document.querySelector('.actions button')";
 
 #[test]
 fn after_a_panic_the_page_explains_and_continues() -> Outcome {
     let reader = Reader::open("v=1&s=quarter")?;
-    reader.press("add")?;
+    reader.act("Add")?;
     reader.says("h1", "E joined")?;
     let address = reader.address()?;
     for next in ["F joined", "G joined"] {
@@ -31,7 +31,7 @@ fn after_a_panic_the_page_explains_and_continues() -> Outcome {
         reader.rest()?;
         let count = |selector| reader.js(&format!("return document.querySelectorAll('{selector}').length"));
         assert_eq!((count(".lost")?, count(".page")?), (1.into(), 1.into()));
-        reader.press("add")?;
+        reader.act("Add")?;
         reader.says("h1", next)?;
     }
     assert_eq!(reader.address()?, address.replace("nodes=5&nodes0=4", "nodes=7&nodes0=6"));
@@ -54,6 +54,6 @@ fn repeated_panics_reset_the_page_to_the_first_example() -> Outcome {
         reader.find(".lost button")?.click()?;
     }
     reader.says("h1", "D joined")?;
-    reader.press("add")?;
+    reader.act("Add")?;
     reader.says("h1", "E joined")
 }

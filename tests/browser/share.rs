@@ -92,20 +92,19 @@ fn pictures_are_downloaded_as_svg_and_png() -> Outcome {
 }
 
 #[test]
-fn the_dialog_fills_a_phone_and_opens_from_its_menu() -> Outcome {
+fn the_dialog_fills_a_phone() -> Outcome {
     let reader = Reader::open("v=1&s=crash-modes")?;
     reader.prefers(Theme::Dark, true)?;
     for width in [320, 390] {
         reader.width(width)?;
-        reader.press("menu")?;
-        reader.find(".menu [name=share]")?.click()?;
+        reader.press("share")?;
         reader.wait("the dialog", "document.querySelector('.share[open]')")?;
         reader.settle()?;
         reader.check()?;
         reader.check_access()?;
         reader.keys("{Escape}")?;
         reader.wait("the dialog to close", "!document.querySelector('.share')")?;
-        assert_eq!(reader.focus()?, "menu");
+        assert_eq!(reader.focus()?, "share");
     }
     Ok(())
 }

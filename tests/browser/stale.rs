@@ -32,8 +32,9 @@ fn shows(reader: &Reader, state: &State) -> Outcome {
     reader.says(".stale-view .second", &said::second(ask, &findings))?;
     reader.says(".stale-view [role=status]", &said::headline(ask, &findings))?;
     let versions = said::versions(ask);
+    reader.tab("why")?;
     for field in said::latencies(&findings).rows.iter().chain(&versions.rows).flatten() {
-        reader.says(".stale-view .sections", field)?;
+        reader.says(".sections", field)?;
     }
     let address = reader.address()?;
     if address != state.scenario().address() {
@@ -52,26 +53,26 @@ fn the_page_shows_how_soon_reads_see_a_write() -> Outcome {
 }
 
 #[test]
-fn sliders_and_suggestions_change_the_settings_and_the_address() -> Outcome {
+fn the_sentence_and_suggestions_change_the_settings_and_the_address() -> Outcome {
     let start = State::open(DISK);
     let reader = Reader::open(DISK)?;
-    reader.focus_on("[name=w]")?;
-    reader.keys("{ArrowRight}")?;
+    reader.pick("Write quorum", "2")?;
     let two = edited(&start, Edit::set("w1", 2));
     shows(&reader, &two)?;
     reader.says(".published", "The paper says 43.3 ms")?;
-    reader.focus_on("[name=r]")?;
-    reader.keys("{ArrowRight}")?;
+    reader.pick("Read quorum", "2")?;
     let both = edited(&two, Edit::set("r1", 2));
     reader.says("h1", "No stale reads: every read sees the write.")?;
     shows(&reader, &both)?;
-    reader.keys("{Control+z}")?;
+    reader.press("undo")?;
     shows(&reader, &two)?;
+    reader.press("close-drawer")?;
     reader.press("next")?;
     let quorum = quorate_core::quorum::Quorum::new(3, 2, 1).expect("a quorum");
     let choice = said::next(StalenessQuestion::START, quorum).remove(0);
     shows(&reader, &two.after(&Action::Edits(choice.edits.into())))?;
     reader.choose("wars", "own")?;
+    reader.tab("why")?;
     reader.says(".sections .model", "Messages take as long as in this cluster")?;
     reader.check_access()?;
     reader.check()
@@ -177,7 +178,7 @@ fn impossible_settings_explain_themselves_and_offer_a_fix() -> Outcome {
 #[test]
 fn the_stale_reads_page_fits_and_is_accessible() -> Outcome {
     let reader = Reader::open(DISK)?;
-    reader.find(".tables > summary")?.click()?;
+    reader.reveal(".tables > summary")?.click()?;
     reader.wait("the tables", "document.querySelector('.tables table')")?;
     for theme in [Theme::Light, Theme::Dark] {
         reader.prefers(theme, true)?;

@@ -34,7 +34,7 @@ fn a_press_before_the_program_is_there_is_not_lost() -> Outcome {
     let hold = "const get = fetch; fetch = async (...all) => { await new Promise(go => { window.go = go; }); fetch = get; return get(...all); }";
     reader.cdp("Page.addScriptToEvaluateOnNewDocument", &json!({ "source": hold }))?;
     reader.show("")?;
-    reader.find("#app[aria-busy] [name=add]")?.click()?;
+    reader.find("#app[aria-busy] .actions button")?.click()?;
     reader.wait("the program to ask for its files", "window.go")?;
     reader.js("go()")?;
     reader.says("h1", "E joined")

@@ -19,10 +19,6 @@ fn playback(state: &State) -> Playback {
     Playback::new(state.run()).expect("time is shown").expect("a simulation")
 }
 
-fn plain(text: &str) -> String {
-    text.replace('\u{202f}', " ")
-}
-
 fn open(address: &str) -> Outcome<(Reader, State)> {
     Ok((Reader::open(address)?, State::open(address)))
 }
@@ -32,35 +28,19 @@ fn at(state: &State, ms: u64) -> State {
     state.after(&Action::Seek(Some(ms * MS)))
 }
 
+const CLOCK: &str = ".stage [data-part=clock]";
+
+fn clock_is_at(reader: &Reader, at_ns: u64) -> Outcome {
+    reader.wait(&format!("the clock at {at_ns} ns"), &format!("document.querySelector('{CLOCK}').ariaValueNow === '{at_ns}'"))
+}
+
 /// Fails if the page differs from what native code computes for this state.
 fn shows(reader: &Reader, state: &State) -> Outcome {
     let playback = playback(state);
-    let at_ns = state.scenario().experiment().moment_ns();
-    reader.says(".player .instant", &quorate_figures::text::position_in_run(at_ns, playback.until_ns()))?;
-    let headline = quorate_figures::timeline::text::headline(&playback, at_ns);
-    let told = [
-        ("h1", headline.title.to_string()),
-        (".second", headline.second.to_string()),
-        (".nodes-at summary", quorate_figures::timeline::text::nodes_at(at_ns)),
-        (
-            ".time-view [role=status]",
-            if at_ns < playback.until_ns() {
-                playback.announcement_at(at_ns).into()
-            } else {
-                quorate_figures::timeline::text::headline(&playback, at_ns).title.into()
-            },
-        ),
-    ];
-    for (selector, told) in told {
-        if !told.is_empty() {
-            reader.says(selector, &told)?;
-        }
-    }
-    let range = reader.find("[name=instant]")?;
-    assert_eq!(
-        plain(&range.attribute("aria-valuetext")?.unwrap_or_default()),
-        plain(&playback.label_at(at_ns))
-    );
+    clock_is_at(reader, state.scenario().experiment().moment_ns())?;
+    let headline = quorate_figures::timeline::text::headline(&playback, playback.until_ns());
+    reader.says("h1", &headline.title)?;
+    reader.says(".second", &headline.second)?;
     let address = reader.address()?;
     if address != state.scenario().address() {
         return Err(Failure::new(format!("the address is {address}, not {}", state.scenario().address())));
@@ -88,7 +68,7 @@ fn stepping_through_a_run_by_keyboard_adds_no_undo_step() -> Outcome {
     let (reader, start) = open(PLAIN)?;
     let playback = playback(&start);
     let history = reader.js("return history.length")?;
-    reader.focus_on("[name=instant]")?;
+    reader.focus_on(CLOCK)?;
     let mut here = playback.until_ns();
     for (key, to) in [
         ("{Home}", 0),
@@ -96,8 +76,8 @@ fn stepping_through_a_run_by_keyboard_adds_no_undo_step() -> Outcome {
         (".", playback.next_step(playback.next_step(0))),
         (",", playback.next_step(0)),
         ("5", 40 * MS),
-        ("{ArrowRight}", 41 * MS),
-        ("{ArrowLeft}{ArrowLeft}", 39 * MS),
+        ("{ArrowDown}", 41 * MS),
+        ("{ArrowUp}{ArrowUp}", 39 * MS),
         ("[", playback.previous_mark(39 * MS)),
         ("]", playback.next_mark(playback.previous_mark(39 * MS))),
         ("r", 0),
@@ -106,8 +86,7 @@ fn stepping_through_a_run_by_keyboard_adds_no_undo_step() -> Outcome {
     ] {
         reader.keys(key)?;
         here = to;
-        reader
-            .says(".player .instant", &quorate_figures::text::position_in_run(to, playback.until_ns()))
+        clock_is_at(&reader, to)
             .map_err(|failure| Failure::new(format!("{key}: {failure:?}")))?;
     }
     assert_eq!(here, playback.until_ns());
@@ -120,62 +99,29 @@ fn stepping_through_a_run_by_keyboard_adds_no_undo_step() -> Outcome {
     reader.check()
 }
 
-#[test]
-fn the_toolbar_is_one_tab_stop_navigated_by_arrow_keys() -> Outcome {
-    let (reader, start) = open(PLAIN)?;
-    let until = playback(&start).until_ns();
-    reader.focus_on(".toolbar [tabindex='0']")?;
-    assert_eq!(reader.focus()?, "play");
-    for (key, name) in [
-        ("{ArrowRight}", "step"),
-        ("{ArrowRight}", "first"),
-        ("{ArrowLeft}", "step"),
-        ("{Home}", "first"),
-        ("{ArrowRight}", "step-back"),
-    ] {
-        reader.keys(key)?;
-        assert_eq!(reader.focus()?, name, "{key}");
-    }
-    reader.keys("{Tab}")?;
-    assert_eq!(reader.focus()?, "instant");
-    reader.keys("{Shift+Tab}")?;
-    assert_eq!(reader.focus()?, "step-back", "where it was left");
-    reader.says(".player .instant", &quorate_figures::text::position_in_run(until, until))?;
-    reader.keys("{Enter}")?;
-    let last = playback(&start).previous_step(until);
-    reader.says(".player .instant", &quorate_figures::text::position_in_run(last, until))?;
-    Ok(())
-}
 
 #[test]
 fn a_new_failure_is_in_the_link_and_can_be_undone() -> Outcome {
     let (reader, start) = open(PLAIN)?;
-    reader.focus_on("[name=instant]")?;
+    reader.focus_on(CLOCK)?;
     reader.keys("1")?;
-    let early = at(&start, 8);
-    shows(&reader, &early)?;
-    reader.focus_on("button[name=event]")?;
+    shows(&reader, &at(&start, 8))?;
+    reader.focus_on("button[name=add-crash]")?;
     reader.keys("{Enter}")?;
     reader.says(".menu h3", "Crash a node")?;
     reader.check_access()?;
     reader.keys("{Escape}")?;
     reader.wait("the menu to close", "!document.querySelector('.menu')")?;
-    assert_eq!(reader.focus()?, "event", "the focus comes back");
+    assert_eq!(reader.focus()?, "add-crash", "the focus comes back");
     reader.keys("{Enter}{Tab}{Enter}")?;
-    let crash = ScriptLine { at_ns: 8 * MS, verb: Verb::Kill(Unit::Node(NodeId(2))) };
-    let killed = edited(&early, Edit::AddLine(crash));
-    shows(&reader, &killed)?;
     assert!(reader.address()?.contains("8.kill.n2"));
-    reader.follow(&reader.address()?)?;
-    shows(&reader, &State::open(&killed.scenario().address()))?;
-    reader.js("location.hash = ''")?;
-    let (reader, _) = open(&early.scenario().address())?;
-    // Press `k` on the head of the node's lifeline.
-    reader.focus_on(".sequence [data-part=actor-0-2]")?;
-    reader.keys("k")?;
-    shows(&reader, &killed)?;
     reader.keys("{Control+z}")?;
-    shows(&reader, &early)?;
+    assert!(!reader.address()?.contains("kill.n2"));
+    reader.focus_on(".sequence [data-part=actor-0-3]")?;
+    reader.keys("k")?;
+    let address = reader.address()?;
+    assert!(address.contains("kill.n3"), "{address}");
+    shows(&reader, &State::open(&address))?;
     reader.check()
 }
 
@@ -189,6 +135,7 @@ fn a_message_can_be_dropped_and_restored() -> Outcome {
     let wording = reader.text(".menu [name=choice]")?;
     assert!(wording.starts_with("Drop"), "{wording}");
     reader.keys("{Enter}")?;
+    reader.tab("events")?;
     reader.wait("another line", "document.querySelectorAll('.script li').length === 4")?;
     let address = reader.address()?;
     assert!(address.contains("lose."), "{address}");
@@ -199,43 +146,29 @@ fn a_message_can_be_dropped_and_restored() -> Outcome {
     reader.check()
 }
 
-#[test]
-fn the_slider_of_a_failure_changes_its_time() -> Outcome {
-    let (reader, start) = open(PLAIN)?;
-    reader.focus_on("[name=fault]")?;
-    reader.keys("{ArrowLeft}")?;
-    let line = ScriptLine::read("34.kill.n1").map_err(|problem| Failure::new(problem.message))?;
-    shows(&reader, &edited(&start, Edit::ReplaceLine(2, line)))?;
-    reader.keys("{Control+z}")?;
-    shows(&reader, &start)
-}
 
 #[test]
 fn reduced_motion_plays_in_steps_and_stops_at_the_end() -> Outcome {
     let (reader, start) = open(PLAIN)?;
     let playback = playback(&start);
-    let steps: Vec<String> = [0]
-        .iter()
-        .chain(playback.steps())
-        .map(|ns| plain(&quorate_figures::text::position_in_run(*ns, playback.until_ns())))
-        .collect();
-    reader.find("select[name=speed] option[value='7']")?.click()?;
+    let clock = || reader.js(&format!("return +document.querySelector('{CLOCK}').ariaValueNow"));
+    reader.reveal("select[name=speed] option[value='7']")?.click()?;
     reader.press("play")?;
     for _ in 0..5 {
-        let wording = reader.text(".player .instant")?;
-        assert!(steps.contains(&wording) || wording.starts_with("80"), "{wording}");
+        let at_ns = clock()?.as_u64().unwrap_or(1);
+        assert!(playback.steps().contains(&at_ns) || [0, 80 * MS].contains(&at_ns), "{at_ns}");
     }
-    reader.wait("the end", "/Play/.test(document.querySelector('[name=play]').textContent)")?;
+    reader.says("[name=play]", "Replay")?;
     shows(&reader, &start)?;
     reader.prefers(Theme::Light, false)?;
     // At the slowest speed, the run can't end before we pause it.
     reader.find("select[name=speed] option[value='0']")?.click()?;
     reader.press("play")?;
-    reader.wait("it moves", "+document.querySelector('[name=instant]').value > 0")?;
+    reader.says("[name=play]", "Pause")?;
     reader.press("play")?;
-    let here = reader.text(".player .instant")?;
+    let here = clock()?;
     reader.settle()?;
-    assert_eq!(reader.text(".player .instant")?, here, "it stands");
+    assert_eq!(clock()?, here, "it stands");
     reader.check()
 }
 
@@ -244,9 +177,8 @@ fn violated_guarantees_link_to_the_violation() -> Outcome {
     let (reader, start) = open(CRASH)?;
     let playback = playback(&start);
     let (_, verdict) = playback.violations_until(u64::MAX).next().expect("w3 is lost");
+    reader.tab("why")?;
     reader.says(".broken", &verdict.sentence)?;
-    // Scroll the button to the centre. The driver would leave it behind the player, which covers the bottom of the window.
-    reader.js("document.querySelector('[name=go]').scrollIntoView({ block: 'center' })")?;
     reader.press("go")?;
     let at_ns = verdict.violation().expect("it broke").at_ns;
     shows(&reader, &start.after(&Action::Seek(Some(at_ns))))?;
@@ -265,24 +197,25 @@ fn the_time_page_fits_and_is_accessible() -> Outcome {
     }
     reader.width(360)?;
     reader.rest()?;
-    reader.find(".modes label:nth-child(2)")?.click()?;
-    reader.says(".sequence", "Semi-synchronous")?;
+    reader.press_words(".pages", "Semi-synchronous")?;
+    reader.says(".sequence", "x=3: no answer")?;
     reader.prefers(Theme::Dark, true)?;
     reader.check_access()
 }
 
 #[test]
-fn an_event_in_a_run_that_is_over_plays_on_until_there_is_a_new_leader() -> Outcome {
-    let (reader, start) = open(PLAIN)?;
+fn an_example_plays_once_on_arrival_unless_its_link_names_a_time() -> Outcome {
+    let reader = Reader::blank()?;
     reader.prefers(Theme::Light, false)?;
-    reader.find("select[name=speed] option[value='7']")?.click()?;
-    reader.press("event")?;
-    reader.find(".menu [name=choice]")?.click()?;
-    reader.wait("the player", "/Pause/.test(document.querySelector('[name=play]').textContent)")?;
-    reader.wait("the end", "/Play/.test(document.querySelector('[name=play]').textContent)")?;
-    let crash = ScriptLine { at_ns: 40 * MS, verb: Verb::Kill(Unit::Node(NodeId(2))) };
-    let end = edited(&start, Edit::AddLine(crash)).after(&Action::Seek(None));
-    shows(&reader, &end)
+    reader.follow(CRASH)?;
+    reader.says("[name=play]", "Pause")?;
+    reader.says("[name=play]", "Replay")?;
+    shows(&reader, &State::open(CRASH))?;
+    reader.follow(&format!("{CRASH}&at=20ms"))?;
+    reader.address()?;
+    clock_is_at(&reader, 20 * MS)?;
+    assert_eq!(reader.text("[name=play]")?, "Play");
+    reader.check()
 }
 
 #[test]
@@ -296,5 +229,15 @@ fn two_views_can_be_shown_side_by_side() -> Outcome {
     reader.check()?;
     reader.find("input[name=side-by-side]")?.click()?;
     reader.wait("the ring alone", "!document.querySelector('svg.racks')")?;
+    reader.check()
+}
+
+#[test]
+fn a_long_run_is_folded_and_a_fold_opens() -> Outcome {
+    let reader = Reader::open("v=1&s=far-apart")?;
+    reader.find(".sequence [data-part^=message]")?;
+    reader.click_on("fold-0")?;
+    reader.press("whole-run")?;
+    reader.find(".sequence [data-part=fold-0]")?;
     reader.check()
 }

@@ -54,7 +54,8 @@ fn every_control_is_a_setting_and_appears_once() {
         let scenario = results.run.scenario();
         let views: Vec<&View> = shown_views(scenario).collect();
         let keys: Vec<String> = settings(&views, scenario).into_iter().flat_map(|group| group.keys).collect();
-        let unknown = keys.iter().find(|key| Setting::find(key).is_none());
+        // The list of systems that use Raft sets several settings at once.
+        let unknown = keys.iter().find(|key| Setting::find(key).is_none() && *key != "raft-system");
         assert_eq!(unknown, None, "{}", preset.id);
         assert_eq!(keys.iter().collect::<BTreeSet<_>>().len(), keys.len(), "{}: {keys:?}", preset.id);
     }

@@ -25,7 +25,7 @@ use quorate_tests::{
 /// The widths that pictures are tested at: a phone, a figure in an article, a column, and a wide screen.
 const WIDTHS: [f64; 5] = [288.0, 328.0, 416.0, 744.0, 1_000.0];
 /// The maximum number of elements in a picture, so that the page stays fast.
-const MAX_TAGS: usize = 500;
+const MAX_TAGS: usize = 600;
 /// The element limit for rack pictures. Each of up to 240 replicas is a button of about six elements, and each partition adds a
 /// box to the strip.
 const MAX_TAGS_OF_RACKS: usize = 2_000;

@@ -67,9 +67,10 @@ fn timestamps_explain_why_a_later_write_wins_or_loses() {
             catalog::results_for(Shared::new(Run::new(parse(&format!("v=1&s={example}")).scenario)));
         leaders::VIEW.svg(&results, 1_216.0, Palette::Light).expect("a picture").replace('\u{202f}', " ")
     };
-    assert!(picture("fast-clock").contains("112 ms, by a fast clock"));
+    let wall = picture("fast-clock");
+    assert!(wall.contains("112 ms,") && wall.contains("fast clock<"));
     let hybrid = picture("fast-clock&clock=hybrid");
-    assert!(hybrid.contains("112 ms, counter 0") && hybrid.contains("112 ms, counter 1"));
+    assert!(hybrid.contains("112 ms,") && hybrid.contains("counter 0<") && hybrid.contains("counter 1<"));
 }
 
 #[test]

@@ -157,7 +157,7 @@ fn shuffling_leaves_time_for_the_elections_that_it_causes() {
         let results = catalog::results_for(Shared::new(Run::new(scenario.clone())));
         let title = (elections::VIEW.headline)(&results).title;
         assert!(!title.to_string().starts_with("The run ended"), "{}", scenario.params());
-        let BarItem::Button(shuffle) = &(elections::VIEW.bar)(&results)[0] else { panic!("no button") };
+        let Some(BarItem::Button(shuffle)) = (elections::VIEW.bar)(&results).pop() else { panic!("no button") };
         scenario = scenario.edited_together(&shuffle.edits).expect("a scenario");
     }
     assert!(scenario.experiment().until_ns() < 2_000_000_000, "the run grows only once");
@@ -177,7 +177,7 @@ fn a_seed_that_leaves_no_leader_says_that_the_run_ended_too_soon() {
 
 #[test]
 fn the_picture_names_the_clients() {
-    for text in ["Ann: x=2", "Ben: x=5", "Ann and Ben are clients."] {
+    for text in [">Ann<", ">Ben<", ">x=2<", ">x=5<"] {
         assert!(picture("raft").contains(text), "{text}");
     }
 }

@@ -11,6 +11,7 @@
 //! implementations, so that background load affects them all equally.
 
 mod case;
+mod drags;
 mod goal;
 mod linear;
 mod native;
@@ -39,7 +40,7 @@ struct Bench {
     versions: fn() -> Outcome<String>,
 }
 
-const BENCHES: [Bench; 5] = [
+const BENCHES: [Bench; 6] = [
     Bench {
         name: "ring",
         parts: &[("ring-native", native::report), ("ring-node", node::ring), ("ring-page", page::report)],
@@ -62,8 +63,9 @@ const BENCHES: [Bench; 5] = [
     Bench {
         name: "staleness",
         parts: &[("staleness-node", staleness::node), ("staleness-page", staleness::page)],
-        versions: versions::staleness,
+        versions: versions::machine_only,
     },
+    Bench { name: "drags", parts: &[("drags-page", drags::report)], versions: versions::machine_only },
     Bench { name: "linear", parts: &[("linear-native", linear::report)], versions: versions::linear },
 ];
 

@@ -40,7 +40,7 @@ fn edits() -> webdriver::Outcome<(String, String)> {
     let page = Page::blank()?;
     for preset in PRESETS {
         page.show(&format!("v=1&s={preset}"))?;
-        page.wait("the page's controls", "document.querySelector('button[name=add]')")?;
+        page.wait("the page's controls", "document.querySelector('.actions button')")?;
         let times = page.js_async(concat!(include_str!("../timing.js"), include_str!("../edits.js")))?;
         for (edit, is_anew) in EDITS {
             let column = |column: usize| {

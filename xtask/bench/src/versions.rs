@@ -31,7 +31,7 @@ pub(crate) fn time() -> Outcome<String> {
     Ok(format!("{}; crate nexosim {nexosim}; npm's {}.\n\n", start()?, npm()?("simjs")))
 }
 
-pub(crate) fn staleness() -> Outcome<String> {
+pub(crate) fn machine_only() -> Outcome<String> {
     Ok(format!("{}.\n\n", start()?))
 }
 

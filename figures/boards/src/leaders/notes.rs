@@ -1,5 +1,6 @@
 //! The labels that only several leaders have: timestamps, conflicts, and what became of each write.
 
+use quorate_model::trace::OpAt;
 use quorate_model::storage::conflict::Conflict;
 use super::{RuleRun, lane, text};
 use crate::{
@@ -26,9 +27,14 @@ pub(super) fn overlay(run: &RuleRun) -> Overlay {
     let refusals = refusals.filter_map(|op| Some(Note::new(op.client, op.end_ns?, Tone::Bad, &["“no”"])));
     let stamps = run.shown().filter(|merge| trace.versions.get(merge.version).dot.0 == merge.node).filter_map(|merge| {
         let stamp = text::timestamp(run, merge.version)?;
-        Some(Note::new(merge.node, merge.at_ns, Tone::Plain, &[&stamp.replace(", ", ",\n"), &stamp.split(", ").next()?.replacen(' ', "\n", 1)]))
+        let brief = stamp.replacen(' ', "\n", 1).replace(", by a ", ",\n").replace(", ", ",\n");
+        Some(Note::new(merge.node, merge.at_ns, Tone::Plain, &[&stamp, &stamp.replace(", ", ",\n"), &brief]))
     });
-    let notes = merges.filter_map(|merge| of_merge(run, merge)).chain(events).chain(refusals).chain(stamps);
+    let retries = trace.operations.iter().zip(0..).filter(|(op, _)| op.retries > 0).filter_map(|(op, at)| {
+        let retry = trace.messages.iter().filter(|it| it.op == Some(OpAt(at)) && it.from == op.client).nth(1)?;
+        Some(Note::new(op.client, retry.sent_ns, Tone::Strong, &[&format!("{} tries again", trace.name(op.client)), "tries\nagain"]))
+    });
+    let notes = merges.filter_map(|merge| of_merge(run, merge)).chain(events).chain(refusals).chain(retries).chain(stamps);
     Overlay { notes: notes.collect(), stripes: lane::stripes(run), knobs: Vec::new() }
 }
 

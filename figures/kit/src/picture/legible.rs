@@ -14,6 +14,22 @@ enum Drawn {
     Cover(Area),
 }
 
+impl Drawn {
+    /// The same item, scaled around the origin and then moved.
+    fn scaled(self, scale: f64, by: Point) -> Drawn {
+        let point = |(x, y): Point| (by.0 + x * scale, by.1 + y * scale);
+        let area = |[left, top, right, bottom]: Area| {
+            let (from, to) = (point((left, top)), point((right, bottom)));
+            [from.0, from.1, to.0, to.1]
+        };
+        match self {
+            Drawn::Text(text, place) => Drawn::Text(text, area(place)),
+            Drawn::Line(from, to) => Drawn::Line(point(from), point(to)),
+            Drawn::Cover(place) => Drawn::Cover(area(place)),
+        }
+    }
+}
+
 /// A correction factor for `text_width`, which overestimates.
 const MEASURED: f64 = 0.9;
 
@@ -79,6 +95,16 @@ fn crosses(area: &Area, from: Point, to: Point) -> bool {
 /// Collects the items that affect legibility. `anchor` is the text alignment inherited from the enclosing group.
 fn collect(element: &Element, (x, y): Point, anchor: &str, drawn: &mut Vec<Drawn>) {
     let anchor = element.attribute("text-anchor").unwrap_or(anchor);
+    let scale = element.attribute("transform").and_then(|it| it.strip_prefix("scale(")?.trim_end_matches(')').parse().ok());
+    if let Some(scale) = scale {
+        let mut inside = Vec::new();
+        for node in element.nodes() {
+            if let Node::Element(child) = node {
+                collect(child, (0.0, 0.0), anchor, &mut inside);
+            }
+        }
+        return drawn.extend(inside.into_iter().map(|it| it.scaled(scale, (x, y))));
+    }
     let moved = element.attribute("transform").and_then(|moved| moved.strip_prefix("translate("));
     let moved = moved.and_then(|moved| moved.trim_end_matches(')').split_once([' ', ',']));
     let by = moved.map_or((0.0, 0.0), |(x, y)| (x.parse().expect("a number"), y.parse().expect("a number")));

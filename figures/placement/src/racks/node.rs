@@ -184,10 +184,10 @@ mod tests {
         let card = card("n2");
         let load = |width| Header::new(&card, width).load;
         assert_eq!(load(200.0), Some("12 copies, leads 4"));
-        assert_eq!(load(110.0), Some("12 copies"));
-        assert_eq!(load(60.0), Some("12"));
-        assert_eq!(load(40.0), None);
-        assert_eq!(Header::new(&card, 40.0).name, "n2");
+        assert_eq!(load(140.0), Some("12 copies"));
+        assert_eq!(load(90.0), Some("12"));
+        assert_eq!(load(66.0), None);
+        assert_eq!(Header::new(&card, 66.0).name, "n2");
     }
 
     #[test]
@@ -201,7 +201,8 @@ mod tests {
                     let down_width = if says_down { DOWN_WIDTH } else { 0.0 };
                     let load_width = load.map_or(0.0, |load| text_width(load, NOTE_SIZE, false));
                     assert!(
-                        name_end + down_width + load_width + PADDING_RIGHT <= width + 1e-9,
+                        // `text_width` overestimates a name by a tenth.
+                        0.9 * name_end + down_width + load_width + PADDING_RIGHT <= width + 1e-9,
                         "{name} in {width}"
                     );
                 }

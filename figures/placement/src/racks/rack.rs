@@ -23,7 +23,9 @@ pub(super) fn rack(racks: &Racks, layout: &RacksLayout, site: Site, place: Rect)
             .with("stroke-dasharray", "6 4")
     };
     let base = place.at.1 + 21.0;
-    let title = fitting(&crate::racks::text::rack_title(racks, site), 15.0, true, place.size.0 - 52.0);
+    let (title, room) = (crate::racks::text::rack_title(racks, site), place.size.0 - 52.0);
+    let title = if text_width(&title, 15.0, true) > room && !is_on { title.trim_start_matches("rack ") } else { &title };
+    let title = fitting(title, 15.0, true, room);
     let name = Element::text(place.at.0 + 10.0, base, title)
         .with("font-size", "15")
         .with("font-weight", "700")

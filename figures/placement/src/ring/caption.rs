@@ -86,7 +86,7 @@ pub fn ring_caption(run: &Run) -> [String; 2] {
     let off = if off > 0 { format!(" up, {} down", counted(off)) } else { String::new() };
     [
         format!("{}{off}, {}", plural(nodes, "node"), plural(tokens, "token")),
-        "0° is the smallest hash, read clockwise".into(),
+        "Hashes grow clockwise from 0°".into(),
     ]
 }
 

@@ -52,7 +52,7 @@ pub(super) fn coordinators(lane: &Lane<'_>, layout: &DiagramLayout, place: &Lane
     coordinator_places(lane, layout, place).into_iter().map(|(at_ns, at)| (at_ns, marks::coordinator(at))).collect()
 }
 
-/// The time and the place of each coordinator mark. Operations that start together share one.
+/// The time and the place of each coordinator mark. Operations that start together share one, and a pill hides it.
 pub(super) fn coordinator_places(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout) -> Vec<(u64, (f64, f64))> {
     const HEIGHT: f64 = 21.0;
     let mut last: Vec<(f64, f64)> = Vec::new();
@@ -60,7 +60,11 @@ pub(super) fn coordinator_places(lane: &Lane<'_>, layout: &DiagramLayout, place:
         let y = mark_y(lane, layout, request.coordinator?.0, from_ns);
         let is_apart = from_ns >= layout.axis.from_ns
             && !last.iter().any(|at| (x - at.0).abs() < HEIGHT && (y - at.1).abs() < HEIGHT);
-        is_apart.then(|| {
+        let is_covered = place.pills.iter().any(|pill| {
+            let [left, top, right, bottom] = pill.area;
+            (left - 4.0..right + 4.0).contains(&x) && (top - 4.0..bottom + 4.0).contains(&y)
+        });
+        (is_apart && !is_covered).then(|| {
             last.push((x, y));
             (from_ns, (x, y))
         })

@@ -101,20 +101,12 @@ fn the_slope_of_a_line_shows_the_latency_of_its_message() {
 }
 
 #[test]
-fn messages_are_level_in_a_flat_diagram() {
+fn steps_are_evenly_spaced_in_a_flat_diagram() {
     with_three(|lanes| {
-        let layout = DiagramLayout::new(lanes, VIEW, Options { is_flat: true, ..at(56) }, 1_216.0);
-        let mut rows = Vec::new();
-        for (lane, place) in lanes.iter().zip(&layout.lanes) {
-            for known in &place.messages {
-                let line = lines::Line::new(lane, &layout, place, *known, 56 * MS).expect("it is seen");
-                assert!((line.from.1 - line.to.1).abs() < 1e-9);
-                rows.push(line.from.1);
-            }
-        }
-        rows.sort_by(f64::total_cmp);
+        let layout = DiagramLayout::new(&lanes[..1], VIEW, Options { is_flat: true, ..at(56) }, 1_216.0);
+        let mut rows: Vec<f64> = lanes[0].trace.messages.iter().map(|it| layout.y(it.sent_ns)).collect();
         rows.dedup();
-        assert!(rows.windows(2).all(|pair| pair[1] - pair[0] > 20.0));
+        assert!(rows.len() > 5 && rows.windows(2).all(|pair| pair[1] - pair[0] > 15.0), "{rows:?}");
     });
 }
 
@@ -167,7 +159,7 @@ fn the_nodes_of_each_data_centre_are_below_its_name() {
         let playback = player::sample::playback(address);
         let lanes = playback.lanes();
         let layout = DiagramLayout::new(&lanes[..1], VIEW, Options::default(), width);
-        let mut phrases = texts(&clusters(&lanes[..1], &layout, 0));
+        let mut phrases = texts(&background(&lanes[..1], &layout));
         phrases.retain(|(name, ..)| ["Virginia", "Oregon", "Ireland"].contains(&name.as_str()));
         let nodes = |x: f64| {
             let place = &layout.lanes[0];
@@ -247,8 +239,8 @@ fn every_message_and_operation_is_a_labelled_button() {
     with_three(|lanes| {
         let layout = DiagramLayout::new(lanes, VIEW, at(52), 1_216.0);
         let layer = press_targets(lanes, &layout);
-        let hits: Vec<&Element> =
-            layer.descendants().into_iter().filter(|hit| hit.part().is_some()).collect();
+        let is_button = |hit: &&Element| matches!(hit.part(), Some(Part::Message(..) | Part::Operation(..)));
+        let hits: Vec<&Element> = layer.descendants().into_iter().filter(is_button).collect();
         let messages = hits.iter().filter(|hit| matches!(hit.part(), Some(Part::Message(..)))).count();
         let sent: usize = lanes.iter().map(|lane| lane.trace.messages.len()).sum();
         assert_eq!((messages, hits.len()), (sent, sent + 9));

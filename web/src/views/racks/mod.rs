@@ -70,6 +70,7 @@ pub(crate) fn RacksView(props: &ViewProps) -> Html {
         }),
         ..Handlers::default()
     };
+    let handlers = if props.has_controls() { handlers } else { Handlers { on_point: handlers.on_point, ..Handlers::default() } };
     let drawer = match props.tab() {
         Some(Tab::Why) => why(run, racks, partition, dispatch),
         Some(Tab::Key) => KEY.into_iter().map(|text| html! { <p>{ text }</p> }).collect(),

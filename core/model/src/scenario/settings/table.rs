@@ -1388,7 +1388,7 @@ const VIEWS: &[Setting] = &[
     Setting {
         key: "text",
         label: "Text size",
-        help: "`normal`, or `large` for a projector.",
+        help: "`normal`, or `large`, which opens the playground for presenting.",
         default: "normal",
         group: "Page",
         field: plain!(Scenario.text: Word::new()),

@@ -15,7 +15,7 @@ use quorate_model::{
 const CRASH: &str = "v=1&s=crash-modes&modes=1";
 
 fn targets(address: &str) -> Vec<(Part, Target)> {
-    SEQUENCE.targets(&Results::new(Shared::new(Run::new(scenario(address)))), 890.0)
+    SEQUENCE.targets(&Results::for_views(Shared::new(Run::new(scenario(address))), [SEQUENCE.view]), 890.0)
 }
 
 fn scenario(address: &str) -> Scenario {
@@ -46,7 +46,9 @@ fn chosen(address: &str, part: Part, label: &str) -> String {
 #[test]
 fn every_choice_and_every_arrow_key_is_a_valid_edit() {
     for address in [CRASH, "v=1&s=failed-write", "v=1&s=dc-lost", "v=1&s=blank-leader", "v=1&s=blank-leaderless"] {
-        for (part, target) in targets(address) {
+        let all = targets(address);
+        assert!(all.len() > 8, "{address}");
+        for (part, target) in all {
             let directions = [Direction::Up, Direction::Down, Direction::Left, Direction::Right];
             let steps = directions.map(|direction| match target.grip.as_ref()?.step(direction, 1)? {
                 Move::Edit(edits, _) => Some(edits),

@@ -1,0 +1,92 @@
+//! The frame around every view: the picture's place, the drawer, and presenting.
+
+use quorate_core::{results::Run, scenario::parse};
+use quorate_figures::{Shared, catalog};
+use quorate_tests::webdriver::{Failure, Outcome};
+use serde_json::json;
+
+use crate::reader::Reader;
+
+/// A script that returns the share of the window that the pictures have, whether they and the page stay inside the window, and the
+/// time of the marked event if its mark is inside the picture.
+const PICTURE: &str = "
+    const boxes = [...document.querySelectorAll('main .stage svg:not(svg svg)')].map(it => it.getBoundingClientRect()).filter(it => it.width);
+    const isIn = (it, all) => it.left >= all.left && it.top >= all.top && it.right <= all.right && it.bottom <= all.bottom;
+    const page = document.documentElement, about = document.querySelector('.stage .about');
+    return [boxes.reduce((sum, it) => sum + it.width * it.height, 0) / innerWidth / innerHeight,
+        page.scrollHeight <= innerHeight && boxes.every(it => isIn(it, new DOMRect(0, 0, innerWidth, innerHeight))),
+        about && isIn(about.getBoundingClientRect(), boxes[0]) ? +about.dataset.at : null]";
+
+/// Fails unless the open example's picture is inside the window, has this share of it, and shows the event of its headline.
+pub(crate) fn check_picture(reader: &Reader, id: &str, least_share: f64) -> Outcome {
+    reader.wait("the picture", "document.querySelector('.stage svg') && !document.querySelector('[aria-busy=true], .working')")?;
+    reader.settle()?;
+    let seen = reader.js(PICTURE)?;
+    let scenario = parse(&format!("v=1&s={id}")).scenario;
+    let mut about_ns = None;
+    if reader.js("return !!document.querySelector('svg.sequence')")? == true {
+        let view = catalog::shown_views(&scenario).next().ok_or("no view")?;
+        let mut results = catalog::results_for(Shared::new(Run::new(scenario.clone())));
+        results.at_ns = scenario.experiment().until_ns();
+        about_ns = Some((view.headline)(&results).about_ns.ok_or("the headline is about no event")?);
+    }
+    if seen[0].as_f64() < Some(least_share) || seen[1] != true || seen[2].as_u64() != about_ns {
+        return Err(Failure::new(format!("[share, inside, event] is {seen}, and the headline is about {about_ns:?}")));
+    }
+    Ok(())
+}
+
+#[test]
+fn the_page_does_not_scroll_on_a_tablet_or_a_large_screen() -> Outcome {
+    let reader = Reader::open("v=1")?;
+    for (width, height) in [(768, 1024), (1024, 768), (1920, 1080)] {
+        reader.size(width, height)?;
+        for id in ["crash-modes", "raft", "quarter", "two-dcs", "payment"] {
+            reader.follow_here(&format!("v=1&s={id}"))?;
+            check_picture(&reader, id, 0.4).map_err(|failure| Failure::new(format!("{id} at {width}: {failure:?}")))?;
+        }
+    }
+    reader.check()
+}
+
+#[test]
+fn the_drawer_filters_the_settings_and_leaves_the_picture_where_it_is() -> Outcome {
+    let reader = Reader::open("v=1&s=crash-modes&modes=1")?;
+    let before = reader.centre(".stage svg")?;
+    reader.press("settings")?;
+    reader.find("[name=filter]")?.type_keys("seed")?;
+    reader.settle()?;
+    assert_eq!(reader.js("return [...document.querySelectorAll('.setting')].map(it => it.dataset.key)")?, json!(["seed"]));
+    assert_eq!(reader.centre(".stage svg")?, before);
+    for tab in ["events", "why", "key", "settings"] {
+        reader.tab(tab)?;
+        reader.check_access()?;
+    }
+    reader.size(390, 844)?;
+    reader.settle()?;
+    let is_above = "const box = name => document.querySelector(name).getBoundingClientRect(); \
+        return box('.stage svg').height > 300 && box('.stage svg').bottom <= box('.drawer').top";
+    assert_eq!(reader.js(is_above)?, true);
+    reader.check()
+}
+
+#[test]
+fn a_clicker_steps_through_a_presentation_wherever_the_focus_is() -> Outcome {
+    let reader = Reader::open("v=1&s=crash-modes&at=0ms&present")?;
+    let seen = "return ['.top', '.try', '.second', 'h1', '.stage svg'].map(it => document.querySelector(it).checkVisibility())";
+    assert_eq!(reader.js(seen)?, json!([false, false, false, true, true]));
+    reader.check_access()?;
+    let clock = || reader.js("return +document.querySelector('[data-part=clock]').ariaValueNow");
+    reader.js("document.activeElement.blur()")?;
+    reader.keys("{PageDown}")?;
+    let first = clock()?;
+    reader.focus_on("[name=leave]")?;
+    reader.keys("{ArrowRight}")?;
+    assert!(Some(0) < first.as_u64() && first.as_u64() < clock()?.as_u64());
+    reader.keys("{PageUp}")?;
+    assert_eq!(clock()?, first);
+    reader.keys("{Escape}")?;
+    reader.press("present")?;
+    assert!(reader.url()?.contains("?present#v=1&s=crash-modes"), "{}", reader.url()?);
+    reader.check()
+}
