@@ -39,8 +39,8 @@ fn shows(reader: &Reader, state: &State) -> Outcome {
     let playback = playback(state);
     clock_is_at(reader, state.scenario().experiment().moment_ns())?;
     let headline = quorate_figures::timeline::text::headline(&playback, playback.until_ns());
-    reader.says("h1", &headline.title)?;
-    reader.says(".second", &headline.second)?;
+    reader.says("h1", &headline.title.to_string())?;
+    reader.says(".second", &headline.second.to_string())?;
     let address = reader.address()?;
     if address != state.scenario().address() {
         return Err(Failure::new(format!("the address is {address}, not {}", state.scenario().address())));
