@@ -1,19 +1,18 @@
 //! Draws sequence diagrams of handwritten runs into a folder:
 //! `cargo run -p quorate-figures --features samples --example timeline -- OUT`.
 
-use quorate_figures::timeline::Height;
 use quorate_figures::{
     picture::{Palette, to_svg},
     timeline::{
-        Lane, Options, View,
+        Height, Lane, Options, View,
         sample::{self, MS},
         sequence,
     },
 };
-use quorate_model::metrics::Spans;
 use quorate_model::{
+    metrics::Spans,
     protocol::leader_follower::{Ack, Stage, Waits},
-    trace::{Moment, OpAt, Trace},
+    trace::{Moment, Trace},
 };
 
 fn main() -> std::io::Result<()> {
@@ -42,7 +41,14 @@ fn main() -> std::io::Result<()> {
     draw("three", &lanes, view, &now, 1216.0, Palette::Light)?;
     draw("three-dark", &lanes, view, &now, 1216.0, Palette::Dark)?;
     draw("three-768", &lanes, view, &now, 704.0, Palette::Light)?;
-    draw("early", &lanes, view, &Options { now_ns: Some(27 * MS + 500_000), ..now.clone() }, 1216.0, Palette::Light)?;
+    draw(
+        "early",
+        &lanes,
+        view,
+        &Options { now_ns: Some(27 * MS + 500_000), ..now.clone() },
+        1216.0,
+        Palette::Light,
+    )?;
     draw("flat", &lanes, view, &Options { is_flat: true, ..now.clone() }, 1216.0, Palette::Light)?;
     draw("narrow", &lanes[..1], view, &now, 328.0, Palette::Light)?;
     draw("zoomed", &lanes, View { from_ns: 20 * MS, to_ns: 40 * MS, ..view }, &now, 1216.0, Palette::Light)?;

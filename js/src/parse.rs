@@ -1,16 +1,20 @@
-use crate::address::Address;
-use crate::assign::PlacementName;
-use crate::call::{Answer, answer_in_rows, read_address};
-use crate::hash::{HashName, HashValue};
-use crate::level::LevelName;
-use crate::render::ThemeName;
-use crate::words::words;
-use quorate_core::hash;
-use quorate_core::results::balanced_tokens;
-use quorate_core::scenario::{
-    self, Cluster, Code, Keys, Problem, Replicas, Replication, SETTINGS, SchemeKind, TextSize, TokenSpec,
+use crate::{
+    address::Address,
+    assign::PlacementName,
+    call::{Answer, answer_in_rows, read_address},
+    hash::{HashName, HashValue},
+    level::LevelName,
+    render::ThemeName,
+    words::words,
 };
-use quorate_core::util::{NodeId, Point, Unit, limit};
+use quorate_core::{
+    hash,
+    results::balanced_tokens,
+    scenario::{
+        self, Cluster, Code, Keys, Problem, Replicas, Replication, SETTINGS, SchemeKind, TextSize, TokenSpec,
+    },
+    util::{NodeId, Point, Unit, limit},
+};
 use serde::{Serialize, Serializer};
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;

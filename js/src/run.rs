@@ -7,18 +7,22 @@ mod simulated;
 pub mod verdicts;
 pub mod versions;
 
-use crate::address::Address;
-use crate::call::{Answer, answer_in_rows, call_at, read_address, read_optional};
-use crate::error::{ApiError, ErrorCode};
-use crate::value::Value;
-use crate::words::words;
+use crate::{
+    address::Address,
+    call::{Answer, answer_in_rows, call_at, read_address, read_optional},
+    error::{ApiError, ErrorCode},
+    value::Value,
+    words::words,
+};
 use events::Events;
 use metrics::RunMetrics;
 use names::{ActorName, Digits, Nanoseconds};
 use operations::Operations;
-use quorate_core::scenario::{self, Pane, Scenario};
-use quorate_core::trace::{Ended, Trace};
-use quorate_core::util::{Digest, limit};
+use quorate_core::{
+    scenario::{self, Pane, Scenario},
+    trace::{Ended, Trace},
+    util::{Digest, limit},
+};
 use quorate_figures::catalog;
 use raft::RunRaft;
 use serde::{Deserialize, Serialize};

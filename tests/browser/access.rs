@@ -130,7 +130,7 @@ fn menus_and_dialogs_of_the_racks_view_are_accessible() -> Outcome {
     reader.check_access()?;
     reader.focus_on(".racks [data-part=r1]")?;
     reader.keys("{Enter}")?;
-    reader.says(".menu h3", "r1")?;
+    reader.says(".menu h2", "r1")?;
     reader.check_access()?;
     reader.keys("{Escape}")?;
     reader.width(360)?;

@@ -70,7 +70,10 @@ fn invalid_addresses_get_an_error_and_a_working_suggestion() -> Outcome {
     reader.js(button)?;
     reader.wait("1024 tokens", "location.hash.includes('vnodes=1024')")?;
     // This example places its four tokens by hand, so no slider may claim that there are 1,024 per node.
-    assert_eq!(reader.js("return document.querySelector('.sentence').innerText.includes('1,024') === false")?, true);
+    assert_eq!(
+        reader.js("return document.querySelector('.sentence').innerText.includes('1,024') === false")?,
+        true
+    );
     assert!(!reader.text(".problems")?.contains("vnodes"));
     let address = reader.address()?;
     assert_eq!(quorate_core::scenario::parse(&address).problems, vec![]);

@@ -25,7 +25,7 @@ const DRAGS: [(&str, &str, To, &str, &str); 13] = [
     (CRASH, "event-0-3", To::By(0, 50), "{ArrowDown}", r"_(3[6-9]|4\d)\.kill\.n1"),
     (CRASH, "event-0-3", To::By(170, 0), "{ArrowRight}", r"35\.kill\.n2"),
     (CRASH, "event-0-2", To::By(0, 30), "{ArrowDown}", r"_2[4-9]\.put\.x\.3"),
-    (CRASH, "event-0-2", To::By(170, 0), "{ArrowRight}", r"23\.put\.x\.3\.c1\.n2"),
+    (CRASH, "event-0-2", To::By(170, 0), "{ArrowRight}", r"23\.put\.x\.3\.n2"),
     (CRASH, "arrowhead-0-0", To::By(0, 30), "{ArrowDown}", r"link=.*c1\.n1\.const"),
     (CRASH, "repair-0-3", To::By(0, -90), "{ArrowUp}", r"\.up\.n1"),
     (CRASH, "actor-0-3", To::By(0, 110), "{Enter}", r"split\.n1-n2-c1\.n3"),
@@ -61,7 +61,11 @@ fn each(edit: impl Fn(&Reader, &str, To, &str) -> Outcome) -> Outcome {
         reader.follow(address)?;
         edit(&reader, part, to, keys)?;
         let after = reader.address()?;
-        assert_eq!(reader.js(&format!("return /{pattern}/.test(location.hash)"))?, true, "{part} of {address}: {after}");
+        assert_eq!(
+            reader.js(&format!("return /{pattern}/.test(location.hash)"))?,
+            true,
+            "{part} of {address}: {after}"
+        );
         reader.press("undo")?;
         assert_eq!(reader.address()?, address, "{part}");
     }
@@ -81,9 +85,17 @@ fn marks_follow_a_finger() -> Outcome {
     each(|reader, part, to, _| {
         let from = grip(reader, part)?;
         let to = point(reader, from, to)?;
-        for (kind, points) in [("Start", vec![from]), ("Move", vec![(from.0.midpoint(to.0), from.1.midpoint(to.1))]), ("Move", vec![to]), ("End", vec![])] {
+        for (kind, points) in [
+            ("Start", vec![from]),
+            ("Move", vec![(from.0.midpoint(to.0), from.1.midpoint(to.1))]),
+            ("Move", vec![to]),
+            ("End", vec![]),
+        ] {
             let points: Vec<_> = points.iter().map(|(x, y)| json!({ "x": x, "y": y })).collect();
-            reader.cdp("Input.dispatchTouchEvent", &json!({ "type": format!("touch{kind}"), "touchPoints": points }))?;
+            reader.cdp(
+                "Input.dispatchTouchEvent",
+                &json!({ "type": format!("touch{kind}"), "touchPoints": points }),
+            )?;
             reader.settle()?;
         }
         Ok(())
@@ -109,7 +121,7 @@ fn a_copy_can_be_dragged_to_another_node() -> Outcome {
         .find(part => !document.querySelector(`[data-part=${part.replace(/3$/, '6')}]`))";
     let copy = reader.js(free)?;
     let copy = copy.as_str().ok_or("no copy")?;
-    reader.drag(grip(&reader, copy)?, grip(&reader, "n6")?)?;
+    reader.drag(grip(&reader, copy)?, reader.centre(&mark("n6"))?)?;
     reader.centre(&mark(&format!("{}6", copy.trim_end_matches('3'))))?;
     assert!(reader.address()?.contains("assign="));
     reader.check()

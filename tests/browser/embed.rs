@@ -629,7 +629,11 @@ fn a_figure_fits_the_height_that_it_is_given_or_that_was_reserved_for_it() -> Ou
         ["crash-modes", "raft", "two-leaders", "quarter", "cassandra-racks", "five", "payment", "pbs-disk"];
     let styles = ["height: 480px", "min-height: 655px"];
     let figures = EXAMPLES.iter().enumerate().map(|(at, id)| {
-        figure(at, &format!("v=1&s={id}"), &format!("loading=eager label=Title style='max-width: 640px; {}'", styles[at % 2]))
+        figure(
+            at,
+            &format!("v=1&s={id}"),
+            &format!("loading=eager label=Title style='max-width: 640px; {}'", styles[at % 2]),
+        )
     });
     let post = Post::open(&figures.collect::<Outcome<String>>()?)?;
     post.wait_for("ready", EXAMPLES.len())?;
@@ -641,7 +645,11 @@ fn a_figure_fits_the_height_that_it_is_given_or_that_was_reserved_for_it() -> Ou
             let seen = "[figure.offsetHeight, [...inside.querySelectorAll('.stage svg, .words, .foot, footer')] \
                 .every(it => it.getBoundingClientRect().bottom <= figure.getBoundingClientRect().bottom + 1), \
                 inside.querySelector('.stage').offsetHeight > 100]";
-            assert_eq!(post.inside(at, seen)?, json!([if at % 2 == 0 { 480 } else { 655 }, true, true]), "{id} at {width}");
+            assert_eq!(
+                post.inside(at, seen)?,
+                json!([if at % 2 == 0 { 480 } else { 655 }, true, true]),
+                "{id} at {width}"
+            );
         }
     }
     post.page.check()

@@ -1,6 +1,6 @@
 //! The list of examples: search, topics and preview.
 
-use quorate_core::scenario::{Topic, preset};
+use quorate_core::scenario::Topic;
 use quorate_figures::example_search::{Catalogue, Query};
 use quorate_tests::webdriver::{Outcome, Theme};
 use serde_json::json;

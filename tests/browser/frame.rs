@@ -19,7 +19,10 @@ const PICTURE: &str = "
 
 /// Fails unless the open example's picture is inside the window, has this share of it, and shows the event of its headline.
 pub(crate) fn check_picture(reader: &Reader, id: &str, least_share: f64) -> Outcome {
-    reader.wait("the picture", "document.querySelector('.stage svg') && !document.querySelector('[aria-busy=true], .working')")?;
+    reader.wait(
+        "the picture",
+        "document.querySelector('.stage svg') && !document.querySelector('[aria-busy=true], .working')",
+    )?;
     reader.settle()?;
     let seen = reader.js(PICTURE)?;
     let scenario = parse(&format!("v=1&s={id}")).scenario;
@@ -31,7 +34,9 @@ pub(crate) fn check_picture(reader: &Reader, id: &str, least_share: f64) -> Outc
         about_ns = Some((view.headline)(&results).about_ns.ok_or("the headline is about no event")?);
     }
     if seen[0].as_f64() < Some(least_share) || seen[1] != true || seen[2].as_u64() != about_ns {
-        return Err(Failure::new(format!("[share, inside, event] is {seen}, and the headline is about {about_ns:?}")));
+        return Err(Failure::new(format!(
+            "[share, inside, event] is {seen}, and the headline is about {about_ns:?}"
+        )));
     }
     Ok(())
 }
@@ -43,7 +48,8 @@ fn the_page_does_not_scroll_on_a_tablet_or_a_large_screen() -> Outcome {
         reader.size(width, height)?;
         for id in ["crash-modes", "raft", "quarter", "two-dcs", "payment"] {
             reader.follow_here(&format!("v=1&s={id}"))?;
-            check_picture(&reader, id, 0.4).map_err(|failure| Failure::new(format!("{id} at {width}: {failure:?}")))?;
+            check_picture(&reader, id, 0.4)
+                .map_err(|failure| Failure::new(format!("{id} at {width}: {failure:?}")))?;
         }
     }
     reader.check()
@@ -56,7 +62,10 @@ fn the_drawer_filters_the_settings_and_leaves_the_picture_where_it_is() -> Outco
     reader.press("settings")?;
     reader.find("[name=filter]")?.type_keys("seed")?;
     reader.settle()?;
-    assert_eq!(reader.js("return [...document.querySelectorAll('.setting')].map(it => it.dataset.key)")?, json!(["seed"]));
+    assert_eq!(
+        reader.js("return [...document.querySelectorAll('.setting')].map(it => it.dataset.key)")?,
+        json!(["seed"])
+    );
     assert_eq!(reader.centre(".stage svg")?, before);
     for tab in ["events", "why", "key", "settings"] {
         reader.tab(tab)?;

@@ -40,7 +40,10 @@ fn tab_reaches_everything_in_reading_order() -> Outcome {
     let reader = Reader::open("v=1&s=quarter")?;
     let reached = tab_stops(&reader)?;
     assert_eq!(reader.js(FOCUSABLE)?, serde_json::json!(reached));
-    let order = ["skip", "mark", "new", "examples", "search", "theme", "present", "share", "list", "kind", "settings", "hit", "act", "next", "why"];
+    let order = [
+        "skip", "mark", "new", "examples", "search", "theme", "present", "share", "list", "kind", "settings",
+        "hit", "act", "next", "why",
+    ];
     let places: Vec<_> = order.map(|name| reached.iter().position(|reached| reached == name)).into();
     assert!(places.iter().all(Option::is_some) && places.is_sorted(), "{reached:?}");
     for at in (0..reached.len()).rev() {
@@ -78,7 +81,7 @@ fn arrow_keys_move_along_the_ring_and_enter_opens_the_owners_menu() -> Outcome {
     assert!(text.starts_with("A, ") && text.contains("320° to 350°"), "{text}");
     reader.says(".centre", "320° to 350°")?;
     reader.keys("{Enter}")?;
-    reader.says(".menu h3", "A")?;
+    reader.says(".menu h2", "A")?;
     assert_eq!(reader.focus()?, "choice");
     reader.keys("{Escape}")?;
     reader.wait("the menu to close", "!document.querySelector('.menu')")?;
@@ -108,13 +111,14 @@ fn arrow_keys_move_along_the_chart_and_its_menu_returns_the_focus() -> Outcome {
     let reader = Reader::open("v=1&s=four-each")?;
     let row = || reader.js("return document.activeElement.getAttribute('aria-label')");
     let row = || -> Outcome<String> { Ok(row()?.as_str().unwrap_or_default().replace('\u{202f}', " ")) };
-    reader.focus_on(".owned .press")?;
+    reader.tab("why")?;
+    reader.focus_on(".shares .press")?;
     assert_eq!(row()?, "A, 41.7%");
     reader.keys("{ArrowUp}{ArrowDown}")?;
     assert_eq!(row()?, "B, 27.8%");
     reader.says(".centre > :last-child", "27.8%B")?;
     reader.keys("{Enter}")?;
-    reader.says(".menu h3", "B")?;
+    reader.says(".menu h2", "B")?;
     reader.keys("{Escape}")?;
     reader.wait("the menu to close", "!document.querySelector('.menu')")?;
     assert_eq!(row()?, "B, 27.8%");

@@ -24,20 +24,30 @@ fn build(start: &str, actions: &[Do], headline: &str) -> Outcome<(Reader, State)
     let reader = Reader::open("")?;
     reader.press("new")?;
     reader.find(&format!("[name=start][value=blank-{start}]"))?.click()?;
-    reader.wait("the start", &format!("location.hash.includes('blank-{start}') && !document.querySelector('[aria-busy=true], .working')"))?;
+    reader.wait(
+        "the start",
+        &format!(
+            "location.hash.includes('blank-{start}') && !document.querySelector('[aria-busy=true], .working')"
+        ),
+    )?;
     reader.rest()?;
     for action in actions {
         match *action {
             Do::Pick(list, words) => reader.pick(list, words)?,
             Do::Click(part) => reader.click_on(part)?,
-            Do::Menu(part, words) => reader.click_on(part).and_then(|()| reader.press_words(".menu", words))?,
+            Do::Menu(part, words) => {
+                reader.click_on(part).and_then(|()| reader.press_words(".menu", words))?
+            }
             Do::Write => reader.press("add-write")?,
             Do::Crash(name) => reader.press("add-crash").and_then(|()| reader.press_words(".menu", name))?,
         }
         reader.rest()?;
     }
     reader.says("h1", &format!("{headline}."))?;
-    assert_eq!(reader.js("return document.title.replaceAll('\u{202f}', ' ')")?, format!("{headline} – Quorate"));
+    assert_eq!(
+        reader.js("return document.title.replaceAll('\u{202f}', ' ')")?,
+        format!("{headline} – Quorate")
+    );
     reader.check_access()?;
     let state = State::open(&reader.address()?);
     reader.press("share")?;
@@ -49,7 +59,8 @@ fn build(start: &str, actions: &[Do], headline: &str) -> Outcome<(Reader, State)
 
 /// The values in the cards of the nodes, as screen readers get them.
 fn cards(reader: &Reader) -> Outcome<Vec<String>> {
-    let labels = reader.js("return [...document.querySelectorAll('.cards [data-part^=actor]')].map(it => it.ariaLabel)")?;
+    let labels = reader
+        .js("return [...document.querySelectorAll('.cards [data-part^=actor]')].map(it => it.ariaLabel)")?;
     Ok(labels.as_array().into_iter().flatten().filter_map(|label| label.as_str().map(String::from)).collect())
 }
 
@@ -62,7 +73,10 @@ fn seven_nodes_with_three_copies_and_two_down_at_quorum() -> Outcome {
     let table = racks.table();
     assert!((0..racks.len()).all(|at| table.replicas(at).len() == 3));
     // QUORUM needs two of the three copies, so a range stops exactly if it is on both nodes.
-    assert_eq!(racks.partitions_on(0).filter(|at| racks.partitions_on(1).any(|other| other == *at)).count(), 18);
+    assert_eq!(
+        racks.partitions_on(0).filter(|at| racks.partitions_on(1).any(|other| other == *at)).count(),
+        18
+    );
     Ok(())
 }
 
@@ -81,7 +95,10 @@ fn five_replicas_and_a_write_that_reaches_only_one() -> Outcome {
     assert_eq!(holders, ["n1 is running, with x=1"]);
     let playback = Playback::new(state.run()).ok_or("no timeline")?.map_err(|_| "no run")?;
     let trace = playback.trace(0).ok_or("no trace")?;
-    assert!(trace.operations.iter().map(|write| write.done_ns()).eq([None]), "one copy is not enough for an “ok”");
+    assert!(
+        trace.operations.iter().map(|write| write.done_ns()).eq([None]),
+        "one copy is not enough for an “ok”"
+    );
     Ok(())
 }
 
@@ -106,9 +123,14 @@ fn raft_with_five_where_an_entry_reaches_one_follower_before_two_servers_crash()
         Do::Crash("Crash S5"),
         Do::Menu("event-0-0", "Repair"),
     ];
-    let (reader, _) = build("raft", &actions, "HEADLINE")?;
-    let holders: Vec<String> = cards(&reader)?.into_iter().filter(|card| card.contains("x=1")).collect();
-    assert_eq!(holders, [""]);
+    let (reader, _) = build("raft", &actions, "S1 lost its majority, and S2 won the election 526 ms later")?;
+    // Without the vote of S2, nobody has a majority, and S2 only votes for a log that is as new as its own. So the entry survives.
+    let cards = cards(&reader)?;
+    assert!(cards[2].starts_with("S2 is the leader"), "{cards:?}");
+    assert_eq!(
+        cards.iter().map(|card| card.contains("x=1")).collect::<Vec<_>>(),
+        [false, true, true, true, true, false]
+    );
     Ok(())
 }
 
@@ -122,7 +144,10 @@ fn two_data_centres_with_two_copies_each_and_the_local_one_down() -> Outcome {
     ];
     let (reader, state) = build("racks", &actions, "Without data centre d1, all 96 token ranges stop")?;
     let racks = state.run().racks().ok_or("no racks")?;
-    assert!((0..racks.len()).all(|at| racks.table().replicas(at).len() == 4 && racks.health(at) != Health::Offline));
+    assert!(
+        (0..racks.len())
+            .all(|at| racks.table().replicas(at).len() == 4 && racks.health(at) != Health::Offline)
+    );
     reader.pick("Consistency level", "LOCAL_QUORUM in d2")?;
     reader.says("h1", "still works")
 }

@@ -173,7 +173,7 @@ fn a_chosen_theme_replaces_that_of_the_address() -> Outcome {
 fn the_node_menu_sets_name_weight_and_power() -> Outcome {
     let start = State::open("v=1&s=quarter");
     let reader = Reader::open("v=1&s=quarter")?;
-    let open = |node: &str| reader.find(&format!(".owned [data-part={node}][role=button]"))?.click();
+    let open = |node: &str| reader.reveal(&format!(".shares [data-part={node}][role=button]"))?.click();
     // Clear hover and focus first, or the middle of the ring would describe the row's node.
     let shows = |state: &State| -> Outcome {
         reader.hover(640, 5)?;
@@ -186,7 +186,7 @@ fn the_node_menu_sets_name_weight_and_power() -> Outcome {
         field.type_keys(text)
     };
     open("n2")?;
-    reader.says(".menu h3", "B")?;
+    reader.says(".menu h2", "B")?;
     reader.press_words(".menu", "Stop B")?;
     let off = edited(&start, Edit::Power(Unit::Node(NodeId(2)), false));
     shows(&off)?;

@@ -173,7 +173,7 @@ fn racks_can_be_navigated_and_toggled_by_keyboard() -> Outcome {
     reader.keys("{PageDown}")?;
     assert_ne!(focused_part(&reader)?, "r1");
     reader.keys("{PageUp}{Enter}")?;
-    reader.says(".menu h3", "r1")?;
+    reader.says(".menu h2", "r1")?;
     reader.says(".menu .fact", "It has 2 nodes.")?;
     reader.check_access()?;
     reader.keys("{Escape}")?;
@@ -275,7 +275,8 @@ fn one_rack_of_a_large_cluster_can_be_viewed_alone() -> Outcome {
     reader.check_access()?;
     reader.check()?;
     reader.click_on("look-n3")?;
-    reader.wait("the copies of the node", "document.querySelectorAll('.racks [data-part^=copy]').length > 0")?;
+    reader
+        .wait("the copies of the node", "document.querySelectorAll('.racks [data-part^=copy]').length > 0")?;
     let held = racks(&state).partitions_on(2).count();
     assert_eq!(
         reader.js("return document.querySelectorAll('.racks [data-part^=copy][role=button]').length")?,
@@ -448,7 +449,7 @@ fn right_clicking_a_rack_opens_its_menu() -> Outcome {
         ))
     };
     menu("r3")?;
-    reader.says(".menu h3", "r3")?;
+    reader.says(".menu h2", "r3")?;
     reader.press_words(".menu", "Add a rack")?;
     let more = edited(&start, Edit::AddRack(DcId(1)));
     shows(&reader, &more)?;

@@ -91,7 +91,9 @@ impl Reader {
 
     /// Opens a tab of the drawer.
     pub(crate) fn tab(&self, name: &str) -> Outcome {
-        self.js("document.querySelector('.drawer[hidden]') && document.querySelector('[name=settings]').click()")?;
+        self.js(
+            "document.querySelector('.drawer[hidden]') && document.querySelector('[name=settings]').click()",
+        )?;
         self.settle()?;
         self.js(&format!("document.querySelector('[name=tab-{name}]')?.click()"))?;
         self.settle()
@@ -100,7 +102,9 @@ impl Reader {
     /// Changes a word of the sentence. `list` is the name that screen readers give its menu.
     pub(crate) fn pick(&self, list: &str, words: &str) -> Outcome {
         let list = format!(".sentence select[aria-label={list:?}]");
-        let at = self.js(&format!("return [...document.querySelector({list:?}).options].findIndex(it => it.text === {words:?}) + 1"))?;
+        let at = self.js(&format!(
+            "return [...document.querySelector({list:?}).options].findIndex(it => it.text === {words:?}) + 1"
+        ))?;
         self.find(&format!("{list} option:nth-child({at})"))?.click()?;
         self.settle()
     }
@@ -190,7 +194,10 @@ impl Reader {
     /// Waits until the page shows an example.
     pub(crate) fn shows_example(&self, id: &str) -> Outcome {
         let title = preset::find(id).map_or("", |preset| preset.title);
-        self.wait(title, &format!("document.title === {:?}", format!("{} – Quorate", title.trim_end_matches('.'))))?;
+        self.wait(
+            title,
+            &format!("document.title === {:?}", format!("{} – Quorate", title.trim_end_matches('.'))),
+        )?;
         self.rest()
     }
 

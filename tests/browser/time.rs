@@ -1,14 +1,11 @@
 //! The time page: playing, seeking, editing the script. After every action, the page must show the same results as native code.
 
 use quorate::state::{Action, State};
-use quorate_core::{
-    scenario::{Edit, Pane, ScriptLine, Show, Verb},
-    util::{NodeId, Unit},
-};
+use quorate_core::scenario::{Pane, Show, Verb};
 use quorate_figures::timeline::player::Playback;
 use quorate_tests::webdriver::{Failure, Outcome, Theme};
 
-use crate::reader::{Reader, edited};
+use crate::reader::Reader;
 
 const MS: u64 = 1_000_000;
 const CRASH: &str = "v=1&s=crash-modes";
@@ -31,7 +28,10 @@ fn at(state: &State, ms: u64) -> State {
 const CLOCK: &str = ".stage [data-part=clock]";
 
 fn clock_is_at(reader: &Reader, at_ns: u64) -> Outcome {
-    reader.wait(&format!("the clock at {at_ns} ns"), &format!("document.querySelector('{CLOCK}').ariaValueNow === '{at_ns}'"))
+    reader.wait(
+        &format!("the clock at {at_ns} ns"),
+        &format!("document.querySelector('{CLOCK}').ariaValueNow === '{at_ns}'"),
+    )
 }
 
 /// Fails if the page differs from what native code computes for this state.
@@ -86,8 +86,7 @@ fn stepping_through_a_run_by_keyboard_adds_no_undo_step() -> Outcome {
     ] {
         reader.keys(key)?;
         here = to;
-        clock_is_at(&reader, to)
-            .map_err(|failure| Failure::new(format!("{key}: {failure:?}")))?;
+        clock_is_at(&reader, to).map_err(|failure| Failure::new(format!("{key}: {failure:?}")))?;
     }
     assert_eq!(here, playback.until_ns());
     shows(&reader, &start)?;
@@ -99,7 +98,6 @@ fn stepping_through_a_run_by_keyboard_adds_no_undo_step() -> Outcome {
     reader.check()
 }
 
-
 #[test]
 fn a_new_failure_is_in_the_link_and_can_be_undone() -> Outcome {
     let (reader, start) = open(PLAIN)?;
@@ -108,7 +106,7 @@ fn a_new_failure_is_in_the_link_and_can_be_undone() -> Outcome {
     shows(&reader, &at(&start, 8))?;
     reader.focus_on("button[name=add-crash]")?;
     reader.keys("{Enter}")?;
-    reader.says(".menu h3", "Crash a node")?;
+    reader.says(".menu h2", "Crash a node")?;
     reader.check_access()?;
     reader.keys("{Escape}")?;
     reader.wait("the menu to close", "!document.querySelector('.menu')")?;
@@ -145,7 +143,6 @@ fn a_message_can_be_dropped_and_restored() -> Outcome {
     shows(&reader, &start)?;
     reader.check()
 }
-
 
 #[test]
 fn reduced_motion_plays_in_steps_and_stops_at_the_end() -> Outcome {

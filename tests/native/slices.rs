@@ -20,8 +20,10 @@ const SLOWEST: [&str; 6] = [
 #[test]
 fn the_slowest_addresses_are_computed_in_slices() {
     for address in SLOWEST {
-        let job =
-            Job::new(&State::with(Vocabulary::FULL, (Engines::NONE, |_| None), address), &Action::AddPart(Engines::ALL));
+        let job = Job::new(
+            &State::with(Vocabulary::FULL, (Engines::NONE, |_| None), address),
+            &Action::AddPart(Engines::ALL),
+        );
         let (mut slices, mut longest, mut before) = (1, 0, 0);
         let state = loop {
             let state = job.advance();

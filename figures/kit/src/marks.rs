@@ -136,18 +136,26 @@ pub fn check(at: Point) -> Element {
 
 /// The mark for a candidate: a triangle that is hollow for a real election, and dashed for a pre-vote.
 pub fn candidate((x, y): Point, is_pre_vote: bool) -> Element {
-    let outline = Path::default().to((x, y - 13.0)).line((x + 12.0, y + 9.0)).line((x - 12.0, y + 9.0)).close();
-    let shape = Element::path(outline.0, Paint::Paper).with("stroke", Paint::Lead).with("stroke-width", "1.6");
+    let outline =
+        Path::default().to((x, y - 13.0)).line((x + 12.0, y + 9.0)).line((x - 12.0, y + 9.0)).close();
+    let shape =
+        Element::path(outline.0, Paint::Paper).with("stroke", Paint::Lead).with("stroke-width", "1.6");
     let shape = if is_pre_vote { shape.with("stroke-dasharray", "3 2") } else { shape };
     // Draw the question mark as a path, because text this small would be hard to read.
     let hook = Path::default().to((x - 2.4, y - 2.0)).arc(2.4, true, true, (x, y + 0.6)).line((x, y + 2.6));
     let mark = Element::path(hook.0, Paint::None).with("stroke", Paint::Lead).with("stroke-width", "1.6");
-    Element::group().child(shape).child(mark).child(Element::disc((x, y + 5.6), 1.1).with("fill", Paint::Lead))
+    Element::group()
+        .child(shape)
+        .child(mark)
+        .child(Element::disc((x, y + 5.6), 1.1).with("fill", Paint::Lead))
 }
 
 /// The button that adds to a cluster.
 pub fn plus((x, y): Point) -> Element {
-    let ring = Element::disc((x, y), 16.0).with("class", "frame").with("fill", Paint::Paper).with("stroke", Paint::Accent);
+    let ring = Element::disc((x, y), 16.0)
+        .with("class", "frame")
+        .with("fill", Paint::Paper)
+        .with("stroke", Paint::Accent);
     let cross = Path::default().to((x - 6.0, y)).line((x + 6.0, y)).to((x, y - 6.0)).line((x, y + 6.0));
     Element::group()
         .child(Element::disc((x, y), 22.0).with("fill", "transparent"))
@@ -157,10 +165,19 @@ pub fn plus((x, y): Point) -> Element {
 
 /// Scissors in a ring: this wire can be cut.
 pub fn scissors((x, y): Point) -> Element {
-    let blades = Path::default().to((x - 2.3, y - 2.3)).line((x + 6.0, y + 4.0)).to((x - 2.3, y + 2.3)).line((x + 6.0, y - 4.0));
+    let blades = Path::default()
+        .to((x - 2.3, y - 2.3))
+        .line((x + 6.0, y + 4.0))
+        .to((x - 2.3, y + 2.3))
+        .line((x + 6.0, y - 4.0));
     let whole = circle(circle(blades, (x - 4.0, y - 3.5), 2.0), (x - 4.0, y + 3.5), 2.0);
     Element::group()
-        .child(Element::disc((x, y), 11.0).with("class", "frame").with("fill", Paint::Paper).with("stroke", Paint::Line))
+        .child(
+            Element::disc((x, y), 11.0)
+                .with("class", "frame")
+                .with("fill", Paint::Paper)
+                .with("stroke", Paint::Line),
+        )
         .child(Element::path(whole.0, Paint::None).with("stroke", Paint::Accent).with("stroke-width", "1.3"))
 }
 

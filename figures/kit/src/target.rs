@@ -43,7 +43,8 @@ pub struct Field {
 impl Field {
     /// A field for a key, a value or a name.
     pub fn text(label: &'static str, value: String, edit: impl Fn(Text) -> Edit + 'static) -> Self {
-        let read = move |typed: &str| Text::new(typed).map(&edit).map_err(|error| format!("This text {error}."));
+        let read =
+            move |typed: &str| Text::new(typed).map(&edit).map_err(|error| format!("This text {error}."));
         Field { label, value, read: Rc::new(read) }
     }
 }
@@ -61,7 +62,8 @@ impl Target {
     /// Makes the target draggable. Its menu gets a step in each of these directions, with its label.
     #[must_use]
     pub fn with_grip(mut self, grip: impl Grip + 'static, steps: &[(&str, Direction)]) -> Self {
-        let step = |(label, direction): &(&str, Direction)| Some(((*label).to_owned(), grip.step(*direction, 1)?));
+        let step =
+            |(label, direction): &(&str, Direction)| Some(((*label).to_owned(), grip.step(*direction, 1)?));
         self.moves.splice(0..0, steps.iter().filter_map(step));
         self.grip = Some(Rc::new(grip));
         self

@@ -29,16 +29,26 @@ pub fn menu(run: &Run, unit: Unit) -> Option<Target> {
     target.fields.push(Field::text("Name", now.name_of(unit), move |name| Edit::Rename(unit, name)));
     match unit {
         Unit::Node(id) => {
-            target.removal = (now.nodes().len() > 1).then(|| Choice::new(format!("Remove {}", short(&title)), [Edit::RemoveNode(id)]));
+            target.removal = (now.nodes().len() > 1)
+                .then(|| Choice::new(format!("Remove {}", short(&title)), [Edit::RemoveNode(id)]));
             let read = Rc::new(move |typed: &str| weigh(id, typed));
-            target.fields.push(Field { label: "Capacity (100 = normal)", value: now.weight(id).to_string(), read });
+            target.fields.push(Field {
+                label: "Capacity (100 = normal)",
+                value: now.weight(id).to_string(),
+                read,
+            });
         }
         Unit::Rack(rack) => {
             let sites = now.sites();
             let site = *sites.iter().find(|site| site.rack == rack)?;
             let add = format!("Add {} here", short(&now.name(now.next_id())));
-            target.choices.extend([Choice::new(add, [Edit::AddNodeAt(site)]), Choice::new("Add another rack", [Edit::AddRack(site.dc)])]);
-            target.removal = (sites.len() > 1).then(|| Choice::new(format!("Remove {} and its nodes", short(&title)), [Edit::RemoveRack(site)]));
+            target.choices.extend([
+                Choice::new(add, [Edit::AddNodeAt(site)]),
+                Choice::new("Add another rack", [Edit::AddRack(site.dc)]),
+            ]);
+            target.removal = (sites.len() > 1).then(|| {
+                Choice::new(format!("Remove {} and its nodes", short(&title)), [Edit::RemoveRack(site)])
+            });
         }
         Unit::Dc(dc) => target.choices.push(Choice::new("Add a rack", [Edit::AddRack(dc)])),
         Unit::Area(_) => {}
@@ -63,7 +73,11 @@ fn fact(run: &Run, unit: Unit) -> String {
     }
     let verb = if ring::shows_copies(run) { "stores" } else { "owns" };
     match ring::shares(run).into_iter().find(|share| share.id == id).and_then(|share| share.now) {
-        Some(share) => format!("It {verb} {} of the data, with {}.", text::share(share), several(now.token_count(id), "token", "tokens")),
+        Some(share) => format!(
+            "It {verb} {} of the data, with {}.",
+            text::share(share),
+            several(now.token_count(id), "token", "tokens")
+        ),
         None => "It is down. Other nodes have taken over its data.".into(),
     }
 }

@@ -1,12 +1,12 @@
 //! The menu in the sentence that chooses the view, and what choosing does to a scenario. A view that needs nothing else shows the
 //! scenario as it is. Any other borrows the settings that it lacks from its own example, and leaves the cluster and its events.
 
-use quorate_model::util::Named;
 use super::{ENTRIES, entry, shown_entries};
 use crate::view::{Entry, Group};
 use quorate_model::{
     results::{Engines, Run},
     scenario::{Edit, Pane, Replication, Scenario, SchemeKind},
+    util::Named,
 };
 
 /// A view, and for those of replication the kind that it shows.
@@ -21,7 +21,11 @@ const MAIN: [(Kind, &str, &str); 6] = [
     (Kind { pane: Pane::Time, replication: Some(Replication::Leader) }, "one leader", "blank-leader"),
     (Kind { pane: Pane::Leaders, replication: Some(Replication::Multi) }, "several leaders", "blank-leaders"),
     (Kind { pane: Pane::Time, replication: Some(Replication::Leaderless) }, "no leader", "blank-leaderless"),
-    (Kind { pane: Pane::Raft, replication: Some(Replication::Raft) }, "an elected leader (Raft)", "blank-raft"),
+    (
+        Kind { pane: Pane::Raft, replication: Some(Replication::Raft) },
+        "an elected leader (Raft)",
+        "blank-raft",
+    ),
     (Kind { pane: Pane::Ring, replication: None }, "a ring", "blank-ring"),
     (Kind { pane: Pane::Racks, replication: None }, "racks", "blank-racks"),
 ];
@@ -40,8 +44,11 @@ impl Kind {
 
     /// All kinds, the main ones first.
     pub fn all() -> impl Iterator<Item = Kind> {
-        let others = ENTRIES.into_iter().filter(|entry| MAIN.iter().all(|(kind, ..)| kind.pane != entry.pane));
-        MAIN.into_iter().map(|(kind, ..)| kind).chain(others.map(|entry| Kind { pane: entry.pane, replication: None }))
+        let others =
+            ENTRIES.into_iter().filter(|entry| MAIN.iter().all(|(kind, ..)| kind.pane != entry.pane));
+        MAIN.into_iter()
+            .map(|(kind, ..)| kind)
+            .chain(others.map(|entry| Kind { pane: entry.pane, replication: None }))
     }
 
     fn main(self) -> Option<(&'static str, &'static str)> {
@@ -80,8 +87,14 @@ impl Kind {
         let is_about_cluster = matches!(self.pane, Pane::Ring | Pane::Racks | Pane::Quorum | Pane::Stale);
         let next = match self.replication {
             Some(replication) => self.replicated(shown, replication),
-            None if (is_about_cluster || scenario.preset().views.contains(&self.pane)) && can_show(&shown) => return Some(shown),
-            None if self.pane == Pane::Ring => set(set(shown, "assign", "none"), "scheme", SchemeKind::Ring.id()),
+            None if (is_about_cluster || scenario.preset().views.contains(&self.pane))
+                && can_show(&shown) =>
+            {
+                return Some(shown);
+            }
+            None if self.pane == Pane::Ring => {
+                set(set(shown, "assign", "none"), "scheme", SchemeKind::Ring.id())
+            }
             None if is_about_cluster => with_possible_quorums(shown),
             None => self.with_story(shown),
         };
@@ -91,13 +104,28 @@ impl Kind {
     fn replicated(self, scenario: Scenario, replication: Replication) -> Scenario {
         let (old, new) = (scenario.experiment().traits(), replication.traits());
         let start = self.main().and_then(|(_, id)| scenario.vocabulary().preset(id)).filter(|_| old != new);
-        let Some(start) = start.map(|preset| scenario.vocabulary().parse(&format!("v=1&s={}", preset.id)).scenario) else {
+        let Some(start) =
+            start.map(|preset| scenario.vocabulary().parse(&format!("v=1&s={}", preset.id)).scenario)
+        else {
             return with_possible_quorums(scenario);
         };
-        let is_default = |key: &&str| scenario.vocabulary().setting(key).is_some_and(|(setting, _)| scenario.setting(key) == setting.default);
-        let is_too_short = |key: &&str| *key == "until" && new.has_elections && scenario.experiment().until_ns() < start.experiment().until_ns();
+        let is_default = |key: &&str| {
+            scenario
+                .vocabulary()
+                .setting(key)
+                .is_some_and(|(setting, _)| scenario.setting(key) == setting.default)
+        };
+        let is_too_short = |key: &&str| {
+            *key == "until"
+                && new.has_elections
+                && scenario.experiment().until_ns() < start.experiment().until_ns()
+        };
         // Raft's heartbeats must suit its own timeouts.
-        let borrowed = TIMING.into_iter().filter(|key| !old.is_simulated() && is_default(key) || is_too_short(key) || new.has_elections && ["first", "beat"].contains(key));
+        let borrowed = TIMING.into_iter().filter(|key| {
+            !old.is_simulated() && is_default(key)
+                || is_too_short(key)
+                || new.has_elections && ["first", "beat"].contains(key)
+        });
         let mut next = borrowed.fold(scenario.clone(), |next, key| set(next, key, &start.setting(key)));
         if scenario.modes()[0].system.is_some() {
             next = set(next, "sys", "none");
@@ -110,7 +138,9 @@ impl Kind {
         }
         if new.has_leader_per_dc && next.now().dcs().len() == 1 {
             let count = next.now().nodes().len().max(2).to_string();
-            next = [("nodes", count.as_str()), ("racks", "1"), ("dcs", "2")].into_iter().fold(next, |next, (key, value)| set(next, key, value));
+            next = [("nodes", count.as_str()), ("racks", "1"), ("dcs", "2")]
+                .into_iter()
+                .fold(next, |next, (key, value)| set(next, key, value));
         }
         if !new.has_leader && next.modes()[0].quorum.conflict.needs_leaders() {
             next = set(next, "conflict", "lww");
@@ -121,12 +151,23 @@ impl Kind {
     /// Adds the traffic, the length and the other settings of the view's example.
     fn with_story(self, scenario: Scenario) -> Scenario {
         let example = scenario.vocabulary().parse(self.entry().example).scenario;
-        let is_kept = |key: &str| ["show", "theme", "text", "repl"].contains(&key) || key == "do" && !scenario.experiment().script().is_empty();
+        let is_kept = |key: &str| {
+            ["show", "theme", "text", "repl"].contains(&key)
+                || key == "do" && !scenario.experiment().script().is_empty()
+        };
         let mut next = scenario.clone();
-        for setting in scenario.vocabulary().settings().iter().filter(|setting| !setting.is_of_cluster() && !is_kept(setting.key)) {
-            for variant in setting.variants().iter().filter(|variant| variant.is_empty() || !setting.is_of_mode()) {
+        for setting in scenario
+            .vocabulary()
+            .settings()
+            .iter()
+            .filter(|setting| !setting.is_of_cluster() && !is_kept(setting.key))
+        {
+            for variant in
+                setting.variants().iter().filter(|variant| variant.is_empty() || !setting.is_of_mode())
+            {
                 let (key, value) = (format!("{}{variant}", setting.key), setting.write(&example, variant));
-                let is_chosen = value != setting.default || !variant.is_empty() || ["at", "until"].contains(&setting.key);
+                let is_chosen =
+                    value != setting.default || !variant.is_empty() || ["at", "until"].contains(&setting.key);
                 if is_chosen && !value.is_empty() && value != next.setting(&key) {
                     next = set(next, &key, &value);
                 }
@@ -149,5 +190,8 @@ fn with_possible_quorums(mut scenario: Scenario) -> Scenario {
     }
     let (copies, rules) = (scenario.now().total_copies(), &scenario.modes()[0].quorum);
     let too_large = [("w", rules.w), ("r", rules.r)].into_iter().filter(|(_, size)| *size > copies);
-    too_large.collect::<Vec<_>>().into_iter().fold(scenario, |next, (key, _)| set(next, key, &copies.to_string()))
+    too_large
+        .collect::<Vec<_>>()
+        .into_iter()
+        .fold(scenario, |next, (key, _)| set(next, key, &copies.to_string()))
 }

@@ -1,6 +1,5 @@
-use crate::catalog;
 use crate::{
-    Shared, clocks, commit, elections, groups, hot_spots, leaders, merging, moving,
+    Shared, catalog, clocks, commit, elections, groups, hot_spots, leaders, merging, moving,
     picture::{Element, Palette, to_svg},
     queries,
     quorums::{matrix, sets},
@@ -11,8 +10,7 @@ use crate::{
     versions,
     view::Results,
 };
-use quorate_model::metrics::Spans;
-use quorate_model::{quorum::Quorum, results::Run, scenario::Pane, workload::KeyCloud};
+use quorate_model::{metrics::Spans, quorum::Quorum, results::Run, scenario::Pane, workload::KeyCloud};
 use strum::{IntoStaticStr, VariantArray};
 
 /// The pictures that can be rendered by name, for the JavaScript API, downloads and tests. If a picture doesn't apply to a run,

@@ -32,15 +32,44 @@ const SIZE: Point = (160.0, 110.0);
 pub fn starts(vocabulary: &Vocabulary) -> Vec<Start> {
     use Mark::{Candidate, Client, Follower, Leader, Replica};
     let all = [
-        ("blank-leader", "PostgreSQL, MySQL, Redis", star(&[(Leader, 76.0, 55.0), (Client, 24.0, 55.0), (Follower, 132.0, 26.0), (Follower, 132.0, 84.0)])),
+        (
+            "blank-leader",
+            "PostgreSQL, MySQL, Redis",
+            star(&[
+                (Leader, 76.0, 55.0),
+                (Client, 24.0, 55.0),
+                (Follower, 132.0, 26.0),
+                (Follower, 132.0, 84.0),
+            ]),
+        ),
         ("blank-leaders", "CouchDB, offline apps", pairs()),
-        ("blank-leaderless", "Cassandra, Riak", star(&[(Client, 32.0, 55.0), (Replica, 126.0, 22.0), (Replica, 126.0, 55.0), (Replica, 126.0, 88.0)])),
-        ("blank-raft", "etcd, Consul", star(&[(Leader, 80.0, 22.0), (Follower, 38.0, 50.0), (Follower, 122.0, 50.0), (Follower, 58.0, 88.0), (Candidate, 102.0, 88.0)])),
+        (
+            "blank-leaderless",
+            "Cassandra, Riak",
+            star(&[
+                (Client, 32.0, 55.0),
+                (Replica, 126.0, 22.0),
+                (Replica, 126.0, 55.0),
+                (Replica, 126.0, 88.0),
+            ]),
+        ),
+        (
+            "blank-raft",
+            "etcd, Consul",
+            star(&[
+                (Leader, 80.0, 22.0),
+                (Follower, 38.0, 50.0),
+                (Follower, 122.0, 50.0),
+                (Follower, 58.0, 88.0),
+                (Candidate, 102.0, 88.0),
+            ]),
+        ),
         ("blank-ring", "Dynamo, memcached", ring()),
         ("blank-racks", "Cassandra, Kafka", racks()),
     ];
     let start = |(id, systems, drawn): (&str, _, Element)| {
-        let sketch = Element::svg(SIZE, String::new(), String::new()).with("aria-hidden", "true").child(drawn);
+        let sketch =
+            Element::svg(SIZE, String::new(), String::new()).with("aria-hidden", "true").child(drawn);
         Some(Start { preset: vocabulary.preset(id)?, sketch, systems })
     };
     all.into_iter().filter_map(start).collect()
@@ -48,7 +77,8 @@ pub fn starts(vocabulary: &Vocabulary) -> Vec<Start> {
 
 /// Marks that are all wired to the first one.
 fn star(all: &[(Mark, f64, f64)]) -> Element {
-    let wires = all[1..].iter().map(|(_, x, y)| Element::line((all[0].1, all[0].2), (*x, *y), Paint::Edge, 1.5));
+    let wires =
+        all[1..].iter().map(|(_, x, y)| Element::line((all[0].1, all[0].2), (*x, *y), Paint::Edge, 1.5));
     let mark = |&(mark, x, y): &(Mark, f64, f64)| match mark {
         Mark::Client => marks::role(Actor::Client(ClientId(1)), Keeps::Log, false, false, (x, y)),
         Mark::Leader => marks::leader((x, y), 24.0),
@@ -61,7 +91,9 @@ fn star(all: &[(Mark, f64, f64)]) -> Element {
 
 fn pairs() -> Element {
     let site = |x| star(&[(Mark::Leader, x, 34.0), (Mark::Client, x, 84.0)]);
-    Element::group().child(Element::line((40.0, 34.0), (120.0, 34.0), Paint::Edge, 1.5)).children([40.0, 120.0].map(site))
+    Element::group()
+        .child(Element::line((40.0, 34.0), (120.0, 34.0), Paint::Edge, 1.5))
+        .children([40.0, 120.0].map(site))
 }
 
 fn ring() -> Element {
@@ -75,10 +107,15 @@ fn ring() -> Element {
 
 fn racks() -> Element {
     let rack = |(x, hue): (f64, u8)| {
-        let frame = Element::rect((x, 16.0), (36.0, 78.0)).with("rx", "4").with("fill", Paint::Paper).with("stroke", Paint::Edge);
+        let frame = Element::rect((x, 16.0), (36.0, 78.0))
+            .with("rx", "4")
+            .with("fill", Paint::Paper)
+            .with("stroke", Paint::Edge);
         let node = |row: u8| {
             let fill = if row == hue { Paint::Hue(5) } else { Paint::Line };
-            Element::rect((x + 5.0, 22.0 + 23.0 * f64::from(row)), (26.0, 19.0)).with("rx", "3").with("fill", fill)
+            Element::rect((x + 5.0, 22.0 + 23.0 * f64::from(row)), (26.0, 19.0))
+                .with("rx", "3")
+                .with("fill", fill)
         };
         Element::group().child(frame).children((0..3).map(node))
     };

@@ -1,5 +1,7 @@
-use super::names::{ActorName, Digits, Nanoseconds, RunPartition, SignedDigits};
-use super::simulated::Simulated;
+use super::{
+    names::{ActorName, Digits, Nanoseconds, RunPartition, SignedDigits},
+    simulated::Simulated,
+};
 use crate::words::words;
 use quorate_core::trace::{
     Arrival, DropReason, Event, EventKind, Loss, MessageAt, OpAt, Standing, StoreReason, Style, Topic, Trace,

@@ -1,9 +1,13 @@
-use super::names::{Nanoseconds, RunPartition};
-use super::simulated::Simulated;
-use quorate_core::metrics::{Failover, Interval, Latencies, Leadership, MessageCost, Operations, Risk};
-use quorate_core::results::RaftOutage;
-use quorate_core::trace::{Event, EventKind, Trace};
-use quorate_core::util::{PartitionId, distinct};
+use super::{
+    names::{Nanoseconds, RunPartition},
+    simulated::Simulated,
+};
+use quorate_core::{
+    metrics::{Failover, Interval, Latencies, Leadership, MessageCost, Operations, Risk},
+    results::RaftOutage,
+    trace::{Event, EventKind, Trace},
+    util::{PartitionId, distinct},
+};
 use serde::Serialize;
 use tsify::Tsify;
 

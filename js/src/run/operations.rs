@@ -1,5 +1,7 @@
-use super::names::{ActorName, Digits, Nanoseconds, RunPartition};
-use super::simulated::Simulated;
+use super::{
+    names::{ActorName, Digits, Nanoseconds, RunPartition},
+    simulated::Simulated,
+};
 use crate::words::words;
 use quorate_core::trace::{OpAt, OpKind, Operation, Outcome, Trace};
 use serde::{Serialize, Serializer};

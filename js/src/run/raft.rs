@@ -1,6 +1,8 @@
 use super::names::{ActorName, Digits, Nanoseconds};
-use quorate_core::protocol::raft::{Campaign, Entry, Payload, Role, ServerId, Servers};
-use quorate_core::results::{Candidacy, RaftRun};
+use quorate_core::{
+    protocol::raft::{Campaign, Entry, Payload, Role, ServerId, Servers},
+    results::{Candidacy, RaftRun},
+};
 use serde::Serialize;
 use tsify::Tsify;
 

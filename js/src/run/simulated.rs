@@ -1,9 +1,11 @@
 //! One simulated run. The trace of a Raft run lacks the logs of followers, so it needs checks of its own.
 
-use quorate_core::consistency::{self, Fates, Verdict};
-use quorate_core::results::{RaftRun, Simulation};
-use quorate_core::scenario::{Replication, Scenario};
-use quorate_core::trace::{self, Trace};
+use quorate_core::{
+    consistency::{self, Fates, Verdict},
+    results::{RaftRun, Simulation},
+    scenario::{Replication, Scenario},
+    trace::{self, Trace},
+};
 
 pub(super) enum Simulated {
     Replicas(Box<Simulation>),

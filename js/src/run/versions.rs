@@ -1,5 +1,7 @@
-use super::names::{ActorName, SignedDigits};
-use super::simulated::Simulated;
+use super::{
+    names::{ActorName, SignedDigits},
+    simulated::Simulated,
+};
 use quorate_core::trace::{Trace, VersionAt};
 use serde::{Serialize, Serializer};
 use std::rc::Rc;

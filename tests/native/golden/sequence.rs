@@ -1,16 +1,15 @@
 //! Golden pictures of the time page, for hand-written runs.
 
-use quorate_figures::timeline::Height;
-use quorate_core::metrics::Spans;
 use quorate_core::{
+    metrics::Spans,
     protocol::leader_follower::{Ack, Stage, Waits},
-    trace::{OpAt, Trace},
+    trace::Trace,
 };
 use quorate_figures::{
     chart::Curve,
     picture::{Palette, to_svg},
     timeline::{
-        Lane, Options, View,
+        Height, Lane, Options, View,
         sample::{MS, crash, many},
         sequence,
     },
@@ -42,9 +41,15 @@ pub(crate) fn pictures() -> Vec<(&'static str, String)> {
         ("sequence", draw(&three, CRASH, &now, 1_216.0, Palette::Light)),
         ("sequence-dark", draw(&three, CRASH, &now, 1_216.0, Palette::Dark)),
         ("sequence-early", draw(&three, CRASH, &early, 1_216.0, Palette::Light)),
-        ("sequence-flat", draw(&three, CRASH, &Options { is_flat: true, ..now.clone() }, 1_216.0, Palette::Light)),
+        (
+            "sequence-flat",
+            draw(&three, CRASH, &Options { is_flat: true, ..now.clone() }, 1_216.0, Palette::Light),
+        ),
         ("sequence-narrow", draw(&three[..1], CRASH, &now, 328.0, Palette::Light)),
-        ("sequence-dense", draw(&dense, all, &Options { now_ns: None, ..now.clone() }, 744.0, Palette::Light)),
+        (
+            "sequence-dense",
+            draw(&dense, all, &Options { now_ns: None, ..now.clone() }, 744.0, Palette::Light),
+        ),
         ("write-times", written(&write_times(&three), Palette::Light)),
         ("exposed-writes", written(&exposed(&three[0]), Palette::Dark)),
     ]

@@ -1,7 +1,6 @@
 use super::{page, the_page_says};
 use quorate_core::{results::Run, scenario::parse};
-use quorate_figures::catalog;
-use quorate_figures::{Shared, leaders, picture::Palette};
+use quorate_figures::{Shared, catalog, leaders, picture::Palette};
 
 #[test]
 fn examples_show_what_they_promise() {

@@ -2,8 +2,7 @@
 
 use super::{page, picture, the_page_says};
 use quorate_core::{results::Run, scenario::parse};
-use quorate_figures::catalog;
-use quorate_figures::{Shared, elections, view::BarItem};
+use quorate_figures::{Shared, catalog, elections, view::BarItem};
 
 #[track_caller]
 fn shows(example: &str, text: &str) {
@@ -157,7 +156,9 @@ fn shuffling_leaves_time_for_the_elections_that_it_causes() {
         let results = catalog::results_for(Shared::new(Run::new(scenario.clone())));
         let title = (elections::VIEW.headline)(&results).title;
         assert!(!title.to_string().starts_with("The run ended"), "{}", scenario.params());
-        let Some(BarItem::Button(shuffle)) = (elections::VIEW.bar)(&results).pop() else { panic!("no button") };
+        let Some(BarItem::Button(shuffle)) = (elections::VIEW.bar)(&results).pop() else {
+            panic!("no button")
+        };
         scenario = scenario.edited_together(&shuffle.edits).expect("a scenario");
     }
     assert!(scenario.experiment().until_ns() < 2_000_000_000, "the run grows only once");

@@ -103,8 +103,12 @@ fn any_run_can_be_drawn_and_every_choice_in_its_menus_works() {
             _ => Vec::new(),
         });
         let targets = SEQUENCE.targets(&results, width).into_iter().step_by(7);
-        for choice in
-            targets.flat_map(|(_, target)| target.choices.into_iter().chain(target.groups.into_iter().flat_map(|(_, choices)| choices))).chain(bar).chain((VIEW.suggestions)(&results))
+        for choice in targets
+            .flat_map(|(_, target)| {
+                target.choices.into_iter().chain(target.groups.into_iter().flat_map(|(_, choices)| choices))
+            })
+            .chain(bar)
+            .chain((VIEW.suggestions)(&results))
         {
             let refusal = results.run.scenario().edited_together(&choice.edits).err();
             assert_eq!(refusal, None, "{}: {address}", choice.label);

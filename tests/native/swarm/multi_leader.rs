@@ -1,7 +1,6 @@
 use quorate_core::{protocol::multi_leader::Bug, results::Run, scenario::parse};
-use quorate_figures::catalog;
 use quorate_figures::{
-    Shared,
+    Shared, catalog,
     leaders::{SEQUENCE, VIEW},
     picture::Palette,
 };
@@ -39,7 +38,12 @@ fn any_run_can_be_drawn_and_every_choice_in_its_menus_works() {
         let svg = VIEW.svg(&results, width, Palette::Light).expect("a picture");
         assert!(!svg.contains("width=\"-") && !svg.contains("height=\"-"), "{address}");
         let targets = SEQUENCE.targets(&results, width).into_iter();
-        for choice in targets.flat_map(|(_, target)| target.choices.into_iter().chain(target.groups.into_iter().flat_map(|(_, choices)| choices))).chain((VIEW.suggestions)(&results)) {
+        for choice in targets
+            .flat_map(|(_, target)| {
+                target.choices.into_iter().chain(target.groups.into_iter().flat_map(|(_, choices)| choices))
+            })
+            .chain((VIEW.suggestions)(&results))
+        {
             assert_eq!(
                 results.run.scenario().edited_together(&choice.edits).err(),
                 None,

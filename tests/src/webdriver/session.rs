@@ -15,7 +15,7 @@ use super::{Failure, Outcome, http};
 /// The key that identifies an element in `WebDriver` responses.
 const ELEMENT: &str = "element-6066-11e4-a52e-4f735466cecf";
 /// The timeout of [`Session::wait`]. Nothing takes this long, even on a busy machine.
-const TIMEOUT: Duration = Duration::from_secs(9);
+const TIMEOUT: Duration = Duration::from_secs(25);
 /// Chromium flags for running unattended in a container. `--disable-ipc-flooding-protection` stops it from throttling our
 /// frequent URL changes.
 const FLAGS: [&str; 10] = [

@@ -50,6 +50,8 @@ pub(crate) fn query() -> String {
 /// Changes the query of the URL without adding a history entry.
 pub(crate) fn set_query(query: &str) {
     let location = window().location();
-    let url = format!("{}{query}{}", location.pathname().unwrap_or_default(), location.hash().unwrap_or_default());
-    let _ = window().history().and_then(|history| history.replace_state_with_url(&JsValue::NULL, "", Some(&url)));
+    let url =
+        format!("{}{query}{}", location.pathname().unwrap_or_default(), location.hash().unwrap_or_default());
+    let _ =
+        window().history().and_then(|history| history.replace_state_with_url(&JsValue::NULL, "", Some(&url)));
 }

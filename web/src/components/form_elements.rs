@@ -34,7 +34,9 @@ pub(crate) fn icon_button(
 
 /// A checkbox with its label.
 pub(crate) fn check(name: &'static str, label: &str, is_on: bool, on_check: &Callback<bool>) -> Html {
-    let onchange = super::forward(on_check, |event: Event| Some(event.target_dyn_into::<web_sys::HtmlInputElement>()?.checked()));
+    let onchange = super::forward(on_check, |event: Event| {
+        Some(event.target_dyn_into::<web_sys::HtmlInputElement>()?.checked())
+    });
     html! { <label class="radio"><input type="checkbox" {name} checked={is_on} {onchange} />{ label }</label> }
 }
 

@@ -37,7 +37,9 @@ struct Refused {
 }
 
 #[component]
-pub(crate) fn TargetMenu(TargetMenuProps { target, point, dispatch, on_move, on_close }: &TargetMenuProps) -> Html {
+pub(crate) fn TargetMenu(
+    TargetMenuProps { target, point, dispatch, on_move, on_close }: &TargetMenuProps,
+) -> Html {
     let root = use_popup(*point, *point);
     let refused = use_state_eq(|| None::<Refused>);
     let dispatch = {
@@ -47,7 +49,9 @@ pub(crate) fn TargetMenu(TargetMenuProps { target, point, dispatch, on_move, on_
             action
         })
     };
-    let step = |(label, moved): (String, Move)| button("move", "", label, false, on_move.reform(move |_| moved.clone()));
+    let step = |(label, moved): (String, Move)| {
+        button("move", "", label, false, on_move.reform(move |_| moved.clone()))
+    };
     let group = |(title, choices): &(String, Vec<Choice>)| {
         let each = choices.iter().map(|Choice { label, edits }| {
             let onclick = on_click(&dispatch, Action::Edits(edits.clone().into()));
@@ -56,7 +60,10 @@ pub(crate) fn TargetMenu(TargetMenuProps { target, point, dispatch, on_move, on_
         html! { <div class="row">if !title.is_empty() { <span class="fact">{ title }</span> }{ for each }</div> }
     };
     let form = |Field { label, value, read }: Field| {
-        let value = refused.as_ref().filter(|refused| refused.label == label).map_or(value, |refused| refused.typed.clone());
+        let value = refused
+            .as_ref()
+            .filter(|refused| refused.label == label)
+            .map_or(value, |refused| refused.typed.clone());
         let refuse = refused.setter();
         let onsubmit = forward(&dispatch, move |event: SubmitEvent| {
             event.prevent_default();
@@ -74,7 +81,7 @@ pub(crate) fn TargetMenu(TargetMenuProps { target, point, dispatch, on_move, on_
         <>
             <div class="veil" onclick={forward_click(on_close)} />
             <div ref={root} class="menu" role="dialog" aria-label={format!("{}: menu", target.title)} {onkeydown}>
-                <h3>{ &target.title }</h3>
+                <h2>{ &target.title }</h2>
                 if !target.fact.is_empty() { <p class="fact">{ &target.fact }</p> }
                 if !target.moves.is_empty() { <div class="row">{ for target.moves.iter().cloned().map(step) }</div> }
                 if !target.choices.is_empty() { <div class="row">{ choices("choice", target.choices.clone(), &dispatch) }</div> }

@@ -14,7 +14,7 @@ mod room;
 pub(crate) use dialog::{DialogButton, use_modal};
 pub(crate) use figure::{Layer, SharedElement, figure};
 pub(crate) use follow::Follow;
-pub(crate) use menu::{TargetMenu, focus, value_of, place_popup, use_popup};
+pub(crate) use menu::{TargetMenu, focus, place_popup, use_popup, value_of};
 pub(crate) use menu_button::MenuButton;
 pub(crate) use prose::{Glossary, Prose, use_glossary};
 pub(crate) use room::{use_room, use_width};

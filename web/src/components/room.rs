@@ -18,7 +18,10 @@ pub(crate) fn use_room(element: &NodeRef, guess: Room) -> Room {
             browser::Size::watch(&element, move |width, height| {
                 let is_given = watched.matches(".fit .stage").unwrap_or(false);
                 if width > 0 {
-                    set.set(Room { width: f64::from(width).max(MIN_WIDTH), height: is_given.then(|| height.max(60).into()) });
+                    set.set(Room {
+                        width: f64::from(width).max(MIN_WIDTH),
+                        height: is_given.then(|| height.max(60).into()),
+                    });
                 }
             })
         });

@@ -3,8 +3,8 @@
 
 mod cluster;
 mod consensus;
-mod leaders;
 mod keys;
+mod leaders;
 mod nodes;
 mod script;
 mod sentence;
@@ -30,9 +30,8 @@ use quorate_core::{
     results::Run,
     scenario::{Control, Edit, Scenario, Setting},
 };
-use quorate_figures::catalog;
 use quorate_figures::{
-    Shared,
+    Shared, catalog,
     text::choice_label,
     view::{BarItem, Choice, Results, View},
 };
@@ -92,8 +91,11 @@ pub(crate) const CONSENSUS: [Special; 2] = [("link", script::links), ("raft-syst
 pub(crate) const LATENCY: [Special; 1] = [("link", script::links)];
 
 /// Controls that load together with the multi-leader view.
-pub(crate) const LEADERS: [Special; 3] =
-    [("conflict", leaders::rule), ("skew", leaders::skew), ("sys", |panel| system::system(panel, 0, MULTI_LEADER))];
+pub(crate) const LEADERS: [Special; 3] = [
+    ("conflict", leaders::rule),
+    ("skew", leaders::skew),
+    ("sys", |panel| system::system(panel, 0, MULTI_LEADER)),
+];
 
 /// Controls that load together with the timeline.
 pub(crate) const TIMELINE: [Special; 7] = [
@@ -128,7 +130,9 @@ pub(crate) struct ControlsProps {
 impl ControlsProps {
     /// The sentence and the buttons of the page's first view. Empty until that has loaded.
     fn bar(&self, at_ns: u64) -> Vec<BarItem> {
-        let first = catalog::shown_entries(self.state.scenario()).next().filter(|first| (first.check)(self.state.run()).is_ok());
+        let first = catalog::shown_entries(self.state.scenario())
+            .next()
+            .filter(|first| (first.check)(self.state.run()).is_ok());
         let view = first.and_then(|first| self.views.iter().find(|view| view.pane == first.pane));
         view.map_or_else(Vec::new, |view| (view.bar)(&Results { at_ns, ..self.results.clone() }))
     }
@@ -148,8 +152,12 @@ fn choice_list(dispatch: &Dispatch, label: &str, chosen: usize, choices: Vec<Cho
 /// An item of a sentence as a field in the drawer.
 fn field_of(panel: &Panel<'_>, name: &'static str, item: BarItem) -> Html {
     match item {
-        BarItem::List { label, chosen, choices } => labelled(name, &label, choice_list(panel.dispatch, &label, chosen, choices)),
-        BarItem::ItemSlider { label, key, item, value, stops } => slider(panel, (key, &label), &value, stops, move |value| Edit::set_item(key, &item, value)),
+        BarItem::List { label, chosen, choices } => {
+            labelled(name, &label, choice_list(panel.dispatch, &label, chosen, choices))
+        }
+        BarItem::ItemSlider { label, key, item, value, stops } => {
+            slider(panel, (key, &label), &value, stops, move |value| Edit::set_item(key, &item, value))
+        }
         _ => Html::default(),
     }
 }

@@ -68,7 +68,10 @@ pub(super) fn modes(panel: &Panel<'_>) -> Html {
     let now = panel.scenario().clone();
     let count = now.modes().len();
     let onchange = forward(panel.dispatch, move |event: Event| {
-        Some(Action::Edits(quorate_figures::timeline::editor::modes::resized(&now, super::value_of(&event)?.parse().ok()?).into()))
+        Some(Action::Edits(
+            quorate_figures::timeline::editor::modes::resized(&now, super::value_of(&event)?.parse().ok()?)
+                .into(),
+        ))
     });
     let option = |(at, label): (usize, &'static str)| html! { <option value={at.to_string()} selected={at == count}>{ label }</option> };
     html! {

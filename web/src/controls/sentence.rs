@@ -2,7 +2,11 @@
 
 use super::{ControlsProps, choice_list, value_of};
 use crate::{
-    components::{Dispatch, Instant, form_elements::{Select, button, icon, on_click}, forward},
+    components::{
+        Dispatch, Instant,
+        form_elements::{Select, button, icon, on_click},
+        forward,
+    },
     state::Action,
 };
 use quorate_core::scenario::{Control, Edit, Scenario, Setting};
@@ -67,24 +71,37 @@ fn kinds(scenario: &Scenario, dispatch: &Dispatch) -> Html {
     let now = Kind::of(scenario);
     let options = |group: Option<Group>| {
         let kinds = Kind::all().filter(|kind| kind.group() == group);
-        kinds.map(|kind| html! { <option value={kind.id()} selected={kind == now}>{ kind.label() }</option> }).collect::<Html>()
+        kinds
+            .map(|kind| html! { <option value={kind.id()} selected={kind == now}>{ kind.label() }</option> })
+            .collect::<Html>()
     };
     let onchange = forward(dispatch, |event: Event| {
         let id = value_of(&event)?;
         Kind::all().find(|kind| kind.id() == id).map(Action::Switch)
     });
-    let groups = Group::ALL.map(|group| html! { <optgroup label={group.title()}>{ options(Some(group)) }</optgroup> });
-    word(now.label(), html! { <Select name="kind" label="View" chosen={now.id()} {onchange}>{ options(None) }{ for groups }</Select> })
+    let groups =
+        Group::ALL.map(|group| html! { <optgroup label={group.title()}>{ options(Some(group)) }</optgroup> });
+    word(
+        now.label(),
+        html! { <Select name="kind" label="View" chosen={now.id()} {onchange}>{ options(None) }{ for groups }</Select> },
+    )
 }
 
 /// A setting as a list of its usual values.
 fn setting_list(scenario: &Scenario, key: &str, setting: &Setting) -> BarItem {
     let now = scenario.setting(key);
     let choice = |label: String, value: &str| Choice::new(label, [Edit::set(key, value)]);
-    let numbers = |least: u64, most: u64| (least..=most).take(64).map(|count| choice(count.to_string(), &count.to_string())).collect();
+    let numbers = |least: u64, most: u64| {
+        (least..=most).take(64).map(|count| choice(count.to_string(), &count.to_string())).collect()
+    };
     let (now, choices) = match setting.control() {
-        Control::List(all) => (choice_label(setting.key, &now, all), all.iter().map(|(value, label)| choice((*label).into(), value)).collect()),
-        Control::Slider(stops) => (setting_value(&now), stops.iter().map(|stop| choice(setting_value(stop), stop)).collect()),
+        Control::List(all) => (
+            choice_label(setting.key, &now, all),
+            all.iter().map(|(value, label)| choice((*label).into(), value)).collect(),
+        ),
+        Control::Slider(stops) => {
+            (setting_value(&now), stops.iter().map(|stop| choice(setting_value(stop), stop)).collect())
+        }
         Control::Stepper { least, most } => (now, numbers(least, most)),
         Control::Replicas => (now, numbers(1, scenario.now().replicas().into())),
         Control::Text => (now, Vec::new()),
@@ -117,7 +134,9 @@ pub(crate) fn Actions(ActionsProps { view, results, dispatch }: &ActionsProps) -
 }
 
 fn buttons(view: &View, results: &Results, dispatch: &Dispatch) -> Vec<Html> {
-    let act = |class, Choice { label, edits }| button("act", class, label, false, on_click(dispatch, Action::Edits(edits.into())));
+    let act = |class, Choice { label, edits }| {
+        button("act", class, label, false, on_click(dispatch, Action::Edits(edits.into())))
+    };
     let of_item = |item| match item {
         BarItem::Primary(choice) => Some(act("primary", choice)),
         BarItem::Button(choice) => Some(act("", choice)),

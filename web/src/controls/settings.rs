@@ -18,7 +18,8 @@ pub(crate) struct SettingsProps {
 pub(crate) fn Settings(SettingsProps { controls, filter }: &SettingsProps) -> Html {
     let ControlsProps { views, state, results, dispatch } = controls;
     let (panel, scenario) = (Panel { state, results, dispatch }, state.scenario());
-    let (example, groups, filter) = (scenario.example(), view::settings(views, scenario), filter.to_lowercase());
+    let (example, groups, filter) =
+        (scenario.example(), view::settings(views, scenario), filter.to_lowercase());
     let count = groups.iter().filter_map(|group| group.mode).max().map_or(1, |last| last + 1);
     let (shown, on_mode) = use_choice::<usize>();
     let shown = shown.min(count - 1);
@@ -28,9 +29,15 @@ pub(crate) fn Settings(SettingsProps { controls, filter }: &SettingsProps) -> Ht
     };
     let group = |ControlGroup { title, mut keys, .. }: ControlGroup| {
         keys.retain(|key| filter.split_whitespace().all(|word| words(scenario, &title, key).contains(word)));
-        (!keys.is_empty()).then(|| html! { <fieldset><legend>{ title }</legend><>{ for keys.iter().map(field) }</></fieldset> })
+        (!keys.is_empty()).then(
+            || html! { <fieldset><legend>{ title }</legend><>{ for keys.iter().map(field) }</></fieldset> },
+        )
     };
-    let groups: Vec<Html> = groups.into_iter().filter(|group| group.mode.is_none_or(|mode| mode == shown)).filter_map(group).collect();
+    let groups: Vec<Html> = groups
+        .into_iter()
+        .filter(|group| group.mode.is_none_or(|mode| mode == shown))
+        .filter_map(group)
+        .collect();
     let setup = |mode: usize| html! { <button type="button" name="setup" aria-pressed={(mode == shown).to_string()} onclick={on_mode.reform(move |_| mode)}>{ format!("Setup {}", mode + 1) }</button> };
     html! {
         <>
@@ -50,7 +57,8 @@ fn words(scenario: &Scenario, heading: &str, key: &str) -> String {
         labels.for_each(|label| words.extend([" ", label]));
     }
     // A real system's settings are behind one key.
-    let systems = scenario.modes().iter().filter_map(|mode| mode.system.as_ref()).filter(|_| key.starts_with("sys"));
+    let systems =
+        scenario.modes().iter().filter_map(|mode| mode.system.as_ref()).filter(|_| key.starts_with("sys"));
     systems.for_each(|system| words.extend(super::system::names(system).flat_map(|name| [" ", name])));
     words.to_lowercase()
 }

@@ -3,7 +3,11 @@
 use super::{Dialogs, LazyDialog};
 use crate::{
     browser,
-    components::{DialogButton, Dispatch, form_elements::{CROSS, forward_click, icon, icon_button}, use_modal},
+    components::{
+        DialogButton, Dispatch,
+        form_elements::{CROSS, forward_click, icon, icon_button},
+        use_modal,
+    },
     state::Action,
     vocabulary,
 };

@@ -3,7 +3,11 @@
 use super::{Frame, Tab};
 use crate::{
     browser,
-    components::{Dispatch, focus, form_elements::{CROSS, check, icon, icon_button}, forward},
+    components::{
+        Dispatch, focus,
+        form_elements::{CROSS, check, icon, icon_button},
+        forward,
+    },
     controls::{ControlsProps, Settings},
     state::{Action, State},
 };
@@ -13,7 +17,12 @@ use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
 /// A button that opens a tab, or closes the drawer if that tab is open.
-pub(super) fn opener(name: &'static str, label: Html, (tab, open): (Tab, Option<Tab>), on_tab: &Callback<Option<Tab>>) -> Html {
+pub(super) fn opener(
+    name: &'static str,
+    label: Html,
+    (tab, open): (Tab, Option<Tab>),
+    on_tab: &Callback<Option<Tab>>,
+) -> Html {
     let is_open = open == Some(tab);
     let onclick = on_tab.reform(move |_| (!is_open).then_some(tab));
     html! { <button type="button" {name} class="labelled" aria-expanded={is_open.to_string()} {onclick}>{ label }</button> }
@@ -36,8 +45,13 @@ pub(super) fn Drawer(DrawerProps { frame, controls, on_tab }: &DrawerProps) -> H
         html! { <button type="button" {name} aria-pressed={is_open.to_string()} onclick={on_tab.reform(move |_| Some(tab))}>{ tab.label() }</button> }
     };
     let set_filter = filter.setter();
-    let oninput = move |event: InputEvent| set_filter.set(event.target_dyn_into::<HtmlInputElement>().map(|input| input.value()).unwrap_or_default());
-    let onkeydown = forward(on_tab, |event: KeyboardEvent| (event.key() == "Escape" && !event.default_prevented() && !browser::has_open_dialog()).then_some(None));
+    let oninput = move |event: InputEvent| {
+        set_filter
+            .set(event.target_dyn_into::<HtmlInputElement>().map(|input| input.value()).unwrap_or_default())
+    };
+    let onkeydown = forward(on_tab, |event: KeyboardEvent| {
+        (event.key() == "Escape" && !event.default_prevented() && !browser::has_open_dialog()).then_some(None)
+    });
     let is_settings = frame.tab == Some(Tab::Settings);
     html! {
         <aside ref={root} class="drawer" aria-label="Settings and explanations" hidden={frame.tab.is_none()} {onkeydown}>
@@ -77,12 +91,18 @@ fn use_focus(root: &NodeRef, is_open: bool) {
 /// A checkbox for showing two views side by side. `None` if no second view suits the example.
 fn side_by_side(state: &State, dispatch: &Dispatch) -> Option<Html> {
     let scenario = state.scenario();
-    let (shown, others): (Vec<&Entry>, Vec<&Entry>) = catalog::at_hand(scenario).into_iter().partition(|view| scenario.shows(view.pane));
+    let (shown, others): (Vec<&Entry>, Vec<&Entry>) =
+        catalog::at_hand(scenario).into_iter().partition(|view| scenario.shows(view.pane));
     let is_on = shown.len() > 1;
     let views: Vec<&Entry> = if is_on { shown } else { shown.into_iter().chain(others).take(2).collect() };
     let [first, second, ..] = views[..] else { return None };
     let panes: Vec<Pane> = views.iter().map(|view| view.pane).collect();
     let (both, one) = (Show::of(&panes)?, Show::only(first.pane));
     let on_check = dispatch.reform(move |is_on| Action::Show(if is_on { both } else { one }));
-    Some(check("side-by-side", &format!("{} and {} side by side", first.title, second.title), is_on, &on_check))
+    Some(check(
+        "side-by-side",
+        &format!("{} and {} side by side", first.title, second.title),
+        is_on,
+        &on_check,
+    ))
 }

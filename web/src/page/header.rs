@@ -1,12 +1,10 @@
-use crate::dialogs::new_button;
-use std::cell::RefCell;
 use crate::{
     browser,
     components::{
         Dispatch, MenuButton,
         form_elements::{UNDO, button, icon, icon_button, on_click},
     },
-    dialogs::{examples_button, share_button},
+    dialogs::{examples_button, new_button, share_button},
     state::{Action, State},
     views::bundles,
 };
@@ -16,6 +14,7 @@ use quorate_core::{
     util::Named,
 };
 use quorate_figures::Shared;
+use std::cell::RefCell;
 use yew::prelude::*;
 
 const REDO: &str = "M11 7h4V3M15 7c-2-3-5-4-8-3a6 6 0 1 0 7 9";
@@ -28,7 +27,12 @@ const MENU: &str = "M3 5.5h14M3 10h14M3 14.5h14";
 const PRESENT: &str = "M3 4h14v9H3zM10 13v3M7 16.5h6";
 
 /// The site's header, with the buttons for the scenario. On narrow screens, most of them are only in the menu.
-pub(super) fn header(state: &Shared<State>, dispatch: &Dispatch, title: &Shared<RefCell<String>>, on_present: &Callback<bool>) -> Html {
+pub(super) fn header(
+    state: &Shared<State>,
+    dispatch: &Dispatch,
+    title: &Shared<RefCell<String>>,
+    on_present: &Callback<bool>,
+) -> Html {
     let draw = Callback::from(|(scenario, width)| Box::pin(bundles::picture(scenario, width)) as _);
     // `www/site.js` handles the theme and search buttons. We only need to clear any theme in the address, which would override
     // the reader's new choice.
@@ -76,7 +80,13 @@ fn menu(state: &State, dispatch: &Dispatch, close: &Callback<()>) -> Html {
         button(name, class, label.into(), is_disabled, onclick)
     };
     let narrow = |label, name: &'static str, is_disabled| {
-        item("narrow", "narrow", label, is_disabled, Callback::from(move |()| browser::click(&format!(".acts > [name={name}]"))))
+        item(
+            "narrow",
+            "narrow",
+            label,
+            is_disabled,
+            Callback::from(move |()| browser::click(&format!(".acts > [name={name}]"))),
+        )
     };
     html! {
         <>

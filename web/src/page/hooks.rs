@@ -82,7 +82,10 @@ impl Page {
         let before = self.job.as_ref().map_or(&*self.shown, |job| job.planned());
         let job = Job::new(&before.with_vocabulary(vocabulary::loaded()), action);
         // Only the choice of another address, view or example replaces the one that is waiting.
-        let is_choice = matches!(action, Action::Load(_) | Action::Show(_) | Action::Switch(_) | Action::Edit(Edit::Preset(_)));
+        let is_choice = matches!(
+            action,
+            Action::Load(_) | Action::Show(_) | Action::Switch(_) | Action::Edit(Edit::Preset(_))
+        );
         let waiting = self.waiting.clone().filter(|_| !is_choice);
         Rc::new(match job.advance() {
             Some(state) => Page { shown: Shared::new(state), job: None, waiting },
@@ -97,7 +100,8 @@ pub(super) fn use_page(address: &str) -> (Shared<State>, Dispatch, Option<Html>)
     let page = use_reducer({
         let address = address.to_string();
         move || {
-            let state = State::with(vocabulary::loaded(), (Engines::NONE, crate::views::bundles::find), &address);
+            let state =
+                State::with(vocabulary::loaded(), (Engines::NONE, crate::views::bundles::find), &address);
             Page { shown: Shared::new(state), job: None, waiting: None }
         }
     });

@@ -1,27 +1,27 @@
-use super::{Frame, Tab, drawer::{Drawer, opener}, present::use_present};
-use crate::{components::{form_elements::icon, use_choice}, controls::{ControlsProps, Sentence}};
 use super::{
+    Frame, Tab,
+    drawer::{Drawer, opener},
     header::header,
     hooks::{use_highlight, use_page, use_results, use_without_instant},
     prefetch::use_prefetch,
+    present::use_present,
     problems::problems,
 };
 use crate::{
     browser,
     components::{
         Dispatch, Glossary, Instant,
-        form_elements::{button, on_click},
-        use_glossary,
+        form_elements::{button, icon, on_click},
+        use_choice, use_glossary,
     },
-    controls::MissingKeys,
+    controls::{ControlsProps, MissingKeys, Sentence},
     state::{Action, State},
     views::{EXTRAS, SpawnWorker, ViewProps, bundles, views},
 };
 use gloo_events::{EventListener, EventListenerOptions};
 use gloo_timers::callback::Timeout;
 use quorate_core::scenario::Show;
-use quorate_figures::Shared;
-use quorate_figures::catalog;
+use quorate_figures::{Shared, catalog};
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
@@ -55,12 +55,22 @@ pub(crate) fn Playground(PlaygroundProps { address, spawn_worker }: &PlaygroundP
     let (is_presenting, on_present) = use_present(&state, &dispatch);
     let (tab, on_tab) = use_choice::<Option<Tab>>();
     let title = Shared(use_mut_ref(String::new));
-    let frame = Frame { tab: tab.filter(|_| !is_presenting), slots: [use_node_ref(), use_node_ref()], title: title.clone(), is_presenting };
+    let frame = Frame {
+        tab: tab.filter(|_| !is_presenting),
+        slots: [use_node_ref(), use_node_ref()],
+        title: title.clone(),
+        is_presenting,
+    };
     let top = use_memo((state.clone(), on_present.clone()), |(state, on_present)| {
         let header = header(state, &dispatch, &title, on_present);
         html! { <>{ header }{ problems(state.problems(), &dispatch) }{ notice(state, &dispatch) }</> }
     });
-    let controls = ControlsProps { views: bundles::shown(state.scenario()), state: state.clone(), results: results.clone(), dispatch: dispatch.clone() };
+    let controls = ControlsProps {
+        views: bundles::shown(state.scenario()),
+        state: state.clone(),
+        results: results.clone(),
+        dispatch: dispatch.clone(),
+    };
     let props = ViewProps {
         state: state.clone(),
         results,
@@ -100,12 +110,17 @@ pub(crate) fn Playground(PlaygroundProps { address, spawn_worker }: &PlaygroundP
 }
 
 /// The icon for the settings button: two sliders.
-const SLIDERS: &str = "M4 6h5M13 6h3M4 14h3M11 14h5M9 6a2 2 0 1 0 4 0a2 2 0 1 0-4 0M7 14a2 2 0 1 0 4 0a2 2 0 1 0-4 0";
+const SLIDERS: &str =
+    "M4 6h5M13 6h3M4 14h3M11 14h5M9 6a2 2 0 1 0 4 0a2 2 0 1 0-4 0M7 14a2 2 0 1 0 4 0a2 2 0 1 0-4 0";
 
 /// Returns `address`, or a simple starter example if it is empty.
 fn or_start(address: &str) -> &str {
     const START: &str = "v=1&s=quarter";
-    if address.trim_start_matches(['#', '?']).is_empty() || address == super::present::QUERY { START } else { address }
+    if address.trim_start_matches(['#', '?']).is_empty() || address == super::present::QUERY {
+        START
+    } else {
+        address
+    }
 }
 
 /// True if a fragment or query resolves to `address`.

@@ -1,6 +1,10 @@
 //! Present: only the headline and the picture, in large type, and the keys of a clicker.
 
-use crate::{browser, components::Dispatch, state::{Action, State}};
+use crate::{
+    browser,
+    components::Dispatch,
+    state::{Action, State},
+};
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
 use quorate_core::scenario::{Edit, TextSize};
 use wasm_bindgen::JsCast;

@@ -1,15 +1,16 @@
-use quorate_core::scenario::Pane;
-use quorate_figures::catalog::Kind;
-use quorate_figures::view::View;
 use quorate_core::{
     results::{Engines, Run},
     scenario::{
-        Attachment, Edit, Keys, Parsed, PlacementKind, Problem, Scenario, SchemeKind, Show, Vocabulary,
+        Attachment, Edit, Keys, Pane, Parsed, PlacementKind, Problem, Scenario, SchemeKind, Show, Vocabulary,
     },
     util::{Pace, at_once},
     workload::UserKeys,
 };
-use quorate_figures::{Shared, catalog::{ENTRIES, VIEWS, shown_entries}, view::Entry};
+use quorate_figures::{
+    Shared,
+    catalog::{ENTRIES, Kind, VIEWS, shown_entries},
+    view::{Entry, View},
+};
 use std::rc::Rc;
 
 /// The maximum number of undo steps.
@@ -91,12 +92,20 @@ pub enum Action {
 impl State {
     /// Creates the state for an address. Parse errors are collected in [`Self::problems`].
     pub fn open(address: &str) -> Self {
-        State::with(Vocabulary::FULL, (Engines::ALL, |pane| VIEWS.into_iter().find(|view| view.pane == pane)), address)
+        State::with(
+            Vocabulary::FULL,
+            (Engines::ALL, |pane| VIEWS.into_iter().find(|view| view.pane == pane)),
+            address,
+        )
     }
 
     /// Opens an address with only some of the program. The page starts without engines, and [`Action::AddPart`] adds them as they
     /// load.
-    pub fn with(vocabulary: &'static Vocabulary, (engines, views): (Engines, fn(Pane) -> Option<&'static View>), address: &str) -> Self {
+    pub fn with(
+        vocabulary: &'static Vocabulary,
+        (engines, views): (Engines, fn(Pane) -> Option<&'static View>),
+        address: &str,
+    ) -> Self {
         let parsed = vocabulary.parse(address);
         let (scenario, may_play) = arrived(parsed.scenario, address);
         State {
@@ -280,13 +289,15 @@ impl State {
         if let [Edit::Preset(_)] = edits {
             return self.arrive(scenario, "");
         }
-        let event = edits.iter().find_map(|edit| if let Edit::AddLine(line) = edit { Some(line) } else { None });
+        let event =
+            edits.iter().find_map(|edit| if let Edit::AddLine(line) = edit { Some(line) } else { None });
         match (self.finished(&self.run, &scenario), event) {
             (None, Some(event)) => self.add_event(scenario, event.at_ns),
             (finished, _) => {
                 self.set_scenario(finished.unwrap_or(scenario));
                 // If the edits end by setting an instant, playback resumes from that instant.
-                self.replays += u32::from(matches!(edits, [_, .., Edit::Set(key, at)] if key == "at" && at != "end"));
+                self.replays +=
+                    u32::from(matches!(edits, [_, .., Edit::Set(key, at)] if key == "at" && at != "end"));
             }
         }
     }
@@ -321,7 +332,9 @@ impl State {
     fn open_instead(&mut self, example: &str, view: &str) {
         self.drag = None;
         self.set_scenario(with(&LOOK[1..], self.scenario(), self.parse(example).scenario.opened()));
-        self.notice = Some(format!("“{view}” can’t show this scenario, so here is an example. Undo brings yours back."));
+        self.notice = Some(format!(
+            "“{view}” can’t show this scenario, so here is an example. Undo brings yours back."
+        ));
     }
 
     /// Switches to a scenario with a newly added event. If the run is over, or too short to show the event's effects, playback
@@ -390,7 +403,8 @@ impl State {
     }
 
     fn drop(&mut self) {
-        if let Some(finished) = self.drag.take().and_then(|start| self.finished(&start.run, self.scenario())) {
+        if let Some(finished) = self.drag.take().and_then(|start| self.finished(&start.run, self.scenario()))
+        {
             self.set_run(finished);
         }
     }
@@ -441,7 +455,8 @@ impl State {
     /// its own view is restored too.
     fn go_back_to(&mut self, scenario: Scenario, now: &Scenario) {
         let story = |scenario: &Scenario| (scenario.preset().id, scenario.experiment().traits());
-        let suits = story(&scenario) == story(now) && shown_entries(now).all(|view| scenario.preset().views.contains(&view.pane));
+        let suits = story(&scenario) == story(now)
+            && shown_entries(now).all(|view| scenario.preset().views.contains(&view.pane));
         self.set_run(with(if suits { &LOOK[..] } else { &LOOK[1..] }, now, scenario));
     }
 
@@ -483,9 +498,14 @@ impl PartialEq for State {
 /// Applies edits to a scenario. If the edits add racks that the placement would ignore, also switches to a rack-aware placement.
 /// The switch comes first, so that the page shows the effect of the new rack, not of the new placement.
 fn edited(start: &Scenario, edits: &[Edit]) -> Result<Scenario, String> {
-    let is_one_change = edits.len() > 1 && !edits.iter().any(|edit| matches!(edit, Edit::Replay(..) | Edit::Preset(_)));
+    let is_one_change =
+        edits.len() > 1 && !edits.iter().any(|edit| matches!(edit, Edit::Replay(..) | Edit::Preset(_)));
     let apply = |start: Scenario| {
-        if is_one_change { start.edited_together(edits) } else { edits.iter().try_fold(start, |scenario, edit| scenario.edited(edit)) }
+        if is_one_change {
+            start.edited_together(edits)
+        } else {
+            edits.iter().try_fold(start, |scenario, edit| scenario.edited(edit))
+        }
     };
     let next = apply(start.clone())?;
     let (before, now) = (start.now(), next.now());

@@ -1,15 +1,14 @@
 //! Shows any view whose figure is a [`Board`]: the picture, a menu on each mark, and the player.
 
-use crate::components::use_choice;
 use super::{
     ViewProps,
     player::{Player, keys, speed, use_player},
-    section::{Parts, section, tabs,  use_stage},
+    section::{Parts, section, tabs, use_stage},
     surface::{Handlers, Surface},
     widget_control,
 };
 use crate::{
-    components::{Dispatch, Layer, use_width},
+    components::{Dispatch, Layer, use_choice, use_width},
     controls::first_control,
     page::Tab,
     state::State,
@@ -64,7 +63,9 @@ fn Figure(FigureProps { board: BoardView { view, draw, track, hint }, view: prop
     let figure = html! { <div class="stage" ref={stage}>{ tabs(labels, page, &on_page) }{ picture }</div> };
     let setting = widget_control(props, &props.results, |panel| first_control(view, panel));
     let drawer = match props.tab() {
-        Some(Tab::Settings) => html! { <fieldset><legend>{ "Player" }</legend>{ speed(&playing) }</fieldset> },
+        Some(Tab::Settings) => {
+            html! { <fieldset><legend>{ "Player" }</legend>{ speed(&playing) }</fieldset> }
+        }
         Some(Tab::Key) => html! { <p>{ *hint }</p> },
         _ => Html::default(),
     };
@@ -79,7 +80,12 @@ fn use_board(board: &Shared<Board>, title: &'static str, has_controls: bool) -> 
     let (pointed, on_point) = use_choice::<Option<Part>>();
     let pointed = if let Some(Part::Target(at)) = pointed { Some(at as usize) } else { None };
     let picture = use_memo((board.clone(), pointed, has_controls), |(board, pointed, has_controls)| {
-        let picture = board.picture(title).with("class", "picture board").with("preserveAspectRatio", "xMidYMin").with("role", "group").with("aria-label", board.description.clone());
+        let picture = board
+            .picture(title)
+            .with("class", "picture board")
+            .with("preserveAspectRatio", "xMidYMin")
+            .with("role", "group")
+            .with("aria-label", board.description.clone());
         picture.child(board.outlines(*pointed)).children(has_controls.then(|| board.buttons()))
     });
     let board = board.clone();
@@ -103,7 +109,9 @@ pub(super) struct AsideProps {
 pub(super) fn Aside(AsideProps { draw, state, dispatch }: &AsideProps) -> Html {
     let root = use_node_ref();
     let width = use_width(&root, 310);
-    let board = Shared(use_memo((draw.clone(), width), |(draw, width)| draw.emit(f64::from(*width)).unwrap_or_default()));
+    let board = Shared(use_memo((draw.clone(), width), |(draw, width)| {
+        draw.emit(f64::from(*width)).unwrap_or_default()
+    }));
     let (picture, handlers) = use_board(&board, "", true);
     html! {
         <div ref={root} class="aside">

@@ -50,7 +50,8 @@ macro_rules! component {
     };
     (sequence $view:ident) => {
         |props, _| {
-            static EDITION: super::sequence::Edition = super::sequence::Edition::new(&quorate_figures::$view::SEQUENCE);
+            static EDITION: super::sequence::Edition =
+                super::sequence::Edition::new(&quorate_figures::$view::SEQUENCE);
             EDITION.draw(props)
         }
     };

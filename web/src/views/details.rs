@@ -92,7 +92,12 @@ pub(super) fn KeyFigure(KeyFigureProps { view, results, has_text, children }: &K
         if *has_text {
             return Some(draw(section));
         }
-        Some(draw(Section { chart: Some(section.chart?), name: section.name, title: section.title, ..Section::default() }))
+        Some(draw(Section {
+            chart: Some(section.chart?),
+            name: section.name,
+            title: section.title,
+            ..Section::default()
+        }))
     });
     html! { <div class="key-figure" ref={root}>{ (*section).clone().unwrap_or_else(|| children.clone()) }</div> }
 }

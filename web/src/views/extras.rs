@@ -1,5 +1,3 @@
-use crate::views::details::KeyFigure;
-use crate::views::story::try_next;
 use super::{
     ViewProps,
     details::Details,
@@ -14,6 +12,7 @@ use crate::{
     components::{Prose, form_elements::button},
     controls::Actions,
     page::Tab,
+    views::{details::KeyFigure, story::try_next},
 };
 use quorate_figures::view::{Results, View};
 use yew::prelude::*;
@@ -41,12 +40,19 @@ fn section(view: &'static View, props: &ViewProps, results: &Results, parts: Par
     let title = frame.as_ref().filter(|_| is_first).map(|frame| frame.title.clone());
     let content = match frame.as_ref().and_then(|frame| frame.tab) {
         Some(Tab::Why) => why(view, props, results, drawer),
-        Some(Tab::Events) if is_first => html! { <Script state={state.clone()} dispatch={dispatch.clone()} /> },
-        Some(Tab::Key) if is_first => html! { <>{ drawer }<p>{ button("help", "", "All views and shortcuts".into(), false, Callback::from(|_| crate::browser::open_dialog("help"))) }</p></> },
+        Some(Tab::Events) if is_first => {
+            html! { <Script state={state.clone()} dispatch={dispatch.clone()} /> }
+        }
+        Some(Tab::Key) if is_first => {
+            html! { <>{ drawer }<p>{ button("help", "", "All views and shortcuts".into(), false, Callback::from(|_| crate::browser::open_dialog("help"))) }</p></> }
+        }
         Some(Tab::Settings) if is_first => drawer,
         _ => Html::default(),
     };
-    let slot = frame.as_ref().filter(|frame| frame.tab.is_some()).and_then(|frame| frame.slots[usize::from(!is_first)].cast());
+    let slot = frame
+        .as_ref()
+        .filter(|frame| frame.tab.is_some())
+        .and_then(|frame| frame.slots[usize::from(!is_first)].cast());
     html! {
         <>
             <Surface class={classes!(classes(view), (!is_first).then_some("beside"))} {handlers} state={state.clone()} dispatch={dispatch.clone()}>
@@ -63,7 +69,12 @@ fn section(view: &'static View, props: &ViewProps, results: &Results, parts: Par
 }
 
 /// The tab "Why": the explanation, what the view adds, charts, and tables.
-fn why(view: &'static View, ViewProps { state, level, dispatch, .. }: &ViewProps, results: &Results, own: Html) -> Html {
+fn why(
+    view: &'static View,
+    ViewProps { state, level, dispatch, .. }: &ViewProps,
+    results: &Results,
+    own: Html,
+) -> Html {
     let (example, second) = (state.scenario().preset(), (view.headline)(results).second.to_string());
     let because: Vec<String> = (view.why)(results);
     let about = (*level == 1 && !state.is_changed() && !example.is_blank()).then(|| {

@@ -23,18 +23,12 @@ pub(crate) use extras::{EXTRAS, Extras};
 pub(crate) use player::{Command, Commands};
 pub(crate) use stale_reads::SpawnWorker;
 
-use quorate_figures::picture::Room;
-use crate::{
-    components::Dispatch,
-    controls::Panel,
-    state::State,
-};
+use crate::{components::Dispatch, controls::Panel, state::State};
 use loading::Loading;
 use quorate_core::{results::Run, scenario::Pane, util::Named};
-use quorate_figures::catalog;
 use quorate_figures::{
-    Shared,
-    picture::Part,
+    Shared, catalog,
+    picture::{Part, Room},
     view::{Entry, Results, View},
 };
 use std::rc::Rc;
@@ -96,7 +90,11 @@ impl ViewProps {
     fn first_room(&self, has_text_column: bool) -> Room {
         let Some(widget) = &self.widget else {
             let (width, height) = crate::browser::window_size();
-            let (width, height) = if width < 800.0 { (width - 16.0, height - 360.0) } else { (width - (0.28 * width).clamp(320.0, 400.0) - 32.0, height - 168.0) };
+            let (width, height) = if width < 800.0 {
+                (width - 16.0, height - 360.0)
+            } else {
+                (width - (0.28 * width).clamp(320.0, 400.0) - 32.0, height - 168.0)
+            };
             return Room { width: width.round().max(120.0), height: Some(height.max(200.0)) };
         };
         let inside = widget.width.saturating_sub(38).max(120);
@@ -160,7 +158,9 @@ pub(crate) fn views(props: &ViewProps) -> Html {
         }
         match loaded(entry, run) {
             Some((_, draw, _)) => draw(props, entry.pane),
-            None => html! { <Loading key={entry.id()} pane={entry.pane} is_beside={at > 0} dispatch={props.dispatch} /> },
+            None => {
+                html! { <Loading key={entry.id()} pane={entry.pane} is_beside={at > 0} dispatch={props.dispatch} /> }
+            }
         }
     };
     html! { { for catalog::shown_entries(scenario).take(if props.frame.is_some() { 2 } else { usize::MAX }).enumerate().map(view) } }

@@ -1,15 +1,12 @@
-use crate::components::Instant;
-use crate::state::State;
-use quorate_figures::Shared;
 use crate::{
     components::{
-        Dispatch,
+        Dispatch, Instant,
         form_elements::{button, icon_button, on_click},
     },
-    state::Action,
+    state::{Action, State},
 };
 use quorate_core::scenario::{Edit, ScriptLine as Line};
-use quorate_figures::{text::shown_of, timeline::text};
+use quorate_figures::{Shared, text::shown_of, timeline::text};
 use yew::prelude::*;
 
 const MAX: usize = 100;

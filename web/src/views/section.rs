@@ -62,7 +62,11 @@ pub(super) fn use_stage(props: &ViewProps, has_text_column: bool) -> (NodeRef, R
 }
 
 /// Buttons that choose one of several pictures, if there is room for only one.
-pub(super) fn tabs(labels: impl IntoIterator<Item = Html>, chosen: usize, on_choose: &Callback<usize>) -> Html {
+pub(super) fn tabs(
+    labels: impl IntoIterator<Item = Html>,
+    chosen: usize,
+    on_choose: &Callback<usize>,
+) -> Html {
     let tab = |(at, label): (usize, Html)| {
         html! { <button type="button" name="page" aria-pressed={(at == chosen).to_string()} onclick={on_choose.reform(move |_| at)}>{ label }</button> }
     };

@@ -33,18 +33,25 @@ pub(super) struct WordsProps {
 
 /// A view's headline. If the last edit was rejected, the reason is shown too.
 #[component]
-pub(super) fn Words(WordsProps { view, state, results, level, announced_ns, is_question, title }: &WordsProps) -> Html {
+pub(super) fn Words(
+    WordsProps { view, state, results, level, announced_ns, is_question, title }: &WordsProps,
+) -> Html {
     let headline = use_memo(results.clone(), view.headline);
     let Headline { title: answer, second, .. } = &*headline;
     let example = state.scenario().preset();
-    let name = if state.is_changed() || example.is_blank() { answer.to_string() } else { example.title.into() };
+    let name =
+        if state.is_changed() || example.is_blank() { answer.to_string() } else { example.title.into() };
     use_effect_with((title.clone(), name), |(title, name)| {
         if let Some(title) = title {
             name.trim_end_matches('.').clone_into(&mut title.borrow_mut());
             browser::document().set_title(&format!("{} – Quorate", title.borrow()));
         }
     });
-    let (first, second) = if *is_question { (example.title.into(), String::new()) } else { (answer.to_string(), second.to_string()) };
+    let (first, second) = if *is_question {
+        (example.title.into(), String::new())
+    } else {
+        (answer.to_string(), second.to_string())
+    };
     // A drag would have screen readers start over with every step.
     let announced = Results { at_ns: announced_ns.unwrap_or(results.at_ns), ..results.clone() };
     let status = if state.is_dragging() { String::new() } else { (view.announcement)(&announced) };

@@ -7,9 +7,11 @@ use quorate_figures::catalog;
 use quorate_tests::webdriver::{self, Page};
 use xtask::failure::Outcome;
 
-use crate::case::Spread;
-use crate::page::{browser, milliseconds, no_browser, verdict};
-use crate::report::{aligned, row};
+use crate::{
+    case::Spread,
+    page::{browser, milliseconds, no_browser, verdict},
+    report::{aligned, row},
+};
 
 /// The time budget for a step, in milliseconds.
 const MAX: f64 = 16.0;
@@ -31,20 +33,35 @@ fn steps() -> webdriver::Outcome<(String, String)> {
         page.settle()?;
         page.wait(example.id, "!document.querySelector('[aria-busy=true], .working')")?;
         let times = page.js_async(concat!(include_str!("../timing.js"), include_str!("../drags.js")))?;
-        let times: Vec<f64> = times.as_array().into_iter().flatten().filter_map(|time| time.as_f64()).collect();
+        let times: Vec<f64> =
+            times.as_array().into_iter().flatten().filter_map(|time| time.as_f64()).collect();
         if let Some(view) = catalog::shown_entries(&example.scenario()).next().filter(|_| !times.is_empty()) {
             views.entry(view.title).or_default().push((Spread::of(times).median, example.id));
         }
     }
     let mut rows = vec![
-        row(["view", "examples", "median example", "slowest example", "its step", "goal", "examples over the goal"]),
+        row([
+            "view",
+            "examples",
+            "median example",
+            "slowest example",
+            "its step",
+            "goal",
+            "examples over the goal",
+        ]),
         row(["---", "--:", "--:", "---", "--:", "---", "--:"]),
     ];
     for (view, mut examples) in views {
         examples.sort_by(|a, b| a.0.total_cmp(&b.0));
         let (count, over) = (examples.len(), examples.iter().filter(|(time, _)| *time > MAX).count());
         let ((median, _), (most, slowest)) = (examples[count / 2], examples[count - 1]);
-        let cells = [count.to_string(), milliseconds(median), milliseconds(most), verdict(most, MAX), over.to_string()];
+        let cells = [
+            count.to_string(),
+            milliseconds(median),
+            milliseconds(most),
+            verdict(most, MAX),
+            over.to_string(),
+        ];
         rows.push(row([view, &cells[0], &cells[1], slowest, &cells[2], &cells[3], &cells[4]]));
     }
     Ok((browser(&page)?, aligned(&rows)))

@@ -3,8 +3,10 @@
 use quorate_tests::webdriver::{self, Page};
 use xtask::failure::{Failure, Outcome};
 
-use crate::case::Spread;
-use crate::report::{aligned, digits, row};
+use crate::{
+    case::Spread,
+    report::{aligned, digits, row},
+};
 
 const PRESETS: [&str; 3] = ["ring", "cassandra-256", "thousand"];
 /// The edits to measure. Each entry is (name in `edits.js`, whether the edit rehashes all tokens).

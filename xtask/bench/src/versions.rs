@@ -2,9 +2,11 @@
 
 use std::fs;
 
-use xtask::failure::{Outcome, read};
-use xtask::root;
-use xtask::run::Run;
+use xtask::{
+    failure::{Outcome, read},
+    root,
+    run::Run,
+};
 
 /// A paragraph that describes the machine and software used for the ring benchmark.
 pub(crate) fn ring() -> Outcome<String> {

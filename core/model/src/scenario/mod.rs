@@ -54,8 +54,7 @@ mod system;
 mod text;
 mod vocabulary;
 
-pub use crate::protocol::MemberChange;
-pub use crate::workload::Attachment;
+pub use crate::{protocol::MemberChange, workload::Attachment};
 pub use address::{Parsed, parse, parse_and_check_events};
 pub use clock_options::{ClockOptions, ClockStory, Safeguard};
 pub use cluster::{Cluster, Departure, Node, TokenRule, TokenSpec};

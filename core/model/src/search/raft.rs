@@ -7,8 +7,7 @@ use super::{
 };
 use crate::{
     consistency::{self, Finding, Guarantee, Violation, history::History},
-    results::worlds::raft_world,
-    results::{RaftRun, Simulation},
+    results::{RaftRun, Simulation, worlds::raft_world},
     scenario::{Scenario, Verb},
     sim::Peer,
     trace::{Actor, Arrival, Ended, EventKind, Message, OpAt, Trace, time_text},

@@ -3,9 +3,10 @@
 
 use super::panel::{Bar, Look, Panel, Step, Unit};
 use crate::{
-    board::{Board, Ink}, target::{Target},
+    board::{Board, Ink},
     marks,
     picture::{Element, Paint, Path},
+    target::Target,
 };
 
 /// The height of a step's marks, including their labels.

@@ -123,10 +123,14 @@ fn bar(story: ClockStory) -> Vec<BarItem> {
         Choice::new(title, edits.collect::<Vec<_>>())
     };
     let choices = ClockStory::words().into_iter().map(choice).collect();
-    [BarItem::Kind, BarItem::words(", showing "), BarItem::List { label: "Show".into(), chosen: story as usize, choices }]
-        .into_iter()
-        .chain(describe(story).settings.iter().take(2).map(|key| BarItem::Setting((*key).into())))
-        .collect()
+    [
+        BarItem::Kind,
+        BarItem::words(", showing "),
+        BarItem::List { label: "Show".into(), chosen: story as usize, choices },
+    ]
+    .into_iter()
+    .chain(describe(story).settings.iter().take(2).map(|key| BarItem::Setting((*key).into())))
+    .collect()
 }
 
 fn headline(options: &ClockOptions) -> Headline {

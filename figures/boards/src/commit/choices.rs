@@ -1,7 +1,7 @@
 //! The edits that the view offers, in its suggestions and in the menus of its lifelines.
 
 use super::payment::{NAMES, Payment};
-use crate::{target::{Target}, view::Choice};
+use crate::{target::Target, view::Choice};
 use quorate_model::{
     scenario::{CommitStory, Edit, Scenario},
     transactions::{BEN, Ending, Event, MS, Method, Record, Setup, interleaving::Isolation},

@@ -6,9 +6,11 @@ use super::{
     payment::{NAMES, Payment, event_label, message_label},
 };
 use crate::{
-    board::{Area, Board, Ink}, target::{Target}, grip::TimeGrip,
+    board::{Area, Board, Ink},
+    grip::TimeGrip,
     marks::{self, hatch},
     picture::{Element, Paint},
+    target::Target,
     text::{duration, several},
     time_scale::TimeScale,
 };
@@ -284,9 +286,7 @@ impl Diagram<'_> {
             is_across: false,
             axis: TimeScale::even((self.top, self.top + height(self.width)), self.until_ns),
         };
-        self.board
-            .targets
-            .push(([x - 16.0, y - 16.0, 32.0, 32.0], target.with_grip(handle, &[])));
+        self.board.targets.push(([x - 16.0, y - 16.0, 32.0, 32.0], target.with_grip(handle, &[])));
     }
 
     fn marks(&mut self) {

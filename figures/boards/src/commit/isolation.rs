@@ -2,8 +2,9 @@
 
 use super::payment::{NAMES, headline};
 use crate::{
-    board::{Board, Ink}, target::{Target},
+    board::{Board, Ink},
     picture::{Element, Paint},
+    target::Target,
     text::Sheet,
     view::{Choice, Headline},
 };

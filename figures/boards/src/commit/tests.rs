@@ -53,7 +53,9 @@ fn the_crash_can_be_dragged() {
     let crash_ms = preset::find("blocked").unwrap().scenario().commit().crash_ns.unwrap() / 1_000_000;
     let middle = (area[0], area[1] + area[3] / 2.0);
     // The axis has 4 px for each millisecond.
-    let crate::grip::Move::Edit(edits, _) = grip.drag(middle, (middle.0, middle.1 + 40.0)) else { panic!("no edit") };
+    let crate::grip::Move::Edit(edits, _) = grip.drag(middle, (middle.0, middle.1 + 40.0)) else {
+        panic!("no edit")
+    };
     assert_eq!(edits, [quorate_model::scenario::Edit::set("crash", format!("{}ms", crash_ms + 10))]);
 }
 

@@ -4,9 +4,10 @@ use super::{
     payment::{NAMES, Payment, event_label, message_label},
 };
 use crate::{
-    board::{Board, BoardView, Ink}, target::{Target},
+    board::{Board, BoardView, Ink},
     picture::{Element, Paint},
     player::{Mark, MarkKind, Track},
+    target::Target,
     text::{Sheet, decimal, duration},
     view::{
         BarItem, Choice, ControlGroup, DataTable, Entry, Group, Headline, Model, Obstacle, Results, View,

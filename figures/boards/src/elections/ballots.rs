@@ -104,11 +104,13 @@ pub(super) fn messages(story: &Story) -> Vec<MessageAt> {
                     story.candidacies_from(message.sent_ns).take_while(|one| one.at_ns == message.sent_ns);
                 now.filter(|one| one.server == from).any(|one| !has_passed(story, one))
             }
-            Topic::Vote => server(trace, message.to).is_some_and(|to| story.run.state(to, message.sent_ns).role != Some(Role::PreCandidate)),
+            Topic::Vote => server(trace, message.to)
+                .is_some_and(|to| story.run.state(to, message.sent_ns).role != Some(Role::PreCandidate)),
             // A leader sends entries again with every heartbeat until they arrive. Once is enough to see.
             Topic::Entries => {
                 (message.positions[0]..=message.positions[1]).any(has_data)
-                    && (!matches!(message.arrival, Arrival::Lost(..)) || lost_entries.insert((message.to, message.epoch, message.positions[1]), ()))
+                    && (!matches!(message.arrival, Arrival::Lost(..))
+                        || lost_entries.insert((message.to, message.epoch, message.positions[1]), ()))
             }
             _ => false,
         }

@@ -1,15 +1,11 @@
 //! The edits that the view offers: the bar, the suggestions, and each mark's menu.
 
-use crate::view::Comparing;
-use super::{
-    ending::Ending,
-    story::Story,
-};
+use super::{ending::Ending, story::Story};
 use crate::{
-    target::{Target},
+    target::Target,
     text::duration,
     timeline::sentence,
-    view::{BarItem, Choice},
+    view::{BarItem, Choice, Comparing},
 };
 use quorate_model::{
     protocol::raft::{ChangeMethod, Entry, Payload, Position, PreVote, ReadMethod, ServerId},
@@ -76,7 +72,11 @@ pub(super) fn bar(story: &Story) -> Vec<BarItem> {
         setting("timer"),
         words(before),
         setting(last),
-        BarItem::Compare(if story.rival.is_some() { Comparing::Stop(rival("off")) } else { Comparing::Start(rival("on")) }),
+        BarItem::Compare(if story.rival.is_some() {
+            Comparing::Stop(rival("off"))
+        } else {
+            Comparing::Start(rival("on"))
+        }),
         BarItem::Button(Choice { label: "Shuffle".into(), ..shuffle(story) }),
     ]
 }
@@ -199,9 +199,11 @@ pub(super) fn of_server(story: &Story, id: ServerId, at_ns: u64) -> Vec<Choice> 
     let add = |label: String, verb: String| event(story, label, at_ns, &verb);
     let can_lead = story.running(at_ns).has(id) && membership.voters.except(story.witnesses()).has(id);
     let choices = [
-        add(format!("Make {name} the leader"), format!("transfer.p1.{node}")).filter(|_| can_lead && story.leader(at_ns) != Some(id)),
+        add(format!("Make {name} the leader"), format!("transfer.p1.{node}"))
+            .filter(|_| can_lead && story.leader(at_ns) != Some(id)),
         if membership.voters.has(id) {
-            add(format!("Remove {name} from the cluster"), format!("rm.{node}")).filter(|_| membership.voters.len() > 1)
+            add(format!("Remove {name} from the cluster"), format!("rm.{node}"))
+                .filter(|_| membership.voters.len() > 1)
         } else {
             add(format!("Make {name} a voter"), format!("add.{node}"))
         },
@@ -239,4 +241,3 @@ pub(super) fn of_entry(story: &Story, entry: &Entry, word: &str, at_ns: u64) -> 
     );
     Target { repeat: Some(repeat(entry.position)), ..target }
 }
-

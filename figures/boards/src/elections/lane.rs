@@ -23,9 +23,21 @@ use quorate_model::{
 pub(super) fn lanes(results: &Results) -> Vec<Lane<'_>> {
     let Some(story) = Story::of(results) else { return Vec::new() };
     let script = story.scenario.experiment().script();
-    let lane = |(title, subtitle): (&str, &str), trace, spans| Lane { script, ..Lane::new((title.into(), subtitle.into()), trace, spans) };
-    let raft = Lane { protocol: story, ..lane(("Raft", "a majority must have each write"), story.trace(), &story.spans) };
-    let rival = story.rival.iter().map(|rival| lane(("Semi-synchronous", "one follower must have each write"), rival.simulation.trace(), &rival.spans));
+    let lane = |(title, subtitle): (&str, &str), trace, spans| Lane {
+        script,
+        ..Lane::new((title.into(), subtitle.into()), trace, spans)
+    };
+    let raft = Lane {
+        protocol: story,
+        ..lane(("Raft", "a majority must have each write"), story.trace(), &story.spans)
+    };
+    let rival = story.rival.iter().map(|rival| {
+        lane(
+            ("Semi-synchronous", "one follower must have each write"),
+            rival.simulation.trace(),
+            &rival.spans,
+        )
+    });
     [raft].into_iter().chain(rival).collect()
 }
 
@@ -44,7 +56,11 @@ impl Protocol for Story {
         let value = |entry: &Entry| {
             let label = logs::contents(self, state, entry);
             let short = match entry.payload {
-                Payload::Command(command) => self.trace().operation(command.op).value.map_or("·", |value| self.trace().texts.get(value)),
+                Payload::Command(command) => self
+                    .trace()
+                    .operation(command.op)
+                    .value
+                    .map_or("·", |value| self.trace().texts.get(value)),
                 Payload::Empty | Payload::Omitted => "–",
                 Payload::Membership(_) => "±",
             };
@@ -52,11 +68,18 @@ impl Protocol for Story {
             Value { label, short: short.into(), paint: logs::hue(entry.position.term), look }
         };
         let last = state.log.entries.iter().skip(state.log.entries.len().saturating_sub(3));
-        Card { role, note: standing.map_or_else(|| format!("term {}", state.term), String::from), values: last.map(value).collect() }
+        Card {
+            role,
+            note: standing.map_or_else(|| format!("term {}", state.term), String::from),
+            values: last.map(value).collect(),
+        }
     }
 
     fn hue(&self, op: OpAt) -> Paint {
-        self.writes.iter().rfind(|write| write.op == op).map_or(Paint::Well, |write| logs::hue(write.position.term))
+        self.writes
+            .iter()
+            .rfind(|write| write.op == op)
+            .map_or(Paint::Well, |write| logs::hue(write.position.term))
     }
 
     fn shows(&self, message: MessageAt) -> bool {
@@ -81,12 +104,19 @@ impl Protocol for Story {
             let timeout_ns @ [least_ns, most_ns] = self.scenario.raft().rules.timeout_ns;
             let fact = format!("Each server waits between {} and {}.", span(least_ns), span(most_ns));
             let grip = TimerGrip { ruler, end_ns: knob.at_ns, timeout_ns };
-            return Some(Target::new(knob.label.clone(), fact, Vec::new()).with_grip(grip, &[("↑ Shorter", Direction::Up), ("↓ Longer", Direction::Down)]));
+            return Some(
+                Target::new(knob.label.clone(), fact, Vec::new())
+                    .with_grip(grip, &[("↑ Shorter", Direction::Up), ("↓ Longer", Direction::Down)]),
+            );
         }
         let grip = FirstGrip { node: self.node(server(self.trace(), knob.actor)?), ruler };
         let others = grip.ruler.nodes().filter(|(id, ..)| *id != grip.node);
         let moves = others.map(|(id, name, _)| (format!("{name} leads first"), grip.to(id))).collect();
-        let target = Target::new(knob.label.clone(), "The server that you choose asks for votes as soon as the run starts.".into(), Vec::new());
+        let target = Target::new(
+            knob.label.clone(),
+            "The server that you choose asks for votes as soon as the run starts.".into(),
+            Vec::new(),
+        );
         Some(Target { moves, ..target }.with_grip(grip, &[]))
     }
 }
@@ -99,7 +129,11 @@ struct FirstGrip {
 
 impl FirstGrip {
     fn to(&self, node: NodeId) -> Move {
-        if node == self.node { Move::STAY } else { Move::Edit(vec![Edit::set("first", node)], Some(Part::Knob(self.ruler.lane, 0))) }
+        if node == self.node {
+            Move::STAY
+        } else {
+            Move::Edit(vec![Edit::set("first", node)], Some(Part::Knob(self.ruler.lane, 0)))
+        }
     }
 }
 
@@ -109,7 +143,10 @@ impl Grip for FirstGrip {
     }
 
     fn step(&self, direction: Direction, _: u32) -> Option<Move> {
-        self.ruler.stepped_node(self.node, direction).filter(|_| !direction.is_vertical()).map(|node| self.to(node))
+        self.ruler
+            .stepped_node(self.node, direction)
+            .filter(|_| !direction.is_vertical())
+            .map(|node| self.to(node))
     }
 }
 
@@ -125,9 +162,14 @@ impl TimerGrip {
         const MS: u64 = 1_000_000;
         let [least_ns, most_ns] = self.timeout_ns;
         let step_ns = self.ruler.stepped_ns(self.end_ns, Direction::Down, 1) - self.end_ns;
-        let longest_ns = (((most_ns + at_ns).saturating_sub(self.end_ns) + step_ns / 2) / step_ns * step_ns).max(MS);
+        let longest_ns =
+            (((most_ns + at_ns).saturating_sub(self.end_ns) + step_ns / 2) / step_ns * step_ns).max(MS);
         let shortest_ns = if least_ns == most_ns { longest_ns } else { least_ns.min(longest_ns) };
-        if at_ns == self.end_ns { Move::STAY } else { Move::of(Edit::set("timer", format!("{shortest_ns}ns.{longest_ns}ns"))) }
+        if at_ns == self.end_ns {
+            Move::STAY
+        } else {
+            Move::of(Edit::set("timer", format!("{shortest_ns}ns.{longest_ns}ns")))
+        }
     }
 }
 

@@ -1,11 +1,14 @@
 //! The logs of all servers at one instant: a column for each server, and a row for each index.
 
-use crate::text::duration;
-use super::{choices, story::{Story, operation}};
+use super::{
+    choices,
+    story::{Story, operation},
+};
 use crate::{
     board::{Area, Board, Ink},
     marks,
     picture::{Element, Paint},
+    text::duration,
 };
 use quorate_model::{
     protocol::raft::{Entry, Membership, Payload, Position, Role, ServerId},
@@ -37,7 +40,9 @@ fn badge(story: &Story, id: ServerId, at_ns: u64, point: (f64, f64)) -> Element 
     match story.run.state(id, at_ns).role {
         None => marks::death(point),
         Some(Role::Leader) => marks::leader(point, 22.0),
-        Some(role @ (Role::Candidate | Role::PreCandidate)) => marks::candidate(point, role == Role::PreCandidate),
+        Some(role @ (Role::Candidate | Role::PreCandidate)) => {
+            marks::candidate(point, role == Role::PreCandidate)
+        }
         Some(Role::Follower) => follower(!story.membership(id, at_ns).all_voters().has(id)),
     }
 }
@@ -91,7 +96,9 @@ pub(super) fn board(story: &Story, now_ns: u64, width: f64) -> Option<Board> {
     let earlier = story.earlier().map(|(at_ns, title)| (Logs { story, at_ns, is_now: false }, title));
     let all: Vec<(Logs<'_>, &str)> = earlier.into_iter().chain([(now, title)]).collect();
     let mut board = Board::default();
-    let bottom = board.columns((0.0, width), (all.len(), 440.0), |board, at, corner, width| all[at].0.draw(board, corner, width, all[at].1));
+    let bottom = board.columns((0.0, width), (all.len(), 440.0), |board, at, corner, width| {
+        all[at].0.draw(board, corner, width, all[at].1)
+    });
     board.size = (width, board.paragraph((0.0, bottom + 6.0), width, Ink::SOFT, KEY) + 4.0);
     board.description = "The log of each server.".into();
     Some(board)
@@ -100,7 +107,12 @@ pub(super) fn board(story: &Story, now_ns: u64, width: f64) -> Option<Board> {
 impl Logs<'_> {
     /// Returns the bottom edge.
     fn draw(&self, board: &mut Board, (left, top): (f64, f64), width: f64, title: &str) -> f64 {
-        let top = board.paragraph((left, top), width, Ink::TITLE, &format!("{title}, at {}", duration::nearest_ms(self.at_ns))) + 8.0;
+        let top = board.paragraph(
+            (left, top),
+            width,
+            Ink::TITLE,
+            &format!("{title}, at {}", duration::nearest_ms(self.at_ns)),
+        ) + 8.0;
         let order = self.story.run.servers().iter().collect::<Vec<_>>();
         let each = ((width - INDEX) / order.len() as f64).min(130.0);
         let (first, rows) = self.rows();
@@ -197,8 +209,8 @@ impl Logs<'_> {
         let ink = if matches!(entry.payload, Payload::Empty | Payload::Omitted) { plain } else { ink };
         let rule = x + plain.width(&number) + 7.0;
         if rule + 3.0 + ink.width(&word) <= x + width + 1.0 {
-                board.add(plain.text((x + 4.0, baseline), &number));
-                board.fill([rule, y + 6.0, 1.0, height - 12.0], ink.paint);
+            board.add(plain.text((x + 4.0, baseline), &number));
+            board.fill([rule, y + 6.0, 1.0, height - 12.0], ink.paint);
             board.add(ink.text((rule + 4.0, baseline), &word));
             let rest = rule + 7.0 + ink.width(&word);
             if let Some(old) =

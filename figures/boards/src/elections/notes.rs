@@ -18,37 +18,67 @@ use quorate_model::{
 pub(super) fn overlay(story: &Story) -> Overlay {
     let timeouts = ballots::timeouts(story);
     let actor = |id| story.run.actor(id);
-    let stripes = timeouts.iter().map(|one| Stripe { actor: actor(one.server), from_ns: one.from_ns, to_ns: one.to_ns, paint: None });
+    let stripes = timeouts.iter().map(|one| Stripe {
+        actor: actor(one.server),
+        from_ns: one.from_ns,
+        to_ns: one.to_ns,
+        paint: None,
+    });
     let first = story.winners().next().and_then(|one| {
-        Some(Knob { actor: actor(one.server), at_ns: one.won_ns?, is_on_stripe: false, label: format!("{} leads first", story.name(one.server)) })
+        Some(Knob {
+            actor: actor(one.server),
+            at_ns: one.won_ns?,
+            is_on_stripe: false,
+            label: format!("{} leads first", story.name(one.server)),
+        })
     });
     let run_out = || timeouts.iter().filter(|one| one.has_run_out);
     let ends = run_out().map(|one| {
-        let label = format!("{}’s timeout of {}", story.name(one.server), duration::nearest_ms(one.length_ns));
+        let label =
+            format!("{}’s timeout of {}", story.name(one.server), duration::nearest_ms(one.length_ns));
         Knob { actor: actor(one.server), at_ns: one.to_ns, is_on_stripe: true, label }
     });
-    let lengths = run_out().map(|one| Note::new(actor(one.server), one.from_ns.midpoint(one.to_ns), Tone::Soft, &[&duration::nearest_ms(one.length_ns)]));
-    let notes = [requests(story), leaders(story), changes(story), leases(story), candidacies(story), lengths.collect()].concat();
+    let lengths = run_out().map(|one| {
+        Note::new(
+            actor(one.server),
+            one.from_ns.midpoint(one.to_ns),
+            Tone::Soft,
+            &[&duration::nearest_ms(one.length_ns)],
+        )
+    });
+    let notes = [
+        requests(story),
+        leaders(story),
+        changes(story),
+        leases(story),
+        candidacies(story),
+        lengths.collect(),
+    ]
+    .concat();
     Overlay { notes, stripes: stripes.collect(), knobs: first.into_iter().chain(ends).collect() }
 }
 
 /// Commits, writes that were never committed, and stale reads.
 fn requests(story: &Story) -> Vec<Note> {
     let stale = story.stale_reads.iter().map(|op| story.trace().operation(*op));
-    let mut notes: Vec<Note> = stale.filter_map(|read| Some(Note::new(read.client, read.end_ns?, Tone::Bad, &["stale read", "stale"]))).collect();
+    let mut notes: Vec<Note> = stale
+        .filter_map(|read| Some(Note::new(read.client, read.end_ns?, Tone::Bad, &["stale read", "stale"])))
+        .collect();
     for (at, write) in story.writes.iter().enumerate() {
         let (earlier, later) = (&story.writes[..at], &story.writes[at + 1..]);
         if let Some(at_ns) = write.committed_ns {
-            let attempt: &[&str] = match [earlier, later].map(|others| others.iter().any(|other| other.op == write.op)) {
-                [true, _] => &["retry"],
-                [false, true] => &["first try"],
-                [false, false] => &[],
-            };
+            let attempt: &[&str] =
+                match [earlier, later].map(|others| others.iter().any(|other| other.op == write.op)) {
+                    [true, _] => &["retry"],
+                    [false, true] => &["first try"],
+                    [false, false] => &[],
+                };
             let leader = story.run.actor(story.leader(at_ns).unwrap_or(write.server));
             notes.push(Note::new(leader, at_ns, Tone::Plain, attempt).with(Symbol::Committed));
         }
         if story.is_stranded(write) && !later.iter().any(|other| other.position.term == write.position.term) {
-            let (copies, voters) = (story.holders(write).len(), story.membership(write.server, write.at_ns).all_voters().len());
+            let (copies, voters) =
+                (story.holders(write).len(), story.membership(write.server, write.at_ns).all_voters().len());
             let words = [&format!("only on {copies} of {voters},\nnot committed"), "not\ncommitted", "stuck"];
             notes.push(Note::new(story.run.actor(write.server), write.at_ns, Tone::Bad, &words));
         }
@@ -62,13 +92,21 @@ fn leaders(story: &Story) -> Vec<Note> {
     let terms = events.iter().filter_map(|event| {
         let EventKind::Leads { epoch, .. } = event.what else { return None };
         server(story.trace(), event.actor)?;
-        Some(Note::new(event.actor, event.at_ns, Tone::Strong, &[&format!("leads term {epoch}"), &format!("term {epoch}"), "leads"]))
+        Some(Note::new(
+            event.actor,
+            event.at_ns,
+            Tone::Strong,
+            &[&format!("leads term {epoch}"), &format!("term {epoch}"), "leads"],
+        ))
     });
     terms.take(MAX_CANDIDACIES).collect()
 }
 
 fn candidacies(story: &Story) -> Vec<Note> {
-    let shown = story.candidacies.iter().filter(|one| one.campaign != Campaign::PreVote || !ballots::has_passed(story, one));
+    let shown = story
+        .candidacies
+        .iter()
+        .filter(|one| one.campaign != Campaign::PreVote || !ballots::has_passed(story, one));
     // Servers without a majority hold elections until the run ends. The first and the last few tell the story.
     let all: Vec<&Candidacy> = shown.collect();
     let (first, rest) = all.split_at(all.len().min(MAX_CANDIDACIES));
@@ -80,17 +118,22 @@ fn candidacies(story: &Story) -> Vec<Note> {
         let members = story.membership(one.server, one.at_ns);
         let late = if members.is_majority(one.votes) { ",\nnot in time" } else { "" };
         let short = format!("{} of {}{late}", one.votes.len(), members.all_voters().len());
-        let (long, reason) = (format!("term {}: {short}", one.term), refusal(story, one).map(|reason| format!("\n{reason}")));
-        let with_reason = reason.iter().flat_map(|reason| [format!("{long}{reason}"), format!("{short}{reason}")]);
-        let wordings = if reason.is_some() { with_reason.collect() } else { vec![long.clone(), short.clone()] };
-        Note { wordings: if one.won_ns.is_some() { Vec::new() } else { wordings }, ..note(&[]) }.with(Symbol::Candidate)
+        let (long, reason) =
+            (format!("term {}: {short}", one.term), refusal(story, one).map(|reason| format!("\n{reason}")));
+        let with_reason =
+            reason.iter().flat_map(|reason| [format!("{long}{reason}"), format!("{short}{reason}")]);
+        let wordings =
+            if reason.is_some() { with_reason.collect() } else { vec![long.clone(), short.clone()] };
+        Note { wordings: if one.won_ns.is_some() { Vec::new() } else { wordings }, ..note(&[]) }
+            .with(Symbol::Candidate)
     };
     first.iter().chain(&rest[rest.len().saturating_sub(8)..]).map(note).collect()
 }
 
 /// Says in two short lines who refused to vote for a candidate, and why. `None` if they had merely voted for someone else.
 fn refusal(story: &Story, candidacy: &Candidacy) -> Option<String> {
-    let reasons = [(Refusal::LogBehind, "a newer log", "newer logs"), (Refusal::HasLeader, "a leader", "a leader")];
+    let reasons =
+        [(Refusal::LogBehind, "a newer log", "newer logs"), (Refusal::HasLeader, "a leader", "a leader")];
     reasons.into_iter().find_map(|(reason, of_one, of_several)| {
         let refusals = candidacy.refusals.iter().filter(|(at_ns, voter, refusal)| {
             *refusal == reason && (reason != Refusal::HasLeader || story.leader(*at_ns) != Some(*voter))
@@ -110,11 +153,17 @@ fn leases(story: &Story) -> Vec<Note> {
     let of_server = |id: ServerId| {
         let rate = 1_000_000 + i64::from(story.scenario.experiment().drift_ppm(story.node(id)));
         let states = story.run.history(id);
-        states.iter().enumerate().filter(|(_, (_, state))| state.lease_until_ns > 0).filter_map(move |(at, (from_ns, state))| {
-            let end_ns = (state.lease_until_ns as f64 * 1e6 / rate as f64) as u64;
-            let has_ended = (*from_ns..states.get(at + 1).map_or(story.end_ns(), |(to_ns, _)| *to_ns)).contains(&end_ns);
-            has_ended.then(|| Note::new(story.run.actor(id), end_ns, Tone::Strong, &["lease ends", "lease\nends"]).with(Symbol::LeaseEnd))
-        })
+        states.iter().enumerate().filter(|(_, (_, state))| state.lease_until_ns > 0).filter_map(
+            move |(at, (from_ns, state))| {
+                let end_ns = (state.lease_until_ns as f64 * 1e6 / rate as f64) as u64;
+                let has_ended = (*from_ns..states.get(at + 1).map_or(story.end_ns(), |(to_ns, _)| *to_ns))
+                    .contains(&end_ns);
+                has_ended.then(|| {
+                    Note::new(story.run.actor(id), end_ns, Tone::Strong, &["lease ends", "lease\nends"])
+                        .with(Symbol::LeaseEnd)
+                })
+            },
+        )
     };
     story.run.servers().iter().flat_map(of_server).collect()
 }
@@ -125,7 +174,9 @@ fn changes(story: &Story) -> Vec<Note> {
     for (at_ns, after) in story.changes() {
         let leader = story.leader(at_ns.saturating_sub(1)).unwrap_or(0);
         let [long, short] = logs::change(story, before, after);
-        notes.push(Note::new(story.run.actor(leader), at_ns, Tone::Strong, &[&long, &short]).with(Symbol::Committed));
+        notes.push(
+            Note::new(story.run.actor(leader), at_ns, Tone::Strong, &[&long, &short]).with(Symbol::Committed),
+        );
         let gone = before.all().except(after.all()).iter().filter(|id| *id != leader);
         notes.extend(gone.map(|id| Note::new(story.run.actor(id), at_ns, Tone::Plain, &["has left"])));
         before = after;

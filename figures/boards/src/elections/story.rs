@@ -1,18 +1,20 @@
 //! The facts about a Raft run that the picture and the texts are built from.
 
-use quorate_model::metrics::Spans;
-use crate::timeline::Overlay;
-use quorate_model::trace::MessageAt;
 use super::{ballots, notes};
-pub(super) use quorate_model::results::{Candidacy, RaftOutage as Outage};
-use crate::{text::short_key, timeline::text::is_client_request, view::Results};
+use crate::{
+    text::short_key,
+    timeline::{Overlay, text::is_client_request},
+    view::Results,
+};
 use core::ops::Range;
+pub(super) use quorate_model::results::{Candidacy, RaftOutage as Outage};
 use quorate_model::{
     consistency::{self, Guarantee, Verdict, history::History},
+    metrics::Spans,
     protocol::raft::{Campaign, Membership, Payload, Position, Role, ServerId, Servers},
     results::{RaftRun, Simulation},
     scenario::{Edit, Scenario},
-    trace::{Actor, ActorAt, EventKind, OpAt, OpKind, Outcome, Trace},
+    trace::{Actor, ActorAt, EventKind, MessageAt, OpAt, OpKind, Outcome, Trace},
     util::NodeId,
 };
 
@@ -75,7 +77,12 @@ impl Story {
             rival: None,
         };
         let rival = scenario.raft().has_rival.then(|| story.run_rival()).transpose()?;
-        Ok(Story { rival, overlay: notes::overlay(&story), shown_messages: ballots::messages(&story), ..story })
+        Ok(Story {
+            rival,
+            overlay: notes::overlay(&story),
+            shown_messages: ballots::messages(&story),
+            ..story
+        })
     }
 
     pub fn of(results: &Results) -> Option<&Story> {

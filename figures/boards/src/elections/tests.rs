@@ -32,8 +32,10 @@ fn four_times_the_elections_take_about_four_times_the_work() {
 fn votes_from_one_side_share_the_line_of_the_farthest_voter() {
     let story = story("nodes=7&until=400ms");
     let winner = story.winners().next().unwrap();
-    let votes =
-        ballots::messages(&story).into_iter().map(|at| story.trace().message(at)).filter(|it| it.topic == Topic::Vote && it.epoch == winner.term);
+    let votes = ballots::messages(&story)
+        .into_iter()
+        .map(|at| story.trace().message(at))
+        .filter(|it| it.topic == Topic::Vote && it.epoch == winner.term);
     let mut voters: Vec<_> =
         votes.filter(|vote| vote.to == story.run.actor(winner.server)).map(|vote| vote.from).collect();
     voters.sort();

@@ -1,17 +1,25 @@
-use quorate_model::results::RaftRun;
-use quorate_model::trace::OpAt;
-use super::{choices, ending::Ending, lane, logs, sections, story::{Story, operation}, tables, text};
-use crate::{picture::Element, timeline::{SequenceView, editor}};
+use super::{
+    choices,
+    ending::Ending,
+    lane, logs, sections,
+    story::{Story, operation},
+    tables, text,
+};
 use crate::{
     Shared,
+    picture::Element,
     player::{Mark, MarkKind, Track},
     text::cannot,
-    timeline::text::{is_client_request, verb},
+    timeline::{
+        SequenceView, editor,
+        text::{is_client_request, verb},
+    },
     view::{Choice, ControlGroup, Entry, Group, Headline, Model, Obstacle, Results, View},
 };
 use quorate_model::{
-    results::Run,
+    results::{RaftRun, Run},
     scenario::{Edit, Family, Pane, RuleTopic, ScriptLine, Verb},
+    trace::OpAt,
 };
 
 pub static ENTRY: Entry = Entry {
@@ -31,7 +39,11 @@ pub static VIEW: View = View {
         let story = check(&results.run).is_ok().then(|| Shared::new(Story::new(results.run.scenario())));
         results.with(story)
     },
-    finish: |run, next| editor::finished(run, next, |scenario| RaftRun::new(scenario, None).into_iter().map(|run| run.trace).collect()),
+    finish: |run, next| {
+        editor::finished(run, next, |scenario| {
+            RaftRun::new(scenario, None).into_iter().map(|run| run.trace).collect()
+        })
+    },
     controls: |_| {
         let about = |topic| Family::Raft.controls_about(topic);
         vec![
@@ -103,7 +115,9 @@ fn of_story<T: Default>(results: &Results, read: impl Fn(&Story) -> T) -> T {
 
 fn headline(results: &Results) -> Headline {
     match results.get::<Result<Story, String>>() {
-        Some(Ok(story)) => Headline { about_ns: Some(Ending::of(story).at_ns(story)), ..text::headline(story) },
+        Some(Ok(story)) => {
+            Headline { about_ns: Some(Ending::of(story).at_ns(story)), ..text::headline(story) }
+        }
         Some(Err(why)) => Headline::new("Nothing to show here".into(), cannot(why)),
         None => Headline::default(),
     }

@@ -6,8 +6,9 @@ use super::{
     view::{Outcome, per_second},
 };
 use crate::{
-    board::{Area, Board, Ink}, target::{Target},
+    board::{Area, Board, Ink},
     picture::{Element, Paint},
+    target::Target,
     text::{
         Sheet,
         amount::{decimal_size, rounded, short, whole_percent},

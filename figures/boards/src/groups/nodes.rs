@@ -5,8 +5,9 @@ use super::{
     view::{Outcome, STATES, legend},
 };
 use crate::{
-    board::{Board, Ink}, target::{Target},
+    board::{Board, Ink},
     picture::{Element, Paint, Path},
+    target::Target,
     text::{counted, duration::duration_ns, several},
 };
 use quorate_model::multi_raft::NodeSample;

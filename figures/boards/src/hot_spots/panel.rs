@@ -6,9 +6,10 @@ use super::{
     text,
 };
 use crate::{
-    board::{Board, Ink}, target::{Target},
+    board::{Board, Ink},
     chart::strip::{Scale, TimeAxis},
     picture::{Element, Paint},
+    target::Target,
     text::{
         amount::{rounded, whole_percent},
         duration::{duration, duration_ns},

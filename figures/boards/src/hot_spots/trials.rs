@@ -6,8 +6,9 @@ use super::{
     story::{COOL, Effect, FULL},
 };
 use crate::{
-    board::{Board, Ink}, target::{Target},
+    board::{Board, Ink},
     picture::{Element, Paint},
+    target::Target,
     text::{Sheet, amount::whole_percent, duration::duration},
     view::Choice,
 };

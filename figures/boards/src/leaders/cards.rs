@@ -1,19 +1,18 @@
 //! Draws a card for each rule, showing the final value in each data centre. Pressing a card selects its rule.
 
-use crate::board::Area;
-use quorate_model::util::distinct;
 use super::{Comparison, RuleRun, rules::describe, text};
 use crate::{
-    board::{Board, Ink}, target::{Target},
+    board::{Area, Board, Ink},
     picture::{
         Element, Paint,
         measure::{fitting, text_width, wrapped},
     },
+    target::Target,
     text::span,
     view::Choice,
 };
 use quorate_model::{
-    consistency::Merge, scenario::Edit, storage::conflict::Conflict, trace::Outcome,
+    consistency::Merge, scenario::Edit, storage::conflict::Conflict, trace::Outcome, util::distinct,
 };
 
 const GAP: f64 = 20.0;
@@ -113,9 +112,12 @@ fn tiles(run: &RuleRun, merge: &Merge) -> Vec<(String, Paint)> {
     let trace = run.trace();
     match run.rule() {
         _ if merge.kept.len() < 2 => Vec::new(),
-        Conflict::Siblings => {
-            run.siblings(merge).into_iter().flatten().map(|at| (run.value(trace.versions.get(at).value), run.hue(at))).collect()
-        }
+        Conflict::Siblings => run
+            .siblings(merge)
+            .into_iter()
+            .flatten()
+            .map(|at| (run.value(trace.versions.get(at).value), run.hue(at)))
+            .collect(),
         Conflict::CrdtText => {
             let letters = merge.letters(trace).into_iter();
             letters.map(|(letter, leader)| (letter.into(), run.hue_of(leader))).collect()

@@ -1,12 +1,11 @@
 //! The actions available to readers: the control bar, the suggestions, and each mark's menu.
 
-use crate::view::Comparing;
-use super::rules;
-use crate::{text::lower, timeline::editor::adding};
-use super::{Comparison, RuleRun, comparison::Ending, rules::describe};
+use super::{Comparison, RuleRun, comparison::Ending, rules, rules::describe};
 use crate::{
     target::{Field, Target},
-    view::{BarItem, Choice},
+    text::lower,
+    timeline::editor::adding,
+    view::{BarItem, Choice, Comparing},
 };
 use quorate_model::{
     protocol::multi_leader::Clock,
@@ -36,9 +35,20 @@ pub(super) fn choose_rule(scenario: &Scenario, rule: Conflict) -> Vec<Edit> {
 /// "2 sites, several leaders that sync every 20 ms, last write wins".
 pub(super) fn bar(run: &RuleRun) -> Vec<BarItem> {
     let (scenario, words) = (&run.scenario, BarItem::words);
-    let counts = (1..=limit::MULTI_DCS as u32).filter(|count| with_sites(scenario, *count as usize).is_some());
-    let sites = BarItem::numbers(("Sites", ["site", "sites"]), run.dc_count() as u32, counts, |count| with_sites(scenario, count as usize).unwrap_or_default());
-    let mut items = vec![sites, words(", "), BarItem::Kind, words(" that sync "), BarItem::Setting("exchange".into()), words(", "), rule_list(scenario)];
+    let counts =
+        (1..=limit::MULTI_DCS as u32).filter(|count| with_sites(scenario, *count as usize).is_some());
+    let sites = BarItem::numbers(("Sites", ["site", "sites"]), run.dc_count() as u32, counts, |count| {
+        with_sites(scenario, count as usize).unwrap_or_default()
+    });
+    let mut items = vec![
+        sites,
+        words(", "),
+        BarItem::Kind,
+        words(" that sync "),
+        BarItem::Setting("exchange".into()),
+        words(", "),
+        rule_list(scenario),
+    ];
     items.extend(keys(run).into_iter().flat_map(|keys| [words(", showing "), keys]));
     items.push(BarItem::Compare(Comparing::Explain));
     items
@@ -46,14 +56,23 @@ pub(super) fn bar(run: &RuleRun) -> Vec<BarItem> {
 
 pub fn rule_list(scenario: &Scenario) -> BarItem {
     let rule = |rule| Choice::new(lower(describe(rule).title), choose_rule(scenario, rule));
-    BarItem::list("Rule for conflicts", &rule(scenario.modes()[0].quorum.conflict).label, rules::ALL.map(rule).into())
+    BarItem::list(
+        "Rule for conflicts",
+        &rule(scenario.modes()[0].quorum.conflict).label,
+        rules::ALL.map(rule).into(),
+    )
 }
 
 /// The slider for the clock of the last data centre's leader.
 pub fn clock(run: &RuleRun) -> BarItem {
     let last = run.dc_count() - 1;
     let leader = run.trace().actor(run.leader(last, 0)).to_string();
-    let skew_ns = run.scenario.experiment().skews().find(|(peer, _)| peer.to_string() == leader).map_or(0, |(_, ns)| ns);
+    let skew_ns = run
+        .scenario
+        .experiment()
+        .skews()
+        .find(|(peer, _)| peer.to_string() == leader)
+        .map_or(0, |(_, ns)| ns);
     let label = format!("{}’s clock is fast by", run.dc_name(last));
     BarItem::ItemSlider { label, key: "skew", item: leader, value: format!("{skew_ns}ns"), stops: SKEWS }
 }
@@ -61,7 +80,8 @@ pub fn clock(run: &RuleRun) -> BarItem {
 /// The edits that add data centres at the end, or remove them. `None` if that would exceed a limit.
 fn with_sites(scenario: &Scenario, count: usize) -> Option<Vec<Edit>> {
     let dcs = scenario.now().dcs();
-    let leaving = scenario.now().nodes().iter().filter(|node| dcs.iter().skip(count).any(|dc| *dc == node.site.dc));
+    let leaving =
+        scenario.now().nodes().iter().filter(|node| dcs.iter().skip(count).any(|dc| *dc == node.site.dc));
     let mut edits: Vec<Edit> = leaving.map(|node| Edit::RemoveNode(node.id)).collect();
     let mut grown = scenario.clone();
     for _ in dcs.len()..count {
@@ -156,11 +176,19 @@ fn add_dc(scenario: &Scenario) -> Option<Choice> {
 pub(super) fn of_dc(run: &RuleRun, dc: usize, at_ns: u64) -> Target {
     let (trace, unit) = (run.trace(), run.dc_unit(dc));
     let nodes = run.scenario.now().nodes().iter().filter(|node| node.is_in(unit));
-    let remove = Choice::new(format!("Remove {}", run.dc_name(dc)), nodes.map(|node| Edit::RemoveNode(node.id)).collect::<Vec<_>>());
-    let client = (1..=limit::SIM_CLIENTS).map(ClientId).find(|id| run.scenario.dc_index(Actor::Client(*id)) == dc);
+    let remove = Choice::new(
+        format!("Remove {}", run.dc_name(dc)),
+        nodes.map(|node| Edit::RemoveNode(node.id)).collect::<Vec<_>>(),
+    );
+    let client =
+        (1..=limit::SIM_CLIENTS).map(ClientId).find(|id| run.scenario.dc_index(Actor::Client(*id)) == dc);
     let field = Text::new(run.key.map_or("x", |key| trace.texts.get(key))).ok().map(|key| {
-        let write = move |value| Verb::Put(key.clone(), value, RequestOptions { client, ..RequestOptions::default() });
-        Field::text("Write a value here", String::new(), move |value| Edit::AddLine(ScriptLine { at_ns, verb: write(value) }))
+        let write = move |value| {
+            Verb::Put(key.clone(), value, RequestOptions { client, ..RequestOptions::default() })
+        };
+        Field::text("Write a value here", String::new(), move |value| {
+            Edit::AddLine(ScriptLine { at_ns, verb: write(value) })
+        })
     });
     let choices = add_dc(&run.scenario).into_iter().chain((run.dc_count() > 2).then_some(remove)).collect();
     Target { choices, fields: field.into_iter().collect(), ..Target::default() }

@@ -1,23 +1,17 @@
-use quorate_model::metrics::Spans;
-use crate::timeline::Overlay;
-use quorate_model::util::OrderBy;
-use std::cell::OnceCell;
 use super::choices::choose_rule;
-use crate::{
-    picture::Paint,
-    text::short_key,
-    view::Results,
-};
+use crate::{picture::Paint, text::short_key, timeline::Overlay, view::Results};
 use quorate_model::{
     consistency::{Guarantee, Merge, Merges, Verdict},
+    metrics::Spans,
     protocol::multi_leader::Clock,
     real_systems::{Chosen, Manual, multi_leader_manual},
     results::Simulation,
     scenario::{Edit, Scenario, Verb},
     storage::conflict::Conflict,
     trace::{Actor, ActorAt, Arrival, EventKind, OpKind, Operation, Outcome, TextAt, Trace, VersionAt},
-    util::Unit,
+    util::{OrderBy, Unit},
 };
+use std::cell::OnceCell;
 
 /// The run under the chosen rule, and the same events under other rules.
 #[derive(Debug)]
@@ -93,14 +87,15 @@ impl Comparison {
             }
             Ok((run, edits))
         };
-        self.cards.get_or_init(|| suitable_rules(scenario).into_iter().map(card).collect::<Result<_, _>>().unwrap_or_default())
+        self.cards.get_or_init(|| {
+            suitable_rules(scenario).into_iter().map(card).collect::<Result<_, _>>().unwrap_or_default()
+        })
     }
 
     /// The comparison that the view added to the results. `None` if the scenario can't run.
     pub fn of(results: &Results) -> Option<&Self> {
         results.get::<Result<Self, String>>()?.as_ref().ok()
     }
-
 }
 
 /// The rules that suit the scenario's data. Counts, lists and texts each need their own merge function and CRDT.
@@ -255,24 +250,34 @@ impl RuleRun {
 
     /// The versions that a node keeps side by side, in the order of their values. `None` unless it has several.
     pub(super) fn siblings(&self, merge: &Merge) -> Option<Vec<VersionAt>> {
-        let mut siblings = (self.rule() == Conflict::Siblings && merge.kept.len() > 1).then(|| merge.kept.clone())?;
+        let mut siblings =
+            (self.rule() == Conflict::Siblings && merge.kept.len() > 1).then(|| merge.kept.clone())?;
         siblings.order_by_key(|at| self.value(self.trace().versions.get(*at).value));
         Some(siblings)
     }
 
     /// The time of the event that the headline is about.
     pub(super) fn ending_ns(&self) -> Option<u64> {
-        let written = |version: VersionAt| self.trace().operation(self.trace().versions.get(version).op).start_ns;
+        let written =
+            |version: VersionAt| self.trace().operation(self.trace().versions.get(version).op).start_ns;
         match self.ending() {
             Ending::Lost(_, merge) | Ending::Merged(merge) => Some(merge.at_ns),
             Ending::Unanswered(request) | Ending::Refused(request) => Some(request.start_ns),
-            Ending::TakenAway(version) | Ending::Stranded(version) | Ending::ClaimedTwice([_, version]) | Ending::Replaced([_, version]) => Some(written(version)),
-            Ending::Halted(node, version) => {
-                self.trace().events.iter().find(|event| (event.actor, event.what) == (node, EventKind::Halted(version))).map(|event| event.at_ns)
-            }
-            Ending::Miscounted { .. } | Ending::Diverged | Ending::AppliedTwice | Ending::Unsettled | Ending::NoConflict => {
-                self.shown().last().map(|merge| merge.at_ns)
-            }
+            Ending::TakenAway(version)
+            | Ending::Stranded(version)
+            | Ending::ClaimedTwice([_, version])
+            | Ending::Replaced([_, version]) => Some(written(version)),
+            Ending::Halted(node, version) => self
+                .trace()
+                .events
+                .iter()
+                .find(|event| (event.actor, event.what) == (node, EventKind::Halted(version)))
+                .map(|event| event.at_ns),
+            Ending::Miscounted { .. }
+            | Ending::Diverged
+            | Ending::AppliedTwice
+            | Ending::Unsettled
+            | Ending::NoConflict => self.shown().last().map(|merge| merge.at_ns),
         }
     }
 

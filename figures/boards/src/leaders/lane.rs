@@ -25,7 +25,9 @@ pub(super) fn lanes(results: &Results) -> Vec<Lane<'_>> {
 /// The colour of a node's value: that of its writer, or none for a value that is merged from several.
 pub(super) fn paint(run: &RuleRun, merge: &Merge) -> Paint {
     match merge.kept[..] {
-        [only] if merge.value.is_some() && merge.value == run.trace().versions.get(only).value => run.hue(only),
+        [only] if merge.value.is_some() && merge.value == run.trace().versions.get(only).value => {
+            run.hue(only)
+        }
         _ => Paint::Well,
     }
 }
@@ -35,11 +37,23 @@ pub(super) fn stripes(run: &RuleRun) -> Vec<Stripe> {
     let mut stripes = Vec::new();
     for node in (0..run.dc_count()).flat_map(|dc| run.nodes(dc)) {
         let merges: Vec<&Merge> = run.shown().filter(|merge| merge.node == node).collect();
-        let gaps = [run.outages(node), run.trace().absences(node).filter(|(from_ns, _)| *from_ns > 0).collect()].concat();
+        let gaps =
+            [run.outages(node), run.trace().absences(node).filter(|(from_ns, _)| *from_ns > 0).collect()]
+                .concat();
         for (at, merge) in merges.iter().enumerate() {
             let (mut from_ns, end_ns) = (merge.at_ns, merges.get(at + 1).map_or(u64::MAX, |next| next.at_ns));
-            for (off_ns, on_ns) in gaps.iter().copied().filter(|(off_ns, _)| (merge.at_ns..end_ns).contains(off_ns)).chain([(end_ns, end_ns)]) {
-                stripes.extend((from_ns < off_ns).then(|| Stripe { actor: node, from_ns, to_ns: off_ns, paint: Some(paint(run, merge)) }));
+            for (off_ns, on_ns) in gaps
+                .iter()
+                .copied()
+                .filter(|(off_ns, _)| (merge.at_ns..end_ns).contains(off_ns))
+                .chain([(end_ns, end_ns)])
+            {
+                stripes.extend((from_ns < off_ns).then(|| Stripe {
+                    actor: node,
+                    from_ns,
+                    to_ns: off_ns,
+                    paint: Some(paint(run, merge)),
+                }));
                 from_ns = from_ns.max(on_ns);
             }
         }
@@ -60,11 +74,19 @@ impl Protocol for RuleRun {
         };
         let value = |merge: &Merge, value, paint| {
             let short = short_key(&self.value(value).replace(", ", ","));
-            Value { label: format!("{}={short}", trace.texts.get(merge.key)), short, paint, look: Look::Solid }
+            Value {
+                label: format!("{}={short}", trace.texts.get(merge.key)),
+                short,
+                paint,
+                look: Look::Solid,
+            }
         };
         let last = self.shown().filter(|merge| merge.node == node && merge.at_ns <= at_ns).last();
         let values = last.map_or_else(Vec::new, |merge| match self.siblings(merge) {
-            Some(siblings) => siblings.into_iter().map(|at| value(merge, trace.versions.get(at).value, self.hue(at))).collect(),
+            Some(siblings) => siblings
+                .into_iter()
+                .map(|at| value(merge, trace.versions.get(at).value, self.hue(at)))
+                .collect(),
             None => vec![value(merge, merge.value, paint(self, merge))],
         });
         Card { role, note: note.into(), values }
@@ -77,8 +99,11 @@ impl Protocol for RuleRun {
     /// Within a data centre, only what reaches a follower is shown.
     fn shows(&self, at: MessageAt) -> bool {
         let message = self.trace().message(at);
-        let is_of_nodes = [message.from, message.to].iter().all(|at| matches!(self.trace().actor(*at), Actor::Node(_)));
-        let is_lost_nearby = is_of_nodes && self.dc(message.from) == self.dc(message.to) && matches!(message.arrival, Arrival::Lost(..));
+        let is_of_nodes =
+            [message.from, message.to].iter().all(|at| matches!(self.trace().actor(*at), Actor::Node(_)));
+        let is_lost_nearby = is_of_nodes
+            && self.dc(message.from) == self.dc(message.to)
+            && matches!(message.arrival, Arrival::Lost(..));
         !is_lost_nearby && !matches!(message.topic, Topic::Stored | Topic::Members)
     }
 

@@ -1,7 +1,5 @@
 //! The labels that only several leaders have: timestamps, conflicts, and what became of each write.
 
-use quorate_model::trace::OpAt;
-use quorate_model::storage::conflict::Conflict;
 use super::{RuleRun, lane, text};
 use crate::{
     text::capital,
@@ -9,7 +7,8 @@ use crate::{
 };
 use quorate_model::{
     consistency::Merge,
-    trace::{EventKind, Outcome},
+    storage::conflict::Conflict,
+    trace::{EventKind, OpAt, Outcome},
 };
 
 pub(super) fn overlay(run: &RuleRun) -> Overlay {
@@ -17,7 +16,9 @@ pub(super) fn overlay(run: &RuleRun) -> Overlay {
     // Followers only repeat what their leader does.
     let merges = run.shown().filter(|merge| run.leader(run.dc(merge.node), merge.at_ns) == merge.node);
     let events = trace.events.iter().filter_map(|event| match event.what {
-        EventKind::Halted(_) => Some(Note::new(event.actor, event.at_ns, Tone::Bad, &["error: replication stops", "error"])),
+        EventKind::Halted(_) => {
+            Some(Note::new(event.actor, event.at_ns, Tone::Bad, &["error: replication stops", "error"]))
+        }
         EventKind::Duplicate(version) if trace.versions.get(version).dot.0 == event.actor => {
             Some(Note::new(event.actor, event.at_ns, Tone::Plain, &["ignores its own write", "ignores it"]))
         }
@@ -25,16 +26,35 @@ pub(super) fn overlay(run: &RuleRun) -> Overlay {
     });
     let refusals = trace.operations.iter().filter(|op| op.outcome == Outcome::Ok && !op.matched);
     let refusals = refusals.filter_map(|op| Some(Note::new(op.client, op.end_ns?, Tone::Bad, &["“no”"])));
-    let stamps = run.shown().filter(|merge| trace.versions.get(merge.version).dot.0 == merge.node).filter_map(|merge| {
-        let stamp = text::timestamp(run, merge.version)?;
-        let brief = stamp.replacen(' ', "\n", 1).replace(", by a ", ",\n").replace(", ", ",\n");
-        Some(Note::new(merge.node, merge.at_ns, Tone::Plain, &[&stamp, &stamp.replace(", ", ",\n"), &brief]))
-    });
+    let stamps = run
+        .shown()
+        .filter(|merge| trace.versions.get(merge.version).dot.0 == merge.node)
+        .filter_map(|merge| {
+            let stamp = text::timestamp(run, merge.version)?;
+            let brief = stamp.replacen(' ', "\n", 1).replace(", by a ", ",\n").replace(", ", ",\n");
+            Some(Note::new(
+                merge.node,
+                merge.at_ns,
+                Tone::Plain,
+                &[&stamp, &stamp.replace(", ", ",\n"), &brief],
+            ))
+        });
     let retries = trace.operations.iter().zip(0..).filter(|(op, _)| op.retries > 0).filter_map(|(op, at)| {
-        let retry = trace.messages.iter().filter(|it| it.op == Some(OpAt(at)) && it.from == op.client).nth(1)?;
-        Some(Note::new(op.client, retry.sent_ns, Tone::Strong, &[&format!("{} tries again", trace.name(op.client)), "tries\nagain"]))
+        let retry =
+            trace.messages.iter().filter(|it| it.op == Some(OpAt(at)) && it.from == op.client).nth(1)?;
+        Some(Note::new(
+            op.client,
+            retry.sent_ns,
+            Tone::Strong,
+            &[&format!("{} tries again", trace.name(op.client)), "tries\nagain"],
+        ))
     });
-    let notes = merges.filter_map(|merge| of_merge(run, merge)).chain(events).chain(refusals).chain(retries).chain(stamps);
+    let notes = merges
+        .filter_map(|merge| of_merge(run, merge))
+        .chain(events)
+        .chain(refusals)
+        .chain(retries)
+        .chain(stamps);
     Overlay { notes: notes.collect(), stripes: lane::stripes(run), knobs: Vec::new() }
 }
 
@@ -42,9 +62,12 @@ pub(super) fn overlay(run: &RuleRun) -> Overlay {
 fn of_merge(run: &RuleRun, merge: &Merge) -> Option<Note> {
     let note = |tone, wordings: &[&str]| Some(Note::new(merge.node, merge.at_ns, tone, wordings));
     match merge.discarded.first() {
-        Some(_) if run.rule() == Conflict::Union => note(Tone::Bad, &["the union undoes\na removal", "undone"]),
+        Some(_) if run.rule() == Conflict::Union => {
+            note(Tone::Bad, &["the union undoes\na removal", "undone"])
+        }
         Some(&lost) => {
-            let (write, fate) = (run.write(lost), if lost == merge.version { "is dropped" } else { "is overwritten" });
+            let (write, fate) =
+                (run.write(lost), if lost == merge.version { "is dropped" } else { "is overwritten" });
             note(Tone::Bad, &[&format!("{write} {fate}"), &format!("{write}\n{fate}"), "lost"])
         }
         None if merge.rivals.is_empty() => None,
@@ -60,10 +83,13 @@ fn of_merge(run: &RuleRun, merge: &Merge) -> Option<Note> {
 /// Tells in words what each leader decided, for the explanations.
 pub(super) fn decisions(run: &RuleRun) -> impl Iterator<Item = String> {
     const MAX: usize = 4;
-    let merges = run.shown().filter(|merge| run.leader(run.dc(merge.node), merge.at_ns) == merge.node && run.rule() != Conflict::Union);
+    let merges = run.shown().filter(|merge| {
+        run.leader(run.dc(merge.node), merge.at_ns) == merge.node && run.rule() != Conflict::Union
+    });
     let decision = |merge: &Merge| {
         let (lost, won) = (*merge.discarded.first()?, *merge.kept.first()?);
-        let place = format!("at {}, in {}", crate::text::instant(merge.at_ns), run.dc_name(run.dc(merge.node)));
+        let place =
+            format!("at {}, in {}", crate::text::instant(merge.at_ns), run.dc_name(run.dc(merge.node)));
         Some(format!("{}: {} No one is told.", capital(&place), text::decision(run, lost, won)))
     };
     merges.filter_map(decision).take(MAX)

@@ -1,17 +1,19 @@
-use quorate_model::results::Simulation;
 use super::{Comparison, RuleRun, cards, choices, lane, notes, tables, text};
-use crate::{picture::Element, timeline::{SequenceView, editor}};
 use crate::{
     Shared,
+    picture::Element,
     player::{Mark, MarkKind, Track},
     text::cannot,
-    timeline::text::{is_client_request, verb},
+    timeline::{
+        SequenceView, editor,
+        text::{is_client_request, verb},
+    },
     view::{
         Choice, ControlGroup, DataTable, Entry, Group, Headline, Model, Obstacle, Results, Section, View,
     },
 };
 use quorate_model::{
-    results::Run,
+    results::{Run, Simulation},
     scenario::{Edit, Family, Pane, RuleTopic, ScriptLine, Verb},
 };
 
@@ -86,7 +88,9 @@ pub static SEQUENCE: SequenceView = SequenceView {
     lanes: lane::lanes,
     track: |results| Shared::new(track(results)),
     aside: |results, width| cards::board(Comparison::of(results)?, width),
-    key: &["A stripe next to a node is the value that it has, in the colour of the data centre that wrote it. A grey one is merged from several writes."],
+    key: &[
+        "A stripe next to a node is the value that it has, in the colour of the data centre that wrote it. A grey one is merged from several writes.",
+    ],
 };
 
 /// Programs that only draw pictures must not link the rest of the view.
@@ -116,7 +120,9 @@ fn of_run<T: Default>(results: &Results, read: impl Fn(&RuleRun) -> T) -> T {
 
 fn headline(results: &Results) -> Headline {
     match results.get::<Result<Comparison, String>>() {
-        Some(Ok(Comparison { chosen, .. })) => Headline { about_ns: chosen.ending_ns(), ..text::headline(chosen) },
+        Some(Ok(Comparison { chosen, .. })) => {
+            Headline { about_ns: chosen.ending_ns(), ..text::headline(chosen) }
+        }
         Some(Err(why)) => Headline::new("Nothing to show here".into(), cannot(why)),
         None => Headline::default(),
     }

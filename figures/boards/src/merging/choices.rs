@@ -2,7 +2,7 @@
 
 use super::NAMES;
 use crate::{
-    target::{Field},
+    target::Field,
     view::{BarItem, Choice},
 };
 use quorate_model::{

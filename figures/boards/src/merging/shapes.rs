@@ -2,8 +2,9 @@
 
 use super::{NAMES, choices, text};
 use crate::{
-    board::{Area, Board, Ink}, target::{Field, Target},
+    board::{Area, Board, Ink},
     picture::{Element, Paint, Path, measure::fitting, text_width},
+    target::{Field, Target},
     view::Choice,
 };
 use quorate_model::{
@@ -244,9 +245,13 @@ impl Cell<'_> {
         choice: Option<Choice>,
         field: Option<Field>,
     ) {
-        self.board
-            .targets
-            .push((area, Target { fields: field.into_iter().collect(), ..Target::new(title, fact, choice.into_iter().collect()) }));
+        self.board.targets.push((
+            area,
+            Target {
+                fields: field.into_iter().collect(),
+                ..Target::new(title, fact, choice.into_iter().collect())
+            },
+        ));
     }
 }
 

@@ -2,7 +2,7 @@
 
 use super::{story::Story, text};
 use crate::{
-    target::{Target},
+    target::Target,
     text::duration,
     view::{BarItem, Choice},
 };

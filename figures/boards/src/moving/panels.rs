@@ -2,8 +2,9 @@
 
 use super::{choices, lanes, story::Story, text};
 use crate::{
-    board::{Board, Ink}, target::{Target},
+    board::{Board, Ink},
     picture::{Element, Paint},
+    target::Target,
     text::{counted, duration, several},
 };
 use quorate_model::{

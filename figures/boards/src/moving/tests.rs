@@ -71,7 +71,8 @@ fn every_obstacle_has_a_fix() {
 #[test]
 fn the_handle_of_the_switch_is_where_its_lag_is() {
     let board = (BOARD.draw)(&results("cutover=600s&hold=never"), 1_216.0, false);
-    let (area, grip) = board.targets.iter().find_map(|(area, target)| Some((area, target.grip.as_ref()?))).unwrap();
+    let (area, grip) =
+        board.targets.iter().find_map(|(area, target)| Some((area, target.grip.as_ref()?))).unwrap();
     let x = area[0] + area[2] / 2.0;
     let crate::grip::Move::Edit(edits, _) = grip.drag((x, 0.0), (x, 9.0)) else { panic!("no edit") };
     assert_eq!(edits, [quorate_model::scenario::Edit::set("cutover", "600s")]);

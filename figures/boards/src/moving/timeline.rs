@@ -8,10 +8,12 @@ use super::{
     switch, text,
 };
 use crate::{
-    board::{Board, Ink}, target::{Target}, grip::TimeGrip,
+    board::{Board, Ink},
     chart::strip::TimeAxis,
+    grip::TimeGrip,
     marks::hatch,
     picture::{Element, Paint},
+    target::Target,
     time_scale::TimeScale,
 };
 use quorate_model::{
@@ -274,8 +276,7 @@ fn handle(board: &mut Board, story: &Story, axis: &TimeAxis, bottom: f64) {
     board.add(Element::rect((x - 6.0, y - 11.0), (12.0, 22.0)).with("rx", "4").with("fill", Paint::Accent));
     board.add(Element::line((x, y - 6.0), (x, y + 6.0), Paint::Paper, 1.5));
     let fact = "Drag it to the left to switch earlier. More changes are left, so writes wait longer.";
-    let handle =
-        TimeGrip { key: "cutover", is_across: true, axis: TimeScale::even((right, left), most_ns) };
+    let handle = TimeGrip { key: "cutover", is_across: true, axis: TimeScale::even((right, left), most_ns) };
     let target = Target::new("The start of the switch".into(), fact.into(), choices::lags(story));
     board.targets.push(([x - 14.0, y - 22.0, 28.0, 44.0], target.with_grip(handle, &[])));
 }

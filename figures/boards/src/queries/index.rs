@@ -2,9 +2,10 @@
 //! count.
 
 use crate::{
-    board::{Board, Ink}, target::{Target},
+    board::{Board, Ink},
     marks,
     picture::{Element, Paint},
+    target::Target,
     text::{Sheet, capital, duration::duration_ns, several},
     view::{Choice, Headline},
 };

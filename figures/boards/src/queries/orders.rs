@@ -1,8 +1,9 @@
 //! Compares three partition keys for the same table of orders, showing which partitions each query touches.
 
 use crate::{
-    board::{Board, Ink}, target::{Target},
+    board::{Board, Ink},
     picture::{Element, Paint},
+    target::Target,
     text::Sheet,
     view::{Choice, Headline},
 };

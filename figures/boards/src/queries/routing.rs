@@ -1,9 +1,10 @@
 //! The hops of a request for three kinds of routing, and how long routers keep an old partition map.
 
 use crate::{
-    board::{Board, Ink}, target::{Target},
+    board::{Board, Ink},
     chart::strip::{Scale, TimeAxis},
     picture::{Element, Paint},
+    target::Target,
     text::{
         Sheet, counted,
         duration::{duration, duration_ns},

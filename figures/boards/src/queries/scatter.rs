@@ -1,8 +1,9 @@
 //! Twenty queries, one per line, with a dot for each partition's answer. Next to them, a curve shows how many queries are slow.
 
 use crate::{
-    board::{Board, Ink}, target::{Target},
+    board::{Board, Ink},
     picture::{Element, Paint, Path},
+    target::Target,
     text::{Sheet, amount::whole_percent, counted, duration::duration_ns, setting_value, several},
     view::{Choice, Headline},
 };

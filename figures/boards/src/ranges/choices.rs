@@ -53,7 +53,11 @@ pub(super) fn bar(scenario: &Scenario, at_ns: u64) -> Vec<BarItem> {
     let second = if scenario.experiment().cases()[0].surge > 0 { "split-rate" } else { "split" };
     let settings = ["presplit", second].map(|key| BarItem::Setting(key.into()));
     let start = [BarItem::Kind, BarItem::words(" on "), BarItem::nodes(scenario.now(), 1)];
-    start.into_iter().chain(settings).chain([systems(scenario), BarItem::Button(add_node(scenario, at_ns))]).collect()
+    start
+        .into_iter()
+        .chain(settings)
+        .chain([systems(scenario), BarItem::Button(add_node(scenario, at_ns))])
+        .collect()
 }
 
 /// The real system whose thresholds match the scenario's, if any.

@@ -2,9 +2,10 @@
 
 use super::{choices, text};
 use crate::{
-    board::{Board, Ink}, target::{Target},
+    board::{Board, Ink},
     chart::strip::ticks,
     picture::{Element, Paint, Path},
+    target::Target,
     text::{
         amount::{rounded, size},
         several, short,

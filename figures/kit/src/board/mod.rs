@@ -187,7 +187,10 @@ impl Board {
     /// Draws text below `top`, wrapped to `width`. Returns its bottom edge.
     pub fn paragraph(&mut self, (x, mut top): (f64, f64), width: f64, ink: Ink, text: &str) -> f64 {
         if ink.is_bold {
-            self.breaks.last_mut().map_or(&mut self.title, |last| &mut last.title).get_or_insert_with(|| text.into());
+            self.breaks
+                .last_mut()
+                .map_or(&mut self.title, |last| &mut last.title)
+                .get_or_insert_with(|| text.into());
         }
         for line in wrapped(text, ink.size, ink.is_bold, width) {
             self.add(ink.text((x, top + 14.0), &line));

@@ -65,12 +65,22 @@ impl Fit {
 impl Board {
     /// Lets a page end at this height. Nothing that is drawn later may be above it.
     pub fn allow_break(&mut self, y: f64) {
-        self.breaks.push(Break { y, elements: self.elements.len(), targets: self.targets.len(), title: None });
+        self.breaks.push(Break {
+            y,
+            elements: self.elements.len(),
+            targets: self.targets.len(),
+            title: None,
+        });
     }
 
     /// The break with this number. 0 is the top of the board, and all numbers after the last break are its bottom.
     fn break_at(&self, number: usize) -> Break {
-        let bottom = || Break { y: self.height(), elements: self.elements.len(), targets: self.targets.len(), title: None };
+        let bottom = || Break {
+            y: self.height(),
+            elements: self.elements.len(),
+            targets: self.targets.len(),
+            title: None,
+        };
         match number.checked_sub(1) {
             None => Break { title: self.title.clone(), ..Break::default() },
             Some(at) => self.breaks.get(at).cloned().unwrap_or_else(bottom),
@@ -94,8 +104,12 @@ impl Board {
             let is_scrap = self.break_at(number + 1).y - y < SCRAP;
             match pages.last_mut() {
                 // The legend doesn't make a page, nor name one.
-                Some(first) if y < LEGEND => *first = Page { title: title.unwrap_or_default(), breaks: 0..number + 1 },
-                Some(last) if is_scrap || self.height_of(&(last.breaks.start..number + 1)) <= height => last.breaks.end += 1,
+                Some(first) if y < LEGEND => {
+                    *first = Page { title: title.unwrap_or_default(), breaks: 0..number + 1 }
+                }
+                Some(last) if is_scrap || self.height_of(&(last.breaks.start..number + 1)) <= height => {
+                    last.breaks.end += 1
+                }
                 _ => pages.push(Page { title: title.unwrap_or_default(), breaks: number..number + 1 }),
             }
         }
@@ -111,7 +125,8 @@ impl Board {
         self.size.1 = last.y - self.top;
         self.elements.truncate(last.elements);
         let above = self.elements.drain(..first.elements).take(legend.elements);
-        let moved = Element::group().with("transform", format!("translate(0 {})", px(self.top))).children(above);
+        let moved =
+            Element::group().with("transform", format!("translate(0 {})", px(self.top))).children(above);
         self.elements.push(moved);
         self.targets.truncate(last.targets);
         self.targets.drain(..first.targets);
@@ -146,7 +161,10 @@ mod tests {
     #[test]
     fn on_a_phone_each_panel_is_a_page_with_the_legend() {
         let fit = Fit::new(Room { width: 360.0, height: Some(420.0) }, board);
-        assert_eq!(fit.pages.iter().map(|page| page.title.as_str()).collect::<Vec<_>>(), ["One", "Two", "Three"]);
+        assert_eq!(
+            fit.pages.iter().map(|page| page.title.as_str()).collect::<Vec<_>>(),
+            ["One", "Two", "Three"]
+        );
         let second = crate::picture::to_html(&board(fit.width).only(&fit.pages[1]).picture(""));
         let has = |word: &str| second.contains(&format!(">{word}<"));
         assert_eq!(["legend", "One", "Two", "Three"].map(has), [true, false, true, false]);

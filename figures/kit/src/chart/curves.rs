@@ -1,12 +1,11 @@
 //! Draws line charts. Used for the latency, lag and staleness charts.
 
-use crate::picture::Room;
 use super::{
     backend::{PictureBackend, Stroke, filled, outlined},
     rows::{DrawResult, Root, draw_text, text},
 };
 use crate::{
-    picture::{Element, Paint, measure::wrapped, text_width},
+    picture::{Element, Paint, Room, measure::wrapped, text_width},
     text::{self, Unit},
     time_scale::round_step,
 };

@@ -1,6 +1,5 @@
 use super::{Paint, Part};
-use std::borrow::Cow;
-use std::fmt::Write;
+use std::{borrow::Cow, fmt::Write};
 
 /// The font of all text. `system-ui` comes last, so that a Linux system without the other fonts gets `DejaVu Sans Condensed`.
 pub const FONT: &str = "-apple-system, BlinkMacSystemFont, 'Segoe UI', Roboto, 'Noto Sans', Ubuntu, Cantarell, 'Liberation Sans', 'DejaVu Sans Condensed', system-ui, sans-serif";
@@ -129,7 +128,9 @@ impl Element {
     /// Makes the picture show what is drawn from `top` downwards.
     #[must_use]
     pub fn with_top(mut self, top: f64) -> Self {
-        if let Some((_, Value::Text(view_box))) = self.attributes.iter_mut().find(|(name, _)| *name == "viewBox") {
+        if let Some((_, Value::Text(view_box))) =
+            self.attributes.iter_mut().find(|(name, _)| *name == "viewBox")
+        {
             *view_box = view_box.replacen("0 0", &format!("0 {}", px(top)), 1).into();
         }
         self

@@ -95,7 +95,9 @@ fn crosses(area: &Area, from: Point, to: Point) -> bool {
 /// Collects the items that affect legibility. `anchor` is the text alignment inherited from the enclosing group.
 fn collect(element: &Element, (x, y): Point, anchor: &str, drawn: &mut Vec<Drawn>) {
     let anchor = element.attribute("text-anchor").unwrap_or(anchor);
-    let scale = element.attribute("transform").and_then(|it| it.strip_prefix("scale(")?.trim_end_matches(')').parse().ok());
+    let scale = element
+        .attribute("transform")
+        .and_then(|it| it.strip_prefix("scale(")?.trim_end_matches(')').parse().ok());
     if let Some(scale) = scale {
         let mut inside = Vec::new();
         for node in element.nodes() {

@@ -4,10 +4,10 @@
 //! Pictures can be tested without a browser. An element can be tagged with the [`Part`] that it shows, so that the page can tell
 //! what was pressed.
 
-mod key_list;
 mod colours;
 mod element;
 mod html;
+mod key_list;
 #[cfg(any(test, feature = "samples"))]
 pub mod legible;
 mod marks;
@@ -17,13 +17,12 @@ mod part;
 mod room;
 mod svg;
 
-pub use key_list::key_list;
 pub use colours::{Paint, Palette, has_slit};
 pub use element::{Element, FONT, MONO, Node, Path, Value, px, view_box};
 pub use html::to_html;
+pub use key_list::key_list;
 pub use marks::{mark_at, marks};
 pub use measure::text_width;
 pub use part::Part;
 pub use room::Room;
-pub use svg::escape;
-pub use svg::to_svg;
+pub use svg::{escape, to_svg};

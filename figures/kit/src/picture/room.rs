@@ -28,6 +28,8 @@ impl Room {
         let Some(height) = self.height else { return self.width };
         let widths = SCALES.into_iter().map(|scale| libm::round(self.width / scale).max(280.0));
         let scaled = widths.map(|width| (width, (self.width / width).min(height / height_at(width))));
-        scaled.reduce(|best, next| if next.1 > best.1 + 0.01 { next } else { best }).map_or(self.width, |(width, _)| width)
+        scaled
+            .reduce(|best, next| if next.1 > best.1 + 0.01 { next } else { best })
+            .map_or(self.width, |(width, _)| width)
     }
 }

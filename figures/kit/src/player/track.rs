@@ -118,7 +118,8 @@ impl Track {
     pub fn caption(&self, at_ns: u64) -> Option<(u64, String)> {
         let named = || self.marks.iter().filter(|mark| !mark.label.is_empty());
         let last_ns = named().rfind(|mark| mark.at_ns <= at_ns)?.at_ns;
-        let labels: Vec<&str> = named().filter(|mark| mark.at_ns == last_ns).map(|mark| mark.label.as_str()).collect();
+        let labels: Vec<&str> =
+            named().filter(|mark| mark.at_ns == last_ns).map(|mark| mark.label.as_str()).collect();
         Some((last_ns, labels.join(", ")))
     }
 

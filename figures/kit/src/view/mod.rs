@@ -6,7 +6,9 @@
 mod parts;
 mod results;
 
-pub use parts::{BarItem, Chart, Choice, Comparing, ControlGroup, DataTable, Headline, Model, Obstacle, Section};
+pub use parts::{
+    BarItem, Chart, Choice, Comparing, ControlGroup, DataTable, Headline, Model, Obstacle, Section,
+};
 pub use results::Results;
 
 use crate::picture::{Element, Palette, to_svg};

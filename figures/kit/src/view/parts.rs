@@ -92,7 +92,9 @@ impl BarItem {
     /// The list for the number of nodes in a cluster without racks.
     pub fn nodes(cluster: &quorate_model::scenario::Cluster, least: u32) -> Self {
         let counts = (least..=10).chain([12, 15, 20, 30]);
-        BarItem::numbers(("Nodes", ["node", "nodes"]), cluster.nodes().len() as u32, counts, |count| vec![Edit::set("nodes", count)])
+        BarItem::numbers(("Nodes", ["node", "nodes"]), cluster.nodes().len() as u32, counts, |count| {
+            vec![Edit::set("nodes", count)]
+        })
     }
 
     /// A list of numbers that includes the present one. `noun` follows each in the singular or the plural, unless it is empty.
@@ -104,7 +106,11 @@ impl BarItem {
     ) -> Self {
         let text = |value| several(value, one, many).trim_end().to_owned();
         let values = distinct(values.into_iter().chain([now]));
-        BarItem::list(label, &text(now), values.into_iter().map(|value| Choice::new(text(value), edits(value))).collect())
+        BarItem::list(
+            label,
+            &text(now),
+            values.into_iter().map(|value| Choice::new(text(value), edits(value))).collect(),
+        )
     }
 }
 

@@ -7,5 +7,4 @@ pub mod text;
 mod view;
 
 pub(crate) use view::sentence;
-pub use view::{ENTRY, VIEW};
-pub use view::{check, check_counts, sloppy_headline};
+pub use view::{ENTRY, VIEW, check, check_counts, sloppy_headline};

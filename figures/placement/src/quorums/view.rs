@@ -189,7 +189,11 @@ pub(crate) fn sentence(scenario: &Scenario) -> Vec<BarItem> {
         let quorums = [Edit::set("w1", rules.w.min(count)), Edit::set("r1", rules.r.min(count))];
         nodes.into_iter().chain([Edit::set("rf", count)]).chain(quorums).collect()
     };
-    let quorum = |label, key, size| BarItem::numbers((label, ["", ""]), size, 1..=now.replicas().min(15), |size| vec![Edit::set(key, size)]);
+    let quorum = |label, key, size| {
+        BarItem::numbers((label, ["", ""]), size, 1..=now.replicas().min(15), |size| {
+            vec![Edit::set(key, size)]
+        })
+    };
     vec![
         BarItem::numbers(("Copies", ["copy", "copies"]), now.replicas(), 1..=9, copies),
         BarItem::words(", writes wait for "),

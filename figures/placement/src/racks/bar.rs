@@ -1,18 +1,19 @@
-//! The controls above the racks. They read as a sentence: 
+//! The controls above the racks. They read as a sentence:
 //! "12 nodes in racks: 3 racks in 1 data centre, placed like Cassandra, 3 copies, at QUORUM".
 
-use super::handles::listed;
-use crate::{text::capital, view::Comparing};
-use quorate_model::{scenario::Node, topology::Site, util::{NodeId, RackId}};
-use super::terms::{Levels, PlacementWords, Terms};
+use super::{
+    handles::listed,
+    terms::{Levels, PlacementWords, Terms},
+};
 use crate::{
-    text::{several, short},
-    view::{BarItem, Choice},
+    text::{capital, several, short},
+    view::{BarItem, Choice, Comparing},
 };
 use quorate_model::{
     quorum::Level,
-    scenario::{Cluster, Edit, PlacementKind, Replicas, Scenario, SchemeKind},
-    util::{DcId, Unit},
+    scenario::{Cluster, Edit, Node, PlacementKind, Replicas, Scenario, SchemeKind},
+    topology::Site,
+    util::{DcId, NodeId, RackId, Unit},
 };
 
 /// A real system or a generic placement rule that the reader can pick, with its settings.
@@ -85,17 +86,34 @@ pub(super) fn respects_racks(cluster: &Cluster) -> bool {
 pub(super) fn bar(scenario: &Scenario) -> Vec<BarItem> {
     let (cluster, words) = (scenario.now(), BarItem::words);
     let (node, is_table) = (Terms::of(cluster).node, !cluster.assigned().is_empty());
-    let least = if cluster.placement() == PlacementKind::Redis { REDIS_MASTERS * cluster.total_copies() } else { 1 };
+    let least =
+        if cluster.placement() == PlacementKind::Redis { REDIS_MASTERS * cluster.total_copies() } else { 1 };
     let mut items = vec![node_count(cluster, least, node), words(" in "), BarItem::Kind, words(": ")];
     let several_dcs = if cluster.dcs().len() > 1 { " in each of " } else { " in " };
-    items.extend([racks(cluster), words(several_dcs), data_centres(cluster), words(", placed like "), system(cluster)]);
+    items.extend([
+        racks(cluster),
+        words(several_dcs),
+        data_centres(cluster),
+        words(", placed like "),
+        system(cluster),
+    ]);
     // Each partition of a table lists its own copies.
     items.extend([words(", "), copies(cluster)].into_iter().filter(|_| !is_table));
-    items.extend(level(scenario).into_iter().flat_map(|level| [words(if is_kafka(cluster) { ", with " } else { ", at " }), level]));
+    items.extend(
+        level(scenario)
+            .into_iter()
+            .flat_map(|level| [words(if is_kafka(cluster) { ", with " } else { ", at " }), level]),
+    );
     let compare = Edit::Compare(scenario.other().is_none().then(|| other_placement(cluster)));
-    items.push(BarItem::Compare(if scenario.other().is_some() { Comparing::Stop } else { Comparing::Start }(vec![compare])));
+    items.push(BarItem::Compare(
+        if scenario.other().is_some() { Comparing::Stop } else { Comparing::Start }(vec![compare]),
+    ));
     let last = cluster.sites().last().map_or(DcId(1), |site| site.dc);
-    let additions = [(capital(node[0]), vec![Edit::AddNode]), ("Rack".into(), vec![Edit::AddRack(last)]), ("Data centre".into(), another_dc(cluster))];
+    let additions = [
+        (capital(node[0]), vec![Edit::AddNode]),
+        ("Rack".into(), vec![Edit::AddRack(last)]),
+        ("Data centre".into(), another_dc(cluster)),
+    ];
     items.extend(additions.map(|(label, edits)| BarItem::Button(Choice::new(format!("+ {label}"), edits))));
     items
 }
@@ -113,13 +131,23 @@ fn other_placement(cluster: &Cluster) -> PlacementKind {
 /// The edits that add a data centre like the last one.
 fn another_dc(cluster: &Cluster) -> Vec<Edit> {
     let sites = cluster.sites();
-    let (dc, racks) = (sites.iter().map(|site| site.dc).max().unwrap_or(DcId(1)), sites.iter().map(|site| site.rack.0).max().unwrap_or(0));
-    let twins = cluster.nodes().iter().filter(|node| node.site.dc == dc).zip(cluster.next_id().0..).map(|(node, id)| {
-        let number = sites.iter().filter(|site| site.dc == dc).position(|site| *site == node.site).unwrap_or(0);
-        Node { id: NodeId(id), site: Site { dc: DcId(dc.0 + 1), rack: RackId(racks + 1 + number as u32), ..node.site } }
-    });
+    let (dc, racks) = (
+        sites.iter().map(|site| site.dc).max().unwrap_or(DcId(1)),
+        sites.iter().map(|site| site.rack.0).max().unwrap_or(0),
+    );
+    let twins = cluster.nodes().iter().filter(|node| node.site.dc == dc).zip(cluster.next_id().0..).map(
+        |(node, id)| {
+            let number =
+                sites.iter().filter(|site| site.dc == dc).position(|site| *site == node.site).unwrap_or(0);
+            Node {
+                id: NodeId(id),
+                site: Site { dc: DcId(dc.0 + 1), rack: RackId(racks + 1 + number as u32), ..node.site },
+            }
+        },
+    );
     let nodes = Edit::set("nodes", listed(cluster.nodes().iter().copied().chain(twins)));
-    let copies = matches!(cluster.copies(), Replicas::PerDc(_)).then(|| Edit::ReplicasIn(DcId(dc.0 + 1), cluster.copies().in_dc(dc)));
+    let copies = matches!(cluster.copies(), Replicas::PerDc(_))
+        .then(|| Edit::ReplicasIn(DcId(dc.0 + 1), cluster.copies().in_dc(dc)));
     [nodes].into_iter().chain(copies).collect()
 }
 
@@ -169,16 +197,26 @@ pub(crate) fn node_count(cluster: &Cluster, least: u32, noun: [&str; 2]) -> BarI
     let (now, is_table) = (cluster.nodes().len() as u32, !cluster.assigned().is_empty());
     let fewest = if is_table { now } else { least.max(cluster.sites().len() as u32) };
     let counts = (1..=10).chain([12, 15, 20, 30, 60, 100]).filter(|count| *count >= fewest);
-    let edits = |count: u32| if is_table { vec![Edit::AddNode; (count - now) as usize] } else { set_nodes(cluster, count) };
+    let edits = |count: u32| {
+        if is_table { vec![Edit::AddNode; (count - now) as usize] } else { set_nodes(cluster, count) }
+    };
     BarItem::numbers((&capital(noun[1]), noun), now, counts, edits)
 }
 
 /// The edits that spread the nodes evenly over racks and data centres. Each rack gets at least one.
 fn spread(cluster: &Cluster, racks: u32, dcs: u32) -> Vec<Edit> {
     let nodes = (cluster.nodes().len() as u32).max(racks * dcs);
-    let mut edits = vec![Edit::set("nodes", nodes), Edit::set("areas", 1), Edit::set("racks", racks), Edit::set("dcs", dcs)];
+    let mut edits = vec![
+        Edit::set("nodes", nodes),
+        Edit::set("areas", 1),
+        Edit::set("racks", racks),
+        Edit::set("dcs", dcs),
+    ];
     if dcs as usize == cluster.dcs().len() {
-        edits.retain(|edit| cluster.rack_layout().is_none() || !matches!(edit, Edit::Set(key, _) if key == "areas" || key == "dcs"));
+        edits.retain(|edit| {
+            cluster.rack_layout().is_none()
+                || !matches!(edit, Edit::Set(key, _) if key == "areas" || key == "dcs")
+        });
         edits.extend(same_copies(cluster));
     }
     // Readers who add racks want copies spread across them. A placement that ignores racks must be chosen explicitly.
@@ -186,7 +224,8 @@ fn spread(cluster: &Cluster, racks: u32, dcs: u32) -> Vec<Edit> {
         edits.push(Edit::Place(other_placement(cluster)));
     }
     // A data centre can't have more copies than nodes.
-    let counts_per_dc = cluster.placement().counts_per_dc() || edits.contains(&Edit::Place(PlacementKind::Nts));
+    let counts_per_dc =
+        cluster.placement().counts_per_dc() || edits.contains(&Edit::Place(PlacementKind::Nts));
     if counts_per_dc && dcs as usize != cluster.dcs().len() && cluster.assigned().is_empty() {
         edits.push(Edit::set("rf", cluster.copies().in_dc(cluster.dcs()[0]).clamp(1, nodes / dcs)));
     }
@@ -195,7 +234,9 @@ fn spread(cluster: &Cluster, racks: u32, dcs: u32) -> Vec<Edit> {
 
 fn racks(cluster: &Cluster) -> BarItem {
     let dcs = cluster.dcs().len() as u32;
-    BarItem::numbers(("Racks", ["rack", "racks"]), racks_per_dc(cluster), 1..=6, |racks| spread(cluster, racks, dcs))
+    BarItem::numbers(("Racks", ["rack", "racks"]), racks_per_dc(cluster), 1..=6, |racks| {
+        spread(cluster, racks, dcs)
+    })
 }
 
 fn data_centres(cluster: &Cluster) -> BarItem {
@@ -211,7 +252,12 @@ fn copies(cluster: &Cluster) -> BarItem {
     if cluster.placement() == PlacementKind::Redis {
         let counts = (0..MAX).filter(|replicas| nodes / (replicas + 1) >= REDIS_MASTERS);
         let noun = ["replica per master", "replicas per master"];
-        return BarItem::numbers(("Replicas", noun), cluster.replicas().saturating_sub(1), counts, |replicas| edits(replicas + 1));
+        return BarItem::numbers(
+            ("Replicas", noun),
+            cluster.replicas().saturating_sub(1),
+            counts,
+            |replicas| edits(replicas + 1),
+        );
     }
     let counts = 1..=MAX.min(nodes);
     let has_each = dcs.len() > 1 && cluster.placement().counts_per_dc();
@@ -224,7 +270,11 @@ fn copies(cluster: &Cluster) -> BarItem {
         return BarItem::numbers(("Copies", noun), each[0], counts, edits);
     }
     let now = each.iter().map(u32::to_string).collect::<Vec<_>>().join(" + ") + " copies";
-    BarItem::list("Copies", &now, counts.map(|copies| Choice::new(several(copies, one, many), edits(copies))).collect())
+    BarItem::list(
+        "Copies",
+        &now,
+        counts.map(|copies| Choice::new(several(copies, one, many), edits(copies))).collect(),
+    )
 }
 
 fn is_kafka(cluster: &Cluster) -> bool {
@@ -297,9 +347,18 @@ mod tests {
     #[test]
     fn the_bar_reads_as_a_sentence() {
         for (address, expected) in [
-            ("v=1&s=kafka-racks", "[6 brokers] in [racks] : [3 racks] in [1 data centre] , placed like [Kafka] , [3 copies] , with [acks=all, 2 in sync]"),
-            ("v=1&s=two-dcs", "[12 nodes] in [racks] : [3 racks] in each of [2 data centres] , placed like [Cassandra] , [2 + 1 copies] , at [QUORUM]"),
-            ("v=1&s=read-all", "[9 nodes] in [racks] : [3 racks] in [1 data centre] , placed like [Cassandra] , [3 copies] , at [ALL for reads, QUORUM for writes]"),
+            (
+                "v=1&s=kafka-racks",
+                "[6 brokers] in [racks] : [3 racks] in [1 data centre] , placed like [Kafka] , [3 copies] , with [acks=all, 2 in sync]",
+            ),
+            (
+                "v=1&s=two-dcs",
+                "[12 nodes] in [racks] : [3 racks] in each of [2 data centres] , placed like [Cassandra] , [2 + 1 copies] , at [QUORUM]",
+            ),
+            (
+                "v=1&s=read-all",
+                "[9 nodes] in [racks] : [3 racks] in [1 data centre] , placed like [Cassandra] , [3 copies] , at [ALL for reads, QUORUM for writes]",
+            ),
         ] {
             assert_eq!(sentence(address), expected, "{address}");
         }

@@ -1,4 +1,3 @@
-use quorate_model::util::PartitionId;
 use super::{
     controls::press_target,
     glyph,
@@ -11,7 +10,7 @@ use crate::{
 };
 use quorate_model::{
     results::{Health, Racks},
-    util::Unit,
+    util::{PartitionId, Unit},
 };
 
 /// Draws a chip, the small box that represents one copy of a partition. It shows the copy's role, if any, and the partition's
@@ -28,7 +27,15 @@ pub(super) fn chip(racks: &Racks, (node, partition): (u32, usize), place: Rect, 
     Element::group()
         .children(marks)
         .children(is_crowded(racks, node, partition).then(|| double_outline(place)).into_iter().flatten())
-        .child(press_target(Part::Copy(PartitionId(partition as u32 + 1), racks.node(node)), label, is_stop, place).keyed("press"))
+        .child(
+            press_target(
+                Part::Copy(PartitionId(partition as u32 + 1), racks.node(node)),
+                label,
+                is_stop,
+                place,
+            )
+            .keyed("press"),
+        )
 }
 
 /// The chip for a partition that has no running copy.

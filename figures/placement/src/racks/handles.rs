@@ -37,8 +37,13 @@ impl<T: Copy> Grip for BoxGrip<T> {
     fn drag(&self, from: Point, to: Point) -> Move {
         // The second cluster of a comparison has the same boxes further right, so go by the distance.
         let is_in_first = self.boxes.iter().any(|(_, area)| area.contains(from) && area.contains(self.start));
-        let point = if is_in_first { to } else { (self.start.0 + to.0 - from.0, self.start.1 + to.1 - from.1) };
-        self.boxes.iter().find(|(_, area)| area.contains(point)).and_then(|(it, _)| (self.moving)(*it)).unwrap_or(Move::STAY)
+        let point =
+            if is_in_first { to } else { (self.start.0 + to.0 - from.0, self.start.1 + to.1 - from.1) };
+        self.boxes
+            .iter()
+            .find(|(_, area)| area.contains(point))
+            .and_then(|(it, _)| (self.moving)(*it))
+            .unwrap_or(Move::STAY)
     }
 
     /// Goes to the nearest box in that direction that can take it.
@@ -66,7 +71,13 @@ impl<T: Copy> Grip for BoxGrip<T> {
 impl<T: Copy + 'static> BoxGrip<T> {
     /// Adds the grip to a target, with a choice for each box.
     fn attach(self, target: Target, name: impl Fn(T) -> String) -> Target {
-        let choice = |(it, _): &(T, Rect)| if let Move::Edit(edits, _) = (self.moving)(*it)? { Some(Choice::new(name(*it), edits)) } else { None };
+        let choice = |(it, _): &(T, Rect)| {
+            if let Move::Edit(edits, _) = (self.moving)(*it)? {
+                Some(Choice::new(name(*it), edits))
+            } else {
+                None
+            }
+        };
         let choices = self.boxes.iter().filter_map(choice).take(MAX_PLACES).collect();
         target.with_group("Move to", choices).with_grip(self, &[])
     }
@@ -74,7 +85,10 @@ impl<T: Copy + 'static> BoxGrip<T> {
 
 /// The value of `nodes` that names each node's rack.
 pub(super) fn listed(nodes: impl Iterator<Item = Node>) -> String {
-    nodes.map(|Node { id, site }| format!("{}.{}.{}.{id}", site.area, site.dc, site.rack)).collect::<Vec<_>>().join("_")
+    nodes
+        .map(|Node { id, site }| format!("{}.{}.{}.{id}", site.area, site.dc, site.rack))
+        .collect::<Vec<_>>()
+        .join("_")
 }
 
 /// What a part of the racks offers.
@@ -86,7 +100,9 @@ pub fn target(run: &Run, layout: &RacksLayout, part: Part) -> Option<Target> {
     };
     match part {
         Part::Power(unit) => Some(Target::direct(unit_menu::power(run, unit))),
-        Part::Unit(unit @ Unit::Node(id)) => Some(of_node(racks, layout, id, look(unit, unit_menu::menu(run, unit)?))),
+        Part::Unit(unit @ Unit::Node(id)) => {
+            Some(of_node(racks, layout, id, look(unit, unit_menu::menu(run, unit)?)))
+        }
         Part::Unit(unit @ Unit::Rack(_)) => Some(look(unit, unit_menu::menu(run, unit)?)),
         Part::Unit(unit) => unit_menu::menu(run, unit),
         Part::Copy(partition, id) => of_copy(racks, layout, partition, id),
@@ -102,7 +118,12 @@ fn of_node(racks: &Racks, layout: &RacksLayout, id: NodeId, target: Target) -> T
         let moved = nodes.iter().map(|node| if node.id == id { Node { id, site } } else { *node });
         (!nodes.contains(&Node { id, site })).then(|| Move::of(Edit::set("nodes", listed(moved))))
     };
-    let grip = BoxGrip { boxes: layout.racks.clone(), start: middle(area), name: short(&cluster.name(id)), moving: Box::new(moving) };
+    let grip = BoxGrip {
+        boxes: layout.racks.clone(),
+        start: middle(area),
+        name: short(&cluster.name(id)),
+        moving: Box::new(moving),
+    };
     grip.attach(target, |site| text::unit(cluster, Unit::Rack(site.rack)))
 }
 
@@ -110,7 +131,8 @@ fn of_node(racks: &Racks, layout: &RacksLayout, id: NodeId, target: Target) -> T
 fn of_copy(racks: &Racks, layout: &RacksLayout, partition: PartitionId, id: NodeId) -> Option<Target> {
     let (place, row) = (racks.layout().place_of(id)?, partition.0.checked_sub(1)? as usize);
     let (.., area) = layout.chips.iter().find(|(node, other, _)| (*node, *other) == (place, row))?;
-    let table: Vec<Vec<NodeId>> = racks.table().iter().map(|replicas| replicas.iter().map(|at| racks.node(*at)).collect()).collect();
+    let table: Vec<Vec<NodeId>> =
+        racks.table().iter().map(|replicas| replicas.iter().map(|at| racks.node(*at)).collect()).collect();
     let moving = move |to: NodeId| {
         let line = |(at, replicas): (usize, &Vec<NodeId>)| {
             let moved = replicas.iter().map(|node| if at == row && *node == id { to } else { *node });
@@ -120,7 +142,8 @@ fn of_copy(racks: &Racks, layout: &RacksLayout, partition: PartitionId, id: Node
         (!table[row].contains(&to)).then(|| Move::Edit(vec![assign()], Some(Part::Copy(partition, to))))
     };
     let boxes = layout.nodes.iter().map(|(at, area)| (racks.node(*at), *area)).collect();
-    let grip = BoxGrip { boxes, start: middle(area), name: partition.0.to_string(), moving: Box::new(moving) };
+    let grip =
+        BoxGrip { boxes, start: middle(area), name: partition.0.to_string(), moving: Box::new(moving) };
     let target = Target::new(text::chip_label(racks, place, row), text::copies_of(racks, row), Vec::new());
     Some(grip.attach(target, |node| short(&racks.cluster().name(node))))
 }

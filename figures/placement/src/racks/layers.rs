@@ -1,5 +1,3 @@
-use crate::picture::Room;
-use quorate_model::util::distinct;
 use super::{
     chip,
     layout::{Detail, RacksLayout, Rect, View},
@@ -8,12 +6,12 @@ use super::{
     rack,
 };
 use crate::{
-    picture::{Element, Paint, Part},
+    picture::{Element, Paint, Part, Room},
     quorums::sets,
 };
 use quorate_model::{
     results::{Racks, Run},
-    util::Unit,
+    util::{Unit, distinct},
 };
 
 /// The layers that need redrawing when the run changes, but not when the selection does.
@@ -36,17 +34,22 @@ pub fn static_layers(run: &Run, racks: &Racks, view: View, room: Room) -> Static
     let mut layout = RacksLayout::new(racks, view, room.width, 0.0);
     if let Some(height) = room.height {
         let rows = distinct(layout.racks.iter().map(|(_, place)| place.at.1 as u32)).len().max(1);
-        layout = RacksLayout::new(racks, view, room.width, ((height - self::height(run, racks, view, room.width)) / rows as f64).max(0.0));
+        layout = RacksLayout::new(
+            racks,
+            view,
+            room.width,
+            ((height - self::height(run, racks, view, room.width)) / rows as f64).max(0.0),
+        );
     }
     // With more copies, the Tab key would take too long to get past them. Page up and Page down reach them all.
     let has_stops = layout.chips.len() <= 36;
-    let dcs =
-        layout.dcs.iter().map(|(site, place)| rack::dc(racks, *site, *place));
+    let dcs = layout.dcs.iter().map(|(site, place)| rack::dc(racks, *site, *place));
     let boxes = layout.racks.iter().map(|(site, place)| {
         let nodes = layout.nodes.iter().filter(|(_, node)| place.contains(node.at));
         let node = |(at, place): &(u32, Rect)| {
             let chips = layout.chips.iter().filter(|(node, ..)| node == at);
-            let chips = chips.map(|(node, partition, place)| chip::chip(racks, (*node, *partition), *place, has_stops));
+            let chips = chips
+                .map(|(node, partition, place)| chip::chip(racks, (*node, *partition), *place, has_stops));
             Element::group().child(NodeCard::new(run, racks, layout.detail, *at).draw(*place)).children(chips)
         };
         rack::rack(racks, &layout, *site, *place).children(nodes.map(node))

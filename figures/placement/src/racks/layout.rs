@@ -124,7 +124,9 @@ impl RacksLayout {
     /// Lays out the racks of a data centre in rows. Returns the bottom of the last row.
     fn lay_dc(&mut self, racks: &Racks, sites: &[Site], mut y: f64) -> f64 {
         let width = self.size.0;
-        let fits = ((width + GAP) / (if width < 3.2 * RACK { NARROW_RACK } else { RACK } + GAP)) as usize;
+        // The counts of a whole rack are too long for a narrow one.
+        let least = if width < 3.2 * RACK && self.detail != Detail::Rack { NARROW_RACK } else { RACK };
+        let fits = ((width + GAP) / (least + GAP)) as usize;
         // At most three racks per row, so that they are easy to compare. Racks that show only counts can be narrower.
         let most = if self.detail == Detail::Rack { 5 } else { 3 };
         let columns = fits.clamp(1, most).min(sites.len().max(1));

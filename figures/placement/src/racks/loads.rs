@@ -1,11 +1,11 @@
 //! A bar chart of the data on each node. A bar is solid for the partitions that the node leads, and outlined for the rest. In
 //! leaderless systems, the whole bar is solid.
 
-use crate::chart::{
-    backend::{PictureBackend, Stroke, filled, outlined},
-    rows::{self, Area, DrawResult, FOOT, ROW, Root, Row, bar, draw_text, middle, struck, text},
-};
 use crate::{
+    chart::{
+        backend::{PictureBackend, Stroke, filled, outlined},
+        rows::{self, Area, DrawResult, FOOT, ROW, Root, Row, bar, draw_text, middle, struck, text},
+    },
     picture::{Element, Paint, text_width},
     text,
 };

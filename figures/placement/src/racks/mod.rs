@@ -30,14 +30,14 @@ pub use loads::loads;
 pub use replicas::replicas;
 pub use view::{ENTRY, VIEW};
 
+pub(crate) use bar::node_count;
 pub use layers::{StaticLayers, chosen, followed_partition, height, static_layers};
 pub use layout::{RacksLayout, View};
-pub(crate) use bar::node_count;
 pub use strip::{strip, strip_label};
 pub use terms::Terms;
 
-use crate::picture::Room;
 use super::picture::Element;
+use crate::picture::Room;
 use quorate_model::results::Run;
 
 /// Draws the racks and the status strip below them as one picture, with a title and a description.

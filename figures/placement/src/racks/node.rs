@@ -21,7 +21,6 @@
 //! assert!(svg.contains(r#"text-decoration="line-through">Node-B</text>"#)); // the second node is down
 //! ```
 
-use crate::racks::controls::power_button;
 use super::{
     controls::{press_target, zoom_target},
     health_counts::HealthCounts,
@@ -29,6 +28,7 @@ use super::{
 };
 use crate::{
     picture::{Element, Paint, Part, measure::fitting, text_width},
+    racks::controls::power_button,
     text,
 };
 use quorate_model::{

@@ -24,7 +24,11 @@ pub(super) fn rack(racks: &Racks, layout: &RacksLayout, site: Site, place: Rect)
     };
     let base = place.at.1 + 21.0;
     let (title, room) = (crate::racks::text::rack_title(racks, site), place.size.0 - 52.0);
-    let title = if text_width(&title, 15.0, true) > room && !is_on { title.trim_start_matches("rack ") } else { &title };
+    let title = if text_width(&title, 15.0, true) > room && !is_on {
+        title.trim_start_matches("rack ")
+    } else {
+        &title
+    };
     let title = fitting(title, 15.0, true, room);
     let name = Element::text(place.at.0 + 10.0, base, title)
         .with("font-size", "15")
@@ -61,15 +65,9 @@ pub(super) fn dc(racks: &Racks, site: Site, place: Rect) -> Element {
                 .with("font-weight", "700")
                 .with("fill", Paint::Ink),
         )
-        .children(
-            crate::racks::text::dc_note(racks, site.dc, place.size.0 - note_x - 40.0).map(
-                |note| {
-                    Element::text(place.at.0 + note_x, base, note)
-                        .with("font-size", "13")
-                        .with("fill", Paint::Soft)
-                },
-            ),
-        );
+        .children(crate::racks::text::dc_note(racks, site.dc, place.size.0 - note_x - 40.0).map(|note| {
+            Element::text(place.at.0 + note_x, base, note).with("font-size", "13").with("fill", Paint::Soft)
+        }));
     if !is_many {
         return words;
     }

@@ -31,7 +31,11 @@ fn tokens(run: &Run, id: NodeId) -> Vec<(util::Point, String)> {
     let exact = |point| (point, HashValue::last_at(point, now.hash()).decimal(now.hash()));
     let Some(given) = now.given_tokens(id) else { return own.map(exact).collect() };
     let written = run.scenario().setting("tokens");
-    let texts = written.split('_').find_map(|item| item.strip_prefix(&format!("{id}."))).unwrap_or_default().split('.');
+    let texts = written
+        .split('_')
+        .find_map(|item| item.strip_prefix(&format!("{id}.")))
+        .unwrap_or_default()
+        .split('.');
     given.iter().zip(texts).map(|(token, text)| (token.point(now.hash()), text.to_owned())).collect()
 }
 
@@ -50,19 +54,36 @@ pub fn handles(run: &Run, geometry: &Geometry) -> Element {
     let middle = f64::midpoint(geometry.band.0, geometry.band.1);
     let of_node = |id: NodeId| {
         (0..).zip(tokens(run, id)).map(move |(at, (point, _))| {
-            let (part, centre) = (Part::Token(id, at), geometry.at(point.turn(), if geometry.has_discs { middle } else { geometry.band.0 }));
-            let ring = Element::disc(centre, if geometry.has_discs { 19.5 } else { 4.5 }).with("class", "frame").with("stroke", Paint::Accent);
-            let ring = if geometry.has_discs { ring.with("fill", "transparent") } else { ring.with("fill", Paint::Paper) };
-            let label = format!("Token of {} at {}. Arrow keys move it.", now.name(id), text::degrees(point.degrees()));
-            let reach = Element::disc(centre, if geometry.has_discs { 22.0 } else { 9.0 }).with("fill", "transparent");
-            let drawn = Element::group().keyed(part.name()).child(reach).child(ring.with("stroke-width", "1.5"));
+            let (part, centre) = (
+                Part::Token(id, at),
+                geometry.at(point.turn(), if geometry.has_discs { middle } else { geometry.band.0 }),
+            );
+            let ring = Element::disc(centre, if geometry.has_discs { 19.5 } else { 4.5 })
+                .with("class", "frame")
+                .with("stroke", Paint::Accent);
+            let ring = if geometry.has_discs {
+                ring.with("fill", "transparent")
+            } else {
+                ring.with("fill", Paint::Paper)
+            };
+            let label = format!(
+                "Token of {} at {}. Arrow keys move it.",
+                now.name(id),
+                text::degrees(point.degrees())
+            );
+            let reach = Element::disc(centre, if geometry.has_discs { 22.0 } else { 9.0 })
+                .with("fill", "transparent");
+            let drawn =
+                Element::group().keyed(part.name()).child(reach).child(ring.with("stroke-width", "1.5"));
             drawn.pressable(part, "handle token", label, at == 0 || run.ring().len() <= MAX_STOPS)
         })
     };
     let nodes = now.live().filter(|_| run.ring().len() <= MAX_TOKENS);
     let label = format!("Add {}. You can also drag this onto the ring.", now.name(now.next_id()));
     let corner = if geometry.is_wide { (30.0, geometry.size.1 / 2.0) } else { (24.0, 24.0) };
-    Element::group().child(Element::group().children(nodes.flat_map(of_node))).child(marks::plus(corner).pressable(Part::Plus, "handle", label, true))
+    Element::group()
+        .child(Element::group().children(nodes.flat_map(of_node)))
+        .child(marks::plus(corner).pressable(Part::Plus, "handle", label, true))
 }
 
 struct TokenGrip {
@@ -86,7 +107,9 @@ impl TokenGrip {
 impl Grip for TokenGrip {
     fn drag(&self, from: Point, to: Point) -> Move {
         match (360 + degrees(&self.geometry, to) - degrees(&self.geometry, from)) % 360 {
-            _ if self.can_leave && radius(&self.geometry, to) > self.geometry.outer + OFF_THE_RING => Move::of(Edit::RemoveNode(self.id)),
+            _ if self.can_leave && radius(&self.geometry, to) > self.geometry.outer + OFF_THE_RING => {
+                Move::of(Edit::RemoveNode(self.id))
+            }
             0 => Move::STAY,
             turned => self.to((self.degrees + turned) % 360),
         }
@@ -94,7 +117,11 @@ impl Grip for TokenGrip {
 
     fn step(&self, direction: Direction, steps: u32) -> Option<Move> {
         const STEP: u32 = 2;
-        Some(self.to((self.degrees + if direction.is_forward() { STEP * steps } else { 360 - STEP * steps }) % 360))
+        Some(
+            self.to(
+                (self.degrees + if direction.is_forward() { STEP * steps } else { 360 - STEP * steps }) % 360
+            ),
+        )
     }
 
     fn hint(&self) -> &'static str {
@@ -114,7 +141,13 @@ impl Grip for NewNodeGrip {
         if !self.geometry.is_on_ring(to.0, to.1) {
             return Move::STAY;
         }
-        Move::Edit(vec![Edit::AddNode, Edit::set_item("tokens", self.id, format!("{}deg", degrees(&self.geometry, to)))], None)
+        Move::Edit(
+            vec![
+                Edit::AddNode,
+                Edit::set_item("tokens", self.id, format!("{}deg", degrees(&self.geometry, to))),
+            ],
+            None,
+        )
     }
 
     fn step(&self, _: Direction, _: u32) -> Option<Move> {
@@ -139,15 +172,26 @@ pub fn target(run: &Run, geometry: &Geometry, part: Part, point: Option<Point>) 
         Part::Token(id, at) => {
             let (points, tokens): (Vec<util::Point>, Vec<String>) = tokens(run, id).into_iter().unzip();
             let degrees = libm::round(points.get(at as usize)?.degrees()) as u32 % 360;
-            let grip = TokenGrip { geometry, id, tokens, at: at as usize, degrees, can_leave: now.nodes().len() > 1 };
-            Some(unit_menu::menu(run, Unit::Node(id))?.with_grip(grip, &[("← Left", Direction::Left), ("Right →", Direction::Right)]))
+            let grip = TokenGrip {
+                geometry,
+                id,
+                tokens,
+                at: at as usize,
+                degrees,
+                can_leave: now.nodes().len() > 1,
+            };
+            Some(
+                unit_menu::menu(run, Unit::Node(id))?
+                    .with_grip(grip, &[("← Left", Direction::Left), ("Right →", Direction::Right)]),
+            )
         }
         Part::Range(at) if (at as usize) < run.ring().len() => {
             let ring = run.ring();
             let at = point.map_or(at as usize, |(x, y)| ring.successor(geometry.point_at(x, y)));
             // Without a pointer, the new node halves the range.
             let (from, to) = (ring.token(ring.previous(at)).turn(), ring.token(at).turn());
-            let middle = geometry.at(f64::midpoint(from, if to > from { to } else { to + 1.0 }), geometry.band.0);
+            let middle =
+                geometry.at(f64::midpoint(from, if to > from { to } else { to + 1.0 }), geometry.band.0);
             let mut target = unit_menu::menu(run, Unit::Node(ring.node_at(at)))?;
             if let Move::Edit(edits, _) = new.drag(middle, point.unwrap_or(middle)) {
                 target.choices.insert(1, Choice::new("Add a node here", edits));

@@ -72,18 +72,34 @@ pub static VIEW: View = View {
 /// "4 nodes on a ring, 16 tokens each, 3 copies", and the buttons that add and remove a node.
 fn bar(scenario: &Scenario) -> Vec<BarItem> {
     let (now, words) = (scenario.now(), BarItem::words);
-    let mut items = vec![crate::racks::node_count(now, 1, ["node", "nodes"]), words(" on "), BarItem::Kind, words(", ")];
+    let mut items =
+        vec![crate::racks::node_count(now, 1, ["node", "nodes"]), words(" on "), BarItem::Kind, words(", ")];
     if now.scheme() == SchemeKind::Mod {
         items.extend([words("but with "), BarItem::Setting("scheme".into()), words(", ")]);
     } else if !has_uneven_tokens(now) {
         let counts = [1, 2, 3, 4, 8, 16, 32, 64, 128, 256, 1_024];
-        items.extend([BarItem::numbers(("Tokens per node", ["token", "tokens"]), now.vnodes(), counts, |count| vec![Edit::set("vnodes", count)]), words(" each, ")]);
+        items.extend([
+            BarItem::numbers(("Tokens per node", ["token", "tokens"]), now.vnodes(), counts, |count| {
+                vec![Edit::set("vnodes", count)]
+            }),
+            words(" each, "),
+        ]);
     }
     let copies = 1..=(now.nodes().len() as u32).min(7);
-    items.push(BarItem::numbers(("Copies", ["copy", "copies"]), now.replicas(), copies, |count| vec![Edit::set("rf", count)]));
-    items.push(BarItem::Primary(Choice::new(format!("+ Add {}", short(&now.name(now.next_id()))), [Edit::AddNode])));
+    items.push(BarItem::numbers(("Copies", ["copy", "copies"]), now.replicas(), copies, |count| {
+        vec![Edit::set("rf", count)]
+    }));
+    items.push(BarItem::Primary(Choice::new(
+        format!("+ Add {}", short(&now.name(now.next_id()))),
+        [Edit::AddNode],
+    )));
     let last = now.nodes().last().filter(|_| now.nodes().len() > 1);
-    items.extend(last.map(|node| BarItem::Button(Choice::new(format!("− Remove {}", short(&now.name(node.id))), [Edit::RemoveNode(node.id)]))));
+    items.extend(last.map(|node| {
+        BarItem::Button(Choice::new(
+            format!("− Remove {}", short(&now.name(node.id))),
+            [Edit::RemoveNode(node.id)],
+        ))
+    }));
     items
 }
 

@@ -1,10 +1,11 @@
 //! Plots the probability that a read sees a write, against the time from the write's acknowledgement to the start of the read.
 
-use crate::picture::Room;
-use crate::chart::backend::Stroke;
-use crate::chart::curves::{Curves, Measure, StyledCurve};
 use crate::{
-    picture::{Element, Paint},
+    chart::{
+        backend::Stroke,
+        curves::{Curves, Measure, StyledCurve},
+    },
+    picture::{Element, Paint, Room},
     stale_reads::text::{AFTER, TITLE, asked, point, quantile, seen_at, visible},
     time_scale::round_step,
 };
@@ -15,7 +16,13 @@ const POINTS: u32 = 240;
 
 /// Draws the curve with its confidence band. Two times are marked and explained: the chosen read time `at_ns`, and the time after
 /// which a share `q` of all reads see the write.
-pub fn staleness(findings: &Findings, ask: TrialSettings, at_ns: f64, q: f64, room: impl Into<Room>) -> Element {
+pub fn staleness(
+    findings: &Findings,
+    ask: TrialSettings,
+    at_ns: f64,
+    q: f64,
+    room: impl Into<Room>,
+) -> Element {
     let visibility = findings.visibility(q);
     let seen_ns = visibility.value;
     let end = end(findings, seen_ns.max(at_ns));

@@ -11,8 +11,11 @@ use crate::{
     marks::hatch,
     picture::{Element, Paint, Path},
 };
-use quorate_model::trace::{ActorAt, OpAt, Outcome};
-use quorate_model::{metrics::Span, util::OrderBy};
+use quorate_model::{
+    metrics::Span,
+    trace::{ActorAt, OpAt, Outcome},
+    util::OrderBy,
+};
 
 /// Half the width of the hatched window in which writes can be lost.
 const WINDOW: f64 = 22.0;
@@ -150,7 +153,8 @@ fn waits(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout, until_ns: 
         // A slot is one column of bars. For each, track when it becomes free, and the bottom and style of its last bar.
         let mut slots: Vec<(u64, f64, bool)> = Vec::new();
         let spans = lane.spans.waits.within(view.from_ns, view.to_ns).filter(|span| span.actor.at() == at);
-        for span in spans.filter(|span| view.shows(span.from_ns.max(view.from_ns)) || view.shows(span.to_ns)) {
+        for span in spans.filter(|span| view.shows(span.from_ns.max(view.from_ns)) || view.shows(span.to_ns))
+        {
             let free = slots.iter().position(|(taken, ..)| *taken <= span.from_ns);
             let slot = free.unwrap_or(slots.len()).min(SLOTS - 1);
             if slot == slots.len() {

@@ -4,17 +4,17 @@
 use super::{
     Lane,
     bars::{in_vain_since_ns, learns_outcome, window_half},
+    clock,
     label::{Area, Label, LabelSpace, Side},
     layout::{DiagramLayout, LaneLayout},
     lines::{End, Line, Lines, carried},
-    clock, marks, overlay, pills, quorums,
+    marks, overlay, pills, quorums,
 };
 use crate::picture::{Element, Paint, Path};
-use quorate_model::util::IdSet;
 use quorate_model::{
     scenario::Verb,
     trace::{Actor, ActorAt, Arrival, Event, EventKind, Message, OpAt, Operation, Outcome, Standing, Topic},
-    util::OrderBy,
+    util::{IdSet, OrderBy},
 };
 
 type Point = (f64, f64);
@@ -22,19 +22,36 @@ type Point = (f64, f64);
 /// Half the width of the mark for a disk flush.
 const DISK: f64 = 5.5;
 /// Draws each disk flush as a hollow bar. Its end has the colour of the value that is now saved.
-pub(super) fn disks(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout, until_ns: u64) -> Vec<Element> {
+pub(super) fn disks(
+    lane: &Lane<'_>,
+    layout: &DiagramLayout,
+    place: &LaneLayout,
+    until_ns: u64,
+) -> Vec<Element> {
     let (mut bars, mut squares) = (Path::default(), Vec::<(Paint, Path)>::new());
-    let spans = lane.spans.flushes.within(layout.axis.from_ns, until_ns).filter(|span| layout.axis.shows(span.from_ns));
+    let spans = lane
+        .spans
+        .flushes
+        .within(layout.axis.from_ns, until_ns)
+        .filter(|span| layout.axis.shows(span.from_ns));
     for span in spans.filter(|_| layout.is_detailed) {
-        let (x, top, foot) = (place.x(span.actor), layout.y(span.from_ns), layout.y(span.to_ns.min(until_ns)));
+        let (x, top, foot) =
+            (place.x(span.actor), layout.y(span.from_ns), layout.y(span.to_ns.min(until_ns)));
         bars = marks::boxed(bars, (x - DISK, top), (2.0 * DISK, (foot - top).max(1.0)));
         if span.value && span.is_over(until_ns) {
-            let paint = last_write(lane, span.actor, span.from_ns).map_or(Paint::Ink, |op| lane.protocol.hue(op));
-            let path = squares.iter().position(|(known, _)| *known == paint).map(|at| squares.swap_remove(at).1);
-            squares.push((paint, marks::boxed(path.unwrap_or_default(), (x - DISK, foot - 6.0), (2.0 * DISK, 8.0))));
+            let paint =
+                last_write(lane, span.actor, span.from_ns).map_or(Paint::Ink, |op| lane.protocol.hue(op));
+            let path =
+                squares.iter().position(|(known, _)| *known == paint).map(|at| squares.swap_remove(at).1);
+            squares.push((
+                paint,
+                marks::boxed(path.unwrap_or_default(), (x - DISK, foot - 6.0), (2.0 * DISK, 8.0)),
+            ));
         }
     }
-    let outlined = |(paint, path): (Paint, Path)| Element::path(path.0, paint).with("stroke", Paint::Ink).with("stroke-width", "1.2");
+    let outlined = |(paint, path): (Paint, Path)| {
+        Element::path(path.0, paint).with("stroke", Paint::Ink).with("stroke-width", "1.2")
+    };
     [(Paint::Paper, bars)].into_iter().chain(squares).map(outlined).collect()
 }
 
@@ -45,13 +62,20 @@ fn last_write(lane: &Lane<'_>, node: ActorAt, at_ns: u64) -> Option<OpAt> {
     let events = lane.trace.events[..lane.trace.events_until(at_ns)].iter().rev().take(RECENT);
     events.filter(|event| event.actor == node).find_map(|event| match event.what {
         EventKind::Accepted { op, .. } | EventKind::Received { op, .. } => Some(op),
-        EventKind::Arrived(at) => carried(lane, lane.trace.message(at)).filter(|op| lane.trace.operation(*op).kind.is_write()),
+        EventKind::Arrived(at) => {
+            carried(lane, lane.trace.message(at)).filter(|op| lane.trace.operation(*op).kind.is_write())
+        }
         _ => None,
     })
 }
 
 /// A lane's messages sent by `until_ns`, split into background and foreground.
-pub(super) fn messages(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout, until_ns: u64) -> [Lines; 2] {
+pub(super) fn messages(
+    lane: &Lane<'_>,
+    layout: &DiagramLayout,
+    place: &LaneLayout,
+    until_ns: u64,
+) -> [Lines; 2] {
     let mut lines = [Lines::default(), Lines::default()];
     for at in &place.messages {
         if let Some(line) = Line::new(lane, layout, place, *at, until_ns) {
@@ -162,7 +186,8 @@ impl Annotations {
         let first = events.partition_point(|event| event.at_ns < view.from_ns);
         let within = events[first..].iter().take_while(|event| event.at_ns <= view.to_ns);
         // Skip events at time 0: the initial state is already shown at the top of each lifeline.
-        let marked = within.filter(|event| event.at_ns > 0 && has_mark(event.what) && view.shows(event.at_ns));
+        let marked =
+            within.filter(|event| event.at_ns > 0 && has_mark(event.what) && view.shows(event.at_ns));
         // Don't mark a node as leaving if it is down. It is simply removed.
         let marked = marked.filter(|event| {
             event.what != EventKind::Becomes(Standing::Leaving)
@@ -244,7 +269,13 @@ impl Annotations {
             self.place(space, from_ns, places);
         };
         let mut told = Vec::new();
-        for span in lane.spans.exposed.within(view.from_ns, view.to_ns).filter(|span| !span.value.is_copied).take(MAX_MARKS) {
+        for span in lane
+            .spans
+            .exposed
+            .within(view.from_ns, view.to_ns)
+            .filter(|span| !span.value.is_copied)
+            .take(MAX_MARKS)
+        {
             let x = place.x(span.actor);
             let lost_ns = span.value.lost_ns.filter(|ns| view.shows(*ns));
             if let Some(lost_ns) = lost_ns {
@@ -431,7 +462,9 @@ pub(super) const fn has_mark(what: EventKind) -> bool {
 fn is_named_elsewhere(lane: &Lane<'_>, place: &LaneLayout, event: &Event) -> bool {
     let has_pill = |is_kind: fn(&Verb) -> bool| place.has_pill(lane, event.at_ns, is_kind);
     match event.what {
-        EventKind::Killed | EventKind::Crashed => has_pill(|verb| matches!(verb, Verb::Kill(_) | Verb::Crash(_))),
+        EventKind::Killed | EventKind::Crashed => {
+            has_pill(|verb| matches!(verb, Verb::Kill(_) | Verb::Crash(_)))
+        }
         EventKind::Restarted => has_pill(|verb| matches!(verb, Verb::Up(_))),
         EventKind::Paused => has_pill(|verb| matches!(verb, Verb::Pause(..))),
         EventKind::Leads { .. } => lane.protocol.names_leaders(),

@@ -23,21 +23,30 @@ const FACT_GAP: f64 = 12.0;
 const BUTTONS: f64 = 70.0;
 
 fn titles(lane: &Lane<'_>, heading: Heading, width: f64) -> Vec<(Ink, String)> {
-    let lines = |ink: Ink, text: &str, width| wrapped(text, ink.size, ink.is_bold, width).into_iter().map(move |line| (ink, line));
+    let lines = |ink: Ink, text: &str, width| {
+        wrapped(text, ink.size, ink.is_bold, width).into_iter().map(move |line| (ink, line))
+    };
     // `text_width` overestimates.
     let room = if heading == Heading::Short { width - BUTTONS } else { width } / 0.92;
     let ink = if TITLE.width(&lane.title) <= room { TITLE } else { Ink::BOLD };
     let subtitle = Some(&lane.subtitle).filter(|text| heading == Heading::Full && !text.is_empty());
-    lines(ink, &lane.title, room).chain(subtitle.into_iter().flat_map(|text| lines(SUBTITLE, text, room))).collect()
+    lines(ink, &lane.title, room)
+        .chain(subtitle.into_iter().flat_map(|text| lines(SUBTITLE, text, room)))
+        .collect()
 }
 
 /// The statistics of a lane, each with its distance from the left edge and its row.
 fn placed_facts(lane: &Lane<'_>, heading: Heading, at_ns: u64, width: f64) -> Vec<(Fact, f64, usize)> {
-    let facts = if heading == Heading::Full { text::lane_facts(lane, at_ns) } else { text::verdict_and_number(lane, at_ns) };
+    let facts = if heading == Heading::Full {
+        text::lane_facts(lane, at_ns)
+    } else {
+        text::verdict_and_number(lane, at_ns)
+    };
     let (mut x, mut row) = (0.0, 0);
     let place = |fact: Fact| {
         let cross = if fact.is_bad { 16.0 } else { 0.0 };
-        let wide = cross + (text_width(&fact.number, 14.0, true) + text_width(fact.what, 14.0, false) + 5.0) * 0.92;
+        let wide =
+            cross + (text_width(&fact.number, 14.0, true) + text_width(fact.what, 14.0, false) + 5.0) * 0.92;
         if x > 0.0 && x + wide > width {
             (x, row) = (0.0, row + 1);
         }
@@ -63,19 +72,34 @@ pub(super) fn rows(lanes: &[Lane<'_>], heading: Heading, until_ns: u64, width: f
 /// Draws the part of a heading that doesn't change over time.
 pub(super) fn head(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout) -> Element {
     let lines = titles(lane, layout.options.heading, place.width).into_iter().enumerate();
-    Element::group().children(lines.map(|(row, (ink, line))| ink.text((place.left + 2.0, 15.0 + ROW * row as f64), &line)))
+    Element::group().children(
+        lines.map(|(row, (ink, line))| ink.text((place.left + 2.0, 15.0 + ROW * row as f64), &line)),
+    )
 }
 
 /// The buttons that keep only this lane, and that remove it.
 pub(super) fn buttons(lane: &Lane<'_>, place: &LaneLayout) -> [Element; 2] {
     let button = |right: f64, width: f64, paint, word: &str| {
-        let area = Element::rect((right - width, 0.0), (width, 24.0)).with("rx", "4").with("fill", "transparent");
-        Element::group().child(area).child(Ink { paint, ..Ink::PLAIN }.centred((right - width / 2.0, 16.0), word))
+        let area =
+            Element::rect((right - width, 0.0), (width, 24.0)).with("rx", "4").with("fill", "transparent");
+        Element::group()
+            .child(area)
+            .child(Ink { paint, ..Ink::PLAIN }.centred((right - width / 2.0, 16.0), word))
     };
     let title = fitting(&lane.title, 14.0, false, 600.0);
     [
-        button(place.right() - 26.0, 42.0, Paint::Accent, "Keep").pressable(Part::Keep(place.number), "press", format!("Keep only “{title}”"), true),
-        button(place.right(), 24.0, Paint::Soft, "×").pressable(Part::Close(place.number), "press", format!("Remove “{title}”"), true),
+        button(place.right() - 26.0, 42.0, Paint::Accent, "Keep").pressable(
+            Part::Keep(place.number),
+            "press",
+            format!("Keep only “{title}”"),
+            true,
+        ),
+        button(place.right(), 24.0, Paint::Soft, "×").pressable(
+            Part::Close(place.number),
+            "press",
+            format!("Remove “{title}”"),
+            true,
+        ),
     ]
 }
 
@@ -87,7 +111,12 @@ pub(super) fn facts(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout,
         let (x, y) = (place.left + 2.0 + x, layout.facts + ROW * row as f64);
         let (paint, indent) = if fact.is_bad { (Paint::Bad, 16.0) } else { (Paint::Ink, 0.0) };
         let number = Element::new("tspan").with("font-weight", "700").with_text(fact.number);
-        let text = Element::new("text").with("x", x + indent).with("y", y).with("font-size", "14").with("fill", paint).child(number);
+        let text = Element::new("text")
+            .with("x", x + indent)
+            .with("y", y)
+            .with("font-size", "14")
+            .with("fill", paint)
+            .child(number);
         let text = if fact.what.is_empty() { text } else { text.with_text(format!(" {}", fact.what)) };
         Element::group().children(fact.is_bad.then(|| marks::cross((x + 6.0, y - 5.0), paint))).child(text)
     };

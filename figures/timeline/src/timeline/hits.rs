@@ -31,17 +31,27 @@ pub fn press_targets(lanes: &[Lane<'_>], layout: &DiagramLayout) -> Element {
         // The keyboard has the same menus on the cards.
         let lifelines = place.columns.iter().map(|actor| {
             let area = Element::rect((place.x(*actor) - half, layout.top), (2.0 * half, layout.axis.height));
-            area.with("fill", "transparent").with("class", "lifeline").with_part(Part::Lifeline(place.number, *actor))
+            area.with("fill", "transparent")
+                .with("class", "lifeline")
+                .with_part(Part::Lifeline(place.number, *actor))
         });
-        let hits = operations(lane, layout, place).chain(messages(lane, layout, place)).filter(|_| layout.is_detailed);
+        let hits = operations(lane, layout, place)
+            .chain(messages(lane, layout, place))
+            .filter(|_| layout.is_detailed);
         // They share one tab stop, and the arrow keys move between them.
-        let hits = hits.enumerate().map(|(at, (element, part, label))| element.pressable(part, "hit", label, at == 0));
+        let hits = hits
+            .enumerate()
+            .map(|(at, (element, part, label))| element.pressable(part, "hit", label, at == 0));
         Element::group().children(lifelines).child(Element::group().children(hits))
     };
     Element::group().with("class", "hits").children(pairs(lanes, layout).map(lane))
 }
 
-fn messages<'a>(lane: &'a Lane<'_>, layout: &'a DiagramLayout, place: &'a LaneLayout) -> impl Iterator<Item = (Element, Part, String)> {
+fn messages<'a>(
+    lane: &'a Lane<'_>,
+    layout: &'a DiagramLayout,
+    place: &'a LaneLayout,
+) -> impl Iterator<Item = (Element, Part, String)> {
     place.messages.iter().filter_map(|at| {
         let line = Line::new(lane, layout, place, *at, layout.now_ns)?;
         // Without `pointer-events`, an invisible line would ignore the pointer.
@@ -50,11 +60,20 @@ fn messages<'a>(lane: &'a Lane<'_>, layout: &'a DiagramLayout, place: &'a LaneLa
     })
 }
 
-fn operations<'a>(lane: &'a Lane<'_>, layout: &'a DiagramLayout, place: &'a LaneLayout) -> impl Iterator<Item = (Element, Part, String)> {
-    let spans = lane.spans.waits.within(layout.axis.from_ns, layout.now_ns).filter(|span| layout.axis.shows(span.from_ns));
+fn operations<'a>(
+    lane: &'a Lane<'_>,
+    layout: &'a DiagramLayout,
+    place: &'a LaneLayout,
+) -> impl Iterator<Item = (Element, Part, String)> {
+    let spans = lane
+        .spans
+        .waits
+        .within(layout.axis.from_ns, layout.now_ns)
+        .filter(|span| layout.axis.shows(span.from_ns));
     spans.take(MAX).map(|span: &Span<OpAt>| {
         let (top, foot) = (layout.y(span.from_ns), layout.y(span.to_ns));
-        let area = Element::rect((place.x(span.actor) - 16.0, top), (16.0, (foot - top).max(2.0))).with("fill", "transparent");
+        let area = Element::rect((place.x(span.actor) - 16.0, top), (16.0, (foot - top).max(2.0)))
+            .with("fill", "transparent");
         (area, Part::Operation(place.number, span.value), text::operation(lane.trace, lane.spans, span.value))
     })
 }
@@ -62,20 +81,32 @@ fn operations<'a>(lane: &'a Lane<'_>, layout: &'a DiagramLayout, place: &'a Lane
 /// The round handles: on arrowheads, at the end of failures that are never repaired, and those of the protocol.
 pub fn knobs(lanes: &[Lane<'_>], layout: &DiagramLayout) -> Element {
     let lane = |(lane, place): (&Lane<'_>, &LaneLayout)| {
-        let own = (0..).zip(&lane.protocol.overlay().knobs).filter(|(_, knob)| layout.axis.shows(knob.at_ns)).take(MAX);
+        let own = (0..)
+            .zip(&lane.protocol.overlay().knobs)
+            .filter(|(_, knob)| layout.axis.shows(knob.at_ns))
+            .take(MAX);
         let own = own.enumerate().map(|(count, (number, it))| {
             let (right, radius) = if it.is_on_stripe { (STRIPE_X + 7.0, 7.0) } else { (0.0, 16.0) };
             let at = (place.x(it.actor) + right, layout.y(it.at_ns));
             knob(at, radius, Part::Knob(place.number, number), it.label.clone(), count < 3)
         });
-        Element::group().children(arrowheads(lane, layout, place)).children(own).children(repairs(lane, layout, place))
+        Element::group()
+            .children(arrowheads(lane, layout, place))
+            .children(own)
+            .children(repairs(lane, layout, place))
     };
     Element::group().children(pairs(lanes, layout).map(lane))
 }
 
 fn knob(at: Point, radius: f64, part: Part, label: String, is_stop: bool) -> Element {
-    let ring = Element::disc(at, radius).with("class", "frame").with("fill", Paint::Accent).with("stroke", Paint::Accent);
-    let drawn = Element::group().keyed(part.name()).child(Element::disc(at, radius.max(12.0)).with("fill", "transparent")).child(ring);
+    let ring = Element::disc(at, radius)
+        .with("class", "frame")
+        .with("fill", Paint::Accent)
+        .with("stroke", Paint::Accent);
+    let drawn = Element::group()
+        .keyed(part.name())
+        .child(Element::disc(at, radius.max(12.0)).with("fill", "transparent"))
+        .child(ring);
     drawn.pressable(part, "handle knob", format!("{label}. Arrow keys change it."), is_stop)
 }
 
@@ -84,13 +115,24 @@ fn arrowheads(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout) -> Ve
     let mut links = Vec::new();
     let arrowhead = |at: &MessageAt| {
         let message = lane.trace.message(*at);
-        let line = Line::new(lane, layout, place, *at, layout.now_ns).filter(|line| line.end == End::Head && message.style != Style::Reply)?;
+        let line = Line::new(lane, layout, place, *at, layout.now_ns)
+            .filter(|line| line.end == End::Head && message.style != Style::Reply)?;
         let link = (message.from.min(message.to), message.from.max(message.to));
         let is_first = !links.contains(&link);
         links.extend(is_first.then_some(link));
-        let label = format!("Latency from {} to {}", text::actor(lane.trace, message.from), text::actor(lane.trace, message.to));
+        let label = format!(
+            "Latency from {} to {}",
+            text::actor(lane.trace, message.from),
+            text::actor(lane.trace, message.to)
+        );
         let centre = (line.to.0 - 5.0 * (line.to.0 - line.from.0).signum(), line.to.1 - 1.0);
-        Some(knob(centre, 8.0, Part::Arrowhead(place.number, *at), label, is_first && place.number == layout.options.first_lane))
+        Some(knob(
+            centre,
+            8.0,
+            Part::Arrowhead(place.number, *at),
+            label,
+            is_first && place.number == layout.options.first_lane,
+        ))
     };
     place.messages.iter().filter_map(arrowhead).take(MAX).collect()
 }
@@ -110,14 +152,25 @@ fn repairs(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout) -> Vec<E
                 lane.spans.pauses.at(actor, pill.at_ns).filter(|span| is_open(span.from_ns, span.to_ns))?;
                 (place.x(actor), format!("Resume {}", text::actor(lane.trace, actor)))
             }
-            Verb::Cut(..) | Verb::Split(_) => (place.walls.iter().find(|wall| is_open(wall.from_ns, wall.to_ns))?.x, "Repair the network".into()),
+            Verb::Cut(..) | Verb::Split(_) => (
+                place.walls.iter().find(|wall| is_open(wall.from_ns, wall.to_ns))?.x,
+                "Repair the network".into(),
+            ),
             _ => return None,
         };
         let (part, y) = (Part::Repair(place.number, pill.line as u32), layout.bottom());
-        let ring = Element::disc((x, y), 9.0).with("class", "frame").with("fill", Paint::Paper).with("stroke", Paint::Accent).with("stroke-width", "1.5");
+        let ring = Element::disc((x, y), 9.0)
+            .with("class", "frame")
+            .with("fill", Paint::Paper)
+            .with("stroke", Paint::Accent)
+            .with("stroke-width", "1.5");
         let up = Path::default().to((x - 4.0, y + 2.0)).line((x, y - 2.5)).line((x + 4.0, y + 2.0));
         let up = Element::path(up.0, Paint::None).with("stroke", Paint::Accent).with("stroke-width", "1.8");
-        let drawn = Element::group().keyed(part.name()).child(Element::disc((x, y), 15.0).with("fill", "transparent")).child(ring).child(up);
+        let drawn = Element::group()
+            .keyed(part.name())
+            .child(Element::disc((x, y), 15.0).with("fill", "transparent"))
+            .child(ring)
+            .child(up);
         (y - layout.y(pill.at_ns) > 24.0).then(|| drawn.pressable(part, "handle", label, true))
     };
     place.pills.iter().filter_map(repair).collect()
@@ -130,6 +183,9 @@ pub fn invitation(lanes: &[Lane<'_>], layout: &DiagramLayout) -> Element {
     let words = |at: Point| Ink { paint: Paint::Accent, ..Ink::BOLD }.text(at, WORDS);
     let area = pairs(lanes, layout).next().and_then(|(lane, place)| pills::invitation(lane, layout, place));
     layer.children(area.into_iter().flat_map(|[left, top, right, foot]| {
-        [Element::rect((left, top), (right - left, foot - top)).with("fill", Paint::Paper), words((left + 2.0, foot - 4.0))]
+        [
+            Element::rect((left, top), (right - left, foot - top)).with("fill", Paint::Paper),
+            words((left + 2.0, foot - 4.0)),
+        ]
     }))
 }

@@ -2,7 +2,10 @@
 //! label that doesn't fit anywhere is left out.
 
 use super::marks::boxed;
-use crate::{board::Ink, picture::{Element, Paint, Path, text_width}};
+use crate::{
+    board::Ink,
+    picture::{Element, Paint, Path, text_width},
+};
 
 /// A rectangle, as `[left, top, right, bottom]`.
 pub(super) type Area = [f64; 4];
@@ -89,7 +92,9 @@ impl Label {
 
     pub(super) fn area(&self) -> Area {
         // Scale the width down, because `text_width` overestimates.
-        let width = self.text.lines().map(|line| text_width(line, self.size, self.is_bold)).fold(0.0, f64::max) * 0.94;
+        let width =
+            self.text.lines().map(|line| text_width(line, self.size, self.is_bold)).fold(0.0, f64::max)
+                * 0.94;
         let (x, y) = self.at;
         let left = if self.side == Side::Left { x } else { x - width };
         [left, y - self.size * 0.8, left + width, y + self.size * 0.25 + self.more_lines()]

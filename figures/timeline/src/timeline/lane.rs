@@ -1,9 +1,5 @@
 use super::{Axis, Protocol};
-use quorate_model::{
-    metrics::Spans,
-    scenario::ScriptLine,
-    trace::Trace,
-};
+use quorate_model::{metrics::Spans, scenario::ScriptLine, trace::Trace};
 
 /// The run of one mode, drawn as a column of the sequence diagram.
 #[derive(Clone)]

@@ -14,7 +14,10 @@ use super::{
 use crate::picture::{Element, Paint};
 use quorate_model::trace::{Message, OpAt, Topic};
 
-pub(super) fn pairs<'a, 'b>(lanes: &'a [Lane<'b>], layout: &'a DiagramLayout) -> impl Iterator<Item = (&'a Lane<'b>, &'a LaneLayout)> {
+pub(super) fn pairs<'a, 'b>(
+    lanes: &'a [Lane<'b>],
+    layout: &'a DiagramLayout,
+) -> impl Iterator<Item = (&'a Lane<'b>, &'a LaneLayout)> {
     lanes.iter().zip(&layout.lanes)
 }
 
@@ -27,7 +30,9 @@ pub fn background(lanes: &[Lane<'_>], layout: &DiagramLayout) -> Element {
             .children(has_buttons.then(|| head::buttons(lane, place)).into_iter().flatten())
             .child(cluster::ground(lane, layout, place))
     };
-    Element::group().children(pairs(lanes, layout).map(lane)).children(layout.options.has_legend.then(|| legend(layout, lanes)))
+    Element::group()
+        .children(pairs(lanes, layout).map(lane))
+        .children(layout.options.has_legend.then(|| legend(layout, lanes)))
 }
 
 /// Lines and bars.
@@ -45,7 +50,10 @@ pub fn shapes(lanes: &[Lane<'_>], layout: &DiagramLayout) -> Element {
             .child(lines.draw(paint, width))
             .children(quorums::deciding(lane, layout, place, until_ns))
     };
-    Element::group().with("pointer-events", "none").child(clock::gridlines(layout)).children(pairs(lanes, layout).map(lane))
+    Element::group()
+        .with("pointer-events", "none")
+        .child(clock::gridlines(layout))
+        .children(pairs(lanes, layout).map(lane))
 }
 
 /// Marks and labels.
@@ -75,8 +83,10 @@ pub fn clusters(lanes: &[Lane<'_>], layout: &DiagramLayout, at_ns: u64) -> Eleme
 
 /// Draws the messages of an operation once more, and stronger.
 pub fn highlight(lanes: &[Lane<'_>], layout: &DiagramLayout, chosen: Option<(u8, OpAt)>) -> Element {
-    let layer = Element::group().with("class", "chosen").with("aria-hidden", "true").with("pointer-events", "none");
-    let found = chosen.and_then(|(number, op)| Some((pairs(lanes, layout).find(|(_, place)| place.number == number)?, op)));
+    let layer =
+        Element::group().with("class", "chosen").with("aria-hidden", "true").with("pointer-events", "none");
+    let found = chosen
+        .and_then(|(number, op)| Some((pairs(lanes, layout).find(|(_, place)| place.number == number)?, op)));
     let Some(((lane, place), op)) = found else { return layer };
     let mut lines = Lines::default();
     for at in &place.messages {
@@ -96,7 +106,10 @@ fn belongs(lane: &Lane<'_>, message: &Message, op: OpAt) -> bool {
         return true;
     }
     let Some(known) = lane.trace.operations.get(op.at()) else { return false };
-    if message.version.is_some_and(|version| known.kind.is_write() && lane.trace.versions.get(version).op == op) {
+    if message
+        .version
+        .is_some_and(|version| known.kind.is_write() && lane.trace.versions.get(version).op == op)
+    {
         return true;
     }
     let carries = matches!(message.topic, Topic::Entries | Topic::Confirm | Topic::Snapshot);

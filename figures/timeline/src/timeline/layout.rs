@@ -88,7 +88,8 @@ impl DiagramLayout {
         let is_low = matches!(view.height, Height::Whole(height) if height - below_heading < 400.0);
         let band = Band::new(lanes, below_heading, pitch, (is_low, has_plus));
         let top = band.bottom + MARGIN;
-        let legend = if options.has_legend { legend::height(lanes, legend::left(gutter, width), width) } else { 0.0 };
+        let legend =
+            if options.has_legend { legend::height(lanes, legend::left(gutter, width), width) } else { 0.0 };
         let height = match view.height {
             Height::Axis(height) => height,
             Height::Whole(height) => height - top - MARGIN - legend,
@@ -97,17 +98,29 @@ impl DiagramLayout {
         let fitted = || Axis::new(lanes, &messages, window, height.clamp(90.0, 40_000.0), &options);
         let axis = options.axis.clone().unwrap_or_else(fitted);
 
-        let place = |(at, ((lane, columns), mut messages)): (usize, ((&Lane<'_>, Vec<ActorAt>), Vec<MessageAt>))| {
-            let left = gutter + at as f64 * (lane_width + GAP);
-            let mut xs = vec![left; lane.trace.actors.len()];
-            for (column, actor) in columns.iter().enumerate() {
-                xs[actor.at()] = left + 4.0 + pitch * (column as f64 + 0.5);
-            }
-            messages.retain(|at| axis.shows(lane.trace.message(*at).sent_ns.max(window.0)));
-            let (number, walls) = (options.first_lane + at as u8, wall::walls(lane.trace, &columns, &xs));
-            LaneLayout { number, left, width: lane_width, columns, xs, pitch, walls, messages, pills: Vec::new() }
-        };
-        let places: Vec<LaneLayout> = lanes.iter().zip(columns).zip(messages).enumerate().map(place).collect();
+        let place =
+            |(at, ((lane, columns), mut messages)): (usize, ((&Lane<'_>, Vec<ActorAt>), Vec<MessageAt>))| {
+                let left = gutter + at as f64 * (lane_width + GAP);
+                let mut xs = vec![left; lane.trace.actors.len()];
+                for (column, actor) in columns.iter().enumerate() {
+                    xs[actor.at()] = left + 4.0 + pitch * (column as f64 + 0.5);
+                }
+                messages.retain(|at| axis.shows(lane.trace.message(*at).sent_ns.max(window.0)));
+                let (number, walls) = (options.first_lane + at as u8, wall::walls(lane.trace, &columns, &xs));
+                LaneLayout {
+                    number,
+                    left,
+                    width: lane_width,
+                    columns,
+                    xs,
+                    pitch,
+                    walls,
+                    messages,
+                    pills: Vec::new(),
+                }
+            };
+        let places: Vec<LaneLayout> =
+            lanes.iter().zip(columns).zip(messages).enumerate().map(place).collect();
         let mut layout = DiagramLayout {
             size: (width, top + axis.height + MARGIN + legend),
             now_ns: options.now_ns.unwrap_or(window.1).clamp(window.0, window.1),
@@ -187,7 +200,9 @@ fn columns(lane: &Lane<'_>, has_upkeep: bool) -> Vec<ActorAt> {
         Actor::Node(_) => true,
         Actor::Monitor => has_upkeep,
         Actor::Client(_) => {
-            at.0 == 0 || lane.protocol.home(*at).is_some() || trace.operations.iter().any(|op| op.client == *at)
+            at.0 == 0
+                || lane.protocol.home(*at).is_some()
+                || trace.operations.iter().any(|op| op.client == *at)
         }
     };
     let mut columns: Vec<ActorAt> = (0..trace.actors.len() as u16).map(ActorAt).filter(is_shown).collect();
@@ -201,7 +216,11 @@ fn columns(lane: &Lane<'_>, has_upkeep: bool) -> Vec<ActorAt> {
 
 fn messages(lane: &Lane<'_>, (from_ns, to_ns): (u64, u64), has_upkeep: bool) -> Vec<MessageAt> {
     let monitor = lane.trace.place(Actor::Monitor);
-    let is_upkeep = |message: &Message| message.topic.is_heartbeat() || [message.from, message.to].map(Some).contains(&monitor);
+    let is_upkeep = |message: &Message| {
+        message.topic.is_heartbeat() || [message.from, message.to].map(Some).contains(&monitor)
+    };
     let within = lane.spans.messages.within(from_ns, to_ns).map(|span| span.value);
-    within.filter(|at| has_upkeep || !is_upkeep(lane.trace.message(*at)) && lane.protocol.shows(*at)).collect()
+    within
+        .filter(|at| has_upkeep || !is_upkeep(lane.trace.message(*at)) && lane.protocol.shows(*at))
+        .collect()
 }

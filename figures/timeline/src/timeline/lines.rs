@@ -67,8 +67,10 @@ impl Line {
         // The line is straight, also where the axis is uneven.
         let [top, foot] = [message.sent_ns, end_ns].map(|ns| layout.axis.position_beyond(ns));
         let high = (foot - top).max(1e-6);
-        let share = |ns: u64| if ns >= end_ns { whole } else { (layout.axis.position(ns) - top) / high * whole };
-        let first = if message.sent_ns < layout.axis.from_ns { share(layout.axis.from_ns) } else { 0.0 }.max(START / wide);
+        let share =
+            |ns: u64| if ns >= end_ns { whole } else { (layout.axis.position(ns) - top) / high * whole };
+        let first = if message.sent_ns < layout.axis.from_ns { share(layout.axis.from_ns) } else { 0.0 }
+            .max(START / wide);
         let last = share(until_ns.min(layout.axis.to_ns)).min(ends);
         if last <= first {
             return None;
@@ -147,7 +149,8 @@ pub(super) const fn end_ns(message: &Message) -> u64 {
 /// The operation that a message is about. If it carries several writes, the last one.
 pub fn carried(lane: &Lane<'_>, message: &Message) -> Option<OpAt> {
     let [first, last] = message.positions;
-    let has_entries = matches!(message.topic, Topic::Entries | Topic::Confirm | Topic::Snapshot) && first <= last;
+    let has_entries =
+        matches!(message.topic, Topic::Entries | Topic::Confirm | Topic::Snapshot) && first <= last;
     let entry = || lane.spans.entry(message.partition, last, message.epoch).filter(|_| has_entries);
     message.op.or_else(|| Some(lane.trace.versions.get(message.version?).op)).or_else(entry)
 }

@@ -63,11 +63,18 @@ use crate::{
 /// The whole diagram as a still picture, with a title and a description.
 pub fn sequence(lanes: &[Lane<'_>], view: View, options: &Options, width: f64) -> Element {
     let (size, rows) = stacked(lanes, lanes.len(), view, options, width);
-    Element::svg(size, text::title(lanes), text::description(lanes, options.now_ns.unwrap_or(view.to_ns))).children(rows)
+    Element::svg(size, text::title(lanes), text::description(lanes, options.now_ns.unwrap_or(view.to_ns)))
+        .children(rows)
 }
 
 /// Draws lanes in rows of at most `columns`. Returns their size too.
-fn stacked(lanes: &[Lane<'_>], columns: usize, view: View, options: &Options, width: f64) -> ((f64, f64), Vec<Element>) {
+fn stacked(
+    lanes: &[Lane<'_>],
+    columns: usize,
+    view: View,
+    options: &Options,
+    width: f64,
+) -> ((f64, f64), Vec<Element>) {
     /// The space between two rows.
     const GAP: f64 = 24.0;
     let rows = if lanes.is_empty() { vec![lanes] } else { lanes.chunks(columns.max(1)).collect() };

@@ -40,7 +40,9 @@ pub fn numbered(lane: &Lane<'_>, view: View, width: f64, steps: &[StepMark]) -> 
         .find_map(|(step, centre)| Some(label(step.violation?, *centre, layout.size.0)));
     let areas = centres.iter().map(|(x, y)| [x - RADIUS, y - RADIUS, x + RADIUS, y + RADIUS]);
     layout.reserved = areas.chain(label.iter().map(Label::area)).collect();
-    let label = label.iter().flat_map(|label| [Element::path(label.background(Path::default()).0, Paint::Paper)].into_iter().chain(label.draw()));
+    let label = label.iter().flat_map(|label| {
+        [Element::path(label.background(Path::default()).0, Paint::Paper)].into_iter().chain(label.draw())
+    });
     let numbers = (1..)
         .zip(steps.iter().zip(centres))
         .map(|(number, (step, centre))| badge(number, centre, step.violation.is_some()));

@@ -35,7 +35,12 @@ fn shown<'a>(lane: &'a Lane<'_>, layout: &'a DiagramLayout) -> impl Iterator<Ite
 }
 
 /// The symbols of the notes, each with its time. Labels keep clear of them.
-pub(super) fn symbols(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout, space: &mut LabelSpace) -> Vec<(u64, Element)> {
+pub(super) fn symbols(
+    lane: &Lane<'_>,
+    layout: &DiagramLayout,
+    place: &LaneLayout,
+    space: &mut LabelSpace,
+) -> Vec<(u64, Element)> {
     for stripe in lane.protocol.overlay().stripes.iter().take(MAX) {
         let x = place.x(stripe.actor) + STRIPE_X;
         space.avoid([x - STRIPE / 2.0, layout.y(stripe.from_ns), x + STRIPE / 2.0, layout.y(stripe.to_ns)]);
@@ -66,7 +71,9 @@ pub(super) fn labels(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout
                 Tone::Plain => (label.vital(), &[0.0, 14.0]),
                 Tone::Soft => (label.in_paint(Paint::Soft), &[0.0]),
             };
-            shifts.iter().flat_map(move |down| label.around([x - 12.0, y - 11.0 + down, x + 13.0, y + 11.0 + down]))
+            shifts
+                .iter()
+                .flat_map(move |down| label.around([x - 12.0, y - 11.0 + down, x + 13.0, y + 11.0 + down]))
         };
         (note.at_ns, note.wordings.iter().flat_map(label).collect())
     };

@@ -67,7 +67,9 @@ pub(super) fn actor(trace: &Trace, verb: &Verb) -> Option<ActorAt> {
 
 /// The texts for a pill, the best first.
 pub(super) fn wordings(trace: &Trace, verb: &Verb) -> Vec<String> {
-    let name = |peer: Peer| trace.place(actor_of(peer)).map_or_else(|| peer.to_string(), |at| text::actor(trace, at));
+    let name = |peer: Peer| {
+        trace.place(actor_of(peer)).map_or_else(|| peer.to_string(), |at| text::actor(trace, at))
+    };
     let of_unit = |unit: Unit, does: &str, noun: &str| match unit {
         Unit::Node(id) => vec![format!("{} {does}", name(Peer::Node(id))), noun.into()],
         _ => {
@@ -84,13 +86,20 @@ pub(super) fn wordings(trace: &Trace, verb: &Verb) -> Vec<String> {
         Verb::Get(key, _) => vec![format!("read {}", short(key.as_str())), "read".into()],
         Verb::Delete(key, _) => vec![format!("delete {}", short(key.as_str())), "delete".into()],
         Verb::Increment(key, _) => vec![format!("{}+1", short(key.as_str())), "+1".into()],
-        Verb::Insert(value, _) => vec![format!("insert {}", short_key(value.as_str())), short_key(value.as_str())],
-        Verb::Kill(unit @ Unit::Node(_)) | Verb::Crash(unit @ Unit::Node(_)) => of_unit(*unit, "crashes", "crash"),
+        Verb::Insert(value, _) => {
+            vec![format!("insert {}", short_key(value.as_str())), short_key(value.as_str())]
+        }
+        Verb::Kill(unit @ Unit::Node(_)) | Verb::Crash(unit @ Unit::Node(_)) => {
+            of_unit(*unit, "crashes", "crash")
+        }
         Verb::Kill(unit) | Verb::Crash(unit) => of_unit(*unit, "goes down", ""),
         Verb::Up(unit) => of_unit(*unit, "is back", "back"),
         Verb::Pause(id, _) => of_node(*id, "pauses", "pause"),
         Verb::Cut(from, to, is_one_way) => {
-            vec![format!("{}{}{} is cut", side(from), if *is_one_way { "→" } else { "–" }, side(to)), "cut".into()]
+            vec![
+                format!("{}{}{} is cut", side(from), if *is_one_way { "→" } else { "–" }, side(to)),
+                "cut".into(),
+            ]
         }
         Verb::Split(_) => vec![text::NETWORK_SPLIT.into(), "split".into()],
         Verb::Heal(_) => vec!["repaired".into()],
@@ -115,35 +124,63 @@ const fn has_mark(verb: &Verb) -> bool {
 
 /// Finds a place for each pill. Those with a mark can't move, so they come first.
 pub(super) fn place(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout) -> Vec<Pill> {
-    let mut lines: Vec<(usize, &ScriptLine)> = lane.script.iter().enumerate().filter(|(_, line)| layout.axis.shows(line.at_ns)).take(MAX_PILLS).collect();
+    let mut lines: Vec<(usize, &ScriptLine)> = lane
+        .script
+        .iter()
+        .enumerate()
+        .filter(|(_, line)| layout.axis.shows(line.at_ns))
+        .take(MAX_PILLS)
+        .collect();
     lines.order_by_key(|(at, line)| (!has_mark(&line.verb), line.verb.request_options().is_none(), *at));
     let (mut pills, marks) = (Vec::<Pill>::new(), marks_on_lifelines(lane, layout, place));
     for (index, line) in lines {
-        let Some(actor) = actor(lane.trace, &line.verb).filter(|actor| place.columns.contains(actor)) else { continue };
+        let Some(actor) = actor(lane.trace, &line.verb).filter(|actor| place.columns.contains(actor)) else {
+            continue;
+        };
         let anchor = (place.x(actor), layout.y(line.at_ns));
         let mark = has_mark(&line.verb).then_some(anchor);
         let texts = wordings(lane.trace, &line.verb);
         // A long text may cover its neighbours' lifelines only if it has no short form.
-        let room = if line.verb.request_options().is_some() { (1.7 * place.pitch).max(104.0) } else { 1.1 * place.pitch };
+        let room = if line.verb.request_options().is_some() {
+            (1.7 * place.pitch).max(104.0)
+        } else {
+            1.1 * place.pitch
+        };
         let last = texts.len() - 1;
-        let texts = texts.into_iter().enumerate().filter(|(at, text)| *at == last || Ink::LABEL.width(text) <= room);
+        let texts =
+            texts.into_iter().enumerate().filter(|(at, text)| *at == last || Ink::LABEL.width(text) <= room);
         let candidates = texts.map(|(_, text)| text).chain([String::new()]).flat_map(|text| {
             let dots = if layout.options.is_editable { DOTS } else { 0.0 };
             let width = if text.is_empty() { HEIGHT } else { Ink::LABEL.width(&text) * 0.92 + 13.0 + dots };
             let areas = match mark {
                 Some(mark) => around_mark(mark, if text.is_empty() { 0.0 } else { width - 6.0 }),
-                None => centres(lane, layout, place, (line, actor), width).into_iter().map(|centre| inside(place, centre, width)).collect(),
+                None => centres(lane, layout, place, (line, actor), width)
+                    .into_iter()
+                    .map(|centre| inside(place, centre, width))
+                    .collect(),
             };
-            areas.into_iter().map(move |area| Pill { line: index, at_ns: line.at_ns, area, text: text.clone(), mark })
+            areas.into_iter().map(move |area| Pill {
+                line: index,
+                at_ns: line.at_ns,
+                area,
+                text: text.clone(),
+                mark,
+            })
         });
         let candidates: Vec<Pill> = candidates.collect();
         let is_free = |pill: &&Pill| {
-            let is_own = |area: &Area| pill.mark.is_some_and(|(x, y)| touch(area, &[x - 1.0, y - 1.0, x + 1.0, y + 1.0]));
+            let is_own = |area: &Area| {
+                pill.mark.is_some_and(|(x, y)| touch(area, &[x - 1.0, y - 1.0, x + 1.0, y + 1.0]))
+            };
             let others = marks.iter().filter(|area| !is_own(area));
             pill.area[0] >= place.left - 4.0
                 && pill.area[2] <= place.right()
                 && pill.area[3] <= layout.bottom() + AROUND_MARK + 1.0
-                && !pills.iter().map(|other| &other.area).chain(others).any(|other| touch(other, &grown(pill.area, -1.0)))
+                && !pills
+                    .iter()
+                    .map(|other| &other.area)
+                    .chain(others)
+                    .any(|other| touch(other, &grown(pill.area, -1.0)))
         };
         let bare = || candidates.iter().find(|pill| pill.text.is_empty());
         pills.extend(candidates.iter().find(is_free).or_else(bare).cloned());
@@ -158,11 +195,33 @@ fn grown([left, top, right, foot]: Area, by: f64) -> Area {
 
 /// The areas of the marks that a pill must not hide.
 fn marks_on_lifelines(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout) -> Vec<Area> {
-    let is_marked = |what| matches!(what, EventKind::Killed | EventKind::Crashed | EventKind::Restarted | EventKind::Leads { .. });
-    let events = lane.trace.events.iter().filter(|event| event.at_ns > 0 && is_marked(event.what)).map(|event| (event.actor, event.at_ns));
-    let symbols = lane.protocol.overlay().notes.iter().filter(|note| note.symbol.is_some()).map(|note| (note.actor, note.at_ns));
-    let area = |(actor, at_ns)| grown([place.x(actor), layout.y(at_ns), place.x(actor), layout.y(at_ns)], 10.0);
-    events.chain(symbols).filter(|(_, at_ns)| layout.axis.shows(*at_ns)).take(4 * MAX_PILLS).map(area).collect()
+    let is_marked = |what| {
+        matches!(
+            what,
+            EventKind::Killed | EventKind::Crashed | EventKind::Restarted | EventKind::Leads { .. }
+        )
+    };
+    let events = lane
+        .trace
+        .events
+        .iter()
+        .filter(|event| event.at_ns > 0 && is_marked(event.what))
+        .map(|event| (event.actor, event.at_ns));
+    let symbols = lane
+        .protocol
+        .overlay()
+        .notes
+        .iter()
+        .filter(|note| note.symbol.is_some())
+        .map(|note| (note.actor, note.at_ns));
+    let area =
+        |(actor, at_ns)| grown([place.x(actor), layout.y(at_ns), place.x(actor), layout.y(at_ns)], 10.0);
+    events
+        .chain(symbols)
+        .filter(|(_, at_ns)| layout.axis.shows(*at_ns))
+        .take(4 * MAX_PILLS)
+        .map(area)
+        .collect()
 }
 
 /// The areas with the text to the left of a mark, and to its right.
@@ -177,10 +236,20 @@ fn inside(place: &LaneLayout, (x, y): Point, width: f64) -> Area {
 }
 
 /// Where the middle of a pill without a mark may be, the best first.
-fn centres(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout, (line, actor): (&ScriptLine, ActorAt), width: f64) -> Vec<Point> {
+fn centres(
+    lane: &Lane<'_>,
+    layout: &DiagramLayout,
+    place: &LaneLayout,
+    (line, actor): (&ScriptLine, ActorAt),
+    width: f64,
+) -> Vec<Point> {
     let (x, y) = (place.x(actor), layout.y(line.at_ns));
     let beside = width / 2.0 + 8.0;
-    let sent = place.messages.iter().map(|at| lane.trace.message(*at)).find(|message| (message.from, message.sent_ns) == (actor, line.at_ns));
+    let sent = place
+        .messages
+        .iter()
+        .map(|at| lane.trace.message(*at))
+        .find(|message| (message.from, message.sent_ns) == (actor, line.at_ns));
     let wall = place.walls.iter().find(|wall| match line.verb {
         Verb::Cut(..) | Verb::Split(_) => wall.from_ns == line.at_ns,
         Verb::Heal(_) => wall.to_ns == line.at_ns,
@@ -192,10 +261,26 @@ fn centres(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout, (line, a
             let away = (0.46 * place.pitch).max(beside - 2.0);
             (x + away * wide.signum(), y + (high * away / wide.abs()).min(high).min(HEIGHT))
         }
-        (_, Some(wall)) => (wall.ends.first().zip(wall.ends.last()).map_or(wall.x, |(left, right)| f64::midpoint(*left, *right)), y),
+        (_, Some(wall)) => (
+            wall.ends
+                .first()
+                .zip(wall.ends.last())
+                .map_or(wall.x, |(left, right)| f64::midpoint(*left, *right)),
+            y,
+        ),
         _ => (x + beside, y),
     };
-    let shifts = [(0.0, 0.0), (0.0, 8.0), (0.0, -8.0), (width / 2.0 + 14.0, 0.0), (-width / 2.0 - 14.0, 0.0), (0.0, HEIGHT), (width + 4.0, 0.0), (-width - 4.0, 0.0), (0.0, 2.0 * HEIGHT)];
+    let shifts = [
+        (0.0, 0.0),
+        (0.0, 8.0),
+        (0.0, -8.0),
+        (width / 2.0 + 14.0, 0.0),
+        (-width / 2.0 - 14.0, 0.0),
+        (0.0, HEIGHT),
+        (width + 4.0, 0.0),
+        (-width - 4.0, 0.0),
+        (0.0, 2.0 * HEIGHT),
+    ];
     shifts.map(|(right, down)| (first.0 + right, first.1 + down)).into()
 }
 
@@ -212,22 +297,44 @@ pub(super) fn draw(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout) 
     let pill = |pill: &Pill| {
         let (verb, [left, top, right, foot]) = (&lane.script[pill.line].verb, pill.area);
         let (y, high) = (f64::midpoint(top, foot), foot - top);
-        let frame = Element::rect((left, top), (right - left, high)).with("rx", high / 2.0).with("fill", Paint::Paper).with("class", "frame");
-        let frame = frame.with("stroke", if is_editable { Paint::Accent } else { Paint::Line }).with("stroke-width", "1.5");
+        let frame = Element::rect((left, top), (right - left, high))
+            .with("rx", high / 2.0)
+            .with("fill", Paint::Paper)
+            .with("class", "frame");
+        let frame = frame
+            .with("stroke", if is_editable { Paint::Accent } else { Paint::Line })
+            .with("stroke-width", "1.5");
         let is_left_of_text = pill.mark.is_some_and(|(x, _)| x - left < right - x);
         let start = left + if is_left_of_text { 2.0 * AROUND_MARK } else { 7.0 };
         let has_dots = is_editable && !(pill.text.is_empty() && pill.mark.is_some());
-        let ink = if matches!(verb, Verb::Cut(..) | Verb::Split(_)) { Ink { paint: Paint::Bad, ..Ink::LABEL } } else { Ink::LABEL };
-        let text = (!pill.text.is_empty()).then(|| ink.text((start + if has_dots { DOTS } else { 0.0 }, y + 4.5), &pill.text));
-        let mark = pill.mark.map(|at| if matches!(verb, Verb::Up(_)) { marks::restart(at) } else { marks::death(at) });
+        let ink = if matches!(verb, Verb::Cut(..) | Verb::Split(_)) {
+            Ink { paint: Paint::Bad, ..Ink::LABEL }
+        } else {
+            Ink::LABEL
+        };
+        let text = (!pill.text.is_empty())
+            .then(|| ink.text((start + if has_dots { DOTS } else { 0.0 }, y + 4.5), &pill.text));
+        let mark = pill
+            .mark
+            .map(|at| if matches!(verb, Verb::Up(_)) { marks::restart(at) } else { marks::death(at) });
         let drawn = Element::group().keyed(pill.line.to_string());
         if !is_editable {
             return drawn.children(text.is_some().then_some(frame)).children(text).children(mark);
         }
-        let label = format!("{} at {}. Arrow keys move it.", wordings(lane.trace, verb)[0], text::instant(pill.at_ns));
+        let label = format!(
+            "{} at {}. Arrow keys move it.",
+            wordings(lane.trace, verb)[0],
+            text::instant(pill.at_ns)
+        );
         // A finger needs more room than the pill takes.
-        let reach = Element::rect((left - 3.0, y - 16.0), (right - left + 6.0, 32.0)).with("fill", "transparent");
-        let drawn = drawn.child(reach).child(frame).children(has_dots.then(|| dots((start + 1.5, y)))).children(text).children(mark);
+        let reach =
+            Element::rect((left - 3.0, y - 16.0), (right - left + 6.0, 32.0)).with("fill", "transparent");
+        let drawn = drawn
+            .child(reach)
+            .child(frame)
+            .children(has_dots.then(|| dots((start + 1.5, y))))
+            .children(text)
+            .children(mark);
         drawn.pressable(Part::Event(place.number, pill.line as u32), "handle", label, true)
     };
     Element::group().children(place.pills.iter().filter(|pill| pill.at_ns <= layout.now_ns).map(pill))
@@ -241,11 +348,16 @@ fn dots((x, y): Point) -> Element {
 
 /// The place for the words that invite a drag: below the first crash, or else below the first cut. `None` if it isn't free.
 pub(super) fn invitation(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout) -> Option<Area> {
-    let first = |is_it: fn(&Verb) -> bool| place.pills.iter().find(|pill| !pill.text.is_empty() && is_it(&lane.script[pill.line].verb));
+    let first = |is_it: fn(&Verb) -> bool| {
+        place.pills.iter().find(|pill| !pill.text.is_empty() && is_it(&lane.script[pill.line].verb))
+    };
     let crash = first(|verb| matches!(verb, Verb::Kill(_) | Verb::Crash(_)));
-    let [left, _, _, foot] = crash.or_else(|| first(|verb| matches!(verb, Verb::Cut(..) | Verb::Split(_))))?.area;
+    let [left, _, _, foot] =
+        crash.or_else(|| first(|verb| matches!(verb, Verb::Cut(..) | Verb::Split(_))))?.area;
     let left = left.max(place.left + 8.0) - 8.0;
     let area = [left, foot + 2.0, left + 54.0, foot + 18.0];
-    let is_free = !place.pills.iter().any(|pill| touch(&pill.area, &area)) && area[3] < layout.bottom() && layout.axis.folds.is_empty();
+    let is_free = !place.pills.iter().any(|pill| touch(&pill.area, &area))
+        && area[3] < layout.bottom()
+        && layout.axis.folds.is_empty();
     (is_free && layout.options.is_editable && place.number == layout.options.first_lane).then_some(area)
 }

@@ -91,7 +91,13 @@ pub struct Note {
 
 impl Note {
     pub fn new(actor: ActorAt, at_ns: u64, tone: Tone, wordings: &[&str]) -> Self {
-        Note { actor, at_ns, symbol: None, wordings: wordings.iter().map(|text| (*text).into()).collect(), tone }
+        Note {
+            actor,
+            at_ns,
+            symbol: None,
+            wordings: wordings.iter().map(|text| (*text).into()).collect(),
+            tone,
+        }
     }
 
     #[must_use]

@@ -48,12 +48,23 @@ pub(super) fn reserve_work(
 }
 
 /// Draws a coordinator mark where a node starts coordinating.
-pub(super) fn coordinators(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout) -> Vec<(u64, Element)> {
-    coordinator_places(lane, layout, place).into_iter().map(|(at_ns, at)| (at_ns, marks::coordinator(at))).collect()
+pub(super) fn coordinators(
+    lane: &Lane<'_>,
+    layout: &DiagramLayout,
+    place: &LaneLayout,
+) -> Vec<(u64, Element)> {
+    coordinator_places(lane, layout, place)
+        .into_iter()
+        .map(|(at_ns, at)| (at_ns, marks::coordinator(at)))
+        .collect()
 }
 
 /// The time and the place of each coordinator mark. Operations that start together share one, and a pill hides it.
-pub(super) fn coordinator_places(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout) -> Vec<(u64, (f64, f64))> {
+pub(super) fn coordinator_places(
+    lane: &Lane<'_>,
+    layout: &DiagramLayout,
+    place: &LaneLayout,
+) -> Vec<(u64, (f64, f64))> {
     const HEIGHT: f64 = 21.0;
     let mut last: Vec<(f64, f64)> = Vec::new();
     let marks = coordinated(lane, layout, place).filter_map(|(x, from_ns, request)| {
@@ -88,10 +99,12 @@ fn coordinated<'a>(
     place: &'a LaneLayout,
 ) -> impl Iterator<Item = (f64, u64, &'a Request)> {
     let view = &layout.axis;
-    let requests = lane.spans.requests.iter().filter(|_| layout.is_detailed && lane.trace.keeps == Keeps::Versions);
+    let requests =
+        lane.spans.requests.iter().filter(|_| layout.is_detailed && lane.trace.keeps == Keeps::Versions);
     requests.filter_map(move |(_, request)| {
         let (who, from_ns) = request.coordinator?;
-        let is_seen = view.shows(from_ns.max(view.from_ns)) && ended_ns(lane, request).is_none_or(|ns| ns >= view.from_ns);
+        let is_seen = view.shows(from_ns.max(view.from_ns))
+            && ended_ns(lane, request).is_none_or(|ns| ns >= view.from_ns);
         let is_node = matches!(lane.trace.actor(who), Actor::Node(_));
         (is_seen && is_node).then(|| (place.x(who), from_ns, request))
     })
@@ -233,12 +246,14 @@ pub(super) fn words(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout)
     let view = &layout.axis;
     let events = &lane.trace.events;
     let first = events.partition_point(|event| event.at_ns < view.from_ns);
-    let within = events[first..].iter().take_while(|event| event.at_ns <= view.to_ns).filter(|event| view.shows(event.at_ns));
+    let within = events[first..]
+        .iter()
+        .take_while(|event| event.at_ns <= view.to_ns)
+        .filter(|event| view.shows(event.at_ns));
     let notes = within.filter_map(|event| {
         note(lane.trace, event).map(|(text, is_bad)| (event.actor, event.at_ns, text, is_bad))
     });
-    let losses =
-        losses(lane).into_iter().filter(|(_, at_ns, ..)| view.shows(*at_ns));
+    let losses = losses(lane).into_iter().filter(|(_, at_ns, ..)| view.shows(*at_ns));
     let notes = losses.chain(notes).map(|(node, at_ns, text, is_bad)| {
         let label = label(text);
         let label =

@@ -1,9 +1,8 @@
 //! The sentence above the timeline: "3 nodes, one leader that confirms at once, reads from the leader".
 
-use crate::text::capital;
 use super::editor::modes;
 use crate::{
-    text::choice_label,
+    text::{capital, choice_label},
     view::{BarItem, Choice},
 };
 use quorate_model::{
@@ -27,7 +26,14 @@ const CONFIRMS: [(&str, &str); 9] = [
 pub(super) fn sentence(scenario: &Scenario) -> Vec<BarItem> {
     let words = BarItem::words;
     let (now, mut items) = (scenario.now(), vec![nodes(scenario, ["node", "nodes"])]);
-    let places = |noun: [&str; 2], key, count: usize| BarItem::numbers((&capital(noun[1]), noun), count as u32, 1..=(now.nodes().len() as u32).min(5), |count| vec![Edit::set(key, count)]);
+    let places = |noun: [&str; 2], key, count: usize| {
+        BarItem::numbers(
+            (&capital(noun[1]), noun),
+            count as u32,
+            1..=(now.nodes().len() as u32).min(5),
+            |count| vec![Edit::set(key, count)],
+        )
+    };
     match (now.dcs().len(), now.sites().len()) {
         _ if now.rack_layout().is_none() => {}
         (dcs @ 2.., _) => items.extend([words(" in "), places(["data centre", "data centres"], "dcs", dcs)]),
@@ -41,7 +47,12 @@ pub(super) fn sentence(scenario: &Scenario) -> Vec<BarItem> {
         items.extend([words(" that confirms "), rule(scenario, ("Confirm a write", "ack"), &CONFIRMS)]);
         items.extend([words(", reads from "), rule(scenario, ("Read from", "reads"), reads)]);
     } else {
-        items.extend([words(", "), copies(scenario), words(", writes wait for "), quorum(scenario, "Write quorum", 'w')]);
+        items.extend([
+            words(", "),
+            copies(scenario),
+            words(", writes wait for "),
+            quorum(scenario, "Write quorum", 'w'),
+        ]);
         items.extend([words(", reads for "), quorum(scenario, "Read quorum", 'r')]);
     }
     items.push(BarItem::Compare(modes::comparing(scenario)));
@@ -54,30 +65,49 @@ fn values(scenario: &Scenario, key: &str) -> Vec<String> {
 }
 
 /// A list that sets a rule in all modes. If they differ, it says in how many ways.
-fn rule(scenario: &Scenario, (label, key): (&str, &'static str), choices: &[(&'static str, &'static str)]) -> BarItem {
+fn rule(
+    scenario: &Scenario,
+    (label, key): (&str, &'static str),
+    choices: &[(&'static str, &'static str)],
+) -> BarItem {
     let now = match &distinct(values(scenario, key))[..] {
         [value] => choice_label(key, value, choices),
         several => format!("in {} ways", several.len()),
     };
-    BarItem::list(label, &now, choices.iter().map(|(value, words)| Choice::new(*words, [Edit::set(key, value)])).collect())
+    BarItem::list(
+        label,
+        &now,
+        choices.iter().map(|(value, words)| Choice::new(*words, [Edit::set(key, value)])).collect(),
+    )
 }
 
 /// A list for W or R. Choosing a number drops a consistency level, which would override it.
 fn quorum(scenario: &Scenario, label: &str, letter: char) -> BarItem {
     let (key, level) = (letter.to_string(), format!("{letter}l"));
     let each = values(scenario, &level).into_iter().zip(values(scenario, &key));
-    let each = distinct(each.map(|(level, count)| if level == "none" { count } else { level.to_uppercase().replace('-', "_") }));
-    let choice = |count: u32| Choice::new(count.to_string(), [Edit::set(&level, "none"), Edit::set(&key, count)]);
-    let shown = if each.concat().len() > 12 && each.len() > 1 { format!("{} levels", each.len()) } else { each.join(" or ") };
+    let each =
+        distinct(each.map(
+            |(level, count)| if level == "none" { count } else { level.to_uppercase().replace('-', "_") },
+        ));
+    let choice =
+        |count: u32| Choice::new(count.to_string(), [Edit::set(&level, "none"), Edit::set(&key, count)]);
+    let shown = if each.concat().len() > 12 && each.len() > 1 {
+        format!("{} levels", each.len())
+    } else {
+        each.join(" or ")
+    };
     BarItem::list(label, &shown, (1..=scenario.now().total_copies().min(9)).map(choice).collect())
 }
 
 fn copies(scenario: &Scenario) -> BarItem {
     let now = scenario.now();
     let is_per_dc = now.placement().counts_per_dc() && now.dcs().len() > 1;
-    let noun = if is_per_dc { ["copy per data centre", "copies per data centre"] } else { ["copy", "copies"] };
+    let noun =
+        if is_per_dc { ["copy per data centre", "copies per data centre"] } else { ["copy", "copies"] };
     let most = (now.nodes().len() / if is_per_dc { now.dcs().len() } else { 1 }) as u32;
-    BarItem::numbers(("Copies", noun), now.replicas().min(most), 1..=most.min(9), |count| with_copies(scenario, &ids(scenario, u32::MAX), count))
+    BarItem::numbers(("Copies", noun), now.replicas().min(most), 1..=most.min(9), |count| {
+        with_copies(scenario, &ids(scenario, u32::MAX), count)
+    })
 }
 
 /// The list for the number of nodes.
@@ -104,7 +134,8 @@ fn ids(scenario: &Scenario, most: u32) -> Vec<NodeId> {
 pub fn with_nodes(scenario: &Scenario, count: u32) -> Vec<Edit> {
     let (now, mut nodes) = (scenario.now(), ids(scenario, count));
     let added = count as usize - nodes.len();
-    let mut edits: Vec<Edit> = now.nodes()[nodes.len()..].iter().rev().map(|node| Edit::RemoveNode(node.id)).collect();
+    let mut edits: Vec<Edit> =
+        now.nodes()[nodes.len()..].iter().rev().map(|node| Edit::RemoveNode(node.id)).collect();
     edits.extend(core::iter::repeat_n(Edit::AddNode, added));
     nodes.extend((now.next_id().0..).map(NodeId).take(added));
     let copies = now.assigned().first().map_or(now.total_copies(), |replicas| replicas.len() as u32);
@@ -119,13 +150,17 @@ pub fn with_nodes(scenario: &Scenario, count: u32) -> Vec<Edit> {
 fn with_copies(scenario: &Scenario, nodes: &[NodeId], count: u32) -> Vec<Edit> {
     let mut edits = vec![Edit::set("rf", count)];
     let table = (1..).zip(scenario.now().assigned()).map(|(number, replicas): (u32, _)| {
-        let (kept, others) = (replicas.iter().filter(|id| nodes.contains(id)), nodes.iter().filter(|id| !replicas.contains(id)));
+        let (kept, others) = (
+            replicas.iter().filter(|id| nodes.contains(id)),
+            nodes.iter().filter(|id| !replicas.contains(id)),
+        );
         kept.chain(others).take(count as usize).fold(format!("p{number}"), |row, id| format!("{row}.{id}"))
     });
     let table: Vec<String> = table.collect();
     edits.extend((!table.is_empty()).then(|| Edit::set("assign", table.join("_"))));
     for (number, mode) in (1..).zip(scenario.modes()) {
-        let too_large = [("w", mode.quorum.w), ("r", mode.quorum.r)].into_iter().filter(|(_, size)| *size > count);
+        let too_large =
+            [("w", mode.quorum.w), ("r", mode.quorum.r)].into_iter().filter(|(_, size)| *size > count);
         edits.extend(too_large.map(|(key, _)| Edit::set(&format!("{key}{number}"), count)));
     }
     edits

@@ -22,34 +22,59 @@ pub struct SequenceView {
 impl SequenceView {
     /// Everything that a reader can press or drag in the diagram of a whole run.
     #[cfg(any(test, feature = "samples"))]
-    pub fn targets(&self, results: &Results, width: f64) -> Vec<(crate::picture::Part, crate::target::Target)> {
+    pub fn targets(
+        &self,
+        results: &Results,
+        width: f64,
+    ) -> Vec<(crate::picture::Part, crate::target::Target)> {
         let (lanes, scenario) = ((self.lanes)(results), results.run.scenario());
-        let window = Window { from_ns: 0, to_ns: scenario.experiment().until_ns(), height: Height::Whole(630.0) };
-        let layout = DiagramLayout::new(&lanes, window, Options { is_editable: true, ..Options::default() }, width);
-        let layers = [super::background, super::press_targets, super::knobs, super::script].map(|draw| draw(&lanes, &layout));
-        let picture = Element::group().children(layers).child(super::clusters(&lanes, &layout, results.at_ns));
+        let window =
+            Window { from_ns: 0, to_ns: scenario.experiment().until_ns(), height: Height::Whole(630.0) };
+        let layout =
+            DiagramLayout::new(&lanes, window, Options { is_editable: true, ..Options::default() }, width);
+        let layers = [super::background, super::press_targets, super::knobs, super::script]
+            .map(|draw| draw(&lanes, &layout));
+        let picture =
+            Element::group().children(layers).child(super::clusters(&lanes, &layout, results.at_ns));
         let editor = super::editor::Editor { scenario, lanes: &lanes, layout: &layout, at_ns: results.at_ns };
-        picture.descendants().into_iter().filter_map(Element::part).filter_map(|part| Some((part, editor.target(part, None)?))).collect()
+        picture
+            .descendants()
+            .into_iter()
+            .filter_map(Element::part)
+            .filter_map(|part| Some((part, editor.target(part, None)?)))
+            .collect()
     }
 
     /// The options for a still picture of the whole run, as of the results' instant.
     pub fn still(&self, results: &Results, lanes: usize) -> Options {
         let at_end = Results { at_ns: results.run.scenario().experiment().until_ns(), ..results.clone() };
         let heading = if lanes > 1 { Heading::Full } else { Heading::None };
-        Options { now_ns: Some(results.at_ns), about_ns: (self.view.headline)(&at_end).about_ns, heading, ..Options::default() }
+        Options {
+            now_ns: Some(results.at_ns),
+            about_ns: (self.view.headline)(&at_end).about_ns,
+            heading,
+            ..Options::default()
+        }
     }
 
     /// The diagram without controls, and optionally the second picture below it. Lanes that don't fit side by side are stacked.
     pub fn picture(&self, results: &Results, (width, axis): (f64, f64), has_aside: bool) -> Option<Element> {
         let lanes = Some((self.lanes)(results)).filter(|lanes| !lanes.is_empty())?;
-        let window = Window { from_ns: 0, to_ns: results.run.scenario().experiment().until_ns(), height: Height::Axis(axis) };
+        let window = Window {
+            from_ns: 0,
+            to_ns: results.run.scenario().experiment().until_ns(),
+            height: Height::Axis(axis),
+        };
         let columns = if DiagramLayout::has_room_for(&lanes, width) { lanes.len() } else { 1 };
         let ((width, top), rows) = stacked(&lanes, columns, window, &self.still(results, lanes.len()), width);
         let aside = has_aside.then(|| (self.aside)(results, width)).flatten();
         let height = top + aside.as_ref().map_or(0.0, |board| board.height() + 8.0);
-        let aside = aside.map(|board| board.layer().with("transform", format!("translate(0 {})", px(top + 8.0))));
+        let aside =
+            aside.map(|board| board.layer().with("transform", format!("translate(0 {})", px(top + 8.0))));
         let headline = (self.view.headline)(results);
         let description = format!("{} {} {}", text::FIGURE.to_owned() + ".", headline.title, headline.second);
-        Some(Element::svg((width, height), self.view.title.into(), description).children(rows).children(aside))
+        Some(
+            Element::svg((width, height), self.view.title.into(), description).children(rows).children(aside),
+        )
     }
 }

@@ -3,7 +3,7 @@ use super::{
     sample::{MS, crash, many},
     *,
 };
-use crate::picture::{Paint, Part, Value, legible::illegible};
+use crate::picture::{Part, legible::illegible};
 use quorate_model::{
     metrics::Spans,
     protocol::leader_follower::{Ack, Stage, Waits},
@@ -80,7 +80,8 @@ fn nothing_after_the_current_time_is_drawn() {
 #[test]
 fn the_slope_of_a_line_shows_the_latency_of_its_message() {
     with_three(|lanes| {
-        let layout = DiagramLayout::new(lanes, View { height: Height::Axis(2_800.0), ..VIEW }, at(56), 1_216.0);
+        let layout =
+            DiagramLayout::new(lanes, View { height: Height::Axis(2_800.0), ..VIEW }, at(56), 1_216.0);
         let per_ms = layout.y(11 * MS) - layout.y(10 * MS);
         assert!((per_ms - 50.0).abs() < 1e-6 && layout.axis.is_even());
         let lane = &layout.lanes[1];
@@ -258,7 +259,12 @@ fn ten_thousand_events_need_few_elements() {
         let view = View { from_ns: 0, to_ns: end_ns, height: Height::Axis(480.0) };
         let picture = sequence(lanes, view, &Options::default(), 744.0);
         let svg = crate::picture::to_svg(&picture, crate::picture::Palette::Light);
-        assert!(picture.descendants().len() < 400 && svg.len() < 120_000, "{} in {}", picture.descendants().len(), svg.len());
+        assert!(
+            picture.descendants().len() < 400 && svg.len() < 120_000,
+            "{} in {}",
+            picture.descendants().len(),
+            svg.len()
+        );
         let layout = DiagramLayout::new(lanes, view, Options::default(), 744.0);
         assert!(!layout.axis.folds.is_empty() && !layout.lanes[0].messages.is_empty());
 
@@ -293,7 +299,8 @@ fn only_messages_of_the_chosen_write_are_highlighted() {
 
 #[test]
 fn an_empty_diagram_can_be_drawn() {
-    let picture = sequence(&[], View { from_ns: 5, to_ns: 5, height: Height::Axis(0.0) }, &Options::default(), 0.0);
+    let picture =
+        sequence(&[], View { from_ns: 5, to_ns: 5, height: Height::Axis(0.0) }, &Options::default(), 0.0);
     assert!(picture.descendants().len() > 3);
     assert!(!crate::picture::to_svg(&picture, crate::picture::Palette::Dark).contains("NaN"));
 }
@@ -302,7 +309,9 @@ fn an_empty_diagram_can_be_drawn() {
 fn a_card_says_that_its_node_is_down() {
     with_three(|lanes| {
         let layout = DiagramLayout::new(&lanes[..1], VIEW, Options::default(), 900.0);
-        let count = |ms| texts(&clusters(&lanes[..1], &layout, ms * MS)).iter().filter(|(text, ..)| text == "down").count();
+        let count = |ms| {
+            texts(&clusters(&lanes[..1], &layout, ms * MS)).iter().filter(|(text, ..)| text == "down").count()
+        };
         assert_eq!([34, 36].map(count), [0, 1]);
     });
 }

@@ -11,9 +11,7 @@ use crate::{
     player::Track,
     quorums,
     text::{in_words_of, terms_of, words},
-    view::{
-        ControlGroup, DataTable, Entry, Group, Headline, Model, Obstacle, Results, Section, View,
-    },
+    view::{ControlGroup, DataTable, Entry, Group, Headline, Model, Obstacle, Results, Section, View},
 };
 use quorate_model::{
     real_systems::alike,
@@ -34,7 +32,8 @@ pub static ENTRY: Entry = Entry {
 };
 
 /// The view for widgets, without the texts and controls that only the page shows.
-pub static IN_WIDGETS: View = View { finish: VIEW.finish, announcement: VIEW.announcement, key_figure: lag_figure, ..VIEW.bare() };
+pub static IN_WIDGETS: View =
+    View { finish: VIEW.finish, announcement: VIEW.announcement, key_figure: lag_figure, ..VIEW.bare() };
 
 pub static SEQUENCE: SequenceView = SequenceView {
     view: &VIEW,
@@ -58,7 +57,9 @@ pub static VIEW: View = View {
     },
     finish: |run, next| {
         editor::finished(run, next, |scenario| {
-            (0..scenario.modes().len()).filter_map(|mode| Simulation::trace_at_most(scenario, mode, LOOK_AHEAD_STEPS).ok()).collect()
+            (0..scenario.modes().len())
+                .filter_map(|mode| Simulation::trace_at_most(scenario, mode, LOOK_AHEAD_STEPS).ok())
+                .collect()
         })
     },
     controls,
@@ -128,11 +129,14 @@ fn controls(scenario: &Scenario) -> Vec<ControlGroup> {
     let has_leader = scenario.experiment().traits().has_leader;
     let rules = if has_leader { Family::Leader } else { Family::Leaderless };
     let of_mode = |(at, mode): (usize, &Mode)| {
-        let group = move |title: &str, keys: Vec<String>| ControlGroup { title: title.into(), keys, mode: Some(at) };
+        let group =
+            move |title: &str, keys: Vec<String>| ControlGroup { title: title.into(), keys, mode: Some(at) };
         let numbered = move |key| format!("{key}{}", at + 1);
         // If the mode models a real system, show that system's settings instead of the generic ones.
         let topics = TOPICS.iter().filter(|_| mode.system.is_none());
-        let generic = topics.map(|(title, topics)| group(title, topics.iter().flat_map(|topic| rules.controls_about(*topic)).map(numbered).collect()));
+        let generic = topics.map(|(title, topics)| {
+            group(title, topics.iter().flat_map(|topic| rules.controls_about(*topic)).map(numbered).collect())
+        });
         generic.chain([group("Real system", vec![numbered("sys")])]).collect::<Vec<_>>()
     };
     let has_in_sync = scenario.modes().iter().any(|mode| mode.leader.in_sync_lag_ns().is_some());
@@ -169,7 +173,11 @@ fn lag_figure(results: &Results, width: f64) -> Option<Section> {
 }
 
 fn picture(results: &Results, width: f64) -> Option<Element> {
-    SequenceView { view: &BARE, ..SEQUENCE }.picture(results, (width, if width < 700.0 { 340.0 } else { 440.0 }), false)
+    SequenceView { view: &BARE, ..SEQUENCE }.picture(
+        results,
+        (width, if width < 700.0 { 340.0 } else { 440.0 }),
+        false,
+    )
 }
 
 /// Programs that only draw pictures must not link the rest of the view.

@@ -38,7 +38,9 @@ fn group(split: &NetworkSplit, actor: ActorAt) -> Option<usize> {
 pub(super) fn group_sides(trace: &Trace, columns: &mut [ActorAt]) {
     if let Some(split) = trace.splits.iter().find(|split| is_of_all(split, columns)) {
         let before = columns.to_vec();
-        columns.order_by_key(|actor| before.iter().position(|other| group(split, *other) == group(split, *actor)));
+        columns.order_by_key(|actor| {
+            before.iter().position(|other| group(split, *other) == group(split, *actor))
+        });
     }
 }
 

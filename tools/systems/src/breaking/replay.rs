@@ -79,7 +79,11 @@ impl Replay {
             violation: label.filter(|_| number == steps.len()),
         };
         let marks: Vec<StepMark> = (1..).zip(steps).map(mark).collect();
-        let view = View { from_ns, to_ns: to_ns.min(self.trace.end_ns).max(from_ns + 1), height: timeline::Height::Axis(size.1) };
+        let view = View {
+            from_ns,
+            to_ns: to_ns.min(self.trace.end_ns).max(from_ns + 1),
+            height: timeline::Height::Axis(size.1),
+        };
         let draw =
             |(class, width)| tag("div", class).child(timeline::numbered(&self.lane(), view, width, &marks));
         tag("div", "run").children([("wide", size.0), ("narrow", NARROW)].map(draw))

@@ -4,7 +4,6 @@ mod copy_line;
 mod pictures;
 mod preview;
 
-use std::cell::RefCell;
 use super::{Dialogs, LazyDialog};
 use crate::{
     browser,
@@ -22,22 +21,31 @@ use quorate_core::{
     scenario::{Edit, Scenario, Theme},
     util::Named,
 };
-use quorate_figures::catalog;
 use quorate_figures::{
-    Shared,
+    Shared, catalog,
     embedding::Embedding,
     text::instant,
     view::{Results, View},
 };
+use std::cell::RefCell;
 use wasm_bindgen::JsCast;
 use web_sys::{EventTarget, HtmlInputElement};
 use yew::prelude::*;
 
 /// The button that opens the dialog. `views` are the views on the page.
-pub(crate) fn share_button(state: &Shared<State>, views: Vec<&'static View>, title: &Shared<RefCell<String>>) -> Html {
+pub(crate) fn share_button(
+    state: &Shared<State>,
+    views: Vec<&'static View>,
+    title: &Shared<RefCell<String>>,
+) -> Html {
     let (state, title) = (state.clone(), title.clone());
     let content = Callback::from(move |on_close: Callback<Event>| {
-        let props = ShareProps { state: state.clone(), views: views.clone(), name: title.borrow().clone(), on_close: on_close.clone() };
+        let props = ShareProps {
+            state: state.clone(),
+            views: views.clone(),
+            name: title.borrow().clone(),
+            on_close: on_close.clone(),
+        };
         let content = Callback::from(move |dialogs: &'static Dialogs| (dialogs.share)(props.clone()));
         html! { <LazyDialog {content} {on_close} /> }
     });

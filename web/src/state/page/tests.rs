@@ -22,9 +22,9 @@ fn undo_and_redo_restore_the_same_run() {
 #[test]
 fn a_drag_is_one_undo_step() {
     let start = State::open("v=1&s=four-each");
-    let dragged = [3, 9, 27]
-        .iter()
-        .fold(start.clone(), |state, vnodes| state.after(&Action::Drag([Edit::set("vnodes", vnodes)].into())));
+    let dragged = [3, 9, 27].iter().fold(start.clone(), |state, vnodes| {
+        state.after(&Action::Drag([Edit::set("vnodes", vnodes)].into()))
+    });
     let dropped = dragged.after(&Action::Drop);
     assert_eq!((dropped.scenario().now().vnodes(), dropped.scenario().before().vnodes()), (27, 4));
     assert_eq!(dropped.after(&Action::Undo).scenario(), start.scenario());
@@ -35,9 +35,8 @@ const CRASH: &str = "v=1&nodes=3&repl=leader&show=time&until=56ms&do=2.put.x.1_3
 #[test]
 fn seeking_runs_nothing_again_and_cannot_be_undone() {
     let start = State::open(CRASH).after(&Action::Seek(None));
-    let sought = [1, 30, 55]
-        .iter()
-        .fold(start.clone(), |state, ms| state.after(&Action::Seek(Some(ms * 1_000_000))));
+    let sought =
+        [1, 30, 55].iter().fold(start.clone(), |state, ms| state.after(&Action::Seek(Some(ms * 1_000_000))));
     assert!(sought.run().has_same_simulations(start.run()) && sought.is_same_except_time_shown(&start));
     assert!(!sought.can_undo() && sought.scenario().address().contains("at=55"));
     let end = sought.after(&Action::Seek(Some(56_000_000)));

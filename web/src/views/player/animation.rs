@@ -27,7 +27,13 @@ pub(super) struct Animation {
 
 impl Animation {
     pub(super) fn new(track: Shared<Track>, eighths: u32) -> Self {
-        Self { track, eighths, prefers_reduced_motion: browser::prefers_reduced_motion(), waited_ms: 0.0, is_resting: false }
+        Self {
+            track,
+            eighths,
+            prefers_reduced_motion: browser::prefers_reduced_motion(),
+            waited_ms: 0.0,
+            is_resting: false,
+        }
     }
 
     /// Advances playback by one frame of `ms` milliseconds. Returns the new time in nanoseconds, or `None` if it is unchanged.
@@ -43,9 +49,16 @@ impl Animation {
             return None;
         }
         let share = elapsed_share(self.eighths, ms);
-        let Some(pace) = pace else { return Some((at_ns + ((share * until_ns as f64) as u64).max(1)).min(until_ns)) };
+        let Some(pace) = pace else {
+            return Some((at_ns + ((share * until_ns as f64) as u64).max(1)).min(until_ns));
+        };
         let to_ns = pace.emit((at_ns, share)).min(until_ns);
-        let faults = self.track.marks().iter().filter(|mark| matches!(mark.kind, MarkKind::Fault | MarkKind::Role)).take(MAX_RESTS);
+        let faults = self
+            .track
+            .marks()
+            .iter()
+            .filter(|mark| matches!(mark.kind, MarkKind::Fault | MarkKind::Role))
+            .take(MAX_RESTS);
         let rest_ns = faults.map(|mark| mark.at_ns).find(|ns| (at_ns + 1..=to_ns).contains(ns));
         self.is_resting = rest_ns.is_some();
         Some(rest_ns.unwrap_or(to_ns))

@@ -46,16 +46,20 @@ pub(super) struct PlayerProps {
 }
 
 #[component]
-pub(super) fn Player(PlayerProps { track, playing, is_brief, has_slider, is_presenting, hint }: &PlayerProps) -> Html {
+pub(super) fn Player(
+    PlayerProps { track, playing, is_brief, has_slider, is_presenting, hint }: &PlayerProps,
+) -> Html {
     let (at_ns, does) = (playing.at_ns, |action| playing.on_action.reform(move |_: MouseEvent| action));
     let (word, drawn, fill) = match playing.is_playing {
         true => ("Pause", PAUSE, "currentColor"),
         false if track.shows_result(at_ns) && !is_brief => ("Replay", REPLAY, "none"),
         false => ("Play", PLAY, "currentColor"),
     };
-    let step = if *is_presenting && !track.marks().is_empty() { PlayerAction::Mark } else { PlayerAction::Step };
+    let step =
+        if *is_presenting && !track.marks().is_empty() { PlayerAction::Mark } else { PlayerAction::Step };
     let caption = track.caption(at_ns).filter(|_| at_ns < track.until_ns() || *is_presenting);
-    let caption = caption.map(|(at_ns, words)| html! { <><strong>{ text::short_instant(at_ns) }</strong>{ " " }{ words }</> });
+    let caption = caption
+        .map(|(at_ns, words)| html! { <><strong>{ text::short_instant(at_ns) }</strong>{ " " }{ words }</> });
     html! {
         <div class={classes!("player", is_brief.then_some("brief"))} role="group" aria-label="Player">
             <button type="button" name="play" class="primary" onclick={does(PlayerAction::Toggle)}>{ icon(drawn, fill) }<span>{ word }</span></button>
@@ -91,13 +95,17 @@ fn Slider(SliderProps { track, at_ns, on_action, has_marks }: &SliderProps) -> H
         (Shared::new(drawn), size)
     });
     let oninput = forward(on_action, move |event: InputEvent| {
-        Some(PlayerAction::Seek(snap_ns(event.target_dyn_into::<HtmlInputElement>()?.value_as_number() as u64, until_ns)))
+        Some(PlayerAction::Seek(snap_ns(
+            event.target_dyn_into::<HtmlInputElement>()?.value_as_number() as u64,
+            until_ns,
+        )))
     });
     let on_mark = {
         let (root, track) = (root.clone(), track.clone());
         forward(on_action, move |event: MouseEvent| {
             let bounds = root.cast::<Element>()?.get_bounding_client_rect();
-            picture::mark_at(&track, bounds.width(), f64::from(event.client_x()) - bounds.left()).map(PlayerAction::Seek)
+            picture::mark_at(&track, bounds.width(), f64::from(event.client_x()) - bounds.left())
+                .map(PlayerAction::Seek)
         })
     };
     let (drawn, size) = &*marks;
@@ -112,7 +120,9 @@ fn Slider(SliderProps { track, at_ns, on_action, has_marks }: &SliderProps) -> H
 }
 
 pub(super) fn speed(playing: &PlayerState) -> Html {
-    let onchange = forward(&playing.set_speed, |event: Event| event.target_dyn_into::<HtmlSelectElement>()?.value().parse::<usize>().ok());
+    let onchange = forward(&playing.set_speed, |event: Event| {
+        event.target_dyn_into::<HtmlSelectElement>()?.value().parse::<usize>().ok()
+    });
     let option = |(place, (_, text)): (usize, &Speed)| html! { <option value={place.to_string()} selected={place == playing.speed}>{ *text }</option> };
     html! {
         <label class="field speed" title={text::PACE}><span class="label">{ "Speed" }</span>

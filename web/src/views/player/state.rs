@@ -115,7 +115,11 @@ impl Transport {
         // Round the time when pausing, to keep the address short.
         let tenth = (scrub_step_ns(self.track.until_ns()) / 10).max(1);
         let stopped = || was_playing.then_some(if plays { at_ns } else { at_ns / tenth * tenth });
-        if let Some(to_ns) = if plays && self.track.shows_result(at_ns) { Some(0) } else { target(&self.track, at_ns, action).or_else(stopped) } {
+        if let Some(to_ns) = if plays && self.track.shows_result(at_ns) {
+            Some(0)
+        } else {
+            target(&self.track, at_ns, action).or_else(stopped)
+        } {
             self.seek(to_ns);
         }
         self.set(if plays { Motion::Playing } else { Motion::Paused });
@@ -124,17 +128,38 @@ impl Transport {
 
 /// Manages playback of a run, which is suspended while `root` is off screen. A view with a pace also plays once on arrival.
 #[hook]
-pub(crate) fn use_player(props: &ViewProps, track: &Shared<Track>, root: &NodeRef, pace: Option<Pace>) -> PlayerState {
+pub(crate) fn use_player(
+    props: &ViewProps,
+    track: &Shared<Track>,
+    root: &NodeRef,
+    pace: Option<Pace>,
+) -> PlayerState {
     let ViewProps { state, dispatch, widget, results, .. } = props;
-    let wants_introduction = pace.is_some() && widget.is_none() && state.may_play() && !props.is_presenting() && !track.steps().is_empty();
-    let first = || if wants_introduction && !browser::prefers_reduced_motion() { Motion::Introducing(0) } else { Motion::Paused };
-    let (motion, speed, live) = (use_state_eq(first), use_state_eq(|| FIRST_SPEED), use_mut_ref(Live::default));
+    let wants_introduction = pace.is_some()
+        && widget.is_none()
+        && state.may_play()
+        && !props.is_presenting()
+        && !track.steps().is_empty();
+    let first = || {
+        if wants_introduction && !browser::prefers_reduced_motion() {
+            Motion::Introducing(0)
+        } else {
+            Motion::Paused
+        }
+    };
+    let (motion, speed, live) =
+        (use_state_eq(first), use_state_eq(|| FIRST_SPEED), use_mut_ref(Live::default));
     let Instant(shown_ns) = use_context().unwrap_or(Instant(track.until_ns()));
     // An edit ends the introduction at once, and not only in the next frame.
-    let now = if matches!(*motion, Motion::Introducing(_)) && !wants_introduction { Motion::Paused } else { *motion };
+    let now = if matches!(*motion, Motion::Introducing(_)) && !wants_introduction {
+        Motion::Paused
+    } else {
+        *motion
+    };
     let at_ns = if let Motion::Introducing(at_ns) = now { at_ns } else { shown_ns };
     live.replace(Live { at_ns, motion: now, pace });
-    let transport = Transport { live, set_motion: motion.setter(), track: track.clone(), dispatch: dispatch.clone() };
+    let transport =
+        Transport { live, set_motion: motion.setter(), track: track.clone(), dispatch: dispatch.clone() };
     {
         let (transport, first) = (transport.clone(), first());
         use_effect_with((state.arrivals(), wants_introduction), move |_| {
@@ -148,7 +173,9 @@ pub(crate) fn use_player(props: &ViewProps, track: &Shared<Track>, root: &NodeRe
         let transport = transport.clone();
         use_effect_with((is_playing, *speed, track.clone()), move |(is_playing, speed, track)| {
             let mut animation = Animation::new(track.clone(), SPEEDS.get(*speed).map_or(8, |speed| speed.0));
-            let frames = is_playing.then(|| Frames::start(move |ms| _ = is_visible.get().then(|| transport.frame(&mut animation, ms))));
+            let frames = is_playing.then(|| {
+                Frames::start(move |ms| _ = is_visible.get().then(|| transport.frame(&mut animation, ms)))
+            });
             move || drop(frames)
         });
     }
@@ -158,7 +185,14 @@ pub(crate) fn use_player(props: &ViewProps, track: &Shared<Track>, root: &NodeRe
     use_player_events(widget.as_ref().map(|widget| &widget.host), track, at_ns, results);
     let set_speed = speed.setter();
     let set_speed = use_callback((), move |speed, ()| set_speed.set(speed));
-    PlayerState { at_ns, is_playing, is_introducing: matches!(now, Motion::Introducing(_)), speed: *speed, set_speed, on_action }
+    PlayerState {
+        at_ns,
+        is_playing,
+        is_introducing: matches!(now, Motion::Introducing(_)),
+        speed: *speed,
+        set_speed,
+        on_action,
+    }
 }
 
 /// The time that an action seeks to, in nanoseconds.

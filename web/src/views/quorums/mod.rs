@@ -1,15 +1,14 @@
 //! The quorums view: the worst-case overlap of a write set and a read set, and a matrix for choosing W and R.
 
-use super::section::{tabs, use_stage};
-use crate::{components::use_choice, page::Tab};
 use super::{
     ViewProps,
-    section::{Parts, section},
+    section::{Parts, section, tabs, use_stage},
     widget_control,
 };
 use crate::{
-    components::{Dispatch, Layer, figure, focus, forward},
+    components::{Dispatch, Layer, figure, focus, forward, use_choice},
     controls::first_control,
+    page::Tab,
     state::Action,
 };
 use quorate_core::{quorum::Quorum, scenario::Edit};
@@ -37,10 +36,16 @@ pub(crate) fn QuorumsView(props: &ViewProps) -> Html {
     let Ok(quorum) = state.scenario().quorum() else { return Html::default() };
     let is_page = props.widget.is_none();
     let is_pair = is_page && room.width >= SIDE_BY_SIDE;
-    let (left, right) = if is_pair { (0.42 * room.width, 0.58 * room.width - GAP) } else { (room.width, room.width) };
-    let worst = figure("sets", &Shared::new(sets::picture(quorum, left.min(560.0).round())), text::sets_description(quorum));
+    let (left, right) =
+        if is_pair { (0.42 * room.width, 0.58 * room.width - GAP) } else { (room.width, room.width) };
+    let worst = figure(
+        "sets",
+        &Shared::new(sets::picture(quorum, left.min(560.0).round())),
+        text::sets_description(quorum),
+    );
     let matrix = html! { <Matrix {quorum} width={right.min(760.0) as u32} dispatch={dispatch.clone()} /> };
-    let titles = [html! { <span>{ "The worst case" }</span> }, html! { <span>{ text::matrix_title(quorum) }</span> }];
+    let titles =
+        [html! { <span>{ "The worst case" }</span> }, html! { <span>{ text::matrix_title(quorum) }</span> }];
     let figure = html! {
         <div ref={stage} class={classes!("stage", is_pair.then_some("pair"))}>
             if is_pair {

@@ -28,19 +28,37 @@ fn shown(run: &Run, is_other: bool) -> Option<&Racks> {
 impl Drawn {
     /// `which` has `false` for the first cluster, and `true` for the second.
     pub(super) fn new(run: &Run, which: &[bool], view: View, room: Room) -> Self {
-        let all: Vec<(bool, &Racks)> = which.iter().filter_map(|is_other| Some((*is_other, shown(run, *is_other)?))).collect();
+        let all: Vec<(bool, &Racks)> =
+            which.iter().filter_map(|is_other| Some((*is_other, shown(run, *is_other)?))).collect();
         let (count, top) = (all.len().max(1) as f64, if all.len() > 1 { NAME } else { 0.0 });
         let each = |width: f64| ((width + GAP) / count - GAP).floor();
         let around = |racks: &Racks, width: f64| top + GAP + racks::strip(racks, each(width)).1;
-        let width = room.best_width(|width| all.iter().map(|(_, racks)| racks::height(run, racks, view, each(width)) + around(racks, width)).fold(1.0, f64::max));
+        let width = room.best_width(|width| {
+            all.iter()
+                .map(|(_, racks)| racks::height(run, racks, view, each(width)) + around(racks, width))
+                .fold(1.0, f64::max)
+        });
         let mut height = 0.0_f64;
         let draw = |(&(is_other, racks), column): (&(bool, &Racks), u8)| {
-            let inside = Room { width: each(width), height: room.height.map(|height| height * width / room.width - around(racks, width)) };
+            let inside = Room {
+                width: each(width),
+                height: room.height.map(|height| height * width / room.width - around(racks, width)),
+            };
             let racks::StaticLayers { layout, layers } = racks::static_layers(run, racks, view, inside);
             height = height.max(layout.size.1 + around(racks, width));
-            let strip = Element::group().with("class", "strip").with("role", "img").with("aria-label", racks::strip_label(racks));
-            let strip = strip.with("transform", format!("translate(0 {})", px(layout.size.1 + GAP))).child(racks::strip(racks, inside.width).0);
-            let name = (top > 0.0).then(|| Element::text(0.0, -8.0, racks::text::system_name(racks)).with("font-size", "17").with("font-weight", "700").with("fill", Paint::Ink));
+            let strip = Element::group()
+                .with("class", "strip")
+                .with("role", "img")
+                .with("aria-label", racks::strip_label(racks));
+            let strip = strip
+                .with("transform", format!("translate(0 {})", px(layout.size.1 + GAP)))
+                .child(racks::strip(racks, inside.width).0);
+            let name = (top > 0.0).then(|| {
+                Element::text(0.0, -8.0, racks::text::system_name(racks))
+                    .with("font-size", "17")
+                    .with("font-weight", "700")
+                    .with("fill", Paint::Ink)
+            });
             let place = format!("translate({} {})", px(f64::from(column) * (inside.width + GAP)), px(top));
             (is_other, place, layout, Shared::new(Element::group().children(name).child(layers).child(strip)))
         };
@@ -55,8 +73,11 @@ impl Drawn {
     /// `chosen` is the partition whose copies are outlined.
     pub(super) fn html(&self, run: &Run, chosen: Option<usize>, highlighted: Option<Part>) -> Html {
         let cluster = |(is_other, place, layout, layer): &(bool, String, RacksLayout, SharedElement)| {
-            let outlines = Shared::new(racks::chosen(run, shown(run, *is_other)?, layout, chosen, highlighted));
-            Some(html! { <g class="cluster" transform={place.clone()}><Layer layer={layer.clone()} /><Layer layer={outlines} /></g> })
+            let outlines =
+                Shared::new(racks::chosen(run, shown(run, *is_other)?, layout, chosen, highlighted));
+            Some(
+                html! { <g class="cluster" transform={place.clone()}><Layer layer={layer.clone()} /><Layer layer={outlines} /></g> },
+            )
         };
         html! {
             <svg class="picture racks" viewBox={view_box(self.size)} width={px(self.size.0)} height={px(self.size.1)} role="group" aria-label={run.racks().map(racks::text::title)} font-family={FONT}>

@@ -3,25 +3,27 @@
 mod figure;
 
 use self::figure::{Drawn, SIDE_BY_SIDE};
-use super::{section::{tabs, use_stage}, surface::Handlers};
-use crate::{components::{Dispatch, form_elements::button, use_choice}, page::Tab, state::Action};
-use quorate_figures::{Shared, picture::Room, unit_menu};
 use super::{
     ViewProps,
-    section::{Parts, section},
+    section::{Parts, section, tabs, use_stage},
+    surface::Handlers,
     widget_control,
 };
 use crate::{
-    components::Follow,
+    components::{Dispatch, Follow, form_elements::button, use_choice},
     controls::first_control,
+    page::Tab,
+    state::Action,
 };
 use quorate_core::{
     results::{Racks, Run},
     util::Unit,
 };
 use quorate_figures::{
-    picture::Part,
+    Shared,
+    picture::{Part, Room},
     racks::{self, VIEW, View, text},
+    unit_menu,
 };
 use yew::prelude::*;
 
@@ -35,15 +37,25 @@ const KEY: [&str; 3] = [
 pub(crate) fn RacksView(props: &ViewProps) -> Html {
     let ViewProps { state, dispatch, highlighted, on_highlight, .. } = props;
     let (run, (stage, room)) = (state.run(), use_stage(props, false));
-    let ((zoom, on_zoom), (pinned, on_pin), (page, on_page)) = (use_choice::<Option<Unit>>(), use_choice::<Option<usize>>(), use_choice::<usize>());
+    let ((zoom, on_zoom), (pinned, on_pin), (page, on_page)) =
+        (use_choice::<Option<Unit>>(), use_choice::<Option<usize>>(), use_choice::<usize>());
     let (view, has_tabs) = (zoomed(run, zoom), run.racks_other().is_some() && room.width < SIDE_BY_SIDE);
     let drawn = use_memo((run.clone(), view, room, page), |_| match has_tabs {
-        true => Drawn::new(run, &[page == 1], view, Room { height: room.height.map(|height| height - 48.0), ..room }),
+        true => Drawn::new(
+            run,
+            &[page == 1],
+            view,
+            Room { height: room.height.map(|height| height - 48.0), ..room },
+        ),
         false => Drawn::new(run, &[false, true], view, room),
     });
     let Some(racks) = run.racks() else { return Html::default() };
     let partition = chosen_partition(run, racks, *highlighted, pinned);
-    let names = [Some(racks), run.racks_other()].into_iter().flatten().filter(|_| has_tabs).map(|racks| html! { <span>{ text::system_name(racks) }</span> });
+    let names = [Some(racks), run.racks_other()]
+        .into_iter()
+        .flatten()
+        .filter(|_| has_tabs)
+        .map(|racks| html! { <span>{ text::system_name(racks) }</span> });
     let figure = html! {
         <div class="stage" ref={stage}>
             { tabs(names, page, &on_page) }
@@ -58,11 +70,16 @@ pub(crate) fn RacksView(props: &ViewProps) -> Html {
     let handlers = Handlers {
         target,
         on_key: on_key(run, dispatch, &on_zoom),
-        on_press: Callback::from(move |part| match part {
-            Part::Partition(id) => Some(on_pin.emit(Some(id.0 as usize - 1).filter(|at| pinned != Some(*at)))),
-            Part::Look(unit) => Some(on_zoom.emit(Some(unit))),
-            _ => None,
-        }.is_some()),
+        on_press: Callback::from(move |part| {
+            match part {
+                Part::Partition(id) => {
+                    Some(on_pin.emit(Some(id.0 as usize - 1).filter(|at| pinned != Some(*at))))
+                }
+                Part::Look(unit) => Some(on_zoom.emit(Some(unit))),
+                _ => None,
+            }
+            .is_some()
+        }),
         on_point: on_highlight.reform(|part| match part? {
             Part::Partition(id) | Part::Copy(id, _) => Some(Part::Partition(id)),
             Part::Unit(unit @ Unit::Node(_)) | Part::Look(unit @ Unit::Node(_)) => Some(Part::Unit(unit)),
@@ -70,7 +87,11 @@ pub(crate) fn RacksView(props: &ViewProps) -> Html {
         }),
         ..Handlers::default()
     };
-    let handlers = if props.has_controls() { handlers } else { Handlers { on_point: handlers.on_point, ..Handlers::default() } };
+    let handlers = if props.has_controls() {
+        handlers
+    } else {
+        Handlers { on_point: handlers.on_point, ..Handlers::default() }
+    };
     let drawer = match props.tab() {
         Some(Tab::Why) => why(run, racks, partition, dispatch),
         Some(Tab::Key) => KEY.into_iter().map(|text| html! { <p>{ text }</p> }).collect(),
@@ -81,11 +102,17 @@ pub(crate) fn RacksView(props: &ViewProps) -> Html {
 }
 
 /// The space bar and `k` toggle the power, and Escape shows all racks again.
-fn on_key(run: &Shared<Run>, dispatch: &Dispatch, on_zoom: &Callback<Option<Unit>>) -> Callback<(KeyboardEvent, Option<Part>), bool> {
+fn on_key(
+    run: &Shared<Run>,
+    dispatch: &Dispatch,
+    on_zoom: &Callback<Option<Unit>>,
+) -> Callback<(KeyboardEvent, Option<Part>), bool> {
     let (run, dispatch, on_zoom) = (run.clone(), dispatch.clone(), on_zoom.clone());
     Callback::from(move |(event, part): (KeyboardEvent, Option<Part>)| {
         match (event.key().as_str(), part) {
-            ("k" | " ", Some(Part::Unit(unit))) => dispatch.emit(Action::Edits(unit_menu::power(&run, unit).edits.into())),
+            ("k" | " ", Some(Part::Unit(unit))) => {
+                dispatch.emit(Action::Edits(unit_menu::power(&run, unit).edits.into()))
+            }
             ("Escape", _) => on_zoom.emit(None),
             _ => return false,
         }

@@ -1,5 +1,8 @@
-use crate::{components::Layer, state::State, views::surface::{Handlers, Surface}};
-use crate::components::{Dispatch, Follow,   figure, use_width};
+use crate::{
+    components::{Dispatch, Follow, Layer, figure, use_width},
+    state::State,
+    views::surface::{Handlers, Surface},
+};
 use quorate_core::{results::Run, util::Unit, workload::KeyCloud};
 use quorate_figures::{
     Shared,

@@ -1,4 +1,4 @@
-use crate::components::{Layer,  SharedElement, forward};
+use crate::components::{Layer, SharedElement, forward};
 use quorate_core::results::Run;
 use quorate_figures::{
     Shared,
@@ -33,7 +33,8 @@ pub(super) fn RingFigure(props: &RingFigureProps) -> Html {
     let onpointermove = {
         let run = run.clone();
         forward(on_highlight, move |event: PointerEvent| {
-            let hit = event.target_dyn_into::<Element>().filter(|element| element.matches(".hit") == Ok(true))?;
+            let hit =
+                event.target_dyn_into::<Element>().filter(|element| element.matches(".hit") == Ok(true))?;
             let (x, y) = crate::views::surface::in_picture(&hit, &event)?;
             Some(Some(Part::Range(run.ring().successor(geometry.point_at(x, y)) as u32)))
         })
@@ -73,7 +74,9 @@ fn hit(
     }
 }
 
-fn keydown(RingFigureProps { run, highlighted, on_highlight, .. }: &RingFigureProps) -> Callback<KeyboardEvent> {
+fn keydown(
+    RingFigureProps { run, highlighted, on_highlight, .. }: &RingFigureProps,
+) -> Callback<KeyboardEvent> {
     let (run, highlighted, on_highlight) = (run.clone(), *highlighted, on_highlight.clone());
     Callback::from(move |event: KeyboardEvent| {
         let ring = run.ring();

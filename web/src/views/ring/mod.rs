@@ -7,18 +7,13 @@ mod hashed_keys;
 pub(super) use companions::{Companions, companions};
 
 use self::figure::Drawn;
-use super::{section::use_stage, surface::Handlers};
-use crate::{page::Tab, state::Action};
-use quorate_figures::unit_menu;
 use super::{
     ViewProps, bundles,
-    section::{Parts, section},
+    section::{Parts, section, use_stage},
+    surface::Handlers,
     widget_control,
 };
-use crate::{
-    components::figure as static_figure,
-    controls::nodes,
-};
+use crate::{components::figure as static_figure, controls::nodes, page::Tab, state::Action};
 use figure::RingFigure;
 use hashed_keys::use_hashed_keys;
 use quorate_core::{scenario::Pane, util::Unit};
@@ -26,6 +21,7 @@ use quorate_figures::{
     Shared,
     picture::Part,
     ring::{self, IN_WIDGETS, Size},
+    unit_menu,
     view::Results,
 };
 use yew::prelude::*;
@@ -50,14 +46,20 @@ pub(crate) fn RingView(props: &ViewProps) -> Html {
         Some(Part::Partition(id)) => Some(Part::Range(id.0 - 1)),
         highlighted => highlighted,
     };
-    let (has_key, is_editable) = (props.widget.is_none() || ring::is_about_key(run), props.has_controls() && !props.is_presenting());
+    let (has_key, is_editable) =
+        (props.widget.is_none() || ring::is_about_key(run), props.has_controls() && !props.is_presenting());
     let drawn = use_memo((run.clone(), keys.clone(), room, has_key, is_editable), |_| {
         let draw = if has_key { ring::static_layers } else { ring::layers_without_key };
         let ring::StaticLayers { geometry, layers } = draw(run, keys.as_deref(), size);
-        Drawn { geometry, layers: Shared::new(layers), handles: is_editable.then(|| Shared::new(ring::handles(run, &geometry))) }
+        Drawn {
+            geometry,
+            layers: Shared::new(layers),
+            handles: is_editable.then(|| Shared::new(ring::handles(run, &geometry))),
+        }
     });
     let handlers = handlers(props, drawn.geometry);
-    let handlers = if is_editable { handlers } else { Handlers { on_point: handlers.on_point, ..Handlers::default() } };
+    let handlers =
+        if is_editable { handlers } else { Handlers { on_point: handlers.on_point, ..Handlers::default() } };
     let figure = html! {
         <div class="stage" ref={stage}>
             if let Some(tiles) = ring::remainders(run, room.width) { { static_figure("ring", &Shared::new(tiles), ring::ring_description(run)) } } else {
@@ -65,7 +67,13 @@ pub(crate) fn RingView(props: &ViewProps) -> Html {
             }
         </div>
     };
-    let companions = Companions { state: state.clone(), keys: keys.clone(), highlighted, dispatch: dispatch.clone(), handlers: handlers.clone() };
+    let companions = Companions {
+        state: state.clone(),
+        keys: keys.clone(),
+        highlighted,
+        dispatch: dispatch.clone(),
+        handlers: handlers.clone(),
+    };
     let [rail, why] = props.extras.map_or_else(Default::default, |extras| (extras.ring)(&companions));
     let drawer = match props.tab() {
         Some(Tab::Why) => why,
@@ -79,7 +87,10 @@ pub(crate) fn RingView(props: &ViewProps) -> Html {
     section(view, props, &results, Parts { figure, handlers, dock, rail, drawer, ..Parts::default() })
 }
 
-fn handlers(ViewProps { state, dispatch, on_highlight, .. }: &ViewProps, geometry: ring::Geometry) -> Handlers {
+fn handlers(
+    ViewProps { state, dispatch, on_highlight, .. }: &ViewProps,
+    geometry: ring::Geometry,
+) -> Handlers {
     let (run, dispatch) = (state.run().clone(), dispatch.clone());
     let node = {
         let run = run.clone();
@@ -93,13 +104,20 @@ fn handlers(ViewProps { state, dispatch, on_highlight, .. }: &ViewProps, geometr
         let run = run.clone();
         Callback::from(move |(event, part): (KeyboardEvent, Option<Part>)| {
             let id = part.and_then(&node).filter(|_| event.key() == "k");
-            id.map(|id| dispatch.emit(Action::Edits(unit_menu::power(&run, Unit::Node(id)).edits.into()))).is_some()
+            id.map(|id| dispatch.emit(Action::Edits(unit_menu::power(&run, Unit::Node(id)).edits.into())))
+                .is_some()
         })
     };
     Handlers {
         target: Callback::from(move |(part, point)| ring::target(&run, &geometry, part, point)),
         on_key,
-        on_point: on_highlight.reform(|part| if let Some(Part::Token(id, _)) = part { Some(Part::node(id)) } else { part.filter(|part| *part != Part::Plus) }),
+        on_point: on_highlight.reform(|part| {
+            if let Some(Part::Token(id, _)) = part {
+                Some(Part::node(id))
+            } else {
+                part.filter(|part| *part != Part::Plus)
+            }
+        }),
         ..Handlers::default()
     }
 }

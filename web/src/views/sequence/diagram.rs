@@ -1,6 +1,7 @@
 //! Draws the sequence diagram in layers. The run is drawn once, and only the clock and the cluster change while it plays.
 
 use crate::{components::Layer, views::player::Pace};
+use quorate_core::trace::OpAt;
 use quorate_figures::{
     Shared,
     grip::Point,
@@ -9,7 +10,6 @@ use quorate_figures::{
     timeline::{self, Axis, DiagramLayout, Heading, Height, Lane, Options, SequenceView, editor::Editor},
     view::Results,
 };
-use quorate_core::trace::OpAt;
 use yew::prelude::*;
 
 /// How the reader wants to see the run.
@@ -54,25 +54,30 @@ pub(super) fn use_scene(
 ) -> Scene {
     let (about_ns, is_editable, has_slider) = marks;
     let last_axis = use_mut_ref(|| None::<Axis>);
-    let layout = use_memo((results.clone(), shown, is_editable, is_held), |(results, (room, sight, only), ..)| {
-        let (lanes, until_ns) = (lanes(sequence, results, *only), results.at_ns);
-        let (from_ns, to_ns) = sight.window.filter(|(from_ns, _)| *from_ns < until_ns).map_or((0, until_ns), |(from_ns, to_ns)| (from_ns, to_ns.min(until_ns)));
-        let height = room.height.map(|height| (height - if only.is_some() { TABS } else { 0.0 }).max(40.0));
-        let scale = height.map_or(1.0, |height| (MIN_HEIGHT / height).max(1.0));
-        let options = Options {
-            about_ns,
-            is_flat: sight.is_flat,
-            has_upkeep: sight.has_upkeep,
-            heading: if lanes.len() > 1 { Heading::Short } else { Heading::None },
-            is_editable,
-            has_slider,
-            first_lane: only.unwrap_or(0) as u8,
-            axis: last_axis.borrow().clone().filter(|_| is_held),
-            ..Options::default()
-        };
-        let height = height.map_or(Height::Axis(290.0), |height| Height::Whole(height * scale));
-        DiagramLayout::new(&lanes, timeline::View { from_ns, to_ns, height }, options, room.width * scale)
-    });
+    let layout =
+        use_memo((results.clone(), shown, is_editable, is_held), |(results, (room, sight, only), ..)| {
+            let (lanes, until_ns) = (lanes(sequence, results, *only), results.at_ns);
+            let (from_ns, to_ns) = sight
+                .window
+                .filter(|(from_ns, _)| *from_ns < until_ns)
+                .map_or((0, until_ns), |(from_ns, to_ns)| (from_ns, to_ns.min(until_ns)));
+            let height =
+                room.height.map(|height| (height - if only.is_some() { TABS } else { 0.0 }).max(40.0));
+            let scale = height.map_or(1.0, |height| (MIN_HEIGHT / height).max(1.0));
+            let options = Options {
+                about_ns,
+                is_flat: sight.is_flat,
+                has_upkeep: sight.has_upkeep,
+                heading: if lanes.len() > 1 { Heading::Short } else { Heading::None },
+                is_editable,
+                has_slider,
+                first_lane: only.unwrap_or(0) as u8,
+                axis: last_axis.borrow().clone().filter(|_| is_held),
+                ..Options::default()
+            };
+            let height = height.map_or(Height::Axis(290.0), |height| Height::Whole(height * scale));
+            DiagramLayout::new(&lanes, timeline::View { from_ns, to_ns, height }, options, room.width * scale)
+        });
     last_axis.replace(Some(layout.axis.clone()));
     Scene { sequence, results: results.clone(), only: shown.2, layout: Shared(layout) }
 }
@@ -101,7 +106,8 @@ impl Scene {
     }
 
     pub(super) fn target(&self, part: Part, point: Option<Point>, at_ns: u64) -> Option<Target> {
-        Editor { scenario: self.results.run.scenario(), lanes: &self.lanes(), layout: &self.layout, at_ns }.target(part, point)
+        Editor { scenario: self.results.run.scenario(), lanes: &self.lanes(), layout: &self.layout, at_ns }
+            .target(part, point)
     }
 
     pub(super) fn targets(&self, at_ns: u64) -> Callback<(Part, Option<Point>), Option<Target>> {
@@ -145,7 +151,9 @@ pub(super) struct DiagramProps {
 }
 
 #[component]
-pub(super) fn Diagram(DiagramProps { scene, at_ns, is_secret, is_invited, is_held, pointed }: &DiagramProps) -> Html {
+pub(super) fn Diagram(
+    DiagramProps { scene, at_ns, is_secret, is_invited, is_held, pointed }: &DiagramProps,
+) -> Html {
     type Draw = fn(&[Lane<'_>], &DiagramLayout) -> Element;
     let (lanes, layout) = (scene.lanes(), &*scene.layout);
     let nothing: Draw = |_, _| Element::group();
@@ -153,17 +161,33 @@ pub(super) fn Diagram(DiagramProps { scene, at_ns, is_secret, is_invited, is_hel
         let editing = |draw: Draw| if layout.is_editable() { draw } else { nothing };
         // Nobody points at a message during a drag, and describing them all takes time.
         let hits = if *is_held { nothing } else { editing(timeline::press_targets) };
-        let layers = [timeline::background, hits, timeline::shapes, timeline::annotations, editing(timeline::knobs), timeline::script, editing(timeline::invitation)];
+        let layers = [
+            timeline::background,
+            hits,
+            timeline::shapes,
+            timeline::annotations,
+            editing(timeline::knobs),
+            timeline::script,
+            editing(timeline::invitation),
+        ];
         layers.map(|draw| Shared::new(draw(&lanes, layout)))
     });
     let now = use_memo((scene.clone(), *at_ns, *is_secret), |_| {
-        let layers = [timeline::clock_line(layout, *at_ns), timeline::veil(layout, *at_ns, *is_secret), timeline::clusters(&lanes, layout, *at_ns), timeline::clock(layout, *at_ns)];
+        let layers = [
+            timeline::clock_line(layout, *at_ns),
+            timeline::veil(layout, *at_ns, *is_secret),
+            timeline::clusters(&lanes, layout, *at_ns),
+            timeline::clock(layout, *at_ns),
+        ];
         layers.map(Shared::new)
     });
     let chosen = pointed.and_then(|part| scene.operation(part));
-    let highlight = Shared(use_memo((scene.clone(), chosen), |_| timeline::highlight(&lanes, layout, chosen)));
-    let ([background, hits, shapes, annotations, knobs, script, invitation], [line, veil, clusters, clock]) = (&*run, &*now);
-    let layers = [background, clusters, hits, shapes, &highlight, line, annotations, knobs, veil, script, clock];
+    let highlight =
+        Shared(use_memo((scene.clone(), chosen), |_| timeline::highlight(&lanes, layout, chosen)));
+    let ([background, hits, shapes, annotations, knobs, script, invitation], [line, veil, clusters, clock]) =
+        (&*run, &*now);
+    let layers =
+        [background, clusters, hits, shapes, &highlight, line, annotations, knobs, veil, script, clock];
     let (width, height) = layout.size;
     html! {
         <svg class="picture sequence" viewBox={view_box(layout.size)} width={px(width)} height={px(height)} role="group" aria-label={timeline::text::title(&lanes)} font-family={FONT}>

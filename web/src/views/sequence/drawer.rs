@@ -63,7 +63,9 @@ fn settings(&Opened { at_ns, playing, scene, sight, set_sight, .. }: &Opened<'_>
     let axis = &scene.layout.axis;
     let (length_ns, middle_ns) = (axis.to_ns - axis.from_ns, at_ns.clamp(axis.from_ns, axis.to_ns));
     let from_ns = middle_ns.saturating_sub(length_ns / 4).clamp(axis.from_ns, axis.to_ns - length_ns / 2);
-    let zoom = |name, label: &str, is_off, window| button(name, "", label.into(), is_off, set_sight.reform(move |_| Sight { window, ..sight }));
+    let zoom = |name, label: &str, is_off, window| {
+        button(name, "", label.into(), is_off, set_sight.reform(move |_| Sight { window, ..sight }))
+    };
     html! {
         <fieldset>
             <legend>{ "Picture" }</legend>

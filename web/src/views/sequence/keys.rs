@@ -14,17 +14,36 @@ use quorate_figures::{picture::Part, view::Choice};
 use web_sys::Element;
 use yew::prelude::*;
 
-pub(super) fn on_key(scene: &Scene, at_ns: u64, props: &ViewProps, on_action: &Callback<PlayerAction>) -> Callback<(KeyboardEvent, Option<Part>), bool> {
-    let (scene, dispatch, of_player, has_controls) = (scene.clone(), props.dispatch.clone(), keys::on_key(on_action), props.has_controls());
+pub(super) fn on_key(
+    scene: &Scene,
+    at_ns: u64,
+    props: &ViewProps,
+    on_action: &Callback<PlayerAction>,
+) -> Callback<(KeyboardEvent, Option<Part>), bool> {
+    let (scene, dispatch, of_player, has_controls) =
+        (scene.clone(), props.dispatch.clone(), keys::on_key(on_action), props.has_controls());
     Callback::from(move |(event, part): (KeyboardEvent, Option<Part>)| {
         match (event.key().as_str(), part) {
             ("k", Some(part @ Part::Actor(..))) => {
-                let is_power = |choice: &Choice| matches!(choice.edits[..], [Edit::AddLine(ScriptLine { verb: Verb::Kill(_) | Verb::Up(_), .. })]);
+                let is_power = |choice: &Choice| {
+                    matches!(
+                        choice.edits[..],
+                        [Edit::AddLine(ScriptLine { verb: Verb::Kill(_) | Verb::Up(_), .. })]
+                    )
+                };
                 let choices = scene.target(part, None, at_ns).map_or_else(Vec::new, |target| target.choices);
-                choices.into_iter().find(is_power).into_iter().for_each(|choice| dispatch.emit(Action::Edits(choice.edits.into())));
+                choices
+                    .into_iter()
+                    .find(is_power)
+                    .into_iter()
+                    .for_each(|choice| dispatch.emit(Action::Edits(choice.edits.into())));
             }
             ("n", _) if has_controls => dispatch.emit(Action::Edit(Edit::set("seed", browser::fresh_seed()))),
-            ("f", _) => event.target_dyn_into::<Element>().and_then(|it| it.closest(".quorate").ok()?).iter().for_each(browser::full_screen),
+            ("f", _) => event
+                .target_dyn_into::<Element>()
+                .and_then(|it| it.closest(".quorate").ok()?)
+                .iter()
+                .for_each(browser::full_screen),
             _ => return of_player.emit((event, part)),
         }
         true

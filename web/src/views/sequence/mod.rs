@@ -6,15 +6,14 @@ mod keys;
 
 pub(super) use drawer::{Opened, contents};
 
-use crate::components::use_choice;
 use super::{
     ViewProps,
     details::draw as draw_section,
     player::{Player, PlayerAction, use_player},
-    section::{Parts, section, tabs,  use_stage},
+    section::{Parts, section, tabs, use_stage},
     surface::Handlers,
 };
-use crate::components::form_elements::button;
+use crate::components::{form_elements::button, use_choice};
 use diagram::{Diagram, Sight, use_scene};
 use quorate_figures::{
     picture::Part,
@@ -59,14 +58,19 @@ struct SequenceProps {
 fn Sequence(SequenceProps { edition, view: props }: &SequenceProps) -> Html {
     let (sequence, state) = (edition.sequence, &props.state);
     let (is_page, (stage, room)) = (props.widget.is_none(), use_stage(props, false));
-    let (track, until_ns) = ((*use_memo(props.results.clone(), sequence.track)).clone(), state.scenario().experiment().until_ns());
+    let (track, until_ns) = (
+        (*use_memo(props.results.clone(), sequence.track)).clone(),
+        state.scenario().experiment().until_ns(),
+    );
     // The headline is about the whole run, wherever the clock is.
     let results = Results { at_ns: until_ns, ..props.results.clone() };
     let headline = use_memo(results.clone(), sequence.view.headline);
     let (sight, set_sight) = use_choice::<Sight>();
     let (hint, on_hold) = use_choice::<Option<&'static str>>();
     let (pointed, on_point) = use_choice::<Option<Part>>();
-    use_effect_with((state.scenario().preset().id, set_sight.clone()), |(_, set_sight)| set_sight.emit(Sight::default()));
+    use_effect_with((state.scenario().preset().id, set_sight.clone()), |(_, set_sight)| {
+        set_sight.emit(Sight::default())
+    });
 
     let lanes = (sequence.lanes)(&results);
     // The lane stays the same during a drag, even if the headline turns to another.
@@ -77,12 +81,21 @@ fn Sequence(SequenceProps { edition, view: props }: &SequenceProps) -> Html {
     let only = sight.lane.filter(|lane| *lane < lanes.len()).unwrap_or(*first_choice.borrow());
     let only = (!DiagramLayout::has_room_for(&lanes, room.width)).then_some(only);
     let is_editable = props.has_controls() && !props.is_presenting();
-    let scene = use_scene(sequence, &results, (room, sight, only), (headline.about_ns, is_editable, is_page), hint.is_some());
+    let scene = use_scene(
+        sequence,
+        &results,
+        (room, sight, only),
+        (headline.about_ns, is_editable, is_page),
+        hint.is_some(),
+    );
     let playing = use_player(props, &track, &stage, Some(scene.pace()));
     let at_ns = if hint.is_some() { until_ns } else { playing.at_ns };
 
     // A widget has room for one picture, so it shows the example's main chart if there is one.
-    let chart = props.widget.as_ref().and_then(|_| (sequence.view.key_figure)(&Results { at_ns, ..results.clone() }, room.width));
+    let chart = props
+        .widget
+        .as_ref()
+        .and_then(|_| (sequence.view.key_figure)(&Results { at_ns, ..results.clone() }, room.width));
     let on_lane = set_sight.reform(move |lane| Sight { lane: Some(lane), ..sight });
     let is_invited = is_page && !state.can_undo() && !playing.is_playing && hint.is_none();
     let figure = html! {
@@ -104,9 +117,20 @@ fn Sequence(SequenceProps { edition, view: props }: &SequenceProps) -> Html {
     };
     // During playback, the texts change only once per step.
     let described_ns = if playing.is_playing { track.step_at(at_ns) } else { at_ns };
-    let opened = props.tab().map(|tab| Opened { tab, sequence, props, at_ns: described_ns, playing: &playing, scene: &scene, sight, set_sight: &set_sight });
+    let opened = props.tab().map(|tab| Opened {
+        tab,
+        sequence,
+        props,
+        at_ns: described_ns,
+        playing: &playing,
+        scene: &scene,
+        sight,
+        set_sight: &set_sight,
+    });
     let drawer = opened.as_ref().map(edition.drawer).unwrap_or_default();
-    let is_question = playing.is_introducing && !state.is_changed() && headline.about_ns.is_some_and(|about_ns| at_ns < about_ns);
+    let is_question = playing.is_introducing
+        && !state.is_changed()
+        && headline.about_ns.is_some_and(|about_ns| at_ns < about_ns);
     let announced_ns = (!playing.is_introducing).then_some(described_ns);
     let dock = html! {
         <>
@@ -114,7 +138,12 @@ fn Sequence(SequenceProps { edition, view: props }: &SequenceProps) -> Html {
             if is_page { <div class="additions" role="group" aria-label="Add an event">{ for (0..).zip(ADDITIONS).map(addition) }</div> }
         </>
     };
-    section(sequence.view, props, &results, Parts { figure, handlers, dock, drawer, announced_ns, is_question, ..Parts::default() })
+    section(
+        sequence.view,
+        props,
+        &results,
+        Parts { figure, handlers, dock, drawer, announced_ns, is_question, ..Parts::default() },
+    )
 }
 
 fn addition((number, label): (u32, &'static str)) -> Html {

@@ -3,12 +3,9 @@
 
 mod trials;
 
-use quorate_figures::picture::Room;
-use super::section::use_stage;
-use crate::page::Tab;
 use super::{
     ViewProps,
-    section::{Parts, section},
+    section::{Parts, section, use_stage},
     widget_control,
 };
 use crate::{
@@ -18,9 +15,11 @@ use crate::{
         forward,
     },
     controls::first_control,
+    page::Tab,
 };
 use quorate_figures::{
     Shared,
+    picture::Room,
     stale_reads::{
         StalenessQuestion, TrialResults, VIEW, staleness, stops,
         text::{self, QUANTILE},
@@ -32,7 +31,6 @@ use trials::{TrialsState, use_findings};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
-
 
 const KEY: &str = "The curve shows how many reads find a write, by the time since it was saved. It comes from simulated reads, and the band around it is the uncertainty (95%).";
 
@@ -74,7 +72,8 @@ pub(crate) fn StaleReadsView(props: &ViewProps) -> Html {
         </div>
     };
     let results = props.results.clone().with(trials.done.clone());
-    let dock = widget_control(props, &results, |panel| first_control(&VIEW, panel)).or(slider).unwrap_or_default();
+    let dock =
+        widget_control(props, &results, |panel| first_control(&VIEW, panel)).or(slider).unwrap_or_default();
     let drawer = html! { if props.tab() == Some(Tab::Key) { <p>{ KEY }</p> } };
     section(&VIEW, props, &results, Parts { figure, dock, drawer, ..Parts::default() })
 }

@@ -72,7 +72,8 @@ impl Dragger {
         let (part, element) = part_of(event).filter(|_| event.button() == 0 && event.is_primary())?;
         let (projection, from) = (Projection::of(&element)?, position(event));
         let grip = self.hands.handlers.target.emit((part, Some(projection.apply(from))))?.grip?;
-        let (this, options) = (self.clone(), EventListenerOptions { phase: EventListenerPhase::Capture, passive: false });
+        let (this, options) =
+            (self.clone(), EventListenerOptions { phase: EventListenerPhase::Capture, passive: false });
         let cancel = EventListener::new_with_options(&browser::window(), "keydown", options, move |event| {
             if event.dyn_ref::<KeyboardEvent>().is_some_and(|event| event.key() == "Escape") {
                 event.stop_propagation();
@@ -80,7 +81,16 @@ impl Dragger {
             }
         });
         let picture = element.closest("svg").ok()??;
-        self.hold.replace(Some(Hold { grip, part, picture, projection, pointer: event.pointer_id(), from, last: None, _cancel: cancel }));
+        self.hold.replace(Some(Hold {
+            grip,
+            part,
+            picture,
+            projection,
+            pointer: event.pointer_id(),
+            from,
+            last: None,
+            _cancel: cancel,
+        }));
         Some(())
     }
 
@@ -90,7 +100,8 @@ impl Dragger {
             self.end(Action::Drop);
         }
         let (mut hold, to) = (self.hold.borrow_mut(), position(event));
-        let Hold { grip, picture, projection, from, last, .. } = hold.as_mut().filter(|hold| hold.pointer == event.pointer_id())?;
+        let Hold { grip, picture, projection, from, last, .. } =
+            hold.as_mut().filter(|hold| hold.pointer == event.pointer_id())?;
         let is_first = last.is_none();
         if is_first && (to.0 - from.0).abs().max((to.1 - from.1).abs()) < SLACK {
             return None;
@@ -135,7 +146,9 @@ pub(super) fn use_drag(hands: &Hands) -> Drag {
         start: handler(|dragger, event| _ = dragger.start(event)),
         follow: handler(|dragger, event| _ = dragger.follow(event)),
         // The browser cancels a pointer when it takes the gesture for scrolling.
-        finish: handler(|dragger, event| dragger.end(if event.type_() == "pointerup" { Action::Drop } else { Action::Cancel })),
+        finish: handler(|dragger, event| {
+            dragger.end(if event.type_() == "pointerup" { Action::Drop } else { Action::Cancel })
+        }),
         ghost: (*ghost).clone(),
     }
 }

@@ -12,7 +12,12 @@ use yew::prelude::*;
 
 pub(super) fn keydown(hands: &Hands, event: &KeyboardEvent) {
     let Some(element) = event.target_dyn_into::<Element>() else { return };
-    if event.ctrl_key() || event.meta_key() || event.alt_key() || event.default_prevented() || takes_keys(&element, &event.key()) {
+    if event.ctrl_key()
+        || event.meta_key()
+        || event.alt_key()
+        || event.default_prevented()
+        || takes_keys(&element, &event.key())
+    {
         return;
     }
     let part = part_of(event).filter(|(_, element)| element.tag_name() != "BUTTON");
@@ -61,7 +66,9 @@ fn on_part(hands: &Hands, event: &KeyboardEvent, part: Part, element: &Element) 
             }
             hands.apply(moved);
         }
-        None if grip.is_none() || matches!(part, Part::Actor(..) | Part::Target(_)) => _ = walk(element, direction.is_forward(), ".hits, .cards, svg"),
+        None if grip.is_none() || matches!(part, Part::Actor(..) | Part::Target(_)) => {
+            _ = walk(element, direction.is_forward(), ".hits, .cards, svg")
+        }
         None => {}
     }
     Some(())

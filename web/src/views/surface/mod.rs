@@ -108,9 +108,16 @@ impl Hands {
 
 #[component]
 pub(crate) fn Surface(SurfaceProps { class, handlers, state, dispatch, children }: &SurfaceProps) -> Html {
-    let (root, menu, tip) = (use_node_ref(), use_state_eq(|| None::<Open>), use_state_eq(|| None::<(String, Point)>));
+    let (root, menu, tip) =
+        (use_node_ref(), use_state_eq(|| None::<Open>), use_state_eq(|| None::<(String, Point)>));
     let next_focus = use_mut_ref(|| None);
-    let hands = Hands { handlers: handlers.clone(), dispatch: dispatch.clone(), state: state.clone(), set_menu: menu.setter(), next_focus };
+    let hands = Hands {
+        handlers: handlers.clone(),
+        dispatch: dispatch.clone(),
+        state: state.clone(),
+        set_menu: menu.setter(),
+        next_focus,
+    };
     use_next_focus(&root, &hands, menu.is_some());
     let drag = use_drag(&hands);
     let onclick = {
@@ -124,7 +131,11 @@ pub(crate) fn Surface(SurfaceProps { class, handlers, state, dispatch, children 
             }
             // A click from the keyboard or a screen reader has no position.
             let has_position = at != (0.0, 0.0) && in_picture.is_some();
-            hands.press(if has_position { Open { part, in_picture, in_window: at } } else { Open::below(part, &element) });
+            hands.press(if has_position {
+                Open { part, in_picture, in_window: at }
+            } else {
+                Open::below(part, &element)
+            });
         }
     };
     let onkeydown = {
@@ -135,7 +146,9 @@ pub(crate) fn Surface(SurfaceProps { class, handlers, state, dispatch, children 
         let (on_point, tip) = (handlers.on_point.clone(), tip.setter());
         Callback::from(move |found: Option<(Part, Element, Point)>| {
             on_point.emit(found.as_ref().map(|(part, ..)| *part));
-            let explained = found.filter(|(part, ..)| matches!(part, Part::Message(..) | Part::Operation(..) | Part::Target(_)));
+            let explained = found.filter(|(part, ..)| {
+                matches!(part, Part::Message(..) | Part::Operation(..) | Part::Target(_))
+            });
             tip.set(explained.and_then(|(_, element, at)| Some((element.get_attribute("aria-label")?, at))));
         })
     };
@@ -143,10 +156,14 @@ pub(crate) fn Surface(SurfaceProps { class, handlers, state, dispatch, children 
         let at = (f64::from(event.client_x()), f64::from(event.client_y()));
         part_of(&event).filter(|_| event.pointer_type() != "touch").map(|(part, element)| (part, element, at))
     });
-    let onfocusin = point.reform(|event: FocusEvent| part_of(&event).map(|(part, element)| (part, element.clone(), Open::below(part, &element).in_window)));
+    let onfocusin = point.reform(|event: FocusEvent| {
+        part_of(&event).map(|(part, element)| (part, element.clone(), Open::below(part, &element).in_window))
+    });
     let popup = match (*menu, &*tip) {
         (Some(open), _) => popup(&hands, open),
-        (None, Some((text, at))) if drag.ghost.is_none() && !state.is_dragging() => html! { <Tip class="tip" text={text.clone()} at={*at} /> },
+        (None, Some((text, at))) if drag.ghost.is_none() && !state.is_dragging() => {
+            html! { <Tip class="tip" text={text.clone()} at={*at} /> }
+        }
         _ => drag.ghost.map(|(text, at)| html! { <Tip class="tip ghost" {text} {at} /> }).unwrap_or_default(),
     };
     html! {
@@ -167,11 +184,17 @@ impl Open {
 }
 
 fn popup(hands: &Hands, open: Open) -> Html {
-    let Some(target) = hands.handlers.target.emit((open.part, open.in_picture)) else { return Html::default() };
+    let Some(target) = hands.handlers.target.emit((open.part, open.in_picture)) else {
+        return Html::default();
+    };
     let on_move = {
         let hands = hands.clone();
         Callback::from(move |moved: Move| {
-            hands.set_menu.set(if let Move::Edit(_, part) = moved { Some(Open { part: part.unwrap_or(open.part), ..open }) } else { None });
+            hands.set_menu.set(if let Move::Edit(_, part) = moved {
+                Some(Open { part: part.unwrap_or(open.part), ..open })
+            } else {
+                None
+            });
             if let Move::Edit(_, Some(part)) = moved {
                 hands.follow(part);
             }
@@ -187,7 +210,9 @@ fn use_next_focus(root: &NodeRef, hands: &Hands, is_menu_open: bool) {
     let (root, next, state) = (root.clone(), Rc::clone(&hands.next_focus), hands.state.clone());
     use_effect(move || {
         let due = next.borrow_mut().take_if(|(_, before)| *before != state && !is_menu_open);
-        let element = due.and_then(|(part, _)| root.cast::<Element>()?.query_selector(&format!("[data-part={}]", part.name())).ok()?);
+        let element = due.and_then(|(part, _)| {
+            root.cast::<Element>()?.query_selector(&format!("[data-part={}]", part.name())).ok()?
+        });
         element.iter().for_each(focus);
     });
 }
@@ -209,7 +234,9 @@ struct TipProps {
 #[component]
 fn Tip(TipProps { class, text, at }: &TipProps) -> Html {
     let root = use_node_ref();
-    use_effect_with((root.clone(), *at), |(root, (x, y))| root.cast::<HtmlElement>().iter().for_each(|tip| place_popup(tip, (x + 10.0, y + 8.0))));
+    use_effect_with((root.clone(), *at), |(root, (x, y))| {
+        root.cast::<HtmlElement>().iter().for_each(|tip| place_popup(tip, (x + 10.0, y + 8.0)))
+    });
     html! { <div class={*class} ref={root} aria-hidden="true">{ text }</div> }
 }
 

@@ -26,7 +26,9 @@ static FOR_WIDGETS: SequenceView = SequenceView { view: &timeline::IN_WIDGETS, .
 
 fn drawer(opened: &Opened<'_>) -> Html {
     match opened.props.results.shared::<Playback>().filter(|_| opened.tab == Tab::Why) {
-        Some(playback) => html! { <Evidence {playback} at_ns={opened.at_ns} on_action={opened.playing.on_action.clone()} /> },
+        Some(playback) => {
+            html! { <Evidence {playback} at_ns={opened.at_ns} on_action={opened.playing.on_action.clone()} /> }
+        }
         None => sequence::contents(opened),
     }
 }
@@ -42,7 +44,10 @@ struct EvidenceProps {
 fn Evidence(EvidenceProps { playback, at_ns, on_action }: &EvidenceProps) -> Html {
     let root = use_node_ref();
     let width = use_width(&root, 310);
-    let of_run = use_memo((playback.clone(), width), |(playback, width)| html! { <>{ verdicts(playback, on_action, *width) }{ statistics(playback) }</> });
+    let of_run = use_memo(
+        (playback.clone(), width),
+        |(playback, width)| html! { <>{ verdicts(playback, on_action, *width) }{ statistics(playback) }</> },
+    );
     html! { <div class="evidence" ref={root}>{ (*of_run).clone() }{ nodes(playback, *at_ns) }<Versions playback={playback.clone()} at_ns={*at_ns} {width} /></div> }
 }
 

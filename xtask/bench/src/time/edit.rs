@@ -1,7 +1,7 @@
 //! A native benchmark of how long the time view takes to redraw after an edit. It covers simulation, layout and SVG output.
 
-use quorate_core::metrics::Spans;
 use quorate_core::{
+    metrics::Spans,
     results::Simulation,
     scenario::{Scenario, parse},
 };
@@ -12,10 +12,12 @@ use quorate_figures::{
 use xtask::failure::{Failure, Outcome};
 
 use super::SMALL;
-use crate::case::Samples;
-use crate::page::verdict;
-use crate::report::{aligned, digits, row};
-use crate::rounds::{Contestant, rounds};
+use crate::{
+    case::Samples,
+    page::verdict,
+    report::{aligned, digits, row},
+    rounds::{Contestant, rounds},
+};
 
 /// The time budget per edit, in milliseconds.
 const MAX: f64 = 16.0;
@@ -60,8 +62,7 @@ fn line(samples: &Samples) -> Vec<String> {
 fn draw(scenario: &Scenario, from_ns: u64) -> String {
     let Ok(simulation) = Simulation::new(scenario, 0) else { return String::new() };
     let spans = Spans::new(simulation.trace());
-    let lane =
-        Lane::new(("Semi".into(), String::new()), simulation.trace(), &spans);
+    let lane = Lane::new(("Semi".into(), String::new()), simulation.trace(), &spans);
     let view = View { from_ns, to_ns: scenario.experiment().until_ns(), height: Height::Axis(1_000.0) };
     to_svg(&sequence(&[lane], view, &Options::default(), 744.0), Palette::Light)
 }

@@ -2,8 +2,23 @@
 
 use super::{Focus, Naming, Pane, Preset};
 
-const fn blank(id: &'static str, title: &'static str, about: &'static str, views: &'static [Pane], params: &'static str) -> Preset {
-    Preset { id, title, about, views, focus: Focus::Availability, lesson: "", naming: Naming::Numbers("n"), params }
+const fn blank(
+    id: &'static str,
+    title: &'static str,
+    about: &'static str,
+    views: &'static [Pane],
+    params: &'static str,
+) -> Preset {
+    Preset {
+        id,
+        title,
+        about,
+        views,
+        focus: Focus::Availability,
+        lesson: "",
+        naming: Naming::Numbers("n"),
+        params,
+    }
 }
 
 pub(in crate::scenario) static ALL: &[Preset] = &[
@@ -40,7 +55,19 @@ pub(in crate::scenario) static ALL: &[Preset] = &[
     },
     Preset {
         naming: Naming::Letters(""),
-        ..blank("blank-ring", "Ring", "Where keys go, and what moves.", &[Pane::Ring, Pane::Racks], "nodes=3&vnodes=1&tokens=n1.60deg_n2.180deg_n3.300deg")
+        ..blank(
+            "blank-ring",
+            "Ring",
+            "Where keys go, and what moves.",
+            &[Pane::Ring, Pane::Racks],
+            "nodes=3&vnodes=1&tokens=n1.60deg_n2.180deg_n3.300deg",
+        )
     },
-    blank("blank-racks", "Racks", "What still works during an outage.", &[Pane::Racks, Pane::Ring], "nodes=6&place=nts&show=racks"),
+    blank(
+        "blank-racks",
+        "Racks",
+        "What still works during an outage.",
+        &[Pane::Racks, Pane::Ring],
+        "nodes=6&place=nts&show=racks",
+    ),
 ];

@@ -16,7 +16,6 @@ use quorate_model::{
     util::{DcId, OrderBy, Unit},
 };
 
-
 pub fn level(racks: &Racks, level: Level) -> String {
     match level {
         Level::LocalOne(dc) | Level::LocalQuorum(dc) => {

@@ -1,9 +1,11 @@
 //! Explains the headline, and where the copies of a partition are.
 
-use super::headline::{is_about_moved_partitions, is_in_trouble, is_lucky, voters_at_risk};
-use super::labels::{
-    chosen_levels, compares_copysets, level, need, node, partition, partition_noun, partitions,
-    several_nodes, system_name, unit,
+use super::{
+    headline::{is_about_moved_partitions, is_in_trouble, is_lucky, voters_at_risk},
+    labels::{
+        chosen_levels, compares_copysets, level, need, node, partition, partition_noun, partitions,
+        several_nodes, system_name, unit,
+    },
 };
 use crate::{
     racks::{

@@ -74,20 +74,32 @@ pub(super) fn knots(
 fn median_latency_ns(lanes: &[Lane<'_>], messages: &[Vec<MessageAt>]) -> Option<u64> {
     let (lane, messages) = lanes.iter().zip(messages).next()?;
     let some = messages.iter().take(200).map(|at| lane.trace.message(*at));
-    let mut times: Vec<u64> = some.map(|message| end_ns(message) - message.sent_ns).filter(|ns| *ns > 0).collect();
+    let mut times: Vec<u64> =
+        some.map(|message| end_ns(message) - message.sent_ns).filter(|ns| *ns > 0).collect();
     times.order();
     times.get(times.len() / 2).copied()
 }
 
 /// All steps in the window, in order. Its ends are steps too.
-fn steps(lanes: &[Lane<'_>], messages: &[Vec<MessageAt>], (from_ns, to_ns): (u64, u64), about_ns: Option<u64>) -> Vec<Step> {
+fn steps(
+    lanes: &[Lane<'_>],
+    messages: &[Vec<MessageAt>],
+    (from_ns, to_ns): (u64, u64),
+    about_ns: Option<u64>,
+) -> Vec<Step> {
     let plain = |at_ns, rank| Step { at_ns, marks: 0, sent: 0, rank };
     let mut steps = vec![plain(from_ns, Rank::Message), plain(to_ns, Rank::Message)];
     steps.extend(about_ns.map(|at_ns| plain(at_ns, Rank::Headline)));
     for (number, (lane, messages)) in lanes.iter().zip(messages).enumerate() {
-        let mark = |at_ns, actor: ActorAt, rank| Step { marks: 1 << ((number * 41 + actor.at()) % 128), ..plain(at_ns, rank) };
+        let mark = |at_ns, actor: ActorAt, rank| Step {
+            marks: 1 << ((number * 41 + actor.at()) % 128),
+            ..plain(at_ns, rank)
+        };
         for message in messages.iter().map(|at| lane.trace.message(*at)) {
-            steps.extend([Step { sent: 1, ..plain(message.sent_ns, Rank::Message) }, plain(end_ns(message), Rank::Message)]);
+            steps.extend([
+                Step { sent: 1, ..plain(message.sent_ns, Rank::Message) },
+                plain(end_ns(message), Rank::Message),
+            ]);
         }
         let changes = lane.trace.events.iter().filter(|event| event.at_ns > 0 && has_mark(event.what));
         steps.extend(changes.map(|event| mark(event.since_ns(), event.actor, Rank::Fault)));
@@ -106,7 +118,8 @@ fn steps(lanes: &[Lane<'_>], messages: &[Vec<MessageAt>], (from_ns, to_ns): (u64
     steps.dedup_by(|step, first| {
         let is_same = step.at_ns == first.at_ns;
         if is_same {
-            (first.marks, first.sent, first.rank) = (first.marks | step.marks, first.sent + step.sent, first.rank.min(step.rank));
+            (first.marks, first.sent, first.rank) =
+                (first.marks | step.marks, first.sent + step.sent, first.rank.min(step.rank));
         }
         is_same
     });
@@ -165,10 +178,14 @@ impl Fitter<'_> {
 
     /// Shares the spare room by time.
     fn place(&self, kept: &[usize], spacing: Spacing) -> (Vec<(u64, f64)>, Vec<Fold>) {
-        let span = |pair: &[usize]| Fold { from_ns: self.steps[pair[0]].at_ns, to_ns: self.steps[pair[1]].at_ns };
-        let (folds, open): (Vec<&[usize]>, Vec<_>) = kept.windows(2).partition(|pair| self.is_fold(pair[0], pair[1]));
+        let span =
+            |pair: &[usize]| Fold { from_ns: self.steps[pair[0]].at_ns, to_ns: self.steps[pair[1]].at_ns };
+        let (folds, open): (Vec<&[usize]>, Vec<_>) =
+            kept.windows(2).partition(|pair| self.is_fold(pair[0], pair[1]));
         let open_ns: u64 = open.into_iter().map(span).map(|span| span.to_ns - span.from_ns).sum();
-        let pace = bisect(0.0, self.height / open_ns.max(1) as f64, |pace| self.length(kept, spacing, pace) >= self.height);
+        let pace = bisect(0.0, self.height / open_ns.max(1) as f64, |pace| {
+            self.length(kept, spacing, pace) >= self.height
+        });
         (self.stretched(kept, spacing, pace, self.height), folds.into_iter().map(span).collect())
     }
 
@@ -180,7 +197,8 @@ impl Fitter<'_> {
 
     /// The steps to keep if not all fit: as many important ones as possible, and then as much around them as possible.
     fn kept(&self, about_ns: u64) -> Vec<usize> {
-        let mut seeds: Vec<usize> = (0..self.steps.len()).filter(|at| self.steps[*at].rank < Rank::Message).collect();
+        let mut seeds: Vec<usize> =
+            (0..self.steps.len()).filter(|at| self.steps[*at].rank < Rank::Message).collect();
         seeds.order_by_key(|at| (self.steps[*at].rank, self.steps[*at].at_ns.abs_diff(about_ns)));
         seeds.truncate(REACH);
         if seeds.is_empty() {
@@ -194,7 +212,8 @@ impl Fitter<'_> {
     /// The steps that are at most `reach` steps from a seed.
     fn around(&self, seeds: &[usize], reach: usize) -> Vec<usize> {
         let last = self.steps.len() - 1;
-        let mut ranges: Vec<(usize, usize)> = seeds.iter().map(|at| (at.saturating_sub(reach), (at + reach).min(last))).collect();
+        let mut ranges: Vec<(usize, usize)> =
+            seeds.iter().map(|at| (at.saturating_sub(reach), (at + reach).min(last))).collect();
         ranges.push((last, last));
         ranges.order();
         let mut kept = vec![0];

@@ -115,8 +115,13 @@ impl Card {
 
     pub(super) fn draw(&self, name: &str, form: Form, (x, y): Point, (width, height): Point) -> Element {
         let (paint, weight) = if self.role == Role::Leader { (Paint::Lead, 2.0) } else { (Paint::Edge, 1.0) };
-        let frame = Element::rect((x, y), (width, height)).with("rx", f64::min(8.0, width / 5.0)).with("class", "frame");
-        let frame = frame.with("fill", if self.is_off() { Paint::Well } else { Paint::Paper }).with("stroke", paint).with("stroke-width", weight);
+        let frame = Element::rect((x, y), (width, height))
+            .with("rx", f64::min(8.0, width / 5.0))
+            .with("class", "frame");
+        let frame = frame
+            .with("fill", if self.is_off() { Paint::Well } else { Paint::Paper })
+            .with("stroke", paint)
+            .with("stroke-width", weight);
         let frame = if self.is_off() { frame.with("stroke-dasharray", "4 3") } else { frame };
         let (middle, ink) = (x + width / 2.0, if form == Form::Roomy { Ink::BOLD } else { Ink::LABEL });
         // `text_width` overestimates.
@@ -125,11 +130,19 @@ impl Card {
             Form::Roomy => {
                 let has_note = 42.0 + wide + Ink::SOFT.width(&self.note) * 0.9 <= width;
                 let note = has_note.then(|| Ink::SOFT.ending((x + width - 7.0, y + 22.5), &self.note));
-                [Some(self.mark((x + 18.0, y + 18.0), 0.88)), Some(ink.text((x + 33.0, y + 23.0), &fits(width - 35.0))), note]
+                [
+                    Some(self.mark((x + 18.0, y + 18.0), 0.88)),
+                    Some(ink.text((x + 33.0, y + 23.0), &fits(width - 35.0))),
+                    note,
+                ]
             }
             Form::Compact if wide + 25.0 <= width => {
                 let left = middle - (wide + 21.0) / 2.0;
-                [Some(self.mark((left + 9.0, y + 15.0), 0.74)), Some(ink.text((left + 21.0, y + 19.5), name)), None]
+                [
+                    Some(self.mark((left + 9.0, y + 15.0), 0.74)),
+                    Some(ink.text((left + 21.0, y + 19.5), name)),
+                    None,
+                ]
             }
             Form::Compact => [None, Some(ink.centred((middle, y + 19.5), &fits(width))), None],
             Form::Narrow => {
@@ -143,7 +156,10 @@ impl Card {
             Form::Narrow => 1.5,
         };
         let values = self.values((x + pad, y + height - CHIP - pad.max(3.5)), width - 2.0 * pad);
-        Element::group().child(frame).child(Element::group().children(head.into_iter().flatten())).child(values)
+        Element::group()
+            .child(frame)
+            .child(Element::group().children(head.into_iter().flatten()))
+            .child(values)
     }
 
     fn mark(&self, (x, y): Point, scale: f64) -> Element {
@@ -172,7 +188,10 @@ impl Card {
             let corner = (x + (each(slots) + 2.0) * at as f64, y);
             match self.last(slots).get(at) {
                 Some(value) => value.draw(corner, each(slots), is_short, self.is_off()),
-                None => Element::rect(corner, (each(slots).max(0.5), CHIP)).with("rx", "3.5").with("fill", Paint::Line).with("opacity", ".3"),
+                None => Element::rect(corner, (each(slots).max(0.5), CHIP))
+                    .with("rx", "3.5")
+                    .with("fill", Paint::Line)
+                    .with("opacity", ".3"),
             }
         };
         Element::group().children((0..slots).map(slot))
@@ -192,13 +211,25 @@ impl Value {
 
     pub(super) fn draw(&self, (x, y): Point, width: f64, is_short: bool, is_off: bool) -> Element {
         let chip = Element::rect((x, y), (width.max(0.5), CHIP)).with("rx", "3.5");
-        let dashed = |paint| chip.clone().with("fill", Paint::Paper).with("stroke", paint).with("stroke-width", "1.5").with("stroke-dasharray", "3 2");
+        let dashed = |paint| {
+            chip.clone()
+                .with("fill", Paint::Paper)
+                .with("stroke", paint)
+                .with("stroke-width", "1.5")
+                .with("stroke-dasharray", "3 2")
+        };
         let middle = x + width / 2.0;
         let (chip, ink) = match self.look {
-            Look::Missing => return Element::group().child(dashed(Paint::Bad)).child(Ink::BAD.centred((middle, y + 15.0), "×")),
+            Look::Missing => {
+                return Element::group()
+                    .child(dashed(Paint::Bad))
+                    .child(Ink::BAD.centred((middle, y + 15.0), "×"));
+            }
             Look::Solid | Look::Pending if is_off => (chip.with("fill", Paint::Line), Ink::LABEL),
             Look::Pending => (dashed(self.paint), Ink::LABEL),
-            Look::Solid | Look::Stranded if self.paint == Paint::Well => (chip.with("fill", Paint::Well).with("stroke", Paint::Edge), Ink::LABEL),
+            Look::Solid | Look::Stranded if self.paint == Paint::Well => {
+                (chip.with("fill", Paint::Well).with("stroke", Paint::Edge), Ink::LABEL)
+            }
             Look::Solid | Look::Stranded => (chip.with("fill", self.paint), Ink::on(self.paint)),
         };
         let text = self.text(width).map(|text| if is_short { &self.short } else { text });

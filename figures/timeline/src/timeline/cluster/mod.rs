@@ -38,10 +38,19 @@ const SITES: f64 = 24.0;
 
 impl Band {
     pub(super) fn new(lanes: &[Lane<'_>], top: f64, pitch: f64, (is_low, has_plus): (bool, bool)) -> Self {
-        let has_sites = lanes.iter().any(|lane| (0..lane.trace.actors.len() as u16).any(|at| lane.trace.data_centre(ActorAt(at)).is_some()));
+        let has_sites = lanes.iter().any(|lane| {
+            (0..lane.trace.actors.len() as u16).any(|at| lane.trace.data_centre(ActorAt(at)).is_some())
+        });
         let top = if has_sites { top + SITES } else { top };
         let (form, card) = Form::fitting(pitch);
-        let cards = top + if is_low { 22.0 } else if form == Form::Roomy { 48.0 } else { 36.0 };
+        let cards = top
+            + if is_low {
+                22.0
+            } else if form == Form::Roomy {
+                48.0
+            } else {
+                36.0
+            };
         Band { top, bottom: cards + card.1 + 7.0, cards, card, form, has_plus }
     }
 }
@@ -49,7 +58,9 @@ impl Band {
 /// The ground of the cluster, and the names of its data centres.
 pub(super) fn ground(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout) -> Element {
     let band = layout.band;
-    let ground = Element::rect((place.left, band.top), (place.width, band.bottom - band.top)).with("rx", "10").with("fill", Paint::Well);
+    let ground = Element::rect((place.left, band.top), (place.width, band.bottom - band.top))
+        .with("rx", "10")
+        .with("fill", Paint::Well);
     let site = |nodes: &[ActorAt]| {
         let (first, last) = (*nodes.first()?, *nodes.last()?);
         let dc = lane.trace.data_centre(first)?;
@@ -59,11 +70,19 @@ pub(super) fn ground(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout
         let name = if Ink::BOLD.width(&whole) <= room || dc.has_own_name() { &whole } else { &dc.name };
         let drawn = Element::group()
             .child(Element::rect((left, band.top - SITES), (right - left, SITES)).with("fill", "transparent"))
-            .child(Ink::BOLD.centred((f64::midpoint(left, right), band.top - 8.0), &fitting(name, 14.0, true, room)))
+            .child(
+                Ink::BOLD
+                    .centred((f64::midpoint(left, right), band.top - 8.0), &fitting(name, 14.0, true, room)),
+            )
             .child(Element::line((left, band.top - 2.0), (right, band.top - 2.0), Paint::Edge, 1.5));
-        Some(if layout.options.is_editable { drawn.pressable(Part::Site(place.number, first), "press", whole, true) } else { drawn })
+        Some(if layout.options.is_editable {
+            drawn.pressable(Part::Site(place.number, first), "press", whole, true)
+        } else {
+            drawn
+        })
     };
-    let sites = place.columns.chunk_by(|one, other| lane.trace.data_centre(*one) == lane.trace.data_centre(*other));
+    let sites =
+        place.columns.chunk_by(|one, other| lane.trace.data_centre(*one) == lane.trace.data_centre(*other));
     Element::group().child(ground).children(sites.filter_map(site))
 }
 
@@ -81,14 +100,26 @@ pub(super) fn draw(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout, 
         let (x, name) = (place.x(*at), text::actor(lane.trace, *at));
         let drawn = card.draw(&name, band.form, (x - band.card.0 / 2.0, band.cards), band.card);
         let drawn = match lane.trace.actor(*at) {
-            _ if layout.options.is_editable => drawn.pressable(Part::Actor(place.number, *at), "handle card", card.label(&name), true),
+            _ if layout.options.is_editable => {
+                let button = Element::rect((x - band.card.0 / 2.0, band.cards), band.card)
+                    .with("rx", "8")
+                    .with("fill", "transparent");
+                drawn.child(button.pressable(
+                    Part::Actor(place.number, *at),
+                    "press handle card",
+                    card.label(&name),
+                    true,
+                ))
+            }
             Actor::Node(id) => drawn.with_part(Part::node(id)),
             Actor::Client(id) => drawn.with_part(Part::Client(id)),
             Actor::Monitor => drawn,
         };
         drawn.keyed(lane.trace.actor(*at).to_string())
     };
-    let plus = band.has_plus.then(|| marks::plus((place.right() - PLUS / 2.0 - 6.0, band.cards + band.card.1 / 2.0)));
+    let plus = band
+        .has_plus
+        .then(|| marks::plus((place.right() - PLUS / 2.0 - 6.0, band.cards + band.card.1 / 2.0)));
     // A message slides out from under one card, and in under the next.
     Element::group()
         .child(wires.draw())

@@ -13,7 +13,11 @@ use quorate_model::{
 impl Value {
     /// The value of a write.
     pub fn of(lane: &Lane<'_>, op: OpAt, look: Look) -> Value {
-        let short = lane.trace.operation(op).value.map_or_else(|| "∅".into(), |value| short_key(lane.trace.texts.get(value)));
+        let short = lane
+            .trace
+            .operation(op)
+            .value
+            .map_or_else(|| "∅".into(), |value| short_key(lane.trace.texts.get(value)));
         Value { label: text::operation_name(lane.trace, op), short, paint: lane.protocol.hue(op), look }
     }
 }
@@ -32,7 +36,9 @@ pub(super) fn of_client(lane: &Lane<'_>, client: ActorAt, at_ns: u64) -> Card {
 
 /// A node's card holds the end of its log, or the versions that it has.
 pub(in crate::timeline) fn of_trace(lane: &Lane<'_>, moment: &Moment, node: ActorAt) -> Card {
-    let Some(state) = moment.actor(node) else { return Card { role: Role::Outside, note: String::new(), values: Vec::new() } };
+    let Some(state) = moment.actor(node) else {
+        return Card { role: Role::Outside, note: String::new(), values: Vec::new() };
+    };
     let leads = lane.spans.leads.at(node, moment.at_ns()).is_some()
         || state.replicas.iter().any(|(_, replica)| matches!(replica.role, trace::Role::Leads { .. }));
     let (role, note) = match (state.standing, state.running) {
@@ -41,7 +47,9 @@ pub(in crate::timeline) fn of_trace(lane: &Lane<'_>, moment: &Moment, node: Acto
         (_, Running::Off) => (Role::Down, "down"),
         (_, Running::Paused) => (Role::Paused, "paused"),
         (Standing::Joining, _) => (Role::Outside, "joins"),
-        _ if lane.trace.keeps == Keeps::Versions => (Role::Replica, if state.hints.is_empty() { "" } else { "has a hint" }),
+        _ if lane.trace.keeps == Keeps::Versions => {
+            (Role::Replica, if state.hints.is_empty() { "" } else { "has a hint" })
+        }
         _ if leads => (Role::Leader, ""),
         _ => (Role::Follower, ""),
     };

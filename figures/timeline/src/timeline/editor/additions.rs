@@ -17,7 +17,8 @@ use quorate_model::{
 pub const ADDITIONS: [&str; 5] = ["Write", "Read", "Crash", "Cut", "Add"];
 
 pub(super) fn target(spot: Spot<'_>, index: usize) -> Option<Target> {
-    let [write, read] = requests(spot, RequestOptions { client: next_client(spot), ..RequestOptions::default() });
+    let [write, read] =
+        requests(spot, RequestOptions { client: next_client(spot), ..RequestOptions::default() });
     let when = text::happens_at(spot.at_ns);
     Some(match index {
         0 => Target::direct(write),
@@ -33,7 +34,8 @@ pub(super) fn target(spot: Spot<'_>, index: usize) -> Option<Target> {
 
 pub(super) fn node(scenario: &Scenario) -> Option<Choice> {
     let count = scenario.now().nodes().len() as u32 + 1;
-    (count <= sentence::most_nodes(scenario)).then(|| Choice::new("Add a node", sentence::with_nodes(scenario, count)))
+    (count <= sentence::most_nodes(scenario))
+        .then(|| Choice::new("Add a node", sentence::with_nodes(scenario, count)))
 }
 
 fn actors(spot: Spot<'_>) -> impl Iterator<Item = ActorAt> + Clone {
@@ -42,29 +44,48 @@ fn actors(spot: Spot<'_>) -> impl Iterator<Item = ActorAt> + Clone {
 
 /// With several leaders, the clients take turns. Otherwise it is the first one, which needs no name.
 fn next_client(spot: Spot<'_>) -> Option<ClientId> {
-    let requests = |client: &ActorAt| spot.lane.trace.operations.iter().filter(|op| op.client == *client).count();
-    let clients = actors(spot).filter(|at| matches!(spot.peer(*at), Peer::Client(_)) && spot.lane.protocol.home(*at).is_some());
-    if let Actor::Client(id) = spot.lane.trace.actor(clients.min_by_key(requests)?) { Some(id).filter(|id| id.0 > 1) } else { None }
+    let requests =
+        |client: &ActorAt| spot.lane.trace.operations.iter().filter(|op| op.client == *client).count();
+    let clients = actors(spot)
+        .filter(|at| matches!(spot.peer(*at), Peer::Client(_)) && spot.lane.protocol.home(*at).is_some());
+    if let Actor::Client(id) = spot.lane.trace.actor(clients.min_by_key(requests)?) {
+        Some(id).filter(|id| id.0 > 1)
+    } else {
+        None
+    }
 }
 
 /// The options of a request to a node. It comes from a client that can reach the node, if there is one.
 pub(super) fn sent_to(spot: Spot<'_>, actor: ActorAt, id: NodeId) -> RequestOptions {
     let (trace, home) = (spot.lane.trace, |at| spot.lane.protocol.home(at));
-    let clients = (0..).map(ActorAt).zip(&trace.actors).filter_map(|(at, it)| if let Actor::Client(id) = it { Some((at, *id)) } else { None });
+    let clients = (0..)
+        .map(ActorAt)
+        .zip(&trace.actors)
+        .filter_map(|(at, it)| if let Actor::Client(id) = it { Some((at, *id)) } else { None });
     let near = clients.clone().find(|(at, _)| home(*at) == home(actor) && !link::is_cut(spot, *at, actor));
     let new = || home(actor).map(|_| ClientId(clients.count() as u32 + 1));
-    RequestOptions { client: near.map(|(_, id)| id).or_else(new).filter(|id| id.0 > 1), coordinator: Some(id), level: None }
+    RequestOptions {
+        client: near.map(|(_, id)| id).or_else(new).filter(|id| id.0 > 1),
+        coordinator: Some(id),
+        level: None,
+    }
 }
 
 /// A write and a read. They use the last key that the script writes, or else `x`, and a value that is new.
 pub(super) fn requests(spot: Spot<'_>, options: RequestOptions) -> [Choice; 2] {
-    let writes = spot.scenario.experiment().script().iter().filter_map(|line| if let Verb::Put(key, value, _) = &line.verb { Some((key, value)) } else { None });
+    let writes =
+        spot.scenario.experiment().script().iter().filter_map(|line| {
+            if let Verb::Put(key, value, _) = &line.verb { Some((key, value)) } else { None }
+        });
     let highest = writes.clone().filter_map(|(_, value)| value.as_str().parse::<u32>().ok()).max();
     let plain = |text: &str| Text::new(text).expect("a letter or a number is a valid text");
     let key = writes.last().map_or_else(|| plain("x"), |(key, _)| key.clone());
     let value = plain(&(u64::from(highest.unwrap_or(0)) + 1).to_string());
     [
-        spot.adding(format!("Write {} = {}", key.as_str(), value.as_str()), Verb::Put(key.clone(), value, options)),
+        spot.adding(
+            format!("Write {} = {}", key.as_str(), value.as_str()),
+            Verb::Put(key.clone(), value, options),
+        ),
         spot.adding(format!("Read {}", key.as_str()), Verb::Get(key, options)),
     ]
 }
@@ -76,7 +97,9 @@ fn crashes(spot: Spot<'_>) -> Vec<Choice> {
         let leads = spot.lane.spans.leads.at(actor, spot.at_ns).is_some();
         let role = if leads { format!(" (the {})", spot.lane.trace.words.leader) } else { String::new() };
         Some(match running(spot, actor) {
-            Running::On | Running::Paused => spot.adding(format!("Crash {}{role}", spot.name(actor)), Verb::Kill(Unit::Node(id))),
+            Running::On | Running::Paused => {
+                spot.adding(format!("Crash {}{role}", spot.name(actor)), Verb::Kill(Unit::Node(id)))
+            }
             Running::Off => spot.adding(format!("Restart {}", spot.name(actor)), Verb::Up(Unit::Node(id))),
         })
     };
@@ -87,12 +110,21 @@ fn crashes(spot: Spot<'_>) -> Vec<Choice> {
 fn with_cuts(mut target: Target, spot: Spot<'_>) -> Target {
     const MAX_LINKS: usize = 45;
     let is_client = |at: ActorAt| matches!(spot.peer(at), Peer::Client(_));
-    let pairs = actors(spot).enumerate().flat_map(|(at, one)| actors(spot).skip(at + 1).map(move |other| (one, other)));
-    let whole = pairs.filter(|(one, other)| !(is_client(*one) && is_client(*other) || link::is_cut(spot, *one, *other)));
-    let links: Vec<Choice> = whole.take(MAX_LINKS + 1).map(|(one, other)| link::cut(spot, format!("{}–{}", spot.name(one), spot.name(other)), one, other)).collect();
+    let pairs = actors(spot)
+        .enumerate()
+        .flat_map(|(at, one)| actors(spot).skip(at + 1).map(move |other| (one, other)));
+    let whole = pairs
+        .filter(|(one, other)| !(is_client(*one) && is_client(*other) || link::is_cut(spot, *one, *other)));
+    let links: Vec<Choice> = whole
+        .take(MAX_LINKS + 1)
+        .map(|(one, other)| link::cut(spot, format!("{}–{}", spot.name(one), spot.name(other)), one, other))
+        .collect();
     let sides = Sides::at(spot);
     let alone = actors(spot).map(|actor| sides.cut_off(spot.name(actor), &[spot.peer(actor)])).collect();
-    let is_broken = spot.lane.trace.splits.iter().any(|split| (split.from_ns..split.to_ns).contains(&spot.at_ns));
+    let is_broken =
+        spot.lane.trace.splits.iter().any(|split| (split.from_ns..split.to_ns).contains(&spot.at_ns));
     target.choices.extend(is_broken.then(|| spot.adding("Repair the network", Verb::Heal(None))));
-    target.with_group("Cut the link", if links.len() > MAX_LINKS { Vec::new() } else { links }).with_group("Cut off", alone)
+    target
+        .with_group("Cut the link", if links.len() > MAX_LINKS { Vec::new() } else { links })
+        .with_group("Cut off", alone)
 }

@@ -58,19 +58,30 @@ fn with_node(mut verb: Verb, id: NodeId) -> Verb {
 impl LineGrip {
     fn to(&self, at_ns: u64, node: Option<NodeId>) -> Move {
         let verb = self.line.verb.clone();
-        let line = ScriptLine { at_ns, verb: node.filter(|_| node != self.node).into_iter().fold(verb, with_node) };
+        let line =
+            ScriptLine { at_ns, verb: node.filter(|_| node != self.node).into_iter().fold(verb, with_node) };
         if line == self.line {
             return Move::STAY;
         }
         // The script stays sorted, so the line may get another index.
-        let index = if at_ns == self.line.at_ns { self.index } else { self.others_ns.partition_point(|ns| *ns <= at_ns) };
-        Move::Edit(vec![Edit::ReplaceLine(self.index, line)], Some(Part::Event(self.ruler.lane, index as u32)))
+        let index = if at_ns == self.line.at_ns {
+            self.index
+        } else {
+            self.others_ns.partition_point(|ns| *ns <= at_ns)
+        };
+        Move::Edit(
+            vec![Edit::ReplaceLine(self.index, line)],
+            Some(Part::Event(self.ruler.lane, index as u32)),
+        )
     }
 }
 
 impl Grip for LineGrip {
     fn drag(&self, from: Point, to: Point) -> Move {
-        self.to(self.ruler.moved_ns(self.line.at_ns, from, to), self.node.map(|id| self.ruler.moved_node(id, from, to)))
+        self.to(
+            self.ruler.moved_ns(self.line.at_ns, from, to),
+            self.node.map(|id| self.ruler.moved_node(id, from, to)),
+        )
     }
 
     fn step(&self, direction: Direction, steps: u32) -> Option<Move> {
@@ -94,24 +105,32 @@ pub(super) fn of_line(spot: Spot<'_>, index: usize) -> Option<Target> {
     let line = script.get(index)?;
     let receiver = || {
         let client = pills::actor(trace, &line.verb)?;
-        let first = trace.messages.iter().find(|message| (message.from, message.sent_ns) == (client, line.at_ns));
+        let first =
+            trace.messages.iter().find(|message| (message.from, message.sent_ns) == (client, line.at_ns));
         if let Actor::Node(id) = trace.actor(first?.to) { Some(id) } else { None }
     };
     let node = match line.verb.request_options() {
         Some(options) => options.coordinator.or_else(receiver),
         None => node_of(&mut line.verb.clone()).copied(),
     };
-    let others_ns = script.iter().enumerate().filter(|(at, _)| *at != index).map(|(_, other)| other.at_ns).collect();
+    let others_ns =
+        script.iter().enumerate().filter(|(at, _)| *at != index).map(|(_, other)| other.at_ns).collect();
     let grip = LineGrip { ruler: spot.ruler.clone(), index, line: line.clone(), others_ns, node };
     let others = spot.ruler.nodes().filter(|(id, ..)| node.is_some_and(|node| node != *id));
     let moves = others.map(|(id, name, _)| (format!("To {name}"), grip.to(line.at_ns, Some(id)))).collect();
 
     let removal = Choice::new("Remove", [Edit::RemoveLine(index)]);
     let later_ns = spot.at_ns.max(spot.ruler.stepped_ns(line.at_ns, Direction::Down, 5));
-    let repair = repair(&line.verb).filter(|_| is_open(script, index)).map(|(label, verb)| super::adding(label, later_ns, verb));
-    let own = |op: &quorate_model::trace::Operation| Some(op.client) == pills::actor(trace, &line.verb) && op.start_ns == line.at_ns;
+    let repair = repair(&line.verb)
+        .filter(|_| is_open(script, index))
+        .map(|(label, verb)| super::adding(label, later_ns, verb));
+    let own = |op: &quorate_model::trace::Operation| {
+        Some(op.client) == pills::actor(trace, &line.verb) && op.start_ns == line.at_ns
+    };
     let op = trace.operations.iter().position(own).filter(|_| line.verb.request_options().is_some());
-    let fact = op.map(|at| format!("{}.", text::operation(trace, spot.lane.spans, quorate_model::trace::OpAt(at as u32))));
+    let fact = op.map(|at| {
+        format!("{}.", text::operation(trace, spot.lane.spans, quorate_model::trace::OpAt(at as u32)))
+    });
     let target = Target {
         title: format!("At {}: {}", text::instant(line.at_ns), text::verb(spot.scenario.now(), &line.verb)),
         fact: fact.or_else(|| super::split::clients_of(spot, line)).unwrap_or_default(),
@@ -132,10 +151,16 @@ fn fields(index: usize, line: &ScriptLine) -> Vec<Field> {
         let at_ns = us.ok_or("Enter the time in milliseconds, such as 12.5.")?.saturating_mul(1_000);
         Ok(Edit::ReplaceLine(index, ScriptLine { at_ns, verb: verb.clone() }))
     };
-    let time = Field { label: "Time in ms", value: TimeUnit::Ms.number(line.at_ns, 3).replace(',', ""), read: Rc::new(read) };
+    let time = Field {
+        label: "Time in ms",
+        value: TimeUnit::Ms.number(line.at_ns, 3).replace(',', ""),
+        read: Rc::new(read),
+    };
     let Verb::Put(key, value, options) = line.verb.clone() else { return vec![time] };
     let at_ns = line.at_ns;
-    let write = move |value| Edit::ReplaceLine(index, ScriptLine { at_ns, verb: Verb::Put(key.clone(), value, options) });
+    let write = move |value| {
+        Edit::ReplaceLine(index, ScriptLine { at_ns, verb: Verb::Put(key.clone(), value, options) })
+    };
     vec![time, Field::text("Value", value.as_str().into(), write)]
 }
 
@@ -153,7 +178,9 @@ fn repair(verb: &Verb) -> Option<(&'static str, Verb)> {
 /// True if no later line ends the failure in this line.
 fn is_open(script: &[ScriptLine], index: usize) -> bool {
     let Some((_, end)) = repair(&script[index].verb) else { return false };
-    !script[index..].iter().any(|line| line.verb == end || matches!((&line.verb, &end), (Verb::Heal(None), Verb::Heal(_))))
+    !script[index..]
+        .iter()
+        .any(|line| line.verb == end || matches!((&line.verb, &end), (Verb::Heal(None), Verb::Heal(_))))
 }
 
 /// The end of a failure that lasts until the end of the run. Moving it adds the repair.
@@ -181,7 +208,8 @@ impl Grip for EndGrip {
     }
 
     fn step(&self, direction: Direction, steps: u32) -> Option<Move> {
-        (direction == Direction::Up).then(|| self.at(self.ruler.stepped_ns(self.ruler.axis.to_ns, direction, steps)))
+        (direction == Direction::Up)
+            .then(|| self.at(self.ruler.stepped_ns(self.ruler.axis.to_ns, direction, steps)))
     }
 }
 
@@ -194,5 +222,12 @@ pub(super) fn of_open_end(spot: Spot<'_>, index: usize) -> Option<Target> {
     let times_ns = script.iter().map(|line| line.at_ns).collect();
     let grip = EndGrip { ruler: spot.ruler.clone(), repair: verb, failed_ns: line.at_ns, times_ns };
     let title = capital(&format!("the end of: {}", text::verb(spot.scenario.now(), &line.verb)));
-    Some(Target::new(title, "It lasts until the run ends. Drag this up to end it sooner.".into(), vec![choice]).with_grip(grip, &[]))
+    Some(
+        Target::new(
+            title,
+            "It lasts until the run ends. Drag this up to end it sooner.".into(),
+            vec![choice],
+        )
+        .with_grip(grip, &[]),
+    )
 }

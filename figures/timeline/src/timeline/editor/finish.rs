@@ -15,19 +15,25 @@ const LOOK_AHEAD: u64 = 8;
 /// are over. `simulate` gives the trace of each mode.
 pub fn finished(run: &Run, next: &Scenario, simulate: fn(&Scenario) -> Vec<Trace>) -> Option<Scenario> {
     let (before, after) = (run.scenario().experiment(), next.experiment());
-    if before.is_same_except_time_shown(after) && (run.scenario().now(), run.scenario().raft()) == (next.now(), next.raft()) {
+    if before.is_same_except_time_shown(after)
+        && (run.scenario().now(), run.scenario().raft()) == (next.now(), next.raft())
+    {
         return None;
     }
     let lasting = |ns: u64| Edit::set("until", format!("{}ns", ns.min(limit::SIM_NS)));
-    let is_story = (before.script(), before.links(), before.wan_ns()) != (after.script(), after.links(), after.wan_ns());
+    let is_story =
+        (before.script(), before.links(), before.wan_ns()) != (after.script(), after.links(), after.wan_ns());
     let longer = (is_story && before.until_ns() == after.until_ns()).then(|| {
         // Lines that were after the end already stay there.
         let is_new = |line: &&_| !before.script().contains(line);
         let last_ns = after.script().iter().filter(is_new).map(|line| line.at_ns).max().unwrap_or(0);
-        let ahead = next.edited(&lasting(LOOK_AHEAD.saturating_mul(after.until_ns()).max(2 * last_ns))).ok()?;
-        let needed_ns = simulate(&ahead).iter().map(|trace| last_effect_ns(trace, next, last_ns)).fold(last_ns, u64::max);
+        let ahead =
+            next.edited(&lasting(LOOK_AHEAD.saturating_mul(after.until_ns()).max(2 * last_ns))).ok()?;
+        let needed_ns =
+            simulate(&ahead).iter().map(|trace| last_effect_ns(trace, next, last_ns)).fold(last_ns, u64::max);
         let (margin_ns, step_ns) = (after.until_ns() / 12, scrub_step_ns(needed_ns.max(after.until_ns())));
-        (needed_ns + margin_ns / 2 > after.until_ns()).then(|| lasting((needed_ns + margin_ns).next_multiple_of(step_ns)))
+        (needed_ns + margin_ns / 2 > after.until_ns())
+            .then(|| lasting((needed_ns + margin_ns).next_multiple_of(step_ns)))
     });
     let to_end = (before.at_ns() == after.at_ns()).then(|| Edit::set("at", "end"));
     longer.flatten().into_iter().chain(to_end).try_fold(next.clone(), |next, edit| next.edited(&edit)).ok()
@@ -38,10 +44,21 @@ pub fn finished(run: &Run, next: &Scenario, simulate: fn(&Scenario) -> Vec<Trace
 fn last_effect_ns(trace: &Trace, scenario: &Scenario, edited_ns: u64) -> u64 {
     let experiment = scenario.experiment();
     let faults = experiment.script().iter().filter(|line| line.verb.request_options().is_none());
-    let fault_ns = faults.map(|line| line.at_ns).filter(|ns| *ns <= experiment.until_ns().max(edited_ns)).max();
+    let fault_ns =
+        faults.map(|line| line.at_ns).filter(|ns| *ns <= experiment.until_ns().max(edited_ns)).max();
     let mut leaders = trace.events.iter().filter(|event| matches!(event.what, EventKind::Leads { .. }));
-    let leader_ns = fault_ns.and_then(|ns| leaders.find(|event| event.at_ns > ns)).map_or(0, |event| event.at_ns);
-    let is_effect = |what| matches!(what, EventKind::Returned(_) | EventKind::Received { .. } | EventKind::Stored { .. } | EventKind::Merged { .. });
-    let last = trace.events.iter().rfind(|event| is_effect(event.what)).filter(|_| experiment.load() == Load::None);
+    let leader_ns =
+        fault_ns.and_then(|ns| leaders.find(|event| event.at_ns > ns)).map_or(0, |event| event.at_ns);
+    let is_effect = |what| {
+        matches!(
+            what,
+            EventKind::Returned(_)
+                | EventKind::Received { .. }
+                | EventKind::Stored { .. }
+                | EventKind::Merged { .. }
+        )
+    };
+    let last =
+        trace.events.iter().rfind(|event| is_effect(event.what)).filter(|_| experiment.load() == Load::None);
     last.map_or(leader_ns, |event| event.at_ns.max(leader_ns))
 }

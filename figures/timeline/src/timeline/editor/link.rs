@@ -26,7 +26,11 @@ impl Setting {
     fn of(spot: Spot<'_>, one: ActorAt, other: ActorAt) -> Self {
         let is_far = spot.lane.protocol.home(one) != spot.lane.protocol.home(other);
         let (one, other) = (spot.peer(one), spot.peer(other));
-        if is_far && spot.scenario.experiment().wan_ns().is_some() { Setting::Distance } else { Setting::Link(format!("{}.{}", one.min(other), one.max(other))) }
+        if is_far && spot.scenario.experiment().wan_ns().is_some() {
+            Setting::Distance
+        } else {
+            Setting::Link(format!("{}.{}", one.min(other), one.max(other)))
+        }
     }
 
     fn edit(&self, ns: u64) -> Edit {
@@ -53,7 +57,8 @@ impl ArrowGrip {
             return Move::STAY;
         }
         let step_ns = self.ruler.axis.step_ns(self.end_ns);
-        let ns = ((at_ns.saturating_sub(self.sent_ns) + step_ns / 2) / step_ns * step_ns).max(step_ns.min(self.end_ns - self.sent_ns));
+        let ns = ((at_ns.saturating_sub(self.sent_ns) + step_ns / 2) / step_ns * step_ns)
+            .max(step_ns.min(self.end_ns - self.sent_ns));
         Move::Edit(vec![self.setting.edit(ns)], Some(Part::Arrowhead(self.ruler.lane, self.first)))
     }
 }
@@ -83,15 +88,28 @@ pub(super) fn of_arrowhead(spot: Spot<'_>, at: MessageAt) -> Option<Target> {
     };
     let first = (0..).map(MessageAt).zip(messages).find(is_alike).map_or(at, |(first, _)| first);
     let setting = Setting::of(spot, message.from, message.to);
-    let grip = ArrowGrip { ruler: spot.ruler.clone(), setting, sent_ns: message.sent_ns, end_ns: end_ns(message), first };
+    let grip = ArrowGrip {
+        ruler: spot.ruler.clone(),
+        setting,
+        sent_ns: message.sent_ns,
+        end_ns: end_ns(message),
+        first,
+    };
     let title = format!("Link {} to {}", spot.name(message.from), spot.name(message.to));
     let fact = format!("This message took {}.", span(end_ns(message) - message.sent_ns));
     let choices = super::message::message_choices(spot.lane.trace, at);
-    Some(Target::new(title, fact, choices).with_grip(grip, &[("↑ Faster", Direction::Up), ("↓ Slower", Direction::Down)]))
+    Some(
+        Target::new(title, fact, choices)
+            .with_grip(grip, &[("↑ Faster", Direction::Up), ("↓ Slower", Direction::Down)]),
+    )
 }
 
 pub(super) fn is_cut(spot: Spot<'_>, one: ActorAt, other: ActorAt) -> bool {
-    spot.lane.trace.splits.iter().any(|split| (split.from_ns..split.to_ns).contains(&spot.at_ns) && split.separates(one, other))
+    spot.lane
+        .trace
+        .splits
+        .iter()
+        .any(|split| (split.from_ns..split.to_ns).contains(&spot.at_ns) && split.separates(one, other))
 }
 
 /// A choice that cuts one link in both directions.
@@ -100,13 +118,23 @@ pub(super) fn cut(spot: Spot<'_>, label: String, one: ActorAt, other: ActorAt) -
 }
 
 pub(super) fn of_wire(spot: Spot<'_>, one: ActorAt, other: ActorAt) -> Target {
-    let is_it = |message: &&quorate_model::trace::Message| [message.from, message.to] == [one, other] || [message.to, message.from] == [one, other];
-    let took_ns = spot.lane.trace.messages.iter().find(is_it).map(|message| end_ns(message) - message.sent_ns);
+    let is_it = |message: &&quorate_model::trace::Message| {
+        [message.from, message.to] == [one, other] || [message.to, message.from] == [one, other]
+    };
+    let took_ns =
+        spot.lane.trace.messages.iter().find(is_it).map(|message| end_ns(message) - message.sent_ns);
     let setting = Setting::of(spot, one, other);
-    let latencies = took_ns.into_iter().flat_map(|ns| [ns / 2, 2 * ns, 10 * ns]).map(crate::time_scale::round_step);
+    let latencies =
+        took_ns.into_iter().flat_map(|ns| [ns / 2, 2 * ns, 10 * ns]).map(crate::time_scale::round_step);
     let latencies = latencies.map(|ns| Choice::new(span(ns), [setting.edit(ns)])).collect();
     let own = |verb: &Verb| match verb {
-        Verb::Cut(from, to, _) if [from, to].iter().all(|ends| ends.len() == 1 && [spot.peer(one), spot.peer(other)].contains(&ends[0])) => Some((from.clone(), to.clone())),
+        Verb::Cut(from, to, _)
+            if [from, to]
+                .iter()
+                .all(|ends| ends.len() == 1 && [spot.peer(one), spot.peer(other)].contains(&ends[0])) =>
+        {
+            Some((from.clone(), to.clone()))
+        }
         _ => None,
     };
     let choice = match spot.lane.script.iter().find_map(|line| own(&line.verb)) {
@@ -114,6 +142,10 @@ pub(super) fn of_wire(spot: Spot<'_>, one: ActorAt, other: ActorAt) -> Target {
         Some(ends) => spot.adding("Repair this link", Verb::Heal(Some(ends))),
         None => spot.adding("Repair the network", Verb::Heal(None)),
     };
-    Target::new(format!("Link {} to {}", spot.name(one), spot.name(other)), text::happens_at(spot.at_ns), vec![choice])
-        .with_group("From the start, messages take", latencies)
+    Target::new(
+        format!("Link {} to {}", spot.name(one), spot.name(other)),
+        text::happens_at(spot.at_ns),
+        vec![choice],
+    )
+    .with_group("From the start, messages take", latencies)
 }

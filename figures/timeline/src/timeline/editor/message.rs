@@ -1,13 +1,11 @@
 //! The menus of messages and operations, and the script lines that drop or delay a single message.
 
 use super::{Spot, peer};
-use crate::{target::Target, timeline::text};
-use quorate_model::trace::OpAt;
-use crate::{text::span, view::Choice};
+use crate::{target::Target, text::span, timeline::text, view::Choice};
 use quorate_model::{
     scenario::{Edit, ScriptLine, Verb},
     sim::Peer,
-    trace::{Message, MessageAt, Topic, Trace},
+    trace::{Message, MessageAt, OpAt, Topic, Trace},
 };
 
 /// Identifies a message in a script line as "the `nth` message from one peer to another after `after_ns`".
@@ -58,7 +56,8 @@ pub(super) fn of_message(spot: Spot<'_>, at: MessageAt) -> Option<Target> {
     trace.messages.get(at.at())?;
     let note = text::note(trace, spot.lane.spans, at);
     let all = if spot.scenario.modes().len() > 1 { text::IN_ALL_MODES } else { "" };
-    let fact = format!("Sent {}, received {}, took {}. {} {all}", note.sent, note.received, note.took, note.why);
+    let fact =
+        format!("Sent {}, received {}, took {}. {} {all}", note.sent, note.received, note.took, note.why);
     Some(Target::new(note.title, fact.trim_end().into(), message_choices(trace, at)))
 }
 
@@ -67,7 +66,11 @@ pub(super) fn of_operation(spot: Spot<'_>, at: OpAt) -> Option<Target> {
     let request = trace.operations.get(at.at())?;
     let ends = [Some(request.start_ns), request.end_ns].into_iter().flatten();
     let fact = format!("{}.", text::operation(trace, spot.lane.spans, at));
-    Some(Target::new(text::operation_name(trace, at), fact, ends.map(|ns| Choice::go_to(text::go_to(ns), ns)).collect()))
+    Some(Target::new(
+        text::operation_name(trace, at),
+        fact,
+        ends.map(|ns| Choice::go_to(text::go_to(ns), ns)).collect(),
+    ))
 }
 
 /// The menu actions for a message.

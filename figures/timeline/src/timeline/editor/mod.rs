@@ -66,7 +66,9 @@ impl Ruler {
 
     /// The nodes from left to right, each with its name and position.
     pub fn nodes(&self) -> impl Iterator<Item = (NodeId, &str, f64)> {
-        self.columns.iter().filter_map(|(peer, name, x)| if let Peer::Node(id) = peer { Some((*id, name.as_str(), *x)) } else { None })
+        self.columns.iter().filter_map(|(peer, name, x)| {
+            if let Peer::Node(id) = peer { Some((*id, name.as_str(), *x)) } else { None }
+        })
     }
 
     /// The node that a mark on `start` ends up on, if the pointer goes from one point to another.
@@ -167,18 +169,22 @@ impl Editor<'_> {
             | Part::Knob(lane, _) => lane,
             _ => self.layout.options.first_lane,
         };
-        let (lane, place) = self.lanes.iter().zip(&self.layout.lanes).find(|(_, place)| place.number == number)?;
+        let (lane, place) =
+            self.lanes.iter().zip(&self.layout.lanes).find(|(_, place)| place.number == number)?;
         let column = |at: &ActorAt| (peer(lane.trace.actor(*at)), text::actor(lane.trace, *at), place.x(*at));
         let (axis, top) = (self.layout.axis.clone(), self.layout.top);
         let ruler = Ruler { axis, top, columns: place.columns.iter().map(column).collect(), lane: number };
-        let pressed_ns = point.filter(|_| matches!(part, Part::Lifeline(..))).map(|(_, y)| ruler.axis.snapped_ns(y - top));
+        let pressed_ns =
+            point.filter(|_| matches!(part, Part::Lifeline(..))).map(|(_, y)| ruler.axis.snapped_ns(y - top));
         let at_ns = pressed_ns.unwrap_or_else(|| event_ns(self.scenario, self.at_ns));
         let spot = Spot { scenario: self.scenario, lane, ruler: &ruler, at_ns };
         match part {
             Part::Clock => Some(Target::default().with_grip(ClockGrip(ruler, self.at_ns), &[])),
             Part::Event(_, line) => event::of_line(spot, line as usize),
             Part::Repair(_, line) => event::of_open_end(spot, line as usize),
-            Part::Actor(_, actor) => Some(split::with_grip(node::menu(spot, actor), spot, actor, self.layout.card_size())),
+            Part::Actor(_, actor) => {
+                Some(split::with_grip(node::menu(spot, actor), spot, actor, self.layout.card_size()))
+            }
             Part::Lifeline(_, actor) => Some(node::menu(spot, actor)),
             Part::Site(_, node) => node::of_site(spot, node),
             Part::Wire(_, one, other) => Some(link::of_wire(spot, one, other)),
@@ -188,8 +194,12 @@ impl Editor<'_> {
             Part::Knob(_, index) => lane.protocol.knob(index as usize, ruler),
             Part::Addition(index) => additions::target(spot, index as usize),
             Part::Plus => additions::node(self.scenario).map(Target::direct),
-            Part::Keep(mode) => Some(Target::direct(Choice::new("Keep", modes::keep(self.scenario, mode.into())))),
-            Part::Close(mode) => Some(Target::direct(Choice::new("Remove", modes::remove(self.scenario, mode.into())))),
+            Part::Keep(mode) => {
+                Some(Target::direct(Choice::new("Keep", modes::keep(self.scenario, mode.into()))))
+            }
+            Part::Close(mode) => {
+                Some(Target::direct(Choice::new("Remove", modes::remove(self.scenario, mode.into()))))
+            }
             _ => None,
         }
     }

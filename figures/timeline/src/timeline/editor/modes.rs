@@ -11,7 +11,8 @@ fn copy(source: &Scenario, from: usize, scenario: &Scenario, to: usize) -> Vec<E
     let mut edited = scenario.clone();
     // A system comes first in the table, and resets the rules that follow it.
     let differing = SETTINGS.iter().filter(|setting| setting.is_of_mode()).filter_map(|setting| {
-        let (value, key) = (source.setting(&format!("{}{}", setting.key, from + 1)), format!("{}{}", setting.key, to + 1));
+        let (value, key) =
+            (source.setting(&format!("{}{}", setting.key, from + 1)), format!("{}{}", setting.key, to + 1));
         let edit = (edited.setting(&key) != value).then(|| Edit::set(&key, value))?;
         edited = edited.edited(&edit).ok()?;
         Some(edit)
@@ -29,8 +30,13 @@ pub fn keep(scenario: &Scenario, mode: usize) -> Vec<Edit> {
 
 pub(super) fn remove(scenario: &Scenario, mode: usize) -> Vec<Edit> {
     if scenario.raft().has_rival {
-        let semi_synchronous = [("repl", "leader"), ("show", "time"), ("ack", "semi.1")].into_iter().filter(|_| mode == 0);
-        return [("rival", "off")].into_iter().chain(semi_synchronous).map(|(key, value)| Edit::set(key, value)).collect();
+        let semi_synchronous =
+            [("repl", "leader"), ("show", "time"), ("ack", "semi.1")].into_iter().filter(|_| mode == 0);
+        return [("rival", "off")]
+            .into_iter()
+            .chain(semi_synchronous)
+            .map(|(key, value)| Edit::set(key, value))
+            .collect();
     }
     let count = scenario.modes().len();
     let shifted = (mode + 1..count).flat_map(|later| copy(scenario, later, scenario, later - 1));
@@ -44,10 +50,16 @@ pub(in crate::timeline) fn comparing(scenario: &Scenario) -> Comparing {
     }
     let example = scenario.example();
     let count = example.modes().len();
-    let is_same_kind = example.experiment().traits() == scenario.experiment().traits() && example.modes()[0] == scenario.modes()[0];
+    let is_same_kind = example.experiment().traits() == scenario.experiment().traits()
+        && example.modes()[0] == scenario.modes()[0];
     let more = Edit::set("modes", count);
     match scenario.edited(&more) {
-        Ok(wider) if count > 1 && is_same_kind => Comparing::Start([more].into_iter().chain((1..count).flat_map(|mode| copy(&example, mode, &wider, mode))).collect()),
+        Ok(wider) if count > 1 && is_same_kind => Comparing::Start(
+            [more]
+                .into_iter()
+                .chain((1..count).flat_map(|mode| copy(&example, mode, &wider, mode)))
+                .collect(),
+        ),
         _ => Comparing::Start(resized(scenario, 2)),
     }
 }
@@ -57,9 +69,11 @@ pub(in crate::timeline) fn comparing(scenario: &Scenario) -> Comparing {
 pub fn resized(scenario: &Scenario, count: usize) -> Vec<Edit> {
     let (now, copies): (&[Mode], u32) = (scenario.modes(), scenario.now().replicas());
     let acks = [(Waits::Leader, "async"), (Waits::Any(1), "semi.1"), (Waits::All, "sync")];
-    let mut acks = acks.into_iter().filter(|(waits, _)| !now.iter().any(|mode| mode.leader.ack.waits == *waits));
+    let mut acks =
+        acks.into_iter().filter(|(waits, _)| !now.iter().any(|mode| mode.leader.ack.waits == *waits));
     let is_new = |counts: &(u32, u32)| !now.iter().any(|mode| (mode.quorum.w, mode.quorum.r) == *counts);
-    let mut counts = [(copies / 2 + 1, copies / 2 + 1), (1, 1), (copies, 1), (1, copies)].into_iter().filter(is_new);
+    let mut counts =
+        [(copies / 2 + 1, copies / 2 + 1), (1, 1), (copies, 1), (1, copies)].into_iter().filter(is_new);
     let mut edits = vec![Edit::set("modes", count)];
     for mode in now.len() + 1..=count {
         edits.extend(acks.next().map(|(_, ack)| Edit::set(&format!("ack{mode}"), ack)));

@@ -17,7 +17,13 @@ use quorate_model::{
 const SLOWER_NS: u64 = 10_000_000;
 
 pub(super) fn running(spot: Spot<'_>, actor: ActorAt) -> Running {
-    let is_in = |is_off| if is_off { spot.lane.spans.off.at(actor, spot.at_ns).is_some() } else { spot.lane.spans.pauses.at(actor, spot.at_ns).is_some() };
+    let is_in = |is_off| {
+        if is_off {
+            spot.lane.spans.off.at(actor, spot.at_ns).is_some()
+        } else {
+            spot.lane.spans.pauses.at(actor, spot.at_ns).is_some()
+        }
+    };
     match (is_in(true), is_in(false)) {
         (true, _) => Running::Off,
         (_, true) => Running::Paused,
@@ -34,16 +40,24 @@ pub(super) fn menu(spot: Spot<'_>, actor: ActorAt) -> Target {
             (format!("{}. ", card.label(&name)), [of_node(spot, actor, id), own].concat())
         }
         Actor::Client(id) => {
-            let options = RequestOptions { client: Some(id).filter(|id| id.0 > 1), ..RequestOptions::default() };
+            let options =
+                RequestOptions { client: Some(id).filter(|id| id.0 > 1), ..RequestOptions::default() };
             (String::new(), additions::requests(spot, options).into())
         }
         Actor::Monitor => (String::new(), Vec::new()),
     };
     let is_client = |at: ActorAt| matches!(lane.trace.actor(at), Actor::Client(_));
-    let others = spot.ruler.columns.iter().filter_map(|(peer, name, _)| Some((lane.trace.place(actor_of(*peer))?, name)));
-    let links = others.filter(|(other, _)| *other != actor && !(is_client(actor) && is_client(*other)) && !link::is_cut(spot, actor, *other));
+    let others = spot
+        .ruler
+        .columns
+        .iter()
+        .filter_map(|(peer, name, _)| Some((lane.trace.place(actor_of(*peer))?, name)));
+    let links = others.filter(|(other, _)| {
+        *other != actor && !(is_client(actor) && is_client(*other)) && !link::is_cut(spot, actor, *other)
+    });
     let links = links.map(|(other, name)| link::cut(spot, name.clone(), actor, other)).collect();
-    let target = Target::new(name, state + &text::happens_at(spot.at_ns), choices).with_group("Cut the link to", links);
+    let target = Target::new(name, state + &text::happens_at(spot.at_ns), choices)
+        .with_group("Cut the link to", links);
     split::with_choices(target, spot, actor)
 }
 
@@ -62,7 +76,10 @@ fn of_node(spot: Spot<'_>, actor: ActorAt, id: NodeId) -> Vec<Choice> {
                 spot.adding(format!("Crash {name}"), Verb::Kill(unit)),
                 spot.adding(format!("Pause {name}"), Verb::Pause(id, None)),
                 spot.adding("Cut its power, which loses unsaved data", Verb::Crash(unit)),
-                spot.adding(format!("Slow it down by {}", span(SLOWER_NS)), Verb::Slow(id, earlier_ns.unwrap_or(0) + SLOWER_NS)),
+                spot.adding(
+                    format!("Slow it down by {}", span(SLOWER_NS)),
+                    Verb::Slow(id, earlier_ns.unwrap_or(0) + SLOWER_NS),
+                ),
             ];
             additions::requests(spot, additions::sent_to(spot, actor, id)).into_iter().chain(faults).collect()
         }
@@ -77,8 +94,12 @@ pub(super) fn of_site(spot: Spot<'_>, node: ActorAt) -> Option<Target> {
         Running::On => spot.adding(format!("Crash {name}"), Verb::Crash(dc.unit)),
         Running::Paused | Running::Off => spot.adding(format!("Restart {name}"), Verb::Up(dc.unit)),
     };
-    let is_here = |at: &ActorAt| trace.data_centre(*at) == Some(dc) || protocol.home(node).is_some() && protocol.home(*at) == protocol.home(node);
-    let here: Vec<Peer> = (0..trace.actors.len() as u16).map(ActorAt).filter(is_here).map(|at| spot.peer(at)).collect();
+    let is_here = |at: &ActorAt| {
+        trace.data_centre(*at) == Some(dc)
+            || protocol.home(node).is_some() && protocol.home(*at) == protocol.home(node)
+    };
+    let here: Vec<Peer> =
+        (0..trace.actors.len() as u16).map(ActorAt).filter(is_here).map(|at| spot.peer(at)).collect();
     let mut target = protocol.site(node, spot.at_ns);
     target.choices.splice(0..0, [power, split::Sides::at(spot).cut_off(format!("Cut off {name}"), &here)]);
     Some(Target { title: name, fact: text::happens_at(spot.at_ns), ..target })

@@ -28,15 +28,23 @@ pub(super) struct Sides {
 impl Sides {
     pub(super) fn at(spot: Spot<'_>) -> Self {
         let trace = spot.lane.trace;
-        let everyone = trace.actors.iter().filter(|actor| **actor != Actor::Monitor).map(|actor| peer(*actor)).collect();
+        let everyone =
+            trace.actors.iter().filter(|actor| **actor != Actor::Monitor).map(|actor| peer(*actor)).collect();
         let lines = spot.lane.script.iter().enumerate().filter(|(_, line)| line.at_ns <= spot.at_ns);
         let last = lines.rev().find(|(_, line)| matches!(line.verb, Verb::Split(_) | Verb::Heal(None)));
         let split = last.and_then(|(index, line)| {
             let Verb::Split(listed) = &line.verb else { return None };
-            let real = trace.splits.iter().rfind(|split| split.from_ns == line.at_ns && split.groups.len() == listed.len())?;
+            let real = trace
+                .splits
+                .iter()
+                .rfind(|split| split.from_ns == line.at_ns && split.groups.len() == listed.len())?;
             // The monitor stays where the line put it. Unless it is listed, it goes with the largest side.
-            let is_kept = |peer: &Peer| *peer != Peer::Monitor || listed.iter().flatten().any(|other| other == peer);
-            let groups = real.groups.iter().map(|group| group.iter().map(|at| spot.peer(*at)).filter(is_kept).collect());
+            let is_kept =
+                |peer: &Peer| *peer != Peer::Monitor || listed.iter().flatten().any(|other| other == peer);
+            let groups = real
+                .groups
+                .iter()
+                .map(|group| group.iter().map(|at| spot.peer(*at)).filter(is_kept).collect());
             Some((groups.collect(), Some((index, line.at_ns))))
         });
         let (groups, line) = split.unwrap_or((vec![everyone], None));
@@ -58,7 +66,9 @@ impl Sides {
         let groups: Vec<Ends> = groups.into_iter().filter(|group| !group.is_empty()).map(distinct).collect();
         match (self.line, groups.len()) {
             (Some((index, _)), 1) => vec![Edit::RemoveLine(index)],
-            (Some((index, at_ns)), _) => vec![Edit::ReplaceLine(index, ScriptLine { at_ns, verb: Verb::Split(groups) })],
+            (Some((index, at_ns)), _) => {
+                vec![Edit::ReplaceLine(index, ScriptLine { at_ns, verb: Verb::Split(groups) })]
+            }
             (None, 1) => Vec::new(),
             (None, _) => vec![Edit::AddLine(ScriptLine { at_ns: self.at_ns, verb: Verb::Split(groups) })],
         }
@@ -66,7 +76,11 @@ impl Sides {
 
     /// The edit that puts an actor together with another one. If they are together already, they leave their side as a pair.
     fn joining(&self, mover: Peer, other: Peer) -> Vec<Edit> {
-        if self.side(mover) == self.side(other) { self.moving(&[mover, other], None) } else { self.moving(&[mover], Some(other)) }
+        if self.side(mover) == self.side(other) {
+            self.moving(&[mover, other], None)
+        } else {
+            self.moving(&[mover], Some(other))
+        }
     }
 
     pub(super) fn cut_off(&self, label: String, movers: &[Peer]) -> Choice {
@@ -109,7 +123,10 @@ impl Grip for CardGrip {
 
 pub(super) fn with_grip(target: Target, spot: Spot<'_>, actor: ActorAt, size: Point) -> Target {
     let cards = spot.ruler.columns.iter().map(|(peer, _, x)| (*peer, *x)).collect();
-    target.with_grip(CardGrip { sides: Sides::at(spot), mover: spot.peer(actor), name: spot.name(actor), cards, size }, &[])
+    target.with_grip(
+        CardGrip { sides: Sides::at(spot), mover: spot.peer(actor), name: spot.name(actor), cards, size },
+        &[],
+    )
 }
 
 /// Adds the choices that do what a drag of the card does.
@@ -118,18 +135,27 @@ pub(super) fn with_choices(target: Target, spot: Spot<'_>, actor: ActorAt) -> Ta
     const MAX_PAIRED: usize = 8;
     let (sides, mover) = (Sides::at(spot), spot.peer(actor));
     let others = || spot.ruler.columns.iter().filter(|(peer, ..)| ![mover, Peer::Monitor].contains(peer));
-    let (near, far): (Vec<_>, Vec<_>) = others().partition(|(peer, ..)| sides.side(*peer) == sides.side(mover));
-    let client = near.iter().find(|(peer, ..)| matches!(peer, Peer::Client(_))).filter(|_| matches!(mover, Peer::Node(_)) && near.len() <= MAX_PAIRED);
+    let (near, far): (Vec<_>, Vec<_>) =
+        others().partition(|(peer, ..)| sides.side(*peer) == sides.side(mover));
+    let client = near
+        .iter()
+        .find(|(peer, ..)| matches!(peer, Peer::Client(_)))
+        .filter(|_| matches!(mover, Peer::Node(_)) && near.len() <= MAX_PAIRED);
     let nodes = near.iter().filter(|(peer, ..)| matches!(peer, Peer::Node(_)));
     let triples = client.into_iter().flat_map(|(client, first, _)| {
         let sides = &sides;
-        nodes.clone().map(move |(node, second, _)| sides.cut_off(format!("{first} and {second}"), &[mover, *client, *node]))
+        nodes.clone().map(move |(node, second, _)| {
+            sides.cut_off(format!("{first} and {second}"), &[mover, *client, *node])
+        })
     });
     let pairs = near.iter().map(|(peer, name, _)| sides.cut_off(name.clone(), &[mover, *peer]));
     let alone = (!near.is_empty()).then(|| sides.cut_off("nobody".into(), &[mover]));
-    let with = alone.into_iter().chain(pairs).chain(triples).filter(|choice| !choice.edits.is_empty()).collect();
+    let with =
+        alone.into_iter().chain(pairs).chain(triples).filter(|choice| !choice.edits.is_empty()).collect();
     let join = far.iter().map(|(peer, name, _)| Choice::new(name, sides.joining(mover, *peer))).collect();
-    target.with_group(format!("Cut off {} with", spot.name(actor)), with).with_group("Move it to the side of", join)
+    target
+        .with_group(format!("Cut off {} with", spot.name(actor)), with)
+        .with_group("Move it to the side of", join)
 }
 
 /// Says for a split where each client is, also if its line leaves them out.
@@ -137,8 +163,10 @@ pub(super) fn clients_of(spot: Spot<'_>, line: &ScriptLine) -> Option<String> {
     let sides = matches!(line.verb, Verb::Split(_)).then(|| Sides::at(Spot { at_ns: line.at_ns, ..spot }))?;
     let name = |peer: &Peer| Some(text::actor(spot.lane.trace, spot.lane.trace.place(actor_of(*peer))?));
     let sentence = |group: &Ends| {
-        let of_kind = |is_it: fn(&&Peer) -> bool| group.iter().filter(is_it).filter_map(name).collect::<Vec<_>>();
-        let (clients, nodes) = (of_kind(|peer| matches!(peer, Peer::Client(_))), of_kind(|peer| matches!(peer, Peer::Node(_))));
+        let of_kind =
+            |is_it: fn(&&Peer) -> bool| group.iter().filter(is_it).filter_map(name).collect::<Vec<_>>();
+        let (clients, nodes) =
+            (of_kind(|peer| matches!(peer, Peer::Client(_))), of_kind(|peer| matches!(peer, Peer::Node(_))));
         let who = if clients == ["client"] { "The client".into() } else { joined(&clients) };
         (!clients.is_empty()).then(|| format!("{who} can reach {}.", crate::text::list(&nodes)))
     };

@@ -35,7 +35,14 @@ fn choices(target: Target) -> Vec<Choice> {
 
 /// The last event of the script after some edits.
 fn last_line(address: &str, edits: &[Edit]) -> String {
-    scenario(address).edited_together(edits).expect("valid edits").experiment().script().last().expect("a line").line()
+    scenario(address)
+        .edited_together(edits)
+        .expect("valid edits")
+        .experiment()
+        .script()
+        .last()
+        .expect("a line")
+        .line()
 }
 
 fn chosen(address: &str, part: Part, label: &str) -> String {
@@ -45,7 +52,9 @@ fn chosen(address: &str, part: Part, label: &str) -> String {
 
 #[test]
 fn every_choice_and_every_arrow_key_is_a_valid_edit() {
-    for address in [CRASH, "v=1&s=failed-write", "v=1&s=dc-lost", "v=1&s=blank-leader", "v=1&s=blank-leaderless"] {
+    for address in
+        [CRASH, "v=1&s=failed-write", "v=1&s=dc-lost", "v=1&s=blank-leader", "v=1&s=blank-leaderless"]
+    {
         let all = targets(address);
         assert!(all.len() > 8, "{address}");
         for (part, target) in all {
@@ -54,7 +63,9 @@ fn every_choice_and_every_arrow_key_is_a_valid_edit() {
                 Move::Edit(edits, _) => Some(edits),
                 _ => None,
             });
-            for edits in choices(target).into_iter().map(|choice| choice.edits).chain(steps.into_iter().flatten()) {
+            for edits in
+                choices(target).into_iter().map(|choice| choice.edits).chain(steps.into_iter().flatten())
+            {
                 assert_eq!(scenario(address).edited_together(&edits).err(), None, "{address}: {part:?}");
             }
         }
@@ -74,7 +85,10 @@ fn a_crash_moves_in_time_and_to_another_node() {
 #[test]
 fn a_split_lists_every_client() {
     let line = chosen("v=1&s=failed-write", Part::Actor(0, ActorAt(3)), "Cut off n1 with nobody");
-    assert!(line.contains(".split.") && ["c1", "c2", "c3"].iter().all(|client| line.contains(client)), "{line}");
+    assert!(
+        line.contains(".split.") && ["c1", "c2", "c3"].iter().all(|client| line.contains(client)),
+        "{line}"
+    );
 }
 
 #[test]
@@ -84,7 +98,8 @@ fn a_slow_node_only_gets_slower() {
 
 #[test]
 fn a_stopped_node_can_be_restarted_but_not_crashed() {
-    let labels: Vec<String> = target(CRASH, Part::Actor(0, ActorAt(1))).choices.into_iter().map(|it| it.label).collect();
+    let labels: Vec<String> =
+        target(CRASH, Part::Actor(0, ActorAt(1))).choices.into_iter().map(|it| it.label).collect();
     assert!(labels.contains(&"Restart n1".into()) && !labels.contains(&"Crash n1".into()), "{labels:?}");
 }
 

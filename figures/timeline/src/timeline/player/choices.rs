@@ -1,11 +1,10 @@
 //! What the timeline suggests to try next.
 
 use super::{Playback, scrub_step_ns};
-use crate::timeline::editor::adding;
 use crate::{
     quorums,
     text::{instant, short, span},
-    timeline::text::stale_copy,
+    timeline::{editor::adding, text::stale_copy},
     view::Choice,
 };
 use quorate_model::{
@@ -113,7 +112,8 @@ fn other_crash(playback: &Playback, at_ns: u64) -> Option<Choice> {
         let line = ScriptLine { at_ns, verb: line.verb.clone() };
         return Some(Choice::new(label, [Edit::ReplaceLine(place, line)]));
     }
-    let crash_ns = if at_ns < playback.until_ns() { at_ns } else { playback.until_ns() / 2 / step_ns * step_ns };
+    let crash_ns =
+        if at_ns < playback.until_ns() { at_ns } else { playback.until_ns() / 2 / step_ns * step_ns };
     let moment = Moment::new(playback.trace(0)?, crash_ns);
     let crash = crash_choices(playback, &moment, crash_ns).into_iter().next()?;
     let when = if crash_ns == at_ns { String::new() } else { format!(" at {}", instant(crash_ns)) };
@@ -216,5 +216,4 @@ mod tests {
         let label = other_crash(&example, example.until_ns()).expect("a crash").label;
         assert!(label.starts_with("Crash n1 (the leader) at 65"), "{label}");
     }
-
 }

@@ -1,14 +1,14 @@
 use super::{Track, marks};
-use crate::Shared;
-use crate::timeline::Lane;
+use crate::{Shared, timeline::Lane};
 use core::ops::Deref;
 use quorate_model::{
     consistency::{self, Guarantee, Untested, Verdict},
+    metrics::Spans,
     results::{Run, Simulation},
     scenario::Focus,
     trace::{Event, EventKind, Trace},
+    util::OrderBy,
 };
-use quorate_model::{metrics::Spans, util::OrderBy};
 
 /// A run prepared for the player. Titles, marks and verdicts of all modes are computed once, so that seeking is cheap.
 #[derive(Clone, Debug)]

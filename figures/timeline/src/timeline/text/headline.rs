@@ -61,7 +61,8 @@ pub fn headline(playback: &Playback, until_ns: u64) -> Headline {
         .or_else(|| catch_up::repaired(&story))
         .unwrap_or_else(|| latency::headline(&story));
     let headline = aftermath::add(&story, headline);
-    let about_ns = headline.about_ns.or_else(|| last_news_ns(lanes.get(headline.about_mode.unwrap_or(0))?, until_ns));
+    let about_ns =
+        headline.about_ns.or_else(|| last_news_ns(lanes.get(headline.about_mode.unwrap_or(0))?, until_ns));
     Headline { about_ns, ..headline }
 }
 
@@ -69,11 +70,25 @@ pub fn headline(playback: &Playback, until_ns: u64) -> Headline {
 /// "ok", the last repair, or else the first answer.
 fn last_news_ns(lane: &Lane<'_>, until_ns: u64) -> Option<u64> {
     let events = &lane.trace.events[..lane.trace.events_until(until_ns)];
-    let last = |is_it: fn(EventKind) -> bool| events.iter().rfind(|event| event.at_ns > 0 && is_it(event.what)).map(|event| event.at_ns);
+    let last = |is_it: fn(EventKind) -> bool| {
+        events.iter().rfind(|event| event.at_ns > 0 && is_it(event.what)).map(|event| event.at_ns)
+    };
     let mut requests = lane.trace.operations.iter().filter(|op| op.start_ns <= until_ns);
     last(|what| matches!(what, EventKind::Leads { .. } | EventKind::Becomes(_)))
-        .or_else(|| requests.clone().find(|op| op.outcome != Outcome::Ok && op.end_ns.is_some()).map(|op| op.start_ns))
-        .or_else(|| last(|what| matches!(what, EventKind::Stored { why: StoreReason::Repair | StoreReason::Hint | StoreReason::Sweep, .. })))
+        .or_else(|| {
+            requests.clone().find(|op| op.outcome != Outcome::Ok && op.end_ns.is_some()).map(|op| op.start_ns)
+        })
+        .or_else(|| {
+            last(|what| {
+                matches!(
+                    what,
+                    EventKind::Stored {
+                        why: StoreReason::Repair | StoreReason::Hint | StoreReason::Sweep,
+                        ..
+                    }
+                )
+            })
+        })
         .or_else(|| requests.next().map(|op| op.end_ns.filter(|ns| *ns <= until_ns).unwrap_or(op.start_ns)))
 }
 
@@ -125,7 +140,12 @@ impl Story<'_> {
             let verdict = self.verdict(mode, rule)?;
             let is_told = verdict.violation().is_some_and(|violation| violation.at_ns <= self.until_ns);
             let about_ns = verdict.violation().map(|violation| violation.at_ns);
-            is_told.then(|| (mode, Headline { about_ns, ..violation::headline(&self.lanes[mode], verdict, self.until_ns) }))
+            is_told.then(|| {
+                (
+                    mode,
+                    Headline { about_ns, ..violation::headline(&self.lanes[mode], verdict, self.until_ns) },
+                )
+            })
         });
         let broken: Vec<(usize, Headline)> = broken.collect();
         let (first, headline) = broken.first()?;

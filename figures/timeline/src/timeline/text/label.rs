@@ -2,12 +2,14 @@
 
 use super::{instant, is_timeout, span};
 use crate::text::{capital, counted, several, short, short_key};
-use quorate_model::metrics::{Holdings, Spans};
-use quorate_model::trace::{
-    Actor, ActorAt, Keeps, Location, Message, MessageAt, Moment, OpAt, OpKind, Operation, Outcome, Role,
-    Running, Standing, TextAt, Topic, Trace, VersionAt,
+use quorate_model::{
+    metrics::{Holdings, Spans},
+    trace::{
+        Actor, ActorAt, Keeps, Location, Message, MessageAt, Moment, OpAt, OpKind, Operation, Outcome, Role,
+        Running, Standing, TextAt, Topic, Trace, VersionAt,
+    },
+    util::Unit,
 };
-use quorate_model::util::Unit;
 
 /// An actor's display name: "n1", "Node-A", "Ann", "monitor" or "c2". If the only client has no name, it is just "client".
 pub fn actor(trace: &Trace, at: ActorAt) -> String {

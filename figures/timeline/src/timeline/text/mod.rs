@@ -33,10 +33,9 @@ pub use event::{event, mark};
 pub use facts::{Fact, facts, lane_facts, verdict_and_number};
 pub use guarantee::{broken, rule};
 pub use headline::{headline, headline_mode};
-pub use label::pair;
 pub use label::{
     LINK_DOWN, NETWORK_SPLIT, actor, data_centre, epoch, is_lost, is_the_client, label, no_answer,
-    node_state, old_copy, only_on, operation, operation_name, request_name, too_many, version,
+    node_state, old_copy, only_on, operation, operation_name, pair, request_name, too_many, version,
 };
 pub use members::changed_members;
 pub use message::{Note, message, note};
@@ -45,8 +44,7 @@ pub use page::{
     FIGURE, HINT, IN_ALL_MODES, NO_SCRIPT, OVERLAP_OFF, PROOF, TOO_FEW, clear, go_to, gone, happens_at,
     line_label, modelled, nodes_at, overwritten_note, real_time_note, summary, tally,
 };
-pub use quorum::{answering_replicas, stale_copy};
-pub use quorum::{in_data_centre, is_timeout, too_few};
+pub use quorum::{answering_replicas, in_data_centre, is_timeout, stale_copy, too_few};
 pub use rules::{action, mode, titles};
 pub use story::{description, title};
 pub use tables::{events, events_exact, modes, modes_exact};
