@@ -75,5 +75,5 @@ fn the_handle_of_the_switch_is_where_its_lag_is() {
         board.targets.iter().find_map(|(area, target)| Some((area, target.grip.as_ref()?))).unwrap();
     let x = area[0] + area[2] / 2.0;
     let crate::grip::Move::Edit(edits, _) = grip.drag((x, 0.0), (x, 9.0)) else { panic!("no edit") };
-    assert_eq!(edits, [quorate_model::scenario::Edit::set("cutover", "600s")]);
+    assert_eq!(edits, [quorate_model::scenario::Edit::set("cutover", "600000000000ns")]);
 }

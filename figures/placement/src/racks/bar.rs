@@ -341,7 +341,7 @@ mod tests {
             BarItem::Kind => "[racks]".into(),
             _ => String::new(),
         };
-        bar(&parse(address).scenario).into_iter().map(wording).collect::<Vec<_>>().join(" ").trim().into()
+        bar(&parse(address).scenario).into_iter().map(wording).collect()
     }
 
     #[test]
@@ -349,15 +349,15 @@ mod tests {
         for (address, expected) in [
             (
                 "v=1&s=kafka-racks",
-                "[6 brokers] in [racks] : [3 racks] in [1 data centre] , placed like [Kafka] , [3 copies] , with [acks=all, 2 in sync]",
+                "[6 brokers] in [racks]: [3 racks] in [1 data centre], placed like [Kafka], [3 copies], with [acks=all, 2 in sync]",
             ),
             (
                 "v=1&s=two-dcs",
-                "[12 nodes] in [racks] : [3 racks] in each of [2 data centres] , placed like [Cassandra] , [2 + 1 copies] , at [QUORUM]",
+                "[12 nodes] in [racks]: [3 racks] in each of [2 data centres], placed like [Cassandra], [2 + 1 copies], at [QUORUM]",
             ),
             (
                 "v=1&s=read-all",
-                "[9 nodes] in [racks] : [3 racks] in [1 data centre] , placed like [Cassandra] , [3 copies] , at [ALL for reads, QUORUM for writes]",
+                "[9 nodes] in [racks]: [3 racks] in [1 data centre], placed like [Cassandra], [3 copies], at [ALL for reads, QUORUM for writes]",
             ),
         ] {
             assert_eq!(sentence(address), expected, "{address}");

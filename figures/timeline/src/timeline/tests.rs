@@ -161,7 +161,9 @@ fn the_nodes_of_each_data_centre_are_below_its_name() {
         let lanes = playback.lanes();
         let layout = DiagramLayout::new(&lanes[..1], VIEW, Options::default(), width);
         let mut phrases = texts(&background(&lanes[..1], &layout));
-        phrases.retain(|(name, ..)| ["Virginia", "Oregon", "Ireland"].contains(&name.as_str()));
+        phrases.retain(|(name, ..)| {
+            ["Virginia", "Oregon", "Ireland", "Data centre"].iter().any(|it| name.starts_with(it))
+        });
         let nodes = |x: f64| {
             let place = &layout.lanes[0];
             let near = place.columns.iter().filter(|at| (place.x(**at) - x).abs() < 1.5 * place.pitch);
