@@ -185,8 +185,8 @@ fn figures_start_near_the_viewport_without_shifting_the_layout() -> Outcome {
 #[test]
 fn a_click_before_the_figure_is_there_is_not_lost() -> Outcome {
     let post = Post::open(&format!(
-        "<div style='height:3000px'></div>{}",
-        figure(0, SCENARIOS[0], "style='display:block;max-width:640px;height:900px'")?
+        "<div style='height:3000px'></div>{}<div style='height:900px'></div>",
+        figure(0, SCENARIOS[0], "style='display:block;max-width:640px'")?
     ))?;
     // The figure is far outside the viewport, so nothing has loaded. Click where the ring will be once the figure is scrolled to
     // the top.
@@ -362,7 +362,7 @@ fn a_ring_can_turn_into_a_timeline() -> Outcome {
     post.wait_for("ready", 1)?;
     post.page.js("document.querySelector('#f0').scenario = 'v=1&s=crash-modes&until=200ms'")?;
     post.wait_for("change", 1)?;
-    assert_eq!(post.told("change")?[1], "v=1&s=crash-modes&until=200ms");
+    assert_eq!(post.told("change")?[1], "v=1&s=crash-modes&until=200ms&at=end");
     assert_eq!(post.page.js("return told.some(([name]) => name === 'error')")?, false);
     post.page.check()
 }

@@ -450,7 +450,7 @@ fn right_clicking_a_rack_opens_its_menu() -> Outcome {
     };
     menu("r3")?;
     reader.says(".menu h2", "r3")?;
-    reader.press_words(".menu", "Add a rack")?;
+    reader.press_words(".menu", "Add another rack")?;
     let more = edited(&start, Edit::AddRack(DcId(1)));
     shows(&reader, &more)?;
     menu("r3")?;

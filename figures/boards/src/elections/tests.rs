@@ -29,7 +29,7 @@ fn four_times_the_elections_take_about_four_times_the_work() {
 }
 
 #[test]
-fn votes_from_one_side_share_the_line_of_the_farthest_voter() {
+fn every_vote_for_the_winner_is_drawn() {
     let story = story("nodes=7&until=400ms");
     let winner = story.winners().next().unwrap();
     let votes = ballots::messages(&story)
@@ -39,6 +39,6 @@ fn votes_from_one_side_share_the_line_of_the_farthest_voter() {
     let mut voters: Vec<_> =
         votes.filter(|vote| vote.to == story.run.actor(winner.server)).map(|vote| vote.from).collect();
     voters.sort();
-    let outermost = [0, 6].into_iter().filter(|id| *id != winner.server).map(|id| story.run.actor(id));
-    assert_eq!(voters, outermost.collect::<Vec<_>>());
+    let others = (0..7).filter(|id| *id != winner.server).map(|id| story.run.actor(id));
+    assert_eq!(voters, others.collect::<Vec<_>>());
 }

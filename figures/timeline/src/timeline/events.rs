@@ -205,6 +205,7 @@ impl Annotations {
                     (Some(marks::fitted(marks::death(at), at, place.pitch)), 12.0)
                 }
                 EventKind::Restarted => (Some(marks::restart(at)), 10.0),
+                EventKind::Leads { .. } if is_under_restart(lane, layout, event) => (None, 12.0),
                 EventKind::Leads { .. } => (Some(marks::leader(at, 20.0)), 12.0),
                 _ => (None, 8.0),
             };
@@ -456,6 +457,12 @@ pub(super) const fn has_mark(what: EventKind) -> bool {
             | EventKind::InSync { .. }
             | EventKind::Leads { .. }
     )
+}
+
+/// True if a node restarted so shortly before an event that their marks would overlap.
+fn is_under_restart(lane: &Lane<'_>, layout: &DiagramLayout, event: &Event) -> bool {
+    let mut downtimes = lane.spans.off.all().iter().filter(|span| span.actor == event.actor);
+    downtimes.any(|span| span.to_ns <= event.at_ns && layout.y(event.at_ns) - layout.y(span.to_ns) < 20.0)
 }
 
 /// True if a pill or the protocol's overlay labels a change of state.

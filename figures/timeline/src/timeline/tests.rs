@@ -9,7 +9,7 @@ use quorate_model::{
     protocol::leader_follower::{Ack, Stage, Waits},
     results::Run,
     scenario::parse,
-    trace::{OpAt, Trace},
+    trace::{Actor, ActorAt, OpAt, Trace},
 };
 
 pub(crate) fn with_three<T>(draw: impl FnOnce(&[Lane<'_>]) -> T) -> T {
@@ -166,7 +166,9 @@ fn the_nodes_of_each_data_centre_are_below_its_name() {
         });
         let nodes = |x: f64| {
             let place = &layout.lanes[0];
-            let near = place.columns.iter().filter(|at| (place.x(**at) - x).abs() < 1.5 * place.pitch);
+            let is_nearest = |from: f64| phrases.iter().all(|(_, other, _)| (from - x).abs() <= (from - other).abs());
+            let is_node = |at: &&ActorAt| matches!(lanes[0].trace.actor(**at), Actor::Node(_));
+            let near = place.columns.iter().filter(is_node).filter(|at| is_nearest(place.x(**at)));
             near.map(|at| text::actor(lanes[0].trace, *at)).collect::<Vec<_>>().join(" ")
         };
         phrases.iter().map(|(name, x, _)| format!("{name}: {}", nodes(*x))).collect::<Vec<_>>()
@@ -248,7 +250,8 @@ fn every_message_and_operation_is_a_labelled_button() {
         let sent: usize = lanes.iter().map(|lane| lane.trace.messages.len()).sum();
         assert_eq!((messages, hits.len()), (sent, sent + 9));
         let stops = hits.iter().filter(|hit| hit.attribute("tabindex") == Some("0")).count();
-        assert!(stops == 1 && hits.iter().all(|hit| hit.attribute("aria-label").is_some()));
+        assert_eq!(stops, lanes.len());
+        assert!(hits.iter().all(|hit| hit.attribute("aria-label").is_some()));
     });
 }
 
