@@ -14,7 +14,7 @@ fn a_reader_sees_foo_vanish_and_finds_a_rule_that_keeps_it() -> Outcome {
     reader.says("h1", "Foo was silently lost")?;
     reader.check_access()?;
     reader.find(".sequence [aria-label^='title=Foo']")?.click()?;
-    reader.focus_on(".menu input")?;
+    reader.focus_on(".menu form:last-of-type input")?;
     reader.keys("{End}d{Enter}")?;
     reader.says("h1", "Food was silently lost")?;
     reader.press_words(".try", "Keep both")?;
@@ -27,7 +27,7 @@ fn a_reader_sees_foo_vanish_and_finds_a_rule_that_keeps_it() -> Outcome {
 fn a_reader_edits_a_copy_and_steps_through_the_merge() -> Outcome {
     let reader = Reader::open("v=1&s=milk")?;
     reader.focus_on(&mark("Ben’s eggs"))?;
-    reader.wait("its tag in all four carts", "document.querySelectorAll('.repeats rect').length === 4")?;
+    reader.wait("its tag in three carts", "document.querySelectorAll('.repeats rect').length === 3")?;
     reader.find(&mark("Ben’s eggs"))?.click()?;
     reader.check_access()?;
     reader.focus_on(".menu input")?;

@@ -26,7 +26,7 @@ const DRAGS: [(&str, &str, To, &str, &str); 13] = [
     (CRASH, "event-0-3", To::By(170, 0), "{ArrowRight}", r"35\.kill\.n2"),
     (CRASH, "event-0-2", To::By(0, 30), "{ArrowDown}", r"_2[4-9]\.put\.x\.3"),
     (CRASH, "event-0-2", To::By(170, 0), "{ArrowRight}", r"23\.put\.x\.3\.n2"),
-    (CRASH, "arrowhead-0-0", To::By(0, 30), "{ArrowDown}", r"link=.*c1\.n1\.const"),
+    (CRASH, "arrowhead-0-2", To::By(0, 30), "{ArrowDown}", r"link=.*n1\.c1\.const"),
     (CRASH, "repair-0-3", To::By(0, -90), "{ArrowUp}", r"\.up\.n1"),
     (CRASH, "actor-0-3", To::By(0, 110), "{Enter}", r"split\.n1-n2-c1\.n3"),
     (CUT, "repair-0-1", To::By(0, -150), "{ArrowUp}", r"\.heal\.n1\.n2"),

@@ -341,12 +341,12 @@ fn two_placements_are_shown_side_by_side() -> Outcome {
 }
 
 #[test]
-fn the_sentence_switches_between_ring_and_racks_and_keep_tracing_the_key() -> Outcome {
+fn the_sentence_switches_between_ring_and_racks_and_keeps_tracing_the_key() -> Outcome {
     let (reader, start) = open("cassandra-racks")?;
     let there =
         || reader.js("return [!!document.querySelector('svg.ring'), !!document.querySelector('svg.racks')]");
     assert_eq!(there()?, json!([true, true]));
-    reader.view("racks")?;
+    reader.reveal("input[name=side-by-side]")?.click()?;
     let of_racks = edited(&start, Edit::set("show", "racks"));
     shows(&reader, &of_racks)?;
     assert_eq!(there()?, json!([false, true]));

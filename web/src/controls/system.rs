@@ -76,7 +76,7 @@ fn setting(panel: &Panel<'_>, mode: usize, chosen: &Chosen, row: &Row) -> Html {
     }
 }
 
-/// The names of a system's settings.
+/// The names of a system's settings. [`rows`] has them too, but would bring the whole vocabulary into the first download.
 pub(super) fn names(chosen: &Chosen) -> impl Iterator<Item = &'static str> {
-    rows(chosen, None).into_iter().map(|row| row.name)
+    chosen.settings().map(|setting| chosen.name(setting))
 }

@@ -60,7 +60,7 @@ pub(super) fn Drawer(DrawerProps { frame, controls, on_tab }: &DrawerProps) -> H
                 { icon_button("close-drawer", "Close", icon(CROSS, "none"), false, on_tab.reform(|_| None)) }
             </div>
             <div class={classes!("panel", is_settings.then_some("settings"), (is_settings && !filter.is_empty()).then_some("filtered"))} role="group" aria-label={frame.tab.map(Tab::label)} tabindex="0">
-                <div class="own">
+                <div class="fields">
                     if is_settings {
                         <input type="search" name="filter" aria-label="Find a setting" placeholder="Find a setting" value={(*filter).clone()} {oninput} />
                         <Settings controls={controls.clone()} filter={(*filter).clone()} />

@@ -3,6 +3,7 @@
 use super::{
     ViewProps,
     player::{Player, keys, speed, use_player},
+    script::Script,
     section::{Parts, section, tabs, use_stage},
     surface::{Handlers, Surface},
     widget_control,
@@ -66,6 +67,7 @@ fn Figure(FigureProps { board: BoardView { view, draw, track, hint }, view: prop
         Some(Tab::Settings) => {
             html! { <fieldset><legend>{ "Player" }</legend>{ speed(&playing) }</fieldset> }
         }
+        Some(Tab::Events) => html! { <Script state={props.state.clone()} dispatch={props.dispatch.clone()} /> },
         Some(Tab::Key) => html! { <p>{ *hint }</p> },
         _ => Html::default(),
     };

@@ -2,7 +2,6 @@ use super::{
     ViewProps,
     details::Details,
     ring::{Companions, companions},
-    script::Script,
     section::{Parts, classes},
     story::{Next, Words},
     surface::Surface,
@@ -40,13 +39,10 @@ fn section(view: &'static View, props: &ViewProps, results: &Results, parts: Par
     let title = frame.as_ref().filter(|_| is_first).map(|frame| frame.title.clone());
     let content = match frame.as_ref().and_then(|frame| frame.tab) {
         Some(Tab::Why) => why(view, props, results, drawer),
-        Some(Tab::Events) if is_first => {
-            html! { <Script state={state.clone()} dispatch={dispatch.clone()} /> }
-        }
         Some(Tab::Key) if is_first => {
             html! { <>{ drawer }<p>{ button("help", "", "All views and shortcuts".into(), false, Callback::from(|_| crate::browser::open_dialog("help"))) }</p></> }
         }
-        Some(Tab::Settings) if is_first => drawer,
+        Some(Tab::Settings | Tab::Events) if is_first => drawer,
         _ => Html::default(),
     };
     let slot = frame

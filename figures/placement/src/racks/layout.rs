@@ -220,7 +220,9 @@ fn chip_columns(racks: &Racks, node_width: f64) -> (usize, f64) {
 fn detail(racks: &Racks, view: View) -> Detail {
     let nodes = racks.layout().topology().len() as u32;
     let copies = || racks.table().iter().map(<[u32]>::len).sum::<usize>();
-    let has_many = |place: &u32| racks.partitions_on(*place).count() > MAX_CHIPS;
+    // Dragging a copy makes a table. The chips must not vanish because one node has got a few more.
+    let most = if racks.cluster().assigned().is_empty() { MAX_CHIPS } else { 2 * MAX_CHIPS };
+    let has_many = |place: &u32| racks.partitions_on(*place).count() > most;
     match view {
         View::All if nodes as usize > MAX_NODES => Detail::Rack,
         View::All if (0..nodes).any(|place| has_many(&place)) || copies() > MAX_CHIPS_IN_CLUSTER => {

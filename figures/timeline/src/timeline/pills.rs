@@ -321,11 +321,10 @@ pub(super) fn draw(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout) 
         if !is_editable {
             return drawn.children(text.is_some().then_some(frame)).children(text).children(mark);
         }
-        let label = format!(
-            "{} at {}. Arrow keys move it.",
-            wordings(lane.trace, verb)[0],
-            text::instant(pill.at_ns)
-        );
+        // People who control the page by voice say the words that they see.
+        let full = wordings(lane.trace, verb).swap_remove(0);
+        let name = if pill.text.is_empty() || pill.text == full { full } else { format!("{}: {full}", pill.text) };
+        let label = format!("{name} at {}. Arrow keys move it.", text::instant(pill.at_ns));
         // A finger needs more room than the pill takes.
         let reach =
             Element::rect((left - 3.0, y - 16.0), (right - left + 6.0, 32.0)).with("fill", "transparent");

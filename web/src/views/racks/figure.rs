@@ -16,7 +16,7 @@ const NAME: f64 = 26.0;
 
 /// One cluster, or two that are compared. Each has a strip below it that shows which partitions are still available.
 pub(super) struct Drawn {
-    size: (f64, f64),
+    pub(super) size: (f64, f64),
     /// Whether each is the second of the run's clusters, its position, its layout and its picture.
     clusters: Vec<(bool, String, RacksLayout, SharedElement)>,
 }
@@ -26,18 +26,18 @@ fn shown(run: &Run, is_other: bool) -> Option<&Racks> {
 }
 
 impl Drawn {
-    /// `which` has `false` for the first cluster, and `true` for the second.
-    pub(super) fn new(run: &Run, which: &[bool], view: View, room: Room) -> Self {
+    /// `which` has `false` for the first cluster, and `true` for the second. Without a `width`, it is drawn at the one that suits the room.
+    pub(super) fn new(run: &Run, which: &[bool], view: View, room: Room, width: Option<f64>) -> Self {
         let all: Vec<(bool, &Racks)> =
             which.iter().filter_map(|is_other| Some((*is_other, shown(run, *is_other)?))).collect();
         let (count, top) = (all.len().max(1) as f64, if all.len() > 1 { NAME } else { 0.0 });
         let each = |width: f64| ((width + GAP) / count - GAP).floor();
         let around = |racks: &Racks, width: f64| top + GAP + racks::strip(racks, each(width)).1;
-        let width = room.best_width(|width| {
-            all.iter()
-                .map(|(_, racks)| racks::height(run, racks, view, each(width)) + around(racks, width))
-                .fold(1.0, f64::max)
-        });
+        let needed = |width: f64| {
+            let heights = all.iter().map(|(_, racks)| racks::height(run, racks, view, each(width)) + around(racks, width));
+            heights.fold(1.0, f64::max)
+        };
+        let width = width.unwrap_or_else(|| room.best_width(needed));
         let mut height = 0.0_f64;
         let draw = |(&(is_other, racks), column): (&(bool, &Racks), u8)| {
             let inside = Room {

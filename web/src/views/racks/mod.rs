@@ -40,15 +40,15 @@ pub(crate) fn RacksView(props: &ViewProps) -> Html {
     let ((zoom, on_zoom), (pinned, on_pin), (page, on_page)) =
         (use_choice::<Option<Unit>>(), use_choice::<Option<usize>>(), use_choice::<usize>());
     let (view, has_tabs) = (zoomed(run, zoom), run.racks_other().is_some() && room.width < SIDE_BY_SIDE);
-    let drawn = use_memo((run.clone(), view, room, page), |_| match has_tabs {
-        true => Drawn::new(
-            run,
-            &[page == 1],
-            view,
-            Room { height: room.height.map(|height| height - 48.0), ..room },
-        ),
-        false => Drawn::new(run, &[false, true], view, room),
-    });
+    let (which, room): (&[bool], _) = match has_tabs {
+        false => (&[false, true], room),
+        true => (&[page == 1], Room { height: room.height.map(|height| height - 48.0), ..room }),
+    };
+    // The scale stays as it is during a drag.
+    let last_width = use_mut_ref(|| None);
+    let width = last_width.take().filter(|_| state.is_dragging());
+    let drawn = use_memo((run.clone(), view, room, page, state.is_dragging()), |_| Drawn::new(run, which, view, room, width));
+    last_width.replace(Some(drawn.size.0));
     let Some(racks) = run.racks() else { return Html::default() };
     let partition = chosen_partition(run, racks, *highlighted, pinned);
     let names = [Some(racks), run.racks_other()]

@@ -11,6 +11,7 @@ use crate::{
         ViewProps,
         board::Aside,
         player::{PlayerState, speed},
+        script::Script,
     },
 };
 use quorate_figures::{
@@ -55,7 +56,7 @@ pub(in crate::views) fn contents(opened: &Opened<'_>) -> Html {
                 { for sequence.key.iter().chain(&EDITING).map(|text| html! { <p>{ *text }</p> }) }
             </>
         },
-        Tab::Events => Html::default(),
+        Tab::Events => html! { <Script state={props.state.clone()} dispatch={props.dispatch.clone()} /> },
     }
 }
 

@@ -201,8 +201,15 @@ fn popup(hands: &Hands, open: Open) -> Html {
             hands.apply(moved);
         })
     };
+    let dispatch = {
+        let follower = hands.clone();
+        hands.dispatch.reform(move |action| {
+            follower.follow(open.part);
+            action
+        })
+    };
     let set_menu = hands.set_menu.clone();
-    html! { <TargetMenu target={Shared::new(target)} point={open.in_window} dispatch={hands.dispatch.clone()} {on_move} on_close={move |()| set_menu.set(None)} /> }
+    html! { <TargetMenu target={Shared::new(target)} point={open.in_window} {dispatch} {on_move} on_close={move |()| set_menu.set(None)} /> }
 }
 
 #[hook]

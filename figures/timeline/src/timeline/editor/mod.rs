@@ -27,7 +27,7 @@ use crate::{
 use quorate_model::{
     scenario::{Edit, Load, Scenario, ScriptLine, Verb},
     sim::Peer,
-    trace::{Actor, ActorAt},
+    trace::{Actor, ActorAt, EventKind},
     util::NodeId,
 };
 
@@ -154,6 +154,16 @@ impl Spot<'_> {
 }
 
 impl Editor<'_> {
+    /// The time of a new event. A story's first event waits for the first leader, if the cards show one.
+    fn event_ns(&self, lane: &Lane<'_>) -> u64 {
+        let (experiment, at_ns) = (self.scenario.experiment(), event_ns(self.scenario, self.at_ns));
+        let elected = lane.trace.events.iter().find(|event| matches!(event.what, EventKind::Leads { .. }));
+        match elected.filter(|event| experiment.script().is_empty() && (at_ns..=self.at_ns).contains(&event.at_ns)) {
+            Some(event) if at_ns > 0 => (event.at_ns + at_ns).next_multiple_of(scrub_step_ns(experiment.until_ns())),
+            _ => at_ns,
+        }
+    }
+
     /// What a part offers. `point` is where it was pressed, or `None` for the keyboard.
     pub fn target(&self, part: Part, point: Option<Point>) -> Option<Target> {
         let number = match part {
@@ -176,7 +186,7 @@ impl Editor<'_> {
         let ruler = Ruler { axis, top, columns: place.columns.iter().map(column).collect(), lane: number };
         let pressed_ns =
             point.filter(|_| matches!(part, Part::Lifeline(..))).map(|(_, y)| ruler.axis.snapped_ns(y - top));
-        let at_ns = pressed_ns.unwrap_or_else(|| event_ns(self.scenario, self.at_ns));
+        let at_ns = pressed_ns.unwrap_or_else(|| self.event_ns(lane));
         let spot = Spot { scenario: self.scenario, lane, ruler: &ruler, at_ns };
         match part {
             Part::Clock => Some(Target::default().with_grip(ClockGrip(ruler, self.at_ns), &[])),
