@@ -45,11 +45,11 @@ pub(crate) fn Sentence(SentenceProps { controls, on_explain }: &SentenceProps) -
         };
         // A menu that the view doesn't lead up to is introduced by its label.
         if !has_lead_in && matches!(item, BarItem::List { .. } | BarItem::Kind) {
-            words.push(html! { <>{ ", " }if let Some(label) = label { <span class="lead-in">{ format!("{}: ", lower(label)) }</span> }</> });
+            add_text(&mut words, &label.map_or_else(|| ", ".into(), |label| format!(", {}: ", lower(label))));
         }
         has_lead_in = matches!(item, BarItem::Words(_));
         match item {
-            BarItem::Words(text) => words.push(text.into()),
+            BarItem::Words(text) => add_text(&mut words, &text),
             BarItem::Kind => words.push(kinds(scenario, dispatch)),
             BarItem::List { label, chosen, choices } => {
                 let now = choices.get(chosen).map(|choice| choice.label.clone()).unwrap_or_default();
@@ -60,6 +60,15 @@ pub(crate) fn Sentence(SentenceProps { controls, on_explain }: &SentenceProps) -
         }
     }
     html! { <><p class="sentence" role="group" aria-label="The scenario">{ for words }</p>{ compare }</> }
+}
+
+/// Punctuation stays on the line of the menu before it.
+fn add_text(words: &mut Vec<Html>, text: &str) {
+    let rest = text.trim_start_matches([',', ':', '.']);
+    if let Some(last) = words.last_mut().filter(|_| rest != text) {
+        *last = html! { <span class="joined">{ last.clone() }{ &text[..text.len() - rest.len()] }</span> };
+    }
+    words.push(rest.into());
 }
 
 /// The list is invisible and covers the word, so the word is only as wide as its own text.

@@ -52,8 +52,8 @@ fn Figure(FigureProps { board: BoardView { view, draw, track, hint }, view: prop
         let results = Results { at_ns: track.until_ns(), ..results.clone() };
         Fit::new(*room, |width| draw(&results, width, !is_page))
     });
-    let (page, on_page) = use_choice::<usize>();
-    let page = page.min(fit.pages.len().saturating_sub(1));
+    let (page, on_page) = use_choice::<Option<usize>>();
+    let page = page.unwrap_or(fit.first).min(fit.pages.len().saturating_sub(1));
     let results = Results { at_ns: playing.at_ns, ..props.results.clone() };
     let board = Shared(use_memo((results, fit.clone(), page), |(results, fit, page)| {
         let whole = draw(results, fit.width, !is_page);
@@ -61,13 +61,15 @@ fn Figure(FigureProps { board: BoardView { view, draw, track, hint }, view: prop
     }));
     let (picture, handlers) = use_board(&board, view.title, props.has_controls());
     let labels = (1..).zip(&fit.pages).map(|(number, page): (u32, _)| html! { <span>{ if page.title.is_empty() { format!("Part {number}") } else { page.title.clone() } }</span> });
-    let figure = html! { <div class="stage" ref={stage}>{ tabs(labels, page, &on_page) }{ picture }</div> };
+    let figure = html! { <div class="stage" ref={stage}>{ tabs(labels, page, &on_page.reform(Some)) }{ picture }</div> };
     let setting = widget_control(props, &props.results, |panel| first_control(view, panel));
     let drawer = match props.tab() {
         Some(Tab::Settings) => {
             html! { <fieldset><legend>{ "Player" }</legend>{ speed(&playing) }</fieldset> }
         }
-        Some(Tab::Events) => html! { <Script state={props.state.clone()} dispatch={props.dispatch.clone()} /> },
+        Some(Tab::Events) => {
+            html! { <Script state={props.state.clone()} dispatch={props.dispatch.clone()} /> }
+        }
         Some(Tab::Key) => html! { <p>{ *hint }</p> },
         _ => Html::default(),
     };

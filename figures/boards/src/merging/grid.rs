@@ -86,6 +86,9 @@ impl Grid<'_> {
             if at > 0 {
                 self.board.allow_break(y - 2.0);
             }
+            if *kind == text::subject(self.options, self.merging) {
+                self.board.open_here();
+            }
             self.board.add(Element::line((0.0, y), (width, y), Paint::Ink, 2.0));
             y = self.board.paragraph((0.0, y + 8.0), width, Ink::TITLE, text::row(*kind).0);
             for row in &rows {

@@ -151,6 +151,15 @@ pub(super) fn shift(merging: &Merging) -> String {
 }
 
 /// A headline that contrasts the last merge method with one that fails.
+/// The data that the headline is about: that of the reader's latest edit, or the cart if the example is unchanged.
+pub(super) fn subject(options: &MergingOptions, merging: &Merging) -> DataKind {
+    let is_untouched = options.edits == preset::first().scenario().merging().edits;
+    let mut kinds = merging.changes.iter().map(|(_, change)| change.kind());
+    let latest =
+        kinds.rfind(|kind| options.data.contains(kind) && (!is_untouched || *kind == DataKind::Cart));
+    latest.unwrap_or(options.data[0])
+}
+
 pub(super) fn headline(options: &MergingOptions, merging: &Merging) -> Headline {
     if merging.changes.is_empty() {
         return Headline::new(
@@ -158,14 +167,7 @@ pub(super) fn headline(options: &MergingOptions, merging: &Merging) -> Headline 
             "Press Ann’s or Ben’s copy to edit it offline.".into(),
         );
     }
-    // Describe the reader's latest edit. If the example is unchanged, describe the cart.
-    let is_untouched = options.edits == preset::first().scenario().merging().edits;
-    let latest = merging
-        .changes
-        .iter()
-        .map(|(_, change)| change.kind())
-        .rfind(|kind| options.data.contains(kind) && (!is_untouched || *kind == DataKind::Cart));
-    let kind = latest.unwrap_or(options.data[0]);
+    let kind = subject(options, merging);
     let results: Vec<_> = options
         .methods
         .iter()

@@ -37,6 +37,8 @@ pub struct Board {
     /// The first bold text, which names the first page.
     title: Option<String>,
     breaks: Vec<Break>,
+    /// The number of the break at which readers start.
+    opening: usize,
 }
 
 /// Left, top, width and height.

@@ -28,6 +28,8 @@ pub struct Page {
 pub struct Fit {
     pub width: f64,
     pub pages: Vec<Page>,
+    /// The index of the page that readers see first.
+    pub first: usize,
 }
 
 /// Anything above the first break that is lower than this is a legend, and appears on every page.
@@ -44,7 +46,7 @@ impl Fit {
     /// Tries several widths. Takes the fewest pages that are still legible, and then the largest print.
     pub fn new(room: Room, draw: impl Fn(f64) -> Board) -> Self {
         let Some(height) = room.height else {
-            return Fit { width: room.width, pages: draw(room.width).pages(f64::INFINITY) };
+            return Fit { width: room.width, pages: draw(room.width).pages(f64::INFINITY), first: 0 };
         };
         let attempt = |scale: f64| {
             let width = libm::round(room.width / scale).max(260.0);
@@ -52,13 +54,14 @@ impl Fit {
             let height = if board.height() * scale <= height { height } else { height - TABS };
             let pages = board.pages(height / scale);
             let tallest = pages.iter().map(|page| board.height_of(&page.breaks)).fold(1.0, f64::max);
-            (scale.min(height / tallest), Fit { width, pages })
+            let first = pages.iter().position(|page| page.breaks.contains(&board.opening)).unwrap_or(0);
+            (scale.min(height / tallest), Fit { width, pages, first })
         };
         let rank = |(scale, fit): &(f64, Fit)| {
             (if *scale < LEGIBLE { usize::MAX } else { fit.pages.len() }, 1_000 - (scale * 100.0) as i32)
         };
         let best = SCALES.into_iter().map(attempt).min_by_key(rank);
-        best.map_or(Fit { width: room.width, pages: Vec::new() }, |(_, fit)| fit)
+        best.map_or(Fit { width: room.width, pages: Vec::new(), first: 0 }, |(_, fit)| fit)
     }
 }
 
@@ -71,6 +74,11 @@ impl Board {
             targets: self.targets.len(),
             title: None,
         });
+    }
+
+    /// Makes the page that is being drawn the one that readers see first.
+    pub const fn open_here(&mut self) {
+        self.opening = self.breaks.len();
     }
 
     /// The break with this number. 0 is the top of the board, and all numbers after the last break are its bottom.
@@ -146,6 +154,9 @@ mod tests {
         let top = board.paragraph((0.0, 0.0), width, Ink::SOFT, "legend");
         let bottom = board.columns((top, width), (3, 280.0), |board, at, (x, top), width| {
             board.heading((x, top), width, ["One", "Two", "Three"][at], "");
+            if at == 1 {
+                board.open_here();
+            }
             top + 300.0
         });
         board.size = (width, bottom);
@@ -165,7 +176,7 @@ mod tests {
             fit.pages.iter().map(|page| page.title.as_str()).collect::<Vec<_>>(),
             ["One", "Two", "Three"]
         );
-        let second = crate::picture::to_html(&board(fit.width).only(&fit.pages[1]).picture(""));
+        let second = crate::picture::to_html(&board(fit.width).only(&fit.pages[fit.first]).picture(""));
         let has = |word: &str| second.contains(&format!(">{word}<"));
         assert_eq!(["legend", "One", "Two", "Three"].map(has), [true, false, true, false]);
     }

@@ -323,7 +323,8 @@ pub(super) fn draw(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout) 
         }
         // People who control the page by voice say the words that they see.
         let full = wordings(lane.trace, verb).swap_remove(0);
-        let name = if pill.text.is_empty() || pill.text == full { full } else { format!("{}: {full}", pill.text) };
+        let name =
+            if pill.text.is_empty() || pill.text == full { full } else { format!("{}: {full}", pill.text) };
         let label = format!("{name} at {}. Arrow keys move it.", text::instant(pill.at_ns));
         // A finger needs more room than the pill takes.
         let reach =

@@ -166,7 +166,8 @@ fn the_nodes_of_each_data_centre_are_below_its_name() {
         });
         let nodes = |x: f64| {
             let place = &layout.lanes[0];
-            let is_nearest = |from: f64| phrases.iter().all(|(_, other, _)| (from - x).abs() <= (from - other).abs());
+            let is_nearest =
+                |from: f64| phrases.iter().all(|(_, other, _)| (from - x).abs() <= (from - other).abs());
             let is_node = |at: &&ActorAt| matches!(lanes[0].trace.actor(**at), Actor::Node(_));
             let near = place.columns.iter().filter(is_node).filter(|at| is_nearest(place.x(**at)));
             near.map(|at| text::actor(lanes[0].trace, *at)).collect::<Vec<_>>().join(" ")

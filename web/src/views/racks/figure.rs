@@ -34,7 +34,9 @@ impl Drawn {
         let each = |width: f64| ((width + GAP) / count - GAP).floor();
         let around = |racks: &Racks, width: f64| top + GAP + racks::strip(racks, each(width)).1;
         let needed = |width: f64| {
-            let heights = all.iter().map(|(_, racks)| racks::height(run, racks, view, each(width)) + around(racks, width));
+            let heights = all
+                .iter()
+                .map(|(_, racks)| racks::height(run, racks, view, each(width)) + around(racks, width));
             heights.fold(1.0, f64::max)
         };
         let width = width.unwrap_or_else(|| room.best_width(needed));

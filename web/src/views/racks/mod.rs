@@ -47,7 +47,9 @@ pub(crate) fn RacksView(props: &ViewProps) -> Html {
     // The scale stays as it is during a drag.
     let last_width = use_mut_ref(|| None);
     let width = last_width.take().filter(|_| state.is_dragging());
-    let drawn = use_memo((run.clone(), view, room, page, state.is_dragging()), |_| Drawn::new(run, which, view, room, width));
+    let drawn = use_memo((run.clone(), view, room, page, state.is_dragging()), |_| {
+        Drawn::new(run, which, view, room, width)
+    });
     last_width.replace(Some(drawn.size.0));
     let Some(racks) = run.racks() else { return Html::default() };
     let partition = chosen_partition(run, racks, *highlighted, pinned);

@@ -158,8 +158,12 @@ impl Editor<'_> {
     fn event_ns(&self, lane: &Lane<'_>) -> u64 {
         let (experiment, at_ns) = (self.scenario.experiment(), event_ns(self.scenario, self.at_ns));
         let elected = lane.trace.events.iter().find(|event| matches!(event.what, EventKind::Leads { .. }));
-        match elected.filter(|event| experiment.script().is_empty() && (at_ns..=self.at_ns).contains(&event.at_ns)) {
-            Some(event) if at_ns > 0 => (event.at_ns + at_ns).next_multiple_of(scrub_step_ns(experiment.until_ns())),
+        match elected
+            .filter(|event| experiment.script().is_empty() && (at_ns..=self.at_ns).contains(&event.at_ns))
+        {
+            Some(event) if at_ns > 0 => {
+                (event.at_ns + at_ns).next_multiple_of(scrub_step_ns(experiment.until_ns()))
+            }
             _ => at_ns,
         }
     }
