@@ -44,7 +44,7 @@ fn the_turning_point_of_a_story_has_a_label() {
         "false-detection",
         &["n1 steps down", "n1 discards extra writes", "x=2 waits out the pause"],
     );
-    assert_labels("likes-twice", &["Ann tries again"]);
+    assert_labels("likes-twice", &["tries", "again"]);
     assert_labels("raft-retry", &["first try", "retry"]);
     assert_labels("new-members", &["has left"]);
     assert_eq!(picture("reused-ids").matches(">ok, ID 2<").count(), 2);

@@ -138,7 +138,12 @@ fn collect(element: &Element, (x, y): Point, anchor: &str, drawn: &mut Vec<Drawn
         drawn.extend(lines(data, (x, y)).into_iter().map(|(from, to)| Drawn::Line(from, to)));
     }
     if element.tag() == "text" {
-        drawn.push(text(element, (x, y), anchor));
+        let mut text = text(element, (x, y), anchor);
+        // An excerpt is shortened on purpose.
+        if let (Drawn::Text(wording, _), Some("excerpt")) = (&mut text, element.attribute("class")) {
+            wording.retain(|it| it != '…');
+        }
+        drawn.push(text);
         return;
     }
     for node in element.nodes() {

@@ -403,6 +403,7 @@ impl Annotations {
                 _ if is_for_newcomer || message.topic == Topic::Stream => label.bold(),
                 Pass::Requests if is_quiet || is_write => label.bold().vital(),
                 Pass::Requests => label.bold(),
+                Pass::Responses if is_quiet && !is_write => label.vital(),
                 Pass::Responses => label,
                 _ if message.topic == Topic::Exchange => label.sized(13.0).vital(),
                 Pass::ReplicaReads | Pass::Replication => label.sized(13.0),
@@ -418,7 +419,7 @@ impl Annotations {
                 message.sent_ns,
                 sizes.iter().flat_map(|label| line.places(label, message.topic == Topic::Found)).collect(),
             );
-            if !is_placed && pass == Pass::Requests && is_write {
+            if !is_placed && (pass == Pass::Requests && is_write || pass == Pass::Responses && !is_write) {
                 // If "cart=eggs" doesn't fit, fall back to "eggs".
                 let [_, small] = sizes;
                 let value =
@@ -489,7 +490,7 @@ fn label_space(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout) -> L
     let view = &layout.axis;
     let (top, foot) = (layout.top, layout.bottom());
     let right = (place.left + place.width + 8.0).min(layout.size.0);
-    let mut space = LabelSpace::new([place.left - 4.0, top - 14.0, right, foot - 1.0]);
+    let mut space = LabelSpace::new([place.left - 4.0, top - 14.0, right, foot + 13.0]);
     let half = window_half(place);
     for area in place.walls.iter().filter_map(|wall| wall.area(layout, u64::MAX)) {
         space.reserve(area);

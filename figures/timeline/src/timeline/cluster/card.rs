@@ -232,7 +232,11 @@ impl Value {
             }
             Look::Solid | Look::Stranded => (chip.with("fill", self.paint), Ink::on(self.paint)),
         };
-        let text = self.text(width).map(|text| if is_short { &self.short } else { text });
-        Element::group().child(chip).children(text.map(|text| ink.centred((middle, y + 14.5), text)))
+        let draw = |text: &str| ink.centred((middle, y + 14.5), text);
+        let whole = self.text(width).map(|text| draw(if is_short { &self.short } else { text }));
+        // The diagram below has the whole value.
+        let start =
+            || draw(&fitting(&self.short, ink.size, true, (width - 2.0) / 0.88)).with("class", "excerpt");
+        Element::group().child(chip).children(whole.or_else(|| (width >= 36.0).then(start)))
     }
 }
