@@ -1,7 +1,7 @@
 //! Readers build their own case from "New", without typing an address. Every click, drag and choice from a menu counts.
 
 use quorate::state::State;
-use quorate_core::results::Health;
+use quorate_core::{results::Health, trace::Operation};
 use quorate_figures::timeline::player::Playback;
 use quorate_tests::webdriver::Outcome;
 
@@ -36,7 +36,7 @@ fn build(start: &str, actions: &[Do], headline: &str) -> Outcome<(Reader, State)
             Do::Pick(list, words) => reader.pick(list, words)?,
             Do::Click(part) => reader.click_on(part)?,
             Do::Menu(part, words) => {
-                reader.click_on(part).and_then(|()| reader.press_words(".menu", words))?
+                reader.click_on(part).and_then(|()| reader.press_words(".menu", words))?;
             }
             Do::Write => reader.press("add-write")?,
             Do::Crash(name) => reader.press("add-crash").and_then(|()| reader.press_words(".menu", name))?,
@@ -95,10 +95,7 @@ fn five_replicas_and_a_write_that_reaches_only_one() -> Outcome {
     assert_eq!(holders, ["n1 is running, with x=1"]);
     let playback = Playback::new(state.run()).ok_or("no timeline")?.map_err(|_| "no run")?;
     let trace = playback.trace(0).ok_or("no trace")?;
-    assert!(
-        trace.operations.iter().map(|write| write.done_ns()).eq([None]),
-        "one copy is not enough for an “ok”"
-    );
+    assert!(trace.operations.iter().map(Operation::done_ns).eq([None]), "one copy is not enough for an “ok”");
     Ok(())
 }
 

@@ -96,7 +96,7 @@ impl Kind {
                 set(set(shown, "assign", "none"), "scheme", SchemeKind::Ring.id())
             }
             None if is_about_cluster => with_possible_quorums(shown),
-            None => self.with_story(shown),
+            None => self.with_story(&shown),
         };
         can_show(&next).then_some(next)
     }
@@ -149,7 +149,7 @@ impl Kind {
     }
 
     /// Adds the traffic, the length and the other settings of the view's example.
-    fn with_story(self, scenario: Scenario) -> Scenario {
+    fn with_story(self, scenario: &Scenario) -> Scenario {
         let example = scenario.vocabulary().parse(self.entry().example).scenario;
         let is_kept = |key: &str| {
             ["show", "theme", "text", "repl"].contains(&key)

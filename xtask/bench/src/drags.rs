@@ -34,7 +34,7 @@ fn steps() -> webdriver::Outcome<(String, String)> {
         page.wait(example.id, "!document.querySelector('[aria-busy=true], .working')")?;
         let times = page.js_async(concat!(include_str!("../timing.js"), include_str!("../drags.js")))?;
         let times: Vec<f64> =
-            times.as_array().into_iter().flatten().filter_map(|time| time.as_f64()).collect();
+            times.as_array().into_iter().flatten().map(|time| time.as_f64().unwrap_or(f64::NAN)).collect();
         if let Some(view) = catalog::shown_entries(&example.scenario()).next().filter(|_| !times.is_empty()) {
             views.entry(view.title).or_default().push((Spread::of(times).median, example.id));
         }

@@ -116,7 +116,7 @@ impl Board {
                     *first = Page { title: title.unwrap_or_default(), breaks: 0..number + 1 }
                 }
                 Some(last) if is_scrap || self.height_of(&(last.breaks.start..number + 1)) <= height => {
-                    last.breaks.end += 1
+                    last.breaks.end += 1;
                 }
                 _ => pages.push(Page { title: title.unwrap_or_default(), breaks: number..number + 1 }),
             }

@@ -167,20 +167,6 @@ fn tables(results: &Results, quorum: Quorum) -> Vec<DataTable> {
     ]
 }
 
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use quorate_model::scenario::parse;
-
-    #[test]
-    fn a_sloppy_quorum_is_not_promised_fresh_reads() {
-        let title = |rest| headline(&parse(&format!("v=1&s=sloppy{rest}")).scenario).title;
-        assert!(title("").to_string().starts_with("A read can miss"), "{}", title(""));
-        assert!(title("&sloppy=off").to_string().starts_with("Every read"));
-        assert!(title("&pw=2&pr=2").to_string().starts_with("Every read"));
-    }
-}
-
 /// "5 copies, writes wait for 3, reads for 3".
 pub(crate) fn sentence(scenario: &Scenario) -> Vec<BarItem> {
     let (now, rules) = (scenario.now(), &scenario.modes()[0].quorum);
@@ -201,4 +187,18 @@ pub(crate) fn sentence(scenario: &Scenario) -> Vec<BarItem> {
         BarItem::words(", reads for "),
         quorum("Read quorum", "r1", rules.r),
     ]
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use quorate_model::scenario::parse;
+
+    #[test]
+    fn a_sloppy_quorum_is_not_promised_fresh_reads() {
+        let title = |rest| headline(&parse(&format!("v=1&s=sloppy{rest}")).scenario).title;
+        assert!(title("").to_string().starts_with("A read can miss"), "{}", title(""));
+        assert!(title("&sloppy=off").to_string().starts_with("Every read"));
+        assert!(title("&pw=2&pr=2").to_string().starts_with("Every read"));
+    }
 }

@@ -88,7 +88,7 @@ pub fn knobs(lanes: &[Lane<'_>], layout: &DiagramLayout) -> Element {
         let own = own.enumerate().map(|(count, (number, it))| {
             let (right, radius) = if it.is_on_stripe { (STRIPE_X + 7.0, 7.0) } else { (0.0, 16.0) };
             let at = (place.x(it.actor) + right, layout.y(it.at_ns));
-            knob(at, radius, Part::Knob(place.number, number), it.label.clone(), count < 3)
+            knob(at, radius, Part::Knob(place.number, number), &it.label, count < 3)
         });
         Element::group()
             .children(arrowheads(lane, layout, place))
@@ -98,7 +98,7 @@ pub fn knobs(lanes: &[Lane<'_>], layout: &DiagramLayout) -> Element {
     Element::group().children(pairs(lanes, layout).map(lane))
 }
 
-fn knob(at: Point, radius: f64, part: Part, label: String, is_stop: bool) -> Element {
+fn knob(at: Point, radius: f64, part: Part, label: &str, is_stop: bool) -> Element {
     let ring = Element::disc(at, radius)
         .with("class", "frame")
         .with("fill", Paint::Accent)
@@ -130,7 +130,7 @@ fn arrowheads(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout) -> Ve
             centre,
             8.0,
             Part::Arrowhead(place.number, *at),
-            label,
+            &label,
             is_first && place.number == layout.options.first_lane,
         ))
     };

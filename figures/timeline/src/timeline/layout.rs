@@ -98,29 +98,28 @@ impl DiagramLayout {
         let fitted = || Axis::new(lanes, &messages, window, height.clamp(90.0, 40_000.0), &options);
         let axis = options.axis.clone().unwrap_or_else(fitted);
 
-        let place =
-            |(at, ((lane, columns), mut messages)): (usize, ((&Lane<'_>, Vec<ActorAt>), Vec<MessageAt>))| {
-                let left = gutter + at as f64 * (lane_width + GAP);
-                let mut xs = vec![left; lane.trace.actors.len()];
-                for (column, actor) in columns.iter().enumerate() {
-                    xs[actor.at()] = left + 4.0 + pitch * (column as f64 + 0.5);
-                }
-                messages.retain(|at| axis.shows(lane.trace.message(*at).sent_ns.max(window.0)));
-                let (number, walls) = (options.first_lane + at as u8, wall::walls(lane.trace, &columns, &xs));
-                LaneLayout {
-                    number,
-                    left,
-                    width: lane_width,
-                    columns,
-                    xs,
-                    pitch,
-                    walls,
-                    messages,
-                    pills: Vec::new(),
-                }
-            };
-        let places: Vec<LaneLayout> =
-            lanes.iter().zip(columns).zip(messages).enumerate().map(place).collect();
+        let place = |(at, (columns, mut messages)): (usize, (Vec<ActorAt>, Vec<MessageAt>))| {
+            let lane = &lanes[at];
+            let left = gutter + at as f64 * (lane_width + GAP);
+            let mut xs = vec![left; lane.trace.actors.len()];
+            for (column, actor) in columns.iter().enumerate() {
+                xs[actor.at()] = left + 4.0 + pitch * (column as f64 + 0.5);
+            }
+            messages.retain(|at| axis.shows(lane.trace.message(*at).sent_ns.max(window.0)));
+            let (number, walls) = (options.first_lane + at as u8, wall::walls(lane.trace, &columns, &xs));
+            LaneLayout {
+                number,
+                left,
+                width: lane_width,
+                columns,
+                xs,
+                pitch,
+                walls,
+                messages,
+                pills: Vec::new(),
+            }
+        };
+        let places: Vec<LaneLayout> = columns.into_iter().zip(messages).enumerate().map(place).collect();
         let mut layout = DiagramLayout {
             size: (width, top + axis.height + MARGIN + legend),
             now_ns: options.now_ns.unwrap_or(window.1).clamp(window.0, window.1),

@@ -70,12 +70,12 @@ pub(super) fn wordings(trace: &Trace, verb: &Verb) -> Vec<String> {
     let name = |peer: Peer| {
         trace.place(actor_of(peer)).map_or_else(|| peer.to_string(), |at| text::actor(trace, at))
     };
-    let of_unit = |unit: Unit, does: &str, noun: &str| match unit {
-        Unit::Node(id) => vec![format!("{} {does}", name(Peer::Node(id))), noun.into()],
-        _ => {
-            let location = trace.locations.iter().find(|location| location.unit == unit);
-            vec![format!("{} {does}", location.map_or_else(|| unit.to_string(), |it| short(&it.name)))]
+    let of_unit = |unit: Unit, does: &str, noun: &str| {
+        if let Unit::Node(id) = unit {
+            return vec![format!("{} {does}", name(Peer::Node(id))), noun.into()];
         }
+        let location = trace.locations.iter().find(|location| location.unit == unit);
+        vec![format!("{} {does}", location.map_or_else(|| unit.to_string(), |it| short(&it.name)))]
     };
     let of_node = |id, does: &str, noun| of_unit(Unit::Node(id), does, noun);
     let side = |ends: &[Peer]| ends.iter().map(|peer| name(*peer)).collect::<Vec<_>>().join(", ");

@@ -137,7 +137,7 @@ impl Card {
                 ]
             }
             Form::Compact if wide + 25.0 <= width => {
-                let left = middle - (wide + 21.0) / 2.0;
+                let left = middle - wide / 2.0 - 10.5;
                 [
                     Some(self.mark((left + 9.0, y + 15.0), 0.74)),
                     Some(ink.text((left + 21.0, y + 19.5), name)),

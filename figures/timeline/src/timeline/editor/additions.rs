@@ -16,11 +16,11 @@ use quorate_model::{
 /// The labels of the buttons. A phone has room for only the last one, whose menu has the others.
 pub const ADDITIONS: [&str; 5] = ["Write", "Read", "Crash", "Cut", "Add"];
 
-pub(super) fn target(spot: Spot<'_>, index: usize) -> Option<Target> {
+pub(super) fn target(spot: Spot<'_>, index: usize) -> Target {
     let [write, read] =
         requests(spot, RequestOptions { client: next_client(spot), ..RequestOptions::default() });
     let when = text::happens_at(spot.at_ns);
-    Some(match index {
+    match index {
         0 => Target::direct(write),
         1 => Target::direct(read),
         2 => Target::new("Crash a node".into(), when, crashes(spot)),
@@ -29,7 +29,7 @@ pub(super) fn target(spot: Spot<'_>, index: usize) -> Option<Target> {
             let choices = [write, read].into_iter().chain(node(spot.scenario)).collect();
             with_cuts(Target::new("Add an event".into(), when, choices).with_group("", crashes(spot)), spot)
         }
-    })
+    }
 }
 
 pub(super) fn node(scenario: &Scenario) -> Option<Choice> {
@@ -73,13 +73,13 @@ pub(super) fn sent_to(spot: Spot<'_>, actor: ActorAt, id: NodeId) -> RequestOpti
 
 /// A write and a read. They use the last key that the script writes, or else `x`, and a value that is new.
 pub(super) fn requests(spot: Spot<'_>, options: RequestOptions) -> [Choice; 2] {
-    let writes =
+    let mut writes =
         spot.scenario.experiment().script().iter().filter_map(|line| {
             if let Verb::Put(key, value, _) = &line.verb { Some((key, value)) } else { None }
         });
     let highest = writes.clone().filter_map(|(_, value)| value.as_str().parse::<u32>().ok()).max();
     let plain = |text: &str| Text::new(text).expect("a letter or a number is a valid text");
-    let key = writes.last().map_or_else(|| plain("x"), |(key, _)| key.clone());
+    let key = writes.next_back().map_or_else(|| plain("x"), |(key, _)| key.clone());
     let value = plain(&(u64::from(highest.unwrap_or(0)) + 1).to_string());
     [
         spot.adding(

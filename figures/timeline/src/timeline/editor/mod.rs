@@ -206,7 +206,7 @@ impl Editor<'_> {
             Part::Message(_, message) => message::of_message(spot, message),
             Part::Operation(_, op) => message::of_operation(spot, op),
             Part::Knob(_, index) => lane.protocol.knob(index as usize, ruler),
-            Part::Addition(index) => additions::target(spot, index as usize),
+            Part::Addition(index) => Some(additions::target(spot, index as usize)),
             Part::Plus => additions::node(self.scenario).map(Target::direct),
             Part::Keep(mode) => {
                 Some(Target::direct(Choice::new("Keep", modes::keep(self.scenario, mode.into()))))

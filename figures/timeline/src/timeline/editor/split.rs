@@ -58,7 +58,9 @@ impl Sides {
     /// The edit that moves actors to the side of another one, or to a side of their own.
     fn moving(&self, movers: &[Peer], to: Option<Peer>) -> Vec<Edit> {
         let mut groups = self.groups.clone();
-        groups.iter_mut().for_each(|group| group.retain(|peer| !movers.contains(peer)));
+        for group in &mut groups {
+            group.retain(|peer| !movers.contains(peer));
+        }
         match to.and_then(|peer| self.side(peer)) {
             Some(side) => groups[side].extend(movers),
             None => groups.push(movers.to_vec()),
