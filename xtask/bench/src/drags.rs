@@ -15,6 +15,8 @@ use crate::{
 
 /// The time budget for a step, in milliseconds.
 const MAX: f64 = 16.0;
+const DRAG: &str =
+    concat!(include_str!("../timing.js"), include_str!("../drags.js"), "return dragSteps(painted, MEASURE);");
 
 /// Runs the benchmark and returns its section of `docs/benchmarks.md`.
 pub(crate) fn report() -> Outcome<String> {
@@ -32,7 +34,7 @@ fn steps() -> webdriver::Outcome<(String, String)> {
         page.js(&format!("location.hash = 'v=1&s={}'", example.id))?;
         page.settle()?;
         page.wait(example.id, "!document.querySelector('[aria-busy=true], .working')")?;
-        let times = page.js_async(concat!(include_str!("../timing.js"), include_str!("../drags.js")))?;
+        let times = page.js_async(DRAG)?;
         let times: Vec<f64> =
             times.as_array().into_iter().flatten().map(|time| time.as_f64().unwrap_or(f64::NAN)).collect();
         if let Some(view) = catalog::shown_entries(&example.scenario()).next().filter(|_| !times.is_empty()) {
