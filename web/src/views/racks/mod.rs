@@ -40,9 +40,10 @@ pub(crate) fn RacksView(props: &ViewProps) -> Html {
     let ((zoom, on_zoom), (pinned, on_pin), (page, on_page)) =
         (use_choice::<Option<Unit>>(), use_choice::<Option<usize>>(), use_choice::<usize>());
     let (view, has_tabs) = (zoomed(run, zoom), run.racks_other().is_some() && room.width < SIDE_BY_SIDE);
-    let (which, room): (&[bool], _) = match has_tabs {
-        false => (&[false, true], room),
-        true => (&[page == 1], Room { height: room.height.map(|height| height - 48.0), ..room }),
+    let (which, room): (&[bool], _) = if has_tabs {
+        (&[page == 1], Room { height: room.height.map(|height| height - 48.0), ..room })
+    } else {
+        (&[false, true], room)
     };
     // The scale stays as it is during a drag.
     let last_width = use_mut_ref(|| None);
@@ -74,13 +75,11 @@ pub(crate) fn RacksView(props: &ViewProps) -> Html {
         on_key: on_key(run, dispatch, &on_zoom),
         on_press: Callback::from(move |part| {
             match part {
-                Part::Partition(id) => {
-                    Some(on_pin.emit(Some(id.0 as usize - 1).filter(|at| pinned != Some(*at))))
-                }
-                Part::Look(unit) => Some(on_zoom.emit(Some(unit))),
-                _ => None,
+                Part::Partition(id) => on_pin.emit(Some(id.0 as usize - 1).filter(|at| pinned != Some(*at))),
+                Part::Look(unit) => on_zoom.emit(Some(unit)),
+                _ => return false,
             }
-            .is_some()
+            true
         }),
         on_point: on_highlight.reform(|part| match part? {
             Part::Partition(id) | Part::Copy(id, _) => Some(Part::Partition(id)),
@@ -113,7 +112,7 @@ fn on_key(
     Callback::from(move |(event, part): (KeyboardEvent, Option<Part>)| {
         match (event.key().as_str(), part) {
             ("k" | " ", Some(Part::Unit(unit))) => {
-                dispatch.emit(Action::Edits(unit_menu::power(&run, unit).edits.into()))
+                dispatch.emit(Action::Edits(unit_menu::power(&run, unit).edits.into()));
             }
             ("Escape", _) => on_zoom.emit(None),
             _ => return false,

@@ -69,7 +69,7 @@ fn Sequence(SequenceProps { edition, view: props }: &SequenceProps) -> Html {
     let (hint, on_hold) = use_choice::<Option<&'static str>>();
     let (pointed, on_point) = use_choice::<Option<Part>>();
     use_effect_with((state.scenario().preset().id, set_sight.clone()), |(_, set_sight)| {
-        set_sight.emit(Sight::default())
+        set_sight.emit(Sight::default());
     });
 
     let lanes = (sequence.lanes)(&results);

@@ -147,7 +147,7 @@ pub(super) fn use_drag(hands: &Hands) -> Drag {
         follow: handler(|dragger, event| _ = dragger.follow(event)),
         // The browser cancels a pointer when it takes the gesture for scrolling.
         finish: handler(|dragger, event| {
-            dragger.end(if event.type_() == "pointerup" { Action::Drop } else { Action::Cancel })
+            dragger.end(if event.type_() == "pointerup" { Action::Drop } else { Action::Cancel });
         }),
         ghost: (*ghost).clone(),
     }

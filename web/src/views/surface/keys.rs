@@ -67,7 +67,7 @@ fn on_part(hands: &Hands, event: &KeyboardEvent, part: Part, element: &Element) 
             hands.apply(moved);
         }
         None if grip.is_none() || matches!(part, Part::Actor(..) | Part::Target(_)) => {
-            _ = walk(element, direction.is_forward(), ".hits, .cards, svg")
+            _ = walk(element, direction.is_forward(), ".hits, .cards, svg");
         }
         None => {}
     }

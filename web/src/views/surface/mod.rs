@@ -66,6 +66,9 @@ struct Open {
     in_window: Point,
 }
 
+/// The part to focus once the page has moved on from this state.
+type NextFocus = (Part, Shared<State>);
+
 /// Everything that an event handler needs.
 #[derive(Clone)]
 struct Hands {
@@ -73,8 +76,7 @@ struct Hands {
     dispatch: Dispatch,
     state: Shared<State>,
     set_menu: UseStateSetter<Option<Open>>,
-    /// The part to focus once the page has moved on from this state.
-    next_focus: Rc<RefCell<Option<(Part, Shared<State>)>>>,
+    next_focus: Rc<RefCell<Option<NextFocus>>>,
 }
 
 impl Hands {
@@ -242,7 +244,7 @@ struct TipProps {
 fn Tip(TipProps { class, text, at }: &TipProps) -> Html {
     let root = use_node_ref();
     use_effect_with((root.clone(), *at), |(root, (x, y))| {
-        root.cast::<HtmlElement>().iter().for_each(|tip| place_popup(tip, (x + 10.0, y + 8.0)))
+        root.cast::<HtmlElement>().iter().for_each(|tip| place_popup(tip, (x + 10.0, y + 8.0)));
     });
     html! { <div class={*class} ref={root} aria-hidden="true">{ text }</div> }
 }
