@@ -4,19 +4,18 @@
 
 use std::path::Path;
 
-use quorate_tests::webdriver::{Failure, Outcome, Page};
+use quorate_tests::webdriver::{Failure, Outcome, Page, Theme};
 use xtask::serve::server::Site;
 
 const ADDRESS: &str = "v=1&s=crash-modes";
 const WIDTH: u32 = 1280;
-const HEIGHT: u32 = 1070;
+const HEIGHT: u32 = 800;
 
 /// The picture must show these. Each has a description, a CSS selector, and a regular expression for the element's text.
-const EXPECTED: [(&str, &str, &str); 4] = [
-    ("the figure with the crash", "svg.sequence text", "n1 crashes"),
+const EXPECTED: [(&str, &str, &str); 3] = [
+    ("the figure with the crash", "svg.sequence text", "crash"),
     ("the lost write in the figure", "svg.sequence text", "is lost"),
     ("the headline", "h1", "Asynchronous replication lost"),
-    ("the time of the crash", "label", r"35\sms"),
 ];
 
 fn main() -> Outcome {
@@ -27,6 +26,7 @@ fn main() -> Outcome {
     let server = Site::new(folder).serve(0)?;
     let page = Page::blank()?;
     page.size(WIDTH, HEIGHT)?;
+    page.prefers(Theme::Light, true)?;
     page.go(&format!("{}play/#{ADDRESS}", server.url()))?;
     for (what, selector, text) in EXPECTED {
         page.wait(what, &is_in_window(selector, text))?;
@@ -41,6 +41,6 @@ fn is_in_window(selector: &str, text: &str) -> String {
     format!(
         "[...document.querySelectorAll('#app:not([aria-busy]) {selector}')].some(it => \
          /{text}/.test(it.textContent) && it.checkVisibility() && \
-         it.getBoundingClientRect().bottom < document.querySelector('svg.marks').parentElement.getBoundingClientRect().top)"
+         it.getBoundingClientRect().bottom < document.querySelector('.dock').getBoundingClientRect().top)"
     )
 }

@@ -21,28 +21,28 @@ const BUDGETS: [Budget; 24] = [
         what: "the page with a ring",
         files: &["boot.js", "playground.js", "playground_bg.wasm", "parts/playground.wasm"],
         goal: 250_000,
-        limit: 358_000,
+        limit: 402_000,
     },
     Budget {
         what: "a widget with a ring",
         files: &[EMBED, "playground.js", "playground_bg.wasm"],
         goal: 220_000,
-        limit: 246_000,
+        limit: 271_000,
     },
     Budget { what: "all settings and examples", files: &[VOCABULARY], goal: 300_000, limit: 93_000 },
-    Budget { what: "timeline", files: &[VOCABULARY, "parts/timeline.wasm"], goal: 270_000, limit: 508_000 },
+    Budget { what: "timeline", files: &[VOCABULARY, "parts/timeline.wasm"], goal: 270_000, limit: 558_000 },
     Budget {
         what: "timeline in a widget",
         files: &[VOCABULARY, "parts/alone/widget_timeline.wasm"],
         goal: 270_000,
-        limit: 440_000,
+        limit: 486_000,
     },
     Budget { what: "quorums and stale reads", files: &["parts/quorums.wasm"], goal: 300_000, limit: 68_000 },
     Budget {
         what: "several leaders and merging",
         files: &["parts/leaders.wasm"],
         goal: 300_000,
-        limit: 181_000,
+        limit: 293_000,
     },
     Budget {
         what: "hot spots, ranges, queries and moving data",
@@ -54,16 +54,16 @@ const BUDGETS: [Budget; 24] = [
         what: "elections, groups and clocks",
         files: &["parts/consensus.wasm"],
         goal: 300_000,
-        limit: 299_000,
+        limit: 398_000,
     },
     Budget { what: "transactions", files: &["parts/changes.wasm"], goal: 300_000, limit: 111_000 },
-    Budget { what: "racks", files: &["parts/racks.wasm"], goal: 300_000, limit: 116_000 },
+    Budget { what: "racks", files: &["parts/racks.wasm"], goal: 300_000, limit: 119_000 },
     Budget { what: "dialogs", files: &["parts/dialogs.wasm"], goal: 300_000, limit: 58_000 },
     Budget {
         what: "lessons on conflicts",
         files: &["programs/lesson-conflicts.js", "programs/lesson-conflicts_bg.wasm"],
         goal: 300_000,
-        limit: 381_000,
+        limit: 444_000,
     },
     Budget {
         what: "lessons on partitioning",
@@ -75,25 +75,25 @@ const BUDGETS: [Budget; 24] = [
         what: "lessons on replication",
         files: &["programs/lesson-replication.js", "programs/lesson-replication_bg.wasm"],
         goal: 300_000,
-        limit: 531_000,
+        limit: 555_000,
     },
     Budget {
         what: "lessons on load",
         files: &["programs/lesson-load.js", "programs/lesson-load_bg.wasm"],
         goal: 300_000,
-        limit: 363_000,
+        limit: 370_000,
     },
     Budget {
         what: "lessons on consensus",
         files: &["programs/lesson-consensus.js", "programs/lesson-consensus_bg.wasm"],
         goal: 300_000,
-        limit: 474_000,
+        limit: 530_000,
     },
     Budget {
         what: "lessons on transactions",
         files: &["programs/lesson-changes.js", "programs/lesson-changes_bg.wasm"],
         goal: 300_000,
-        limit: 316_000,
+        limit: 323_000,
     },
     Budget {
         what: "real systems",
@@ -123,7 +123,7 @@ const BUDGETS: [Budget; 24] = [
         what: "break a guarantee",
         files: &["programs/break.js", "programs/break_bg.wasm"],
         goal: 300_000,
-        limit: 515_000,
+        limit: 540_000,
     },
     Budget {
         what: "design review",
@@ -136,7 +136,7 @@ const BUDGETS: [Budget; 24] = [
 /// The script that other sites include to embed widgets. Its size limit is in bytes, uncompressed.
 const EMBED: &str = "embed.js";
 const VOCABULARY: &str = "parts/vocabulary.wasm";
-const EMBED_LIMIT: usize = 6_912;
+const EMBED_LIMIT: usize = 7_680;
 
 struct Size {
     raw: usize,

@@ -97,7 +97,7 @@ fn side_by_side(state: &State, dispatch: &Dispatch) -> Option<Html> {
     let views: Vec<&Entry> = if is_on { shown } else { shown.into_iter().chain(others).take(2).collect() };
     let [first, second, ..] = views[..] else { return None };
     let panes: Vec<Pane> = views.iter().map(|view| view.pane).collect();
-    let (both, one) = (Show::of(&panes)?, Show::only(first.pane));
+    let (both, one) = (Show::of(&panes)?, Show::only(catalog::shown_entries(scenario).next()?.pane));
     let on_check = dispatch.reform(move |is_on| Action::Show(if is_on { both } else { one }));
     Some(check(
         "side-by-side",

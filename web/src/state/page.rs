@@ -289,6 +289,11 @@ impl State {
         if let [Edit::Preset(_)] = edits {
             return self.arrive(scenario, "");
         }
+        self.notice = match idle_events(&scenario).saturating_sub(idle_events(self.scenario())) {
+            0 => None,
+            1 => Some("One event needs a node that is gone, so it no longer happens.".into()),
+            count => Some(format!("{count} events need a node that is gone, so they no longer happen.")),
+        };
         let event =
             edits.iter().find_map(|edit| if let Edit::AddLine(line) = edit { Some(line) } else { None });
         match (self.finished(&self.run, &scenario), event) {
@@ -519,6 +524,12 @@ fn edited(start: &Scenario, edits: &[Edit]) -> Result<Scenario, String> {
     let is_ring = now.scheme() == SchemeKind::Ring && now.placement() == PlacementKind::Walk;
     let placement = if is_ring { PlacementKind::Nts } else { PlacementKind::Spread };
     apply(start.edited(&Edit::Place(placement))?)
+}
+
+/// The number of events that name a node, rack or data centre outside the cluster.
+fn idle_events(scenario: &Scenario) -> usize {
+    let is_absent = |unit| !scenario.now().has_unit(unit);
+    scenario.experiment().script().iter().filter(|line| line.verb.units().into_iter().any(is_absent)).count()
 }
 
 /// A scenario as it opens, and whether it plays by itself. An example's own instant means nothing in a much longer run.

@@ -60,7 +60,10 @@ fn Figure(FigureProps { board: BoardView { view, draw, track, hint }, view: prop
         if fit.pages.len() > 1 { whole.only(&fit.pages[*page]) } else { whole }
     }));
     let (picture, handlers) = use_board(&board, view.title, props.has_controls());
-    let labels = (1..).zip(&fit.pages).map(|(number, page): (u32, _)| html! { <span>{ if page.title.is_empty() { format!("Part {number}") } else { page.title.clone() } }</span> });
+    let labels = fit.pages.iter().enumerate().map(|(at, page)| {
+        let untitled = if at == 0 { "Overview" } else { "More" };
+        html! { <span>{ if page.title.is_empty() { untitled } else { &page.title } }</span> }
+    });
     let figure = html! { <div class="stage" ref={stage}>{ tabs(labels, page, &on_page.reform(Some)) }{ picture }</div> };
     let setting = widget_control(props, &props.results, |panel| first_control(view, panel));
     let drawer = match props.tab() {

@@ -84,7 +84,7 @@ fn why(
             <div class="again">{ try_next((view.suggestions)(results), dispatch) }</div>
             { own }
             <KeyFigure {view} results={results.clone()} has_text=true />
-            { for about }
+            { about.unwrap_or_default() }
             <Details {view} results={results.clone()}><DataTables {view} results={results.clone()} /></Details>
         </>
     }

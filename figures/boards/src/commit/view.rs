@@ -4,10 +4,8 @@ use super::{
     payment::{NAMES, Payment, event_label, message_label},
 };
 use crate::{
-    board::{Board, BoardView, Ink},
-    picture::{Element, Paint},
+    board::{Board, BoardView},
     player::{Mark, MarkKind, Track},
-    target::Target,
     text::{Sheet, decimal, duration},
     view::{
         BarItem, Choice, ControlGroup, DataTable, Entry, Group, Headline, Model, Obstacle, Results, View,
@@ -16,7 +14,7 @@ use crate::{
 use quorate_model::{
     results::Run,
     scenario::{CommitStory, Edit, Pane, Scenario},
-    transactions::{Event, MS, Message, Method, Order, Party, Setup},
+    transactions::{Event, MS, Message, Order, Party, Setup},
     util::{OrderBy, limit},
 };
 
@@ -268,15 +266,8 @@ fn draw(results: &Results, width: f64, is_compact: bool) -> Board {
 }
 
 fn draw_payments(board: &mut Board, results: &Results, width: f64, is_compact: bool) -> f64 {
-    let (scenario, mut top) = (results.run.scenario(), 2.0);
-    let (story, mut payments) = (scenario.commit().story, Payment::all(scenario));
-    if width < 2.1 * PANEL
-        && !is_compact
-        && matches!(story, CommitStory::Both | CommitStory::TwoPhase | CommitStory::Saga)
-    {
-        payments.truncate(1);
-        top = tabs(board, scenario, width) + 14.0;
-    }
+    let scenario = results.run.scenario();
+    let (story, payments) = (scenario.commit().story, Payment::all(scenario));
     let has_bars = story == CommitStory::Local;
     // A short payment gets a larger scale, unless dragging a mark could make it longer.
     let is_fixed =
@@ -289,7 +280,7 @@ fn draw_payments(board: &mut Board, results: &Results, width: f64, is_compact: b
         if is_compact || has_bars { payments.iter().map(busy_ns).max().unwrap_or(0) } else { until_ns };
     let count = payments.len() + usize::from(has_bars);
     let bottom = board.columns(
-        (top, width.min(if count == 1 { 820.0 } else { width })),
+        (2.0, width.min(if count == 1 { 820.0 } else { width })),
         (count, PANEL),
         |board, at, corner, width| {
             let Some(whole) = payments.get(at) else {
@@ -316,25 +307,4 @@ fn busy_ns(Payment { run, .. }: &Payment) -> u64 {
         .chain(run.gap_ns().map(|it| it.1));
     let times = times.chain(run.requests.iter().filter(|it| it.closes).map(|it| it.arrives_ns));
     (times.max().unwrap_or(0) + 10 * MS).max(20 * MS).min(run.until_ns)
-}
-
-/// Draws the tabs that switch between the two methods on a narrow page. Returns the bottom edge.
-fn tabs(board: &mut Board, scenario: &Scenario, width: f64) -> f64 {
-    let each = width / 2.0 - 5.0;
-    for (x, method, word) in [(1.0, Method::TwoPhase, "two-phase"), (each + 9.0, Method::Saga, "saga")] {
-        let (payment, is_chosen) =
-            (Payment::new(scenario.payment(method)), scenario.commit().story.methods()[0] == method);
-        let frame = Element::rect((x, 2.0), (each, 64.0)).with("rx", "6").with("fill", Paint::Paper);
-        let frame = frame.with("stroke", if is_chosen { Paint::Accent } else { Paint::Edge });
-        board.add(frame.with("stroke-width", if is_chosen { "2" } else { "1" }));
-        let locked = format!("locked {}", duration::brief(payment.locked_ns()));
-        let delayed = format!("{} waited", payment.run.delayed().count());
-        board.add(Ink::LABEL.text((x + 8.0, 22.0), payment.title().0));
-        board.add(Ink::SOFT.text((x + 8.0, 40.0), &locked));
-        board.add(Ink::SOFT.text((x + 8.0, 57.0), &delayed));
-        let choice = Choice::new("Show", [Edit::set("commit", word)]);
-        let target = Target::new(payment.title().0.into(), format!("{locked}, {delayed}"), vec![choice]);
-        board.targets.push(([x, 2.0, each, 64.0], Target { is_chosen: Some(is_chosen), ..target }));
-    }
-    66.0
 }

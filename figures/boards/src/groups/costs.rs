@@ -93,7 +93,7 @@ pub(super) fn draw(board: &mut Board, outcome: &Outcome, top: f64, width: f64) -
         board.add(Ink::BOLD.ending((width, y), "Memory per node"));
         board.add(Ink::SOFT.ending((width, y + 17.0), "the same for all four"));
     }
-    y += if has_explanations { 25.0 } else { 8.0 };
+    y += if has_explanations || is_wide { 25.0 } else { 8.0 };
     let most = outcome.costs.iter().flat_map(|row| row.costs).map(|cost| cost.messages).fold(10, u32::max);
     for row in &outcome.costs {
         let (groups, memory) = (several(row.groups, "group", "groups"), memory(setup, row.groups));

@@ -80,7 +80,8 @@ pub fn handles(run: &Run, geometry: &Geometry) -> Element {
     };
     let nodes = now.live().filter(|_| run.ring().len() <= MAX_TOKENS);
     let label = format!("Add {}. You can also drag this onto the ring.", now.name(now.next_id()));
-    let corner = if geometry.is_wide { (30.0, geometry.size.1 / 2.0) } else { (24.0, 24.0) };
+    let corner =
+        if geometry.is_wide { (30.0, geometry.size.1 / 2.0) } else { (24.0, geometry.size.1 - 24.0) };
     Element::group()
         .child(Element::group().children(nodes.flat_map(of_node)))
         .child(marks::plus(corner).pressable(Part::Plus, "handle", label, true))

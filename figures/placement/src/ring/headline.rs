@@ -207,7 +207,7 @@ pub(super) fn balance(run: &Run) -> String {
     match shares.as_slice() {
         [] => "No node has a token.".into(),
         [(_, id)] => format!("{} stores all data.", name(run, *id)),
-        [(least, _), .., (most, _)] if least == most => {
+        [(least, _), .., (most, _)] if share(*least) == share(*most) => {
             format!("Every node owns {} {whole}.", share(*most))
         }
         [_, .., (most, id)] if run.scenario().now().weight(*id) > 100 => {

@@ -118,6 +118,11 @@ pub(super) fn wordings(trace: &Trace, verb: &Verb) -> Vec<String> {
     }
 }
 
+/// The simulation ignores such a line.
+fn names_absent_node(trace: &Trace, verb: &Verb) -> bool {
+    verb.units().iter().any(|unit| matches!(unit, Unit::Node(id) if trace.place(Actor::Node(*id)).is_none()))
+}
+
 const fn has_mark(verb: &Verb) -> bool {
     matches!(verb, Verb::Kill(_) | Verb::Crash(_) | Verb::Up(_))
 }
@@ -128,7 +133,7 @@ pub(super) fn place(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout)
         .script
         .iter()
         .enumerate()
-        .filter(|(_, line)| layout.axis.shows(line.at_ns))
+        .filter(|(_, line)| layout.axis.shows(line.at_ns) && !names_absent_node(lane.trace, &line.verb))
         .take(MAX_PILLS)
         .collect();
     lines.order_by_key(|(at, line)| (!has_mark(&line.verb), line.verb.request_options().is_none(), *at));

@@ -133,3 +133,11 @@ fn suggested_values_can_be_applied() {
     assert_eq!(fixed.scenario().now().vnodes(), 1024, "{:?}", fixed.problems());
     assert_eq!(fixed.after(&Action::UseHint(0)).scenario().now().hash().id(), "md5");
 }
+
+#[test]
+fn removing_nodes_says_how_many_events_no_longer_happen() {
+    let state = State::open("v=1&s=blank-leader&do=5.put.x.1_30.kill.n3");
+    let with = |nodes| state.after(&Action::Edit(Edit::set("nodes", nodes)));
+    assert_eq!(with(2).notice(), Some("One event needs a node that is gone, so it no longer happens."));
+    assert_eq!(with(4).notice(), None);
+}

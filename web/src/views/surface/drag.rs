@@ -81,6 +81,8 @@ impl Dragger {
             }
         });
         let picture = element.closest("svg").ok()??;
+        // A quick pull leaves the picture before its first move is reported.
+        _ = element.set_pointer_capture(event.pointer_id());
         self.hold.replace(Some(Hold {
             grip,
             part,

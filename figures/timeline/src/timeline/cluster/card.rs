@@ -181,7 +181,15 @@ impl Card {
     /// Draws as many of the last values as are legible.
     fn values(&self, (x, y): Point, width: f64) -> Element {
         let each = |slots: usize| (width + 2.0) / slots as f64 - 2.0;
-        let fit = |slots: usize| self.last(slots).iter().all(|value| value.text(each(slots)).is_some());
+        // Without their keys, a=1 and b=1 would look the same.
+        let fit = |slots: usize| {
+            let (values, text) = (self.last(slots), |value: &Value| value.text(each(slots)).cloned());
+            let has_twin =
+                |one: &Value| values.iter().any(|other| other.short == one.short && other.label != one.label);
+            values.iter().all(|value| text(value).is_some())
+                && (!values.iter().any(has_twin)
+                    || values.iter().all(|value| text(value).as_ref() == Some(&value.label)))
+        };
         let slots = (2..=SLOTS).rev().find(|slots| each(*slots) >= 13.0 && fit(*slots)).unwrap_or(1);
         let is_short = self.last(slots).iter().any(|value| value.text(each(slots)) != Some(&value.label));
         let slot = |at: usize| {

@@ -137,6 +137,8 @@ struct Spot<'a> {
     lane: &'a Lane<'a>,
     ruler: &'a Ruler,
     at_ns: u64,
+    /// The time that the reader is looking at.
+    shown_ns: u64,
 }
 
 impl Spot<'_> {
@@ -191,7 +193,13 @@ impl Editor<'_> {
         let pressed_ns =
             point.filter(|_| matches!(part, Part::Lifeline(..))).map(|(_, y)| ruler.axis.snapped_ns(y - top));
         let at_ns = pressed_ns.unwrap_or_else(|| self.event_ns(lane));
-        let spot = Spot { scenario: self.scenario, lane, ruler: &ruler, at_ns };
+        let spot = Spot {
+            scenario: self.scenario,
+            lane,
+            ruler: &ruler,
+            at_ns,
+            shown_ns: pressed_ns.unwrap_or(self.at_ns),
+        };
         match part {
             Part::Clock => Some(Target::default().with_grip(ClockGrip(ruler, self.at_ns), &[])),
             Part::Event(_, line) => event::of_line(spot, line as usize),

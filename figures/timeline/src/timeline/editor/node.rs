@@ -35,7 +35,7 @@ pub(super) fn menu(spot: Spot<'_>, actor: ActorAt) -> Target {
     let (lane, name) = (spot.lane, spot.name(actor));
     let (state, choices) = match lane.trace.actor(actor) {
         Actor::Node(id) => {
-            let card = lane.protocol.card(lane, &Moment::new(lane.trace, spot.at_ns), actor);
+            let card = lane.protocol.card(lane, &Moment::new(lane.trace, spot.shown_ns), actor);
             let own = lane.protocol.choices(spot.scenario, lane, actor, spot.at_ns);
             (format!("{}. ", card.label(&name)), [of_node(spot, actor, id), own].concat())
         }

@@ -98,7 +98,9 @@ fn other_crash(playback: &Playback, at_ns: u64) -> Option<Choice> {
     let mut script = playback.run().scenario().experiment().script().iter().enumerate();
     let step_ns = scrub_step_ns(playback.until_ns());
     let can_move = |line: &ScriptLine| {
-        line.at_ns * 4 / 7 >= step_ns && matches!(line.verb, Verb::Kill(_) | Verb::Crash(_))
+        let cluster = playback.run().scenario().now();
+        line.at_ns * 4 / 7 >= step_ns
+            && matches!(line.verb, Verb::Kill(unit) | Verb::Crash(unit) if cluster.has_unit(unit))
     };
     if let Some((place, line)) = script.find(|(_, line)| can_move(line)) {
         let at_ns = line.at_ns * 4 / 7 / step_ns * step_ns;
