@@ -153,7 +153,8 @@ fn a_view_or_link_waits_for_the_other_settings() -> Outcome {
         block(&reader, &[])?;
         reader.press("load")?;
         reader.wait("the timeline", "document.querySelector('.time-view .stage svg')")?;
-        reader.shows_example("crash-modes")?;
+        // A link brings its own scenario. A change of view keeps the current one.
+        assert!(reader.address()?.contains(if is_link { "s=crash-modes" } else { "s=quarter" }));
     }
     Ok(())
 }

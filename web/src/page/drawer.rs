@@ -13,6 +13,7 @@ use crate::{
 };
 use quorate_core::scenario::{Pane, Show};
 use quorate_figures::{catalog, view::Entry};
+use std::{cell::Cell, rc::Rc};
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
@@ -38,6 +39,7 @@ pub(super) struct DrawerProps {
 #[component]
 pub(super) fn Drawer(DrawerProps { frame, controls, on_tab }: &DrawerProps) -> Html {
     let (root, filter) = (use_node_ref(), use_state_eq(String::new));
+    let alone = use_memo((), |()| Cell::new(None));
     use_focus(&root, frame.tab.is_some());
     let has_events = catalog::shown_entries(controls.state.scenario()).any(|view| view.has_player);
     let tab = |tab: Tab| {
@@ -64,7 +66,7 @@ pub(super) fn Drawer(DrawerProps { frame, controls, on_tab }: &DrawerProps) -> H
                     if is_settings {
                         <input type="search" name="filter" aria-label="Find a setting" placeholder="Find a setting" value={(*filter).clone()} {oninput} />
                         <Settings controls={controls.clone()} filter={(*filter).clone()} />
-                        { for side_by_side(&controls.state, &controls.dispatch).filter(|_| filter.is_empty()) }
+                        { for side_by_side(&controls.state, &controls.dispatch, &alone).filter(|_| filter.is_empty()) }
                     }
                 </div>
                 <div class="slot" ref={&frame.slots[0]} />
@@ -89,7 +91,9 @@ fn use_focus(root: &NodeRef, is_open: bool) {
 }
 
 /// A checkbox for showing two views side by side. `None` if no second view suits the example.
-fn side_by_side(state: &State, dispatch: &Dispatch) -> Option<Html> {
+///
+/// `alone` remembers the view from before the box was checked, so that unchecking returns to it.
+fn side_by_side(state: &State, dispatch: &Dispatch, alone: &Rc<Cell<Option<Pane>>>) -> Option<Html> {
     let scenario = state.scenario();
     let (shown, others): (Vec<&Entry>, Vec<&Entry>) =
         catalog::at_hand(scenario).into_iter().partition(|view| scenario.shows(view.pane));
@@ -97,8 +101,12 @@ fn side_by_side(state: &State, dispatch: &Dispatch) -> Option<Html> {
     let views: Vec<&Entry> = if is_on { shown } else { shown.into_iter().chain(others).take(2).collect() };
     let [first, second, ..] = views[..] else { return None };
     let panes: Vec<Pane> = views.iter().map(|view| view.pane).collect();
-    let (both, one) = (Show::of(&panes)?, Show::only(catalog::shown_entries(scenario).next()?.pane));
-    let on_check = dispatch.reform(move |is_on| Action::Show(if is_on { both } else { one }));
+    let (both, main) = (Show::of(&panes)?, catalog::shown_entries(scenario).next()?.pane);
+    let alone = Rc::clone(alone);
+    let on_check = dispatch.reform(move |is_on: bool| {
+        let earlier = alone.replace(is_on.then_some(main)).filter(|pane| both.has(*pane));
+        Action::Show(if is_on { both } else { Show::only(earlier.unwrap_or(main)) })
+    });
     Some(check(
         "side-by-side",
         &format!("{} and {} side by side", first.title, second.title),
