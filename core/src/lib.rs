@@ -55,6 +55,7 @@
 //!
 //! - [`scenario`]: the user's settings, and the address that stores them.
 //! - [`results`]: everything that follows from a scenario.
+//! - [`causes`]: what went wrong in a run, and why.
 //! - [`own_cluster`]: a real cluster, read from what its tools print: what each failure breaks, and what a change costs.
 //! - [`recorded`]: a history that was recorded from a real system, and the guarantees that it breaks.
 //! - [`forecast`]: the lost writes and the downtime to expect in a year.
@@ -72,6 +73,8 @@
 #![no_std]
 #![forbid(unsafe_code)]
 
+#[doc(inline)]
+pub use quorate_causes::causes;
 #[doc(inline)]
 pub use quorate_cluster::own_cluster;
 #[doc(inline)]

@@ -28,6 +28,7 @@
 //!
 //! - [`view`]: the views defined as data, so that the page can draw them all the same way.
 //! - [`catalog`]: the list of all views.
+//! - [`explain`]: facts and their [`causes`], in words.
 //! - [`board`]: a picture whose marks have their own menus.
 //! - [`example_search`]: searches the examples.
 //! - [`embedding`]: code to show a figure in another page.
@@ -39,6 +40,7 @@
 
 pub mod catalog;
 pub mod example_search;
+pub mod explain;
 pub mod lesson;
 
 #[doc(inline)]
@@ -47,8 +49,8 @@ pub use quorate_boards::{
 };
 #[doc(inline)]
 pub use quorate_kit::{
-    Shared, board, chart, embedding, grip, history, marks, picture, player, target, text, time_scale, tool,
-    view,
+    Shared, board, causes, chart, embedding, grip, history, marks, picture, player, target, text, time_scale,
+    tool, view,
 };
 #[doc(inline)]
 pub use quorate_placement_views::{merkle, quorums, racks, ring, stale_reads, unit_menu};

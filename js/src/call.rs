@@ -116,7 +116,7 @@ fn plain(options: &JsValue, longest: u32, room: usize) -> Result<Value, ApiError
     }
 }
 
-fn answer<A: Tsify + Serialize>(result: Result<A, ApiError>) -> Answer<A> {
+pub(crate) fn answer<A: Tsify + Serialize>(result: Result<A, ApiError>) -> Answer<A> {
     result.map(|answer| written(&answer)).map_err(|error| written(&error))
 }
 

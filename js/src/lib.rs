@@ -18,6 +18,7 @@ pub mod check;
 pub mod cluster;
 pub mod copies;
 pub mod error;
+pub mod explain;
 pub mod hash;
 pub mod instant;
 pub mod latency;

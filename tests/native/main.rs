@@ -2,6 +2,7 @@
 
 mod addresses;
 mod behaviour;
+mod causes;
 mod clocks;
 mod cluster_failures;
 mod cluster_plans;

@@ -16,7 +16,7 @@ struct Budget {
     limit: usize,
 }
 
-const BUDGETS: [Budget; 24] = [
+const BUDGETS: [Budget; 25] = [
     Budget {
         what: "the page with a ring",
         files: &["boot.js", "playground.js", "playground_bg.wasm", "parts/playground.wasm"],
@@ -58,6 +58,7 @@ const BUDGETS: [Budget; 24] = [
     },
     Budget { what: "transactions", files: &["parts/changes.wasm"], goal: 300_000, limit: 111_000 },
     Budget { what: "racks", files: &["parts/racks.wasm"], goal: 300_000, limit: 119_000 },
+    Budget { what: "causes", files: &["parts/causes.wasm"], goal: 300_000, limit: 150_000 },
     Budget { what: "dialogs", files: &["parts/dialogs.wasm"], goal: 300_000, limit: 58_000 },
     Budget {
         what: "lessons on conflicts",

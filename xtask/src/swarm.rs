@@ -4,8 +4,8 @@
 use crate::failure::{Failure, Outcome};
 use crate::run::{Run, timed};
 
-const FAMILIES: [&str; 9] =
-    ["leader", "leaderless", "multi", "crdts", "raft", "commit", "moving", "members", "systems"];
+const FAMILIES: [&str; 10] =
+    ["leader", "leaderless", "multi", "crdts", "raft", "commit", "moving", "members", "systems", "claims"];
 
 /// Builds an optimized program and runs the seeds on all cores.
 pub fn run(words: &[String]) -> Outcome {

@@ -15,4 +15,5 @@ pub mod time_scale;
 pub mod tool;
 pub mod view;
 
+pub use quorate_causes::causes;
 pub use shared::Shared;

@@ -3,5 +3,7 @@
 pub mod timeline;
 pub mod versions;
 
-use quorate_kit::{Shared, board, chart, grip, marks, picture, player, target, text, time_scale, view};
+use quorate_kit::{
+    Shared, board, causes, chart, grip, marks, picture, player, target, text, time_scale, view,
+};
 use quorate_placement_views::quorums;

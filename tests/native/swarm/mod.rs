@@ -2,6 +2,7 @@
 //! plant in the protocols. `cargo xtask swarm --seeds 1000000` tests more thoroughly.
 
 mod bugs;
+mod claims;
 mod commit;
 mod leaderless;
 mod members;

@@ -41,6 +41,11 @@ pub fn disagreement(trace: &Trace) -> Option<String> {
     })
 }
 
+/// What the second judge says about one guarantee of a run with one leader or none.
+pub fn opinion_on(trace: &Trace, guarantee: Guarantee) -> Opinion {
+    opinion(&Clients::new(trace), &Nodes::new(trace), guarantee)
+}
+
 fn agree(verdict: &Verdict, opinion: Opinion, has_ambiguous_reads: bool) -> bool {
     match (verdict.is_ok(), opinion) {
         (_, Opinion::TooHard) | (Some(true), Opinion::Held) | (None, Opinion::Undecided) => true,

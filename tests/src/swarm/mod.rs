@@ -8,6 +8,7 @@
 //! configuration, and [`try_seed`] checks them on a run. [`Recount`] works out lost writes and read results from the events
 //! alone, without the code of our checkers.
 
+pub mod claims;
 pub mod commit;
 pub mod crdts;
 mod draw;

@@ -16,7 +16,7 @@ use crate::{
     },
     controls::{ControlsProps, MissingKeys, Sentence},
     state::{Action, State},
-    views::{EXTRAS, SpawnWorker, ViewProps, bundles, views},
+    views::{EXTRAS, Explained, SpawnWorker, ViewProps, bundles, use_explanation, views},
 };
 use gloo_events::{EventListener, EventListenerOptions};
 use gloo_timers::callback::Timeout;
@@ -50,7 +50,7 @@ pub(crate) fn Playground(PlaygroundProps { address, spawn_worker }: &PlaygroundP
     let (highlighted, on_highlight) = use_highlight(&state);
     use_address(&present, &dispatch);
     use_prefetch(state.scenario());
-    let glossary = use_glossary();
+    let (glossary, explained) = (use_glossary(), use_explanation(&state));
     use_shortcuts(&dispatch);
     let (is_presenting, on_present) = use_present(&state, &dispatch);
     let (tab, on_tab) = use_choice::<Option<Tab>>();
@@ -96,7 +96,7 @@ pub(crate) fn Playground(PlaygroundProps { address, spawn_worker }: &PlaygroundP
                         <Sentence controls={controls.clone()} on_explain={on_tab.reform(|()| Some(Tab::Why))} />
                         { open("settings", Tab::Settings, html! { <>{ icon(SLIDERS, "none") }<span>{ "Settings" }</span></> }) }
                     </div>
-                    { views(&props) }
+                    <ContextProvider<Explained> context={explained}>{ views(&props) }</ContextProvider<Explained>>
                     <div class="more">
                         { open("why", Tab::Why, html! { <>{ "Why" }<span>{ ", step by step" }</span></> }) }
                         { open("key-to-marks", Tab::Key, html! { "Key to the marks" }) }

@@ -1,5 +1,6 @@
 use super::{
     ViewProps,
+    causes::{Causes, Steps, WhatIfs},
     details::Details,
     ring::{Companions, companions},
     section::{Parts, classes},
@@ -52,7 +53,7 @@ fn section(view: &'static View, props: &ViewProps, results: &Results, parts: Par
     html! {
         <>
             <Surface class={classes!(classes(view), (!is_first).then_some("beside"))} {handlers} state={state.clone()} dispatch={dispatch.clone()}>
-                <div class="story"><Words {view} state={state.clone()} results={results.clone()} level={*level} {announced_ns} {is_question} {title} /></div>
+                <div class="story"><Words {view} state={state.clone()} results={results.clone()} level={*level} {announced_ns} {is_question} {title}>if is_first && !is_question { <Causes /> }</Words></div>
                 { figure }
                 if is_first {
                     <div class="dock">{ dock }<Actions {view} results={results.clone()} dispatch={dispatch.clone()} /></div>
@@ -80,8 +81,9 @@ fn why(
     html! {
         <>
             if *level > 1 { <h2>{ view.title }</h2> }
+            if *level == 1 { <Steps /> }
             <section class="because"><p class="again">{ second }</p><Prose paragraphs={because} /></section>
-            <div class="again">{ try_next((view.suggestions)(results), dispatch) }</div>
+            <div class="again">if *level == 1 { <WhatIfs dispatch={dispatch.clone()} /> }{ try_next((view.suggestions)(results), dispatch) }</div>
             { own }
             <KeyFigure {view} results={results.clone()} has_text=true />
             { about.unwrap_or_default() }

@@ -3,6 +3,7 @@
 
 mod board;
 pub(crate) mod bundles;
+mod causes;
 mod details;
 mod extras;
 mod loading;
@@ -19,6 +20,7 @@ mod surface;
 mod tables;
 mod timeline;
 
+pub(crate) use causes::{Explained, use_explanation};
 pub(crate) use extras::{EXTRAS, Extras};
 pub(crate) use player::{Command, Commands};
 pub(crate) use stale_reads::SpawnWorker;

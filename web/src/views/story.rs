@@ -1,6 +1,6 @@
 //! The words next to a picture: the headline, and what to try next.
 
-use super::{ViewProps, details::KeyFigure};
+use super::{ViewProps, causes::WhatIfs, details::KeyFigure};
 use crate::{
     browser,
     components::{
@@ -29,12 +29,15 @@ pub(super) struct WordsProps {
     /// Where the page keeps its title, if this headline gives it.
     #[prop_or_default]
     pub(super) title: Option<Shared<RefCell<String>>>,
+    /// What follows the second sentence.
+    #[prop_or_default]
+    pub(super) children: Html,
 }
 
 /// A view's headline. If the last edit was rejected, the reason is shown too.
 #[component]
 pub(super) fn Words(
-    WordsProps { view, state, results, level, announced_ns, is_question, title }: &WordsProps,
+    WordsProps { view, state, results, level, announced_ns, is_question, title, children }: &WordsProps,
 ) -> Html {
     let headline = use_memo(results.clone(), view.headline);
     let Headline { title: answer, second, .. } = &*headline;
@@ -60,6 +63,7 @@ pub(super) fn Words(
             <div class={classes!("headline", length_class(&first))}>
                 { heading(*level, &first) }
                 <p class="second">{ second }</p>
+                { children.clone() }
                 <p class="visually-hidden" role="status">{ status }</p>
             </div>
             { refusal(state.refusal().map(|text| format!("That doesn’t work: {text}."))) }
@@ -96,6 +100,7 @@ pub(super) fn Next(NextProps { view, state, results, dispatch, is_question, chil
     let suggestions = use_memo(settled.borrow().clone(), view.suggestions);
     html! {
         <div class={classes!("next", state.is_dragging().then_some("stale"), is_question.then_some("secret"))}>
+            <WhatIfs dispatch={dispatch.clone()} />
             { try_next((*suggestions).clone(), dispatch) }
             <KeyFigure {view} results={results.clone()} has_text=false>{ children.clone() }</KeyFigure>
         </div>

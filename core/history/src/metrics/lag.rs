@@ -1,6 +1,6 @@
 use super::{StepFunction, log::Logs, sizes::Sizes};
 use crate::{
-    trace::{ActorAt, Event, EventKind, Trace},
+    trace::{Actor, ActorAt, Event, EventKind, Trace},
     util::PartitionId,
 };
 use alloc::{vec, vec::Vec};
@@ -24,6 +24,22 @@ pub struct Lag {
 }
 
 impl Lag {
+    /// The lag of each node that is a member for the whole run, in the first operation's partition.
+    pub fn of_followers(trace: &Trace) -> Vec<Self> {
+        let partition = trace.operations.first().map_or(PartitionId(1), |op| op.partition);
+        // Leave out the nodes that only ever deal with other partitions.
+        let holds = |node: ActorAt| {
+            let own =
+                || trace.events.iter().filter(|it| it.actor == node).filter_map(|it| it.what.partition());
+            own().next().is_none() || own().any(|of| of == partition)
+        };
+        let is_member =
+            |at: ActorAt| matches!(trace.actor(at), Actor::Node(_)) && trace.absences(at).next().is_none();
+        let nodes: Vec<ActorAt> =
+            (0..trace.actors.len() as u16).map(ActorAt).filter(|at| is_member(*at) && holds(*at)).collect();
+        Lag::of(trace, partition, &nodes)
+    }
+
     /// The lag of several followers of a partition, in the given order.
     pub fn of(trace: &Trace, partition: PartitionId, followers: &[ActorAt]) -> Vec<Self> {
         let sizes = Sizes::of(trace, partition);

@@ -65,6 +65,7 @@ impl Preset {
             queries: QueryOptions::start(),
             moving: MoveOptions::START,
             clocks: ClockOptions::START,
+            alternative: None,
             theme: Theme::Auto,
             text: TextSize::Normal,
         }

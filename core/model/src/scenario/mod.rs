@@ -17,6 +17,7 @@
 
 mod act;
 mod address;
+mod alternative;
 mod clock_options;
 mod cluster;
 mod commit_options;
@@ -56,6 +57,7 @@ mod vocabulary;
 
 pub use crate::{protocol::MemberChange, workload::Attachment};
 pub use address::{Parsed, parse, parse_and_check_events};
+pub use alternative::Alternative;
 pub use clock_options::{ClockOptions, ClockStory, Safeguard};
 pub use cluster::{Cluster, Departure, Node, TokenRule, TokenSpec};
 pub use commit_options::{CommitOptions, CommitStory};

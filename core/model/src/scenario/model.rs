@@ -40,6 +40,7 @@ pub struct Scenario {
     pub(super) queries: QueryOptions,
     pub(super) moving: MoveOptions,
     pub(super) clocks: ClockOptions,
+    pub(super) alternative: Option<super::Alternative>,
     pub(super) theme: Theme,
     pub(super) text: TextSize,
 }

@@ -18,6 +18,7 @@ impl Scenario {
 
     /// Applies an edit to the script. Returns false if it isn't a script edit.
     pub(super) fn change_script(&mut self, edit: &Edit) -> Result<bool, String> {
+        let dropped = self.dropped_line(edit);
         match edit {
             Edit::AddLine(line) => self.insert(line)?,
             Edit::RemoveLine(at) => {
@@ -28,6 +29,7 @@ impl Scenario {
             Edit::ClearAfter(ns) => self.experiment.script.retain(|line| line.at_ns <= *ns),
             _ => return Ok(false),
         }
+        self.follow_dropped_line(dropped.as_ref());
         Ok(true)
     }
 

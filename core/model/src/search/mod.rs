@@ -41,6 +41,7 @@ mod shrink;
 mod story;
 mod timings;
 mod trial;
+mod worth;
 
 pub use examples::{EXAMPLES, Example};
 pub use failure::{Failure, FailureKind, TimedFailure};
@@ -48,11 +49,12 @@ pub use faults::{Fault, FaultKind, FaultProperty, FaultQuestion, FaultStory};
 pub use precondition::Precondition;
 pub use property::Property;
 pub use question::{Bounds, PlantedBug, Question};
-pub use remedy::{Change, Price, Remedy, remedies, remedy_pairs};
+pub use remedy::{Change, Price, Remedy, remedies, remedy_pairs, rule_values};
 pub use report::{Level, Phase, Report, Tally};
 pub use story::{Story, StoryStep};
 pub use timings::Timings;
 pub use trial::Ending;
+pub use worth::{Condition, Worth, conditions, worth, worth_of};
 
 use crate::util::Pace;
 use alloc::{string::String, vec::Vec};

@@ -147,13 +147,17 @@ async fn is_postponed(question: &Question, story: &Story, pace: &Pace) -> bool {
     longer.is_ok_and(|trial| matches!(trial.finding, Finding::Violated(_)))
 }
 
-/// All alternative values that the playground offers, for each setting that can affect a guarantee.
+/// The values that the first mode doesn't have.
 fn changes(base: &Scenario) -> Vec<Change> {
+    rule_values(base).into_iter().filter(|change| change.value != base.setting(change.key)).collect()
+}
+
+/// All values that the playground offers, for each rule that can affect a guarantee.
+pub fn rule_values(base: &Scenario) -> Vec<Change> {
     let rules = base.experiment().traits().family.remedies();
-    let settings = rules.filter_map(|rule| Setting::find(rule.key)).map(|(setting, _)| setting);
+    let settings = rules.filter_map(|rule| base.vocabulary().setting(rule.key)).map(|(setting, _)| setting);
     let of_setting = |setting: &'static Setting| {
-        let others = values(setting, base).into_iter().filter(|value| *value != setting.write(base, ""));
-        others.map(|value| Change { key: setting.key, value })
+        values(setting, base).into_iter().map(|value| Change { key: setting.key, value })
     };
     settings.flat_map(of_setting).collect()
 }

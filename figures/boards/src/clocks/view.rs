@@ -34,6 +34,7 @@ pub static VIEW: View = View {
     bar: |results| bar(options(results).story),
     headline: |results| headline(options(results)),
     why: |results| describe(options(results).story).why.iter().map(ToString::to_string).collect(),
+    observer: None,
     suggestions: |results| suggestions(options(results)),
     announcement: |results| headline(options(results)).title.to_string(),
     key_figure: |_, _| None,

@@ -10,4 +10,5 @@ pub mod payment;
 mod tests;
 mod view;
 
+pub use payment::title;
 pub use view::{BOARD, ENTRY, VIEW};

@@ -24,6 +24,17 @@ pub(super) fn headline(title: impl Into<String>, second: impl Into<String>) -> H
     Headline::new(title.into(), second.into())
 }
 
+/// A method's name, and what it does.
+pub const fn title(method: Method) -> (&'static str, &'static str) {
+    match method {
+        Method::TwoPhase => ("Two-phase commit", "First both partitions promise, then both commit"),
+        Method::Saga => ("Saga", "Commit step by step, and undo if a later step fails"),
+        Method::Steps => ("No transaction", "One step after the other, with no log and no undo"),
+        Method::Local => ("One partition", "Both accounts change in one write"),
+        Method::Leaderless => ("Leaderless store", "Two writes that know nothing of each other"),
+    }
+}
+
 impl Payment {
     pub(super) fn new(setup: Setup) -> Self {
         Payment { run: PaymentRun::new(&setup), setup }
@@ -41,13 +52,7 @@ impl Payment {
     }
 
     pub(super) const fn title(&self) -> (&'static str, &'static str) {
-        match self.setup.method {
-            Method::TwoPhase => ("Two-phase commit", "First both partitions promise, then both commit"),
-            Method::Saga => ("Saga", "Commit step by step, and undo if a later step fails"),
-            Method::Steps => ("No transaction", "One step after the other, with no log and no undo"),
-            Method::Local => ("One partition", "Both accounts change in one write"),
-            Method::Leaderless => ("Leaderless store", "Two writes that know nothing of each other"),
-        }
+        title(self.setup.method)
     }
 
     pub fn locked_ns(&self) -> u64 {

@@ -40,6 +40,7 @@ pub static VIEW: View = View {
     },
     headline: |results| headline(results.run.scenario()),
     why: |results| why(results.run.scenario().commit().story).map(String::from).into(),
+    observer: Some(&quorate_kit::causes::PAYMENTS),
     suggestions: |results| choices::suggestions(results.run.scenario()),
     announcement: |results| headline(results.run.scenario()).title.to_string(),
     key_figure: |_, _| None,

@@ -10,7 +10,7 @@ use crate::{
     view::Headline,
 };
 use quorate_model::{
-    protocol::raft::{Campaign, ChangeMethod, PreVote, ReadMethod, Refusal, Role, ServerId, Servers},
+    protocol::raft::{Campaign, ChangeMethod, ReadMethod, Refusal, Role, ServerId, Servers},
     trace::{Arrival, Ended, Message, OpAt},
     util::OrderBy,
 };
@@ -324,12 +324,10 @@ fn disturbed(story: &Story, outage: &Outage, by: ServerId) -> (String, String) {
     } else {
         format!("{other} couldn’t reach {leader}, so it started an election and deposed a healthy leader.")
     };
-    let advice =
-        if story.scenario.raft().rules.pre_vote == PreVote::On { "" } else { " PreVote prevents this." };
     (
         title,
         format!(
-            "Nobody could commit for {}.{advice}",
+            "Nobody could commit for {}.",
             duration::nearest_ms(outage.end.map_or(0, |(to_ns, _)| to_ns - outage.from_ns))
         ),
     )

@@ -36,8 +36,10 @@ pub static ENTRY: Entry = Entry {
 pub static VIEW: View = View {
     entry: &ENTRY,
     add_results: |results| {
-        let story = check(&results.run).is_ok().then(|| Shared::new(Story::new(results.run.scenario())));
-        results.with(story)
+        crate::timeline::with_alternative(results, |results| {
+            let story = check(&results.run).is_ok().then(|| Shared::new(Story::new(results.run.scenario())));
+            results.with(story)
+        })
     },
     finish: |run, next| {
         editor::finished(run, next, |scenario| {
@@ -63,6 +65,7 @@ pub static VIEW: View = View {
     bar: |results| of_story(results, choices::bar),
     headline,
     why: |_| Vec::new(),
+    observer: Some(&quorate_kit::causes::RAFT),
     suggestions: |results| of_story(results, choices::suggestions),
     announcement: |results| headline(results).title.to_string(),
     key_figure: |_, _| None,

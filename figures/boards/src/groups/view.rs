@@ -42,6 +42,7 @@ pub static VIEW: View = View {
     bar: |results| choices::bar(&Outcome::of(results)),
     headline: |results| text::headline(&Outcome::of(results)),
     why,
+    observer: None,
     suggestions: |results| choices::suggestions(&Outcome::of(results), results.at_ns),
     announcement: |results| (VIEW.headline)(results).title.to_string(),
     key_figure: |_, _| None,

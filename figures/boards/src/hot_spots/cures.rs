@@ -78,6 +78,11 @@ pub(super) fn words(cure: Cure) -> Words {
     }
 }
 
+/// The name of a cure in a sentence.
+pub fn cure_noun(cure: Cure) -> &'static str {
+    words(cure).noun
+}
+
 /// The name of a cure, or of several that were applied together.
 pub(super) fn noun(step: &[CureEvent]) -> &'static str {
     if let [only] = step { words(only.cure).noun } else { "the combination" }
@@ -94,6 +99,7 @@ pub(super) fn verdict(story: &Story, step: &[CureEvent]) -> String {
     }
     let effect = match effect {
         Effect::NotNeeded => "wasn’t needed",
+        Effect::Overtaken => "made no difference",
         Effect::TooLate => "came after the surge",
         Effect::NodeLost if has_lost_a_node(story.run.at(step[0].at_ns)) => "came too late for the node",
         Effect::NodeLost => "didn’t save the node",
@@ -117,6 +123,7 @@ pub(super) fn reason(story: &Story, event: &CureEvent, writes_ppm: u32) -> Optio
         Cause::ManyKeys | Cause::Newest => "",
     };
     let text = match (event.cure, &event.cause) {
+        _ if effect == Effect::Overtaken => return None,
         _ if effect == Effect::NodeLost => "The node was declared dead, and its requests failed.",
         _ if effect == Effect::TooLate => &format!(
             "During the surge, a node was at {} load.",

@@ -10,4 +10,6 @@ mod text;
 mod trials;
 mod view;
 
+pub use cures::cure_noun;
+pub use text::subject;
 pub use view::{BOARD, ENTRY, VIEW};

@@ -284,7 +284,7 @@ impl Panel<'_> {
             let is_good = match story.effect(&step[0]) {
                 Effect::Cured => Some(true),
                 Effect::Nothing | Effect::Worse | Effect::NodeLost => Some(false),
-                Effect::Eased | Effect::NotNeeded | Effect::TooLate => None,
+                Effect::Eased | Effect::NotNeeded | Effect::TooLate | Effect::Overtaken => None,
             };
             y = self.board.verdict((x, y + 5.0), width, is_good, &cures::verdict(story, step));
             let reason = cures::reason(story, &step[step.len() - 1], self.scenario.load().writes_ppm);

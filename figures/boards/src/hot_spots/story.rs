@@ -4,6 +4,7 @@ use crate::text::MONTHS;
 use quorate_model::{
     load::{CureEvent, LETTERS, LoadRun, NodeSample, Origin, Sample, Status},
     scenario::{Case, Cure, KeyLayout, Load, Scenario},
+    util::distinct,
 };
 
 /// The overload threshold. It is slightly above 1, so that rounding can't make a node at exactly full load look overloaded.
@@ -17,8 +18,8 @@ pub struct Story {
     pub run: LoadRun,
     /// The p99 latency of each sample, in seconds.
     pub p99s: Vec<f64>,
-    /// The run without cures. Only a cure that comes before the surge needs it, to be compared with.
-    untreated: Option<LoadRun>,
+    /// For each time at which cures are applied, the run without those and all later ones.
+    untreated: Vec<(u64, LoadRun)>,
     surge_from_ns: u64,
     /// The last instant of the surge.
     pub(super) surge_end_ns: u64,
@@ -32,6 +33,8 @@ pub(super) enum Effect {
     NotNeeded,
     /// The surge was already over.
     TooLate,
+    /// A node was overloaded, but something else cooled it.
+    Overtaken,
     /// No node is overloaded, but only because one was declared dead and its requests fail.
     NodeLost,
     Cured,
@@ -63,8 +66,11 @@ impl Story {
             options.surge_ns.map_or(run.until_ns, |ns| run.until_ns.min(options.surge_from_ns + ns));
         let labels = (0..run.servers.len()).map(|at| label(scenario, case, &run, at)).collect();
         let surge_from_ns = options.surge_from_ns;
-        let is_early = run.cures.first().is_some_and(|cure| cure.at_ns <= surge_from_ns);
-        let untreated = is_early.then(|| LoadRun::new(scenario, &Case { cures: Vec::new(), ..case.clone() }));
+        let before = |at_ns| {
+            let cures = case.cures.iter().copied().filter(|(cure_ns, _)| *cure_ns < at_ns).collect();
+            (at_ns, LoadRun::new(scenario, &Case { cures, ..case.clone() }))
+        };
+        let untreated = distinct(run.cures.iter().map(|cure| cure.at_ns)).into_iter().map(before).collect();
         Story { case: case.clone(), p99s: run.p99s(), untreated, surge_from_ns, surge_end_ns, labels, run }
     }
 
@@ -87,12 +93,11 @@ impl Story {
         self.run.settled(cure.at_ns, self.judged_ns(cure))
     }
 
-    /// The sample that a cure has to improve on. Before the surge all is calm, so an early cure is compared with doing nothing.
+    /// The sample that a cure has to improve on: the same moment, in a run without it. The time before the cure would give it
+    /// the credit for whatever else happens afterwards.
     pub(super) fn before(&self, cure: &CureEvent) -> &Sample {
-        match &self.untreated {
-            Some(untreated) if cure.at_ns <= self.surge_from_ns => untreated.settled(0, self.judged_ns(cure)),
-            _ => self.run.settled(0, cure.at_ns),
-        }
+        let untreated = self.untreated.iter().find(|(at_ns, _)| *at_ns == cure.at_ns);
+        untreated.map_or(&self.run, |(_, run)| run).settled(cure.at_ns, self.judged_ns(cure))
     }
 
     fn judged_ns(&self, cure: &CureEvent) -> u64 {
@@ -113,6 +118,7 @@ impl Story {
         match Effect::of(self.before(cure).peak_load(), self.after(cure).peak_load()) {
             Effect::NotNeeded | Effect::Cured if has_lost_a_node(self.after(cure)) => Effect::NodeLost,
             Effect::NotNeeded if cure.at_ns >= self.surge_end_ns && self.is_overloaded() => Effect::TooLate,
+            Effect::NotNeeded if self.run.settled(0, cure.at_ns).peak_load() > FULL => Effect::Overtaken,
             effect => effect,
         }
     }

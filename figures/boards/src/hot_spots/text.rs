@@ -60,7 +60,7 @@ pub(super) fn events(scenario: &Scenario, story: &Story) -> Vec<Event> {
 }
 
 /// The name of a case in a sentence.
-pub(super) fn subject(case: &Case) -> &'static str {
+pub fn subject(case: &Case) -> &'static str {
     match case.load {
         Load::Sale => "the busy range",
         Load::Sequential => "the timestamp key",
@@ -160,10 +160,10 @@ fn comparison(stories: &[Story]) -> Headline {
     let broken: Vec<&Story> = stories.iter().filter(|story| has_lost_a_node(story.last())).collect();
     let end = match (cool.is_empty(), hot.is_empty()) {
         _ if broken.len() == stories.len() => "In every case, at least one node was declared dead.".into(),
-        _ if !broken.is_empty() => format!("A node was declared dead because of {}.", names(broken)),
+        _ if !broken.is_empty() => format!("With {}, a node was declared dead.", names(broken)),
         (_, true) => "In the end, every node kept up.".into(),
-        (true, _) => "In the end, every hot spot still kept a node too busy.".into(),
-        _ => format!("In the end, {} still kept a node too busy.", names(hot.clone())),
+        (true, _) => "In the end, a node was still too busy in every case.".into(),
+        _ => format!("With {}, a node was still too busy in the end.", names(hot.clone())),
     };
     let Some((cure, _)) = first(&stories[0]).filter(|(cure, _)| {
         stories.iter().all(|story| first(story).is_some_and(|(other, _)| other == *cure))
@@ -236,6 +236,7 @@ fn cure(scenario: &Scenario, story: &Story) -> Option<Headline> {
             format!("{} The busiest node stayed at {after}.", cures::verdict(story, step))
         }
         Effect::Cured => format!("{noun} cooled the hot spot, from {before} load to {after}."),
+        Effect::Overtaken => format!("{noun} made no difference: the load fell to {after} anyway."),
         Effect::NotNeeded => format!("{noun} wasn’t needed: no node was overloaded."),
         Effect::Eased | Effect::Nothing if story.cooled_one_of_several(event) => {
             format!("{noun} cooled one node, but another was still at {after} load.")

@@ -47,6 +47,7 @@ pub static VIEW: View = View {
     why: |results| {
         stories(results).last().map_or_else(Vec::new, |story| text::why(results.run.scenario(), story))
     },
+    observer: Some(&quorate_kit::causes::HOT_SPOTS),
     suggestions: |results| {
         with_trials(results, |trials| choices::suggestions(results.run.scenario(), &stories(results), trials))
     },

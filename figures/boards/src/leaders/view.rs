@@ -31,9 +31,11 @@ pub static ENTRY: Entry = Entry {
 pub static VIEW: View = View {
     entry: &ENTRY,
     add_results: |results| {
-        let leaders =
-            check(&results.run).is_ok().then(|| Shared::new(Comparison::new(results.run.scenario())));
-        results.with(leaders)
+        crate::timeline::with_alternative(results, |results| {
+            let leaders =
+                check(&results.run).is_ok().then(|| Shared::new(Comparison::new(results.run.scenario())));
+            results.with(leaders)
+        })
     },
     finish: |run, next| {
         editor::finished(run, next, |scenario| {
@@ -54,6 +56,7 @@ pub static VIEW: View = View {
     bar: |results| of_run(results, choices::bar),
     headline,
     why: |results| of_run(results, |run| text::why(run).into_iter().chain(notes::decisions(run)).collect()),
+    observer: Some(&quorate_kit::causes::LEADERS),
     suggestions: |results| Comparison::of(results).map_or_else(Vec::new, choices::suggestions),
     announcement: |results| headline(results).title.to_string(),
     key_figure: |_, _| None,

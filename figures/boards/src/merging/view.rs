@@ -33,6 +33,7 @@ pub static VIEW: View = View {
     bar: |results| choices::bar(options(results), &merging(results)),
     headline: |results| text::headline(options(results), &merging(results)),
     why: |results| vec![why(options(results))],
+    observer: None,
     suggestions: |results| choices::suggestions(options(results)),
     announcement: |results| text::headline(options(results), &merging(results)).title.to_string(),
     key_figure: |_, _| None,

@@ -48,6 +48,7 @@ pub static VIEW: View = View {
             .map(String::from)
             .collect()
     },
+    observer: Some(&quorate_kit::causes::MOVING),
     suggestions: |results| choices::suggestions(&Story::of(results)),
     announcement: |results| (VIEW.headline)(results).title.to_string(),
     key_figure: |_, _| None,

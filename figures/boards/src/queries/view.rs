@@ -38,6 +38,7 @@ pub static VIEW: View = View {
     why: |results| {
         results.run.scenario().queries().panels.iter().map(|panel| describe(*panel).why.into()).collect()
     },
+    observer: None,
     suggestions: |results| {
         let scenario = results.run.scenario();
         match scenario.queries().panels[0] {

@@ -44,6 +44,7 @@ pub static VIEW: View = View {
     bar: |results| choices::bar(results.run.scenario(), results.at_ns),
     headline: |results| text::headline(results.run.scenario(), &runs(results)),
     why: |results| text::why(results.run.scenario(), &runs(results)),
+    observer: None,
     suggestions: |results| choices::suggestions(results.run.scenario()),
     announcement: |results| (VIEW.headline)(results).title.to_string(),
     key_figure: |_, _| None,

@@ -3,15 +3,20 @@
 //!
 //! To add a view, write a `view.rs` in its folder, and add it to the catalog of `quorate-figures`.
 
+mod explanation;
 mod parts;
 mod results;
 
+pub use explanation::{Cause, CausePlace, Explanation, WhatIf};
 pub use parts::{
     BarItem, Chart, Choice, Comparing, ControlGroup, DataTable, Headline, Model, Obstacle, Section,
 };
 pub use results::Results;
 
-use crate::picture::{Element, Palette, to_svg};
+use crate::{
+    causes::Observer,
+    picture::{Element, Palette, to_svg},
+};
 use core::ops::Deref;
 use quorate_model::{
     results::Run,
@@ -50,6 +55,8 @@ pub struct View {
     pub headline: fn(&Results) -> Headline,
     /// Explains the result in a few sentences. Empty if the figure already shows the reason.
     pub why: fn(&Results) -> Vec<String>,
+    /// Lists the facts of a run, so that replays can find their causes. `None` for a view that has no suspects.
+    pub observer: Option<&'static Observer>,
     /// A few suggested changes for the reader to try next.
     pub suggestions: fn(&Results) -> Vec<Choice>,
     /// A sentence for screen readers when the results change. Empty to say nothing.
@@ -110,6 +117,7 @@ impl View {
             controls: |_| Vec::new(),
             bar: |_| Vec::new(),
             why: |_| Vec::new(),
+            observer: None,
             suggestions: |_| Vec::new(),
             announcement: |_| String::new(),
             key_figure: |_, _| None,

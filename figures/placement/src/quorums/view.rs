@@ -34,6 +34,7 @@ pub static VIEW: View = View {
     bar: |results| sentence(results.run.scenario()),
     headline: |results| headline(results.run.scenario()),
     why: |_| Vec::new(),
+    observer: None,
     suggestions: |results| quorum(&results.run).map_or_else(Vec::new, suggestions),
     announcement: |results| headline(results.run.scenario()).title.to_string(),
     key_figure: |results, _| quorum(&results.run).map(|quorum| availability(results.run.scenario(), quorum)),

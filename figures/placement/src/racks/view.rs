@@ -34,6 +34,7 @@ pub static VIEW: View = View {
     bar: |results| bar(results.run.scenario()),
     headline: |results| Headline::new(text::headline(&results.run), text::second(&results.run)),
     why: |results| text::reasons(&results.run),
+    observer: Some(&quorate_kit::causes::RACKS),
     suggestions: |results| {
         results.run.racks().map_or_else(Vec::new, |racks| suggestions(&results.run, racks))
     },

@@ -44,6 +44,7 @@ pub static VIEW: View = View {
         Headline::new(headline(&results.run), second(&results.run, moved_keys))
     },
     why: |results| why(&results.run).into_iter().collect(),
+    observer: None,
     suggestions: |results| {
         let run = &results.run;
         let replay = if run.modulo().is_some() { with_ring(run) } else { other_token_count(run) };

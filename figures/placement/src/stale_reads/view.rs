@@ -44,6 +44,7 @@ pub static VIEW: View = View {
         })
     },
     why: |_| Vec::new(),
+    observer: None,
     suggestions: |results| {
         let scenario = results.run.scenario();
         scenario

@@ -9,8 +9,8 @@ use crate::{
 use quorate_model::{
     metrics::{LAG_CRITICAL_NS, LAG_WARNING_NS, Lag},
     results::Theory,
-    trace::{Actor, ActorAt, Arrival, Event, EventKind, Keeps, Loss, Message, Topic, Trace},
-    util::{OrderBy, PartitionId},
+    trace::{ActorAt, Arrival, Event, EventKind, Keeps, Loss, Message, Topic, Trace},
+    util::OrderBy,
 };
 use std::cmp::Reverse;
 
@@ -124,7 +124,7 @@ pub(super) fn lag_chart(playback: &Playback, until_ns: u64, width: f64) -> Optio
 /// Draws the lag in the first operation's partition. `None` if no follower ever lags.
 fn lag_picture(trace: &Trace, until_ns: u64, width: f64) -> Option<Element> {
     let peak_ns = |lag: &Lag| lag.max_lag_ns(0, trace.end_ns);
-    let mut lags = follower_lags(trace);
+    let mut lags = Lag::of_followers(trace);
     lags.retain(|lag| peak_ns(lag) > 0);
     lags.order_by_key(|lag| Reverse(peak_ns(lag)));
     let worst = lags.first()?;
@@ -136,24 +136,6 @@ fn lag_picture(trace: &Trace, until_ns: u64, width: f64) -> Option<Element> {
         .map(|(text, ns)| (format!("{text}: {}", text::span(ns)), ns as f64))
         .collect();
     Some(lag(&curves, &alerts, &cuts(trace, worst.follower(), until_ns), width))
-}
-
-/// The replication lag of each node that is a member for the whole run, in the first operation's partition.
-pub(super) fn follower_lags(trace: &Trace) -> Vec<Lag> {
-    let partition = trace.operations.first().map_or(PartitionId(1), |op| op.partition);
-    let nodes: Vec<ActorAt> = (0..trace.actors.len() as u16)
-        .map(ActorAt)
-        .filter(|at| matches!(trace.actor(*at), Actor::Node(_)) && trace.absences(*at).next().is_none())
-        .filter(|at| holds(trace, *at, partition))
-        .collect();
-    Lag::of(trace, partition, &nodes)
-}
-
-/// False if a node only ever deals with other partitions.
-fn holds(trace: &Trace, node: ActorAt, partition: PartitionId) -> bool {
-    let own =
-        || trace.events.iter().filter(|event| event.actor == node).filter_map(|event| event.what.partition());
-    own().next().is_none() || own().any(|of| of == partition)
 }
 
 fn lag_curve(trace: &Trace, lag: &Lag, until_ns: u64) -> Curve {
@@ -212,7 +194,7 @@ mod tests {
         let playback = playback("v=1&model=3&s=consistent-prefix");
         let trace = playback.trace(0).expect("a mode");
         let names: Vec<String> =
-            follower_lags(trace).iter().map(|lag| text::actor(trace, lag.follower())).collect();
+            Lag::of_followers(trace).iter().map(|lag| text::actor(trace, lag.follower())).collect();
         assert!(names.contains(&"n2".into()) && !names.contains(&"n3".into()), "{names:?}");
     }
 
@@ -228,7 +210,7 @@ mod tests {
         let simulation = Simulation::new(&parse("v=1&s=lag-alert").scenario, 0).expect("it can be simulated");
         let trace = simulation.trace();
         let seconds = |name: &str, until_s: u64| -> Vec<(u64, u64)> {
-            let lags = follower_lags(trace);
+            let lags = Lag::of_followers(trace);
             let follower = lags.iter().map(Lag::follower).find(|at| text::actor(trace, *at) == name);
             let cuts = cuts(trace, follower.expect("it is a follower"), until_s * 1_000_000_000);
             cuts.iter().map(|cut| ((cut.from / 1e9).round() as u64, (cut.to / 1e9).round() as u64)).collect()

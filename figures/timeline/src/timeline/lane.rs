@@ -1,5 +1,9 @@
 use super::{Axis, Protocol};
-use quorate_model::{metrics::Spans, scenario::ScriptLine, trace::Trace};
+use quorate_model::{
+    metrics::Spans,
+    scenario::{Alternative, ScriptLine},
+    trace::Trace,
+};
 
 /// The run of one mode, drawn as a column of the sequence diagram.
 #[derive(Clone)]
@@ -14,12 +18,22 @@ pub struct Lane<'a> {
     /// The lines to draw as pills. Without them, events get plain labels.
     pub script: &'a [ScriptLine],
     pub protocol: &'a dyn Protocol,
+    /// How this lane differs, if it is the second run of a "What if".
+    pub alternative: Option<&'a Alternative>,
 }
 
 impl<'a> Lane<'a> {
     /// A lane that shows nothing but its trace.
     pub fn new((title, subtitle): (String, String), trace: &'a Trace, spans: &'a Spans) -> Self {
-        Lane { title, subtitle, trace, spans, script: &[], protocol: &super::protocol::Plain }
+        Lane {
+            title,
+            subtitle,
+            trace,
+            spans,
+            script: &[],
+            protocol: &super::protocol::Plain,
+            alternative: None,
+        }
     }
 }
 

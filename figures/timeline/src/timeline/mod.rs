@@ -9,6 +9,7 @@
 
 mod axis;
 mod bars;
+mod causes;
 mod charts;
 mod clock;
 mod cluster;
@@ -41,6 +42,7 @@ mod view;
 mod wall;
 
 pub use axis::{Axis, Fold};
+pub use causes::causes;
 pub use clock::{clock, clock_line, veil};
 pub use cluster::{Card, Look, Role, Value};
 pub use hits::{invitation, knobs, press_targets};
@@ -51,8 +53,9 @@ pub use layers::{annotations, background, clusters, highlight, script, shapes};
 pub use layout::DiagramLayout;
 pub use lines::carried;
 pub use numbered::{StepMark, numbered};
+pub use pills::actor_of;
 pub use protocol::{Knob, NO_OVERLAY, Note, Overlay, Protocol, Stripe, Symbol, Tone};
-pub use sequence_view::SequenceView;
+pub use sequence_view::{SequenceView, with_alternative};
 pub use view::{ENTRY, IN_WIDGETS, SEQUENCE, VIEW};
 
 use crate::{

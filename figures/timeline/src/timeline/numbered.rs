@@ -9,7 +9,7 @@ use quorate_model::trace::ActorAt;
 
 type Point = (f64, f64);
 
-const RADIUS: f64 = 11.0;
+pub(super) const RADIUS: f64 = 11.0;
 /// Candidate positions for a step's number, relative to its event, in order of preference.
 const OFFSETS: [Point; 6] =
     [(-26.0, 0.0), (26.0, 0.0), (-26.0, 24.0), (26.0, 24.0), (-26.0, 48.0), (26.0, 48.0)];
@@ -79,7 +79,7 @@ fn label(text: &str, (x, y): Point, width: f64) -> Label {
     Label::new(text, (x, y + RADIUS + 17.0), side).bold().in_paint(Paint::Bad)
 }
 
-fn badge(number: usize, (x, y): Point, is_violation: bool) -> Element {
+pub(super) fn badge(number: usize, (x, y): Point, is_violation: bool) -> Element {
     let text = Element::text(x, y + 5.0, number.to_string())
         .with("font-size", 14.0)
         .with("font-weight", "700")

@@ -15,7 +15,7 @@ use crate::{
     text::{short, short_key, span},
 };
 use quorate_model::{
-    scenario::{ScriptLine, Verb},
+    scenario::{Alternative, ScriptLine, Verb},
     sim::Peer,
     trace::{Actor, ActorAt, EventKind, Trace},
     util::{ClientId, OrderBy, Unit},
@@ -40,7 +40,7 @@ const AROUND_MARK: f64 = 14.0;
 const DOTS: f64 = 9.0;
 const MAX_PILLS: usize = 60;
 
-pub(super) const fn actor_of(peer: Peer) -> Actor {
+pub const fn actor_of(peer: Peer) -> Actor {
     match peer {
         Peer::Node(id) => Actor::Node(id),
         Peer::Client(id) => Actor::Client(id),
@@ -133,6 +133,7 @@ pub(super) fn place(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout)
         .script
         .iter()
         .enumerate()
+        .filter(|(at, _)| lane.alternative != Some(&Alternative::Without(*at)))
         .filter(|(_, line)| layout.axis.shows(line.at_ns) && !names_absent_node(lane.trace, &line.verb))
         .take(MAX_PILLS)
         .collect();

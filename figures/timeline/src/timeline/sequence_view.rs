@@ -4,8 +4,10 @@ use crate::{
     board::Board,
     picture::{Element, px},
     player::Track,
+    text::{choice_label, setting_value},
     view::{Results, View},
 };
+use quorate_model::scenario::{Alternative, Control};
 
 /// A view whose figure is the sequence diagram.
 pub struct SequenceView {
@@ -19,7 +21,45 @@ pub struct SequenceView {
     pub key: &'static [&'static str],
 }
 
+/// The results of the scenario's alternative.
+struct Other(Results);
+
+/// Adds a view's results with `add`, and those of the second run of a "What if".
+pub fn with_alternative(results: Results, add: fn(Results) -> Results) -> Results {
+    let other = results.run.scenario().alternative_scenario().map(|other| results.run.next(other));
+    let other = other.map(|run| Shared::new(Other(add(Results::new(Shared::new(run))))));
+    add(results).with(other)
+}
+
 impl SequenceView {
+    /// The lanes of the modes, and then that of the alternative. All have the same script, so an edit in one applies to all.
+    pub fn all_lanes<'a>(&self, results: &'a Results) -> Vec<Lane<'a>> {
+        let (mut lanes, scenario) = ((self.lanes)(results), results.run.scenario());
+        let other = results.get::<Other>().and_then(|Other(other)| (self.lanes)(other).into_iter().next());
+        if let (Some(alternative), Some(other), [first, ..]) = (scenario.alternative(), other, &mut lanes[..])
+        {
+            let title = match alternative {
+                Alternative::Without(at) => scenario
+                    .experiment()
+                    .script()
+                    .get(*at)
+                    .map(|line| format!("Not: {}", super::pills::wordings(first.trace, &line.verb)[0])),
+                Alternative::With(key, value) => {
+                    scenario.vocabulary().setting(key).map(|(setting, _)| match setting.control() {
+                        Control::List(choices) => {
+                            format!("{}: {}", setting.label, choice_label(key, value, choices))
+                        }
+                        _ => format!("{}: {}", setting.label, setting_value(value)),
+                    })
+                }
+            };
+            let title = title.filter(|_| other.title == first.title).unwrap_or(other.title);
+            let script = first.script;
+            lanes.push(Lane { title, script, alternative: Some(alternative), ..other });
+        }
+        lanes
+    }
+
     /// Everything that a reader can press or drag in the diagram of a whole run.
     #[cfg(any(test, feature = "samples"))]
     pub fn targets(
@@ -27,7 +67,7 @@ impl SequenceView {
         results: &Results,
         width: f64,
     ) -> Vec<(crate::picture::Part, crate::target::Target)> {
-        let (lanes, scenario) = ((self.lanes)(results), results.run.scenario());
+        let (lanes, scenario) = (self.all_lanes(results), results.run.scenario());
         let window =
             Window { from_ns: 0, to_ns: scenario.experiment().until_ns(), height: Height::Whole(630.0) };
         let layout =
@@ -59,7 +99,7 @@ impl SequenceView {
 
     /// The diagram without controls, and optionally the second picture below it. Lanes that don't fit side by side are stacked.
     pub fn picture(&self, results: &Results, (width, axis): (f64, f64), has_aside: bool) -> Option<Element> {
-        let lanes = Some((self.lanes)(results)).filter(|lanes| !lanes.is_empty())?;
+        let lanes = Some(self.all_lanes(results)).filter(|lanes| !lanes.is_empty())?;
         let window = Window {
             from_ns: 0,
             to_ns: results.run.scenario().experiment().until_ns(),

@@ -52,8 +52,10 @@ const LOOK_AHEAD_STEPS: u64 = 30_000;
 pub static VIEW: View = View {
     entry: &ENTRY,
     add_results: |results| {
-        let playback = Playback::new(&results.run).and_then(Result::ok).map(Shared::new);
-        results.with(playback)
+        super::with_alternative(results, |results| {
+            let playback = Playback::new(&results.run).and_then(Result::ok).map(Shared::new);
+            results.with(playback)
+        })
     },
     finish: |run, next| {
         editor::finished(run, next, |scenario| {
@@ -77,6 +79,7 @@ pub static VIEW: View = View {
         None => Headline::default(),
     },
     why,
+    observer: Some(&quorate_kit::causes::TIMELINE),
     suggestions: |results| {
         results.get::<Playback>().map_or_else(Vec::new, |playback| suggestions(playback, results.at_ns))
     },

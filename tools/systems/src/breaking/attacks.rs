@@ -1,13 +1,13 @@
-//! Stress-tests every setting that `gaps` trusts, by varying what the search keeps fixed: requests, clients, latencies and seeds.
+//! Stress-tests every setting that `search::worth` trusts, by varying what the search keeps fixed: requests, clients, latencies and seeds.
 
-use super::{
-    gaps::{Condition, Worth, conditions, worth},
-    query::Query,
-};
+use super::query::Query;
 use quorate_model::{
     consistency::{Finding, fates},
     scenario::{Edit, Scenario},
-    search::{Bounds, EXAMPLES, Question, Remedy, TimedFailure, remedies, search},
+    search::{
+        Bounds, Condition, EXAMPLES, Question, Remedy, TimedFailure, Worth, conditions, remedies, search,
+        worth,
+    },
     util::{Random, at_once},
 };
 use std::cell::RefCell;

@@ -4,7 +4,6 @@
 use super::{
     advice,
     fairness::stops_failover,
-    gaps::{Condition, Worth, conditions, worth},
     headline::has_failures,
     replay::Replay,
     study::{Cure, Study},
@@ -15,7 +14,7 @@ use crate::{
     text::{counted, several, span},
     tool::tags::{button, fold, tag},
 };
-use quorate_model::search::{Change, Price, Remedy, Report};
+use quorate_model::search::{Change, Condition, Price, Remedy, Report, Worth, conditions, worth};
 
 pub(super) fn chosen(study: &Study, index: usize) -> Option<&Cure> {
     let cures = study.cures.as_ref()?;

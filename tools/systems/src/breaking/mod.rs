@@ -13,7 +13,6 @@ mod ending;
 mod evidence;
 mod fairness;
 mod folds;
-mod gaps;
 mod headline;
 mod page;
 mod pairs;

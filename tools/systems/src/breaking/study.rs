@@ -3,13 +3,12 @@
 
 use super::{
     fairness::{lacks_failover, with_time_for_failover},
-    gaps::worth,
     replay::Replay,
     words::strands_writes,
 };
 use crate::tool::Work;
 use quorate_model::{
-    search::{Bounds, Price, Question, Remedy, Report, remedies, remedy_pairs, search},
+    search::{Bounds, Price, Question, Remedy, Report, remedies, remedy_pairs, search, worth},
     util::{OrderBy, Pace},
 };
 use std::{

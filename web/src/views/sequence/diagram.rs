@@ -1,6 +1,9 @@
 //! Draws the sequence diagram in layers. The run is drawn once, and only the clock and the cluster change while it plays.
 
-use crate::{components::Layer, views::player::Pace};
+use crate::{
+    components::Layer,
+    views::{Explained, player::Pace},
+};
 use quorate_core::trace::OpAt;
 use quorate_figures::{
     Shared,
@@ -83,7 +86,7 @@ pub(super) fn use_scene(
 }
 
 fn lanes<'a>(sequence: &SequenceView, results: &'a Results, only: Option<usize>) -> Vec<Lane<'a>> {
-    let mut lanes = (sequence.lanes)(results);
+    let mut lanes = sequence.all_lanes(results);
     if let Some(only) = only.filter(|only| *only < lanes.len()) {
         lanes = vec![lanes.swap_remove(only)];
     }
@@ -129,7 +132,7 @@ impl Scene {
         match part {
             Part::Operation(lane, op) => Some((lane, op)),
             Part::Message(number, at) => {
-                let lanes = (self.sequence.lanes)(&self.results);
+                let lanes = self.sequence.all_lanes(&self.results);
                 let lane = lanes.get(usize::from(number))?;
                 Some((number, timeline::carried(lane, lane.trace.messages.get(at.at())?)?))
             }
@@ -184,10 +187,26 @@ pub(super) fn Diagram(
     let chosen = pointed.and_then(|part| scene.operation(part));
     let highlight =
         Shared(use_memo((scene.clone(), chosen), |_| timeline::highlight(&lanes, layout, chosen)));
+    let Explained(explanation) = use_context().unwrap_or_default();
+    let causes = Shared(use_memo((scene.clone(), explanation.filter(|_| !is_secret)), |(_, explanation)| {
+        timeline::causes(&lanes, layout, explanation.as_ref().map_or(&[], |it| &it.causes))
+    }));
     let ([background, hits, shapes, annotations, knobs, script, invitation], [line, veil, clusters, clock]) =
         (&*run, &*now);
-    let layers =
-        [background, clusters, hits, shapes, &highlight, line, annotations, knobs, veil, script, clock];
+    let layers = [
+        background,
+        clusters,
+        hits,
+        shapes,
+        &highlight,
+        line,
+        annotations,
+        knobs,
+        veil,
+        script,
+        &causes,
+        clock,
+    ];
     let (width, height) = layout.size;
     html! {
         <svg class="picture sequence" viewBox={view_box(layout.size)} width={px(width)} height={px(height)} role="group" aria-label={timeline::text::title(&lanes)} font-family={FONT}>

@@ -72,7 +72,7 @@ fn Sequence(SequenceProps { edition, view: props }: &SequenceProps) -> Html {
         set_sight.emit(Sight::default());
     });
 
-    let lanes = (sequence.lanes)(&results);
+    let lanes = sequence.all_lanes(&results);
     // The lane stays the same during a drag, even if the headline turns to another.
     let first_choice = use_mut_ref(|| 0);
     if hint.is_none() {

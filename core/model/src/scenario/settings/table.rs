@@ -9,6 +9,7 @@ use super::{
     plain,
     rule::{LEADER, LEADERLESS, MULTI_LEADER, RAFT},
 };
+use crate::scenario::Alternative;
 use crate::{
     scenario::{
         Case, Cluster, Generated, Scenario, Show, Text,
@@ -731,6 +732,14 @@ const RUN: &[Setting] = &[
         default: "end",
         group: "Run",
         field: plain!(Scenario.experiment.at_ns: Or("end", Duration(0..=limit::SIM_NS))),
+    },
+    Setting {
+        key: "whatif",
+        label: "What if",
+        help: "A second run next to the first. It lacks one event, counted from 1, or has another rule: `drop.2` or `ack.sync`.",
+        default: "none",
+        group: "Run",
+        field: plain!(Scenario.alternative: Custom(Alternative::read, |it| it.map_or_else(|| "none".into(), |it| it.words()))),
     },
     Setting {
         key: "keys",

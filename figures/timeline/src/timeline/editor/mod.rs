@@ -182,6 +182,8 @@ impl Editor<'_> {
             | Part::Wire(lane, ..)
             | Part::Event(lane, _)
             | Part::Repair(lane, _)
+            | Part::Keep(lane)
+            | Part::Close(lane)
             | Part::Knob(lane, _) => lane,
             _ => self.layout.options.first_lane,
         };
@@ -216,6 +218,10 @@ impl Editor<'_> {
             Part::Knob(_, index) => lane.protocol.knob(index as usize, ruler),
             Part::Addition(index) => Some(additions::target(spot, index as usize)),
             Part::Plus => additions::node(self.scenario).map(Target::direct),
+            Part::Keep(_) | Part::Close(_) if let Some(alternative) = self.scenario.alternative() => {
+                let is_kept = matches!(part, Part::Keep(_)) == lane.alternative.is_some();
+                Some(Target::direct(Choice::new("Keep", modes::settle(alternative, is_kept))))
+            }
             Part::Keep(mode) => {
                 Some(Target::direct(Choice::new("Keep", modes::keep(self.scenario, mode.into()))))
             }

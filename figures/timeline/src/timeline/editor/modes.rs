@@ -3,7 +3,7 @@
 use crate::view::Comparing;
 use quorate_model::{
     protocol::leader_follower::Waits,
-    scenario::{Edit, Mode, SETTINGS, Scenario},
+    scenario::{Alternative, Edit, Mode, SETTINGS, Scenario},
 };
 
 /// The edits that give a mode of `scenario` the rules of a mode of `source`.
@@ -18,6 +18,11 @@ fn copy(source: &Scenario, from: usize, scenario: &Scenario, to: usize) -> Vec<E
         Some(edit)
     });
     differing.collect()
+}
+
+/// The edits behind "Keep" and "×" while an alternative is shown. They either make it the scenario, or drop it.
+pub(super) fn settle(alternative: &Alternative, is_kept: bool) -> Vec<Edit> {
+    [Edit::set("whatif", "none")].into_iter().chain(is_kept.then(|| alternative.edit())).collect()
 }
 
 /// The edits that leave only one mode.
@@ -45,6 +50,9 @@ pub(super) fn remove(scenario: &Scenario, mode: usize) -> Vec<Edit> {
 
 /// What the button "Compare" does. It brings back the example's other modes, if it has some.
 pub(in crate::timeline) fn comparing(scenario: &Scenario) -> Comparing {
+    if let Some(alternative) = scenario.alternative() {
+        return Comparing::Stop(settle(alternative, false));
+    }
     if scenario.modes().len() > 1 {
         return Comparing::Stop(vec![Edit::set("modes", 1)]);
     }

@@ -85,7 +85,7 @@ fn repair_first(playback: &Playback) -> Option<Choice> {
 
 /// Suggests `READER_IN_OREGON` if the three-region example is open and unedited.
 fn reader_in_oregon(playback: &Playback) -> Option<Choice> {
-    let example = playback.focus().map(|_| playback.run().scenario().preset().id)?;
+    let example = (!playback.is_edited()).then(|| playback.run().scenario().preset().id)?;
     let fields = READER_IN_OREGON.strip_prefix("v=1&s=")?.strip_prefix(example)?.strip_prefix('&')?;
     let edits = fields.split('&').filter_map(|field| field.split_once('='));
     let edits: Vec<Edit> = edits.map(|(key, value)| Edit::set(key, value)).collect();

@@ -14,8 +14,9 @@ use quorate_model::{
 #[derive(Clone, Debug)]
 pub struct Playback {
     run: Run,
-    /// The topic that the example demonstrates. `None` once the reader has changed the example.
+    /// The topic that the example demonstrates. It survives edits, but not a change to another kind of replication.
     focus: Option<Focus>,
+    is_edited: bool,
     infos: Vec<ModeInfo>,
     track: Shared<Track>,
     /// Screen reader announcements, each with its start time in nanoseconds.
@@ -52,7 +53,12 @@ impl Playback {
         Some(Ok(Playback {
             track: Shared::new(Track::new(run.scenario(), steps(simulations), marks.collect())),
             announcements: join_announcements(announced.collect()),
-            focus: run.scenario().focus(),
+            focus: Some(run.scenario().preset().focus).filter(|_| {
+                let scenario = run.scenario();
+                !scenario.preset().is_blank()
+                    && scenario.experiment().traits() == scenario.example().experiment().traits()
+            }),
+            is_edited: run.scenario().focus().is_none(),
             run: run.clone(),
             infos,
         }))
@@ -64,6 +70,11 @@ impl Playback {
 
     pub const fn focus(&self) -> Option<Focus> {
         self.focus
+    }
+
+    /// True unless the run is that of an example.
+    pub const fn is_edited(&self) -> bool {
+        self.is_edited
     }
 
     /// One simulation per mode.

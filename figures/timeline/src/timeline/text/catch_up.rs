@@ -1,20 +1,16 @@
 //! Headlines about replicas that lag behind or missed writes, and how they catch up.
 
 use super::{Story, actor, label::version, span, violation::written};
-use crate::{
-    text::several,
-    timeline::{Lane, charts::follower_lags},
-    view::Headline,
-};
+use crate::{text::several, timeline::Lane, view::Headline};
 use quorate_model::{
-    metrics::{LAG_CRITICAL_NS, LAG_WARNING_NS},
+    metrics::{LAG_CRITICAL_NS, LAG_WARNING_NS, Lag},
     trace::{ActorAt, Arrival, EventKind, Loss, StoreReason, VersionAt},
 };
 
 /// A headline about the peak replication lag.
 pub(super) fn lag(story: &Story<'_>) -> Option<Headline> {
     let trace = story.lanes.first()?.trace;
-    let lags = follower_lags(trace);
+    let lags = Lag::of_followers(trace);
     let lags = lags.iter().map(|lag| (lag.max_lag_ns(0, story.until_ns), lag.follower()));
     let (ns, follower) = lags.max().filter(|(ns, _)| *ns > 0)?;
     let is_cut_off = trace.messages.iter().any(|message| {

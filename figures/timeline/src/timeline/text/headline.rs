@@ -1,8 +1,9 @@
-//! Writes a run's headline and the sentence or two below it. The headline covers the example's focus, or else the worst thing
-//! that happened: a lost write, a failed guarantee or an outage. If nothing went wrong, it reports latency.
+//! Writes a run's headline and the sentence or two below it. An example's headline covers its focus. After an edit, the worst thing
+//! comes first: a lost write, a failed guarantee or an outage. If nothing went wrong, it is about the focus again, or else latency.
 
 use super::{aftermath, catch_up, latency, members, outage, violation};
 use crate::{
+    causes::FactKind,
     text::Sentence,
     timeline::{Lane, player::Playback},
     view::Headline,
@@ -15,25 +16,6 @@ use quorate_model::{
     trace::{EventKind, Operation, Outcome, StoreReason},
 };
 
-/// All guarantees, ordered by how serious a violation is, worst first.
-const WORST_FIRST: [Guarantee; 15] = [
-    Guarantee::AcknowledgedKept,
-    Guarantee::AppliedOnce,
-    Guarantee::OneWriter,
-    Guarantee::SameData,
-    Guarantee::ReadYourWrites,
-    Guarantee::MonotonicReads,
-    Guarantee::ConsistentPrefix,
-    Guarantee::FreshReads,
-    Guarantee::MonotonicWrites,
-    Guarantee::WritesFollowReads,
-    Guarantee::SeenFirst,
-    Guarantee::Causal,
-    Guarantee::Linearizable,
-    Guarantee::Sequential,
-    Guarantee::Converged,
-];
-
 /// The input for a headline: the run in all modes, up to a given time.
 pub(super) struct Story<'a> {
     pub(super) playback: &'a Playback,
@@ -44,7 +26,7 @@ pub(super) struct Story<'a> {
 pub fn headline(playback: &Playback, until_ns: u64) -> Headline {
     let lanes = playback.lanes();
     let story = Story { playback, lanes: &lanes, until_ns };
-    let focus = playback.focus().and_then(|focus| match focus {
+    let of_focus = |focus| match focus {
         Focus::Guarantee(rule) => story.broken(rule).or_else(|| Some(story.with_worst(story.held(rule)?))),
         Focus::Availability => catch_up::stand_in(&story).or_else(|| outage::unanswered(&story)),
         Focus::Failover => outage::failover(&story).map(|headline| story.with_worst(headline)),
@@ -52,12 +34,16 @@ pub fn headline(playback: &Playback, until_ns: u64) -> Headline {
         Focus::Lag => catch_up::lag(&story),
         Focus::Repair => catch_up::repaired(&story),
         Focus::MovedData | Focus::Balance => None,
-    });
-    let headline = focus
+    };
+    let focus = || playback.focus().and_then(of_focus);
+    let headline = (!playback.is_edited())
+        .then(focus)
+        .flatten()
         .or_else(|| story.worst())
         .or_else(|| members::headline(&story))
         .or_else(|| outage::failover(&story))
         .or_else(|| outage::unanswered(&story))
+        .or_else(focus)
         .or_else(|| catch_up::repaired(&story))
         .unwrap_or_else(|| latency::headline(&story));
     let headline = aftermath::add(&story, headline);
@@ -113,7 +99,7 @@ impl Story<'_> {
     }
 
     fn worst(&self) -> Option<Headline> {
-        WORST_FIRST.iter().find_map(|rule| self.broken(*rule))
+        FactKind::GUARANTEES.iter().find_map(|rule| self.broken(*rule))
     }
 
     /// Adds the worst violation to a headline that is about something else, so that good news doesn't hide a failed check.

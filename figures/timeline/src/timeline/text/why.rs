@@ -25,7 +25,7 @@ pub fn why(playback: &Playback, mode: usize, until_ns: u64) -> Vec<String> {
     if let Some(crash) = dead_leader(lane, until_ns) {
         return why_kept(lane, crash, until_ns);
     }
-    let is_about_speed = matches!(playback.focus(), None | Some(Focus::Latency));
+    let is_about_speed = playback.is_edited() || playback.focus() == Some(Focus::Latency);
     if is_about_speed && playback.violations_until(until_ns).next().is_none() {
         return why_so_long(lane, until_ns);
     }

@@ -1,7 +1,8 @@
 //! Rates settings from theory, for arbitrary requests. The search varies only the failures, so it misses stories that need another
-//! client, a different timeout or a longer run. `attacks.rs` tests these ratings with random requests.
+//! client, a different timeout or a longer run. The tool "Break a guarantee" tests these ratings with random requests.
 
-use quorate_model::{
+use super::{FailureKind, Property, Question, Remedy};
+use crate::{
     consistency::Guarantee::{
         self, AcknowledgedKept, CausalOrder, FreshReads, Linearizable, MonotonicReads, OneWriter,
         ReadYourWrites,
@@ -14,12 +15,12 @@ use quorate_model::{
         raft::{PreVote, ReadMethod},
     },
     scenario::{Replication, Scenario},
-    search::{FailureKind, Property, Question, Remedy},
     storage::conflict::Conflict,
 };
+use alloc::{vec, vec::Vec};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Worth {
+pub enum Worth {
     /// The setting upholds the guarantee, provided that its `Condition` holds.
     Cure,
     /// The guarantee survives any single failure, but not every combination.
@@ -30,7 +31,7 @@ pub(super) enum Worth {
 
 /// An assumption that a cure relies on, but that the search doesn't test.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Condition {
+pub enum Condition {
     NoLostWrite,
     ExactClocks,
     PowerSwitch,
@@ -39,7 +40,7 @@ pub(super) enum Condition {
 }
 
 impl Condition {
-    pub(super) const fn text(self) -> &'static str {
+    pub const fn text(self) -> &'static str {
         match self {
             Condition::NoLostWrite => {
                 "It holds only until a failover loses a write, which this cluster still allows."
@@ -56,13 +57,22 @@ impl Condition {
     }
 }
 
-pub(super) fn worth(remedy: &Remedy) -> Worth {
+/// What a remedy is worth against the kinds of failure that its question allows.
+pub fn worth(remedy: &Remedy) -> Worth {
     let Question { base, property, bounds, .. } = &remedy.question;
+    let trusts_wrong_clock = conditions(remedy).contains(&Condition::ExactClocks)
+        && bounds.kinds.contains(&FailureKind::ClockSkew);
+    let keys: Vec<&str> = remedy.changes.iter().map(|change| change.key).collect();
+    if trusts_wrong_clock { Worth::Luck } else { worth_of(base, *property, &keys) }
+}
+
+/// What the rules of a scenario's first mode are worth for a property, after a change of the settings with these keys.
+pub fn worth_of(base: &Scenario, property: Property, keys: &[&str]) -> Worth {
     let Some(mode) = base.modes().first() else { return Worth::Luck };
     let conflict = mode.quorum.conflict;
-    let is_cure = match (base.experiment().replication(), *property) {
+    let is_cure = match (base.experiment().replication(), property) {
         // A client's clock can be as wrong as a node's.
-        _ if remedy.changes.iter().any(|change| change.key == "stamp") => false,
+        _ if keys.contains(&"stamp") => false,
         // A coordinator has one counter for all its clients, so one client's write can replace another's (Preguiça et al.,
         // Dotted Version Vectors, 2010).
         (Replication::Leaderless, _) if conflict == Conflict::Vectors => false,
@@ -94,12 +104,10 @@ pub(super) fn worth(remedy: &Remedy) -> Worth {
             _,
         ) => true,
     };
-    let trusts_wrong_clock = conditions(remedy).contains(&Condition::ExactClocks)
-        && bounds.kinds.contains(&FailureKind::ClockSkew);
-    if is_cure && !trusts_wrong_clock { Worth::Cure } else { Worth::Luck }
+    if is_cure { Worth::Cure } else { Worth::Luck }
 }
 
-pub(super) fn conditions(remedy: &Remedy) -> Vec<Condition> {
+pub fn conditions(remedy: &Remedy) -> Vec<Condition> {
     let Question { base, property, .. } = &remedy.question;
     let Some(mode) = base.modes().first() else { return Vec::new() };
     let (rules, n) = (&mode.leader, base.now().replicas());

@@ -1,0 +1,84 @@
+//! Runs variations of a scenario, each only once, until the limit of work is reached.
+
+use super::{Observation, Observer, Suspect};
+use alloc::{rc::Rc, vec::Vec};
+use core::cell::{Cell, RefCell};
+use quorate_model::{
+    scenario::{Edit, Scenario},
+    util::Pace,
+};
+
+/// The limit of work for causes, and again for cures, in steps.
+const STEPS: u64 = 2_000_000;
+/// The work of editing a scenario and building its cluster.
+const SETUP_STEPS: u64 = 2_000;
+
+/// The limit of work is reached, or a variation doesn't run to its end. Either way, we don't know what happens in it.
+#[derive(Debug)]
+pub(super) struct Unknown;
+
+/// A variation of the scenario, and what happens in one of its lanes.
+#[derive(Clone)]
+pub(super) struct Replay {
+    pub(super) scenario: Scenario,
+    pub(super) lane: usize,
+    pub(super) seen: Rc<Observation>,
+}
+
+pub(super) struct Inquiry<'a> {
+    pub(super) observer: &'a Observer,
+    pub(super) scenario: Scenario,
+    pace: &'a Pace,
+    spent: Cell<u64>,
+    replays: RefCell<Vec<Replay>>,
+}
+
+impl<'a> Inquiry<'a> {
+    pub(super) fn new(observer: &'a Observer, scenario: &Scenario, pace: &'a Pace) -> Self {
+        let scenario = scenario.without_alternative();
+        Inquiry { observer, scenario, pace, spent: Cell::new(0), replays: RefCell::default() }
+    }
+
+    /// Allows the same amount of work again.
+    pub(super) fn renew(&self) {
+        self.spent.set(0);
+    }
+
+    pub(super) async fn run(&self, scenario: Scenario, lane: usize) -> Result<Replay, Unknown> {
+        let is_it = |replay: &&Replay| replay.lane == lane && replay.scenario == scenario;
+        if let Some(known) = self.replays.borrow().iter().find(is_it) {
+            return Ok(known.clone());
+        }
+        if self.spent.get() >= STEPS {
+            return Err(Unknown);
+        }
+        let seen = (self.observer.observe)(&scenario, lane);
+        let steps = SETUP_STEPS + seen.as_ref().map_or(STEPS / 20, |seen| seen.steps);
+        self.spent.set(self.spent.get() + steps);
+        self.pace.steps(steps).await;
+        let replay = Replay { scenario, lane, seen: Rc::new(seen.ok_or(Unknown)?) };
+        self.replays.borrow_mut().push(replay.clone());
+        Ok(replay)
+    }
+
+    pub(super) fn is_spent(&self) -> bool {
+        self.spent.get() >= STEPS
+    }
+
+    /// Runs a variation of a replay. `None` if the edits are impossible, or the result can't run.
+    pub(super) async fn edited(&self, from: &Replay, edits: &[Edit]) -> Result<Option<Replay>, Unknown> {
+        let Ok(scenario) = from.scenario.edited_together(edits) else { return Ok(None) };
+        match self.run(scenario, from.lane).await {
+            Err(Unknown) if !self.is_spent() => Ok(None),
+            other => other.map(Some),
+        }
+    }
+
+    pub(super) async fn without(
+        &self,
+        from: &Replay,
+        suspects: &[Suspect],
+    ) -> Result<Option<Replay>, Unknown> {
+        self.edited(from, &Suspect::removal(suspects, &from.scenario, from.lane)).await
+    }
+}

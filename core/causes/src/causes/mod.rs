@@ -1,0 +1,69 @@
+//! Says why something happened. A trace only shows what came before an event. Runs are deterministic and cheap, so to learn whether
+//! the crash mattered, we run again without it.
+//!
+//! ```text
+//! Scenario ─Observer─▶ Facts ─without each Suspect─▶ Claims ─with other settings─▶ WhatIfs
+//! ```
+//!
+//! A [`Fact`] says what happened, and never why. A [`Claim`] holds the scenario that proves it, and only this module can make one.
+//!
+//! ```
+//! # mod quorate_core { pub use {quorate_causes::causes, quorate_model::{scenario, util}}; }
+//! use quorate_core::{causes::{self, FactKind}, scenario::parse, util::at_once};
+//!
+//! let scenario = parse("v=1&s=crash-modes&modes=1").scenario;
+//! let findings = at_once(async |pace| causes::investigate(&causes::TIMELINE, &scenario, pace).await);
+//! assert_eq!(findings.claims[0].fact.kind, FactKind::Lost);
+//! assert!(!findings.claims[0].scenario.address().contains("kill"));
+//! ```
+
+mod chance;
+mod claim;
+mod fact;
+mod inquiry;
+mod observe;
+mod suspect;
+mod what_if;
+mod why;
+
+pub use chance::SEEDS;
+pub use claim::{Claim, ClaimKind, Fate, MissingMessage};
+pub use fact::{Fact, FactKind, Request, Step, StepKind, Subject};
+pub use observe::{HOT_SPOTS, LEADERS, MOVING, Observation, Observer, PAYMENTS, RACKS, RAFT, TIMELINE};
+pub use suspect::{Suspect, SuspectKind};
+pub use what_if::{Proposal, WhatIf};
+
+use alloc::{boxed::Box, vec::Vec};
+use inquiry::Inquiry;
+use quorate_model::{
+    scenario::Scenario,
+    util::{Pace, Task},
+};
+
+/// Everything that replays have shown about a scenario.
+#[derive(Clone, Debug, Default)]
+pub struct Findings {
+    /// The facts of each lane, worst first. A lane is one of the modes, hot spots or payments that a view compares.
+    pub facts: Vec<Vec<Fact>>,
+    /// At most two. Those about the reader's own changes come first.
+    pub claims: Vec<Claim>,
+    /// At most two.
+    pub what_ifs: Vec<WhatIf>,
+    /// True if the work reached its limit. Whatever was still open then is left out.
+    pub is_cut_short: bool,
+}
+
+/// Finds the facts and their causes, but tries no cures.
+pub fn find_causes<'a>(observer: &'a Observer, scenario: &'a Scenario, pace: &'a Pace) -> Task<'a, Findings> {
+    Box::pin(async move { why::find(&Inquiry::new(observer, scenario, pace)).await })
+}
+
+/// Finds the facts, their causes, and what would have helped.
+pub fn investigate<'a>(observer: &'a Observer, scenario: &'a Scenario, pace: &'a Pace) -> Task<'a, Findings> {
+    Box::pin(async move {
+        let inquiry = Inquiry::new(observer, scenario, pace);
+        let findings = why::find(&inquiry).await;
+        inquiry.renew();
+        Findings { what_ifs: what_if::find(&inquiry, &findings).await, ..findings }
+    })
+}

@@ -1,0 +1,123 @@
+//! The observers of the views without messages. Their facts are amounts at the end of the run.
+
+use super::{Observation, Observer, Plays};
+use crate::causes::{Fact, FactKind};
+use alloc::{
+    string::{String, ToString},
+    vec,
+    vec::Vec,
+};
+use quorate_model::{
+    load::LoadRun,
+    resharding::{self, Audit, MoveRun},
+    results::{Engines, Health, Run},
+    scenario::{Scenario, SchemeKind},
+    transactions::{self, ANN, BEN, PaymentRun},
+};
+
+pub static HOT_SPOTS: Observer = Observer {
+    lanes: |scenario| scenario.experiment().cases().len(),
+    observe: hot_spot,
+    plays: Plays::Traffic,
+    faults: &[("bulk", "none"), ("evict", "never")],
+    // The view tries every cure itself.
+    cures: |_| Vec::new(),
+};
+
+pub static PAYMENTS: Observer = Observer {
+    lanes: |scenario| scenario.commit().story.methods().len(),
+    observe: payment,
+    plays: Plays::Settings,
+    faults: &[("crash", "never"), ("lose", "none"), ("ann-closes", "never"), ("ben-closes", "never")],
+    cures: |_| vec![("standby", "on".into())],
+};
+
+pub static MOVING: Observer = Observer {
+    lanes: |_| 1,
+    observe: |scenario, _| Some(moving(scenario)),
+    plays: Plays::Settings,
+    faults: &[("copier", "never"), ("miss", "off"), ("old-table", "none"), ("space", "plenty")],
+    cures: |scenario| {
+        let slower = ("move", (scenario.load().move_mb_per_s / 10).max(1).to_string());
+        let faster = ("replay", (scenario.moving().replay_rate.saturating_mul(4)).to_string());
+        vec![
+            ("old-table", "fenced".into()),
+            ("verify", "before".into()),
+            ("cutover", "1s".into()),
+            slower,
+            faster,
+        ]
+    },
+};
+
+pub static RACKS: Observer =
+    Observer { lanes: |_| 1, observe: racks, plays: Plays::Settings, faults: &[], cures: rack_cures };
+
+/// Leaves out the kinds whose amount is 0.
+fn observation<const N: usize>(amounts: [(FactKind, u64); N], until_ns: u64, steps: u64) -> Observation {
+    let facts = amounts.into_iter().filter(|(_, amount)| *amount > 0);
+    Observation::new(facts.map(|(kind, amount)| Fact::of_run(kind, until_ns, amount)).collect(), steps)
+}
+
+fn hot_spot(scenario: &Scenario, case: usize) -> Option<Observation> {
+    const SECOND_NS: f64 = 1e9;
+    let run = LoadRun::new(scenario, scenario.experiment().cases().get(case)?);
+    let last = run.settled(run.cures.last().map_or(0, |cure| cure.at_ns), run.until_ns);
+    let percent = (100.0 * last.peak_load() + 0.5) as u64;
+    let lag_s = run.samples.iter().map(|sample| sample.lag_s()).fold(0.0, f64::max);
+    let amounts = [
+        (FactKind::Overloaded, if percent > 100 { percent } else { 0 }),
+        (FactKind::Unanswered, run.failed as u64),
+        (FactKind::Behind, if lag_s >= 1.0 { (lag_s * SECOND_NS) as u64 } else { 0 }),
+    ];
+    Some(observation(amounts, run.until_ns, LoadRun::work(scenario) / 4))
+}
+
+fn payment(scenario: &Scenario, lane: usize) -> Option<Observation> {
+    use transactions::Ending;
+    let run = PaymentRun::new(&scenario.payment(*scenario.commit().story.methods().get(lane)?));
+    let ending = run.ending();
+    let amounts = [
+        (FactKind::HalfPaid, (ending == Ending::Halfway).into()),
+        (FactKind::Blocked, (ending == Ending::Blocked).into()),
+        (FactKind::NotPaid, matches!(ending, Ending::NotPaid | Ending::Undone).into()),
+        (FactKind::Held, run.locked_ns(ANN).max(run.locked_ns(BEN))),
+    ];
+    Some(observation(amounts, run.until_ns, 1_000))
+}
+
+fn moving(scenario: &Scenario) -> Observation {
+    let run = MoveRun::new(&resharding::Setup::new(scenario));
+    let audit = Audit::of(&run.history, run.setup.rows);
+    let amounts = [
+        (FactKind::Lost, audit.missing.into()),
+        (FactKind::Undeleted, audit.undeleted.into()),
+        (FactKind::WrongReads, audit.wrong_reads.into()),
+        (FactKind::NotMoved, (run.ending != resharding::Ending::Moved).into()),
+        (FactKind::Unanswered, run.refused),
+        (FactKind::Held, run.pauses.iter().map(|pause| pause.span.ns()).max().unwrap_or(0)),
+    ];
+    observation(amounts, run.until_ns(), 10 * run.history.len() as u64)
+}
+
+fn racks(scenario: &Scenario, _: usize) -> Option<Observation> {
+    let run = Run::with(Engines::RACKS, scenario.clone());
+    let racks = run.racks().filter(|racks| !racks.is_empty() && racks.layout().fault().is_none())?;
+    let stopped = racks.count(Health::Offline) + racks.count(Health::Unavailable);
+    Some(observation([(FactKind::Stopped, stopped.into())], 0, 100 * racks.len() as u64))
+}
+
+fn rack_cures(scenario: &Scenario) -> Vec<(&'static str, String)> {
+    let cluster = scenario.now();
+    let spread = if cluster.scheme() == SchemeKind::Ring { "nts" } else { "spread" };
+    let mut cures = Vec::new();
+    // A table that the reader made by hand stays as it is.
+    if cluster.assigned().is_empty() {
+        cures.extend((!cluster.placement().respects_racks()).then(|| ("place", spread.into())));
+        let more =
+            (1..=2).map(|more| cluster.replicas() + more).filter(|rf| *rf as usize <= cluster.nodes().len());
+        cures.extend(more.filter(|_| cluster.dcs().len() == 1).map(|rf| ("rf", rf.to_string())));
+    }
+    cures.push(("level", "one".into()));
+    cures
+}

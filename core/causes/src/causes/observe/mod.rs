@@ -1,0 +1,60 @@
+//! Runs one lane of a view, and lists its facts. Each view has an [`Observer`] of its own, so that it links no other simulator.
+
+mod amounts;
+mod record;
+mod traces;
+
+pub use amounts::{HOT_SPOTS, MOVING, PAYMENTS, RACKS};
+pub(super) use record::{operation, stored};
+pub use traces::{LEADERS, RAFT, TIMELINE};
+
+use super::{Fact, Request};
+use alloc::{string::String, vec::Vec};
+use quorate_model::{scenario::Scenario, trace::Trace, util::OrderBy};
+
+pub struct Observer {
+    /// The number of runs that the view shows side by side.
+    pub lanes: fn(&Scenario) -> usize,
+    /// `None` if the scenario can't run, or doesn't reach its end.
+    pub observe: fn(&Scenario, usize) -> Option<Observation>,
+    pub(super) plays: Plays,
+    /// Settings that are a fault unless they have this value.
+    pub(super) faults: &'static [(&'static str, &'static str)],
+    /// Settings and values that may cure something.
+    pub(super) cures: fn(&Scenario) -> Vec<(&'static str, String)>,
+}
+
+/// What a view simulates. This decides which parts of a scenario are suspects.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Plays {
+    /// The script, over links and disks.
+    Messages,
+    /// The script, a surge and its cures.
+    Traffic,
+    /// Nothing but its settings.
+    Settings,
+}
+
+/// The outcome of one lane.
+#[derive(Debug)]
+pub struct Observation {
+    /// Worst first.
+    pub facts: Vec<Fact>,
+    /// `None` in views without messages.
+    pub trace: Option<Trace>,
+    /// The requests of the script that got an "ok".
+    pub(super) answered: Vec<Request>,
+    /// The work that this took, in steps of a [`Pace`](quorate_model::util::Pace).
+    pub(super) steps: u64,
+}
+
+impl Observation {
+    fn new(mut facts: Vec<Fact>, steps: u64) -> Self {
+        facts.order_by_key(|fact| (fact.kind.rank(), fact.at_ns));
+        Observation { facts, trace: None, answered: Vec::new(), steps }
+    }
+
+    pub(super) fn twin(&self, fact: &Fact) -> Option<&Fact> {
+        self.facts.iter().find(|other| other.is_twin(fact))
+    }
+}

@@ -1,0 +1,148 @@
+//! Collects the facts of a trace that all protocols have, and the events that show them.
+
+use super::Observation;
+use crate::causes::{Fact, FactKind, Request, Step, StepKind, Subject};
+use alloc::vec::Vec;
+use quorate_model::{
+    consistency::{Guarantee, Verdict},
+    scenario::{Scenario, Verb},
+    trace::{Actor, Ended, Event, EventKind, OpAt, OpKind, Outcome, Trace},
+    util::ClientId,
+};
+
+/// The client and the kind of a request in the script.
+fn sender(verb: &Verb) -> Option<(Actor, OpKind)> {
+    let kind = match verb {
+        Verb::Get(..) => OpKind::Get,
+        Verb::Put(..) => OpKind::Put,
+        Verb::Delete(..) => OpKind::Delete,
+        Verb::Cas(..) => OpKind::Cas,
+        Verb::Increment(..) => OpKind::Increment,
+        Verb::Insert(..) => OpKind::Insert,
+        _ => return None,
+    };
+    Some((Actor::Client(verb.request_options()?.client.unwrap_or(ClientId(1))), kind))
+}
+
+/// The operation that a request of the script started.
+pub(in crate::causes) fn operation(trace: &Trace, Request { line, nth }: &Request) -> Option<OpAt> {
+    let (first, sender) =
+        (trace.operations.partition_point(|op| op.start_ns < line.at_ns), sender(&line.verb)?);
+    let then =
+        (first as u32..).zip(&trace.operations[first..]).take_while(|(_, op)| op.start_ns == line.at_ns);
+    then.filter(|(_, op)| (trace.actor(op.client), op.kind) == sender).nth(*nth).map(|(at, _)| OpAt(at))
+}
+
+pub(super) struct Record<'a> {
+    trace: &'a Trace,
+    requests: Vec<(OpAt, Request)>,
+    facts: Vec<Fact>,
+}
+
+impl<'a> Record<'a> {
+    /// Starts with the requests that got no "ok". `None` if the run didn't reach its end.
+    pub(super) fn new(scenario: &Scenario, trace: &'a Trace) -> Option<Self> {
+        let (experiment, mut requests) = (scenario.experiment(), Vec::<(OpAt, Request)>::new());
+        let ignored = experiment.ignored_lines(scenario.now());
+        let lines =
+            experiment.script().iter().enumerate().filter(|(at, _)| ignored.iter().all(|(it, _)| it != at));
+        for (_, line) in lines {
+            let then = requests.iter().rev().take_while(|(_, other)| other.line.at_ns == line.at_ns);
+            let nth = then.filter(|(_, other)| sender(&other.line.verb) == sender(&line.verb)).count();
+            let request = Request { line: line.clone(), nth };
+            requests.extend(operation(trace, &request).map(|op| (op, request)));
+        }
+        let mut record = Record { trace, requests, facts: Vec::new() };
+        let longest_ns = trace.operations.iter().filter_map(|op| Some(op.done_ns()? - op.start_ns)).max();
+        for (at, op) in (0..).zip(&trace.operations).filter(|(_, op)| op.outcome != Outcome::Ok) {
+            if op.end_ns.is_some() || op.start_ns + longest_ns.unwrap_or(0) < trace.end_ns {
+                record.add_request(FactKind::Unanswered, OpAt(at), op.end_ns.unwrap_or(trace.end_ns));
+            }
+        }
+        (trace.ended == Ended::Until).then_some(record)
+    }
+
+    pub(super) fn add(&mut self, fact: Fact) {
+        self.facts.push(fact);
+    }
+
+    /// Adds a fact that only the end of the run shows.
+    pub(super) fn add_at_end(&mut self, kind: FactKind) {
+        self.add(Fact::of_run(kind, self.trace.end_ns, 1));
+    }
+
+    pub(super) fn add_request(&mut self, kind: FactKind, op: OpAt, at_ns: u64) {
+        if let Some((_, request)) = self.requests.iter().find(|(other, _)| *other == op) {
+            let (subject, witness) = (Subject::Request(request.clone()), self.way(op, at_ns));
+            return self.add(Fact { kind, subject, at_ns, amount: 1, witness });
+        }
+        match self.facts.iter_mut().find(|fact| (fact.kind, &fact.subject) == (kind, &Subject::Run)) {
+            Some(fact) => (fact.amount, fact.at_ns) = (fact.amount + 1, fact.at_ns.max(at_ns)),
+            None => self.add(Fact::of_run(kind, at_ns, 1)),
+        }
+    }
+
+    /// Adds the guarantees that were broken. Lost writes must have been added before.
+    pub(super) fn add_verdicts(&mut self, verdicts: &[Verdict]) {
+        let has_lost = self.facts.iter().any(|fact| fact.kind == FactKind::Lost);
+        for verdict in verdicts.iter().filter(|it| !has_lost || it.rule != Guarantee::AcknowledgedKept) {
+            let Some(violation) = verdict.violation() else { continue };
+            let witness = violation.op.map_or_else(Vec::new, |op| self.way(op, violation.at_ns));
+            self.add(Fact { witness, ..Fact::of_run(FactKind::Broken(verdict.rule), violation.at_ns, 1) });
+        }
+    }
+
+    /// Adds a failover that left the cluster without a leader for this long.
+    pub(super) fn add_failover(&mut self, unled_ns: u64) {
+        let leads = self.trace.events.iter().filter(|event| matches!(event.what, EventKind::Leads { .. }));
+        let witness = leads.filter(|event| event.at_ns > 0).map(|event| self.step(event, StepKind::Leads));
+        let witness = witness.take(MAX_STEPS).collect();
+        self.add(Fact { witness, ..Fact::of_run(FactKind::Failover, self.trace.end_ns, unled_ns) });
+    }
+
+    fn step(&self, event: &Event, kind: StepKind) -> Step {
+        Step { at_ns: event.at_ns, actor: self.trace.actor(event.actor), kind }
+    }
+
+    /// Follows a request's data until `until_ns`, with the changes of leader on the way.
+    fn way(&self, op: OpAt, until_ns: u64) -> Vec<Step> {
+        let (trace, request) = (self.trace, self.trace.operation(op));
+        let kind = |event: &Event| match event.what {
+            EventKind::Invoked(it) if it == op => Some(StepKind::Sends),
+            EventKind::Acknowledged(it) | EventKind::Served(it) if it == op => Some(StepKind::Answers),
+            EventKind::Returned(it) if it == op && request.outcome == Outcome::Ok => Some(StepKind::Hears),
+            EventKind::Returned(it) if it == op => Some(StepKind::GivesUp),
+            EventKind::Leads { partition, .. } if partition == request.partition && event.at_ns > 0 => {
+                Some(StepKind::Leads)
+            }
+            what => (stored(trace, what) == Some(op)).then_some(StepKind::Stores),
+        };
+        let first = trace.events.partition_point(|event| event.at_ns < request.start_ns);
+        let events = trace.events[first..].iter().take_while(|event| event.at_ns <= until_ns);
+        let mut steps: Vec<Step> =
+            events.filter_map(|event| Some(self.step(event, kind(event)?))).take(MAX_STEPS).collect();
+        steps.dedup_by_key(|step| (step.actor, step.kind));
+        steps
+    }
+
+    /// `weight` is the work for each step of the simulation, with its checks.
+    pub(super) fn finish(self, weight: u64) -> Observation {
+        let is_answered = |op: &OpAt| self.trace.operation(*op).outcome == Outcome::Ok;
+        let answered =
+            self.requests.into_iter().filter(|(op, _)| is_answered(op)).map(|(_, it)| it).collect();
+        Observation { answered, ..Observation::new(self.facts, weight * self.trace.steps) }
+    }
+}
+
+const MAX_STEPS: usize = 16;
+
+/// The write whose data a node gets in an event.
+pub(in crate::causes) fn stored(trace: &Trace, what: EventKind) -> Option<OpAt> {
+    match what {
+        EventKind::Accepted { op, .. } | EventKind::Received { op, .. } => Some(op),
+        EventKind::Stored { version, .. } | EventKind::Merged { version, .. } => {
+            Some(trace.versions.get(version).op)
+        }
+        _ => None,
+    }
+}

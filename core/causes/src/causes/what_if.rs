@@ -1,0 +1,208 @@
+//! Finds what would have helped. A third of the settings that make a fact vanish are no cure: fewer requests succeed, something
+//! worse happens, or the fact only comes later or at another timing. Each of these is tested here.
+
+use super::{
+    ClaimKind, Fact, FactKind, Fate, Findings, Observation, Suspect, SuspectKind,
+    claim::instead,
+    inquiry::{Inquiry, Replay, Unknown},
+    observe::Plays,
+    why::worst,
+};
+use alloc::{format, string::String, vec::Vec};
+use quorate_model::{
+    consistency::{Guarantee, Untested},
+    metrics::{Latencies, Operations},
+    scenario::{Edit, Scenario, ScriptLine},
+    search::{self, Property, Worth},
+    trace::Outcome,
+    util::OrderBy,
+};
+
+const MAX: usize = 2;
+
+/// Another run in which the worst fact is gone or smaller.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct WhatIf {
+    pub proposal: Proposal,
+    pub lane: usize,
+    pub fact: Fact,
+    pub fate: Fate,
+    /// The run that proves it.
+    pub scenario: Scenario,
+    /// The number of requests that get an "ok" now, but not there.
+    pub refused: u64,
+    /// The mean time of a write without any fault, now and there. `None` if it stays about the same.
+    pub write_ns: Option<[u64; 2]>,
+    /// The same for reads.
+    pub read_ns: Option<[u64; 2]>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Proposal {
+    /// A setting, without the suffix of a lane, and its new value.
+    Cure(&'static str, String),
+    Without(Suspect),
+}
+
+pub(super) async fn find(inquiry: &Inquiry<'_>, findings: &Findings) -> Vec<WhatIf> {
+    let Some((lane, fact)) = worst(&inquiry.scenario, &findings.facts) else { return Vec::new() };
+    let Ok(here) = inquiry.run(inquiry.scenario.clone(), lane).await else { return Vec::new() };
+    let causes = findings.claims.iter().filter(|claim| claim.kind == ClaimKind::Cause && !claim.is_luck);
+    let spared = causes.filter(|claim| (claim.lane, &claim.fact) == (lane, fact) && claim.instead.is_none());
+    let spared = spared.filter(|claim| claim.fate.eases(fact)).find_map(|claim| match &claim.suspects[..] {
+        [suspect @ Suspect { kind: SuspectKind::Line(..) | SuspectKind::Down(_), .. }] => Some(WhatIf {
+            proposal: Proposal::Without(suspect.clone()),
+            lane,
+            fact: fact.clone(),
+            fate: claim.fate,
+            scenario: claim.scenario.clone(),
+            refused: 0,
+            write_ns: None,
+            read_ns: None,
+        }),
+        _ => None,
+    });
+    let mut found = Vec::new();
+    // At the limit of work, the cures that have passed every test are still good.
+    _ = cures(inquiry, &here, fact, &mut found).await;
+    let spared = spared.filter(|_| inquiry.observer.plays != Plays::Traffic && !fact.kind.is_news());
+    found.into_iter().chain(spared).take(MAX).collect()
+}
+
+/// The guarantee that a fact breaks. The rules of protocols have no cure for other facts.
+const fn property(fact: &Fact, scenario: &Scenario) -> Option<Property> {
+    Some(Property::Guarantee(match fact.kind {
+        FactKind::Lost | FactKind::Stranded => Guarantee::AcknowledgedKept,
+        FactKind::ClaimedTwice => Guarantee::SeenFirst,
+        FactKind::Broken(rule) => rule,
+        FactKind::Failover if scenario.experiment().traits().has_elections => {
+            return Some(Property::StableLeader);
+        }
+        _ => return None,
+    }))
+}
+
+fn setting(scenario: &Scenario, lane: usize, key: &str, value: &str) -> Edit {
+    let is_of_mode = scenario.vocabulary().setting(key).is_some_and(|(setting, _)| setting.is_of_mode());
+    if is_of_mode { Edit::set(&format!("{key}{}", lane + 1), value) } else { Edit::set(key, value) }
+}
+
+/// True if theory says that a setting helps whatever the requests are. A real system keeps its own settings.
+fn is_sound(here: &Replay, fact: &Fact, (key, value): (&'static str, &str)) -> bool {
+    let Some(property) = property(fact, &here.scenario) else { return false };
+    let changed = here.scenario.only_mode(here.lane).edited(&Edit::set(key, value));
+    here.scenario.modes()[here.lane].system.is_none()
+        && changed.is_ok_and(|changed| search::worth_of(&changed, property, &[key]) != Worth::Luck)
+}
+
+async fn cures(
+    inquiry: &Inquiry<'_>,
+    here: &Replay,
+    fact: &Fact,
+    found: &mut Vec<WhatIf>,
+) -> Result<(), Unknown> {
+    let has_messages = inquiry.observer.plays == Plays::Messages;
+    let mut candidates = Vec::new();
+    for (key, value) in (inquiry.observer.cures)(&here.scenario) {
+        if has_messages && !is_sound(here, fact, (key, &value)) {
+            continue;
+        }
+        let Some(there) = inquiry.edited(here, &[setting(&here.scenario, here.lane, key, &value)]).await?
+        else {
+            continue;
+        };
+        let fate = Fate::of(fact, &there.seen);
+        let helps = if has_messages {
+            is_cured(fact, &here.seen, &there.seen)
+        } else {
+            fate.eases(fact) && instead(fact, &here.seen, &there.seen).is_none()
+        };
+        if helps {
+            let (proposal, refused) =
+                (Proposal::Cure(key, value), successes(&here.seen).saturating_sub(successes(&there.seen)));
+            let (lane, fact, scenario) = (here.lane, fact.clone(), there.scenario.clone());
+            candidates.push((
+                there,
+                WhatIf { proposal, lane, fact, fate, scenario, refused, write_ns: None, read_ns: None },
+            ));
+        }
+    }
+    candidates.order_by_key(|(there, it)| {
+        (it.fate != Fate::Gone, it.refused, mean_ns(&there.seen, Operations::Writes))
+    });
+    for (there, what_if) in candidates {
+        let is_alike = |other: &WhatIf| matches!((&other.proposal, &what_if.proposal), (Proposal::Cure(one, _), Proposal::Cure(two, _)) if one == two);
+        if found.len() < MAX && !found.iter().any(is_alike) {
+            found.extend(if has_messages {
+                distrusted(inquiry, [here, &there], what_if).await?
+            } else {
+                Some(what_if)
+            });
+        }
+    }
+    Ok(())
+}
+
+/// True if nothing of the fact's kind is left, and nothing as bad has come. Stopping all failovers is no cure.
+fn is_cured(fact: &Fact, here: &Observation, there: &Observation) -> bool {
+    let is_new_trouble = |other: &Fact| {
+        let is_new = here.facts.iter().all(|known| known.kind != other.kind);
+        is_new && (other.kind.is_harm() || matches!(other.kind, FactKind::NoLeader | FactKind::Unsettled))
+    };
+    let has_gap = there.trace.as_ref().is_some_and(|trace| Untested::gap_in_model(trace).is_some());
+    let has = |seen: &Observation, kind| seen.facts.iter().any(|it| it.kind == kind);
+    let stops_failover =
+        fact.kind != FactKind::Failover && has(here, FactKind::Failover) && !has(there, FactKind::Failover);
+    !has(there, fact.kind) && !has_gap && !stops_failover && !there.facts.iter().any(is_new_trouble)
+}
+
+fn successes(seen: &Observation) -> u64 {
+    seen.trace.iter().flat_map(|trace| &trace.operations).filter(|op| op.outcome == Outcome::Ok).count()
+        as u64
+}
+
+fn mean_ns(seen: &Observation, operations: Operations) -> Option<u64> {
+    Latencies::of(seen.trace.as_ref()?, operations).mean_ns()
+}
+
+/// Adds the price to a cure. `None` if it refuses requests without any fault, or if the fact is back in a longer run or when a
+/// fault moves a little.
+async fn distrusted(
+    inquiry: &Inquiry<'_>,
+    [here, there]: [&Replay; 2],
+    what_if: WhatIf,
+) -> Result<Option<WhatIf>, Unknown> {
+    /// The shares of the run by which a fault is moved, in per cent.
+    const SHIFTS: [i64; 4] = [-10, -3, 3, 10];
+    let mut faults = Suspect::all(inquiry.observer, &here.scenario, here.lane);
+    faults.retain(|it| matches!(it.kind, SuspectKind::Line(..)) && it.is_fault());
+    let (Some(before), Some(after)) =
+        (inquiry.without(here, &faults).await?, inquiry.without(there, &faults).await?)
+    else {
+        return Ok(None);
+    };
+    if successes(&after.seen) < successes(&before.seen) {
+        return Ok(None);
+    }
+    let until_ns = there.scenario.experiment().until_ns();
+    let mut variations = Vec::from([Edit::set("until", format!("{}ns", 4 * until_ns))]);
+    for fault in faults.iter().filter(|_| what_if.fact.kind.is_harm()).take(2) {
+        let SuspectKind::Line(at, line) = &fault.kind else { continue };
+        let shifted = |share: i64| line.at_ns.saturating_add_signed((until_ns / 100) as i64 * share);
+        variations.extend(
+            SHIFTS.map(|share| Edit::ReplaceLine(*at, ScriptLine { at_ns: shifted(share), ..line.clone() })),
+        );
+    }
+    for edit in variations {
+        let varied = inquiry.edited(there, &[edit]).await?;
+        if varied.is_some_and(|varied| varied.seen.facts.iter().any(|it| it.kind == what_if.fact.kind)) {
+            return Ok(None);
+        }
+    }
+    let price = |operations| {
+        let (now, then) = mean_ns(&before.seen, operations).zip(mean_ns(&after.seen, operations))?;
+        super::claim::differ(now, then).then_some([now, then])
+    };
+    Ok(Some(WhatIf { write_ns: price(Operations::Writes), read_ns: price(Operations::Reads), ..what_if }))
+}

@@ -1,0 +1,179 @@
+//! Finds the causes of the worst fact, and what the reader's changes did. Then it picks the two claims that say the most.
+
+use super::{
+    Claim, ClaimKind, Fact, FactKind, Fate, Findings, Suspect, chance,
+    inquiry::{Inquiry, Replay, Unknown},
+};
+use alloc::{vec, vec::Vec};
+use quorate_model::{
+    consistency::Guarantee,
+    scenario::{Focus, Scenario},
+    util::OrderBy,
+};
+
+/// We look for causes of up to this many suspects, each of which is enough by itself.
+const MAX_TOGETHER: usize = 3;
+const MAX_CLAIMS: usize = 2;
+
+struct Lane {
+    here: Replay,
+    suspects: Vec<Suspect>,
+}
+
+pub(super) async fn find(inquiry: &Inquiry<'_>) -> Findings {
+    let (scenario, mut lanes) = (&inquiry.scenario, Vec::new());
+    for lane in 0..(inquiry.observer.lanes)(scenario) {
+        inquiry.renew();
+        let Ok(here) = inquiry.run(scenario.clone(), lane).await else {
+            return Findings { is_cut_short: true, ..Findings::default() };
+        };
+        lanes.push(Lane { here, suspects: Suspect::all(inquiry.observer, scenario, lane) });
+    }
+    let facts: Vec<Vec<Fact>> = lanes.iter().map(|lane| lane.here.seen.facts.clone()).collect();
+    let main = match worst(scenario, &facts) {
+        Some((lane, fact)) => causes(inquiry, &lanes[lane], fact).await.unwrap_or_default(),
+        None => Vec::new(),
+    };
+    let mut others = of_own_requests(inquiry, &lanes).await.unwrap_or_default();
+    others.extend(of_changes(inquiry, &lanes).await.unwrap_or_default());
+    let claims = chosen(inquiry, main, others).await;
+    Findings { facts, claims, what_ifs: Vec::new(), is_cut_short: inquiry.is_spent() }
+}
+
+/// The fact to explain, with its lane. An unchanged example is about its own guarantee.
+pub(super) fn worst<'a>(scenario: &Scenario, facts: &'a [Vec<Fact>]) -> Option<(usize, &'a Fact)> {
+    let subject = match scenario.focus() {
+        Some(Focus::Guarantee(Guarantee::AcknowledgedKept)) => Some(FactKind::Lost),
+        Some(Focus::Guarantee(rule)) => Some(FactKind::Broken(rule)),
+        _ => None,
+    };
+    let all = facts.iter().enumerate().flat_map(|(lane, facts)| facts.iter().map(move |fact| (lane, fact)));
+    all.min_by_key(|(_, fact)| (Some(fact.kind) != subject, fact.kind.rank()))
+}
+
+/// The smallest sets of suspects without which a fact goes away or shrinks. If it needs no fault, one claim says that.
+async fn causes(
+    inquiry: &Inquiry<'_>,
+    Lane { here, suspects }: &Lane,
+    fact: &Fact,
+) -> Result<Vec<Claim>, Unknown> {
+    let is_possible = |it: &&Suspect| it.can_be_blamed() && it.at_ns() <= fact.at_ns;
+    let mut left: Vec<Suspect> = suspects.iter().filter(is_possible).cloned().collect();
+    let mut claims = Vec::new();
+    for size in 1..=MAX_TOGETHER {
+        for set in subsets(&left, size) {
+            let Some(there) = inquiry.without(here, &set).await? else { continue };
+            let claim = Claim::new(ClaimKind::Cause, fact, &set, [here, &there]);
+            if claim.fate == Fate::Gone || size == 1 && claim.fate.eases(fact) {
+                claims.push(claim);
+            }
+        }
+        left.retain(|it| !claims.iter().any(|claim| claim.fate == Fate::Gone && claim.suspects.contains(it)));
+        // Larger sets are only worth trying if removing all the rest helps.
+        let rest = if left.len() > size { inquiry.without(here, &left).await? } else { None };
+        if rest.is_none_or(|there| Fate::of(fact, &there.seen) != Fate::Gone) {
+            break;
+        }
+    }
+    let faults: Vec<Suspect> = suspects.iter().filter(|it| it.is_fault()).cloned().collect();
+    if claims.is_empty() && !fact.kind.is_news() && here.seen.trace.is_some() {
+        let calm = inquiry.without(here, &faults).await?;
+        let calm = calm.filter(|calm| calm.seen.twin(fact).is_some());
+        claims.extend(calm.map(|calm| Claim::new(ClaimKind::Rule, fact, &faults, [here, &calm])));
+    }
+    claims.order_by_key(|claim| {
+        let left = if let Fate::Amount(amount) = claim.fate { amount } else { 0 };
+        (!is_readers(claim), left, claim.instead.is_some(), claim.suspects.len())
+    });
+    Ok(claims)
+}
+
+fn subsets(all: &[Suspect], size: usize) -> Vec<Vec<Suspect>> {
+    /// With more suspects than this, only the first are tried in pairs and triples.
+    const MAX_COMBINED: usize = 12;
+    if size == 1 {
+        return all.iter().map(|one| vec![one.clone()]).collect();
+    }
+    let all = &all[..all.len().min(MAX_COMBINED)];
+    let starting_at = |at: usize| {
+        subsets(&all[at + 1..], size - 1).into_iter().map(move |rest| [vec![all[at].clone()], rest].concat())
+    };
+    (0..all.len()).flat_map(starting_at).collect()
+}
+
+fn is_readers(claim: &Claim) -> bool {
+    claim.kind != ClaimKind::Rule && claim.suspects.iter().any(|suspect| suspect.is_readers)
+}
+
+/// The cause of the worst thing that happened to a request that the reader added.
+async fn of_own_requests(inquiry: &Inquiry<'_>, lanes: &[Lane]) -> Result<Vec<Claim>, Unknown> {
+    let example = inquiry.scenario.unedited();
+    let is_own =
+        |fact: &Fact| fact.request().is_some_and(|it| !example.experiment().script().contains(&it.line));
+    let all = lanes.iter().flat_map(|lane| lane.here.seen.facts.iter().map(move |fact| (lane, fact)));
+    let Some((lane, fact)) = all.filter(|(_, fact)| is_own(fact)).min_by_key(|(_, fact)| fact.kind.rank())
+    else {
+        return Ok(Vec::new());
+    };
+    Ok(causes(inquiry, lane, fact).await?.into_iter().take(1).collect())
+}
+
+/// For each of the reader's changes, the worst fact that it brings, prevents or alters. If none does anything alone, they may hide
+/// each other, so pairs are tried.
+async fn of_changes(inquiry: &Inquiry<'_>, lanes: &[Lane]) -> Result<Vec<Claim>, Unknown> {
+    let mut claims: Vec<Claim> = Vec::new();
+    for size in 1..=2 {
+        for Lane { here, suspects } in lanes {
+            let changes: Vec<Suspect> = suspects.iter().filter(|it| it.is_readers).cloned().collect();
+            for set in subsets(&changes, size) {
+                if let Some(there) = inquiry.without(here, &set).await? {
+                    claims.extend(effect(&set, [here, &there]));
+                }
+            }
+        }
+        if !claims.is_empty() {
+            break;
+        }
+    }
+    claims.order_by_key(|claim| {
+        (claim.fact.kind.rank(), claim.kind != ClaimKind::Cause, claim.suspects[0].at_ns() == 0)
+    });
+    Ok(claims)
+}
+
+fn effect(changes: &[Suspect], replays @ [here, there]: [&Replay; 2]) -> Option<Claim> {
+    let is_after = |fact: &&Fact| changes.iter().all(|change| change.at_ns() <= fact.at_ns);
+    let brought =
+        here.seen.facts.iter().filter(is_after).find(|fact| Fate::of(fact, &there.seen) != Fate::Same);
+    let prevented = there.seen.facts.iter().find(|fact| Fate::of(fact, &here.seen) == Fate::Gone);
+    let all = [(ClaimKind::Cause, brought), (ClaimKind::Prevention, prevented)];
+    let (kind, fact) = all
+        .into_iter()
+        .filter_map(|(kind, fact)| Some((kind, fact?)))
+        .min_by_key(|(_, it)| it.kind.rank())?;
+    Some(Claim::new(kind, fact, changes, replays))
+}
+
+/// The best cause of the worst fact, and then whatever adds most to it. Luck is only named if the reader's change is involved.
+async fn chosen(inquiry: &Inquiry<'_>, mut main: Vec<Claim>, others: Vec<Claim>) -> Vec<Claim> {
+    let more = main.split_off(main.len().min(1));
+    let (own, rest): (Vec<Claim>, Vec<Claim>) = more.into_iter().partition(is_readers);
+    let mut claims: Vec<Claim> = Vec::new();
+    let example = inquiry.scenario.unedited();
+    let is_new_request = |claim: &Claim| {
+        claim.fact.request().is_some_and(|it| !example.experiment().script().contains(&it.line))
+    };
+    let (requests, changes): (Vec<Claim>, Vec<Claim>) = others.into_iter().partition(is_new_request);
+    for claim in [main, requests, own, changes, rest].concat() {
+        let repeats = |known: &Claim| {
+            let is_other_request = is_new_request(&claim) && claim.fact.subject != known.fact.subject;
+            known.suspects == claim.suspects && !is_other_request
+        };
+        if claims.len() < MAX_CLAIMS && !claims.iter().any(repeats) {
+            let tested = chance::tested(inquiry, claim).await.ok();
+            claims.extend(tested.filter(|claim| !claim.is_luck || is_readers(claim)));
+        }
+    }
+    claims.order_by_key(|claim| !is_readers(claim));
+    claims
+}

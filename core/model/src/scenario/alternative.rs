@@ -1,0 +1,116 @@
+//! The run that is shown next to a scenario after a "What if": the same, but for one event or one setting.
+
+use super::{Code, Edit, Problem, Scenario, ScriptLine, grammar::value::number};
+use crate::util::limit;
+use alloc::{format, string::String};
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Alternative {
+    /// The script lacks the line with this index.
+    Without(usize),
+    /// A setting has another value.
+    With(String, String),
+}
+
+impl Alternative {
+    /// Reads `drop.2` or `ack.semi.1`. Events count from 1.
+    pub(super) fn read(value: &str) -> Result<Option<Self>, Problem> {
+        match value.split_once('.') {
+            None if value == "none" => Ok(None),
+            Some(("drop", line)) if !line.contains('.') && line.parse::<u64>().is_ok() => {
+                Ok(Some(Alternative::Without(number(line, 1..=limit::SCRIPT_LINES as u32)? as usize - 1)))
+            }
+            Some((key, value)) if super::Rule::find(key).is_some() => {
+                Ok(Some(Alternative::With(key.into(), value.into())))
+            }
+            _ => Err(Problem::new(Code::Word, value, "is neither an event to drop nor a rule with a value")
+                .suggest("drop.1")),
+        }
+    }
+
+    /// The value of `whatif` in an address.
+    pub fn words(&self) -> String {
+        match self {
+            Alternative::Without(at) => format!("drop.{}", at + 1),
+            Alternative::With(key, value) => format!("{key}.{value}"),
+        }
+    }
+
+    /// The edit that turns a scenario into this alternative.
+    pub fn edit(&self) -> Edit {
+        match self {
+            Alternative::Without(at) => Edit::RemoveLine(*at),
+            Alternative::With(key, value) => Edit::set(key, value),
+        }
+    }
+}
+
+impl Scenario {
+    pub const fn alternative(&self) -> Option<&Alternative> {
+        self.alternative.as_ref()
+    }
+
+    #[must_use]
+    pub fn without_alternative(&self) -> Scenario {
+        Scenario { alternative: None, ..self.clone() }
+    }
+
+    /// The scenario to show next to this one. `None` if there is no alternative, or it doesn't fit.
+    pub fn alternative_scenario(&self) -> Option<Scenario> {
+        self.without_alternative().only_mode(0).edited(&self.alternative()?.edit()).ok()
+    }
+
+    /// The same scenario with only one of its modes.
+    #[must_use]
+    pub fn only_mode(&self, mode: usize) -> Scenario {
+        let mut only = self.clone();
+        only.experiment.modes = [self.modes()[mode.min(self.modes().len() - 1)].clone()].into();
+        only
+    }
+
+    /// The line that the alternative lacks, as it will be after an edit. `None` if the edit removes it.
+    pub(super) fn dropped_line(&self, edit: &Edit) -> Option<ScriptLine> {
+        let &Alternative::Without(at) = self.alternative()? else { return None };
+        match edit {
+            Edit::RemoveLine(removed) if *removed == at => None,
+            Edit::ReplaceLine(replaced, line) if *replaced == at => Some(line.clone()),
+            _ => self.experiment.script.get(at).cloned(),
+        }
+    }
+
+    /// Keeps the alternative on its line while the script changes, and ends it if that line is gone.
+    pub(super) fn follow_dropped_line(&mut self, line: Option<&ScriptLine>) {
+        if let Some(Alternative::Without(_)) = self.alternative {
+            let at = self.experiment.script.iter().position(|other| Some(other) == line);
+            self.alternative = at.map(Alternative::Without);
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::scenario::parse;
+
+    const ADDRESS: &str = "v=1&s=blank-leader&do=5.put.x.1_30.kill.n1&whatif=drop.2";
+
+    #[test]
+    fn an_alternative_stays_with_its_event() {
+        let scenario = parse(ADDRESS).scenario;
+        assert_eq!(scenario.address(), ADDRESS);
+        assert_eq!(scenario.alternative_scenario().unwrap().setting("do"), "5.put.x.1");
+        let after = |edit| scenario.edited(&edit).unwrap().setting("whatif");
+        assert_eq!(after(Edit::ReplaceLine(1, ScriptLine::read("2.kill.n1").unwrap())), "drop.1");
+        assert_eq!(after(Edit::AddLine(ScriptLine::read("9.get.x").unwrap())), "drop.3");
+        assert_eq!(after(Edit::RemoveLine(1)), "none");
+    }
+
+    #[test]
+    fn only_events_and_rules_can_differ() {
+        let read = |value| parse(&format!("v=1&s=crash-modes&whatif={value}"));
+        assert_eq!(read("ack.sync").scenario.alternative_scenario().unwrap().setting("ack"), "sync");
+        assert!(
+            ["whatif.drop.1", "drop.0", "nodes.5", "x"].iter().all(|value| read(value).problems.len() == 1)
+        );
+    }
+}

@@ -1,0 +1,47 @@
+//! Why a run went as it did, in words. Each sentence comes with the run that proves it.
+
+use super::Choice;
+use crate::{causes::MissingMessage, text::Sentence};
+use quorate_model::{scenario::Scenario, trace::Actor};
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Explanation {
+    /// What went wrong or changed, worst first.
+    pub facts: Vec<Sentence>,
+    /// At most two.
+    pub causes: Vec<Cause>,
+    /// At most two.
+    pub what_ifs: Vec<WhatIf>,
+    /// The way of the data that the worst fact is about, with its causes, in order of time.
+    pub steps: Vec<Sentence>,
+    /// True if the run is too large to try everything.
+    pub is_cut_short: bool,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Cause {
+    pub sentence: Sentence,
+    pub proof: Scenario,
+    pub lane: usize,
+    /// Where its number goes in a sequence diagram.
+    pub place: Option<CausePlace>,
+    /// A message that never arrived, and what the diagram calls it.
+    pub missing: Option<(MissingMessage, String)>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum CausePlace {
+    /// Next to the line of the script with this index.
+    Line(usize),
+    /// On a lifeline, at this time.
+    Lifeline(Actor, u64),
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct WhatIf {
+    /// The change, and the edits that show it: next to this run, if the view can do that.
+    pub choice: Choice,
+    /// What happens then, and what it costs.
+    pub result: Sentence,
+    pub proof: Scenario,
+}

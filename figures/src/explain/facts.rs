@@ -1,0 +1,203 @@
+//! Clauses that say what happens, or doesn't. They are in the present tense, because most are about a run that isn't shown.
+
+use super::Words;
+use crate::{
+    causes::{Fact, FactKind, Fate, Step, StepKind, Subject},
+    moving::text::many,
+    text::{duration, instant, short, short_key, span},
+    timeline::text::ends,
+};
+use quorate_model::{
+    consistency::Guarantee,
+    scenario::{Pane, Verb},
+    sim::Peer,
+    trace::Actor,
+};
+
+/// What happens if a guarantee is broken, and if it isn't.
+const fn broken(rule: Guarantee) -> [&'static str; 2] {
+    match rule {
+        Guarantee::AcknowledgedKept => ["an acknowledged write is lost", "no acknowledged write is lost"],
+        Guarantee::AppliedOnce => ["a write is applied twice", "no write is applied twice"],
+        Guarantee::OneWriter => ["a replaced leader accepts a write", "no replaced leader accepts a write"],
+        Guarantee::SameData => {
+            ["replicas get different data from one write", "replicas get the same data from each write"]
+        }
+        Guarantee::ReadYourWrites => {
+            ["a client’s read misses its own write", "no read misses its client’s own write"]
+        }
+        Guarantee::MonotonicReads => ["a client’s reads go back in time", "no read goes back in time"],
+        Guarantee::ConsistentPrefix | Guarantee::Causal => {
+            ["a read sees an effect before its cause", "no read sees an effect before its cause"]
+        }
+        Guarantee::FreshReads => ["a read finds old data", "no read finds old data"],
+        Guarantee::MonotonicWrites => {
+            ["a client’s writes appear out of order", "each client’s writes appear in order"]
+        }
+        Guarantee::WritesFollowReads => {
+            ["a reply appears before what it answers", "no reply appears before what it answers"]
+        }
+        Guarantee::SeenFirst => ["a write is overwritten unseen", "no write is overwritten unseen"],
+        Guarantee::CausalOrder => {
+            ["a write takes effect before one that it had seen", "no write overtakes one that it had seen"]
+        }
+        Guarantee::Linearizable => {
+            ["clients see what no single copy could show", "no answer contradicts a single copy"]
+        }
+        Guarantee::Sequential => ["the answers fit no single order", "no answer contradicts the others"],
+        Guarantee::Converged => {
+            ["the replicas end with different data", "the replicas don’t end in disagreement"]
+        }
+    }
+}
+
+fn count(amount: u64, [one, several]: [&str; 2]) -> String {
+    format!("{} {}", many(amount), if amount == 1 { one } else { several })
+}
+
+fn is_read(fact: &Fact) -> bool {
+    fact.request().is_some_and(|request| matches!(request.line.verb, Verb::Get(..)))
+}
+
+impl Words<'_> {
+    /// The name of a fact's request or node.
+    pub(super) fn subject(&self, fact: &Fact) -> String {
+        let line = match &fact.subject {
+            Subject::Request(request) => &request.line,
+            Subject::Node(id) => return short(&self.scenario.now().name(*id)),
+            Subject::Run if fact.kind == FactKind::Behind => return "a follower".into(),
+            Subject::Run => return "the request".into(),
+        };
+        match &line.verb {
+            Verb::Put(key, value, _) | Verb::Cas(key, _, value, _) => {
+                format!("{}={}", short(key.as_str()), short_key(value.as_str()))
+            }
+            Verb::Get(key, _) => format!("the read of {} at {}", short(key.as_str()), instant(line.at_ns)),
+            Verb::Delete(key, _) => format!("the deletion of {}", short(key.as_str())),
+            Verb::Increment(key, _) => format!("{}+1 at {}", short(key.as_str()), instant(line.at_ns)),
+            Verb::Insert(value, _) => format!("the insert of “{}”", short_key(value.as_str())),
+            _ => "the request".into(),
+        }
+    }
+
+    /// Only the number of a fact, with its unit.
+    fn amount(fact: &Fact) -> String {
+        match fact.kind {
+            FactKind::Overloaded => format!("{}%", fact.amount),
+            FactKind::Behind | FactKind::Held if fact.amount >= 1_000_000_000 => {
+                duration::coarse(fact.amount)
+            }
+            FactKind::Behind | FactKind::Failover | FactKind::Held => span(fact.amount),
+            _ => many(fact.amount),
+        }
+    }
+
+    pub(super) fn happens(&self, fact: &Fact) -> String {
+        let [happens, _] = self.clauses(fact);
+        happens
+    }
+
+    /// What becomes of a fact in another run.
+    pub(super) fn becomes(&self, fact: &Fact, fate: Fate) -> String {
+        let [happens, gone] = self.clauses(fact);
+        match fate {
+            Fate::Same => happens,
+            Fate::Gone => gone,
+            Fate::Amount(amount) => {
+                format!("{}, not {}", self.happens(&Fact { amount, ..fact.clone() }), Self::amount(fact))
+            }
+        }
+    }
+
+    fn clauses(&self, fact: &Fact) -> [String; 2] {
+        let (it, amount, is_one) = (self.subject(fact), Self::amount(fact), fact.request().is_some());
+        let both = |happens: &str, gone: &str| [happens.into(), gone.into()];
+        let counted = |nouns, gone: &str| [count(fact.amount, nouns), gone.into()];
+        match fact.kind {
+            FactKind::ClaimedTwice => {
+                both("two clients are told that the same thing is theirs", "nothing is given away twice")
+            }
+            FactKind::Halted => both("replication stops with an error", "replication goes on"),
+            FactKind::Lost if is_one => [format!("{it} is lost"), format!("{it} isn’t lost")],
+            FactKind::Lost if self.pane == Pane::Moving => {
+                counted(["sampled write is lost", "sampled writes are lost"], "no sampled write is lost")
+            }
+            FactKind::Lost => counted(
+                ["background write is lost", "background writes are lost"],
+                "no background write is lost",
+            ),
+            FactKind::Undeleted => {
+                counted(["deleted row comes back", "deleted rows come back"], "no deleted row comes back")
+            }
+            FactKind::HalfPaid => both("only one account changes", "the payment isn’t left half done"),
+            FactKind::Broken(rule) => broken(rule).map(String::from),
+            FactKind::Stranded if is_one => [
+                format!("only nodes that are down have {it}"),
+                format!("{it} isn’t stuck on a node that is down"),
+            ],
+            FactKind::Stranded => counted(
+                ["write is only on nodes that are down", "writes are only on nodes that are down"],
+                "no background write is stuck on a node that is down",
+            ),
+            FactKind::WrongReads => {
+                counted(["sampled read is wrong", "sampled reads are wrong"], "no sampled read is wrong")
+            }
+            FactKind::Blocked => both("an account stays locked", "no account stays locked"),
+            FactKind::NotMoved => both("the move doesn’t finish", "the move finishes"),
+            FactKind::Stopped => counted(["partition stops", "partitions stop"], "no partition stops"),
+            FactKind::NoLeader => {
+                both("no leader can take writes at the end", "a leader can take writes at the end")
+            }
+            FactKind::Overloaded => {
+                [format!("the busiest node’s load ends at {amount}"), "no node ends overloaded".into()]
+            }
+            FactKind::Unanswered if is_read(fact) => {
+                [format!("{it} gets no answer"), format!("{it} gets its answer")]
+            }
+            FactKind::Unanswered if is_one => [format!("{it} gets no “ok”"), format!("{it} gets its “ok”")],
+            FactKind::Unanswered if matches!(self.pane, Pane::Load | Pane::Moving) => {
+                counted(["request fails", "requests fail"], "no request fails")
+            }
+            FactKind::Unanswered => counted(
+                ["background request fails", "background requests fail"],
+                "no background request fails",
+            ),
+            FactKind::Unsettled => both("the leaders don’t finish syncing", "the leaders finish syncing"),
+            FactKind::Behind => {
+                [format!("{it} falls behind by {amount}"), format!("{it} doesn’t fall far behind")]
+            }
+            FactKind::NotPaid => both("the payment is called off", "the payment isn’t called off"),
+            FactKind::Failover if fact.amount == 0 => both("the leader is replaced", "there is no failover"),
+            FactKind::Failover => {
+                [format!("writes have no leader for {amount}"), "there is no failover".into()]
+            }
+            FactKind::Held if self.pane == Pane::Commit => {
+                [format!("an account is locked for {amount}"), "no account is locked".into()]
+            }
+            FactKind::Held => [format!("writes wait for {amount}"), "no write waits for a switch".into()],
+        }
+    }
+
+    pub(super) fn peer(&self, peer: Peer) -> String {
+        short(&ends(self.scenario.now(), &[peer].into()))
+    }
+
+    pub(super) fn step(&self, fact: &Fact, step: &Step) -> String {
+        let who = self.peer(match step.actor {
+            Actor::Node(id) => Peer::Node(id),
+            Actor::Client(id) => Peer::Client(id),
+            Actor::Monitor => Peer::Monitor,
+        });
+        let is_named = fact.request().is_some() && !is_read(fact);
+        let it = if is_named { self.subject(fact) } else { "the request".into() };
+        match step.kind {
+            StepKind::Sends => format!("{who} sends {it}"),
+            StepKind::Stores => format!("{who} gets {it}"),
+            StepKind::Answers if is_named => format!("{who} says “ok”"),
+            StepKind::Answers => format!("{who} answers"),
+            StepKind::Hears => format!("{who} gets the answer"),
+            StepKind::GivesUp => format!("{who} gets an error, or stops waiting"),
+            StepKind::Leads => format!("{who} becomes the leader"),
+        }
+    }
+}

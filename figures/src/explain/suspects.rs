@@ -1,0 +1,111 @@
+//! The names of suspects, as they follow the word "without".
+
+use super::Words;
+use crate::{
+    causes::{Suspect, SuspectKind},
+    hot_spots,
+    text::{choice_label, instant, setting_value, short},
+};
+use quorate_model::{
+    scenario::{Control, Verb},
+    sim::{Ends, Peer},
+    util::{NodeId, Unit},
+};
+
+impl Words<'_> {
+    pub(super) fn suspect(&self, suspect: &Suspect) -> String {
+        let node = |id| self.peer(Peer::Node(id));
+        match &suspect.kind {
+            SuspectKind::Line(_, line) => format!("{} at {}", self.event(&line.verb), instant(line.at_ns)),
+            SuspectKind::Link(one, other) => {
+                format!("the latency of the link {}–{}", self.peer(*one), self.peer(*other))
+            }
+            SuspectKind::Skew(peer) => format!("{}’s wrong clock", self.peer(*peer)),
+            SuspectKind::Drift(id) => format!("{}’s drifting clock", node(*id)),
+            SuspectKind::Disk(id) => format!("the latency of {}’s disk", node(*id)),
+            SuspectKind::Down(unit) => format!("the outage of {}", self.unit(*unit)),
+            SuspectKind::Fault(key, _) => fault(key).map_or_else(|| self.setting(key), String::from),
+            SuspectKind::Setting(key, _) => self.setting(key),
+            SuspectKind::Surge => "the surge".into(),
+            SuspectKind::Retries => "retries".into(),
+            SuspectKind::Cure(_, at_ns, cure) => {
+                format!("{} at {}", hot_spots::cure_noun(*cure), instant(*at_ns))
+            }
+        }
+    }
+
+    fn unit(&self, unit: Unit) -> String {
+        short(&self.scenario.now().name_of(unit))
+    }
+
+    fn event(&self, verb: &Verb) -> String {
+        let own = |id: &NodeId, noun: &str| format!("{}’s {noun}", self.peer(Peer::Node(*id)));
+        let between = |noun: &str, one: &Ends, other: &Ends| match (&one[..], &other[..]) {
+            ([one], [other]) => format!("the {noun} between {} and {}", self.peer(*one), self.peer(*other)),
+            ([alone], _) | (_, [alone]) => format!("the {noun} around {}", self.peer(*alone)),
+            _ => format!("the {noun}"),
+        };
+        match verb {
+            Verb::Kill(Unit::Node(id)) | Verb::Crash(Unit::Node(id)) => own(id, "crash"),
+            Verb::Kill(unit) | Verb::Crash(unit) => format!("the outage of {}", self.unit(*unit)),
+            Verb::Up(unit) => format!("{}’s restart", self.unit(*unit)),
+            Verb::Pause(id, _) => own(id, "pause"),
+            Verb::Slow(id, 0) => own(id, "return to normal speed"),
+            Verb::Slow(id, _) => own(id, "slowdown"),
+            Verb::Cut(one, other, _) => between("cut", one, other),
+            Verb::Split(_) => "the network split".into(),
+            Verb::Heal(_) => "the repair of the network".into(),
+            Verb::Loss(one, other, _) => between("message loss", one, other),
+            Verb::Duplicate(one, other, _) => between("doubled messages", one, other),
+            Verb::Lose(_, to, _) => format!("the lost message to {}", self.peer(*to)),
+            Verb::Delay(_, to, ..) => format!("the delayed message to {}", self.peer(*to)),
+            Verb::Transfer(_, id) => format!("the handover to {}", self.peer(Peer::Node(*id))),
+            Verb::Skew(peer, _) => format!("the jump of {}’s clock", self.peer(*peer)),
+            Verb::Upgrade(id) => own(id, "upgrade"),
+            Verb::Rebuild(id) => own(id, "rebuild"),
+            Verb::Add(id) => own(id, "arrival"),
+            Verb::Remove(id) => own(id, "removal"),
+            Verb::Get(..)
+            | Verb::Put(..)
+            | Verb::Delete(..)
+            | Verb::Cas(..)
+            | Verb::Increment(..)
+            | Verb::Insert(..) => "the request".into(),
+        }
+    }
+
+    fn setting(&self, key: &str) -> String {
+        let (value, setting) = (self.scenario.setting(key), self.scenario.vocabulary().setting(key));
+        let Some((setting, _)) = setting else { return format!("your change to {key}") };
+        let first = value.split('_').next().unwrap_or_default();
+        let shown = match setting.control() {
+            Control::List(choices) => choice_label(setting.key, &value, choices),
+            _ => setting_value(first.trim_start_matches("all.").trim_start_matches("const.")),
+        };
+        // A list of nodes or a distribution has no short form.
+        if shown == first && first.contains('.')
+            || first.starts_with("all.") && !first.starts_with("all.const.") && first.matches('.').count() > 1
+        {
+            format!("your change to “{}”", setting.label)
+        } else {
+            format!("your setting “{}: {shown}”", setting.label)
+        }
+    }
+}
+
+fn fault(key: &str) -> Option<&'static str> {
+    Some(match key {
+        "loss" => "the message loss",
+        "crash" => "the coordinator’s crash",
+        "lose" => "the lost message",
+        "ann-closes" => "Ann closing her account",
+        "ben-closes" => "Ben closing his account",
+        "copier" => "the copier’s crash",
+        "miss" => "the missed deletes",
+        "old-table" => "the routers with the old table",
+        "space" => "the limit on disk space",
+        "bulk" => "the large transaction",
+        "evict" => "the removal of silent nodes",
+        _ => return None,
+    })
+}

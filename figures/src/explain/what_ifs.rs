@@ -1,0 +1,85 @@
+//! The chips under "What if": a change, its result and its price.
+
+use super::Words;
+use crate::{
+    causes::{self, Proposal, Suspect, SuspectKind},
+    text::{Sentence, setting_value, several, span},
+    timeline::{editor::modes, text::action},
+    view::{Choice, WhatIf},
+};
+use quorate_model::scenario::{Alternative, Edit, Pane, Rule};
+
+/// The title and the price of a cure that is not a rule of a protocol.
+fn other_cure(key: &str, value: &str) -> (String, &'static str) {
+    let (title, price) = match key {
+        "place" => ("Put the copies in different racks", "Data has to move once."),
+        "rf" => (&*format!("Keep {value} copies"), "That takes more disks, and each write does more work."),
+        "level" => ("Let one copy be enough", "A read can then miss the latest write."),
+        "standby" => ("Replicate the coordinator", "Every payment then waits for its replicas."),
+        "old-table" => ("Let the old partition refuse late writes", "Those routers have to ask again."),
+        "verify" => ("Compare the copies before the switch", "The switch comes later."),
+        "cutover" => ("Catch up before the switch", "The switch comes later."),
+        "move" => (&*format!("Copy at {} MB/s", setting_value(value)), "The move takes longer."),
+        "replay" => {
+            (&*format!("Apply {} changes per second", setting_value(value)), "That needs a faster target.")
+        }
+        _ => (&*format!("Set {key} to {value}"), ""),
+    };
+    (title.into(), price)
+}
+
+impl Words<'_> {
+    pub(super) fn what_if(&self, what_if: &causes::WhatIf) -> WhatIf {
+        let (title, price) = match &what_if.proposal {
+            Proposal::Without(suspect) => (format!("Without {}", self.suspect(suspect)), Sentence::default()),
+            Proposal::Cure(key, value) => match Rule::find(key).and_then(|rule| action(rule.id, value)) {
+                Some(title) => (title, measured_price(what_if)),
+                None => {
+                    let (title, price) = other_cure(key, value);
+                    (title, price.into())
+                }
+            },
+        };
+        let result = format!("{}.", self.opening(&self.becomes(&what_if.fact, what_if.fate)));
+        WhatIf {
+            choice: Choice::new(title, self.edits(what_if)),
+            result: self.in_lane(what_if.lane, result).then(price),
+            proof: what_if.scenario.clone(),
+        }
+    }
+
+    /// Sequence diagrams and placements have room for a second run. Other views change to it.
+    fn edits(&self, what_if: &causes::WhatIf) -> Vec<Edit> {
+        let is_sequence = matches!(self.pane, Pane::Time | Pane::Leaders | Pane::Raft);
+        let alternative = match &what_if.proposal {
+            Proposal::Cure("place", value) => return vec![Edit::Compare(None), Edit::set("place2", value)],
+            Proposal::Cure(key, value) if is_sequence => Alternative::With((*key).into(), value.clone()),
+            Proposal::Cure(key, value) => return vec![Edit::set(key, value)],
+            Proposal::Without(Suspect { kind: SuspectKind::Line(at, _), .. }) if is_sequence => {
+                Alternative::Without(*at)
+            }
+            Proposal::Without(suspect) => {
+                return Suspect::removal(std::slice::from_ref(suspect), self.scenario, what_if.lane);
+            }
+        };
+        let alone = if self.scenario.modes().len() > 1 {
+            modes::keep(self.scenario, what_if.lane)
+        } else {
+            Vec::new()
+        };
+        [alone, vec![Edit::set("whatif", alternative.words())]].concat()
+    }
+}
+
+fn measured_price(what_if: &causes::WhatIf) -> Sentence {
+    let time = |what: &str, times: Option<[u64; 2]>| {
+        times.map(|[now, then]| format!("{what} take {}, not {}.", span(then), span(now))).unwrap_or_default()
+    };
+    let refused = (what_if.refused > 0).then(|| {
+        format!("{} no “ok”.", several(what_if.refused as u32, "more request gets", "more requests get"))
+    });
+    let price = Sentence::from(refused.unwrap_or_default())
+        .then(time("Writes", what_if.write_ns))
+        .then(time("Reads", what_if.read_ns));
+    if price.is_empty() { "It costs no time in this run.".into() } else { price }
+}

@@ -1,0 +1,97 @@
+//! Draws the numbers of the causes, and the message that never arrived.
+
+use super::{
+    Lane,
+    label::{Area, Label, Side, touch},
+    layers::pairs,
+    layout::{DiagramLayout, LaneLayout},
+    numbered::{RADIUS, badge},
+};
+use crate::{
+    causes::MissingMessage,
+    grip::Point,
+    marks,
+    picture::{Element, Paint, Path},
+    view::{Cause, CausePlace},
+};
+
+pub fn causes(lanes: &[Lane<'_>], layout: &DiagramLayout, causes: &[Cause]) -> Element {
+    let mut layer =
+        Element::group().with("class", "causes").with("aria-hidden", "true").with("pointer-events", "none");
+    let (mut taken, mut has_message) = (Vec::new(), false);
+    for (number, cause) in (1..).zip(causes) {
+        let Some((lane, place)) =
+            pairs(lanes, layout).find(|(_, place)| usize::from(place.number) == cause.lane)
+        else {
+            continue;
+        };
+        let message = cause
+            .missing
+            .as_ref()
+            .filter(|_| !has_message)
+            .and_then(|(it, label)| missing(lane, layout, place, it, label));
+        has_message |= message.is_some();
+        let centre = cause
+            .place
+            .and_then(|at| anchor(lane, layout, place, at))
+            .map(|area| beside(area, place, &taken));
+        taken.extend(centre.map(around));
+        layer = layer.children(message).children(centre.map(|centre| badge(number, centre, false)));
+    }
+    layer
+}
+
+fn around((x, y): Point) -> Area {
+    [x - RADIUS, y - RADIUS, x + RADIUS, y + RADIUS]
+}
+
+fn anchor(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout, at: CausePlace) -> Option<Area> {
+    match at {
+        CausePlace::Line(line) => place.pills.iter().find(|pill| pill.line == line).map(|pill| pill.area),
+        CausePlace::Lifeline(actor, at_ns) => {
+            let actor = lane.trace.place(actor).filter(|actor| place.columns.contains(actor))?;
+            layout.axis.shows(at_ns).then(|| around((place.x(actor), layout.y(at_ns))))
+        }
+    }
+}
+
+/// The first place next to an area that covers no pill and no other number.
+fn beside([left, top, right, foot]: Area, place: &LaneLayout, taken: &[Area]) -> Point {
+    let (away, y) = (RADIUS + 3.0, f64::midpoint(top, foot));
+    let places =
+        [(right + away, y), (left - away, y), (right + away, y + 2.0 * away), (left - away, y + 2.0 * away)];
+    let is_free = |centre: &Point| {
+        let mut others = place.pills.iter().map(|pill| &pill.area).chain(taken);
+        (place.left + RADIUS..place.right() - RADIUS).contains(&centre.0)
+            && !others.any(|other| touch(other, &around(*centre)))
+    };
+    places.into_iter().find(is_free).unwrap_or((left, top))
+}
+
+fn missing(
+    lane: &Lane<'_>,
+    layout: &DiagramLayout,
+    place: &LaneLayout,
+    message: &MissingMessage,
+    text: &str,
+) -> Option<Element> {
+    let point = |actor, at_ns| {
+        let actor = lane.trace.place(actor).filter(|actor| place.columns.contains(actor))?;
+        layout.axis.shows(at_ns).then(|| (place.x(actor), layout.y(at_ns)))
+    };
+    let (from, to) = (point(message.from, message.sent_ns)?, point(message.to, message.arrives_ns)?);
+    let label = Label::new(text, (to.0 + 8.0, to.1 + 4.0), Side::Left).sized(13.0).in_paint(Paint::Bad);
+    // Other labels have their places already, so this one is only for roomy diagrams.
+    let is_free = place.pitch >= 150.0
+        && to.0 > from.0
+        && label.area()[2] <= place.right()
+        && !place.pills.iter().any(|pill| touch(&pill.area, &label.area()));
+    let label = is_free.then(|| {
+        Element::group()
+            .child(Element::path(label.background(Path::default()).0, Paint::Paper))
+            .children(label.draw())
+    });
+    let line =
+        Element::line(from, to, Paint::Bad, 1.8).with("stroke-dasharray", "3 4").with("class", "missing");
+    Some(Element::group().child(line).child(marks::arrowhead(from, to, Paint::Bad)).children(label))
+}

@@ -1,0 +1,87 @@
+//! Draws an example, and edits it as a reader could.
+
+use quorate_core::{
+    results::Run,
+    scenario::{Edit, Pane, Scenario, preset},
+    util::Random,
+};
+use quorate_figures::{
+    Shared, catalog, commit, elections, hot_spots, leaders, moving,
+    target::Target,
+    timeline,
+    view::{BarItem, Results, View},
+};
+use std::sync::LazyLock;
+
+fn first_view(scenario: &Scenario) -> Option<&'static View> {
+    catalog::shown_views(scenario).next().filter(|view| view.observer.is_some())
+}
+
+static EXAMPLES: LazyLock<Vec<Scenario>> = LazyLock::new(|| {
+    preset::all()
+        .map(|preset| preset.scenario().opened())
+        .filter(|scenario| first_view(scenario).is_some())
+        .collect()
+});
+
+pub fn draw(seed: u64) -> (&'static View, Scenario) {
+    let mut random = Random::new(seed, "claims");
+    let mut scenario = EXAMPLES[seed as usize % EXAMPLES.len()].clone();
+    let view = first_view(&scenario).expect("a view with suspects");
+    let mut results = results_of(view, &scenario);
+    for _ in 0..=random.below(3) {
+        let at_ns = scenario.experiment().until_ns() / 100 * u64::from(random.below(90));
+        let mut menus = menus(view, &Results { at_ns, ..results.clone() });
+        menus.retain(|menu| !menu.is_empty());
+        let menu = &menus[random.below(menus.len() as u32) as usize];
+        let Ok(next) = scenario.edited_together(&menu[random.below(menu.len() as u32) as usize]) else {
+            continue;
+        };
+        let next_results = results_of(view, &next);
+        if first_view(&next) == Some(view) && (view.check)(&next_results.run).is_ok() {
+            (scenario, results) = (next, next_results);
+        }
+    }
+    (view, scenario)
+}
+
+fn results_of(view: &'static View, scenario: &Scenario) -> Results {
+    Results::for_views(Shared::new(Run::new(scenario.clone())), [view])
+}
+
+/// The edits of each menu in the sentence and in the picture.
+fn menus(view: &View, results: &Results) -> Vec<Vec<Vec<Edit>>> {
+    const WIDTH: f64 = 1_216.0;
+    let sequence =
+        |view: &timeline::SequenceView| view.targets(results, WIDTH).into_iter().map(|(_, it)| it).collect();
+    let board = |view: &quorate_figures::board::BoardView| {
+        (view.draw)(results, WIDTH, false).targets.into_iter().map(|(_, it)| it).collect()
+    };
+    let targets: Vec<Target> = match view.pane {
+        Pane::Time => sequence(&timeline::SEQUENCE),
+        Pane::Leaders => sequence(&leaders::SEQUENCE),
+        Pane::Raft => sequence(&elections::SEQUENCE),
+        Pane::Load => board(&hot_spots::BOARD),
+        Pane::Commit => board(&commit::BOARD),
+        Pane::Moving => board(&moving::BOARD),
+        _ => {
+            let nodes = results.run.scenario().now().nodes().iter().take(12);
+            nodes
+                .flat_map(|node| node.units())
+                .filter_map(|unit| quorate_figures::unit_menu::menu(&results.run, unit))
+                .collect()
+        }
+    };
+    let of_target =
+        |target: Target| target.choices.into_iter().chain(target.groups.into_iter().flat_map(|(_, it)| it));
+    let in_picture: Vec<Vec<Edit>> =
+        targets.into_iter().flat_map(of_target).map(|choice| choice.edits).collect();
+    let of_item = |item| match item {
+        BarItem::List { choices, .. } => choices.into_iter().map(|choice| choice.edits).collect(),
+        BarItem::Primary(choice) | BarItem::Button(choice) => vec![choice.edits],
+        _ => Vec::new(),
+    };
+    let in_sentence = (view.bar)(results).into_iter().flat_map(of_item).collect();
+    let suggested = (view.suggestions)(results).into_iter().map(|choice| choice.edits).collect();
+    vec![in_picture.clone(), in_picture, in_sentence, suggested]
+}

@@ -1,0 +1,153 @@
+//! Edits an example in one to three ways that the page offers, and has a second judge check every fact and claim about the result.
+
+mod draw;
+mod witness;
+
+pub use draw::draw;
+
+use quorate_core::{
+    causes::{self, Claim, ClaimKind, Fact, FactKind, Fate, Findings, Proposal, Suspect},
+    load::LoadRun,
+    results::Run,
+    scenario::{Case, Pane, Scenario, parse},
+    util::at_once,
+};
+use quorate_figures::{
+    Shared, explain,
+    view::{Results, View},
+};
+use witness::Witness;
+
+/// Returns the findings if they pass. An error has the address.
+pub fn try_seed(seed: u64) -> Result<Findings, String> {
+    let (view, scenario) = draw(seed);
+    let observer = view.observer.ok_or("the view has no suspects")?;
+    let findings = at_once(async |pace| causes::investigate(observer, &scenario, pace).await);
+    judge(view, &scenario, &findings).map_err(|failure| format!("{}\n  {failure}", scenario.params()))?;
+    Ok(findings)
+}
+
+fn require(holds: bool, failure: impl FnOnce() -> String) -> Result<(), String> {
+    if holds { Ok(()) } else { Err(failure()) }
+}
+
+pub fn judge(view: &'static View, scenario: &Scenario, findings: &Findings) -> Result<(), String> {
+    for (lane, facts) in findings.facts.iter().enumerate() {
+        let witness = Witness::new(view.pane, scenario, lane)?;
+        facts.iter().try_for_each(|fact| {
+            require(witness.sees(fact) != Some(false), || format!("false fact: {fact:?}"))
+        })?;
+        witness.check_coverage(facts)?;
+    }
+    for claim in &findings.claims {
+        check_claim(view.pane, scenario, claim).map_err(|failure| {
+            format!("{failure}: {:?} of {:?} by {:?}", claim.kind, claim.fact, claim.suspects)
+        })?;
+    }
+    for what_if in &findings.what_ifs {
+        let there = Witness::new(view.pane, &reopened(&what_if.scenario)?, what_if.lane)?;
+        require(has_fate(&there, &what_if.fact, what_if.fate), || {
+            format!("no help: {:?}", what_if.proposal)
+        })?;
+        let here = Witness::new(view.pane, scenario, what_if.lane)?;
+        let is_cure = matches!(what_if.proposal, Proposal::Cure(..));
+        let refused = here.successes().saturating_sub(there.successes());
+        require(!is_cure || what_if.refused == refused, || format!("wrong price: {:?}", what_if.proposal))?;
+    }
+    check_words(view, scenario, findings)
+}
+
+/// The scenario as a reader gets it from its link.
+fn reopened(scenario: &Scenario) -> Result<Scenario, String> {
+    let parsed = parse(&scenario.address());
+    require(parsed.problems.is_empty(), || format!("{} has problems", scenario.address()))?;
+    Ok(parsed.scenario)
+}
+
+fn has_fate(there: &Witness, fact: &Fact, fate: Fate) -> bool {
+    match fate {
+        Fate::Gone => there.amount(fact).is_none_or(|amount| amount.is_none()),
+        Fate::Same => there.amount(fact).is_none_or(|amount| amount.is_some()),
+        Fate::Amount(amount) => there.sees(&Fact { amount, ..fact.clone() }) != Some(false),
+    }
+}
+
+fn check_claim(pane: Pane, scenario: &Scenario, claim: &Claim) -> Result<(), String> {
+    let Claim { fact, lane, suspects, .. } = claim;
+    let (here, there) =
+        (Witness::new(pane, scenario, *lane)?, Witness::new(pane, &reopened(&claim.scenario)?, *lane)?);
+    let without =
+        |suspects: &[Suspect]| scenario.edited_together(&Suspect::removal(suspects, scenario, *lane));
+    if claim.kind == ClaimKind::Prevention {
+        require(there.sees(fact) != Some(false) && has_fate(&here, fact, Fate::Gone), || {
+            "nothing is prevented".into()
+        })?;
+    } else {
+        require(here.sees(fact) != Some(false) && has_fate(&there, fact, claim.fate), || {
+            "another fate".into()
+        })?;
+    }
+    if let Some(other) = &claim.instead {
+        require(there.sees(other) != Some(false) && has_fate(&here, other, Fate::Gone), || {
+            format!("{other:?} is not new")
+        })?;
+    }
+    if matches!(claim.kind, ClaimKind::Cause | ClaimKind::Prevention) {
+        require(without(suspects)?.params() == claim.scenario.params(), || {
+            "the proof differs in more than the suspects".into()
+        })?;
+    }
+    if claim.kind == ClaimKind::Cause {
+        require(suspects.iter().all(|it| it.at_ns() <= fact.at_ns), || {
+            "a cause comes after its effect".into()
+        })?;
+        for left_out in (0..suspects.len()).filter(|_| suspects.len() > 1 && claim.fate == Fate::Gone) {
+            let fewer = [&suspects[..left_out], &suspects[left_out + 1..]].concat();
+            // A scenario that can't run proves nothing.
+            let Ok(witness) = without(&fewer).and_then(|it| Witness::new(pane, &it, *lane)) else { continue };
+            require(witness.amount(fact) != Some(None), || "fewer suspects are enough".into())?;
+        }
+    }
+    Ok(())
+}
+
+fn check_words(view: &'static View, scenario: &Scenario, findings: &Findings) -> Result<(), String> {
+    const MAX_WORDS: usize = 64;
+    let explanation = explain::in_words(view.pane, view.observer.ok_or("no observer")?, scenario, findings);
+    for fact in explanation.facts.iter().chain(&explanation.steps).map(|it| it.to_string().to_lowercase()) {
+        require(["because", "without", "prevents"].iter().all(|word| !fact.contains(word)), || {
+            format!("a fact names a cause: {fact}")
+        })?;
+    }
+    for cause in explanation.causes.iter().map(|it| it.sentence.to_string()) {
+        require(cause.split(' ').count() <= MAX_WORDS, || format!("too long: {cause}"))?;
+    }
+    let results = Results::for_views(Shared::new(Run::new(scenario.clone())), [view]);
+    let title =
+        (view.headline)(&Results { at_ns: scenario.experiment().until_ns(), ..results }).title.to_string();
+    let has_harm = findings.facts.iter().flatten().any(|fact| fact.kind == FactKind::Lost);
+    require(!has_harm || !title.contains("succeeded"), || {
+        format!("the headline hides a lost write: {title}")
+    })?;
+    match scenario.experiment().cases() {
+        [case] if view.pane == Pane::Load => check_credit(scenario, case, &title),
+        _ => Ok(()),
+    }
+}
+
+/// A headline may only praise or blame the last cure if the end of the run is different without it.
+fn check_credit(scenario: &Scenario, case: &Case, title: &str) -> Result<(), String> {
+    let Some((last_ns, _)) = case.cures.iter().rfind(|(at_ns, _)| *at_ns < scenario.experiment().until_ns())
+    else {
+        return Ok(());
+    };
+    let cures = case.cures.iter().copied().filter(|(at_ns, _)| at_ns < last_ns).collect();
+    let [with, without] = [case.clone(), Case { cures, ..case.clone() }]
+        .map(|case| LoadRun::outcome(scenario, &case).0.peak_load());
+    let is_lasting = scenario.load().surge_ns.is_none();
+    let is_false = title.contains("cooled the hot spot") && without <= with
+        || title.contains("made it worse") && without >= with;
+    require(!is_lasting || !is_false, || {
+        format!("“{title}”, but the load ends at {with} with the cure and {without} without")
+    })
+}

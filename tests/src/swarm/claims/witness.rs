@@ -1,0 +1,202 @@
+//! The second judge of facts. It runs a scenario itself, and shares no code with `causes`.
+
+use crate::judge::{Opinion, opinion_on};
+use quorate_core::{
+    causes::{Fact, FactKind, Request, Subject},
+    consistency::{self, Guarantee, Merges, Verdict},
+    load::LoadRun,
+    metrics::Lag,
+    resharding::{self, Audit, MoveRun},
+    results::{Health, RaftRun, Run, Simulation},
+    scenario::{Pane, Scenario, Verb},
+    trace::{Actor, EventKind, Keeps, OpAt, OpKind, Outcome, Trace},
+    transactions::{Ending, PaymentRun},
+    util::ClientId,
+};
+
+pub(super) enum Witness {
+    Messages {
+        trace: Box<Trace>,
+        verdicts: Vec<Verdict>,
+        lost: Vec<OpAt>,
+        is_raft: bool,
+    },
+    /// The amount of each kind of fact that the view has. 0 if it didn't happen.
+    Amounts(Vec<(FactKind, u64)>),
+}
+
+impl Witness {
+    pub(super) fn new(pane: Pane, scenario: &Scenario, lane: usize) -> Result<Self, String> {
+        let messages = |trace: &Trace, verdicts, lost| Witness::Messages {
+            trace: Box::new(trace.clone()),
+            verdicts,
+            lost,
+            is_raft: pane == Pane::Raft,
+        };
+        Ok(match pane {
+            Pane::Time => {
+                let simulation = Simulation::new(scenario, lane)?;
+                let trace = simulation.trace();
+                messages(
+                    trace,
+                    consistency::all(trace),
+                    consistency::lost(trace).iter().map(|it| it.op).collect(),
+                )
+            }
+            Pane::Leaders => {
+                let simulation =
+                    Simulation::with_several_leaders(scenario, scenario.modes()[0].clone(), None)?;
+                let (trace, merges) = (simulation.trace(), Merges::new(simulation.trace()));
+                let lost =
+                    merges.losses(trace).iter().map(|(version, _)| trace.versions.get(*version).op).collect();
+                messages(trace, consistency::all(trace), lost)
+            }
+            Pane::Raft => {
+                let run = RaftRun::new(scenario, None)?;
+                messages(&run.trace, run.verdicts(), run.fates().lost.iter().map(|it| it.op).collect())
+            }
+            _ => Witness::Amounts(amounts(pane, scenario, lane)?),
+        })
+    }
+
+    /// The amount of a fact in this run: `Some(None)` if it doesn't happen, and `None` if this judge can't tell.
+    #[expect(clippy::option_option, reason = "there are three answers")]
+    pub(super) fn amount(&self, fact: &Fact) -> Option<Option<u64>> {
+        let (trace, verdicts, lost, is_raft) = match self {
+            Witness::Amounts(all) => {
+                return all
+                    .iter()
+                    .find(|(kind, _)| *kind == fact.kind)
+                    .map(|(_, it)| Some(*it).filter(|it| *it > 0));
+            }
+            Witness::Messages { trace, verdicts, lost, is_raft } => (trace, verdicts, lost, *is_raft),
+        };
+        let happens = match (fact.kind, &fact.subject) {
+            (FactKind::Unanswered, Subject::Request(request)) => {
+                operation(trace, request).is_none_or(|op| trace.operation(op).outcome != Outcome::Ok)
+            }
+            (FactKind::Lost, Subject::Request(request)) => {
+                operation(trace, request).is_some_and(|op| lost.contains(&op))
+            }
+            (FactKind::Broken(rule), _) => {
+                let is_small = trace.operations.len() <= 12 && trace.keeps != Keeps::Changes && !is_raft;
+                let is_decided = verdicts.iter().any(|it| it.rule == rule && it.is_ok().is_some());
+                match (is_small && is_decided).then(|| opinion_on(trace, rule)) {
+                    Some(Opinion::Violated(_)) => true,
+                    Some(Opinion::Held) => false,
+                    _ => verdicts.iter().any(|it| it.rule == rule && it.is_ok() == Some(false)),
+                }
+            }
+            (FactKind::Halted, _) => trace.events.iter().any(|it| matches!(it.what, EventKind::Halted(_))),
+            (FactKind::Failover, _) if !is_raft => {
+                let has_failover =
+                    trace.events.iter().any(|it| it.at_ns > 0 && matches!(it.what, EventKind::Leads { .. }));
+                return (!has_failover).then_some(None);
+            }
+            (FactKind::Behind, Subject::Node(id)) => {
+                let lag = Lag::of_followers(trace)
+                    .into_iter()
+                    .find(|it| trace.actor(it.follower()) == Actor::Node(*id));
+                return Some(lag.map(|it| it.max_lag_ns(0, trace.end_ns)).filter(|ns| *ns >= 10_000_000_000));
+            }
+            _ => return None,
+        };
+        Some(happens.then_some(1))
+    }
+
+    /// Whether a fact holds here, with its amount. `None` if this judge can't tell.
+    pub(super) fn sees(&self, fact: &Fact) -> Option<bool> {
+        self.amount(fact).map(|amount| amount == Some(fact.amount))
+    }
+
+    pub(super) fn successes(&self) -> u64 {
+        let Witness::Messages { trace, .. } = self else { return 0 };
+        trace.operations.iter().filter(|op| op.outcome == Outcome::Ok).count() as u64
+    }
+
+    /// Fails unless each broken guarantee and each request that failed has a fact.
+    pub(super) fn check_coverage(&self, facts: &[Fact]) -> Result<(), String> {
+        let has = |kind| facts.iter().any(|fact| fact.kind == kind);
+        let missed = match self {
+            Witness::Amounts(all) => {
+                all.iter().find(|(kind, amount)| *amount > 0 && !has(*kind)).map(|(kind, _)| *kind)
+            }
+            Witness::Messages { trace, verdicts, .. } => {
+                let is_covered = |rule| {
+                    has(FactKind::Broken(rule)) || rule == Guarantee::AcknowledgedKept && has(FactKind::Lost)
+                };
+                let broken = verdicts.iter().find(|it| it.is_ok() == Some(false) && !is_covered(it.rule));
+                let failed = trace
+                    .operations
+                    .iter()
+                    .filter(|op| op.end_ns.is_some() && op.outcome != Outcome::Ok)
+                    .count() as u64;
+                let told: u64 =
+                    facts.iter().filter(|it| it.kind == FactKind::Unanswered).map(|it| it.amount).sum();
+                broken.map(|it| FactKind::Broken(it.rule)).or((told < failed).then_some(FactKind::Unanswered))
+            }
+        };
+        missed.map_or(Ok(()), |kind| Err(format!("no fact covers {kind:?}")))
+    }
+}
+
+fn operation(trace: &Trace, Request { line, nth }: &Request) -> Option<OpAt> {
+    let client = Actor::Client(line.verb.request_options()?.client.unwrap_or(ClientId(1)));
+    let is_kind = |kind| {
+        matches!(
+            (&line.verb, kind),
+            (Verb::Get(..), OpKind::Get)
+                | (Verb::Put(..), OpKind::Put)
+                | (Verb::Delete(..), OpKind::Delete)
+                | (Verb::Cas(..), OpKind::Cas)
+                | (Verb::Increment(..), OpKind::Increment)
+                | (Verb::Insert(..), OpKind::Insert)
+        )
+    };
+    let all = (0..).map(OpAt).zip(&trace.operations);
+    all.filter(|(_, op)| op.start_ns == line.at_ns && trace.actor(op.client) == client && is_kind(op.kind))
+        .nth(*nth)
+        .map(|(at, _)| at)
+}
+
+fn amounts(pane: Pane, scenario: &Scenario, lane: usize) -> Result<Vec<(FactKind, u64)>, String> {
+    Ok(match pane {
+        Pane::Load => {
+            let run = LoadRun::new(scenario, &scenario.experiment().cases()[lane]);
+            let percent = (100.0
+                * run.settled(run.cures.last().map_or(0, |it| it.at_ns), run.until_ns).peak_load())
+            .round() as u64;
+            vec![
+                (FactKind::Unanswered, run.failed as u64),
+                (FactKind::Overloaded, if percent > 100 { percent } else { 0 }),
+            ]
+        }
+        Pane::Commit => {
+            let run = PaymentRun::new(&scenario.payment(scenario.commit().story.methods()[lane]));
+            let is = |ending| u64::from(run.ending() == ending);
+            vec![
+                (FactKind::HalfPaid, is(Ending::Halfway)),
+                (FactKind::Blocked, is(Ending::Blocked)),
+                (FactKind::NotPaid, is(Ending::NotPaid) + is(Ending::Undone)),
+                (FactKind::Held, run.locked_ns(0).max(run.locked_ns(1))),
+            ]
+        }
+        Pane::Moving => {
+            let run = MoveRun::new(&resharding::Setup::new(scenario));
+            let audit = Audit::of(&run.history, run.setup.rows);
+            vec![
+                (FactKind::Lost, audit.missing.into()),
+                (FactKind::Undeleted, audit.undeleted.into()),
+                (FactKind::WrongReads, audit.wrong_reads.into()),
+                (FactKind::NotMoved, (run.ending != resharding::Ending::Moved).into()),
+                (FactKind::Unanswered, run.refused),
+            ]
+        }
+        _ => {
+            let run = Run::new(scenario.clone());
+            let racks = run.racks().ok_or("no racks")?;
+            let is_stopped = |at: &usize| matches!(racks.health(*at), Health::Offline | Health::Unavailable);
+            vec![(FactKind::Stopped, (0..racks.len()).filter(is_stopped).count() as u64)]
+        }
+    })
+}

@@ -1,0 +1,119 @@
+//! The causes below the headline, the chips under "What if", and the steps in the tab "Why". They are found after the headline is
+//! on the page, in slices, and never during a drag.
+
+use super::bundles;
+use crate::{
+    components::{Dispatch, form_elements::on_click},
+    parts::part,
+    state::{Action, SLICE, State},
+};
+use gloo_timers::future::TimeoutFuture;
+use quorate_core::{
+    scenario::{Edit, Scenario},
+    util::{Pace, Task},
+};
+use quorate_figures::{
+    Shared, catalog,
+    view::{Cause, Explanation, View, WhatIf},
+};
+use std::{
+    cell::Cell,
+    rc::Rc,
+    task::{self, Poll, Waker},
+};
+use yew::{platform::spawn_local, prelude::*};
+
+type Explain = for<'a> fn(&'a View, &'a Scenario, &'a Pace) -> Task<'a, Explanation>;
+
+part!(load_causes in causes: Explain = quorate_figures::explain::explain);
+
+/// The explanation of the page's first view. `None` while it is being worked out, and in widgets.
+#[derive(Clone, Default, PartialEq)]
+pub(crate) struct Explained(pub(crate) Option<Shared<Explanation>>);
+
+#[hook]
+pub(crate) fn use_explanation(state: &State) -> Explained {
+    let first = catalog::shown_entries(state.scenario()).next().and_then(|entry| bundles::find(entry.pane));
+    let view = first
+        .filter(|view| view.observer.is_some() && (view.check)(state.run()).is_ok() && !state.is_dragging());
+    let question = view.zip(state.scenario().without_alternative().edited(&Edit::set("at", "end")).ok());
+    let answer = use_state(|| None::<(Scenario, Shared<Explanation>)>);
+    let set_answer = answer.setter();
+    use_effect_with(question.clone(), move |question| {
+        let is_wanted = Rc::new(Cell::new(true));
+        if let Some((view, scenario)) = question.clone() {
+            let is_wanted = Rc::clone(&is_wanted);
+            spawn_local(async move {
+                let found = in_slices(view, &scenario, &is_wanted).await;
+                found
+                    .into_iter()
+                    .for_each(|found| set_answer.set(Some((scenario.clone(), Shared::new(found)))));
+            });
+        }
+        move || is_wanted.set(false)
+    });
+    let current = answer.as_ref().zip(question).filter(|((answered, _), (_, asked))| answered == asked);
+    Explained(current.map(|((_, explanation), _)| explanation.clone()))
+}
+
+/// `None` if the code can't be loaded, or the reader has moved on. The headline stands without its causes.
+async fn in_slices(view: &View, scenario: &Scenario, is_wanted: &Cell<bool>) -> Option<Explanation> {
+    let (explain, pace) = (load_causes().await.ok()?, Pace::new(SLICE));
+    let mut work = explain(view, scenario, &pace);
+    loop {
+        TimeoutFuture::new(0).await;
+        if !is_wanted.get() {
+            return None;
+        }
+        if let Poll::Ready(explanation) = work.as_mut().poll(&mut task::Context::from_waker(Waker::noop())) {
+            return Some(explanation);
+        }
+    }
+}
+
+fn proof(scenario: &Scenario) -> String {
+    format!("#{}", scenario.address())
+}
+
+#[component]
+pub(super) fn Causes() -> Html {
+    let Explained(explanation) = use_context().unwrap_or_default();
+    let causes = explanation
+        .iter()
+        .flat_map(|it| &it.causes)
+        .map(|cause| html! { <li>{ cause.sentence.to_string() }</li> });
+    html! { <ol class="causes" aria-label="Causes">{ for causes }</ol> }
+}
+
+#[derive(Properties, PartialEq)]
+pub(super) struct WhatIfsProps {
+    pub(super) dispatch: Dispatch,
+}
+
+#[component]
+pub(super) fn WhatIfs(WhatIfsProps { dispatch }: &WhatIfsProps) -> Html {
+    let Explained(explanation) = use_context().unwrap_or_default();
+    let chip = |WhatIf { choice, result, .. }: &WhatIf| {
+        let onclick = on_click(dispatch, Action::Edits(choice.edits.clone().into()));
+        html! { <button type="button" name="what-if" {onclick}><strong>{ &choice.label }</strong>{ " " }<span>{ result.to_string() }</span></button> }
+    };
+    let chips: Vec<Html> = explanation.iter().flat_map(|it| &it.what_ifs).map(chip).collect();
+    html! { if !chips.is_empty() { <section class="what-if"><h2>{ "What if …" }</h2><div class="row">{ for chips }</div></section> } }
+}
+
+/// The way of the data, each cause with a link to its proof, and all facts.
+#[component]
+pub(super) fn Steps() -> Html {
+    let Explained(Some(explanation)) = use_context().unwrap_or_default() else { return Html::default() };
+    let Explanation { facts, causes, steps, is_cut_short, .. } = &*explanation;
+    let item = |sentence: &quorate_figures::text::Sentence| html! { <li>{ sentence.to_string() }</li> };
+    let cause = |cause: &Cause| html! { <li>{ cause.sentence.to_string() }{ " " }<a href={proof(&cause.proof)}>{ "Open that run" }</a></li> };
+    html! {
+        <section class="steps">
+            if !causes.is_empty() { <h2>{ "Causes" }</h2><ol>{ for causes.iter().map(cause) }</ol> }
+            if *is_cut_short { <p class="note">{ "This run is too large to try every possible cause." }</p> }
+            if !steps.is_empty() { <h2>{ "Step by step" }</h2><ul>{ for steps.iter().map(item) }</ul> }
+            if facts.len() > 1 { <h2>{ "Everything that the checks found" }</h2><ul>{ for facts.iter().map(item) }</ul> }
+        </section>
+    }
+}
