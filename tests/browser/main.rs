@@ -6,6 +6,7 @@
 mod access;
 mod address;
 mod breaking;
+mod causes;
 mod cluster;
 mod commit;
 mod compat;

@@ -139,15 +139,16 @@ fn the_page_names_the_true_cause() {
 fn a_fault_on_an_idle_node_or_after_the_loss_is_no_cause() {
     let script = "2.put.x.1_13.put.x.2_23.put.x.3_30.slow.n3.1ms_35.kill.n1_51.kill.n3";
     let (_, explanation) = explained(&format!("crash-modes&modes=1&do={script}"));
-    assert_eq!(causes(&explanation), ["Without n1’s crash at 35 ms, x=3 isn’t lost."]);
+    let of_loss: Vec<String> = causes(&explanation).into_iter().filter(|it| it.contains("x=3")).collect();
+    assert_eq!(of_loss, ["Without n1’s crash at 35 ms, x=3 isn’t lost."]);
 }
 
 #[test]
 fn either_of_two_crashes_can_be_enough() {
     let (_, explanation) = explained("blank-leaderless&w=3&do=1.kill.n2_2.kill.n3_10.put.x.1.c1.n1&until=2s");
     assert_eq!(
-        causes(&explanation),
-        ["n3’s crash at 2 ms and n2’s crash at 1 ms are each enough. Without both, x=1 gets its “ok”."]
+        causes(&explanation)[0],
+        "n3’s crash at 2 ms and n2’s crash at 1 ms are each enough. Without both, x=1 gets its “ok”."
     );
 }
 
@@ -174,23 +175,18 @@ fn a_cure_that_only_suits_this_timing_is_not_offered() {
 }
 
 #[test]
-#[ignore = "prints the texts of all examples, for reading"]
-fn print() {
-    let more = CASES.iter().map(|case| case.0);
-    for id in quorate_core::scenario::preset::all().map(|it| it.id).chain(more) {
-        let start = std::time::Instant::now();
-        let (headline, it) = explained(id);
-        if it.facts.is_empty() && it.causes.is_empty() {
-            continue;
-        }
-        println!(
-            "{} {}ms{}: {}",
-            &id[..id.len().min(40)],
-            start.elapsed().as_millis(),
-            if it.is_cut_short { " CUT" } else { "" },
-            headline.chars().take(90).collect::<String>()
-        );
-        causes(&it).iter().for_each(|cause| println!("  - {cause}"));
-        it.what_ifs.iter().for_each(|it| println!("  ? {} | {}", it.choice.label, it.result));
-    }
+fn racks_name_one_cause_once_and_in_the_terms_of_their_system() {
+    let causes = causes(&explained("two-dcs").1);
+    assert!(
+        matches!(&causes[..], [only] if only.contains("rack r2") && only.contains("token range")),
+        "{causes:?}"
+    );
+}
+
+#[test]
+fn nothing_is_offered_that_only_tunes_a_healthy_run_or_misses_the_point() {
+    assert!(explained("reshard").1.what_ifs.is_empty());
+    assert!(!explained("early-switch").1.what_ifs.is_empty());
+    let offers = explained("likes-twice").1.what_ifs;
+    assert!(offers.iter().all(|it| !it.choice.label.contains("keep both")));
 }

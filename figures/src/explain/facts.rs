@@ -4,6 +4,7 @@ use super::Words;
 use crate::{
     causes::{Fact, FactKind, Fate, Step, StepKind, Subject},
     moving::text::many,
+    racks::Terms,
     text::{duration, instant, short, short_key, span},
     timeline::text::ends,
 };
@@ -144,7 +145,11 @@ impl Words<'_> {
             }
             FactKind::Blocked => both("an account stays locked", "no account stays locked"),
             FactKind::NotMoved => both("the move doesn’t finish", "the move finishes"),
-            FactKind::Stopped => counted(["partition stops", "partitions stop"], "no partition stops"),
+            FactKind::Stopped => {
+                let [one, several] = Terms::of(self.scenario.now()).partition;
+                let nouns = [format!("{one} stops"), format!("{several} stop")];
+                [count(fact.amount, [&nouns[0], &nouns[1]]), format!("no {one} stops")]
+            }
             FactKind::NoLeader => {
                 both("no leader can take writes at the end", "a leader can take writes at the end")
             }

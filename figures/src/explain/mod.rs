@@ -145,6 +145,7 @@ impl Words<'_> {
             (ClaimKind::Rule, 1) => format!("Even without {all}, {there}. The rules allow it."),
             (ClaimKind::Rule, _) => format!("Even without any fault, {there}. The rules allow it."),
             (ClaimKind::Chance(count), _) => {
+                let count = if count == 0 { "none".into() } else { count.to_string() };
                 format!(
                     "It takes no fault, only bad luck. With other random delays, {there} in {count} of {SEEDS} runs."
                 )

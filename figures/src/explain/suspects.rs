@@ -3,8 +3,8 @@
 use super::Words;
 use crate::{
     causes::{Suspect, SuspectKind},
-    hot_spots,
-    text::{choice_label, instant, setting_value, short},
+    hot_spots, racks,
+    text::{choice_label, instant, setting_value},
 };
 use quorate_model::{
     scenario::{Control, Verb},
@@ -35,7 +35,7 @@ impl Words<'_> {
     }
 
     fn unit(&self, unit: Unit) -> String {
-        short(&self.scenario.now().name_of(unit))
+        racks::text::unit(self.scenario.now(), unit)
     }
 
     fn event(&self, verb: &Verb) -> String {

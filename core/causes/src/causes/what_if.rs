@@ -116,7 +116,10 @@ async fn cures(
         let helps = if has_messages {
             is_cured(fact, &here.seen, &there.seen)
         } else {
-            fate.eases(fact) && instead(fact, &here.seen, &there.seen).is_none()
+            // A healthy system makes requests wait too. A slightly shorter wait is tuning, not a cure.
+            let is_slight =
+                fact.kind.is_news() && matches!(fate, Fate::Amount(left) if left > fact.amount / 4);
+            fate.eases(fact) && !is_slight && instead(fact, &here.seen, &there.seen).is_none()
         };
         if helps {
             let (proposal, refused) =

@@ -1,7 +1,7 @@
 //! Finds the causes of the worst fact, and what the reader's changes did. Then it picks the two claims that say the most.
 
 use super::{
-    Claim, ClaimKind, Fact, FactKind, Fate, Findings, Suspect, chance,
+    Claim, ClaimKind, Fact, FactKind, Fate, Findings, Suspect, SuspectKind, chance,
     inquiry::{Inquiry, Replay, Unknown},
 };
 use alloc::{vec, vec::Vec};
@@ -156,18 +156,23 @@ fn effect(changes: &[Suspect], replays @ [here, there]: [&Replay; 2]) -> Option<
 
 /// The best cause of the worst fact, and then whatever adds most to it. Luck is only named if the reader's change is involved.
 async fn chosen(inquiry: &Inquiry<'_>, mut main: Vec<Claim>, others: Vec<Claim>) -> Vec<Claim> {
-    let more = main.split_off(main.len().min(1));
-    let (own, rest): (Vec<Claim>, Vec<Claim>) = more.into_iter().partition(is_readers);
-    let mut claims: Vec<Claim> = Vec::new();
     let example = inquiry.scenario.unedited();
     let is_new_request = |claim: &Claim| {
         claim.fact.request().is_some_and(|it| !example.experiment().script().contains(&it.line))
     };
+    let more = main.split_off(main.len().min(1));
+    let (own, rest): (Vec<Claim>, Vec<Claim>) = more.into_iter().partition(is_readers);
     let (requests, changes): (Vec<Claim>, Vec<Claim>) = others.into_iter().partition(is_new_request);
-    for claim in [main, requests, own, changes, rest].concat() {
+    let mut changes = [own, changes].concat();
+    changes.order_by_key(|claim| claim.fact.kind.rank());
+    let mut candidates = [main, requests, changes, rest].concat();
+    // That a hot spot needs its surge is no surprise.
+    candidates.order_by_key(|claim| claim.suspects.iter().map(|it| &it.kind).eq([&SuspectKind::Surge]));
+    let mut claims: Vec<Claim> = Vec::new();
+    for claim in candidates {
         let repeats = |known: &Claim| {
             let is_other_request = is_new_request(&claim) && claim.fact.subject != known.fact.subject;
-            known.suspects == claim.suspects && !is_other_request
+            known.suspects == claim.suspects && !is_other_request || adds_little(&claim, known)
         };
         if claims.len() < MAX_CLAIMS && !claims.iter().any(repeats) {
             let tested = chance::tested(inquiry, claim).await.ok();
@@ -176,4 +181,12 @@ async fn chosen(inquiry: &Inquiry<'_>, mut main: Vec<Claim>, others: Vec<Claim>)
     }
     claims.order_by_key(|claim| !is_readers(claim));
     claims
+}
+
+/// True if two claims blame the same suspect for the same fact, and `claim` names no further change of the reader's.
+fn adds_little(claim: &Claim, known: &Claim) -> bool {
+    let is_known = |suspect| known.suspects.contains(suspect);
+    (claim.kind, claim.lane, &claim.fact) == (known.kind, known.lane, &known.fact)
+        && claim.suspects.iter().any(is_known)
+        && claim.suspects.iter().all(|suspect| is_known(suspect) || !suspect.is_readers)
 }

@@ -73,6 +73,8 @@ pub fn worth_of(base: &Scenario, property: Property, keys: &[&str]) -> Worth {
     let is_cure = match (base.experiment().replication(), property) {
         // A client's clock can be as wrong as a node's.
         _ if keys.contains(&"stamp") => false,
+        // A retry is a new write to every rule for conflicts.
+        (_, Property::Guarantee(Guarantee::AppliedOnce)) if keys.contains(&"conflict") => false,
         // A coordinator has one counter for all its clients, so one client's write can replace another's (Preguiça et al.,
         // Dotted Version Vectors, 2010).
         (Replication::Leaderless, _) if conflict == Conflict::Vectors => false,
