@@ -14,7 +14,7 @@ const HEIGHT: u32 = 800;
 /// The picture must show these. Each has a description, a CSS selector, and a regular expression for the element's text.
 const EXPECTED: [(&str, &str, &str); 3] = [
     ("the figure with the crash", "svg.sequence text", "crash"),
-    ("the lost write in the figure", "svg.sequence text", "1 lost"),
+    ("the lost write in the figure", "svg.sequence text", "x=3 is lost"),
     ("the headline", "h1", "Asynchronous replication lost"),
 ];
 

@@ -267,7 +267,14 @@ impl Annotations {
                 .map(|step| top + f64::from(step) * STEP)
                 .map(|y| [x - half, y, x + half, y + 10.0]);
             let places = areas.flat_map(|area| label.around(area).into_iter().take(2)).collect();
-            self.place(space, from_ns, places);
+            if !self.place(space, from_ns, places) {
+                // In a narrow lane, there is only room on top of the hatching.
+                let [left, _, right, _] = label.area();
+                let across = |step| {
+                    label.moved((x - (right - left) / 2.0, top + 9.0 + f64::from(step) * STEP), Side::Left)
+                };
+                self.place(space, from_ns, (0..PLACES).map(across).collect());
+            }
         };
         let mut told = Vec::new();
         for span in lane
