@@ -11,6 +11,7 @@ use serde_json::json;
 /// too small, no ring is shown, or there are no keys.
 const AT_REST: &str = "document.querySelector('#app:not([aria-busy]) .page h1') && (innerWidth < 900 || !document.querySelector('svg.ring') || \
     document.querySelector('.ring .keys') || /keys=0|file=/.test(location.hash)) && \
+    !document.querySelector('.causes[aria-busy]') && \
     !/Counting/.test(document.querySelector('.second').textContent)";
 /// A script that waits until the page has updated the address, which it does on a 250 ms timer. Timers fire in order, so waiting
 /// for a later timer is reliable even on a busy machine.

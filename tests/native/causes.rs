@@ -109,7 +109,7 @@ const CASES: [(&str, &[&str], &[&str]); 27] = [
 fn explained(rest: &str) -> (String, Explanation) {
     let parsed = parse(&format!("v=1&s={rest}"));
     assert_eq!(parsed.problems, [], "{rest}");
-    let (scenario, view) = (&parsed.scenario, catalog::shown_views(&parsed.scenario).next().unwrap());
+    let (scenario, view) = (&parsed.scenario, catalog::shown_views(&parsed.scenario).next().expect("a view"));
     let results = catalog::results_for(Shared::new(Run::new(scenario.clone())));
     let headline = (view.headline)(&Results { at_ns: scenario.experiment().until_ns(), ..results });
     (
@@ -175,12 +175,10 @@ fn a_cure_that_only_suits_this_timing_is_not_offered() {
 }
 
 #[test]
-fn racks_name_one_cause_once_and_in_the_terms_of_their_system() {
+fn racks_use_the_terms_of_their_system_and_repeat_no_cause() {
     let causes = causes(&explained("two-dcs").1);
-    assert!(
-        matches!(&causes[..], [only] if only.contains("rack r2") && only.contains("token range")),
-        "{causes:?}"
-    );
+    assert!(causes[0].contains("rack r2") && causes[0].contains("token range"), "{causes:?}");
+    assert!(!causes[1].contains("r2"), "{causes:?}");
 }
 
 #[test]

@@ -126,7 +126,7 @@ impl Words<'_> {
         };
         Cause {
             sentence: self.in_lane(claim.lane, self.claim(claim)),
-            proof: claim.scenario.clone(),
+            proof: Scenario::clone(&claim.scenario),
             lane: claim.lane,
             place,
             missing: claim.missing.map(label),

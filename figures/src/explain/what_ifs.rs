@@ -7,7 +7,7 @@ use crate::{
     timeline::{editor::modes, text::action},
     view::{Choice, WhatIf},
 };
-use quorate_model::scenario::{Alternative, Edit, Pane, Rule};
+use quorate_model::scenario::{Alternative, Edit, Pane, Rule, Scenario};
 
 /// The title and the price of a cure that is not a rule of a protocol.
 fn other_cure(key: &str, value: &str) -> (String, &'static str) {
@@ -32,19 +32,20 @@ impl Words<'_> {
     pub(super) fn what_if(&self, what_if: &causes::WhatIf) -> WhatIf {
         let (title, price) = match &what_if.proposal {
             Proposal::Without(suspect) => (format!("Without {}", self.suspect(suspect)), Sentence::default()),
-            Proposal::Cure(key, value) => match Rule::find(key).and_then(|rule| action(rule.id, value)) {
-                Some(title) => (title, measured_price(what_if)),
-                None => {
+            Proposal::Cure(key, value) => {
+                if let Some(title) = Rule::find(key).and_then(|rule| action(rule.id, value)) {
+                    (title, measured_price(what_if))
+                } else {
                     let (title, price) = other_cure(key, value);
                     (title, price.into())
                 }
-            },
+            }
         };
         let result = format!("{}.", self.opening(&self.becomes(&what_if.fact, what_if.fate)));
         WhatIf {
             choice: Choice::new(title, self.edits(what_if)),
             result: self.in_lane(what_if.lane, result).then(price),
-            proof: what_if.scenario.clone(),
+            proof: Scenario::clone(&what_if.scenario),
         }
     }
 

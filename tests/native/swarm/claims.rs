@@ -20,7 +20,7 @@ fn facts_and_causes_of_edited_examples_are_true() {
 /// True if the judge rejects some findings after a change.
 fn notices(spoil: impl Fn(&mut Findings, &quorate_core::scenario::Scenario)) -> bool {
     (0..200).any(|seed| {
-        let ((view, scenario), mut findings) = (draw(seed), try_seed(seed).unwrap());
+        let ((view, scenario), mut findings) = (draw(seed), try_seed(seed).expect("true findings"));
         spoil(&mut findings, &scenario);
         judge(view, &scenario, &findings).is_err()
     })
@@ -38,7 +38,7 @@ fn the_judge_notices_a_missing_kind_of_fact() {
 fn the_judge_notices_a_cause_that_changes_nothing() {
     assert!(notices(|findings, scenario| {
         for claim in findings.claims.iter_mut().filter(|claim| claim.fate == Fate::Gone) {
-            (claim.scenario, claim.suspects) = (scenario.clone(), Vec::new());
+            (claim.scenario, claim.suspects) = (scenario.clone().into(), Vec::new());
         }
     }));
 }

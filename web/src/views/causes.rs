@@ -27,9 +27,21 @@ type Explain = for<'a> fn(&'a View, &'a Scenario, &'a Pace) -> Task<'a, Explanat
 
 part!(load_causes in causes: Explain = quorate_figures::explain::explain);
 
-/// The explanation of the page's first view. `None` while it is being worked out, and in widgets.
+/// The explanation of the page's first view.
 #[derive(Clone, Default, PartialEq)]
-pub(crate) struct Explained(pub(crate) Option<Shared<Explanation>>);
+pub(crate) enum Explained {
+    /// In widgets, in views without suspects, and during a drag.
+    #[default]
+    Absent,
+    Pending,
+    Known(Shared<Explanation>),
+}
+
+#[hook]
+pub(super) fn use_known() -> Option<Shared<Explanation>> {
+    let explained = use_context::<Explained>();
+    if let Some(Explained::Known(explanation)) = explained { Some(explanation) } else { None }
+}
 
 #[hook]
 pub(crate) fn use_explanation(state: &State) -> Explained {
@@ -45,15 +57,18 @@ pub(crate) fn use_explanation(state: &State) -> Explained {
             let is_wanted = Rc::clone(&is_wanted);
             spawn_local(async move {
                 let found = in_slices(view, &scenario, &is_wanted).await;
-                found
-                    .into_iter()
-                    .for_each(|found| set_answer.set(Some((scenario.clone(), Shared::new(found)))));
+                if is_wanted.get() {
+                    set_answer.set(Some((scenario, Shared::new(found.unwrap_or_default()))));
+                }
             });
         }
         move || is_wanted.set(false)
     });
-    let current = answer.as_ref().zip(question).filter(|((answered, _), (_, asked))| answered == asked);
-    Explained(current.map(|((_, explanation), _)| explanation.clone()))
+    match (question, &*answer) {
+        (None, _) => Explained::Absent,
+        (Some((_, asked)), Some((answered, known))) if asked == *answered => Explained::Known(known.clone()),
+        (Some(_), _) => Explained::Pending,
+    }
 }
 
 /// `None` if the code can't be loaded, or the reader has moved on. The headline stands without its causes.
@@ -77,12 +92,15 @@ fn proof(scenario: &Scenario) -> String {
 
 #[component]
 pub(super) fn Causes() -> Html {
-    let Explained(explanation) = use_context().unwrap_or_default();
-    let causes = explanation
-        .iter()
-        .flat_map(|it| &it.causes)
-        .map(|cause| html! { <li>{ cause.sentence.to_string() }</li> });
-    html! { <ol class="causes" aria-label="Causes">{ for causes }</ol> }
+    let explained = use_context::<Explained>().unwrap_or_default();
+    let item = |cause: &Cause| html! { <li>{ cause.sentence.to_string() }</li> };
+    match explained {
+        Explained::Absent => Html::default(),
+        Explained::Pending => html! { <ol class="causes" aria-busy="true" /> },
+        Explained::Known(known) => {
+            html! { <ol class="causes" aria-label="Causes">{ for known.causes.iter().map(item) }</ol> }
+        }
+    }
 }
 
 #[derive(Properties, PartialEq)]
@@ -92,7 +110,7 @@ pub(super) struct WhatIfsProps {
 
 #[component]
 pub(super) fn WhatIfs(WhatIfsProps { dispatch }: &WhatIfsProps) -> Html {
-    let Explained(explanation) = use_context().unwrap_or_default();
+    let explanation = use_known();
     let chip = |WhatIf { choice, result, .. }: &WhatIf| {
         let onclick = on_click(dispatch, Action::Edits(choice.edits.clone().into()));
         html! { <button type="button" name="what-if" {onclick}><strong>{ &choice.label }</strong>{ " " }<span>{ result.to_string() }</span></button> }
@@ -104,7 +122,8 @@ pub(super) fn WhatIfs(WhatIfsProps { dispatch }: &WhatIfsProps) -> Html {
 /// The way of the data, each cause with a link to its proof, and all facts.
 #[component]
 pub(super) fn Steps() -> Html {
-    let Explained(Some(explanation)) = use_context().unwrap_or_default() else { return Html::default() };
+    let known = use_known();
+    let Some(explanation) = known else { return Html::default() };
     let Explanation { facts, causes, steps, is_cut_short, .. } = &*explanation;
     let item = |sentence: &quorate_figures::text::Sentence| html! { <li>{ sentence.to_string() }</li> };
     let cause = |cause: &Cause| html! { <li>{ cause.sentence.to_string() }{ " " }<a href={proof(&cause.proof)}>{ "Open that run" }</a></li> };

@@ -5,7 +5,7 @@ use super::{
     inquiry::Replay,
     observe::{operation, stored},
 };
-use alloc::vec::Vec;
+use alloc::{rc::Rc, vec::Vec};
 use quorate_model::{
     scenario::Scenario,
     trace::{Actor, EventKind, Trace},
@@ -20,7 +20,7 @@ pub struct Claim {
     /// What [`scenario`](Self::scenario) lacks. If there are several, each of them is enough for the fact.
     pub suspects: Vec<Suspect>,
     /// The run that proves the claim.
-    pub scenario: Scenario,
+    pub scenario: Rc<Scenario>,
     /// What becomes of the fact in that run.
     pub fate: Fate,
     /// Something as bad or worse that happens there instead, or something else that hits the same request.

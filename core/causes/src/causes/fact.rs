@@ -1,12 +1,7 @@
 //! What went wrong or changed in a run.
 
 use alloc::vec::Vec;
-use quorate_model::{
-    consistency::Guarantee::{self, *},
-    scenario::ScriptLine,
-    trace::Actor,
-    util::NodeId,
-};
+use quorate_model::{consistency::Guarantee, scenario::ScriptLine, trace::Actor, util::NodeId};
 
 /// Something that happened. It never says why.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -103,22 +98,22 @@ pub enum StepKind {
 impl FactKind {
     /// All guarantees, the most serious first.
     pub const GUARANTEES: [Guarantee; 16] = [
-        AcknowledgedKept,
-        AppliedOnce,
-        OneWriter,
-        SameData,
-        ReadYourWrites,
-        MonotonicReads,
-        ConsistentPrefix,
-        FreshReads,
-        MonotonicWrites,
-        WritesFollowReads,
-        SeenFirst,
-        CausalOrder,
-        Causal,
-        Linearizable,
-        Sequential,
-        Converged,
+        Guarantee::AcknowledgedKept,
+        Guarantee::AppliedOnce,
+        Guarantee::OneWriter,
+        Guarantee::SameData,
+        Guarantee::ReadYourWrites,
+        Guarantee::MonotonicReads,
+        Guarantee::ConsistentPrefix,
+        Guarantee::FreshReads,
+        Guarantee::MonotonicWrites,
+        Guarantee::WritesFollowReads,
+        Guarantee::SeenFirst,
+        Guarantee::CausalOrder,
+        Guarantee::Causal,
+        Guarantee::Linearizable,
+        Guarantee::Sequential,
+        Guarantee::Converged,
     ];
 
     /// Orders kinds, worst first.

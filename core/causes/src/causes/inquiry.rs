@@ -20,14 +20,14 @@ pub(super) struct Unknown;
 /// A variation of the scenario, and what happens in one of its lanes.
 #[derive(Clone)]
 pub(super) struct Replay {
-    pub(super) scenario: Scenario,
+    pub(super) scenario: Rc<Scenario>,
     pub(super) lane: usize,
     pub(super) seen: Rc<Observation>,
 }
 
 pub(super) struct Inquiry<'a> {
     pub(super) observer: &'a Observer,
-    pub(super) scenario: Scenario,
+    pub(super) scenario: Rc<Scenario>,
     pace: &'a Pace,
     spent: Cell<u64>,
     replays: RefCell<Vec<Replay>>,
@@ -35,7 +35,7 @@ pub(super) struct Inquiry<'a> {
 
 impl<'a> Inquiry<'a> {
     pub(super) fn new(observer: &'a Observer, scenario: &Scenario, pace: &'a Pace) -> Self {
-        let scenario = scenario.without_alternative();
+        let scenario = Rc::new(scenario.without_alternative());
         Inquiry { observer, scenario, pace, spent: Cell::new(0), replays: RefCell::default() }
     }
 
@@ -44,7 +44,7 @@ impl<'a> Inquiry<'a> {
         self.spent.set(0);
     }
 
-    pub(super) async fn run(&self, scenario: Scenario, lane: usize) -> Result<Replay, Unknown> {
+    pub(super) async fn run(&self, scenario: Rc<Scenario>, lane: usize) -> Result<Replay, Unknown> {
         let is_it = |replay: &&Replay| replay.lane == lane && replay.scenario == scenario;
         if let Some(known) = self.replays.borrow().iter().find(is_it) {
             return Ok(known.clone());
@@ -67,7 +67,7 @@ impl<'a> Inquiry<'a> {
 
     /// Runs a variation of a replay. `None` if the edits are impossible, or the result can't run.
     pub(super) async fn edited(&self, from: &Replay, edits: &[Edit]) -> Result<Option<Replay>, Unknown> {
-        let Ok(scenario) = from.scenario.edited_together(edits) else { return Ok(None) };
+        let Ok(scenario) = from.scenario.edited_together(edits).map(Rc::new) else { return Ok(None) };
         match self.run(scenario, from.lane).await {
             Err(Unknown) if !self.is_spent() => Ok(None),
             other => other.map(Some),

@@ -8,7 +8,7 @@ use super::{
     observe::Plays,
     why::worst,
 };
-use alloc::{format, string::String, vec::Vec};
+use alloc::{format, rc::Rc, string::String, vec::Vec};
 use quorate_model::{
     consistency::{Guarantee, Untested},
     metrics::{Latencies, Operations},
@@ -29,7 +29,7 @@ pub struct WhatIf {
     pub fact: Fact,
     pub fate: Fate,
     /// The run that proves it.
-    pub scenario: Scenario,
+    pub scenario: Rc<Scenario>,
     /// The number of requests that get an "ok" now, but not there.
     pub refused: u64,
     /// The mean time of a write without any fault, now and there. `None` if it stays about the same.

@@ -24,6 +24,9 @@ static EXAMPLES: LazyLock<Vec<Scenario>> = LazyLock::new(|| {
         .collect()
 });
 
+/// # Panics
+///
+/// If no example has a view with suspects.
 pub fn draw(seed: u64) -> (&'static View, Scenario) {
     let mut random = Random::new(seed, "claims");
     let mut scenario = EXAMPLES[seed as usize % EXAMPLES.len()].clone();

@@ -2,7 +2,7 @@
 
 use crate::{
     components::Layer,
-    views::{Explained, player::Pace},
+    views::{causes::use_known, player::Pace},
 };
 use quorate_core::trace::OpAt;
 use quorate_figures::{
@@ -187,7 +187,7 @@ pub(super) fn Diagram(
     let chosen = pointed.and_then(|part| scene.operation(part));
     let highlight =
         Shared(use_memo((scene.clone(), chosen), |_| timeline::highlight(&lanes, layout, chosen)));
-    let Explained(explanation) = use_context().unwrap_or_default();
+    let explanation = use_known();
     let causes = Shared(use_memo((scene.clone(), explanation.filter(|_| !is_secret)), |(_, explanation)| {
         timeline::causes(&lanes, layout, explanation.as_ref().map_or(&[], |it| &it.causes))
     }));

@@ -8,7 +8,7 @@ use alloc::{
     vec::Vec,
 };
 use quorate_model::{
-    load::LoadRun,
+    load::{LoadRun, Sample},
     resharding::{self, Audit, MoveRun},
     results::{Engines, Health, Run},
     scenario::{Scenario, SchemeKind},
@@ -64,7 +64,7 @@ fn hot_spot(scenario: &Scenario, case: usize) -> Option<Observation> {
     let run = LoadRun::new(scenario, scenario.experiment().cases().get(case)?);
     let last = run.settled(run.cures.last().map_or(0, |cure| cure.at_ns), run.until_ns);
     let percent = (100.0 * last.peak_load() + 0.5) as u64;
-    let lag_s = run.samples.iter().map(|sample| sample.lag_s()).fold(0.0, f64::max);
+    let lag_s = run.samples.iter().map(Sample::lag_s).fold(0.0, f64::max);
     let amounts = [
         (FactKind::Overloaded, if percent > 100 { percent } else { 0 }),
         (FactKind::Unanswered, run.failed as u64),

@@ -1,8 +1,8 @@
 //! Headlines about outages: who took over from a leader, and which requests got no answer.
 
-use super::{Story, actor, headline::with_mode, operation_name, pipeline, span, story::is_async};
+use super::{Story, actor, headline::with_mode, instant, operation_name, pipeline, span, story::is_async};
 use crate::{
-    text::{Sentence, capital, lower, several},
+    text::{Sentence, capital, joined, lower, several},
     timeline::Lane,
     view::Headline,
 };
@@ -264,10 +264,59 @@ pub(super) fn unanswered(story: &Story<'_>) -> Option<Headline> {
             String::new(),
         )
     };
-    let second =
-        if modes.len() < story.lanes.len() { "No request has failed in the other setups." } else { "" };
+    let second = if modes.len() < story.lanes.len() {
+        "No request has failed in the other setups.".into()
+    } else {
+        circumstances(lane, story.until_ns)
+    };
     let spared = if story.lanes.len() == 1 { spared_partitions(lane, story.until_ns) } else { "" };
     Some(headline.then(second).then(spared))
+}
+
+/// Says what was broken while the first request that failed was on its way. That need not be the cause, so it doesn't say "because".
+fn circumstances(lane: &Lane<'_>, until_ns: u64) -> String {
+    let failures = lane.trace.operations.iter().filter(|op| op.outcome != Outcome::Ok);
+    let Some((to_ns, from_ns)) = failures.filter_map(|op| Some((op.end_ns?, op.start_ns))).min() else {
+        return String::new();
+    };
+    let outages = lane.spans.off.all().iter().filter(|off| off.from_ns <= to_ns && off.to_ns > from_ns);
+    let outages: Vec<_> = outages.collect();
+    let is_cut = lane.trace.splits.iter().any(|split| split.from_ns <= to_ns && split.to_ns > from_ns);
+    let is_lease_over = lane.trace.events[..lane.trace.events_until(to_ns)]
+        .iter()
+        .any(|event| event.at_ns >= from_ns && matches!(event.what, EventKind::LeaseEnded { .. }));
+    let is_slow = lane.spans.requests.iter().any(|(op, request)| {
+        let op = lane.trace.operation(op);
+        (op.end_ns, op.outcome) == (Some(to_ns), Outcome::Unknown) && request.short.is_some()
+    });
+    let is_stuck = is_cut
+        && leaders(lane, to_ns).last().is_some_and(|last| last.contains(to_ns) && was_suspected(lane, last));
+    let others = [
+        (is_cut, "a link was down"),
+        (is_lease_over, "the leader’s lease had ended"),
+        (is_stuck, "no new leader had been chosen"),
+        (is_slow && !is_cut, "too few replicas answered in time"),
+    ];
+    let mut facts: Vec<String> =
+        others.into_iter().filter(|(applies, _)| *applies).map(|(_, text)| text.into()).collect();
+    match outages[..] {
+        [] if facts.is_empty() => return String::new(),
+        [] => {}
+        [off] if facts.is_empty() => {
+            let node = actor(lane.trace, off.actor);
+            return if off.to_ns <= until_ns {
+                format!("{node} was down for {}.", span(off.to_ns - off.from_ns))
+            } else {
+                format!("{node} {} at {}.", how_stopped(lane, off.actor, off.from_ns), instant(off.from_ns))
+            };
+        }
+        [off] => facts.insert(0, format!("{} was down", actor(lane.trace, off.actor))),
+        _ => {
+            let count = distinct(outages.iter().map(|off| off.actor)).len() as u32;
+            facts.insert(0, format!("{} down", several(count, "node was", "nodes were")));
+        }
+    }
+    format!("When the first one failed, {}.", joined(&facts))
 }
 
 /// Points out that all failed requests went to one partition, if the clients used several.
