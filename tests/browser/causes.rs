@@ -15,15 +15,16 @@ fn a_cause_is_numbered_and_its_proof_is_a_link() -> Outcome {
     reader.press("why")?;
     reader.says(".steps", "n2 becomes the leader")?;
     reader.find(".steps a")?.click()?;
-    reader.wait("a run without the crash", "!document.querySelector('h1').textContent.includes('lost')")?;
-    assert!(!reader.address()?.contains("kill"));
+    reader.wait("a run without a loss", "!document.querySelector('h1').textContent.includes('lost an')")?;
+    let address = reader.address()?;
+    assert!(address.contains("do=") && !address.contains("kill"), "{address}");
     reader.check()
 }
 
 #[test]
 fn a_what_if_opens_a_second_run_that_a_link_keeps() -> Outcome {
     let reader = Reader::open(LOSS)?;
-    reader.says(".next .what-if", "Writes take")?;
+    reader.says(".next .what-if", "writes take")?;
     reader.find(".next [name=what-if]")?.click()?;
     reader.says(".stage", "Keep")?;
     let address = reader.address()?;

@@ -167,7 +167,7 @@ fn a_cure_that_only_suits_this_timing_is_not_offered() {
     let (_, explanation) = explained("crash-modes&modes=1");
     let cure = &explanation.what_ifs[0];
     assert!(
-        cure.choice.label.starts_with("Wait") && cure.result.to_string().contains("Writes take"),
+        cure.choice.label.starts_with("Wait") && cure.result.to_string().contains("writes take"),
         "{}",
         cure.result
     );
@@ -187,4 +187,10 @@ fn nothing_is_offered_that_only_tunes_a_healthy_run_or_misses_the_point() {
     assert!(!explained("early-switch").1.what_ifs.is_empty());
     let offers = explained("likes-twice").1.what_ifs;
     assert!(offers.iter().all(|it| !it.choice.label.contains("keep both")));
+}
+
+#[test]
+fn a_setting_that_cannot_run_alone_is_not_called_enough() {
+    let causes = causes(&explained("your-racks&scheme=slots&place=copysets").1);
+    assert_eq!(causes, ["Without the outage of rack r2, no partition stops."]);
 }

@@ -11,7 +11,7 @@ test("the address of a cause or a cure is a run without the loss", () => {
   assert.match(headline, /lost an acknowledged write/);
   assert.equal(facts[0], "x=3 is lost.");
   assert.match(causes[0].sentence, /^Without n1’s crash/);
-  assert.match(whatIfs[0].sentence, /^Wait .* Writes take/);
+  assert.match(whatIfs[0].sentence, /^Wait .* writes take/);
   assert.equal(run(address).lost.length, 1);
   for (const proof of [...causes, ...whatIfs]) {
     assert.deepEqual(parse(proof.address).errors, []);

@@ -14,7 +14,7 @@ fn other_cure(key: &str, value: &str) -> (String, &'static str) {
     let (title, price) = match key {
         "place" => ("Put the copies in different racks", "Data has to move once."),
         "rf" => (&*format!("Keep {value} copies"), "That takes more disks, and each write does more work."),
-        "level" => ("Let one copy be enough", "A read can then miss the latest write."),
+        "level" => ("Let one copy be enough", "A write can then be lost, or a read can miss it."),
         "standby" => ("Replicate the coordinator", "Every payment then waits for its replicas."),
         "old-table" => ("Let the old partition refuse late writes", "Those routers have to ask again."),
         "verify" => ("Compare the copies before the switch", "The switch comes later."),
@@ -74,13 +74,15 @@ impl Words<'_> {
 
 fn measured_price(what_if: &causes::WhatIf) -> Sentence {
     let time = |what: &str, times: Option<[u64; 2]>| {
-        times.map(|[now, then]| format!("{what} take {}, not {}.", span(then), span(now))).unwrap_or_default()
+        times
+            .map(|[now, then]| format!("Normally, {what} take {}, not {}.", span(then), span(now)))
+            .unwrap_or_default()
     };
     let refused = (what_if.refused > 0).then(|| {
         format!("{} no “ok”.", several(what_if.refused as u32, "more request gets", "more requests get"))
     });
     let price = Sentence::from(refused.unwrap_or_default())
-        .then(time("Writes", what_if.write_ns))
-        .then(time("Reads", what_if.read_ns));
+        .then(time("writes", what_if.write_ns))
+        .then(time("reads", what_if.read_ns));
     if price.is_empty() { "It costs no time in this run.".into() } else { price }
 }

@@ -5,7 +5,9 @@ use quorate_tests::swarm::claims::{draw, judge, try_seed};
 
 #[test]
 fn facts_and_causes_of_edited_examples_are_true() {
-    let results = (0..500).map(|seed| try_seed(seed).map_err(|failure| format!("seed {seed}: {failure}")));
+    // In seed 843, a request that is still waiting must not count as new trouble.
+    let results =
+        (0..500).chain([843]).map(|seed| try_seed(seed).map_err(|failure| format!("seed {seed}: {failure}")));
     let (passed, failed): (Vec<_>, Vec<_>) = results.partition(Result::is_ok);
     let failures: Vec<String> = failed.into_iter().filter_map(Result::err).collect();
     assert!(failures.is_empty(), "{}", failures.join("\n"));

@@ -96,7 +96,7 @@ pub(super) fn instead(fact: &Fact, here: &Observation, there: &Observation) -> O
             || other.kind.is_harm()
             || other.request().is_some() && other.subject == fact.subject
     };
-    there.facts.iter().find(|other| here.twin(other).is_none() && matters(other)).cloned()
+    there.facts.iter().find(|other| Fate::of(other, here) == Fate::Gone && matters(other)).cloned()
 }
 
 impl Claim {

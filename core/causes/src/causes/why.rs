@@ -62,7 +62,7 @@ async fn causes(
     let mut claims = Vec::new();
     for size in 1..=MAX_TOGETHER {
         for set in subsets(&left, size) {
-            let Some(there) = inquiry.without(here, &set).await? else { continue };
+            let Some(there) = without_all(inquiry, here, &set).await? else { continue };
             let claim = Claim::new(ClaimKind::Cause, fact, &set, [here, &there]);
             if claim.fate == Fate::Gone || size == 1 && claim.fate.eases(fact) {
                 claims.push(claim);
@@ -86,6 +86,23 @@ async fn causes(
         (!is_readers(claim), left, claim.instead.is_some(), claim.suspects.len())
     });
     Ok(claims)
+}
+
+/// The run without a set of suspects. `None` if it can't run with one of them left in, because then nobody knows whether that one
+/// is enough.
+async fn without_all(
+    inquiry: &Inquiry<'_>,
+    here: &Replay,
+    set: &[Suspect],
+) -> Result<Option<Replay>, Unknown> {
+    if set.len() > 1 {
+        for fewer in subsets(set, set.len() - 1) {
+            if inquiry.without(here, &fewer).await?.is_none() {
+                return Ok(None);
+            }
+        }
+    }
+    inquiry.without(here, set).await
 }
 
 fn subsets(all: &[Suspect], size: usize) -> Vec<Vec<Suspect>> {
@@ -126,7 +143,7 @@ async fn of_changes(inquiry: &Inquiry<'_>, lanes: &[Lane]) -> Result<Vec<Claim>,
         for Lane { here, suspects } in lanes {
             let changes: Vec<Suspect> = suspects.iter().filter(|it| it.is_readers).cloned().collect();
             for set in subsets(&changes, size) {
-                if let Some(there) = inquiry.without(here, &set).await? {
+                if let Some(there) = without_all(inquiry, here, &set).await? {
                     claims.extend(effect(&set, [here, &there]));
                 }
             }

@@ -2,6 +2,7 @@
 
 use super::{
     Lane,
+    events::Annotations,
     label::{Area, Label, Side, touch},
     layers::pairs,
     layout::{DiagramLayout, LaneLayout},
@@ -25,16 +26,18 @@ pub fn causes(lanes: &[Lane<'_>], layout: &DiagramLayout, causes: &[Cause]) -> E
         else {
             continue;
         };
+        let labels: Vec<Area> =
+            Annotations::new(lane, layout, place).label_areas().chain(taken.iter().copied()).collect();
         let message = cause
             .missing
             .as_ref()
             .filter(|_| !has_message)
-            .and_then(|(it, label)| missing(lane, layout, place, it, label));
+            .and_then(|(it, label)| missing(lane, layout, place, (it, label), &labels));
         has_message |= message.is_some();
         let centre = cause
             .place
             .and_then(|at| anchor(lane, layout, place, at))
-            .map(|area| beside(area, place, &taken));
+            .map(|area| beside(area, place, &labels));
         taken.extend(centre.map(around));
         layer = layer.children(message).children(centre.map(|centre| badge(number, centre, false)));
     }
@@ -55,25 +58,25 @@ fn anchor(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout, at: Cause
     }
 }
 
-/// The first place next to an area that covers no pill and no other number.
+/// The first place next to an area that covers no pill, no label and no other number.
 fn beside([left, top, right, foot]: Area, place: &LaneLayout, taken: &[Area]) -> Point {
     let (away, y) = (RADIUS + 3.0, f64::midpoint(top, foot));
-    let places =
-        [(right + away, y), (left - away, y), (right + away, y + 2.0 * away), (left - away, y + 2.0 * away)];
+    let rows = [0.0, 0.5, -0.5, 1.0, -1.0, 2.0].map(|step| y + step * away);
+    let mut places = rows.into_iter().flat_map(|y| [(right + away, y), (left - away, y)]);
     let is_free = |centre: &Point| {
         let mut others = place.pills.iter().map(|pill| &pill.area).chain(taken);
         (place.left + RADIUS..place.right() - RADIUS).contains(&centre.0)
             && !others.any(|other| touch(other, &around(*centre)))
     };
-    places.into_iter().find(is_free).unwrap_or((left, top))
+    places.find(is_free).unwrap_or((left, top))
 }
 
 fn missing(
     lane: &Lane<'_>,
     layout: &DiagramLayout,
     place: &LaneLayout,
-    message: &MissingMessage,
-    text: &str,
+    (message, text): (&MissingMessage, &str),
+    taken: &[Area],
 ) -> Option<Element> {
     let point = |actor, at_ns| {
         let actor = lane.trace.place(actor).filter(|actor| place.columns.contains(actor))?;
@@ -85,7 +88,7 @@ fn missing(
     let is_free = place.pitch >= 150.0
         && to.0 > from.0
         && label.area()[2] <= place.right()
-        && !place.pills.iter().any(|pill| touch(&pill.area, &label.area()));
+        && !place.pills.iter().map(|pill| &pill.area).chain(taken).any(|area| touch(area, &label.area()));
     let label = is_free.then(|| {
         Element::group()
             .child(Element::path(label.background(Path::default()).0, Paint::Paper))

@@ -151,6 +151,10 @@ impl Annotations {
         annotations
     }
 
+    pub(super) fn label_areas(&self) -> impl Iterator<Item = Area> {
+        self.labels.iter().map(|(_, label)| label.area())
+    }
+
     /// Draws the labels and marks that have appeared by `until_ns`.
     pub(super) fn draw(&self, until_ns: u64) -> Element {
         let labels: Vec<&Label> =

@@ -4,10 +4,10 @@ use crate::{
     board::Board,
     picture::{Element, px},
     player::Track,
-    text::{choice_label, setting_value},
+    text::{capital, choice_label, setting_value},
     view::{Results, View},
 };
-use quorate_model::scenario::{Alternative, Control};
+use quorate_model::scenario::{Alternative, Control, Setting};
 
 /// A view whose figure is the sequence diagram.
 pub struct SequenceView {
@@ -19,6 +19,16 @@ pub struct SequenceView {
     pub aside: fn(&Results, f64) -> Option<Board>,
     /// Explains the marks that only this view has.
     pub key: &'static [&'static str],
+}
+
+/// The title of a lane that differs in one setting. A value that is a long phrase speaks for itself.
+fn setting_title(setting: &Setting, value: &str) -> String {
+    const LONG: usize = 16;
+    let value = match setting.control() {
+        Control::List(choices) => choice_label(setting.key, value, choices),
+        _ => setting_value(value),
+    };
+    if value.len() >= LONG { capital(&value) } else { format!("{}: {value}", setting.label) }
 }
 
 /// The results of the scenario's alternative.
@@ -45,12 +55,7 @@ impl SequenceView {
                     .get(*at)
                     .map(|line| format!("Not: {}", super::pills::wordings(first.trace, &line.verb)[0])),
                 Alternative::With(key, value) => {
-                    scenario.vocabulary().setting(key).map(|(setting, _)| match setting.control() {
-                        Control::List(choices) => {
-                            format!("{}: {}", setting.label, choice_label(key, value, choices))
-                        }
-                        _ => format!("{}: {}", setting.label, setting_value(value)),
-                    })
+                    scenario.vocabulary().setting(key).map(|(setting, _)| setting_title(setting, value))
                 }
             };
             let title = title.filter(|_| other.title == first.title).unwrap_or(other.title);

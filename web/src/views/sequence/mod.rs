@@ -76,7 +76,8 @@ fn Sequence(SequenceProps { edition, view: props }: &SequenceProps) -> Html {
     // The lane stays the same during a drag, even if the headline turns to another.
     let first_choice = use_mut_ref(|| 0);
     if hint.is_none() {
-        first_choice.replace(headline.about_mode.unwrap_or(0));
+        let alternative = lanes.iter().position(|lane| lane.alternative.is_some());
+        first_choice.replace(alternative.or(headline.about_mode).unwrap_or(0));
     }
     let only = sight.lane.filter(|lane| *lane < lanes.len()).unwrap_or(*first_choice.borrow());
     let only = (!DiagramLayout::has_room_for(&lanes, room.width)).then_some(only);
