@@ -12,10 +12,11 @@ const WIDTH: u32 = 1280;
 const HEIGHT: u32 = 800;
 
 /// The picture must show these. Each has a description, a CSS selector, and a regular expression for the element's text.
-const EXPECTED: [(&str, &str, &str); 3] = [
+const EXPECTED: [(&str, &str, &str); 4] = [
     ("the figure with the crash", "svg.sequence text", "crash"),
     ("the lost write in the figure", "svg.sequence text", "x=3 is lost"),
     ("the headline", "h1", "Asynchronous replication lost"),
+    ("the cause", "ol.causes li", "crash"),
 ];
 
 fn main() -> Outcome {
