@@ -12,14 +12,14 @@ use serde::Serialize;
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
 
-/// What the playground says about an address.
+/// The playground's explanation of an address.
 #[derive(Debug, Default, Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
 pub struct Explanation {
     headline: String,
     /// The text below the headline. May be empty.
     second: String,
-    /// What went wrong or changed, worst first. At most 24.
+    /// The failures and changes in the run, worst first. At most 24.
     facts: Vec<String>,
     /// At most two. Empty if the view has no suspects, or the run is too large to find them.
     causes: Vec<Proven>,

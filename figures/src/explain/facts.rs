@@ -15,7 +15,7 @@ use quorate_model::{
     trace::Actor,
 };
 
-/// What happens if a guarantee is broken, and if it isn't.
+/// Two clauses for a guarantee: one if it is broken, and one if it holds.
 const fn broken(rule: Guarantee) -> [&'static str; 2] {
     match rule {
         Guarantee::AcknowledgedKept => ["an acknowledged write is lost", "no acknowledged write is lost"],
@@ -98,7 +98,7 @@ impl Words<'_> {
         happens
     }
 
-    /// What becomes of a fact in another run.
+    /// Describes how a fact turns out in another run.
     pub(super) fn becomes(&self, fact: &Fact, fate: Fate) -> String {
         let [happens, gone] = self.clauses(fact);
         match fate {

@@ -41,7 +41,7 @@ pub fn disagreement(trace: &Trace) -> Option<String> {
     })
 }
 
-/// What the second judge says about one guarantee of a run with one leader or none.
+/// The second judge's opinion on one guarantee, for a leader-based or leaderless run.
 pub fn opinion_on(trace: &Trace, guarantee: Guarantee) -> Opinion {
     opinion(&Clients::new(trace), &Nodes::new(trace), guarantee)
 }

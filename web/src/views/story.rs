@@ -29,7 +29,7 @@ pub(super) struct WordsProps {
     /// Where the page keeps its title, if this headline gives it.
     #[prop_or_default]
     pub(super) title: Option<Shared<RefCell<String>>>,
-    /// What follows the second sentence.
+    /// Content to show below the second sentence.
     #[prop_or_default]
     pub(super) children: Html,
 }

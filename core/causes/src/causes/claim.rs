@@ -17,11 +17,11 @@ pub struct Claim {
     pub kind: ClaimKind,
     pub lane: usize,
     pub fact: Fact,
-    /// What [`scenario`](Self::scenario) lacks. If there are several, each of them is enough for the fact.
+    /// The suspects removed from [`scenario`](Self::scenario). If there are several, any one of them causes the fact.
     pub suspects: Vec<Suspect>,
     /// The run that proves the claim.
     pub scenario: Rc<Scenario>,
-    /// What becomes of the fact in that run.
+    /// Says whether the fact stays, goes away or changes in that run.
     pub fate: Fate,
     /// Something as bad or worse that happens there instead, or something else that hits the same request.
     pub instead: Option<Fact>,

@@ -1,4 +1,4 @@
-//! What went wrong or changed in a run.
+//! Facts: the failures and changes in a run.
 
 use alloc::vec::Vec;
 use quorate_model::{consistency::Guarantee, scenario::ScriptLine, trace::Actor, util::NodeId};

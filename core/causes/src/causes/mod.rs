@@ -53,11 +53,6 @@ pub struct Findings {
     pub is_cut_short: bool,
 }
 
-/// Finds the facts and their causes, but tries no cures.
-pub fn find_causes<'a>(observer: &'a Observer, scenario: &'a Scenario, pace: &'a Pace) -> Task<'a, Findings> {
-    Box::pin(async move { why::find(&Inquiry::new(observer, scenario, pace)).await })
-}
-
 /// Finds the facts, their causes, and what would have helped.
 pub fn investigate<'a>(observer: &'a Observer, scenario: &'a Scenario, pace: &'a Pace) -> Task<'a, Findings> {
     Box::pin(async move {

@@ -190,7 +190,7 @@ fn traffic(scenario: &Scenario, example: &Scenario, lane: usize, add: &mut impl 
     }
 }
 
-/// The settings that differ from the example, each with the example's value. None if the example is of another kind.
+/// The settings that differ from the example, each with the example's value. Empty if the example uses another kind of replication.
 fn changed_settings(
     observer: &Observer,
     scenario: &Scenario,

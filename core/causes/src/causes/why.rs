@@ -11,7 +11,7 @@ use quorate_model::{
     util::OrderBy,
 };
 
-/// We look for causes of up to this many suspects, each of which is enough by itself.
+/// The most suspects that we remove in one run.
 const MAX_TOGETHER: usize = 3;
 const MAX_CLAIMS: usize = 2;
 

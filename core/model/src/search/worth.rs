@@ -57,7 +57,7 @@ impl Condition {
     }
 }
 
-/// What a remedy is worth against the kinds of failure that its question allows.
+/// Rates a remedy against the kinds of failure that its question allows.
 pub fn worth(remedy: &Remedy) -> Worth {
     let Question { base, property, bounds, .. } = &remedy.question;
     let trusts_wrong_clock = conditions(remedy).contains(&Condition::ExactClocks)
@@ -66,7 +66,7 @@ pub fn worth(remedy: &Remedy) -> Worth {
     if trusts_wrong_clock { Worth::Luck } else { worth_of(base, *property, &keys) }
 }
 
-/// What the rules of a scenario's first mode are worth for a property, after a change of the settings with these keys.
+/// Rates how well a scenario's first mode protects a property. `keys` names the settings that were changed.
 pub fn worth_of(base: &Scenario, property: Property, keys: &[&str]) -> Worth {
     let Some(mode) = base.modes().first() else { return Worth::Luck };
     let conflict = mode.quorum.conflict;

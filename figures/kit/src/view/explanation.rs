@@ -6,7 +6,7 @@ use quorate_model::{scenario::Scenario, trace::Actor};
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Explanation {
-    /// What went wrong or changed, worst first.
+    /// The failures and changes in the run, worst first.
     pub facts: Vec<Sentence>,
     /// At most two.
     pub causes: Vec<Cause>,
@@ -41,7 +41,7 @@ pub enum CausePlace {
 pub struct WhatIf {
     /// The change, and the edits that show it: next to this run, if the view can do that.
     pub choice: Choice,
-    /// What happens then, and what it costs.
+    /// The result of the change, and its price.
     pub result: Sentence,
     pub proof: Scenario,
 }

@@ -104,7 +104,7 @@ impl Witness {
         Some(happens.then_some(1))
     }
 
-    /// Whether a fact holds here, with its amount. `None` if this judge can't tell.
+    /// Checks that a fact holds here, with the same amount. `None` if this judge can't tell.
     pub(super) fn sees(&self, fact: &Fact) -> Option<bool> {
         self.amount(fact).map(|amount| amount == Some(fact.amount))
     }

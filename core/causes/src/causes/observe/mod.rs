@@ -24,7 +24,7 @@ pub struct Observer {
     pub(super) cures: fn(&Scenario) -> Vec<(&'static str, String)>,
 }
 
-/// What a view simulates. This decides which parts of a scenario are suspects.
+/// The kind of simulation that a view runs. It decides which parts of a scenario are suspects.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Plays {
     /// The script, over links and disks.
