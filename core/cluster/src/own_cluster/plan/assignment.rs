@@ -1,8 +1,8 @@
 //! Chooses the nodes of each partition, for databases that can put any replica on any node.
 //!
 //! It keeps as many of today's replicas as the rules allow, so the number of new copies is the minimum. The missing replicas go
-//! to the emptiest nodes, largest first. Then single replicas move from full nodes to empty ones while that helps. The most even
-//! load is NP-hard to find, so the result is good but not always the best.
+//! to the emptiest nodes, largest first. Then [`balance`](super::balance) evens out the load. The most even load is NP-hard to
+//! find, so the result is good but not always the best.
 
 use super::roster::Roster;
 use crate::{
@@ -12,9 +12,7 @@ use crate::{
 use alloc::{collections::BTreeSet, vec, vec::Vec};
 use core::cmp::Reverse;
 
-/// Balancing stops after looking at this many replicas, which takes about a second.
-const BALANCING_BUDGET: u64 = 150_000_000;
-/// The number of replicas examined per [`Pace`] step. Examining one is much less work than a step.
+/// The number of nodes examined per [`Pace`] step. Examining one is much less work than a step.
 const LOOKS_PER_STEP: u64 = 16;
 
 /// The placement requirements of one partition.
@@ -29,14 +27,14 @@ pub(super) struct Demand<'a> {
 
 /// The work that a node needs to become an in-sync replica.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Effort {
+pub(super) enum Effort {
     None,
     CatchUp,
     FullCopy,
 }
 
 impl Demand<'_> {
-    fn effort(&self, node: usize) -> Effort {
+    pub(super) fn effort(&self, node: usize) -> Effort {
         match self.today.iter().find(|replica| replica.node == node) {
             Some(replica) if replica.is_in_sync => Effort::None,
             Some(_) => Effort::CatchUp,
@@ -47,14 +45,16 @@ impl Demand<'_> {
 
 pub(super) struct Assignment<'a> {
     roster: &'a Roster,
-    demands: &'a [Demand<'a>],
+    pub demands: &'a [Demand<'a>],
     /// The nodes of each partition.
     pub replicas: Vec<Vec<usize>>,
     /// The partitions on each node that may move.
-    partitions: Vec<Vec<usize>>,
-    loads: Vec<u128>,
+    pub partitions: Vec<Vec<usize>>,
+    /// For each of `replicas` that may move, its index in its node's `partitions`.
+    indices: Vec<Vec<usize>>,
+    pub loads: Vec<u128>,
     /// The nodes that may receive data, as (load, node) pairs.
-    by_load: BTreeSet<(u128, usize)>,
+    pub by_load: BTreeSet<(u128, usize)>,
 }
 
 impl<'a> Assignment<'a> {
@@ -66,6 +66,7 @@ impl<'a> Assignment<'a> {
             demands,
             replicas: vec![Vec::new(); demands.len()],
             partitions: vec![Vec::new(); roster.nodes.len()],
+            indices: vec![Vec::new(); demands.len()],
             loads: vec![0; roster.nodes.len()],
             by_load: targets.map(|node| (0, *node)).collect(),
         };
@@ -103,7 +104,7 @@ impl<'a> Assignment<'a> {
     }
 
     /// True if the rules allow a replica on `node`, assuming that the replica on `leaving` is removed.
-    fn fits(&self, partition: usize, node: usize, leaving: Option<usize>) -> bool {
+    pub(super) fn fits(&self, partition: usize, node: usize, leaving: Option<usize>) -> bool {
         let nodes = &self.replicas[partition];
         let freed = self.roster.rack_mates(node, leaving.as_slice());
         !nodes.contains(&node)
@@ -114,6 +115,7 @@ impl<'a> Assignment<'a> {
         let demand = &self.demands[partition];
         self.replicas[partition].push(node);
         if !demand.is_pinned {
+            self.indices[partition].push(self.partitions[node].len());
             self.partitions[node].push(partition);
         }
         self.set_load(node, self.loads[node] + u128::from(demand.size));
@@ -126,67 +128,21 @@ impl<'a> Assignment<'a> {
         self.loads[node] = load;
     }
 
-    /// Evens out the load. Unless `may_copy_more` is set, it only makes moves that need no extra copying.
-    pub(super) async fn balance(&mut self, may_copy_more: bool, pace: &Pace) {
-        let total: u128 = self.by_load.iter().map(|(load, _)| load).sum();
-        let mean = total / self.by_load.len().max(1) as u128;
-        // A difference of 5% isn't worth copying data for.
-        let tolerance = mean / if may_copy_more { 20 } else { 100 };
-        let mut budget = BALANCING_BUDGET;
-        while self.balancing_round(may_copy_more, tolerance, &mut budget, pace).await {}
+    /// The nodes of a partition that may move, each with the partition's index in its list.
+    pub(super) fn places(&self, partition: usize) -> impl Iterator<Item = (usize, usize)> {
+        self.replicas[partition].iter().copied().zip(self.indices[partition].iter().copied())
     }
 
-    /// Repeatedly moves a replica off the fullest node, until no move helps. Returns true if a replica moved.
-    async fn balancing_round(
-        &mut self,
-        may_copy_more: bool,
-        tolerance: u128,
-        budget: &mut u64,
-        pace: &Pace,
-    ) -> bool {
-        let mut is_done = vec![false; self.loads.len()];
-        let mut hopeless_pairs = BTreeSet::new();
-        let mut has_moved = false;
-        while let Some(&(load, from)) = self.by_load.iter().rev().find(|(_, node)| !is_done[*node]) {
-            let emptier = self.by_load.iter().take_while(|(other, _)| other + tolerance < load);
-            let to = emptier.map(|(_, node)| *node).find(|to| !hopeless_pairs.contains(&(from, *to)));
-            let looks = (4 * self.by_load.len() + self.partitions[from].len()) as u64;
-            let Some(left) = budget.checked_sub(looks) else { return false };
-            *budget = left;
-            pace.steps(1 + looks / LOOKS_PER_STEP).await;
-            match to.map(|to| (to, self.best_move(from, to, may_copy_more))) {
-                Some((to, Some(at))) => {
-                    self.relocate(from, at, to);
-                    has_moved = true;
-                }
-                Some((to, None)) => _ = hopeless_pairs.insert((from, to)),
-                None => is_done[from] = true,
-            }
-        }
-        has_moved
-    }
-
-    /// Finds the cheapest replica to move that narrows the load gap between two nodes. Returns its index in
-    /// `self.partitions[from]`.
-    fn best_move(&self, from: usize, to: usize, may_copy_more: bool) -> Option<usize> {
-        let gap = self.loads[from] - self.loads[to];
-        let moves = self.partitions[from].iter().enumerate().filter_map(|(at, partition)| {
-            let demand = &self.demands[*partition];
-            let size = u128::from(demand.size);
-            if size >= gap || !self.fits(*partition, to, Some(from)) {
-                return None;
-            }
-            let cost = demand.effort(to) as i8 - demand.effort(from) as i8;
-            // A move that needs an extra copy must lower the higher load by at least a quarter of the replica's size.
-            let is_worth_it = cost <= 0 || may_copy_more && size + size / 4 <= gap;
-            is_worth_it.then_some((cost, gap.abs_diff(2 * size), at))
-        });
-        moves.min().map(|(_, _, at)| at)
-    }
-
-    fn relocate(&mut self, from: usize, at: usize, to: usize) {
+    /// Moves the replica at index `at` in the list of `from`'s partitions.
+    pub(super) fn relocate(&mut self, from: usize, at: usize, to: usize) {
+        let position = |nodes: &[usize]| nodes.iter().take_while(|node| **node != from).count();
         let partition = self.partitions[from].swap_remove(at);
-        self.replicas[partition].retain(|node| *node != from);
+        if let Some(&swapped) = self.partitions[from].get(at) {
+            self.indices[swapped][position(&self.replicas[swapped])] = at;
+        }
+        let leaving = position(&self.replicas[partition]);
+        self.replicas[partition].remove(leaving);
+        self.indices[partition].remove(leaving);
         self.set_load(from, self.loads[from] - u128::from(self.demands[partition].size));
         self.add(partition, to);
     }

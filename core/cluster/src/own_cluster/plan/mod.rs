@@ -4,6 +4,7 @@
 //! dedicated nodes (`shards`), or as a token ring dictates (`ring`). All nodes are assumed to have the same capacity.
 
 mod assignment;
+mod balance;
 mod change;
 mod commands;
 mod lineup;
@@ -11,6 +12,7 @@ mod partitions;
 mod ring;
 mod roster;
 mod shards;
+mod sieve;
 mod step;
 
 pub use change::{Change, Obstacle, RackRule};

@@ -3,6 +3,7 @@
 use super::{
     Action, Change, Obstacle, Plan, Purpose, Skipped, Step, Traffic,
     assignment::{Assignment, Demand},
+    balance::Balancer,
     roster::Roster,
 };
 use crate::{
@@ -38,10 +39,12 @@ pub(super) async fn plan(cluster: &Cluster, change: &Change, pace: &Pace) -> Res
         .zip(&assignment.replicas)
         .map(|(entry, nodes)| differs(entry.partition, nodes))
         .collect();
-    assignment.balance(false, pace).await;
+    let mut balancer = Balancer::new(&mut assignment);
+    balancer.balance(false, pace).await;
     if change.evens_load {
-        assignment.balance(true, pace).await;
+        balancer.balance(true, pace).await;
     }
+    drop(balancer);
     let mut replicas = assignment.replicas;
     order_replicas(&roster, &entries, &mut replicas, change.evens_load);
 

@@ -1,0 +1,254 @@
+//! Evens out the load of an [`Assignment`]: single replicas move from full nodes to empty ones while that helps.
+//!
+//! Each node that gives replicas away keeps them sorted by cost and size, so finding a move takes logarithmic time.
+
+use super::{
+    assignment::{Assignment, Effort},
+    sieve::{Search, Sieve},
+};
+use crate::util::Pace;
+use alloc::{vec, vec::Vec};
+
+/// Balancing stops after this many looks at a node or a replica, which take a few seconds.
+const BUDGET: u64 = 150_000_000;
+/// Searching the offers of one node takes about as long as this many looks, apart from the replicas that it examines.
+const LOOKS_PER_SEARCH: u64 = 16;
+/// The number of looks per [`Pace`] step.
+const LOOKS_PER_STEP: u64 = 8;
+
+/// A replica that a node could give away.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct Offer {
+    /// The [`Effort`] that the move adds, from -2 to 2.
+    cost: i8,
+    /// A node that has the partition today, and so can take it back for less. `None` is any node, at the cost of a full copy.
+    taker: Option<usize>,
+    size: u64,
+    /// The replica's index in the node's list of partitions.
+    at: usize,
+}
+
+pub(super) struct Balancer<'a, 'b> {
+    assignment: &'b mut Assignment<'a>,
+    /// The offers of each node. They are only listed once the node is asked for one.
+    offers: Vec<Option<Sieve<Offer>>>,
+    /// The looks that have not been paid for yet.
+    looks: u64,
+}
+
+impl<'a, 'b> Balancer<'a, 'b> {
+    pub(super) fn new(assignment: &'b mut Assignment<'a>) -> Self {
+        Balancer { offers: assignment.loads.iter().map(|_| None).collect(), assignment, looks: 0 }
+    }
+
+    /// Evens out the load. Unless `may_copy_more` is set, it only makes moves that need no extra copying.
+    pub(super) async fn balance(&mut self, may_copy_more: bool, pace: &Pace) {
+        let by_load = &self.assignment.by_load;
+        let mean = by_load.iter().map(|(load, _)| load).sum::<u128>() / by_load.len().max(1) as u128;
+        // A difference of 5% isn't worth copying data for.
+        let tolerance = mean / if may_copy_more { 20 } else { 100 };
+        let mut budget = BUDGET;
+        while self.round(may_copy_more, tolerance, &mut budget, pace).await {}
+    }
+
+    /// Repeatedly moves a replica off the fullest node, until no move helps. Returns true if a replica moved.
+    async fn round(&mut self, may_copy_more: bool, tolerance: u128, budget: &mut u64, pace: &Pace) -> bool {
+        let count = self.offers.len();
+        let (mut is_done, mut is_hopeless) = (vec![false; count], vec![false; count * count]);
+        let mut has_moved = false;
+        while let Some(&(load, from)) = self.assignment.by_load.iter().rev().find(|(_, it)| !is_done[*it]) {
+            let emptier = self.assignment.by_load.iter().take_while(|(other, _)| other + tolerance < load);
+            let emptier: Vec<usize> = emptier.map(|(_, node)| *node).collect();
+            let found = emptier.into_iter().find_map(|to| {
+                let is_hopeless = &mut is_hopeless[from * count + to];
+                let at = if *is_hopeless { None } else { self.best_move(from, to, may_copy_more) };
+                *is_hopeless = at.is_none();
+                Some((at?, to))
+            });
+            let looks = core::mem::take(&mut self.looks) + count as u64;
+            let Some(left) = budget.checked_sub(looks) else { return false };
+            *budget = left;
+            pace.steps(1 + looks / LOOKS_PER_STEP).await;
+            match found {
+                Some((at, to)) => {
+                    self.relocate(from, at, to);
+                    has_moved = true;
+                }
+                None => is_done[from] = true,
+            }
+        }
+        has_moved
+    }
+
+    /// Finds the cheapest replica to move that narrows the load gap between two nodes. Of those, it takes the one that leaves the
+    /// smallest gap. Returns its index in the list of `from`'s partitions.
+    fn best_move(&mut self, from: usize, to: usize, may_copy_more: bool) -> Option<usize> {
+        let Balancer { assignment, offers, looks } = self;
+        let partitions = &assignment.partitions[from];
+        let offers = offers[from].get_or_insert_with(|| {
+            let mut sieve = Sieve::new();
+            (0..partitions.len())
+                .flat_map(|at| offers_of(assignment, from, at))
+                .for_each(|it| sieve.insert(it));
+            *looks += LOOKS_PER_STEP * partitions.len() as u64;
+            sieve
+        });
+        *looks += LOOKS_PER_SEARCH;
+        let mut fits = |offer: Offer| {
+            *looks += 1;
+            assignment.fits(partitions[offer.at], to, Some(from))
+        };
+        let gap = assignment.loads[from] - assignment.loads[to];
+        let half = u64::try_from(gap / 2).unwrap_or(u64::MAX);
+        (-2..=if may_copy_more { 2 } else { 0 }).find_map(|cost| {
+            // The best size is half the gap, so the candidates are the nearest sizes on both sides.
+            let nearest = [None, Some(to)].into_iter().flat_map(|taker| {
+                let mut find = |least, most, wants_highest| {
+                    let low = Some(Offer { cost, taker, size: least, at: 0 });
+                    let high = Some(Offer { cost, taker, size: most, at: usize::MAX });
+                    offers.find(Search { node: to, low, high, wants_highest }, &mut fits)
+                };
+                let smaller = find(0, half, true).and_then(|last| find(last.size, last.size, false));
+                [smaller, find(half.saturating_add(1), u64::try_from(gap).unwrap_or(u64::MAX), false)]
+            });
+            let useful = nearest.flatten().filter_map(|offer| {
+                let size = u128::from(offer.size);
+                // A move that needs an extra copy must lower the higher load by at least a quarter of the replica's size.
+                let is_worth_it = size < gap && (cost <= 0 || size + size / 4 <= gap);
+                is_worth_it.then_some((gap.abs_diff(2 * size), offer.at))
+            });
+            useful.min().map(|(_, at)| at)
+        })
+    }
+
+    fn relocate(&mut self, from: usize, at: usize, to: usize) {
+        let partitions = &self.assignment.partitions[from];
+        // The node's last partition fills the hole in its list, so its offers change too.
+        let (moved, last) = (partitions[at], partitions[partitions.len() - 1]);
+        let changed = &[moved, last][..if moved == last { 1 } else { 2 }];
+        self.update_offers(changed, Sieve::remove);
+        self.assignment.relocate(from, at, to);
+        self.update_offers(changed, Sieve::insert);
+    }
+
+    fn update_offers(&mut self, partitions: &[usize], update: fn(&mut Sieve<Offer>, Offer)) {
+        for (node, at) in partitions.iter().flat_map(|partition| self.assignment.places(*partition)) {
+            if let Some(sieve) = &mut self.offers[node] {
+                offers_of(self.assignment, node, at).for_each(|offer| update(sieve, offer));
+                self.looks += LOOKS_PER_STEP;
+            }
+        }
+    }
+}
+
+/// The offers for the replica at index `at` in the list of `node`'s partitions.
+fn offers_of(assignment: &Assignment, node: usize, at: usize) -> impl Iterator<Item = Offer> {
+    let partition = assignment.partitions[node][at];
+    let (demand, holders) = (&assignment.demands[partition], &assignment.replicas[partition]);
+    let former = demand.today.iter().map(|replica| replica.node).filter(|it| !holders.contains(it));
+    former.map(Some).chain([None]).map(move |taker| {
+        let effort = taker.map_or(Effort::FullCopy, |taker| demand.effort(taker));
+        Offer { cost: effort as i8 - demand.effort(node) as i8, taker, size: demand.size, at }
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{
+        super::{Change, assignment::Demand, roster::Roster},
+        *,
+    };
+    use crate::{
+        own_cluster::{Cluster, Database, Node, Replica},
+        util::{Random, at_once},
+    };
+    use alloc::format;
+
+    fn roster(nodes: u32, racks: u32, remove: Vec<usize>) -> Roster {
+        let node = |at: u32| Node { rack: Some(format!("r{}", at % racks)), ..Node::default() };
+        let cluster = Cluster { nodes: (0..nodes).map(node).collect(), ..Cluster::new(Database::Kafka) };
+        Roster::new(&cluster, &Change { remove, ..Change::default() })
+    }
+
+    /// The replicas of `count` partitions, on three of the first `nodes` nodes each.
+    fn layout(random: &mut Random, count: usize, nodes: u32) -> Vec<[Replica; 3]> {
+        let replicas = |_| {
+            let first = random.below(nodes);
+            [0, 1, 2]
+                .map(|at| Replica { node: ((first + at) % nodes) as usize, is_in_sync: random.below(8) > 0 })
+        };
+        (0..count).map(replicas).collect()
+    }
+
+    /// The move that a look at every replica finds.
+    fn by_scan(assignment: &Assignment, from: usize, to: usize, may_copy_more: bool) -> Option<usize> {
+        let gap = assignment.loads[from] - assignment.loads[to];
+        let moves = assignment.partitions[from].iter().enumerate().filter_map(|(at, partition)| {
+            let demand = &assignment.demands[*partition];
+            let (size, cost) = (u128::from(demand.size), demand.effort(to) as i8 - demand.effort(from) as i8);
+            let helps = size < gap && (cost <= 0 || may_copy_more && size + size / 4 <= gap);
+            (helps && assignment.fits(*partition, to, Some(from))).then_some((
+                cost,
+                gap.abs_diff(2 * size),
+                at,
+            ))
+        });
+        moves.min().map(|(_, _, at)| at)
+    }
+
+    #[test]
+    fn it_finds_the_same_moves_as_a_scan() {
+        let (mut random, mut moves) = (Random::new(0, "balance"), 0);
+        for _ in 0..200 {
+            let (nodes, largest) = (5 + random.below(6), 1 << random.below(12));
+            let roster = roster(nodes, 1 + random.below(5), (0..random.below(2) as usize).collect());
+            let count = 1 << random.below(11);
+            let today = layout(&mut random, count, nodes - 2);
+            let demands = today.iter().map(|today| Demand {
+                today,
+                size: 1 + u64::from(random.below(largest)),
+                copies: 2 + random.below(3) as usize,
+                rack_limit: 1 + random.below(3) as usize,
+                is_pinned: random.below(20) == 0,
+            });
+            let demands: Vec<Demand> = demands.collect();
+            let mut assignment = at_once(async |pace| Assignment::new(&roster, &demands, pace).await);
+            let mut balancer = Balancer::new(&mut assignment);
+            for _ in 0..500 {
+                let mut pair = [(); 2].map(|()| random.below(nodes) as usize);
+                pair.sort_by_key(|node| balancer.assignment.loads[*node]);
+                let ([to, from], may_copy_more) = (pair, random.below(3) > 0);
+                let expected = by_scan(balancer.assignment, from, to, may_copy_more);
+                assert_eq!(balancer.best_move(from, to, may_copy_more), expected);
+                if let Some(at) = expected {
+                    balancer.relocate(from, at, to);
+                    moves += 1;
+                }
+            }
+        }
+        assert!(moves > 10_000, "{moves}");
+    }
+
+    #[test]
+    fn ten_times_the_partitions_take_at_most_twelve_times_the_steps() {
+        for (racks, largest) in [(3, 1), (12, 1), (4, 1_000_000)] {
+            let [usual, large] = [3_000, 30_000].map(|count| {
+                let (mut random, roster) = (Random::new(0, "steps"), roster(12, racks, Vec::new()));
+                let today = layout(&mut random, count, 9);
+                let demands = today.iter().map(|today| {
+                    let size = 1 + u64::from(random.below(largest));
+                    Demand { today, size, copies: 3, rack_limit: 1, is_pinned: false }
+                });
+                let demands: Vec<Demand> = demands.collect();
+                let mut assignment = at_once(async |pace| Assignment::new(&roster, &demands, pace).await);
+                let steps = at_once(async |pace| {
+                    Balancer::new(&mut assignment).balance(true, pace).await;
+                    pace.done()
+                });
+                assert!(assignment.partitions[11].len() > count / 5, "the new node got its share");
+                steps
+            });
+            assert!(large <= 12 * usual, "{racks} racks: {usual} and {large} steps");
+        }
+    }
+}
