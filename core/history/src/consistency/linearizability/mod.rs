@@ -17,6 +17,7 @@
 //! - Failed operations did not happen. Operations without a response may have happened at any time after their start, or never.
 //! - A read whose value is unknown is compatible with everything.
 
+mod appends;
 mod linear;
 mod merge;
 mod search;
@@ -24,6 +25,7 @@ mod sentence;
 mod subhistory;
 mod sweep;
 mod visited;
+mod waiting;
 mod witness;
 mod zones;
 

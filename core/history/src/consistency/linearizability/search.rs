@@ -11,16 +11,21 @@
 //! A configuration consists of three things: the next event, the state of the key, and which pending operations are already
 //! executed. When no operation is pending, only the state is left, so a long history splits into independent pieces.
 //!
+//! While the search doesn't have to go back, a step costs the same however many operations are pending.
+//!
 //! Four shortcuts make the search fast without changing its result:
 //! - Reads are executed as soon as the state fits. Doing that early never hurts.
 //! - Of several pending operations with the same effect, the one that ends first is executed first. The others can take its
 //!   place later.
 //! - Configurations that were visited before are not searched again.
-//! - With appends, the current text must be a prefix of what is read next, unless a write can still replace it.
+//! - With appends, the current text must be a prefix of what is read next, unless a write can still replace it. Texts that
+//!   nobody reads count as one state: see [`appends`](super::appends).
 
 use super::{
+    appends::Appends,
     subhistory::{KeyHistory, NEVER, RankedOperation, Transition, Work},
     visited::Visited,
+    waiting::WaitingReads,
 };
 use crate::util::OrderBy;
 use alloc::{vec, vec::Vec};
@@ -37,6 +42,9 @@ pub(super) enum SearchResult {
 }
 
 const NONE: u32 = u32::MAX;
+/// Up to this many slots, scanning them is faster than keeping [`WaitingReads`].
+const FEW_SLOTS: usize = 64;
+/// With more slots than this, the work that grows with their number costs extra steps.
 const MANY_SLOTS: usize = 2_048;
 
 /// The start or the end of an operation.
@@ -57,6 +65,8 @@ struct Frame {
     next: usize,
     /// True if the operation that ends now may be skipped, because it need not have happened.
     may_drop: bool,
+    /// True if this configuration is in `visited`.
+    is_remembered: bool,
 }
 
 struct Search<'a> {
@@ -74,21 +84,11 @@ struct Search<'a> {
     event: usize,
     path: Vec<u32>,
     frames: Vec<Frame>,
-    /// A copy of `done` for each frame.
-    saved: Vec<u64>,
     visited: Visited,
-    texts: Option<Texts>,
-}
-
-/// Look-ahead tables that let the search detect dead ends early in histories with appends.
-struct Texts {
-    /// For each entry, the indices of its start and end events.
-    starts: Vec<u32>,
-    ends: Vec<u32>,
-    /// For each event, the next read that begins at or after it.
-    next_read: Vec<u32>,
-    /// For each read, the writes whose value is a prefix of what it returned.
-    bases: Vec<Vec<u32>>,
+    /// For each event, true if the search has given up a configuration there. Until then, none at that event can come up twice.
+    has_dead_end: Vec<bool>,
+    waiting: Option<WaitingReads>,
+    appends: Option<Appends>,
 }
 
 pub(super) fn by_search(part: &KeyHistory, work: &mut Work) -> SearchResult {
@@ -106,8 +106,8 @@ pub(super) fn explore(part: &KeyHistory, work: &mut Work) -> (SearchResult, u32)
         let due = search.events.get(search.event).map_or(NEVER, |event| event.rank);
         let unread = search.impossible_read();
         deepest = deepest.max(due).max(unread.unwrap_or(0));
-        if unread.is_none() && search.is_new() {
-            search.push();
+        if unread.is_none() {
+            search.push_if_new();
         }
         if !search.backtrack() {
             break;
@@ -125,10 +125,11 @@ impl<'a> Search<'a> {
         let events = events(part);
         let (slots, count) = slots(part, &events);
         let words = count.div_ceil(64).max(1);
-        let texts = Texts::new(part, &events, work);
+        let appends = Appends::new(part, &events, work);
         Search {
             part,
             work,
+            has_dead_end: vec![false; events.len()],
             events,
             slots,
             open: vec![NONE; count],
@@ -137,9 +138,9 @@ impl<'a> Search<'a> {
             event: 0,
             path: Vec::new(),
             frames: Vec::new(),
-            saved: Vec::new(),
             visited: Visited::new(words + 1),
-            texts,
+            waiting: (count > FEW_SLOTS).then(|| WaitingReads::new(part)),
+            appends,
         }
     }
 
@@ -155,6 +156,18 @@ impl<'a> Search<'a> {
         self.done[slot / 64] >> (slot % 64) & 1 == 1
     }
 
+    fn set_done(&mut self, slot: usize, is_done: bool) {
+        let word = &mut self.done[slot / 64];
+        *word = *word & !(1 << (slot % 64)) | u64::from(is_done) << (slot % 64);
+    }
+
+    /// Pays for work that is normally cheap, but dominates the cost if there are many slots.
+    fn spend_if_crowded(&mut self, steps: usize) {
+        if self.open.len() > MANY_SLOTS {
+            self.work.spend(steps.min(self.open.len()) as u64, 0);
+        }
+    }
+
     /// Processes events up to the end of the next unexecuted operation. Returns true if it runs out of events first.
     fn reaches_end(&mut self) -> bool {
         while let Some(Event { entry, is_end, .. }) = self.events.get(self.event).copied() {
@@ -163,7 +176,7 @@ impl<'a> Search<'a> {
                 if !self.is_done(slot) {
                     return false;
                 }
-                self.done[slot / 64] &= !(1 << (slot % 64));
+                self.set_done(slot, false);
                 self.open[slot] = NONE;
             } else {
                 self.open[slot] = entry;
@@ -183,19 +196,28 @@ impl<'a> Search<'a> {
         };
         if fits {
             self.note(entry, slot);
+        } else {
+            self.wait(entry);
+        }
+    }
+
+    fn wait(&mut self, entry: u32) {
+        if let Some(waiting) = &mut self.waiting {
+            waiting.add(entry, self.part.entries[entry as usize].transition);
         }
     }
 
     fn note(&mut self, entry: u32, slot: usize) {
-        self.done[slot / 64] |= 1 << (slot % 64);
+        self.set_done(slot, true);
         self.path.push(entry);
     }
 
     /// Remembers the current configuration. Returns false if it was visited before.
-    fn is_new(&mut self) -> bool {
+    fn remember(&mut self) -> bool {
         let mut row = Vec::with_capacity(self.done.len() + 1);
         row.push((self.event as u64) << 32 | u64::from(self.state));
         row.extend_from_slice(&self.done);
+        self.spend_if_crowded(4 * row.len());
         let is_new = self.visited.insert(&row);
         if is_new {
             self.work.spend(0, self.visited.bytes_each());
@@ -203,25 +225,22 @@ impl<'a> Search<'a> {
         is_new
     }
 
-    fn push(&mut self) {
-        let may_drop = self.events.get(self.event).is_some_and(|event| !self.entry(event.entry).must);
+    fn push_if_new(&mut self) {
         let (event, state, path) = (self.event, self.state, self.path.len());
-        self.frames.push(Frame { event, state, path, next: 0, may_drop });
-        self.saved.extend_from_slice(&self.done);
-        // Copying and scanning the slots is normally cheap, but with this many it dominates the cost.
-        if self.open.len() > MANY_SLOTS {
-            self.work.spend(2 * self.open.len() as u64, 3 * size_of_val(&self.done[..]) as u64);
+        let (may_drop, is_remembered) =
+            (!self.entry(self.events[event].entry).must, self.has_dead_end[event]);
+        if !is_remembered || self.remember() {
+            self.frames.push(Frame { event, state, path, next: 0, may_drop, is_remembered });
         }
     }
 
     /// Backtracks to the latest choice with an untried option and tries it. Returns false if there is none.
     fn backtrack(&mut self) -> bool {
-        while let Some(Frame { event, state, path, next, may_drop }) = self.frames.last().copied() {
-            self.back_to(event);
+        while let Some(Frame { event, state, path, next, may_drop, is_remembered }) =
+            self.frames.last().copied()
+        {
+            self.back_to(event, path);
             self.state = state;
-            self.path.truncate(path);
-            let words = self.done.len();
-            self.done.copy_from_slice(&self.saved[self.saved.len() - words..]);
             if may_drop {
                 self.drop_due();
                 return true;
@@ -234,7 +253,10 @@ impl<'a> Search<'a> {
                 return true;
             }
             self.frames.pop();
-            self.saved.truncate(self.saved.len() - words);
+            if !is_remembered {
+                self.has_dead_end[event] = true;
+                self.remember();
+            }
         }
         false
     }
@@ -245,17 +267,29 @@ impl<'a> Search<'a> {
             frame.may_drop = false;
         }
         let slot = self.slot(self.events[self.event].entry);
-        self.done[slot / 64] |= 1 << (slot % 64);
+        self.set_done(slot, true);
     }
 
-    /// Goes back to an earlier event.
-    fn back_to(&mut self, event: usize) {
+    /// Goes back to an earlier event, and to the time when the path had this length.
+    fn back_to(&mut self, event: usize, path: usize) {
+        self.spend_if_crowded(2 * (self.event - event + self.path.len() - path));
         while self.event > event {
             self.event -= 1;
             let Event { entry, is_end, .. } = self.events[self.event];
             let slot = self.slot(entry);
             self.open[slot] = if is_end { entry } else { NONE };
+            self.set_done(slot, is_end);
         }
+        for at in path..self.path.len() {
+            let (entry, slot) = (self.path[at], self.slot(self.path[at]));
+            if self.open[slot] == entry {
+                self.set_done(slot, false);
+                self.wait(entry);
+            }
+        }
+        self.path.truncate(path);
+        // The operation that ends here is not in the path if it was skipped.
+        self.set_done(self.slot(self.events[event].entry), false);
     }
 
     /// Finds the next pending operation that can be executed. Returns its slot, the resulting state, and the next option to try.
@@ -272,7 +306,11 @@ impl<'a> Search<'a> {
             if self.is_done(slot) || entry.transition.is_pure() || !self.is_first_of_equals(slot, entry) {
                 continue;
             }
-            if let Some(after) = entry.transition.after(self.state, self.work) {
+            let after = match (&self.appends, entry.transition) {
+                (Some(appends), Transition::Append(text)) => Some(appends.after(self.state, text, self.work)),
+                (_, transition) => transition.after(self.state, self.work),
+            };
+            if let Some(after) = after {
                 return Some((slot, after, next + 1));
             }
         }
@@ -281,6 +319,11 @@ impl<'a> Search<'a> {
 
     /// True if no other pending operation with the same effect should be executed before this one.
     fn is_first_of_equals(&mut self, slot: usize, entry: &RankedOperation) -> bool {
+        // No other operation ends before the one that ends now.
+        if entry.ret == self.events[self.event].rank {
+            self.work.spend(self.open.len().min(MANY_SLOTS) as u64 / 8, 0);
+            return true;
+        }
         self.work.spend(self.open.len() as u64 / 8, 0);
         let is_better = |(at, place): (usize, &u32)| {
             let Some(other) = self.part.entries.get(*place as usize) else { return false };
@@ -296,35 +339,31 @@ impl<'a> Search<'a> {
             return;
         }
         self.state = after;
-        for slot in 0..self.open.len() {
-            if self.open[slot] != NONE && !self.is_done(slot) {
-                self.look(self.open[slot], slot);
-            }
+        let Some(waiting) = &mut self.waiting else {
+            return (0..self.open.len()).for_each(|slot| self.look_at(slot));
+        };
+        let mut slots: Vec<usize> = waiting.take(after).into_iter().map(|read| self.slot(read)).collect();
+        slots.order();
+        for slot in slots {
+            self.look_at(slot);
+        }
+    }
+
+    fn look_at(&mut self, slot: usize) {
+        if self.open[slot] != NONE && !self.is_done(slot) {
+            self.look(self.open[slot], slot);
         }
     }
 
     /// Checks whether the upcoming reads are still possible, given the current text. If not, returns the rank at which the first
     /// impossible read ends.
-    fn impossible_read(&self) -> Option<u32> {
-        let texts = self.texts.as_ref()?;
-        let state = self.work.text(self.state);
-        let fails = |place: u32| {
-            let entry = self.part.entries.get(place as usize)?;
-            let Transition::Is(value) = entry.transition else { return None };
-            let bases = texts.bases.get(place as usize)?;
-            let fits = self.work.text(value).starts_with(state)
-                || bases.iter().any(|base| self.is_possible(texts, *base));
-            (!fits).then_some(entry.ret)
-        };
-        let next = texts.next_read.get(self.event).copied().unwrap_or(NONE);
-        let open = self.open.iter().enumerate().filter(|(slot, _)| !self.is_done(*slot));
-        open.map(|(_, place)| *place).chain([next]).find_map(fails)
-    }
-
-    /// True if a write can still be executed.
-    fn is_possible(&self, texts: &Texts, place: u32) -> bool {
-        let (start, end) = (texts.starts[place as usize], texts.ends[place as usize]);
-        start as usize >= self.event || (end as usize >= self.event && !self.is_done(self.slot(place)))
+    fn impossible_read(&mut self) -> Option<u32> {
+        self.spend_if_crowded(self.appends.as_ref().map_or(0, |_| self.open.len()));
+        let appends = self.appends.as_ref()?;
+        let open =
+            self.open.iter().enumerate().filter(|(slot, place)| **place != NONE && !self.is_done(*slot));
+        let (event, pending) = ((self.event, self.events[self.event].rank), open.map(|(_, place)| *place));
+        appends.impossible_read(self.part, self.state, event, pending, self.work).map(|read| read.ret)
     }
 }
 
@@ -356,50 +395,58 @@ pub(super) fn slots(part: &KeyHistory, events: &[Event]) -> (Vec<u32>, usize) {
     (slots, count as usize)
 }
 
-impl Texts {
-    /// Builds the look-ahead tables. Returns `None` if the history has no appends, or also has compare-and-sets or increments.
-    fn new(part: &KeyHistory, events: &[Event], work: &mut Work) -> Option<Self> {
-        part.entries.iter().find(|entry| matches!(entry.transition, Transition::Append(_)))?;
-        let is_other = |entry: &RankedOperation| {
-            matches!(entry.transition, Transition::Swap(..) | Transition::Increment(_))
-        };
-        if part.entries.iter().any(is_other) {
-            return None;
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{trace::Texts, util::Random};
+
+    fn order(entries: Vec<RankedOperation>, steps: u64, bytes: u64) -> Option<Vec<u32>> {
+        let mut work = Work { texts: Texts::default(), steps, bytes };
+        match by_search(&KeyHistory { entries, initial: 0 }, &mut work) {
+            SearchResult::Order(order) => Some(order),
+            SearchResult::NoOrder(_) => None,
+            SearchResult::Undecided => panic!("not decided"),
         }
-        let count = part.entries.len();
-        let mut texts = Texts {
-            starts: vec![NONE; count],
-            ends: vec![NONE; count],
-            next_read: vec![NONE; events.len()],
-            bases: vec![Vec::new(); count],
-        };
-        for (at, event) in (0..).zip(events) {
-            let list = if event.is_end { &mut texts.ends } else { &mut texts.starts };
-            list[event.entry as usize] = at;
-        }
-        let mut next = NONE;
-        for (at, event) in events.iter().enumerate().rev() {
-            if !event.is_end && matches!(part.entries[event.entry as usize].transition, Transition::Is(_)) {
-                next = event.entry;
-            }
-            texts.next_read[at] = next;
-        }
-        let writes: Vec<(u32, u32, u32)> = (0..)
-            .zip(&part.entries)
-            .filter_map(|(place, entry)| match entry.transition {
-                Transition::Write(value) => Some((place, entry.call, value)),
-                _ => None,
-            })
-            .collect();
-        for (bases, entry) in texts.bases.iter_mut().zip(&part.entries) {
-            let Transition::Is(read) = entry.transition else { continue };
-            work.spend(writes.len() as u64, 0);
-            let read = work.text(read);
-            let begins = |(_, call, value): &&(u32, u32, u32)| {
-                *call < entry.ret && read.starts_with(work.text(*value))
+    }
+
+    #[test]
+    fn operations_with_the_same_instants_take_linear_steps_and_memory() {
+        for count in [5_000, 50_000] {
+            let entry = |at: u32| {
+                let transition = if at % 4 == 0 { Transition::Is(at % 7) } else { Transition::Write(at % 7) };
+                RankedOperation { at, call: 1 + at, ret: 1 + count + at, must: true, transition }
             };
-            bases.extend(writes.iter().filter(begins).map(|(place, _, _)| *place));
+            let order = order((0..count).map(entry).collect(), 300 * u64::from(count), u64::from(count));
+            assert_eq!(order.map(|order| order.len()), Some(count as usize));
         }
-        Some(texts)
+    }
+
+    #[test]
+    fn listing_the_waiting_reads_finds_the_same_order_as_scanning_the_slots() {
+        let (mut random, mut passed) = (Random::new(0, "waiting"), 0);
+        for _ in 0..5_000 {
+            let entry = |at: u32| {
+                let [a, b] = [(); 2].map(|()| random.below(3));
+                let transitions = [Transition::Is(a), Transition::IsNot(a), Transition::Swap(a, b)];
+                let transition = *transitions.get(random.below(5) as usize).unwrap_or(&Transition::Write(a));
+                let (call, must) =
+                    (64 * (1 + random.below(12)) + at, transition.is_pure() || random.below(4) > 0);
+                RankedOperation { at, call, ret: call + 32 + 64 * random.below(5), must, transition }
+            };
+            let few: Vec<_> = (0..14).map(entry).collect();
+            // These writes begin after everything else, and only add slots.
+            let late = RankedOperation {
+                at: 0,
+                call: 9_999,
+                ret: NEVER,
+                must: false,
+                transition: Transition::Write(0),
+            };
+            let many = [&few[..], &[late; FEW_SLOTS + 1]].concat();
+            let [few, many] = [few, many].map(|entries| order(entries, u64::MAX, u64::MAX));
+            assert_eq!(few, many);
+            passed += usize::from(few.is_some());
+        }
+        assert!((500..4_500).contains(&passed), "{passed}");
     }
 }

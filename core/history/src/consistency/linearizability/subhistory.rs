@@ -309,7 +309,7 @@ impl Work {
         if state == NOTHING { "" } else { self.texts.get(TextAt(state)) }
     }
 
-    fn place(&mut self, text: &str) -> u32 {
+    pub(super) fn place(&mut self, text: &str) -> u32 {
         let before = self.texts.len();
         let place = self.texts.intern(text).0;
         if self.texts.len() > before {
@@ -318,9 +318,14 @@ impl Work {
         place
     }
 
-    fn appended(&mut self, state: u32, text: u32) -> u32 {
+    pub(super) fn joined(&mut self, state: u32, text: u32) -> String {
         let long: String = [self.text(state), self.text(text)].concat();
         self.spend(long.len() as u64 / 16, 0);
+        long
+    }
+
+    fn appended(&mut self, state: u32, text: u32) -> u32 {
+        let long = self.joined(state, text);
         self.place(&long)
     }
 
