@@ -100,7 +100,7 @@ pub struct Failures {
     members: Vec<usize>,
     /// For each node, whether it is running and votes on failovers. `spare_voters` is the number of voters that may fail.
     is_voter: Vec<bool>,
-    spare_voters: Option<usize>,
+    pub(super) spare_voters: Option<usize>,
     total: u128,
     today: Impact,
     escalation_today: Option<Escalation>,
