@@ -4,14 +4,16 @@
 //! A token owns the range `(previous token, token]`, which wraps around. If several nodes have the same token, the one listed
 //! first owns the range. The others own nothing there, but they come next when replicas are chosen.
 //!
-//! The sorted tokens are stored in parallel arrays and indexed by buckets, which hold one token on average. The leading bits of a
-//! hash select the bucket, so a lookup reads only two or three array elements, however many tokens there are.
+//! The sorted tokens are stored in parallel arrays and indexed by buckets, which hold one or two tokens on average. The leading
+//! bits of a hash select the bucket. Each token's leading bits are also stored with its owner, in four bytes. So most lookups read
+//! from only two places in memory, which matters once the ring is larger than the processor's cache.
 
 use crate::{
     hash::HashValue,
     util::{Count, Digest, Encode, NodeId, Point, Share},
 };
 use alloc::{sync::Arc, vec, vec::Vec};
+use core::hint::select_unpredictable;
 
 /// A node and its tokens. Cloning it doesn't copy the tokens.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -38,22 +40,44 @@ impl RingNode {
 pub struct Ring {
     bits: u32,
     nodes: Vec<RingNode>,
-    /// The upper 64 bits of each token, in ascending order, padded with [`LOOKUP_WIDTH`] copies of `u64::MAX`.
+    /// The upper 64 bits of each token, in ascending order.
     heads: Vec<u64>,
     /// The lower 64 bits of each token. Empty in spaces of up to 64 bits, where they are all zero.
     tails: Vec<u64>,
-    /// The node of each token, as an index into `nodes`.
-    owners: Vec<u32>,
+    /// For each token, its node in the low bits, as an index into `nodes`, and its [`Layout::hint`] in the high bits.
+    entries: Vec<u32>,
     /// The index of each bucket's first token, followed by the total number of tokens.
     buckets: Vec<u32>,
-    shift: u32,
+    layout: Layout,
     /// The number of nodes with at least one token.
     nodes_with_tokens: usize,
 }
 
+/// Which bits of a token select its bucket, and which bits of an entry name its node.
+#[derive(Clone, Copy, Debug)]
+struct Layout {
+    bucket_bits: u32,
+    owner_mask: u32,
+}
+
+impl Layout {
+    const fn bucket(self, point: Point) -> usize {
+        (point.head() >> (64 - self.bucket_bits)) as usize
+    }
+
+    /// The leading bits of a point, cut short to leave room for an owner. A smaller hint means a smaller point.
+    const fn hint(self, point: Point) -> u32 {
+        (point.head() >> 32) as u32 & !self.owner_mask
+    }
+
+    const fn owner(self, entry: u32) -> u32 {
+        entry & self.owner_mask
+    }
+}
+
 /// The number of tokens that a lookup compares at once. Few buckets have more. Reading past the end of a bucket is harmless,
-/// because all later values are larger than the hash being looked up.
-const LOOKUP_WIDTH: usize = 4;
+/// because no later hint is smaller than that of the hash being looked up.
+const LOOKUP_WIDTH: usize = 6;
 /// For up to this many replicas, a linear search for duplicates is faster than a table of visited nodes.
 const MAX_LINEAR_SEARCH: usize = 16;
 /// A bucket with more tokens than this is sorted separately.
@@ -64,16 +88,17 @@ impl Ring {
     /// first.
     pub fn new(bits: u32, nodes: Vec<RingNode>) -> Self {
         let total: usize = nodes.iter().map(|node| node.tokens.len()).sum();
-        let bucket_bits = total.next_power_of_two().trailing_zeros().clamp(1, 24);
+        let bucket_bits = (total / 2).next_power_of_two().trailing_zeros().clamp(1, 24);
         let nodes_with_tokens = nodes.iter().filter(|node| !node.tokens.is_empty()).count();
+        let owner_mask = (nodes.len().next_power_of_two() - 1) as u32;
         let mut ring = Ring {
             bits,
             nodes,
-            heads: vec![u64::MAX; total + LOOKUP_WIDTH],
+            heads: vec![0; total],
             tails: vec![0; if bits > 64 { total } else { 0 }],
-            owners: vec![0; total],
+            entries: vec![0; total],
             buckets: vec![0; (1 << bucket_bits) + 2],
-            shift: 64 - bucket_bits,
+            layout: Layout { bucket_bits, owner_mask },
             nodes_with_tokens,
         };
         for (start, end) in ring.scatter() {
@@ -86,12 +111,13 @@ impl Ring {
     /// Puts each token into its bucket, in list order: a counting sort by the leading bits. Returns the bounds of the overfull
     /// buckets.
     fn scatter(&mut self) -> Vec<(usize, usize)> {
-        let Ring { nodes, heads, tails, owners, buckets, shift, .. } = self;
+        let layout = self.layout;
+        let Ring { nodes, heads, tails, entries, buckets, .. } = self;
         // Count bucket `i` in `buckets[i + 2]`. After the prefix sum and the fill below, `buckets[i]` holds the start of bucket
         // `i`.
         let (_, counts) = buckets.split_at_mut(2);
         for token in nodes.iter().flat_map(|node| node.tokens.iter()) {
-            counts[(token.head() >> *shift) as usize] += 1;
+            counts[layout.bucket(*token)] += 1;
         }
         let mut overfull = Vec::new();
         let mut first = 0;
@@ -105,14 +131,14 @@ impl Ring {
         // Use `buckets[i + 1]` as the write cursor for bucket `i`. Once that bucket is full, the cursor marks the start of the
         // next.
         let (_, free) = buckets.split_at_mut(1);
-        let (heads, owners, tails) = (heads.as_mut_slice(), owners.as_mut_slice(), tails.as_mut_slice());
+        let (heads, entries, tails) = (heads.as_mut_slice(), entries.as_mut_slice(), tails.as_mut_slice());
         for (owner, node) in (0_u32..).zip(nodes.iter()) {
             for token in node.tokens.iter() {
-                let cell = &mut free[(token.head() >> *shift) as usize];
+                let cell = &mut free[layout.bucket(*token)];
                 let at = *cell as usize;
                 *cell += 1;
                 heads[at] = token.head();
-                owners[at] = owner;
+                entries[at] = layout.hint(*token) | owner;
                 if let Some(tail) = tails.get_mut(at) {
                     *tail = token.tail();
                 }
@@ -136,7 +162,7 @@ impl Ring {
     fn sink(&mut self, mut at: usize) {
         while at > 0 && self.token(at) < self.token(at - 1) {
             self.heads.swap(at, at - 1);
-            self.owners.swap(at, at - 1);
+            self.entries.swap(at, at - 1);
             if !self.tails.is_empty() {
                 self.tails.swap(at, at - 1);
             }
@@ -147,11 +173,11 @@ impl Ring {
     /// Sorts an overfull bucket, which can result from a poor hash function or tokens entered by hand.
     fn sort_bucket(&mut self, start: usize, end: usize) {
         let mut tokens: Vec<(Point, u32)> =
-            (start..end).map(|at| (self.token(at), self.owners[at])).collect();
+            (start..end).map(|at| (self.token(at), self.entries[at])).collect();
         tokens.sort_unstable();
-        for (at, (token, owner)) in (start..end).zip(tokens) {
+        for (at, (token, entry)) in (start..end).zip(tokens) {
             self.heads[at] = token.head();
-            self.owners[at] = owner;
+            self.entries[at] = entry;
             if let Some(tail) = self.tails.get_mut(at) {
                 *tail = token.tail();
             }
@@ -170,12 +196,12 @@ impl Ring {
 
     /// The number of tokens.
     pub fn len(&self) -> usize {
-        self.owners.len()
+        self.entries.len()
     }
 
     /// True if no node has a token.
     pub fn is_empty(&self) -> bool {
-        self.owners.is_empty()
+        self.entries.is_empty()
     }
 
     /// The number of nodes with at least one token. This is the maximum number of replicas per key.
@@ -189,8 +215,14 @@ impl Ring {
     }
 
     /// The owner of the token with this index, as an index into [`ring_nodes`](Self::ring_nodes).
+    #[inline]
     pub fn owner_at(&self, at: usize) -> usize {
-        self.owners[at] as usize
+        self.owner_index(at) as usize
+    }
+
+    #[inline]
+    fn owner_index(&self, at: usize) -> u32 {
+        self.layout.owner(self.entries[at])
     }
 
     /// The owner of the token with this index.
@@ -210,6 +242,7 @@ impl Ring {
 
     /// The index of the first token at or after a point, clockwise. If tokens are equal, the node listed first wins. The ring
     /// must not be empty.
+    #[inline]
     pub fn successor(&self, point: Point) -> usize {
         self.successor_from(self.bucket_start(point), point)
     }
@@ -226,30 +259,32 @@ impl Ring {
 
     #[inline]
     fn bucket_start(&self, point: Point) -> u32 {
-        self.buckets[(point.head() >> self.shift) as usize]
+        self.buckets[self.layout.bucket(point)]
     }
 
     #[inline]
     fn successor_from(&self, bucket_start: u32, point: Point) -> usize {
-        let (head, start) = (point.head(), bucket_start as usize);
-        // Count the smaller tokens instead of branching on each. The processor would mispredict such a branch half the time.
-        let below = |token: u64| usize::from(token < head);
-        let mut at = start;
-        if let Some([a, b, c, d]) = self.heads[start..].first_chunk::<LOOKUP_WIDTH>() {
-            at += below(*a) + below(*b) + below(*c) + below(*d);
+        let (start, hint) = (bucket_start as usize, self.layout.hint(point));
+        if let Some(window) = self.entries[start..].first_chunk::<LOOKUP_WIDTH>() {
+            // Count the smaller tokens instead of branching on each. The processor would mispredict such a branch half the time.
+            let smaller = window.iter().map(|entry| u32::from(*entry < hint)).sum::<u32>() as usize;
+            if window.get(smaller).is_some_and(|entry| *entry > hint | self.layout.owner_mask) {
+                return start + smaller;
+            }
         }
-        if at == start + LOOKUP_WIDTH {
-            at += self.heads[at..self.bucket_end(head)].partition_point(|token| *token < head);
-        }
-        if self.bits > 64 && at < self.len() && self.heads[at] == head {
-            let same = self.heads[at..self.bucket_end(head)].partition_point(|token| *token == head);
+        self.search_bucket(start, point)
+    }
+
+    /// Compares whole tokens. That is needed in a long bucket, at the end of the ring, and if a token has the point's hint.
+    #[inline(never)]
+    fn search_bucket(&self, start: usize, point: Point) -> usize {
+        let end = self.buckets[self.layout.bucket(point) + 1] as usize;
+        let mut at = start + self.heads[start..end].partition_point(|head| *head < point.head());
+        if self.bits > 64 {
+            let same = self.heads[at..end].partition_point(|head| *head == point.head());
             at += self.tails[at..at + same].partition_point(|tail| *tail < point.tail());
         }
         if at == self.len() { 0 } else { at }
-    }
-
-    fn bucket_end(&self, head: u64) -> usize {
-        self.buckets[(head >> self.shift) as usize + 1] as usize
     }
 
     /// The number of hash values that the token with this index owns. It is 0 if another node with the same token is listed
@@ -278,6 +313,7 @@ impl Ring {
 
     /// Replaces `replicas` with the first `rf` distinct nodes starting at token index `at`, as indices into
     /// [`ring_nodes`](Self::ring_nodes).
+    #[inline]
     pub fn replicas_from(&self, at: usize, rf: usize, replicas: &mut Vec<u32>) {
         replicas.clear();
         self.push_replicas(at, rf.min(self.nodes_with_tokens), replicas);
@@ -285,48 +321,62 @@ impl Ring {
 
     /// Appends the first `wanted` distinct nodes from token index `at`. Loops forever if fewer nodes have tokens.
     #[inline]
-    fn push_replicas(&self, mut at: usize, wanted: usize, replicas: &mut Vec<u32>) {
+    fn push_replicas(&self, at: usize, wanted: usize, replicas: &mut Vec<u32>) {
         match wanted {
-            1 => replicas.push(self.owners[at]),
+            1 => replicas.push(self.owner_index(at)),
             // Three replicas are so common that they get a fast path, which stays in registers.
-            3 => {
-                let first = self.owners[at];
-                let mut second = first;
-                while second == first {
-                    at = self.next(at);
-                    second = self.owners[at];
-                }
-                let mut third = first;
-                while third == first || third == second {
-                    at = self.next(at);
-                    third = self.owners[at];
-                }
-                replicas.extend_from_slice(&[first, second, third]);
-            }
-            _ if wanted <= MAX_LINEAR_SEARCH => {
-                let start = replicas.len();
-                while replicas.len() - start < wanted {
-                    let owner = self.owners[at];
-                    if !replicas[start..].contains(&owner) {
-                        replicas.push(owner);
-                    }
-                    at = self.next(at);
-                }
-            }
+            3 => replicas.extend_from_slice(&self.three_nearby(at).unwrap_or_else(|| self.three_from(at))),
+            _ if wanted <= MAX_LINEAR_SEARCH => self.push_few_replicas(at, wanted, replicas),
             _ => self.push_many_replicas(at, wanted, replicas),
+        }
+    }
+
+    /// The first three distinct nodes, if the next four tokens have that many. It skips a repeated node without a branch.
+    #[inline]
+    fn three_nearby(&self, at: usize) -> Option<[u32; 3]> {
+        let [first, b, c, d] = self.entries[at..].first_chunk()?.map(|entry| self.layout.owner(entry));
+        let second = select_unpredictable(b == first, c, b);
+        let third = select_unpredictable(c == first, d, select_unpredictable(c == second, d, c));
+        (second != first && third != first && third != second).then_some([first, second, third])
+    }
+
+    #[inline(never)]
+    fn three_from(&self, mut at: usize) -> [u32; 3] {
+        let first = self.owner_index(at);
+        let mut next_except = |second| loop {
+            at = self.next(at);
+            let owner = self.owner_index(at);
+            if owner != first && owner != second {
+                break owner;
+            }
+        };
+        let second = next_except(first);
+        [first, second, next_except(second)]
+    }
+
+    #[inline(never)]
+    fn push_few_replicas(&self, mut at: usize, wanted: usize, replicas: &mut Vec<u32>) {
+        let start = replicas.len();
+        while replicas.len() - start < wanted {
+            let owner = self.owner_index(at);
+            if !replicas[start..].contains(&owner) {
+                replicas.push(owner);
+            }
+            at = self.next(at);
         }
     }
 
     fn push_many_replicas(&self, at: usize, wanted: usize, replicas: &mut Vec<u32>) {
         let mut seen = vec![false; self.nodes.len()];
-        let (before, from) = self.owners.split_at(at);
-        let is_new = |owner: &&u32| !core::mem::replace(&mut seen[**owner as usize], true);
-        replicas.extend(from.iter().chain(before).filter(is_new).take(wanted));
+        let (before, from) = self.entries.split_at(at);
+        let owners = from.iter().chain(before).map(|entry| self.layout.owner(*entry));
+        let is_new = |owner: &u32| !core::mem::replace(&mut seen[*owner as usize], true);
+        replicas.extend(owners.filter(is_new).take(wanted));
     }
 
     /// Appends the owner of each point, as an index into [`ring_nodes`](Self::ring_nodes). The ring must not be empty.
     pub fn push_owners(&self, points: &[Point], owners: &mut Vec<u32>) {
-        owners.extend(self.successors(points).into_iter().map(|at| self.owners[at as usize]));
+        owners.extend(self.successors(points).into_iter().map(|at| self.owner_index(at as usize)));
     }
 
     /// Appends the first `rf` distinct nodes for each point, as indices into [`ring_nodes`](Self::ring_nodes). If fewer than `rf`
@@ -354,13 +404,13 @@ impl Ring {
         }
         for at in 0..self.len() {
             let token = self.token(at);
-            let owned = &mut owned[self.owners[at] as usize];
+            let owned = &mut owned[self.owner_at(at)];
             *owned = owned.wrapping_add(token.0.wrapping_sub(previous.0) >> (128 - self.bits));
             previous = token;
         }
         // Detect the case where one node owns the whole ring: in a 128-bit space, its sum has wrapped to zero.
-        let alone =
-            (0..self.len()).all(|at| self.owners[at] == self.owners[0] || self.range_len(at) == Count::ZERO);
+        let alone = (0..self.len())
+            .all(|at| self.owner_at(at) == self.owner_at(0) || self.range_len(at) == Count::ZERO);
         let whole = |node: usize| alone && node == self.owner_at(0);
         owned
             .into_iter()
@@ -443,10 +493,10 @@ impl Iterator for Walk<'_> {
         if self.left == 0 || self.unseen == 0 {
             return None;
         }
-        let (at, owner) = (self.at, self.ring.owners[self.at]);
+        let (at, owner) = (self.at, self.ring.owner_at(self.at));
         self.left -= 1;
         self.at = self.ring.next(at);
-        let is_new = !core::mem::replace(&mut self.seen[owner as usize], true);
+        let is_new = !core::mem::replace(&mut self.seen[owner], true);
         self.unseen -= usize::from(is_new);
         Some(WalkStep { at, node: self.ring.node_at(at), is_new })
     }
@@ -520,6 +570,22 @@ mod tests {
         ring.push_owners(&points, &mut owners);
         ring.push_all_replicas(&points, 1, &mut first);
         assert_eq!(owners, first);
+    }
+
+    #[test]
+    fn lookups_match_a_linear_search_also_where_hints_are_equal() {
+        let mut random = crate::util::Random::new(1, "ring");
+        // Masks that spread the tokens evenly, crowd them into a few buckets, or let them differ only after the hint.
+        for mask in [u128::MAX, 0x83ff << 112, 0xff << 120 | 0xf << 64, 0xff << 120 | 0xf] {
+            let mut point = || Point((0..4).fold(0, |bits, _| bits << 32 | u128::from(random.bits())) & mask);
+            let node = |id| RingNode::new(NodeId(id), [(); 20].map(|()| point()));
+            let ring = Ring::new(128, (0..17).map(node).collect());
+            let tokens: Vec<Point> = (0..ring.len()).map(|at| ring.token(at)).collect();
+            for point in tokens.iter().copied().chain((0..2_000).map(|_| point())) {
+                let expected = tokens.iter().position(|token| *token >= point).unwrap_or(0);
+                assert_eq!(ring.successor(point), expected, "{point:?}");
+            }
+        }
     }
 
     #[test]
