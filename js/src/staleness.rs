@@ -177,18 +177,13 @@ impl StalenessResult {
         sampling.advance(u32::MAX);
         let read_latency = StalenessQuantiles::new(|q| sampling.read_latency(q));
         let write_latency = StalenessQuantiles::new(|q| sampling.write_latency(q));
-        let freshness = sampling.freshness();
-        let visibility = freshness.visibility(quantile);
+        let visibility = sampling.visibility(quantile);
         let at = match options.at {
             Some(StalenessTimes(at)) => at,
             None => instants(visibility.value).map(Milliseconds::of_ns).collect(),
         };
-        let consistency = |t: Milliseconds| {
-            let Estimate { p, low, high } = freshness.consistent_at(t.0 * Milliseconds::NS);
-            Consistency { t, p, low, high }
-        };
         Ok(StalenessResult {
-            consistent_at: at.into_iter().map(consistency).collect(),
+            consistent_at: consistencies(sampling, &at),
             visibility: Visibility {
                 quantile,
                 value: Milliseconds::of_ns(visibility.value),
@@ -198,10 +193,27 @@ impl StalenessResult {
             read_latency,
             write_latency,
             k_staleness: (1..=StalenessResult::VERSIONS).map(|k| KStaleness::new(ask, k)).collect(),
-            trials: freshness.trials(),
+            trials: ask.trials(),
             sentence: text::visible(quantile, visibility.value),
         })
     }
+}
+
+fn consistencies(sampling: Sampling, at: &[Milliseconds]) -> Vec<Consistency> {
+    /// Sorting the trials takes about as long as counting them this many times.
+    const FEW: usize = 16;
+    let all = |estimate: &dyn Fn(f64) -> Estimate| {
+        let consistency = |t: &Milliseconds| {
+            let Estimate { p, low, high } = estimate(t.0 * Milliseconds::NS);
+            Consistency { t: *t, p, low, high }
+        };
+        at.iter().map(consistency).collect()
+    };
+    if at.len() <= FEW {
+        return all(&|t_ns| sampling.consistent_at(t_ns));
+    }
+    let freshness = sampling.freshness();
+    all(&|t_ns| freshness.consistent_at(t_ns))
 }
 
 fn ask(options: &StalenessOptions) -> Result<TrialSettings, ApiError> {

@@ -13,6 +13,15 @@ pub struct Bounds {
     pub high: Option<f64>,
 }
 
+impl Bounds {
+    /// Asks `time` for the times with these ranks, in ascending order.
+    pub(super) fn of(ranks: Ranks, mut time: impl FnMut(u32) -> Option<f64>) -> Self {
+        let low = ranks.low.and_then(&mut time);
+        let value = time(ranks.at).unwrap_or(0.0);
+        Bounds { value, low, high: ranks.high.and_then(time) }
+    }
+}
+
 /// The results of all trials. All measured times are kept, so quantiles are exact order statistics of the sample.
 #[derive(Clone, Debug)]
 pub struct Findings {
@@ -113,11 +122,7 @@ impl Times {
     fn quantile(&self, q: f64) -> Bounds {
         let ranks = Ranks::of(q, self.0.len() as u32);
         let at = |rank: u32| self.0.get((rank as usize).checked_sub(1)?).map(|bits| f64::from_bits(*bits));
-        Bounds {
-            value: at(ranks.at).unwrap_or(0.0),
-            low: ranks.low.and_then(at),
-            high: ranks.high.and_then(at),
-        }
+        Bounds::of(ranks, at)
     }
 }
 

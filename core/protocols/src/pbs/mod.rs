@@ -25,6 +25,7 @@ mod leg;
 mod model;
 mod ranks;
 mod sampling;
+mod selection;
 mod source;
 mod trial_settings;
 pub mod versions;

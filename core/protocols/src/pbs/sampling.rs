@@ -1,9 +1,9 @@
 use super::{
-    Estimate, Findings, Freshness, Legs, TrialSettings,
+    Bounds, Estimate, Findings, Freshness, Legs, TrialSettings,
     ranks::Ranks,
+    selection::Selection,
     wars::{Batch, Sampler, TRIALS},
 };
-use alloc::vec::Vec;
 
 /// Runs the trials of a staleness simulation in slices, so that a page can show progress, stay responsive and stop early.
 ///
@@ -28,16 +28,15 @@ pub struct Sampling {
     settings: TrialSettings,
     sampler: Sampler,
     batch: Batch,
-    /// The times measured in each trial, in ns, stored as bit patterns of non-negative `f64`s.
-    fresh_after: Vec<u64>,
-    read: Vec<u64>,
-    write: Vec<u64>,
+    fresh_after: Selection,
+    read: Selection,
+    write: Selection,
 }
 
 impl Sampling {
     /// Allocates memory for all trials: 24 bytes each.
     pub fn new(legs: &Legs, settings: TrialSettings, seed: u64) -> Self {
-        let times = || Vec::with_capacity(settings.trials() as usize);
+        let times = || Selection::with_capacity(settings.trials() as usize);
         Sampling {
             settings,
             sampler: Sampler::new(legs, seed),
@@ -54,7 +53,7 @@ impl Sampling {
 
     /// The number of trials that have run.
     pub fn done(&self) -> u32 {
-        self.fresh_after.len() as u32
+        self.fresh_after.len()
     }
 
     pub fn is_done(&self) -> bool {
@@ -65,21 +64,24 @@ impl Sampling {
     pub fn advance(&mut self, trials: u32) {
         let until = self.done().saturating_add(trials);
         while self.done() < until && !self.is_done() {
+            let left = ((self.settings.trials() - self.done()) as usize).min(TRIALS);
             self.batch.draw(&mut self.sampler);
             let outcomes = self.batch.run(self.settings.r(), self.settings.w());
-            let left = (self.settings.trials() as usize - self.fresh_after.len()).min(TRIALS);
-            append(&mut self.fresh_after, outcomes.fresh_after, left);
-            append(&mut self.read, outcomes.read_latency, left);
-            append(&mut self.write, outcomes.write_latency, left);
+            self.fresh_after.extend(&outcomes.fresh_after[..left]);
+            self.read.extend(&outcomes.read_latency[..left]);
+            self.write.extend(&outcomes.write_latency[..left]);
         }
     }
 
     /// The same estimate as [`Findings::consistent_at`], from the trials that have run so far. For a single `t_ns` this is
     /// faster, because nothing is sorted.
     pub fn consistent_at(&self, t_ns: f64) -> Estimate {
-        let bits = t_ns.max(0.0).to_bits();
-        let hits = self.fresh_after.iter().map(|fresh_after| u32::from(*fresh_after <= bits)).sum();
-        Estimate::of(hits, self.done())
+        Estimate::of(self.fresh_after.count_up_to(t_ns), self.done())
+    }
+
+    /// The same bounds as [`Findings::visibility`], computed without sorting.
+    pub fn visibility(&mut self, q: f64) -> Bounds {
+        Bounds::of(Ranks::of(q, self.done()), |rank| self.fresh_after.pick(rank))
     }
 
     /// The read latency at quantile `q`. Unlike [`Findings::read_latency`], this needs no sorting.
@@ -94,22 +96,32 @@ impl Sampling {
 
     /// Like [`finish`](Self::finish), but omits the read and write latencies.
     pub fn freshness(self) -> Freshness {
-        Freshness::new(self.fresh_after)
+        Freshness::new(self.fresh_after.into_bits())
     }
 
     /// Sorts the results of the trials that have run so far.
     pub fn finish(self) -> Findings {
-        Findings::new(self.fresh_after, self.read, self.write)
+        Findings::new(self.fresh_after.into_bits(), self.read.into_bits(), self.write.into_bits())
     }
 }
 
-fn quantile(times: &mut [u64], q: f64) -> f64 {
-    let rank = Ranks::of(q, times.len() as u32).at as usize;
-    if times.is_empty() { 0.0 } else { f64::from_bits(*times.select_nth_unstable(rank - 1).1) }
+fn quantile(times: &mut Selection, q: f64) -> f64 {
+    times.pick(Ranks::of(q, times.len()).at).unwrap_or(0.0)
 }
 
-/// Appends the first `count` values, clamping negative ones to 0. The clamp uses a mask built from the sign bit.
-fn append(kept: &mut Vec<u64>, column: &[f64], count: usize) {
-    let positive = |bits: u64| bits & !((bits as i64 >> 63) as u64);
-    kept.extend(column.iter().take(count).map(|ns| positive(ns.to_bits())));
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::pbs::Model;
+
+    #[test]
+    fn visibility_is_the_same_with_and_without_sorting() {
+        let settings = TrialSettings::new(3, 1, 1, 1_000).unwrap();
+        let mut sampling = Sampling::new(&Model::LnkdDisk.legs(), settings, 7);
+        sampling.advance(u32::MAX);
+        let quantiles = [0.9, 0.001, 0.999, 0.5];
+        let picked = quantiles.map(|q| sampling.visibility(q));
+        let findings = sampling.finish();
+        assert_eq!(picked, quantiles.map(|q| findings.visibility(q)));
+    }
 }

@@ -12,32 +12,27 @@ pub(super) struct Source {
     parts: Vec<Component>,
 }
 
-/// The number of random words generated per batch.
-const WORDS: usize = 128;
-
 /// A component of a mixture. Random words between `from` and the start of the next component select it.
 struct Component {
     from: u32,
+    /// Moves a word to the middle of its step, counted from the start of this component.
+    offset: f64,
     /// Scales this component's range of words to the full range of probabilities.
     stretch: f64,
     cells: Cells,
 }
 
 impl Component {
+    /// The latency for a word, or `None` if the table doesn't have it.
     #[inline]
-    fn draw(&self, word: u32, tails: &mut Random) -> f64 {
-        let place = f64::from(word.wrapping_sub(self.from));
-        match self.cells.with_late((place + 0.5) * self.stretch) {
-            Some(ns) => ns,
-            None => self.draw_exactly(place, tails),
-        }
+    fn look_up(&self, word: u32) -> Option<f64> {
+        self.cells.with_late((f64::from(word) + self.offset) * self.stretch)
     }
 
     /// Draws a latency in the far tails, where a 32-bit random word is too coarse. A second random number adds the missing
     /// precision.
-    #[cold]
-    fn draw_exactly(&self, place: f64, tails: &mut Random) -> f64 {
-        self.cells.exact((place + 1.0 - tails.unit()) * self.stretch)
+    fn draw_exactly(&self, word: u32, tails: &mut Random) -> f64 {
+        self.cells.exact((f64::from(word - self.from) + 1.0 - tails.unit()) * self.stretch)
     }
 }
 
@@ -50,42 +45,51 @@ impl Source {
             let (from, to) = (place(below), place(below + chance));
             below += chance;
             let stretch = ALL / (to - from) as f64;
-            parts.push(Component { from: from as u32, stretch, cells: Cells::new(latency, leg.route) });
+            let cells = Cells::new(latency, leg.route);
+            parts.push(Component { from: from as u32, offset: 0.5 - from as f64, stretch, cells });
         }
         Source { parts }
     }
 
-    /// Fills `columns` with latencies, in ns. Tail draws take their extra randomness from `tails`, so `random` can generate its
-    /// words in bulk.
-    pub(super) fn fill(&self, columns: &mut [f64], random: &mut Random, tails: &mut Random) {
-        let mut words = [0; WORDS];
-        for column in columns.chunks_mut(WORDS) {
-            // A local copy of the generator stays in registers.
-            let mut own = random.clone();
-            for word in &mut words {
-                *word = own.bits();
-            }
-            *random = own;
-            self.fill_some(column, &words, tails);
+    /// Fills `latencies`, in ns, with one word of `random` each. Draws in the tails take their extra randomness from `tails`.
+    pub(super) fn fill(&self, latencies: &mut [f64], random: &mut Random, tails: &mut Random) {
+        let mut rest = latencies;
+        while let Some((at, word)) = self.fill_from_tables(rest, random) {
+            rest[at] = self.part_of(word).map_or(0.0, |part| part.draw_exactly(word, tails));
+            rest = &mut rest[at + 1..];
         }
     }
 
-    fn fill_some(&self, column: &mut [f64], words: &[u32; WORDS], tails: &mut Random) {
-        let drawn = column.iter_mut().zip(words);
+    /// Stops at the first word that no table has, and returns its index and the word.
+    fn fill_from_tables(&self, latencies: &mut [f64], random: &mut Random) -> Option<(usize, u32)> {
         match self.parts.as_slice() {
-            [] => column.fill(0.0),
-            [one] => drawn.for_each(|(ns, word)| *ns = one.draw(*word, tails)),
-            [one, other] => {
-                let parts = [one, other];
-                let from = other.from;
-                drawn.for_each(|(ns, word)| *ns = parts[usize::from(*word >= from)].draw(*word, tails));
+            [one] => fill_until_miss(latencies, random, |word| one.look_up(word)),
+            both @ [_, other] => {
+                fill_until_miss(latencies, random, |word| both[usize::from(word >= other.from)].look_up(word))
             }
-            parts => drawn.for_each(|(ns, word)| {
-                let at = parts.iter().rposition(|part| part.from <= *word).unwrap_or(0);
-                *ns = parts.get(at).map_or(0.0, |part| part.draw(*word, tails));
-            }),
+            _ => fill_until_miss(latencies, random, |word| self.part_of(word)?.look_up(word)),
         }
     }
+
+    fn part_of(&self, word: u32) -> Option<&Component> {
+        self.parts.iter().rfind(|part| part.from <= word)
+    }
+}
+
+/// The innermost loop of all trials. It calls no function, so the generator and the table's address stay in registers.
+#[inline]
+fn fill_until_miss(
+    latencies: &mut [f64],
+    random: &mut Random,
+    look_up: impl Fn(u32) -> Option<f64>,
+) -> Option<(usize, u32)> {
+    let mut own = random.clone();
+    let miss = latencies.iter_mut().enumerate().find_map(|(at, ns)| {
+        let word = own.bits();
+        look_up(word).map(|found| *ns = found).is_none().then_some((at, word))
+    });
+    *random = own;
+    miss
 }
 
 #[cfg(test)]
@@ -133,7 +137,7 @@ mod tests {
         let source = Source::new(&Leg::new(&Latency::Exponential(MS), Route::default()));
         let part = &source.parts[0];
         let mut random = Random::new(1, "tail");
-        let draws: Vec<f64> = (0..4).map(|_| part.draw(0, &mut random)).collect();
+        let draws: Vec<f64> = (0..4).map(|_| part.draw_exactly(0, &mut random)).collect();
         assert!(draws.iter().all(|ns| *ns > 32.0 * core::f64::consts::LN_2 * 1e6), "{draws:?}");
         assert!(draws.windows(2).all(|pair| pair[0].to_bits() != pair[1].to_bits()), "{draws:?}");
     }

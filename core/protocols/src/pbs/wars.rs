@@ -56,6 +56,7 @@
 use super::{Leg, Legs, source::Source};
 use crate::util::Random;
 use alloc::{sync::Arc, vec, vec::Vec};
+use core::hint::select_unpredictable;
 
 /// The number of trials in a batch.
 pub(super) const TRIALS: usize = 128;
@@ -250,12 +251,13 @@ fn order_rows_with(keys: &mut [f64], values: &mut [f64], low: usize, high: usize
     }
 }
 
-/// Swaps without a branch. The order is random, so the processor would mispredict a branch half of the time.
+/// Swaps without a branch. The order is random, so the processor would mispredict a branch half of the time. It swaps
+/// bit patterns, because browsers compile a choice between two floats to a branch.
 #[inline]
 fn swap_if(condition: bool, one: &mut f64, other: &mut f64) {
     let (a, b) = (one.to_bits(), other.to_bits());
-    let difference = (a ^ b) & u64::from(condition).wrapping_neg();
-    (*one, *other) = (f64::from_bits(a ^ difference), f64::from_bits(b ^ difference));
+    let (first, second) = (select_unpredictable(condition, b, a), select_unpredictable(condition, a, b));
+    (*one, *other) = (f64::from_bits(first), f64::from_bits(second));
 }
 
 /// Borrows two rows mutably. `low` must be less than `high`.
