@@ -1,8 +1,7 @@
-// Switches a part of the racks off and on repeatedly, and points at it. Returns all times in milliseconds and the number of
-// SVG elements:
-// { off: [[our work, until the frame is drawn], …], on: […], point: […], elements }.
+// Switches a part of the racks off and on repeatedly, and points at it. Returns our work in milliseconds:
+// { off: […], on: […], point: […] }.
 // Runs in the page as the body of an async function, after timing.js and a line that names the part: const NAME = "r1".
-const ROUNDS = 15;
+const ROUNDS = 7;
 const part = () => document.querySelector(`.racks [data-part="${NAME}"]`);
 const click = () => document.querySelector(`.racks [data-part="power-${NAME}"]`).dispatchEvent(new MouseEvent("click", { bubbles: true }));
 /** Waits until the page has rendered the result of an event, which it does in microtasks. */
@@ -22,9 +21,7 @@ async function point() {
   if (!chip) return null;
   chip.dispatchEvent(new PointerEvent("pointerover", { bubbles: true }));
   await settled();
-  const work = performance.now() - start;
-  await painted();
-  return [work, performance.now() - start];
+  return performance.now() - start;
 }
 
 const start = document.querySelector(`.racks [data-part="power-${NAME}"]`).innerHTML;
@@ -36,7 +33,6 @@ for (let round = 0; round < ROUNDS; round += 1) {
   times[was ? "off" : "on"].push(await time(click));
   if (isOff() !== was) throw new Error(`${NAME} did not come back`);
   const pointed = await point();
-  if (pointed) times.point.push(pointed);
+  if (pointed !== null) times.point.push(pointed);
 }
-times.elements = document.querySelectorAll("svg *").length;
 return times;

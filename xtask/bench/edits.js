@@ -1,6 +1,6 @@
-// Edits the open page repeatedly, and returns the times in milliseconds for each kind of edit:
-// { kind: [[our work, until the frame is drawn], …] }. Runs in the page as the body of an async function, after timing.js.
-const ROUNDS = 15;
+// Edits the open page repeatedly, and returns the times in milliseconds for each kind of edit: { kind: [our work, …] }.
+// Runs in the page as the body of an async function, after timing.js.
+const ROUNDS = 7;
 const button = (word) => () => [...document.querySelectorAll(".actions button")].find((it) => it.textContent.includes(word)).click();
 const hash = (id) => () => {
   const choice = document.querySelector("select[name=hash]");

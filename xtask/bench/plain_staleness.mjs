@@ -1,6 +1,5 @@
-// Staleness trials of the PBS model in straightforward JavaScript, with new arrays, Math.random, Math.log, Math.pow and
-// sorting. Chromium
-// runs the same text without the word "export".
+// Staleness trials of the PBS model in straightforward JavaScript, with new arrays, Math.random, Math.log, Math.pow and sorting.
+// Chromium runs the same text without the word "export".
 const pareto = (least, alpha) => least / Math.pow(1 - Math.random(), 1 / alpha);
 const exp = (rate) => -Math.log(1 - Math.random()) / rate;
 const ssd = () => (Math.random() < 0.9122 ? pareto(0.235, 10) : exp(1.66));
@@ -24,33 +23,32 @@ export function plain(ways, n, r, w, trials, t) {
   return seen / trials;
 }
 
+const TRIALS = 100_000;
+const ROUNDS = 7;
+
 /**
- * Measures a single point and a whole curve for each model. Returns rows of [what, name, nanoseconds per point in each round].
- * `staleness` is the function of our module, and both must get the same results. Every point of the curve takes plain JavaScript
- * the same time, so it only computes one per turn.
+ * Measures a single point and a whole curve for each model. `staleness` is the function of our module, and both must get the same
+ * results. Every point of a curve takes plain JavaScript the same time, so it only computes one per round.
+ * Returns a line per contestant and case: operation, nodes, name, and nanoseconds per point for each round.
  */
-export function contest(staleness, trials, rounds) {
-  const cases = Object.entries(WAYS).flatMap(([model, ways]) => {
-    const ask = { n: 3, r: 1, w: 1, model, trials };
-    const one = () => plain(ways, 3, 1, 1, trials, 10);
+export function contest(staleness) {
+  const lines = Object.entries(WAYS).flatMap(([model, ways]) => {
+    const ask = (at) => staleness({ n: 3, r: 1, w: 1, model, trials: TRIALS, at });
     const points = Array.from({ length: 100 }, (_, at) => at / 2);
-    const [{ p }] = staleness({ ...ask, at: 10 }).consistentAt;
-    if (Math.abs(p - one()) > 0.01) throw new Error(`${model}: ${p}, not ${one()}`);
-    return [
-      [`one instant, ${model}`, { quorate: [1, () => staleness({ ...ask, at: 10 })], "plain JavaScript": [1, one] }],
-      [`of 100 instants each, ${model}`, { quorate: [100, () => staleness({ ...ask, at: points })], "plain JavaScript": [1, one] }],
-    ];
-  });
-  return cases.flatMap(([what, contestants]) => {
-    const all = Object.entries(contestants).map(([name, [count, turn]]) => ({ name, count, turn, samples: [] }));
-    for (const { turn } of all) turn();
-    for (let round = 0; round < rounds; round += 1) {
-      for (const { count, turn, samples } of all) {
+    const turns = [() => ask(10).consistentAt[0].p, () => ask(points), () => plain(ways, 3, 1, 1, TRIALS, 10)];
+    const [ours, , theirs] = turns.map((turn) => turn());
+    if (Math.abs(ours - theirs) > 0.01) throw new Error(`${model}: ${ours}, not ${theirs}`);
+    const times = turns.map(() => []);
+    for (let round = 0; round < ROUNDS; round += 1) {
+      turns.forEach((turn, at) => {
         const start = performance.now();
         turn();
-        samples.push(((performance.now() - start) * 1e6) / count);
-      }
+        times[at].push((performance.now() - start) * 1e6);
+      });
     }
-    return all.map(({ name, samples }) => [what, name, samples]);
+    const [point, curve, plainPoint] = times;
+    const pair = (what, mine) => [[what, "quorate", mine], [what, "plain JavaScript", plainPoint]];
+    return [...pair(`one point, ${model}`, point), ...pair(`per point of a curve, ${model}`, curve.map((ns) => ns / points.length))];
   });
+  return lines.map(([what, name, samples]) => [what, 3, name, samples.join(" ")].join("\t")).join("\n");
 }

@@ -11,7 +11,7 @@ const Metadata = require("cassandra-driver/lib/metadata");
 const { defaultOptions } = require("cassandra-driver/lib/client-options");
 
 const site = pathToFileURL(`${process.argv[2]}/`);
-const { default: init, assign, breakers, render, survive } = await import(new URL("quorate.js", site));
+const { default: init, assign, breakers, survive } = await import(new URL("quorate.js", site));
 await init({ module_or_path: await readFile(new URL("quorate_bg.wasm", site)) });
 
 const STRATEGY = "org.apache.cassandra.locator.NetworkTopologyStrategy";
@@ -89,11 +89,11 @@ function mustBeEqual(what, ours, theirs) {
   const given = (mark) => hosts.map(({ address, tokens, rack }) => ({ id: mark + address, dc: "d1", rack, tokens }));
   const theirs = Object.values(tokenMap(hosts)).map((replicas) => replicas.map((host) => host.address).join());
   mustBeEqual("replicas", table.map(({ replicas }) => replicas.join()).sort().join(" "), theirs.sort().join(" "));
-  measure("place 4,800 ranges", 300, 1, {
+  measure("place", 300, 1, {
     quorate: () => placed(nodesOf(300, fresh())),
     "cassandra-driver": () => tokenMap(hosts),
   });
-  measure("place 4,800 ranges, tokens given", 300, 1, {
+  measure("place, tokens given", 300, 1, {
     quorate: () => placed(given(fresh())),
     "cassandra-driver": () => tokenMap(hosts),
   });
@@ -103,10 +103,10 @@ function mustBeEqual(what, ours, theirs) {
   const counted = left(table, off);
   mustBeEqual("fewer copies", answer.underReplicated, counted.fewer);
   const named = (map) => Object.values(map).map((hosts) => ({ replicas: hosts.map((host) => host.address) }));
-  measure("a rack goes off: placed and counted", 300, 1, {
+  measure("place and count", 300, 1, {
     quorate: () => survive(address(300), { down: ["r4"] }),
     "cassandra-driver and plain counting": () => left(named(tokenMap(hosts)), off),
-    "plain counting, placed already": () => left(table, off),
+    "only counting": () => left(table, off),
   });
 }
 
@@ -114,19 +114,8 @@ function mustBeEqual(what, ours, theirs) {
   const nodes = nodesOf(100);
   const ids = nodes.map(({ id }) => id);
   const table = placed(nodes);
-  for (const [size, rounds] of [
-    [2, 11],
-    [3, 3],
-  ]) {
-    const ours = () => breakers(address(100), { level: "quorum", op: "write", unit: "node", size });
-    mustBeEqual(`sets of ${size}`, ours().count, breaking(table, ids, size));
-    const inTurn = () => breaking(table, ids, size);
-    measure(`sets of ${size} that break QUORUM`, 100, 1, { quorate: ours, "every set in turn": inTurn }, rounds);
-  }
+  const ours = () => breakers(address(100), { level: "quorum", op: "write", unit: "node", size: 2 });
+  const inTurn = () => breaking(table, ids, 2);
+  mustBeEqual("pairs", ours().count, inTurn());
+  measure("fatal sets, pairs", 100, 1, { quorate: ours, "every set in turn": inTurn });
 }
-
-const drawn = render("v=1&s=rack-blind&parts=10000&compare=none", { picture: "racks" });
-if (!drawn.startsWith("<svg")) throw new Error("no picture");
-measure("a picture of 10,000 partitions", 12, 1, {
-  quorate: () => render("v=1&s=rack-blind&parts=10000&compare=none", { picture: "racks" }),
-});

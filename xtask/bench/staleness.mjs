@@ -1,5 +1,5 @@
 // Compares the staleness trials of our module with plain JavaScript. Usage: node staleness.mjs <folder of the built site>
-// Prints one line per contestant and case: operation, nodes, name, and nanoseconds per instant for each round.
+// Prints one line per contestant and case: operation, nodes, name, and nanoseconds per point for each round.
 import { readFile } from "node:fs/promises";
 import { pathToFileURL } from "node:url";
 import { contest } from "./plain_staleness.mjs";
@@ -8,6 +8,4 @@ const site = pathToFileURL(`${process.argv[2]}/`);
 const { default: init, staleness } = await import(new URL("quorate.js", site));
 await init({ module_or_path: await readFile(new URL("quorate_bg.wasm", site)) });
 
-for (const [what, name, samples] of contest(staleness, 100_000, 15)) {
-  console.log([what, 3, name, samples.join(" ")].join("\t"));
-}
+console.log(contest(staleness));

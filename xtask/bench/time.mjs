@@ -15,7 +15,7 @@ const prepared = new Prepared(address);
 const turns = {
   traced: () => prepared.run(true),
   untraced: () => prepared.run(false),
-  plain: () => plain(Number(until)),
+  JavaScript: () => plain(Number(until)),
   simjs: () => simjs(Number(until)),
 };
 

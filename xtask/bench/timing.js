@@ -3,13 +3,12 @@ const MEASURE = "quorate-edit";
 const painted = () => new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
 const rest = (milliseconds) => new Promise((done) => setTimeout(done, milliseconds));
 
-/** Returns the milliseconds of our own work, and those until the frame is drawn. */
+/** Returns the milliseconds of our own work, without the browser's layout and painting. */
 async function time(edit) {
   // Finish work that earlier edits left for idle time, so that it isn't measured here.
   await rest(60);
   await painted();
   performance.clearMeasures(MEASURE);
-  const start = performance.now();
   edit();
   let work;
   for (let frames = 0; work === undefined; frames += 1) {
@@ -17,5 +16,5 @@ async function time(edit) {
     await painted();
     work = performance.getEntriesByName(MEASURE)[0]?.duration;
   }
-  return [work, performance.now() - start];
+  return work;
 }

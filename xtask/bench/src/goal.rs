@@ -1,55 +1,45 @@
-//! Our performance goals, as ratios to other libraries.
+//! Our performance goals.
 
-/// Quorate should be at least `times` times as fast as `rival`.
-pub(crate) struct Goal {
-    part: &'static str,
-    what: &'static str,
-    rival: &'static str,
-    /// The cluster size that the goal applies to, or `None` for all sizes.
-    nodes: Option<u32>,
-    pub(crate) times: f64,
+use std::fmt;
+
+pub(crate) const NATIVE: &str = "natively";
+pub(crate) const NODE: &str = "in Node.js";
+pub(crate) const CHROMIUM: &str = "in Chromium";
+
+#[derive(Clone, Copy)]
+pub(crate) enum Goal {
+    /// At least this many times as fast as the peer.
+    Times(f64),
+    /// At most this many nanoseconds.
+    Within(f64),
 }
 
-const GOALS: [Goal; 10] = [
-    Goal { part: "native", what: "lookup", rival: "hashring", nodes: None, times: 3.0 },
-    Goal { part: "native", what: "walk", rival: "consistent_hash", nodes: None, times: 5.0 },
-    Goal { part: "native", what: "diff", rival: "hashring", nodes: Some(100), times: 500.0 },
-    Goal { part: "node", what: "lookup", rival: "hashring", nodes: None, times: 40.0 },
-    Goal { part: "node", what: "walk", rival: "hashring", nodes: None, times: 40.0 },
-    Goal { part: "node", what: "build", rival: "hashring", nodes: None, times: 40.0 },
-    Goal {
-        part: "staleness",
-        what: "one instant, LNKD-DISK",
-        rival: "plain JavaScript",
-        nodes: None,
-        times: 10.0,
-    },
-    Goal {
-        part: "staleness",
-        what: "of 100 instants each, LNKD-DISK",
-        rival: "plain JavaScript",
-        nodes: None,
-        times: 500.0,
-    },
-    Goal {
-        part: "staleness",
-        what: "one instant, exponential",
-        rival: "plain JavaScript",
-        nodes: None,
-        times: 10.0,
-    },
-    Goal {
-        part: "staleness",
-        what: "of 100 instants each, exponential",
-        rival: "plain JavaScript",
-        nodes: None,
-        times: 500.0,
-    },
-];
+impl Goal {
+    pub(crate) const fn within_ms(milliseconds: f64) -> Self {
+        Goal::Within(milliseconds * 1e6)
+    }
+}
 
-pub(crate) fn find(part: &str, what: &str, rival: &str, nodes: u32) -> Option<&'static Goal> {
-    GOALS.iter().find(|goal| {
-        (goal.part, goal.what, goal.rival) == (part, what, rival)
-            && goal.nodes.is_none_or(|wanted| wanted == nodes)
-    })
+impl fmt::Display for Goal {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match *self {
+            Goal::Times(times) => write!(out, "≥ {}×", (times * 100.0).round() / 100.0),
+            Goal::Within(nanoseconds) if nanoseconds < 1e6 => write!(out, "≤ {nanoseconds} ns"),
+            Goal::Within(nanoseconds) => write!(out, "≤ {} ms", nanoseconds / 1e6),
+        }
+    }
+}
+
+/// The goal for a case against one peer, if we have set one.
+pub(crate) fn find(place: &str, what: &str, peer: &str, nodes: u32) -> Option<Goal> {
+    let times = match (place, what, peer) {
+        (NATIVE, "lookup", "hashring") => 3.0,
+        (NATIVE, "walk", "consistent_hash") => 5.0,
+        (NATIVE, "diff", "hashring") if nodes == 100 => 500.0,
+        (NODE, "build" | "lookup" | "walk", "hashring") => 40.0,
+        (.., "plain JavaScript") if what.starts_with("one point") => 10.0,
+        (.., "plain JavaScript") if what.starts_with("per point") => 500.0,
+        _ => return None,
+    };
+    Some(Goal::Times(times))
 }

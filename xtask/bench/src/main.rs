@@ -2,9 +2,9 @@
 //! `cargo xtask bench` starts this program.
 //!
 //! ```text
-//! native ─┐                                  ┌→ the terminal
-//! node   ─┼→ Case: samples round by round → report
-//! page   ─┘                                  └→ docs/benchmarks.md
+//! native ─┐                                        ┌→ the terminal: all figures
+//! node   ─┼→ samples, round by round → Figure → report
+//! page   ─┘                                        └→ docs/benchmarks.md: the worst of each topic
 //! ```
 //!
 //! Absolute times are never tested, because only ratios within one run are meaningful. [`rounds`] alternates between the
@@ -13,6 +13,7 @@
 mod case;
 mod causes;
 mod drags;
+mod figure;
 mod goal;
 mod linear;
 mod native;
@@ -29,10 +30,10 @@ use std::process::ExitCode;
 
 use xtask::failure::{Failure, Outcome};
 
-/// Runs a benchmark, prints the results and returns its section of `docs/benchmarks.md`.
+/// Runs a benchmark, prints the results and returns its table for `docs/benchmarks.md`.
 type Part = fn() -> Outcome<String>;
 
-/// A group of benchmarks that share a section of `docs/benchmarks.md`.
+/// The benchmarks that answer one question. They share a table in `docs/benchmarks.md`.
 struct Bench {
     name: &'static str,
     /// The individual benchmarks, each with a name for running it alone.
@@ -44,29 +45,30 @@ struct Bench {
 const BENCHES: [Bench; 7] = [
     Bench {
         name: "ring",
-        parts: &[("ring-native", native::report), ("ring-node", node::ring), ("ring-page", page::report)],
+        parts: &[("ring-native", native::report), ("ring-node", node::ring)],
         versions: versions::ring,
     },
     Bench {
         name: "racks",
-        parts: &[
-            ("racks-native", racks::native::report),
-            ("racks-node", node::racks),
-            ("racks-page", racks::page::report),
-        ],
+        parts: &[("racks-native", racks::native::report), ("racks-node", node::racks)],
         versions: versions::racks,
     },
+    Bench { name: "time", parts: &[("time-events", time::events)], versions: versions::time },
     Bench {
-        name: "time",
-        parts: &[("time-events", time::events), ("time-edit", time::edit)],
-        versions: versions::time,
+        name: "page",
+        parts: &[
+            ("ring-page", page::report),
+            ("racks-page", racks::page::report),
+            ("drags-page", drags::report),
+            ("time-edit", time::edit),
+        ],
+        versions: versions::with_browser,
     },
     Bench {
         name: "staleness",
         parts: &[("staleness-node", staleness::node), ("staleness-page", staleness::page)],
-        versions: versions::machine_only,
+        versions: versions::with_browser,
     },
-    Bench { name: "drags", parts: &[("drags-page", drags::report)], versions: versions::machine_only },
     Bench { name: "causes", parts: &[("causes-native", causes::report)], versions: versions::machine_only },
     Bench { name: "linear", parts: &[("linear-native", linear::report)], versions: versions::linear },
 ];
@@ -83,32 +85,40 @@ fn main() -> ExitCode {
 }
 
 fn run(names: &[String]) -> Outcome {
-    match names {
-        [] => BENCHES.iter().try_for_each(Bench::whole),
-        [name] => match BENCHES.iter().find(|bench| bench.name == name) {
-            Some(bench) => bench.whole(),
-            None => part(name),
-        },
-        [_, second, ..] => Err(unknown(second)),
+    if names.is_empty() {
+        return BENCHES.iter().try_for_each(Bench::whole);
     }
+    // Look up all names first, so that a typo doesn't show up minutes later.
+    let chosen = names.iter().map(|name| find(name)).collect::<Outcome<Vec<_>>>()?;
+    chosen.into_iter().try_for_each(|choice| match choice {
+        Choice::Whole(bench) => bench.whole(),
+        Choice::Part(part) => part().map(drop),
+    })
+}
+
+enum Choice {
+    Whole(&'static Bench),
+    /// One part, whose results are printed but not saved.
+    Part(Part),
 }
 
 impl Bench {
-    /// Runs all benchmarks in the group and writes their tables to `docs/benchmarks.md`.
+    /// Runs all benchmarks in the group and writes their table to `docs/benchmarks.md`.
     fn whole(&self) -> Outcome {
         let mut text = (self.versions)()?;
         for (_, part) in self.parts {
-            text.push_str(&part()?);
+            report::append(&mut text, &part()?);
         }
         report::write(self.name, &text)
     }
 }
 
-/// Runs one benchmark by name, and prints the results without saving them.
-fn part(name: &str) -> Outcome {
-    let mut parts = BENCHES.iter().flat_map(|bench| bench.parts.iter().copied());
-    let (_, report) = parts.find(|(part, _)| *part == name).ok_or_else(|| unknown(name))?;
-    report().map(drop)
+/// Finds a group or a part by its name. The ending `-page` of a part may be left out.
+fn find(name: &str) -> Outcome<Choice> {
+    let bench = BENCHES.iter().find(|bench| bench.name == name).map(Choice::Whole);
+    let mut parts = BENCHES.iter().flat_map(|bench| bench.parts);
+    let part = parts.find(|(part, _)| *part == name || part.strip_suffix("-page") == Some(name));
+    bench.or(part.map(|(_, part)| Choice::Part(*part))).ok_or_else(|| unknown(name))
 }
 
 fn unknown(name: &str) -> Failure {
@@ -117,5 +127,5 @@ fn unknown(name: &str) -> Failure {
     let (benches, parts) =
         (names(|bench| vec![bench.name]), names(|bench| bench.parts.iter().map(|(part, _)| *part).collect()));
     Failure::new(format!("no benchmark is called {name}"))
-        .or_next(format!("name none, or one of {benches}; one part alone, which is printed only: {parts}"))
+        .or_next(format!("name none, or some of {benches}; or parts, which are only printed: {parts}"))
 }

@@ -6,28 +6,24 @@ use xtask::run::Run;
 use xtask::{dist, root};
 
 use crate::case::{Case, Samples};
-use crate::report;
+use crate::figure::Figure;
+use crate::{goal, report};
 
-/// Runs the ring benchmark and returns its section of `docs/benchmarks.md`.
 pub(crate) fn ring() -> Outcome<String> {
-    println!("\nin node, our module compared with npm's hashring and consistent-hash: about a minute");
-    section("node", "ring.mjs")
+    println!("\nin Node.js, our module compared with npm's hashring and consistent-hash");
+    table("ring.mjs")
 }
 
-/// Runs the placement benchmark and returns its section of `docs/benchmarks.md`.
 pub(crate) fn racks() -> Outcome<String> {
-    println!(
-        "\nin node, our module compared with npm's cassandra-driver and plain JavaScript: about a minute"
-    );
-    section("racks-node", "racks.mjs")
+    println!("\nin Node.js, our module compared with npm's cassandra-driver and plain JavaScript");
+    table("racks.mjs")
 }
 
-pub(crate) fn section(part: &str, script: &str) -> Outcome<String> {
+/// Runs a script and reports its measurements.
+pub(crate) fn table(script: &str) -> Outcome<String> {
     packages()?;
     let printed = Run::new("node", [folder().join(script), dist()]).output()?;
-    let table = report::table(part, &cases(&printed)?);
-    println!("\n{table}");
-    Ok(format!("### In node: the module's wasm\n\n{table}\n"))
+    Ok(report::publish(&Figure::of_cases(goal::NODE, &cases(&printed)?)))
 }
 
 /// Installs the npm packages for the benchmarks, but only if package-lock.json has changed.
@@ -53,7 +49,7 @@ fn folder() -> std::path::PathBuf {
 
 /// Parses a script's output. Each line has an operation, a node count, an implementation's name and its timings. Lines for the
 /// same case are merged.
-fn cases(printed: &str) -> Outcome<Vec<Case>> {
+pub(crate) fn cases(printed: &str) -> Outcome<Vec<Case>> {
     let mut cases: Vec<Case> = Vec::new();
     for line in printed.lines() {
         let (what, nodes, samples) =

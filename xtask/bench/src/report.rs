@@ -3,61 +3,81 @@
 use xtask::failure::{Failure, Outcome, read, write as write_file};
 use xtask::root;
 
-use crate::case::{Case, Samples, Spread};
-use crate::goal;
+use crate::figure::{Figure, worst};
 
 const DOCUMENT: &str = "docs/benchmarks.md";
 
-/// A results table with one row per case and competing implementation.
-pub(crate) fn table(part: &str, cases: &[Case]) -> String {
-    let mut rows = vec![row([
-        "operation",
-        "nodes",
-        "Quorate",
-        "compared with",
-        "its time",
-        "ratio",
-        "half of all rounds",
-        "goal",
-    ])];
-    rows.push(row(["---", "--:", "--:", "---", "--:", "--:", "--:", "---"]));
-    for case in cases {
-        let Some((ours, rivals)) = case.contestants.split_first() else { continue };
-        if rivals.is_empty() {
-            rows.push(alone(case, ours));
-        }
-        rows.extend(rivals.iter().map(|rival| compared(part, case, ours, rival)));
+/// Prints all figures, and returns the short table for `docs/benchmarks.md`.
+pub(crate) fn publish(figures: &[Figure]) -> String {
+    println!("\n{}", full_table(figures));
+    short_table(figures)
+}
+
+fn full_table(figures: &[Figure]) -> String {
+    let mut rows = vec![
+        row(["case", "Quorate", "peer", "its time", "ratio", "half of all rounds", "goal"]),
+        row(["---", "--:", "---", "--:", "--:", "--:", "---"]),
+    ];
+    for figure in figures {
+        let [case, ours, peer, ratio, goal] = cells(figure);
+        let (theirs, spread) = match &figure.peer {
+            Some(peer) => {
+                (time(peer.time), [peer.ratio.lower_quartile, peer.ratio.upper_quartile].map(digits))
+            }
+            None => (String::new(), [figure.ours.lower_quartile, figure.ours.upper_quartile].map(time)),
+        };
+        rows.push(vec![case, ours, peer, theirs, ratio, spread.join(" – "), goal]);
     }
     aligned(&rows)
 }
 
-fn compared(part: &str, case: &Case, ours: &Samples, rival: &Samples) -> Vec<String> {
-    let ratio = rival.over(ours);
-    let goal = match goal::find(part, &case.what, &rival.name, case.nodes) {
-        Some(goal) if ratio.median >= goal.times => format!("≥ {}× met", goal.times),
-        Some(goal) => format!("≥ {}× **missed**", goal.times),
-        None if ratio.median < 1.0 => "**we are slower**".into(),
+/// The [`worst`] figures of each topic. The columns for peers are left out if there are none.
+fn short_table(figures: &[Figure]) -> String {
+    let has_peers = figures.iter().any(|figure| figure.peer.is_some());
+    let line = |[case, ours, peer, ratio, goal]: [&str; 5]| {
+        let compared = if has_peers { format!(" | {peer} | {ratio}") } else { String::new() };
+        format!("| {case} | {ours}{compared} | {goal} |\n")
+    };
+    let mut table = line(["case", "Quorate", "peer", "ratio", "goal"]);
+    table += &line(["---", "--:", "---", "--:", "---"]).replace(' ', "");
+    for (at, first) in figures.iter().enumerate() {
+        if figures[..at].iter().any(|earlier| earlier.topic == first.topic) {
+            continue;
+        }
+        let topic: Vec<&Figure> = figures.iter().filter(|figure| figure.topic == first.topic).collect();
+        let goals = topic.iter().filter(|figure| figure.goal.is_some()).count();
+        let missed = topic.iter().filter(|figure| figure.is_missed()).count();
+        for figure in worst(&topic) {
+            let [case, ours, peer, ratio, goal] = cells(figure);
+            let goal =
+                if figure.is_missed() && goals > 1 { format!("{goal} in {missed} of {goals}") } else { goal };
+            table += &line([&case, &ours, &peer, &ratio, &goal]);
+        }
+    }
+    table
+}
+
+/// The case, our time, the peer, the ratio and the goal.
+fn cells(figure: &Figure) -> [String; 5] {
+    let goal = match figure.goal {
+        Some(goal) if figure.is_missed() => format!("{goal} **missed**"),
+        Some(goal) => format!("{goal} met"),
+        None if figure.ratio().is_some_and(|ratio| ratio < 1.0) => "**we are slower**".into(),
         None => String::new(),
     };
-    row([
-        &case.what,
-        &case.nodes.to_string(),
-        &time(ours.spread().median),
-        &rival.name,
-        &time(rival.spread().median),
-        &format!("{}×", digits(ratio.median)),
-        &quartiles(ratio),
-        &goal,
-    ])
+    [
+        format!("{}, {}", figure.topic, figure.detail),
+        time(figure.ours.median),
+        figure.peer.as_ref().map(|peer| peer.name.clone()).unwrap_or_default(),
+        figure.ratio().map(|ratio| format!("{}×", digits(ratio))).unwrap_or_default(),
+        goal,
+    ]
 }
 
-/// A row with only Quorate's time, for a case with nothing to compare against.
-fn alone(case: &Case, ours: &Samples) -> Vec<String> {
-    row([&case.what, &case.nodes.to_string(), &time(ours.spread().median), "", "", "", "", ""])
-}
-
-fn quartiles(spread: Spread) -> String {
-    format!("{} – {}", digits(spread.lower_quartile), digits(spread.upper_quartile))
+/// Appends a table to a section. If the section already has a table with the same header, only the rows are added.
+pub(crate) fn append(section: &mut String, table: &str) {
+    let header: String = table.split_inclusive('\n').take(2).collect();
+    section.push_str(if section.contains(&header) { &table[header.len()..] } else { table });
 }
 
 pub(crate) fn row<const N: usize>(cells: [&str; N]) -> Vec<String> {
@@ -110,7 +130,7 @@ pub(crate) fn write(bench: &str, measured: &str) -> Outcome {
         return Err(Failure::new(format!("{DOCUMENT} lacks the lines {start} and {end}"))
             .or_next("put them back where the tables go"));
     };
-    write_file(&file, format!("{before}{start}\n\n{measured}\n{end}{after}"))?;
+    write_file(&file, format!("{before}{start}\n{}\n{end}{after}", measured.trim()))?;
     println!("written into {DOCUMENT}");
     Ok(())
 }
@@ -118,6 +138,8 @@ pub(crate) fn write(bench: &str, measured: &str) -> Outcome {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::case::{Case, Samples};
+    use crate::goal::NATIVE;
 
     #[test]
     fn times_have_three_digits_in_a_suitable_unit() {
@@ -127,19 +149,36 @@ mod tests {
         );
     }
 
+    /// A case in which we take 10 ns.
+    fn case(what: &str, nodes: u32, peers: &[(&str, f64)]) -> Case {
+        let samples = |&(name, time): &(&str, f64)| Samples { name: name.into(), times: vec![time; 3] };
+        let contestants = [("quorate", 10.0)].iter().chain(peers).map(samples).collect();
+        Case { what: what.into(), nodes, contestants }
+    }
+
     #[test]
-    fn ratios_below_the_goal_or_one_are_marked() {
-        let samples = |name: &str, time: f64| Samples { name: name.into(), times: vec![time; 3] };
-        let case = |what: &str, rival: &str, time: f64| Case {
-            what: what.into(),
-            nodes: 10,
-            contestants: vec![samples("quorate", 10.0), samples(rival, time)],
-        };
-        let cases =
-            [case("lookup", "hashring", 29.0), case("lookup", "hashring", 31.0), case("build", "x", 9.0)];
-        let table = table("native", &cases);
-        let lines: Vec<&str> = table.lines().skip(2).collect();
-        assert!(lines[0].contains("≥ 3× **missed**") && lines[1].contains("≥ 3× met"), "{table}");
-        assert!(lines[2].contains("0.90×") && lines[2].contains("**we are slower**"), "{table}");
+    fn the_short_table_has_the_worst_figures_of_each_topic() {
+        let cases = [
+            case("lookup", 10, &[("hashring", 31.0), ("other", 9.0)]),
+            case("walk", 10, &[("consistent_hash", 60.0)]),
+            case("lookup", 100, &[("hashring", 29.0), ("other", 20.0)]),
+        ];
+        let table = short_table(&Figure::of_cases(NATIVE, &cases));
+        assert_eq!(
+            table.lines().skip(2).collect::<Vec<_>>(),
+            [
+                "| lookup natively, 100 nodes | 10.0 ns | hashring | 2.90× | ≥ 3× **missed** in 1 of 2 |",
+                "| lookup natively, 10 nodes | 10.0 ns | other | 0.90× | **we are slower** |",
+                "| walk natively, 10 nodes | 10.0 ns | consistent_hash | 6.00× | ≥ 5× met |",
+            ]
+        );
+    }
+
+    #[test]
+    fn tables_with_the_same_header_become_one() {
+        let mut section = String::new();
+        append(&mut section, "| a |\n|---|\n| 1 |\n");
+        append(&mut section, "| a |\n|---|\n| 2 |\n");
+        assert_eq!(section, "| a |\n|---|\n| 1 |\n| 2 |\n");
     }
 }

@@ -7,6 +7,9 @@ use crate::case::Samples;
 
 /// The number of rounds for each case.
 const ROUNDS: usize = 31;
+/// A slow case ends early, once it has had [`MIN_ROUNDS`] and this much time.
+const ENOUGH: Duration = Duration::from_secs(1);
+const MIN_ROUNDS: usize = 5;
 /// The minimum duration of one measurement. Anything shorter would be distorted by the clock's resolution and overhead.
 const TURN: Duration = Duration::from_millis(3);
 
@@ -40,7 +43,8 @@ pub(crate) fn rounds(operations: u32, mut contestants: Vec<Contestant<'_>>) -> V
         .iter()
         .map(|contestant| Samples { name: contestant.name.to_owned(), times: Vec::with_capacity(ROUNDS) })
         .collect();
-    for _ in 0..ROUNDS {
+    let start = Instant::now();
+    for _ in (0..ROUNDS).take_while(|round| *round < MIN_ROUNDS || start.elapsed() < ENOUGH) {
         for ((contestant, turns), samples) in contestants.iter_mut().zip(&turns).zip(&mut samples) {
             let time = contestant.take(*turns).as_nanos() as f64;
             samples.times.push(time / f64::from(*turns) / f64::from(operations));

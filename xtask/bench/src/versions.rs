@@ -2,67 +2,58 @@
 
 use std::fs;
 
+use quorate_tests::webdriver::Page;
 use xtask::{
     failure::{Outcome, read},
     root,
     run::Run,
 };
 
-/// A paragraph that describes the machine and software used for the ring benchmark.
+use crate::page::{browser, no_browser};
+
 pub(crate) fn ring() -> Outcome<String> {
-    let lock = read(&root().join("Cargo.lock"))?;
-    let of_crate = |name: &str| format!("{name} {}", locked(&lock, name).unwrap_or("of no known version"));
-    let of_npm = npm()?;
-    Ok(format!(
-        "{}; crates {} and {}; npm's {} and {}.\n\n",
-        start()?,
-        of_crate("hashring"),
-        of_crate("consistent_hash"),
-        of_npm("hashring"),
-        of_npm("consistent-hash"),
-    ))
+    with_peers(
+        &["hashring", "consistent_hash", "consistent_hash_ring", "pingora-ketama"],
+        &["hashring", "consistent-hash"],
+    )
 }
 
 pub(crate) fn racks() -> Outcome<String> {
-    Ok(format!("{}; npm's {}.\n\n", start()?, npm()?("cassandra-driver")))
+    with_peers(&[], &["cassandra-driver"])
 }
 
 pub(crate) fn time() -> Outcome<String> {
-    let lock = read(&root().join("Cargo.lock"))?;
-    let nexosim = locked(&lock, "nexosim").unwrap_or("of no known version");
-    Ok(format!("{}; crate nexosim {nexosim}; npm's {}.\n\n", start()?, npm()?("simjs")))
-}
-
-pub(crate) fn machine_only() -> Outcome<String> {
-    Ok(format!("{}.\n\n", start()?))
+    with_peers(&["nexosim"], &["simjs"])
 }
 
 pub(crate) fn linear() -> Outcome<String> {
-    let lock = read(&root().join("Cargo.lock"))?;
-    let stateright = locked(&lock, "stateright").unwrap_or("of no known version");
-    Ok(format!("{}; crate stateright {stateright}.\n\n", start()?))
+    with_peers(&["porcupine-rs"], &[])
 }
 
-/// The date, the machine, and the versions of Rust and Node.js.
-fn start() -> Outcome<String> {
-    let answer = |program: &str| Run::new(program, ["--version"]).answer().unwrap_or_default();
+pub(crate) fn machine_only() -> Outcome<String> {
+    paragraph(Vec::new())
+}
+
+pub(crate) fn with_browser() -> Outcome<String> {
+    paragraph(vec![Page::blank().and_then(|page| browser(&page)).map_err(|failure| no_browser(&failure))?])
+}
+
+fn with_peers(crates: &[&str], packages: &[&str]) -> Outcome<String> {
+    let (cargo, npm) =
+        (read(&root().join("Cargo.lock"))?, read(&root().join("xtask/bench/package-lock.json"))?);
+    let crates = crates.iter().map(|name| format!("{name} {}", locked(&cargo, name).unwrap_or("?")));
+    let packages =
+        packages.iter().map(|name| format!("npm's {name} {}", locked_by_npm(&npm, name).unwrap_or("?")));
+    paragraph(crates.chain(packages).collect())
+}
+
+/// The date, the machine, and the versions of Rust, Node.js and the other software.
+fn paragraph(others: Vec<String>) -> Outcome<String> {
+    let version = |program: &str| Run::new(program, ["--version"]).answer().unwrap_or_default();
     let date = Run::new("node", ["-p", "new Date().toISOString().slice(0, 10)"]).output()?;
-    Ok(format!(
-        "Measured on {date}, on {machine} ({system}); {rustc}; node {node}",
-        date = date.trim(),
-        machine = machine(),
-        system = format_args!("{} {}", std::env::consts::OS, std::env::consts::ARCH),
-        rustc = answer("rustc"),
-        node = answer("node"),
-    ))
-}
-
-/// Returns a function that looks up the version of an npm package.
-fn npm() -> Outcome<impl Fn(&str) -> String> {
-    let packages = read(&root().join("xtask/bench/package-lock.json"))?;
-    Ok(move |name: &str| {
-        format!("{name} {}", locked_by_npm(&packages, name).unwrap_or("of no known version"))
-    })
+    let rustc = version("rustc").split(" (").next().unwrap_or_default().to_owned();
+    let software = [vec![rustc, format!("Node.js {}", version("node"))], others].concat().join(", ");
+    Ok(format!("*{}, {}, {}; {software}.*\n\n", date.trim(), machine(), std::env::consts::OS))
 }
 
 /// The processor model and core count, if the system reports them.

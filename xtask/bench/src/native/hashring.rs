@@ -31,18 +31,9 @@ impl Hashring {
         keys.iter().map(|key| u64::from(self.owner(key))).sum()
     }
 
-    pub(super) fn owners(&self, keys: &[String]) -> Vec<u32> {
-        keys.iter().map(|key| self.owner(key)).collect()
-    }
-
     /// The number of keys with a different owner in `after`. This needs a lookup of every key in both rings.
     pub(super) fn moved(&self, after: &Self, keys: &[String]) -> u64 {
         keys.iter().filter(|key| self.owner(key) != after.owner(key)).count() as u64
-    }
-
-    /// Like `moved`, but the previous owners are already known, so only this ring needs lookups.
-    pub(super) fn moved_from(&self, before: &[u32], keys: &[String]) -> u64 {
-        keys.iter().zip(before).filter(|(key, before)| self.owner(key) != **before).count() as u64
     }
 
     fn owner(&self, key: &String) -> u32 {

@@ -21,8 +21,9 @@ use xtask::failure::{Failure, Outcome};
 
 use super::naive;
 use crate::case::Case;
-use crate::report;
+use crate::figure::Figure;
 use crate::rounds::{Contestant, rounds};
+use crate::{goal, report};
 
 const THREE_HUNDRED: &str = "v=1&s=three-hundred&down=none&down0=none";
 const HUNDRED: &str = "v=1&s=three-hundred&nodes=100&racks=10&down=none&down0=none";
@@ -30,16 +31,13 @@ const TEN_THOUSAND: &str = "v=1&s=rack-blind&parts=10000&compare=none";
 /// The partition count for placements that use numbered partitions instead of ring ranges.
 const MANY: u32 = 10_000;
 
-/// Runs the benchmark and returns its section of `docs/benchmarks.md`.
 pub(crate) fn report() -> Outcome<String> {
-    println!("\nnatively, compared with the plain way to count: about a minute");
+    println!("\nnatively, compared with the plain way to count");
     let mut cases = clicks()?;
     cases.extend(breakers()?);
     cases.push(frame()?);
     cases.extend(placements()?);
-    let table = report::table("racks-native", &cases);
-    println!("\n{table}");
-    Ok(format!("### Natively\n\n{table}\n"))
+    Ok(report::publish(&Figure::of_cases(goal::NATIVE, &cases)))
 }
 
 fn case(what: &str, nodes: u32, contestants: Vec<Contestant<'_>>) -> Case {
@@ -84,22 +82,22 @@ fn clicks() -> Outcome<Vec<Case>> {
         |counted: &naive::Counted| counted.leaders.iter().flatten().map(|node| u64::from(*node)).sum::<u64>();
     Ok(vec![
         case(
-            "a rack goes off: what is left",
+            "count",
             300,
             vec![
                 Contestant::new("quorate", || u64::from(all.with_only_off(&[rack]).count(Health::Fewer))),
-                Contestant::new("plain counting", || leading(&naive::count(table, &down))),
+                Contestant::new("only counting", || leading(&naive::count(table, &down))),
             ],
         ),
         case(
-            "a rack goes off: the whole run",
+            "whole run",
             300,
             vec![
                 Contestant::new("quorate", || {
                     let run = on.next(scenario.clone());
                     run.racks().map_or(0, |racks| u64::from(racks.count(Health::Fewer)))
                 }),
-                Contestant::new("plain counting, every pair", || {
+                Contestant::new("every pair in turn", || {
                     leading(&naive::count(table, &down)) + naive::breaking(table, &down, 2)
                 }),
             ],
@@ -122,7 +120,7 @@ fn breakers() -> Outcome<Vec<Case>> {
     };
     let plain = |size| naive::breaking(placed.table(), &[false; 100], size);
     let mut cases = Vec::new();
-    for (what, size) in [("sets of 2 that break QUORUM", 2), ("sets of 3 that break QUORUM", 3)] {
+    for (what, size) in [("fatal sets, pairs", 2), ("fatal sets, triples", 3)] {
         if ours(size) != plain(size) {
             return Err(Failure::new(format!("{what}: every set in turn gives {}", plain(size))));
         }
@@ -144,7 +142,7 @@ fn frame() -> Outcome<Case> {
     racks(&run)?;
     let size = Size { width: 744.0, height: 4_000.0 };
     let draw = || render(&run, Picture::Racks, Drawing::new(size, Palette::Light)).len() as u64;
-    Ok(case("a picture of 10,000 partitions", 12, vec![Contestant::new("quorate", draw)]))
+    Ok(case("draw, 10,000 partitions", 12, vec![Contestant::new("quorate", draw)]))
 }
 
 /// Benchmarks replica placement, both for the ranges of a ring and for numbered partitions.
@@ -160,14 +158,14 @@ fn placements() -> Outcome<Vec<Case>> {
     let random = UniformRandom { partitions: MANY, seed: 1 };
     let hdfs = HdfsDefault { blocks: MANY, writer: HdfsWriter::InTurn, seed: 1 };
     Ok(vec![
-        placing("place 4,800 ranges: nts", placed.topology(), |on, copies| nts.place(on, copies))?,
-        placing("place 10,000: kafka", &topology, |on, copies| kafka.place(on, copies))?,
-        placing("place 10,000: kraft", &topology, |on, copies| kraft.place(on, copies))?,
-        placing("place 10,000: spread", &topology, |on, copies| spread.place(on, copies))?,
-        placing("place 10,000: random", &topology, |on, copies| random.place(on, copies))?,
-        placing("place 10,000: copysets", &topology, |on, copies| copysets.place(on, copies))?,
-        placing("place 10,000: hdfs", &topology, |on, copies| hdfs.place(on, copies))?,
-        placing("place 10,000: awareness", &topology, |on, copies| awareness.place(on, copies))?,
+        placing("place, nts", placed.topology(), |on, copies| nts.place(on, copies))?,
+        placing("place, kafka", &topology, |on, copies| kafka.place(on, copies))?,
+        placing("place, kraft", &topology, |on, copies| kraft.place(on, copies))?,
+        placing("place, spread", &topology, |on, copies| spread.place(on, copies))?,
+        placing("place, random", &topology, |on, copies| random.place(on, copies))?,
+        placing("place, copysets", &topology, |on, copies| copysets.place(on, copies))?,
+        placing("place, hdfs", &topology, |on, copies| hdfs.place(on, copies))?,
+        placing("place, awareness", &topology, |on, copies| awareness.place(on, copies))?,
     ])
 }
 

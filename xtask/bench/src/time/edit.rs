@@ -14,48 +14,38 @@ use xtask::failure::{Failure, Outcome};
 use super::SMALL;
 use crate::{
     case::Samples,
-    page::verdict,
-    report::{aligned, digits, row},
+    figure::Figure,
+    goal::Goal,
+    report,
     rounds::{Contestant, rounds},
 };
 
-/// The time budget per edit, in milliseconds.
-const MAX: f64 = 16.0;
+const GOAL: Goal = Goal::within_ms(16.0);
 
-/// Runs the benchmark and returns its section of `docs/benchmarks.md`.
 pub(crate) fn report() -> Outcome<String> {
-    println!("\nfrom an edit to its picture, natively: some seconds");
+    println!("\nfrom an edit to its picture, natively");
     let parsed = parse(&SMALL.address());
     if let Some(problem) = parsed.problems.first() {
         return Err(Failure::new(format!("{}: {problem:?}", SMALL.address())));
     }
     let scenario = parsed.scenario;
     let until_ns = scenario.experiment().until_ns();
-    let mut rows = vec![
-        row(["run", "part that is drawn", "time", "half of all rounds", "goal"]),
-        row(["---", "---", "--:", "--:", "---"]),
-    ];
-    let parts = [("its last 20 ms", until_ns - 20_000_000), ("all of it", 0)];
+    let parts = [("the last 20 ms", until_ns - 20_000_000), ("all", 0)];
     let contestants = parts.map(|(shown, from_ns)| {
         Contestant::new(shown, {
             let scenario = &scenario;
             move || draw(scenario, from_ns).len() as u64
         })
     });
-    for samples in rounds(1, contestants.into()) {
-        rows.push(line(&samples));
-    }
-    let table = aligned(&rows);
-    println!("\n{table}");
-    Ok(format!("### From an edit to its picture, natively\n\n{table}\n"))
-}
-
-fn line(samples: &Samples) -> Vec<String> {
-    let spread = samples.spread();
-    let ms = |ns: f64| digits(ns / 1e6);
-    let quartiles = format!("{} – {}", ms(spread.lower_quartile), ms(spread.upper_quartile));
-    let median = format!("{} ms", ms(spread.median));
-    row([SMALL.what, &samples.name, &median, &quartiles, &verdict(spread.median / 1e6, MAX)])
+    let figure = |samples: &Samples| {
+        Figure::new(
+            "timeline natively",
+            &format!("{} of {}", samples.name, SMALL.what),
+            samples.spread(),
+            Some(GOAL),
+        )
+    };
+    Ok(report::publish(&rounds(1, contestants.into()).iter().map(figure).collect::<Vec<_>>()))
 }
 
 /// Draws a 1,000-pixel-high section of a run, starting at `from_ns`.

@@ -8,24 +8,18 @@ use xtask::failure::{Failure, Outcome};
 
 use super::{LARGE, SMALL, Shown, nexosim, node};
 use crate::case::{Samples, Spread};
-use crate::report::{aligned, digits, row, time};
+use crate::{figure::Figure, goal::Goal, report};
 
-const ROUNDS: usize = 31;
+const ROUNDS: usize = 21;
 
-/// Runs the benchmark and returns its section of `docs/benchmarks.md`.
 pub(crate) fn report() -> Outcome<String> {
-    println!("\na simulation, natively, in wasm, and in others: about a minute");
+    println!("\na simulation, natively, in wasm, and in others");
     let folder = node::build()?;
-    let mut rows = vec![
-        row(["run", "program", "counted", "time", "compared with", "ratio", "half of all rounds", "goal"]),
-        row(["---", "---", "---", "--:", "---", "--:", "--:", "---"]),
-    ];
+    let mut figures = Vec::new();
     for shown in [LARGE, SMALL] {
-        rows.extend(Measured::new(&folder, &shown)?.rows(&shown));
+        figures.extend(Measured::new(&folder, &shown)?.figures(&shown)?);
     }
-    let table = aligned(&rows);
-    println!("\n{table}");
-    Ok(format!("### Simulation\n\n{table}\n"))
+    Ok(report::publish(&figures))
 }
 
 /// Each contestant's nanoseconds per step, and the step and event counts of our run.
@@ -70,67 +64,27 @@ impl Measured {
         }
     }
 
-    fn of(&self, name: &str) -> Option<&Samples> {
-        self.all.iter().find(|samples| samples.name == name)
+    fn of(&self, name: &str) -> Outcome<&Samples> {
+        let samples = self.all.iter().find(|samples| samples.name == name);
+        samples.ok_or_else(|| Failure::new(format!("{name} was not measured")))
     }
 
-    fn rows(&self, shown: &Shown) -> Vec<Vec<String>> {
-        let per_event =
-            self.of("native").map_or(f64::NAN, |ours| ours.spread().median) * self.steps / self.events;
-        let met = if per_event <= 100.0 { "≤ 100 ns met" } else { "≤ 100 ns **missed**" };
-        let first =
-            row([shown.what, "native, traced", "events of the trace", &time(per_event), "", "", "", met]);
-        let lines = [
-            ("native", "native, traced", "steps", None),
-            ("native untraced", "native, no trace", "steps", None),
-            ("traced", "wasm, traced", "steps", Some(("native", Goal::Most(1.5)))),
-            ("untraced", "wasm, no trace", "steps", Some(("native untraced", Goal::Most(1.5)))),
-            ("nexosim", "nexosim, no trace", "steps", Some(("native", Goal::Least(3.0)))),
-            ("plain", "JavaScript, no trace", "steps", Some(("traced", Goal::None))),
-            ("simjs", "simjs, no trace", "steps", Some(("traced", Goal::None))),
-        ];
-        let rest = lines.into_iter().filter_map(|(name, wording, is, baseline)| {
-            let samples = self.of(name)?;
-            let takes = time(samples.spread().median);
-            let Some((baseline, goal)) = baseline else {
-                return Some(row([shown.what, wording, is, &takes, "", "", "", ""]));
-            };
-            let ratio = samples.over(self.of(baseline)?);
-            let baseline_wording =
-                lines.iter().find(|(name, ..)| *name == baseline).map_or("", |(_, wording, ..)| wording);
-            let quartiles = format!("{} – {}", digits(ratio.lower_quartile), digits(ratio.upper_quartile));
-            let ratio_said = format!("{}×", digits(ratio.median));
-            Some(row([
-                shown.what,
-                wording,
-                is,
-                &takes,
-                baseline_wording,
-                &ratio_said,
-                &quartiles,
-                &goal.text(ratio),
-            ]))
-        });
-        core::iter::once(first).chain(rest).collect()
-    }
-}
-
-/// The target for the ratio between two implementations' times.
-#[derive(Clone, Copy)]
-enum Goal {
-    None,
-    Most(f64),
-    Least(f64),
-}
-
-impl Goal {
-    fn text(self, ratio: Spread) -> String {
-        let verdict = |is_met: bool| if is_met { "met" } else { "**missed**" };
-        match self {
-            Goal::None if ratio.median < 1.0 => "**we are slower**".into(),
-            Goal::None => String::new(),
-            Goal::Most(most) => format!("≤ {most}× {}", verdict(ratio.median <= most)),
-            Goal::Least(least) => format!("≥ {least}× {}", verdict(ratio.median >= least)),
+    fn figures(&self, shown: &Shown) -> Outcome<Vec<Figure>> {
+        let per_event = self.of("native")?.times.iter().map(|ns| ns * self.steps / self.events).collect();
+        let mut figures =
+            vec![Figure::new("event natively", shown.what, Spread::of(per_event), Some(Goal::Within(100.0)))];
+        // WebAssembly may take half as long again as native code.
+        let near_native = Some(Goal::Times(1.0 / 1.5));
+        let untraced = format!("{}, no trace", shown.what);
+        for (topic, detail, ours, theirs, goal) in [
+            ("step natively", shown.what, "native", "nexosim", Some(Goal::Times(3.0))),
+            ("step in Node.js", shown.what, "traced", "native", near_native),
+            ("step in Node.js", &untraced, "untraced", "native untraced", near_native),
+            ("step in Node.js", shown.what, "traced", "JavaScript", None),
+            ("step in Node.js", shown.what, "traced", "simjs", None),
+        ] {
+            figures.push(Figure::compared(topic, detail, [self.of(ours)?, self.of(theirs)?], goal));
         }
+        Ok(figures)
     }
 }

@@ -15,10 +15,7 @@ pub(super) struct Rounds {
     answers: BufReader<ChildStdout>,
 }
 
-/// The wasm-opt options, matching those for the page in `index.html`.
-const WASM_OPT: &str = "-Oz --flatten --rereloop --converge --one-caller-inline-max-function-size=10";
-
-/// Compiles the simulation to WebAssembly in the same way as the page, and returns the output folder.
+/// Compiles the simulation to WebAssembly in the same way as the JavaScript module, and returns the output folder.
 pub(super) fn build() -> Outcome<PathBuf> {
     crate::node::packages()?;
     // Generic functions are compiled in the crate that calls them, so this crate must be optimized for speed, like the core.
@@ -28,11 +25,11 @@ pub(super) fn build() -> Outcome<PathBuf> {
     let target = std::env::var_os("CARGO_TARGET_DIR").map_or_else(|| root().join("target"), PathBuf::from);
     let (wasm, folder) =
         (target.join("wasm32-unknown-unknown/release/quorate_bench_wasm.wasm"), target.join("bench-wasm"));
-    Run::new("wasm-bindgen", ["--target", "web", "--no-typescript", "--out-dir"])
-        .args([&folder, &wasm])
+    // The build of the site has compiled this program.
+    let bundler = target.join("debug/quorate-bundle").with_extension(std::env::consts::EXE_EXTENSION);
+    Run::new(bundler, ["tool"]).args([&wasm, &folder]).go()?;
+    Run::new("node", [root().join("xtask/node/optimize.mjs"), folder.join("quorate_bench_wasm_bg.wasm")])
         .go()?;
-    let module = folder.join("quorate_bench_wasm_bg.wasm");
-    Run::new("wasm-opt", WASM_OPT.split(' ')).args([&module]).args(["-o"]).args([&module]).go()?;
     Ok(folder)
 }
 
