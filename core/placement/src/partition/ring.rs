@@ -56,18 +56,18 @@ pub struct Ring {
 /// Which bits of a token select its bucket, and which bits of an entry name its node.
 #[derive(Clone, Copy, Debug)]
 struct Layout {
-    bucket_bits: u32,
+    shift: u32,
     owner_mask: u32,
 }
 
 impl Layout {
-    const fn bucket(self, point: Point) -> usize {
-        (point.head() >> (64 - self.bucket_bits)) as usize
+    const fn bucket(self, head: u64) -> usize {
+        (head >> self.shift) as usize
     }
 
     /// The leading bits of a point, cut short to leave room for an owner. A smaller hint means a smaller point.
-    const fn hint(self, point: Point) -> u32 {
-        (point.head() >> 32) as u32 & !self.owner_mask
+    const fn hint(self, head: u64) -> u32 {
+        (head >> 32) as u32 & !self.owner_mask
     }
 
     const fn owner(self, entry: u32) -> u32 {
@@ -98,7 +98,7 @@ impl Ring {
             tails: vec![0; if bits > 64 { total } else { 0 }],
             entries: vec![0; total],
             buckets: vec![0; (1 << bucket_bits) + 2],
-            layout: Layout { bucket_bits, owner_mask },
+            layout: Layout { shift: 64 - bucket_bits, owner_mask },
             nodes_with_tokens,
         };
         for (start, end) in ring.scatter() {
@@ -117,7 +117,7 @@ impl Ring {
         // `i`.
         let (_, counts) = buckets.split_at_mut(2);
         for token in nodes.iter().flat_map(|node| node.tokens.iter()) {
-            counts[layout.bucket(*token)] += 1;
+            counts[layout.bucket(token.head())] += 1;
         }
         let mut overfull = Vec::new();
         let mut first = 0;
@@ -134,11 +134,11 @@ impl Ring {
         let (heads, entries, tails) = (heads.as_mut_slice(), entries.as_mut_slice(), tails.as_mut_slice());
         for (owner, node) in (0_u32..).zip(nodes.iter()) {
             for token in node.tokens.iter() {
-                let cell = &mut free[layout.bucket(*token)];
+                let cell = &mut free[layout.bucket(token.head())];
                 let at = *cell as usize;
                 *cell += 1;
                 heads[at] = token.head();
-                entries[at] = layout.hint(*token) | owner;
+                entries[at] = layout.hint(token.head()) | owner;
                 if let Some(tail) = tails.get_mut(at) {
                     *tail = token.tail();
                 }
@@ -150,23 +150,20 @@ impl Ring {
     /// An insertion sort, which keeps equal tokens in list order. The buckets are already in order, so tokens only move within
     /// their bucket.
     fn sort_nearly_sorted(&mut self) {
-        for at in 1..self.len() {
-            if let [previous, head] = self.heads[at - 1..=at]
-                && head <= previous
-            {
-                self.sink(at);
+        let (heads, tails, entries) = (&mut self.heads[..], &mut self.tails[..], &mut self.entries[..]);
+        for mut at in 1..heads.len() {
+            let head = heads[at];
+            while at > 0 && head <= heads[at - 1] {
+                if head == heads[at - 1] && tails.get(at) >= tails.get(at - 1) {
+                    break;
+                }
+                (heads[at - 1], heads[at]) = (head, heads[at - 1]);
+                (entries[at - 1], entries[at]) = (entries[at], entries[at - 1]);
+                if !tails.is_empty() {
+                    tails.swap(at, at - 1);
+                }
+                at -= 1;
             }
-        }
-    }
-
-    fn sink(&mut self, mut at: usize) {
-        while at > 0 && self.token(at) < self.token(at - 1) {
-            self.heads.swap(at, at - 1);
-            self.entries.swap(at, at - 1);
-            if !self.tails.is_empty() {
-                self.tails.swap(at, at - 1);
-            }
-            at -= 1;
         }
     }
 
@@ -259,15 +256,16 @@ impl Ring {
 
     #[inline]
     fn bucket_start(&self, point: Point) -> u32 {
-        self.buckets[self.layout.bucket(point)]
+        self.buckets[self.layout.bucket(point.head())]
     }
 
     #[inline]
     fn successor_from(&self, bucket_start: u32, point: Point) -> usize {
-        let (start, hint) = (bucket_start as usize, self.layout.hint(point));
-        if let Some(window) = self.entries[start..].first_chunk::<LOOKUP_WIDTH>() {
+        let (start, hint) = (bucket_start as usize, self.layout.hint(point.head()));
+        if let Some(window @ &[a, b, c, d, e, f]) = self.entries[start..].first_chunk::<LOOKUP_WIDTH>() {
             // Count the smaller tokens instead of branching on each. The processor would mispredict such a branch half the time.
-            let smaller = window.iter().map(|entry| u32::from(*entry < hint)).sum::<u32>() as usize;
+            let below = |entry: u32| usize::from(entry < hint);
+            let smaller = below(a) + below(b) + below(c) + below(d) + below(e) + below(f);
             if window.get(smaller).is_some_and(|entry| *entry > hint | self.layout.owner_mask) {
                 return start + smaller;
             }
@@ -278,7 +276,7 @@ impl Ring {
     /// Compares whole tokens. That is needed in a long bucket, at the end of the ring, and if a token has the point's hint.
     #[inline(never)]
     fn search_bucket(&self, start: usize, point: Point) -> usize {
-        let end = self.buckets[self.layout.bucket(point) + 1] as usize;
+        let end = self.buckets[self.layout.bucket(point.head()) + 1] as usize;
         let mut at = start + self.heads[start..end].partition_point(|head| *head < point.head());
         if self.bits > 64 {
             let same = self.heads[at..end].partition_point(|head| *head == point.head());
@@ -334,7 +332,8 @@ impl Ring {
     /// The first three distinct nodes, if the next four tokens have that many. It skips a repeated node without a branch.
     #[inline]
     fn three_nearby(&self, at: usize) -> Option<[u32; 3]> {
-        let [first, b, c, d] = self.entries[at..].first_chunk()?.map(|entry| self.layout.owner(entry));
+        let (&[a, b, c, d], layout) = (self.entries[at..].first_chunk()?, self.layout);
+        let [first, b, c, d] = [layout.owner(a), layout.owner(b), layout.owner(c), layout.owner(d)];
         let second = select_unpredictable(b == first, c, b);
         let third = select_unpredictable(c == first, d, select_unpredictable(c == second, d, c));
         (second != first && third != first && third != second).then_some([first, second, third])
