@@ -2,7 +2,7 @@
 
 const ROUNDS = 11;
 /** A slow case ends early, once it has had this many rounds and milliseconds. */
-const ENOUGH = { rounds: 5, milliseconds: 1_000 };
+const ENOUGH = { rounds: 3, milliseconds: 1_000 };
 /** The minimum length of a turn in nanoseconds. */
 const TURN = 5_000_000;
 

@@ -87,7 +87,6 @@ for (const nodes of NODES) {
   });
   measure("lookup, keys in a list", nodes, keys.length, {
     quorate: () => owners({ ...ours.ring(ids, CASSANDRA), text: keys.join("\n") }),
-    hashring: () => keys.forEach((key) => ring.get(key)),
     "consistent-hash": () => keys.forEach((key) => other.get(key)),
   });
   const more = names(nodes + 1);
