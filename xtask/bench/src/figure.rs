@@ -5,7 +5,7 @@ use crate::goal::{self, Goal};
 
 /// One result, which is one row of a table.
 pub(crate) struct Figure {
-    /// What was measured. `docs/benchmarks.md` lists only the worst figures of each topic.
+    /// The operation. `docs/benchmarks.md` lists only the worst figures of each topic.
     pub(crate) topic: String,
     /// The size or the example, which tells the figures of a topic apart.
     pub(crate) detail: String,

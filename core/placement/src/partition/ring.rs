@@ -53,7 +53,7 @@ pub struct Ring {
     nodes_with_tokens: usize,
 }
 
-/// Which bits of a token select its bucket, and which bits of an entry name its node.
+/// The bits of a token that select its bucket, and the bits of an entry that name its node.
 #[derive(Clone, Copy, Debug)]
 struct Layout {
     shift: u32,
