@@ -137,6 +137,6 @@ fn a_table_from_a_spreadsheet_gives_the_clean_result() {
 }
 
 #[test]
-fn thousands_of_operations_at_one_instant_use_up_the_budget() {
-    assert_eq!([1_000, 20_000].map(|count| holds(&"1,write,a,0,1\n".repeat(count))), [Some(true), None]);
+fn thousands_of_operations_at_one_instant_are_decided() {
+    assert_eq!([1_000, 20_000].map(|count| holds(&"1,write,a,0,1\n".repeat(count))), [Some(true); 2]);
 }

@@ -1,4 +1,4 @@
-//! What the [`search`](super::search) knows in advance about a history with appends.
+//! Shortcuts for the [`search`](super::search) in a history with appends.
 //!
 //! Concurrent appends give a different text in each order. Most of these texts are not a prefix of anything that was read, so
 //! only a write can make the key readable again. They all count as one state, [`UNREAD`], and their orders are searched only once.
@@ -68,13 +68,19 @@ impl Appends {
         pending: impl Iterator<Item = u32> + Clone,
         work: &Work,
     ) -> Option<&'a RankedOperation> {
+        let writes = pending.clone().filter_map(|place| match part.entries[place as usize].transition {
+            Transition::Write(value) => Some(value),
+            _ => None,
+        });
+        let writes: Vec<u32> = writes.collect();
         let is_impossible = |place: &u32| {
             let Transition::Is(read) = part.entries[*place as usize].transition else { return false };
             let is_prefix = |value| value != UNREAD && work.text(read).starts_with(work.text(value));
-            let is_base = |other: u32| matches!(part.entries[other as usize].transition, Transition::Write(it) if is_prefix(it));
-            !is_prefix(state) && self.last_bases[*place as usize] < rank && !pending.clone().any(is_base)
+            !is_prefix(state)
+                && self.last_bases[*place as usize] < rank
+                && !writes.iter().copied().any(is_prefix)
         };
-        let place = pending.clone().chain(self.next_reads[at]).find(is_impossible)?;
+        let place = pending.chain(self.next_reads[at]).find(is_impossible)?;
         part.entries.get(place as usize)
     }
 }

@@ -413,7 +413,8 @@ mod tests {
     fn operations_with_the_same_instants_take_linear_steps_and_memory() {
         for count in [5_000, 50_000] {
             let entry = |at: u32| {
-                let transition = if at % 4 == 0 { Transition::Is(at % 7) } else { Transition::Write(at % 7) };
+                let transition =
+                    if at.is_multiple_of(4) { Transition::Is(at % 7) } else { Transition::Write(at % 7) };
                 RankedOperation { at, call: 1 + at, ret: 1 + count + at, must: true, transition }
             };
             let order = order((0..count).map(entry).collect(), 300 * u64::from(count), u64::from(count));
