@@ -11,7 +11,7 @@ use crate::{
     view::Choice,
 };
 use quorate_model::{
-    scenario::{self, Edit, LinkRule, PlacementKind, SETTINGS, Scenario, ScriptLine, Setting, Text, Verb},
+    scenario::{self, Edit, LinkRule, PlacementKind, Scenario, ScriptLine, Text, Verb, Vocabulary},
     sim::Peer,
     storage::conflict::Conflict,
     util::{Named, Unit},
@@ -182,7 +182,7 @@ pub static ALL: &[Control] = &[
     Control {
         name: "network",
         widget: |moment, _| {
-            let unsteady = value_of("link", &moment.start.preset().scenario());
+            let unsteady = value_of("link", &moment.start.example());
             let choices = [(unsteady.as_str(), "Unsteady"), ("all.const.4ms", "Steady")];
             choices_of(moment, "link", Look::Buttons, "Network", &choices)
         },
@@ -199,11 +199,11 @@ pub struct Used {
 }
 
 impl Used {
-    pub(super) fn find(name: &str) -> Result<Self, String> {
+    pub(super) fn find(name: &str, vocabulary: &Vocabulary) -> Result<Self, String> {
         // Take the longest match, so that "crash time" isn't read as crashing a server called "time".
         let fitting = ALL.iter().filter(|control| argument(control.name, name).is_some());
         let control = fitting.max_by_key(|control| control.name.len());
-        if control.is_none() && Setting::find(name).is_none() {
+        if control.is_none() && vocabulary.setting(name).is_none() {
             return Err(format!("there is no “{name}”. {}", known()));
         }
         Ok(Used { name: name.into(), control })
@@ -214,7 +214,7 @@ impl Used {
         if let Some(control) = self.control {
             return (control.widget)(moment, argument(control.name, &self.name)?);
         }
-        let (known, _) = Setting::find(&self.name)?;
+        let (known, _) = moment.start.vocabulary().setting(&self.name)?;
         setting(moment, &self.name, known.label, |value| Edit::set(&self.name, value))
     }
 }
@@ -254,12 +254,15 @@ fn slider(label: impl Into<String>, chosen: usize, choices: Vec<Choice>) -> Widg
 
 /// The value of a setting, in address syntax.
 fn value_of(key: &str, scenario: &Scenario) -> String {
-    Setting::find(key).map_or_else(String::new, |(setting, variant)| setting.write(scenario, variant))
+    scenario
+        .vocabulary()
+        .setting(key)
+        .map_or_else(String::new, |(setting, variant)| setting.write(scenario, variant))
 }
 
 /// The control that the settings table specifies for a key.
 fn setting(moment: &Moment<'_>, key: &str, label: &str, edit: impl Fn(&str) -> Edit) -> Option<Widget> {
-    let (setting, _) = Setting::find(key)?;
+    let (setting, _) = moment.start.vocabulary().setting(key)?;
     let value = value_of(key, moment.now.scenario());
     let choice = |value: &str| Choice::new(setting_value(value), [edit(value)]);
     match setting.control() {
@@ -423,7 +426,7 @@ fn rule(moment: &Moment<'_>, _: &str) -> Option<Widget> {
 
 /// The edits that keep only the given `modes` from the figure's initial rules.
 fn keep_modes(start: &Scenario, modes: &[usize]) -> Vec<Edit> {
-    let settings = || SETTINGS.iter().filter(|setting| setting.is_of_mode());
+    let settings = || start.vocabulary().settings().iter().filter(|setting| setting.is_of_mode());
     // Addresses count modes from 1. Each kept mode is copied to its new number.
     let copy_mode = |(number, mode): (usize, &usize)| {
         let mode = (mode + 1).to_string();

@@ -45,7 +45,8 @@ impl Embedded {
     }
 
     pub fn control(&self, name: &str) -> Result<Widget, String> {
-        let widget = Used::find(name)?.widget(&Moment { now: &self.scene, start: &self.start });
+        let widget =
+            Used::find(name, EMBEDDED.vocabulary)?.widget(&Moment { now: &self.scene, start: &self.start });
         widget.ok_or_else(|| format!("“{name}” has nothing to change in this run. {}", known()))
     }
 

@@ -74,18 +74,27 @@ pub struct Figure {
 impl Figure {
     /// Builds a figure from the fields of its block. The error names the invalid field.
     pub fn new(fields: &Fields) -> Result<Self, String> {
-        Figure::with(Scope::of(&parse(fields.needed("scenario")?).scenario).toolkit(), fields)
+        let meant = parse(fields.needed("scenario")?).scenario;
+        let figure = Figure::with(Scope::of(&meant).toolkit(), fields)?;
+        if *figure.start.scenario() == meant.opened() {
+            Ok(figure)
+        } else {
+            Err("scenario: its example has a setting that the vocabulary of this toolkit lacks".into())
+        }
     }
 
     fn with(toolkit: &'static toolkit::Toolkit, fields: &Fields) -> Result<Self, String> {
         fields.only(&["scenario", "picture", "headline", "after", "centre", "controls"])?;
-        let parsed = parse(fields.needed("scenario")?);
+        let parsed = toolkit.vocabulary.parse(fields.needed("scenario")?);
         if let Some(problem) = parsed.problems.first() {
             let [field, value, message] = [&problem.field, &problem.value, &problem.message];
             return Err(format!("scenario: {field}={value} {message}"));
         }
         let names = fields.get("controls").unwrap_or_default().split(',').map(str::trim);
-        let controls = names.filter(|name| !name.is_empty()).map(Used::find).collect::<Result<Vec<_>, _>>();
+        let controls = names
+            .filter(|name| !name.is_empty())
+            .map(|name| Used::find(name, toolkit.vocabulary))
+            .collect::<Result<Vec<_>, _>>();
         let figure = Figure {
             fields: fields.clone(),
             headline: words::curly(fields.needed("headline")?),
@@ -243,9 +252,10 @@ fn control(name: &str, widget: Widget) -> Element {
     }
 }
 
-/// Links to the figure in its current state. For the "Share" link, `www/early.js` opens the dialog.
+/// Links to the figure in its current state. For the "Share" link, `www/presses.js` opens the dialog.
 fn links(now: &Scene) -> Element {
-    let address = now.scenario().address();
+    // A figure's address is short, and `address` would bring the code that compresses long ones.
+    let address = now.scenario().params();
     let link = |query: &str, text: &'static str| {
         Element::new("a").with("href", format!("{PLAYGROUND}{query}#{address}")).with_text(text)
     };

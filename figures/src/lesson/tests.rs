@@ -98,6 +98,32 @@ fn every_figure_of_every_lesson_works() {
 }
 
 #[test]
+fn a_small_vocabulary_changes_no_figure() {
+    let html =
+        |figure: &Figure, scene: &Scene| figure.elements(scene, None).iter().map(to_html).collect::<String>();
+    for (file, section) in sections() {
+        for block in blocks(&section, "figure") {
+            let small = figure(block).unwrap();
+            if small.start.toolkit.vocabulary.is_full() {
+                continue;
+            }
+            let vocabulary = quorate_model::scenario::Vocabulary::FULL;
+            let toolkit = Box::leak(Box::new(toolkit::Toolkit { vocabulary, ..*small.start.toolkit }));
+            let full = Figure::with(toolkit, &small.fields).unwrap();
+            assert_eq!(html(&small, &small.start), html(&full, &full.start), "{file}\n{block}");
+            for (used, value) in
+                small.controls.iter().flat_map(|used| ["0", "1", "2", "3"].map(|value| (used, value)))
+            {
+                let after = |figure: &Figure| {
+                    figure.after(&figure.start, &used.name, value).map(|next| html(figure, &next))
+                };
+                assert_eq!(after(&small), after(&full), "{file}: {} = {value}\n{block}", used.name);
+            }
+        }
+    }
+}
+
+#[test]
 fn a_changed_figure_about_a_read_still_reports_the_read() {
     for (file, section) in sections() {
         for block in blocks(&section, "figure").into_iter().filter(|block| block.contains(".get.")) {

@@ -14,13 +14,15 @@ use crate::{
 };
 use quorate_model::{
     results::Engines,
-    scenario::{Pane, Scenario},
+    scenario::{Pane, Scenario, Vocabulary},
 };
 
 pub struct Toolkit {
     /// The toolkit's views, in page order.
     pub(super) views: &'static [&'static View],
     pub(super) engines: Engines,
+    /// The settings and examples that its figures can use.
+    pub(super) vocabulary: &'static Vocabulary,
     /// The placeholders that texts can use, in addition to those about keys and servers.
     pub(super) numbers: &'static [&'static [Number]],
     /// Draws the messages of a run at a width in pixels. The flag adds heartbeats.
@@ -69,17 +71,23 @@ for_each_view!(lesson_views);
 const EMPTY: Toolkit = Toolkit {
     views: &[],
     engines: Engines::NONE,
+    vocabulary: Vocabulary::FULL,
     numbers: &[],
     sequences: |_, _, _| Vec::new(),
     legend: |_, _| None,
 };
 
-pub static PARTITIONING: Toolkit =
-    Toolkit { views: downloaded!(VIEWS: First | Racks), engines: Engines::RACKS, ..EMPTY };
+pub static PARTITIONING: Toolkit = Toolkit {
+    views: downloaded!(VIEWS: First | Racks),
+    engines: Engines::RACKS,
+    vocabulary: Vocabulary::PLACEMENT,
+    ..EMPTY
+};
 
 pub static REPLICATION: Toolkit = Toolkit {
     views: downloaded!(VIEWS: Timeline | Quorums),
     engines: Engines::SIMULATOR,
+    vocabulary: Vocabulary::FULL,
     numbers: &[numbers::REPLICATION],
     sequences: picture::sequences,
     legend: picture::sequence_legend,
@@ -90,6 +98,7 @@ pub static CONFLICTS: Toolkit =
 
 pub static LOAD: Toolkit = Toolkit {
     views: downloaded!(VIEWS: Load),
+    vocabulary: Vocabulary::LOAD,
     numbers: &[lesson::load::NUMBERS, lesson::moving::NUMBERS],
     ..EMPTY
 };
@@ -100,8 +109,12 @@ pub static CONSENSUS: Toolkit = Toolkit {
     ..EMPTY
 };
 
-pub static CHANGES: Toolkit =
-    Toolkit { views: downloaded!(VIEWS: Changes), numbers: &[lesson::commit::NUMBERS], ..EMPTY };
+pub static CHANGES: Toolkit = Toolkit {
+    views: downloaded!(VIEWS: Changes),
+    vocabulary: Vocabulary::TRANSACTIONS,
+    numbers: &[lesson::commit::NUMBERS],
+    ..EMPTY
+};
 
 /// For widgets, which bring their own views and results.
 pub(super) static EMBEDDED: Toolkit = Toolkit {

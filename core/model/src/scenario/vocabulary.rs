@@ -1,13 +1,13 @@
 //! The settings and examples that a scenario can be made of.
 //!
 //! Nearly all code uses [`Vocabulary::FULL`], through [`parse`](super::parse). The web page starts with [`Vocabulary::RING`], so
-//! that people who only look at a ring don't download the settings of Raft.
+//! that people who only look at a ring don't download the settings of Raft. Lessons have small ones too.
 
 use super::{
     Preset, Problem, SETTINGS, Scenario, ScriptLine, Setting, Topic,
     compressed::{self, LongError},
     preset,
-    settings::RING_SETTINGS,
+    settings::selection::{LOAD_SETTINGS, PLACEMENT_SETTINGS, RING_SETTINGS, TRANSACTION_SETTINGS},
 };
 use alloc::string::String;
 use core::fmt;
@@ -28,13 +28,17 @@ pub struct Vocabulary {
 type Unpack = fn(&str) -> Result<String, LongError>;
 type Normalize = fn(&ScriptLine) -> Result<ScriptLine, Problem>;
 
+fn normalize(line: &ScriptLine) -> Result<ScriptLine, Problem> {
+    ScriptLine::read(&line.line())
+}
+
 static FULL: Vocabulary = Vocabulary {
     is_full: true,
     settings: &SETTINGS,
     presets: Topic::presets,
     blanks: || preset::blank::ALL,
     unpack: Some(compressed::unpack),
-    normalize: Some(|line| ScriptLine::read(&line.line())),
+    normalize: Some(normalize),
 };
 static RING: Vocabulary = Vocabulary {
     is_full: false,
@@ -44,11 +48,44 @@ static RING: Vocabulary = Vocabulary {
     unpack: None,
     normalize: None,
 };
+static PLACEMENT: Vocabulary = Vocabulary {
+    settings: &PLACEMENT_SETTINGS,
+    presets: |topic| match topic {
+        Topic::Racks => preset::racks::ALL,
+        Topic::Leaders => preset::leaders::ALL,
+        _ => (RING.presets)(topic),
+    },
+    normalize: Some(normalize),
+    ..RING
+};
+static LOAD: Vocabulary = Vocabulary {
+    settings: &LOAD_SETTINGS,
+    presets: |topic| match topic {
+        Topic::HotSpots => preset::hot_spots::ALL,
+        Topic::Ranges => preset::ranges::ALL,
+        Topic::Queries => preset::queries::ALL,
+        Topic::Moving => preset::moving::ALL,
+        _ => (RING.presets)(topic),
+    },
+    normalize: Some(normalize),
+    ..RING
+};
+static TRANSACTIONS: Vocabulary = Vocabulary {
+    settings: &TRANSACTION_SETTINGS,
+    presets: |topic| if topic == Topic::Transactions { preset::transactions::ALL } else { &[] },
+    ..RING
+};
 
 impl Vocabulary {
     pub const FULL: &Vocabulary = &FULL;
     /// Enough for a hash ring: the cluster, its keys and the look of the page.
     pub const RING: &Vocabulary = &RING;
+    /// For the lessons on rings and racks.
+    pub const PLACEMENT: &Vocabulary = &PLACEMENT;
+    /// For the lessons on hot spots, ranges, queries and moving data.
+    pub const LOAD: &Vocabulary = &LOAD;
+    /// For the lessons on transactions.
+    pub const TRANSACTIONS: &Vocabulary = &TRANSACTIONS;
 
     pub const fn is_full(&self) -> bool {
         self.is_full
@@ -87,7 +124,7 @@ impl Eq for Vocabulary {}
 
 impl fmt::Debug for Vocabulary {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(if self.is_full() { "FULL" } else { "RING" })
+        f.write_str(if self.is_full() { "FULL" } else { "a selection" })
     }
 }
 
@@ -117,7 +154,11 @@ mod tests {
     #[test]
     fn the_ring_has_all_settings_of_a_cluster() {
         for setting in SETTINGS.iter().filter(|setting| setting.is_of_cluster()) {
-            assert!(Vocabulary::RING.setting(setting.key).is_some(), "add {} to RING_SETTINGS", setting.key);
+            assert!(
+                Vocabulary::RING.setting(setting.key).is_some(),
+                "add {} to RING in selection.rs",
+                setting.key
+            );
         }
     }
 

@@ -9,7 +9,7 @@ macro_rules! twelve {
     };
 }
 
-pub(super) static ALL: &[Preset] = &[
+pub(in crate::scenario) static ALL: &[Preset] = &[
     Preset {
         id: "hot-spots",
         title: "Three hot spots, three cures",

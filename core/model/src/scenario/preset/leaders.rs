@@ -3,7 +3,7 @@
 use super::{Focus, Naming, Pane, Preset};
 use crate::consistency::Guarantee;
 
-pub(super) static ALL: &[Preset] = &[
+pub(in crate::scenario) static ALL: &[Preset] = &[
     Preset {
         id: "single-node",
         title: "One server, and it crashes",

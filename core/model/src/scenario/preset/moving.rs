@@ -9,7 +9,7 @@ macro_rules! moving {
     };
 }
 
-pub(super) static ALL: &[Preset] = &[
+pub(in crate::scenario) static ALL: &[Preset] = &[
     Preset {
         id: "reshard",
         title: "Move data while people write",

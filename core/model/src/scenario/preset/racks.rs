@@ -2,7 +2,7 @@
 
 use super::{Focus, Naming, Pane, Preset};
 
-pub(super) static ALL: &[Preset] = &[
+pub(in crate::scenario) static ALL: &[Preset] = &[
     Preset {
         id: "rack-loss",
         title: "Will you survive losing a rack?",

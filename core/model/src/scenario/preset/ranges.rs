@@ -2,7 +2,7 @@
 
 use super::{Focus, Naming, Pane, Preset};
 
-pub(super) static ALL: &[Preset] = &[
+pub(in crate::scenario) static ALL: &[Preset] = &[
     Preset {
         id: "peak-rebalance",
         title: "Adding a node at the peak",

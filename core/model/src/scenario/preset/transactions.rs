@@ -2,7 +2,7 @@
 
 use super::{Focus, Naming, Pane, Preset};
 
-pub(super) static ALL: &[Preset] = &[
+pub(in crate::scenario) static ALL: &[Preset] = &[
     Preset {
         id: "payment",
         title: "A payment stops halfway",

@@ -7,12 +7,12 @@
 mod kind;
 mod owner;
 mod rule;
+pub(super) mod selection;
 mod table;
 
 pub use kind::Control;
 pub use rule::{Family, Rule, RuleId, RuleTopic};
-pub(super) use table::RING_SETTINGS;
-pub use table::SETTINGS;
+pub use selection::SETTINGS;
 
 use super::{Cluster, Problem, Scenario, Vocabulary, grammar::Strictness};
 use alloc::{format, string::String};

@@ -46,7 +46,7 @@ const REQUESTS: &[&str] = &[
 ];
 
 /// The parts of the table. The two consistency levels come later in an address than the other leaderless rules.
-const PARTS: &[&[Setting]] = &[
+pub(super) const PARTS: &[&[Setting]] = &[
     CLUSTER_AND_MODES,
     LEADER,
     LEADERLESS.split_at(2).1,
@@ -57,51 +57,6 @@ const PARTS: &[&[Setting]] = &[
     LEADERLESS.split_at(2).0,
     VIEWS,
 ];
-
-pub static SETTINGS: &[Setting] = &joined::<{ length(PARTS) }>(PARTS);
-
-const fn length(parts: &[&[Setting]]) -> usize {
-    if let [first, others @ ..] = parts { first.len() + length(others) } else { 0 }
-}
-
-/// Joins the parts at compile time. Wasm builds lose the documentation-only fields, which makes the page 6 KB smaller.
-const fn joined<const N: usize>(mut parts: &[&[Setting]]) -> [Setting; N] {
-    let (mut rows, mut at) = ([parts[0][0]; N], 0);
-    while let [part, later_parts @ ..] = parts {
-        let mut part = *part;
-        while let [row, later_rows @ ..] = part {
-            rows[at] = if cfg!(target_arch = "wasm32") {
-                Setting { help: "", default: "", group: "", ..*row }
-            } else {
-                *row
-            };
-            (part, at) = (later_rows, at + 1);
-        }
-        parts = later_parts;
-    }
-    rows
-}
-
-/// The rows that a hash ring needs: see [`Vocabulary::RING`](crate::scenario::Vocabulary::RING).
-pub(in crate::scenario) static RING_SETTINGS: &[Setting] = &rows([
-    "nodes", "racks", "dcs", "areas", "names", "left", "weights", "scheme", "hash", "vnodes", "alloc",
-    "tokens", "parts", "splits", "assign", "place", "rf", "isr", "down", "seed", "at", "keys", "kpre",
-    "kseed", "file", "pick", "show", "theme", "text",
-]);
-
-/// Copies rows of [`SETTINGS`] at compile time. The keys must be in the order of the table.
-const fn rows<const N: usize>(keys: [&str; N]) -> [Setting; N] {
-    let (mut rows, mut found, mut at) = ([SETTINGS[0]; N], 0, 0);
-    while found < N {
-        assert!(at < SETTINGS.len(), "a key is unknown or out of order");
-        if SETTINGS[at].key.eq_ignore_ascii_case(keys[found]) {
-            rows[found] = SETTINGS[at];
-            found += 1;
-        }
-        at += 1;
-    }
-    rows
-}
 
 const CLUSTER_AND_MODES: &[Setting] = &[
     Setting {
