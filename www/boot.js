@@ -67,12 +67,31 @@ async function begin(from) {
   const glue = await import(generation ? `./playground.js?g=${generation}` : "./playground.js");
   module ??= await compile();
   await glue.default({ module_or_path: module });
-  await glue.start(root, from, hire);
+  const { classList, dataset } = document.documentElement;
+  const isDrawn = !generation && "example" in dataset && !classList.contains("other");
+  if (isDrawn) keepDrawing();
+  await glue.start(root, from, hire, isDrawn);
   // The app renders in a microtask, so wait until that has run.
   setTimeout(() => {
     root.removeAttribute("aria-busy");
-    repeatPresses();
+    document.dispatchEvent(new Event("quorate-started"));
   });
+}
+
+/** The program removes the page's own drawing first. It stays on top until the new one is there, which may need random trials. */
+function keepDrawing() {
+  const drawing = root.firstElementChild;
+  const watcher = new MutationObserver(() => {
+    if (drawing.parentNode === root) return;
+    if (root.querySelector("main") && !root.querySelector(".stage[aria-busy=true]")) {
+      watcher.disconnect();
+      drawing.remove();
+    } else if (!drawing.isConnected) {
+      drawing.inert = true;
+      root.after(drawing);
+    }
+  });
+  watcher.observe(root, { childList: true, subtree: true, attributeFilter: ["aria-busy"] });
 }
 
 async function compile() {
@@ -117,6 +136,6 @@ if (document.documentElement.dataset.example) {
 }
 
 begin(address()).catch((error) => {
-  root.inert = !root.querySelector(".example");
+  root.inert = !document.documentElement.dataset.example;
   tell("The page could not start. Are you still online? If that isn’t it, your browser may block WebAssembly.", String(error), location.href, "Try again");
 });

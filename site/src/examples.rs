@@ -5,7 +5,7 @@ use quorate_core::results::Run;
 use quorate_core::scenario::{Preset, Theme, Topic, preset};
 use quorate_figures::illustration::{Illustration, Options};
 use quorate_figures::picture::to_html;
-use quorate_figures::view::{Results, View};
+use quorate_figures::view::{Entry, Results, View};
 use quorate_figures::{Shared, catalog, text::anchor};
 
 use crate::frame::Templates;
@@ -62,13 +62,15 @@ impl Example {
             .ok_or_else(|| format!("{} has no picture", self.preset.id))
     }
 
-    /// The page without the playground, which `xtask/src/page.rs` adds.
+    /// The page without the playground, which `xtask/src/page.rs` adds. A release build replaces its body: see
+    /// `xtask/node/prerender.mjs`.
     pub(crate) fn html(&self, templates: &Templates) -> Outcome<String> {
         let illustration = self.illustration()?;
         let label = illustration.picture.description().unwrap_or_default().to_owned();
         let picture = to_html(&illustration.picture.with("role", "img").with("aria-label", label));
         let page = context! {
             address => self.results.run.scenario().address(),
+            views => catalog::shown_entries(self.results.run.scenario()).map(Entry::id).collect::<Vec<_>>().join(" "),
             title => self.preset.title,
             about => self.preset.about,
             headline => illustration.headline,

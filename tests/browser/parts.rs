@@ -158,3 +158,19 @@ fn a_view_or_link_waits_for_the_other_settings() -> Outcome {
     }
     Ok(())
 }
+
+#[test]
+fn the_drawer_loads_when_it_opens_and_can_be_tried_again() -> Outcome {
+    for (example, file) in [("quarter", "parts/drawer.wasm"), ("crash-modes", "parts/timeline_drawer.wasm")] {
+        let reader = Reader::blank()?;
+        block(&reader, &[file])?;
+        reader.follow(&format!("v=1&s={example}"))?;
+        reader.press("settings")?;
+        reader.says(".drawer .loading", "could not be loaded")?;
+        reader.find(".stage svg")?;
+        block(&reader, &[])?;
+        reader.press("load")?;
+        reader.wait("the settings", "document.querySelector('.drawer .setting')")?;
+    }
+    Ok(())
+}

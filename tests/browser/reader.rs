@@ -97,6 +97,8 @@ impl Reader {
         )?;
         self.settle()?;
         self.js(&format!("document.querySelector('[name=tab-{name}]')?.click()"))?;
+        self.settle()?;
+        self.wait("the drawer", "!document.querySelector('.drawer .loading[aria-busy]')")?;
         self.settle()
     }
 

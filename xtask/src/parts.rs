@@ -15,6 +15,10 @@ use crate::page::PARTS;
 const PLAYGROUND: &str = "playground";
 /// The name of the part with all settings and examples. It loads before all other parts, except the playground.
 const VOCABULARY: &str = "vocabulary";
+const DRAWER: &str = "drawer";
+const TIMELINE_DRAWER: &str = "timeline_drawer";
+/// The parts that need no second version for widgets.
+const ONLY_ONCE: [&str; 4] = [PLAYGROUND, VOCABULARY, DRAWER, TIMELINE_DRAWER];
 /// The subfolder of [`PARTS`] with self-contained parts, for pages that don't load the playground.
 const ALONE: &str = "alone";
 /// The script that the splitter writes to load modules. We use `parts.js` instead.
@@ -23,7 +27,7 @@ pub const SPLITTER_SCRIPT: &str = "__wasm_split.js";
 const STARTING: &str = "wasmModule = module;";
 
 /// Packs each part into one wasm file, which stores each required module as a custom section. It omits the modules of parts
-/// that load earlier: the vocabulary and the playground. Widgets don't load the playground, so they have versions of
+/// that load earlier. Widgets don't load the playground, so they have versions of
 /// their own in the `alone` folder.
 pub fn join_parts(folder: &Path) -> Outcome {
     let parts = folder.join(PARTS);
@@ -49,11 +53,9 @@ pub fn join_parts(folder: &Path) -> Outcome {
             [joined(&modules), mark.clone()].concat()
         };
         let file = format!("{part}.wasm");
-        if [PLAYGROUND, VOCABULARY].contains(part) {
-            write(&parts.join(file), without(&[]))?;
-        } else {
+        write(&parts.join(&file), without(loaded_before(part)))?;
+        if !ONLY_ONCE.contains(part) {
             write(&parts.join(ALONE).join(&file), without(&[VOCABULARY]))?;
-            write(&parts.join(file), without(&[VOCABULARY, PLAYGROUND]))?;
         }
     }
     let path = folder.join("playground.js");
@@ -63,6 +65,16 @@ pub fn join_parts(folder: &Path) -> Outcome {
             .or_next("after an update of wasm-bindgen, correct STARTING in xtask/src/parts.rs"));
     }
     write(&path, with_loader(&script, &build, &names))
+}
+
+/// The parts that the playground is sure to have when it asks for this one. `web/src/views/bundles.rs` loads them in that order.
+fn loaded_before(part: &str) -> &'static [&'static str] {
+    match part {
+        PLAYGROUND | VOCABULARY => &[],
+        DRAWER => &[PLAYGROUND],
+        TIMELINE_DRAWER => &[PLAYGROUND, VOCABULARY, DRAWER, "timeline"],
+        _ => &[PLAYGROUND, VOCABULARY],
+    }
 }
 
 /// Makes wasm-bindgen's script use our loader, `parts.js`. The splitter's own would fetch each module by itself.

@@ -1,5 +1,5 @@
 //! Controls for settings. A control's appearance, label and values come from the table of settings in core. Settings made up of
-//! several values have custom controls, listed in [`PLAYGROUND`], [`RACKS`], [`TIMELINE`] and so on.
+//! several values have custom controls, listed in [`CLUSTER`], [`RACKS`], [`TIMELINE`] and so on.
 
 mod cluster;
 mod consensus;
@@ -71,8 +71,8 @@ impl Panel<'_> {
 /// A setting's key, and the function that renders its custom control.
 pub(crate) type Special = (&'static str, fn(&Panel<'_>) -> Html);
 
-/// Controls that load together with the playground.
-pub(crate) const PLAYGROUND: [Special; 4] =
+/// Controls that load together with the drawer.
+pub(crate) const CLUSTER: [Special; 4] =
     [("nodes", nodes), ("hash", cluster::hash), ("keys", keys::keys), ("rf", cluster::replicas)];
 
 /// Controls that load together with the rack view.
@@ -97,7 +97,7 @@ pub(crate) const LEADERS: [Special; 3] = [
     ("sys", |panel| system::system(panel, 0, MULTI_LEADER)),
 ];
 
-/// Controls that load together with the timeline.
+/// Controls that load together with the drawer of the timeline.
 pub(crate) const TIMELINE: [Special; 7] = [
     ("sys1", |panel| system::system(panel, 0, SYSTEMS)),
     ("sys2", |panel| system::system(panel, 1, SYSTEMS)),

@@ -8,8 +8,10 @@ use crate::{
         form_elements::{CROSS, check, icon, icon_button},
         forward,
     },
-    controls::{ControlsProps, Settings},
+    controls::ControlsProps,
+    parts::use_loading,
     state::{Action, State},
+    views::{bundles::load_drawer, placeholder},
 };
 use quorate_core::scenario::{Pane, Show};
 use quorate_figures::{catalog, view::Entry};
@@ -34,16 +36,18 @@ pub(super) struct DrawerProps {
     pub(super) frame: Frame,
     pub(super) controls: ControlsProps,
     pub(super) on_tab: Callback<Option<Tab>>,
+    /// Hears that the contents have loaded.
+    pub(super) on_load: Callback<()>,
 }
 
 #[component]
-pub(super) fn Drawer(DrawerProps { frame, controls, on_tab }: &DrawerProps) -> Html {
+pub(super) fn Drawer(DrawerProps { frame, controls, on_tab, on_load }: &DrawerProps) -> Html {
     let (root, filter) = (use_node_ref(), use_state_eq(String::new));
     let alone = use_memo((), |()| Cell::new(None));
     use_focus(&root, frame.tab.is_some());
     let has_events = catalog::shown_entries(controls.state.scenario()).any(|view| view.has_player);
     let tab = |tab: Tab| {
-        let (name, is_open) = (format!("tab-{}", tab.label().to_lowercase()), frame.tab == Some(tab));
+        let (name, is_open) = (format!("tab-{}", tab.label().to_ascii_lowercase()), frame.tab == Some(tab));
         html! { <button type="button" {name} aria-pressed={is_open.to_string()} onclick={on_tab.reform(move |_| Some(tab))}>{ tab.label() }</button> }
     };
     let set_filter = filter.setter();
@@ -55,6 +59,8 @@ pub(super) fn Drawer(DrawerProps { frame, controls, on_tab }: &DrawerProps) -> H
         (event.key() == "Escape" && !event.default_prevented() && !browser::has_open_dialog()).then_some(None)
     });
     let is_settings = frame.tab == Some(Tab::Settings);
+    let has_timeline = controls.state.scenario().shows(Pane::Time);
+    let is_waiting = frame.contents.is_none() && frame.tab.is_some_and(|tab| tab != Tab::Text);
     html! {
         <aside ref={root} class="drawer" aria-label="Settings and explanations" hidden={frame.tab.is_none()} {onkeydown}>
             <div class="tabs">
@@ -63,9 +69,10 @@ pub(super) fn Drawer(DrawerProps { frame, controls, on_tab }: &DrawerProps) -> H
             </div>
             <div class={classes!("panel", is_settings.then_some("settings"), (is_settings && !filter.is_empty()).then_some("filtered"))} role="group" aria-label={frame.tab.map(Tab::label)} tabindex="0">
                 <div class="fields">
-                    if is_settings {
+                    if is_waiting { <Loading key={u8::from(has_timeline)} {has_timeline} on_load={on_load.clone()} /> }
+                    if let Some((Tab::Settings, contents)) = frame.open() {
                         <input type="search" name="filter" aria-label="Find a setting" placeholder="Find a setting" value={(*filter).clone()} {oninput} />
-                        <Settings controls={controls.clone()} filter={(*filter).clone()} />
+                        { (contents.settings)(controls.clone(), (*filter).clone()) }
                         { for side_by_side(&controls.state, &controls.dispatch, &alone).filter(|_| filter.is_empty()) }
                     }
                     if frame.tab == Some(Tab::Text) { <TextTab state={controls.state.clone()} dispatch={controls.dispatch.clone()} /> }
@@ -75,6 +82,18 @@ pub(super) fn Drawer(DrawerProps { frame, controls, on_tab }: &DrawerProps) -> H
             </div>
         </aside>
     }
+}
+
+#[derive(Properties, PartialEq)]
+struct LoadingProps {
+    has_timeline: bool,
+    on_load: Callback<()>,
+}
+
+#[component]
+fn Loading(LoadingProps { has_timeline, on_load }: &LoadingProps) -> Html {
+    let has_timeline = *has_timeline;
+    placeholder(classes!("loading"), use_loading(move || load_drawer(has_timeline), on_load.clone()))
 }
 
 /// Moves the focus into the drawer when it opens, and back when it closes.

@@ -1,5 +1,6 @@
 //! What the playground offers the views in it.
 
+use crate::views::DrawerContents;
 use quorate_figures::Shared;
 use std::cell::RefCell;
 use yew::prelude::*;
@@ -32,9 +33,18 @@ impl Tab {
 pub(crate) struct Frame {
     /// `None` while the drawer is closed.
     pub(crate) tab: Option<Tab>,
+    /// `None` until they have loaded.
+    pub(crate) contents: Option<&'static DrawerContents>,
     /// Where the first and the second view put their part of that tab.
     pub(crate) slots: [NodeRef; 2],
     /// The first view leaves the page's title here.
     pub(crate) title: Shared<RefCell<String>>,
     pub(crate) is_presenting: bool,
+}
+
+impl Frame {
+    /// The open tab, once its contents have loaded.
+    pub(crate) fn open(&self) -> Option<(Tab, &'static DrawerContents)> {
+        self.tab.zip(self.contents)
+    }
 }

@@ -5,7 +5,10 @@ use crate::{
     browser,
     components::Dispatch,
     state::{Action, Job, State},
-    views::{are_loaded, bundles::shared_results},
+    views::{
+        are_loaded,
+        bundles::{self, shared_results},
+    },
     vocabulary::{self, Waiting},
 };
 use gloo_timers::callback::Timeout;
@@ -95,13 +98,16 @@ impl Page {
 }
 
 /// The page's state, the callback that applies actions to it, and a progress indicator while a slow action is under way.
+///
+/// With `is_drawn`, the first state is the finished run that the reader already sees.
 #[hook]
-pub(super) fn use_page(address: &str) -> (Shared<State>, Dispatch, Option<Html>) {
+pub(super) fn use_page(address: &str, is_drawn: bool) -> (Shared<State>, Dispatch, Option<Html>) {
     let page = use_reducer({
         let address = address.to_string();
         move || {
-            let state =
-                State::with(vocabulary::loaded(), (Engines::NONE, crate::views::bundles::find), &address);
+            let engines = if is_drawn { bundles::engines() } else { Engines::NONE };
+            let state = State::with(vocabulary::loaded(), (engines, bundles::find), &address);
+            let state = if is_drawn { state.without_playing() } else { state };
             Page { shown: Shared::new(state), job: None, waiting: None }
         }
     });

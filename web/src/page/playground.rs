@@ -30,19 +30,20 @@ use yew::prelude::*;
 pub(crate) struct PlaygroundProps {
     /// The scenario in the URL that the page was opened with.
     pub(crate) address: String,
+    /// True if the reader is looking at this example's finished picture already.
+    pub(crate) is_drawn: bool,
     /// Starts a web worker for stale-read trials. Without it they run on the main thread.
     pub(crate) spawn_worker: Option<SpawnWorker>,
 }
 
 pub(super) fn start(root: Element, props: PlaygroundProps) {
-    bundles::add_playground();
     yew::Renderer::<Playground>::with_root_and_props(root, props).render();
 }
 
 /// The playground's root component, which renders the scenario's views.
 #[component]
-pub(crate) fn Playground(PlaygroundProps { address, spawn_worker }: &PlaygroundProps) -> Html {
-    let (present, dispatch, progress) = use_page(or_start(address));
+pub(crate) fn Playground(PlaygroundProps { address, is_drawn, spawn_worker }: &PlaygroundProps) -> Html {
+    let (present, dispatch, progress) = use_page(or_start(address), *is_drawn);
     // Playback changes the instant on every frame. Ignore those changes here, so that most components don't re-render.
     let state = use_without_instant(&present);
     let results = use_results(&state);
@@ -54,9 +55,12 @@ pub(crate) fn Playground(PlaygroundProps { address, spawn_worker }: &PlaygroundP
     use_shortcuts(&dispatch);
     let (is_presenting, on_present) = use_present(&state, &dispatch);
     let (tab, on_tab) = use_choice::<Option<Tab>>();
+    let update = use_force_update();
+    let on_load = use_callback((), move |(), ()| update.force_update());
     let title = Shared(use_mut_ref(String::new));
     let frame = Frame {
         tab: tab.filter(|_| !is_presenting),
+        contents: bundles::drawer_of(state.scenario()),
         slots: [use_node_ref(), use_node_ref()],
         title: title.clone(),
         is_presenting,
@@ -103,7 +107,7 @@ pub(crate) fn Playground(PlaygroundProps { address, spawn_worker }: &PlaygroundP
                         { open("key-to-marks", Tab::Key, html! { <>{ "Key" }<span>{ "\u{a0}to the marks" }</span></> }) }
                         if is_presenting { { button("leave", "", "Leave (Esc)".into(), false, on_present.reform(|_| false)) } }
                     </div>
-                    <Drawer frame={frame.clone()} {controls} on_tab={on_tab.clone()} />
+                    <Drawer frame={frame.clone()} {controls} on_tab={on_tab.clone()} {on_load} />
                 </main>
             </ContextProvider<Explained>></ContextProvider<Glossary>></ContextProvider<Instant>>
         </div>

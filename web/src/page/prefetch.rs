@@ -1,4 +1,8 @@
-use crate::{browser, dialogs::load_dialogs, views::bundles::load};
+use crate::{
+    browser,
+    dialogs::load_dialogs,
+    views::bundles::{load, load_drawer},
+};
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use quorate_core::scenario::{Pane, Scenario};
@@ -24,11 +28,12 @@ pub(super) fn use_prefetch(scenario: &Scenario) {
         });
     }
     let panes: Vec<Pane> = catalog::at_hand(scenario).into_iter().map(|entry| entry.pane).collect();
-    use_effect_with((panes, *is_used), |(panes, is_used)| {
-        let panes = panes.clone();
+    use_effect_with((panes, scenario.shows(Pane::Time), *is_used), |(panes, has_timeline, is_used)| {
+        let (panes, has_timeline) = (panes.clone(), *has_timeline);
         let timer = is_used.then(|| {
-            Timeout::new(PAUSE_MS, || {
+            Timeout::new(PAUSE_MS, move || {
                 spawn_local(async move {
+                    drop(load_drawer(has_timeline).await);
                     for pane in panes {
                         drop(load(pane).await);
                     }

@@ -1,7 +1,12 @@
 use super::playground::{self, PlaygroundProps};
-use crate::{browser, parts::part, views::SpawnWorker, vocabulary};
+use crate::{
+    browser,
+    parts::part,
+    views::{SpawnWorker, bundles},
+    vocabulary,
+};
 use js_sys::Function;
-use quorate_figures::Shared;
+use quorate_figures::{Shared, catalog};
 use wasm_bindgen::prelude::*;
 use web_sys::Element;
 
@@ -14,16 +19,35 @@ pub(super) fn announce_panics() {
 
 const MISSING: &str = "A part of the program is missing.";
 
-part!(first load_playground in playground: fn(Element, PlaygroundProps) = playground::start);
+struct Playground {
+    add_views: fn(),
+    start: fn(Element, PlaygroundProps),
+}
+
+part!(first load_playground in playground: Playground = Playground { add_views: bundles::add_playground, start: playground::start });
 
 /// Starts the playground in `root`. Called by `www/boot.js`. `spawn_worker` takes an address, and either returns a worker for its
 /// stale-read trials or throws.
+///
+/// With `is_drawn`, `root` has the picture of this address, and keeps it until the program can draw the same.
 #[wasm_bindgen]
-pub async fn start(root: Element, address: String, spawn_worker: Option<Function>) -> Result<(), String> {
+pub async fn start(
+    root: Element,
+    address: String,
+    spawn_worker: Option<Function>,
+    is_drawn: bool,
+) -> Result<(), String> {
     announce_panics();
-    let start = load_playground().await.map_err(|_| MISSING)?;
+    let Playground { add_views, start } = load_playground().await.map_err(|_| MISSING)?;
     vocabulary::load_for(&address).await.map_err(|_| MISSING)?;
+    add_views();
+    if is_drawn {
+        for entry in catalog::shown_entries(&vocabulary::loaded().parse(&address).scenario) {
+            // After a failure, the page says so in the view's place, and offers another try.
+            drop(bundles::load(entry.pane).await);
+        }
+    }
     let spawn_worker: Option<SpawnWorker> = spawn_worker.map(Shared::new);
-    start(root, PlaygroundProps { address, spawn_worker });
+    start(root, PlaygroundProps { address, is_drawn, spawn_worker });
     Ok(())
 }

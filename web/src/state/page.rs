@@ -129,6 +129,12 @@ impl State {
         }
     }
 
+    /// Keeps the example from playing by itself.
+    #[must_use]
+    pub fn without_playing(self) -> State {
+        State { may_play: false, ..self }
+    }
+
     /// Lets later actions use a vocabulary that has loaded since the state was opened.
     #[must_use]
     pub fn with_vocabulary(&self, vocabulary: &'static Vocabulary) -> State {

@@ -2,11 +2,12 @@
 
 use super::{
     Draw, board, draw_with,
+    drawer::{self, DrawerContents},
     quorums::QuorumsView,
     racks::RacksView,
     ring::RingView,
     stale_reads::StaleReadsView,
-    timeline::{IN_WIDGETS, ON_PAGE},
+    timeline::{IN_WIDGETS, ON_ARRIVAL, ON_PAGE},
 };
 use crate::{
     controls::{self, Special},
@@ -78,10 +79,24 @@ static FIRST: ViewBundle = ViewBundle {
 
 /// The playground's version of the ring, which has more text and controls.
 static PLAYGROUND: ViewBundle =
-    ViewBundle { views: downloaded!(VIEWS: First), controls: &controls::PLAYGROUND, engines: Engines::NONE };
+    ViewBundle { views: &[(&RING_ON_ARRIVAL, draw_with::<RingView>)], controls: &[], engines: Engines::NONE };
+static RING_ON_ARRIVAL: View = ring::VIEW.without_drawer();
 
 part!(
+    first drawer_part in drawer: (ViewBundle, &'static DrawerContents) = (
+        ViewBundle { views: downloaded!(VIEWS: First), controls: &controls::CLUSTER, engines: Engines::NONE },
+        &drawer::CONTENTS,
+    )
+);
+part!(
     timeline_part in timeline: ViewBundle = ViewBundle {
+        views: &[(ON_ARRIVAL.sequence.view, |props, _| ON_ARRIVAL.draw(props))],
+        controls: &[],
+        engines: Engines::SIMULATOR,
+    }
+);
+part!(
+    timeline_drawer_part in timeline_drawer: ViewBundle = ViewBundle {
         views: downloaded!(VIEWS: Timeline),
         controls: &controls::TIMELINE,
         engines: Engines::SIMULATOR,
@@ -140,6 +155,8 @@ part!(
 thread_local! {
     static LOADED: RefCell<Vec<&'static ViewBundle>> = RefCell::new(vec![&FIRST]);
     static HAS_PLAYGROUND: Cell<bool> = const { Cell::new(false) };
+    static DRAWER: Cell<Option<&'static DrawerContents>> = const { Cell::new(None) };
+    static HAS_TIMELINE_DRAWER: Cell<bool> = const { Cell::new(false) };
 }
 
 /// Loads the part that contains a view.
@@ -157,6 +174,29 @@ pub(crate) async fn load(pane: Pane) -> Result<&'static ViewBundle, NotLoaded> {
     };
     add(part);
     Ok(part)
+}
+
+/// Loads what the drawer shows. The timeline has so much there that it is a part of its own.
+pub(crate) async fn load_drawer(has_timeline: bool) -> Result<(), NotLoaded> {
+    let (ring, contents) = drawer_part().await?;
+    add(ring);
+    DRAWER.set(Some(contents));
+    if has_timeline {
+        load(Pane::Time).await?;
+        add(timeline_drawer_part().await?);
+        HAS_TIMELINE_DRAWER.set(true);
+    }
+    Ok(())
+}
+
+/// `None` until [`load_drawer`] has succeeded for this scenario.
+pub(crate) fn drawer_of(scenario: &Scenario) -> Option<&'static DrawerContents> {
+    DRAWER.get().filter(|_| HAS_TIMELINE_DRAWER.get() || !scenario.shows(Pane::Time))
+}
+
+/// The engines of all views that have loaded.
+pub(crate) fn engines() -> Engines {
+    LOADED.with_borrow(|loaded| loaded.iter().fold(Engines::NONE, |all, part| all.and(part.engines)))
 }
 
 /// Switches from the views of widgets to those of the playground.

@@ -75,29 +75,25 @@ fn Folded(FoldedProps { section }: &FoldedProps) -> Html {
 pub(super) struct KeyFigureProps {
     pub(super) view: &'static View,
     pub(super) results: Results,
-    /// False if there is only room for a chart.
-    pub(super) has_text: bool,
     /// Shown if the view has no key figure.
     #[prop_or_default]
     pub(super) children: Html,
 }
 
-/// The chart or text that goes with the headline.
+/// The chart that goes with the headline. The drawer has room for its text too, and only that version brings the code for it.
 #[component]
-pub(super) fn KeyFigure(KeyFigureProps { view, results, has_text, children }: &KeyFigureProps) -> Html {
+pub(super) fn KeyFigure<const HAS_TEXT: bool>(
+    KeyFigureProps { view, results, children }: &KeyFigureProps,
+) -> Html {
     let root = use_node_ref();
     let width = use_width(&root, 310);
     let section = use_memo((results.clone(), width), |(results, width)| {
         let section = (view.key_figure)(results, f64::from(*width))?;
-        if *has_text {
+        if HAS_TEXT {
             return Some(draw(section));
         }
-        Some(draw(Section {
-            chart: Some(section.chart?),
-            name: section.name,
-            title: section.title,
-            ..Section::default()
-        }))
+        let (heading, chart) = (heading(&section.title), chart(section.chart.as_ref()?));
+        Some(html! { <section class={section.name}>{ for heading }{ chart }</section> })
     });
     html! { <div class="key-figure" ref={root}>{ (*section).clone().unwrap_or_else(|| children.clone()) }</div> }
 }
@@ -107,15 +103,20 @@ pub(super) fn draw(section: Section) -> Html {
         return html! { <Folded section={Shared::new(section)} /> };
     }
     // Tables need no heading, because their caption shows the title.
-    let has_heading = !section.title.is_empty() && section.table.is_none();
-    let heading = has_heading.then(|| html! { <h2>{ &section.title }</h2> });
+    let heading = heading(&section.title).filter(|_| section.table.is_none());
     html! { <section class={section.name}>{ for heading }{ content(&section) }</section> }
 }
 
-fn content(Section { title, chart, paragraphs, table: sheet, entries, .. }: &Section) -> Html {
-    let chart = chart.as_ref().map(|Chart { picture, description }| {
-        figure("chart", &Shared::new(picture.clone()), description.clone())
-    });
+fn heading(title: &str) -> Option<Html> {
+    (!title.is_empty()).then(|| html! { <h2>{ title }</h2> })
+}
+
+fn chart(Chart { picture, description }: &Chart) -> Html {
+    figure("chart", &Shared::new(picture.clone()), description.clone())
+}
+
+fn content(Section { title, chart: picture, paragraphs, table: sheet, entries, .. }: &Section) -> Html {
+    let chart = picture.as_ref().map(chart);
     html! {
         <>
             { for chart }

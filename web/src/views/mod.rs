@@ -5,6 +5,7 @@ mod board;
 pub(crate) mod bundles;
 mod causes;
 mod details;
+mod drawer;
 mod extras;
 mod loading;
 mod player;
@@ -21,6 +22,7 @@ mod tables;
 mod timeline;
 
 pub(crate) use causes::{Checks, Explained, use_explanation};
+pub(crate) use drawer::DrawerContents;
 pub(crate) use extras::{EXTRAS, Extras};
 pub(crate) use loading::placeholder;
 pub(crate) use player::{Command, Commands};
@@ -76,9 +78,9 @@ impl ViewProps {
         self.widget.as_ref().is_none_or(|widget| widget.controls == Controls::Basic)
     }
 
-    /// The open tab of the drawer.
+    /// The open tab of the drawer, once its contents have loaded.
     fn tab(&self) -> Option<crate::page::Tab> {
-        self.frame.as_ref()?.tab
+        Some(self.frame.as_ref()?.open()?.0)
     }
 
     fn is_presenting(&self) -> bool {

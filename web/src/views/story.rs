@@ -126,7 +126,7 @@ pub(super) fn Next(NextProps { view, state, results, dispatch, is_question, chil
             <Checks />
             <WhatIfs dispatch={dispatch.clone()} />
             { try_next((*suggestions).clone(), dispatch) }
-            <KeyFigure {view} results={results.clone()} has_text=false>{ children.clone() }</KeyFigure>
+            <KeyFigure<false> {view} results={results.clone()}>{ children.clone() }</KeyFigure<false>>
         </div>
     }
 }

@@ -116,23 +116,31 @@ impl View {
     /// The track of a view without a player.
     pub const NO_TRACK: fn(&Results) -> Shared<Track> = |_| Shared::new(Track::default());
 
+    /// The view without what only the drawer shows. The page starts with it, and loads the rest when the drawer opens.
+    #[must_use]
+    pub const fn without_drawer(&self) -> View {
+        View {
+            controls: |_| Vec::new(),
+            why: |_| Vec::new(),
+            sections: |_, _| Vec::new(),
+            model: |_| Model::default(),
+            tables: |_| Vec::new(),
+            ..*self
+        }
+    }
+
     /// The view with only its results, headline and picture. A program that uses nothing else doesn't link the code of the rest.
     #[must_use]
     pub const fn bare(&self) -> View {
         View {
             track: View::NO_TRACK,
             finish: |_, _| None,
-            controls: |_| Vec::new(),
             bar: |_| Vec::new(),
-            why: |_| Vec::new(),
             observer: None,
             suggestions: |_| Vec::new(),
             announcement: |_| String::new(),
             key_figure: |_, _| None,
-            sections: |_, _| Vec::new(),
-            model: |_| Model::default(),
-            tables: |_| Vec::new(),
-            ..*self
+            ..self.without_drawer()
         }
     }
 

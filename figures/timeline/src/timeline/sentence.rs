@@ -85,10 +85,9 @@ fn rule(
 fn quorum(scenario: &Scenario, label: &str, letter: char) -> BarItem {
     let (key, level) = (letter.to_string(), format!("{letter}l"));
     let each = values(scenario, &level).into_iter().zip(values(scenario, &key));
-    let each =
-        distinct(each.map(
-            |(level, count)| if level == "none" { count } else { level.to_uppercase().replace('-', "_") },
-        ));
+    let each = distinct(each.map(|(level, count)| {
+        if level == "none" { count } else { level.to_ascii_uppercase().replace('-', "_") }
+    }));
     let choice =
         |count: u32| Choice::new(count.to_string(), [Edit::set(&level, "none"), Edit::set(&key, count)]);
     let shown = if each.concat().len() > 12 && each.len() > 1 {

@@ -68,18 +68,7 @@ pub static VIEW: View = View {
     },
     controls,
     bar: |results| super::sentence::sentence(results.run.scenario()),
-    headline: |results| match results.get::<Playback>() {
-        Some(playback) => {
-            let headline = text::headline(playback, results.at_ns);
-            let terms = terms_of(words(playback.run().scenario()));
-            Headline {
-                title: headline.title.in_terms(&terms),
-                second: headline.second.in_terms(&terms),
-                ..headline
-            }
-        }
-        None => Headline::default(),
-    },
+    headline,
     why,
     observer: Some(&quorate_kit::causes::TIMELINE),
     suggestions: |results| {
@@ -89,7 +78,7 @@ pub static VIEW: View = View {
         Some(playback) if results.at_ns < playback.until_ns() => {
             in_system_terms(playback, playback.announcement_at(results.at_ns))
         }
-        _ => (VIEW.headline)(results).title.to_string(),
+        _ => headline(results).title.to_string(),
     },
     key_figure: |results, width| {
         let playback = results.get::<Playback>()?;
@@ -110,6 +99,21 @@ pub static VIEW: View = View {
     width: 1_216.0,
     picture,
 };
+
+fn headline(results: &Results) -> Headline {
+    match results.get::<Playback>() {
+        Some(playback) => {
+            let headline = text::headline(playback, results.at_ns);
+            let terms = terms_of(words(playback.run().scenario()));
+            Headline {
+                title: headline.title.in_terms(&terms),
+                second: headline.second.in_terms(&terms),
+                ..headline
+            }
+        }
+        None => Headline::default(),
+    }
+}
 
 fn check(run: &Run) -> Result<(), Obstacle> {
     let refuse = |reason: &str| Err(Obstacle { reason: reason.into(), fix: None });

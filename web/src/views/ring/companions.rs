@@ -1,5 +1,6 @@
 use crate::{
     components::{Dispatch, Follow, Layer, figure, use_width},
+    page::Tab,
     state::State,
     views::surface::{Handlers, Surface},
 };
@@ -21,18 +22,32 @@ pub(crate) struct Companions {
     pub(super) handlers: Handlers,
 }
 
-/// Each node's share of the ring, for the place below the headline. For the drawer, that and the path of the followed key.
-pub(crate) fn companions(props: &Companions) -> [Html; 2] {
+const KEY: [&str; 3] = [
+    "All keys are on a circle, and each segment belongs to a node. Follow the circle clockwise from a key, and the first node you meet stores it.",
+    "Data that has just moved is marked outside the ring in the colour of its new node, and inside in that of its old one.",
+    "Drag a token along the ring to move it, or off the ring to remove its node. Drag the “+” onto the ring to add a node there. Press a token or a segment for a menu with the same edits.",
+];
+
+/// Each node's share of the ring, for the place below the headline.
+pub(crate) fn shares(props: &Companions) -> Html {
+    html! { if props.state.scenario().now().nodes().len() <= 8 { <Owners ..props.clone() /> } }
+}
+
+/// The tab "Why" has the shares too, and the path of the followed key.
+pub(crate) fn in_drawer(tab: Tab, props: &Companions) -> Html {
     let Companions { state, dispatch, handlers, .. } = props.clone();
-    let (run, owners) = (state.run().clone(), html! { <Owners ..props.clone() /> });
-    let why = html! {
-        <>
-            <Surface class="shares" {handlers} {state} dispatch={dispatch.clone()}>{ owners.clone() }</Surface>
-            <Follow run={run.clone()} {dispatch} />
-            <Walk run={run.clone()} />
-        </>
-    };
-    [if run.scenario().now().nodes().len() <= 8 { owners } else { Html::default() }, why]
+    let run = state.run().clone();
+    match tab {
+        Tab::Why => html! {
+            <>
+                <Surface class="shares" {handlers} {state} dispatch={dispatch.clone()}><Owners ..props.clone() /></Surface>
+                <Follow run={run.clone()} {dispatch} />
+                <Walk {run} />
+            </>
+        },
+        Tab::Key => KEY.into_iter().map(|text| html! { <p>{ text }</p> }).collect(),
+        Tab::Settings | Tab::Events | Tab::Text => Html::default(),
+    }
 }
 
 #[derive(PartialEq, Properties)]

@@ -4,7 +4,7 @@ mod companions;
 mod figure;
 mod hashed_keys;
 
-pub(super) use companions::{Companions, companions};
+pub(super) use companions::{Companions, in_drawer, shares};
 
 use self::figure::Drawn;
 use super::{
@@ -13,7 +13,7 @@ use super::{
     surface::Handlers,
     widget_control,
 };
-use crate::{components::figure as static_figure, controls::nodes, page::Tab, state::Action};
+use crate::{components::figure as static_figure, controls::nodes, page::Frame, state::Action};
 use figure::RingFigure;
 use hashed_keys::use_hashed_keys;
 use quorate_core::{scenario::Pane, util::Unit};
@@ -28,12 +28,6 @@ use yew::prelude::*;
 
 /// The height of the ring in a widget that may be as high as it likes.
 const WIDGET_HEIGHT: f64 = 320.0;
-
-const KEY: [&str; 3] = [
-    "All keys are on a circle, and each segment belongs to a node. Follow the circle clockwise from a key, and the first node you meet stores it.",
-    "Data that has just moved is marked outside the ring in the colour of its new node, and inside in that of its old one.",
-    "Drag a token along the ring to move it, or off the ring to remove its node. Drag the “+” onto the ring to add a node there. Press a token or a segment for a menu with the same edits.",
-];
 
 #[component]
 pub(crate) fn RingView(props: &ViewProps) -> Html {
@@ -76,12 +70,9 @@ pub(crate) fn RingView(props: &ViewProps) -> Html {
         dispatch: dispatch.clone(),
         handlers: handlers.clone(),
     };
-    let [rail, why] = props.extras.map_or_else(Default::default, |extras| (extras.ring)(&companions));
-    let drawer = match props.tab() {
-        Some(Tab::Why) => why,
-        Some(Tab::Key) => KEY.into_iter().map(|text| html! { <p>{ text }</p> }).collect(),
-        _ => Html::default(),
-    };
+    let rail = props.extras.map(|extras| (extras.ring)(&companions)).unwrap_or_default();
+    let open = props.frame.as_ref().and_then(Frame::open);
+    let drawer = open.map(|(tab, contents)| (contents.of_ring)(tab, &companions)).unwrap_or_default();
     let results = Results { keys, user_keys: state.user_keys().cloned(), ..props.results.clone() };
     let dock = widget_control(props, &results, nodes).unwrap_or_default();
     // Use the playground's full version of this view if it has loaded, otherwise the reduced one for widgets.

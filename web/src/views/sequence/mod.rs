@@ -22,7 +22,7 @@ use quorate_figures::{
 };
 use yew::prelude::*;
 
-/// A sequence view, with what it has in the drawer. Widgets have an edition that doesn't download any of that.
+/// A sequence view, with what it has in the drawer. Widgets and a page that has just opened have editions without that.
 pub(crate) struct Edition {
     pub(crate) sequence: &'static SequenceView,
     pub(super) drawer: fn(&Opened<'_>) -> Html,
@@ -157,7 +157,7 @@ fn Sequence(SequenceProps { edition, view: props }: &SequenceProps) -> Html {
 }
 
 fn addition((number, label): (u32, &'static str)) -> Html {
-    html! { <button type="button" name={format!("add-{}", label.to_lowercase())} data-part={Part::Addition(number).name()}><span aria-hidden="true">{ "+" }</span>{ label }</button> }
+    html! { <button type="button" name={format!("add-{}", label.to_ascii_lowercase())} data-part={Part::Addition(number).name()}><span aria-hidden="true">{ "+" }</span>{ label }</button> }
 }
 
 /// A lane's title and its verdict.

@@ -15,12 +15,16 @@ use quorate_core::trace::Moment;
 use quorate_figures::{
     Shared,
     timeline::{self, Lane, SequenceView, player::Playback, text},
+    view::View,
 };
 use verdicts::verdicts;
 use versions::Versions;
 use yew::prelude::*;
 
 pub(crate) static ON_PAGE: Edition = Edition { sequence: &timeline::SEQUENCE, drawer };
+pub(crate) static ON_ARRIVAL: Edition = Edition::without_drawer(&BRIEF);
+static BRIEF: SequenceView = SequenceView { view: &BRIEF_VIEW, ..timeline::SEQUENCE };
+static BRIEF_VIEW: View = timeline::VIEW.without_drawer();
 pub(crate) static IN_WIDGETS: Edition = Edition::without_drawer(&FOR_WIDGETS);
 static FOR_WIDGETS: SequenceView = SequenceView { view: &timeline::IN_WIDGETS, ..timeline::SEQUENCE };
 
