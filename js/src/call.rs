@@ -1,74 +1,14 @@
-//! The only place that touches JavaScript. `front.js` copies the options, and serde-wasm-bindgen converts them to Rust and
-//! converts the results back.
+//! Calls whose first argument is an address, or the output of a cluster's tools.
 
-use crate::address::Address;
-use crate::error::{ApiError, ErrorCode};
-use crate::read_cluster::ClusterOutput;
-use crate::value::Value;
-use js_sys::JsString;
+pub(crate) use quorate_js_keys::call::{
+    Answer, answer, answer_in_rows, call, call_for_rows, call_with_value, read_optional,
+};
+
+use crate::{address::Address, error::ApiError, read_cluster::ClusterOutput};
 use quorate_core::util::limit;
+use quorate_js_keys::call::{read, read_text};
 use serde::{Serialize, de::DeserializeOwned};
-use serde_wasm_bindgen::Serializer;
-use std::io;
 use tsify::{Ts, Tsify};
-use wasm_bindgen::prelude::*;
-
-#[wasm_bindgen(module = "/src/front.js")]
-extern "C" {
-    fn copied(options: &JsValue, longest: u32, room: usize) -> SafeCopy;
-    fn thrown(error: &JsValue, message: &str) -> JsValue;
-    fn encoded(text: &JsValue, room: usize) -> Option<Vec<u8>>;
-}
-
-#[wasm_bindgen]
-extern "C" {
-    type SafeCopy;
-    #[wasm_bindgen(method, getter)]
-    fn value(copy: &SafeCopy) -> JsValue;
-    #[wasm_bindgen(method, getter)]
-    fn json(copy: &SafeCopy) -> Option<String>;
-
-    #[wasm_bindgen(js_namespace = JSON, js_name = parse, catch)]
-    fn parsed(json: &JsString) -> Result<JsValue, JsValue>;
-}
-
-/// The result of a function, or the error that it throws.
-pub(crate) type Answer<T> = Result<Ts<T>, Ts<ApiError>>;
-
-/// Deserialises the options, passes them to `work`, and serialises the result. The option and result types both appear in
-/// `quorate.d.ts`.
-pub(crate) fn call<O, A>(options: Ts<O>, work: impl FnOnce(O) -> Result<A, ApiError>) -> Answer<A>
-where
-    O: Tsify + DeserializeOwned,
-    A: Tsify + Serialize,
-{
-    answer(read_options(options).and_then(work))
-}
-
-/// Like `call`, for a function whose options have several forms. `work` must tell them apart.
-pub(crate) fn call_with_value<O: Tsify, A: Tsify + Serialize>(
-    options: Ts<O>,
-    work: impl FnOnce(Value) -> Result<A, ApiError>,
-) -> Answer<A> {
-    answer(plain(&options.into(), limit::API_KEYS, limit::API_KEY_BYTES).and_then(work))
-}
-
-/// Like `call`, for a result with a row per key, node or partition.
-pub(crate) fn call_for_rows<O, A>(options: Ts<O>, work: impl FnOnce(O) -> Result<A, ApiError>) -> Answer<A>
-where
-    O: Tsify + DeserializeOwned,
-    A: Tsify + Serialize,
-{
-    answer_in_rows(read_options(options).and_then(work))
-}
-
-/// Like `call`, for a list of numbers, which wasm-bindgen converts directly to a `Uint32Array`.
-pub(crate) fn call_for_numbers<O: Tsify + DeserializeOwned, A>(
-    options: Ts<O>,
-    work: impl FnOnce(O) -> Result<A, ApiError>,
-) -> Result<A, Ts<ApiError>> {
-    read_options(options).and_then(work).map_err(|error| to_throw(&error))
-}
 
 /// Like `call`, for a function that takes an address, and whose options can be omitted.
 pub(crate) fn call_at<O, A>(
@@ -83,97 +23,14 @@ where
     answer(read_address(address).and_then(|address| work(address, read_optional(options)?)))
 }
 
-fn read_options<O: Tsify + DeserializeOwned>(options: Ts<O>) -> Result<O, ApiError> {
-    read(&options.into(), limit::API_KEYS, limit::API_KEY_BYTES)
-}
-
-pub(crate) fn read_optional<O: Tsify + DeserializeOwned>(options: Option<Ts<O>>) -> Result<O, ApiError> {
-    options.map_or_else(|| O::deserialize(Value::Object(Vec::new())), read_options)
-}
-
 pub(crate) fn read_address(address: Ts<Address>) -> Result<Address, ApiError> {
     read(&address.into(), 1, Address::CHARS).map_err(|error| error.at("address"))
 }
 
 pub(crate) fn read_output(text: Ts<ClusterOutput>) -> Result<ClusterOutput, ApiError> {
     let text = text.into();
-    match encoded(&text, limit::PASTE_BYTES).and_then(|bytes| String::from_utf8(bytes).ok()) {
+    match read_text(&text, limit::PASTE_BYTES) {
         Some(text) => Ok(ClusterOutput(text)),
         None => read(&text, 1, limit::PASTE_BYTES).map_err(|error| error.at("text")),
-    }
-}
-
-/// Deserialises the options. `longest` limits the length of each list, and `room` the total size of all strings. See `front.js`.
-fn read<T: DeserializeOwned>(options: &JsValue, longest: u32, room: usize) -> Result<T, ApiError> {
-    T::deserialize(plain(options, longest, room)?)
-}
-
-fn plain(options: &JsValue, longest: u32, room: usize) -> Result<Value, ApiError> {
-    let copy = copied(options, longest, room);
-    match copy.json().and_then(|json| serde_json::from_str(&json).ok()) {
-        Some(plain) => Ok(plain),
-        None => serde_wasm_bindgen::from_value(copy.value())
-            .map_err(|error| ApiError::new(ErrorCode::Type, "", &error.to_string())),
-    }
-}
-
-pub(crate) fn answer<A: Tsify + Serialize>(result: Result<A, ApiError>) -> Answer<A> {
-    result.map(|answer| written(&answer)).map_err(|error| to_throw(&error))
-}
-
-fn to_throw(error: &ApiError) -> Ts<ApiError> {
-    Ts::new_unchecked(thrown(&written(error).into(), &error.message))
-}
-
-fn written<T: Tsify + Serialize>(answer: &T) -> Ts<T> {
-    // Fails only for integers above 2^53, which our results represent as strings.
-    let object = answer.serialize(&Serializer::json_compatible());
-    Ts::new_unchecked(object.unwrap_or_else(JsValue::from))
-}
-
-/// Passes a large result as JSON. For thousands of rows, `JSON.parse` is 1.6 times as fast as calling into JavaScript for each
-/// value.
-pub(crate) fn answer_in_rows<A: Tsify + Serialize>(result: Result<A, ApiError>) -> Answer<A> {
-    let answer = result.map_err(|error| to_throw(&error))?;
-    let mut pieces = Pieces::default();
-    // Neither writing nor parsing can fail: all keys in our results are strings, and serde_json writes valid JSON.
-    let _ = serde_json::to_writer(&mut pieces, &answer);
-    Ok(Ts::new_unchecked(parsed(&pieces.finish()).unwrap_or_else(|error| error)))
-}
-
-/// Sends JSON to JavaScript in chunks. A WebAssembly module never releases memory, so one large buffer would enlarge it
-/// permanently.
-#[derive(Default)]
-struct Pieces {
-    next: Vec<u8>,
-    sent: JsString,
-}
-
-impl Pieces {
-    const BYTES: usize = 1 << 20;
-
-    fn finish(mut self) -> JsString {
-        self.send();
-        self.sent
-    }
-
-    fn send(&mut self) {
-        self.sent = self.sent.concat(&JsValue::from_str(&String::from_utf8_lossy(&self.next)));
-        self.next.clear();
-    }
-}
-
-impl io::Write for Pieces {
-    /// `text` is always valid UTF-8, because `serde_json` never splits a character across writes.
-    fn write(&mut self, text: &[u8]) -> io::Result<usize> {
-        self.next.extend_from_slice(text);
-        if self.next.len() >= Pieces::BYTES {
-            self.send();
-        }
-        Ok(text.len())
-    }
-
-    fn flush(&mut self) -> io::Result<()> {
-        Ok(())
     }
 }

@@ -5,7 +5,6 @@ use crate::{
     hash::{HashName, HashValue},
     level::LevelName,
     render::ThemeName,
-    words::words,
 };
 use quorate_core::{
     hash,
@@ -15,6 +14,7 @@ use quorate_core::{
     },
     util::{NodeId, Point, Unit, limit},
 };
+use quorate_js_keys::words;
 use serde::{Serialize, Serializer};
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;

@@ -4,7 +4,6 @@ use crate::error::{ApiError, ErrorCode};
 use crate::number::Integer;
 use crate::racks::in_racks;
 use crate::value::Value;
-use crate::words::words;
 use quorate_core::results::Run;
 use quorate_core::scenario::{self, Edit, Pane, Scenario, Theme};
 use quorate_figures::ring::Size;
@@ -12,6 +11,7 @@ use quorate_figures::{
     catalog::{self, Drawing, Picture},
     picture::Palette,
 };
+use quorate_js_keys::words;
 use serde::{Deserialize, Serialize};
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;

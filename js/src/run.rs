@@ -13,7 +13,6 @@ use crate::{
     error::{ApiError, ErrorCode},
     text::CheckedExpectation,
     value::Value,
-    words::words,
 };
 use events::Events;
 use metrics::RunMetrics;
@@ -25,6 +24,7 @@ use quorate_core::{
     util::{Digest, limit},
 };
 use quorate_figures::catalog;
+use quorate_js_keys::words;
 use raft::RunRaft;
 use serde::{Deserialize, Serialize};
 use simulated::Simulated;

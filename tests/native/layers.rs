@@ -85,7 +85,9 @@ fn every_crate_has_a_layer_and_a_readable_size() {
     for folder in nested.filter(|folder| folder.join("Cargo.toml").is_file()) {
         assert!(LAYERS.iter().any(|(known, _)| path(known) == folder), "{} has no layer", folder.display());
     }
-    for folder in LAYERS.map(|(folder, _)| folder).into_iter().chain(["tools", "web", "js", "site"]) {
+    for folder in
+        LAYERS.map(|(folder, _)| folder).into_iter().chain(["tools", "web", "js", "js/keys", "site"])
+    {
         let lines = lines(&path(folder).join("src"));
         assert!(lines <= MAX_LINES, "{folder} has {lines} lines: split it");
     }

@@ -1,8 +1,10 @@
-// Does the work of `wasm-opt -O2` for each file, in place. Usage: node optimize.mjs <file.wasm>…
+// Does the work of `wasm-opt -O2` for each file, in place. Usage: node optimize.mjs <cache folder> <file.wasm>…
 //
 // Binaryen needs two seconds to start, and the page has hundreds of modules, so one process does them all. `-Oz` makes smaller files,
 // but they compress worse.
-import { readFileSync, writeFileSync } from "node:fs";
+import { createHash } from "node:crypto";
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { basename, join } from "node:path";
 
 // Binaryen warns once per module about the names of labels, which it drops anyway.
 const report = console.error;
@@ -13,11 +15,25 @@ binaryen.setOptimizeLevel(2);
 binaryen.setShrinkLevel(0);
 // Inlining turns the copies of a generic function into code that is all different, and so compresses worse.
 binaryen.setOneCallerInlineMaxSize(0);
-for (const file of process.argv.slice(2)) {
-  const module = binaryen.readBinary(readFileSync(file));
+
+/** @param {Uint8Array} program */
+function optimized(program) {
+  const module = binaryen.readBinary(program);
   module.optimize();
   // Copies of a generic function compress better next to each other.
   module.runPasses(["reorder-functions-by-name", "strip-producers", "strip-target-features"]);
-  writeFileSync(file, module.emitBinary());
+  const result = module.emitBinary();
   module.dispose();
+  return result;
+}
+
+const [cache, ...files] = process.argv.slice(2);
+const recipe = [import.meta.url, new URL("../../node_modules/binaryen/package.json", import.meta.url)].map((file) => readFileSync(new URL(file))).join();
+mkdirSync(cache, { recursive: true });
+for (const file of files) {
+  // The cache has the last result for each file name, followed by a hash of what it was made from.
+  const program = readFileSync(file), hash = createHash("sha256").update(recipe).update(program).digest(), kept = join(cache, basename(file));
+  const isKept = existsSync(kept) && readFileSync(kept).subarray(-hash.length).equals(hash);
+  if (!isKept) writeFileSync(kept, Buffer.concat([optimized(program), hash]));
+  writeFileSync(file, readFileSync(kept).subarray(0, -hash.length));
 }

@@ -4,26 +4,31 @@
 //! writes the static pages, and [`crate::page`] finishes the HTML. The site is staged under `target/`, and only replaces `dist/`
 //! once it is complete.
 
+use std::cmp::Reverse;
 use std::fs;
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::path::{Path, PathBuf};
 
 use crate::failure::{Failure, Outcome, read, write};
-use crate::page::{self, Options, PARTS, PLAYGROUND};
+use crate::page::{self, Options, PLAYGROUND};
 use crate::parts::join_parts;
 use crate::run::{Run, all, timed};
 use crate::setup::{self, For};
 use crate::{core_crates, dist, module, root};
 
-/// Optimizes core for size, which cuts the page by 80 KB and each tool by a sixth. Not used for the JavaScript module, which needs speed.
+/// Optimizes core for size, which cuts the page by 80 KB and each tool by a sixth. `quorate/keys` is small too, whereas the whole
+/// JavaScript module needs speed.
 fn small_core() -> impl Iterator<Item = String> {
-    core_crates::opt_level("release", "'z'")
+    let of_keys = ["quorate-js-keys", "serde_json"]
+        .map(|name| format!("--config=profile.release.package.{name}.opt-level='z'"));
+    core_crates::opt_level("release", "'z'").chain(of_keys)
 }
 
 /// Cargo arguments to build the two native programs that generate the site.
 const WRITERS: &str = "build -q -p quorate-bundle -p quorate-site";
 pub(crate) const PAGE: &str = "quorate.wasm";
 pub(crate) const MODULE: &str = "quorate_js.wasm";
+pub(crate) const KEYS_MODULE: &str = "quorate-keys.wasm";
 /// The site's subfolder for the tools' wasm programs.
 pub(crate) const PROGRAMS: &str = "programs";
 pub(crate) const FIX: &str = "fix the errors above, then build again";
@@ -48,8 +53,11 @@ pub fn site_into_dist(site: Option<&str>) -> Outcome {
 /// The commands that compile the release builds of the page, the JavaScript module and the tools. With `has_checks`, they also
 /// compile the cross-platform checks in `tests/everywhere`.
 pub fn release_compilers(has_checks: bool) -> [Run; 2] {
-    let page =
-        compiler("quorate-web", "release").args(["--package=quorate-tools", "--features=quorate-web/split"]);
+    let page = compiler("quorate-web", "release").args([
+        "--package=quorate-tools",
+        "--package=quorate-js-keys",
+        "--features=quorate-web/split",
+    ]);
     let fast = compiler("quorate-js", "release");
     [page.args(small_core()), fast.args(has_checks.then_some("--package=quorate-everywhere"))]
 }
@@ -58,7 +66,7 @@ pub fn release_compilers(has_checks: bool) -> [Run; 2] {
 /// macros.
 pub fn page_linter() -> Run {
     let lint = Run::cargo(
-        "clippy --no-deps -p quorate-web -p quorate-tools --target wasm32-unknown-unknown --release --features split",
+        "clippy --no-deps -p quorate-web -p quorate-tools -p quorate-js-keys --target wasm32-unknown-unknown --release --features split",
     );
     lint.args(small_core()).args(["--", "-D", "warnings"])
 }
@@ -84,11 +92,14 @@ pub fn write_dist(site: Option<&str>) -> Outcome {
         Run::new(native("quorate-site"), [&staged]).args(site),
     ])?;
     let programs = staged.join(PROGRAMS);
-    all(tools()?.iter().map(|tool| bundle("tool", &wasm("release", tool), &programs)))?;
+    let keys = bundle("keys", &wasm("release", KEYS_MODULE), &staged.join(module::FOLDER));
+    all(tools()?.iter().map(|tool| bundle("tool", &wasm("release", tool), &programs)).chain([keys]))?;
     optimize(&staged)?;
     join_parts(&staged)?;
     minify(&staged.join("playground.js"))?;
+    minify(&staged.join(module::FOLDER).join("quorate-keys.js"))?;
     module::publish(&staged)?;
+    Run::new("node", ["xtask/node/prerender.mjs"]).args([&staged]).go()?;
     page::finish(&staged, Options { site, reloads: false })?;
     Run::new("node", ["xtask/node/publish.mjs"]).args([&staged]).go()?;
     replace(&dist(), &staged)?;
@@ -136,12 +147,20 @@ pub(crate) fn copy_static_files(folder: &Path) -> Outcome {
     copy(&root().join("index.html"), &folder.join(PLAYGROUND))
 }
 
-/// Optimizes all wasm files in a folder. One process handles the many small parts, and another handles the rest.
+/// Optimizes all wasm files in a folder. Two processes share them evenly, and reuse the last build's results for unchanged ones.
 fn optimize(folder: &Path) -> Outcome {
     let is_wasm = |file: &PathBuf| file.extension().is_some_and(|extension| extension == "wasm");
-    let programs = files_under(folder)?.into_iter().filter(is_wasm);
-    let (parts, others): (Vec<_>, Vec<_>) = programs.partition(|file| file.starts_with(folder.join(PARTS)));
-    all([parts, others].map(|files| Run::new("node", ["xtask/node/optimize.mjs"]).args(files)))
+    let size = |file: &PathBuf| fs::metadata(file).map_or(0, |file| file.len());
+    let mut programs: Vec<_> = files_under(folder)?.into_iter().filter(is_wasm).collect();
+    programs.sort_by_key(|file| Reverse(size(file)));
+    let mut halves = [(0, Vec::new()), (0, Vec::new())];
+    for file in programs {
+        let (bytes, files) = &mut halves[usize::from(halves[1].0 < halves[0].0)];
+        *bytes += size(&file);
+        files.push(file);
+    }
+    let cache = target().join("optimized");
+    all(halves.map(|(_, files)| Run::new("node", ["xtask/node/optimize.mjs"]).args([&cache]).args(files)))
         .map_err(|failure| failure.or_next("run `npm ci`, which brings the right version of Binaryen"))
 }
 
@@ -158,7 +177,12 @@ fn minify(script: &Path) -> Outcome {
 fn fingerprint(site: Option<&str>) -> Outcome<String> {
     let mut hasher = DefaultHasher::new();
     site.hash(&mut hasher);
-    let mut files = vec![wasm("release", PAGE), wasm("release", MODULE), native("quorate-bundle")];
+    let mut files = vec![
+        wasm("release", PAGE),
+        wasm("release", MODULE),
+        wasm("release", KEYS_MODULE),
+        native("quorate-bundle"),
+    ];
     files.extend(
         [
             "index.html",

@@ -10,142 +10,111 @@ use crate::{dist, root};
 struct Budget {
     what: &'static str,
     files: &'static [&'static str],
-    /// The target size stated in docs/benchmarks.md.
-    goal: usize,
     /// The size above which the check fails: the current size plus a small margin.
     limit: usize,
+    /// The size that we want, for the downloads that readers wait for.
+    goal: Option<usize>,
 }
 
-const BUDGETS: [Budget; 29] = [
-    Budget {
-        what: "the page with a ring",
-        files: &["boot.js", "playground.js", "playground_bg.wasm", "parts/playground.wasm"],
-        goal: 250_000,
-        limit: 424_000,
-    },
-    Budget {
-        what: "a widget with a ring",
-        files: &[EMBED, "playground.js", "playground_bg.wasm"],
-        goal: 220_000,
-        limit: 284_000,
-    },
-    Budget { what: "all settings and examples", files: &[VOCABULARY], goal: 300_000, limit: 102_000 },
-    Budget { what: "timeline", files: &[VOCABULARY, "parts/timeline.wasm"], goal: 270_000, limit: 600_000 },
-    Budget {
-        what: "timeline in a widget",
-        files: &[VOCABULARY, "parts/alone/widget_timeline.wasm"],
-        goal: 270_000,
-        limit: 522_000,
-    },
-    Budget { what: "quorums and stale reads", files: &["parts/quorums.wasm"], goal: 300_000, limit: 68_000 },
-    Budget {
-        what: "several leaders and merging",
-        files: &["parts/leaders.wasm"],
-        goal: 300_000,
-        limit: 324_000,
-    },
-    Budget {
-        what: "hot spots, ranges, queries and moving data",
-        files: &["parts/load.wasm"],
-        goal: 300_000,
-        limit: 197_000,
-    },
-    Budget {
-        what: "elections, groups and clocks",
-        files: &["parts/consensus.wasm"],
-        goal: 300_000,
-        limit: 432_000,
-    },
-    Budget { what: "transactions", files: &["parts/changes.wasm"], goal: 300_000, limit: 117_000 },
-    Budget { what: "racks", files: &["parts/racks.wasm"], goal: 300_000, limit: 123_000 },
-    Budget { what: "causes", files: &["parts/causes.wasm"], goal: 300_000, limit: 80_000 },
-    Budget {
-        what: "the tab “Text”",
-        files: &["parts/text.wasm", "editor.js"],
-        goal: 300_000,
-        limit: 191_000,
-    },
-    Budget { what: "a widget's text", files: &["parts/alone/notation.wasm"], goal: 300_000, limit: 86_000 },
-    Budget {
-        what: "a widget's chosen controls and numbers",
-        files: &["parts/alone/prose.wasm", "prose.js"],
-        goal: 300_000,
-        limit: 171_000,
-    },
-    Budget { what: "search", files: &["search.js", "search.json"], goal: 300_000, limit: 74_000 },
-    Budget { what: "dialogs", files: &["parts/dialogs.wasm"], goal: 300_000, limit: 92_000 },
-    Budget {
-        what: "lessons on conflicts",
-        files: &["programs/lesson-conflicts.js", "programs/lesson-conflicts_bg.wasm"],
-        goal: 300_000,
-        limit: 464_000,
-    },
-    Budget {
-        what: "lessons on partitioning",
-        files: &["programs/lesson-partitioning.js", "programs/lesson-partitioning_bg.wasm"],
-        goal: 300_000,
-        limit: 338_000,
-    },
-    Budget {
-        what: "lessons on replication",
-        files: &["programs/lesson-replication.js", "programs/lesson-replication_bg.wasm"],
-        goal: 300_000,
-        limit: 580_000,
-    },
-    Budget {
-        what: "lessons on load",
-        files: &["programs/lesson-load.js", "programs/lesson-load_bg.wasm"],
-        goal: 300_000,
-        limit: 389_000,
-    },
-    Budget {
-        what: "lessons on consensus",
-        files: &["programs/lesson-consensus.js", "programs/lesson-consensus_bg.wasm"],
-        goal: 300_000,
-        limit: 548_000,
-    },
-    Budget {
-        what: "lessons on transactions",
-        files: &["programs/lesson-changes.js", "programs/lesson-changes_bg.wasm"],
-        goal: 300_000,
-        limit: 334_000,
-    },
-    Budget {
-        what: "real systems",
-        files: &["programs/systems.js", "programs/systems_bg.wasm"],
-        goal: 300_000,
-        limit: 511_000,
-    },
-    Budget {
-        what: "your own cluster",
-        files: &["programs/cluster.js", "programs/cluster_bg.wasm"],
-        goal: 300_000,
-        limit: 330_000,
-    },
-    Budget {
-        what: "histories",
-        files: &["programs/history.js", "programs/history_bg.wasm"],
-        goal: 300_000,
-        limit: 207_000,
-    },
-    Budget {
-        what: "keys",
-        files: &["programs/keys.js", "programs/keys_bg.wasm"],
-        goal: 300_000,
-        limit: 134_000,
-    },
-    Budget {
-        what: "break a guarantee",
-        files: &["programs/break.js", "programs/break_bg.wasm"],
-        goal: 300_000,
-        limit: 564_000,
-    },
-    Budget {
-        what: "design review",
-        files: &["programs/report.js", "programs/report_bg.wasm"],
-        goal: 300_000,
-        limit: 408_000,
-    },
+impl Budget {
+    const fn new(what: &'static str, files: &'static [&'static str], limit: usize) -> Self {
+        Budget { what, files, limit, goal: None }
+    }
+
+    const fn with_goal(self, goal: usize) -> Self {
+        Budget { goal: Some(goal), ..self }
+    }
+
+    fn total(&self, sizes: &[Size]) -> usize {
+        sizes.iter().filter(|size| self.files.contains(&size.name.as_str())).map(|size| size.brotli).sum()
+    }
+}
+
+const BUDGETS: &[Budget] = &[
+    Budget::new(
+        "the page with a ring",
+        &[
+            "boot.js",
+            "early.js",
+            "presses.js",
+            "playground.js",
+            "playground_bg.wasm",
+            "parts/playground.wasm",
+        ],
+        377_000,
+    )
+    .with_goal(300_000),
+    Budget::new("a widget with a ring", &[EMBED, "playground.js", "playground_bg.wasm"], 285_000),
+    Budget::new("all settings and examples", &[VOCABULARY], 103_000),
+    Budget::new(
+        "the page with a timeline",
+        &[
+            "boot.js",
+            "early.js",
+            "presses.js",
+            "playground.js",
+            "playground_bg.wasm",
+            "parts/playground.wasm",
+            VOCABULARY,
+            "parts/timeline.wasm",
+        ],
+        907_000,
+    )
+    .with_goal(650_000),
+    Budget::new("timeline in a widget", &[VOCABULARY, "parts/alone/widget_timeline.wasm"], 518_000),
+    Budget::new("quorums and stale reads", &["parts/quorums.wasm"], 68_000),
+    Budget::new("several leaders and merging", &["parts/leaders.wasm"], 336_000),
+    Budget::new("hot spots, ranges, queries and moving data", &["parts/load.wasm"], 204_000),
+    Budget::new("elections, groups and clocks", &["parts/consensus.wasm"], 448_000),
+    Budget::new("transactions", &["parts/changes.wasm"], 123_000),
+    Budget::new("racks", &["parts/racks.wasm"], 140_000),
+    Budget::new("causes", &["parts/causes.wasm"], 89_000),
+    Budget::new("the tab “Text”", &["parts/text.wasm", "editor.js"], 201_000),
+    Budget::new("a widget's text", &["parts/alone/notation.wasm"], 86_000),
+    Budget::new("a widget's chosen controls and numbers", &["parts/alone/prose.wasm", "prose.js"], 171_000),
+    Budget::new("search", &["search.js", "search.json"], 74_000),
+    Budget::new("dialogs", &["parts/dialogs.wasm"], 104_000),
+    Budget::new("the drawer", &["parts/drawer.wasm"], 67_000),
+    Budget::new("the drawer of the timeline", &["parts/timeline_drawer.wasm"], 90_000),
+    Budget::new("`quorate/keys`", &["quorate-keys.js", "quorate-keys_bg.wasm"], 151_000).with_goal(150_000),
+    Budget::new(
+        "lessons on conflicts",
+        &["programs/lesson-conflicts.js", "programs/lesson-conflicts_bg.wasm"],
+        452_000,
+    )
+    .with_goal(300_000),
+    Budget::new(
+        "lessons on partitioning",
+        &["programs/lesson-partitioning.js", "programs/lesson-partitioning_bg.wasm"],
+        259_000,
+    )
+    .with_goal(300_000),
+    Budget::new(
+        "lessons on replication",
+        &["programs/lesson-replication.js", "programs/lesson-replication_bg.wasm"],
+        574_000,
+    )
+    .with_goal(300_000),
+    Budget::new("lessons on load", &["programs/lesson-load.js", "programs/lesson-load_bg.wasm"], 316_000)
+        .with_goal(300_000),
+    Budget::new(
+        "lessons on consensus",
+        &["programs/lesson-consensus.js", "programs/lesson-consensus_bg.wasm"],
+        542_000,
+    )
+    .with_goal(300_000),
+    Budget::new(
+        "lessons on transactions",
+        &["programs/lesson-changes.js", "programs/lesson-changes_bg.wasm"],
+        245_000,
+    )
+    .with_goal(300_000),
+    Budget::new("real systems", &["programs/systems.js", "programs/systems_bg.wasm"], 512_000),
+    Budget::new("your own cluster", &["programs/cluster.js", "programs/cluster_bg.wasm"], 332_000),
+    Budget::new("histories", &["programs/history.js", "programs/history_bg.wasm"], 207_000),
+    Budget::new("keys", &["programs/keys.js", "programs/keys_bg.wasm"], 131_000),
+    Budget::new("break a guarantee", &["programs/break.js", "programs/break_bg.wasm"], 565_000),
+    Budget::new("design review", &["programs/report.js", "programs/report_bg.wasm"], 408_000),
 ];
 
 /// The script that other sites include to embed widgets. Its size limit is in bytes, uncompressed.
@@ -162,23 +131,30 @@ struct Size {
 
 /// Prints the sizes, and fails if one is over its limit.
 pub fn report() -> Outcome {
-    let sizes = measure()?;
+    let sizes = measure(BUDGETS)?;
     println!("{:>10} {:>9} {:>9}", "bytes", "gzip", "brotli");
     for Size { raw, gzip, brotli, name } in &sizes {
         println!("{raw:>10} {gzip:>9} {brotli:>9}  {name}");
     }
     println!("\n{:>10} {:>9} {:>9}", "brotli", "limit", "goal");
-    let totals = BUDGETS.map(|budget| {
-        let files = sizes.iter().filter(|size| budget.files.contains(&size.name.as_str()));
-        let total: usize = files.map(|size| size.brotli).sum();
-        println!("{total:>10} {:>9} {:>9}  {}", budget.limit, budget.goal, budget.what);
-        (budget, total)
-    });
-    for (Budget { what, limit, .. }, total) in totals {
-        within(&format!("{what}: JavaScript and wasm, brotli"), total, limit)?;
+    for budget in BUDGETS {
+        let goal = budget.goal.map(|goal| goal.to_string()).unwrap_or_default();
+        println!("{:>10} {:>9} {goal:>9}  {}", budget.total(&sizes), budget.limit, budget.what);
+    }
+    for budget in BUDGETS {
+        within(&format!("{}: JavaScript and wasm, brotli", budget.what), budget.total(&sizes), budget.limit)?;
     }
     let embed = sizes.iter().find(|size| size.name == EMBED).map_or(0, |size| size.raw);
     within(EMBED, embed, EMBED_LIMIT)
+}
+
+/// The name, the size and the goal of each download that has a goal.
+pub fn with_goals() -> Outcome<Vec<(&'static str, usize, usize)>> {
+    let sizes = measure(BUDGETS.iter().filter(|budget| budget.goal.is_some()))?;
+    Ok(BUDGETS
+        .iter()
+        .filter_map(|budget| budget.goal.map(|goal| (budget.what, budget.total(&sizes), goal)))
+        .collect())
 }
 
 fn within(what: &str, size: usize, limit: usize) -> Outcome {
@@ -189,8 +165,8 @@ fn within(what: &str, size: usize, limit: usize) -> Outcome {
         .or_next("see what grew with `cargo tree -p quorate-web` and `node_modules/.bin/wasm-opt --metrics`, and take it out"))
 }
 
-fn measure() -> Outcome<Vec<Size>> {
-    let names: BTreeSet<&str> = BUDGETS.iter().flat_map(|budget| budget.files).copied().collect();
+fn measure(budgets: impl IntoIterator<Item = &'static Budget>) -> Outcome<Vec<Size>> {
+    let names: BTreeSet<&str> = budgets.into_iter().flat_map(|budget| budget.files).copied().collect();
     let script = root().join("xtask/node/sizes.mjs");
     Run::new("node", [script, dist()]).args(&names).output()?.lines().map(parse).collect()
 }

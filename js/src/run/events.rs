@@ -2,11 +2,11 @@ use super::{
     names::{ActorName, Digits, Nanoseconds, RunPartition, SignedDigits},
     simulated::Simulated,
 };
-use crate::words::words;
 use quorate_core::trace::{
     Arrival, DropReason, Event, EventKind, Loss, MessageAt, OpAt, Standing, StoreReason, Style, Topic, Trace,
     VersionAt,
 };
+use quorate_js_keys::words;
 use serde::{Serialize, Serializer};
 use std::rc::Rc;
 use tsify::Tsify;

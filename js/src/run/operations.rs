@@ -2,8 +2,8 @@ use super::{
     names::{ActorName, Digits, Nanoseconds, RunPartition},
     simulated::Simulated,
 };
-use crate::words::words;
 use quorate_core::trace::{OpAt, OpKind, Operation, Outcome, Trace};
+use quorate_js_keys::words;
 use serde::{Serialize, Serializer};
 use std::rc::Rc;
 use tsify::Tsify;

@@ -1,4 +1,4 @@
-//! `quorate-bundle page|parts|module|tool <program.wasm> <folder>`: writes the files that a browser needs to load the program. `cargo
+//! `quorate-bundle page|parts|module|keys|tool <program.wasm> <folder>`: writes the files that a browser needs to load the program. `cargo
 //! xtask build` and `serve` run it.
 //!
 //! This is separate from `xtask` because it takes half a minute to compile. That way other commands aren't delayed, and `serve`
@@ -23,12 +23,13 @@ fn main() -> ExitCode {
         ["page", wasm, folder] => generate(&mut Bindgen::new(), Path::new(wasm), Path::new(folder), PAGE),
         #[cfg(feature = "split")]
         ["parts", wasm, folder] => parts::write_parts(Path::new(wasm), Path::new(folder)),
-        ["module", wasm, folder] => module::write_module(Path::new(wasm), Path::new(folder)),
+        ["module", wasm, folder] => module::write_module(Path::new(wasm), Path::new(folder), "quorate"),
+        ["keys", wasm, folder] => module::write_module(Path::new(wasm), Path::new(folder), "quorate-keys"),
         ["tool", wasm, folder] => {
             let name = Path::new(wasm).file_stem().unwrap_or_default().to_string_lossy();
             generate(&mut Bindgen::new(), Path::new(wasm), Path::new(folder), &name)
         }
-        _ => Err(Failure::new("usage: quorate-bundle page|parts|module|tool <program.wasm> <folder>")),
+        _ => Err(Failure::new("usage: quorate-bundle page|parts|module|keys|tool <program.wasm> <folder>")),
     };
     match written {
         Ok(()) => ExitCode::SUCCESS,

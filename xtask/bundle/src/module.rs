@@ -8,11 +8,11 @@ use xtask::failure::{Failure, Outcome, read, write};
 
 use crate::generate;
 
-pub(crate) fn write_module(wasm: &Path, folder: &Path) -> Outcome {
-    generate(Bindgen::new().typescript(true), wasm, folder, "quorate")?;
-    let (script, snippets) = (folder.join("quorate.js"), folder.join("snippets"));
+pub(crate) fn write_module(wasm: &Path, folder: &Path, name: &str) -> Outcome {
+    generate(Bindgen::new().typescript(true), wasm, folder, name)?;
+    let (script, snippets) = (folder.join(format!("{name}.js")), folder.join("snippets"));
     write(&script, with_imports(&with_guards(&read(&script)?), &snippets)?)?;
-    let types = folder.join("quorate.d.ts");
+    let types = folder.join(format!("{name}.d.ts"));
     write(&types, without_dom_types(&read(&types)?))?;
     fs::remove_dir_all(&snippets)
         .map_err(|error| Failure::new(format!("cannot remove {}: {error}", snippets.display())))

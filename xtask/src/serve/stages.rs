@@ -6,8 +6,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use crate::build::{
-    FIX, MODULE, PAGE, PROGRAMS, bundle, compiler, copy_all, copy_static_files, files_under, native, replace,
-    target, tools, wasm,
+    FIX, KEYS_MODULE, MODULE, PAGE, PROGRAMS, bundle, compiler, copy_all, copy_static_files, files_under,
+    native, replace, target, tools, wasm,
 };
 use crate::failure::Outcome;
 use crate::module;
@@ -56,9 +56,10 @@ pub(super) fn tool_pages(folder: &Path) -> Outcome {
 }
 
 pub(super) fn javascript_module(folder: &Path) -> Outcome {
-    let compiled = compiler("quorate-js", PROFILE).quietly();
-    let added = add(compiled, "module", &[MODULE.into()], &folder.join(module::FOLDER));
-    added.and(module::publish(folder))
+    let compiled = compiler("quorate-js", PROFILE).args(["--package=quorate-js-keys"]).quietly();
+    let package = folder.join(module::FOLDER);
+    let added = add(compiled, "module", &[MODULE.into()], &package);
+    added.and(add(Ok(()), "keys", &[KEYS_MODULE.into()], &package)).and(module::publish(folder))
 }
 
 fn programs(folder: &Path, of_lessons: bool) -> Outcome {

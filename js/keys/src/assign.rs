@@ -8,7 +8,7 @@ use crate::replicas::{Replicas, Rf, RingPlacement};
 use crate::seed::Seed;
 use crate::sites;
 use crate::value::Value;
-use crate::words::words;
+use crate::words;
 use quorate_core::hash::{self, HashFn};
 use quorate_core::placement::{KafkaAdminUtils, KafkaStart, KraftStriped, PlacementError, RedisCli, Table};
 use quorate_core::results::place_numbered;
@@ -16,7 +16,6 @@ use quorate_core::scenario::PlacementKind;
 use quorate_core::util::limit;
 use serde::{Deserialize, Serialize, Serializer};
 use tsify::{Ts, Tsify};
-use wasm_bindgen::prelude::*;
 
 /// The options of `assign`: a system and its nodes.
 #[derive(Deserialize, Tsify)]
@@ -142,7 +141,7 @@ pub enum PartitionName {
 /// ```js
 /// assign({ placement: "kafka", nodes, partitions: 12, rf: 3, choices: { startIndex: 0 } })
 /// ```
-#[wasm_bindgen]
+#[cfg_attr(feature = "whole", wasm_bindgen::prelude::wasm_bindgen)]
 pub fn assign(options: Ts<AssignOptions>) -> Answer<Assignment> {
     call_for_rows(options, Assignment::new)
 }

@@ -15,7 +15,6 @@ use quorate_core::util::{NodeId, Point, counted, limit};
 use serde::Deserialize;
 use std::{borrow::Cow, collections::BTreeMap};
 use tsify::{Ts, Tsify};
-use wasm_bindgen::prelude::*;
 
 /// The scheme that `route` uses.
 ///
@@ -106,7 +105,7 @@ pub struct RouteOptions {
 /// ```js
 /// route({ scheme: "jump", buckets: 1000, hashes: [1, 2] }) // → Uint32Array [549, 338]
 /// ```
-#[wasm_bindgen]
+#[cfg_attr(feature = "whole", wasm_bindgen::prelude::wasm_bindgen)]
 pub fn route(options: Ts<RouteOptions>) -> Result<Vec<u32>, Ts<ApiError>> {
     call_for_numbers(options, |options| options.owners())
 }

@@ -28,7 +28,7 @@ use wasm_bindgen::prelude::*;
 #[tsify(
     type = r#""murmur3-cassandra" | "murmur3-x64-128" | "murmur3-x86-32" | "murmur2" | "crc16" | "crc32" | "md5" | "sha1" | "xxh64" | "fnv1a-32" | "fnv1a-64" | "java-string""#
 )]
-pub struct HashName(pub(crate) HashFn);
+pub struct HashName(pub HashFn);
 
 impl TryFrom<Value> for HashName {
     type Error = ApiError;
@@ -95,8 +95,8 @@ impl Key {
 #[derive(Clone, Copy, Debug, Tsify)]
 #[tsify(type = "string")]
 pub struct HashValue {
-    pub(crate) value: hash::HashValue,
-    pub(crate) function: HashFn,
+    pub value: hash::HashValue,
+    pub function: HashFn,
 }
 
 impl Serialize for HashValue {

@@ -13,14 +13,13 @@ use std::fmt::{self, Formatter};
 use std::marker::PhantomData;
 use std::{iter, slice, vec};
 
-/// Reads options that are written as JSON.
-#[cfg(test)]
-pub(crate) fn read<T: serde::de::DeserializeOwned>(json: &str) -> Result<T, ApiError> {
-    T::deserialize(serde_json::from_str::<Value>(json).unwrap())
+/// Reads options that are written as JSON, as the tests do.
+pub fn read<T: serde::de::DeserializeOwned>(json: &str) -> Result<T, ApiError> {
+    T::deserialize(serde_json::from_str::<Value>(json).map_err(<ApiError as serde::de::Error>::custom)?)
 }
 
 /// Reads a list of up to `MAX` items, overriding the default length limit. Use with `#[serde(deserialize_with = "…")]`.
-pub(crate) fn list<'de, const MAX: usize, D, T>(from: D) -> Result<Vec<T>, D::Error>
+pub fn list<'de, const MAX: usize, D, T>(from: D) -> Result<Vec<T>, D::Error>
 where
     D: Deserializer<'de>,
     T: Deserialize<'de>,

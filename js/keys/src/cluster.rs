@@ -12,7 +12,7 @@ use crate::number::Integer;
 use crate::read::list;
 use quorate_core::hash::{HashFn, HashValue};
 use quorate_core::partition::{Modulo, Ring, RingNode, generated_tokens};
-use quorate_core::util::{NodeId, Point, Share, limit};
+use quorate_core::util::{NodeId, OrderBy, Point, Share, limit};
 use serde::Deserialize;
 use std::{cell::RefCell, collections::HashMap, rc::Rc, sync::Arc};
 use tsify::Tsify;
@@ -140,13 +140,14 @@ impl Nodes {
             NodeSpec::new(node, partitioning.hash).map_err(|error| error.at(&format!("{field}[{at}]")))
         };
         let nodes: Vec<_> = nodes.into_iter().enumerate().map(spec).collect::<Result<_, _>>()?;
-        let mut positions = HashMap::with_capacity(nodes.len());
-        for (at, node) in nodes.iter().enumerate() {
-            if let Some(first) = positions.insert(&node.id, at) {
-                let cause = format!("is also the id of {field}[{first}]: give each node its own");
-                let error = ApiError::about(ErrorCode::Duplicate, &(*node.id).into(), &cause);
-                return Err(error.at(&format!("{field}[{at}].id")));
-            }
+        // A hash map would add 3 KB to `quorate/keys`.
+        let mut by_id: Vec<usize> = (0..nodes.len()).collect();
+        by_id.order_by(|a, b| (&nodes[*a].id, a).cmp(&(&nodes[*b].id, b)));
+        let repeats = by_id.windows(2).filter(|pair| nodes[pair[0]].id == nodes[pair[1]].id);
+        if let Some(&[first, at]) = repeats.min_by_key(|pair| pair[1]) {
+            let cause = format!("is also the id of {field}[{first}]: give each node its own");
+            let error = ApiError::about(ErrorCode::Duplicate, &(*nodes[at].id).into(), &cause);
+            return Err(error.at(&format!("{field}[{at}].id")));
         }
         let nodes = Nodes(nodes);
         let tokens = nodes.token_count(partitioning);

@@ -9,7 +9,6 @@ use quorate_core::util::{NodeId, Point, limit};
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 use tsify::{Ts, Tsify};
-use wasm_bindgen::prelude::*;
 
 /// The options of `movement`: a cluster before and after a change.
 #[derive(Deserialize, Tsify)]
@@ -71,7 +70,8 @@ pub enum Holder {
     Replicas(Vec<Rc<str>>),
 }
 
-#[wasm_bindgen(typescript_custom_section)]
+#[cfg(feature = "whole")]
+#[wasm_bindgen::prelude::wasm_bindgen(typescript_custom_section)]
 const OVERLOADS: &str = r#"
 /**
  * Exactly which hash values move when a cluster changes.
@@ -80,7 +80,7 @@ export function movement(options: MovementOptions & { of?: "owner" }): Movement<
 export function movement(options: MovementOptions & { of: "replicas" }): Movement<string[]>;
 "#;
 
-#[wasm_bindgen(skip_typescript)]
+#[cfg_attr(feature = "whole", wasm_bindgen::prelude::wasm_bindgen(skip_typescript))]
 pub fn movement(options: Ts<MovementOptions>) -> Answer<Movement<Holder>> {
     call_for_rows(options, Movement::new)
 }

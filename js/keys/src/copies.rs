@@ -45,7 +45,7 @@ impl<const MAX: u32> TryFrom<Value> for Copies<MAX> {
 
 impl<const MAX: u32> Copies<MAX> {
     /// Converts the count for a placement that supports data centres. Fails if a data centre name is unknown.
-    pub(crate) fn in_dcs(&self, topology: &Topology) -> Result<placement::Copies, ApiError> {
+    pub fn in_dcs(&self, topology: &Topology) -> Result<placement::Copies, ApiError> {
         let per_dc = match self {
             Copies::Each(copies) => return Ok(placement::Copies::Each(*copies)),
             Copies::PerDc(per_dc) => per_dc,
@@ -62,7 +62,7 @@ impl<const MAX: u32> Copies<MAX> {
     }
 
     /// Converts the count for a system that has no concept of data centres. Fails if it was given per data centre.
-    pub(crate) fn in_total(&self) -> Result<placement::Copies, ApiError> {
+    pub fn in_total(&self) -> Result<placement::Copies, ApiError> {
         match self {
             Copies::Each(copies) => Ok(placement::Copies::Each(*copies)),
             Copies::PerDc(_) => Err(PlacementError::NoDataCentres.into()),
@@ -71,7 +71,7 @@ impl<const MAX: u32> Copies<MAX> {
 }
 
 /// The error for an unknown data centre. It lists some of the valid names.
-pub(crate) fn unknown_dc(name: &str, known: &[&str]) -> ApiError {
+pub fn unknown_dc(name: &str, known: &[&str]) -> ApiError {
     const SHOWN: usize = 8;
     let more = if known.len() > SHOWN { "…" } else { "" };
     let list = known[..known.len().min(SHOWN)].join(", ");

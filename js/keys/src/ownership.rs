@@ -7,7 +7,6 @@ use quorate_core::util::limit;
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 use tsify::{Ts, Tsify};
-use wasm_bindgen::prelude::*;
 
 /// The options of `ownership`: the cluster to analyse.
 #[derive(Deserialize, Tsify)]
@@ -35,7 +34,7 @@ pub struct NodeShare {
 }
 
 /// The exact share of the hash space that each node owns.
-#[wasm_bindgen]
+#[cfg_attr(feature = "whole", wasm_bindgen::prelude::wasm_bindgen)]
 pub fn ownership(options: Ts<OwnershipOptions>) -> Answer<Ownership> {
     call_for_rows(options, Ownership::new)
 }

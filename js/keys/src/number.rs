@@ -30,7 +30,7 @@ impl<const MIN: u32, const MAX: u32> Deref for Integer<MIN, MAX> {
 #[derive(Clone, Copy, Debug, PartialEq, Deserialize, Tsify)]
 #[serde(try_from = "Value")]
 #[tsify(type = "number")]
-pub struct Probability(pub(crate) f64);
+pub struct Probability(pub f64);
 
 impl TryFrom<Value> for Probability {
     type Error = ApiError;

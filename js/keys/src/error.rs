@@ -6,7 +6,7 @@ use std::fmt::{self, Display};
 use tsify::Tsify;
 
 /// The error that functions throw if an option is invalid. It is a plain object, not an `Error`.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, Tsify)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Tsify)]
 pub struct ApiError {
     pub code: ErrorCode,
     /// The option, such as `nodes[3].weight`. Empty if the error concerns the options as a whole.
@@ -49,14 +49,14 @@ pub enum ErrorCode {
 
 impl ApiError {
     /// An error about an option. The message becomes `field: cause`.
-    pub(crate) fn new(code: ErrorCode, field: &str, cause: &str) -> Self {
+    pub fn new(code: ErrorCode, field: &str, cause: &str) -> Self {
         let error =
             ApiError { code, field: String::new(), value: String::new(), message: cause.into(), hint: None };
         if field.is_empty() { error } else { error.at(field) }
     }
 
     /// An error about a value. The message begins with the value. Call [`at`](Self::at) to add the field name.
-    pub(crate) fn about(code: ErrorCode, value: &Value, cause: &str) -> Self {
+    pub fn about(code: ErrorCode, value: &Value, cause: &str) -> Self {
         let shown = shortened(&value.shown());
         let message = if matches!(value, Value::Text(_)) {
             format!("\"{shown}\" {cause}")
@@ -68,14 +68,14 @@ impl ApiError {
 
     /// Adds a hint that suggests a valid value.
     #[must_use]
-    pub(crate) fn near(mut self, hint: &(impl ToString + ?Sized)) -> Self {
+    pub fn near(mut self, hint: &(impl ToString + ?Sized)) -> Self {
         self.hint = Some(hint.to_string());
         self
     }
 
     /// Prefixes the error's field with its parent: `weight` at `nodes[3]` becomes `nodes[3].weight`.
     #[must_use]
-    pub(crate) fn at(mut self, outer: &str) -> Self {
+    pub fn at(mut self, outer: &str) -> Self {
         let cause = self.message.strip_prefix(&format!("{}: ", self.field)).unwrap_or(&self.message);
         let dot = if self.field.is_empty() || self.field.starts_with('[') { "" } else { "." };
         let field = format!("{outer}{dot}{}", self.field);
@@ -101,11 +101,27 @@ impl From<PlacementError> for ApiError {
     }
 }
 
-/// Writes the error as JSON, because serde passes errors on as text. [`de::Error::custom`] parses it back.
+/// Writes each member with its length in front, because serde passes errors on as text. [`de::Error::custom`] reads it back.
 impl Display for ApiError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&serde_json::to_string(self).map_err(|_| fmt::Error)?)
+        let code = (self.code as u8).to_string();
+        let mut pieces = [&code, &self.field, &self.value, &self.message].into_iter().chain(&self.hint);
+        pieces.try_for_each(|piece| write!(f, "{}:{piece}", piece.len()))
     }
+}
+
+/// Reads what `Display` writes. JSON would bring its parser into `quorate/keys`.
+fn unpacked(mut text: &str) -> Option<ApiError> {
+    let mut next = || {
+        let (length, rest) = text.split_once(':')?;
+        let (piece, rest) = rest.split_at_checked(length.parse().ok()?)?;
+        text = rest;
+        Some(piece.to_owned())
+    };
+    let code =
+        ErrorCode::deserialize(de::value::U32Deserializer::<de::value::Error>::new(next()?.parse().ok()?))
+            .ok()?;
+    Some(ApiError { code, field: next()?, value: next()?, message: next()?, hint: next() })
 }
 
 impl std::error::Error for ApiError {}
@@ -113,13 +129,13 @@ impl std::error::Error for ApiError {}
 impl de::Error for ApiError {
     fn custom<T: Display>(error: T) -> Self {
         let text = error.to_string();
-        serde_json::from_str(&text).unwrap_or_else(|_| ApiError::new(ErrorCode::Type, "", &text))
+        unpacked(&text).unwrap_or_else(|| ApiError::new(ErrorCode::Type, "", &text))
     }
 }
 
 /// Finds the most likely correction of a mistyped or shortened word. Skips words under three letters, which could be a typo of
 /// anything.
-pub(crate) fn nearest<'a>(word: &str, words: &[&'a str]) -> Option<&'a str> {
+pub fn nearest<'a>(word: &str, words: &[&'a str]) -> Option<&'a str> {
     if word.len() < 3 {
         return None;
     }
@@ -144,6 +160,8 @@ mod tests {
     #[test]
     fn errors_survive_their_way_through_serde() {
         let error = ApiError::new(ErrorCode::Word, "hash", "is \"odd\"").near("md5");
+        assert_eq!(<ApiError as de::Error>::custom(&error), error);
+        let error = ApiError::about(ErrorCode::Limit, &Value::Text("3:é\0".into()), "is 1:0");
         assert_eq!(<ApiError as de::Error>::custom(&error), error);
         assert_eq!(<ApiError as de::Error>::custom("odd").message, "odd");
     }

@@ -8,7 +8,7 @@ use tsify::Tsify;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Tsify)]
 #[serde(try_from = "Value")]
 #[tsify(type = "string | number | bigint")]
-pub struct Seed(pub(crate) u64);
+pub struct Seed(pub u64);
 
 impl TryFrom<Value> for Seed {
     type Error = ApiError;

@@ -25,10 +25,10 @@ pub enum Value {
 
 impl Value {
     /// The marker key for [`Odd`](Value::Odd) values, which arrive as objects with only this key.
-    pub(crate) const ODD: &str = "\0";
+    pub const ODD: &str = "\0";
 
     /// The payload of an `Odd` value of the given kind, such as `5` for `bigint 5`.
-    pub(crate) fn odd(&self, kind: &str) -> Option<&str> {
+    pub fn odd(&self, kind: &str) -> Option<&str> {
         match self {
             Value::Odd(what) => what.strip_prefix(kind)?.strip_prefix(' '),
             _ => None,
@@ -36,12 +36,12 @@ impl Value {
     }
 
     /// The UTF-16 code units of a string with an unpaired surrogate, which UTF-8 can't represent.
-    pub(crate) fn utf16(&self) -> Option<Vec<u16>> {
+    pub fn utf16(&self) -> Option<Vec<u16>> {
         Some(self.odd("utf16")?.split(',').filter_map(|unit| unit.parse().ok()).collect())
     }
 
     /// The value as it appears in error messages.
-    pub(crate) fn shown(&self) -> String {
+    pub fn shown(&self) -> String {
         match self {
             Value::Undefined => "undefined".into(),
             Value::Null => "null".into(),
@@ -64,7 +64,7 @@ impl Value {
     }
 
     /// An error that says what the value should have been. Missing and unreadable values get special wording.
-    pub(crate) fn is_not(&self, code: ErrorCode, allowed: &str) -> ApiError {
+    pub fn is_not(&self, code: ErrorCode, allowed: &str) -> ApiError {
         match self {
             Value::Undefined => ApiError::new(ErrorCode::Missing, "", &format!("is missing: give {allowed}")),
             Value::Odd(what) if what == "unreadable" => {
@@ -76,7 +76,7 @@ impl Value {
     }
 
     /// The value as an `f64`, if it is a number or a `BigInt`.
-    pub(crate) fn number(&self) -> Option<f64> {
+    pub fn number(&self) -> Option<f64> {
         match self {
             Value::Number(number) => Some(*number),
             _ => self.odd("bigint")?.parse().ok(),
@@ -84,7 +84,7 @@ impl Value {
     }
 
     /// Reads a whole number within `range`.
-    pub(crate) fn integer(&self, range: RangeInclusive<u32>) -> Result<u32, ApiError> {
+    pub fn integer(&self, range: RangeInclusive<u32>) -> Result<u32, ApiError> {
         let (least, most) = (*range.start(), *range.end());
         let whole = self.number().filter(|number| number.is_infinite() || number.fract() == 0.0);
         let Some(number) = whole else {
@@ -105,7 +105,7 @@ impl Value {
     }
 
     /// Reads a number from 0 to 1.
-    pub(crate) fn probability(&self) -> Result<f64, ApiError> {
+    pub fn probability(&self) -> Result<f64, ApiError> {
         let range = 0.0..=1.0;
         match self.number() {
             Some(number) if range.contains(&number) => Ok(number),
@@ -126,7 +126,7 @@ impl Value {
     }
 
     /// The index of the value in `words`.
-    pub(crate) fn word(&self, words: &[&str]) -> Result<usize, ApiError> {
+    pub fn word(&self, words: &[&str]) -> Result<usize, ApiError> {
         let error = |code| self.is_not(code, &format!("one of {}", words.join(", ")));
         let Value::Text(text) = self else { return Err(error(ErrorCode::Type)) };
         words.iter().position(|word| word == text).ok_or_else(|| match nearest(text, words) {
@@ -136,7 +136,7 @@ impl Value {
     }
 
     /// Reads a string of at most [`limit::API_ID_BYTES`] bytes, such as a node id.
-    pub(crate) fn short_text(self) -> Result<String, ApiError> {
+    pub fn short_text(self) -> Result<String, ApiError> {
         let most = limit::API_ID_BYTES;
         let too_long = |bytes: &dyn fmt::Display| {
             ApiError::new(
