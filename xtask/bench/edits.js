@@ -9,7 +9,7 @@ const hash = (id) => () => {
 };
 
 document.querySelector("[name=settings]").click();
-await painted();
+while (!document.querySelector("select[name=hash]")) await painted();
 const chosen = document.querySelector("select[name=hash]").value;
 const other = chosen === "xxh64" ? "murmur3-cassandra" : "xxh64";
 const times = { "remove a node": [], "add a node": [], "another hash": [] };

@@ -15,6 +15,7 @@ mod causes;
 mod drags;
 mod figure;
 mod goal;
+mod growth;
 mod linear;
 mod native;
 mod node;
@@ -25,6 +26,7 @@ mod rounds;
 mod staleness;
 mod time;
 mod versions;
+mod waiting;
 
 use std::process::ExitCode;
 
@@ -42,7 +44,8 @@ struct Bench {
     versions: fn() -> Outcome<String>,
 }
 
-const BENCHES: [Bench; 7] = [
+const BENCHES: [Bench; 9] = [
+    Bench { name: "waiting", parts: &[("waiting-page", waiting::report)], versions: versions::with_browser },
     Bench {
         name: "ring",
         parts: &[("ring-native", native::report), ("ring-node", node::ring)],
@@ -71,6 +74,7 @@ const BENCHES: [Bench; 7] = [
     },
     Bench { name: "causes", parts: &[("causes-native", causes::report)], versions: versions::machine_only },
     Bench { name: "linear", parts: &[("linear-native", linear::report)], versions: versions::linear },
+    Bench { name: "growth", parts: &[("growth-node", growth::report)], versions: versions::machine_only },
 ];
 
 fn main() -> ExitCode {

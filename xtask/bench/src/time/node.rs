@@ -28,8 +28,15 @@ pub(super) fn build() -> Outcome<PathBuf> {
     // The build of the site has compiled this program.
     let bundler = target.join("debug/quorate-bundle").with_extension(std::env::consts::EXE_EXTENSION);
     Run::new(bundler, ["tool"]).args([&wasm, &folder]).go()?;
-    Run::new("node", [root().join("xtask/node/optimize.mjs"), folder.join("quorate_bench_wasm_bg.wasm")])
-        .go()?;
+    Run::new(
+        "node",
+        [
+            root().join("xtask/node/optimize.mjs"),
+            target.join("optimized"),
+            folder.join("quorate_bench_wasm_bg.wasm"),
+        ],
+    )
+    .go()?;
     Ok(folder)
 }
 

@@ -1,0 +1,58 @@
+// The cases for the views, which `render` draws as the playground does.
+import { call, list } from "./case.mjs";
+
+/** Clients that keep writing and reading, with each kind of replication that has background load. */
+export const LOADED = {
+  "a leader": "v=1&s=leader-follower&do=none&load=uniform&clients=4",
+  "no leader": "v=1&s=quorum-repair&do=none&load=uniform&clients=4",
+};
+/** Two of four servers crash, so the others hold elections for ever. */
+export const RAFT_WITHOUT_MAJORITY = "v=1&s=three-servers&nodes=4&do=221.crash.n3_400.crash.n1";
+
+/**
+ * An example whose script is `count` writes, 10 ms apart.
+ * @param {number} count
+ */
+export const writes = (count, example = "leader-follower", fromMs = 0) =>
+  `v=1&s=${example}&until=${fromMs + 10 * count + 100}ms&do=${list(count, (at) => `${fromMs + 10 * at + 1}.put.x.${at}`).join("_")}`;
+
+/**
+ * @param {string} name It starts with that of the picture.
+ * @param {number} usual
+ * @param {string} unit
+ * @param {(size: number) => string} address
+ */
+function draw(name, usual, unit, address) {
+  const [picture] = name.split(",");
+  return { ...call(`render: ${name}`, usual, unit, (size) => [address(size), { picture }]), covers: `picture ${picture}` };
+}
+
+export const VIEWS = [
+  call("render: the default picture", 10_000, "keys", (n) => [`v=1&s=quarter&keys=${n}`]),
+  ...["ring", "walk", "owned", "moved"].map((picture) =>
+    draw(picture, 90, "nodes", (n) => `v=1&s=cassandra-256&nodes0=${n}&nodes=${n + 1}`)),
+  draw("ring, balanced tokens", 20, "nodes", (n) => `v=1&s=cassandra-balanced&nodes0=${n}&nodes=${n + 1}`),
+  draw("racks, Cassandra", 90, "nodes", (n) => `v=1&s=cassandra-racks&nodes=${n}`),
+  draw("racks, Kafka", 2_000, "partitions", (n) => `v=1&s=kafka-racks&nodes=30&parts=${n}`),
+  ...["sets", "matrix"].map((picture) => draw(picture, 10, "replicas", (n) => `v=1&s=five&nodes=${n}&rf=${n}`)),
+  draw("staleness", 3, "replicas", (n) => `v=1&s=pbs-disk&nodes=${n}&rf=${n}`),
+  ...Object.entries(LOADED).map(([kind, address]) => draw(`sequence, ${kind}`, 300, "ms", (n) => `${address}&until=${n}ms`)),
+  draw("sequence, a failover", 5, "s", (n) => `v=1&s=split-brain&until=${n}s`),
+  draw("sequence, many clients", 6, "clients", (n) => `v=1&s=leader-follower&do=none&load=uniform&until=200ms&clients=${n}`),
+  draw("sequence, many nodes", 6, "nodes", (n) => `${writes(20)}&nodes=${n}`),
+  draw("versions", 50, "writes", (n) => writes(n, "quorum-repair")),
+  draw("leaders, writes", 10, "writes", (n) => writes(n, "two-leaders")),
+  draw("leaders, a long run", 5, "s", (n) => `v=1&s=two-leaders&until=${n}s`),
+  draw("merging", 6, "edits", (n) => `v=1&s=offline&edits=${list(n, (at) => `${"ab"[at % 2]}.type.1.x`).join("_")}`),
+  draw("elections, writes", 10, "writes", (n) => writes(n, "three-servers", 500)),
+  draw("elections, a stable leader", 10, "s", (n) => `v=1&s=three-servers&do=none&until=${n}s`),
+  draw("elections, no majority", 20, "s", (n) => `${RAFT_WITHOUT_MAJORITY}&until=${n}s`),
+  draw("elections, a network split", 12, "s", (n) => `v=1&s=three-servers&nodes=5&do=221.split.n1-n2.n3-n4.n5&until=${n}s`),
+  draw("groups", 100, "groups", (n) => `v=1&s=many-groups&groups=${n}`),
+  draw("commit", 30, "ms", (n) => `v=1&s=blocked&until=${n}ms`),
+  draw("ranges", 100, "GB", (n) => `v=1&s=pre-split&size=${1_024 * n}`),
+  draw("load, nodes", 6, "nodes", (n) => `v=1&s=celebrity&nodes=${n}`),
+  draw("load, a long run", 100, "s", (n) => `v=1&s=retry-storm&until=${n}s`),
+  draw("queries", 100, "partitions", (n) => `v=1&s=scatter&fanout=${n}`),
+  draw("moving", 100, "GB", (n) => `v=1&s=reshard&size=${1_024 * n}`),
+];
