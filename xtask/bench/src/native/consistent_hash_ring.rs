@@ -2,8 +2,8 @@ use consistent_hash_ring::{Ring, RingBuilder, migrated_ranges};
 
 use super::TOKENS;
 
-/// A ring built with the `consistent_hash_ring` crate, the only peer that lists the ranges that move. We don't time its build,
-/// which takes seconds for 1,000 nodes, or its walk, which allocates for every key.
+/// A ring built with the `consistent_hash_ring` crate, the only peer that lists the ranges that move. We don't time its build or
+/// its walk: building takes seconds for 1,000 nodes, and each walk allocates.
 pub(super) struct ConsistentHashRing(Ring<u32>);
 
 impl ConsistentHashRing {
