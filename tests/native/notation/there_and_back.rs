@@ -162,6 +162,7 @@ fn texts_work_as_people_save_them() {
         text.replace(" ms", "\u{a0}ms"),
         format!("Look at this:\n\n```quorate\n{text}```\nNice: isn't it?"),
         format!("~~~\n{text}~~~"),
+        format!("\u{feff}```quorate\n{text}```\nNice: isn't it?"),
         text.lines().map(|line| ["    ", line, "   # why\n"].concat()).collect(),
         shouted,
         curly,

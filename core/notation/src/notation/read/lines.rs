@@ -48,16 +48,27 @@ pub(in crate::notation) fn split(text: &str) -> Vec<&str> {
     text.split('\n').flat_map(|line| line.strip_suffix('\r').unwrap_or(line).split('\r')).collect()
 }
 
-/// The lines with their numbers. If there is a Markdown fence, only those inside it.
-fn numbered(text: &str) -> impl Iterator<Item = (usize, &str)> {
-    let is_fence = |line: &&str| ["```", "~~~"].iter().any(|fence| line.trim_start().starts_with(fence));
-    let lines = split(text);
+/// The lines with their numbers. If there is a Markdown fence, only those of the first block, with a warning at the next block.
+fn numbered<'a>(text: &'a str, remarks: &mut Remarks) -> impl Iterator<Item = (usize, &'a str)> + use<'a> {
+    let starts_fence = |line: &str| line.starts_with("```") || line.starts_with("~~~");
+    let is_fence = |line: &&str| starts_fence(line.trim_start());
+    let lines = split(text.trim_start_matches('\u{feff}'));
     let first = lines
         .iter()
         .position(is_fence)
         .filter(|at| lines[at + 1..].iter().any(|line| !line.trim().is_empty()));
-    let inside = (1..).zip(lines).skip(first.map_or(0, |at| at + 1));
-    inside.take_while(move |(_, line)| !is_fence(line))
+    let start = first.map_or(0, |at| at + 1);
+    let end = start + lines[start..].iter().take_while(|line| !is_fence(line)).count();
+    let is_other_block = |(at, line): &(usize, &&str)| {
+        // It may be in a quote or a list. A closing fence with a language opens a block too.
+        let line = line.trim_start_matches(|it: char| it.is_ascii_digit() || " \t>-+*.)".contains(it));
+        starts_fence(line) && (at + 1 < start || *at > end || (*at == end && line.contains("quorate")))
+    };
+    if let Some((at, _)) = lines.iter().enumerate().find(is_other_block) {
+        let message = "This block is left out, because a text is one scenario.";
+        remarks.warn(at + 1, Remark::new(1, message, "one block"));
+    }
+    (1..).zip(lines).take(end).skip(start)
 }
 
 fn column_of(line: &str, part: &str) -> usize {
@@ -67,7 +78,7 @@ fn column_of(line: &str, part: &str) -> usize {
 impl<'a> Lines<'a> {
     pub(super) fn of(text: &'a str, remarks: &mut Remarks) -> Self {
         let mut lines = Lines::default();
-        for (number, line) in numbered(text) {
+        for (number, line) in numbered(text, remarks) {
             let (line, _) = split_comment(line.trim_matches(['\u{feff}', '\u{200b}']));
             if !line.trim().is_empty() {
                 remarks.attempt(number, lines.add(number, line));
