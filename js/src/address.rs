@@ -1,4 +1,5 @@
 use crate::error::{ApiError, ErrorCode};
+use crate::text::TextRemark;
 use crate::value::Value;
 use quorate_core::{
     notation,
@@ -25,10 +26,15 @@ impl Address {
 
     /// Fails if the address is too long, or is a text with an error.
     pub(crate) fn scenario(self) -> Result<Scenario, ApiError> {
+        self.with_warnings().map(|(scenario, _)| scenario)
+    }
+
+    /// Like [`scenario`](Self::scenario), with the warnings about a text.
+    pub(crate) fn with_warnings(self) -> Result<(Scenario, Vec<TextRemark>), ApiError> {
         match self {
             Address::Text(text) if notation::is_text(&text) => {
-                let notation::Reading { scenario, errors, .. } = notation::from_text(&text);
-                scenario.ok_or_else(|| {
+                let notation::Reading { scenario, errors, warnings } = notation::from_text(&text);
+                scenario.map(|it| (it, TextRemark::all(warnings))).ok_or_else(|| {
                     let cause = errors
                         .first()
                         .map(|it| format!("line {}, column {}: {}", it.line, it.column, it.message));
@@ -36,7 +42,7 @@ impl Address {
                     ApiError { hint, ..ApiError::new(ErrorCode::Text, "address", &cause.unwrap_or_default()) }
                 })
             }
-            Address::Text(text) => Ok(scenario::parse(&text).scenario),
+            Address::Text(text) => Ok((scenario::parse(&text).scenario, Vec::new())),
             Address::TooLong(_) => {
                 let cause =
                     format!("is longer than {} characters: copy the link again", limit::ADDRESS_CHARS);

@@ -1,9 +1,13 @@
 use crate::{
     address::Address,
     call::{Answer, answer, read_address},
-    text::CheckedExpectation,
+    text::{CheckedExpectation, TextRemark},
 };
-use quorate_core::{results::Run, scenario::Scenario, util::at_once};
+use quorate_core::{
+    results::Run,
+    scenario::{Keys, Pane, Scenario},
+    util::at_once,
+};
 use quorate_figures::{Shared, catalog, view::Results};
 use serde::Serialize;
 use tsify::{Ts, Tsify};
@@ -16,6 +20,10 @@ pub struct Explanation {
     headline: String,
     /// The text below the headline. May be empty.
     second: String,
+    /// Only if the view can't show the scenario: the reason. Then there are no facts or causes.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[tsify(optional)]
+    obstacle: Option<String>,
     /// The failures and changes in the run, worst first. At most 24.
     facts: Vec<String>,
     /// At most two. Empty if the view has no suspects, or the run is too large to find them.
@@ -24,6 +32,10 @@ pub struct Explanation {
     what_ifs: Vec<Proven>,
     /// One for each `expect` line of a scenario text.
     expectations: Vec<CheckedExpectation>,
+    /// Only if a scenario text has warnings, as in `fromText`. For example, only the first of several blocks is read.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[tsify(optional)]
+    warnings: Vec<TextRemark>,
 }
 
 /// A statement, and the run that proves it.
@@ -41,22 +53,35 @@ pub struct Proven {
 /// ```
 #[wasm_bindgen]
 pub fn explain(address: Ts<Address>) -> Answer<Explanation> {
-    answer(read_address(address).and_then(Address::scenario).map(|scenario| Explanation::new(&scenario)))
+    let read = read_address(address).and_then(Address::with_warnings);
+    answer(read.map(|(scenario, warnings)| Explanation { warnings, ..Explanation::new(&scenario) }))
 }
 
 impl Explanation {
     fn new(scenario: &Scenario) -> Self {
-        let Some(view) = catalog::shown_views(scenario).next() else { return Explanation::default() };
+        let nothing = |reason: String| Explanation {
+            headline: "Nothing to show here".into(),
+            second: reason.clone(),
+            obstacle: Some(reason),
+            expectations: CheckedExpectation::all(scenario),
+            ..Explanation::default()
+        };
+        let Some(view) = catalog::shown_views(scenario).next() else {
+            return nothing("No view is shown.".into());
+        };
         let run = Shared::new(Run::new(scenario.clone()));
         if let Err(obstacle) = (view.check)(&run) {
-            return Explanation {
-                headline: "Nothing to show here".into(),
-                second: obstacle.reason,
-                expectations: CheckedExpectation::all(scenario),
-                ..Explanation::default()
-            };
+            return nothing(obstacle.reason);
         }
-        let results = Results { at_ns: scenario.experiment().until_ns(), ..catalog::results_for(run) };
+        let mut results = Results { at_ns: scenario.experiment().until_ns(), ..catalog::results_for(run) };
+        // Some runs only fail once they are simulated.
+        if (view.picture)(&results, view.width).is_none() {
+            return nothing((view.headline)(&results).second.into());
+        }
+        // An address doesn't have the keys of a reader's file.
+        if view.pane == Pane::Ring && matches!(scenario.keys(), Keys::Generated(_)) {
+            results.keys = Some(Shared::new(results.run.generated_keys()));
+        }
         let (headline, found) = (
             (view.headline)(&results),
             at_once(async |pace| quorate_figures::explain::explain(view, scenario, pace).await),
@@ -73,6 +98,7 @@ impl Explanation {
                 .iter()
                 .map(|it| proven(format!("{}. {}", it.choice.label, it.result), &it.proof))
                 .collect(),
+            ..Explanation::default()
         }
     }
 }

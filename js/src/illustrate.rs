@@ -4,6 +4,7 @@ use crate::{
     error::{ApiError, ErrorCode},
     number::Integer,
     render::ThemeName,
+    text::{CheckedExpectation, TextRemark},
 };
 use quorate_core::results::Run;
 use quorate_figures::{
@@ -40,6 +41,14 @@ pub struct Illustration {
     height: f64,
     /// False if `animate` was off, or the view doesn't change over time.
     moves: bool,
+    /// Only if the scenario has `expect` lines: one for each.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[tsify(optional)]
+    expectations: Vec<CheckedExpectation>,
+    /// Only if a scenario text has warnings, as in `fromText`. For example, only the first of several blocks is read.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[tsify(optional)]
+    warnings: Vec<TextRemark>,
 }
 
 /// Draws the view that an address shows as a picture that can stand alone, in a README or a feed.
@@ -54,7 +63,7 @@ pub fn illustrate(address: Ts<Address>, options: Option<Ts<IllustrateOptions>>) 
 
 impl Illustration {
     fn new(address: Address, asked: &IllustrateOptions) -> Result<Self, ApiError> {
-        let scenario = address.scenario()?;
+        let (scenario, warnings) = address.with_warnings()?;
         let usual = Options::of(&scenario);
         let options = Options {
             width: asked.width.map_or(usual.width, |width| (*width).into()),
@@ -64,6 +73,8 @@ impl Illustration {
         };
         let refusal = |reason: &str| ApiError::new(ErrorCode::Conflict, "address", reason);
         let view = catalog::shown_views(&scenario).next().ok_or_else(|| refusal("shows no view"))?;
+        let expects = !scenario.narration().expectations.is_empty();
+        let expectations = if expects { CheckedExpectation::all(&scenario) } else { Vec::new() };
         let run = Shared::new(Run::new(scenario));
         (view.check)(&run).map_err(|obstacle| refusal(&obstacle.reason))?;
         let drawn = illustration::Illustration::new(view, &catalog::results_for(run), &options)
@@ -75,6 +86,8 @@ impl Illustration {
             width,
             height,
             moves: options.is_moving && view.has_player,
+            expectations,
+            warnings,
         })
     }
 }

@@ -27,7 +27,7 @@ pub struct ReadText {
 }
 
 /// An error or a warning about a scenario text.
-#[derive(Serialize, Tsify)]
+#[derive(Debug, Serialize, Tsify)]
 pub struct TextRemark {
     /// From 1.
     line: u32,
@@ -86,6 +86,13 @@ pub fn from_text(#[wasm_bindgen(unchecked_param_type = "string")] text: Ts<Addre
 
 impl From<Reading> for ReadText {
     fn from(Reading { scenario, errors, warnings }: Reading) -> Self {
+        let [errors, warnings] = [errors, warnings].map(TextRemark::all);
+        ReadText { address: scenario.map(|it| it.address()), errors, warnings }
+    }
+}
+
+impl TextRemark {
+    pub(crate) fn all(remarks: Vec<Remark>) -> Vec<Self> {
         let remark = |Remark { line, column, message, allowed, suggestion, .. }| TextRemark {
             line: line as u32,
             column: column as u32,
@@ -93,7 +100,6 @@ impl From<Reading> for ReadText {
             allowed,
             suggestion,
         };
-        let [errors, warnings] = [errors, warnings].map(|all| all.into_iter().map(remark).collect());
-        ReadText { address: scenario.map(|it| it.address()), errors, warnings }
+        remarks.into_iter().map(remark).collect()
     }
 }

@@ -1,9 +1,10 @@
 // Causes and "What if" for an address. Each comes with the run that proves it.
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { quorate, thrown } from "./quorate.mjs";
 
-const { explain, parse, run } = quorate;
+const { explain, illustrate, parse, render, run } = quorate;
 
 test("the address of a cause or a cure is a run without the loss", () => {
   const address = "s=crash-modes&modes=1";
@@ -23,6 +24,34 @@ test("a view without suspects has a headline and no causes", () => {
   const { headline, second, ...rest } = explain("s=quarter");
   assert.ok(headline.length > 0 && second.length > 0);
   assert.deepEqual(rest, { facts: [], causes: [], whatIfs: [], expectations: [] });
+});
+
+test("the keys that moved are counted, however many there are", () => {
+  for (const [keys, all] of [["", "1,000"], ["&keys=300000", "300,000"]]) {
+    const [, moved, total] = /([\d,]+) of the ([\d,]+) keys/.exec(explain(`s=quarter${keys}`).second);
+    const number = (text) => Number(text.replaceAll(",", ""));
+    assert.equal(total, all);
+    assert.ok(Math.abs(number(moved) / number(total) - 0.25) < 0.05, moved);
+  }
+});
+
+test("nothing is claimed about the keys that move from hash mod N to a ring", () => {
+  assert.equal(explain("s=ring&scheme0=mod").second, "");
+});
+
+test("no example is explained or drawn with a placeholder for unfinished work", () => {
+  const list = readFileSync(new URL("../../docs/presets.md", import.meta.url), "utf8");
+  const examples = [...list.matchAll(/^\| `([a-z0-9-]+)` \|/gm)].map(([, id]) => `v=1&s=${id}`);
+  assert.ok(examples.length >= 183, String(examples.length));
+  for (const address of examples) {
+    assert.deepEqual(parse(address).errors, [], address);
+    const explanation = explain(address), { svg, headline } = illustrate(address);
+    assert.ok(explanation.headline && headline && explanation.obstacle === undefined, address);
+    for (const words of [JSON.stringify(explanation), headline, svg, render(address, { picture: "auto" })]) {
+      assert.equal(/\b(Counting|Simulating|Computing|Loading)\b[^<]*?(…|\.\.\.)/.exec(words)?.[0], undefined, address);
+    }
+    assert.doesNotMatch(`${explanation.headline}\n${explanation.second}\n${headline}`, /…$/m, address);
+  }
 });
 
 test("anything but an address is refused", () => {

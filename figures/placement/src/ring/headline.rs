@@ -288,6 +288,10 @@ pub fn second(run: &Run, moved_keys: Option<u32>) -> String {
     if run.scenario().focus() == Some(Focus::Balance) && !run.ring().is_empty() {
         return evenness(run);
     }
+    // Movement is not computed from hash mod N to a ring, so no count would ever come.
+    if run.modulo_before().is_some() && change != Change::None {
+        return String::new();
+    }
     let sentences = [keys(run, &change, moved_keys), unaffected(run, &change)];
     sentences.into_iter().filter(|sentence| !sentence.is_empty()).collect::<Vec<_>>().join(" ")
 }
