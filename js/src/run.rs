@@ -11,7 +11,7 @@ use crate::{
     address::Address,
     call::{Answer, answer_in_rows, call_at, read_address, read_optional},
     error::{ApiError, ErrorCode},
-    text::CheckedExpectation,
+    text::{CheckedExpectation, TextRemark},
     value::Value,
 };
 use events::Events;
@@ -73,6 +73,10 @@ pub struct RunResult {
     verdicts: Vec<RunVerdict>,
     /// One for each `expect` line of a scenario text, whichever mode it is about.
     expectations: Vec<CheckedExpectation>,
+    /// Only if a scenario text has warnings, as in `fromText`. For example, only the first of several blocks is read.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[tsify(optional)]
+    warnings: Vec<TextRemark>,
     metrics: RunMetrics,
     /// Elections, and the final state of each server. Null unless the address has `repl=raft`.
     raft: Option<RunRaft>,
@@ -121,6 +125,7 @@ struct SimulatedMode {
     scenario: Scenario,
     mode: u32,
     simulation: Simulated,
+    warnings: Vec<TextRemark>,
 }
 
 /// Says what to call instead of `run`, for a view that has no messages to simulate.
@@ -152,7 +157,7 @@ const fn without_messages(pane: Pane) -> Option<&'static str> {
 
 impl SimulatedMode {
     fn new(address: Address, options: &RunOptions) -> Result<Self, ApiError> {
-        let scenario = address.scenario()?;
+        let (scenario, warnings) = address.with_warnings()?;
         let refused = |cause: &str| ApiError::new(ErrorCode::Conflict, "address", cause);
         let of_view = catalog::shown_entries(&scenario).find_map(|entry| without_messages(entry.pane));
         if !scenario.experiment().traits().is_simulated() {
@@ -164,13 +169,13 @@ impl SimulatedMode {
         let mode = mode.map_err(|error| error.at("mode"))?;
         let simulation = Simulated::new(&scenario, mode as usize - 1)
             .map_err(|cause| refused(of_view.unwrap_or(&cause)))?;
-        Ok(SimulatedMode { scenario, mode, simulation })
+        Ok(SimulatedMode { scenario, mode, simulation, warnings })
     }
 }
 
 impl RunResult {
     fn new(address: Address, options: &RunOptions) -> Result<Self, ApiError> {
-        let SimulatedMode { scenario, mode, simulation } = SimulatedMode::new(address, options)?;
+        let SimulatedMode { scenario, mode, simulation, warnings } = SimulatedMode::new(address, options)?;
         let has_events = options.events.unwrap_or(true);
         if has_events {
             check_length(simulation.trace())?;
@@ -192,6 +197,7 @@ impl RunResult {
             discarded: RunLost::all(trace, &fates.dropped),
             verdicts: simulation.verdicts().into_iter().map(RunVerdict::new).collect(),
             expectations: CheckedExpectation::all(&scenario),
+            warnings,
             metrics: RunMetrics::new(&simulation),
             raft: simulation.raft().map(RunRaft::new),
             operations: Operations(Rc::clone(&simulation)),
