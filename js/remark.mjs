@@ -1,6 +1,7 @@
 // A remark plugin that turns fenced `quorate` blocks into figures, each with its finished picture. It works for HTML and for MDX.
 // See docs/embedding.md.
-import { load, readScenario } from "./command/answers.mjs";
+import { load } from "./command/answers.mjs";
+import { EXPECT, readBlock } from "./command/scenarios.mjs";
 
 /**
  * The parts of a Markdown tree that this reads and writes.
@@ -13,12 +14,13 @@ import { load, readScenario } from "./command/answers.mjs";
  * @property {{ start: { line: number } }} [position]
  * @property {object} [data]
  */
-/** @typedef {{ fail(reason: string, place?: Place): never, message(reason: string, place?: Place): unknown }} File */
+/** @typedef {{ path?: string, fail(reason: string, place?: Place): never, message(reason: string, place?: Place): unknown }} File */
 /** @typedef {{ line: number, column: number }} Place */
 /**
  * @typedef {object} Options
  * @property {string} [script] The URL of embed.js, which is added to pages with a figure. Not needed if the site imports `quorate/element`.
  * @property {string} [playground] The URL of a playground, for "Open in Quorate".
+ * @property {boolean} [strict] Fails the build if an `expect` is not met or can't be checked. By default that is a warning.
  */
 
 /** A figure gets the height of its picture within these limits, so that nothing moves when it starts. */
@@ -46,14 +48,23 @@ const element = (hName, hProperties, hChildren = []) => ({ type: "quorate", data
  * @param {File} file
  * @param {Options} options
  */
-async function figure({ value = "", meta, position }, file, { playground }) {
-  const quorate = await load(), line = position?.start.line ?? 0;
-  const describe = (/** @type {import("./command/answers.mjs").Remark} */ remark) =>
-    /** @type {const} */ ([`${remark.message}${remark.suggestion ? ` Try: ${remark.suggestion}` : ""}`, { line: line + remark.line, column: remark.column }]);
-  const { address, errors, warnings } = readScenario(quorate, value);
+async function figure({ value = "", meta, position }, file, { playground, strict }) {
+  const quorate = await load(), line = position?.start.line ?? 0, lines = value.split(/\r\n?|\n/);
+  const describe = (/** @type {import("./command/scenarios.mjs").Remark} */ remark) =>
+    /** @type {const} */ ([`${remark.message}${remark.suggestion ? ` Try: ${remark.suggestion}` : ""}`, { line: remark.line, column: remark.column }]);
+  const { address, errors, warnings } = readBlock(quorate, { line, lines });
   if (!address) return file.fail(...describe(errors[0]));
   for (const warning of warnings) file.message(...describe(warning));
-  const { svg, headline, width, height } = illustrate(address);
+  const { svg, headline, width, height, expectations = [] } = illustrate(address);
+  const expectLines = lines.flatMap((text, at) => EXPECT.test(text) ? [line + at + 1] : []);
+  for (const [at, { met, sentence }] of expectations.entries()) {
+    if (met) continue;
+    const place = { line: expectLines.length === expectations.length ? expectLines[at] : line, column: 1 };
+    if (strict) return file.fail(sentence, place);
+    file.message(sentence, place);
+    // Many site generators never show a file's messages.
+    console.warn(`${file.path ?? "Markdown"}:${place.line}: warning: ${sentence}`);
+  }
   const { style = "", ...attributes } = attributesOf(meta ?? "");
   const reserved = /(^|[\s;-])height:/.test(style) ? "" : `min-height: ${Math.min(HIGHEST, Math.max(LOWEST, height))}px; `;
   const properties = { src: `data:image/svg+xml;base64,${Buffer.from(svg).toString("base64")}`, alt: headline, width, height };

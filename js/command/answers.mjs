@@ -4,20 +4,22 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { pathToFileURL } from "node:url";
-import { Refusal, SITE, exitFor } from "./result.mjs";
+import { checkSvgTarget } from "./output.mjs";
+import { EXIT, Refusal, SITE, exitFor, worst } from "./result.mjs";
+import { ADDRESS, remark, scenariosOf } from "./scenarios.mjs";
 
 /** @typedef {import("./result.mjs").Result} Result */
 /** @typedef {{ sentence: string }} Statement */
-/** @typedef {{ line: number, column: number, message: string, suggestion: string | null }} Remark */
+/** @typedef {Statement & { met: boolean | null }} Expectation */
+/** @typedef {import("./scenarios.mjs").Remark} Remark */
+/** @typedef {import("./scenarios.mjs").Scenario} Scenario */
+/** The part of the module that the commands use. Its own types only exist after a build. @typedef {import("./scenarios.mjs").Reader & Answers} Module */
 /**
- * The part of the module that the commands use. Its own types only exist after a build.
- * @typedef {object} Module
- * @property {(text: string) => { address: string | null, errors: Remark[], warnings: Remark[] }} fromText
- * @property {(address: string) => { address: string, errors: { field: string, value: string, message: string }[] }} parse
- * @property {(address: string, options?: { animate?: boolean }) => { svg: string, headline: string, width: number, height: number, moves: boolean }} illustrate
- * @property {(address: string) => { headline: string, second: string, causes: Statement[], whatIfs: Statement[], expectations: (Statement & { met: boolean | null })[] }} explain
+ * @typedef {object} Answers
+ * @property {(address: string, options?: { animate?: boolean }) => { svg: string, headline: string, width: number, height: number, moves: boolean, expectations?: Expectation[] }} illustrate
+ * @property {(address: string) => { headline: string, second: string, obstacle?: string, causes: Statement[], whatIfs: Statement[], expectations: Expectation[] }} explain
  * @property {(text: string, options: object) => Judgement} judgeCluster
- * @property {(text: string) => Statement & { ok: boolean | null, report: Report }} check
+ * @property {(history: string | { text: string, initial: string }) => Statement & { ok: boolean | null, report: Report }} check
  */
 /** @typedef {{ ok: boolean | null, headline: string, second: string, advice: string | null, verdicts: unknown[], problems: { message: string, hint: string }[] }} Judgement */
 /**
@@ -42,34 +44,36 @@ async function read(file) {
   return text;
 }
 
-/** A link, or only its fields. */
-const ADDRESS = /^(\S*[#?])?[a-z0-9-]+=\S*$/;
+const isLink = (/** @type {string} */ source) => ADDRESS.test(source) && !existsSync(source);
 
 /**
- * Reads a scenario text or a link. The address is null if there is a mistake, because the rest would be another scenario.
  * @param {Module} quorate
- * @param {string} text
+ * @param {string} source A link or a file.
  */
-export function readScenario(quorate, text) {
-  if (!ADDRESS.test(text.trim())) return quorate.fromText(text);
-  const { address, errors: all } = quorate.parse(text.trim());
-  // People leave out the version.
-  const errors = all.filter(({ field, value }) => field !== "v" || value).map((error) => ({ ...error, line: 1, column: 1, suggestion: null }));
-  return { address: errors.length ? null : address, errors, warnings: [] };
-}
+const scenariosIn = async (quorate, source) => scenariosOf(quorate, isLink(source) ? source : await read(source));
 
 /**
- * The address of a link or a file.
- * @param {Module} quorate
+ * @param {string} source
+ * @param {"error" | "warning"} kind
+ * @param {Remark} remark
+ */
+const describe = (source, kind, { line, column, message, suggestion }) =>
+  `${isLink(source) ? "" : `${source}:${line}:${column}: ${kind}: `}${message}${suggestion ? ` Try: ${suggestion}` : ""}`;
+
+/**
+ * @param {string} source
+ * @param {Remark[]} errors
+ */
+const refusal = (source, errors) => new Refusal(errors.map((error) => describe(source, "error", error)).join("\n"), errors);
+
+/**
+ * Prints the warnings about a scenario, and refuses it if it has a mistake.
+ * @param {Scenario} scenario
  * @param {string} source
  */
-async function addressOf(quorate, source) {
-  const isLink = ADDRESS.test(source) && !existsSync(source);
-  const { address, errors, warnings } = readScenario(quorate, isLink ? source : await read(source));
-  const describe = (/** @type {string} */ kind, /** @type {Remark} */ { line, column, message, suggestion }) =>
-    `${isLink ? "" : `${source}:${line}:${column}: ${kind}: `}${message}${suggestion ? ` Try: ${suggestion}` : ""}`;
-  if (!address) throw new Refusal(errors.map((error) => describe("error", error)).join("\n"), errors);
-  for (const warning of warnings) console.error(describe("warning", warning));
+function accepted({ address, errors, warnings }, source) {
+  for (const warning of warnings) console.error(describe(source, "warning", warning));
+  if (!address) throw refusal(source, errors);
   return { address, warnings };
 }
 
@@ -81,13 +85,47 @@ const section = (heading, items) => items.length ? ["", heading, ...items.map((i
 const sentences = (/** @type {Statement[]} */ all) => all.map(({ sentence }) => sentence);
 
 /**
+ * Runs every scenario of the source, also after one has failed.
  * @param {string} source
  * @returns {Promise<Result>}
  */
 export async function run(source) {
-  const quorate = await load();
-  const scenario = await addressOf(quorate, source), answer = quorate.explain(scenario.address);
-  const { headline, second, causes, whatIfs, expectations } = answer;
+  const quorate = await load(), scenarios = await scenariosIn(quorate, source);
+  if (scenarios.length === 1) return runOne(quorate, scenarios[0], source);
+  const blocks = scenarios.map((scenario, at) => {
+    const place = { block: at + 1, line: scenario.line };
+    try {
+      return { place, ...runOne(quorate, scenario, source) };
+    } catch (error) {
+      if (!(error instanceof Refusal)) throw error;
+      console.error(error.message);
+      return { place, lines: ["Not checked, because it has an error."], json: { error: error.message, errors: error.errors }, exit: EXIT.refused };
+    }
+  });
+  const outcomes = /** @type {const} */ ([["passed", EXIT.passed], ["failed", EXIT.failed], ["undecided", EXIT.undecided], ["not checked", EXIT.refused]]);
+  const counts = outcomes.flatMap(([word, code]) => {
+    const count = blocks.filter(({ exit }) => exit === code).length;
+    return count ? [`${count} ${word}`] : [];
+  });
+  return {
+    lines: [
+      ...blocks.flatMap(({ place, lines }) => [`Block ${place.block}, line ${place.line}`, ...lines.map((line) => line && `  ${line}`), ""]),
+      `${blocks.length} blocks: ${counts.join(", ")}.`,
+    ],
+    json: { blocks: blocks.map(({ place, exit, json }) => ({ ...place, exit, ...json })) },
+    exit: worst(blocks.map(({ exit }) => exit)),
+  };
+}
+
+/**
+ * @param {Module} quorate
+ * @param {Scenario} reading
+ * @param {string} source
+ */
+function runOne(quorate, reading, source) {
+  const scenario = accepted(reading, source), answer = quorate.explain(scenario.address);
+  const { headline, second, obstacle, causes, whatIfs, expectations } = answer;
+  if (obstacle !== undefined) throw refusal(source, [remark(reading.line ?? 1, `${headline}. ${obstacle}`)]);
   const lines = [
     ...[headline, second].filter(Boolean),
     ...section("Why", sentences(causes)),
@@ -104,21 +142,26 @@ export async function run(source) {
  * @returns {Promise<Result>}
  */
 export async function render(source, animate, file = "-") {
-  if (/\.(png|jpe?g|gif|webm|pdf)$/i.test(file)) throw new Refusal("render writes SVG. Give the file the ending .svg.");
-  const quorate = await load();
-  const { address } = await addressOf(quorate, source), { svg, moves } = quorate.illustrate(address, { animate });
+  checkSvgTarget(file, isLink(source) ? undefined : source);
+  const quorate = await load(), [first, ...others] = await scenariosIn(quorate, source);
+  const undrawn = others.map(({ line = 1 }) => remark(line, "This block is left out, because render draws only the first."));
+  const { address, warnings } = accepted({ ...first, warnings: [...first.warnings, ...undrawn] }, source);
+  const { svg, moves } = quorate.illustrate(address, { animate }), json = { address, ...warnings.length ? { warnings } : {} };
   if (animate && !moves) console.error("This view doesn't change over time, so the picture is still.");
-  if (file === "-") return { lines: [svg], json: { address, svg } };
+  if (file === "-") return { lines: [svg], json: { ...json, svg } };
   writeFileSync(file, svg);
-  return { lines: [`Wrote ${file}.`], json: { address, file } };
+  return { lines: [`Wrote ${file}.`], json: { ...json, file } };
 }
 
 /**
  * @param {string} file
+ * @param {string} [initial] The value that registers start with, or "none".
  * @returns {Promise<Result>}
  */
-export async function check(file) {
-  const answer = (await load()).check(await read(file));
+export async function check(file, initial) {
+  if (initial === "") throw new Refusal("--initial takes a value, or none.");
+  const text = await read(file);
+  const answer = (await load()).check(initial === undefined ? text : { text, initial });
   const { verdicts, problems, assumptions } = answer.report;
   const unread = sentences(problems);
   if (!verdicts.length) throw new Refusal([answer.sentence, ...unread].join("\n"), problems);

@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { parseArgs } from "node:util";
 import { check, cluster, render, run } from "./answers.mjs";
 import { copy } from "./copy.mjs";
+import { print } from "./output.mjs";
 import { EXIT, Refusal } from "./result.mjs";
 import { serve } from "./serve.mjs";
 
@@ -14,7 +15,9 @@ const HELP = `Usage: quorate [COMMAND]
   render SCENARIO [--animate] [-o FILE]
                                  Draw the view that a scenario shows, as SVG.
   run SCENARIO                   Say what happened and why, and check its "expect" lines.
-  check FILE                     Judge a history: Jepsen's EDN, JSON or log, or CSV.
+                                 In Markdown, do that for every quorate block.
+  check FILE [--initial VALUE]   Judge a history: Jepsen's EDN, JSON or log, or CSV. Registers
+                                 start with VALUE, or empty with --initial none.
   cluster [FILE] [--off NAME]    Say whether a cluster survives without a node, rack or data
                                  centre, from what its tools print. It also takes
                                  --level QUORUM, --min-in-sync 2 and --racks FILE.
@@ -27,7 +30,7 @@ standard input.
   --version   Print the version.
 
 The exit code is 0 for success, 1 if an expectation, a guarantee or the cluster fails,
-2 for a wrong command or input, and 3 if we can't tell.`;
+2 for a wrong command or input or a failed write, and 3 if we can't tell.`;
 
 const OPTIONS = /** @type {const} */ ({
   port: { type: "string" },
@@ -35,6 +38,7 @@ const OPTIONS = /** @type {const} */ ({
   site: { type: "boolean" },
   animate: { type: "boolean" },
   output: { type: "string", short: "o" },
+  initial: { type: "string" },
   off: { type: "string", multiple: true },
   level: { type: "string" },
   "min-in-sync": { type: "string" },
@@ -52,7 +56,7 @@ const COMMANDS = {
   copy: { operand: "FOLDER", options: ["site"], call: (folder, options) => copy(folder, options.site ?? false) },
   render: { operand: "SCENARIO", options: ["animate", "output"], call: (scenario, options) => render(scenario, options.animate ?? false, options.output) },
   run: { operand: "SCENARIO", options: [], call: run },
-  check: { operand: "FILE", options: [], call: check },
+  check: { operand: "FILE", options: ["initial"], call: (file, options) => check(file, options.initial) },
   cluster: { operand: "FILE", fallback: "-", options: ["off", "level", "min-in-sync", "racks"], call: cluster },
 };
 
@@ -84,13 +88,14 @@ async function execute() {
 const asJson = process.argv.includes("--json");
 try {
   const { lines, json, exit } = await execute();
-  console.log(asJson ? JSON.stringify(json, null, 2) : lines.join("\n"));
+  await print(asJson ? JSON.stringify(json, null, 2) : lines.join("\n"));
   process.exitCode = exit;
 } catch (error) {
   // Errors of the file system and of the module have a code. Anything else is a bug, and keeps its stack.
   if (!(error instanceof Refusal || error instanceof Object && "code" in error)) throw error;
   const { message, errors = [] } = /** @type {Refusal} */ (error);
-  if (asJson) console.log(JSON.stringify({ error: message, errors }, null, 2));
-  else console.error(message);
-  process.exitCode = EXIT.refused;
+  const printPlainly = () => new Promise((resolve) => process.stderr.once("error", resolve).write(`${message}\n`, resolve));
+  await (asJson ? print(JSON.stringify({ error: message, errors }, null, 2)).catch(printPlainly) : printPlainly());
+  // This also ends a server that couldn't print its address.
+  process.exit(EXIT.refused);
 }

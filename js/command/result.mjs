@@ -18,11 +18,11 @@ export class Refusal extends Error {
   }
 }
 
+/** @param {number[]} codes */
+export const worst = (codes) => [EXIT.refused, EXIT.failed, EXIT.undecided].find((code) => codes.includes(code)) ?? EXIT.passed;
+
 /**
  * The exit code for some verdicts. Null is undecided.
  * @param {(boolean | null)[]} verdicts
  */
-export function exitFor(verdicts) {
-  if (verdicts.includes(false)) return EXIT.failed;
-  return verdicts.includes(null) ? EXIT.undecided : EXIT.passed;
-}
+export const exitFor = (verdicts) => worst(verdicts.map((ok) => ok === null ? EXIT.undecided : ok ? EXIT.passed : EXIT.failed));

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { execFileSync, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { closeSync, existsSync, linkSync, openSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { ROOT, project } from "../ecosystem/project.mjs";
@@ -42,6 +42,71 @@ test("render draws the view that the scenario shows", () => {
   assert.doesNotMatch(svg, /@keyframes/);
   assert.match(quorate(["render", "s=crash-modes", "--animate"]).stdout, /@keyframes/);
   assert.match(quorate(["render", "s=quarter", "--animate"]).stderr, /the picture is still/);
+});
+
+test("a scenario with nothing to show is an error, with or without expect", () => {
+  const writes = Array.from({ length: 101 }, (_, at) => `at ${at + 1} s Ann writes x = ${at}\n`).join("");
+  for (const text of [`replication: raft\n${writes}`, `replication: multi\n${writes}`, "replication: raft\nnodes: 50\n", "example: celebrity\nrun for: 1 s\n"]) {
+    for (const input of [text, `${text}expect no lost write`]) {
+      const { status, stdout, stderr } = quorate(["run", "-"], input);
+      assert.deepEqual([status, stdout], [2, ""]);
+      assert.match(stderr, /error: Nothing to show here\. \S/);
+    }
+  }
+  const { status, stdout } = quorate(["run", "--json", "s=raft&nodes=50"]);
+  assert.deepEqual([status, Object.keys(JSON.parse(stdout))], [2, ["error", "errors"]]);
+});
+
+test("run gives the number of keys that moved", () => {
+  assert.match(quorate(["run", "s=quarter"]).stdout, /\d+ of the 1,000 keys/);
+});
+
+test("render never overwrites its source, and writes no SVG under the name of another format", () => {
+  const source = join(cwd, "source.svg");
+  writeFileSync(source, LOSS);
+  symlinkSync(source, join(cwd, "soft.svg"));
+  linkSync(source, join(cwd, "hard.svg"));
+  for (const name of ["source.svg", "./node_modules/../source.svg", source, "soft.svg", "hard.svg"]) {
+    assert.match(quorate(["render", "source.svg", "-o", name]).stderr, /the scenario itself/, name);
+  }
+  const file = openSync(source, "r+");
+  assert.equal(spawnSync(program, ["render", "-", "-o", "hard.svg"], { cwd, stdio: [file, "pipe", "pipe"] }).status, 2);
+  assert.equal(spawnSync(program, ["render", "soft.svg"], { cwd, stdio: ["pipe", file, "pipe"] }).status, 2);
+  closeSync(file);
+  assert.equal(readFileSync(source, "utf8"), LOSS);
+  for (const name of ["a.mmd", "a.MP4", "a.quorate", ".quorate", "a.svg.md", "a.svgz", "a.webp"]) {
+    assert.deepEqual([quorate(["render", "s=ring", "-o", name]).status, existsSync(join(cwd, name))], [2, false], name);
+  }
+  for (const name of ["a.SVG", "a.SVG", "picture"]) assert.equal(quorate(["render", "source.svg", "-o", name]).status, 0, name);
+});
+
+test("a failed write is an error for every command", { skip: !existsSync("/dev/full") }, () => {
+  const full = openSync("/dev/full", "w"), history = "client,action,value,start,end\n1,write,a,0,1\n2,read,a,4,5";
+  const topic = "Topic: t PartitionCount: 1\nTopic: t Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1,2,3\n";
+  for (const [words, input] of [
+    [["render", "s=ring"]], [["run", "s=ring"]], [["run", "s=ring", "--json"]], [["check", "-"], history], [["cluster"], topic],
+    [["copy", "elsewhere"]], [["serve", "--port", "0", "--no-open"]], [["--help"]], [["--version"]],
+  ]) {
+    const { status, stderr } = spawnSync(program, words, { cwd, input, encoding: "utf8", stdio: ["pipe", full, "pipe"] });
+    assert.equal(status, 2, words.join(" "));
+    assert.match(stderr, /^Can't write the output: ENOSPC.*\n$/);
+  }
+  closeSync(full);
+  assert.equal(quorate(["render", "s=ring", "-o", "/dev/full"]).status, 2);
+  // Only the start of the picture fits into this file.
+  assert.equal(spawnSync("sh", ["-c", 'ulimit -f 1; "$0" render s=ring >short.svg', program], { cwd }).status, 2);
+});
+
+const firstRead = (value) => `client,action,value,start,end\n1,read,${value},0,1\n1,write,1,2,3\n2,read,1,4,5`;
+
+test("check takes the value that registers start with", () => {
+  const exit = (value, ...words) => quorate(["check", "-", ...words], firstRead(value)).status;
+  assert.deepEqual([exit(7), exit(7, "--initial", "7"), exit(0, "--initial", "7"), exit(7, "--initial=")], [1, 0, 1, 2]);
+});
+
+test("check doesn't guess that registers start at 0 if they start with none", () => {
+  assert.deepEqual([[], ["--initial", "none"]].map((words) => quorate(["check", "-", ...words], firstRead(0)).status), [0, 1]);
+  assert.equal(quorate(["check", "-", "--initial", "none"], firstRead("")).status, 0);
 });
 
 test("check judges a history, and names the lines that contradict each other", () => {
