@@ -35,18 +35,19 @@ fn plan(stories: &[Story], is_named: bool) -> Result<(), String> {
 }
 
 fn compare(stories: &[Story]) -> Result<(), String> {
-    let mut agreeing = 0;
+    let (mut agreeing, mut agreeing_takes, mut all_takes) = (0, 0, 0);
     for story in stories {
         let comparison = story.compare()?;
         let (name, takes, simulated) = (&story.name, comparison.real.len(), &comparison.simulated);
-        let near = comparison.real.iter().filter(|real| simulated.disagreements(real).is_empty()).count();
-        let agrees = takes > 0 && comparison.disagreements().is_empty();
+        let (near, agrees) = (comparison.agreeing_takes(), comparison.agrees());
         println!("{} {name}: near {near} of {takes} takes", if agrees { "✓" } else { "✗" });
         for (number, real) in (1..).zip(&comparison.real) {
             simulated.disagreements(real).iter().for_each(|found| println!("    take {number}, {found}"));
         }
         agreeing += usize::from(agrees);
+        agreeing_takes += near;
+        all_takes += takes;
     }
-    println!("{agreeing} of {} stories agree", stories.len());
+    println!("{agreeing} of {} stories agree, and {agreeing_takes} of {all_takes} takes", stories.len());
     Ok(())
 }

@@ -160,6 +160,16 @@ impl Story {
 }
 
 impl Comparison {
+    /// True if one take agrees, and none differs about lost writes.
+    pub fn agrees(&self) -> bool {
+        self.agreeing_takes() > 0 && self.disagreements().is_empty()
+    }
+
+    /// The number of takes that agree with the simulation in every point.
+    pub fn agreeing_takes(&self) -> usize {
+        self.real.iter().filter(|real| self.simulated.disagreements(real).is_empty()).count()
+    }
+
     /// The differences from a take that differs about lost writes, or else from the nearest take. Empty if the story agrees.
     pub fn disagreements(&self) -> Vec<Disagreement> {
         let of = |real| self.simulated.disagreements(real);

@@ -1,6 +1,6 @@
 //! The recordings as the site shows them.
 
-use super::{STORIES, is_known, story};
+use super::{STORIES, story};
 use quorate_core::{
     real_systems::{Incident, SYSTEMS, System, all},
     recorded,
@@ -8,7 +8,7 @@ use quorate_core::{
     util::{Pace, at_once},
 };
 use quorate_lab::{
-    Story,
+    Comparison, Story, Summary,
     incidents::{Recording, pack, story_name},
 };
 use quorate_tests::golden;
@@ -106,14 +106,37 @@ fn row(name: &str, stories: &[&Story]) -> String {
     let takes: Vec<_> = stories.iter().flat_map(|story| story.takes().expect("takes")).collect();
     let versions: BTreeSet<&str> = takes.iter().map(|take| take.version.as_str()).collect();
     let longest = versions.into_iter().max_by_key(|version| version.len()).unwrap_or_default();
-    let agreeing = stories.iter().filter(|story| !is_known(story)).count();
-    format!("| {name} | {longest} | {agreeing} of {} | {} |\n", stories.len(), takes.len())
+    let comparisons: Vec<_> = stories.iter().map(|it| &story(&it.name).1).collect();
+    format!("| {name} | {longest} | {} |\n", shares(&comparisons))
+}
+
+/// The cells for the stories and the takes that agree. Percentages are rounded down.
+fn shares(comparisons: &[&Comparison]) -> String {
+    let share = |agreeing: usize, all: usize| format!("{agreeing} of {all} ({}%)", 100 * agreeing / all);
+    let sum = |count: fn(&Comparison) -> usize| comparisons.iter().map(|it| count(it)).sum();
+    let stories = share(sum(|it| it.agrees().into()), comparisons.len());
+    format!("{stories} | {}", share(sum(Comparison::agreeing_takes), sum(|it| it.real.len())))
+}
+
+#[test]
+fn a_story_can_agree_although_some_of_its_takes_differ() {
+    let run = |lost| Summary { lost, failover_s: None, leader_changes: 0, writers: vec![], reads: vec![] };
+    let compared =
+        |real: &[usize]| Comparison { simulated: run(10), real: real.iter().copied().map(run).collect() };
+    let (one_is_near, one_loses_nothing) = (compared(&[10, 20, 30]), compared(&[10, 11, 0]));
+    assert_eq!(shares(&[&one_is_near]), "1 of 1 (100%) | 1 of 3 (33%)");
+    assert_eq!(shares(&[&one_is_near, &one_loses_nothing]), "1 of 2 (50%) | 3 of 6 (50%)");
+    assert!(!compared(&[]).agrees());
 }
 
 #[test]
 fn the_table_of_the_accuracy_page_comes_from_the_recordings() {
-    const HEAD: &str = "| System | Real servers | Stories that agree | Takes |\n|---|---|---|---|\n";
+    const HEAD: &str =
+        "| System | Real servers | Stories that agree | Takes that agree |\n|---|---|---|---|\n";
     const OTHERS: &str = "**Not compared with a running cluster:**";
+    // These takes were not kept, so nothing can count them. `docs/lab.md` names them.
+    const DISCARDED: &str = "Both shares leave out three takes that differed about lost writes, and that we discarded because \
+        the machine was overloaded. Two were of PostgreSQL and one of MongoDB. With them, two more stories would differ.";
     // The stories of etcd spell out its settings, and name no system.
     let systems =
         || all().map(|system| (system.name, stories_of(Some(system).filter(|_| system.id != "etcd"))));
@@ -121,6 +144,10 @@ fn the_table_of_the_accuracy_page_comes_from_the_recordings() {
     table.extend(
         systems().filter(|(_, stories)| !stories.is_empty()).map(|(name, stories)| row(name, &stories)),
     );
+    let comparisons: Vec<_> = STORIES.iter().map(|(_, comparison)| comparison).collect();
+    let single = comparisons.iter().filter(|it| it.real.len() == 1).count();
+    writeln!(table, "| **All** | | {} |\n", shares(&comparisons)).unwrap();
+    writeln!(table, "{single} of the {} stories have only one take. {DISCARDED}", comparisons.len()).unwrap();
     let others: Vec<&str> =
         systems().filter(|(_, stories)| stories.is_empty()).map(|(name, _)| name).collect();
     writeln!(table, "\n{OTHERS} {}.", others.join(", ")).unwrap();
