@@ -116,10 +116,8 @@ pub fn load(address: Ts<Address>) -> Answer<LoadResult> {
 impl LoadResult {
     fn new(address: Address) -> Result<Self, ApiError> {
         let scenario = checked_scenario(address, &hot_spots::ENTRY)?;
-        let cases = scenario.experiment().cases();
-        Ok(LoadResult {
-            cases: cases.iter().map(|case| LoadCase::new(&LoadRun::new(&scenario, case))).collect(),
-        })
+        let run = |(at, case)| LoadCase::new(&LoadRun::new(&scenario.of_case(at), case));
+        Ok(LoadResult { cases: scenario.experiment().cases().iter().enumerate().map(run).collect() })
     }
 }
 

@@ -19,6 +19,7 @@ use metrics::RunMetrics;
 use names::{ActorName, Digits, Nanoseconds};
 use operations::Operations;
 use quorate_core::{
+    results::overturned,
     scenario::{Pane, Scenario},
     trace::{Ended, Trace},
     util::{Digest, limit},
@@ -52,7 +53,7 @@ pub struct RunResult {
     /// The address's parameters in the canonical form that the playground uses.
     address: String,
     mode: u32,
-    /// The number of modes that the address compares. Always 1 with `repl=raft`.
+    /// The number of modes that the address compares. With `repl=raft`, those of the example don't count.
     modes: u32,
     /// A hash of the run, identical on every machine.
     digest: String,
@@ -167,7 +168,7 @@ impl SimulatedMode {
         let modes = Simulated::modes(&scenario);
         let mode = options.mode.as_ref().map_or(Ok(1), |mode| mode.integer(1..=modes));
         let mode = mode.map_err(|error| error.at("mode"))?;
-        let simulation = Simulated::new(&scenario, mode as usize - 1)
+        let simulation = Simulated::new(&scenario.only_mode(mode as usize - 1))
             .map_err(|cause| refused(of_view.unwrap_or(&cause)))?;
         Ok(SimulatedMode { scenario, mode, simulation, warnings })
     }
@@ -183,6 +184,8 @@ impl RunResult {
         let simulation = Rc::new(simulation);
         let trace = simulation.trace();
         let fates = simulation.fates();
+        let judge = |corrected: &Scenario| Some(Simulated::new(corrected).ok()?.verdicts());
+        let verdicts = overturned(simulation.verdicts(), (&scenario, mode as usize - 1), &judge);
         Ok(RunResult {
             address: scenario.address(),
             mode,
@@ -195,7 +198,7 @@ impl RunResult {
             versions: Versions(Rc::clone(&simulation)),
             lost: RunLost::all(trace, &fates.lost),
             discarded: RunLost::all(trace, &fates.dropped),
-            verdicts: simulation.verdicts().into_iter().map(RunVerdict::new).collect(),
+            verdicts: verdicts.into_iter().map(RunVerdict::new).collect(),
             expectations: CheckedExpectation::all(&scenario),
             warnings,
             metrics: RunMetrics::new(&simulation),

@@ -51,13 +51,13 @@ pub struct CheckedExpectation {
 }
 
 impl CheckedExpectation {
-    /// Checks all setups of the first view.
+    /// Checks all setups.
     pub(crate) fn all(scenario: &Scenario) -> Vec<Self> {
-        let checks = catalog::shown_views(scenario).next().map(|view| explain::checks(view, scenario));
+        let checks = explain::checks(&catalog::VIEWS, scenario);
         let expectation = |it: quorate_figures::view::Check| {
             Some(CheckedExpectation { expected: it.expected?, met: it.is_met, sentence: it.sentence.into() })
         };
-        checks.into_iter().flatten().filter_map(expectation).collect()
+        checks.into_iter().filter_map(expectation).collect()
     }
 }
 

@@ -77,7 +77,7 @@ impl Story {
         let scenario = reading.scenario.ok_or_else(|| errors.collect::<Vec<_>>().join("\n"))?;
         let experiment = scenario.experiment();
         if experiment.behaviour() < Behaviour::V4 {
-            return Err(format!("{}: a story needs the line `behaviour: 4`", file.display()));
+            return Err(format!("{}: a story needs behaviour 4 or later", file.display()));
         }
         if let Some((at, why)) = experiment.ignored_lines(scenario.now()).first() {
             let line = experiment.script()[*at].line();

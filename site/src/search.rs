@@ -4,7 +4,8 @@ use std::collections::BTreeSet;
 
 use minijinja::{Value, context};
 use quorate_core::real_systems::{Chosen, ELECTED, Incident, SYSTEMS, System, all};
-use quorate_core::scenario::{Preset, preset};
+use quorate_core::scenario::{Preset, default_behaviour, preset};
+use quorate_core::util::Named;
 use quorate_figures::example_search::{SYNONYMS, keywords};
 use quorate_figures::text::glossary::Term;
 use quorate_figures::text::in_words_of;
@@ -95,7 +96,7 @@ fn of_system(system: &'static System) -> Vec<Value> {
         entry(&kind, &title, incident.outcome, &address(incident), &words.join(" "))
     };
     let (own, kind) = if SYSTEMS.contains(&system) {
-        (format!("systems/#sys={}&model=4", system.id), "")
+        (format!("systems/#sys={}&model={}", system.id, default_behaviour(true).id()), "")
     } else {
         (
             address(&system.manual().incidents[0]),

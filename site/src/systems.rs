@@ -4,6 +4,7 @@ use minijinja::{Value, context};
 use quorate_core::real_systems::{
     CASSANDRA_IN_TWO_DCS, Chosen, ELECTED, Incident, MULTI_LEADER, Source, System, SystemSetting, Values, all,
 };
+use quorate_core::{scenario::default_behaviour, util::Named};
 use quorate_figures::picture::{Element, to_html};
 use quorate_figures::text::in_words_of;
 use quorate_figures::tool::tags::prose;
@@ -63,11 +64,12 @@ fn reference(system: &'static System) -> Value {
 
 /// The link that opens an incident. It opens on this page, or in the playground if the system has elected or several leaders.
 pub(crate) fn link(system: &'static System, incident: &Incident) -> String {
+    let model = default_behaviour(true).id();
     let Some(example) = system.example() else {
-        return format!("#sys={}&what={}&model=4", system.id, incident.id);
+        return format!("#sys={}&what={}&model={model}", system.id, incident.id);
     };
     let [system, set] = Chosen::new(system).with_settings(incident.set).address();
-    format!("../play/#v=1&s={example}&sys={system}&set={set}&{}", incident.params)
+    format!("../play/#v=1&s={example}&sys={system}&set={set}&model={model}&{}", incident.params)
 }
 
 /// Converts text to HTML, formatting anything in backticks as code.

@@ -68,7 +68,7 @@ fn each_incident_ends_as_its_text_says() {
             };
             let set = if incident.set.is_empty() { "none" } else { incident.set };
             assert_eq!(
-                outcome(&format!("sys={}&set={set}&{}", system.id, incident.params)),
+                outcome(&format!("sys={}&set={set}&model=5&{}", system.id, incident.params)),
                 wanted,
                 "{}",
                 system.id

@@ -8,6 +8,7 @@ mod cluster_failures;
 mod cluster_plans;
 mod conflicts;
 mod consensus;
+mod corrected;
 mod dumps;
 mod errors;
 mod experiment;

@@ -27,21 +27,23 @@ use quorate_model::{
 /// A view lists at most this many facts.
 const MAX_FACTS: usize = 24;
 
-/// Runs a scenario again and again, to explain what a view shows. Empty for a view without suspects.
+/// Runs a scenario again and again, to explain what a view shows. Empty for a view without suspects. The [`checks`] are
+/// left to the caller, because they may need other views.
 pub fn explain<'a>(view: &'a View, scenario: &'a Scenario, pace: &'a Pace) -> Task<'a, Explanation> {
     Box::pin(async move {
-        let explanation = match view.observer {
-            Some(observer) => {
-                in_words(view.pane, observer, scenario, &causes::investigate(observer, scenario, pace).await)
-            }
-            None => Explanation::default(),
-        };
-        Explanation { checks: checks(view, scenario), ..explanation }
+        let Some(observer) = view.observer else { return Explanation::default() };
+        let findings = causes::investigate(observer, scenario, pace).await;
+        let mut explanation = in_words(view.pane, observer, scenario, &findings);
+        if let Some((lane, fact)) = causes::hidden_harm(observer, scenario) {
+            explanation.what_ifs.truncate(1);
+            explanation.what_ifs.insert(0, Words::new(view.pane, observer, scenario).correction(lane, &fact));
+        }
+        explanation
     })
 }
 
 pub fn in_words(pane: Pane, observer: &Observer, scenario: &Scenario, findings: &Findings) -> Explanation {
-    let words = Words { scenario, pane, lanes: lane_names(pane, scenario, (observer.lanes)(scenario)) };
+    let words = Words::new(pane, observer, scenario);
     let mut all: Vec<(usize, &Fact)> = findings
         .facts
         .iter()
@@ -97,7 +99,11 @@ struct Words<'a> {
     lanes: Vec<String>,
 }
 
-impl Words<'_> {
+impl<'a> Words<'a> {
+    fn new(pane: Pane, observer: &Observer, scenario: &'a Scenario) -> Self {
+        Words { scenario, pane, lanes: lane_names(pane, scenario, (observer.lanes)(scenario)) }
+    }
+
     fn in_lane(&self, lane: usize, text: String) -> Sentence {
         Sentence::from(self.lanes.get(lane).map(|name| format!("{name}:")).unwrap_or_default()).then(text)
     }

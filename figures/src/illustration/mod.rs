@@ -71,7 +71,7 @@ impl Options {
     /// A still picture in which all setups fit side by side.
     pub fn of(scenario: &Scenario) -> Self {
         let lanes = if scenario.shows(Pane::Time) {
-            scenario.modes().len() + usize::from(scenario.alternative().is_some())
+            scenario.alike_modes() + usize::from(scenario.alternative().is_some())
         } else {
             1
         };

@@ -13,22 +13,24 @@ pub(super) enum Simulated {
 }
 
 impl Simulated {
-    /// The number of modes that a scenario compares. Raft runs only the first.
+    /// The number of modes that a scenario compares. Those of an example with one leader mean nothing to Raft.
     pub(super) fn modes(scenario: &Scenario) -> u32 {
-        if scenario.experiment().traits().has_elections { 1 } else { scenario.modes().len() as u32 }
+        let are_unused =
+            scenario.experiment().traits().has_elections && scenario.modes() == scenario.example().modes();
+        if are_unused { 1 } else { scenario.modes().len() as u32 }
     }
 
-    /// Runs a mode, counted from 0. The error is a sentence for the user.
-    pub(super) fn new(scenario: &Scenario, mode: usize) -> Result<Self, String> {
+    /// Runs the first mode. The error is a sentence for the user.
+    pub(super) fn new(scenario: &Scenario) -> Result<Self, String> {
         let simulation = match scenario.experiment().replication() {
             Replication::Raft | Replication::Paxos | Replication::Zab => {
                 return RaftRun::new(scenario, None).map(|run| Simulated::Raft(Box::new(run)));
             }
             Replication::Multi => {
-                Simulation::with_several_leaders(scenario, scenario.modes()[mode].clone(), None)
+                Simulation::with_several_leaders(scenario, scenario.modes()[0].clone(), None)
             }
             Replication::Single | Replication::Leader | Replication::Leaderless => {
-                Simulation::new(scenario, mode)
+                Simulation::new(scenario, 0)
             }
         };
         simulation.map(|simulation| Simulated::Replicas(Box::new(simulation)))

@@ -24,7 +24,7 @@ fn varied(system: &str, id: &str, set: Option<&str>, more: &str) -> Trace {
     let incident = found.incidents().find(|incident| incident.id == id).unwrap();
     let set = set.unwrap_or(if incident.set.is_empty() { "none" } else { incident.set });
     let example = found.example().unwrap_or("blank-leader");
-    trace(&format!("s={example}&model=4&sys={system}&set={set}&{}{more}", incident.params))
+    trace(&format!("s={example}&model=5&sys={system}&set={set}&{}{more}", incident.params))
 }
 
 fn incident(system: &str, id: &str) -> Trace {

@@ -98,7 +98,7 @@ fn a_story_that_the_simulator_would_not_run_as_written_is_refused() {
         Story::find(file.to_str().unwrap()).err().unwrap_or_default()
     };
     assert_eq!(refusal("system: redis\nbehaviour: 4\nat 1 s Ann writes x = 1\n"), "");
-    assert!(refusal("system: redis\nat 1 s n1 crashes\n").contains("behaviour: 4"));
+    assert!(refusal("system: redis\nbehaviour: 3\nat 1 s n1 crashes\n").contains("behaviour 4"));
     assert!(refusal("system: cassandra\nbehaviour: 4\nat 1 s c1 cancels\n").contains("one leader"));
     assert!(Story::find("nowhere/redis-pause.txt").is_err());
 }

@@ -97,11 +97,7 @@ fn a_warning_marks_what_is_probably_not_meant() {
         ("partitions: 12", "no fixed number"),
         ("replication: raft\nat 1 s the leader crashes\nat 9 s Ann reads x", "doesn’t retry"),
         ("replication: leaderless\nat 1 s n1 crashes\nat 9 s Ann reads x", "coordinator that is down"),
-        ("setup:\n  system: mysql\nsetup:\n  system: cassandra", "one kind of replication"),
-        (
-            "system: kafka\nsetup:\n  acks: 1\nsetup:\n  min.insync.replicas: 2",
-            "All setups run on one cluster",
-        ),
+        ("setup:\n  system: mysql\nsetup:\n  system: cassandra", "only the first setup"),
     ] {
         let reading = from_text(text);
         assert!(

@@ -4,6 +4,7 @@ mod documentation;
 mod editing;
 mod mistakes;
 mod running;
+mod setups;
 mod there_and_back;
 
 use quorate_core::{notation::from_text, scenario::Scenario};

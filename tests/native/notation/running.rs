@@ -14,10 +14,9 @@ fn played(scenario: &Scenario, trace: &Trace) -> Vec<String> {
     scenario.experiment().script_in(trace).iter().map(ScriptLine::line).collect()
 }
 
-fn checks(text: &str) -> Vec<String> {
+pub(super) fn checks(text: &str) -> Vec<String> {
     let scenario = scenario(text);
-    let view = catalog::shown_views(&scenario).next().expect("a view");
-    explain::checks(view, &scenario)
+    explain::checks(&catalog::VIEWS, &scenario)
         .into_iter()
         .map(|it| it.sentence.to_string().replace('\u{202f}', " "))
         .collect()

@@ -81,12 +81,12 @@ pub fn address(system: &'static System, seed: u64) -> String {
     let [version, settings] = random_settings(system, &mut dice).address();
     let nodes = if system.id == "rds" { 2 } else { dice.between(2, 4) };
     let disk = dice.one_of(&[1, 10, 400]);
-    let model = *Dice::new(seed, "behaviour").one_of(&[2, 4]);
+    let model = *Dice::new(seed, "behaviour").one_of(&[2, 4 + seed % 2]);
     format!(
         "v=1&model={model}&show=time&sys={version}&set={settings}&nodes={nodes}&clients=2&link=all.const.{}ms&disk=all.{disk}ms&timeout={}s&until={UNTIL_S}s&do={}",
         dice.between(1, 40),
         dice.between(1, 30),
-        script(&mut dice, nodes, model == 4)
+        script(&mut dice, nodes, model >= 4)
     )
 }
 

@@ -8,6 +8,8 @@ use crate::{
 use quorate_core::{
     real_systems::{Chosen, SYSTEMS, System},
     scenario::Edit,
+    scenario::default_behaviour,
+    util::Named,
 };
 use quorate_figures::text::system_settings::{Row, rows};
 use yew::prelude::*;
@@ -37,7 +39,8 @@ pub(super) fn system(panel: &Panel<'_>, mode: usize, offered: &[&'static System]
     let rows = chosen.as_ref().map_or_else(Vec::new, |chosen| rows(chosen, None));
     let incident = chosen.as_ref().filter(|chosen| SYSTEMS.contains(&chosen.system())).map(|chosen| {
         let [system, set] = chosen.address();
-        html! { <a href={format!("../systems/#sys={system}&set={set}&model=4")}>{ format!("Try {} in a real incident", chosen.system().name) }</a> }
+        let model = default_behaviour(true).id();
+        html! { <a href={format!("../systems/#sys={system}&set={set}&model={model}")}>{ format!("Try {} in a real incident", chosen.system().name) }</a> }
     });
     html! {
         <>

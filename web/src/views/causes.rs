@@ -9,11 +9,13 @@ use crate::{
 };
 use gloo_timers::future::TimeoutFuture;
 use quorate_core::{
-    scenario::{Edit, Scenario},
+    causes::judging_panes,
+    scenario::{Edit, Pane, Scenario},
     util::{Pace, Task},
 };
 use quorate_figures::{
     Shared, catalog,
+    explain::{checks, explain},
     view::{Cause, Check, Explanation, View, WhatIf},
 };
 use std::{
@@ -23,9 +25,13 @@ use std::{
 };
 use yew::{platform::spawn_local, prelude::*};
 
-type Explain = for<'a> fn(&'a View, &'a Scenario, &'a Pace) -> Task<'a, Explanation>;
+pub(super) struct Explainer {
+    explain: for<'a> fn(&'a View, &'a Scenario, &'a Pace) -> Task<'a, Explanation>,
+    judging_panes: fn(&Scenario) -> Vec<Pane>,
+    checks: fn(&[&View], &Scenario) -> Vec<Check>,
+}
 
-part!(load_causes in causes: Explain = quorate_figures::explain::explain);
+part!(load_causes in causes: Explainer = Explainer { explain, judging_panes, checks });
 
 /// The explanation of the page's first view.
 #[derive(Clone, Default, PartialEq)]
@@ -76,15 +82,23 @@ pub(crate) fn use_explanation(state: &State) -> Explained {
 
 /// `None` if the code can't be loaded, or the reader has moved on. The headline stands without its causes.
 async fn in_slices(view: &View, scenario: &Scenario, is_wanted: &Cell<bool>) -> Option<Explanation> {
-    let (explain, pace) = (load_causes().await.ok()?, Pace::new(SLICE));
-    let mut work = explain(view, scenario, &pace);
+    let (explainer, pace) = (load_causes().await.ok()?, Pace::new(SLICE));
+    let mut judges = Vec::new();
+    for pane in (explainer.judging_panes)(scenario) {
+        // Without its view, an expectation gets "can't tell".
+        if bundles::find(pane).is_none() {
+            _ = bundles::load(pane).await;
+        }
+        judges.extend(bundles::find(pane));
+    }
+    let mut work = (explainer.explain)(view, scenario, &pace);
     loop {
         TimeoutFuture::new(0).await;
         if !is_wanted.get() {
             return None;
         }
         if let Poll::Ready(explanation) = work.as_mut().poll(&mut task::Context::from_waker(Waker::noop())) {
-            return Some(explanation);
+            return Some(Explanation { checks: (explainer.checks)(&judges, scenario), ..explanation });
         }
     }
 }

@@ -1,11 +1,13 @@
-//! Checks what the author of a scenario expects of it.
+//! Checks what the author of a scenario expects of it. Each setup runs by itself, in the simulation that can answer the question,
+//! whichever view is shown.
 
-use super::{FactKind, Observation, Observer, observe::Plays};
+use super::{FactKind, Observation, Observer, outdated::corrected_harm};
 use alloc::vec::Vec;
 use quorate_model::{
     consistency::Guarantee,
-    scenario::{Expectation, Expected, Scenario, ScriptLine, Text, Trouble},
+    scenario::{Expectation, Expected, Pane, Scenario, ScriptLine, Text, Trouble},
     trace::{OpKind, Outcome},
+    util::OrderBy,
 };
 
 /// The comparison of a run with what its author wrote.
@@ -17,21 +19,44 @@ pub struct Review {
     pub idle_lines: Vec<ScriptLine>,
 }
 
-/// A view without an observer can't tell anything.
+/// Asks one observer about everything. Without one, it can't tell anything.
 pub fn review(observer: Option<&Observer>, scenario: &Scenario) -> Review {
+    review_in(&|_, _| observer, scenario)
+}
+
+/// The views whose observers [`review_in`] asks for.
+#[doc(hidden)]
+pub fn judging_panes(scenario: &Scenario) -> Vec<Pane> {
+    once_each(setups(scenario).iter().flat_map(panes))
+}
+
+/// `observer` finds the observer of a view. It returns `None` if that view can't simulate the setup.
+#[doc(hidden)]
+pub fn review_in<'a>(
+    observer: &dyn Fn(Pane, &Scenario) -> Option<&'a Observer>,
+    scenario: &Scenario,
+) -> Review {
     let (expectations, script) = (&scenario.narration().expectations, scenario.experiment().script());
-    let is_needed = !expectations.is_empty() || script.iter().any(|line| line.verb.has_role());
-    let lanes =
-        observer.filter(|_| is_needed).map_or_else(Vec::new, |observer| observe_all(observer, scenario));
-    let is_met = |expectation: &Expectation| {
-        let meant = (1..).zip(&lanes).filter(|(number, _)| expectation.setup.is_none_or(|it| it == *number));
-        let each: Vec<Option<bool>> = meant
-            .map(|(_, seen)| Some(happens(&expectation.subject, seen.as_ref()?)? == expectation.happens))
-            .collect();
+    let setups = setups(scenario);
+    let mut runs: Vec<(usize, Pane, Option<Observation>)> = Vec::new();
+    for (at, setup) in setups.iter().enumerate() {
+        for pane in panes(setup) {
+            let seen = observer(pane, setup).map_or_else(|| [None].into(), |it| observe(it, pane, setup));
+            runs.extend(seen.into_iter().map(|seen| (at, pane, seen)));
+        }
+    }
+    let is_met = |Expectation { subject, happens: is_wanted, setup: number }: &Expectation| {
+        let mut each = Vec::new();
+        for (at, setup) in setups.iter().enumerate().filter(|(at, _)| number.is_none_or(|it| it == at + 1)) {
+            let pane = judge(setup, subject);
+            let meant = runs.iter().filter(|run| (run.0, Some(run.1)) == (at, pane));
+            each.extend(meant.map(|(.., seen)| Some(happens(subject, seen.as_ref()?)? == *is_wanted)));
+            each.extend(pane.is_none().then_some(None));
+        }
         [Some(false), None, Some(true)].into_iter().find(|answer| each.contains(answer)).flatten()
     };
-    let traces = || lanes.iter().filter_map(|seen| seen.as_ref()?.trace.as_ref());
-    let played: Vec<_> = traces().map(|trace| scenario.experiment().script_in(trace)).collect();
+    let traces = runs.iter().filter_map(|(.., seen)| seen.as_ref()?.trace.as_ref());
+    let played: Vec<_> = traces.map(|trace| scenario.experiment().script_in(trace)).collect();
     let idle = script.iter().enumerate().filter(|(at, _)| played.iter().any(|it| it[*at].verb.has_role()));
     Review {
         are_met: expectations.iter().map(is_met).collect(),
@@ -39,13 +64,64 @@ pub fn review(observer: Option<&Observer>, scenario: &Scenario) -> Review {
     }
 }
 
-/// Also runs the setups that a view doesn't show.
-fn observe_all(observer: &Observer, scenario: &Scenario) -> Vec<Option<Observation>> {
-    if observer.plays == Plays::Messages {
-        (0..scenario.modes().len()).map(|mode| (observer.observe)(&scenario.only_mode(mode), 0)).collect()
-    } else {
-        (0..(observer.lanes)(scenario)).map(|lane| (observer.observe)(scenario, lane)).collect()
-    }
+fn setups(scenario: &Scenario) -> Vec<Scenario> {
+    (0..scenario.setup_count()).map(|at| scenario.only_setup(at)).collect()
+}
+
+/// The views that a setup needs for its expectations, and to find out who has the roles in its events.
+fn panes(setup: &Scenario) -> Vec<Pane> {
+    let has_roles = setup.experiment().script().iter().any(|line| line.verb.has_role());
+    let judges = setup.narration().expectations.iter().filter_map(|it| judge(setup, &it.subject));
+    once_each(judges.chain(setup.experiment().traits().pane.filter(|_| has_roles)))
+}
+
+fn once_each(panes: impl Iterator<Item = Pane>) -> Vec<Pane> {
+    let mut panes: Vec<Pane> = panes.collect();
+    panes.order_by_key(|pane| *pane as u8);
+    panes.dedup();
+    panes
+}
+
+/// The view whose simulation answers a question about a setup.
+fn judge(setup: &Scenario, subject: &Expected) -> Option<Pane> {
+    // Hot spots and moving data make their own requests. They only answer if the script has none.
+    let own_traffic: &[Pane] = match subject {
+        Expected::Incident(Trouble::StoppedPartition) => return Some(Pane::Racks),
+        Expected::Incident(Trouble::OverloadedNode) => return Some(Pane::Load),
+        Expected::Incident(Trouble::FailedRequest) => &[Pane::Load, Pane::Moving],
+        Expected::Incident(Trouble::LostWrite) | Expected::Holds(Guarantee::AcknowledgedKept) => {
+            &[Pane::Moving]
+        }
+        Expected::Incident(Trouble::StaleRead | Trouble::Failover)
+        | Expected::Holds(_)
+        | Expected::LastRead(..) => &[],
+    };
+    let (experiment, example) = (setup.experiment(), setup.example());
+    let has_requests = experiment.script().iter().any(|line| line.verb.request_options().is_some());
+    let about = |scenario: &Scenario| own_traffic.iter().copied().find(|pane| scenario.shows(*pane));
+    let replicated = experiment.traits().pane;
+    replicated
+        .filter(|_| has_requests)
+        .or_else(|| about(&example))
+        .or(replicated.filter(|_| example.experiment().traits().is_simulated() && !setup.preset().is_blank()))
+        .or_else(|| about(setup))
+        .or(replicated)
+}
+
+/// Runs all lanes of a setup, and withdraws what they have no grounds to rule out.
+fn observe(observer: &Observer, pane: Pane, setup: &Scenario) -> Vec<Option<Observation>> {
+    let has_faults = setup.experiment().script().iter().any(|line| line.verb.request_options().is_none());
+    let of_lane = |lane| {
+        let mut seen = (observer.observe)(setup, lane)?;
+        let harm = corrected_harm(observer, setup, lane);
+        seen.tested.retain(|kind| harm.iter().all(|fact| fact.kind != *kind));
+        // The racks show only the start, and a later fault can stop a partition.
+        if pane == Pane::Racks && has_faults {
+            seen.tested.clear();
+        }
+        Some(seen)
+    };
+    (0..(observer.lanes)(setup)).map(of_lane).collect()
 }
 
 fn happens(subject: &Expected, seen: &Observation) -> Option<bool> {

@@ -23,6 +23,7 @@ mod expect;
 mod fact;
 mod inquiry;
 mod observe;
+mod outdated;
 mod suspect;
 mod what_if;
 mod why;
@@ -30,8 +31,12 @@ mod why;
 pub use chance::SEEDS;
 pub use claim::{Claim, ClaimKind, Fate, MissingMessage};
 pub use expect::{Review, review};
+#[doc(hidden)]
+pub use expect::{judging_panes, review_in};
 pub use fact::{Fact, FactKind, Request, Step, StepKind, Subject};
 pub use observe::{HOT_SPOTS, LEADERS, MOVING, Observation, Observer, PAYMENTS, RACKS, RAFT, TIMELINE};
+#[doc(hidden)]
+pub use outdated::hidden_harm;
 pub use suspect::{Suspect, SuspectKind};
 pub use what_if::{Proposal, WhatIf};
 

@@ -135,6 +135,8 @@ impl Forecast {
 
     /// Like [`new`](Self::new), but yields periodically.
     pub async fn run(scenario: &Scenario, mode: usize, pace: &Pace) -> Result<Self, String> {
+        let alone = (1..scenario.modes().len()).contains(&mode).then(|| scenario.only_mode(mode));
+        let (scenario, mode) = alone.as_ref().map_or((scenario, mode), |alone| (alone, 0));
         if let Some(reason) = Self::obstacle(scenario, mode) {
             return Err(reason.into());
         }

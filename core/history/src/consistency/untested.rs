@@ -27,6 +27,8 @@ pub enum Untested {
     NoSecondNode,
     /// A leader was paused until it had lost its role. Ours then refuses requests, but the real one takes them for a while.
     PausedLeader,
+    /// The link has an older behaviour, and the corrected one breaks the guarantee.
+    OlderBehaviour,
 }
 
 impl Untested {
@@ -45,6 +47,7 @@ impl Untested {
             Untested::NoSecondRead => "no client read a key again after finding it",
             Untested::NoSecondNode => "fewer than two nodes are left",
             Untested::PausedLeader => "waking from a long pause isn’t fully simulated",
+            Untested::OlderBehaviour => "it fails in the corrected simulation",
         }
     }
 
@@ -53,6 +56,9 @@ impl Untested {
         match self {
             Untested::PausedLeader => Some(
                 "A real server that wakes from a long pause can acknowledge writes that are then lost. Here it refuses them.",
+            ),
+            Untested::OlderBehaviour => Some(
+                "This link keeps the run of an older simulation. In the corrected one, the guarantee fails.",
             ),
             _ => None,
         }

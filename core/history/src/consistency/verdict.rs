@@ -156,16 +156,20 @@ impl Verdict {
     }
 
     /// Marks a verdict that found nothing as not tested, if the run couldn't have shown a violation.
-    fn in_run(self, trace: &Trace) -> Self {
-        let untested = if self.finding == Finding::Held { self.rule.untested_by(trace) } else { None };
-        match untested.and_then(Untested::danger) {
-            Some(danger) => Verdict {
-                finding: Finding::Undecided,
-                sentence: format!("Not tested. {danger}"),
-                untested,
-                ..self
-            },
-            None => Verdict { untested, ..self },
+    fn in_run(mut self, trace: &Trace) -> Self {
+        if let Some(reason) = (self.finding == Finding::Held).then(|| self.rule.untested_by(trace)).flatten()
+        {
+            self.mark_untested(reason);
+        }
+        self
+    }
+
+    /// If the reason is a [danger](Untested::danger), the verdict is no longer decided.
+    #[doc(hidden)]
+    pub fn mark_untested(&mut self, reason: Untested) {
+        self.untested = Some(reason);
+        if let Some(danger) = reason.danger() {
+            (self.finding, self.sentence) = (Finding::Undecided, format!("Not tested. {danger}"));
         }
     }
 

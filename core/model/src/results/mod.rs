@@ -10,6 +10,7 @@ mod followed_key;
 mod home_regions;
 mod key_counts;
 mod merging;
+mod overturned;
 pub(crate) mod placement;
 mod racks;
 mod raft;
@@ -27,6 +28,8 @@ pub use failure_sets::{FailureSets, SetCount};
 pub use followed_key::{FollowedKey, SimulatedReplicas};
 pub use home_regions::{HomeComparison, Locality, WriteCost};
 pub use merging::{Document, Merging};
+#[doc(hidden)]
+pub use overturned::overturned;
 pub use placement::{PartitionLayout, place_numbered};
 pub use racks::{Health, Racks, level_of};
 pub use raft::{Candidacy, RaftGroup, RaftOutage, RaftRun, ServerState};

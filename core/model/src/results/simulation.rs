@@ -14,6 +14,7 @@ use crate::{
     util::{Pace, Task, Unit, at_once, distinct, limit},
 };
 use alloc::{
+    borrow::Cow,
     boxed::Box,
     format,
     string::{String, ToString},
@@ -66,13 +67,13 @@ impl Simulation {
     pub fn with_one_leader(scenario: &Scenario) -> Result<Self, String> {
         let trace =
             Self::world(scenario, 0, None)?.at_most(limit::RAFT_STEPS).run(scenario.experiment().until_ns());
-        Ok(Simulation { mode: mode_of(scenario, 0)?.clone(), trace }.named(scenario.now()))
+        Ok(Simulation { mode: scenario.modes()[0].clone(), trace }.named(scenario.now()))
     }
 
     /// Like [`new`](Self::new), but yields periodically.
     async fn run(scenario: &Scenario, mode: usize, pace: &Pace) -> Result<Self, String> {
         let trace = Self::simulate(scenario, mode, limit::SIM_STEPS, pace).await?;
-        Ok(Simulation { mode: mode_of(scenario, mode)?.clone(), trace })
+        Ok(Simulation { mode: scenario.modes()[mode].clone(), trace })
     }
 
     /// Like [`new`](Self::new), but with a limit on the number of steps, and returns only the trace.
@@ -88,6 +89,7 @@ impl Simulation {
         pace: &'a Pace,
     ) -> Task<'a, Result<Trace, String>> {
         Box::pin(async move {
+            let scenario = &alone(scenario, mode)?;
             let until_ns = scenario.experiment().until_ns();
             Ok(match scenario.experiment().replication() {
                 Replication::Multi => return Err("this run has several leaders: open their own view".into()),
@@ -98,13 +100,13 @@ impl Simulation {
                     ));
                 }
                 Replication::Leaderless => {
-                    Self::leaderless_world(scenario, mode, None)?
+                    Self::leaderless_world(scenario, 0, None)?
                         .at_most(max_steps)
                         .run_with(until_ns, pace)
                         .await
                 }
                 Replication::Leader | Replication::Single => {
-                    Self::world(scenario, mode, None)?.at_most(max_steps).run_with(until_ns, pace).await
+                    Self::world(scenario, 0, None)?.at_most(max_steps).run_with(until_ns, pace).await
                 }
             })
         })
@@ -116,7 +118,8 @@ impl Simulation {
         mode: usize,
         bug: Option<Bug>,
     ) -> Result<World<LeaderFollower>, String> {
-        leader_world(scenario, mode_of(scenario, mode)?, bug)
+        let scenario = &alone(scenario, mode)?;
+        leader_world(scenario, &scenario.modes()[0], bug)
     }
 
     /// Like `world`, but for leaderless replication.
@@ -125,7 +128,8 @@ impl Simulation {
         mode: usize,
         bug: Option<leaderless::Bug>,
     ) -> Result<World<Leaderless>, String> {
-        let rules = &mode_of(scenario, mode)?.quorum;
+        let scenario = &alone(scenario, mode)?;
+        let rules = &scenario.modes()[0].quorum;
         if rules.conflict.needs_leaders() {
             return Err("this rule for conflicts needs several leaders: choose another one".into());
         }
@@ -135,16 +139,17 @@ impl Simulation {
     /// Runs a mode and checks every node's invariants after each step. The error identifies the violated invariant and the step.
     /// `bug` applies only to modes with leaders.
     pub fn checked(scenario: &Scenario, mode: usize, bug: Option<Bug>) -> Result<Trace, String> {
+        let scenario = &alone(scenario, mode)?;
         let until_ns = scenario.experiment().until_ns();
         match scenario.experiment().replication() {
             Replication::Multi => {
-                checked(multi_leader_world(scenario, mode_of(scenario, mode)?, None)?, until_ns)
+                checked(multi_leader_world(scenario, &scenario.modes()[0], None)?, until_ns)
             }
             Replication::Raft | Replication::Paxos | Replication::Zab => {
                 checked(raft_world(scenario, None)?, until_ns)
             }
-            Replication::Leaderless => checked(Self::leaderless_world(scenario, mode, None)?, until_ns),
-            Replication::Leader | Replication::Single => checked(Self::world(scenario, mode, bug)?, until_ns),
+            Replication::Leaderless => checked(Self::leaderless_world(scenario, 0, None)?, until_ns),
+            Replication::Leader | Replication::Single => checked(Self::world(scenario, 0, bug)?, until_ns),
         }
     }
 
@@ -200,8 +205,13 @@ impl Simulation {
     }
 }
 
-fn mode_of(scenario: &Scenario, mode: usize) -> Result<&Mode, String> {
-    scenario.modes().get(mode).ok_or_else(|| "there is no such setup: use a lower number".into())
+/// A scenario whose first mode is this one.
+fn alone(scenario: &Scenario, mode: usize) -> Result<Cow<'_, Scenario>, String> {
+    match mode {
+        0 => Ok(Cow::Borrowed(scenario)),
+        _ if mode < scenario.modes().len() => Ok(Cow::Owned(scenario.only_mode(mode))),
+        _ => Err("there is no such setup: use a lower number".into()),
+    }
 }
 
 fn checked<M: Machine>(mut world: World<M>, until_ns: u64) -> Result<Trace, String> {
@@ -237,15 +247,19 @@ impl Simulations {
 
     async fn simulate(scenario: &Scenario, pace: &Pace) -> Result<Vec<Simulation>, String> {
         let mut all = Vec::new();
-        for mode in 0..scenario.modes().len() {
-            all.push(Simulation::run(scenario, mode, pace).await?.named(scenario.now()));
+        for mode in 0..scenario.alike_modes() {
+            let scenario = alone(scenario, mode)?;
+            all.push(Simulation::run(&scenario, 0, pace).await?.named(scenario.now()));
         }
         Ok(all)
     }
 
     /// True if `scenario` would produce the same simulations. The instant shown on the page doesn't matter.
     fn matches(&self, scenario: &Scenario) -> bool {
+        let has_same_cluster = |mode| self.scenario.only_mode(mode).now() == scenario.only_mode(mode).now();
         self.scenario.now() == scenario.now()
+            && self.scenario.setting("own") == scenario.setting("own")
+            && (1..scenario.modes().len()).all(has_same_cluster)
             && self.scenario.keys() == scenario.keys()
             && self.scenario.level_dc() == scenario.level_dc()
             && self.scenario.experiment().is_same_except_time_shown(scenario.experiment())
@@ -255,7 +269,8 @@ impl Simulations {
         self.all().ok()?.iter().filter_map(|simulation| simulation.next_leader_ns(crash_ns)).max()
     }
 
-    /// One simulation per mode, or an error message for the user.
+    /// One simulation per mode, or an error message for the user. The list ends before a mode whose system has another kind of
+    /// replication.
     pub fn all(&self) -> Result<&[Simulation], &str> {
         self.all.as_deref().map_err(String::as_str)
     }

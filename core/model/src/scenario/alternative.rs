@@ -60,14 +60,6 @@ impl Scenario {
         self.without_alternative().only_mode(0).edited(&self.alternative()?.edit()).ok()
     }
 
-    /// The same scenario with only one of its modes.
-    #[must_use]
-    pub fn only_mode(&self, mode: usize) -> Scenario {
-        let mut only = self.clone();
-        only.experiment.modes = [self.modes()[mode.min(self.modes().len() - 1)].clone()].into();
-        only
-    }
-
     /// The line that the alternative lacks, as it will be after an edit. `None` if the edit removes it.
     pub(super) fn dropped_line(&self, edit: &Edit) -> Option<ScriptLine> {
         let &Alternative::Without(at) = self.alternative()? else { return None };

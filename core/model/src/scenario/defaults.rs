@@ -66,6 +66,7 @@ impl Preset {
             moving: MoveOptions::START,
             clocks: ClockOptions::START,
             alternative: None,
+            own_values: Vec::new(),
             narration: super::Narration::default(),
             theme: Theme::Auto,
             text: TextSize::Normal,

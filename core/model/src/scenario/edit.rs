@@ -6,7 +6,6 @@ use super::{
     Scenario, SchemeKind, ScriptLine, Text, TokenRule, Vocabulary, grammar::tokens::within_token_limit,
     system,
 };
-use crate::protocol::Behaviour;
 use crate::{
     quorum::Quorum,
     topology::Site,
@@ -128,12 +127,11 @@ impl Scenario {
                 next.after_change(&self.now);
             }
         }
-        if self.experiment.behaviour == Behaviour::V3
-            && !self.has_system()
-            && matches!(edit, Edit::Set(..))
-            && next.has_system()
-        {
+        if matches!(edit, Edit::Set(..)) && next.has_new_system(self) {
             next = next.opened();
+        }
+        if next.own_values == self.own_values {
+            next.prune_own_values(self);
         }
         Ok(next)
     }

@@ -18,6 +18,7 @@
 mod act;
 mod address;
 mod alternative;
+mod behaviour;
 mod cluster;
 mod commit_options;
 #[doc(hidden)]
@@ -49,6 +50,7 @@ mod replication;
 mod roles;
 mod script_edit;
 mod settings;
+mod setups;
 mod several_leaders;
 mod show;
 mod staleness_options;
@@ -60,6 +62,8 @@ pub use crate::clocks::{ClockOptions, ClockStory, Safeguard};
 pub use crate::{protocol::MemberChange, workload::Attachment};
 pub use address::{Parsed, parse, parse_and_check_events};
 pub use alternative::Alternative;
+#[doc(hidden)]
+pub use behaviour::default_behaviour;
 pub use cluster::{Cluster, Departure, Node, TokenRule, TokenSpec};
 pub use commit_options::{CommitOptions, CommitStory};
 pub use edit::Edit;

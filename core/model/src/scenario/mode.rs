@@ -2,7 +2,11 @@
 //! asynchronous replication.
 
 use crate::{
-    protocol::{leader_follower, leaderless, multi_leader},
+    protocol::{
+        Behaviour,
+        leader_follower::{self, Conduct},
+        leaderless, multi_leader,
+    },
     quorum::Level,
     real_systems::{Chosen, Protocol},
     util::NodeId,
@@ -52,10 +56,19 @@ impl Mode {
     }
 
     /// True if a leader that was replaced during a pause steps down only after a while in the real system. Before
-    /// [`Behaviour::V4`](crate::protocol::Behaviour::V4), the simulated one does so at once.
+    /// [`Behaviour::V4`], the simulated one does so at once.
     pub fn real_leader_steps_down_late(&self) -> bool {
         self.leader.fence != leader_follower::Fence::None
             && self.system.as_ref().is_some_and(|chosen| chosen.system().demotes_late())
+    }
+
+    /// The rules of a leader as they run in this behaviour, and what the real system does beyond them.
+    #[doc(hidden)]
+    pub fn conduct(&self, behaviour: Behaviour) -> (leader_follower::Rules, Conduct) {
+        let mut rules = self.leader.clone();
+        let conduct =
+            self.system.as_ref().map_or(Conduct::PLAIN, |chosen| chosen.conduct(behaviour, &mut rules));
+        (rules, conduct)
     }
 
     /// The followers that writes wait for, if the user listed any by name.

@@ -6,7 +6,6 @@ use super::{
     SchemeKind, ScriptLine, Show, StalenessOptions, Text, Vocabulary, preset,
 };
 use crate::{
-    protocol::Behaviour,
     quorum::{Level, Quorum, QuorumError},
     util::DcId,
 };
@@ -42,6 +41,7 @@ pub struct Scenario {
     pub(super) moving: MoveOptions,
     pub(super) clocks: ClockOptions,
     pub(super) alternative: Option<super::Alternative>,
+    pub(super) own_values: Vec<super::setups::OwnValue>,
     pub(super) narration: super::Narration,
     pub(super) theme: Theme,
     pub(super) text: TextSize,
@@ -68,28 +68,13 @@ pub enum TextSize {
 }
 
 impl Scenario {
-    /// Switches to the latest simulation behaviour when a scenario is picked from a list. Shared links skip this, so their runs
-    /// don't change. Version 4 only differs for real systems, so other scenarios get version 3, which texts need not name.
-    /// Version 5 is only there if the reader chose it, so it stays.
-    #[must_use]
-    pub fn opened(mut self) -> Scenario {
-        if self.experiment.traits().has_timeline() && self.experiment.behaviour < Behaviour::V5 {
-            self.experiment.behaviour = if self.has_system() { Behaviour::V4 } else { Behaviour::V3 };
-        }
-        self
-    }
-
-    pub(super) fn has_system(&self) -> bool {
-        self.modes().iter().any(|mode| mode.system.is_some())
-    }
-
     /// The scenario of the preset that the address starts from.
     #[must_use]
     pub fn example(&self) -> Scenario {
         self.preset.scenario_in(self.vocabulary)
     }
 
-    /// The example before any edits. It keeps this scenario's [`Behaviour`], which depends on how old the link is.
+    /// The example before any edits. It keeps this scenario's behaviour, which depends on how old the link is.
     #[must_use]
     pub fn unedited(&self) -> Scenario {
         let mut example = self.example();
@@ -222,14 +207,14 @@ impl Scenario {
         }
     }
 
-    /// The same cluster and rules, with one client that runs `script` and never retries. Forecasts use it, so it always has
-    /// behaviour 2. The script must be in order, and may be longer than an address allows.
+    /// The same cluster and rules, with one client that runs `script` and never retries. Forecasts use it, so it has the
+    /// [default behaviour](super::default_behaviour). The script must be in order, and may be longer than an address allows.
     #[doc(hidden)]
     #[must_use]
     pub fn probed(&self, script: Vec<ScriptLine>, until_ns: u64, timeout_ns: u64) -> Scenario {
         let (calm, cases) = (self.calm(), [Case::START].into());
         let experiment = Experiment {
-            behaviour: Behaviour::V2,
+            behaviour: super::default_behaviour(self.has_system()),
             cases,
             clients: 1,
             script,

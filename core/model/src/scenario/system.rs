@@ -29,7 +29,7 @@ impl Scenario {
     }
 }
 
-fn settings_of(chosen: &Chosen) -> Vec<(&'static str, String)> {
+pub(super) fn settings_of(chosen: &Chosen) -> Vec<(&'static str, String)> {
     let system = chosen.system();
     let replication = match system.protocol {
         Protocol::Leader(_) => "leader",

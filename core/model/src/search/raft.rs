@@ -26,7 +26,7 @@ pub(super) fn trial(question: &Question, scenario: &Scenario) -> Result<Option<T
             run.trace.ended = Ended::Steps;
         }
         let (finding, sentence) = judge(&run);
-        Ok(Some(Trial { trace: run.trace, finding, sentence }))
+        Ok(Some(Trial::judged(run.trace, finding, sentence)))
     };
     let guarantee = match question.property {
         Property::Invariants => return of_states(invariants),
@@ -47,7 +47,7 @@ pub(super) fn trial(question: &Question, scenario: &Scenario) -> Result<Option<T
                 .map(|verdict| (verdict.finding, verdict.sentence))
         }
     };
-    Ok(judged.map(|(finding, sentence)| Trial { trace, finding, sentence }))
+    Ok(judged.map(|(finding, sentence)| Trial::judged(trace, finding, sentence)))
 }
 
 const fn violated(at_ns: u64, op: Option<OpAt>, sentence: String) -> (Finding, String) {

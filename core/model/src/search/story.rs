@@ -37,7 +37,7 @@ pub struct StoryStep {
 
 impl Story {
     pub(super) fn new(question: &Question, failures: Vec<TimedFailure>) -> Result<Self, String> {
-        let Trial { trace, finding, sentence } = Trial::new(question, &failures)?;
+        let Trial { trace, finding, sentence, .. } = Trial::new(question, &failures)?;
         let Finding::Violated(violation) = finding else { return Err("this story breaks nothing".into()) };
         let (base, scenario) = (question.base.clone(), with_failures(&question.base, &failures));
         Ok(Story { base, failures, scenario, trace, violation, sentence, timings: None })

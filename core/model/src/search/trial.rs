@@ -29,13 +29,28 @@ pub(super) struct Trial {
     pub(super) trace: Trace,
     pub(super) finding: Finding,
     pub(super) sentence: String,
+    /// True if the question has an older behaviour, and the corrected one violates the property.
+    is_overturned: bool,
 }
 
 impl Trial {
+    pub(super) const fn judged(trace: Trace, finding: Finding, sentence: String) -> Self {
+        Trial { trace, finding, sentence, is_overturned: false }
+    }
+
     pub(super) fn new(question: &Question, failures: &[TimedFailure]) -> Result<Self, String> {
-        simulate(question, &with_failures(&question.base, failures))?.ok_or_else(|| {
+        let scenario = with_failures(&question.base, failures);
+        let trial = simulate(question, &scenario)?.ok_or_else(|| {
             let name = question.property.name();
             format!("{name} is not checked for this kind of replication: choose another guarantee")
+        })?;
+        let corrected = scenario.corrected(0).filter(|_| trial.finding == Finding::Held);
+        let newer = corrected.and_then(|corrected| simulate(question, &corrected).ok()?);
+        Ok(match Untested::OlderBehaviour.danger().filter(|_| newer.is_some_and(|it| it.is_violated())) {
+            Some(danger) => {
+                Trial { finding: Finding::Undecided, sentence: danger.into(), is_overturned: true, ..trial }
+            }
+            None => trial,
         })
     }
 
@@ -64,7 +79,7 @@ impl Trial {
 
     /// True if the real system could have done worse than this run.
     pub(super) fn has_gap(&self) -> bool {
-        Untested::gap_in_model(&self.trace).is_some()
+        self.is_overturned || Untested::gap_in_model(&self.trace).is_some()
     }
 
     pub(super) fn is_violated(&self) -> bool {
@@ -103,7 +118,7 @@ fn run<M: Machine>(question: &Question, world: World<M>) -> Option<Trial> {
             let at_ns = world.now_ns();
             let finding = Finding::Violated(Violation { at_ns, event: None, op: None });
             let sentence = format!("The protocol broke its own rules: {rule}.");
-            return Some(Trial { trace: world.end(at_ns), finding, sentence });
+            return Some(Trial::judged(world.end(at_ns), finding, sentence));
         }
     }
     let mut trace = world.end(until_ns);
@@ -115,7 +130,7 @@ fn run<M: Machine>(question: &Question, world: World<M>) -> Option<Trial> {
         Property::Invariants => (Finding::Held, "The protocol kept its own rules.".into()),
         Property::StableLeader => return None,
     };
-    Some(Trial { trace, finding, sentence })
+    Some(Trial::judged(trace, finding, sentence))
 }
 
 pub(super) const fn peer(actor: Actor) -> Peer {

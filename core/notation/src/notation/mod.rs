@@ -37,7 +37,10 @@ pub use verbs::{EVENTS, Event, sentence};
 pub use write::{revised, to_text};
 
 use alloc::{format, string::String, vec::Vec};
-use quorate_model::scenario::{Load, Pane, Scenario, SchemeKind};
+use quorate_model::{
+    scenario::{Load, Pane, Scenario, SchemeKind, default_behaviour},
+    util::Named,
+};
 
 pub const MAX_CHARS: usize = 262_144;
 pub const MAX_LINES: usize = 5_000;
@@ -76,9 +79,13 @@ pub fn is_text(input: &str) -> bool {
     has_line && !is_link && !has_field
 }
 
-/// The fields that follow from the rest of a text that names no example.
-fn derived(scenario: &Scenario) -> [(&'static str, String); 3] {
+/// The fields that follow from the rest of a text. An example brings its own, except for the behaviour of a real system.
+fn derived(scenario: &Scenario, has_example: bool) -> Vec<(&'static str, String)> {
     const RUNS_ON_NS: u64 = 2_000_000_000;
+    let model = ("model", default_behaviour(scenario.has_system()).id().into());
+    if has_example {
+        return scenario.has_system().then_some(model).into_iter().collect();
+    }
     let (cluster, experiment) = (scenario.now(), scenario.experiment());
     let captions = scenario.narration().captions.iter().map(|(at_ns, _)| *at_ns);
     let last_ns = experiment.script().iter().map(|line| line.at_ns).chain(captions).max().unwrap_or(0);
@@ -87,12 +94,21 @@ fn derived(scenario: &Scenario) -> [(&'static str, String); 3] {
     let view = match experiment.traits().pane {
         Some(Pane::Raft) => "raft",
         Some(Pane::Leaders) => "leaders",
-        _ if !experiment.script().is_empty() || experiment.load() != Load::None => "time",
+        _ if has_events(scenario) => "time",
         _ if has_sites => "racks",
         _ => "ring",
     };
     let until_ns = (last_ns + RUNS_ON_NS).min(quorate_model::util::limit::SIM_NS);
-    [("model", "3".into()), ("show", view.into()), ("until", quantity::time_atom(until_ns.into()))]
+    [model, ("show", view.into()), ("until", quantity::time_atom(until_ns.into()))].into()
+}
+
+fn has_events(scenario: &Scenario) -> bool {
+    !scenario.experiment().script().is_empty() || scenario.experiment().load() != Load::None
+}
+
+/// True if a setup with a cluster of its own needs a mode too, because something happens on that cluster.
+fn is_played(scenario: &Scenario) -> bool {
+    scenario.experiment().traits().is_simulated() && has_events(scenario)
 }
 
 /// The fields of an address, without `v`.

@@ -34,7 +34,8 @@ fn checks(story: &Story) -> Section {
         *property != Property::LogMatching || story.run.algorithm.has_matching_logs()
     };
     let untested = Guarantee::Linearizable.untested_by(story.trace());
-    let linearizable = story.linearizable.iter().map(|verdict| match (verdict.is_ok(), untested) {
+    let linearizable = story.verdicts.iter().filter(|verdict| verdict.rule == Guarantee::Linearizable);
+    let linearizable = linearizable.map(|verdict| match (verdict.is_ok(), untested) {
         (Some(false), _) => ("✕ Linearizable".into(), format!("Failed. {}", verdict.sentence)),
         (Some(true), None) => ("✓ Linearizable".into(), format!("Passed. {}", verdict.sentence)),
         (Some(true), Some(why)) => ("– Linearizable".into(), format!("Not tested: {}.", why.reason())),

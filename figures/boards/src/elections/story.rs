@@ -7,6 +7,7 @@ use crate::{
     view::Results,
 };
 use core::ops::Range;
+use quorate_model::results::overturned;
 pub(super) use quorate_model::results::{Candidacy, RaftOutage as Outage};
 use quorate_model::{
     consistency::{self, Guarantee, Verdict, history::History},
@@ -29,7 +30,8 @@ pub struct Story {
     pub(super) outages: Vec<Outage>,
     /// When servers were paused, and when they ran again.
     pauses: Vec<(ServerId, Range<u64>)>,
-    pub(super) linearizable: Option<Verdict>,
+    /// The verdicts on what clients saw.
+    pub(super) verdicts: Vec<Verdict>,
     pub(super) stale_reads: Vec<OpAt>,
     pub(super) rival: Option<Rival>,
     pub(super) spans: Spans,
@@ -59,9 +61,11 @@ impl Story {
     pub(super) fn new(scenario: &Scenario) -> Result<Self, String> {
         let mut run = RaftRun::new(scenario, None)?;
         run.forget_other_groups();
-        let verdicts = consistency::of_history(&History::of_trace(&run.trace));
-        let linearizable = verdicts.into_iter().find(|verdict| verdict.rule == Guarantee::Linearizable);
-        let is_violated = linearizable.as_ref().is_some_and(|verdict| verdict.is_ok() == Some(false));
+        let of_clients = |run: &RaftRun| consistency::of_history(&History::of_trace(&run.trace));
+        let judge = |corrected: &Scenario| Some(of_clients(&RaftRun::new(corrected, None).ok()?));
+        let verdicts = overturned(of_clients(&run), (scenario, 0), &judge);
+        let is_violated =
+            verdicts.iter().any(|it| it.rule == Guarantee::Linearizable && it.violation().is_some());
         let stale = consistency::stale_reads(&run.trace).into_iter().map(|(read, _)| read);
         let stale_reads = stale.filter(|_| is_violated).collect();
         let (candidacies, writes) = (run.candidacies(), writes(&run));
@@ -75,7 +79,7 @@ impl Story {
             run,
             candidacies,
             writes,
-            linearizable,
+            verdicts,
             stale_reads,
             rival: None,
         };

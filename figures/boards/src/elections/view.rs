@@ -5,6 +5,7 @@ use super::{
     story::{Story, operation},
     tables,
 };
+use crate::timeline::text::overturned_headline;
 use crate::{
     Shared,
     picture::Element,
@@ -139,7 +140,9 @@ fn headline(results: &Results) -> Headline {
     match results.get::<Result<Story, String>>() {
         Some(Ok(story)) => Headline {
             about_ns: Some(Ending::of(story).at_ns(story)),
-            ..super::headline::headline(super::report::Report::of(story), story.run.algorithm)
+            ..overturned_headline(&story.verdicts).unwrap_or_else(|| {
+                super::headline::headline(super::report::Report::of(story), story.run.algorithm)
+            })
         },
         Some(Err(why)) => Headline::new("Nothing to show here".into(), cannot(why)),
         None => Headline::default(),

@@ -61,7 +61,10 @@ impl Effect {
 
 impl Story {
     pub(crate) fn all(scenario: &Scenario) -> Vec<Story> {
-        scenario.experiment().cases().iter().map(|case| Story::new(scenario, case)).collect()
+        (0..)
+            .zip(scenario.experiment().cases())
+            .map(|(at, case)| Story::new(&scenario.of_case(at), case))
+            .collect()
     }
 
     fn new(scenario: &Scenario, case: &Case) -> Self {

@@ -5,7 +5,7 @@ use quorate_model::{
     metrics::Spans,
     protocol::multi_leader::Clock,
     real_systems::{Chosen, Manual, multi_leader_manual},
-    results::Simulation,
+    results::{Simulation, overturned},
     scenario::{Edit, Scenario, Verb},
     storage::conflict::Conflict,
     trace::{Actor, ActorAt, Arrival, EventKind, OpKind, Operation, Outcome, TextAt, Trace, VersionAt},
@@ -67,7 +67,9 @@ impl Comparison {
     pub fn new(scenario: &Scenario) -> Result<Self, String> {
         let run = RuleRun::new(scenario.clone())?;
         let drawn = Some((Spans::new(run.trace()), super::notes::overlay(&run)));
-        Ok(Comparison { chosen: RuleRun { drawn, ..run }, cards: OnceCell::new() })
+        let judge = |corrected: &Scenario| Some(RuleRun::new(corrected.clone()).ok()?.verdicts);
+        let verdicts = overturned(run.verdicts.clone(), (scenario, 0), &judge);
+        Ok(Comparison { chosen: RuleRun { verdicts, drawn, ..run }, cards: OnceCell::new() })
     }
 
     /// The run under each rule with the edits that choose it: five that resolve conflicts, then two that avoid them.

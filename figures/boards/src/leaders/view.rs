@@ -1,4 +1,5 @@
 use super::{Comparison, RuleRun, cards, choices, lane, notes, tables, text};
+use crate::timeline::text::overturned_headline;
 use crate::{
     Shared,
     picture::Element,
@@ -126,7 +127,8 @@ fn headline(results: &Results) -> Headline {
     match results.get::<Result<Comparison, String>>() {
         Some(Ok(Comparison { chosen, .. })) => Headline {
             about_ns: chosen.ending_ns(),
-            ..super::headline::headline(super::report::Report::of(chosen))
+            ..overturned_headline(&chosen.verdicts)
+                .unwrap_or_else(|| super::headline::headline(super::report::Report::of(chosen)))
         },
         Some(Err(why)) => Headline::new("Nothing to show here".into(), cannot(why)),
         None => Headline::default(),

@@ -1,5 +1,6 @@
 use super::{Axis, Protocol};
 use quorate_model::{
+    consistency::{Guarantee, Untested, Verdict},
     metrics::Spans,
     scenario::{Alternative, ScriptLine},
     trace::Trace,
@@ -19,6 +20,8 @@ pub struct Lane<'a> {
     /// The lines to draw as pills, with nodes in place of roles. Without them, events get plain labels.
     pub script: Cow<'a, [ScriptLine]>,
     pub protocol: &'a dyn Protocol,
+    /// May be empty. They know more than the trace if the run has an older behaviour.
+    pub verdicts: &'a [Verdict],
     /// How this lane differs, if it is the second run of a "What if".
     pub alternative: Option<&'a Alternative>,
 }
@@ -33,8 +36,15 @@ impl<'a> Lane<'a> {
             spans,
             script: Cow::Borrowed(&[]),
             protocol: &super::protocol::Plain,
+            verdicts: &[],
             alternative: None,
         }
+    }
+
+    /// True if the real system could break this guarantee, whatever the trace shows.
+    pub fn doubts(&self, rule: Guarantee) -> bool {
+        let is_overturned = |it: &Verdict| (it.rule, it.untested) == (rule, Some(Untested::OlderBehaviour));
+        Untested::gap_in_model(self.trace).is_some() || self.verdicts.iter().any(is_overturned)
     }
 }
 

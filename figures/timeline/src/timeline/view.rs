@@ -61,7 +61,7 @@ pub static VIEW: View = View {
     },
     finish: |run, next| {
         editor::finished(run, next, |scenario| {
-            (0..scenario.modes().len())
+            (0..scenario.alike_modes())
                 .filter_map(|mode| Simulation::trace_at_most(scenario, mode, LOOK_AHEAD_STEPS).ok())
                 .collect()
         })

@@ -52,7 +52,10 @@ fn searching(study: &Study, report: &Report) -> (String, String) {
         }
         (Some(_), _) => "Quorate has found a story, and looks for a shorter one.".into(),
         (None, Some(single))
-            if single.is_complete() && single.tally.violated == 0 && danger(study).is_none() =>
+            if single.is_complete()
+                && single.tally.violated == 0
+                && danger(study).is_none()
+                && !words::is_outdated(&study.question) =>
         {
             format!(
                 "No single failure {}. Quorate tried {}.",
@@ -242,6 +245,10 @@ fn stranded(study: &Study, report: &Report) -> (String, String) {
 /// The headline for a search that could not have found anything.
 pub(super) fn untested(study: &Study) -> Option<(String, String)> {
     let tally = study.report().tally();
+    if !study.is_searching() && tally.untested > 0 && words::is_outdated(&study.question) {
+        let second = "It has an older simulation, and misses failures that real servers have. Search the corrected one.";
+        return Some(("This link can’t tell whether the guarantee holds".into(), second.into()));
+    }
     if !study.is_searching() && tally.untested > 0 && tally.untested == tally.total() {
         let why = words::untested(&study.question);
         let advice = danger(study).unwrap_or("Change the scenario in the playground.");

@@ -6,7 +6,7 @@ use super::{
     replay::Replay,
     story::Step,
     study::Study,
-    timings,
+    timings, words,
 };
 use crate::{
     picture::Element,
@@ -199,6 +199,7 @@ impl Page {
         match control {
             "deeper" => query.failures = (query.failures + 1).min(MAX_FAILURES),
             "kinds" => query.has_all_kinds = true,
+            "current" => query.change("model", &query.base().opened().setting("model")),
             "undo" => query.changes.clear(),
             "apply" => {
                 for change in &cures::chosen(&self.study, value.parse().unwrap_or(self.cure))?.remedy.changes
@@ -244,6 +245,9 @@ impl Page {
                 button("link", "", "Copy link").with("data-key", "s"),
             ]
         });
+        let current = words::is_outdated(&self.study.question)
+            .then(|| button("current", "", "Use the corrected simulation"));
+        let actions = actions.chain(current);
         tag("div", "break-head").child(answer).child(tag("div", "wrap actions").children(actions))
     }
 

@@ -339,3 +339,13 @@ fn a_choice_that_changes_the_other_list_says_so() {
     page.use_control("guarantee", "fresh-reads");
     assert!(!html(&page).contains("you had chosen"));
 }
+
+#[test]
+fn an_old_link_to_a_real_system_offers_the_corrected_search() {
+    let scenario = "v=1&s=blank&show=time&sys=redis&model=3&until=2s&do=1s.put.x.1";
+    let mut page = searched(&format!("guarantee=acknowledged-kept&{scenario}"));
+    assert!(html(&page).contains("Use the corrected simulation"));
+    page.use_control("current", "");
+    assert_eq!(page.study.question.base.setting("model"), "5");
+    assert!(!html(&page).contains("Use the corrected simulation"));
+}

@@ -71,11 +71,14 @@ fn counted_failures(count: usize, more: &str) -> String {
 /// Why the runs of a search may not test its property: "no write succeeded".
 pub(super) fn untested(question: &Question) -> String {
     let too_little = too_little(question.property);
-    if may_reach_gap(question) {
-        format!("the leader had a long pause, or {too_little}")
-    } else {
-        too_little.into()
-    }
+    let older = if is_outdated(question) { "the corrected simulation breaks it, or " } else { "" };
+    let pause = if may_reach_gap(question) { "the leader had a long pause, or " } else { "" };
+    [older, pause, too_little].concat()
+}
+
+/// True for an old link to a real system.
+pub(super) fn is_outdated(question: &Question) -> bool {
+    question.base.corrected(0).is_some()
 }
 
 /// True if a story of this search can pause a leader whose real counterpart would then do worse.

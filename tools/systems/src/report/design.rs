@@ -152,7 +152,7 @@ impl Design {
         let [system, settings] = self.chosen.address();
         let nodes = join("_", self.servers().map(|(id, site, _)| format!("d{0}.r{0}.{id}", site + 1)));
         let scenario = parsed(&format!(
-            "s=crash-modes&modes=1&model=2&do=none&timeout=3s&sys={system}&set={settings}&nodes={nodes}&names={}&rf={}\
+            "s=crash-modes&modes=1&do=none&timeout=3s&sys={system}&set={settings}&nodes={nodes}&names={}&rf={}\
              &disk=all.{}&link={}&writes={}",
             self.names(),
             self.replicas(),
@@ -160,7 +160,7 @@ impl Design {
             self.links(),
             self.numbers.writes,
         ))?;
-        Ok((scenario, Rates { node: rate(&self.numbers.servers)?, dc: rate(&self.numbers.racks)? }))
+        Ok((scenario.opened(), Rates { node: rate(&self.numbers.servers)?, dc: rate(&self.numbers.racks)? }))
     }
 
     fn names(&self) -> String {

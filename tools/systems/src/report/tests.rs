@@ -175,7 +175,11 @@ fn a_link_never_becomes_another_design_in_silence() {
     }
     let [_, systems] = pages("#sys=zookeeper&set=tick.500ms");
     let link = systems.split('"').find_map(|word| word.strip_prefix("../play/#v=1&amp;s=blank-raft"));
-    assert!(link.is_some_and(|link| link.contains("sys=zookeeper") && link.ends_with("set=tick.500ms")));
+    assert!(
+        link.is_some_and(
+            |link| link.contains("sys=zookeeper") && link.ends_with("set=tick.500ms&amp;model=5")
+        )
+    );
     assert_eq!([Trial::problem(""), Trial::problem(&Design::read("").address())], [None, None]);
     for system in SYSTEMS {
         assert_eq!(Trial::problem(&Trial::read(&format!("sys={}", system.id)).address()), None);

@@ -120,13 +120,11 @@ impl Numbers {
 
     /// Builds a three-node scenario from `systems` and the reader's inputs. The error explains an invalid input.
     pub(super) fn scenario(&self, systems: &str) -> Result<Scenario, String> {
-        let address = format!(
-            "v=1&s=crash-modes&modes=1&model=2&do=none&nodes=3&disk=all.1ms{}&{systems}",
-            self.write()
-        );
+        let address =
+            format!("v=1&s=crash-modes&modes=1&do=none&nodes=3&disk=all.1ms{}&{systems}", self.write());
         let parsed = parse(&address);
         match parsed.problems.first() {
-            None => Ok(parsed.scenario),
+            None => Ok(parsed.scenario.opened()),
             Some(problem) => Err(format!("{} {}.", problem.value, problem.message)),
         }
     }

@@ -8,10 +8,10 @@ use super::{
 };
 use crate::{picture::Element, text::Sheet, view::Headline};
 use quorate_model::{
-    consistency::{self, Guarantee, LossReason},
+    consistency::{self, Guarantee, LossReason, Untested},
     metrics::Spans,
     real_systems::Chosen,
-    results::Simulation,
+    results::{Simulation, overturned},
     scenario::Scenario,
     trace::{Actor, DropReason, EventKind, Keeps, Trace},
 };
@@ -42,6 +42,8 @@ pub(super) struct SystemRun {
     pub(super) has_shared_keys: bool,
     /// True if an acknowledged write was replaced by a client that had not seen it, as with last write wins.
     pub(super) has_discarded_write: bool,
+    /// The guarantees that hold in this run of an old link, but fail in the corrected simulation.
+    pub(super) overturned: Vec<Guarantee>,
     pub(super) lag: Option<WorstLag>,
     /// Each entry is (leader's name, start of its leadership, end of its leadership), with times in ns.
     pub(super) leaders: Vec<(String, u64, u64)>,
@@ -74,6 +76,7 @@ impl Outcome {
             let spans = Spans::new(simulation.trace());
             real = Real::new(&trial, simulation.trace());
             Ok(SystemRun {
+                overturned: overturned_guarantees(&alone, simulation.trace()),
                 loss: loss(simulation.trace()),
                 has_duplicates: has_duplicates(simulation.trace()),
                 has_shared_keys: has_shared_keys(simulation.trace()),
@@ -103,7 +106,10 @@ impl Outcome {
         safer
             .runs
             .iter()
-            .all(|run| run.count(Fate::Lost) + run.count(Fate::Unreachable) == 0)
+            .all(|run| {
+                run.count(Fate::Lost) + run.count(Fate::Unreachable) == 0
+                    && !run.overturned.contains(&Guarantee::AcknowledgedKept)
+            })
             .then_some(chosen)
     }
 
@@ -134,6 +140,15 @@ impl SystemRun {
     pub(super) fn writes(&self) -> usize {
         self.requests.iter().filter(|request| request.is_write).count()
     }
+}
+
+fn overturned_guarantees(trial: &Trial, trace: &Trace) -> Vec<Guarantee> {
+    if trial.is_current() {
+        return Vec::new();
+    }
+    let judge = |scenario: &Scenario| Some(consistency::all(Simulation::new(scenario, 0).ok()?.trace()));
+    let verdicts = overturned(consistency::all(trace), (&trial.scenario(), 0), &judge).into_iter();
+    verdicts.filter(|it| it.untested == Some(Untested::OlderBehaviour)).map(|it| it.rule).collect()
 }
 
 fn loss(trace: &Trace) -> Option<Loss> {

@@ -197,11 +197,11 @@ impl Page {
         match name.split_once(' ').unwrap_or((name, "")) {
             ("system", _) => {
                 let system = find(value).ok_or("We don’t know this system.")?;
-                Ok(Trial { is_current: true, ..trial.switched(system) })
+                Ok(trial.switched(system).corrected())
             }
             ("version", _) => with(trial.chosen.in_version(value)?),
-            ("what", _) => Ok(Trial { is_current: true, ..trial.with_incident(value) }),
-            ("current", _) => Ok(Trial { is_current: true, ..trial.clone() }),
+            ("what", _) => Ok(trial.with_incident(value).corrected()),
+            ("current", _) => Ok(trial.clone().corrected()),
             ("recorded", _) => with(real::recorded_settings(trial).ok_or("This incident has no recording.")?),
             ("defaults", _) => with(Chosen::new(trial.chosen.system()).in_version(trial.chosen.version())?),
             ("remedy", _) => with(self.remedy.as_ref().unwrap_or(&trial.chosen).clone()),
@@ -367,7 +367,7 @@ impl Page {
             .child(wide)
             .child(narrow)
             .children(outcome.real.as_ref().map(|real| real.notes(&self.trial)))
-            .children((!self.trial.is_current).then(older_version))
+            .children((!self.trial.is_current()).then(older_version))
             .child(Element::new("p").child(see));
         if !incident.title.is_empty() {
             section = section.child(sources(&[incident]));

@@ -399,5 +399,30 @@ fn an_old_link_keeps_its_run_until_the_reader_asks_for_the_newest() {
     assert_eq!(model(&page), "2");
     assert!(shown(&page).contains("older simulation"));
     page.use_control("current", "");
-    assert_eq!((model(&page), model(&Page::default())), ("4".into(), "4".into()));
+    assert_eq!((model(&page), model(&Page::default())), ("5".into(), "5".into()));
+    assert_eq!(model(&Page::new("#sys=kafka&what=split&model=4")), "4");
+}
+
+#[test]
+fn no_old_link_says_that_nothing_is_lost_where_the_corrected_run_loses_writes() {
+    let mut hidden = 0;
+    for system in quorate_model::real_systems::SYSTEMS {
+        for incident in system.incidents() {
+            let old = Trial::read(&format!("sys={}&what={}", system.id, incident.id));
+            let [old, new] = [old.clone(), old.corrected()].map(|trial| Outcome::new(trial).unwrap());
+            let [lost_before, lost] = [&old, &new].map(|it| it.runs[0].count(super::requests::Fate::Lost));
+            if lost > 0 && lost_before + old.runs[0].count(super::requests::Fate::Unreachable) == 0 {
+                assert!(
+                    old.headline().title.to_string().contains("loses writes in the corrected simulation")
+                );
+                hidden += 1;
+            }
+        }
+    }
+    assert!(hidden > 0);
+}
+
+#[test]
+fn the_forecast_of_an_old_link_has_the_corrected_behaviour() {
+    assert_eq!(Trial::read("sys=redis&what=crash").year().unwrap().setting("model"), "5");
 }

@@ -7,6 +7,7 @@ use crate::{
     text::{Sheet, counted, instant, several, span},
     view::Headline,
 };
+use quorate_model::consistency::Guarantee;
 
 /// Responses slower than this are worth mentioning.
 pub(super) const SLOW_NS: u64 = 1_000_000_000;
@@ -77,7 +78,14 @@ pub(super) fn summary(run: &SystemRun) -> String {
             several(unreachable)
         );
     }
+    if run.overturned.contains(&Guarantee::AcknowledgedKept) {
+        return "loses writes in the corrected simulation, though not in this link’s older one".into();
+    }
     match run.requests.iter().filter(|request| request.fate == Fate::Stale).count() {
+        0 if run.overturned.contains(&Guarantee::FreshReads) => {
+            return "returns an old value in the corrected simulation, though not in this link’s older one"
+                .into();
+        }
         0 => {}
         1 => return "returned an old value".into(),
         stale => return format!("returned {stale} old values"),

@@ -1,7 +1,9 @@
 use super::{Numbers, Outcome};
 use quorate_model::{
+    protocol::Behaviour,
     real_systems::{Chosen, Incident, SYSTEMS, System},
-    scenario::{Parsed, Scenario, parse},
+    scenario::{Parsed, Scenario, default_behaviour, parse},
+    util::Named,
 };
 
 /// The systems and incident that the reader chose, encoded in the address as `sys=mysql.8-4&what=crash`.
@@ -12,17 +14,18 @@ pub struct Trial {
     pub other: Option<Chosen>,
     pub incident: &'static Incident,
     pub numbers: Numbers,
-    /// False for a link from before behaviour 4. It keeps its run, with behaviour 2.
-    pub is_current: bool,
+    /// A link keeps its run. One that names a system, but neither version 4 nor 5, has version 2.
+    pub behaviour: Behaviour,
 }
 
 /// The default address, used if the URL has none.
-const START: &str = "sys=postgresql.17&set=none&what=crash&model=4";
+const START: &str = "sys=postgresql.17&set=none&what=crash";
 
 impl Trial {
     /// Parses an address. Missing or invalid fields get their defaults.
     pub fn read(address: &str) -> Trial {
         let address = address.trim_start_matches(['#', '?']);
+        let is_new = field(address, "sys").is_none();
         let address = if address.is_empty() { START } else { address };
         let value = |key: &str| field(address, key);
         let scenario = parse_systems(address).scenario;
@@ -34,8 +37,13 @@ impl Trial {
         let other = systems.next().flatten().filter(|other| *other != chosen);
         let incident = incident(chosen.system(), value("what").unwrap_or_default());
         let numbers = Numbers::read(|key| value(key).map(Into::into));
-        let is_current = value("model") == Some("4") || value("sys").is_none();
-        let trial = Trial { chosen, other, incident, numbers, is_current };
+        let behaviour = match value("model") {
+            Some("4") => Behaviour::V4,
+            Some("5") => Behaviour::V5,
+            _ if is_new => default_behaviour(true),
+            _ => Behaviour::V2,
+        };
+        let trial = Trial { chosen, other, incident, numbers, behaviour };
         // If the link has no settings, use the incident's settings.
         if value("set").is_some() { trial } else { trial.with_incident(incident.id) }
     }
@@ -63,13 +71,25 @@ impl Trial {
         let scenario = parse_systems(address.trim_start_matches(['#', '?'])).scenario;
         let chosen = scenario.modes().first()?.system.as_ref()?;
         let (example, [system, set]) = (chosen.system().example()?, chosen.address());
-        Some((chosen.system().name, format!("../play/#v=1&s={example}&sys={system}&set={set}")))
+        let model = default_behaviour(true).id();
+        Some((chosen.system().name, format!("../play/#v=1&s={example}&sys={system}&set={set}&model={model}")))
     }
 
     /// The inverse of [`read`](Self::read).
     pub fn address(&self) -> String {
-        let model = if self.is_current { "&model=4" } else { "" };
+        let model = if self.is_current() { format!("&model={}", self.behaviour.id()) } else { String::new() };
         format!("{}&what={}{}{model}", self.systems(), self.incident.id, self.numbers.write())
+    }
+
+    /// True if the run has the corrections that the lab found.
+    pub(super) fn is_current(&self) -> bool {
+        self.behaviour >= Behaviour::V4
+    }
+
+    /// The same trial in the corrected simulation.
+    #[must_use]
+    pub(super) fn corrected(self) -> Trial {
+        Trial { behaviour: default_behaviour(true), ..self }
     }
 
     /// The outcome reported in the source that documents the incident. `None` if the current settings differ from the documented
@@ -103,7 +123,7 @@ impl Trial {
 
     /// The whole trial as a playground scenario.
     pub fn scenario(&self) -> Scenario {
-        let (model, params) = (if self.is_current { 4 } else { 2 }, self.incident.params);
+        let (model, params) = (self.behaviour.id(), self.incident.params);
         parse(&format!("v=1&s=crash-modes&modes=1&model={model}&{params}&{}", self.systems())).scenario
     }
 

@@ -11,7 +11,7 @@ use quorate_model::{
     load::{LoadRun, Sample},
     resharding::{self, Audit, MoveRun},
     results::{Engines, Health, Run},
-    scenario::{Scenario, SchemeKind},
+    scenario::{Edit, Scenario, SchemeKind},
     transactions::{self, ANN, BEN, PaymentRun},
 };
 
@@ -60,7 +60,7 @@ fn observation<const N: usize>(amounts: [(FactKind, u64); N], until_ns: u64, ste
 
 fn hot_spot(scenario: &Scenario, case: usize) -> Option<Observation> {
     const SECOND_NS: f64 = 1e9;
-    let run = LoadRun::new(scenario, scenario.experiment().cases().get(case)?);
+    let run = LoadRun::new(&scenario.of_case(case), scenario.experiment().cases().get(case)?);
     let last = run.settled(run.cures.last().map_or(0, |cure| cure.at_ns), run.until_ns);
     let percent = (100.0 * last.peak_load() + 0.5) as u64;
     let lag_s = run.samples.iter().map(Sample::lag_s).fold(0.0, f64::max);
@@ -101,7 +101,7 @@ fn moving(scenario: &Scenario) -> Observation {
 }
 
 fn racks(scenario: &Scenario, _: usize) -> Option<Observation> {
-    let run = Run::with(Engines::RACKS, scenario.clone());
+    let run = Run::with(Engines::RACKS, scenario.edited(&Edit::set("show", "racks")).ok()?);
     let racks = run.racks().filter(|racks| !racks.is_empty() && racks.layout().fault().is_none())?;
     let stopped = racks.count(Health::Offline) + racks.count(Health::Unavailable);
     Some(observation([(FactKind::Stopped, stopped.into())], 0, 100 * racks.len() as u64))

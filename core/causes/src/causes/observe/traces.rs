@@ -15,7 +15,7 @@ use quorate_model::{
 
 /// One leader, or none.
 pub static TIMELINE: Observer = Observer {
-    lanes: |scenario| scenario.modes().len(),
+    lanes: Scenario::alike_modes,
     observe: timeline,
     plays: Plays::Messages,
     faults: LOSS,
@@ -33,7 +33,8 @@ fn rules(scenario: &Scenario) -> Vec<(&'static str, String)> {
 }
 
 fn timeline(scenario: &Scenario, mode: usize) -> Option<Observation> {
-    let trace = Simulation::trace_at_most(scenario, mode, limit::SIM_STEPS).ok()?;
+    let scenario = &(mode < scenario.modes().len()).then(|| scenario.only_mode(mode))?;
+    let trace = Simulation::trace_at_most(scenario, 0, limit::SIM_STEPS).ok()?;
     let mut record = Record::new(scenario, &trace)?;
     add_fates(&mut record, &trace, &consistency::fates(&trace));
     record.add_verdicts(&consistency::all(&trace));

@@ -17,8 +17,7 @@ pub(crate) fn leader_world(
     mode: &Mode,
     bug: Option<Bug>,
 ) -> Result<World<LeaderFollower>, String> {
-    let (behaviour, rules) = (scenario.experiment().behaviour(), &mut mode.leader.clone());
-    let conduct = mode.system.as_ref().map_or(Conduct::PLAIN, |chosen| chosen.conduct(behaviour, rules));
+    let (ref rules, conduct) = mode.conduct(scenario.experiment().behaviour());
     let script = scenario.experiment().script();
     let is_watched = rules.detect != Detector::None
         || rules.pipeline.is_some()

@@ -30,4 +30,4 @@ pub(super) enum Strictness {
 /// Keys that are reserved for later versions.
 pub(super) const RESERVED: [&str; 3] = ["views", "controls", "speed"];
 
-const NONE: &str = "none";
+pub(super) const NONE: &str = "none";

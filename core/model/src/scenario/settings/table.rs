@@ -18,6 +18,7 @@ use crate::{
             unit, value, verb,
         },
         merging_options::FIRST_EDITS,
+        setups,
     },
     util::{NodeId, limit},
 };
@@ -558,7 +559,7 @@ const RUN: &[Setting] = &[
         key: "model",
         names: &["behaviour"],
         label: "Behaviour",
-        help: "Version 2 has clients that act like database drivers, retries that take effect once, and followers that need time to apply their log. Version 3 corrects a rare mistake with snapshots. In version 4, real systems act as their servers did in our lab. In version 5, hot spots follow the replication and feel pauses, and causal sessions span partitions. Links without it keep version 1.",
+        help: "Version 2 has clients that act like database drivers, retries that take effect once, and followers that need time to apply their log. Version 3 corrects a rare mistake with snapshots. In version 4, real systems act as their servers did in our lab. In version 5, hot spots follow the replication and feel pauses, and causal sessions span partitions. An address without it has version 1. A text has 3, or 5 with a real system.",
         default: "1",
         group: "Run",
         field: plain!(Scenario.experiment.behaviour: Listed(
@@ -1509,6 +1510,18 @@ const VIEWS: &[Setting] = &[
         default: "none",
         group: "Page",
         field: plain!(Scenario.narration.captions: Custom(narration::read_captions, narration::write_captions)),
+    },
+    Setting {
+        key: "own",
+        names: &["values of setups"],
+        label: "Values of single setups",
+        help: "What setup 2 or 3 has in place of a shared setting of the cluster or of a system: `2.rf.5_3.prevote.off`. With `2.compare.on`, setup 2 runs on the cluster of the comparison. A text fills this in by itself.",
+        default: "none",
+        group: "Real systems",
+        field: &Grammar {
+            read: |scenario, value, _| setups::read_own_values(scenario, value),
+            write: setups::write_own_values,
+        },
     },
     Setting {
         key: "labels",

@@ -10,7 +10,7 @@ use super::{
 use crate::notation::{
     Fields, Fix, Remark,
     cast::{Cast, kind},
-    derived, expectation,
+    derived, expectation, is_played,
     remark::plain,
     token::unquoted,
     value,
@@ -22,7 +22,7 @@ use alloc::{
 };
 use quorate_model::{
     real_systems::{Chosen, Values},
-    scenario::{Cluster, Problem, SETTINGS, Scenario, ScriptLine, Text},
+    scenario::{Cluster, Problem, SETTINGS, Scenario, ScriptLine, Text, parse},
 };
 
 pub(super) struct Source<'a> {
@@ -60,21 +60,7 @@ type Item = (&'static str, usize, usize, String);
 
 impl Source<'_> {
     pub(super) fn scenario(&self, start: Fields, remarks: &mut Remarks) -> Scenario {
-        let mut fields = start;
-        self.add_settings(&mut fields, 1, |_| true, remarks);
-        if !self.names.listed.is_empty() {
-            let (explicit, mut layout) =
-                (names::pairs(fields.get("names").unwrap_or_default()), fields.clone());
-            layout.take("names");
-            self.add_second_cluster(&mut layout, &mut Remarks::default());
-            let kept =
-                self.names.given.iter().filter(|(id, _)| explicit.iter().all(|(it, _)| it != id)).cloned();
-            set_names(
-                &mut fields,
-                &kept.chain(explicit.clone()).collect::<Vec<_>>(),
-                &layout.parse().scenario,
-            );
-        }
+        let mut fields = self.alone(&start, 1, remarks);
         let items = self.items(remarks);
         for key in ["do", "say", "labels", "expect"] {
             let values = items.iter().filter(|it| it.0 == key).map(|it| it.3.as_str());
@@ -85,12 +71,8 @@ impl Source<'_> {
             }
         }
         self.add_setups(&mut fields, remarks);
-        if !self.has_example {
-            for (key, value) in derived(&fields.parse().scenario)
-                .into_iter()
-                .filter(|(key, _)| fields.get(key).is_none())
-                .collect::<Vec<_>>()
-            {
+        for (key, value) in derived(&fields.parse().scenario, self.has_example) {
+            if fields.get(key).is_none() {
                 fields.set(key, value);
             }
         }
@@ -100,7 +82,51 @@ impl Source<'_> {
         }
         self.check_units(&parsed.scenario, remarks);
         // A text means what its link means, and that leaves out the fields that repeat a system's rules.
-        quorate_model::scenario::parse(&parsed.scenario.params()).scenario
+        let scenario = parse(&parsed.scenario.params()).scenario;
+        if fields.get("own").is_some() { scenario } else { self.with_own_values(scenario, &start, remarks) }
+    }
+
+    /// The settings and names of one setup, as if the text had no other. The first also gets the names of the second cluster.
+    fn alone(&self, start: &Fields, setup: usize, remarks: &mut Remarks) -> Fields {
+        let mut fields = start.clone();
+        self.add_settings(&mut fields, setup, |_| true, remarks);
+        if !self.names.listed.is_empty() {
+            let (explicit, mut layout) =
+                (names::pairs(fields.get("names").unwrap_or_default()), fields.clone());
+            layout.take("names");
+            if setup == 1 {
+                self.add_second_cluster(&mut layout, &mut Remarks::default());
+            }
+            let kept =
+                self.names.given.iter().filter(|(id, _)| explicit.iter().all(|(it, _)| it != id)).cloned();
+            set_names(
+                &mut fields,
+                &kept.chain(explicit.clone()).collect::<Vec<_>>(),
+                &layout.parse().scenario,
+            );
+        }
+        fields
+    }
+
+    /// Gives each later setup the cluster and the clients that it would have alone.
+    fn with_own_values(&self, mut scenario: Scenario, start: &Fields, remarks: &mut Remarks) -> Scenario {
+        let has_clusters = self.in_setups(Owner::Cluster).next().is_some();
+        if !has_clusters && !scenario.has_system() {
+            return scenario;
+        }
+        for setup in 2..=self.lines.setups.len().min(scenario.modes().len()) {
+            let mut fields = self.alone(start, setup, &mut Remarks::default());
+            if !fields.parse().scenario.experiment().traits().is_simulated() {
+                fields.set("repl", scenario.setting("repl"));
+            }
+            let alone = fields.parse();
+            if let Some(problem) = alone.problems.iter().find(|it| Owner::of(&it.field) == Owner::Cluster) {
+                let (message, allowed) = in_words(&problem.value, problem);
+                remarks.warn(self.lines.setups[setup - 1].0, Remark::new(1, message, allowed));
+            }
+            scenario = scenario.with_setup(setup - 1, &alone.scenario, has_clusters && setup == 2);
+        }
+        scenario
     }
 
     fn items(&self, remarks: &mut Remarks) -> Vec<Item> {
@@ -188,7 +214,7 @@ impl Source<'_> {
         })
     }
 
-    fn in_setups(&self, owner: Owner) -> impl Iterator<Item = &Entry<'_>> {
+    pub(super) fn in_setups(&self, owner: Owner) -> impl Iterator<Item = &Entry<'_>> {
         self.entries.iter().filter(move |it| it.line.setup > 0 && Owner::of(it.key()) == owner)
     }
 
@@ -236,15 +262,19 @@ impl Source<'_> {
             fields.set("cases", format!("{count}"));
         }
         self.add_second_cluster(fields, remarks);
-        if count < 2 || !has(Owner::Mode) && (has(Owner::Case) || has(Owner::Cluster)) {
+        let has_modes = match (has(Owner::Mode), has(Owner::Cluster)) {
+            (true, _) => true,
+            (false, true) => count > 2 || has(Owner::Case) || is_played(&fields.parse().scenario),
+            (false, false) => !has(Owner::Case),
+        };
+        if count < 2 || !has_modes {
             return;
         }
         // An address has no key for the first mode alone. So each other mode is read by itself, and then written in full.
         fields.set("modes", format!("{count}"));
-        let first = fields.parse().scenario;
         let shared =
             Fields(fields.0.iter().filter(|(key, _)| Owner::of(key) != Owner::Mode).cloned().collect());
-        for (setup, (line, _)) in (1..).zip(&self.lines.setups).skip(1) {
+        for setup in 2..=count {
             let mut own = shared.clone();
             self.add_settings(&mut own, setup, |it| Owner::of(it.key()) == Owner::Mode, remarks);
             let parsed = own.parse();
@@ -256,9 +286,6 @@ impl Source<'_> {
                     &format!("{}{setup}", setting.key),
                     setting.write(&parsed.scenario, &format!("{setup}")),
                 );
-            }
-            if parsed.scenario.modes()[setup - 1].system.is_some() {
-                super::warnings::of_setup(*line, [&first, &parsed.scenario], remarks);
             }
         }
     }

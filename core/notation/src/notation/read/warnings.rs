@@ -4,13 +4,14 @@ use super::{Remarks, address::Source, setting::Owner};
 use crate::notation::{Fix, Remark, quantity::time_text};
 use alloc::{format, string::String, vec::Vec};
 use quorate_model::{
-    scenario::{Pane, SETTINGS, Scenario, SchemeKind, ScriptLine, Verb},
+    scenario::{Pane, Scenario, SchemeKind, ScriptLine, Verb},
     sim::{Ends, Peer},
     util::{ClientId, NodeId, OrderBy},
 };
 
 pub(super) fn add(source: &Source<'_>, scenario: &Scenario, remarks: &mut Remarks) {
     of_settings(source, scenario, remarks);
+    of_setups(source, scenario, remarks);
     let mut script: Vec<(usize, usize, &ScriptLine)> = source
         .script
         .iter()
@@ -34,25 +35,27 @@ pub(super) fn add(source: &Source<'_>, scenario: &Scenario, remarks: &mut Remark
     }
 }
 
-/// A system also sets the cluster, and that is the first setup's.
-pub(super) fn of_setup(line: usize, [first, own]: [&Scenario; 2], remarks: &mut Remarks) {
-    if first.experiment().traits() != own.experiment().traits() {
-        let allowed = format!("a system with “replication: {}”", first.setting("repl"));
-        return remarks.warn(line, Remark::new(1, "All setups share one kind of replication.", allowed));
-    }
-    let mut settings = SETTINGS.iter().filter(|it| it.is_of_cluster());
-    if let Some(setting) = settings.find(|it| it.write(first, "") != it.write(own, "")) {
-        let (name, value) = (setting.names[0], setting.write(own, ""));
-        let message = format!(
-            "All setups run on one cluster, so this one has “{name}: {}” too.",
-            setting.write(first, "")
-        );
-        remarks.warn(
-            line,
-            Remark::new(1, message, "settings of the cluster above the setups")
-                .suggest(Fix::ByHand, format!("{name}: {value}")),
-        );
-    }
+/// Expectations are about every setup, but most views have room for only one.
+fn of_setups(source: &Source<'_>, scenario: &Scenario, remarks: &mut Remarks) {
+    let has = |owner| source.in_setups(owner).next().is_some();
+    let has_two_clusters = scenario.shows(Pane::Racks) && has(Owner::Cluster);
+    let drawn = [
+        (scenario.shows(Pane::Time), scenario.alike_modes()),
+        (scenario.shows(Pane::Load), scenario.experiment().cases().len()),
+        (has_two_clusters, 2),
+    ];
+    let drawn =
+        drawn.into_iter().filter_map(|(is_shown, count)| is_shown.then_some(count)).max().unwrap_or(1);
+    let (line, message) = match source.lines.setups[..] {
+        [_, (line, _), ..] if drawn == 1 => (line, "The picture shows only the first setup."),
+        [_, (line, _), ..] if has_two_clusters && has(Owner::Mode) && !scenario.shows(Pane::Time) => {
+            (line, "The picture shows this cluster with the rules of the first setup.")
+        }
+        [_, _, (line, _)] if drawn == 2 => (line, "The picture shows only the first two setups."),
+        _ => return,
+    };
+    let allowed = "setups with the same kind of replication in the view “time”, two clusters in “racks”, or hot spots in “load”";
+    remarks.warn(line, Remark::new(1, message, allowed));
 }
 
 fn of_settings(source: &Source<'_>, scenario: &Scenario, remarks: &mut Remarks) {
@@ -84,29 +87,9 @@ fn of_settings(source: &Source<'_>, scenario: &Scenario, remarks: &mut Remarks) 
                 "two data centres or more",
             )
             .suggest(Fix::Add, String::from("data centres: 2")),
-            key if entry.line.setup > 0 && Owner::of(key) == Owner::Cluster && has_events => Remark::new(
-                column,
-                "Events run only on the first cluster.",
-                "different clusters in the views “ring” and “racks”",
-            ),
             _ => continue,
         };
         remarks.warn(entry.line.line, warning);
-    }
-    if let Some((line, _)) = source
-        .lines
-        .setups
-        .get(1)
-        .filter(|_| scenario.modes().len() > 1 && traits.is_simulated() && !traits.has_timeline())
-    {
-        remarks.warn(
-            *line,
-            Remark::new(
-                1,
-                "The picture shows only the first setup.",
-                "setups side by side with one leader or none",
-            ),
-        );
     }
 }
 

@@ -42,28 +42,38 @@ struct Draft<'a> {
 }
 
 impl<'a> Draft<'a> {
-    /// Names go where they read best, unless something else would then get one of their ids.
+    /// Names go where they read best, and setups get their own values from their lines, unless the text would then mean something
+    /// else.
     fn of(scenario: &'a Scenario) -> Self {
-        let (plain, pretty) = (Draft::new(scenario, false), Draft::new(scenario, true));
-        if pretty.settings != plain.settings && from_text(&pretty.text()).scenario.as_ref() == Some(scenario)
-        {
-            pretty
-        } else {
-            plain
+        let means_it = |draft: &Draft<'_>| from_text(&draft.text()).scenario.as_ref() == Some(scenario);
+        let may_have_own =
+            scenario.modes().len() > 1 && (scenario.has_system() || scenario.setting("own") != NONE);
+        let mut plain = Draft::new(scenario, false, false);
+        let lists_own = may_have_own && !means_it(&plain);
+        if lists_own {
+            plain = Draft::new(scenario, false, true);
         }
+        let pretty = Draft::new(scenario, true, lists_own);
+        if pretty.settings != plain.settings && means_it(&pretty) { pretty } else { plain }
     }
 
-    fn new(scenario: &'a Scenario, lists_names: bool) -> Self {
-        let mut fields = Fields::of(scenario);
-        if scenario.preset().id == BASE {
+    fn new(scenario: &'a Scenario, lists_names: bool, lists_own: bool) -> Self {
+        let (mut fields, has_example) = (Fields::of(scenario), scenario.preset().id != BASE);
+        if !has_example {
             fields.take("s");
-            for (key, value) in derived(scenario) {
-                if value == scenario.setting(key) {
-                    fields.take(key);
-                } else {
-                    fields.set(key, scenario.setting(key));
-                }
+        }
+        for (key, value) in derived(scenario, has_example) {
+            if value == scenario.setting(key) {
+                fields.take(key);
+            } else {
+                fields.set(key, scenario.setting(key));
             }
+        }
+        if lists_own {
+            fields.set("own", scenario.setting("own"));
+        } else {
+            fields.take("own");
+            scenario.pinned_keys().for_each(|key| fields.set(key, scenario.setting(key)));
         }
         let has_script = !scenario.experiment().script().is_empty() && fields.take("do").is_some();
         fields.0.retain(|(key, _)| key != "say" && key != "expect");

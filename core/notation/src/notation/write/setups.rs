@@ -1,19 +1,26 @@
 //! Decides which fields go under a `setup`.
 
-use crate::notation::{Fields, read::setting::Owner};
+use crate::notation::{Fields, is_played, read::setting::Owner};
 use alloc::{format, string::String, vec, vec::Vec};
 use quorate_model::scenario::{SETTINGS, Scenario};
 
 /// Moves the fields of each setup out of `fields`. Setups compare modes, or else hot spots, or else clusters. Where a scenario
-/// compares several of these, the others keep their keys with digits.
+/// compares several of these, the others keep their keys with digits. So does a second cluster on which the events don't run.
 pub(super) fn take(scenario: &Scenario, fields: &mut Fields) -> Vec<Fields> {
     let differs =
         |owner| fields.0.iter().any(|(key, _)| Owner::of(key) == owner && key.ends_with(['2', '3']));
     let (labels, modes) = (&scenario.narration().labels, scenario.modes().len());
     let setups = match (differs(Owner::Mode), differs(Owner::Case), differs(Owner::Cluster)) {
+        (.., true) if scenario.has_other_cluster(1) && fields.get("own").is_none() => {
+            let mut setups = of_modes(scenario, fields);
+            for (setup, cluster) in setups.iter_mut().zip(of_digits(Owner::Cluster, 2, fields)) {
+                setup.0.splice(..0, cluster.0);
+            }
+            setups
+        }
         (true, ..) => of_modes(scenario, fields),
         (_, true, _) => of_digits(Owner::Case, scenario.experiment().cases().len(), fields),
-        (.., true) => of_digits(Owner::Cluster, 2, fields),
+        (.., true) if modes == 1 && !is_played(scenario) => of_digits(Owner::Cluster, 2, fields),
         _ if modes > 1 && !labels.is_empty() => of_modes(scenario, fields),
         _ => return Vec::new(),
     };

@@ -30,10 +30,32 @@ pub fn keep(scenario: &Scenario, mode: usize) -> Vec<Edit> {
     if scenario.raft().has_rival {
         return remove(scenario, 1 - mode.min(1));
     }
-    [copy(scenario, mode, scenario, 0), vec![Edit::set("modes", 1)]].concat()
+    only(scenario, &[mode])
 }
 
-pub(super) fn remove(scenario: &Scenario, mode: usize) -> Vec<Edit> {
+/// The edits that leave these modes, in ascending order. Each keeps the cluster and the clients that it runs with.
+fn only(scenario: &Scenario, kept: &[usize]) -> Vec<Edit> {
+    let moved = kept.iter().enumerate().flat_map(|(to, from)| copy(scenario, *from, scenario, to));
+    let mut edits: Vec<Edit> = moved.chain([Edit::set("modes", kept.len())]).collect();
+    let Ok(mut edited) = scenario.edited_together(&edits) else { return edits };
+    let first = scenario.only_mode(kept[0]);
+    for setting in scenario.shared_settings() {
+        let edit = Edit::set(setting.key, first.setting(setting.key));
+        if edited.setting(setting.key) != first.setting(setting.key)
+            && let Ok(next) = edited.edited(&edit)
+        {
+            edited = next;
+            edits.push(edit);
+        }
+    }
+    let own = (1..).zip(&kept[1..]).fold(edited.clone(), |all, (to, from)| {
+        all.with_setup(to, &scenario.only_mode(*from), scenario.has_other_cluster(*from))
+    });
+    edits.extend((own != edited).then(|| Edit::set("own", own.setting("own"))));
+    edits
+}
+
+pub fn remove(scenario: &Scenario, mode: usize) -> Vec<Edit> {
     if scenario.raft().has_rival {
         let semi_synchronous =
             [("repl", "leader"), ("show", "time"), ("ack", "semi.1")].into_iter().filter(|_| mode == 0);
@@ -43,9 +65,8 @@ pub(super) fn remove(scenario: &Scenario, mode: usize) -> Vec<Edit> {
             .map(|(key, value)| Edit::set(key, value))
             .collect();
     }
-    let count = scenario.modes().len();
-    let shifted = (mode + 1..count).flat_map(|later| copy(scenario, later, scenario, later - 1));
-    shifted.chain([Edit::set("modes", count - 1)]).collect()
+    let others: Vec<usize> = (0..scenario.modes().len()).filter(|other| *other != mode).collect();
+    only(scenario, if others.is_empty() { &[0] } else { &others })
 }
 
 /// What the button "Compare" does. It brings back the example's other modes, if it has some.

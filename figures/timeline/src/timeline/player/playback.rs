@@ -4,8 +4,8 @@ use core::ops::Deref;
 use quorate_model::{
     consistency::{self, Guarantee, Untested, Verdict},
     metrics::Spans,
-    results::{Run, Simulation},
-    scenario::Focus,
+    results::{Run, Simulation, overturned},
+    scenario::{Focus, Scenario},
     trace::{Event, EventKind, Trace},
     util::OrderBy,
 };
@@ -40,13 +40,14 @@ impl Playback {
             Err(why) => return Some(Err(why.to_string())),
         };
         let titles = crate::timeline::text::titles(run.scenario());
-        let info = |(simulation, (title, subtitle)): (&Simulation, (String, String))| ModeInfo {
+        let judge = |scenario: &Scenario| Some(consistency::all(Simulation::new(scenario, 0).ok()?.trace()));
+        let info = |(mode, (simulation, (title, subtitle))): (usize, (&Simulation, _))| ModeInfo {
             title,
             subtitle,
             spans: Spans::new(simulation.trace()),
-            verdicts: consistency::all(simulation.trace()),
+            verdicts: overturned(consistency::all(simulation.trace()), (run.scenario(), mode), &judge),
         };
-        let infos: Vec<ModeInfo> = simulations.iter().zip(titles).map(info).collect();
+        let infos: Vec<ModeInfo> = simulations.iter().zip(titles).enumerate().map(info).collect();
         let each = || simulations.iter().map(Simulation::trace).zip(&infos);
         let marks = each().flat_map(|(trace, info)| marks::of_mode(trace, run.scenario(), &info.verdicts));
         let announced = each().flat_map(|(trace, info)| announcements(trace, info, simulations.len() > 1));
@@ -115,6 +116,7 @@ impl Playback {
         pairs
             .map(|(simulation, info)| Lane {
                 script: self.run.scenario().experiment().script_in(simulation.trace()),
+                verdicts: &info.verdicts,
                 ..Lane::new((info.title.clone(), info.subtitle.clone()), simulation.trace(), &info.spans)
             })
             .collect()

@@ -26,7 +26,7 @@ pub use chart::{
 pub use event::{event, mark};
 pub use facts::{Fact, facts, lane_facts, verdict_and_number};
 pub use guarantee::{broken, rule};
-pub use headline::{changed_members, headline};
+pub use headline::{changed_members, headline, overturned_headline};
 pub use label::{
     LINK_DOWN, NETWORK_SPLIT, actor, data_centre, epoch, is_lost, is_the_client, label, no_answer,
     node_state, old_copy, only_on, operation, operation_name, pair, request_name, too_many, version,

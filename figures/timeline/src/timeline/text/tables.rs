@@ -6,7 +6,7 @@ use crate::{
     timeline::Lane,
 };
 use quorate_model::{
-    consistency::Untested,
+    consistency::Guarantee,
     scenario::Scenario,
     trace::{Event, EventKind, MessageAt, OpAt},
 };
@@ -85,7 +85,7 @@ pub fn modes(lanes: &[Lane<'_>], until_ns: u64) -> Sheet {
 
 /// True if nothing was lost here, but the real system could have lost writes.
 fn is_loss_untested(lane: &Lane<'_>, lost: u32) -> bool {
-    lost == 0 && Untested::gap_in_model(lane.trace).is_some()
+    lost == 0 && lane.doubts(Guarantee::AcknowledgedKept)
 }
 
 pub fn modes_exact(lanes: &[Lane<'_>], until_ns: u64) -> Sheet {

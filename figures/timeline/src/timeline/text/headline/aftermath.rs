@@ -41,6 +41,9 @@ pub(super) fn add(story: &Story<'_>, mut headline: Headline) -> Headline {
     if let Some(danger) = dangers.first() {
         headline = headline.then(story.in_modes(&modes, *danger));
     }
+    if let Some(older) = story.overturned().filter(|older| older.title != headline.title) {
+        headline = headline.then(older.title).then(older.second);
+    }
     // Otherwise a local read would seem to cross the ocean in Cassandra too.
     let asks_all =
         story.playback.simulations().iter().all(|simulation| simulation.mode().quorum.ask == Ask::All);

@@ -7,10 +7,12 @@ mod aftermath;
 mod catch_up;
 mod latency;
 mod members;
+mod older;
 mod outage;
 mod violation;
 
 pub use members::changed_members;
+pub use older::headline as overturned_headline;
 pub(super) use {outage::stopped, violation::overruled};
 
 use crate::{
@@ -51,6 +53,7 @@ pub fn headline(playback: &Playback, until_ns: u64) -> Headline {
         .then(focus)
         .flatten()
         .or_else(|| story.worst())
+        .or_else(|| story.overturned())
         .or_else(|| members::headline(&story))
         .or_else(|| outage::failover(&story))
         .or_else(|| outage::unanswered(&story))
@@ -76,6 +79,12 @@ impl Story<'_> {
 
     fn worst(&self) -> Option<Headline> {
         FactKind::GUARANTEES.iter().find_map(|rule| self.broken(*rule))
+    }
+
+    /// Says what the corrected simulation breaks, if the run has an older behaviour.
+    fn overturned(&self) -> Option<Headline> {
+        (0..self.reports.len())
+            .find_map(|mode| Some(self.about(&[mode], older::headline(self.playback.verdicts(mode))?)))
     }
 
     /// Adds the worst violation to a headline that is about something else, so that good news doesn't hide a failed check.

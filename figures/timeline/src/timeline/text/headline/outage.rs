@@ -102,7 +102,10 @@ fn nothing_lost(story: &Story<'_>) -> Sentence {
     if let Some((mode, warning)) = reports().enumerate().find_map(|(mode, it)| Some((mode, stranded(it)?))) {
         return story.in_modes(&[mode], warning);
     }
-    if reports().all(|it| it.counts().acknowledged == 0) || reports().any(|it| it.gap_in_model().is_some()) {
+    if reports().all(|it| it.counts().acknowledged == 0)
+        || reports().any(|it| it.gap_in_model().is_some())
+        || story.overturned().is_some()
+    {
         return Sentence::default();
     }
     let risk = if reports().all(Report::is_planned) {
