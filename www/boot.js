@@ -34,11 +34,11 @@ document.addEventListener("quorate-image", ({ detail }) => {
   detail.push(images?.[kind](frames, name) ?? loadImages().then(() => images[kind](frames, name)));
 });
 // Load the editor when its tab is opened.
-document.addEventListener("quorate-editor", async ({ target, detail: [onLoad, onText, complete] }) => {
+document.addEventListener("quorate-editor", async ({ target, detail: [onLoad, ...calls] }) => {
   const editor = await load("editor");
   // The tab may have been closed in the meantime.
   if (!target.isConnected) return;
-  editor?.open(target, onText, complete);
+  editor?.open(target, ...calls);
   onLoad(Boolean(editor));
 });
 document.addEventListener("quorate-panic", (event) => {
@@ -70,7 +70,7 @@ async function begin(from) {
   const { classList, dataset } = document.documentElement;
   const isDrawn = !generation && "example" in dataset && !classList.contains("other");
   if (isDrawn) keepDrawing();
-  await glue.start(root, from, hire, isDrawn);
+  await glue.start(root, from, hire, isDrawn, !generation);
   // The app renders in a microtask, so wait until that has run.
   setTimeout(() => {
     root.removeAttribute("aria-busy");

@@ -2,7 +2,7 @@
 import { acceptCompletion, autocompletion, moveCompletionSelection } from "@codemirror/autocomplete";
 import { defaultKeymap, history, historyKeymap } from "@codemirror/commands";
 import { setDiagnostics } from "@codemirror/lint";
-import { Annotation, Transaction } from "@codemirror/state";
+import { Annotation, EditorState, StateEffect, Transaction } from "@codemirror/state";
 import { Decoration, EditorView, MatchDecorator, ViewPlugin, keymap, lineNumbers } from "@codemirror/view";
 
 /** @typedef {[line: number, column: number, message: string]} Remark Both numbers count from 1, the column in code points. */
@@ -13,6 +13,14 @@ import { Decoration, EditorView, MatchDecorator, ViewPlugin, keymap, lineNumbers
 const PAUSE_MS = 200;
 /** Marks a change that came from the page. */
 const FROM_PAGE = Annotation.define();
+
+/**
+ * The editor when its tab was last closed, with its cursor and its undo history.
+ * @type {EditorState | undefined}
+ */
+let closed;
+/** False until the page has sent its first text, which Ctrl+Z must not remove. */
+let hasText = false;
 
 const look = EditorView.theme({
   "&": { minHeight: "160px", border: "1px solid var(--edge)", borderRadius: "6px", background: "var(--paper)", color: "var(--ink)", fontSize: "14px" },
@@ -51,10 +59,11 @@ const typingOverSelection = EditorView.domEventHandlers({
 /**
  * Puts an editor into `host`, until that gets the event "quorate-close".
  * @param {HTMLElement} host
- * @param {(text: string) => void} onText
+ * @param {(text: string) => void} onText Gets the text after a pause in typing.
+ * @param {(text: string) => void} onKey Gets it after every key.
  * @param {Complete} complete
  */
-export function open(host, onText, complete) {
+export function open(host, onText, onKey, complete) {
   // In a shadow root the library uses constructed style sheets, which the security policy allows.
   const root = host.shadowRoot ?? host.attachShadow({ mode: "open" });
   let timer = 0;
@@ -64,24 +73,23 @@ export function open(host, onText, complete) {
     timer = 0;
     onText(view.state.doc.toString());
   };
-  const onChange = EditorView.updateListener.of(({ docChanged, transactions }) => {
+  const onChange = EditorView.updateListener.of(({ docChanged, transactions, state }) => {
     if (!docChanged || transactions.some((it) => it.annotation(FROM_PAGE))) return;
     clearTimeout(timer);
     timer = setTimeout(send, PAUSE_MS);
+    onKey(state.doc.toString());
   });
-  const view = new EditorView({
-    root,
-    parent: root,
-    extensions: [
-      look, colours, onChange, typingOverSelection, lineNumbers(), history(), EditorView.lineWrapping,
-      // The list of errors sticks to the bottom of the drawer.
-      EditorView.scrollMargins.of(() => ({ bottom: 100 })),
-      // Nothing is chosen at first, so that Enter always ends a line unless the reader has picked something.
-      autocompletion({ override: [completions(complete)], icons: false, selectOnOpen: false }),
-      keymap.of([{ key: "Tab", run: acceptFirst }, ...defaultKeymap.filter((it) => it.key !== "Escape"), ...historyKeymap]),
-      EditorView.contentAttributes.of({ "aria-label": "The scenario as text" }),
-    ],
-  });
+  const extensions = [
+    look, colours, onChange, typingOverSelection, lineNumbers(), history(), EditorView.lineWrapping,
+    // The list of errors sticks to the bottom of the drawer.
+    EditorView.scrollMargins.of(() => ({ bottom: 100 })),
+    // Nothing is chosen at first, so that Enter always ends a line unless the reader has picked something.
+    autocompletion({ override: [completions(complete)], icons: false, selectOnOpen: false }),
+    keymap.of([{ key: "Tab", run: acceptFirst }, ...defaultKeymap.filter((it) => it.key !== "Escape"), ...historyKeymap]),
+    EditorView.contentAttributes.of({ "aria-label": "The scenario as text" }),
+  ];
+  const { state } = (closed ?? EditorState.create()).update({ effects: StateEffect.reconfigure.of(extensions) });
+  const view = new EditorView({ root, parent: root, state });
   const closing = new AbortController(), { signal } = closing;
   host.addEventListener("quorate-text", (event) => {
     // While typing goes on, the page only knows an older text.
@@ -91,8 +99,11 @@ export function open(host, onText, complete) {
   host.addEventListener("keydown", (event) => { if (event.key !== "Escape" || event.defaultPrevented) event.stopPropagation(); }, { signal });
   host.addEventListener("keydown", (event) => { if (event.key === "Escape") send(); }, { signal, capture: true });
   host.addEventListener("focusout", send, { signal });
+  // The last keys belong to the address that the reader leaves, so the page must get them before it loads the next one.
+  addEventListener("popstate", send, { signal, capture: true });
   host.addEventListener("quorate-close", () => {
-    clearTimeout(timer);
+    send();
+    closed = view.state;
     closing.abort();
     view.destroy();
   }, { signal });
@@ -105,9 +116,10 @@ export function open(host, onText, complete) {
 function show(view, [text, errors, warnings]) {
   const old = view.state.doc.toString();
   if (text !== old) {
-    const undoable = Transaction.addToHistory.of(old !== "");
+    const undoable = Transaction.addToHistory.of(hasText);
     view.dispatch({ changes: difference(old, text), annotations: [FROM_PAGE.of(true), undoable] });
   }
+  hasText = true;
   const marks = (/** @type {Remark[]} */ all, /** @type {"error" | "warning"} */ severity) =>
     all.map((remark) => ({ ...place(view.state.doc, remark), severity, message: remark[2] }));
   view.dispatch(setDiagnostics(view.state, [...marks(errors, "error"), ...marks(warnings, "warning")]));

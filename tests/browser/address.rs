@@ -98,8 +98,7 @@ fn hostile_fragments_neither_run_scripts_nor_break_the_page() -> Outcome {
     let reader = watched()?;
     for fragments in hostile().chunks(20) {
         visit(&reader, fragments)?;
-        // The page still works afterwards. A run that ends writes its own address, so let it end first.
-        reader.idle()?;
+        // The page still works afterwards.
         reader.follow_here("v=1&s=quarter")?;
         reader.says("h1", "D joined")?;
         reader.act("Add")?;

@@ -66,7 +66,7 @@ impl Reader {
     }
 
     /// Waits until the page has carried out what it was asked to do.
-    pub(crate) fn idle(&self) -> Outcome {
+    fn idle(&self) -> Outcome {
         self.settle()?;
         self.wait("the page to be idle", IS_IDLE)
     }

@@ -5,7 +5,8 @@ use quorate_tests::webdriver::Outcome;
 
 use crate::{parts::block, reader::Reader};
 
-const CONTENT: &str = "document.querySelector('.editor')?.shadowRoot?.querySelector('.cm-content')";
+pub(crate) const CONTENT: &str =
+    "document.querySelector('.editor')?.shadowRoot?.querySelector('.cm-content')";
 
 fn editor_says(reader: &Reader, words: &str) -> Outcome {
     reader.wait(words, &format!("{CONTENT}?.textContent.includes({words:?})"))
@@ -17,7 +18,7 @@ fn editor_has(reader: &Reader, selector: &str) -> Outcome {
 }
 
 /// Opens the tab, with the cursor at the end of the text.
-fn editing(address: &str) -> Outcome<Reader> {
+pub(crate) fn editing(address: &str) -> Outcome<Reader> {
     let reader = Reader::open(address)?;
     reader.press("as-text")?;
     reader.wait("the text", &format!("{CONTENT}?.textContent"))?;

@@ -112,6 +112,11 @@ impl Session {
         self.post("back", &json!({})).map(drop)
     }
 
+    /// Loads the page again, and waits for it.
+    pub fn reload(&self) -> Outcome {
+        self.post("refresh", &json!({})).map(drop)
+    }
+
     /// The current address.
     pub fn url(&self) -> Outcome<String> {
         text(&self.call("GET", "url", None)?)

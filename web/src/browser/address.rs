@@ -1,32 +1,10 @@
 use super::window;
-use gloo_events::EventListener;
-use wasm_bindgen::JsValue;
 
 /// The part of the URL that holds the scenario: the fragment, or the query if there is no fragment.
 pub(crate) fn fragment() -> String {
     let location = window().location();
     let hash = location.hash().unwrap_or_default();
     if hash.len() > 1 { hash } else { location.search().unwrap_or_default() }
-}
-
-/// Changes the URL fragment without adding a history entry.
-pub(crate) fn replace(address: &str) {
-    let history = window().history();
-    // Browsers rate-limit this call. A failure is harmless, because the next change updates the URL again.
-    let _ = history
-        .and_then(|history| history.replace_state_with_url(&JsValue::NULL, "", Some(&format!("#{address}"))));
-}
-
-/// Changes the URL fragment and adds a history entry.
-pub(crate) fn push(address: &str) {
-    let history = window().history();
-    let _ = history
-        .and_then(|history| history.push_state_with_url(&JsValue::NULL, "", Some(&format!("#{address}"))));
-}
-
-/// Calls `call` with the new URL fragment whenever the user goes back or forward, or edits the URL.
-pub(crate) fn on_address(mut call: impl FnMut(String) + 'static) -> EventListener {
-    EventListener::new(&window(), "hashchange", move |_| call(fragment()))
 }
 
 /// The URL of the site's root folder. The playground is one level below it.
@@ -45,6 +23,7 @@ pub(crate) fn set_query(query: &str) {
     let location = window().location();
     let url =
         format!("{}{query}{}", location.pathname().unwrap_or_default(), location.hash().unwrap_or_default());
-    let _ =
-        window().history().and_then(|history| history.replace_state_with_url(&JsValue::NULL, "", Some(&url)));
+    let _ = window()
+        .history()
+        .and_then(|history| history.replace_state_with_url(&history.state()?, "", Some(&url)));
 }

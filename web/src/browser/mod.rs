@@ -1,6 +1,7 @@
 //! Wrappers for browser APIs: URL, clipboard, files, animation frames, observers and workers. Compiled only for wasm.
 
 mod address;
+pub(crate) mod entry;
 mod events;
 mod files;
 mod frames;
@@ -16,7 +17,7 @@ mod worker;
 
 pub use trials::Trials;
 
-pub(crate) use address::{fragment, on_address, push, query, replace, set_query, site};
+pub(crate) use address::{fragment, query, set_query, site};
 pub(crate) use events::{announce, is_typing, measure_edit, start_edit};
 pub(crate) use files::{copy, download, fetch_text, read_chunks, text_blob, text_of};
 pub(crate) use frames::{Frames, VisibilityWatch, full_screen, prefers_reduced_motion};

@@ -4,7 +4,7 @@ use super::progress::Progress;
 use crate::{
     browser,
     components::Dispatch,
-    state::{Action, Job, State},
+    state::{Action, Job, State, Typed},
     views::{
         are_loaded,
         bundles::{self, shared_results},
@@ -64,7 +64,7 @@ impl Reducible for Page {
 /// False if the action needs settings or examples that haven't loaded yet.
 fn is_possible(action: &Action) -> bool {
     match action {
-        Action::Load(address) => vocabulary::can_open(address),
+        Action::Load(address) | Action::Visit(_, address, _) => vocabulary::can_open(address),
         Action::Show(show) => *show == Show::only(Pane::Ring) || vocabulary::loaded().is_full(),
         Action::Switch(_) => vocabulary::loaded().is_full(),
         _ => true,
@@ -87,13 +87,23 @@ impl Page {
         // Only the choice of another address, view or example replaces the one that is waiting.
         let is_choice = matches!(
             action,
-            Action::Load(_) | Action::Show(_) | Action::Switch(_) | Action::Edit(Edit::Preset(_))
+            Action::Load(_)
+                | Action::Visit(..)
+                | Action::Show(_)
+                | Action::Switch(_)
+                | Action::Edit(Edit::Preset(_))
         );
         let waiting = self.waiting.clone().filter(|_| !is_choice);
-        Rc::new(match job.advance() {
-            Some(state) => Page { shown: Shared::new(state), job: None, waiting },
-            None => Page { shown: self.shown.clone(), job: Some(Shared::new(job)), waiting },
-        })
+        if let Some(state) = job.advance() {
+            return Rc::new(Page { shown: Shared::new(state), job: None, waiting });
+        }
+        // A typed text doesn't wait for its run, which the reader may cancel.
+        let shown = match action {
+            Action::Write(typed, _) => Job::new(&self.shown, &Action::Write(typed.clone(), None)).advance(),
+            _ => None,
+        };
+        let shown = shown.map_or_else(|| self.shown.clone(), Shared::new);
+        Rc::new(Page { shown, job: Some(Shared::new(job)), waiting })
     }
 }
 
@@ -101,12 +111,17 @@ impl Page {
 ///
 /// With `is_drawn`, the first state is the finished run that the reader already sees.
 #[hook]
-pub(super) fn use_page(address: &str, is_drawn: bool) -> (Shared<State>, Dispatch, Option<Html>) {
+pub(super) fn use_page(
+    address: &str,
+    is_drawn: bool,
+    typed: fn() -> Option<Rc<Typed>>,
+) -> (Shared<State>, Dispatch, Option<Html>) {
     let page = use_reducer({
         let address = address.to_string();
         move || {
             let engines = if is_drawn { bundles::engines() } else { Engines::NONE };
-            let state = State::with(vocabulary::loaded(), (engines, bundles::find), &address);
+            let state =
+                State::with(vocabulary::loaded(), (engines, bundles::find), &address).with_typed(typed());
             let state = if is_drawn { state.without_playing() } else { state };
             Page { shown: Shared::new(state), job: None, waiting: None }
         }

@@ -1,5 +1,6 @@
 //! The two Yew apps: the full playground page and the embeddable widget.
 
+mod address;
 mod drawer;
 mod frame;
 mod header;

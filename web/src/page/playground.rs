@@ -1,5 +1,6 @@
 use super::{
     Frame, Tab,
+    address::{or_start, use_address},
     drawer::{Drawer, opener},
     header::header,
     hooks::{use_highlight, use_page, use_results, use_without_instant},
@@ -8,7 +9,7 @@ use super::{
     problems::problems,
 };
 use crate::{
-    browser,
+    browser::{self, entry},
     components::{
         Dispatch, Glossary, Instant,
         form_elements::{button, icon, on_click},
@@ -19,8 +20,6 @@ use crate::{
     views::{EXTRAS, Explained, SpawnWorker, ViewProps, bundles, use_explanation, views},
 };
 use gloo_events::{EventListener, EventListenerOptions};
-use gloo_timers::callback::Timeout;
-use quorate_core::scenario::Show;
 use quorate_figures::{Shared, catalog};
 use wasm_bindgen::JsCast;
 use web_sys::Element;
@@ -32,6 +31,8 @@ pub(crate) struct PlaygroundProps {
     pub(crate) address: String,
     /// True if the reader is looking at this example's finished picture already.
     pub(crate) is_drawn: bool,
+    /// False after a panic, when `address` is the last one that worked.
+    pub(crate) is_first: bool,
     /// Starts a web worker for stale-read trials. Without it they run on the main thread.
     pub(crate) spawn_worker: Option<SpawnWorker>,
 }
@@ -42,19 +43,22 @@ pub(super) fn start(root: Element, props: PlaygroundProps) {
 
 /// The playground's root component, which renders the scenario's views.
 #[component]
-pub(crate) fn Playground(PlaygroundProps { address, is_drawn, spawn_worker }: &PlaygroundProps) -> Html {
-    let (present, dispatch, progress) = use_page(or_start(address), *is_drawn);
+pub(crate) fn Playground(
+    PlaygroundProps { address, is_drawn, is_first, spawn_worker }: &PlaygroundProps,
+) -> Html {
+    let (present, dispatch, progress) = use_page(or_start(address), *is_drawn, entry::typed);
     // Playback changes the instant on every frame. Ignore those changes here, so that most components don't re-render.
     let state = use_without_instant(&present);
     let results = use_results(&state);
     let instant = Instant(present.scenario().experiment().moment_ns());
     let (highlighted, on_highlight) = use_highlight(&state);
-    use_address(&present, &dispatch);
     use_prefetch(state.scenario());
     let (glossary, explained) = (use_glossary(), use_explanation(&state));
     use_shortcuts(&dispatch);
     let (is_presenting, on_present) = use_present(&state, &dispatch);
     let (tab, on_tab) = use_choice::<Option<Tab>>();
+    let on_text = on_tab.reform(|()| Some(Tab::Text));
+    use_address(&present, progress.is_none(), is_first.then_some(address.as_str()), &dispatch, on_text);
     let update = use_force_update();
     let on_load = use_callback((), move |(), ()| update.force_update());
     let title = Shared(use_mut_ref(String::new));
@@ -118,69 +122,11 @@ pub(crate) fn Playground(PlaygroundProps { address, is_drawn, spawn_worker }: &P
 const SLIDERS: &str =
     "M4 6h5M13 6h3M4 14h3M11 14h5M9 6a2 2 0 1 0 4 0a2 2 0 1 0-4 0M7 14a2 2 0 1 0 4 0a2 2 0 1 0-4 0";
 
-/// Returns `address`, or a simple starter example if it is empty.
-fn or_start(address: &str) -> &str {
-    const START: &str = "v=1&s=quarter";
-    if address.trim_start_matches(['#', '?']).is_empty() || address == super::present::QUERY {
-        START
-    } else {
-        address
-    }
-}
-
-/// True if a fragment or query resolves to `address`.
-fn is_at(fragment: &str, address: &str) -> bool {
-    or_start(fragment).trim_start_matches(['#', '?']) == address
-}
-
 /// Tells the reader when the page did something they may not expect. The element is always rendered, so that screen readers
 /// announce new text.
 fn notice(state: &State, dispatch: &Dispatch) -> Html {
     let text = state.notice().map(|text| html! { <><p>{ text }</p>{ button("back", "", "Undo".into(), false, on_click(dispatch, Action::Undo)) }</> });
     html! { <div class="notice" role="status">{ for text }</div> }
-}
-
-/// An example and the views shown for it. Changing either adds an entry to the browser history.
-type Place = (&'static str, Show);
-
-/// Keeps the URL and the scenario in sync. Edits update the URL, and going back or editing the URL loads its scenario.
-#[hook]
-fn use_address(state: &Shared<State>, dispatch: &Dispatch) {
-    let place = |state: &State| -> Place { (state.scenario().preset().id, state.scenario().show()) };
-    let last = use_mut_ref(|| (place(state), state.scenario().address()));
-    use_effect_with(state.clone(), move |state: &Shared<State>| {
-        let address = state.scenario().address();
-        browser::announce(&browser::document(), "quorate-good", &address.clone().into());
-        let (last_place, last_address) = last.replace((place(state), address.clone()));
-        let timer = if is_at(&browser::fragment(), &address) {
-            None
-        } else if last_place == place(state) {
-            // Edits replace the current history entry after a short delay, unless the reader has navigated away by then. After a
-            // panic, the old instance's timer may still write the previous address, which doesn't count as navigating.
-            let fragment = browser::fragment();
-            Some(Timeout::new(250, move || {
-                let now = browser::fragment();
-                if now == fragment || is_at(&now, &last_address) {
-                    browser::replace(&address);
-                }
-            }))
-        } else {
-            // Save any pending edit to the current history entry before adding a new one.
-            if !is_at(&browser::fragment(), &last_address) {
-                browser::replace(&last_address);
-            }
-            browser::push(&address);
-            None
-        };
-        move || drop(timer)
-    });
-    let dispatch = dispatch.clone();
-    use_effect_with((), move |()| {
-        // Load even the address that is shown, because it replaces one that may be waiting for its code.
-        let listener =
-            browser::on_address(move |fragment| dispatch.emit(Action::Load(or_start(&fragment).into())));
-        move || drop(listener)
-    });
 }
 
 /// Keyboard shortcuts for undo, redo, examples, sharing, and help. They don't apply while the user is typing in a field or

@@ -29,13 +29,15 @@ part!(first load_playground in playground: Playground = Playground { add_views: 
 /// Starts the playground in `root`. Called by `www/boot.js`. `spawn_worker` takes an address, and either returns a worker for its
 /// stale-read trials or throws.
 ///
-/// With `is_drawn`, `root` has the picture of this address, and keeps it until the program can draw the same.
+/// With `is_drawn`, `root` has the picture of this address, and keeps it until the program can draw the same. `is_first` is true
+/// when the page has just loaded, and false when it starts again after a panic.
 #[wasm_bindgen]
 pub async fn start(
     root: Element,
     address: String,
     spawn_worker: Option<Function>,
     is_drawn: bool,
+    is_first: bool,
 ) -> Result<(), String> {
     announce_panics();
     let Playground { add_views, start } = load_playground().await.map_err(|_| MISSING)?;
@@ -48,6 +50,6 @@ pub async fn start(
         }
     }
     let spawn_worker: Option<SpawnWorker> = spawn_worker.map(Shared::new);
-    start(root, PlaygroundProps { address, is_drawn, spawn_worker });
+    start(root, PlaygroundProps { address, is_drawn, is_first, spawn_worker });
     Ok(())
 }

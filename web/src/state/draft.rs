@@ -1,9 +1,12 @@
 //! The text in the editor, and how it keeps in step with the page.
 
+use super::Action;
 use quorate_core::{
     notation::{self, Reading, Remark},
     scenario::{Edit, Scenario, Vocabulary},
 };
+use quorate_figures::Shared;
+use std::rc::Rc;
 
 /// The page sets these while the reader only watches, so they don't change the text.
 const LOOK: [(&str, &str); 3] = [("at", "end"), ("theme", "auto"), ("text", "normal")];
@@ -11,14 +14,20 @@ const LOOK: [(&str, &str); 3] = [("at", "end"), ("theme", "auto"), ("text", "nor
 /// Hides a line from the reader of texts for a moment.
 const HIDDEN: &str = "#\u{1}";
 
-#[derive(Default)]
+/// What the reader typed. Each undo step and each entry of the browser's history has its own.
+#[derive(Debug, PartialEq, Eq)]
+pub struct Typed {
+    pub text: String,
+    /// The last text that ran. `None` if the page was left before it had read `text`.
+    pub good: Option<String>,
+}
+
+/// What the editor shows: the typed text, with the changes that were made on the page since.
 pub struct Draft {
     pub text: String,
     pub reading: Reading,
-    /// The last text without errors, and its scenario.
-    good: Option<(String, Scenario)>,
-    /// The scenario that the page and the text last agreed on, without its look.
-    agreed: Option<Scenario>,
+    /// A text for the scenario on the page.
+    good: String,
 }
 
 fn with_look(scenario: &Scenario, from: Option<&Scenario>) -> Scenario {
@@ -30,34 +39,40 @@ fn with_look(scenario: &Scenario, from: Option<&Scenario>) -> Scenario {
 }
 
 impl Draft {
-    /// Takes what the reader has typed. Returns the scenario that the page should show, unless the text has errors.
-    pub fn take(&mut self, text: String) -> Option<Scenario> {
-        (self.reading, self.text) = (notation::from_text(&text), text);
-        let scenario = self.reading.scenario.clone()?;
-        self.agreed = Some(with_look(&scenario, None));
-        self.good = Some((self.text.clone(), scenario.clone()));
-        Some(scenario)
+    pub fn new(typed: Option<&Typed>, scenario: &Scenario) -> Self {
+        let ran = typed.and_then(|typed| {
+            let good = typed.good.as_ref()?;
+            Some((&typed.text, good, notation::from_text(good).scenario?))
+        });
+        let plain = |scenario| with_look(scenario, None).address();
+        let (text, good) = match &ran {
+            Some((text, good, old)) if plain(old) == plain(scenario) => ((*text).clone(), (*good).clone()),
+            Some((text, good, old)) => {
+                // Lines that haven't run yet stay as they are.
+                let hide =
+                    |line| [if good.lines().any(|it| it == line) { "" } else { HIDDEN }, line, "\n"].concat();
+                let text: String = text.lines().map(hide).collect();
+                let good = notation::revised(&text, &with_look(scenario, Some(old)));
+                (good.replace(HIDDEN, ""), good)
+            }
+            None => {
+                let good = notation::to_text(&with_look(scenario, Some(&scenario.example())));
+                (typed.map_or(&good, |typed| &typed.text).clone(), good)
+            }
+        };
+        Draft { reading: notation::from_text(&text), text, good }
     }
 
-    /// Follows a change on the page. Returns true if the text has changed.
-    pub fn follow(&mut self, scenario: &Scenario) -> bool {
-        let plain = with_look(scenario, None);
-        if self.agreed.as_ref() == Some(&plain) {
-            return false;
-        }
-        if let Some((good, old)) = self.good.take().filter(|(_, old)| old.preset() == scenario.preset()) {
-            // Lines that haven't run yet stay as they are.
-            let hide =
-                |line| [if good.lines().any(|it| it == line) { "" } else { HIDDEN }, line, "\n"].concat();
-            let text: String = self.text.lines().map(hide).collect();
-            let text = notation::revised(&text, &with_look(scenario, Some(&old)));
-            self.take(text.clone());
-            self.take(text.replace(HIDDEN, ""));
-        } else {
-            self.take(notation::to_text(&with_look(scenario, Some(&scenario.example()))));
-        }
-        self.agreed = Some(plain);
-        true
+    /// The action for a text that the reader has made of this one.
+    pub fn write(&self, text: String) -> Action {
+        let scenario = notation::from_text(&text).scenario.map(Shared::new);
+        Action::Write(Rc::new(Typed { text, good: Some(self.good.clone()) }), scenario)
+    }
+
+    /// True if the page has yet to read or run what was typed, because it was left too soon.
+    pub fn is_due(&self, typed: &Typed) -> bool {
+        let can_run = self.reading.scenario.is_some() && self.text == typed.text;
+        typed.good.as_ref().is_none_or(|good| can_run && *good != typed.text)
     }
 
     /// The text after a remark's suggestion is used.
@@ -72,18 +87,76 @@ impl Draft {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::state::State;
+
+    const GOOD: &str = "# mine\nreplication: leader\nrun for: 1 s\n";
+    const BROKEN: &str = "# mine\nreplication: leader\nrun for: 1 s\nat 1 ms Ben reads x\nat 2 ms n2 dies";
+
+    fn draft(state: &State) -> Draft {
+        Draft::new(state.typed().map(|typed| &**typed), state.scenario())
+    }
+
+    fn typing(state: &State, texts: &[&str]) -> State {
+        texts.iter().fold(state.clone(), |state, text| state.after(&draft(&state).write((*text).into())))
+    }
+
+    fn start() -> State {
+        State::open("v=1&s=quarter")
+    }
 
     #[test]
     fn a_change_on_the_page_keeps_lines_that_have_not_run_yet() {
-        let good = "# mine\nreplication: leader\nrun for: 1 s\n";
-        let typed = format!("{good}at 1 ms Ben reads x\nat 2 ms n2 dies\n");
-        let mut draft = Draft::default();
-        let scenario = draft.take(good.into()).unwrap();
-        assert_eq!(draft.take(typed.clone()), None);
+        let mut state = typing(&start(), &[GOOD, BROKEN]);
         for until in ["4", "5"] {
-            assert!(draft.follow(&scenario.edited(&Edit::set("until", format!("{until}s"))).unwrap()));
-            assert_eq!(draft.text, typed.replace("1 s", &format!("{until} s")));
+            state = state.after(&Action::Edit(Edit::set("until", format!("{until}s"))));
+            assert_eq!(draft(&state).text, BROKEN.replace("1 s", &format!("{until} s")) + "\n");
         }
-        assert_eq!(draft.reading.errors.len(), 1);
+        assert_eq!(draft(&state).reading.errors.len(), 1);
+        assert_eq!(draft(&state.after(&Action::Undo).after(&Action::Undo)).text, BROKEN);
+    }
+
+    #[test]
+    fn undo_brings_back_the_text_after_every_action() {
+        let comment = format!("{}# only a comment", draft(&start()).text);
+        for texts in [&[GOOD, BROKEN][..], &["never valid"], &[&comment], &[GOOD, ""]] {
+            let (typed, text) = (typing(&start(), texts), texts[texts.len() - 1]);
+            assert_eq!(draft(&typed.after(&Action::Undo).after(&Action::Redo)).text, text);
+            for action in [
+                Action::Reset,
+                Action::Load("v=1&s=quarter".into()),
+                Action::Edit(Edit::Preset(start().scenario().preset())),
+                Action::Edit(Edit::AddNode),
+                Action::Drag([Edit::AddNode].into()),
+            ] {
+                let next = typed.after(&action);
+                assert_ne!(draft(&next).text, text, "{action:?}");
+                assert_eq!(draft(&next.after(&Action::Undo)).text, text, "{action:?}");
+            }
+        }
+    }
+
+    #[test]
+    fn added_comments_are_one_undo_step_and_a_deletion_is_another() {
+        let [one, two] = ["# a", "# a b"].map(|comment| format!("{GOOD}{comment}"));
+        let state = typing(&start(), &[GOOD, &one, &two, "oops"]).after(&Action::Undo);
+        assert_eq!(draft(&state).text, two);
+        assert_eq!(draft(&state.after(&Action::Undo)).text, GOOD);
+    }
+
+    #[test]
+    fn a_text_that_was_never_read_runs_without_an_undo_step() {
+        let state = start().with_typed(Some(Rc::new(Typed { text: GOOD.into(), good: None })));
+        let is_due = |state: &State| state.typed().is_some_and(|typed| draft(state).is_due(typed));
+        assert!(is_due(&state));
+        let state = typing(&state, &[GOOD]);
+        assert_eq!(Some(state.scenario()), notation::from_text(GOOD).scenario.as_ref());
+        assert_eq!((is_due(&state), state.can_undo(), state.visit()), (false, false, Some(0)));
+    }
+
+    #[test]
+    fn an_error_that_is_typed_while_a_run_is_computed_leaves_the_text_alone() {
+        let shown = draft(&start());
+        let state = start().after(&shown.write(GOOD.into())).after(&shown.write(BROKEN.into()));
+        assert_eq!(draft(&state).text, BROKEN);
     }
 }

@@ -5,6 +5,7 @@ pub mod draft;
 mod job;
 mod page;
 
+pub use draft::Typed;
 pub use job::{Job, SLICE};
 pub use page::{Action, State};
 pub use quorate_figures::stale_reads::StalenessQuestion;

@@ -1,3 +1,4 @@
+use super::Typed;
 use quorate_core::{
     results::{Engines, Run},
     scenario::{
@@ -25,8 +26,14 @@ pub struct State {
     /// The run that is waiting to be computed, if any.
     plan: Option<PendingRun>,
     /// The undo history. It is behind an `Rc` because playback clones the state on every frame.
-    past: Rc<Vec<Scenario>>,
-    future: Rc<Vec<Scenario>>,
+    past: Rc<Vec<Step>>,
+    future: Rc<Vec<Step>>,
+    /// The text that the reader typed. It stays through edits on the page, until another example or link is opened.
+    typed: Option<Rc<Typed>>,
+    /// True if the reader has only typed or watched since the last [`Action::Write`].
+    is_typing: bool,
+    /// The number of the [`Action::Visit`] that led here, until the reader changes something. The first address has the number 0.
+    visit: Option<u32>,
     /// The state in which the drag in progress began.
     drag: Option<Shared<State>>,
     /// The scenario that the reader left for another view, and what became of it there. Unless that is edited, the way back loses
@@ -46,6 +53,9 @@ pub struct State {
     /// The number of program parts loaded on demand. It is part of the state because loading one changes what the page shows.
     parts: u32,
 }
+
+/// A step of the undo history.
+type Step = (Scenario, Option<Rc<Typed>>);
 
 /// A run that hasn't been computed yet.
 #[derive(Clone, Debug)]
@@ -79,10 +89,12 @@ pub enum Action {
     Redo,
     /// Discards all edits and restores the original example.
     Reset,
-    /// Loads an address that the user typed or reached through a link.
+    /// Loads an address.
     Load(String),
-    /// Shows the scenario of a text that the reader typed. The theme stays, unless the text has one.
-    Write(Shared<Scenario>),
+    /// Loads an entry of the browser's history: the number of this visit, the address, and the text that was typed there.
+    Visit(u32, String, Option<Rc<Typed>>),
+    /// Keeps a text that the reader typed, and shows its scenario if it has one. The theme stays, unless the text has one.
+    Write(Rc<Typed>, Option<Shared<Scenario>>),
     /// Applies the suggested fix for an invalid address field. The number is an index into [`State::problems`].
     UseHint(usize),
     /// Closes the list of problems with the address.
@@ -119,6 +131,9 @@ impl State {
             plan: None,
             past: Rc::default(),
             future: Rc::default(),
+            typed: None,
+            is_typing: false,
+            visit: Some(0),
             drag: None,
             user_keys: None,
             problems: parsed.problems,
@@ -135,6 +150,12 @@ impl State {
         State { may_play: false, ..self }
     }
 
+    /// Starts with a text that was typed earlier.
+    #[must_use]
+    pub fn with_typed(self, typed: Option<Rc<Typed>>) -> State {
+        State { typed, ..self }
+    }
+
     /// Lets later actions use a vocabulary that has loaded since the state was opened.
     #[must_use]
     pub fn with_vocabulary(&self, vocabulary: &'static Vocabulary) -> State {
@@ -142,8 +163,9 @@ impl State {
         if vocabulary.is_full() && !self.scenario().vocabulary().is_full() {
             let widen = |scenario: &Scenario| scenario.clone().with_vocabulary(vocabulary);
             next.set_run(widen(self.scenario()));
-            next.past = Rc::new(self.past.iter().map(widen).collect());
-            next.future = Rc::new(self.future.iter().map(widen).collect());
+            for steps in [&mut next.past, &mut next.future] {
+                Rc::make_mut(steps).iter_mut().for_each(|(scenario, _)| *scenario = widen(scenario));
+            }
             next.parts += 1;
         }
         next
@@ -159,6 +181,15 @@ impl State {
 
     pub fn scenario(&self) -> &Scenario {
         self.plan.as_ref().map_or_else(|| self.run.scenario(), |plan| &plan.scenario)
+    }
+
+    pub const fn typed(&self) -> Option<&Rc<Typed>> {
+        self.typed.as_ref()
+    }
+
+    /// The number of the visit whose address this state came from. `None` once the reader has changed something.
+    pub const fn visit(&self) -> Option<u32> {
+        self.visit
     }
 
     pub const fn user_keys(&self) -> Option<&Shared<UserKeys>> {
@@ -193,6 +224,7 @@ impl State {
             && (&self.refusal, &self.notice) == (&other.refusal, &other.notice);
         sizes(self) == sizes(other)
             && has_same_words
+            && self.typed == other.typed
             && self.user_keys == other.user_keys
             && self.counters() == other.counters()
             && self.run.has_same_rings(&other.run)
@@ -250,6 +282,9 @@ impl State {
         if !matches!(action, Action::Seek(_) | Action::AddPart(_)) {
             next.notice = None;
         }
+        if !matches!(action, Action::Seek(_) | Action::AddPart(_) | Action::Dismiss) {
+            (next.visit, next.is_typing) = (None, false);
+        }
         next.may_play &= matches!(action, Action::AddPart(_) | Action::Dismiss);
         match action {
             Action::Edit(edit) => next.edits(core::slice::from_ref(edit)),
@@ -264,8 +299,12 @@ impl State {
             Action::Undo => next.undo(),
             Action::Redo => next.redo(),
             Action::Reset => next.reset(),
-            Action::Load(address) => next.load(address),
-            Action::Write(scenario) => next.write(scenario),
+            Action::Load(address) => next.load(address, None),
+            Action::Visit(number, address, typed) => {
+                next.load(address, typed.clone());
+                next.visit = Some(*number);
+            }
+            Action::Write(typed, scenario) => next.write(self, typed, scenario.as_deref()),
             Action::UseHint(at) => next.use_hint(*at),
             Action::Dismiss => next.problems.clear(),
             Action::AddPart(engines) => {
@@ -296,7 +335,7 @@ impl State {
             Err(refusal) => return self.refusal = Some(refusal),
         };
         if let [Edit::Preset(_)] = edits {
-            return self.arrive(scenario, "");
+            return self.arrive(scenario, "", None);
         }
         self.notice = match idle_events(&scenario).saturating_sub(idle_events(self.scenario())) {
             0 => None,
@@ -322,10 +361,10 @@ impl State {
         (view.finish)(run, next)
     }
 
-    fn arrive(&mut self, scenario: Scenario, address: &str) {
+    fn arrive(&mut self, scenario: Scenario, address: &str, typed: Option<Rc<Typed>>) {
         let (scenario, may_play) = arrived(scenario, address);
         (self.may_play, self.arrivals) = (may_play, self.arrivals + 1);
-        self.set_scenario(scenario);
+        self.set(scenario, typed);
     }
 
     fn switch(&mut self, kind: Kind) {
@@ -345,7 +384,7 @@ impl State {
     /// Opens a view's example, because it can't show the reader's scenario.
     fn open_instead(&mut self, example: &str, view: &str) {
         self.drag = None;
-        self.set_scenario(with(&LOOK[1..], self.scenario(), self.parse(example).scenario.opened()));
+        self.set(with(&LOOK[1..], self.scenario(), self.parse(example).scenario.opened()), None);
         self.notice = Some(format!(
             "“{view}” can’t show this scenario, so here is an example. Undo brings yours back."
         ));
@@ -367,7 +406,7 @@ impl State {
     fn reset(&mut self) {
         self.drag = None;
         let example = self.scenario().example().opened();
-        self.set_scenario(with(&LOOK, self.scenario(), example));
+        self.set(with(&LOOK, self.scenario(), example), None);
     }
 
     fn show(&mut self, show: Show) {
@@ -431,61 +470,98 @@ impl State {
     }
 
     fn set_scenario(&mut self, scenario: Scenario) {
-        if scenario == *self.scenario() {
-            return;
+        self.set(scenario, self.typed.clone());
+    }
+
+    /// Adds an undo step, unless only the instant or the display settings change.
+    fn set(&mut self, scenario: Scenario, typed: Option<Rc<Typed>>) {
+        let is_same = scenario == *self.scenario();
+        if typed != self.typed || !(is_same || is_same_cluster(&scenario, self.scenario())) {
+            let now = self.step();
+            let past = Rc::make_mut(&mut self.past);
+            past.push(now);
+            if past.len() > MAX_UNDO_STEPS {
+                past.remove(0);
+            }
+            self.future = Rc::default();
         }
-        if is_same_cluster(&scenario, self.scenario()) {
-            return self.set_run(scenario);
+        self.typed = typed;
+        if !is_same {
+            self.set_run(scenario);
         }
-        let now = self.scenario().clone();
-        let past = Rc::make_mut(&mut self.past);
-        past.push(now);
-        if past.len() > MAX_UNDO_STEPS {
-            past.remove(0);
-        }
-        self.future = Rc::default();
-        self.set_run(scenario);
+    }
+
+    fn step(&self) -> Step {
+        (self.scenario().clone(), self.typed.clone())
     }
 
     fn undo(&mut self) {
         self.drag = None;
-        if let Some(scenario) = Rc::make_mut(&mut self.past).pop() {
-            let now = self.scenario().clone();
-            self.go_back_to(scenario, &now);
+        if let Some(step) = Rc::make_mut(&mut self.past).pop() {
+            let now = self.go_back_to(step);
             Rc::make_mut(&mut self.future).push(now);
         }
     }
 
     fn redo(&mut self) {
         self.drag = None;
-        if let Some(scenario) = Rc::make_mut(&mut self.future).pop() {
-            let now = self.scenario().clone();
-            self.go_back_to(scenario, &now);
+        if let Some(step) = Rc::make_mut(&mut self.future).pop() {
+            let now = self.go_back_to(step);
             Rc::make_mut(&mut self.past).push(now);
         }
     }
 
-    /// Restores a scenario from the undo history, keeping the current display settings. If the current view may not apply to it,
-    /// its own view is restored too.
-    fn go_back_to(&mut self, scenario: Scenario, now: &Scenario) {
+    /// Restores a step of the undo history, keeping the current display settings, and returns the step that it replaces. Its own
+    /// view is restored too, if the current one may not apply to it or would change its text.
+    fn go_back_to(&mut self, (scenario, typed): Step) -> Step {
+        let left = self.step();
+        let now = &left.0;
         let story = |scenario: &Scenario| (scenario.preset().id, scenario.experiment().traits());
-        let suits = story(&scenario) == story(now)
+        let suits = typed.is_none()
+            && story(&scenario) == story(now)
             && shown_entries(now).all(|view| scenario.preset().views.contains(&view.pane));
         self.set_run(with(if suits { &LOOK[..] } else { &LOOK[1..] }, now, scenario));
+        self.typed = typed;
+        left
     }
 
-    fn load(&mut self, address: &str) {
+    fn load(&mut self, address: &str, typed: Option<Rc<Typed>>) {
         let parsed = self.parse(address);
         self.problems = parsed.problems;
         self.drag = None;
-        self.arrive(parsed.scenario, address);
+        self.arrive(parsed.scenario, address, typed);
     }
 
-    fn write(&mut self, scenario: &Scenario) {
-        (self.drag, self.problems) = (None, Vec::new());
-        let kept =
-            if scenario.theme() == quorate_core::scenario::Theme::Auto { &LOOK[1..] } else { &LOOK[2..] };
-        self.set_scenario(with(kept, self.scenario(), scenario.clone()));
+    fn write(&mut self, before: &State, typed: &Typed, scenario: Option<&Scenario>) {
+        let old = before.typed.as_deref();
+        let (good, next) = match (scenario, old) {
+            (Some(scenario), _) => {
+                self.problems.clear();
+                let has_theme = scenario.theme() != quorate_core::scenario::Theme::Auto;
+                let kept = if has_theme { &LOOK[2..] } else { &LOOK[1..] };
+                (Some(typed.text.clone()), with(kept, self.scenario(), scenario.clone()))
+            }
+            // The editor doesn't know of a good text that is still being computed.
+            (None, Some(old)) if before.is_typing => (old.good.clone(), self.scenario().clone()),
+            (None, _) => (typed.good.clone(), self.scenario().clone()),
+        };
+        let is_restored =
+            old.is_some_and(|old| old.text == typed.text && old.good.as_ref() != Some(&old.text));
+        // Typing that only adds comments or errors is one undo step, however often it pauses.
+        let is_more = before.is_typing
+            && old.is_some_and(|old| old.text.len() <= typed.text.len())
+            && self.past.last().is_some_and(|(last, _)| is_same_cluster(last, &next))
+            && is_same_cluster(self.scenario(), &next);
+        let typed = Some(Rc::new(Typed { text: typed.text.clone(), good }));
+        (self.drag, self.is_typing) = (None, true);
+        if is_restored || is_more {
+            (self.typed, self.visit) = (typed, before.visit);
+            if next != *self.scenario() {
+                self.set_run(next);
+            }
+        } else {
+            self.set(next, typed);
+        }
     }
 
     fn use_hint(&mut self, at: usize) {
@@ -510,6 +586,7 @@ impl PartialEq for State {
             && (self.past.len(), self.future.len(), &self.drag)
                 == (other.past.len(), other.future.len(), &other.drag)
             && self.user_keys == other.user_keys
+            && self.typed == other.typed
             && self.problems == other.problems
             && (&self.refusal, &self.notice) == (&other.refusal, &other.notice)
             && self.counters() == other.counters()

@@ -2,36 +2,26 @@
 
 use super::{TextProps, not_loaded};
 use crate::{
-    browser::announce,
-    components::{Dispatch, form_elements::button},
-    state::{Action, draft::Draft},
+    browser::{announce, entry},
+    components::form_elements::button,
+    state::draft::Draft,
     views::Checks,
 };
 use js_sys::Array;
 use quorate_core::notation::{self, Remark};
-use quorate_figures::Shared;
-use std::cell::RefCell;
 use wasm_bindgen::prelude::*;
 use web_sys::Element;
 use yew::prelude::*;
-
-thread_local! {
-    /// It outlives the tab, so that a look at another one loses no comment.
-    static DRAFT: RefCell<Draft> = RefCell::default();
-}
 
 fn to_js(value: &impl serde::Serialize) -> JsValue {
     serde_wasm_bindgen::to_value(value).unwrap_or(JsValue::NULL)
 }
 
 /// Gives the editor its text, and the places to mark.
-fn show(host: &NodeRef) {
-    let detail = DRAFT.with_borrow(|Draft { text, reading, .. }| {
-        let marks = |all: &[Remark]| {
-            all.iter().map(|it| (it.line, it.column, it.message.clone())).collect::<Vec<_>>()
-        };
-        to_js(&(text, marks(&reading.errors), marks(&reading.warnings)))
-    });
+fn show(host: &NodeRef, Draft { text, reading, .. }: &Draft) {
+    let marks =
+        |all: &[Remark]| all.iter().map(|it| (it.line, it.column, it.message.clone())).collect::<Vec<_>>();
+    let detail = to_js(&(text, marks(&reading.errors), marks(&reading.warnings)));
     if let Some(host) = host.cast::<Element>() {
         announce(&host, "quorate-text", &detail);
     }
@@ -44,29 +34,31 @@ fn complete(text: &str, start: &str) -> JsValue {
 
 #[component]
 pub(super) fn Editor(TextProps { state, dispatch }: &TextProps) -> Html {
-    let (host, redraw) = (use_node_ref(), use_force_update());
+    let host = use_node_ref();
     let (tries, has_failed) = (use_state(|| 0), use_state_eq(|| false));
-    if DRAFT.with_borrow_mut(|draft| draft.follow(state.scenario())) {
-        show(&host);
-    }
-    let on_text = use_callback(
-        (host.clone(), dispatch.clone()),
-        move |text: String, (host, dispatch): &(NodeRef, Dispatch)| {
-            if let Some(scenario) = DRAFT.with_borrow_mut(|draft| draft.take(text)) {
-                dispatch.emit(Action::Write(Shared::new(scenario)));
-            }
-            redraw.force_update();
-            show(host);
-        },
-    );
+    let draft =
+        use_memo(state.clone(), |state| Draft::new(state.typed().map(|typed| &**typed), state.scenario()));
+    let latest = use_mut_ref(|| draft.clone());
+    latest.replace(draft.clone());
+    show(&host, &draft);
+    let base = latest.clone();
+    let on_text = use_callback(dispatch.clone(), move |text: String, dispatch| {
+        let action = base.borrow().write(text);
+        dispatch.emit(action);
+    });
+    let (due, run) = (state.typed().filter(|typed| draft.is_due(typed)).cloned(), on_text.clone());
+    use_effect_with(state.arrivals(), move |_| {
+        due.into_iter().for_each(|typed| run.emit(typed.text.clone()))
+    });
     let (opened, typed, set_failed) = (host.clone(), on_text.clone(), has_failed.setter());
     use_effect_with(*tries, move |_| {
         let element = opened.cast::<Element>();
         let on_load = Closure::<dyn Fn(bool)>::new(move |is_there: bool| {
             set_failed.set(!is_there);
-            show(&opened);
+            show(&opened, &latest.borrow());
         });
         let on_text = Closure::<dyn Fn(String)>::new(move |text| typed.emit(text));
+        let on_key = Closure::<dyn Fn(String)>::new(|text: String| entry::keep_keys(&text));
         let complete = Closure::<dyn Fn(String, String) -> JsValue>::new(|text: String, start: String| {
             complete(&text, &start)
         });
@@ -74,20 +66,18 @@ pub(super) fn Editor(TextProps { state, dispatch }: &TextProps) -> Html {
             announce(
                 element,
                 "quorate-editor",
-                &Array::of3(on_load.as_ref(), on_text.as_ref(), complete.as_ref()),
+                &Array::of4(on_load.as_ref(), on_text.as_ref(), on_key.as_ref(), complete.as_ref()),
             );
         }
         move || {
             element.inspect(|element| announce(element, "quorate-close", &JsValue::NULL));
-            drop((on_load, on_text, complete));
+            drop((on_load, on_text, on_key, complete));
         }
     });
-    let (errors, warnings) = DRAFT.with_borrow(|draft| {
-        let list = |all: &[Remark], class| {
-            all.iter().map(|it| remark(it, class, draft.fixed(it), &on_text)).collect::<Html>()
-        };
-        (list(&draft.reading.errors, "error"), list(&draft.reading.warnings, "warning"))
-    });
+    let list = |all: &[Remark], class| {
+        all.iter().map(|it| remark(it, class, draft.fixed(it), &on_text)).collect::<Html>()
+    };
+    let (errors, warnings) = (list(&draft.reading.errors, "error"), list(&draft.reading.warnings, "warning"));
     html! {
         <section class="text">
             <div class="editor" ref={host} />

@@ -84,7 +84,7 @@ fn Widget(props: &WidgetProps) -> Html {
 #[component]
 fn OpenWidget(props: &WidgetProps) -> Html {
     let WidgetProps { address, request, host, playground, attributes, commands, shown } = props;
-    let (present, dispatch, progress) = use_page(address, false);
+    let (present, dispatch, progress) = use_page(address, false, || None);
     let state = use_without_instant(&present);
     let (highlighted, on_highlight) = use_highlight(&state);
     let results = use_results(&state);
