@@ -256,6 +256,14 @@ impl Checked {
         if verdict.is_ok() == Some(true) && options.has_repeated_id() {
             return Ok(Checked { sentence: REPEATED_ID.into(), ..Checked::default() });
         }
+        let outcomes = || options.operations.iter().map(|AnyOperation(operation)| operation.outcome());
+        if verdict.is_ok() == Some(true)
+            && outcomes().next().is_some()
+            && outcomes().all(|it| it != Outcome::Ok)
+        {
+            let sentence = "Not decided: no operation succeeded, so there is nothing to check.".into();
+            return Ok(Checked { sentence, ..Checked::default() });
+        }
         let unproven = Checked { ok: verdict.is_ok(), sentence: verdict.sentence, ..Checked::default() };
         Ok(match verdict.proof {
             Proof::Order(order) => Checked { order: Some(order), ..unproven },
@@ -409,6 +417,15 @@ mod tests {
         let operations = r#"{"process": 1, "kind": "insert", "value": "1", "start": 0},
             {"process": 2, "kind": "read", "key": "x", "value": "1", "start": 2, "end": 3}"#;
         assert!(check("cas-register", operations).unwrap().starts_with(r#"{"ok":true,"order":[0,1]"#));
+    }
+
+    #[test]
+    fn a_history_without_a_successful_operation_does_not_pass() {
+        let operations = r#"{"process": 1, "kind": "write", "value": "1", "start": 0},
+            {"process": 2, "kind": "read", "start": 2, "end": 3, "outcome": "fail"}"#;
+        assert!(
+            check("register", operations).unwrap().starts_with(r#"{"ok":null,"sentence":"Not decided: no"#)
+        );
     }
 
     #[test]

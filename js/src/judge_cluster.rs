@@ -118,7 +118,7 @@ fn judge(text: &str, options: JudgeClusterOptions) -> Result<ClusterJudgement, A
         topic.min_in_sync = topic.min_in_sync.or(options.min_in_sync.map(|count| *count));
     }
     let off = options.off.filter(|off| !off.0.is_empty()).map(|off| failure(cluster, &off.0)).transpose()?;
-    let judged = judgement::judge(cluster, rules, off);
+    let judged = judgement::judge_with_signs(cluster, &read::signs(text, cluster), rules, off);
     let verdict = |(domain, ok): (Domain, _)| {
         let scope = ["node", "server", "rack", "dc"][domain.scope as usize];
         ClusterVerdict { scope, name: domain.name, ok }

@@ -19,7 +19,8 @@ pub struct CheckTextOptions {
     /// The data type. Detected from the operations by default.
     #[tsify(optional)]
     data_type: Option<HistoryDataType>,
-    /// The initial value of each register or counter. For a bank, the total balance.
+    /// The initial value of each register or counter. For a bank, the total balance. `"none"` means that registers start without
+    /// a value, and switches off the guess that they start at 0.
     #[tsify(optional)]
     initial: Option<HistoryText>,
     /// If true, a register read that returns nil matches any value. True by default for EDN and JSON, as in Knossos.

@@ -8,6 +8,7 @@ mod mistaken;
 mod neighbours;
 mod page;
 mod ring;
+mod signs;
 mod states;
 
 use quorate_core::own_cluster::{Cluster, Partition, read::read};

@@ -13,11 +13,17 @@ pub(super) fn text(file: &str) -> String {
 
 #[test]
 fn verdicts_agree_with_published_ones() {
-    let mut counts = [0; 2];
+    let mut counts = [0; 3];
     for (file, known) in KNOWN.lines().filter_map(|line| line.split_once(' ')) {
         let (recording, report) = judged(&text(file));
         let verdict = &report.verdicts[0];
         assert_eq!(recording.skipped_count, 0, "{file}: {:?}", recording.problems);
+        // Knossos passes a history without a successful operation. Jepsen doesn't.
+        if recording.operations.iter().all(|it| it.acknowledged().is_none()) {
+            assert_eq!((verdict.is_ok(), known), (None, "ok"), "{file}");
+            counts[2] += 1;
+            continue;
+        }
         assert_eq!(verdict.is_ok(), Some(known == "ok"), "{file}: {}", verdict.sentence);
         match &verdict.finding {
             Finding::Passed { order } => {
@@ -28,7 +34,7 @@ fn verdicts_agree_with_published_ones() {
         }
         counts[usize::from(known == "ok")] += 1;
     }
-    assert_eq!(counts, [54, 47]);
+    assert_eq!(counts, [54, 44, 3]);
 }
 
 #[test]

@@ -6,6 +6,7 @@ mod known;
 mod random;
 mod recorded;
 mod recorded_as_saved;
+mod recorded_grounds;
 mod recorded_orders;
 mod recorded_size;
 mod recorded_verdicts;

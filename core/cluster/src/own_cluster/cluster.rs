@@ -66,6 +66,7 @@ pub enum Omission {
     /// OpenSearch's search replicas are left out, because they can't become the primary.
     SearchReplicas,
     /// Redis's `cluster shards` lists a dead node as online until a majority of the masters agrees that it has failed.
+    /// Like `cluster slots` and `--cluster check`, it also hides `nofailover`.
     UnreachableNodes,
     /// Confluent's observers are left out unless they are in sync, because no write waits for them.
     Observers,

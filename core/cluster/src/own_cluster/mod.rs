@@ -16,6 +16,7 @@ mod rack_guess;
 pub mod read;
 mod rules;
 pub mod saved;
+mod signs;
 mod token_ranges;
 mod unplaced;
 mod year;
@@ -29,5 +30,7 @@ pub use failure::{Availability, Damage, Escalation, Failures, Impact};
 pub use health::{Crowding, Health, Holding};
 pub use keyspaces::{Keyspace, KeyspaceFailures, Strategy};
 pub use rules::Rules;
+#[doc(hidden)]
+pub use signs::{Alarm, Signs, Voter};
 pub use unplaced::Outlook;
 pub use year::{Downtime, Outage, Rates, SECONDS_PER_YEAR, Year};

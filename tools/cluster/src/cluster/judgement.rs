@@ -5,7 +5,7 @@ use super::{
     analysis::{Advice, Analysis, Case, Names, conditions},
     today,
 };
-use quorate_cluster::own_cluster::{Cluster, Database, Domain, Outlook, Rules, Scope};
+use quorate_cluster::own_cluster::{Cluster, Database, Domain, Outlook, Rules, Scope, Signs};
 use quorate_model::util::distinct;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -34,7 +34,16 @@ pub fn named<'n>(cluster: &Cluster, names: &[&'n str]) -> Result<Domain, &'n str
 }
 
 pub fn judge(cluster: &Cluster, rules: Rules, failure: Option<Domain>) -> Judgement {
-    let mut analysis = Analysis::new(cluster, rules);
+    judge_with_signs(cluster, &Signs::default(), rules, failure)
+}
+
+pub fn judge_with_signs(
+    cluster: &Cluster,
+    signs: &Signs,
+    rules: Rules,
+    failure: Option<Domain>,
+) -> Judgement {
+    let mut analysis = Analysis::new(cluster, signs, rules);
     // The overview names the worst pair of nodes, but no triple.
     while (analysis.is_judging() || failure.is_none() && analysis.dangerous.is_empty()) && analysis.work() {}
     let names = analysis.names(cluster);
@@ -42,6 +51,9 @@ pub fn judge(cluster: &Cluster, rules: Rules, failure: Option<Domain>) -> Judgem
     let (headline, _) = today::headline(&analysis, &names, case.as_ref());
     let verdict = |case: &Case| survives(&analysis, &names, case);
     let of_any_node = || {
+        if let Some(objection) = analysis.objection(None) {
+            return objection.is_certain().then_some(false);
+        }
         if analysis.doubt(cluster, None).is_some() {
             return None;
         }
@@ -59,6 +71,9 @@ pub fn judge(cluster: &Cluster, rules: Rules, failure: Option<Domain>) -> Judgem
 
 fn survives(analysis: &Analysis, names: &Names, case: &Case) -> Option<bool> {
     let cluster = names.cluster;
+    if let Some(objection) = analysis.objection(Some(case)) {
+        return objection.is_certain().then_some(false);
+    }
     if analysis.doubt(cluster, Some(case)).is_some() {
         return None;
     }

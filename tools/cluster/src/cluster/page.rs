@@ -12,7 +12,7 @@ use crate::{
     },
 };
 use quorate_cluster::own_cluster::{
-    Cluster,
+    Cluster, Signs,
     read::{Reading, add_keyspaces, read},
     saved,
 };
@@ -59,6 +59,7 @@ impl Page {
                 self.tabs.get_or_insert_with(|| Tabs::new(&draft.cluster)).open(
                     tab,
                     &draft.cluster,
+                    &draft.signs,
                     &self.today,
                 );
                 screen
@@ -84,11 +85,11 @@ impl Page {
         self.show(Screen::Paste);
     }
 
-    fn open(&mut self, saved: Result<Cluster, saved::OpenError>) {
+    fn open(&mut self, saved: Result<(Cluster, Signs), saved::OpenError>) {
         match saved {
-            Ok(cluster) => {
+            Ok((cluster, signs)) => {
                 (self.text, self.reading) = Default::default();
-                self.set_draft(Draft::opened(cluster));
+                self.set_draft(Draft::opened(cluster, signs));
                 self.show(Screen::Results(Tab::Today));
             }
             Err(error) => self.refuse(Refusal::cannot_open(&error)),
@@ -97,7 +98,7 @@ impl Page {
 
     fn paste(&mut self, text: &str) {
         if saved::is_file(text) {
-            return self.open(saved::from_file(text));
+            return self.open(saved::from_file_with_signs(text));
         }
         let reading = read(text);
         let current = self.draft.as_mut().filter(|_| match self.screen {
@@ -185,10 +186,10 @@ impl Page {
         let place = self.place();
         let draft = self.draft.as_mut()?;
         match (name, self.screen) {
-            ("share", _) => Some(self.sharing.choose(&draft.cluster, value, &place)),
+            ("share", _) => Some(self.sharing.choose(&draft.cluster, &draft.signs, value, &place)),
             ("save", _) => {
                 self.sharing = Sharing::Closed;
-                Some(sharing::save(&draft.cluster, value))
+                Some(sharing::save(&draft.cluster, &draft.signs, value))
             }
             (_, Screen::Results(tab)) => self.tabs.as_mut()?.use_control(tab, &draft.cluster, name, value),
             _ => {
@@ -248,6 +249,10 @@ fn caveats(tab: Tab, draft: &Draft) -> Element {
     let caveats = [
         (draft.is_sample, "This sample is invented."),
         (cluster.guesses.layout, "The output had gaps, so nodes or data may be missing here."),
+        (
+            tab == Tab::Plan && (draft.signs != Signs::default() || !cluster.nodes_without_data().is_empty()),
+            "The plan ignores alarms, voters and missing data. Look at “Today” first.",
+        ),
         (cluster.omission.is_some() && tab == Tab::Plan, conditions::omission(cluster)),
         (cluster.guesses.racks && tab == Tab::Plan, "The racks are a guess from the names."),
         (cluster.guesses.replication_factors && tab == Tab::Plan, "The replication factor is a guess."),
@@ -270,7 +275,7 @@ impl Tool for Page {
                 ("tab", id) => screen = Tab::named(id).map(Screen::Results),
                 ("sample", id) if is_new => self.try_sample(id),
                 ("cluster", link) if is_new => {
-                    self.open(saved::from_link(link));
+                    self.open(saved::from_link_with_signs(link));
                     if self.refusal.is_some() {
                         return;
                     }

@@ -8,7 +8,7 @@ use crate::{
         tags::{button, fold, tag},
     },
 };
-use quorate_cluster::own_cluster::{Cluster, Database, saved};
+use quorate_cluster::own_cluster::{Cluster, Database, Signs, saved};
 
 /// The state of the sharing prompt below the toolbar.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
@@ -21,10 +21,11 @@ pub(super) enum Sharing {
 
 impl Sharing {
     /// Handles the control `share`. `place` is the part of the address that names the tab.
-    pub(super) fn choose(&mut self, cluster: &Cluster, value: &str, place: &str) -> Command {
+    pub(super) fn choose(&mut self, cluster: &Cluster, signs: &Signs, value: &str, place: &str) -> Command {
         let (state, command) = match value {
             "ask" => (Sharing::Asking, FOCUS_QUESTION),
-            "replaced" | "original" => match saved::to_address(&with_names(cluster, value)) {
+            "replaced" | "original" => match saved::to_address_with_signs(&with_names(cluster, value), signs)
+            {
                 Some(address) => (Sharing::Closed, Command::CopyLink(format!("#{place}&{address}"))),
                 None => (Sharing::TooLarge, FOCUS_QUESTION),
             },
@@ -63,8 +64,8 @@ fn with_names(cluster: &Cluster, names: &str) -> Cluster {
     cluster
 }
 
-pub(super) fn save(cluster: &Cluster, names: &str) -> Command {
-    let text = saved::to_file(&with_names(cluster, names));
+pub(super) fn save(cluster: &Cluster, signs: &Signs, names: &str) -> Command {
+    let text = saved::to_file_with_signs(&with_names(cluster, names), signs);
     Command::Download { file_name: format!("{}.quorate.txt", cluster.database.id()), text }
 }
 

@@ -2,7 +2,7 @@
 
 use super::{plan::Planner, review::Review, today::Today};
 use crate::{picture::Element, tool::Command};
-use quorate_cluster::own_cluster::{Cluster, Rules};
+use quorate_cluster::own_cluster::{Cluster, Rules, Signs};
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Tab {
@@ -63,13 +63,13 @@ impl Tabs {
     }
 
     /// Drops the results, but keeps the reader's choices. The cluster must have the same nodes as before.
-    fn renew(&mut self, cluster: &Cluster) {
+    fn renew(&mut self, cluster: &Cluster, signs: &Signs) {
         (self.today, self.playground) = (None, cluster.playground_address());
         if let Some(planner) = &mut self.planner {
             planner.renew(cluster);
         }
         if let Some(review) = &mut self.review {
-            review.renew(cluster);
+            review.renew(cluster, signs);
         }
     }
 
@@ -80,19 +80,21 @@ impl Tabs {
         }
     }
 
-    pub(super) fn open(&mut self, tab: Tab, cluster: &Cluster, date: &str) {
+    pub(super) fn open(&mut self, tab: Tab, cluster: &Cluster, signs: &Signs, date: &str) {
         if std::mem::take(&mut self.is_stale) {
-            self.renew(cluster);
+            self.renew(cluster, signs);
         }
         self.last = tab;
         match tab {
             Tab::Today => {
-                self.today.get_or_insert_with(|| Today::new(cluster)).set_rules(cluster, &self.rules);
+                self.today
+                    .get_or_insert_with(|| Today::with_signs(cluster, signs))
+                    .set_rules(cluster, &self.rules);
                 self.restore_failure(cluster);
             }
             Tab::Plan => self.planner.get_or_insert_with(|| Planner::new(cluster)).set_rules(&self.rules),
             Tab::Report => {
-                let review = self.review.get_or_insert_with(|| Review::new(cluster));
+                let review = self.review.get_or_insert_with(|| Review::with_signs(cluster, signs));
                 review.set_today(date);
                 review.set_rules(cluster, &self.rules);
             }

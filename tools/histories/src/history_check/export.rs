@@ -13,7 +13,7 @@ use crate::{
     tool::{Command, paste::printable},
 };
 use quorate_model::util::{OrderBy, at_once, limit};
-use quorate_recorded::recorded::Verdict;
+use quorate_recorded::recorded::{Verdict, read};
 use std::cell::Cell;
 
 /// A contradiction with more steps gets no link, because checking it again could be slow.
@@ -45,6 +45,12 @@ pub(super) fn link(evidence: &Evidence<'_>) -> Result<String, &'static str> {
     let mut source = Source { options: checked.source.options.clone(), ..Source::new(Origin::Link, &text) };
     source.options.data_type = Some(checked.recording.data_type);
     source.options.initial = checked.recording.initial.map(|value| checked.recording.texts.get(value).into());
+    // Without the other lines, the guess that registers start at 0 could come back.
+    if source.options.initial.is_none()
+        && at_once(async |pace| read(&text, &source.options, pace).await).initial.is_some()
+    {
+        source.options.initial = Some("none".into());
+    }
     let address = source.address(rule);
     if address.len() > limit::ADDRESS_CHARS {
         return Err(TOO_LONG);

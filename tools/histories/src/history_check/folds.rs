@@ -64,7 +64,10 @@ fn settings(Checked { source, .. }: &Checked) -> Element {
         ("empty", "There was no value"),
         ("anything", "The value is unknown"),
     ];
-    let initial = Element::new("input").with("type", "text").with("data-control", "initial");
+    let initial = Element::new("input")
+        .with("type", "text")
+        .with("data-control", "initial")
+        .with("placeholder", "such as 0, or none");
     Element::new("div").children([
         list("type", "Data type", &[&[("", "Recognise it")], &types[..]].concat()),
         labelled("Value at the start", initial.with("value", source.option("initial").to_owned())),

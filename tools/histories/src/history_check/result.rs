@@ -102,8 +102,8 @@ fn bar(whole: &Checked, verdict: &Verdict) -> Element {
 fn caveat(Checked { recording, .. }: &Checked) -> Option<Element> {
     let Some(problem) = recording.problems.iter().find(|it| it.is_skipped).or(recording.problems.first())
     else {
-        let is_idle =
-            recording.operations.iter().all(|it| it.acknowledged().is_none() || is_blind(&it.action));
+        let successes = || recording.operations.iter().filter(|it| it.acknowledged().is_some());
+        let is_idle = successes().next().is_some() && successes().all(|it| is_blind(&it.action));
         return is_idle.then(|| {
             Element::new("span")
                 .with_text("No response says anything about the data, so a pass means little.")

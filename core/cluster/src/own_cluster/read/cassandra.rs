@@ -226,7 +226,11 @@ impl<'a> Nodetool<'a> {
                 .push(share.filter(|_| !self.columns.is_ownership_raw).or((row.mode == b'J').then_some(0)));
             (node.id, node.host) = (name(row.id), name(host(row.address)));
             (node.rack, node.data_centre) = (name(row.rack), name(self.data_centre));
-            node.bytes = if let [amount, unit] = row.load { words::size(amount, unit) } else { None };
+            node.bytes = match row.load {
+                [amount, unit] => words::size(amount, unit),
+                [load] => words::joined_size(load),
+                _ => None,
+            };
             node.state = match row.mode {
                 b'J' if row.is_down => NodeState::DownWhileJoining,
                 b'L' if row.is_down => NodeState::DownWhileLeaving,

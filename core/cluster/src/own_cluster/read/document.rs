@@ -47,7 +47,7 @@ pub(super) fn starts(text: &str) -> bool {
         || text.strip_prefix('[').is_some_and(|rest| rest.trim_ascii_start().starts_with(['{', '[']))
 }
 
-/// Parses the document at the start of the text, for which [`starts`] must be true.
+/// Parses the document at the start of the text, which must begin with `{` or `[`.
 pub(super) fn parse(text: &str) -> Document<'_> {
     let mut parser = Parser { rest: text, values: 0 };
     let value = parser.container(0);
@@ -109,7 +109,9 @@ impl<'a> Parser<'a> {
         let mut value = Value { key, text: self.scalar()?, items: Vec::new(), is_complete: true };
         if self.rest.starts_with('(') {
             let arguments = self.container(depth + 1);
-            value.text = arguments.items.first().map_or(value.text, |first| first.text);
+            // A call counts as its first argument, and `Timestamp({ t: 5, i: 1 })` as its seconds.
+            let first = arguments.items.first().map(|first| first.get("t").unwrap_or(first));
+            value.text = first.map_or(value.text, |first| first.text);
             value.is_complete = arguments.is_complete;
         }
         Some(value)

@@ -6,7 +6,7 @@ use super::{
     Flaw, Flaws, Format, Line, MAX_OUTPUTS, Reader, Recognised, Value,
     draft::{Draft, add_replica, joined},
     problem::COPY_ALL,
-    words::{self, clipped, is_digits, name, number},
+    words::{clipped, is_digits, joined_size as size, name, number},
 };
 use crate::{
     own_cluster::{Database, Dataset, Move, Omission, Partition},
@@ -33,7 +33,7 @@ enum Column {
 use Column::{DatasetSize, Docs, Index, Ip, Node, Other, Role, Shard, State, Store, Unassigned};
 
 const DEFAULT_COLUMNS: [Column; 9] = [Index, Shard, Role, State, Docs, Store, DatasetSize, Ip, Node];
-const STATES: [&str; 4] = ["STARTED", "RELOCATING", "INITIALIZING", "UNASSIGNED"];
+pub(super) const STATES: [&str; 4] = ["STARTED", "RELOCATING", "INITIALIZING", "UNASSIGNED"];
 
 impl Column {
     fn named(name: &str) -> Self {
@@ -76,11 +76,6 @@ fn is_hidden(ip: &str) -> bool {
     const MASKS: [char; 3] = ['x', 'X', '*'];
     let is_part = |part: &str| part.chars().all(|c| c.is_ascii_digit() || MASKS.contains(&c));
     ip.contains(MASKS) && ip.split('.').count() == 4 && ip.split('.').all(is_part)
-}
-
-fn size(word: &str) -> Option<u64> {
-    let (amount, unit) = word.split_at(word.find(|c: char| c.is_ascii_alphabetic()).unwrap_or(word.len()));
-    words::size(amount, unit)
 }
 
 /// Maps header names to columns. Returns `None` if any of the three required columns is missing.

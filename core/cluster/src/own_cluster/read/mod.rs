@@ -10,6 +10,7 @@ mod document;
 mod draft;
 mod elasticsearch;
 mod elsewhere;
+mod etcd;
 mod kafka;
 mod keyspaces;
 mod log_dirs;
@@ -18,11 +19,14 @@ mod problem;
 mod racks;
 mod redis;
 mod replica_set;
+mod signs;
 mod words;
 
 pub use elsewhere::{Referral, referral};
 pub use keyspaces::lists_keyspaces;
 pub use problem::Problem;
+#[doc(hidden)]
+pub use signs::signs;
 pub use words::typed_size;
 
 use super::{Cluster, Database};

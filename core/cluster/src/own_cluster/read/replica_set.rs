@@ -1,7 +1,7 @@
 //! One replica set of MongoDB, from `rs.status()`, `rs.conf()` or both.
 //!
 //! Writes are judged with `w: majority`, which only members with data and a vote can confirm. The others are left out, but arbiters
-//! raise the number that is needed.
+//! raise the number that is needed. An arbiter that is down stays, as a node without a replica.
 
 use super::{
     Flaw, Flaws, Format, MAX_CLUSTERS, Recognised, Value,
@@ -13,6 +13,8 @@ use alloc::vec::Vec;
 
 /// A replica set has at most 50 members.
 pub(super) const MAX_MEMBERS: usize = 50;
+/// An idle primary writes every 10 to 20 seconds, so a healthy member can seem to be that far behind.
+const MAX_LAG_SECONDS: i64 = 20;
 
 #[derive(Default)]
 pub(super) struct ReplicaSets<'a> {
@@ -37,6 +39,19 @@ struct Member<'a> {
     has_vote: Option<bool>,
     is_arbiter: bool,
     is_passive: bool,
+    is_delayed: bool,
+    /// The time of its last write, in seconds since 1970.
+    optime: Option<i64>,
+}
+
+impl Member<'_> {
+    fn is_starting(&self) -> bool {
+        matches!(self.state, Some("STARTUP" | "STARTUP2" | "RECOVERING" | "ROLLBACK"))
+    }
+
+    fn is_down(&self) -> bool {
+        !self.is_starting() && !matches!(self.state, None | Some("PRIMARY" | "SECONDARY" | "ARBITER"))
+    }
 }
 
 impl<'a> ReplicaSets<'a> {
@@ -68,12 +83,18 @@ impl<'a> ReplicaSets<'a> {
             members.push(Member { id: id(value), ..Member::default() });
         }
         let Some(member) = members.get_mut(at) else { return };
-        let is_zero = |key| matches!(value.text_of(key), Some("0" | "0.0"));
+        let is_zero = |key| matches!(value.get(key).map(scalar), Some("0" | "0.0"));
         member.address = address;
-        member.state = value.text_of("stateStr").or(member.state);
+        if let Some(state) = value.text_of("stateStr") {
+            member.state = Some(if is_zero("health") { "DOWN" } else { state });
+            member.optime = optime(value);
+        }
         member.is_arbiter |= member.state == Some("ARBITER") || value.text_of("arbiterOnly") == Some("true");
         if value.get("host").is_some() {
             (member.has_vote, member.is_passive) = (Some(!is_zero("votes")), is_zero("priority"));
+            // `slaveDelay` is the name before version 5.
+            let delay = value.get("secondaryDelaySecs").or(value.get("slaveDelay"));
+            member.is_delayed = delay.is_some_and(|delay| !matches!(scalar(delay), "0" | "0.0" | "null"));
         }
     }
 
@@ -83,7 +104,32 @@ impl<'a> ReplicaSets<'a> {
 }
 
 fn id<'a>(member: &Value<'a>) -> &'a str {
-    member.get("_id").map_or("", |id| id.text_of("$numberInt").unwrap_or(id.text))
+    member.get("_id").map_or("", scalar)
+}
+
+/// Unwraps Extended JSON, such as `{"$numberLong": "5"}` and `{"$timestamp": {"t": 5, "i": 1}}`.
+fn scalar<'a>(value: &Value<'a>) -> &'a str {
+    let inner = ["t", "low"].into_iter().find_map(|key| value.get(key));
+    inner.or(value.items.first()).map_or(value.text, scalar)
+}
+
+/// From `optimeDate` or, if that is missing, from `optime`.
+fn optime(member: &Value<'_>) -> Option<i64> {
+    let from_date = |date: &str| date.parse().map(|millis: i64| millis / 1000).ok().or_else(|| seconds(date));
+    let stamp = member.get("optime").map(|optime| scalar(optime.get("ts").unwrap_or(optime)));
+    let date = member.get("optimeDate").map(scalar).and_then(from_date);
+    date.or_else(|| stamp?.parse::<u32>().ok().map(i64::from))
+}
+
+/// Reads `2026-03-01T10:00:48Z`. All dates of one output have the same time zone.
+fn seconds(date: &str) -> Option<i64> {
+    let mut parts =
+        date.split(|c: char| !c.is_ascii_digit()).map(|part| part.parse::<u16>().ok().map(i64::from));
+    let [year, month, day, hour, minute, second] = [(); 6].map(|()| parts.next().flatten());
+    // With years that begin in March, the leap day comes last.
+    let (year, month) = (year? - i64::from(month? < 3), (month? + 9) % 12);
+    let days = 365 * year + year / 4 - year / 100 + year / 400 + (153 * month + 2) / 5 + day? - 719_469;
+    Some(((days * 24 + hour?) * 60 + minute?) * 60 + second?)
 }
 
 impl<'a> Set<'a> {
@@ -91,19 +137,29 @@ impl<'a> Set<'a> {
         let voters = || self.members.iter().filter(|member| member.has_vote != Some(false));
         let (mut draft, mut partition) =
             (Draft::new(Database::MongoDb), Partition { weight: 1, ..Partition::default() });
-        for member in voters().filter(|member| !member.is_arbiter) {
+        let newest = self.members.iter().filter_map(|member| member.optime).max();
+        for member in voters().filter(|member| !member.is_arbiter || member.is_down()) {
             let index = draft.marked_node(member.address, &[member.id.as_bytes()])?;
             let node = &mut draft.cluster.nodes[index];
             (node.id, node.host) = (name(self.name), name(host(member.address)));
-            let is_starting =
-                matches!(member.state, Some("STARTUP" | "STARTUP2" | "RECOVERING" | "ROLLBACK"));
-            if is_starting {
-                flaws.remark(member.address, "This member runs, but is still catching up.");
-            } else if !matches!(member.state, None | Some("PRIMARY" | "SECONDARY")) {
+            let lag = newest.zip(member.optime).map_or(0, |(newest, own)| newest - own);
+            let reason = if member.is_down() {
                 flaws.remark(member.address, "This member is down.");
                 node.state = NodeState::Down;
+                None
+            } else if member.is_starting() {
+                Some("This member runs, but is still catching up.")
+            } else if member.is_delayed {
+                Some("This member is delayed on purpose, so it confirms writes late.")
+            } else {
+                (lag > MAX_LAG_SECONDS).then_some("This member lags, so it confirms writes late.")
+            };
+            if let Some(reason) = reason {
+                flaws.remark(member.address, reason);
             }
-            add_replica(&mut partition, index, !is_starting);
+            if !member.is_arbiter {
+                add_replica(&mut partition, index, reason.is_none());
+            }
             partition.leader = partition.leader.or((member.state == Some("PRIMARY")).then_some(index));
         }
         let (votes, copies) = (voters().count(), partition.replicas.len());

@@ -172,3 +172,9 @@ pub(super) fn size(decimal: &str, unit: &str) -> Option<u64> {
     };
     scaled(decimal, 1 << (10 * power))
 }
+
+/// A size without a space before its unit, such as "31.1mb".
+pub(super) fn joined_size(word: &str) -> Option<u64> {
+    let (amount, unit) = word.split_at(word.find(|c: char| c.is_ascii_alphabetic()).unwrap_or(word.len()));
+    size(amount, unit)
+}

@@ -10,16 +10,18 @@
 //! node NAME ID HOST RACK DATA-CENTRE STATE BYTES REPLICAS,LEADERS UNAVAILABLE,UNDER-REPLICATED TOKENS
 //! dataset NAME MIN-IN-SYNC [unclean]
 //! p NUMBER REPLICAS LEADER WEIGHT BYTES UNASSIGNED SLOTS MOVES
+//! alarm NAME
+//! voters NODES LAGGING
 //! end
 //! ```
 //!
 //! `-` is an empty field, and lists are comma-separated. A replica that is behind ends in `!`. Cassandra's partitions are left out,
-//! because they follow from the tokens.
+//! because they follow from the tokens. A voter is `x` if it is not among the nodes, and ends in `!` if it can't lead.
 
 mod parse;
 mod write;
 
-use super::{Cluster, Database, NodeState, Omission};
+use super::{Alarm, Cluster, Database, NodeState, Omission, Signs};
 use crate::{scenario::compressed, util::limit};
 use alloc::{format, string::String};
 use core::fmt;
@@ -50,6 +52,15 @@ const OMISSIONS: [(Omission, &str); 11] = [
     (Omission::NotYetLive, "not-live"),
     (Omission::Arbiters, "arbiters"),
     (Omission::Priorities, "priorities"),
+];
+
+const ALARMS: [(Alarm, &str); 6] = [
+    (Alarm::NoPrimary, "no-primary"),
+    (Alarm::ClusterDown, "cluster-down"),
+    (Alarm::Disagreement, "disagreement"),
+    (Alarm::FailedCheck, "failed-check"),
+    (Alarm::LinkDown, "link-down"),
+    (Alarm::HiddenFlags, "hidden-flags"),
 ];
 
 const STATES: [(NodeState, &str); 9] = [
@@ -97,26 +108,46 @@ pub fn is_file(text: &str) -> bool {
     text.trim_start_matches(['\u{feff}', ' ', '\r', '\n']).starts_with(MAGIC)
 }
 
-pub use parse::from_file;
-pub use write::to_file;
+#[doc(hidden)]
+pub use {parse::from_file_with_signs, write::to_file_with_signs};
+
+pub fn from_file(text: &str) -> Result<Cluster, OpenError> {
+    from_file_with_signs(text).map(|(cluster, _)| cluster)
+}
+
+pub fn to_file(cluster: &Cluster) -> String {
+    to_file_with_signs(cluster, &Signs::default())
+}
 
 /// The address of the page /cluster/ that shows this cluster, or `None` if it is too large for a link.
 pub fn to_address(cluster: &Cluster) -> Option<String> {
+    to_address_with_signs(cluster, &Signs::default())
+}
+
+#[doc(hidden)]
+pub fn to_address_with_signs(cluster: &Cluster, signs: &Signs) -> Option<String> {
     // A random token has 8 bytes that can't be compressed.
     if cluster.nodes.iter().map(|node| node.tokens.len()).sum::<usize>() > limit::ADDRESS_CHARS / 8 {
         return None;
     }
-    let text = Some(to_file(cluster)).filter(|text| text.len() <= LINK_TEXT_BYTES)?;
+    let text = Some(to_file_with_signs(cluster, signs)).filter(|text| text.len() <= LINK_TEXT_BYTES)?;
     Some(format!("cluster={}", compressed::pack(&text)))
         .filter(|address| address.len() <= limit::ADDRESS_CHARS)
 }
 
 /// Reads the value of `cluster` in an address.
 pub fn from_link(value: &str) -> Result<Cluster, OpenError> {
+    from_link_with_signs(value).map(|(cluster, _)| cluster)
+}
+
+#[doc(hidden)]
+pub fn from_link_with_signs(value: &str) -> Result<(Cluster, Signs), OpenError> {
     if value.len() > limit::ADDRESS_CHARS {
         return Err(OpenError::DamagedLink);
     }
-    from_file(&compressed::unpack_up_to(value, LINK_TEXT_BYTES).map_err(|_| OpenError::DamagedLink)?)
+    from_file_with_signs(
+        &compressed::unpack_up_to(value, LINK_TEXT_BYTES).map_err(|_| OpenError::DamagedLink)?,
+    )
 }
 
 impl Database {

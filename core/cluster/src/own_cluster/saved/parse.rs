@@ -1,8 +1,10 @@
 //! Files and links are untrusted input, so this parser validates everything that the analysis relies on.
 
-use super::{DATABASES, MAGIC, OMISSIONS, OpenError, STATES};
+use super::{ALARMS, DATABASES, MAGIC, OMISSIONS, OpenError, STATES};
 use crate::{
-    own_cluster::{Cluster, Database, Dataset, Guesses, Keyspace, Move, Node, Partition, Replica, Strategy},
+    own_cluster::{
+        Cluster, Database, Dataset, Guesses, Keyspace, Move, Node, Partition, Replica, Signs, Strategy, Voter,
+    },
     util::limit,
 };
 use alloc::{collections::BTreeSet, string::String, vec::Vec};
@@ -11,7 +13,8 @@ use core::str::{FromStr, SplitAsciiWhitespace};
 const MAX_AMOUNT: u64 = 1 << 50;
 const MAX_WEIGHT: u64 = 1 << 32;
 
-pub fn from_file(text: &str) -> Result<Cluster, OpenError> {
+#[doc(hidden)]
+pub fn from_file_with_signs(text: &str) -> Result<(Cluster, Signs), OpenError> {
     let lines =
         (1..).zip(text.trim_start_matches('\u{feff}').lines()).filter(|(_, line)| !line.trim().is_empty());
     let mut lines = lines.map(|(number, line)| (number, Fields(line.split_ascii_whitespace())));
@@ -22,19 +25,20 @@ pub fn from_file(text: &str) -> Result<Cluster, OpenError> {
         _ => None,
     }
     .ok_or(OpenError::DamagedLine(number))?;
+    let mut signs = Signs::default();
     for (number, mut fields) in lines {
         let kind = fields.word();
         if kind == "end" && !cluster.nodes.is_empty() {
             cluster.datasets.retain(|dataset| !dataset.partitions.is_empty());
             cluster.place_token_ranges();
-            return Ok(cluster);
+            return Ok((cluster, signs));
         }
-        add(&mut cluster, kind, &mut fields).ok_or(OpenError::DamagedLine(number))?;
+        add(&mut cluster, &mut signs, kind, &mut fields).ok_or(OpenError::DamagedLine(number))?;
     }
     Err(OpenError::IncompleteFile)
 }
 
-fn add(cluster: &mut Cluster, kind: &str, fields: &mut Fields) -> Option<()> {
+fn add(cluster: &mut Cluster, signs: &mut Signs, kind: &str, fields: &mut Fields) -> Option<()> {
     match kind {
         "factor" if cluster.replication_factors.len() < limit::PASTED_NODES => {
             let factor = (fields.text()?, up_to(fields.word(), limit::COPIES_EACH)?);
@@ -50,6 +54,17 @@ fn add(cluster: &mut Cluster, kind: &str, fields: &mut Fields) -> Option<()> {
             cluster.nodes.push(fields.node().filter(is_possible)?);
         }
         "leftover" if cluster.leftovers.len() < limit::PASTED_NODES => cluster.leftovers.push(fields.text()?),
+        "alarm" => signs.alarm = Some(fields.one_of(&ALARMS)?),
+        "voters" => {
+            let last_node = cluster.nodes.len().checked_sub(1)?;
+            let voters = fields.list(|word| {
+                let name = word.trim_end_matches('!');
+                let node = if name == "x" { None } else { Some(up_to(name, last_node)?) };
+                Some(Voter { node, can_lead: name == word })
+            });
+            signs.voters = voters.filter(|all| all.len() <= Signs::MAX_VOTERS)?;
+            signs.lagging_voters = up_to(fields.word(), signs.voters.len())?;
+        }
         "dataset" => {
             let name = fields.text()?;
             let min_in_sync = optional(fields.word(), limit::REPLICAS).ok()?;

@@ -1,5 +1,5 @@
-use super::{MAGIC, OMISSIONS, word_for};
-use crate::own_cluster::{Cluster, Keyspace, Move, Node, Partition, Replica, Strategy};
+use super::{ALARMS, MAGIC, OMISSIONS, word_for};
+use crate::own_cluster::{Cluster, Keyspace, Move, Node, Partition, Replica, Signs, Strategy, Voter};
 use alloc::{
     format,
     string::{String, ToString},
@@ -7,7 +7,8 @@ use alloc::{
 };
 use core::fmt::Write;
 
-pub fn to_file(cluster: &Cluster) -> String {
+#[doc(hidden)]
+pub fn to_file_with_signs(cluster: &Cluster, signs: &Signs) -> String {
     let mut file = String::new();
     let mut add = |fields: &[&str]| {
         let used = fields.iter().rposition(|field| !field.is_empty()).map_or(0, |last| last + 1);
@@ -43,6 +44,14 @@ pub fn to_file(cluster: &Cluster) -> String {
         for partition in &dataset.partitions {
             add(&partition_fields(partition).each_ref().map(String::as_str));
         }
+    }
+    if let Some(alarm) = &signs.alarm {
+        add(&["alarm", word_for(&ALARMS, alarm)]);
+    }
+    if !signs.voters.is_empty() {
+        let voter =
+            |it: &Voter| it.node.map_or("x".into(), |at| at.to_string()) + if it.can_lead { "" } else { "!" };
+        add(&["voters", &list(signs.voters.iter().map(voter)), &signs.lagging_voters.to_string()]);
     }
     add(&["end"]);
     file

@@ -2,11 +2,12 @@
 //! formats.
 
 mod home;
+mod patroni;
 #[cfg(test)]
 mod tests;
 
 use super::{Chosen, SYSTEMS, System, SystemSetting, Values};
-use crate::util::{NodeId, distinct, edit_distance, either, intake};
+use crate::util::{NodeId, OrderBy, distinct, edit_distance, either, intake};
 use alloc::{
     format,
     string::{String, ToString},
@@ -58,7 +59,7 @@ pub enum LineEffect {
     Unsupported,
     /// The name is unknown, and probably misspelled.
     Unknown,
-    /// The setting exists, but the value is invalid.
+    /// The setting exists, but the value is invalid, or the line is in a section where the server ignores it.
     Wrong,
     /// A later line overrides this one.
     Replaced,
@@ -86,6 +87,10 @@ impl ConfigFile {
         let mut chosen = if *system == *before.system() { before.clone() } else { Chosen::new(system) };
         let home = Home::of(text, &entries, system);
         let names = distinct(entries.iter().map(|entry| entry.name.as_str()));
+        let (is_local, has_sections) =
+            (patroni::is_local_file(&entries), entries.iter().any(|it| !it.section.is_empty()));
+        let misplaced = |entry: &Assignment| patroni::misplaced(entry, system, is_local, has_sections);
+        let (ignored, entries): (Vec<_>, Vec<_>) = entries.iter().partition(|it| misplaced(it).is_some());
         let earlier = earlier.iter().filter(|file| file.chosen.system() == system);
         let (old_versions, others): (Vec<_>, Vec<_>) = earlier.partition(|file| file.is_replaced_by(&names));
         let mut unnamed = Vec::new();
@@ -109,13 +114,22 @@ impl ConfigFile {
             if effect != LineEffect::Wrong && !entry.is_for_other_programs() {
                 replace(&mut lines, entry, system);
             }
-            let (name, value) = (entry.name.clone(), entry.value.clone());
-            lines.push(ConfigLine { number: entry.number, name, value, effect, note });
+            lines.push(entry.line(effect, note));
         }
         let replaced_system =
             Some(before.system()).filter(|old| *old != system && before.changes().next().is_some());
         let mut file = ConfigFile { chosen, lines, unnamed, replaced_system };
         (system.config().settle)(&mut file);
+        for (line, entry) in file.lines.iter_mut().zip(entries) {
+            let is_simulated =
+                matches!(line.effect, LineEffect::Used | LineEffect::Default | LineEffect::Unsupported);
+            if is_simulated && patroni::is_for_first_start(entry, system) {
+                line.note = format!("{} {}", line.note, patroni::FIRST_START).trim_start().into();
+            }
+        }
+        file.lines
+            .extend(ignored.iter().map(|it| it.line(LineEffect::Wrong, misplaced(it).unwrap_or_default())));
+        file.lines.order_by_key(|line| line.number);
         for unnamed in &mut file.unnamed {
             let setting = file.chosen.settings().find(|it| file.chosen.name(it) == unnamed.name);
             unnamed.is_reset &= setting.is_none_or(|it| file.chosen.get(it.key) != unnamed.value);
@@ -219,6 +233,10 @@ struct Assignment {
 }
 
 impl Assignment {
+    fn line(&self, effect: LineEffect, note: String) -> ConfigLine {
+        ConfigLine { number: self.number, name: self.name.clone(), value: self.value.clone(), effect, note }
+    }
+
     fn is(&self, setting: &SystemSetting) -> bool {
         is_name_of(setting, &self.name, self.is_yaml)
     }

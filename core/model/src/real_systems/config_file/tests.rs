@@ -88,6 +88,48 @@ fn the_yaml_of_patroni_has_its_settings_and_those_of_postgresql() {
 }
 
 #[test]
+fn a_line_in_the_wrong_section_of_patroni_is_not_used() {
+    for text in [
+        "scope: shop\npostgresql:\n  listen: a:5432\n  synchronous_mode: quorum",
+        "scope: shop\nsynchronous_mode: quorum",
+        "postgresql:\n  parameters:\n    synchronous_mode: quorum",
+        "bootstrap:\n  synchronous_mode_strict: true",
+        "bootstrap:\n  dcs:\n    postgresql:\n      failsafe_mode: true",
+        "bootstrap:\n  dcs:\n    use_pg_rewind: true",
+        "tags:\n  ttl: 15",
+        "postgresql:\n  synchronous_commit: remote_apply",
+    ] {
+        let file = read("postgresql", text);
+        let line = file.lines.last().unwrap();
+        assert_eq!(
+            (line.effect, file.chosen.write_settings().as_str()),
+            (LineEffect::Wrong, "none"),
+            "{text}"
+        );
+        assert!(line.note.starts_with("Patroni ignores it"), "{line:?}");
+    }
+}
+
+#[test]
+fn patroni_reads_its_shared_settings_and_bootstrap_counts_only_once() {
+    for (text, is_bootstrap) in [
+        ("synchronous_mode: quorum\npostgresql:\n  use_pg_rewind: true", false),
+        ("scope: shop\npostgresql:\n  use_pg_rewind: true", false),
+        ("spec:\n  patroni:\n    synchronous_mode: quorum", false),
+        ("scope: shop\nbootstrap:\n  dcs:\n    synchronous_mode: quorum", true),
+    ] {
+        let file = read("postgresql", text);
+        let line = file.lines.last().unwrap();
+        assert_eq!(
+            (line.effect, line.note.contains("first start")),
+            (LineEffect::Used, is_bootstrap),
+            "{text}"
+        );
+        assert!(file.lines.iter().all(|line| line.effect != LineEffect::Wrong), "{text}");
+    }
+}
+
+#[test]
 fn what_a_file_cannot_say_stays() {
     let mut before = Chosen::read("postgresql.14").unwrap();
     before.set("fo", "none").unwrap();

@@ -36,6 +36,9 @@ pub async fn judge(recording: &Recording, pace: &Pace) -> Report {
         DataType::ListAppend => transactions::judge(recording, Object::List, pace).await,
         DataType::RwRegister => transactions::judge(recording, Object::Register, pace).await,
     };
+    if recording.operations.iter().all(|operation| operation.acknowledged().is_none()) {
+        withdraw_passes(&mut report, recording);
+    }
     if recording.skipped_count > 0 {
         withdraw(&mut report, recording);
     }
@@ -49,6 +52,19 @@ pub async fn judge(recording: &Recording, pace: &Pace) -> Report {
         }
     }
     report
+}
+
+/// A history without a successful operation fits every guarantee, so it proves none.
+fn withdraw_passes(report: &mut Report, recording: &Recording) {
+    let reason = if recording.operations.is_empty() {
+        "The history has no operations."
+    } else {
+        "No operation succeeded, so there is nothing to check."
+    };
+    for verdict in report.verdicts.iter_mut().filter(|verdict| verdict.is_ok() == Some(true)) {
+        *verdict = Verdict::undecided(verdict.rule, reason);
+    }
+    report.keys.iter_mut().for_each(|key| key.is_ok = key.is_ok.filter(|is_ok| !is_ok));
 }
 
 /// Takes back every verdict that the lines which were left out could change.

@@ -2,6 +2,7 @@
 
 use super::{
     action::{Store, Verb, Vocabulary},
+    data_type::is_missing_key,
     notation::{Node, Parser},
     rows::{self, Cell, Table},
 };
@@ -36,7 +37,9 @@ const ERROR: usize = 7;
 /// Times are kept in billionths of the file's unit.
 const DECIMALS: usize = 9;
 
-pub(super) async fn read(text: &str, recording: &mut Recording, pace: &Pace) {
+/// Returns true if an error says that a key didn't exist.
+pub(super) async fn read(text: &str, recording: &mut Recording, pace: &Pace) -> bool {
+    let mut lacked_a_key = false;
     let mut table = Table::new(text, rows::separator(text).unwrap_or(b','));
     let (mut times, mut vocabulary) = (Vec::new(), Vocabulary::default());
     vocabulary.values.ignores_types = true;
@@ -50,6 +53,7 @@ pub(super) async fn read(text: &str, recording: &mut Recording, pace: &Pace) {
         }
         let reason = match add_row(row, line, &table, &mut vocabulary, recording) {
             Ok(span) => {
+                lacked_a_key |= is_missing_key(row[ERROR]);
                 times.push(span);
                 continue;
             }
@@ -58,7 +62,8 @@ pub(super) async fn read(text: &str, recording: &mut Recording, pace: &Pace) {
         let named = header(&cells);
         if named.iter().flatten().count() >= 2 && cells.len() > 2 {
             if let Some(missing) = named[..5].iter().position(Option::is_none) {
-                return recording.skip(line, &format!("needs a column named “{}”", COLUMNS[missing][0]));
+                recording.skip(line, &format!("needs a column named “{}”", COLUMNS[missing][0]));
+                return lacked_a_key;
             }
             let others = (0..)
                 .zip(&cells)
@@ -73,6 +78,7 @@ pub(super) async fn read(text: &str, recording: &mut Recording, pace: &Pace) {
         }
     }
     set_times(recording, &times);
+    lacked_a_key
 }
 
 /// False for a title, a row of units, a total or a footnote.

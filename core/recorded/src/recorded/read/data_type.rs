@@ -100,9 +100,12 @@ fn fits(action: &Action, data_type: DataType, recording: &Recording) -> bool {
 }
 
 /// Fills in details that a register history doesn't state, such as the initial value, and lists these assumptions for the user.
-pub(super) fn assume(recording: &mut Recording, options: &Options) {
-    recording.initial = options.initial.as_ref().map(|initial| recording.texts.intern(initial));
-    if recording.data_type == DataType::RwRegister && options.initial.is_none() {
+/// `lacked_a_key` is true if an error said that a key didn't exist.
+pub(super) fn assume(recording: &mut Recording, options: &Options, lacked_a_key: bool) {
+    let is_value = |text: &&str| !matches!(*text, "none" | "nil") || recording.texts.find(text).is_some();
+    recording.initial = options.initial.as_deref().filter(is_value).map(|text| recording.texts.intern(text));
+    let may_guess = options.initial.is_none() && !lacked_a_key;
+    if recording.data_type == DataType::RwRegister && may_guess {
         recording.initial =
             recording.texts.find("0").filter(|zero| transactions_start_with(recording, *zero));
         recording.assumptions.extend(recording.initial.map(|_| STARTS_AT_ZERO.into()));
@@ -110,6 +113,7 @@ pub(super) fn assume(recording: &mut Recording, options: &Options) {
     if recording.data_type != DataType::Register {
         return;
     }
+    let zero = recording.texts.find("0").filter(|zero| may_guess && starts_with(recording, *zero));
     let is_knossos = matches!(recording.format, Some(Format::Edn | Format::Json));
     if options.nil_matches_anything.unwrap_or(is_knossos) && forget_nil_reads(recording) {
         recording.assumptions.push("A read of nil matches any value, as in Knossos.".into());
@@ -118,11 +122,20 @@ pub(super) fn assume(recording: &mut Recording, options: &Options) {
         let assumption = "A cas that failed without an error found another value, as in Porcupine.";
         recording.assumptions.push(assumption.into());
     }
-    let zero = recording.texts.find("0").filter(|zero| starts_with(recording, *zero));
-    if options.initial.is_none() && zero.is_some() {
+    if zero.is_some() {
         recording.initial = zero;
         recording.assumptions.push(STARTS_AT_ZERO.into());
     }
+}
+
+/// True for an error such as `:key-does-not-exist` or `[:not-found "x"]`, but not for "leader not found".
+pub(super) fn is_missing_key(error: &str) -> bool {
+    const ALONE: [&str; 3] = ["notfound", "doesnotexist", "nonode"];
+    const WITH_KEY: [&str; 5] = ["notfound", "notexist", "doesntexist", "nosuch", "missing"];
+    let letters = |text: &str| text.to_ascii_lowercase().replace(|c: char| !c.is_ascii_alphabetic(), "");
+    let (all, first) = (letters(error), letters(error.split_ascii_whitespace().next().unwrap_or_default()));
+    ALONE.iter().any(|it| all == *it || first == *it)
+        || all.replace("keyspace", "").contains("key") && WITH_KEY.iter().any(|it| all.contains(it))
 }
 
 fn forget_nil_reads(recording: &mut Recording) -> bool {

@@ -3,6 +3,7 @@
 use super::{
     Options,
     action::{Store, Verb, Vocabulary},
+    data_type::is_missing_key,
     notation::{Node, Parser},
 };
 use crate::{
@@ -45,10 +46,11 @@ struct Pairing<'r> {
     vocabulary: Vocabulary,
     /// The line of the first event without a process.
     anonymous: Option<u32>,
+    lacked_a_key: bool,
 }
 
-/// Reads EDN or JSON: one map after the other, in a list or not.
-pub(super) async fn read_maps(text: &str, recording: &mut Recording, pace: &Pace) {
+/// Reads EDN or JSON: one map after the other, in a list or not. Returns true if an error says that a key didn't exist.
+pub(super) async fn read_maps(text: &str, recording: &mut Recording, pace: &Pace) -> bool {
     let (mut parser, mut pairing) = (Parser::new(text), Pairing::new(recording));
     parser.is_json = pairing.recording.format == Some(Format::Json);
     while let Some(sign) = parser.peek().filter(|_| !pairing.recording.is_full(parser.line)) {
@@ -69,7 +71,7 @@ pub(super) async fn read_maps(text: &str, recording: &mut Recording, pace: &Pace
             }
         }
     }
-    pairing.finish();
+    pairing.finish()
 }
 
 /// False for text around a history, such as a title, a prompt or `(def history`.
@@ -78,8 +80,8 @@ fn is_part_of_history(text: &str) -> bool {
     is_omission(text) || marks.iter().any(|mark| text.contains(mark))
 }
 
-/// Reads the log lines that contain an event, and ignores the others.
-pub(super) async fn read_log(text: &str, options: &Options, recording: &mut Recording, pace: &Pace) {
+/// Reads the log lines that contain an event, and ignores the others. Returns the same as [`read_maps`].
+pub(super) async fn read_log(text: &str, options: &Options, recording: &mut Recording, pace: &Pace) -> bool {
     let mut pairing = Pairing::new(recording);
     for (line, text) in (1..).zip(text.lines()) {
         pace.steps(1 + text.len() as u64 / 8).await;
@@ -95,6 +97,7 @@ pub(super) async fn read_log(text: &str, options: &Options, recording: &mut Reco
             pairing.recording.skip(line, "is cut off");
             continue;
         };
+        pairing.note_error(outcome, &value, &rest[parser.position()..]);
         let is_mismatch = options.failed_cas_found_another && parser.peek().is_none();
         pairing.add(&Event {
             process,
@@ -107,7 +110,7 @@ pub(super) async fn read_log(text: &str, options: &Options, recording: &mut Reco
             is_mismatch,
         });
     }
-    pairing.finish();
+    pairing.finish()
 }
 
 /// Finds `3 :invoke` in a line. Returns the process, the outcome and the rest of the line.
@@ -154,6 +157,7 @@ impl<'r> Pairing<'r> {
             has_keys: false,
             vocabulary: Vocabulary::default(),
             anonymous: None,
+            lacked_a_key: false,
         }
     }
 
@@ -171,6 +175,8 @@ impl<'r> Pairing<'r> {
             }
             return;
         };
+        let value = map.get("value").unwrap_or(&Node::Nil);
+        self.note_error(kind.outcome(), value, &map.get("error").map(Node::text).unwrap_or_default());
         let process = Some(word("process")).filter(|it| !matches!(*it, "" | "NaN" | "##NaN"));
         self.anonymous = self.anonymous.or(process.is_none().then_some(line));
         self.add(&Event {
@@ -178,11 +184,17 @@ impl<'r> Pairing<'r> {
             outcome: kind.outcome(),
             name: word("f"),
             key: map.get("key"),
-            value: map.get("value").unwrap_or(&Node::Nil),
+            value,
             time_ns: word("time").parse().ok(),
             line,
             is_mismatch: false,
         });
+    }
+
+    /// Older tests put the error in place of the value.
+    fn note_error(&mut self, outcome: Option<Outcome>, value: &Node<'_>, error: &str) {
+        self.lacked_a_key |= outcome.is_some_and(|outcome| outcome != Outcome::Ok)
+            && (is_missing_key(error) || value.atom().is_some_and(is_missing_key));
     }
 
     fn add(&mut self, event: &Event<'_, '_>) {
@@ -274,7 +286,7 @@ impl<'r> Pairing<'r> {
         }
     }
 
-    fn finish(mut self) {
+    fn finish(mut self) -> bool {
         let has_several = self.processes.len() > 1;
         for process in core::mem::take(&mut self.processes).values() {
             self.abandon(process.pending.as_ref());
@@ -287,6 +299,7 @@ impl<'r> Pairing<'r> {
         }
         self.recording.is_timed &= self.last.time_ns > 0;
         separate_keys(self.recording);
+        self.lacked_a_key
     }
 }
 

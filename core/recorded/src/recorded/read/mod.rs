@@ -22,7 +22,8 @@ use alloc::{format, string::String};
 pub struct Options {
     pub format: Option<Format>,
     pub data_type: Option<DataType>,
-    /// The value of each register or counter at the start, or the total of a bank.
+    /// The value of each register or counter at the start, or the total of a bank. `none` and `nil` mean no value, unless the
+    /// history has that word as a value.
     pub initial: Option<String>,
     /// If true, a read of nil from a register matches any value. This is the default for EDN and JSON, as in Knossos. In the other
     /// formats, nil means by default that the register had no value.
@@ -60,21 +61,24 @@ async fn read_plain(text: &str, options: &Options, pace: &Pace) -> Recording {
         return recording;
     }
     recording.format = options.format.or_else(|| recognize(text));
-    match recording.format {
+    let lacked_a_key = match recording.format {
         Some(Format::Edn | Format::Json) => jepsen::read_maps(text, &mut recording, pace).await,
         Some(Format::Log) => jepsen::read_log(text, options, &mut recording, pace).await,
         Some(Format::Csv) => csv::read(text, &mut recording, pace).await,
-        None if text.trim_ascii().is_empty() => {}
-        None => recording.note(1, true, || {
+        None if text.trim_ascii().is_empty() => false,
+        None => {
+            recording.note(1, true, || {
             "This is not a history that we can read. Use Jepsen's EDN, JSON or log, or CSV with the columns \
              client, action, value, start and end."
                 .into()
-        }),
-    }
+        });
+            false
+        }
+    };
     recording.operations.order_by_key(|it| (it.start.rank, it.end.map_or(u64::MAX, |end| end.rank)));
     recording.data_type = options.data_type.unwrap_or_else(|| data_type::recognize(&recording));
     data_type::conform(&mut recording);
-    data_type::assume(&mut recording, options);
+    data_type::assume(&mut recording, options, lacked_a_key);
     recording
 }
 

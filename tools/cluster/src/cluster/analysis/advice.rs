@@ -51,6 +51,7 @@ impl Analysis {
             .or_else(|| self.move_clients(names))
             .or_else(|| absent::meet(names))
             .or_else(|| self.bring_back(names))
+            .or_else(|| self.meet_objection(names).filter(|_| self.failures.today().is_none()))
             .or_else(|| absent::clear_failed_bootstrap(names))
             .or_else(|| absent::forget(names))
             .or_else(|| Self::correct_keyspaces(names))
@@ -84,14 +85,20 @@ impl Analysis {
             let is_empty =
                 holding.replicas == 0 && (self.is_placed || names.cluster.nodes[*node].counts.is_some());
             let state = names.cluster.nodes[*node].state;
-            !state.is_running() && !state.is_joining() && (!is_empty || has_lost_slots)
+            !state.is_running()
+                && !state.is_joining()
+                && (!is_empty || has_lost_slots || names.cluster.is_replica_set())
         };
         let down: Vec<usize> = (0..names.cluster.nodes.len()).filter(is_needed).collect();
         if let Some(advice) = self.fail_over_first(names, &down) {
             return Some(advice);
         }
         let is_certain = down.iter().all(|node| names.cluster.nodes[*node].state != NodeState::Suspected);
-        let state = if is_certain { "down" } else { "down or unreachable" };
+        let state = match names.cluster.database {
+            _ if is_certain => "down",
+            Database::Redis => "down or disconnected",
+            _ => "down or unreachable",
+        };
         let pronoun = if down.len() == 1 { "it" } else { "them" };
         let warning = if names.cluster.database == Database::Cassandra {
             " After 3 hours (by default), a node also needs a repair. After `gc_grace_seconds` (10 days by default), replace it instead, or deleted data can come back."
@@ -233,7 +240,9 @@ impl Analysis {
             (Database::Redis, _) if case.escalation == Some(Escalation::NoMajority) => {
                 "Then add masters and give them slots: a failover needs at least three.".into()
             }
-            (Database::MongoDb, 1..) => format!("Then wait for {who} to catch up."),
+            (Database::MongoDb, 1..) => format!(
+                "Then check {who}: a member confirms writes late if it lags or has a delay (`secondaryDelaySecs`). A delayed member should have no vote."
+            ),
             (Database::MongoDb, _) if names.cluster.is_replica_set() => {
                 "Then keep at least three members with data and a vote.".into()
             }

@@ -3,7 +3,7 @@
 use super::{Analysis, Case, Names, conditions, keyspaces, listed};
 use crate::view::Headline;
 use quorate_cluster::own_cluster::{
-    Availability, Cluster, Damage, Database, Domain, Escalation, Omission, Outlook, Replica, Scope,
+    Alarm, Availability, Cluster, Damage, Database, Domain, Escalation, Omission, Outlook, Replica, Scope,
 };
 use quorate_model::{quorum::Level, util::OrderBy};
 
@@ -17,6 +17,12 @@ impl Analysis {
 
     /// The line below a headline, including the caveats that apply to every answer.
     pub(in crate::cluster) fn lede(&self, cluster: &Cluster, headline: &Headline) -> String {
+        if self.signs().alarm == Some(Alarm::NoPrimary) {
+            return conditions::sentences([
+                &Self::down_already(&self.names(cluster)),
+                &headline.second.to_string(),
+            ]);
+        }
         let too_few = conditions::too_few_replicas(cluster, &self.rules);
         let ranges =
             Self::ranges_at_risk(&self.names(cluster)).filter(|report| headline.title != report.as_str());
@@ -368,6 +374,12 @@ impl Analysis {
             sentence(&down, "is down already", "are down already")
         } else if !behind.is_empty() && names.cluster.database == Database::Kafka {
             sentence(&behind, "is out of sync already", "are out of sync already")
+        } else if !behind.is_empty() && names.cluster.database == Database::MongoDb {
+            sentence(
+                &behind,
+                "lags or is delayed, so writes wait for it",
+                "lag or are delayed, so writes wait for them",
+            )
         } else if !behind.is_empty() {
             sentence(&behind, "has fallen behind", "have fallen behind")
         } else if (1..=4).contains(&changed.len()) && names.words.unit.is_some() {

@@ -8,6 +8,7 @@ mod doubt;
 pub(super) mod keyspaces;
 mod mongodb;
 mod names;
+mod objections;
 mod overview;
 mod settings;
 
@@ -18,9 +19,10 @@ pub(super) use settings::fine_print;
 
 use crate::tool::Work;
 use mongodb::HiddenRisks;
+use objections::Objections;
 use quorate_cluster::own_cluster::{
     Cluster, Dangerous, Database, Domain, Escalation, Failures, Health, Impact, Keyspace, KeyspaceFailures,
-    Outlook, Rules, Scope,
+    Outlook, Rules, Scope, Signs,
 };
 use quorate_model::util::Pace;
 use std::rc::Rc;
@@ -86,6 +88,7 @@ pub(super) struct Analysis {
     stricter: Option<Rc<Failures>>,
     keyspaces: Rc<KeyspaceFailures>,
     hidden_risks: HiddenRisks,
+    objections: Rc<Objections>,
     pub(super) health: Health,
     pub(super) racks: Vec<Domain>,
     pub(super) hosts: Vec<Domain>,
@@ -99,7 +102,7 @@ pub(super) struct Analysis {
 }
 
 impl Analysis {
-    pub(super) fn new(cluster: &Cluster, rules: Rules) -> Self {
+    pub(super) fn new(cluster: &Cluster, signs: &Signs, rules: Rules) -> Self {
         let failures = Rc::new(Failures::new(cluster, &rules));
         let is_assumed = cluster.database == Database::Kafka
             && rules.min_in_sync == 1
@@ -117,6 +120,8 @@ impl Analysis {
         let health = Health::of(cluster);
         let hidden_risks = HiddenRisks::new(cluster, &health);
         let shared_risks = hidden_risks.clone();
+        let objections = Rc::new(Objections::new(cluster, signs, &rules));
+        let shared_objections = Rc::clone(&objections);
         let judging = Work::new(async move |pace: &Pace| {
             let mut cases = judge(
                 &shared,
@@ -134,7 +139,10 @@ impl Analysis {
             {
                 case.outlook = case.outlook.max(Outlook::Unknown);
             }
-            cases.into_iter().map(|case| case.with_hidden_risks(&shared_risks)).collect()
+            cases
+                .into_iter()
+                .map(|case| shared_objections.weaken(case.with_hidden_risks(&shared_risks)))
+                .collect()
         });
         let mut analysis = Analysis {
             rules,
@@ -142,6 +150,7 @@ impl Analysis {
             stricter,
             keyspaces,
             hidden_risks,
+            objections,
             health,
             racks,
             hosts: Scope::Host.domains(cluster),
@@ -185,8 +194,8 @@ impl Analysis {
     /// Evaluates any failure, not just those in `cases`.
     pub(super) fn case(&self, cluster: &Cluster, domain: Domain) -> Case {
         let unplaced = (!self.is_placed).then_some((cluster, &self.racks[..]));
-        Case::new(&self.failures, self.stricter.as_deref(), &self.keyspaces, unplaced, domain)
-            .with_hidden_risks(&self.hidden_risks)
+        let case = Case::new(&self.failures, self.stricter.as_deref(), &self.keyspaces, unplaced, domain);
+        self.objections.weaken(case.with_hidden_risks(&self.hidden_risks))
     }
 
     /// The cluster as it is, without a further failure.

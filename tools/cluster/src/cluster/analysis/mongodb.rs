@@ -9,7 +9,8 @@ pub(super) struct HiddenRisks(Vec<(String, Vec<usize>)>);
 impl HiddenRisks {
     pub(super) fn new(cluster: &Cluster, health: &Health) -> Self {
         let mut shards: Vec<(String, Vec<usize>)> = Vec::new();
-        for (at, node) in cluster.nodes.iter().enumerate().filter(|_| cluster.database == Database::MongoDb) {
+        let is_sharded = cluster.database == Database::MongoDb && !cluster.is_replica_set();
+        for (at, node) in cluster.nodes.iter().enumerate().filter(|_| is_sharded) {
             if let Some(shard) = &node.id
                 && (shard == CONFIG_SHARD || health.holdings[at].replicas == 0)
             {

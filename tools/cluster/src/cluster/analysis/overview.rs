@@ -26,7 +26,7 @@ impl Analysis {
             }
             _ => self.is_placed && names.cluster.omission.is_none(),
         };
-        let works = is_known && self.failures.today().is_none();
+        let works = is_known && self.objections.to(None).is_none() && self.failures.today().is_none();
         let works = if works {
             let still = if self.health.under_replicated.is_empty() { "" } else { "still " };
             format!("All data can {still}be read and written{}.", self.at_level(names))

@@ -3,13 +3,14 @@
 use super::listing::Listing;
 use crate::{cluster::words::Words, text::several};
 use quorate_cluster::own_cluster::{
-    Cluster, Database,
-    read::{Reading, Supplement, add_keyspaces, lists_keyspaces, supplement, typed_size},
+    Cluster, Database, Signs,
+    read::{Reading, Supplement, add_keyspaces, lists_keyspaces, signs, supplement, typed_size},
 };
 use quorate_model::util::{limit, shortened};
 
 pub(in crate::cluster) struct Draft {
     pub(in crate::cluster) cluster: Cluster,
+    pub(in crate::cluster) signs: Signs,
     /// `None` for a cluster from a link or a saved file.
     pub(super) listing: Option<Listing>,
     pub(super) gaps: Gaps,
@@ -34,7 +35,7 @@ pub(super) struct Reply {
 }
 
 impl Draft {
-    pub(in crate::cluster) fn opened(cluster: Cluster) -> Self {
+    pub(in crate::cluster) fn opened(cluster: Cluster, signs: Signs) -> Self {
         let all = || 0..cluster.datasets.len();
         let has_sizes = matches!(cluster.database, Database::Cassandra | Database::Elasticsearch);
         let lacks_min_in_sync =
@@ -51,6 +52,7 @@ impl Draft {
         Draft {
             guessed_racks: cluster.guess_racks(),
             cluster,
+            signs,
             listing: None,
             gaps,
             reply: None,
@@ -59,7 +61,8 @@ impl Draft {
     }
 
     pub(in crate::cluster) fn pasted(cluster: Cluster, text: &str, reading: &Reading) -> Self {
-        Draft { listing: Some(Listing::new(text, reading)), ..Draft::opened(cluster) }
+        let signs = signs(text, &cluster);
+        Draft { listing: Some(Listing::new(text, reading)), ..Draft::opened(cluster, signs) }
     }
 
     pub(in crate::cluster) fn tell(&mut self, text: Result<String, String>) {

@@ -16,7 +16,7 @@ use crate::{
         tags::{button, prose, tag},
     },
 };
-use quorate_cluster::own_cluster::{Cluster, Damage, Outlook, Rules, Year};
+use quorate_cluster::own_cluster::{Cluster, Damage, Outlook, Rules, Signs, Year};
 use quorate_model::util::Pace;
 use rates::{Entries, Field, Forecast};
 
@@ -30,8 +30,12 @@ pub struct Review {
 
 impl Review {
     pub fn new(cluster: &Cluster) -> Self {
+        Review::with_signs(cluster, &Signs::default())
+    }
+
+    pub(super) fn with_signs(cluster: &Cluster, signs: &Signs) -> Self {
         Review {
-            analysis: Analysis::new(cluster, Rules::default()),
+            analysis: Analysis::new(cluster, signs, Rules::default()),
             date: String::new(),
             entries: Entries::default(),
             forecast: Forecast::default(),
@@ -40,8 +44,8 @@ impl Review {
     }
 
     /// Starts again with a changed cluster, and keeps the rates.
-    pub fn renew(&mut self, cluster: &Cluster) {
-        self.analysis = Analysis::new(cluster, self.rules().clone());
+    pub fn renew(&mut self, cluster: &Cluster, signs: &Signs) {
+        self.analysis = Analysis::new(cluster, signs, self.rules().clone());
         self.start_forecast(cluster);
     }
 
@@ -56,7 +60,7 @@ impl Review {
     /// Adopts the settings that the reader chose on another tab.
     pub fn set_rules(&mut self, cluster: &Cluster, rules: &Rules) {
         if rules != self.rules() {
-            self.analysis = Analysis::new(cluster, rules.clone());
+            self.analysis = Analysis::new(cluster, self.analysis.signs(), rules.clone());
             self.start_forecast(cluster);
         }
     }
@@ -107,7 +111,8 @@ impl Review {
             is_interactive: false,
         };
         let answer = results::answer(analysis, &names);
-        let mut answer = analysis.doubt(cluster, None).map(|doubt| doubt.headline(&answer)).unwrap_or(answer);
+        let doubt = || analysis.doubt(cluster, None).map(|doubt| doubt.headline(&answer));
+        let mut answer = analysis.objection_headline(&names, None).or_else(doubt).unwrap_or(answer);
         answer.second = analysis.lede(cluster, &answer).into();
         vec![paper::sheet([
             paper::head(&title, &self.date, &answer),

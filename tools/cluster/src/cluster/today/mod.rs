@@ -16,7 +16,7 @@ use crate::{
     },
     view::Headline,
 };
-use quorate_cluster::own_cluster::{Cluster, Database, Domain, Rules, Scope};
+use quorate_cluster::own_cluster::{Cluster, Database, Domain, Rules, Scope, Signs};
 use quorate_model::util::OrderBy;
 
 pub(super) use picture::Picture;
@@ -33,7 +33,11 @@ pub struct Today {
 
 impl Today {
     pub fn new(cluster: &Cluster) -> Self {
-        Today { analysis: Analysis::new(cluster, Rules::default()), failure: None, shows_all: false }
+        Today::with_signs(cluster, &Signs::default())
+    }
+
+    pub(super) fn with_signs(cluster: &Cluster, signs: &Signs) -> Self {
+        Today { analysis: Analysis::new(cluster, signs, Rules::default()), failure: None, shows_all: false }
     }
 
     /// The settings that the reader chose, such as the consistency level.
@@ -43,7 +47,7 @@ impl Today {
 
     pub fn set_rules(&mut self, cluster: &Cluster, rules: &Rules) {
         if rules != self.rules() {
-            self.analysis = Analysis::new(cluster, rules.clone());
+            self.analysis = Analysis::new(cluster, self.analysis.signs(), rules.clone());
         }
     }
 
@@ -214,6 +218,9 @@ impl Today {
 
 /// The answer for a failure, or the overview. The flag is true for a plain yes, which only Cassandra gets.
 pub(super) fn headline(analysis: &Analysis, names: &Names, case: Option<&Case>) -> (Headline, bool) {
+    if let Some(objection) = analysis.objection_headline(names, case) {
+        return (objection, false);
+    }
     let effect = match case {
         Some(case) => analysis.answer(names, case, &analysis.failures.damage_of(&case.domain)),
         None => analysis.overview(names),

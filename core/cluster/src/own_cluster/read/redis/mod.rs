@@ -29,6 +29,8 @@ struct Member<'a> {
     is_loading: bool,
     /// True for a replica with `cluster-replica-no-failover`.
     refuses_failover: bool,
+    /// True if `cluster nodes` listed it. No other output shows `nofailover`.
+    has_flags: bool,
     master: Option<&'a str>,
     slots: Vec<(u16, u16)>,
     /// Each entry is (slot, old master's id, new master's id).
@@ -93,6 +95,10 @@ impl<'a> Redis<'a> {
         let is_repeated = known.is_some();
         if let Some(old) = known.filter(|old| old.is_same_node(&member)) {
             old.migrations.append(&mut member.migrations);
+            if !member.has_flags {
+                member.has_flags = old.has_flags;
+                member.refuses_failover = old.refuses_failover && member.master.is_some();
+            }
             *old = Member { migrations: core::mem::take(&mut old.migrations), output: old.output, ..member };
             return Ok(());
         }
@@ -192,9 +198,10 @@ impl<'a> Redis<'a> {
         }
         let dataset = Dataset { partitions: in_slot_order(partitions), ..Dataset::default() };
         let format = members.iter().map(|member| member.format).reduce(Option::and).flatten();
+        let is_partial = matches!(format, Some(Format::RedisShards | Format::RedisSlots))
+            || format.is_some() && members.iter().any(|member| !member.has_flags);
         let cluster = Cluster {
-            omission: matches!(format, Some(Format::RedisShards | Format::RedisSlots))
-                .then_some(Omission::UnreachableNodes),
+            omission: is_partial.then_some(Omission::UnreachableNodes),
             leftovers: leftovers.iter().map(|at| clipped(self.members[*at].id).into()).collect(),
             nodes: named_nodes(&members),
             datasets: vec![dataset],

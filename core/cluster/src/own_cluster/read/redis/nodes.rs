@@ -30,8 +30,16 @@ pub(super) fn member<'a>(line: &Line<'a, '_>, flaws: &mut Flaws<'a>) -> Result<O
     let (ip, port) = address.rsplit_once(':').unwrap_or_default();
     let master = Some(*master).filter(|master| *master != "-");
     let refuses_failover = master.is_some() && flags.contains("nofailover");
-    let mut member =
-        Member { id, ip, port, master, refuses_failover, state: state(flags), ..Member::default() };
+    let mut member = Member {
+        id,
+        ip,
+        port,
+        master,
+        refuses_failover,
+        state: state(flags, link),
+        has_flags: true,
+        ..Member::default()
+    };
     for (index, word) in slots.iter().enumerate() {
         if let Err(flaw) = add_slots(&mut member, word) {
             flaws.add(if line.may_be_cut && index + 1 == slots.len() {
@@ -44,7 +52,7 @@ pub(super) fn member<'a>(line: &Line<'a, '_>, flaws: &mut Flaws<'a>) -> Result<O
     Ok(Some(member))
 }
 
-fn state(flags: &str) -> NodeState {
+fn state(flags: &str, link: &str) -> NodeState {
     let has = |flag| flags.split(',').any(|it| it == flag);
     if has("fail") {
         NodeState::Down
@@ -54,6 +62,8 @@ fn state(flags: &str) -> NodeState {
         NodeState::Suspected
     } else if has("handshake") {
         NodeState::Joining
+    } else if link == "disconnected" && !has("myself") {
+        NodeState::Suspected
     } else {
         NodeState::Up
     }

@@ -1,0 +1,90 @@
+//! Signs that a cluster is weaker than its layout: an alarm in the paste, too few voters, or replicas without data.
+
+use super::{Cluster, Database, Node, Strategy};
+use alloc::vec::Vec;
+
+/// What a paste shows besides its [`Cluster`].
+#[doc(hidden)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Signs {
+    pub alarm: Option<Alarm>,
+    /// Elasticsearch's master-eligible nodes, or Kafka's controllers. Empty if they were not pasted.
+    pub voters: Vec<Voter>,
+    /// The number of voters that lag. The output may not say which.
+    pub lagging_voters: usize,
+}
+
+impl Signs {
+    pub(super) const MAX_VOTERS: usize = 1_000;
+}
+
+/// The most serious one comes first.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Alarm {
+    /// `rs.status()` lists no primary.
+    NoPrimary,
+    /// A Redis node reports `cluster_state:fail`.
+    ClusterDown,
+    /// Redis's nodes don't agree about the slots.
+    Disagreement,
+    /// `--cluster check` printed another error.
+    FailedCheck,
+    /// A Redis replica reports `master_link_status:down`.
+    LinkDown,
+    /// `--cluster check` doesn't show `nofailover`.
+    HiddenFlags,
+}
+
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Voter {
+    /// `None` if it holds none of the pasted data.
+    pub node: Option<usize>,
+    /// False for Elasticsearch's `voting_only`.
+    pub can_lead: bool,
+}
+
+/// Below this size, Cassandra's own tables explain any difference in load.
+const LEAST_BYTES: u128 = 5 << 20;
+/// Compaction and repair make one copy of the data larger than another, but not by this factor.
+const DATA_CENTRE_RATIO: u128 = 3;
+/// Nodes also differ by their tokens and by large partitions.
+const NODE_RATIO: u128 = 50;
+
+impl Cluster {
+    /// The running Cassandra nodes whose load is far too small for their replicas, in ascending order. A node owns its ranges
+    /// even if nobody streamed the data to it.
+    #[doc(hidden)]
+    pub fn nodes_without_data(&self) -> Vec<usize> {
+        let (mut empty, mut copies) = (Vec::new(), Vec::new());
+        for (name, factor) in self.replication_factors.iter().filter(|_| self.database == Database::Cassandra)
+        {
+            let is_here = |node: &Node| node.data_centre.as_deref().unwrap_or_default() == name;
+            let members = || (0..).zip(&self.nodes).filter(|(_, it)| is_here(it) && !it.state.is_joining());
+            let running = members().filter(|(_, node)| node.state.is_running());
+            let loads: Vec<(usize, u128)> =
+                running.filter_map(|(at, node)| Some((at, node.bytes?.into()))).collect();
+            let Some(most) = loads.iter().map(|it| it.1).max().filter(|_| *factor > 0) else { continue };
+            empty.extend(loads.iter().filter(|it| is_far_below(it.1, most, NODE_RATIO)).map(|it| it.0));
+            let count = members().count() as u128;
+            let total = loads.iter().map(|it| it.1).sum::<u128>() * count / loads.len() as u128;
+            copies.push((name, total / count.min((*factor).into()), loads));
+        }
+        let largest = copies.iter().map(|it| it.1).max().unwrap_or(0);
+        for (name, copy, loads) in copies {
+            let has_all_keyspaces = self.own_keyspaces().all(|keyspace| match &keyspace.strategy {
+                Strategy::NetworkTopology(factors) => factors.iter().any(|(it, _)| it == name),
+                _ => true,
+            });
+            if has_all_keyspaces && is_far_below(copy, largest, DATA_CENTRE_RATIO) {
+                empty.extend(loads.iter().map(|it| it.0));
+            }
+        }
+        crate::util::distinct(empty)
+    }
+}
+
+const fn is_far_below(bytes: u128, most: u128, ratio: u128) -> bool {
+    most >= LEAST_BYTES && bytes * ratio < most
+}

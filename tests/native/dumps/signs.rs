@@ -1,0 +1,333 @@
+//! A paste that shows trouble gets no yes, whatever its layout. These texts are made up, in the tools' layouts.
+
+use super::dump;
+use quorate_core::own_cluster::{
+    Rules,
+    read::{read, referral, signs},
+    saved,
+};
+use quorate_figures::{
+    picture::to_html,
+    tool::{Command, Tool},
+};
+use quorate_tool_cluster::cluster::{
+    Page,
+    judgement::{judge_with_signs, named},
+};
+
+/// Checks the verdict and its reason, and that a saved file and a link keep both.
+#[track_caller]
+fn expect(text: &str, off: &[&str], survives: Option<bool>, reason: &str) {
+    let cluster = read(text).clusters.remove(0).cluster;
+    let signs = signs(text, &cluster);
+    let failure = (!off.is_empty()).then(|| named(&cluster, off).expect("the names exist"));
+    let judged = judge_with_signs(&cluster, &signs, Rules::default(), failure);
+    let words = format!("{} {} {:?}", judged.headline, judged.second, judged.advice);
+    assert!(judged.survives == survives && words.contains(reason), "{judged:?}\n{text}");
+    let reassures = ["Yes", "survives losing", "and writes still work", "writes go on"]
+        .iter()
+        .any(|it| words.contains(it));
+    assert!(survives == Some(true) || !reassures || judged.second.contains("left out arbiters"), "{words}");
+    let address = saved::to_address_with_signs(&cluster, &signs).expect("it fits");
+    assert_eq!(saved::from_link_with_signs(&address["cluster=".len()..]), Ok((cluster, signs)));
+}
+
+fn members(key: &str, fields: &[&str]) -> String {
+    let member = |(at, fields): (usize, &&str)| format!("{{ _id: {at}, {key}: 'm{at}:1', {fields} }}");
+    format!(
+        "{{ set: 's', members: [\n{}\n] }}\n",
+        fields.iter().enumerate().map(member).collect::<Vec<_>>().join(",\n")
+    )
+}
+
+const PRIMARY: &str = "stateStr: 'PRIMARY'";
+const SECONDARY: &str = "stateStr: 'SECONDARY'";
+const DEAD: &str = "health: 0, stateStr: '(not reachable/healthy)'";
+
+#[test]
+fn a_delayed_member_confirms_no_write() {
+    for form in [
+        "secondaryDelaySecs: Long('#')",
+        "\"slaveDelay\" : NumberLong(#)",
+        "\"secondaryDelaySecs\": #",
+        "\"secondaryDelaySecs\": {\"$numberLong\": \"#\"}",
+        "secondaryDelaySecs: {\"high\": 0, \"low\": #, \"unsigned\": false}",
+    ] {
+        let [prompt, late] = ["0", "3600"].map(|seconds| form.replace('#', seconds));
+        expect(&members("host", &[&prompt, &prompt, &prompt]), &[], Some(true), "");
+        let text =
+            members("host", &[&prompt, &prompt, &late]) + &members("name", &[PRIMARY, SECONDARY, SECONDARY]);
+        expect(&text, &["m1:1"], Some(false), "m2:1 lags or is delayed");
+        expect(&text, &[], Some(false), "delay");
+        expect(&text, &["m2:1"], Some(true), "");
+    }
+}
+
+#[test]
+fn a_lagging_member_confirms_no_write() {
+    let dates = ["2028-03-01T00:00:05.000Z", "2028-02-29T23:59:55.000Z", "2028-02-29T23:59:17.000Z"];
+    let seconds = ["1835481605", "1835481595", "1835481557"];
+    for (form, times) in [
+        ("optimeDate: ISODate('#')", dates),
+        ("\"optimeDate\": \"#\"", dates),
+        ("\"optimeDate\": {\"$date\": \"#\"}", dates),
+        ("\"optimeDate\": {\"$date\": {\"$numberLong\": \"#000\"}}", seconds),
+        ("optime: { ts: Timestamp({ t: #, i: 1 }), t: Long('1') }", seconds),
+        ("\"optime\" : Timestamp(#, 1)", seconds),
+    ] {
+        let member = |state, at: usize| format!("{state}, {}", form.replace('#', times[at]));
+        let set =
+            |last| members("name", &[&member(PRIMARY, 0), &member(SECONDARY, 0), &member(SECONDARY, last)]);
+        expect(&set(1), &["m1:1"], Some(true), "");
+        expect(&set(2), &["m1:1"], Some(false), "m2:1 lags");
+        expect(&(set(2) + &set(0)), &["m1:1"], Some(true), "");
+    }
+}
+
+#[test]
+fn a_replica_set_without_a_primary_takes_no_writes() {
+    let leaderless = members("name", &[SECONDARY; 3]);
+    for off in [&[][..], &["m1:1"]] {
+        expect(&leaderless, off, Some(false), "Right now, writes fail: no member is the primary");
+    }
+    expect(&(leaderless + &members("name", &[SECONDARY, PRIMARY, SECONDARY])), &[], Some(true), "");
+    let config = members("host", &["votes: 1", "votes: 1", "arbiterOnly: true"]);
+    expect(
+        &(members("name", &[SECONDARY, SECONDARY, DEAD]) + &config),
+        &[],
+        Some(false),
+        "no member is the primary",
+    );
+    expect(&(members("name", &[PRIMARY, SECONDARY, DEAD]) + &config), &[], Some(false), "Bring back m2:1");
+}
+
+#[test]
+fn warning_signs_of_redis_are_named() {
+    let (nodes, check) = (dump("lab/redis-cluster/healthy.txt"), dump("lab/redis-cluster/healthy.check.txt"));
+    expect(&nodes, &[], Some(true), "");
+    expect(&check, &[], None, "hides nofailover");
+    expect(&format!("{nodes}{check}"), &[], Some(true), "");
+    expect(&format!("{}{check}", nodes.replace("slave", "slave,nofailover")), &[], Some(false), "nofailover");
+    let agreement = "[OK] All nodes agree about slots configuration.";
+    let quarrel = check.replace(agreement, "[ERR] Nodes don't agree about configuration!");
+    expect(&quarrel, &[], None, "don't agree");
+    expect(&format!("{quarrel}{nodes}"), &[], None, "don't agree");
+    expect(&format!("{quarrel}{check}{nodes}"), &[], Some(true), "");
+    expect(&format!("{nodes}[ERR] Not all 16384 slots are covered by nodes.\n"), &[], None, "[ERR]");
+    for line in
+        ["cluster_state:fail", "cluster_state:fail\ncluster_state:ok", "{\"cluster_state\": \"fail\"}"]
+    {
+        expect(&format!("{line}\n{nodes}"), &["10.77.0.11:6379"], None, "cluster_state:fail");
+    }
+    expect(&format!("{nodes}master_link_status:down\n"), &[], None, "disconnected");
+    let cut = |line: &str| {
+        if line.contains(" slave ") { line.replace("connected", "disconnected") } else { line.into() }
+    };
+    expect(&nodes.lines().map(|line| cut(line) + "\n").collect::<String>(), &[], Some(false), "disconnected");
+}
+
+const SHARDS: &str = "GET _cat/shards?v
+index shard prirep state docs store ip node
+a 0 p STARTED 9 1mb 10.9.0.1 es1
+a 0 r STARTED 9 1mb 10.9.0.2 es2
+a 1 p STARTED 9 1mb 10.9.0.2 es2
+a 1 r STARTED 9 1mb 10.9.0.3 es3
+";
+
+/// `_cat/nodes` in each of its forms.
+fn cat_nodes(roles: &[&str]) -> Vec<String> {
+    let rows = |form: &str| -> Vec<String> {
+        (1..).zip(roles).map(|(at, role)| form.replace('#', &format!("{at}")).replace('@', role)).collect()
+    };
+    let usual = rows("10.9.0.# 41 90 3 0.20 0.31 0.28 @ - es#\n").concat();
+    vec![
+        format!(
+            "GET _cat/nodes?v\nip heap.percent ram.percent cpu load_1m load_5m load_15m node.role master name\n{usual}"
+        ),
+        usual.repeat(2),
+        usual,
+        format!("$ curl 'es:9200/_cat/nodes?h=name,node.role'\n{}", rows("es# @\n").concat()),
+        format!("ip role\n{}", rows("10.9.0.# @\n").concat()),
+        format!("[{}]\n", rows(r#"{"ip":"10.9.0.#","node.role":"@","master":"-","name":"es#"}"#).join(",")),
+    ]
+}
+
+#[test]
+fn a_node_that_elections_need_cannot_be_switched_off() {
+    for (roles, off) in [
+        (&["dim", "di", "di"][..], &["es1"][..]),
+        (&["cdfhilmrstw", "cdfhilmrstw", "di"], &["es2"]),
+        (&["mdi", "dmv", "dmv"], &["es1"]),
+        (&["cluster_manager,data", "data", "data"], &["es1"]),
+        (&["di", "di", "di", "m"], &[]),
+    ] {
+        for nodes in cat_nodes(roles) {
+            expect(&(nodes + SHARDS), off, Some(false), "master-eligible");
+        }
+    }
+    for (roles, off) in [(["dim"; 3], "es1"), (["dim", "di", "di"], "es2")] {
+        for nodes in cat_nodes(&roles) {
+            let text = nodes + SHARDS;
+            let cluster = read(&text).clusters.remove(0).cluster;
+            let judged =
+                |signs| judge_with_signs(&cluster, &signs, Rules::default(), named(&cluster, &[off]).ok());
+            assert_eq!(
+                judged(signs(&text, &cluster)).headline,
+                judged(Default::default()).headline,
+                "{text}"
+            );
+        }
+    }
+}
+
+#[test]
+fn a_controller_that_the_quorum_needs_cannot_be_switched_off() {
+    let topic = "Topic: t PartitionCount: 1 ReplicationFactor: 3 Configs: min.insync.replicas=2
+                 Topic: t Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1,2,3\n";
+    let table = "NodeId DirectoryId LogEndOffset Lag LastFetchTimestamp LastCaughtUpTimestamp Status\n1 x 900 0 5 5 Leader\n";
+    for (quorum, survives) in [
+        ("LeaderId: 1\nCurrentVoters: [1]\nCurrentObservers: [2,3]\n".into(), Some(false)),
+        (
+            r#"CurrentVoters: [{"id": 1, "endpoints": ["C://a:9093"]}, {"id": 2, "endpoints": []}]"#.into(),
+            Some(false),
+        ),
+        (format!("{table}2 x 900 0 5 5 Observer\n"), Some(false)),
+        (format!("{table}2 x 900 0 5 5 Follower\n3 x 100 800 1 1 Follower\n"), None),
+        ("MaxFollowerLag: 800\nCurrentVoters: [1,2,3]\n".into(), None),
+    ] {
+        let quorum: String = quorum;
+        expect(&format!("{topic}{quorum}\n"), &["1"], survives, "controller");
+    }
+}
+
+fn two_data_centres(east: [&str; 3], west: [&str; 3]) -> String {
+    let table = |name: &str, net: u32, loads: [&str; 3]| {
+        let row =
+            |(at, load)| format!("UN 10.9.{net}.{at} {load} 16 100.0% abcdef{net}{at}-1234-4abc r{at}\n");
+        let rows: String = (1..=3).zip(loads).map(row).collect();
+        format!("Datacenter: {name}\n-- Address Load Tokens Owns (effective) Host ID Rack\n{rows}")
+    };
+    table("east", 0, east) + &table("west", 1, west)
+}
+
+#[test]
+fn replicas_without_data_are_no_replicas() {
+    for (full, empty) in
+        [("41.5 GiB", "90.1 KiB"), ("1,2 TB", "300 MB"), ("80 MiB", "0 bytes"), ("41GB", "2GB")]
+    {
+        let text = two_data_centres([full; 3], [empty; 3]);
+        expect(&text, &["east"], None, "nodetool rebuild");
+        expect(&text, &[], None, "nodetool rebuild");
+        expect(&text, &["west"], Some(true), "Yes");
+        expect(&text, &["10.9.0.1"], Some(true), "Yes");
+    }
+    expect(&two_data_centres(["41 GiB"; 3], ["41 GiB", "41 GiB", "90 KiB"]), &["east"], None, "10.9.1.3");
+    for (east, west) in [("1.01 GiB", "990 MiB"), ("41 GiB", "25 GiB"), ("900 KiB", "70 KiB")] {
+        expect(&two_data_centres([east; 3], [west; 3]), &["east"], Some(true), "Yes");
+    }
+}
+
+#[test]
+fn the_page_keeps_the_objection_in_its_report_its_link_and_its_file() {
+    let html = |page: &mut Page| {
+        page.finish();
+        page.elements().iter().map(to_html).collect::<String>()
+    };
+    for (text, reason) in [
+        (cat_nodes(&["dim", "di", "di"]).remove(0) + SHARDS, "The only master-eligible node is"),
+        (members("name", &[SECONDARY; 3]), "no member is the primary"),
+        (dump("redis/healthy.cluster-nodes.txt") + "cluster_state:fail\n", "says that the cluster is down"),
+        (two_data_centres(["41 GiB"; 3], ["90 KiB"; 3]), "seem to have no data"),
+    ] {
+        let [mut pasted, mut linked, mut opened] = [(); 3].map(|()| Page::default());
+        pasted.use_control("paste", &text);
+        let Some(Command::CopyLink(link)) = pasted.use_control("share", "replaced") else { panic!("{text}") };
+        linked.go_to(&link);
+        let Some(Command::Download { text: file, .. }) = pasted.use_control("save", "replaced") else {
+            panic!("{text}")
+        };
+        opened.use_control("paste", &file);
+        for mut page in [pasted, linked, opened] {
+            for tab in ["today", "report"] {
+                page.use_control("tab", tab);
+                let html = html(&mut page);
+                assert!(html.contains(reason) && !html.contains("survives losing"), "{html}");
+            }
+        }
+    }
+}
+
+/// `etcdctl endpoint status` as simple lines, as a table, as the table of version 3.6, and as JSON. Each member has the number of
+/// its leader, whether it is a learner, and its error.
+fn etcd(members: &[(usize, bool, &str)]) -> [String; 4] {
+    let rows = |form: &str| -> Vec<String> {
+        let row = |(at, (leader, is_learner, error)): (usize, &(usize, bool, &str))| {
+            let quoted = if error.is_empty() { String::new() } else { format!("\"{error}\"") };
+            let form = form.replace('#', &at.to_string()).replace("LEADS", &(at == *leader).to_string());
+            let form = form.replace("LEADER", &leader.to_string()).replace("LEARNS", &is_learner.to_string());
+            form.replace("ERROR", error).replace("QUOTED", &quoted)
+        };
+        (1..).zip(members).map(row).collect()
+    };
+    let json = r#"{"Endpoint":"http://e#:2379","Status":{"header":{"member_id":#},"leader":LEADER,"raftIndex":9,"raftTerm":4,"isLearner":LEARNS,"errors":[QUOTED]}}"#;
+    [
+        rows("e#:2379, #a2b3c4d5e6f7a8b, 3.5.9, 20 kB, LEADS, LEARNS, 4, 9, 9, ERROR\n").concat(),
+        "| ENDPOINT | ID |\n".to_owned()
+            + &rows("| e#:2379 | #a2b3c4d5e6f7a8b | 3.5.9 | 20 kB | LEADS | LEARNS | 4 | 9 | 9 | ERROR |\n").concat(),
+        rows("| e#:2379 | #a2b3c4d5e6f7a8b | 3.6.1 | 3.6.0 | 20 kB | 9 kB | 5% | 2 GB | LEADS | LEARNS | 4 | 9 | 9 | ERROR | | false |\n")
+            .concat(),
+        format!("[{}]\n", rows(json).join(",")),
+    ]
+}
+
+#[test]
+fn only_a_healthy_etcd_is_told_that_it_can_lose_a_member() {
+    let follower = (1, false, "");
+    for (members, reason) in [
+        (&[follower, follower, (1, false, "memberID:42 alarm:NOSPACE ")][..], "alarm NOSPACE"),
+        (&[follower, follower, (1, false, "memberID:42 alarm:CORRUPT ")], "alarm CORRUPT"),
+        (&[follower, follower, (0, false, "etcdserver: no leader")], "no leader"),
+        (&[follower, follower, follower, (4, false, ""), (4, false, "")], "2 leaders"),
+        (&[(0, false, ""); 3], "None of them leads"),
+        (&[follower, follower, (1, true, "")], "2 of 2. Learners"),
+    ] {
+        for text in etcd(members) {
+            let finding = referral(&text).unwrap().finding;
+            assert!(finding.contains(reason) && !finding.contains("can lose"), "{finding}\n{text}");
+        }
+    }
+    let [healthy, ..] = etcd(&[follower; 3]);
+    for (text, reason) in [
+        (healthy.replacen("4, 9, 9", "5, 9, 9", 1), "terms differ"),
+        (healthy.replacen("4, 9, 9", "4, 90000, 90000", 2), "far behind"),
+        (healthy + "| | | alarm:NOSPACE |\n", "NOSPACE"),
+    ] {
+        assert!(referral(&text).unwrap().finding.contains(reason), "{text}");
+    }
+}
+
+#[test]
+fn the_later_output_of_etcd_counts() {
+    let (follower, failed) =
+        ((1, false, ""), "Failed to get the status of endpoint e3:2379 (context deadline exceeded)\n");
+    let (whole, short) = (etcd(&[follower; 3]), etcd(&[(2, false, ""); 2]));
+    let (healthy, weak) = (
+        "3 of 3. If etcd has no other voting members, it can lose 1 more.",
+        "2 of 3. If etcd has no other voting members, it can't lose another.",
+    );
+    for ((whole, short), full) in whole.iter().zip(&short).zip(etcd(&[(1, false, "alarm:NOSPACE"); 3])) {
+        for (text, end) in [
+            (whole.clone(), healthy),
+            (whole.repeat(2), healthy),
+            (format!("{full}{whole}"), healthy),
+            (format!("{failed}{short}{whole}"), healthy),
+            (format!("{whole}{failed}{short}"), weak),
+            (format!("{whole}{short}{failed}"), weak),
+            (format!("{whole}{short}"), weak),
+            (format!("{failed}{short}").repeat(2), weak),
+        ] {
+            let finding = referral(&text).unwrap().finding;
+            assert!(finding.ends_with(end), "{finding}\n{text}");
+        }
+    }
+}
