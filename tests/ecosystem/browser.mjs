@@ -13,7 +13,7 @@ const ENGINES = {
   webkit: [["xvfb-run", "-a", "-s", "-screen 0 1400x1000x24 -nolisten tcp", "WebKitWebDriver", "--host=127.0.0.1"], {}],
 };
 
-async function freePort() {
+export async function freePort() {
   const server = createServer().listen(0, "127.0.0.1");
   await once(server, "listening");
   const { port } = server.address();

@@ -19,7 +19,7 @@ struct Step {
     work: fn() -> Outcome,
 }
 
-const STEPS: [Step; 14] = [
+const STEPS: [Step; 15] = [
     Step { name: "fmt", claim: "the code is formatted", next: "cargo fmt", work: fmt },
     Step { name: "js", claim: "lints and types of JavaScript", next: LINT, work: js },
     Step { name: "python", claim: "format, lints and types of the lab", next: LINT, work: python },
@@ -32,6 +32,7 @@ const STEPS: [Step; 14] = [
     Step { name: "clippy-wasm", claim: "lints, as compiled for the page", next: LINT, work: clippy_wasm },
     Step { name: "size", claim: "the size of the download", next: "see what grew", work: sizes },
     Step { name: "compat", claim: "programs and links of earlier releases work", next: COMPAT, work: compat },
+    Step { name: "serve", claim: "`serve` works in a fresh checkout", next: SERVE, work: serve },
     Step { name: "node", claim: "the JavaScript module in Node.js", next: "fix what it names", work: node },
     Step { name: "browser", claim: "the page in Chromium", next: BROWSER, work: browser },
 ];
@@ -43,7 +44,7 @@ const QUICK: Step =
 /// A full run skips this, because it needs two more browsers and the site generators.
 const ECOSYSTEM: Step = Step {
     name: "ecosystem",
-    claim: "Firefox, WebKit, Hugo, MkDocs, reveal.js and the workflow",
+    claim: "Firefox, WebKit, Hugo, MkDocs, reveal.js, Trunk and the workflow",
     next: "fix what it names",
     work: ecosystem,
 };
@@ -80,6 +81,7 @@ const DENY: &str = "remove the dependency, or add a line with the reason to deny
 const GOLDEN: &str =
     "fix the code; if a golden file should change, run `cargo xtask bless` and review the difference";
 const COMPAT: &str = "bring back what is gone; to accept a corrected result, see tests/README.md";
+const SERVE: &str = "`serve` must install all that it needs: see xtask/src/setup/mod.rs";
 const BROWSER: &str = "`cargo xtask serve` and look; to run one test: \
     cargo test --features browser --test browser <name>";
 
@@ -101,8 +103,16 @@ pub fn run(names: &[String]) -> Outcome {
     // The release build runs in the background until a step needs it, so that no core is idle.
     let is_later = chosen.iter().skip(1).any(|step| step.name == "build");
     let mut build = is_later.then(|| thread::spawn(release_quietly));
+    let mut serving = None;
     for step in &chosen {
+        // The end of the build and the steps after it leave a core idle, so `serve` compiles meanwhile.
+        if step.name == "build" && chosen.iter().any(|step| step.name == "serve") {
+            serving = Some(thread::spawn(serve));
+        }
         timed(step.name, step.claim, || {
+            if let Some(serving) = serving.take_if(|_| step.name == "serve") {
+                return serving.join().unwrap_or_else(|panic| resume_unwind(panic));
+            }
             if let Some(build) = build.take_if(|_| step.name == "build") {
                 build.join().unwrap_or_else(|panic| resume_unwind(panic))?;
             }
@@ -219,6 +229,10 @@ fn compat() -> Outcome {
     ])
 }
 
+fn serve() -> Outcome {
+    Run::new("node", ["--test", "tests/ecosystem/serve.test.mjs"]).quietly()
+}
+
 fn node() -> Outcome {
     release()?;
     let tests = build::files_under(&root().join("tests/node"))?;
@@ -232,7 +246,7 @@ fn ecosystem() -> Outcome {
     setup::run(For::Testing)?;
     let path = setup::ecosystem()?;
     release()?;
-    let tests = ["generators", "engines"].map(|name| format!("tests/ecosystem/{name}.test.mjs"));
+    let tests = ["generators", "engines", "trunk"].map(|name| format!("tests/ecosystem/{name}.test.mjs"));
     Run::new("node", ["--test", "--test-concurrency=1"]).args(tests).env("PATH", &path).go()
 }
 

@@ -24,9 +24,13 @@ pub mod tools;
 
 use std::path::{Path, PathBuf};
 
-/// The root of the repository.
+/// The root of the checkout in which Cargo started this program. Checkouts that share a target folder share the program too, so
+/// the folder where it was compiled only counts if it was started without Cargo.
 pub fn root() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).parent().unwrap_or(Path::new(".")).to_path_buf()
+    let started_in = std::env::var_os("CARGO_MANIFEST_DIR").map(PathBuf::from);
+    let mut folders = started_in.iter().flat_map(|package| package.ancestors());
+    let checkout = folders.find(|folder| folder.join("xtask/Cargo.toml").is_file());
+    checkout.or(Path::new(env!("CARGO_MANIFEST_DIR")).parent()).unwrap_or(Path::new(".")).to_path_buf()
 }
 
 pub fn dist() -> PathBuf {

@@ -2,9 +2,11 @@
 
 use std::env;
 use std::ffi::OsString;
+use std::iter::once;
 use std::path::PathBuf;
 use std::sync::OnceLock;
 
+use crate::failure::{Failure, Outcome, read};
 use crate::root;
 use crate::run::Run;
 
@@ -47,14 +49,31 @@ pub fn cargo_deny() -> Tool {
     }
 }
 
+/// The program that Trunk calls. It must have the version of the library in Cargo.toml.
+pub fn wasm_bindgen() -> Outcome<Tool> {
+    let manifest = read(&root().join("Cargo.toml"))?;
+    let version =
+        manifest.lines().find_map(|line| line.strip_prefix("wasm-bindgen = \"=")?.strip_suffix('"'));
+    Ok(Tool {
+        package: "wasm-bindgen-cli",
+        program: "wasm-bindgen",
+        version: version.ok_or_else(|| Failure::new("Cargo.toml pins no version of wasm-bindgen"))?.into(),
+        // It runs once per test, so optimizing it would cost more time than it saves.
+        flags: "--locked --bin wasm-bindgen --debug --config profile.dev.debug=false",
+        takes: "about 2 minutes",
+    })
+}
+
 /// The PATH for all programs we start. Tools from npm and from our cache come first, because the system's wasm-opt may be too old
 /// for rustc's output.
 pub fn path() -> OsString {
     static PATH: OnceLock<OsString> = OnceLock::new();
     PATH.get_or_init(|| {
-        let ours = [root().join("node_modules/.bin"), cargo_deny().home().join("bin")];
+        let installed = [Ok(cargo_deny()), wasm_bindgen()].into_iter().flatten();
+        let ours =
+            once(root().join("node_modules/.bin")).chain(installed.map(|tool| tool.home().join("bin")));
         let system = env::var_os("PATH").unwrap_or_default();
-        let all = ours.into_iter().chain(env::split_paths(&system));
+        let all = ours.chain(env::split_paths(&system));
         env::join_paths(all).unwrap_or(system)
     })
     .clone()

@@ -23,13 +23,13 @@ const TRIES: u16 = 20;
 
 /// Installs any missing tools, then builds and serves the site. Rebuilds after each edit until the process is stopped.
 pub fn run(port: Option<u16>) -> Outcome {
-    setup::run(For::Serving)?;
+    setup::run(For::Building)?;
     let folder = root().join("target/serve");
     // Start watching before the first build, so that no edit is missed.
     let edits = watch::Edits::of_the_site()?;
     let reloads = Reloads::default();
     reloads.set_building(true);
-    timed("build", "the pages; one or two minutes the first time", || stages::pages(&folder))?;
+    timed("build", "the pages; this takes a while the first time", || stages::pages(&folder))?;
     let server = start(port, folder.clone(), reloads.clone())?;
     let url = server.url();
     println!("\nQuorate is at {url}\nEdit anything, and the page reloads. Ctrl-C stops.");

@@ -1,4 +1,4 @@
-//! Installs the browsers, site generators and linter that `cargo xtask test ecosystem` needs.
+//! Installs the browsers, site generators, linter and Trunk that `cargo xtask test ecosystem` needs.
 
 use std::env;
 use std::ffi::OsString;
@@ -8,6 +8,7 @@ use super::browser::{apt, can_install};
 use crate::build::target;
 use crate::failure::{Failure, Outcome};
 use crate::run::Run;
+use crate::tools;
 
 /// Each program, and its package in Debian.
 const FROM_DEBIAN: [(&str, &str); 6] = [
@@ -19,13 +20,12 @@ const FROM_DEBIAN: [(&str, &str); 6] = [
     ("mkdocs", "mkdocs"),
 ];
 /// Debian doesn't have these.
-const FROM_CONDA_FORGE: [&str; 2] = ["geckodriver", "actionlint"];
+const FROM_CONDA_FORGE: [&str; 3] = ["geckodriver", "actionlint", "trunk"];
 
 /// Installs what is missing, and returns a `PATH` that has everything.
 pub(crate) fn ecosystem() -> Outcome<OsString> {
     let own = target().join("ecosystem");
-    let folders: Vec<PathBuf> =
-        env::split_paths(&env::var_os("PATH").unwrap_or_default()).chain([own.join("bin")]).collect();
+    let folders: Vec<PathBuf> = env::split_paths(&tools::path()).chain([own.join("bin")]).collect();
     let lacks = |program: &str| !folders.iter().any(|folder| folder.join(program).is_file());
     let packages: Vec<&str> =
         FROM_DEBIAN.iter().filter(|(program, _)| lacks(program)).map(|(_, package)| *package).collect();
@@ -48,5 +48,7 @@ pub(crate) fn ecosystem() -> Outcome<OsString> {
         return Err(Failure::new(format!("not on PATH: {}", missing.join(", ")))
             .or_next("install them, or run this as root on Debian with micromamba on PATH"));
     }
+    // Trunk would download it from GitHub, which not every machine can reach.
+    super::rust::tool(&tools::wasm_bindgen()?)?;
     env::join_paths(folders).map_err(|error| Failure::new(error.to_string()))
 }

@@ -15,9 +15,7 @@ use crate::tools;
 /// The task to install tools for. Each variant also needs the tools of the earlier ones.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum For {
-    /// `serve` needs the WebAssembly compiler and Node.js.
-    Serving,
-    /// `build` also needs wasm-opt.
+    /// `serve` and `build` need the WebAssembly compiler, Node.js and our npm packages.
     Building,
     /// `test` also needs a browser, the linters for Python and the licence checker.
     Testing,
@@ -27,9 +25,7 @@ pub enum For {
 /// before any long download.
 pub fn run(aim: For) -> Outcome {
     npm::node()?;
-    if aim >= For::Building {
-        npm::packages()?;
-    }
+    npm::packages()?;
     if aim >= For::Testing {
         browser::chrome_and_driver()?;
         linters()?;
