@@ -33,9 +33,6 @@ report("Results changed. If the release was wrong, add these lines to tests/comp
 const stale = [...corrections].filter((line) => !changed.includes(line));
 report("These changes don't occur. Remove them from tests/compat/corrections.txt:", stale);
 
-const uncompiled = releases.filter(({ version, hasCore }) => hasCore && !read("core.rs").includes(`"releases/${version}/core.rs"`));
-report("Add these releases to tests/compat/core.rs:", uncompiled.map(({ version }) => version));
-
 const count = (part) => releases.flatMap(part).length;
 console.log(
   `${releases.map(({ version }) => version).join(", ")}: ` +

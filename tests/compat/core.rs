@@ -1,16 +1,17 @@
-//! Compiles only if `quorate-core` still has every public path of every release. `record.mjs` adds a module for each release.
+//! Compiles only if a program that was written for a release of `quorate-core` still compiles. The record names every public path,
+//! field and variant, with full patterns, and every signature and implemented trait.
 //!
-//! If this fails, bring the path back: re-export a moved item, and keep a renamed one as a deprecated alias.
+//! If this fails, change core, and not the record, whatever the compiler suggests:
+//!
+//! - **A path is gone.** Re-export a moved item, and keep a renamed one as a deprecated alias.
+//! - **A field or a variant is new.** Take it out. "Add to core without breaking it" in CONTRIBUTING.md says where it can go.
+//! - **A signature has changed.** Keep the old function, and add one with another name.
 
-// The modules only name things. Nothing in them runs.
+// The record only names things. Nothing in it runs.
 #![allow(warnings, clippy::all, clippy::pedantic)]
 
 fn main() {}
 
 #[rustfmt::skip]
-#[path = "releases/1.0.0/core.rs"]
-mod v1_0_0;
-
-#[rustfmt::skip]
-#[path = "releases/1.1.0/core.rs"]
-mod v1_1_0;
+#[path = "released-core.rs"]
+mod released;

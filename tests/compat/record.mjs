@@ -1,14 +1,15 @@
-// Records what a release offers, in releases/<version>/. Run it on the release's commit, after `cargo xtask build`.
+// Records what a release offers, in releases/<version>/ and released-core.rs. Run it on the release's commit, after
+// `cargo xtask build`.
 // Usage: node tests/compat/record.mjs [--dist FOLDER] [--xtask PROGRAM]
-import { execFileSync } from "node:child_process";
-import { appendFileSync, existsSync, readFileSync, readdirSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { parseArgs } from "node:util";
 import { BAD_CALLS, addressCalls, goodCalls } from "./calls.mjs";
-import { programFor } from "./core-paths/program.mjs";
+import { coreDocs } from "./core-paths/docs.mjs";
+import { grownRecord } from "./core-paths/grow.mjs";
 import { answer, factsInBrief, factsInFull, valuesByPath } from "./facts.mjs";
 import { toolLinks } from "./links.mjs";
 import { namesOf } from "./names/index.mjs";
-import { OPTIONS, TARGET, inRepository } from "./options.mjs";
+import { OPTIONS } from "./options.mjs";
 import { refuseIfRecorded, writeRelease } from "./release.mjs";
 import { Site } from "./site.mjs";
 import { restoredState } from "./tool.mjs";
@@ -20,12 +21,12 @@ const version = quorate.version();
 refuseIfRecorded(version);
 
 const names = await namesOf(site, xtask);
-const core = `// Every public path of quorate-core ${version}. Written by record.mjs.\n\n${programFor(coreDocs())}`;
+const coreFile = new URL("released-core.rs", import.meta.url);
+const core = grownRecord(readFileSync(coreFile, "utf8"), coreDocs());
 const links = await recordLinks();
-writeRelease({ version, names, calls: recordCalls(), ...recordAddresses(), links, core });
-const module = `#[rustfmt::skip]\n#[path = "releases/${version}/core.rs"]\nmod v${version.replaceAll(/\W/g, "_")};\n`;
-appendFileSync(new URL("core.rs", import.meta.url), `\n${module}`);
-console.log(`recorded tests/compat/releases/${version}`);
+writeRelease({ version, names, calls: recordCalls(), ...recordAddresses(), links });
+writeFileSync(coreFile, core);
+console.log(`recorded tests/compat/releases/${version}, and added to tests/compat/released-core.rs`);
 
 function recordCalls() {
   const words = (type) => names["member of a type"].flatMap((name) => new RegExp(`^${type} '(.*)'$`).exec(name)?.[1] ?? []);
@@ -56,15 +57,4 @@ async function recordLinks() {
   const recorded = [];
   for (const link of await toolLinks(site)) recorded.push({ ...link, facts: await restoredState(site, link) });
   return recorded;
-}
-
-/** Rustdoc's JSON of `quorate-core`, and then of the crates inside its folder. */
-function coreDocs() {
-  const isCrate = (name) => existsSync(inRepository(`core/${name}/Cargo.toml`));
-  return ["core", ...readdirSync(inRepository("core")).filter(isCrate)].map((name) => {
-    // Rustdoc's JSON is unstable. RUSTC_BOOTSTRAP allows it on our pinned toolchain.
-    const args = `rustdoc -p quorate-${name} --lib -- -Z unstable-options --output-format json`.split(" ");
-    execFileSync("cargo", args, { cwd: inRepository(""), env: { ...process.env, RUSTC_BOOTSTRAP: "1" }, stdio: "inherit" });
-    return JSON.parse(readFileSync(`${TARGET}/doc/quorate_${name}.json`, "utf8"));
-  });
 }

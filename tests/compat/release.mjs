@@ -5,7 +5,6 @@
 //   addresses.jsonl  calls with addresses of the playground, with the facts in brief
 //   fields.json      for each function in addresses.jsonl, the paths that its facts cover
 //   links.jsonl      links of the tools, with the state that each restores
-//   core.rs          a program that names the public paths of quorate-core
 import { existsSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
 
 const RELEASES = new URL("releases/", import.meta.url);
@@ -25,7 +24,6 @@ export function readReleases() {
       addresses: list("addresses"),
       fields: object("fields"),
       links: list("links"),
-      hasCore: text("core.rs") !== "",
     };
   });
 }
@@ -35,7 +33,7 @@ export function refuseIfRecorded(version) {
   throw new Error(`${version} is recorded already, and a record never changes. Raise the version and build again.`);
 }
 
-export function writeRelease({ version, names, calls, addresses, fields, links, core }) {
+export function writeRelease({ version, names, calls, addresses, fields, links }) {
   const object = (value) => `${JSON.stringify(value, null, 2)}\n`;
   const list = (items) => items.map((item) => `${JSON.stringify(item)}\n`).join("");
   const files = {
@@ -44,7 +42,6 @@ export function writeRelease({ version, names, calls, addresses, fields, links, 
     "addresses.jsonl": list(addresses),
     "fields.json": object(fields),
     "links.jsonl": list(links),
-    "core.rs": core,
   };
   // This throws if the folder exists.
   mkdirSync(new URL(version, RELEASES));

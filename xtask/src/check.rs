@@ -81,6 +81,9 @@ const DENY: &str = "remove the dependency, or add a line with the reason to deny
 const GOLDEN: &str =
     "fix the code; if a golden file should change, run `cargo xtask bless` and review the difference";
 const COMPAT: &str = "bring back what is gone; to accept a corrected result, see tests/README.md";
+const RELEASED_CORE: &str = "programs that use a released `quorate-core` would break. Don't edit released-core.rs. \
+    Take the new field or variant out, or bring back the old path or signature. \
+    \"Add to core without breaking it\" in CONTRIBUTING.md says where new things go";
 const SERVE: &str = "`serve` must install all that it needs: see xtask/src/setup/mod.rs";
 const BROWSER: &str = "`cargo xtask serve` and look; to run one test: \
     cargo test --features browser --test browser <name>";
@@ -219,12 +222,13 @@ fn sizes() -> Outcome {
     size::report()
 }
 
-/// Compares the build with the records of earlier releases. The public paths of core are kept if a program that names them all
-/// compiles.
+/// Compares the build with the records of earlier releases. Core comes first, because it needs no release build.
 fn compat() -> Outcome {
+    let program = cargo(&format!("build -q --profile test {FEATURES} --test compat"));
+    program.go().map_err(|failure| failure.or_next(RELEASED_CORE))?;
     release()?;
     all([
-        cargo(&format!("build -q --profile test {FEATURES} --test compat")),
+        Run::new("node", ["--test", "tests/compat/core-paths/program.test.mjs"]),
         Run::new("node", ["tests/compat/check.mjs", "--xtask"]).args([build::native("xtask")]),
     ])
 }

@@ -2,7 +2,10 @@
 import { variantOf } from "./syntax.mjs";
 
 /** The members of rustdoc's JSON that hold an id, or a list of ids. */
-const ID_MEMBERS = new Set(["root", "id", "items", "impls", "variants", "fields", "tuple"]);
+const ID_MEMBERS = new Set(["root", "id", "items", "impls", "implementations", "variants", "fields", "tuple"]);
+
+const STANDARD = ["core", "alloc", "std"];
+const PRELUDE = new Set("Box Clone Copy Default Eq Fn FnMut FnOnce From IntoIterator Iterator Option Ord PartialEq PartialOrd Result Send Sized String Sync Vec".split(" "));
 
 /** Each crate numbers its items by itself. This names them by the place of their definition, on which all crates agree. */
 function withSharedIds(docs, crateNumber) {
@@ -12,6 +15,8 @@ function withSharedIds(docs, crateNumber) {
   const rekeyed = (table) => Object.fromEntries(Object.entries(table).map(([id, value]) => [shared(id), value]));
   return { root, index: rekeyed(index), paths: rekeyed(paths) };
 }
+
+export const withoutCrate = (path) => path.replace(/^\w+::/, "");
 
 export class Crate {
   /** `{ path, names }` for each public module, where `names` maps each public name to its item. */
@@ -36,17 +41,23 @@ export class Crate {
     throw new Error(`${id} is from a crate whose documentation was not read`);
   }
 
-  /** The path by which other crates name one of our items, or an item of the standard library. */
+  has(id) {
+    return id in this.#docs.index;
+  }
+
+  /** The path of one of our items, without the crate's name, or of an item of the standard library. Others have none. */
   pathOf(id) {
-    const [, module, ...rest] = this.#docs.paths[id]?.path ?? [];
-    return this.#paths.get(id) ?? `std::${module}::${rest.at(-1)}`;
+    if (this.#paths.has(id)) return this.#paths.get(id);
+    const [crate, module, ...rest] = this.#docs.paths[id]?.path ?? [], name = rest.at(-1);
+    if (!STANDARD.includes(crate)) return undefined;
+    return PRELUDE.has(name) && module !== "fmt" ? name : `std::${module}::${name}`;
   }
 
   #visit(module, path) {
     const names = this.#namesIn(module);
     this.modules.push({ path, names });
     for (const [name, item] of names) {
-      if (!this.#paths.has(item.id)) this.#paths.set(item.id, `${path}::${name}`);
+      if (!this.#paths.has(item.id)) this.#paths.set(item.id, withoutCrate(`${path}::${name}`));
       if (item.inner.module) this.#visit(item, `${path}::${name}`);
     }
   }

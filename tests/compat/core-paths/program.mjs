@@ -1,13 +1,27 @@
-// Writes a Rust program that names every public path of a crate: modules, types, traits, functions, constants, variants,
-// methods and fields. The program only has to compile, so it doesn't matter which crate or module defines an item.
-import { Crate } from "./crate.mjs";
-import { Syntax, variantOf } from "./syntax.mjs";
+// Writes Rust statements that use all that a crate offers. They only have to compile, so it doesn't matter which crate or module
+// defines an item. Each statement needs no other, so the statements of several releases can be merged.
+import { Crate, withoutCrate } from "./crate.mjs";
+import { shapeLines } from "./shapes.mjs";
+import { implies, signatureOf, traitLines, within } from "./signatures.mjs";
+import { NO_GENERICS, Syntax, joinedGenerics, lifetimeNamed, variantOf } from "./syntax.mjs";
 
-/** `docs` is rustdoc's JSON of the crate, and then of each crate whose items it passes on. */
-export function programFor(docs) {
-  const crate = new Crate(docs);
-  const writer = new Writer(crate);
-  return crate.modules.map((module) => writer.module(module)).join("\n");
+/** Traits of the compiler that programs can't name, or hardly ever need. */
+const UNRECORDED_TRAITS = /::(Freeze|StructuralPartialEq|TrivialClone|Unpin|UnsafeUnpin|UnwindSafe|RefUnwindSafe)$/;
+
+/**
+ * Maps the path of each module and item to its statements. `docs` is rustdoc's JSON of the crate, and then of each crate whose
+ * items it passes on. Rustdoc leaves out what is `#[doc(hidden)]`.
+ */
+export function statementsFor(docs) {
+  const crate = new Crate(docs), writer = new Writer(crate), statements = new Map();
+  for (const { path, names } of crate.modules) {
+    statements.set(path, names.map(([name]) => `{ use ${path}::${name}; }`));
+    for (const [name, item] of names.filter(([, { inner }]) => !inner.module)) {
+      const key = `${path}::${name}`;
+      statements.set(key, [...(statements.get(key) ?? []), ...writer.item(withoutCrate(key), item)]);
+    }
+  }
+  return statements;
 }
 
 class Writer {
@@ -19,87 +33,68 @@ class Writer {
     this.#syntax = new Syntax((id) => crate.pathOf(id));
   }
 
-  module({ path, names }) {
-    const imports = [...new Set(names.map(([name]) => name))].map((name) => `use ${path}::${name};`);
-    // An item can have several paths. Its members are named only under the first.
-    const own = names.filter(([name, { id }]) => this.#crate.pathOf(id) === `${path}::${name}`);
-    const lines = [...imports, ...own.flatMap(([name, item]) => this.#members(name, item))];
-    return `const _: () = {\n${lines.map((line) => `    ${line}\n`).join("")}};\n`;
+  item(path, item) {
+    const [kind, it] = variantOf(item.inner), syntax = this.#syntax, first = this.#crate.pathOf(item.id);
+    // An item can have several paths. The members of a type or a trait are named only under the first.
+    if (path !== first && it.generics && kind !== "function") {
+      const [own, same] = [path, first].map((name) => name + syntax.arguments(it.generics));
+      if (kind === "trait") return [`{ trait Is: ${same} {} impl<It: ${own}> Is for It {} }`];
+      return [within(syntax, it.generics, `let _: fn(${own}) -> ${same} = |it| it;`, [own])];
+    }
+    switch (kind) {
+      case "function":
+      case "constant":
+      case "static": return signatureOf(syntax, path, item);
+      case "type_alias": return [within(syntax, it.generics, `let _: fn(${path}${syntax.arguments(it.generics)}) -> ${syntax.type(it.type)} = |it| it;`)];
+      case "trait": return [...traitLines(syntax, path, item, this.#items(it.items)), ...this.#traitImpls(it.implementations.filter((id) => this.#isForeign(id)))];
+      case "struct":
+      case "enum": return [...this.#shape(path, item, it.generics), ...this.#members(it.impls), ...this.#traitImpls(it.impls)];
+      default: throw new Error(`can't record ${path}, a ${kind}: add that kind to program.mjs`);
+    }
   }
 
-  #members(name, item) {
-    const [kind, it] = variantOf(item.inner);
-    if (kind === "trait") return this.#traitMembers(name, it);
-    if (kind !== "struct" && kind !== "enum") return [];
-    const variants = this.#items(it.variants ?? []).map((variant) => [`${name}::${variant.name}`, variant.inner.variant]);
-    const shapes = kind === "enum" ? variants : [[name, it]].filter(() => this.#fields(it).length);
-    const matches = shapes.map(([path, shape]) => `matches!(it, ${this.#pattern(path, shape)});`);
-    const input = `it: &${name}${this.#syntax.arguments(it.generics.params)}`;
-    const inherent = this.#items(it.impls).map(({ inner }) => inner.impl).filter(({ trait }) => !trait);
-    return [
-      ...this.#function(`${name}_shape`, it.generics, [input], matches),
-      ...inherent.flatMap((impl, at) => this.#implMembers(`${name}_impl${at || ""}`, name, impl)),
-    ];
+  #shape(path, item, generics) {
+    const type = path + this.#syntax.arguments(generics), syntax = this.#syntax.withSelf(type);
+    return shapeLines(syntax, path, type, item, (ids) => this.#items(ids)).map((line) => within(syntax, generics, line, [type]));
   }
 
-  /** `Name { field: _, .. }` fits structs and variants of all three forms, and allows further fields. */
-  #pattern(path, shape) {
-    return `${path} { ${this.#fields(shape).map(({ name }) => `${name}: _, `).join("")}.. }`;
+  #members(ids) {
+    return this.#impls(ids).filter(({ trait }) => !trait).flatMap(({ type, generics, items }) =>
+      this.#items(items).flatMap((item) => signatureOf(this.#syntax.withSelf(type), `${type.replace("<", "::<")}::${item.name}`, item, generics)));
   }
 
-  #fields({ kind }) {
-    const [, content] = variantOf(kind);
-    // A private field of a tuple is null.
-    return this.#items((content?.fields ?? content ?? []).filter((id) => id !== null));
+  /** One statement for all traits that a type implements under the same conditions. */
+  #traitImpls(ids) {
+    const groups = new Map();
+    for (const { trait, type, generics, items, blanket_impl, is_negative } of this.#impls(ids)) {
+      if (!trait || blanket_impl || is_negative || UNRECORDED_TRAITS.test(this.#crate.pathOf(trait.id))) continue;
+      const syntax = this.#syntax.withSelf(type).withElided("'any");
+      const types = this.#items(items).filter(({ inner }) => inner.assoc_type).map(({ name, inner }) => `${name} = ${syntax.type(inner.assoc_type.type)}`);
+      const bound = syntax.path(trait, types), all = joinedGenerics(generics, bound.includes("'any") && !type.includes("'any") ? lifetimeNamed("'any") : NO_GENERICS);
+      const key = implies(syntax, all, type, "");
+      // `_` is a trait or a type without a public path.
+      if (!/\b_\b/.test(key + bound)) groups.set(key, { syntax, all, type, bounds: [...(groups.get(key)?.bounds ?? []), bound] });
+    }
+    return [...groups.values()].map(({ syntax, all, type, bounds }) => implies(syntax, all, type, bounds.sort().join(" + ")));
   }
 
-  #implMembers(label, name, { generics, items, for: type }) {
-    const owner = this.#syntax.type(type).replace(/^[\w:]+/, name).replace("<", "::<");
-    return this.#associated(label, owner, generics, this.#items(items));
+  /** Each `impl` with its `type` in Rust. If it leaves out a lifetime, as in `impl Reader<'_>`, that gets a name. */
+  #impls(ids) {
+    return this.#items(ids).map(({ inner: { impl } }) => {
+      const type = this.#syntax.withElided("'any").type(impl.for);
+      // Rustdoc's own `impl` of `Send` and `Sync` lacks the bounds of the type.
+      const declared = impl.is_synthetic && variantOf(this.#crate.item(impl.for.resolved_path.id).inner)[1].generics;
+      const generics = declared ? joinedGenerics(declared, { ...impl.generics, params: [] }) : impl.generics;
+      return { ...impl, type, generics: joinedGenerics(generics, type.includes("'any") ? lifetimeNamed("'any") : NO_GENERICS) };
+    });
   }
 
-  /** Names the members of a trait through `It`, a type parameter that implements it. */
-  #traitMembers(name, { generics, items }) {
-    const bounded = `It: ${name}${this.#syntax.arguments(generics.params)}`;
-    const params = [...generics.params, { name: bounded, kind: { type: { bounds: [] } } }];
-    return this.#associated(`${name}_items`, "It", { ...generics, params }, this.#items(items));
-  }
-
-  /** Names the methods, constants and types of `owner`. */
-  #associated(label, owner, generics, items) {
-    const named = ({ name, inner }) => (inner.assoc_type ? `let _: ${owner}::${name};` : `${owner}::${name};`);
-    return [
-      ...this.#function(label, generics, [], items.filter((item) => !isGenericMethod(item)).map(named)),
-      ...items.filter(isGenericMethod).flatMap((method) => this.#call(`${label}_${method.name}`, owner, generics, method)),
-    ];
-  }
-
-  /** The compiler accepts a generic method only if it can infer the types, so the method is called, and not just named. */
-  #call(label, owner, outer, { name, inner }) {
-    const { generics: own, sig } = inner.function;
-    const hasImpl = (type) => JSON.stringify(type).includes('"impl_trait"');
-    const inputs = sig.inputs.filter(([, type]) => hasImpl(type)).map(([input, type]) => `${input}: ${this.#syntax.type(type)}`);
-    const values = sig.inputs.map(([input, type]) => (hasImpl(type) ? input : "todo!()"));
-    const method = name + this.#syntax.arguments(own.params).replace("<", "::<");
-    const generics = {
-      params: [...outer.params, ...own.params],
-      where_predicates: [...outer.where_predicates, ...own.where_predicates],
-    };
-    return this.#function(label, generics, inputs, [`${owner}::${method}(${values.join(", ")});`]);
-  }
-
-  #function(name, { params, where_predicates }, inputs, statements) {
-    if (!statements.length) return [];
-    const head = `fn ${name}${this.#syntax.parameters(params)}(${inputs.join(", ")})${this.#syntax.where(where_predicates)}`;
-    return [`${head} {`, ...statements.map((statement) => `    ${statement}`), "}"];
+  /** True if an `impl` is for a type of somebody else. Our own types list theirs. */
+  #isForeign(id) {
+    return !this.#crate.has(this.#crate.item(id).inner.impl.for.resolved_path?.id);
   }
 
   #items(ids) {
     return ids.map((id) => this.#crate.item(id));
   }
-}
-
-function isGenericMethod({ inner }) {
-  const generics = inner.function?.generics;
-  return generics && (generics.params.some(({ kind }) => kind.type) || generics.where_predicates.length > 0);
 }
