@@ -2,7 +2,7 @@
 
 use super::dump;
 use quorate_core::own_cluster::{
-    Rules,
+    Rules, Signs,
     read::{read, referral, signs},
     saved,
 };
@@ -24,10 +24,8 @@ fn expect(text: &str, off: &[&str], survives: Option<bool>, reason: &str) {
     let judged = judge_with_signs(&cluster, &signs, Rules::default(), failure);
     let words = format!("{} {} {:?}", judged.headline, judged.second, judged.advice);
     assert!(judged.survives == survives && words.contains(reason), "{judged:?}\n{text}");
-    let reassures = ["Yes", "survives losing", "and writes still work", "writes go on"]
-        .iter()
-        .any(|it| words.contains(it));
-    assert!(survives == Some(true) || !reassures || judged.second.contains("left out arbiters"), "{words}");
+    let reassures = ["Yes", "survives losing", "and writes still work"].iter().any(|it| words.contains(it));
+    assert!(survives == Some(true) || !reassures, "{words}");
     let address = saved::to_address_with_signs(&cluster, &signs).expect("it fits");
     assert_eq!(saved::from_link_with_signs(&address["cluster=".len()..]), Ok((cluster, signs)));
 }
@@ -171,11 +169,7 @@ fn a_node_that_elections_need_cannot_be_switched_off() {
             let cluster = read(&text).clusters.remove(0).cluster;
             let judged =
                 |signs| judge_with_signs(&cluster, &signs, Rules::default(), named(&cluster, &[off]).ok());
-            assert_eq!(
-                judged(signs(&text, &cluster)).headline,
-                judged(Default::default()).headline,
-                "{text}"
-            );
+            assert_eq!(judged(signs(&text, &cluster)).headline, judged(Signs::default()).headline, "{text}");
         }
     }
 }

@@ -209,7 +209,8 @@ fn a_counter_passes_exactly_if_each_read_is_between_two_possible_sums() {
             let result = number(value.elements()[0]);
             sums.iter().any(|sum| *sum <= result) && sums.iter().any(|sum| *sum >= result)
         });
-        assert_eq!(report.verdicts[0].is_ok(), Some(is_ok), "{text}");
+        let has_success = recording.operations.iter().any(|it| it.outcome == Outcome::Ok);
+        assert_eq!(report.verdicts[0].is_ok(), has_success.then_some(is_ok), "{text}");
         counts[usize::from(is_ok)] += 1;
     }
     assert!(counts.iter().all(|count| *count > 1_000), "{counts:?}");

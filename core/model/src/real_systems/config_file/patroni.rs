@@ -67,10 +67,10 @@ pub(super) fn misplaced(
     has_sections: bool,
 ) -> Option<String> {
     let setting = system.settings.iter().find(|it| entry.is(it)).filter(|_| is_patronis(entry, system))?;
-    let home = match setting.names.iter().any(|(_, name)| name.ends_with(" (Patroni)")) {
-        false => "postgresql.parameters",
-        true if entry.name == "use_pg_rewind" => "postgresql",
-        true => "",
+    let home = match entry.name.as_str() {
+        "use_pg_rewind" => "postgresql",
+        _ if setting.names.iter().any(|(_, name)| name.ends_with(" (Patroni)")) => "",
+        _ => "postgresql.parameters",
     };
     let path = path(entry);
     let shared = path.strip_prefix("bootstrap.dcs").or(path.strip_prefix("dcs").filter(|_| !is_local));

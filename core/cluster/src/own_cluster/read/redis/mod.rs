@@ -27,10 +27,8 @@ struct Member<'a> {
     zone: &'a str,
     state: NodeState,
     is_loading: bool,
-    /// True for a replica with `cluster-replica-no-failover`.
-    refuses_failover: bool,
-    /// True if `cluster nodes` listed it. No other output shows `nofailover`.
-    has_flags: bool,
+    /// True for a replica with `cluster-replica-no-failover`. Only `cluster nodes` shows that.
+    refuses_failover: Option<bool>,
     master: Option<&'a str>,
     slots: Vec<(u16, u16)>,
     /// Each entry is (slot, old master's id, new master's id).
@@ -95,10 +93,8 @@ impl<'a> Redis<'a> {
         let is_repeated = known.is_some();
         if let Some(old) = known.filter(|old| old.is_same_node(&member)) {
             old.migrations.append(&mut member.migrations);
-            if !member.has_flags {
-                member.has_flags = old.has_flags;
-                member.refuses_failover = old.refuses_failover && member.master.is_some();
-            }
+            let earlier = old.refuses_failover.map(|refuses| refuses && member.master.is_some());
+            member.refuses_failover = member.refuses_failover.or(earlier);
             *old = Member { migrations: core::mem::take(&mut old.migrations), output: old.output, ..member };
             return Ok(());
         }
@@ -176,7 +172,7 @@ impl<'a> Redis<'a> {
             if let Some(partition) =
                 indices.binary_search(&master).ok().and_then(|master| partitions.get_mut(&Some(master)))
             {
-                let is_ready = !member.is_loading && !member.refuses_failover;
+                let is_ready = !member.is_loading && member.refuses_failover != Some(true);
                 add_replica(partition, node, member.state != NodeState::Down && is_ready);
             }
         }
@@ -199,7 +195,7 @@ impl<'a> Redis<'a> {
         let dataset = Dataset { partitions: in_slot_order(partitions), ..Dataset::default() };
         let format = members.iter().map(|member| member.format).reduce(Option::and).flatten();
         let is_partial = matches!(format, Some(Format::RedisShards | Format::RedisSlots))
-            || format.is_some() && members.iter().any(|member| !member.has_flags);
+            || format.is_some() && members.iter().any(|member| member.refuses_failover.is_none());
         let cluster = Cluster {
             omission: is_partial.then_some(Omission::UnreachableNodes),
             leftovers: leftovers.iter().map(|at| clipped(self.members[*at].id).into()).collect(),
@@ -226,7 +222,7 @@ impl<'a> Reader<'a> for Redis<'a> {
                 }
                 NodeState::Down => flaws.remark(line.text, "This node has failed."),
                 NodeState::Suspected => flaws.remark(line.text, "This node can't be reached."),
-                _ if member.refuses_failover => {
+                _ if member.refuses_failover == Some(true) => {
                     flaws.remark(
                         line.text,
                         "This replica never takes over by itself, so it counts as behind.",

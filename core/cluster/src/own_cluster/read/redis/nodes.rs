@@ -29,17 +29,9 @@ pub(super) fn member<'a>(line: &Line<'a, '_>, flaws: &mut Flaws<'a>) -> Result<O
     let address = address.split(['@', ',']).next().unwrap_or_default();
     let (ip, port) = address.rsplit_once(':').unwrap_or_default();
     let master = Some(*master).filter(|master| *master != "-");
-    let refuses_failover = master.is_some() && flags.contains("nofailover");
-    let mut member = Member {
-        id,
-        ip,
-        port,
-        master,
-        refuses_failover,
-        state: state(flags, link),
-        has_flags: true,
-        ..Member::default()
-    };
+    let refuses_failover = Some(master.is_some() && flags.contains("nofailover"));
+    let mut member =
+        Member { id, ip, port, master, refuses_failover, state: state(flags, link), ..Member::default() };
     for (index, word) in slots.iter().enumerate() {
         if let Err(flaw) = add_slots(&mut member, word) {
             flaws.add(if line.may_be_cut && index + 1 == slots.len() {
