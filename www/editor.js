@@ -99,8 +99,7 @@ export function open(host, onText, onKey, complete) {
   host.addEventListener("keydown", (event) => { if (event.key !== "Escape" || event.defaultPrevented) event.stopPropagation(); }, { signal });
   host.addEventListener("keydown", (event) => { if (event.key === "Escape") send(); }, { signal, capture: true });
   host.addEventListener("focusout", send, { signal });
-  // The last keys belong to the address that the reader leaves, so the page must get them before it loads the next one.
-  addEventListener("popstate", send, { signal, capture: true });
+  document.addEventListener("quorate-leave", send, { signal });
   host.addEventListener("quorate-close", () => {
     send();
     closed = view.state;

@@ -4,7 +4,10 @@ use quorate::state::State;
 use quorate_tests::webdriver::Outcome;
 use serde_json::json;
 
-use crate::reader::Reader;
+use crate::{
+    reader::Reader,
+    slow::{CANCEL_RUNS, SLOW},
+};
 
 const START: &str = "v=1&s=quarter";
 const NEXT: &str = "v=1&s=quarter&rf=2";
@@ -48,24 +51,20 @@ fn an_address_that_arrives_as_a_run_ends_stays() -> Outcome {
 
 #[test]
 fn a_state_that_is_drawn_after_back_does_not_replace_its_address() -> Outcome {
-    let reader = Reader::open(NEXT)?;
+    // While `held` is a list, the page doesn't hear of Back.
+    let hold = "for (const type of ['popstate', 'hashchange']) \
+        addEventListener(type, (event) => window.held?.push(type) && event.stopImmediatePropagation())";
+    let reader = Reader::blank()?;
+    reader.cdp("Page.addScriptToEvaluateOnNewDocument", &json!({ "source": hold }))?;
+    reader.follow(NEXT)?;
     reader.follow_here(START)?;
     let before = entries(&reader)?;
-    // Holds back the news of Back until another example has been drawn.
-    reader.js_async(
-        "window.held = []; \
-         await new Promise(done => { \
-           for (const type of ['popstate', 'hashchange']) addEventListener(type, (event) => { \
-             event.stopImmediatePropagation(); \
-             if (held.push(type) === 2) done(); \
-           }, { capture: true, once: true }); \
-           history.back(); \
-         })",
-    )?;
+    reader.js("window.held = []; history.back()")?;
+    reader.wait("Back", "held.length === 2")?;
     reader.open_example("twelve")?;
     reader.shows_example("twelve")?;
     assert_eq!(reader.address()?, NEXT);
-    reader.js("for (const type of held) dispatchEvent(new Event(type))")?;
+    reader.js("const types = held; held = null; for (const type of types) dispatchEvent(new Event(type))")?;
     reader.shows(&State::open(NEXT))?;
     assert_eq!(entries(&reader)?, before);
     reader.js("history.forward()")?;
@@ -101,17 +100,13 @@ fn an_address_that_arrives_while_the_program_loads_is_opened() -> Outcome {
 
 #[test]
 fn an_edit_after_a_cancelled_link_leaves_that_link_in_the_history() -> Outcome {
-    let slow = "v=1&s=quarter&nodes=1000&vnodes=256";
-    let reader = Reader::open(START)?;
-    reader.js_async(&format!(
-        "new MutationObserver(() => document.querySelector('.working [name=cancel]')?.click()) \
-           .observe(document.body, {{ childList: true, subtree: true }}); \
-         location.hash = {slow:?}"
-    ))?;
+    let [quick, slow] = SLOW[1];
+    let reader = Reader::open(quick)?;
+    reader.js(&format!("{CANCEL_RUNS}; location.hash = {slow:?}"))?;
+    reader.wait("the run to be cancelled", "window.isCancelled")?;
     assert_eq!(reader.address()?, slow);
     reader.act("Add")?;
-    reader.says("h1", "E joined")?;
-    assert!(reader.address()?.contains("nodes=5"));
+    assert!(reader.address()?.starts_with(&format!("{quick}&")));
     reader.back()?;
     assert_eq!(reader.address()?, slow);
     Ok(())

@@ -5,7 +5,7 @@ use quorate_tests::webdriver::Outcome;
 use crate::reader::Reader;
 
 /// The slowest addresses for the racks view and the timeline, each paired with an example that opens instantly.
-const SLOW: [[&str; 2]; 3] = [
+pub(crate) const SLOW: [[&str; 2]; 3] = [
     [
         "v=1&s=cassandra-racks",
         "v=1&nodes=1000&racks=100&scheme=slots&parts=10000&rf=100&place=awareness&show=racks",
@@ -16,6 +16,12 @@ const SLOW: [[&str; 2]; 3] = [
     ],
     ["v=1&s=crash-modes", "v=1&nodes=64&repl=leader&clients=64&until=86400s&modes=3&ack=sync&show=time"],
 ];
+
+/// A script that cancels every slow run as soon as the page shows its progress.
+pub(crate) const CANCEL_RUNS: &str = "new MutationObserver(() => {
+    const cancel = document.querySelector('.working [name=cancel]');
+    if (cancel) { window.isCancelled = true; cancel.click(); }
+}).observe(document, { childList: true, subtree: true })";
 
 /// Opens an address without reloading the page. Opens the settings while the run is being computed, then cancels the run. Returns
 /// the progress at the moment the settings opened.

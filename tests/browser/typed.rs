@@ -1,11 +1,13 @@
 //! A text that is typed in the tab "Text" comes back exactly as it was, however the reader leaves it.
 
+use quorate_core::{notation, scenario};
 use quorate_tests::webdriver::Outcome;
 use serde_json::json;
 
 use crate::{
     reader::Reader,
     recovery::click_and_panic,
+    slow::{CANCEL_RUNS, SLOW},
     text::{CONTENT, editing},
 };
 
@@ -210,22 +212,20 @@ fn an_edit_on_the_page_keeps_comments_and_errors_and_undo_takes_it_back() -> Out
 
 #[test]
 fn the_text_stays_while_its_run_is_computed_and_when_that_is_cancelled() -> Outcome {
-    let text = "# slow\nexample: ring\nnodes: 1000\ntokens per node: 256\n";
-    let reader = editing(START)?;
-    // A slow run goes on in timers without a delay. Hold them, and cancel it.
-    reader.js(
-        "const set = setTimeout; \
-         setTimeout = (call, ms, ...rest) => ms === 0 && document.querySelector('.working') ? -1 : set(call, ms, ...rest)",
-    )?;
+    let [quick, slow] = SLOW[1];
+    let text = format!("# slow\n{}", notation::to_text(&scenario::parse(slow).scenario));
+    let reader = editing(quick)?;
+    let headline = reader.text("h1")?;
+    reader.cdp("Page.addScriptToEvaluateOnNewDocument", &json!({ "source": CANCEL_RUNS }))?;
+    reader.js(CANCEL_RUNS)?;
     reader.keys("{Control+a}")?;
-    insert(&reader, text)?;
-    reader.wait_for(".working [name=cancel]")?;
-    reader.js("document.querySelector('.working [name=cancel]').click()")?;
-    editor_has(&reader, text)?;
-    reader.says("h1", "D joined")?;
+    insert(&reader, &text)?;
+    reader.wait("the run to be cancelled", "window.isCancelled")?;
+    editor_has(&reader, &text)?;
+    assert_eq!((reader.text("h1")?, reader.address()?), (headline, quick.into()));
     reader.reload()?;
-    editor_has(&reader, text)?;
-    reader.wait("the text to run", "location.hash.includes('nodes=1000')")
+    reader.wait("the text to run", "window.isCancelled")?;
+    editor_has(&reader, &text)
 }
 
 #[test]

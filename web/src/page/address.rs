@@ -9,6 +9,7 @@ use crate::{
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use quorate_figures::Shared;
+use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
 /// Returns `address`, or a simple starter example if it is empty.
@@ -117,6 +118,8 @@ pub(super) fn use_address(
             on_text.emit(());
         }
         let visit = move || {
+            // The editor then hands over its last keys, which belong to the state that the reader leaves.
+            browser::announce(&browser::document(), "quorate-leave", &JsValue::NULL);
             let mut entry = entry.borrow_mut();
             // A link to the address that is shown replaces its entry with an empty one.
             if entry.state.is_some() && entry::id().is_none() && entry.fragment == browser::fragment() {

@@ -38,6 +38,16 @@ fn with_look(scenario: &Scenario, from: Option<&Scenario>) -> Scenario {
     LOOK.iter().fold(scenario.clone().with_vocabulary(Vocabulary::FULL), set)
 }
 
+/// The comment that follows other words on a line.
+fn comment(line: &str) -> Option<&str> {
+    // "#2" is a number.
+    let is_comment = |at: &usize| {
+        line[..*at].matches('"').count().is_multiple_of(2)
+            && !line[at + 2..].starts_with(|it: char| it.is_ascii_digit())
+    };
+    line.match_indices(" #").map(|(at, _)| at).find(is_comment).map(|at| line[at..].trim())
+}
+
 impl Draft {
     pub fn new(typed: Option<&Typed>, scenario: &Scenario) -> Self {
         let ran = typed.and_then(|typed| {
@@ -52,7 +62,13 @@ impl Draft {
                 let hide =
                     |line| [if good.lines().any(|it| it == line) { "" } else { HIDDEN }, line, "\n"].concat();
                 let text: String = text.lines().map(hide).collect();
-                let good = notation::revised(&text, &with_look(scenario, Some(old)));
+                let mut good = notation::revised(&text, &with_look(scenario, Some(old)));
+                // A comment outlives its line.
+                for comment in text.lines().filter_map(comment) {
+                    if !good.contains(comment) {
+                        good.extend([comment, "\n"]);
+                    }
+                }
                 (good.replace(HIDDEN, ""), good)
             }
             None => {
@@ -113,6 +129,14 @@ mod tests {
         }
         assert_eq!(draft(&state).reading.errors.len(), 1);
         assert_eq!(draft(&state.after(&Action::Undo).after(&Action::Undo)).text, BROKEN);
+    }
+
+    #[test]
+    fn a_comment_stays_when_the_page_removes_its_line() {
+        let state = typing(&start(), &["example: quarter\nreplicas: 2  # for now\n"]);
+        assert_eq!(state.scenario().setting("rf"), "2");
+        let usual = Edit::set("rf", start().scenario().setting("rf"));
+        assert_eq!(draft(&state.after(&Action::Edit(usual))).text, "example: quarter\n# for now\n");
     }
 
     #[test]

@@ -164,7 +164,9 @@ impl State {
             let widen = |scenario: &Scenario| scenario.clone().with_vocabulary(vocabulary);
             next.set_run(widen(self.scenario()));
             for steps in [&mut next.past, &mut next.future] {
-                Rc::make_mut(steps).iter_mut().for_each(|(scenario, _)| *scenario = widen(scenario));
+                for (scenario, _) in Rc::make_mut(steps) {
+                    *scenario = widen(scenario);
+                }
             }
             next.parts += 1;
         }

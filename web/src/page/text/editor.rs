@@ -48,7 +48,9 @@ pub(super) fn Editor(TextProps { state, dispatch }: &TextProps) -> Html {
     });
     let (due, run) = (state.typed().filter(|typed| draft.is_due(typed)).cloned(), on_text.clone());
     use_effect_with(state.arrivals(), move |_| {
-        due.into_iter().for_each(|typed| run.emit(typed.text.clone()))
+        if let Some(typed) = due {
+            run.emit(typed.text.clone());
+        }
     });
     let (opened, typed, set_failed) = (host.clone(), on_text.clone(), has_failed.setter());
     use_effect_with(*tries, move |_| {
