@@ -100,6 +100,14 @@ fn a_replica_set_without_a_primary_takes_no_writes() {
 }
 
 #[test]
+fn a_shard_without_a_primary_takes_no_writes() {
+    let status =
+        members("name", &[SECONDARY; 2]).replace("m0:1", "10.0.0.1:27018").replace("m1:1", "10.0.0.2:27018");
+    let text = dump("mongodb/sh-status.legacy-shell.SYNTHETIC.txt") + &status;
+    expect(&text, &[], Some(false), "no member is the primary");
+}
+
+#[test]
 fn warning_signs_of_redis_are_named() {
     let (nodes, check) = (dump("lab/redis-cluster/healthy.txt"), dump("lab/redis-cluster/healthy.check.txt"));
     expect(&nodes, &[], Some(true), "");
@@ -171,6 +179,22 @@ fn a_node_that_elections_need_cannot_be_switched_off() {
                 |signs| judge_with_signs(&cluster, &signs, Rules::default(), named(&cluster, &[off]).ok());
             assert_eq!(judged(signs(&text, &cluster)).headline, judged(Signs::default()).headline, "{text}");
         }
+    }
+}
+
+#[test]
+fn three_voters_do_not_survive_two_failures() {
+    let copy = |at| format!("a 0 {} STARTED 9 1mb 10.9.0.{at} es{at}\n", if at == 1 { "p" } else { "r" });
+    let shards: String = (1..=5).map(copy).collect();
+    for (roles, survives_two) in [(["dim"; 5], true), (["dim", "dim", "dim", "di", "di"], false)] {
+        let text = cat_nodes(&roles).remove(3) + "GET _cat/shards\n" + &shards;
+        let cluster = read(&text).clusters.remove(0).cluster;
+        let judged = judge_with_signs(&cluster, &signs(&text, &cluster), Rules::default(), None);
+        assert_eq!(
+            (judged.survives, judged.second.contains("any two")),
+            (Some(true), survives_two),
+            "{judged:?}"
+        );
     }
 }
 

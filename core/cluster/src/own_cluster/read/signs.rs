@@ -31,10 +31,9 @@ pub fn signs(text: &str, cluster: &Cluster) -> Signs {
     let text = intake::plain(&text[..text.floor_char_boundary(limit::PASTE_BYTES)]);
     let mut found = Found::default();
     match cluster.database {
-        Database::MongoDb if cluster.is_replica_set() => {
-            // `rs.conf()` alone shows no states, and so no primary.
-            let lacks_primary = cluster.datasets[0].partitions.iter().all(|it| it.leader.is_none());
-            let alarm = (lacks_primary && text.contains("stateStr")).then_some(Alarm::NoPrimary);
+        Database::MongoDb => {
+            found.scan(&text, |_, _| {});
+            let alarm = found.lacks_primary(cluster, &text).then_some(Alarm::NoPrimary);
             return Signs { alarm, ..Signs::default() };
         }
         Database::Redis => found.scan(&text, Found::redis_line),
@@ -73,6 +72,8 @@ struct Found<'a> {
     /// Indices into [`ALARMS`], each with the command that raised it.
     alarms: Vec<(usize, &'a str)>,
     is_check: bool,
+    /// For each member in `rs.status()`, whether its set has a primary.
+    has_primary: BTreeMap<&'a str, bool>,
     /// The words that may name each voter, and whether it can lead.
     voters: Vec<(Vec<String>, bool)>,
     lagging_voters: usize,
@@ -109,7 +110,7 @@ impl<'a> Found<'a> {
         }
     }
 
-    /// Reads a node of `_cat/nodes` as a row, and the fields of `cluster info` as lines.
+    /// Reads a node of `_cat/nodes` as a row, a field of `cluster info` as a line, and the states in `rs.status()`.
     fn object(&mut self, value: &Value<'a>, read: fn(&mut Self, &[&str])) {
         if let Some(roles) = ROLE_COLUMNS.iter().find_map(|key| value.text_of(key)) {
             let name = ["name", "n", "ip", "i"].iter().find_map(|key| value.text_of(key));
@@ -119,7 +120,26 @@ impl<'a> Found<'a> {
         } else if value.key == "cluster_state" {
             read(self, &["cluster_state:", value.text]);
         }
+        let members = || value.items_of("members").iter().filter(|member| member.get("stateStr").is_some());
+        if value.is_complete && members().count() > 1 {
+            let has_primary = members().any(|member| member.text_of("stateStr") == Some("PRIMARY"));
+            self.has_primary
+                .extend(members().filter_map(|member| Some((member.text_of("name")?, has_primary))));
+        }
         value.items.iter().for_each(|item| self.object(item, read));
+    }
+
+    /// `rs.conf()` and `sh.status()` show no states, so they prove nothing.
+    fn lacks_primary(&self, cluster: &Cluster, text: &str) -> bool {
+        let mut known = cluster.nodes.iter().filter_map(|node| self.has_primary.get(node.name.as_str()));
+        if cluster.is_replica_set() {
+            // The members may have been pasted without the rest of their document.
+            let has_states =
+                known.next().is_some() || self.has_primary.len() < 2 && text.contains("stateStr");
+            has_states && cluster.datasets[0].partitions.iter().all(|it| it.leader.is_none())
+        } else {
+            known.any(|has_primary| !has_primary)
+        }
     }
 
     fn redis_line(&mut self, words: &[&str]) {

@@ -467,7 +467,8 @@ impl Analysis {
 
     pub(super) fn unknown(&self, names: &Names, case: Option<&Case>) -> String {
         let hidden = case.and_then(|case| self.hidden_risks.warning(&case.domain));
-        let reason = hidden.unwrap_or_else(|| Self::why_unknown(names, case));
+        let objection = || Some(self.objection_headline(names, Some(case?))?.second.to_string());
+        let reason = hidden.or_else(objection).unwrap_or_else(|| Self::why_unknown(names, case));
         conditions::sentences([&Self::down_already(names), &reason])
     }
 

@@ -50,15 +50,18 @@ impl Objections {
         };
         let lacks_data = !self.without_data.is_empty() && !failure.is_some_and(is_harmless);
         let alarm = self.signs.alarm.map(Objection::Alarm);
-        alarm.or_else(|| self.of_voters(failure)).or(lacks_data.then_some(Objection::MissingData))
+        alarm
+            .or_else(|| self.of_voters(failure, usize::from(failure.is_none())))
+            .or(lacks_data.then_some(Objection::MissingData))
     }
 
-    fn of_voters(&self, failure: Option<&Domain>) -> Option<Objection> {
+    /// The objection to losing `lost` more voters after the failure.
+    pub(super) fn of_voters(&self, failure: Option<&Domain>, lost: usize) -> Option<Objection> {
         let Signs { voters, lagging_voters, .. } = &self.signs;
         let is_left =
             |node: usize| self.is_running[node] && failure.is_none_or(|it| !it.nodes.contains(&node));
         let left = || voters.iter().filter(|voter| voter.node.is_none_or(is_left));
-        let (majority, lost) = (voters.len() / 2 + 1, usize::from(failure.is_none()));
+        let majority = voters.len() / 2 + 1;
         if voters.is_empty() {
             None
         } else if left().count() < majority + lost || left().filter(|voter| voter.can_lead).count() <= lost {

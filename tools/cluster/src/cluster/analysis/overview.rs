@@ -307,6 +307,7 @@ impl Analysis {
         self.combinations(2).next().is_none()
             && self.dangerous.first().is_some_and(|pairs| pairs.is_complete)
             && self.hidden_risks.is_empty()
+            && self.objections.of_voters(None, 2).is_none()
     }
 
     pub(super) fn trouble_today(&self, names: &Names) -> Headline {
