@@ -66,6 +66,7 @@ const typingOverSelection = EditorView.domEventHandlers({
 export function open(host, onText, onKey, complete) {
   // In a shadow root the library uses constructed style sheets, which the security policy allows.
   const root = host.shadowRoot ?? host.attachShadow({ mode: "open" });
+  const closing = new AbortController(), { signal } = closing;
   let timer = 0;
   const send = () => {
     if (!timer) return;
@@ -84,13 +85,12 @@ export function open(host, onText, onKey, complete) {
     // The list of errors sticks to the bottom of the drawer.
     EditorView.scrollMargins.of(() => ({ bottom: 100 })),
     // Nothing is chosen at first, so that Enter always ends a line unless the reader has picked something.
-    autocompletion({ override: [completions(complete)], icons: false, selectOnOpen: false }),
+    autocompletion({ override: [completions(complete, signal)], icons: false, selectOnOpen: false }),
     keymap.of([{ key: "Tab", run: acceptFirst }, ...defaultKeymap.filter((it) => it.key !== "Escape"), ...historyKeymap]),
     EditorView.contentAttributes.of({ "aria-label": "The scenario as text" }),
   ];
   const { state } = (closed ?? EditorState.create()).update({ effects: StateEffect.reconfigure.of(extensions) });
   const view = new EditorView({ root, parent: root, state });
-  const closing = new AbortController(), { signal } = closing;
   host.addEventListener("quorate-text", (event) => {
     // While typing goes on, the page only knows an older text.
     if (!timer) show(view, /** @type {CustomEvent} */ (event).detail);
@@ -150,12 +150,13 @@ function place(doc, [number, column]) {
 
 /**
  * @param {Complete} complete
+ * @param {AbortSignal} closing The library may still ask after the tab has closed, when `complete` is gone.
  * @returns {import("@codemirror/autocomplete").CompletionSource}
  */
-function completions(complete) {
+function completions(complete, closing) {
   return ({ state, pos, explicit }) => {
     const start = state.sliceDoc(state.doc.lineAt(pos).from, pos);
-    if (!explicit && !start.trim()) return null;
+    if (closing.aborted || (!explicit && !start.trim())) return null;
     const [count, all] = complete(state.doc.toString(), start);
     const typed = count ? [...start].slice(-count).join("") : "";
     if (!explicit && all.some(([text]) => text.toLowerCase() === typed.toLowerCase())) return null;

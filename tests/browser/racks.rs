@@ -37,7 +37,7 @@ fn pressed(state: &State, unit: Unit) -> State {
 }
 
 /// The power switch of a node, a rack or a data centre.
-fn switch(unit: &str) -> String {
+pub(crate) fn switch(unit: &str) -> String {
     format!("power-{unit}")
 }
 

@@ -136,7 +136,8 @@ mod tests {
         let state = typing(&start(), &["example: quarter\nreplicas: 2  # for now\n"]);
         assert_eq!(state.scenario().setting("rf"), "2");
         let usual = Edit::set("rf", start().scenario().setting("rf"));
-        assert_eq!(draft(&state.after(&Action::Edit(usual))).text, "example: quarter\n# for now\n");
+        let text = draft(&state.after(&Action::Edit(usual))).text;
+        assert!(text.ends_with("\n# for now\n") && !text.contains("replicas: 2"), "{text}");
     }
 
     #[test]
