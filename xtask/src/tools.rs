@@ -59,7 +59,7 @@ pub fn wasm_bindgen() -> Outcome<Tool> {
         program: "wasm-bindgen",
         version: version.ok_or_else(|| Failure::new("Cargo.toml pins no version of wasm-bindgen"))?.into(),
         // It runs once per test, so optimizing it would cost more time than it saves.
-        flags: "--locked --bin wasm-bindgen --debug --config profile.dev.debug=false",
+        flags: "--bin wasm-bindgen --debug --config profile.dev.debug=false",
         takes: "about 2 minutes",
     })
 }
