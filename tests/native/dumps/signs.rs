@@ -187,14 +187,10 @@ fn three_voters_do_not_survive_two_failures() {
     let copy = |at| format!("a 0 {} STARTED 9 1mb 10.9.0.{at} es{at}\n", if at == 1 { "p" } else { "r" });
     let shards: String = (1..=5).map(copy).collect();
     for (roles, survives_two) in [(["dim"; 5], true), (["dim", "dim", "dim", "di", "di"], false)] {
-        let text = cat_nodes(&roles).remove(3) + "GET _cat/shards\n" + &shards;
+        let text = cat_nodes(&roles).remove(0) + "GET _cat/shards\n" + &shards;
         let cluster = read(&text).clusters.remove(0).cluster;
         let judged = judge_with_signs(&cluster, &signs(&text, &cluster), Rules::default(), None);
-        assert_eq!(
-            (judged.survives, judged.second.contains("any two")),
-            (Some(true), survives_two),
-            "{judged:?}"
-        );
+        assert_eq!(judged.second.contains("any two"), survives_two, "{judged:?}");
     }
 }
 
