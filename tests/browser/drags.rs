@@ -46,7 +46,7 @@ fn point(reader: &Reader, from: (i32, i32), to: To) -> Outcome<(i32, i32)> {
 }
 
 /// A point at which the mark itself is on top. A node's middle may be covered by its copies.
-fn grip(reader: &Reader, part: &str) -> Outcome<(i32, i32)> {
+pub(crate) fn grip(reader: &Reader, part: &str) -> Outcome<(i32, i32)> {
     let (x, y) = reader.centre(&mark(part))?;
     let up = reader.js(&format!(
         "return [...Array(99).keys()].find(up => document.elementFromPoint({x}, {y} - up).closest('[data-part]')?.dataset.part === '{part}')"

@@ -5,6 +5,7 @@ use quorate_tests::webdriver::Outcome;
 use serde_json::json;
 
 use crate::{
+    drags::grip,
     reader::Reader,
     recovery::click_and_panic,
     slow::{CANCEL_RUNS, SLOW},
@@ -24,8 +25,13 @@ const TEXTS: [&[&str]; 4] =
 const NO_PAUSE: &str =
     "const set = setTimeout; setTimeout = (call, ms, ...rest) => ms === 200 ? -1 : set(call, ms, ...rest)";
 
+/// A script for the text in the editor.
+fn shown() -> String {
+    format!("[...{CONTENT}?.children ?? []].map(line => line.textContent).join('\\n')")
+}
+
 fn editor_has(reader: &Reader, text: &str) -> Outcome {
-    let shown = format!("[...{CONTENT}?.children ?? []].map(line => line.textContent).join('\\n')");
+    let shown = shown();
     let waited = reader.wait("the text", &format!("{CONTENT} && {shown} === {}", json!(text)));
     waited.or_else(|_| reader.js(&format!("return {shown}")).map(|shown| assert_eq!(shown, text)))?;
     // It must still be there when the page has done all that it was going to do.
@@ -193,10 +199,8 @@ fn an_edit_on_the_page_keeps_comments_and_errors_and_undo_takes_it_back() -> Out
     reader.tab("settings")?;
     reader.act("Add")?;
     reader.tab("text")?;
-    let added = reader.js_async(&format!(
-        "while (!{CONTENT}?.textContent.includes('nodes: 6')) await new Promise(requestAnimationFrame); \
-         return [...{CONTENT}.children].map(line => line.textContent).join('\\n')"
-    ))?;
+    reader.wait("another node", &format!("{}.includes('nodes: 6')", shown()))?;
+    let added = reader.js(&format!("return {}", shown()))?;
     let added = added.as_str().unwrap_or_default();
     for line in ["# my ring\n", "nodes: 6  # one more\n", "no such line\n"] {
         assert!(added.contains(line), "{added}");
@@ -207,6 +211,27 @@ fn an_edit_on_the_page_keeps_comments_and_errors_and_undo_takes_it_back() -> Out
     editor_has(&reader, added)?;
     reader.reload()?;
     editor_has(&reader, added)?;
+    reader.check()
+}
+
+#[test]
+fn a_drag_and_another_kind_of_replication_keep_comments_and_errors() -> Outcome {
+    let reader = editing(START)?;
+    let text = type_parts(&reader, TEXTS[0])?;
+    let edits: [fn(&Reader) -> Outcome; 2] = [
+        |reader| grip(reader, "event-0-0").and_then(|(x, y)| reader.drag((x, y), (x, y + 80))),
+        |reader| reader.view("raft"),
+    ];
+    for edit in edits {
+        edit(&reader)?;
+        reader.wait("the text to change", &format!("{} !== {}", shown(), json!(text)))?;
+        let changed = reader.js(&format!("return {}", shown()))?;
+        for words in ["# lecture 4", "# ask the class", "# at 9 ms n2 crashes", BROKEN] {
+            assert!(changed.as_str().is_some_and(|changed| changed.contains(words)), "{changed}");
+        }
+        reader.press("undo")?;
+        editor_has(&reader, &text)?;
+    }
     reader.check()
 }
 
