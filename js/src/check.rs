@@ -256,11 +256,8 @@ impl Checked {
         if verdict.is_ok() == Some(true) && options.has_repeated_id() {
             return Ok(Checked { sentence: REPEATED_ID.into(), ..Checked::default() });
         }
-        let outcomes = || options.operations.iter().map(|AnyOperation(operation)| operation.outcome());
-        if verdict.is_ok() == Some(true)
-            && outcomes().next().is_some()
-            && outcomes().all(|it| it != Outcome::Ok)
-        {
+        let mut outcomes = options.operations.iter().map(|AnyOperation(operation)| operation.outcome());
+        if verdict.is_ok() == Some(true) && outcomes.all(|it| it != Outcome::Ok) {
             let sentence = "Not decided: no operation succeeded, so there is nothing to check.".into();
             return Ok(Checked { sentence, ..Checked::default() });
         }

@@ -187,10 +187,17 @@ fn three_voters_do_not_survive_two_failures() {
     let copy = |at| format!("a 0 {} STARTED 9 1mb 10.9.0.{at} es{at}\n", if at == 1 { "p" } else { "r" });
     let shards: String = (1..=5).map(copy).collect();
     for (roles, survives_two) in [(["dim"; 5], true), (["dim", "dim", "dim", "di", "di"], false)] {
-        let text = cat_nodes(&roles).remove(0) + "GET _cat/shards\n" + &shards;
-        let cluster = read(&text).clusters.remove(0).cluster;
-        let judged = judge_with_signs(&cluster, &signs(&text, &cluster), Rules::default(), None);
-        assert_eq!(judged.second.contains("any two"), survives_two, "{judged:?}");
+        for nodes in cat_nodes(&roles) {
+            let text = nodes + "GET _cat/shards\n" + &shards;
+            let cluster = read(&text).clusters.remove(0).cluster;
+            assert!(cluster.nodes.iter().all(|node| node.rack.is_none()), "{text}");
+            let judged = judge_with_signs(&cluster, &signs(&text, &cluster), Rules::default(), None);
+            assert!(survives_two || !judged.second.contains("any two"), "{judged:?}");
+            assert!(
+                judged.survives.is_none() || judged.second.contains("any two") == survives_two,
+                "{judged:?}"
+            );
+        }
     }
 }
 

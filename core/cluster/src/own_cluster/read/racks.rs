@@ -41,6 +41,13 @@ pub(super) fn assign<'a>(
     let mut list = RackList::new(cluster, source);
     let lines = lines.enumerate().filter(|(_, line)| line.len() < 20_000 && list.read(line.trim()));
     let lines = lines.map(|(index, _)| index).collect();
+    // Two columns of `_cat/nodes`, such as `es1 dim`, look like a node and its rack.
+    let is_roles = |rack: &&str| rack.len() > 1 && super::signs::master_role(rack).is_some();
+    if (list.database, source) == (Database::Elasticsearch, Source::Leftovers)
+        && list.racks.values().any(is_roles)
+    {
+        list.racks.clear();
+    }
     let mut nodes = BTreeSet::new();
     let racks =
         list.racks.iter().flat_map(|(key, rack)| list.nodes[key].iter().map(|node| (*node, name(rack))));

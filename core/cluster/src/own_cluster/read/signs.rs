@@ -218,7 +218,7 @@ impl<'a> Found<'a> {
 }
 
 /// For the roles of a master-eligible node, such as `dim` or `cluster_manager,data`: whether it can be elected.
-fn master_role(word: &str) -> Option<bool> {
+pub(super) fn master_role(word: &str) -> Option<bool> {
     const LETTERS: &str = "cdfhilmrstvw";
     let is_once = |letter: char| LETTERS.contains(letter) && word.matches(letter).count() == 1;
     let has = |role| word.split(',').any(|it| it == role);
