@@ -25,7 +25,7 @@ fn read(text: &str) -> Scenario {
 }
 
 fn lost(scenario: &Scenario) -> usize {
-    consistency::lost(Simulation::new(scenario, 0).unwrap().trace()).len()
+    consistency::lost(Simulation::new(scenario, 0).expect("a run").trace()).len()
 }
 
 fn is_met(scenario: &Scenario) -> Option<bool> {

@@ -16,7 +16,7 @@ use crate::run::{Run, all, timed};
 use crate::setup::{self, For};
 use crate::{core_crates, dist, module, root};
 
-/// Optimizes core for size, which cuts the page by 80 KB and each tool by a sixth. `quorate/keys` is small too, whereas the whole
+/// Optimizes core for size, which makes the page and each tool smaller (decision 12). `quorate/keys` is small too, whereas the whole
 /// JavaScript module needs speed.
 fn small_core() -> impl Iterator<Item = String> {
     let of_keys = ["quorate-js-keys", "serde_json"]

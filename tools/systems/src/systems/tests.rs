@@ -406,12 +406,12 @@ fn an_old_link_keeps_its_run_until_the_reader_asks_for_the_newest() {
 #[test]
 fn no_old_link_says_that_nothing_is_lost_where_the_corrected_run_loses_writes() {
     let mut hidden = 0;
-    for system in quorate_model::real_systems::SYSTEMS {
+    for system in SYSTEMS {
         for incident in system.incidents() {
             let old = Trial::read(&format!("sys={}&what={}", system.id, incident.id));
             let [old, new] = [old.clone(), old.corrected()].map(|trial| Outcome::new(trial).unwrap());
-            let [lost_before, lost] = [&old, &new].map(|it| it.runs[0].count(super::requests::Fate::Lost));
-            if lost > 0 && lost_before + old.runs[0].count(super::requests::Fate::Unreachable) == 0 {
+            let [lost_before, lost] = [&old, &new].map(|it| it.runs[0].count(requests::Fate::Lost));
+            if lost > 0 && lost_before + old.runs[0].count(requests::Fate::Unreachable) == 0 {
                 assert!(
                     old.headline().title.to_string().contains("loses writes in the corrected simulation")
                 );

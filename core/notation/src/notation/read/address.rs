@@ -59,8 +59,8 @@ pub(super) fn set_names(fields: &mut Fields, names: &[(String, String)], stage: 
 type Item = (&'static str, usize, usize, String);
 
 impl Source<'_> {
-    pub(super) fn scenario(&self, start: Fields, remarks: &mut Remarks) -> Scenario {
-        let mut fields = self.alone(&start, 1, remarks);
+    pub(super) fn scenario(&self, start: &Fields, remarks: &mut Remarks) -> Scenario {
+        let mut fields = self.alone(start, 1, remarks);
         let items = self.items(remarks);
         for key in ["do", "say", "labels", "expect"] {
             let values = items.iter().filter(|it| it.0 == key).map(|it| it.3.as_str());
@@ -83,7 +83,7 @@ impl Source<'_> {
         self.check_units(&parsed.scenario, remarks);
         // A text means what its link means, and that leaves out the fields that repeat a system's rules.
         let scenario = parse(&parsed.scenario.params()).scenario;
-        if fields.get("own").is_some() { scenario } else { self.with_own_values(scenario, &start, remarks) }
+        if fields.get("own").is_some() { scenario } else { self.with_own_values(scenario, start, remarks) }
     }
 
     /// The settings and names of one setup, as if the text had no other. The first also gets the names of the second cluster.

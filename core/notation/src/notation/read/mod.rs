@@ -219,7 +219,7 @@ fn analyse(lines: &Lines<'_>, remarks: &mut Remarks) -> Analysis {
         cast: &cast,
         has_example: example.is_some(),
     };
-    let scenario = source.scenario(start, remarks);
+    let scenario = source.scenario(&start, remarks);
     if remarks.errors.is_empty() {
         warnings::add(&source, &scenario, remarks);
     }
