@@ -1,5 +1,6 @@
 //! Causes below the headline and in the picture, and the second run of a "What if".
 
+use quorate_core::notation::from_text;
 use quorate_tests::webdriver::Outcome;
 
 use crate::reader::Reader;
@@ -41,5 +42,27 @@ fn a_phone_shows_the_first_cause_and_does_not_scroll() -> Outcome {
     reader.size(390, 844)?;
     reader.wait("a cause", "document.querySelector('ol.causes li')?.offsetHeight > 0")?;
     reader.wait("one screen", "document.documentElement.scrollHeight <= innerHeight")?;
+    reader.check()
+}
+
+const KAFKA: &str = include_str!("../texts/kafka-controller-cut.quorate");
+
+#[test]
+fn an_old_link_to_a_real_system_offers_the_corrected_run() -> Outcome {
+    let old = from_text(&format!("{KAFKA}\nbehaviour: 3")).scenario.expect("a valid text");
+    let reader = Reader::open(&old.address())?;
+    reader.says("h1", "The corrected simulation loses an acknowledged write")?;
+    reader.says(".next .what-if", "Use the corrected simulation")?;
+    reader.find(".next [name=what-if]")?.click()?;
+    reader.says("h1", "An acknowledged write was lost")?;
+    reader.says(".next .expected .unmet", "no lost write")?;
+    reader.check()
+}
+
+#[test]
+fn an_expectation_loads_the_simulator_that_its_view_lacks() -> Outcome {
+    let ring = from_text(&format!("{KAFKA}\nview: ring")).scenario.expect("a valid text");
+    let reader = Reader::open(&ring.address())?;
+    reader.says(".next .expected .unmet", "no lost write")?;
     reader.check()
 }

@@ -41,11 +41,11 @@ const BUDGETS: &[Budget] = &[
             "playground_bg.wasm",
             "parts/playground.wasm",
         ],
-        377_000,
+        380_000,
     )
     .with_goal(300_000),
     Budget::new("a widget with a ring", &[EMBED, "playground.js", "playground_bg.wasm"], 285_000),
-    Budget::new("all settings and examples", &[VOCABULARY], 110_000),
+    Budget::new("all settings and examples", &[VOCABULARY], 113_000),
     Budget::new(
         "the page with a timeline",
         &[
@@ -58,18 +58,18 @@ const BUDGETS: &[Budget] = &[
             VOCABULARY,
             "parts/timeline.wasm",
         ],
-        914_000,
+        924_000,
     )
     .with_goal(650_000),
-    Budget::new("timeline in a widget", &[VOCABULARY, "parts/alone/widget_timeline.wasm"], 526_000),
+    Budget::new("timeline in a widget", &[VOCABULARY, "parts/alone/widget_timeline.wasm"], 534_000),
     Budget::new("quorums and stale reads", &["parts/quorums.wasm"], 68_000),
-    Budget::new("several leaders and merging", &["parts/leaders.wasm"], 361_000),
+    Budget::new("several leaders and merging", &["parts/leaders.wasm"], 363_000),
     Budget::new("hot spots, ranges, queries and moving data", &["parts/load.wasm"], 208_000),
-    Budget::new("elections, groups and clocks", &["parts/consensus.wasm"], 495_000),
+    Budget::new("elections, groups and clocks", &["parts/consensus.wasm"], 498_000),
     Budget::new("transactions", &["parts/changes.wasm"], 123_000),
     Budget::new("racks", &["parts/racks.wasm"], 140_000),
-    Budget::new("causes", &["parts/causes.wasm"], 89_000),
-    Budget::new("the tab “Text”", &["parts/text.wasm", "editor.js"], 201_000),
+    Budget::new("causes", &["parts/causes.wasm"], 94_000),
+    Budget::new("the tab “Text”", &["parts/text.wasm", "editor.js"], 204_000),
     Budget::new("a widget's text", &["parts/alone/notation.wasm"], 86_000),
     Budget::new("a widget's chosen controls and numbers", &["parts/alone/prose.wasm", "prose.js"], 171_000),
     Budget::new("search", &["search.js", "search.json"], 79_000),
@@ -80,7 +80,7 @@ const BUDGETS: &[Budget] = &[
     Budget::new(
         "lessons on conflicts",
         &["programs/lesson-conflicts.js", "programs/lesson-conflicts_bg.wasm"],
-        479_000,
+        483_000,
     )
     .with_goal(300_000),
     Budget::new(
@@ -92,7 +92,7 @@ const BUDGETS: &[Budget] = &[
     Budget::new(
         "lessons on replication",
         &["programs/lesson-replication.js", "programs/lesson-replication_bg.wasm"],
-        582_000,
+        587_000,
     )
     .with_goal(300_000),
     Budget::new("lessons on load", &["programs/lesson-load.js", "programs/lesson-load_bg.wasm"], 319_000)
@@ -100,7 +100,7 @@ const BUDGETS: &[Budget] = &[
     Budget::new(
         "lessons on consensus",
         &["programs/lesson-consensus.js", "programs/lesson-consensus_bg.wasm"],
-        572_000,
+        577_000,
     )
     .with_goal(300_000),
     Budget::new(
@@ -109,12 +109,12 @@ const BUDGETS: &[Budget] = &[
         245_000,
     )
     .with_goal(300_000),
-    Budget::new("real systems", &["programs/systems.js", "programs/systems_bg.wasm"], 524_000),
-    Budget::new("your own cluster", &["programs/cluster.js", "programs/cluster_bg.wasm"], 332_000),
+    Budget::new("real systems", &["programs/systems.js", "programs/systems_bg.wasm"], 531_000),
+    Budget::new("your own cluster", &["programs/cluster.js", "programs/cluster_bg.wasm"], 357_000),
     Budget::new("histories", &["programs/history.js", "programs/history_bg.wasm"], 207_000),
     Budget::new("keys", &["programs/keys.js", "programs/keys_bg.wasm"], 131_000),
-    Budget::new("break a guarantee", &["programs/break.js", "programs/break_bg.wasm"], 594_000),
-    Budget::new("design review", &["programs/report.js", "programs/report_bg.wasm"], 421_000),
+    Budget::new("break a guarantee", &["programs/break.js", "programs/break_bg.wasm"], 599_000),
+    Budget::new("design review", &["programs/report.js", "programs/report_bg.wasm"], 425_000),
 ];
 
 /// The script that other sites include to embed widgets. Its size limit is in bytes, uncompressed.

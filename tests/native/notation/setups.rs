@@ -171,6 +171,14 @@ fn each_kafka_setup_has_its_own_minimum_in_sync() {
 }
 
 #[test]
+fn a_setup_with_another_version_keeps_its_defaults() {
+    let both = scenario(
+        "setup:\n  system: elasticsearch 9\n  index.translog.durability: async\nsetup:\n  system: elasticsearch 7",
+    );
+    assert_eq!([both.setting("set1"), both.setting("set2")], ["td.async", "none"]);
+}
+
+#[test]
 fn setups_without_a_system_have_their_own_clusters() {
     let text = "replication: raft\nretries: 5\nsetup \"Three\":\n  nodes: 3\nsetup \"Five\":\n  nodes: 5\n\
         at 1 s n1 and n2 crash\nat 3 s Ann writes x = 1 via n3\nrun for: 20 s\n\

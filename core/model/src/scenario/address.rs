@@ -332,9 +332,11 @@ impl Scenario {
         let params = format!("v=1&s={}", self.preset.id);
         let mut writer = Writer { scenario: self, params, read: self.example() };
         let (of_clusters, others) = by_owner(self.vocabulary);
+        let mut written_first = Vec::new();
         for (setting, variant) in system::KEYS.iter().filter_map(|key| self.vocabulary.setting(key)) {
             if writer.write(setting, variant) {
                 writer.read.adopt_system();
+                written_first.push(setting.key);
             }
         }
         for setting in &of_clusters {
@@ -359,6 +361,10 @@ impl Scenario {
         writer.read.experiment.set_mode_count(count);
         let mut implied_cases = 0;
         for setting in &others {
+            // The reader applies these again here, so `set` also reaches a mode that has chosen another system by now.
+            if written_first.contains(&setting.key) {
+                let _ = setting.read(&mut writer.read, "", &setting.write(self, ""));
+            }
             for variant in setting.variants() {
                 if writer.write(setting, variant) {
                     let most = if setting.is_of_mode() { &mut implied } else { &mut implied_cases };

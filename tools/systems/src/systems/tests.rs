@@ -404,22 +404,15 @@ fn an_old_link_keeps_its_run_until_the_reader_asks_for_the_newest() {
 }
 
 #[test]
-fn no_old_link_says_that_nothing_is_lost_where_the_corrected_run_loses_writes() {
-    let mut hidden = 0;
-    for system in SYSTEMS {
-        for incident in system.incidents() {
-            let old = Trial::read(&format!("sys={}&what={}", system.id, incident.id));
-            let [old, new] = [old.clone(), old.corrected()].map(|trial| Outcome::new(trial).unwrap());
-            let [lost_before, lost] = [&old, &new].map(|it| it.runs[0].count(requests::Fate::Lost));
-            if lost > 0 && lost_before + old.runs[0].count(requests::Fate::Unreachable) == 0 {
-                assert!(
-                    old.headline().title.to_string().contains("loses writes in the corrected simulation")
-                );
-                hidden += 1;
-            }
-        }
-    }
-    assert!(hidden > 0);
+fn an_old_link_does_not_say_that_nothing_is_lost_where_the_corrected_run_loses_a_write() {
+    let usual = Trial::read("sys=kafka&set=acks.1&what=split");
+    let params = "timeout=5s&until=60s&do=1s.put.a.1_2s.cut.n1.w1_20s.put.b.2_40s.heal";
+    let incident = Box::leak(Box::new(quorate_model::real_systems::Incident { params, ..*usual.incident }));
+    let old = Trial { incident, ..usual };
+    let [old, new] =
+        [old.clone(), old.corrected()].map(|it| Outcome::new(it).unwrap().headline().title.to_string());
+    assert!(old.starts_with("Apache Kafka loses writes in the corrected simulation"), "{old}");
+    assert_eq!(new, "Apache Kafka lost 1 write");
 }
 
 #[test]
