@@ -180,7 +180,7 @@ fn outputs_of_other_systems_lead_to_their_page() {
              e1:2379, 1a2b3c4d5e6f7a8b, 3.5.9, 20 kB, true, false, 4, 9, 9,
              e2:2379, 2a2b3c4d5e6f7a8b, 3.5.9, 20 kB, false, false, 4, 9, 9,",
             "2 of 3. If etcd has no other voting members, it can't lose another",
-            "sys=etcd",
+            "systems/#etcd",
         ),
     ] {
         let found = referral(text).unwrap();

@@ -55,7 +55,7 @@ fn a_delayed_member_confirms_no_write() {
         expect(&members("host", &[&prompt, &prompt, &prompt]), &[], Some(true), "");
         let text =
             members("host", &[&prompt, &prompt, &late]) + &members("name", &[PRIMARY, SECONDARY, SECONDARY]);
-        expect(&text, &["m1:1"], Some(false), "m2:1 lags or is delayed");
+        expect(&text, &["m1:1"], Some(false), "m2:1 is behind or delayed");
         expect(&text, &[], Some(false), "delay");
         expect(&text, &["m2:1"], Some(true), "");
     }
@@ -77,7 +77,7 @@ fn a_lagging_member_confirms_no_write() {
         let set =
             |last| members("name", &[&member(PRIMARY, 0), &member(SECONDARY, 0), &member(SECONDARY, last)]);
         expect(&set(1), &["m1:1"], Some(true), "");
-        expect(&set(2), &["m1:1"], Some(false), "m2:1 lags");
+        expect(&set(2), &["m1:1"], Some(false), "m2:1 is behind");
         expect(&(set(2) + &set(0)), &["m1:1"], Some(true), "");
     }
 }
@@ -97,6 +97,24 @@ fn a_replica_set_without_a_primary_takes_no_writes() {
         "no member is the primary",
     );
     expect(&(members("name", &[PRIMARY, SECONDARY, DEAD]) + &config), &[], Some(false), "Bring back m2:1");
+}
+
+#[test]
+fn two_primaries_or_a_late_journal_get_no_yes() {
+    expect(
+        &members("name", &[PRIMARY, PRIMARY, SECONDARY]),
+        &[],
+        None,
+        "more than one member is the primary",
+    );
+    let date = "optimeDate: ISODate('2026-12-31T10:00:00Z')";
+    for (durable, survives) in
+        [("2026-12-31T08:00:00Z", false), ("2026-12-31T09:59:59Z", true), ("1970-01-01T00:00:00Z", true)]
+    {
+        let late = format!("{SECONDARY}, {date}, optimeDurableDate: ISODate('{durable}')");
+        let text = members("name", &[&format!("{PRIMARY}, {date}"), &format!("{SECONDARY}, {date}"), &late]);
+        expect(&text, &["m1:1"], Some(survives), "");
+    }
 }
 
 #[test]
@@ -233,16 +251,23 @@ fn two_data_centres(east: [&str; 3], west: [&str; 3]) -> String {
 
 #[test]
 fn replicas_without_data_are_no_replicas() {
-    for (full, empty) in
-        [("41.5 GiB", "90.1 KiB"), ("1,2 TB", "300 MB"), ("80 MiB", "0 bytes"), ("41GB", "2GB")]
-    {
+    for (full, empty) in [
+        ("41.5 GiB", "90.1 KiB"),
+        ("1,2 TB", "300 MB"),
+        ("80 MiB", "0 bytes"),
+        ("41GB", "2GB"),
+        ("41 GiB", "15 GiB"),
+        ("41 GiB", "?"),
+    ] {
         let text = two_data_centres([full; 3], [empty; 3]);
         expect(&text, &["east"], None, "nodetool rebuild");
         expect(&text, &[], None, "nodetool rebuild");
         expect(&text, &["west"], Some(true), "Yes");
         expect(&text, &["10.9.0.1"], Some(true), "Yes");
     }
-    expect(&two_data_centres(["41 GiB"; 3], ["41 GiB", "41 GiB", "90 KiB"]), &["east"], None, "10.9.1.3");
+    for wiped in ["90 KiB", "1.1 GiB"] {
+        expect(&two_data_centres(["41 GiB"; 3], ["41 GiB", "41 GiB", wiped]), &["east"], None, "10.9.1.3");
+    }
     for (east, west) in [("1.01 GiB", "990 MiB"), ("41 GiB", "25 GiB"), ("900 KiB", "70 KiB")] {
         expect(&two_data_centres([east; 3], [west; 3]), &["east"], Some(true), "Yes");
     }
@@ -321,6 +346,13 @@ fn only_a_healthy_etcd_is_told_that_it_can_lose_a_member() {
     for (text, reason) in [
         (healthy.replacen("4, 9, 9", "5, 9, 9", 1), "terms differ"),
         (healthy.replacen("4, 9, 9", "4, 90000, 90000", 2), "far behind"),
+        (healthy.replace("4, 9, 9", "4, 90000, 90000").replacen(", 90000, \n", ", 9, \n", 1), "far behind"),
+        (
+            (1..=5).fold(healthy.clone(), |all, at| {
+                format!("{at}a2b3c4d5e6f7a8b, started, e, p, c, false\n{all}")
+            }),
+            "has 5 voters",
+        ),
         (healthy + "| | | alarm:NOSPACE |\n", "NOSPACE"),
     ] {
         assert!(referral(&text).unwrap().finding.contains(reason), "{text}");

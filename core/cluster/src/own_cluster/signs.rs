@@ -24,6 +24,8 @@ impl Signs {
 pub enum Alarm {
     /// `rs.status()` lists no primary.
     NoPrimary,
+    /// It lists more than one.
+    SeveralPrimaries,
     /// A Redis node reports `cluster_state:fail`.
     ClusterDown,
     /// Redis's nodes don't agree about the slots.
@@ -48,9 +50,9 @@ pub struct Voter {
 /// Below this size, Cassandra's own tables explain any difference in load.
 const LEAST_BYTES: u128 = 5 << 20;
 /// Compaction and repair make one copy of the data larger than another, but not by this factor.
-const DATA_CENTRE_RATIO: u128 = 3;
-/// Nodes also differ by their tokens and by large partitions.
-const NODE_RATIO: u128 = 50;
+const COPY_RATIO: u128 = 2;
+/// Nodes that have only a part of the data also differ by their tokens and by large partitions.
+const NODE_RATIO: u128 = 10;
 
 impl Cluster {
     /// The running Cassandra nodes whose load is far too small for their replicas, in ascending order. A node owns its ranges
@@ -65,9 +67,15 @@ impl Cluster {
             let running = members().filter(|(_, node)| node.state.is_running());
             let loads: Vec<(usize, u128)> =
                 running.filter_map(|(at, node)| Some((at, node.bytes?.into()))).collect();
-            let Some(most) = loads.iter().map(|it| it.1).max().filter(|_| *factor > 0) else { continue };
-            empty.extend(loads.iter().filter(|it| is_far_below(it.1, most, NODE_RATIO)).map(|it| it.0));
             let count = members().count() as u128;
+            let Some(most) = loads.iter().map(|it| it.1).max().filter(|_| *factor > 0) else {
+                // Without any load, nothing shows that this data centre has its copy.
+                let running = members().filter(|(_, node)| *factor > 0 && node.state.is_running());
+                copies.push((name, 0, running.map(|(at, _)| (at, 0)).collect()));
+                continue;
+            };
+            let ratio = if count <= u128::from(*factor) { COPY_RATIO } else { NODE_RATIO };
+            empty.extend(loads.iter().filter(|it| is_far_below(it.1, most, ratio)).map(|it| it.0));
             let total = loads.iter().map(|it| it.1).sum::<u128>() * count / loads.len() as u128;
             copies.push((name, total / count.min((*factor).into()), loads));
         }
@@ -77,7 +85,7 @@ impl Cluster {
                 Strategy::NetworkTopology(factors) => factors.iter().any(|(it, _)| it == name),
                 _ => true,
             });
-            if has_all_keyspaces && is_far_below(copy, largest, DATA_CENTRE_RATIO) {
+            if has_all_keyspaces && is_far_below(copy, largest, COPY_RATIO) {
                 empty.extend(loads.iter().map(|it| it.0));
             }
         }

@@ -57,8 +57,8 @@ pub fn referral(whole: &str) -> Option<Referral> {
     let etcd = super::etcd::finding(&whole[..whole.floor_char_boundary(limit::PASTE_BYTES)]).map(|finding| {
         Referral {
             finding,
-            hint: "Run it with --cluster to list all members. To try failures, open /systems/#sys=etcd.",
-            page: Some(("systems/#sys=etcd".into(), "See how etcd fails over")),
+            hint: "Run it with --cluster to list all members. To try failures, open /systems/#etcd.",
+            page: Some(("systems/#etcd".into(), "See how etcd fails over")),
         }
     });
     etcd.or_else(|| {

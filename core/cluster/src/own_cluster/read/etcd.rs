@@ -23,6 +23,7 @@ struct Member<'a> {
     leader: Option<&'a str>,
     term: Option<u64>,
     index: Option<u64>,
+    applied_index: Option<u64>,
     /// The number of the output that listed it last.
     output: usize,
     /// True if a later output lacks it.
@@ -35,6 +36,8 @@ struct Status<'a> {
     /// Alarms and errors, each with the number of its output.
     errors: Vec<(usize, &'a str)>,
     output: usize,
+    /// The ids of the voters in `etcdctl member list`.
+    listed: Vec<&'a str>,
 }
 
 /// `None` if the text has no such output.
@@ -79,11 +82,16 @@ impl<'a> Status<'a> {
                 leader: (cells[flag] == "true").then_some(id),
                 term: numbers.next(),
                 index: numbers.next(),
+                applied_index: numbers.next(),
                 ..Member::default()
             });
             let is_text =
                 |cell: &&str| cell.starts_with(char::is_alphabetic) && cell.parse::<bool>().is_err();
             error = error.or(cells[flag..].iter().copied().find(is_text));
+        } else if let [id, "started" | "unstarted", .., last] = cells[..]
+            && is_id(id)
+        {
+            self.list(id, last == "true");
         } else if line.contains("etcdctl") || cells.first() == Some(&"ENDPOINT") {
             self.output += 1;
         }
@@ -92,6 +100,9 @@ impl<'a> Status<'a> {
 
     fn value(&mut self, endpoint: &'a str, value: &Value<'a>) {
         let number = |key| value.text_of(key).and_then(|text| text.parse().ok());
+        if let Some(id) = value.text_of("ID").filter(|_| value.get("peerURLs").is_some()) {
+            return self.list(id, value.text_of("isLearner") == Some("true"));
+        }
         if value.get("raftTerm").is_none() {
             let endpoint = value.text_of("Endpoint").unwrap_or_default();
             return value.items.iter().for_each(|item| self.value(endpoint, item));
@@ -105,10 +116,17 @@ impl<'a> Status<'a> {
             leader,
             term: number("raftTerm"),
             index: number("raftIndex"),
+            applied_index: number("raftAppliedIndex"),
             ..Member::default()
         });
         let error = value.items_of("errors").first().map(|error| error.text);
         self.add_error(error.or(leader.is_none().then_some("no leader")));
+    }
+
+    fn list(&mut self, id: &'a str, is_learner: bool) {
+        if !is_learner && !self.listed.contains(&id) && self.listed.len() < MAX_MEMBERS {
+            self.listed.push(id);
+        }
     }
 
     fn add_error(&mut self, error: Option<&'a str>) {
@@ -148,7 +166,7 @@ impl<'a> Status<'a> {
         let voters = || answers().filter(|member| !member.is_learner);
         let leaders = distinct(answers().filter_map(|member| member.leader)).len();
         let alarm = self.errors.iter().find_map(|(_, error)| error.split_once("alarm:"));
-        let indices = || voters().filter_map(|member| member.index);
+        let indices = || voters().flat_map(|member| [member.index, member.applied_index]).flatten();
         Some(if leaders > 1 {
             format!("They name {leaders} leaders. The cluster is split, or these are separate clusters.")
         } else if let Some((_, rest)) = alarm {
@@ -160,6 +178,8 @@ impl<'a> Status<'a> {
             format!("A member reports an error, so writes may fail: “{}”.", shortened(error))
         } else if distinct(voters().filter_map(|member| member.term)).len() > 1 {
             "Their Raft terms differ, so a member may be cut off from the leader.".into()
+        } else if self.listed.len() > self.members.iter().filter(|member| !member.is_learner).count() {
+            format!("The member list has {} voters, so the status of some is missing.", self.listed.len())
         } else if indices().max()? - indices().min()? > MAX_LAG {
             "A member is far behind, so it may not be able to confirm writes.".into()
         } else {

@@ -113,12 +113,15 @@ fn scalar<'a>(value: &Value<'a>) -> &'a str {
     inner.or(value.items.first()).map_or(value.text, scalar)
 }
 
-/// From `optimeDate` or, if that is missing, from `optime`.
+/// From `optimeDate` or, if that is missing, from `optime`. A majority write also waits for the journal, which may be further behind.
 fn optime(member: &Value<'_>) -> Option<i64> {
     let from_date = |date: &str| date.parse().map(|millis: i64| millis / 1000).ok().or_else(|| seconds(date));
     let stamp = member.get("optime").map(|optime| scalar(optime.get("ts").unwrap_or(optime)));
     let date = member.get("optimeDate").map(scalar).and_then(from_date);
-    date.or_else(|| stamp?.parse::<u32>().ok().map(i64::from))
+    let applied = date.or_else(|| stamp?.parse::<u32>().ok().map(i64::from))?;
+    // A member without a journal has the year 1970 there.
+    let durable = member.get("optimeDurableDate").map(scalar).and_then(from_date).filter(|it| *it > 0);
+    Some(durable.map_or(applied, |durable| durable.min(applied)))
 }
 
 /// Reads `2026-03-01T10:00:48Z`. All dates of one output have the same time zone.

@@ -33,7 +33,9 @@ pub fn signs(text: &str, cluster: &Cluster) -> Signs {
     match cluster.database {
         Database::MongoDb => {
             found.scan(&text, |_, _| {});
+            let is_split = cluster.nodes.iter().any(|node| found.primaries.get(&*node.name) > Some(&1));
             let alarm = found.lacks_primary(cluster, &text).then_some(Alarm::NoPrimary);
+            let alarm = alarm.or(is_split.then_some(Alarm::SeveralPrimaries));
             return Signs { alarm, ..Signs::default() };
         }
         Database::Redis => found.scan(&text, Found::redis_line),
@@ -72,8 +74,8 @@ struct Found<'a> {
     /// Indices into [`ALARMS`], each with the command that raised it.
     alarms: Vec<(usize, &'a str)>,
     is_check: bool,
-    /// For each member in `rs.status()`, whether its set has a primary.
-    has_primary: BTreeMap<&'a str, bool>,
+    /// For each member in `rs.status()`, the number of primaries in its set.
+    primaries: BTreeMap<&'a str, usize>,
     /// The words that may name each voter, and whether it can lead.
     voters: Vec<(Vec<String>, bool)>,
     lagging_voters: usize,
@@ -122,23 +124,21 @@ impl<'a> Found<'a> {
         }
         let members = || value.items_of("members").iter().filter(|member| member.get("stateStr").is_some());
         if value.is_complete && members().count() > 1 {
-            let has_primary = members().any(|member| member.text_of("stateStr") == Some("PRIMARY"));
-            self.has_primary
-                .extend(members().filter_map(|member| Some((member.text_of("name")?, has_primary))));
+            let count = members().filter(|member| member.text_of("stateStr") == Some("PRIMARY")).count();
+            self.primaries.extend(members().filter_map(|member| Some((member.text_of("name")?, count))));
         }
         value.items.iter().for_each(|item| self.object(item, read));
     }
 
     /// `rs.conf()` and `sh.status()` show no states, so they prove nothing.
     fn lacks_primary(&self, cluster: &Cluster, text: &str) -> bool {
-        let mut known = cluster.nodes.iter().filter_map(|node| self.has_primary.get(node.name.as_str()));
+        let mut known = cluster.nodes.iter().filter_map(|node| self.primaries.get(node.name.as_str()));
         if cluster.is_replica_set() {
             // The members may have been pasted without the rest of their document.
-            let has_states =
-                known.next().is_some() || self.has_primary.len() < 2 && text.contains("stateStr");
+            let has_states = known.next().is_some() || self.primaries.len() < 2 && text.contains("stateStr");
             has_states && cluster.datasets[0].partitions.iter().all(|it| it.leader.is_none())
         } else {
-            known.any(|has_primary| !has_primary)
+            known.any(|count| *count == 0)
         }
     }
 

@@ -54,8 +54,9 @@ const OMISSIONS: [(Omission, &str); 11] = [
     (Omission::Priorities, "priorities"),
 ];
 
-const ALARMS: [(Alarm, &str); 6] = [
+const ALARMS: [(Alarm, &str); 7] = [
     (Alarm::NoPrimary, "no-primary"),
+    (Alarm::SeveralPrimaries, "several-primaries"),
     (Alarm::ClusterDown, "cluster-down"),
     (Alarm::Disagreement, "disagreement"),
     (Alarm::FailedCheck, "failed-check"),

@@ -377,7 +377,7 @@ impl Analysis {
         } else if !behind.is_empty() && names.cluster.database == Database::MongoDb {
             sentence(
                 &behind,
-                "lags or is delayed, so writes wait for it",
+                "is behind or delayed, so writes wait for it",
                 "lag or are delayed, so writes wait for them",
             )
         } else if !behind.is_empty() {

@@ -124,7 +124,7 @@ impl Objections {
             Objection::MissingData => (
                 "Can't tell: some replicas seem to have no data".into(),
                 format!(
-                    "The load of {} is far below that of other nodes, so reads there may miss data.",
+                    "The load of {} is far below that of other nodes, or not shown. So reads there may miss data.",
                     names.nodes(&self.without_data)
                 ),
                 advice(
@@ -143,6 +143,12 @@ const fn alarm_words(alarm: Alarm) -> [&'static str; 4] {
             "An election needs a majority of the votes, including those of arbiters.",
             "Find out why no primary is elected.",
             "Start the members and arbiters that are down, and check the network between them. Don't stop another member.",
+        ],
+        Alarm::SeveralPrimaries => [
+            "Can't tell: more than one member is the primary",
+            "An old primary may not know yet that it was replaced. Its last writes can be rolled back.",
+            "Run `rs.status()` again, on each member.",
+            "If they still disagree, check the network between them. Don't stop a member.",
         ],
         Alarm::ClusterDown => [
             "Can't tell: a node says that the cluster is down",
