@@ -3,12 +3,13 @@
 use super::{running::checks, scenario};
 use proptest::{collection::vec, prelude::*, sample::Index};
 use quorate_core::{
+    causes,
     load::LoadRun,
     notation::{from_text, to_text},
     real_systems::{Chosen, all},
     results::{RaftRun, Run, Simulation},
     scenario::{Edit, Pane, Scenario, parse},
-    util::{Digest, Named},
+    util::{Digest, Named, at_once},
 };
 use quorate_figures::{
     Shared, catalog, explain,
@@ -189,6 +190,39 @@ fn setups_without_a_system_have_their_own_clusters() {
         "down: n1, n2\nsetup \"Three\":\n  copies: 3\nsetup \"Five\":\n  copies: 5\nnodes: 5\n\
          expect a stopped partition in \"Three\"\nexpect no stopped partition in \"Five\"",
     );
+}
+
+#[test]
+fn the_first_listed_node_of_each_setup_leads() {
+    for (nodes, leader) in [("D, B, C", "D"), ("C, A, B", "C"), ("B, C", "B")] {
+        assert_met(&format!(
+            "replication: leader\nship interval: 50 ms\nfailure detection: timeout 30 ms\nsetup:\n  nodes: A, B, C\n\
+             setup:\n  nodes: {nodes}\nat 2 ms Ann writes x = 1\nat 20 ms {leader} crashes\n\
+             expect a lost write in setup 2\nexpect no lost write in setup 1"
+        ));
+    }
+}
+
+const THREE_AND_FIVE: &str = "replication: leader\nacknowledge: sync\nrun for: 200 ms\nclient timeout: 50 ms\n\
+    setup \"Three\":\n  nodes: 3\nsetup \"Five\":\n  nodes: 5\nat 2 ms Ann writes x = 1\nat 20 ms n5 crashes\n\
+    at 40 ms Ann writes x = 2\nexpect no failed request in \"Three\"\nexpect a failed request in \"Five\"";
+
+#[test]
+fn a_kept_setup_keeps_only_its_own_name_and_expectations() {
+    let both = scenario(THREE_AND_FIVE);
+    for (at, name) in ["Three", "Five"].into_iter().enumerate() {
+        let kept = both.edited_together(&modes::keep(&both, at)).unwrap();
+        assert_eq!((kept.setup_count(), kept.narration().label(0)), (1, Some(name)));
+        assert_eq!(answers(&kept), [Some(true)]);
+    }
+}
+
+#[test]
+fn a_node_that_only_one_setup_has_can_be_its_cause() {
+    let both = scenario(THREE_AND_FIVE);
+    let findings = at_once(async |pace| causes::investigate(&causes::TIMELINE, &both, pace).await);
+    assert!(!findings.claims[0].scenario.address().contains("kill"), "{:?}", findings.claims[0].suspects);
+    assert!(from_text(THREE_AND_FIVE).warnings[0].message.starts_with("This is ignored in setup 1."));
 }
 
 #[test]

@@ -62,7 +62,8 @@ impl Suspect {
         let mut add = |kind, is_readers| all.push(Suspect { kind, is_readers });
         let (ours, theirs) = (scenario.experiment(), example.experiment());
         if has_messages || is_load {
-            let ignored = if is_load { Vec::new() } else { ours.ignored_lines(scenario.now()) };
+            let own = scenario.only_mode(lane);
+            let ignored = if is_load { Vec::new() } else { own.experiment().ignored_lines(own.now()) };
             for (at, line) in ours.script().iter().enumerate().rev() {
                 if line.verb.request_options().is_none() && ignored.iter().all(|(other, _)| *other != at) {
                     add(SuspectKind::Line(at, line.clone()), !theirs.script().contains(line));

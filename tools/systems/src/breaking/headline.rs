@@ -108,6 +108,9 @@ fn found(study: &Study, report: &Report, story: &Story, replay: &Replay) -> (Str
         }
         0 if has_own => "Quorate didn’t have to add a failure.".into(),
         0 => "Nothing crashes, and no link breaks. The requests alone are enough.".into(),
+        _ if words::is_outdated(&study.question) => {
+            "This link has an older simulation. The corrected one may need fewer failures, or none.".into()
+        }
         _ if !report.is_shortest() && study.was_cancelled => {
             "You stopped the search, so there may be a shorter story.".into()
         }

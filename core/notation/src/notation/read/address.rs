@@ -22,7 +22,7 @@ use alloc::{
 };
 use quorate_model::{
     real_systems::{Chosen, Values},
-    scenario::{Cluster, Problem, SETTINGS, Scenario, ScriptLine, Text, parse},
+    scenario::{Cluster, Problem, SETTINGS, Scenario, SchemeKind, ScriptLine, Text, parse},
 };
 
 pub(super) struct Source<'a> {
@@ -119,6 +119,7 @@ impl Source<'_> {
             if !fields.parse().scenario.experiment().traits().is_simulated() {
                 fields.set("repl", scenario.setting("repl"));
             }
+            self.follow_listed_order(&mut fields, setup, remarks);
             let alone = fields.parse();
             if let Some(problem) = alone.problems.iter().find(|it| Owner::of(&it.field) == Owner::Cluster) {
                 let (message, allowed) = in_words(&problem.value, problem);
@@ -127,6 +128,28 @@ impl Source<'_> {
             scenario = scenario.with_setup(setup - 1, &alone.scenario, has_clusters && setup == 2);
         }
         scenario
+    }
+
+    /// Nodes are ordered by their ids, which a name gets where it first appears. So a later setup is told which node leads.
+    fn follow_listed_order(&self, fields: &mut Fields, setup: usize, remarks: &mut Remarks) {
+        let Some(entry) = self.entries.iter().find(|it| (it.line.setup, it.key()) == (setup, "nodes")) else {
+            return;
+        };
+        let ids = entry.value.iter().flat_map(|value| value.split('_'));
+        let mut listed: Vec<u32> = ids.filter_map(|id| id.strip_prefix('n')?.parse().ok()).collect();
+        let alone = fields.parse().scenario;
+        let has_first = alone.experiment().traits().has_failover || alone.setting("first") != value::NONE;
+        if has_first && fields.get("first").is_none() && listed.first().is_some_and(|first| *first != 1) {
+            fields.set("first", format!("n{}", listed.remove(0)));
+        }
+        let is_placed = alone.now().scheme() != SchemeKind::Ring && fields.get("first").is_some();
+        if !self.script.is_empty() && (is_placed || !listed.is_sorted()) {
+            let message = "These nodes keep the order in which they first appear in the text.";
+            remarks.warn(
+                entry.line.line,
+                Remark::new(entry.line.column, message, "the same order in each setup"),
+            );
+        }
     }
 
     fn items(&self, remarks: &mut Remarks) -> Vec<Item> {

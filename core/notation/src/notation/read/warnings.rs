@@ -54,7 +54,7 @@ fn of_setups(source: &Source<'_>, scenario: &Scenario, remarks: &mut Remarks) {
         [_, _, (line, _)] if drawn == 2 => (line, "The picture shows only the first two setups."),
         _ => return,
     };
-    let allowed = "setups with the same kind of replication in the view “time”, two clusters in “racks”, or hot spots in “load”";
+    let allowed = "setups that all have one leader, or all have none, in the view “time”, two clusters in “racks”, or hot spots in “load”";
     remarks.warn(line, Remark::new(1, message, allowed));
 }
 
@@ -122,11 +122,17 @@ fn of_events(
     remarks: &mut Remarks,
 ) {
     let (cluster, experiment) = (scenario.now(), scenario.experiment());
-    for (at, why) in experiment.ignored_lines(cluster) {
-        let (line, column, event) = script[at];
+    let setups = (0..scenario.modes().len()).map(|mode| scenario.only_mode(mode));
+    let ignored: Vec<_> = setups.map(|setup| setup.experiment().ignored_lines(setup.now())).collect();
+    for (number, (at, why)) in
+        (1..).zip(&ignored).flat_map(|(number, all)| all.iter().map(move |it| (number, it)))
+    {
+        let (line, column, event) = script[*at];
+        let is_shared = ignored.iter().all(|all| all.iter().any(|(other, _)| other == at));
+        let place = if is_shared { String::new() } else { format!(" in setup {number}") };
         let warning = Remark::new(
             column,
-            format!("This is ignored. It {why}."),
+            format!("This is ignored{place}. It {why}."),
             "an event that can happen in this run",
         );
         let longer = format!("run for: {}", time_text((event.at_ns + 2_000_000_000).into()));

@@ -37,6 +37,8 @@ pub fn keep(scenario: &Scenario, mode: usize) -> Vec<Edit> {
 fn only(scenario: &Scenario, kept: &[usize]) -> Vec<Edit> {
     let moved = kept.iter().enumerate().flat_map(|(to, from)| copy(scenario, *from, scenario, to));
     let mut edits: Vec<Edit> = moved.chain([Edit::set("modes", kept.len())]).collect();
+    edits.extend(["labels", "expect"].into_iter().filter_map(|key| renumbered(scenario, key, kept)));
+    edits.extend((scenario.has_other_cluster(1) && kept != [0, 1]).then_some(Edit::Compare(None)));
     let Ok(mut edited) = scenario.edited_together(&edits) else { return edits };
     let first = scenario.only_mode(kept[0]);
     for setting in scenario.shared_settings() {
@@ -53,6 +55,19 @@ fn only(scenario: &Scenario, kept: &[usize]) -> Vec<Edit> {
     });
     edits.extend((own != edited).then(|| Edit::set("own", own.setting("own"))));
     edits
+}
+
+/// For a list whose items may start with the number of a setup: the edit that lets them follow the kept modes.
+fn renumbered(scenario: &Scenario, key: &str, kept: &[usize]) -> Option<Edit> {
+    let old = scenario.setting(key);
+    let item = |item: &str| match item.split_once('.').map(|(number, rest)| (number.parse::<usize>(), rest)) {
+        Some((Ok(number), rest)) => {
+            Some(format!("{}.{rest}", kept.iter().position(|at| at + 1 == number)? + 1))
+        }
+        _ => Some(item.into()),
+    };
+    let new = old.split('_').filter_map(item).reduce(|all, item| all + "_" + &item);
+    Some(new.unwrap_or_else(|| "none".into())).filter(|new| *new != old).map(|new| Edit::set(key, new))
 }
 
 pub fn remove(scenario: &Scenario, mode: usize) -> Vec<Edit> {
@@ -75,7 +90,7 @@ pub(in crate::timeline) fn comparing(scenario: &Scenario) -> Comparing {
         return Comparing::Stop(settle(alternative, false));
     }
     if scenario.modes().len() > 1 {
-        return Comparing::Stop(vec![Edit::set("modes", 1)]);
+        return Comparing::Stop(only(scenario, &[0]));
     }
     let example = scenario.example();
     let count = example.modes().len();
