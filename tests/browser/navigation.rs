@@ -1,7 +1,7 @@
 //! The page never writes over an address that the reader has gone to, and a link is one entry of the history.
 
 use quorate::state::State;
-use quorate_tests::webdriver::Outcome;
+use quorate_tests::webdriver::{Outcome, site};
 use serde_json::json;
 
 use crate::{
@@ -111,4 +111,16 @@ fn an_edit_after_a_cancelled_link_leaves_that_link_in_the_history() -> Outcome {
     reader.back()?;
     assert_eq!(reader.address()?, slow);
     Ok(())
+}
+
+#[test]
+fn presenting_keeps_an_address_that_came_as_a_query() -> Outcome {
+    let reader = Reader::blank()?;
+    reader.go(&format!("{}play/?v=1&s=twelve", site()?.url()))?;
+    reader.says("h1", "Node-L joined")?;
+    reader.rest()?;
+    reader.press("present")?;
+    reader.wait("the presentation", "location.search === '?present'")?;
+    assert!(reader.url()?.ends_with("?present#v=1&s=twelve"), "{}", reader.url()?);
+    reader.check()
 }
