@@ -14,7 +14,7 @@ const LOOK: [(&str, &str); 3] = [("at", "end"), ("theme", "auto"), ("text", "nor
 /// Hides a line from the reader of texts for a moment.
 const HIDDEN: &str = "#\u{1}";
 
-/// What the reader typed. Each undo step and each entry of the browser's history has its own.
+/// The text that the reader typed. Each undo step and each entry of the browser's history has its own.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Typed {
     pub text: String,
@@ -22,7 +22,7 @@ pub struct Typed {
     pub good: Option<String>,
 }
 
-/// What the editor shows: the typed text, with the changes that were made on the page since.
+/// The text in the editor: the typed one, with the changes that were made on the page since.
 pub struct Draft {
     pub text: String,
     pub reading: Reading,
