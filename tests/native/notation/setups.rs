@@ -208,6 +208,12 @@ const THREE_AND_FIVE: &str = "replication: leader\nacknowledge: sync\nrun for: 2
     at 40 ms Ann writes x = 2\nexpect no failed request in \"Three\"\nexpect a failed request in \"Five\"";
 
 #[test]
+fn a_review_with_one_observer_runs_each_setup_alone() {
+    let review = causes::review(Some(&causes::TIMELINE), &scenario(THREE_AND_FIVE));
+    assert_eq!(review.are_met, [Some(true), Some(true)]);
+}
+
+#[test]
 fn a_kept_setup_keeps_only_its_own_name_and_expectations() {
     let both = scenario(THREE_AND_FIVE);
     for (at, name) in ["Three", "Five"].into_iter().enumerate() {
@@ -243,7 +249,8 @@ fn removing_a_setup_leaves_the_others_as_they_ran() {
     for gone in 0..3 {
         let two = three.edited_together(&modes::remove(&three, gone)).unwrap();
         for (to, from) in (0..3).filter(|at| *at != gone).enumerate() {
-            assert_eq!(digest(&two.only_mode(to)), digest(&three.only_mode(from)), "{gone}, {from}");
+            let alone = scenario(&format!("retries: 100\n{}{EVENTS}", setups[from]));
+            assert_eq!(digest(&two.only_mode(to)), Ok(digest(&alone).unwrap()), "{gone}, {from}");
         }
     }
 }

@@ -3,7 +3,7 @@
 use super::{Cluster, Database, Node, Strategy};
 use alloc::vec::Vec;
 
-/// What a paste shows besides its [`Cluster`].
+/// The alarms and voters in a paste. A [`Cluster`] has no fields for them.
 #[doc(hidden)]
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Signs {
