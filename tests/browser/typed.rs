@@ -248,8 +248,14 @@ fn the_text_stays_while_its_run_is_computed_and_when_that_is_cancelled() -> Outc
     reader.wait("the run to be cancelled", "window.isCancelled")?;
     editor_has(&reader, &text)?;
     assert_eq!((reader.text("h1")?, reader.address()?), (headline, quick.into()));
+    // If the page reads the text before its view has arrived, the run can only be stopped.
+    let late_view = "{ const get = fetch; fetch = async (url, ...rest) => {
+        while (/racks.wasm/.test(url) && !/nodes=1000/.test(location.hash)) await new Promise(go => setTimeout(go, 20));
+        return get(url, ...rest);
+    } }";
+    reader.cdp("Page.addScriptToEvaluateOnNewDocument", &json!({ "source": late_view }))?;
     reader.reload()?;
-    reader.wait("the text to run", "window.isCancelled")?;
+    reader.says(".working", "Stopped")?;
     editor_has(&reader, &text)
 }
 

@@ -22,8 +22,15 @@ pub(super) struct LoadingProps {
 #[component]
 pub(super) fn Loading(LoadingProps { pane, is_beside, dispatch }: &LoadingProps) -> Html {
     let (pane, class) = (*pane, classes!("view", "loading", is_beside.then_some("beside")));
-    let on_load = dispatch.reform(|part: &'static ViewBundle| Action::AddPart(part.engines));
-    placeholder(class, use_loading(move || load(pane), on_load))
+    let has_arrived = use_state_eq(|| false);
+    let arrive = has_arrived.setter();
+    let on_load = dispatch.reform(move |part: &'static ViewBundle| {
+        arrive.set(true);
+        Action::AddPart(part.engines)
+    });
+    let retry = use_loading(move || load(pane), on_load);
+    // A slow run follows. It shows its own progress, and the reader may stop it.
+    if *has_arrived { html! { <section {class} /> } } else { placeholder(class, retry) }
 }
 
 /// Takes the place of a part that is on its way, or that could not be loaded.
