@@ -39,7 +39,7 @@ const look = EditorView.theme({
 
 /** Colours comments, and the start of each line: its time, its keyword or the name of its setting. */
 const decorator = new MatchDecorator({
-  regexp: /^\s*(?:at\s+[\d.]+\s*[a-zµ]*|expect\b|setup\b|[^:#"]+:)|"[^"]*"|(?<!\S)#.*/gi,
+  regexp: /^\s*(?:(?:at|every\s.*?\s(?:to|until))\s+[\d.]+\s*[a-zµ]*|expect\b|setup\b|[^:#"]+:)|"[^"]*"|(?<!\S)#.*/gi,
   decoration: ([text]) => text.startsWith('"') ? null : Decoration.mark({ class: text.startsWith("#") ? "comment" : "start" }),
 });
 const colours = ViewPlugin.define((view) => ({

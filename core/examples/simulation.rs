@@ -1,18 +1,15 @@
-//! Simulates the scenarios whose URLs are passed as arguments, and prints a report for each mode of each scenario.
+//! Runs the scenario texts in the files that are passed as arguments, and prints their verdicts.
 
-use quorate_core::{consistency, results::Simulation, scenario::parse};
+use std::{env, error::Error, fs};
 
-fn main() {
-    for address in std::env::args().skip(1) {
-        let parsed = parse(&address);
-        for problem in &parsed.problems {
-            println!("{problem}");
+fn main() -> Result<(), Box<dyn Error>> {
+    for file in env::args().skip(1) {
+        let report = quorate_core::front::run(&fs::read_to_string(&file)?)?;
+        for setup in report.setups() {
+            println!("{file}, {}", setup.name());
+            setup.guarantees().iter().for_each(|check| println!("  {}: {check}", check.name()));
         }
-        for mode in 0..parsed.scenario.modes().len() {
-            match Simulation::new(&parsed.scenario, mode) {
-                Ok(simulation) => println!("{}", consistency::report(simulation.trace())),
-                Err(error) => println!("{error}"),
-            }
-        }
+        report.expectations().iter().for_each(|check| println!("{check}"));
     }
+    Ok(())
 }

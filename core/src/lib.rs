@@ -1,6 +1,9 @@
 //! The model behind Quorate: how databases partition and replicate data, which quorums hold, and what happens over time when nodes
 //! and links fail. It does no I/O and draws nothing.
 //!
+//! **Start with [`front::run`].** It takes a scenario text, and is all that most programs need. The other modules are the model's
+//! inner workings.
+//!
 //! Everything on the page is derived from its URL (its "address"):
 //!
 //! ```text
@@ -73,6 +76,10 @@
 //! ```
 #![no_std]
 #![forbid(unsafe_code)]
+
+extern crate alloc;
+
+pub mod front;
 
 #[doc(inline)]
 pub use quorate_causes::causes;

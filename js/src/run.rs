@@ -3,7 +3,6 @@ pub mod metrics;
 pub mod names;
 pub mod operations;
 pub mod raft;
-mod simulated;
 pub mod verdicts;
 pub mod versions;
 
@@ -19,7 +18,7 @@ use metrics::RunMetrics;
 use names::{ActorName, Digits, Nanoseconds};
 use operations::Operations;
 use quorate_core::{
-    results::overturned,
+    results::{Play, Played},
     scenario::{Pane, Scenario},
     trace::{Ended, Trace},
     util::{Digest, limit},
@@ -28,7 +27,6 @@ use quorate_figures::catalog;
 use quorate_js_keys::words;
 use raft::RunRaft;
 use serde::{Deserialize, Serialize};
-use simulated::Simulated;
 use std::rc::Rc;
 use tsify::{Ts, Tsify};
 use verdicts::{RunLost, RunVerdict};
@@ -125,7 +123,7 @@ pub fn mermaid(address: Ts<Address>, options: Option<Ts<RunOptions>>) -> Answer<
 struct SimulatedMode {
     scenario: Scenario,
     mode: u32,
-    simulation: Simulated,
+    simulation: Played,
     warnings: Vec<TextRemark>,
 }
 
@@ -165,10 +163,11 @@ impl SimulatedMode {
             let cause = "has no replication to simulate: add repl=leader, and a script such as do=1.put.x.1";
             return Err(refused(of_view.unwrap_or(cause)));
         }
-        let modes = Simulated::modes(&scenario);
+        let modes = Play::setups(&scenario) as u32;
         let mode = options.mode.as_ref().map_or(Ok(1), |mode| mode.integer(1..=modes));
         let mode = mode.map_err(|error| error.at("mode"))?;
-        let simulation = Simulated::new(&scenario.only_mode(mode as usize - 1))
+        let simulation = Play::new(&scenario, mode as usize - 1)
+            .and_then(|play| play.run())
             .map_err(|cause| refused(of_view.unwrap_or(&cause)))?;
         Ok(SimulatedMode { scenario, mode, simulation, warnings })
     }
@@ -184,12 +183,13 @@ impl RunResult {
         let simulation = Rc::new(simulation);
         let trace = simulation.trace();
         let fates = simulation.fates();
-        let judge = |corrected: &Scenario| Some(Simulated::new(corrected).ok()?.verdicts());
-        let verdicts = overturned(simulation.verdicts(), (&scenario, mode as usize - 1), &judge);
+        let verdicts = Play::new(&scenario, mode as usize - 1)
+            .map(|play| play.verdicts(&simulation))
+            .unwrap_or_default();
         Ok(RunResult {
             address: scenario.address(),
             mode,
-            modes: Simulated::modes(&scenario),
+            modes: Play::setups(&scenario) as u32,
             digest: format!("{:016x}", Digest::of(trace).value()),
             end: trace.end_ns.into(),
             ended: trace.ended.into(),
@@ -202,7 +202,7 @@ impl RunResult {
             expectations: CheckedExpectation::all(&scenario),
             warnings,
             metrics: RunMetrics::new(&simulation),
-            raft: simulation.raft().map(RunRaft::new),
+            raft: simulation.elections().map(RunRaft::new),
             operations: Operations(Rc::clone(&simulation)),
             events: has_events.then(|| Events(Rc::clone(&simulation))),
         })

@@ -35,8 +35,8 @@ pub struct Recording {
 }
 
 /// The name of the story that plays an incident.
-pub fn story_name(system: &System, incident: &Incident) -> String {
-    format!("{}-incident-{}", system.id, incident.id)
+pub fn story_name(system: &System, incident: &str) -> String {
+    format!("{}-incident-{incident}", system.id)
 }
 
 fn word<T: PartialEq>(words: &[(T, &'static str)], meaning: &T) -> &'static str {
@@ -101,7 +101,7 @@ pub fn pack(stories: &[Story]) -> Result<String, String> {
 
 impl Recording {
     pub fn of(system: &'static System, incident: &Incident) -> Option<Recording> {
-        let start = story_name(system, incident) + "\t";
+        let start = story_name(system, incident.id) + "\t";
         let fields: Vec<&str> =
             PACKED.lines().find_map(|line| line.strip_prefix(&start))?.split('\t').collect();
         let [release, settings, version, date, takes, requests, reigns, contents] = fields[..] else {

@@ -1,17 +1,14 @@
-//! A story is a scenario text. The same file runs in the simulator and on real servers.
+//! A story is a case that has a line `#: lab`. The same file runs in the simulator and on real servers.
 
 use crate::{
+    incidents::story_name,
     seen::{MS, Seen},
     summary::{Disagreement, Summary},
     take::Take,
 };
+use quorate_cases::{Case, varied};
 use quorate_model::{
-    consistency,
-    protocol::Behaviour,
-    real_systems::System,
-    results::{RaftRun, Simulation},
-    scenario::Scenario,
-    trace::EventKind,
+    protocol::Behaviour, real_systems::System, results::Play, scenario::Scenario, trace::EventKind,
 };
 use quorate_notation::notation::from_text;
 use std::{
@@ -27,8 +24,9 @@ const TELLING: [&str; 8] = ["v", "s", "title", "names", "say", "expect", "show",
 
 #[derive(Clone, Debug)]
 pub struct Story {
-    /// The file's name, without `.txt`.
+    /// The name of its takes.
     pub name: String,
+    pub text: String,
     pub scenario: Scenario,
     /// The folder of its takes.
     folder: PathBuf,
@@ -46,30 +44,36 @@ fn lab() -> &'static Path {
 }
 
 impl Story {
-    /// All stories of the lab, by name.
+    /// All stories of the lab, by name. A case has one for each line `#: lab`.
     pub fn all() -> Result<Vec<Story>, String> {
-        let files = fs::read_dir(lab().join("stories")).map_err(|error| format!("lab/stories: {error}"))?;
-        let mut stories = files
-            .flatten()
-            .map(|file| Story::read(&file.path(), &lab().join("takes")))
-            .collect::<Result<Vec<_>, _>>()?;
+        let mut stories = Vec::new();
+        for case in quorate_cases::under(&quorate_cases::folder().join("systems"))? {
+            for (_, changes) in case.notes().filter(|(key, _)| *key == "lab") {
+                let text = varied(&case.text, &changes.split_terminator("; ").collect::<Vec<_>>());
+                let mut story = Story::read(&Case { text, ..case.clone() }, &lab().join("takes"))?;
+                if let Some(system) = story.system().filter(|_| case.is_listed()) {
+                    story.name = story_name(system, case.id());
+                }
+                stories.push(story);
+            }
+        }
         stories.sort_by(|one, other| one.name.cmp(&other.name));
         Ok(stories)
     }
 
-    /// A story of the lab, or the path of a file. The takes of a file outside the lab are next to it.
+    /// A story of the lab, or the path of a file. The takes of a file are next to it.
     pub fn find(name: &str) -> Result<Story, String> {
-        let ours = lab().join("stories");
-        let file = if name.contains(['/', '.']) { name.into() } else { ours.join(format!("{name}.txt")) };
-        let file = fs::canonicalize(file)
-            .map_err(|_| format!("there is no story {name}: name one of lab/stories, or a file"))?;
-        let folder = file.parent().filter(|folder| fs::canonicalize(&ours).ok().as_deref() != Some(folder));
-        Story::read(&file, folder.unwrap_or(&lab().join("takes")))
+        let missing =
+            || format!("there is no story {name}: name one that `cargo xtask lab compare` lists, or a file");
+        if !name.contains(['/', '.']) {
+            return Story::all()?.into_iter().find(|story| story.name == name).ok_or_else(missing);
+        }
+        let file = fs::canonicalize(name).map_err(|_| missing())?;
+        Story::read(&Case::read(&file)?, file.parent().unwrap_or(&file))
     }
 
-    fn read(file: &Path, folder: &Path) -> Result<Story, String> {
-        let text = fs::read_to_string(file).map_err(|error| format!("{}: {error}", file.display()))?;
-        let reading = from_text(&text);
+    fn read(case: &Case, folder: &Path) -> Result<Story, String> {
+        let (file, reading) = (&case.path, from_text(&case.text));
         let errors = reading
             .errors
             .iter()
@@ -83,8 +87,7 @@ impl Story {
             let line = experiment.script()[*at].line();
             return Err(format!("{}: the simulator ignores {line}, which {why}", file.display()));
         }
-        let name = file.file_stem().unwrap_or_default().to_string_lossy().into();
-        Ok(Story { name, scenario, folder: folder.into() })
+        Ok(Story { name: case.id().into(), text: case.text.clone(), scenario, folder: folder.into() })
     }
 
     /// `None` for etcd, which the simulator knows as Raft.
@@ -131,12 +134,11 @@ impl Story {
     }
 
     pub fn simulated(&self) -> Result<Seen, String> {
-        if self.scenario.experiment().traits().has_elections {
-            let run = RaftRun::new(&self.scenario, None)?;
-            return Ok(Seen::simulated(&run.trace, &run.fates().lost, true));
+        let played = Play::new(&self.scenario, 0)?.run_checked()?;
+        let (trace, mut lost) = (played.trace(), played.fates().lost);
+        if played.elections().is_some() {
+            return Ok(Seen::simulated(trace, &lost, true));
         }
-        let trace = Simulation::checked(&self.scenario, 0, None)?;
-        let mut lost = consistency::lost(&trace);
         // The lab can't look into a node that is down, so it sees no loss while such a node is the only one that had a write.
         let is_down = |node| {
             let of_node =
@@ -146,11 +148,11 @@ impl Story {
             changes.next().is_some_and(|what| what != EventKind::Restarted)
         };
         let has_leader = self.system().is_none_or(System::has_leader);
-        if Seen::simulated(&trace, &[], has_leader).reigns.iter().all(|reign| reign.to_ms < trace.end_ns / MS)
+        if Seen::simulated(trace, &[], has_leader).reigns.iter().all(|reign| reign.to_ms < trace.end_ns / MS)
         {
             lost.retain(|lost| !is_down(lost.node));
         }
-        Ok(Seen::simulated(&trace, &lost, has_leader))
+        Ok(Seen::simulated(trace, &lost, has_leader))
     }
 
     pub fn compare(&self) -> Result<Comparison, String> {

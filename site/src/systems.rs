@@ -64,12 +64,10 @@ fn reference(system: &'static System) -> Value {
 
 /// The link that opens an incident. It opens on this page, or in the playground if the system has elected or several leaders.
 pub(crate) fn link(system: &'static System, incident: &Incident) -> String {
-    let model = default_behaviour(true).id();
-    let Some(example) = system.example() else {
-        return format!("#sys={}&what={}&model={model}", system.id, incident.id);
-    };
-    let [system, set] = Chosen::new(system).with_settings(incident.set).address();
-    format!("../play/#v=1&s={example}&sys={system}&set={set}&model={model}&{}", incident.params)
+    match system.example() {
+        Some(_) => format!("../play/#{}", incident.address(system)),
+        None => format!("#sys={}&what={}&model={}", system.id, incident.id, default_behaviour(true).id()),
+    }
 }
 
 /// Converts text to HTML, formatting anything in backticks as code.

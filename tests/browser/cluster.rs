@@ -20,7 +20,7 @@ fn switch_off_a_rack(page: &Page) -> Outcome {
 
 #[test]
 fn nothing_is_requested_or_stored_once_a_paste_is_accepted() -> Outcome {
-    let server = Site::new(xtask::dist()).serve(0)?;
+    let server = Site::new(xtask::tested_site()).serve(0)?;
     let page = Page::blank()?;
     page.go(&format!("{}cluster/", server.url()))?;
     settle(&page)?;

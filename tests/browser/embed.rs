@@ -415,7 +415,7 @@ fn startup_errors_explain_the_cause_and_the_fix() -> Outcome {
     let no_wasm = format!("script-src {ours}; connect-src {ours}");
     let no_fetch = format!("script-src {ours} 'wasm-unsafe-eval'; connect-src 'self'");
     let half = Site::new(xtask::root().join("www")).policy(None).serve(0)?;
-    let wrong = Site::new(xtask::dist()).page("/playground.js", "<p>Not found</p>").serve(0)?;
+    let wrong = Site::new(xtask::tested_site()).page("/playground.js", "<p>Not found</p>").serve(0)?;
     let cases = [
         (site()?.url(), Some(no_wasm), "csp", "'wasm-unsafe-eval' to its script-src"),
         (site()?.url(), Some(no_fetch), "csp", "to its connect-src"),
@@ -509,7 +509,7 @@ fn a_frame_only_accepts_known_messages_from_its_parent() -> Outcome {
         SCENARIOS[0]
     );
     // Served from our own origin, so that the test can look into the frame.
-    let server = Site::new(xtask::dist()).page("/post", html).policy(None).serve(0)?;
+    let server = Site::new(xtask::tested_site()).page("/post", html).policy(None).serve(0)?;
     let page = Page::blank()?;
     page.go(&format!("{}post", server.url()))?;
     let figure = "document.querySelector('iframe').contentDocument?.querySelector('quorate-sim')";

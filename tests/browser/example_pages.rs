@@ -30,8 +30,9 @@ const FRAME: &str = "return ['.sentence', 'h1', '.stage', '.dock', '.more'].map(
 #[test]
 fn every_example_has_its_title_headline_and_picture_as_html() -> Outcome {
     for example in preset::all() {
-        let html =
-            std::fs::read_to_string(xtask::dist().join(format!("examples/{}/index.html", example.id)))?;
+        let html = std::fs::read_to_string(
+            xtask::tested_site().join(format!("examples/{}/index.html", example.id)),
+        )?;
         assert_eq!(html.matches("<title>").count(), 1, "{}", example.id);
         assert!(html.contains("</h1>") && !html.contains("<title>Quorate<"), "{}", example.id);
         for stage in ["for-wide", "for-narrow"] {
@@ -77,7 +78,7 @@ fn the_page_becomes_the_playground_with_the_changes_of_its_link() -> Outcome {
 #[test]
 fn a_page_that_is_opened_from_disk_says_so() -> Outcome {
     let reader = Reader::blank()?;
-    reader.go(&format!("file://{}", xtask::dist().join("play/index.html").display()))?;
+    reader.go(&format!("file://{}", xtask::tested_site().join("play/index.html").display()))?;
     reader.says(".incomplete", "can’t run from a file")
 }
 

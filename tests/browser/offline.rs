@@ -23,7 +23,8 @@ fn keep(page: &Page, url: &str) -> Outcome {
 
 #[test]
 fn the_whole_site_works_after_its_server_is_gone() -> Outcome {
-    let (reader, server) = (Reader::blank()?, Site::new(xtask::dist()).under("blog/quorate").serve(0)?);
+    let (reader, server) =
+        (Reader::blank()?, Site::new(xtask::tested_site()).under("blog/quorate").serve(0)?);
     let url = server.url();
     keep(&reader, &url)?;
     drop(server);

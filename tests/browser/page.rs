@@ -37,7 +37,7 @@ fn the_settings_come_into_view_on_a_phone() -> Outcome {
 
 #[test]
 fn the_site_works_under_any_path_and_host() -> Outcome {
-    let plain_host = Site::new(xtask::dist()).under("/blog/quorate/").policy(None).serve(0)?;
+    let plain_host = Site::new(xtask::tested_site()).under("/blog/quorate/").policy(None).serve(0)?;
     let page = Page::blank()?;
     page.go(&format!("{}play/", plain_host.url()))?;
     page.wait("the page to start", "document.querySelector('.page')")?;

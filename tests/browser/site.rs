@@ -138,10 +138,11 @@ fn one_theme_is_for_all_pages() -> Outcome {
 
 /// All pages except the playground, the examples' pages that turn into it, and the iframe page for embedded figures.
 fn pages() -> Outcome<Vec<String>> {
-    let files = xtask::build::files_under(&xtask::dist())?;
+    let files = xtask::build::files_under(&xtask::tested_site())?;
     let pages = files.iter().filter(|file| file.ends_with("index.html")).filter_map(|file| file.parent());
-    let paths =
-        pages.filter_map(|page| page.strip_prefix(xtask::dist()).ok()).map(|path| path.display().to_string());
+    let paths = pages
+        .filter_map(|page| page.strip_prefix(xtask::tested_site()).ok())
+        .map(|path| path.display().to_string());
     Ok(paths
         .filter(|path| path != "play" && path != "embed" && !path.starts_with("examples/"))
         .map(|path| format!("{path}/"))

@@ -82,7 +82,7 @@ fn a_button_that_disappears_passes_the_focus_to_the_headline() -> Outcome {
 #[test]
 fn a_missing_script_is_reported() -> Outcome {
     let page = Page::blank()?;
-    let server = Site::new(xtask::dist()).page("/patch.js", "Blocked by a proxy").serve(0)?;
+    let server = Site::new(xtask::tested_site()).page("/patch.js", "Blocked by a proxy").serve(0)?;
     page.go(&format!("{}systems/#sys=mysql&what=crash", server.url()))?;
     page.wait("the message", "document.querySelector('.incomplete')")
 }
@@ -90,7 +90,8 @@ fn a_missing_script_is_reported() -> Outcome {
 #[test]
 fn without_the_simulator_the_page_shows_no_wrong_answer() -> Outcome {
     let page = Page::blank()?;
-    let server = Site::new(xtask::dist()).page("/programs/systems_bg.wasm", "Blocked by a proxy").serve(0)?;
+    let server =
+        Site::new(xtask::tested_site()).page("/programs/systems_bg.wasm", "Blocked by a proxy").serve(0)?;
     page.go(&format!("{}systems/#sys=mysql&what=crash", server.url()))?;
     page.wait("the message", "!document.querySelector('#failure').hidden")?;
     assert_eq!(page.find("#tool")?.text()?, "");

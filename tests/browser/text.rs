@@ -80,7 +80,7 @@ fn an_editor_that_cannot_be_fetched_can_be_tried_again() -> Outcome {
     reader.wait("the button", "document.querySelector('.text [name=load]')")?;
     block(&reader, &[])?;
     reader.press("load")?;
-    editor_says(&reader, "example: quarter")
+    editor_says(&reader, "nodes: A, B, C, D")
 }
 
 #[test]

@@ -40,6 +40,11 @@ fn editor_has(reader: &Reader, text: &str) -> Outcome {
     Ok(())
 }
 
+/// The text that the editor starts with for an example.
+fn written_out(example: &str) -> String {
+    notation::to_text(&notation::written_out(&scenario::parse(&format!("v=1&s={example}")).scenario))
+}
+
 fn insert(reader: &Reader, text: &str) -> Outcome {
     reader.cdp("Input.insertText", &json!({ "text": text })).map(drop)
 }
@@ -80,7 +85,7 @@ fn survives(way: impl Fn(&Reader) -> Outcome) -> Outcome {
 
 fn open_twelve(reader: &Reader) -> Outcome {
     reader.open_example("twelve")?;
-    editor_has(reader, "example: twelve\n")
+    editor_has(reader, &written_out("twelve"))
 }
 
 fn go(reader: &Reader, steps: i32) -> Outcome {
@@ -135,7 +140,7 @@ fn the_text_survives_another_example_and_undo() -> Outcome {
 fn the_text_survives_its_own_example_and_back() -> Outcome {
     survives(|reader| {
         reader.open_example("quarter")?;
-        editor_has(reader, "example: quarter\n")?;
+        editor_has(reader, &written_out("quarter"))?;
         go(reader, -1)
     })
 }
@@ -171,7 +176,7 @@ fn the_last_keys_survive_although_the_page_has_not_read_them() -> Outcome {
         |reader| reader.reload(),
         |reader| {
             go(reader, -1)?;
-            editor_has(reader, "example: twelve\n")?;
+            editor_has(reader, &written_out("twelve"))?;
             go(reader, 1)
         },
         |reader| reader.tab("settings").and_then(|()| reader.tab("text")),
@@ -179,13 +184,13 @@ fn the_last_keys_survive_although_the_page_has_not_read_them() -> Outcome {
     for way in ways {
         let reader = editing("v=1&s=twelve")?;
         reader.follow_here(START)?;
-        editor_has(&reader, "example: quarter\n")?;
+        editor_has(&reader, &written_out("quarter"))?;
         reader.js(&format!("{NO_PAUSE}; {CONTENT}.focus()"))?;
-        reader.keys("{Control+End}nodes: 6 # last")?;
+        reader.keys("{Control+End}copies: 2 # last")?;
         let entries = reader.js("return history.length")?;
         way(&reader)?;
-        editor_has(&reader, "example: quarter\nnodes: 6 # last")?;
-        reader.wait("the text to run", "location.hash.includes('nodes=6')")?;
+        editor_has(&reader, &(written_out("quarter") + "copies: 2 # last"))?;
+        reader.wait("the text to run", "location.hash.includes('rf=2')")?;
         assert_eq!(reader.js("return [history.length, sessionStorage.length]")?, json!([entries, 0]));
         reader.check()?;
     }
@@ -310,7 +315,7 @@ fn stored_values_of_other_formats_are_ignored() -> Outcome {
         reader.shows_example("quarter")?;
         assert_eq!(reader.js("return document.querySelector('.drawer').hidden")?, true, "{state}");
         reader.tab("text")?;
-        editor_has(&reader, "example: quarter\n")?;
+        editor_has(&reader, &written_out("quarter"))?;
     }
     reader.check()
 }

@@ -20,7 +20,7 @@ function freshCheckout() {
 }
 
 /**
- * Starts a server in a fresh checkout, and returns its URL once its output matches `ready`. The test `t` fails if the output
+ * Starts a server in a fresh checkout, and returns its URL and its folder once its output matches `ready`. The test `t` fails if the output
  * matches `failed` first. At its end, the server and all its child processes are stopped.
  */
 export async function serveFreshCheckout(t, [program, ...words], { ready, failed }) {
@@ -48,7 +48,7 @@ export async function serveFreshCheckout(t, [program, ...words], { ready, failed
   await Promise.race([decided, closed]);
   assert.ok(ready.test(output) && !failed.test(output), `${program} ${words.join(" ")} failed:\n${output}`);
   assert.ok(existsSync(join(cwd, "node_modules/esbuild")), "the packages are installed in the copy");
-  return `http://127.0.0.1:${port}/`;
+  return { url: `http://127.0.0.1:${port}/`, cwd };
 }
 
 /** Checks that the program answers a press, and that the editor opens, which is bundled from npm packages. */
@@ -59,5 +59,5 @@ export async function tryPlayground(t, url) {
   await page.press(button(/Add Node-E/));
   await page.wait(`/Node-E/.test(document.querySelector("h1").textContent)`);
   await page.press(button(/As text/));
-  await page.wait(`/ring/.test(${inside(".editor", ".cm-content")}.textContent)`);
+  await page.wait(`/Node-E/.test(${inside(".editor", ".cm-content")}.textContent)`);
 }

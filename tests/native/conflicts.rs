@@ -3,7 +3,6 @@
 use quorate_core::{
     consistency::{self, Guarantee, Merges},
     crdt::{Crdt, ReplicaId, Rga, TextOp, transform},
-    real_systems::MULTI_LEADER,
     results::Simulation,
     scenario::parse,
     trace::{Actor, EventKind},
@@ -51,29 +50,6 @@ fn conflicts_end_as_they_did_in_the_real_systems() {
             _ => "1.put.x.Old_200.put.x.Baz_210.put.x.Foo_220.put.x.Bar.c2",
         };
         assert_eq!(outcome(&format!("sys={system}&skew=none&until=500ms&do={script}")), wanted, "{row}");
-    }
-}
-
-#[test]
-fn each_incident_ends_as_its_text_says() {
-    for system in MULTI_LEADER {
-        for incident in system.manual().incidents {
-            let wanted = match (system.id, incident.id) {
-                ("mysql-ring" | "mariadb-ring" | "pglogical", "update") => "Bar,Foo,none",
-                (_, "ids") => "Foo,Bar,both",
-                (_, "likes") => "2,2,none",
-                ("cosmos", _) => ",,none",
-                ("yjs", _) => "Bar,Bar,none",
-                _ => "Foo,Foo,none",
-            };
-            let set = if incident.set.is_empty() { "none" } else { incident.set };
-            assert_eq!(
-                outcome(&format!("sys={}&set={set}&model=5&{}", system.id, incident.params)),
-                wanted,
-                "{}",
-                system.id
-            );
-        }
     }
 }
 

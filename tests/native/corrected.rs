@@ -79,9 +79,7 @@ fn other_edits_keep_the_behaviour_of_a_link() {
 #[test]
 fn no_lab_story_needs_its_line_behaviour() {
     for story in Story::all().unwrap() {
-        let file = format!("{}/../lab/stories/{}.txt", env!("CARGO_MANIFEST_DIR"), story.name);
-        let text = std::fs::read_to_string(file).unwrap();
-        let lines: Vec<&str> = text.lines().filter(|line| !line.starts_with("behaviour")).collect();
+        let lines: Vec<&str> = story.text.lines().filter(|line| !line.starts_with("behaviour")).collect();
         let mut plain = story.clone();
         plain.scenario = read(&lines.join("\n"));
         assert_eq!(plain.simulated(), story.simulated(), "{}", story.name);

@@ -31,7 +31,7 @@ const LAYERS: [(&str, &str); 21] = [
     ("tools/cluster", "model kit cluster"),
     ("tools/histories", "model kit recorded"),
     ("tools/keys", "model kit keys"),
-    ("lab", "model notation"),
+    ("lab", "model notation cases"),
     ("tools/systems", "model forecast kit timeline lab"),
 ];
 

@@ -2,6 +2,7 @@
 
 mod addresses;
 mod behaviour;
+mod cases;
 mod causes;
 mod clocks;
 mod cluster_failures;
@@ -12,6 +13,7 @@ mod corrected;
 mod dumps;
 mod errors;
 mod experiment;
+mod front;
 mod golden;
 mod histories;
 mod history_page;
@@ -35,7 +37,6 @@ mod slices;
 mod source;
 mod stale_rate;
 mod staleness;
-mod stories;
 mod survival;
 mod swarm;
 mod texts;

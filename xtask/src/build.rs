@@ -101,7 +101,8 @@ pub fn write_dist(site: Option<&str>) -> Outcome {
     }
     minify(&staged.join(module::FOLDER).join("quorate-keys.js"))?;
     module::publish(&staged)?;
-    Run::new("node", ["xtask/node/prerender.mjs"]).args([&staged]).go()?;
+    all(["0", "1"]
+        .map(|share| Run::new("node", ["xtask/node/prerender.mjs"]).args([&staged]).args([share, "2"])))?;
     page::finish(&staged, Options { site, reloads: false })?;
     Run::new("node", ["xtask/node/publish.mjs"]).args([&staged]).go()?;
     replace(&dist(), &staged)?;

@@ -1,12 +1,13 @@
-//! `cargo xtask test`: runs all checks, the quick ones first.
+//! `cargo xtask test` checks the site as `serve` builds it. `cargo xtask test release` builds what we ship, and runs all other checks.
 
 use std::panic::resume_unwind;
+use std::path::PathBuf;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::thread;
 use std::time::Instant;
 
 use crate::failure::{Failure, Outcome};
-use crate::run::{Run, all, timed};
+use crate::run::{Meter, Run, all, metered, timed};
 use crate::setup::{self, For};
 use crate::{build, root, size};
 
@@ -19,7 +20,8 @@ struct Step {
     work: fn() -> Outcome,
 }
 
-const STEPS: [Step; 15] = [
+/// `cargo xtask test`, the quick steps first.
+const FIRST_TIER: &[Step] = &[
     Step { name: "fmt", claim: "the code is formatted", next: "cargo fmt", work: fmt },
     Step { name: "js", claim: "lints and types of JavaScript", next: LINT, work: js },
     Step { name: "python", claim: "format, lints and types of the lab", next: LINT, work: python },
@@ -27,17 +29,38 @@ const STEPS: [Step; 15] = [
     Step { name: "clippy", claim: "lints, native", next: LINT, work: clippy },
     Step { name: "doc", claim: "documentation without warnings", next: LINT, work: doc },
     Step { name: "no-std", claim: "core needs no std", next: "use only core and alloc", work: no_std },
-    Step { name: "unit", claim: "native tests", next: GOLDEN, work: unit },
-    Step { name: "build", claim: "the release build", next: "fix the errors above", work: release },
+    Step {
+        name: "native",
+        claim: "native tests and cases, except the slow ones",
+        next: GOLDEN,
+        work: native,
+    },
     Step { name: "clippy-wasm", claim: "lints, as compiled for the page", next: LINT, work: clippy_wasm },
+    Step { name: "serve", claim: "`serve` works in a fresh checkout", next: SERVE, work: serve },
+    Step { name: "module", claim: "that site's module in Node.js", next: "fix what it names", work: module },
+    Step { name: "pages", claim: "that site's pages and views in Chromium", next: BROWSER, work: pages },
+];
+
+/// `cargo xtask test release`
+const RELEASE: &[Step] = &[
+    Step { name: "slow", claim: "the slow native tests", next: GOLDEN, work: slow },
+    Step { name: "build", claim: "the release build", next: "fix the errors above", work: release },
     Step { name: "size", claim: "the size of the download", next: "see what grew", work: sizes },
     Step { name: "compat", claim: "programs and links of earlier releases work", next: COMPAT, work: compat },
-    Step { name: "serve", claim: "`serve` works in a fresh checkout", next: SERVE, work: serve },
     Step { name: "node", claim: "the JavaScript module in Node.js", next: "fix what it names", work: node },
     Step { name: "browser", claim: "the page in Chromium", next: BROWSER, work: browser },
 ];
 
-/// A fast check to run between edits. A full run skips it, because `fmt` and `unit` cover the same ground.
+/// These steps start at once, in the background, so that no core is idle until their turn.
+const HEAD_STARTS: [(&str, fn() -> Outcome); 2] = [("serve", serve), ("build", release_quietly)];
+
+/// The files in `tests/node` that need the release: its speed, its memory or its package.
+const NODE_OF_RELEASE: [&str; 0] = [];
+
+/// The browser tests that open every page and every view.
+const PAGES: [&str; 0] = [];
+
+/// A fast check to run between edits. A full run skips it, because `fmt` and `native` cover the same ground.
 const QUICK: Step =
     Step { name: "quick", claim: "format and native tests, except the slow ones", next: GOLDEN, work: quick };
 
@@ -72,7 +95,7 @@ const SLOW: [&str; 15] = [
 /// once.
 pub(crate) const FEATURES: &str = "--features quorate-tests/browser";
 
-/// True during a full run, which turns incremental compilation off. Nothing is compiled twice in a full run, so incremental
+/// True while a whole tier runs, which turns incremental compilation off. Nothing is compiled twice then, so incremental
 /// compilation would only waste a fifth of the time.
 static IS_WHOLE_RUN: AtomicBool = AtomicBool::new(false);
 
@@ -88,49 +111,59 @@ const SERVE: &str = "`serve` must install all that it needs: see xtask/src/setup
 const BROWSER: &str = "`cargo xtask serve` and look; to run one test: \
     cargo test --features browser --test browser <name>";
 
-/// Installs any missing tools, then runs the named steps (all by default). Stops at the first failure.
+/// Installs any missing tools, then runs the named steps, or else the first tier. Stops at the first failure.
 pub fn run(names: &[String]) -> Outcome {
     if let Some(step) = [QUICK, ECOSYSTEM].iter().find(|step| names == [step.name]) {
         return timed(step.name, step.claim, step.work).map_err(|failure| failure.or_next(step.next));
     }
-    IS_WHOLE_RUN.store(names.is_empty(), Ordering::Relaxed);
-    if let Some(unknown) = names.iter().find(|name| STEPS.iter().all(|step| step.name != name.as_str())) {
+    let chosen = chosen(names)?;
+    IS_WHOLE_RUN.store(names.is_empty() || names == ["release"], Ordering::Relaxed);
+    let start = Instant::now();
+    setup::run(For::Testing)?;
+    let begin = |(at, step): (usize, &&Step)| {
+        let (meter, head_start) =
+            (Meter::default(), HEAD_STARTS.iter().find(|it| it.0 == step.name && at > 0));
+        let own = meter.clone();
+        (meter, head_start.map(|&(_, work)| thread::spawn(move || own.count(work))))
+    };
+    let begun: Vec<_> = chosen.iter().enumerate().map(begin).collect();
+    let mut processor_s = 0.0;
+    for (step, (meter, head_start)) in chosen.iter().zip(begun) {
+        metered(&meter, step.name, step.claim, || match head_start {
+            Some(thread) => thread.join().unwrap_or_else(|panic| resume_unwind(panic)),
+            None => (step.work)(),
+        })
+        .map_err(|failure| failure.or_next(step.next))
+        .map_err(|failure| Failure::new(format!("{}: {failure}", step.name)))?;
+        processor_s += meter.seconds();
+    }
+    let (count, seconds) = (chosen.len(), start.elapsed().as_secs_f32());
+    println!("\n{count} steps passed, 0 failed, in {seconds:.1} s, processor time {processor_s:.1} s");
+    Ok(())
+}
+
+fn chosen(names: &[String]) -> Outcome<Vec<&'static Step>> {
+    let is_meant = |step: &Step, name: &str| match name {
+        "release" => RELEASE.iter().any(|it| it.name == step.name),
+        "unit" => ["native", "slow"].contains(&step.name),
+        // Both test the site that `serve` leaves behind.
+        "module" | "pages" => step.name == name || step.name == "serve",
+        _ => step.name == name,
+    };
+    let steps = || FIRST_TIER.iter().chain(RELEASE);
+    if let Some(unknown) = names.iter().find(|name| !steps().any(|step| is_meant(step, name))) {
         return Err(
             Failure::new(format!("there is no step `{unknown}`")).or_next(format!("choose from: {}", list()))
         );
     }
-    let start = Instant::now();
-    setup::run(For::Testing)?;
-    let chosen: Vec<_> =
-        STEPS.iter().filter(|step| names.is_empty() || names.iter().any(|name| name == step.name)).collect();
-    // The release build runs in the background until a step needs it, so that no core is idle.
-    let is_later = chosen.iter().skip(1).any(|step| step.name == "build");
-    let mut build = is_later.then(|| thread::spawn(release_quietly));
-    let mut serving = None;
-    for step in &chosen {
-        // The end of the build and the steps after it leave a core idle, so `serve` compiles meanwhile.
-        if step.name == "build" && chosen.iter().any(|step| step.name == "serve") {
-            serving = Some(thread::spawn(serve));
-        }
-        timed(step.name, step.claim, || {
-            if let Some(serving) = serving.take_if(|_| step.name == "serve") {
-                return serving.join().unwrap_or_else(|panic| resume_unwind(panic));
-            }
-            if let Some(build) = build.take_if(|_| step.name == "build") {
-                build.join().unwrap_or_else(|panic| resume_unwind(panic))?;
-            }
-            (step.work)()
-        })
-        .map_err(|failure| failure.or_next(step.next))
-        .map_err(|failure| Failure::new(format!("{}: {failure}", step.name)))?;
-    }
-    println!("\n{} steps passed, 0 failed, in {:.1} s", chosen.len(), start.elapsed().as_secs_f32());
-    Ok(())
+    let named = steps().filter(|step| names.iter().any(|name| is_meant(step, name)));
+    Ok(if names.is_empty() { FIRST_TIER.iter().collect() } else { named.collect() })
 }
 
-/// The names of the steps, in order.
+/// The names of the steps, in order, and then those for several steps.
 pub fn list() -> String {
-    format!("quick {} ecosystem", STEPS.map(|step| step.name).join(" "))
+    let steps: Vec<&str> = FIRST_TIER.iter().chain(RELEASE).map(|step| step.name).collect();
+    format!("quick {} ecosystem unit release", steps.join(" "))
 }
 
 fn cargo(words: &str) -> Run {
@@ -164,18 +197,26 @@ fn deny() -> Outcome {
     cargo("deny --log-level warn check licenses bans sources").go()
 }
 
-fn unit() -> Outcome {
-    let tests = || cargo(&format!("test --no-fail-fast {FEATURES} --lib --bins --test native"));
-    tests().args(["--no-run"]).go()?;
-    // Doc tests use one core, so they run while the release build still uses the other.
-    cargo(&format!("test {FEATURES} --doc")).go()?;
-    tests().go()
+fn native_tests() -> Run {
+    cargo(&format!("test --no-fail-fast {FEATURES} --lib --bins --test native --"))
+}
+
+fn without_slow() -> impl Iterator<Item = &'static str> {
+    SLOW.iter().flat_map(|name| ["--skip", name])
+}
+
+fn native() -> Outcome {
+    native_tests().args(without_slow()).go()?;
+    cargo(&format!("test {FEATURES} --doc")).go()
+}
+
+fn slow() -> Outcome {
+    native_tests().args(SLOW).go()
 }
 
 fn quick() -> Outcome {
     fmt()?;
-    let skipped = SLOW.iter().flat_map(|name| ["--skip", name]);
-    cargo(&format!("test --no-fail-fast {FEATURES} --lib --test native -- --quiet")).args(skipped).go()
+    native_tests().args(["--quiet"]).args(without_slow()).go()
 }
 
 fn clippy() -> Outcome {
@@ -211,8 +252,6 @@ fn writers() -> Run {
 
 fn release_quietly() -> Outcome {
     build::release_compilers(true).into_iter().try_for_each(Run::quietly)?;
-    // This only fills Cargo's cache. The step `clippy-wasm` reports any findings.
-    drop(build::page_linter().quietly());
     writers().quietly()?;
     release()
 }
@@ -229,21 +268,40 @@ fn compat() -> Outcome {
     release()?;
     all([
         Run::new("node", ["--test", "tests/compat/core-paths/program.test.mjs"]),
+        Run::new("node", ["tests/compat/public.mjs"]),
         Run::new("node", ["tests/compat/check.mjs", "--xtask"]).args([build::native("xtask")]),
     ])
 }
 
+/// The step `serve` leaves its site here.
+fn served() -> PathBuf {
+    build::target().join("served")
+}
+
 fn serve() -> Outcome {
-    Run::new("node", ["--test", "tests/ecosystem/serve.test.mjs"]).quietly()
+    Run::new("node", ["--test", "tests/ecosystem/serve.test.mjs"]).env("QUORATE_SERVED", served()).quietly()
+}
+
+fn module() -> Outcome {
+    node_tests(&NODE_OF_RELEASE)?.env("QUORATE_DIST", served()).go()
+}
+
+fn pages() -> Outcome {
+    browser_tests().args(PAGES).env("QUORATE_DIST", served()).go()
 }
 
 fn node() -> Outcome {
     release()?;
-    let tests = build::files_under(&root().join("tests/node"))?;
+    node_tests(&[])?.go()
+}
+
+fn node_tests(except: &[&str]) -> Outcome<Run> {
+    let mut tests = build::files_under(&root().join("tests/node"))?;
+    tests.retain(|file| {
+        file.extension().is_some_and(|e| e == "mjs") && !except.iter().any(|it| file.ends_with(it))
+    });
     // By default, Node.js leaves one core idle.
-    Run::new("node", ["--test".into(), format!("--test-concurrency={}", cores())])
-        .args(tests.iter().filter(|file| file.extension().is_some_and(|e| e == "mjs")))
-        .go()
+    Ok(Run::new("node", ["--test".into(), format!("--test-concurrency={}", cores())]).args(tests))
 }
 
 fn ecosystem() -> Outcome {
@@ -256,9 +314,12 @@ fn ecosystem() -> Outcome {
 
 fn browser() -> Outcome {
     release()?;
+    browser_tests().go()
+}
+
+fn browser_tests() -> Run {
     // The tests often wait for the next frame, so one thread per core plus one extra keeps the machine busy.
-    let threads = cores() + 1;
-    cargo(&format!("test {FEATURES} --test browser -- --test-threads {threads}")).go()
+    cargo(&format!("test {FEATURES} --test browser -- --test-threads {}", cores() + 1))
 }
 
 fn cores() -> usize {

@@ -37,6 +37,11 @@ pub fn dist() -> PathBuf {
     root().join("dist")
 }
 
+/// The site that browser tests open: the folder in `QUORATE_DIST`, or else the release.
+pub fn tested_site() -> PathBuf {
+    std::env::var_os("QUORATE_DIST").map_or_else(dist, PathBuf::from)
+}
+
 /// The path of the checks in `tests/everywhere`, once compiled to WebAssembly.
 pub fn everywhere() -> PathBuf {
     root().join("target/everywhere.wasm")

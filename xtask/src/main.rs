@@ -24,7 +24,7 @@ const COMMANDS: [Command; 10] = [
     Command {
         name: "test",
         arguments: "[step…]",
-        does: "run every check, or only those named; `test quick` between edits",
+        does: "check the site as `serve` builds it; `test release` runs the rest, `test quick` is for edits",
         run: check::run,
     },
     Command {

@@ -1,14 +1,53 @@
 //! Starts other programs, with the project's own tools first on PATH and with readable error messages.
 
+use std::cell::RefCell;
 use std::ffi::OsStr;
+use std::io::{self, Read};
 use std::panic::resume_unwind;
-use std::process::{Command, Stdio};
-use std::sync::Mutex;
+use std::process::{Child, Command, ExitStatus, Stdio};
+use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::{Arc, Mutex};
 use std::thread;
 use std::time::Instant;
 
+use wait4::Wait4;
+
 use crate::failure::{Failure, Outcome};
 use crate::{root, tools};
+
+/// Adds up the processor time of programs, and of those that they wait for, in ms.
+#[derive(Clone, Default)]
+pub struct Meter(Arc<AtomicU64>);
+
+thread_local! {
+    /// The meter for the programs that this thread starts.
+    static METER: RefCell<Meter> = RefCell::default();
+}
+
+impl Meter {
+    pub fn current() -> Meter {
+        METER.with_borrow(Meter::clone)
+    }
+
+    /// Counts the programs that `work` starts.
+    pub fn count<T>(&self, work: impl FnOnce() -> T) -> T {
+        let outer = METER.replace(self.clone());
+        let result = work();
+        METER.set(outer);
+        result
+    }
+
+    pub fn seconds(&self) -> f32 {
+        self.0.load(Ordering::Relaxed) as f32 / 1_000.0
+    }
+
+    fn wait(mut child: Child) -> io::Result<ExitStatus> {
+        let ended = child.wait4()?;
+        let ms = (ended.rusage.utime + ended.rusage.stime).as_millis();
+        Meter::current().0.fetch_add(ms as u64, Ordering::Relaxed);
+        Ok(ended.status)
+    }
+}
 
 /// A command to run from the repository root.
 pub struct Run {
@@ -55,7 +94,7 @@ impl Run {
 
     /// Runs the program and shows its output in the terminal.
     pub fn go(mut self) -> Outcome {
-        let status = self.command.status().map_err(|e| self.not_started(&e))?;
+        let status = self.command.spawn().and_then(Meter::wait).map_err(|e| self.not_started(&e))?;
         if status.success() {
             Ok(())
         } else {
@@ -65,12 +104,21 @@ impl Run {
 
     /// Runs the program and shows its output only if it fails.
     pub fn quietly(mut self) -> Outcome {
-        let output = self.command.output().map_err(|e| self.not_started(&e))?;
-        if output.status.success() {
+        let mut output = Vec::new();
+        let mut run = |command: &mut Command| {
+            let (mut reader, writer) = io::pipe()?;
+            let child = command.stdin(Stdio::null()).stdout(writer.try_clone()?).stderr(writer).spawn()?;
+            // The pipe only ends once the command has let go of it too.
+            command.stdout(Stdio::null()).stderr(Stdio::null());
+            reader.read_to_end(&mut output)?;
+            Meter::wait(child)
+        };
+        let status = run(&mut self.command).map_err(|e| self.not_started(&e))?;
+        if status.success() {
             return Ok(());
         }
-        eprint!("{}{}", String::from_utf8_lossy(&output.stdout), String::from_utf8_lossy(&output.stderr));
-        Err(Failure::new(format!("`{}` failed ({})", self.shown, output.status)))
+        eprint!("{}", String::from_utf8_lossy(&output));
+        Err(Failure::new(format!("`{}` failed ({status})", self.shown)))
     }
 
     /// Runs the program and returns its standard output. Error messages still go to the terminal.
@@ -89,7 +137,7 @@ impl Run {
         output.status.success().then(|| String::from_utf8_lossy(&output.stdout).trim().to_owned())
     }
 
-    fn not_started(&self, error: &std::io::Error) -> Failure {
+    fn not_started(&self, error: &io::Error) -> Failure {
         let program = self.command.get_program().to_string_lossy();
         Failure::new(format!("`{}` could not be started: {error}", self.shown))
             .or_next(format!("install {program}, or put it on PATH, then run the same command again"))
@@ -106,9 +154,10 @@ pub fn all(runs: impl IntoIterator<Item = Run>) -> Outcome {
         }
         Ok(())
     };
+    let meter = Meter::current();
     let cores = thread::available_parallelism().map_or(2, usize::from).max(2);
     thread::scope(|scope| {
-        let workers: Vec<_> = (0..cores).map(|_| scope.spawn(work)).collect();
+        let workers: Vec<_> = (0..cores).map(|_| scope.spawn(|| meter.count(work))).collect();
         let ended =
             workers.into_iter().map(|worker| worker.join().unwrap_or_else(|panic| resume_unwind(panic)));
         ended.collect::<Vec<_>>().into_iter().collect()
@@ -117,9 +166,14 @@ pub fn all(runs: impl IntoIterator<Item = Run>) -> Outcome {
 
 /// Announces a step, runs it and prints how long it took.
 pub fn timed<T>(name: &str, says: &str, work: impl FnOnce() -> Outcome<T>) -> Outcome<T> {
+    metered(&Meter::default(), name, says, work)
+}
+
+/// Like [`timed`], for a step that may have begun in the background.
+pub fn metered<T>(meter: &Meter, name: &str, says: &str, work: impl FnOnce() -> Outcome<T>) -> Outcome<T> {
     println!("\n▸ {name}: {says}");
     let start = Instant::now();
-    let result = work()?;
-    println!("✓ {name} ({:.1} s)", start.elapsed().as_secs_f32());
+    let result = meter.count(work)?;
+    println!("✓ {name} ({:.1} s, processor time {:.1} s)", start.elapsed().as_secs_f32(), meter.seconds());
     Ok(result)
 }

@@ -7,21 +7,12 @@ use crate::{
     timeline::text::verb,
     view::{Check, View},
 };
-use quorate_model::{
-    results::{Engines, Run},
-    scenario::{Expectation, Pane, Scenario, ScriptLine},
-};
+use quorate_model::scenario::{Expectation, Scenario, ScriptLine};
 
 /// One for each expectation, in order, and then one for each event whose role nobody has. `views` must include those of
 /// [`judging_panes`](crate::causes::judging_panes).
 pub fn checks(views: &[&View], scenario: &Scenario) -> Vec<Check> {
-    let observer = |pane, setup: &Scenario| {
-        let view = views.iter().find(|view| view.pane == pane)?;
-        // The other observers refuse by themselves what they can't simulate.
-        let has_limits = matches!(pane, Pane::Load | Pane::Moving);
-        view.observer
-            .filter(|_| !has_limits || (view.check)(&Run::with(Engines::NONE, setup.clone())).is_ok())
-    };
+    let observer = |pane| views.iter().find(|view| view.pane == pane)?.observer;
     let (review, narration) = (review_in(&observer, scenario), scenario.narration());
     let of_expectation = |(it, is_met): (&Expectation, Option<bool>)| {
         let answer = match is_met {

@@ -1,7 +1,5 @@
-use super::{
-    names::{ActorName, Digits, Nanoseconds, RunPartition, SignedDigits},
-    simulated::Simulated,
-};
+use super::names::{ActorName, Digits, Nanoseconds, RunPartition, SignedDigits};
+use quorate_core::results::Played;
 use quorate_core::trace::{
     Arrival, DropReason, Event, EventKind, Loss, MessageAt, OpAt, Standing, StoreReason, Style, Topic, Trace,
     VersionAt,
@@ -341,7 +339,7 @@ impl RunMessage {
 }
 
 /// All events of a run. Each is built only as it is serialized, because a long run has hundreds of thousands.
-pub(super) struct Events(pub(super) Rc<Simulated>);
+pub(super) struct Events(pub(super) Rc<Played>);
 
 impl Serialize for Events {
     fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {

@@ -1,9 +1,7 @@
-use super::{
-    names::{Nanoseconds, RunPartition},
-    simulated::Simulated,
-};
+use super::names::{Nanoseconds, RunPartition};
 use quorate_core::{
     metrics::{Failover, Interval, Latencies, Leadership, MessageCost, Operations, Risk},
+    results::Played,
     results::RaftOutage,
     trace::{Event, EventKind, Trace},
     util::{PartitionId, distinct},
@@ -59,9 +57,9 @@ pub struct RunLeadership {
 }
 
 impl RunMetrics {
-    pub(super) fn new(simulated: &Simulated) -> Self {
-        let trace = simulated.trace();
-        let ([writes, reads], most, total_ns) = if let Some(raft) = simulated.raft() {
+    pub(super) fn new(played: &Played) -> Self {
+        let trace = played.trace();
+        let ([writes, reads], most, total_ns) = if let Some(raft) = played.elections() {
             let at_risk = raft.writes_at_risk();
             let windows = at_risk.intervals(trace.end_ns, |writes| writes > 0);
             ([raft.write_cost().mean(), None], at_risk.greatest(0, u64::MAX), Interval::total_ns(&windows))
@@ -77,7 +75,7 @@ impl RunMetrics {
             at_risk: RunRisk { most, total: total_ns.into() },
             partitions: distinct(trace.events.iter().filter_map(led))
                 .into_iter()
-                .map(|partition| RunLeadership::new(simulated, partition))
+                .map(|partition| RunLeadership::new(played, partition))
                 .collect(),
         }
     }
@@ -107,14 +105,14 @@ impl RunLatencies {
 }
 
 impl RunLeadership {
-    fn new(simulated: &Simulated, partition: PartitionId) -> Self {
-        if let Some(raft) = simulated.raft() {
+    fn new(played: &Played, partition: PartitionId) -> Self {
+        if let Some(raft) = played.elections() {
             let length =
                 |outage: &RaftOutage| outage.end.map(|(end_ns, _)| Nanoseconds(end_ns - outage.from_ns));
             let failovers = raft.outages().iter().map(length).collect();
             return RunLeadership { partition: partition.into(), unled: raft.unled_ns().into(), failovers };
         }
-        let leadership = Leadership::of(simulated.trace(), partition);
+        let leadership = Leadership::of(played.trace(), partition);
         let length = |failover: &Failover| failover.length_ns().map(Nanoseconds);
         RunLeadership {
             partition: partition.into(),

@@ -1,7 +1,5 @@
-use super::{
-    names::{ActorName, Digits, Nanoseconds, RunPartition},
-    simulated::Simulated,
-};
+use super::names::{ActorName, Digits, Nanoseconds, RunPartition};
+use quorate_core::results::Played;
 use quorate_core::trace::{OpAt, OpKind, Operation, Outcome, Trace};
 use quorate_js_keys::words;
 use serde::{Serialize, Serializer};
@@ -73,7 +71,7 @@ impl<'a> RunOperation<'a> {
 }
 
 /// All operations of a run.
-pub(super) struct Operations(pub(super) Rc<Simulated>);
+pub(super) struct Operations(pub(super) Rc<Played>);
 
 impl Serialize for Operations {
     fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
@@ -81,7 +79,7 @@ impl Serialize for Operations {
         to.collect_seq((0..).map(OpAt).zip(&trace.operations).map(|(at, operation)| {
             let row = RunOperation::new(trace, operation);
             // Raft's clients aren't told the position.
-            let raft = self.0.raft().filter(|_| operation.outcome == Outcome::Ok);
+            let raft = self.0.elections().filter(|_| operation.outcome == Outcome::Ok);
             RunOperation { position: row.position.or_else(|| raft?.commit_index(at).map(Digits)), ..row }
         }))
     }

@@ -1,7 +1,5 @@
-use super::{
-    names::{ActorName, SignedDigits},
-    simulated::Simulated,
-};
+use super::names::{ActorName, SignedDigits};
+use quorate_core::results::Played;
 use quorate_core::trace::{Trace, VersionAt};
 use serde::{Serialize, Serializer};
 use std::rc::Rc;
@@ -42,7 +40,7 @@ impl<'a> RunVersion<'a> {
 }
 
 /// All versions of a run.
-pub(super) struct Versions(pub(super) Rc<Simulated>);
+pub(super) struct Versions(pub(super) Rc<Played>);
 
 impl Serialize for Versions {
     fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {

@@ -3,8 +3,7 @@
 use quorate_core::{
     consistency::{self, Guarantee},
     metrics::{Failover, Latencies, Leadership, Operations},
-    results::{RaftRun, Simulation},
-    scenario::{Mode, Replication},
+    results::Play,
     trace::{self, Trace},
     util::PartitionId,
 };
@@ -35,18 +34,8 @@ impl Measurements {
 
     fn with(address: &'static str, settings: &str) -> Outcome<Self> {
         let scenario = scenario(&format!("{address}{settings}"))?;
-        let simulate = |(at, mode): (usize, &Mode)| match scenario.experiment().replication() {
-            Replication::Raft | Replication::Paxos | Replication::Zab => {
-                RaftRun::new(&scenario, None).map(|run| run.trace)
-            }
-            Replication::Multi => {
-                Simulation::with_several_leaders(&scenario, mode.clone(), None).map(|run| run.trace().clone())
-            }
-            Replication::Single | Replication::Leader | Replication::Leaderless => {
-                Simulation::new(&scenario, at).map(|run| run.trace().clone())
-            }
-        };
-        let traces: Result<_, String> = scenario.modes().iter().enumerate().map(simulate).collect();
+        let simulate = |setup| Ok(Play::new(&scenario, setup)?.run()?.trace().clone());
+        let traces: Result<_, String> = (0..scenario.modes().len()).map(simulate).collect();
         Ok(Measurements { address, traces: traces.map_err(|problem| format!("{address}: {problem}"))? })
     }
 

@@ -1,8 +1,7 @@
 //! `sharded=on`: keys go to their partition's own group.
 
-use super::{answers, leaders, scenario, simulate, took_ms};
+use super::{answers, scenario, simulate, took_ms};
 use quorate_core::{
-    consistency,
     results::{RaftRun, Simulation},
     trace::Trace,
 };
@@ -43,12 +42,6 @@ fn groups_are_on_the_nodes_that_the_placement_chose() {
 }
 
 #[test]
-fn without_the_setting_all_keys_stay_in_one_group() {
-    let run = simulate("s=some-keys&sharded=off");
-    assert_eq!((partitions(&run.trace), run.others.len()), (vec![1; 4], 0));
-}
-
-#[test]
 fn the_key_to_follow_chooses_the_group_and_the_meaning_of_a_role() {
     let run = simulate("s=some-keys&pick=zebra&do=100.put.apple.1_120.put.zebra.1_250.crash.leader");
     assert_eq!((run.partition.0, run.outages()[0].leader), (3, 2));
@@ -72,45 +65,7 @@ fn random_clusters_with_a_group_per_key_lose_nothing() {
 }
 
 #[test]
-fn with_several_leaders_each_partition_has_its_own() {
-    let trace = with_several_leaders("do=5.put.a.1_5.put.z.1_20.crash.n1_30.put.a.2_30.put.z.2").unwrap();
-    assert_eq!(
-        (partitions(&trace), answers(&trace)),
-        (vec![1, 2, 1, 2], vec!["ok", "ok", "no answer", "ok"])
-    );
-    assert_eq!(leaders(&trace).len(), 4);
-}
-
-#[test]
-fn nodes_with_different_partitions_still_count_as_converged() {
-    let trace = with_several_leaders("do=5.put.a.1_5.put.z.1_200.put.z.2.c2").unwrap();
-    assert!(
-        consistency::Merges::new(&trace).verdicts(&trace).iter().all(|verdict| verdict.is_ok() == Some(true))
-    );
-}
-
-#[test]
 fn a_data_centre_without_a_replica_is_reported() {
     let problem = with_several_leaders("assign=p1.n1.n2_p2.n3.n4&do=5.put.a.1").unwrap_err();
     assert!(problem.starts_with("p1 has no replica in New York"), "{problem}");
-}
-
-#[test]
-fn one_leader_on_a_ring_gets_a_leader_per_range() {
-    let count = |sharded| {
-        let fields = format!("s=blank-leader&nodes=5&sharded={sharded}&do=1.put.a.1_2.put.b.1_3.put.c.1");
-        leaders(&Simulation::checked(&scenario(&fields), 0, None).unwrap()).len()
-    };
-    assert_eq!(["off", "on"].map(count), [1, 3]);
-}
-
-#[test]
-fn causal_sessions_span_partitions_since_behaviour_5() {
-    let question = |model| {
-        let trace =
-            Simulation::checked(&scenario(&format!("s=consistent-prefix&causal=on&model={model}")), 0, None)
-                .unwrap();
-        answers(&trace)[3].to_owned()
-    };
-    assert_eq!([4, 5].map(question), ["nothing", "question"]);
 }

@@ -47,7 +47,3 @@ fn leaders(trace: &Trace) -> Vec<(u64, String)> {
     let takeovers = trace.events.iter().filter(|event| matches!(event.what, EventKind::Leads { .. }));
     takeovers.map(|event| (event.at_ns / MS, trace.name(event.actor))).collect()
 }
-
-fn last_leader(trace: &Trace) -> String {
-    leaders(trace).pop().unwrap().1
-}

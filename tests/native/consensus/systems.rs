@@ -1,6 +1,6 @@
-//! Each incident ends as its `outcome` says.
+//! The settings of systems that elect their leaders.
 
-use super::{answers, last_leader, leaders, scenario, took_ms};
+use super::{answers, scenario};
 use quorate_core::{
     hash::HashFn,
     real_systems::{ELECTED, find},
@@ -10,29 +10,7 @@ use quorate_core::{
 };
 
 fn trace(fields: &str) -> Trace {
-    let scenario = scenario(fields);
-    if scenario.experiment().traits().has_elections {
-        RaftRun::new(&scenario, None).unwrap().trace
-    } else {
-        Simulation::checked(&scenario, 0, None).unwrap()
-    }
-}
-
-/// Runs an incident with other settings of the system, and more fields.
-fn varied(system: &str, id: &str, set: Option<&str>, more: &str) -> Trace {
-    let found = find(system).unwrap();
-    let incident = found.incidents().find(|incident| incident.id == id).unwrap();
-    let set = set.unwrap_or(if incident.set.is_empty() { "none" } else { incident.set });
-    let example = found.example().unwrap_or("blank-leader");
-    trace(&format!("s={example}&model=5&sys={system}&set={set}&{}{more}", incident.params))
-}
-
-fn incident(system: &str, id: &str) -> Trace {
-    varied(system, id, None, "")
-}
-
-fn last_takeover_ms(trace: &Trace) -> u64 {
-    leaders(trace).pop().unwrap().0
+    Simulation::checked(&scenario(fields), 0, None).unwrap()
 }
 
 #[test]
@@ -59,16 +37,6 @@ fn an_address_keeps_the_heartbeats_and_retries_of_its_system() {
 }
 
 #[test]
-fn etcd() {
-    let leader = incident("etcd", "leader");
-    assert!(answers(&leader) == ["ok", "ok", "2"] && (2_900..4_100).contains(&last_takeover_ms(&leader)));
-    assert_eq!(leaders(&incident("etcd", "return")).len(), 1);
-    assert!(leaders(&varied("etcd", "return", Some("pv.false"), "")).len() > 1);
-    assert_eq!(answers(&incident("etcd", "serializable"))[2], "old");
-    assert_eq!(answers(&varied("etcd", "serializable", Some("none"), ""))[2], "no answer");
-}
-
-#[test]
 fn etcd_needs_five_heartbeats_in_an_election_timeout() {
     for (set, starts) in
         [("hb.200ms", true), ("hb.201ms", false), ("hb.1000ms_et.5000ms", true), ("et.499ms", false)]
@@ -76,72 +44,6 @@ fn etcd_needs_five_heartbeats_in_an_election_timeout() {
         let problems = parse(&format!("v=1&sys=etcd&set={set}")).problems;
         assert_eq!(problems.iter().any(|problem| problem.message.contains("five times")), !starts, "{set}");
     }
-}
-
-#[test]
-fn zookeeper() {
-    assert_eq!(answers(&incident("zookeeper", "stale"))[2], "old");
-    assert_eq!(answers(&incident("zookeeper", "sync"))[2], "new");
-    assert_eq!(answers(&varied("zookeeper", "sync", Some("none"), ""))[2], "old");
-    for (id, takeover_ms) in [("kill", 2_200..2_300), ("power", 11_000..12_300)] {
-        let trace = incident("zookeeper", id);
-        assert!(
-            answers(&trace) == ["ok", "ok", "2"] && takeover_ms.contains(&last_takeover_ms(&trace)),
-            "{id}"
-        );
-    }
-}
-
-#[test]
-fn a_node_of_a_partitioned_database_stops_only_the_range_that_it_led() {
-    for (system, id, crash_ms, stop_ms) in [
-        ("cockroachdb", "node", 3_000, 2_000..5_100),
-        ("tidb", "store", 4_500, 9_500..20_100),
-        ("spanner", "leader", 3_500, 10_000..12_500),
-    ] {
-        let trace = incident(system, id);
-        assert_eq!(answers(&trace), ["ok", "ok", "ok", "ok", "2"], "{system}");
-        assert!(
-            stop_ms.contains(&(last_takeover_ms(&trace) - crash_ms)) && took_ms(&trace, 3) < 10,
-            "{system}"
-        );
-    }
-}
-
-#[test]
-fn cockroachdb() {
-    assert_eq!(answers(&incident("cockroachdb", "two-nodes")), ["ok", "ok", "no answer", "ok"]);
-    assert_eq!(answers(&varied("cockroachdb", "two-nodes", Some("replicas.5"), "")), ["ok"; 4]);
-    assert_eq!(
-        [incident("cockroachdb", "lease"), varied("cockroachdb", "lease", None, "&read=index")]
-            .map(|it| took_ms(&it, 1)),
-        [2, 4]
-    );
-}
-
-#[test]
-fn tidb() {
-    let trace = incident("tidb", "lease");
-    assert!(answers(&trace) == ["ok", "1", "no answer", "ok"] && last_takeover_ms(&trace) > 13_000);
-}
-
-#[test]
-fn spanner() {
-    let trace = incident("spanner", "behind");
-    assert_eq!((last_leader(&trace), answers(&trace)), ("S3".into(), vec!["ok", "ok", "2"]));
-    assert_ne!(last_leader(&varied("spanner", "behind", None, "&repl=raft")), "S3");
-}
-
-#[test]
-fn dynamodb_in_one_region() {
-    assert_eq!(answers(&incident("dynamodb-table", "eventual"))[2..], ["old", "new"]);
-    assert_eq!(
-        answers(&varied("dynamodb-table", "eventual", Some("consistent.true"), ""))[2..],
-        ["new", "new"]
-    );
-    let trace = incident("dynamodb-table", "leader");
-    assert_eq!(answers(&trace), ["ok", "ok", "1", "2"]);
-    assert!((2_000..4_000).contains(&took_ms(&trace, 1)) && took_ms(&trace, 2) < 10);
 }
 
 #[test]

@@ -22,11 +22,6 @@ fn leaders(trace: &Trace) -> Vec<(String, u64)> {
     leads.map(|event| (trace.name(event.actor), event.at_ns / SECOND)).collect()
 }
 
-/// Each request's outcome, and the second at which it ended.
-fn outcomes(trace: &Trace) -> Vec<(Outcome, Option<u64>)> {
-    trace.operations.iter().map(|op| (op.outcome, op.end_ns.map(|ns| ns / SECOND))).collect()
-}
-
 #[test]
 fn no_end_of_a_range_causes_a_failover_without_a_fault() {
     let mut unsteady = Vec::new();
@@ -55,73 +50,6 @@ fn no_end_of_a_range_causes_a_failover_without_a_fault() {
         }
     }
     assert_eq!(unsteady, ["kafka.4-1 session.1000"]);
-}
-
-#[test]
-fn a_producer_leaves_a_killed_broker_at_once_and_a_silent_one_after_its_timeout() {
-    let end =
-        |fault| outcomes(&run(&format!("sys=kafka&timeout=30s&until=60s&do=2s.{fault}.n1_3s.put.b.2")))[0];
-    assert!(matches!(end("stop"), (Outcome::Ok, Some(3))));
-    assert!(matches!(end("kill"), (Outcome::Ok, Some(9..=12))));
-    assert!(matches!(end("crash"), (Outcome::Ok, Some(33..=35))));
-}
-
-#[test]
-fn a_producer_gives_up_at_its_deadline() {
-    let trace = run("sys=kafka&timeout=30s&until=400s&do=2s.kill.d1_3s.put.b.2_300s.up.d1");
-    assert_eq!(outcomes(&trace), [(Outcome::Fail, Some(123))]);
-}
-
-#[test]
-fn a_broker_that_shut_down_cleanly_stays_eligible() {
-    let last_leader = |verb| {
-        let script = format!("1s.put.a.1_2s.stop.n3_4s.{verb}.n2_20s.crash.n1_40s.up.n2");
-        leaders(&run(&format!("sys=kafka.4-1&set=mir.2&until=60s&do={script}"))).pop().unwrap().0
-    };
-    assert_ne!(last_leader("stop"), last_leader("kill"));
-}
-
-#[test]
-fn failsafe_mode_outlasts_the_loss_of_etcd_but_not_of_a_standby_too() {
-    let second_write = |set, faults| {
-        let trace = run(&format!(
-            "sys=postgresql&set={set}&timeout=5s&until=120s&do=2s.cut.w1.n1-n2-n3_{faults}40s.put.x.1_60s.heal_90s.put.x.2"
-        ));
-        assert!(consistency::lost(&trace).is_empty());
-        assert_eq!(outcomes(&trace)[1].0, Outcome::Ok);
-        outcomes(&trace)[0].0
-    };
-    assert_eq!(second_write("none", ""), Outcome::Fail);
-    assert_eq!(second_write("failsafe.on", ""), Outcome::Ok);
-    assert_eq!(second_write("failsafe.on_sm.quorum", ""), Outcome::Ok);
-    assert_eq!(second_write("failsafe.on", "3s.crash.n3_"), Outcome::Fail);
-}
-
-#[test]
-fn only_postgresql_turns_a_cancelled_write_into_a_success() {
-    let outcome = |system| {
-        outcomes(&run(&format!(
-            "{system}&nodes=2&timeout=9s&until=9s&do=1s.cut.n1.n2_2s.put.x.1_4s.cancel.c1"
-        )))[0]
-    };
-    assert_eq!(outcome("sys=postgresql&set=ssn.any-1"), (Outcome::Ok, Some(4)));
-    assert_eq!(outcome("repl=leader&ack=sync&detect=none"), (Outcome::Unknown, Some(4)));
-}
-
-#[test]
-fn a_client_with_a_fixed_address_follows_no_new_leader() {
-    let trace = run("repl=leader&until=9s&do=1.pin.c1.n1_1s.transfer.p1.n2_3s.put.x.1.c1_4s.put.x.2.c2");
-    assert_eq!(outcomes(&trace), [(Outcome::Fail, Some(3)), (Outcome::Ok, Some(4))]);
-}
-
-#[test]
-fn a_replica_set_whose_members_all_restart_holds_an_election() {
-    for nodes in 2..=5 {
-        let trace =
-            run(&format!("sys=mongodb&nodes={nodes}&until=60s&do=1s.put.x.1_2s.crash.d1_5s.up.d1_6s.get.x"));
-        assert!(matches!(leaders(&trace)[..], [_, (_, 15..=18)]), "{nodes}: {:?}", leaders(&trace));
-        assert_eq!(trace.operations[1].result, trace.operations[0].value);
-    }
 }
 
 #[test]

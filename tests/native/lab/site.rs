@@ -4,7 +4,7 @@ use super::{STORIES, story};
 use quorate_core::{
     real_systems::{Incident, SYSTEMS, System, all},
     recorded,
-    scenario::{Scenario, Verb, parse},
+    scenario::{Scenario, Verb},
     util::{Pace, at_once},
 };
 use quorate_lab::{
@@ -12,6 +12,7 @@ use quorate_lab::{
     incidents::{Recording, pack, story_name},
 };
 use quorate_tests::golden;
+use quorate_tool_systems::systems::Trial;
 use std::{collections::BTreeSet, fmt::Write};
 
 fn stories_of(system: Option<&System>) -> Vec<&'static Story> {
@@ -19,9 +20,7 @@ fn stories_of(system: Option<&System>) -> Vec<&'static Story> {
 }
 
 fn scenario(system: &System, incident: &Incident) -> Scenario {
-    let set = if incident.set.is_empty() { "none" } else { incident.set };
-    parse(&format!("v=1&s=crash-modes&modes=1&model=4&{}&sys={}&set={set}", incident.params, system.id))
-        .scenario
+    Trial::read(&format!("sys={}&what={}&model=4", system.id, incident.id)).scenario()
 }
 
 /// True if the incident needs a power failure that empties the page cache, a delay, or a failover tool for `MySQL`.
@@ -34,7 +33,7 @@ fn is_beyond_the_lab(system: &System, incident: &Incident) -> bool {
             crashes.clone().any(|line| line.verb.units().iter().any(|unit| node.is_in(*unit)))
         });
     let is_blackout = crashed.count() == scenario.now().nodes().len() && incident.id != "synchronous-mode";
-    let has_delay = incident.params.contains("apply=") || !incident.params.contains("link=all.const.1ms&");
+    let has_delay = incident.params.contains("apply=") || scenario.setting("link") != "all.const.1ms";
     let needs_tool = ["mysql", "mariadb"].contains(&system.id)
         && !["follower", "behind", "semi-sync-timeout"].contains(&incident.id);
     is_blackout || has_delay || needs_tool
@@ -44,7 +43,7 @@ fn is_beyond_the_lab(system: &System, incident: &Incident) -> bool {
 fn each_incident_that_the_lab_can_play_is_recorded_as_the_site_runs_it() {
     for system in SYSTEMS.iter().filter(|system| !stories_of(Some(system)).is_empty()) {
         for incident in system.incidents().filter(|incident| !is_beyond_the_lab(system, incident)) {
-            let (name, site) = (story_name(system, incident), scenario(system, incident));
+            let (name, site) = (story_name(system, incident.id), scenario(system, incident));
             let story = &story(&name).0;
             let events = |scenario: &Scenario| {
                 scenario.setting("do").replace("crash.n4_2s.crash.n5_2s.crash.n6", "crash.d2")
@@ -53,7 +52,7 @@ fn each_incident_that_the_lab_can_play_is_recorded_as_the_site_runs_it() {
             for key in ["nodes", "timeout", "retry", "skew"] {
                 assert_eq!(story.scenario.setting(key), site.setting(key), "{name}: {key}");
             }
-            assert!(story.scenario.setting("set").contains(&incident.set.to_lowercase()), "{name}");
+            assert!(story.scenario.setting("set").contains(incident.set), "{name}");
         }
     }
 }
@@ -66,7 +65,7 @@ fn the_page_has_the_first_take_of_each_incident() {
         for (incident, recording) in
             system.incidents().filter_map(|incident| Some((incident, Recording::of(system, incident)?)))
         {
-            let story = &story(&story_name(system, incident)).0;
+            let story = &story(&story_name(system, incident.id)).0;
             // While blessing, this program still has the file from before.
             let is_blessing = std::env::var_os("QUORATE_BLESS").is_some();
             assert!(is_blessing || recording.take == story.takes().unwrap()[0], "{}", story.name);

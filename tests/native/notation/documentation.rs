@@ -2,7 +2,7 @@
 
 use super::{assert_file, scenario};
 use quorate_core::{
-    notation::{EVENTS, VERSIONS, expected_results, from_text},
+    notation::{EVENTS, VERSIONS, expected_results},
     scenario::Setting,
 };
 
@@ -54,11 +54,12 @@ fn the_documentation_follows_the_tables() {
 }
 
 #[test]
-fn its_first_text_runs_without_a_remark() {
-    let reading = from_text(TEMPLATE);
-    assert!(
-        reading.scenario.is_some_and(|it| it.modes().len() == 2) && reading.warnings.is_empty(),
-        "{:?}",
-        reading.errors
-    );
+fn its_texts_run_as_they_expect_and_without_a_remark() {
+    let texts: Vec<&str> =
+        TEMPLATE.split("```quorate\n").skip(1).filter_map(|rest| rest.split("```").next()).collect();
+    assert_eq!(texts.len(), 2);
+    for text in texts {
+        let report = quorate_core::front::run(text).expect(text);
+        assert!(report.warnings().is_empty() && report.expectations()[0].passed() == Some(true), "{text}");
+    }
 }

@@ -2,6 +2,7 @@
 
 mod documentation;
 mod editing;
+mod every;
 mod mistakes;
 mod running;
 mod setups;

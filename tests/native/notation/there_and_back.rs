@@ -4,8 +4,10 @@ use proptest::{collection::vec, prelude::*, sample::select};
 use quorate_core::{
     notation::{self, EVENTS, VERSIONS, from_text, is_text, to_text},
     real_systems::{Chosen, all},
+    results::Run,
     scenario::{Control, Edit, SETTINGS, Scenario, Setting, Text, parse, preset},
 };
+use quorate_figures::{Shared, catalog};
 use std::{fs, path::Path};
 
 fn there_and_back(there: &Scenario) -> Result<(), String> {
@@ -52,6 +54,34 @@ fn every_example_survives_by_name_and_spelled_out() {
     let all = || preset::all().chain(preset::blanks());
     assert_all(all().map(|it| format!("v=1&s={}", it.id)), 167);
     assert_all(all().map(|it| spelled_out(&it.scenario())), 167);
+}
+
+/// The tab "Text" shows this for an example.
+#[test]
+fn every_example_is_written_out_with_its_names_and_its_results() {
+    let results = |scenario: Scenario| {
+        let names: Vec<String> =
+            scenario.now().nodes().iter().map(|node| scenario.now().name(node.id)).collect();
+        let results = catalog::results_for(Shared::new(Run::new(scenario)));
+        let tables = catalog::shown_views(results.run.scenario()).flat_map(|view| (view.tables)(&results));
+        // This table has the names of the setups, which are shorter in an example.
+        let tables = tables.filter(|table| table.title != "Comparison");
+        (names, tables.map(|table| (table.csv)()).collect::<Vec<_>>())
+    };
+    for example in preset::all().chain(preset::blanks()) {
+        let opened = example.scenario().opened();
+        let text = to_text(&notation::written_out(&opened));
+        assert!(
+            !text.contains("example:") && !text.contains("setup:\nsetup") && !text.contains("setup:\n\n"),
+            "{text}"
+        );
+        assert!(results(scenario(&text)) == results(opened), "{}:\n{text}", example.id);
+    }
+}
+
+#[test]
+fn a_value_that_is_also_a_joining_word_survives() {
+    assert_all(["v=1&s=old-routers&verify=after".into()], 1);
 }
 
 #[test]

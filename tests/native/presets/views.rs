@@ -6,7 +6,12 @@ use quorate_core::{
     scenario::{Edit, parse, preset},
     util::Named,
 };
-use quorate_figures::catalog::VIEWS;
+use quorate_figures::{
+    Shared,
+    catalog::{self, VIEWS},
+    elections,
+    view::BarItem,
+};
 
 #[test]
 fn every_example_offers_up_to_three_views_that_have_something_to_show() {
@@ -31,4 +36,30 @@ fn replaying_a_change_compares_both_clusters_with_the_new_setting() {
     let moved = Run::new(scenario.clone()).movement().share;
     assert!(moved.approx() < 0.34, "only the share of the fourth node moves: {moved:?}");
     assert_eq!(parse(&scenario.address()).scenario, scenario, "the link keeps both");
+}
+
+#[test]
+fn examples_open_a_view_that_suits_them_and_place_all_copies() {
+    for preset in preset::all() {
+        let run = Run::new(preset.scenario());
+        assert!(preset.views.iter().any(|view| run.scenario().shows(*view)), "{}", preset.id);
+        // Placement must succeed for every cluster that an example shows: the current one, the previous one and the comparison.
+        let mut all = [run.racks(), run.racks_before(), run.racks_other()].into_iter().flatten();
+        assert!(all.all(|racks| racks.layout().fault().is_none() && !racks.is_empty()), "{}", preset.id);
+    }
+}
+
+#[test]
+fn shuffling_leaves_time_for_the_elections_that_it_causes() {
+    let mut scenario = parse("v=1&s=raft").scenario;
+    for _ in 0..20 {
+        let results = catalog::results_for(Shared::new(Run::new(scenario.clone())));
+        let title = (elections::VIEW.headline)(&results).title;
+        assert!(!title.to_string().starts_with("The run ended"), "{}", scenario.params());
+        let Some(BarItem::Button(shuffle)) = (elections::VIEW.bar)(&results).pop() else {
+            panic!("no button")
+        };
+        scenario = scenario.edited_together(&shuffle.edits).expect("a scenario");
+    }
+    assert!(scenario.experiment().until_ns() < 2_000_000_000, "the run grows only once");
 }

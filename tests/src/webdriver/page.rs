@@ -175,7 +175,8 @@ impl Page {
 /// The server for the built site, shared by all tests of this process.
 pub fn site() -> Outcome<&'static Server> {
     static SERVER: OnceLock<Result<Server, String>> = OnceLock::new();
-    let served =
-        SERVER.get_or_init(|| Site::new(xtask::dist()).serve(0).map_err(|failure| failure.to_string()));
+    // Only the pages of `cargo xtask serve` ask for reloads.
+    let site = || Site::new(xtask::tested_site()).reloading(xtask::serve::Reloads::default());
+    let served = SERVER.get_or_init(|| site().serve(0).map_err(|failure| failure.to_string()));
     served.as_ref().map_err(Failure::new)
 }

@@ -54,6 +54,10 @@ impl Draft {
             let good = typed.good.as_ref()?;
             Some((&typed.text, good, notation::from_text(good).scenario?))
         });
+        // A text that names no example describes the page without its example.
+        let is_own = ran.as_ref().is_none_or(|(.., old)| old.preset() != scenario.preset());
+        let start = scenario.clone().with_vocabulary(Vocabulary::FULL);
+        let scenario = &if is_own { notation::written_out(&start) } else { start };
         let plain = |scenario| with_look(scenario, None).address();
         let (text, good) = match &ran {
             Some((text, good, old)) if plain(old) == plain(scenario) => ((*text).clone(), (*good).clone()),
@@ -72,7 +76,7 @@ impl Draft {
                 (good.replace(HIDDEN, ""), good)
             }
             None => {
-                let good = notation::to_text(&with_look(scenario, Some(&scenario.example())));
+                let good = notation::to_text(&with_look(scenario, None));
                 (typed.map_or(&good, |typed| &typed.text).clone(), good)
             }
         };
@@ -129,6 +133,22 @@ mod tests {
         }
         assert_eq!(draft(&state).reading.errors.len(), 1);
         assert_eq!(draft(&state.after(&Action::Undo).after(&Action::Undo)).text, BROKEN);
+    }
+
+    #[test]
+    fn an_example_is_written_out_and_stays_while_a_new_line_is_wrong() {
+        let text = draft(&start()).text;
+        assert!(text.contains("nodes: A, B, C, D") && !text.contains("example"), "{text}");
+        let state = typing(&start(), &[&format!("# mine\n{text}oops")]);
+        assert_eq!(
+            (draft(&state).text, state.scenario()),
+            (format!("# mine\n{text}oops"), start().scenario())
+        );
+        let changed = draft(&state.after(&Action::Edit(Edit::set("rf", 2)))).text;
+        assert!(
+            ["# mine", "copies: 2", "oops", "tokens of D"].iter().all(|line| changed.contains(line)),
+            "{changed}"
+        );
     }
 
     #[test]

@@ -30,7 +30,11 @@ pub(super) fn Loading(LoadingProps { pane, is_beside, dispatch }: &LoadingProps)
     });
     let retry = use_loading(move || load(pane), on_load);
     // A slow run follows. It shows its own progress, and the reader may stop it.
-    if *has_arrived { html! { <section {class} /> } } else { placeholder(class, retry) }
+    if *has_arrived {
+        html! { <section {class} /> }
+    } else {
+        placeholder(class, retry)
+    }
 }
 
 /// Takes the place of a part that is on its way, or that could not be loaded.

@@ -1,10 +1,14 @@
 //! Checks what the author of a scenario expects of it. Each setup runs by itself, in the simulation that can answer the question,
 //! whichever view is shown.
 
-use super::{FactKind, Observation, Observer, outdated::corrected_harm};
+use super::{
+    FactKind, HOT_SPOTS, LEADERS, MOVING, Observation, Observer, RACKS, RAFT, TIMELINE,
+    outdated::corrected_harm,
+};
 use alloc::vec::Vec;
 use quorate_model::{
     consistency::Guarantee,
+    load, resharding,
     scenario::{Expectation, Expected, Pane, Scenario, ScriptLine, Text, Trouble},
     trace::{OpKind, Outcome},
     util::OrderBy,
@@ -21,7 +25,21 @@ pub struct Review {
 
 /// Asks one observer about everything. Without one, it can't tell anything.
 pub fn review(observer: Option<&Observer>, scenario: &Scenario) -> Review {
-    review_in(&|_, _| observer, scenario)
+    review_in(&|_| observer, scenario)
+}
+
+/// Asks whichever observers it needs, and so links every simulator.
+#[doc(hidden)]
+pub fn review_with_all(scenario: &Scenario) -> Review {
+    let observers = [
+        (Pane::Time, &TIMELINE),
+        (Pane::Leaders, &LEADERS),
+        (Pane::Raft, &RAFT),
+        (Pane::Racks, &RACKS),
+        (Pane::Load, &HOT_SPOTS),
+        (Pane::Moving, &MOVING),
+    ];
+    review_in(&|pane| observers.iter().find(|it| it.0 == pane).map(|it| it.1), scenario)
 }
 
 /// The views whose observers [`review_in`] asks for.
@@ -30,18 +48,16 @@ pub fn judging_panes(scenario: &Scenario) -> Vec<Pane> {
     once_each(setups(scenario).iter().flat_map(panes))
 }
 
-/// `observer` finds the observer of a view. It returns `None` if that view can't simulate the setup.
+/// `observer` finds the observer of a view, if that is there.
 #[doc(hidden)]
-pub fn review_in<'a>(
-    observer: &dyn Fn(Pane, &Scenario) -> Option<&'a Observer>,
-    scenario: &Scenario,
-) -> Review {
+pub fn review_in<'a>(observer: &dyn Fn(Pane) -> Option<&'a Observer>, scenario: &Scenario) -> Review {
     let (expectations, script) = (&scenario.narration().expectations, scenario.experiment().script());
     let setups = setups(scenario);
     let mut runs: Vec<(usize, Pane, Option<Observation>)> = Vec::new();
     for (at, setup) in setups.iter().enumerate() {
         for pane in panes(setup) {
-            let seen = observer(pane, setup).map_or_else(|| [None].into(), |it| observe(it, pane, setup));
+            let observer = observer(pane).filter(|_| is_within_limits(pane, setup));
+            let seen = observer.map_or_else(|| [None].into(), |it| observe(it, pane, setup));
             runs.extend(seen.into_iter().map(|seen| (at, pane, seen)));
         }
     }
@@ -62,6 +78,12 @@ pub fn review_in<'a>(
         are_met: expectations.iter().map(is_met).collect(),
         idle_lines: idle.map(|(_, it)| it.clone()).collect(),
     }
+}
+
+/// The other observers refuse by themselves what they can't simulate.
+fn is_within_limits(pane: Pane, setup: &Scenario) -> bool {
+    (pane != Pane::Load || load::Limit::broken_by(setup).is_none())
+        && (pane != Pane::Moving || resharding::Limit::broken_by(setup).is_none())
 }
 
 fn setups(scenario: &Scenario) -> Vec<Scenario> {

@@ -32,7 +32,7 @@ pub use chance::SEEDS;
 pub use claim::{Claim, ClaimKind, Fate, MissingMessage};
 pub use expect::{Review, review};
 #[doc(hidden)]
-pub use expect::{judging_panes, review_in};
+pub use expect::{judging_panes, review_in, review_with_all};
 pub use fact::{Fact, FactKind, Request, Step, StepKind, Subject};
 pub use observe::{HOT_SPOTS, LEADERS, MOVING, Observation, Observer, PAYMENTS, RACKS, RAFT, TIMELINE};
 #[doc(hidden)]

@@ -18,6 +18,7 @@ mod clients;
 mod cluster;
 mod cures;
 mod follower;
+mod limits;
 mod mover;
 mod queue;
 mod repair;
@@ -29,6 +30,8 @@ mod work;
 pub use alerts::{Alert, Metric, Severity};
 pub use cluster::{Origin, Server, Status};
 pub use cures::{CureEvent, MAX_SPEED};
+#[doc(hidden)]
+pub use limits::Limit;
 pub use queue::Queue;
 pub use repair::{RANGE_SECONDS, repair_seconds};
 pub use run::{LoadRun, NodeSample, SAMPLES, Sample};

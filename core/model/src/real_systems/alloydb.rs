@@ -1,8 +1,6 @@
 //! Google's `AlloyDB` for PostgreSQL, with a standby node in another zone.
 
-use super::{
-    Chosen, Incident, Manual, Protocol, Source, System, Words, config_file::ConfigFiles, record::Record,
-};
+use super::{Chosen, Protocol, System, Words, catalogue, config_file::ConfigFiles, record::Record};
 use crate::{
     failure_detector::Detector,
     protocol::leader_follower::{Ack, Elect, Fence, Judge, LogKind, Rules, Stage, Waits},
@@ -11,14 +9,9 @@ use alloc::vec::Vec;
 
 const S: u64 = 1_000_000_000;
 
-const HIGH_AVAILABILITY: Source = Source {
-    title: "AlloyDB documentation, High availability",
-    url: "https://docs.cloud.google.com/alloydb/docs/high-availability",
-};
-
 pub(super) const RECORD: Record = Record {
     system: &ALLOYDB,
-    manual: &MANUAL,
+    manual: &catalogue::ALLOYDB,
     gauge: None,
     demotes_late: false,
     conduct: super::record::plain,
@@ -44,20 +37,6 @@ static ALLOYDB: System = System {
     settings: &[],
     protocol: Protocol::Leader(behave),
     cluster: |_| Vec::new(),
-};
-
-static MANUAL: Manual = Manual {
-    incidents: &[Incident {
-        id: "failover",
-        title: "The active node fails",
-        set: "",
-        params: "nodes=3&link=all.const.1ms&disk=all.1ms&timeout=5s&retry=30.2s&until=100s&do=1000.put.x.1_2000.crash.n1_3000.put.y.1_90000.get.x",
-        outcome: "The standby takes over within about a minute. No acknowledged write is lost.",
-        source: HIGH_AVAILABILITY,
-    }],
-    simulated: "A write is acknowledged when the regional log has it, so it survives the loss of a zone. Each node here stands for a zone: its server and its part of that log. A write needs a majority of the zones.",
-    left_out: "The storage service that turns the log into data blocks, read pools, and clusters in other regions. Google doesn’t say how many zones a write needs.",
-    sources: &[HIGH_AVAILABILITY],
 };
 
 fn behave(chosen: &Chosen, rules: &mut Rules) {

@@ -9,7 +9,7 @@ use alloc::string::String;
 pub struct Difference {
     /// The id of the system whose "Left out" gets the sentence.
     pub system: &'static str,
-    /// The stories in `lab/stories` that show it.
+    /// The stories of the lab that show it.
     pub stories: &'static [&'static str],
     pub sentence: &'static str,
 }

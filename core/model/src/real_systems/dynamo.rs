@@ -1,8 +1,8 @@
 //! Dynamo, as Amazon described it in 2007. Cassandra, Riak and Voldemort are based on it. `DynamoDB` is a different system.
 
 use super::{
-    Chosen, Incident, Manual, Protocol, Source, System, SystemSetting, Values, Words,
-    config_file::ConfigFiles, record::Record,
+    Chosen, Protocol, System, SystemSetting, Values, Words, catalogue, config_file::ConfigFiles,
+    record::Record,
 };
 use crate::{
     protocol::leaderless::{Conflict, Hints, ReadRepair, Repair, Rules},
@@ -14,7 +14,7 @@ const SECOND: u64 = 1_000_000_000;
 
 pub(super) const RECORD: Record = Record {
     system: &DYNAMO,
-    manual: &MANUAL,
+    manual: &catalogue::DYNAMO,
     gauge: None,
     demotes_late: false,
     conduct: super::record::plain,
@@ -68,52 +68,6 @@ static DYNAMO: System = System {
         ]
     },
 };
-
-static MANUAL: Manual = Manual {
-    incidents: INCIDENTS,
-    simulated: "The first N healthy nodes of a key take its reads and writes. Stand-ins return their data later, and hash trees find what is still missing.",
-    left_out: "Gossip, how nodes join, version vectors that are cut after ten entries, and writes that only one replica saves to disk. The paper doesn’t say how often nodes compare hash trees or return data: here, every minute and every 10 s.",
-    sources: &[Source {
-        title: "DeCandia et al., Dynamo: Amazon’s Highly Available Key-value Store, SOSP 2007",
-        url: "https://www.allthingsdistributed.com/files/amazon-dynamo-sosp2007.pdf",
-    }],
-};
-
-const INCIDENTS: &[Incident] = &[
-    Incident {
-        id: "cart",
-        title: "Deleted milk is back in the shopping cart",
-        set: "rec.shopping-cart",
-        params: "nodes=4&link=all.const.1ms&disk=all.1ms&timeout=12s&clients=2&until=10s&do=1000.put.cart.milk-2Ceggs.c1_2000.get.cart.c2_3000.put.cart.eggs.c1_3000.put.cart.milk-2Ceggs-2Cbread.c2_5000.get.cart.c1",
-        outcome: "One device removes the milk while another adds bread. Merging both carts keeps every item, so the milk returns.",
-        source: Source {
-            title: "Dynamo paper, section 4.4",
-            url: "https://www.allthingsdistributed.com/files/amazon-dynamo-sosp2007.pdf",
-        },
-    },
-    Incident {
-        id: "writable",
-        title: "Two replicas fail, and other nodes fill in",
-        set: "",
-        params: "nodes=5&assign=p1.n1.n2.n3&link=all.const.1ms&disk=all.1ms&timeout=12s&clients=1&until=25s&do=1000.put.x.1_2000.crash.n2_2000.crash.n3_3000.put.x.2.c1.n1_10000.put.x.3_20000.get.x",
-        outcome: "Writes go on. The next healthy nodes stand in, and keep the data for the two.",
-        source: Source {
-            title: "Dynamo paper, section 4.6",
-            url: "https://www.allthingsdistributed.com/files/amazon-dynamo-sosp2007.pdf",
-        },
-    },
-    Incident {
-        id: "stale",
-        title: "A sloppy quorum breaks the rule R + W > N",
-        set: "",
-        params: "nodes=5&assign=p1.n1.n2.n3&link=all.const.1ms&disk=all.1ms&timeout=12s&clients=1&until=60s&do=1000.put.x.old_2000.crash.n2_2000.crash.n3_3000.put.x.new.c1.n1_10000.up.n2_10000.up.n3_10100.crash.n1_10200.get.x.c1.n2_50000.get.x.c1.n2",
-        outcome: "Two of the key’s three replicas are down, so other nodes stand in for them and take the write. Then the two return and the third fails. A read asks the two before they have the write.",
-        source: Source {
-            title: "Dynamo paper, section 4.6",
-            url: "https://www.allthingsdistributed.com/files/amazon-dynamo-sosp2007.pdf",
-        },
-    },
-];
 
 const fn number(
     key: &'static str,

@@ -1,7 +1,7 @@
 //! Elasticsearch: one shard of an index, with a copy on each node.
 
 use super::{
-    Chosen, Incident, Manual, Protocol, Source, System, SystemSetting, Values, Words,
+    Chosen, Protocol, System, SystemSetting, Values, Words, catalogue,
     config_file::{ConfigFiles, Fixed, Home},
     record::Record,
 };
@@ -17,7 +17,7 @@ const CHECKS: u64 = 3;
 
 pub(super) const RECORD: Record = Record {
     system: &ELASTICSEARCH,
-    manual: &MANUAL,
+    manual: &catalogue::ELASTICSEARCH,
     gauge: None,
     demotes_late: false,
     conduct,
@@ -90,37 +90,6 @@ fn caveat(chosen: &Chosen, _servers: usize) -> Option<&'static str> {
         "With an async translog, the last 5 s of writes can be lost if all copies crash or lose power.",
     )
 }
-
-static MANUAL: Manual = Manual {
-    incidents: INCIDENTS,
-    simulated: "Writes that wait for all in-sync copies, and which copy becomes the primary.",
-    left_out: "Refresh, searches, the election of the master, and new copies for those that are lost. Writes don’t wait for the disk here, but for the memory of all copies. Reads see only what all in-sync copies have; a real primary also shows newer writes. If only the link between the primary and a replica fails, writes wait for ever here; in Elasticsearch, they wait until TCP gives up.",
-    sources: &[REPLICATION],
-};
-
-const REPLICATION: Source = Source {
-    title: "Elasticsearch guide, Reading and Writing documents",
-    url: "https://www.elastic.co/guide/en/elasticsearch/reference/current/docs-replication.html",
-};
-
-static INCIDENTS: &[Incident] = &[
-    Incident {
-        id: "replica",
-        title: "A replica loses power while documents are written",
-        set: "",
-        params: "nodes=3&link=all.const.1ms&disk=all.1ms&timeout=60s&until=90s&do=1000.put.a.1_2000.crash.n3_3000.put.b.2_60000.put.c.3",
-        outcome: "The write waits until the master has removed the silent node, for about 30 s. Later writes don’t wait.",
-        source: REPLICATION,
-    },
-    Incident {
-        id: "stale-copy",
-        title: "Only an old copy is left",
-        set: "",
-        params: "nodes=2&link=all.const.1ms&disk=all.1ms&timeout=5s&until=200s&do=1000.put.a.1_2000.kill.n2_60000.put.b.2_65000.kill.n1_66000.up.n2_80000.put.c.3_125000.up.n1_190000.get.b",
-        outcome: "The old copy doesn’t become the primary by itself, because it lacks an acknowledged write. It waits for the other one.",
-        source: REPLICATION,
-    },
-];
 
 fn behave(chosen: &Chosen, rules: &mut Rules) {
     rules.log = LogKind::Row;

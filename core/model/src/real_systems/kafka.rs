@@ -1,7 +1,7 @@
 //! Apache Kafka: one partition of a topic, with a replica on each broker.
 
 use super::{
-    Chosen, Incident, Manual, Protocol, Source, System, SystemSetting, Values, Words,
+    Chosen, Protocol, System, SystemSetting, Values, Words, catalogue,
     config_file::{ConfigFile, ConfigFiles, ConfigLine, Fixed, Home, LineEffect, Nearest},
     record::Record,
 };
@@ -19,7 +19,7 @@ const HEARTBEAT_NS: u64 = 2_000 * MS;
 
 pub(super) const RECORD: Record = Record {
     system: &KAFKA,
-    manual: &MANUAL,
+    manual: &catalogue::KAFKA,
     gauge: None,
     demotes_late: false,
     conduct,
@@ -177,76 +177,6 @@ fn caveat(chosen: &Chosen, servers: usize) -> Option<&'static str> {
         _ => return None,
     })
 }
-
-static MANUAL: Manual = Manual {
-    incidents: INCIDENTS,
-    simulated: "In-sync replicas, when a record is acknowledged, which replica leads next, and what is lost. Since 3.7, min.insync.replicas is capped at the number of replicas, and new records stay hidden while too few are in sync.",
-    left_out: "acks=0, transactions, consumer groups, batches, reads from followers, and the return to the preferred leader. Every broker has a replica, unless you choose fixed partitions. Kafka’s own default is a single replica (default.replication.factor). Before behaviour 4, the producer has no deadline, hears of a new leader at once, and notices a crashed broker only when a request times out. Version 3.9 runs with KRaft here, not with ZooKeeper. If too few replicas stay in sync while a record waits, 2.8 answers NotEnoughReplicasAfterAppend. Here the request times out.",
-    sources: &[DESIGN, CONFIG],
-};
-
-const DESIGN: Source = Source {
-    title: "Apache Kafka documentation, Design: Replication",
-    url: "https://kafka.apache.org/documentation/#replication",
-};
-const CONFIG: Source = Source {
-    title: "Apache Kafka documentation, Configuration",
-    url: "https://kafka.apache.org/documentation/#configuration",
-};
-
-static INCIDENTS: &[Incident] = &[
-    Incident {
-        id: "acks-1",
-        title: "acks=1, and the leader dies before a follower has the record",
-        set: "acks.1",
-        params: "nodes=3&link=all.const.1ms&disk=all.1ms&timeout=5s&until=40s&do=1000.put.a.1_2000.cut.n1.n2-n3_2500.put.b.2_3000.crash.n1_3500.heal_30000.get.b",
-        outcome: "The producer got its “ok”, but the record is lost.",
-        source: DESIGN,
-    },
-    Incident {
-        id: "slow-follower",
-        title: "A follower loses its connection to the leader",
-        set: "",
-        params: "nodes=3&link=all.const.1ms&disk=all.1ms&timeout=60s&until=90s&do=1000.put.a.1_2000.cut.n1.n3_3000.put.b.2_60000.put.c.3",
-        outcome: "Records wait until the follower is no longer in sync. That takes 30 to 45 s. Then they go on without it.",
-        source: CONFIG,
-    },
-    Incident {
-        id: "too-few",
-        title: "min.insync.replicas=2, and two of three brokers die",
-        set: "mir.2",
-        params: "nodes=3&link=all.const.1ms&disk=all.1ms&timeout=5s&retry=0.100ms&until=40s&do=1000.put.a.1_2000.crash.n2_2000.crash.n3_20000.put.b.2_21000.get.a",
-        outcome: "The leader refuses records (NotEnoughReplicas). Consumers can still read.",
-        source: CONFIG,
-    },
-    Incident {
-        id: "offline",
-        title: "The last in-sync replica dies",
-        set: "",
-        params: "nodes=3&link=all.const.1ms&disk=all.1ms&timeout=5s&retry=0.100ms&until=80s&do=1000.put.a.1_2000.kill.n2_2000.kill.n3_20000.put.b.2_25000.kill.n1_26000.up.n2_26000.up.n3_45000.put.c.3_50000.up.n1_75000.get.b",
-        outcome: "The partition stays offline until that broker is back, although two others are running. Nothing is lost, because its machine kept power.",
-        source: DESIGN,
-    },
-    Incident {
-        id: "unclean",
-        title: "The same, with unclean.leader.election.enable=true",
-        set: "ule.true",
-        params: "nodes=3&link=all.const.1ms&disk=all.1ms&timeout=5s&retry=0.100ms&until=80s&do=1000.put.a.1_2000.kill.n2_2000.kill.n3_20000.put.b.2_25000.kill.n1_26000.up.n2_26000.up.n3_45000.put.c.3_50000.up.n1_75000.get.b",
-        outcome: "Another replica takes over. An acknowledged record is lost.",
-        source: DESIGN,
-    },
-    Incident {
-        id: "page-cache",
-        title: "A record is only in the page cache, and the power fails",
-        set: "mir.2",
-        params: "nodes=3&link=all.const.1ms&disk=all.1ms&timeout=5s&retry=0.100ms&until=60s&do=1000.put.a.1_2000.crash.n1_2000.crash.n2_2000.crash.n3_5000.up.n1_5000.up.n2_5000.up.n3_50000.get.a",
-        outcome: "Kafka acknowledges records before they are on a disk. This one was in the memory of all three brokers, and it is lost.",
-        source: Source {
-            title: "Apache Kafka documentation, Application vs. OS Flush Management",
-            url: "https://kafka.apache.org/documentation/#appvsosflush",
-        },
-    },
-];
 
 fn behave(chosen: &Chosen, rules: &mut Rules) {
     rules.log = LogKind::Row;

@@ -2,9 +2,9 @@
 //! defaults.
 
 use super::{
-    Chosen, Incident, Manual, Protocol, Source, System, SystemSetting, Values, Words,
+    Chosen, Protocol, System, SystemSetting, Values, Words, catalogue,
     config_file::{ConfigFiles, Fixed},
-    mysql::{self, AFTER_COMMIT, BINLOG_FORMAT, fail_over, replicate},
+    mysql::{self, BINLOG_FORMAT, fail_over, replicate},
     record::Record,
 };
 use crate::{
@@ -13,14 +13,9 @@ use crate::{
 };
 use alloc::vec::Vec;
 
-const SEMI_SYNC: Source = Source {
-    title: "MariaDB documentation, Semisynchronous Replication",
-    url: "https://mariadb.com/docs/server/ha-and-performance/standard-replication/semisynchronous-replication",
-};
-
 pub(super) const RECORD: Record = Record {
     system: &MARIADB,
-    manual: &MANUAL,
+    manual: &catalogue::MARIADB,
     gauge: Some(Gauge::SecondsBehindSource),
     demotes_late: false,
     conduct: mysql::conduct,
@@ -130,39 +125,6 @@ static FILES: ConfigFiles = ConfigFiles {
     ],
     nearest: &[],
     settle: |_| {},
-};
-
-static MANUAL: Manual = Manual {
-    incidents: &[
-        Incident {
-            id: "after-commit",
-            title: "A read sees a write that is lost later",
-            set: "semi.on",
-            params: AFTER_COMMIT,
-            outcome: "With the default AFTER_COMMIT, another client reads the write while its author still waits. After the failover, it is gone.",
-            source: SEMI_SYNC,
-        },
-        Incident {
-            id: "old-primary",
-            title: "The old primary comes back with extra writes",
-            set: "",
-            params: super::postgresql::OLD_PRIMARY,
-            outcome: "With MASTER_USE_GTID = current_pos, as here, the new primary refuses to replicate to it, so it needs a new copy. After a plain CHANGE MASTER, it can follow without an error, and keep a write that no other server has. gtid_strict_mode catches that.",
-            source: Source {
-                title: "MariaDB documentation, error 1955",
-                url: "https://mariadb.com/docs/server/ref/mdb/error-codes/ER_GTID_POSITION_NOT_FOUND_IN_BINLOG2",
-            },
-        },
-    ],
-    simulated: "When a write is acknowledged, when the primary stops waiting, who is promoted, what is lost.",
-    left_out: "`sync_binlog` and `innodb_flush_log_at_trx_commit`: here both are 1, although `sync_binlog` is 0 by default. Also Galera Cluster, parallel applying, locks and the speed of your disks.",
-    sources: &[
-        SEMI_SYNC,
-        Source {
-            title: "MariaDB MaxScale documentation, Automatic Failover",
-            url: "https://mariadb.com/kb/en/automatic-failover-with-mariadb-monitor/",
-        },
-    ],
 };
 
 fn behave(chosen: &Chosen, rules: &mut Rules) {

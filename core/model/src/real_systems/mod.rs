@@ -4,14 +4,16 @@
 //! simulated cluster. A [`Chosen`] system is what a user picks: "PostgreSQL 17 with `synchronous_commit = remote_apply`".
 //! In an address, that is `sys=postgresql.17&set=sc.remote-apply`.
 //!
-//! To add a system, copy the file of a similar one and add its record to `RECORDS`. Its page, playground settings and tests are derived
-//! automatically.
+//! To add a system, copy the file of a similar one and add its record to `RECORDS`. Its manual and its incidents are in
+//! `cases/systems`. Its page and its settings in the playground are derived.
 //!
 //! [`placement`] lists the placement that each system uses.
 
 mod alike;
 mod alloydb;
 mod cassandra;
+#[rustfmt::skip]
+mod catalogue;
 mod chosen;
 mod config_file;
 pub mod consensus;
@@ -27,7 +29,6 @@ mod mariadb;
 mod mongodb;
 mod multi_leader;
 mod mysql;
-mod pair;
 pub mod placement;
 mod postgresql;
 mod postgresql_logical;
@@ -155,10 +156,10 @@ impl System {
     /// The incidents specific to this system, followed by the generic ones for its kind.
     pub fn incidents(&'static self) -> impl Iterator<Item = &'static Incident> {
         let any = match self.protocol {
-            Protocol::Leader(_) if self.has_one_follower() => pair::WITH_ONE_FOLLOWER,
-            Protocol::Leader(_) => incident::WITH_LEADER,
+            Protocol::Leader(_) if self.has_one_follower() => catalogue::ANY_PAIR,
+            Protocol::Leader(_) => catalogue::ANY_LEADER,
             Protocol::MultiLeader(_) | Protocol::Elected(..) => &[],
-            Protocol::Leaderless(_) => incident::LEADERLESS,
+            Protocol::Leaderless(_) => catalogue::ANY_LEADERLESS,
         };
         self.manual().incidents.iter().chain(any)
     }

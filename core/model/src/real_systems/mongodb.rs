@@ -1,8 +1,8 @@
 //! `MongoDB` replica sets.
 
 use super::{
-    Chosen, Incident, Manual, Protocol, Source, System, SystemSetting, Values, Words,
-    config_file::ConfigFiles, record::Record,
+    Chosen, Protocol, System, SystemSetting, Values, Words, catalogue, config_file::ConfigFiles,
+    record::Record,
 };
 use crate::{
     failure_detector::Detector,
@@ -16,7 +16,7 @@ const MS: u64 = 1_000_000;
 
 pub(super) const RECORD: Record = Record {
     system: &MONGODB,
-    manual: &MANUAL,
+    manual: &catalogue::MONGODB,
     gauge: None,
     demotes_late: false,
     conduct,
@@ -151,102 +151,6 @@ fn caveat(chosen: &Chosen, _servers: usize) -> Option<&'static str> {
         "With j: false, real members confirm from memory. If all lose power, the last 100 ms of writes can be lost.",
     )
 }
-
-static MANUAL: Manual = Manual {
-    incidents: INCIDENTS,
-    simulated: "When a write is acknowledged, elections, primaries that step down, and the rollback of writes that no majority had.",
-    left_out: "Arbiters, priorities, wtimeout, transactions, and the balancer. A secondary copies from another one only after it has lost the primary. With `j: false`, the journal is saved at once here, and within 100 ms in MongoDB. Before behaviour 4, a primary that restarts quickly leads again, secondaries copy only from the primary, and `retryWrites` sends a write again up to 60 times, not once.",
-    sources: &[
-        Source {
-            title: "MongoDB manual, Write Concern",
-            url: "https://www.mongodb.com/docs/manual/reference/write-concern/",
-        },
-        Source {
-            title: "MongoDB manual, Replica Set Elections",
-            url: "https://www.mongodb.com/docs/manual/core/replica-set-elections/",
-        },
-    ],
-};
-
-static INCIDENTS: &[Incident] = &[
-    Incident {
-        id: "rollback",
-        title: "The leader loses power just after a write with w: 1",
-        set: "w.1",
-        params: "nodes=3&link=all.const.1ms&disk=all.1ms&timeout=5s&retry=1.100ms&until=50s&do=1000.put.x.1_1050.cut.n1.n2-n3_1100.put.x.2_1200.crash.n1_2000.heal_30000.up.n1_45000.get.x",
-        outcome: "The client got its “ok”, but no secondary had the write. When the old primary returns, it rolls the write back.",
-        source: Source {
-            title: "MongoDB manual, Rollbacks During Replica Set Failover",
-            url: "https://www.mongodb.com/docs/manual/core/replica-set-rollbacks/",
-        },
-    },
-    Incident {
-        id: "isolated",
-        title: "The leader is cut off, with w: 1",
-        set: "w.1",
-        params: "nodes=3&link=all.const.1ms&disk=all.1ms&timeout=5s&retry=1.100ms&clients=2&until=60s&do=1000.put.x.1_5000.split.n1-c1.n2-n3-c2_7000.put.x.2.c1_20000.put.x.3.c1_30000.put.y.4.c2_40000.heal_50000.get.x.c1",
-        outcome: "The old primary accepts writes for up to 10 s, and they are rolled back later. Then it steps down and refuses writes.",
-        source: Source {
-            title: "MongoDB manual, Replica Set Elections",
-            url: "https://www.mongodb.com/docs/manual/core/replica-set-elections/",
-        },
-    },
-    Incident {
-        id: "dirty-read",
-        title: "A read returns a write that is rolled back later",
-        set: "",
-        params: "nodes=3&link=all.const.1ms&disk=all.1ms&timeout=5s&retry=1.100ms&clients=2&until=60s&do=1000.put.x.1.c1_5000.split.n1-c1-c2.n2-n3_7000.put.x.2.c1_8000.get.x.c2_30000.heal_50000.get.x.c2",
-        outcome: "With readConcern: local, the second client sees the write before a majority has it. Later, the write is gone.",
-        source: Source {
-            title: "MongoDB manual, Read Concern local",
-            url: "https://www.mongodb.com/docs/manual/reference/read-concern-local/",
-        },
-    },
-    Incident {
-        id: "no-majority",
-        title: "Two of three members fail",
-        set: "rp.secondaryPreferred",
-        params: "nodes=3&link=all.const.1ms&disk=all.1ms&timeout=5s&retry=1.100ms&until=60s&do=1000.put.x.1_2000.crash.n2_2000.crash.n3_25000.put.x.2_26000.get.x",
-        outcome: "The last member steps down. It still answers reads that may go to a secondary, but nobody accepts writes.",
-        source: Source {
-            title: "MongoDB manual, Replica Set Elections",
-            url: "https://www.mongodb.com/docs/manual/core/replica-set-elections/",
-        },
-    },
-    Incident {
-        id: "two-members",
-        title: "A set of two members loses its leader",
-        set: "",
-        params: "nodes=2&link=all.const.1ms&disk=all.1ms&timeout=5s&retry=1.100ms&until=60s&do=1000.put.x.1_2000.crash.n1_40000.put.x.2",
-        outcome: "The other member can’t become primary: one of two is no majority.",
-        source: Source {
-            title: "MongoDB manual, Replica Set Deployment Architectures",
-            url: "https://www.mongodb.com/docs/manual/core/replica-set-architectures/",
-        },
-    },
-    Incident {
-        id: "causal-session",
-        title: "A causally consistent session reads from a secondary",
-        set: "rp.secondary_cc.true",
-        params: "nodes=3&link=all.const.1ms&disk=all.1ms&apply=all.50ms&timeout=5s&until=3s&do=1000.put.x.1_1010.get.x",
-        outcome: "The secondary waits until it has applied the client’s write, and then returns it. Across a failover, this holds only if readConcern and w are both majority.",
-        source: Source {
-            title: "MongoDB manual, Read Isolation, Consistency, and Recency",
-            url: "https://www.mongodb.com/docs/manual/core/read-isolation-consistency-recency/",
-        },
-    },
-    Incident {
-        id: "old-secondary",
-        title: "A client reads its own write from a follower",
-        set: "rp.secondary",
-        params: "nodes=3&link=all.const.1ms&disk=all.1ms&apply=all.50ms&timeout=5s&until=3s&do=1000.put.x.1_1010.get.x_2000.get.x",
-        outcome: "A secondary may not have applied the write yet, so the first read misses it. Since 8.0, with w: majority, this can happen even on a secondary that confirmed the write.",
-        source: Source {
-            title: "MongoDB manual, Write Concern",
-            url: "https://www.mongodb.com/docs/manual/reference/write-concern/",
-        },
-    },
-];
 
 fn behave(chosen: &Chosen, rules: &mut Rules) {
     let is_journaled = chosen.get("j") == "true";

@@ -1,7 +1,7 @@
 //! `MySQL` with its classic replication, and Orchestrator for the failover.
 
 use super::{
-    Chosen, Incident, Manual, Protocol, Source, System, SystemSetting, Values, Words,
+    Chosen, Protocol, System, SystemSetting, Values, Words, catalogue,
     config_file::{ConfigFiles, Fixed, Home},
     record::Record,
 };
@@ -37,7 +37,7 @@ const READS: &[(&str, &str)] = &[
 
 pub(super) const RECORD: Record = Record {
     system: &MYSQL,
-    manual: &MANUAL,
+    manual: &catalogue::MYSQL,
     gauge: Some(Gauge::SecondsBehindSource),
     demotes_late: false,
     conduct,
@@ -180,76 +180,6 @@ pub(super) fn caveat(chosen: &Chosen, _servers: usize) -> Option<&'static str> {
         "Each replica must turn on semi-synchronous replication too, before it connects. If no replica answers in time, replication falls back to asynchronous.",
     )
 }
-
-static MANUAL: Manual = Manual {
-    incidents: INCIDENTS,
-    simulated: "When a write is acknowledged, when the source stops waiting, who is promoted, what is lost.",
-    left_out: "`sync_binlog` and `innodb_flush_log_at_trx_commit`: here both are 1. Also `rpl_semi_sync_source_wait_no_replica`, Group Replication, parallel applying, locks and the speed of your disks. Here an old source becomes a replica as soon as it is back. A real one can stay writable until somebody attaches it.",
-    sources: &[
-        Source {
-            title: "MySQL manual, Semisynchronous Replication",
-            url: "https://dev.mysql.com/doc/refman/8.4/en/replication-semisync.html",
-        },
-        Source {
-            title: "Orchestrator manual, Failure detection",
-            url: "https://github.com/openark/orchestrator/blob/master/docs/failure-detection.md",
-        },
-        Source {
-            title: "GitHub, MySQL High Availability at GitHub",
-            url: "https://github.blog/2018-06-20-mysql-high-availability-at-github/",
-        },
-    ],
-};
-
-static INCIDENTS: &[Incident] = &[
-    Incident {
-        id: "semi-sync-timeout",
-        title: "Semi-synchronous, and both replicas are gone",
-        set: "semi.on",
-        params: "nodes=3&link=all.const.1ms&disk=all.1ms&timeout=60s&until=20s&do=500.kill.n2_500.kill.n3_1000.put.x.1",
-        outcome: "The client waits for 10 seconds. Then it gets its “ok”, although no replica has the write.",
-        source: Source {
-            title: "MySQL manual, Semisynchronous Replication",
-            url: "https://dev.mysql.com/doc/refman/8.4/en/replication-semisync.html",
-        },
-    },
-    Incident {
-        id: "after-commit",
-        title: "A read sees a write that is lost later",
-        set: "semi.on_point.after-commit",
-        params: AFTER_COMMIT,
-        outcome: "Another client reads the write while its author still waits. After the failover, it is gone.",
-        source: Source {
-            title: "MySQL manual, rpl_semi_sync_source_wait_point",
-            url: "https://dev.mysql.com/doc/refman/8.4/en/replication-options-source.html#sysvar_rpl_semi_sync_source_wait_point",
-        },
-    },
-    Incident {
-        id: "errant",
-        title: "The old source comes back with extra writes",
-        set: "",
-        params: super::postgresql::OLD_PRIMARY,
-        outcome: "Once somebody attaches the old source as a replica, it keeps a write that no other server has: an errant transaction. Semi-synchronous replication doesn’t prevent this, so rebuild the old source.",
-        source: Source {
-            title: "Orchestrator 3.0.13, Errant transactions",
-            url: "https://github.com/openark/orchestrator/releases/tag/v3.0.13",
-        },
-    },
-    Incident {
-        id: "github-2018",
-        title: "GitHub, October 2018: 43 seconds without a link",
-        set: "",
-        params: "nodes=3&clients=2&link=all.const.30ms_c1.n1.const.1ms_c2.n2.const.1ms&disk=all.1ms&timeout=5s&retry=20.1s&until=70s&do=1000.put.a.1.c1_5000.split.n1-c1.n2-n3-c2_6000.put.b.1.c1_7000.put.c.1.c1_30000.put.d.1.c2_48000.heal_60000.get.b.c2",
-        outcome: "Orchestrator promoted servers on the other coast. Each side had writes that the other one lacked.",
-        source: Source {
-            title: "GitHub, October 21 post-incident analysis",
-            url: "https://github.blog/2018-10-30-oct21-post-incident-analysis/",
-        },
-    },
-];
-
-/// Both replicas are unreachable while c2 reads c1's write. Then the source fails.
-pub(super) const AFTER_COMMIT: &str = "nodes=3&clients=2&link=all.const.1ms&disk=all.1ms&timeout=60s&until=60s&do=500.cut.n1.n2-n3_1000.put.x.1.c1_2000.get.x.c2_3000.crash.n1_3500.heal_50000.get.x.c2";
 
 fn behave(chosen: &Chosen, rules: &mut Rules) {
     replicate(chosen, rules);

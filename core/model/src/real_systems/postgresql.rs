@@ -1,7 +1,7 @@
 //! PostgreSQL with streaming replication, and Patroni for the failover.
 
 use super::{
-    Chosen, Incident, Manual, Protocol, Source, System, SystemSetting, Values, Words,
+    Chosen, Protocol, System, SystemSetting, Values, Words, catalogue,
     config_file::{ConfigFile, ConfigFiles, Fixed, Home, LineEffect, Nearest},
     record::Record,
 };
@@ -24,7 +24,7 @@ const RETRY_TIMEOUT_NS: u64 = 10_000 * MS;
 
 pub(super) const RECORD: Record = Record {
     system: &POSTGRESQL,
-    manual: &MANUAL,
+    manual: &catalogue::POSTGRESQL,
     gauge: Some(Gauge::ReplayLag),
     demotes_late: true,
     conduct,
@@ -249,109 +249,6 @@ fn caveat(chosen: &Chosen, servers: usize) -> Option<&'static str> {
         _ => return None,
     })
 }
-
-static MANUAL: Manual = Manual {
-    incidents: INCIDENTS,
-    simulated: "When a write is acknowledged, when clients wait, who is promoted, what is lost.",
-    left_out: "Locks, vacuum, WAL archiving, replication slots, cascading and logical replication, and the speed of your disks. With `FIRST 1 (*)`, any standby counts. Of Patroni: the value `on` of `synchronous_mode`, which picks one standby (`quorum` is simulated), and `maximum_lag_on_failover`. A crash stops Patroni too, so it never restarts the database. There is no watchdog, so a primary that wakes from a pause takes writes until Patroni stops it. Before behaviour 4, it refuses them. Here its synchronous mode needs a `synchronous_commit` that waits for standbys, and a failover then needs an answer from all but one of the servers.",
-    sources: &[
-        SYNCHRONOUS_REPLICATION,
-        Source {
-            title: "Patroni documentation, Dynamic configuration",
-            url: "https://patroni.readthedocs.io/en/latest/dynamic_configuration.html",
-        },
-    ],
-};
-
-const SYNCHRONOUS_REPLICATION: Source = Source {
-    title: "PostgreSQL manual, Synchronous Replication",
-    url: "https://www.postgresql.org/docs/current/warm-standby.html#SYNCHRONOUS-REPLICATION",
-};
-
-/// The original primary has a write that no standby received. It then fails, and comes back after the failover.
-pub(super) const OLD_PRIMARY: &str = "nodes=3&link=all.const.1ms&disk=all.1ms&timeout=5s&until=90s&do=1000.put.x.1_2000.cut.n1.n2-n3_2500.put.x.2_3000.crash.n1_3500.heal_50000.put.y.3_60000.up.n1_80000.get.x";
-
-static INCIDENTS: &[Incident] = &[
-    Incident {
-        id: "off",
-        title: "synchronous_commit = off, and the database crashes",
-        set: "sc.off",
-        params: "nodes=3&link=all.const.1ms&disk=all.1ms&timeout=5s&until=3s&do=1000.put.x.1_1010.kill.n1_1500.up.n1_2000.get.x",
-        outcome: "The client got its “ok”, but the write is gone: it was not on disk yet. The default, synchronous_commit = on, would have kept it, even without a standby.",
-        source: Source {
-            title: "PostgreSQL manual, Asynchronous Commit",
-            url: "https://www.postgresql.org/docs/current/wal-async-commit.html",
-        },
-    },
-    Incident {
-        id: "hanging",
-        title: "The only synchronous standby is down",
-        set: "ssn.any-1",
-        params: "nodes=2&clients=2&link=all.const.1ms&disk=all.1ms&timeout=60s&until=70s&do=500.kill.n2_1000.put.x.1.c1_2000.get.x.c2",
-        outcome: "Writes wait until a standby is back, however long that takes. Reads at the primary go on.",
-        source: SYNCHRONOUS_REPLICATION,
-    },
-    Incident {
-        id: "waiting",
-        title: "The primary restarts while a write waits",
-        set: "ssn.any-1",
-        params: "nodes=2&clients=2&link=all.const.1ms&disk=all.1ms&timeout=5s&until=10s&do=500.kill.n2_1000.put.x.1.c1_2000.get.x.c2_3000.kill.n1_3500.up.n1_6000.get.x.c2",
-        outcome: "Nobody sees the write while it waits. After the restart everybody does, although no standby has it.",
-        source: SYNCHRONOUS_REPLICATION,
-    },
-    Incident {
-        id: "first",
-        title: "FIRST 1, and the first standby loses power",
-        set: "ssn.first-1-n2-n3",
-        params: "nodes=3&link=all.const.1ms&disk=all.1ms&timeout=90s&until=100s&do=1000.put.x.1_2000.crash.n2_3000.put.x.2",
-        outcome: "Writes wait until the primary gives up on that standby, after wal_sender_timeout. Then the next one in the list counts. With ANY 1, nobody would have waited.",
-        source: SYNCHRONOUS_REPLICATION,
-    },
-    Incident {
-        id: "remote-write",
-        title: "remote_write, and both servers lose power",
-        set: "sc.remote-write_ssn.any-1",
-        params: "nodes=2&link=all.const.1ms&disk=all.1ms_n2.500ms&timeout=5s&until=60s&do=1000.put.x.1_1100.crash.n1_1100.crash.n2_2000.up.n2_50000.get.x",
-        outcome: "The standby had the write only in memory. Only the standby comes back, so the write is lost.",
-        source: Source {
-            title: "PostgreSQL manual, synchronous_commit",
-            url: "https://www.postgresql.org/docs/current/runtime-config-wal.html#GUC-SYNCHRONOUS-COMMIT",
-        },
-    },
-    Incident {
-        id: "old-primary",
-        title: "The old primary comes back with extra writes",
-        set: "",
-        params: OLD_PRIMARY,
-        outcome: "The old primary has a write that the new primary lacks, so it can’t become its standby. It needs pg_rewind, or a new copy. It can need that with a synchronous standby too.",
-        source: Source {
-            title: "PostgreSQL manual, pg_rewind",
-            url: "https://www.postgresql.org/docs/current/app-pgrewind.html",
-        },
-    },
-    Incident {
-        id: "synchronous-mode",
-        title: "Patroni’s synchronous mode, and no standby is left",
-        set: "sm.quorum",
-        params: "nodes=2&link=all.const.1ms&disk=all.1ms&timeout=45s&until=200s&do=500.crash.n2_1000.put.x.1_50000.crash.n1_51000.up.n2_90000.get.x_140000.up.n1_180000.get.x",
-        outcome: "If the standby loses power, writes wait up to 40 s, until Patroni misses the standby. Then the primary goes on alone. If it fails too, no standby is promoted until it is back.",
-        source: Source {
-            title: "Patroni documentation, Replication modes",
-            url: "https://patroni.readthedocs.io/en/latest/replication_modes.html",
-        },
-    },
-    Incident {
-        id: "async-failover",
-        title: "Asynchronous standbys, and the primary fails",
-        set: "",
-        params: "nodes=3&link=all.const.1ms&disk=all.1ms&timeout=5s&until=60s&do=1000.put.x.1_2000.cut.n1.n2-n3_2500.put.x.2_3000.crash.n1_3500.heal_50000.get.x",
-        outcome: "Patroni promotes a standby. Writes that had not reached it are lost.",
-        source: Source {
-            title: "Patroni documentation, Replication modes",
-            url: "https://patroni.readthedocs.io/en/latest/replication_modes.html",
-        },
-    },
-];
 
 fn behave(chosen: &Chosen, rules: &mut Rules) {
     let has_patroni = chosen.get("fo") == "Patroni";

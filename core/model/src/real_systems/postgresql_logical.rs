@@ -1,7 +1,7 @@
 //! PostgreSQL with a physical standby and a logical subscriber. The subscriber's slot only survives a failover since version 17.
 
 use super::{
-    Chosen, Incident, Manual, Protocol, Source, System, SystemSetting, Values, Words,
+    Chosen, Protocol, System, SystemSetting, Values, Words, catalogue,
     config_file::ConfigFiles,
     record::{self, Record},
 };
@@ -14,18 +14,9 @@ use crate::{
 };
 use alloc::vec::Vec;
 
-const FAILOVER: Source = Source {
-    title: "PostgreSQL documentation, Logical Replication Failover",
-    url: "https://www.postgresql.org/docs/current/logical-replication-failover.html",
-};
-const SLOTS: Source = Source {
-    title: "PostgreSQL documentation, Replication Slot Synchronization",
-    url: "https://www.postgresql.org/docs/current/logicaldecoding-explanation.html#LOGICALDECODING-REPLICATION-SLOTS-SYNCHRONIZATION",
-};
-
 pub(super) const RECORD: Record = Record {
     system: &LOGICAL,
-    manual: &MANUAL,
+    manual: &catalogue::POSTGRESQL_LOGICAL,
     gauge: None,
     demotes_late: false,
     conduct: |chosen, rules| Conduct { subscription: subscription(chosen), ..record::plain(chosen, rules) },
@@ -83,38 +74,6 @@ static LOGICAL: System = System {
     ],
     protocol: Protocol::Leader(behave),
     cluster: |_| Vec::new(),
-};
-
-static MANUAL: Manual = Manual {
-    incidents: &[
-        Incident {
-            id: "slot-lost",
-            title: "A failover without a failover slot",
-            set: "",
-            params: "link=all.const.1ms&disk=all.1ms&nodes=3&reads=sticky&timeout=5s&until=70s&do=1000.put.x.old_2000.crash.n1_50000.put.x.new.n2_60000.get.x.n3",
-            outcome: "The new primary has no slot for the subscriber, which gets no more changes and keeps the old value.",
-            source: FAILOVER,
-        },
-        Incident {
-            id: "slot-kept",
-            title: "A failover with a failover slot",
-            set: "slot.true_wait.standby",
-            params: "link=all.const.1ms&disk=all.1ms&nodes=3&reads=sticky&timeout=5s&until=70s&do=1000.put.x.old_2000.crash.n1_50000.put.x.new.n2_60000.get.x.n3",
-            outcome: "The subscriber goes on from the new primary, and has the new value.",
-            source: FAILOVER,
-        },
-        Incident {
-            id: "ahead",
-            title: "The subscriber is ahead of the standby",
-            set: "slot.true",
-            params: "link=all.const.1ms&disk=all.1ms&nodes=3&reads=sticky&timeout=5s&until=70s&do=1000.put.x.old_2000.cut.n1.n2_2100.put.x.new_2200.crash.n1_60000.get.x.n3_61000.get.x.n2",
-            outcome: "The subscriber keeps a row that the new primary never got. `synchronized_standby_slots` prevents that.",
-            source: SLOTS,
-        },
-    ],
-    simulated: "Asynchronous replication to a physical standby, and to the last server as a logical subscriber. A standby is promoted after 30 s, as Patroni would do. The subscriber then connects to it.",
-    left_out: "Publications of single tables, the first copy, schema changes, sequences, conflicts with the subscriber’s own writes, and log that piles up behind a slot. A slot’s copy is always up to date here. Patroni can copy slots in older versions too.",
-    sources: &[FAILOVER, SLOTS],
 };
 
 fn behave(_: &Chosen, rules: &mut Rules) {

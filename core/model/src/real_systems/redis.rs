@@ -1,7 +1,7 @@
 //! Redis with Sentinel, Redis Cluster, and Valkey.
 
 use super::{
-    Chosen, Incident, Manual, Protocol, Source, System, SystemSetting, Values, Words,
+    Chosen, Protocol, System, SystemSetting, Values, Words, catalogue,
     config_file::{ConfigFile, ConfigFiles, Home, LineEffect},
     record::Record,
 };
@@ -104,7 +104,7 @@ const NODE_TIMEOUT: SystemSetting = SystemSetting {
 
 pub(super) const RECORD: Record = Record {
     system: &REDIS,
-    manual: &MANUAL,
+    manual: &catalogue::REDIS,
     gauge: None,
     demotes_late: true,
     conduct,
@@ -118,7 +118,7 @@ pub(super) const RECORD: Record = Record {
 
 pub(super) const CLUSTER_RECORD: Record = Record {
     system: &REDIS_CLUSTER,
-    manual: &CLUSTER_MANUAL,
+    manual: &catalogue::REDIS_CLUSTER,
     gauge: None,
     demotes_late: false,
     conduct: conduct_in_cluster,
@@ -132,7 +132,7 @@ pub(super) const CLUSTER_RECORD: Record = Record {
 
 pub(super) const VALKEY_RECORD: Record = Record {
     system: &VALKEY,
-    manual: &VALKEY_MANUAL,
+    manual: &catalogue::VALKEY,
     gauge: None,
     demotes_late: true,
     conduct,
@@ -208,121 +208,6 @@ fn caveat(chosen: &Chosen, _servers: usize) -> Option<&'static str> {
         "WAIT makes a loss less likely, but a failover can still promote a replica that lacks the write.",
     )
 }
-
-const WITH_SENTINEL_MANUAL: Manual = Manual {
-    incidents: INCIDENTS,
-    simulated: "Replication that nobody waits for, restarts without data, failovers, and what is lost.",
-    left_out: "Snapshots (save), a quorum of Sentinels other than a majority, replica-priority, and replica-serve-stale-data. With WAIT, a write here doesn’t wait for the master’s disk, even with appendfsync always.",
-    sources: &[SENTINEL, PERSISTENCE, REPLICATION],
-};
-static MANUAL: Manual = WITH_SENTINEL_MANUAL;
-
-static VALKEY_MANUAL: Manual = Manual {
-    incidents: &[],
-    left_out: "Snapshots (save), a quorum of Sentinels other than a majority, replica-priority, and replica-serve-stale-data. With WAIT, a write here doesn’t wait for the master’s disk, even with appendfsync always. These settings do the same as in Redis 7.2.",
-    sources: &[Source {
-        title: "Valkey documentation, Replication",
-        url: "https://valkey.io/topics/replication/",
-    }],
-    ..WITH_SENTINEL_MANUAL
-};
-
-static CLUSTER_MANUAL: Manual = Manual {
-    incidents: CLUSTER_INCIDENTS,
-    left_out: "The other masters: you see one of them, with its replicas. In a real cluster, no replica takes over while most masters are down. Here, it does. Also left out: cluster-require-full-coverage, replicas that move to other masters, and moving slots. With WAIT, a write here doesn’t wait for the master’s disk, even with appendfsync always.",
-    sources: &[CLUSTER_SPEC],
-    ..WITH_SENTINEL_MANUAL
-};
-
-const SENTINEL: Source = Source {
-    title: "Redis documentation, High availability with Redis Sentinel",
-    url: "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/",
-};
-const PERSISTENCE: Source = Source {
-    title: "Redis documentation, Persistence",
-    url: "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/",
-};
-const REPLICATION: Source = Source {
-    title: "Redis documentation, Replication",
-    url: "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/",
-};
-const CLUSTER_SPEC: Source = Source {
-    title: "Redis documentation, Cluster specification",
-    url: "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/",
-};
-
-static INCIDENTS: &[Incident] = &[
-    Incident {
-        id: "isolated",
-        title: "The leader is cut off, and clients keep writing to it",
-        set: "",
-        params: "nodes=3&clients=2&link=all.const.1ms&disk=all.1ms&timeout=5s&until=90s&do=1000.put.x.1.c1_5000.split.n1-c1.n2-n3-c2_45000.put.x.2.c1_46000.put.y.3.c2_60000.heal_80000.get.x.c1_81000.get.y.c1",
-        outcome: "Both masters say “ok”. When the network works again, the old one becomes a replica, and all that it accepted since the split is lost.",
-        source: SENTINEL,
-    },
-    Incident {
-        id: "min-replicas",
-        title: "The same, with min-replicas-to-write 1",
-        set: "mrw.1",
-        params: "nodes=3&clients=2&link=all.const.1ms&disk=all.1ms&timeout=5s&until=90s&do=1000.put.x.1.c1_5000.split.n1-c1.n2-n3-c2_45000.put.x.2.c1_46000.put.y.3.c2_60000.heal_80000.get.x.c1_81000.get.y.c1",
-        outcome: "The old master hears no replica for 10 s. From then on, it refuses writes. Any write during those 10 s would still be lost.",
-        source: SENTINEL,
-    },
-    Incident {
-        id: "wait",
-        title: "WAIT 1, and nobody answers",
-        set: "wait.1",
-        params: "nodes=3&clients=2&link=all.const.1ms&disk=all.1ms&timeout=5s&until=90s&do=1000.put.x.1.c1_5000.cut.n1.n2-n3_6000.put.x.2.c1_7500.get.x.c2_8000.crash.n1_9000.heal_80000.get.x.c2",
-        outcome: "After 1 s, WAIT returns 0: no replica has the write. Everybody sees it anyway, until a replica takes over.",
-        source: Source {
-            title: "Redis documentation, WAIT",
-            url: "https://redis.io/docs/latest/commands/wait/",
-        },
-    },
-    Incident {
-        id: "empty",
-        title: "The leader restarts quickly, without appendonly",
-        set: "",
-        params: "nodes=3&link=all.const.1ms&disk=all.1ms&timeout=5s&until=20s&do=1000.put.x.1_5000.kill.n1_6000.up.n1_15000.get.x",
-        outcome: "The master is back before Sentinel notices. It has no snapshot yet, so it is empty. The replicas copy it, and all data is lost.",
-        source: REPLICATION,
-    },
-    Incident {
-        id: "append-only",
-        title: "The same, with appendonly yes",
-        set: "ao.yes",
-        params: "nodes=3&link=all.const.1ms&disk=all.1ms&timeout=5s&until=20s&do=1000.put.x.1_5000.kill.n1_6000.up.n1_15000.get.x",
-        outcome: "The master reads its file when it starts. Nothing is lost.",
-        source: PERSISTENCE,
-    },
-    Incident {
-        id: "everysec",
-        title: "appendfsync everysec, and all servers lose power",
-        set: "ao.yes",
-        params: "nodes=3&link=all.const.1ms&disk=all.1ms&timeout=5s&until=20s&do=1500.put.x.1_3500.put.x.2_3600.crash.n1_3600.crash.n2_3600.crash.n3_5000.up.n1_5000.up.n2_5000.up.n3_15000.get.x",
-        outcome: "The writes of the last second are gone.",
-        source: PERSISTENCE,
-    },
-];
-
-static CLUSTER_INCIDENTS: &[Incident] = &[
-    Incident {
-        id: "cut-off-master",
-        title: "A leader is cut off together with a client",
-        set: "",
-        params: "nodes=3&clients=2&link=all.const.1ms&disk=all.1ms&timeout=5s&until=90s&do=1000.put.x.1.c1_5000.split.n1-c1.n2-n3-c2_10000.put.x.2.c1_40000.put.x.3.c1_41000.put.y.4.c2",
-        outcome: "The old master accepts writes until 15 s (cluster-node-timeout) after its first ping without an answer, and they are lost. Then it refuses them.",
-        source: CLUSTER_SPEC,
-    },
-    Incident {
-        id: "one-master",
-        title: "One leader loses power",
-        set: "",
-        params: "nodes=2&link=all.const.1ms&disk=all.1ms&timeout=5s&until=60s&do=1000.put.x.1_5000.crash.n1_8000.put.x.2_30000.get.x_31000.put.x.3",
-        outcome: "Nobody can use its slots for 16 to 22 s, since the timeout counts from the first ping that it misses. Then its replica takes over.",
-        source: CLUSTER_SPEC,
-    },
-];
 
 fn behave(chosen: &Chosen, rules: &mut Rules) {
     share(chosen, rules);

@@ -1,8 +1,8 @@
 //! Riak KV: sloppy quorums, and siblings for concurrent writes.
 
 use super::{
-    Chosen, Incident, Manual, Protocol, Source, System, SystemSetting, Values, Words,
-    config_file::ConfigFiles, record::Record,
+    Chosen, Protocol, System, SystemSetting, Values, Words, catalogue, config_file::ConfigFiles,
+    record::Record,
 };
 use crate::{
     protocol::leaderless::{Conflict, Gossip, Hints, ReadRepair, Repair, Rules},
@@ -14,7 +14,7 @@ const SECOND: u64 = 1_000_000_000;
 
 pub(super) const RECORD: Record = Record {
     system: &RIAK,
-    manual: &MANUAL,
+    manual: &catalogue::RIAK,
     gauge: None,
     demotes_late: false,
     conduct: super::record::plain,
@@ -114,91 +114,6 @@ static RIAK: System = System {
         ]
     },
 };
-
-static MANUAL: Manual = Manual {
-    incidents: INCIDENTS,
-    simulated: "When requests succeed, which nodes stand in for others, what happens to concurrent writes, and how replicas are repaired.",
-    left_out: "notfound_ok = false, last_write_wins, strongly consistent buckets, data types, and changes of the ring. Deletions are never forgotten, as with delete_mode = keep.",
-    sources: &[
-        Source {
-            title: "Riak KV documentation, Eventual Consistency",
-            url: "https://docs.riak.com/riak/kv/latest/learn/concepts/eventual-consistency/",
-        },
-        Source {
-            title: "Riak KV, riak_kv_put_fsm.erl",
-            url: "https://github.com/basho/riak_kv/blob/develop/src/riak_kv_put_fsm.erl",
-        },
-    ],
-};
-
-const INCIDENTS: &[Incident] = &[
-    Incident {
-        id: "siblings",
-        title: "The network splits, and both sides write",
-        set: "",
-        params: "nodes=5&link=all.const.1ms&disk=all.1ms&timeout=70s&clients=2&until=400s&do=1000.put.x.0.c1.n1_1500.get.x.c2.n4_2000.split.n1-n2-c1.n3-n4-n5-c2_100000.put.x.a.c1.n1_110000.put.x.b.c2.n4_120000.heal_390000.get.x.c1",
-        outcome: "Both writes get their “ok”. After the split, a read returns both values, and the application has to choose.",
-        source: Source {
-            title: "Riak KV documentation, Eventual Consistency",
-            url: "https://docs.riak.com/riak/kv/latest/learn/concepts/eventual-consistency/",
-        },
-    },
-    Incident {
-        id: "update",
-        title: "Two clients change the same value",
-        set: "",
-        params: "nodes=3&link=all.const.1ms&disk=all.1ms&timeout=12s&clients=2&until=10s&do=1000.put.x.0.c1_2000.get.x.c1_2000.get.x.c2_3000.put.x.a.c1_3001.put.x.b.c2_5000.get.x.c1",
-        outcome: "Both values are kept as siblings. The next read returns both, and the application has to choose.",
-        source: Source {
-            title: "Riak KV documentation, Eventual Consistency",
-            url: "https://docs.riak.com/riak/kv/latest/learn/concepts/eventual-consistency/",
-        },
-    },
-    Incident {
-        id: "last-write",
-        title: "The network splits, with allow_mult = false",
-        set: "am.false",
-        params: "nodes=5&link=all.const.1ms&disk=all.1ms&timeout=70s&clients=2&until=400s&do=1000.put.x.0.c1.n1_1500.get.x.c2.n4_2000.split.n1-n2-c1.n3-n4-n5-c2_100000.put.x.a.c1.n1_110000.put.x.b.c2.n4_120000.heal_390000.get.x.c1",
-        outcome: "Both writes get their “ok”, but only the later one is left after the split.",
-        source: Source {
-            title: "Kingsbury, Jepsen: Riak (2013)",
-            url: "https://aphyr.com/posts/285-call-me-maybe-riak",
-        },
-    },
-    Incident {
-        id: "primaries",
-        title: "The network splits, with pw = quorum",
-        set: "pw.quorum",
-        params: "nodes=5&link=all.const.1ms&disk=all.1ms&timeout=70s&clients=2&until=400s&do=1000.put.x.0.c1.n1_1500.get.x.c2.n4_2000.split.n1-n2-c1.n3-n4-n5-c2_100000.put.x.a.c1.n1_110000.put.x.b.c2.n4_120000.heal_390000.get.x.c1",
-        outcome: "The side with one of the three replicas refuses its write. The other side accepts it.",
-        source: Source {
-            title: "Riak KV, riak_kv_put_fsm.erl",
-            url: "https://github.com/basho/riak_kv/blob/develop/src/riak_kv_put_fsm.erl",
-        },
-    },
-    Incident {
-        id: "fallbacks",
-        title: "Two of three replicas are killed",
-        set: "",
-        params: "nodes=5&link=all.const.1ms&disk=all.1ms&timeout=70s&clients=1&until=80s&do=1000.put.x.1.c1.n1_2000.kill.n4_2000.kill.n5_3000.put.x.2.c1.n1_70000.get.x.c1.n1",
-        outcome: "Writes go on, because other nodes stand in for the two at once. They start empty, so a read of an older object can get “not found”.",
-        source: Source {
-            title: "Riak KV, riak_kv_put_fsm.erl",
-            url: "https://github.com/basho/riak_kv/blob/develop/src/riak_kv_put_fsm.erl",
-        },
-    },
-    Incident {
-        id: "not-found",
-        title: "An object seems to be missing, with r = 1",
-        set: "r.1",
-        params: "nodes=5&link=all.const.1ms&disk=all.1ms&timeout=70s&clients=1&until=5s&do=1000.put.x.1.c1.n1_2000.kill.n4_2000.kill.n5_3000.get.x.c1.n2_3100.get.x.c1.n3",
-        outcome: "A fallback node answers first. It has nothing yet, so the client gets “not found”. The next read finds the object.",
-        source: Source {
-            title: "Riak KV, riak_kv_get_core.erl, notfound_ok",
-            url: "https://github.com/basho/riak_kv/blob/develop/src/riak_kv_get_core.erl",
-        },
-    },
-];
 
 /// Builds a setting for a replica count, given as a number or a keyword.
 const fn count(

@@ -61,9 +61,7 @@ fn every_setting_survives_the_address() {
 fn incidents_can_be_simulated() {
     for system in SYSTEMS {
         for incident in system.incidents() {
-            let set = if incident.set.is_empty() { "none" } else { incident.set };
-            let address = alloc::format!("v=1&model=2&sys={}&set={set}&{}", system.id, incident.params);
-            let scenario = scenario(&address);
+            let scenario = scenario(&incident.address(system));
             if let Err(why) = crate::results::Simulation::new(&scenario, 0) {
                 panic!("{}, {}: {why}", system.id, incident.id);
             }

@@ -1,7 +1,7 @@
 //! Vitess: shards of `MySQL` servers behind the proxy vtgate. `VTOrc` replaces a primary that fails.
 
 use super::{
-    Chosen, Incident, Manual, Protocol, Source, System, SystemSetting, Values, Words,
+    Chosen, Protocol, System, SystemSetting, Values, Words, catalogue,
     config_file::ConfigFiles,
     record::{self, Record},
 };
@@ -12,18 +12,9 @@ use crate::{
 };
 use alloc::vec::Vec;
 
-const DURABILITY: Source = Source {
-    title: "Vitess documentation, Durability Policy",
-    url: "https://vitess.io/docs/user-guides/configuration-basic/durability_policy/",
-};
-const REPARENTING: Source = Source {
-    title: "Vitess documentation, Reparenting",
-    url: "https://vitess.io/docs/user-guides/configuration-advanced/reparenting/",
-};
-
 pub(super) const RECORD: Record = Record {
     system: &VITESS,
-    manual: &MANUAL,
+    manual: &catalogue::VITESS,
     gauge: None,
     demotes_late: false,
     conduct: record::plain,
@@ -72,30 +63,6 @@ static VITESS: System = System {
     ],
     protocol: Protocol::Leader(behave),
     cluster: |_| Vec::new(),
-};
-
-static MANUAL: Manual = Manual {
-    incidents: &[
-        Incident {
-            id: "shard",
-            title: "The primary of one of two shards loses power",
-            set: "policy.semi-sync",
-            params: "link=all.const.1ms&disk=all.1ms&nodes=6&scheme=range&splits=m&assign=p1.n1.n2.n3_p2.n4.n5.n6&clients=2&timeout=2s&retry=20.1s&until=30s&do=1000.put.apple.1_1100.put.zebra.1.c2_2000.crash.n1_3000.put.apple.2_3000.put.zebra.2.c2_25000.get.apple",
-            outcome: "Only that shard waits, until VTOrc has promoted a replica. No acknowledged write is lost.",
-            source: REPARENTING,
-        },
-        Incident {
-            id: "no-policy",
-            title: "The primary fails without a durability policy",
-            set: "",
-            params: "link=all.const.1ms&disk=all.1ms&nodes=3&timeout=2s&retry=20.1s&until=30s&do=1000.put.x.old_2000.cut.n1.n2-n3_2100.put.x.new_2200.crash.n1_25000.get.x",
-            outcome: "The last acknowledged write is lost. Unlike Raft, Vitess doesn’t wait for a majority.",
-            source: DURABILITY,
-        },
-    ],
-    simulated: "MySQL’s replication in each shard, with a durability policy. Clients play the part of vtgate, the proxy that routes each query to its shard. VTOrc promotes the replica with the newest log.",
-    left_out: "The topology service, vtgate’s buffer during a failover, cells and the policy cross_cell, and queries across shards. Real VTOrc also waits until the replicas have lost their connection, which can take longer than one poll. The view “Moving data” shows how VReplication reshards, and “Where does this key go?” has the real vindexes.",
-    sources: &[DURABILITY, REPARENTING],
 };
 
 fn behave(chosen: &Chosen, rules: &mut Rules) {

@@ -1,8 +1,8 @@
 //! Project Voldemort, `LinkedIn`'s open-source version of Dynamo. Its clients talk directly to the replicas.
 
 use super::{
-    Chosen, Incident, Manual, Protocol, Source, System, SystemSetting, Values, Words,
-    config_file::ConfigFiles, record::Record,
+    Chosen, Protocol, System, SystemSetting, Values, Words, catalogue, config_file::ConfigFiles,
+    record::Record,
 };
 use crate::{
     protocol::leaderless::{Conflict, Coordinate, Hints, ReadRepair, Repair, Rules, Stamp},
@@ -14,7 +14,7 @@ const SECOND: u64 = 1_000_000_000;
 
 pub(super) const RECORD: Record = Record {
     system: &VOLDEMORT,
-    manual: &MANUAL,
+    manual: &catalogue::VOLDEMORT,
     gauge: None,
     demotes_late: false,
     conduct: super::record::plain,
@@ -73,28 +73,6 @@ static VOLDEMORT: System = System {
         ]
     },
 };
-
-static MANUAL: Manual = Manual {
-    incidents: INCIDENTS,
-    simulated: "The client sends reads and writes to the replicas itself, waits for the required number, and repairs replicas with old data.",
-    left_out: "preferred-reads, preferred-writes and zones. Here, reads and writes go to all replicas at once, and the first answers count. In Voldemort, a write goes to one replica first, and reads ask only as many as they prefer.",
-    sources: &[Source {
-        title: "Voldemort, PipelineRoutedStore.java",
-        url: "https://github.com/voldemort/voldemort/blob/master/src/java/voldemort/store/routed/PipelineRoutedStore.java",
-    }],
-};
-
-const INCIDENTS: &[Incident] = &[Incident {
-    id: "update",
-    title: "Two clients change the same value",
-    set: "",
-    params: "nodes=3&link=all.const.1ms&disk=all.1ms&timeout=12s&clients=2&until=10s&do=1000.put.x.0.c1_2000.get.x.c1_2000.get.x.c2_3000.put.x.a.c1_3001.put.x.b.c2_5000.get.x.c1",
-    outcome: "If both writes get their “ok”, as here, the client later takes the value with the later time. Real Voldemort refuses the second write if both go to the same replica first.",
-    source: Source {
-        title: "Voldemort, AbstractStoreClientFactory.java",
-        url: "https://github.com/voldemort/voldemort/blob/master/src/java/voldemort/client/AbstractStoreClientFactory.java",
-    },
-}];
 
 const fn number(
     key: &'static str,

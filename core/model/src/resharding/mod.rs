@@ -6,6 +6,7 @@
 //! act as one reliable node, and messages take no time.
 
 mod audit;
+mod limits;
 mod methods;
 mod requests;
 mod row;
@@ -14,5 +15,7 @@ mod setup;
 mod world;
 
 pub use audit::Audit;
+#[doc(hidden)]
+pub use limits::Limit;
 pub use run::{Ending, MoveRun, Operation, Pause, Phase, Point, Redirects, Reply, Request, Side, Span};
 pub use setup::{Bug, FULL_SPEED_MB, ROUTING_NS, Setup, TELLING_NS};

@@ -12,6 +12,7 @@ mod key_counts;
 mod merging;
 mod overturned;
 pub(crate) mod placement;
+mod play;
 mod racks;
 mod raft;
 pub(crate) mod ring_cache;
@@ -31,6 +32,8 @@ pub use merging::{Document, Merging};
 #[doc(hidden)]
 pub use overturned::overturned;
 pub use placement::{PartitionLayout, place_numbered};
+#[doc(hidden)]
+pub use play::{Checked, Play, Played};
 pub use racks::{Health, Racks, level_of};
 pub use raft::{Candidacy, RaftGroup, RaftOutage, RaftRun, ServerState};
 pub use run::{NodeOwnership, Run};

@@ -1,7 +1,10 @@
 //! Simulates a scenario over time, once for each of its modes. `worlds` turns the scenario into a cluster; this module
 //! runs it and keeps the trace.
 
-use super::worlds::{leader_world, leaderless_world, multi_leader_world, raft_world};
+use super::{
+    Play,
+    worlds::{leader_world, leaderless_world, multi_leader_world},
+};
 use crate::{
     protocol::{
         leader_follower::{Bug, LeaderFollower},
@@ -9,12 +12,12 @@ use crate::{
         multi_leader,
     },
     scenario::{Cluster, Mode, Replication, Scenario},
-    sim::{Machine, World},
+    search::PlantedBug,
+    sim::World,
     trace::{Actor, EventKind, Location, Moment, Trace},
     util::{Pace, Task, Unit, at_once, distinct, limit},
 };
 use alloc::{
-    borrow::Cow,
     boxed::Box,
     format,
     string::{String, ToString},
@@ -89,27 +92,26 @@ impl Simulation {
         pace: &'a Pace,
     ) -> Task<'a, Result<Trace, String>> {
         Box::pin(async move {
-            let scenario = &alone(scenario, mode)?;
+            let scenario = &Play::new(scenario, mode)?.scenario;
             let until_ns = scenario.experiment().until_ns();
-            Ok(match scenario.experiment().replication() {
-                Replication::Multi => return Err("this run has several leaders: open their own view".into()),
-                Replication::Raft | Replication::Paxos | Replication::Zab => {
-                    return Err(format!(
-                        "this run uses {}: open the view of elections",
-                        scenario.algorithm().name()
-                    ));
-                }
-                Replication::Leaderless => {
-                    Self::leaderless_world(scenario, 0, None)?
-                        .at_most(max_steps)
-                        .run_with(until_ns, pace)
-                        .await
-                }
-                Replication::Leader | Replication::Single => {
-                    Self::world(scenario, 0, None)?.at_most(max_steps).run_with(until_ns, pace).await
-                }
+            Self::refuse_other_kinds(scenario)?;
+            Ok(if scenario.experiment().traits().has_leader {
+                Self::world(scenario, 0, None)?.at_most(max_steps).run_with(until_ns, pace).await
+            } else {
+                Self::leaderless_world(scenario, 0, None)?.at_most(max_steps).run_with(until_ns, pace).await
             })
         })
+    }
+
+    /// The timeline links only the protocols with one leader and with none.
+    pub(super) fn refuse_other_kinds(scenario: &Scenario) -> Result<(), String> {
+        match scenario.experiment().replication() {
+            Replication::Single | Replication::Leader | Replication::Leaderless => Ok(()),
+            Replication::Multi => Err("this run has several leaders: open their own view".into()),
+            Replication::Raft | Replication::Paxos | Replication::Zab => {
+                Err(format!("this run uses {}: open the view of elections", scenario.algorithm().name()))
+            }
+        }
     }
 
     /// Builds the initial leader–follower cluster. Tests can pass `bug` to inject a protocol bug.
@@ -118,7 +120,7 @@ impl Simulation {
         mode: usize,
         bug: Option<Bug>,
     ) -> Result<World<LeaderFollower>, String> {
-        let scenario = &alone(scenario, mode)?;
+        let scenario = &Play::new(scenario, mode)?.scenario;
         leader_world(scenario, &scenario.modes()[0], bug)
     }
 
@@ -128,7 +130,7 @@ impl Simulation {
         mode: usize,
         bug: Option<leaderless::Bug>,
     ) -> Result<World<Leaderless>, String> {
-        let scenario = &alone(scenario, mode)?;
+        let scenario = &Play::new(scenario, mode)?.scenario;
         let rules = &scenario.modes()[0].quorum;
         if rules.conflict.needs_leaders() {
             return Err("this rule for conflicts needs several leaders: choose another one".into());
@@ -139,27 +141,20 @@ impl Simulation {
     /// Runs a mode and checks every node's invariants after each step. The error identifies the violated invariant and the step.
     /// `bug` applies only to modes with leaders.
     pub fn checked(scenario: &Scenario, mode: usize, bug: Option<Bug>) -> Result<Trace, String> {
-        let scenario = &alone(scenario, mode)?;
-        let until_ns = scenario.experiment().until_ns();
-        match scenario.experiment().replication() {
-            Replication::Multi => {
-                checked(multi_leader_world(scenario, &scenario.modes()[0], None)?, until_ns)
-            }
-            Replication::Raft | Replication::Paxos | Replication::Zab => {
-                checked(raft_world(scenario, None)?, until_ns)
-            }
-            Replication::Leaderless => checked(Self::leaderless_world(scenario, 0, None)?, until_ns),
-            Replication::Leader | Replication::Single => checked(Self::world(scenario, 0, bug)?, until_ns),
-        }
+        Play::new(scenario, mode)?.with_bug(bug.map(PlantedBug::Leader)).checked()?.into_trace()
+    }
+
+    fn named(mut self, cluster: &Cluster) -> Self {
+        Self::name(&mut self.trace, &self.mode, cluster);
+        self
     }
 
     /// Adds the cluster's display names and the chosen system's terms to the trace, for use in descriptions.
-    fn named(mut self, cluster: &Cluster) -> Self {
-        if let Some(chosen) = &self.mode.system {
-            self.trace.words = chosen.system().words;
+    pub(super) fn name(trace: &mut Trace, mode: &Mode, cluster: &Cluster) {
+        if let Some(chosen) = &mode.system {
+            trace.words = chosen.system().words;
         }
-        Self::name_actors(&mut self.trace, cluster);
-        self
+        Self::name_actors(trace, cluster);
     }
 
     pub(crate) fn name_actors(trace: &mut Trace, cluster: &Cluster) {
@@ -205,22 +200,6 @@ impl Simulation {
     }
 }
 
-/// A scenario whose first mode is this one.
-fn alone(scenario: &Scenario, mode: usize) -> Result<Cow<'_, Scenario>, String> {
-    match mode {
-        0 => Ok(Cow::Borrowed(scenario)),
-        _ if mode < scenario.modes().len() => Ok(Cow::Owned(scenario.only_mode(mode))),
-        _ => Err("there is no such setup: use a lower number".into()),
-    }
-}
-
-fn checked<M: Machine>(mut world: World<M>, until_ns: u64) -> Result<Trace, String> {
-    while world.step(until_ns) {
-        world.check().map_err(|broken| format!("{broken}, at step {}", world.trace().steps))?;
-    }
-    Ok(world.end(until_ns))
-}
-
 /// The simulations of all modes of a scenario.
 #[derive(Clone, Debug)]
 pub struct Simulations {
@@ -248,7 +227,7 @@ impl Simulations {
     async fn simulate(scenario: &Scenario, pace: &Pace) -> Result<Vec<Simulation>, String> {
         let mut all = Vec::new();
         for mode in 0..scenario.alike_modes() {
-            let scenario = alone(scenario, mode)?;
+            let scenario = Play::new(scenario, mode)?.scenario;
             all.push(Simulation::run(&scenario, 0, pace).await?.named(scenario.now()));
         }
         Ok(all)

@@ -82,6 +82,18 @@ impl Scenario {
         example
     }
 
+    /// The same scenario as changes to the empty start. Its nodes keep their names, and so their tokens.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn without_example(&self) -> Scenario {
+        let mut own =
+            Scenario { vocabulary: Vocabulary::FULL, preset: &preset::blank::ALL[0], ..self.clone() };
+        for cluster in [&mut own.now, &mut own.before].into_iter().chain(&mut own.other) {
+            cluster.set_naming(own.preset.naming);
+        }
+        own
+    }
+
     /// The preset that the address starts from.
     pub const fn preset(&self) -> &'static Preset {
         self.preset

@@ -1,3 +1,4 @@
+use super::{Cluster, Text};
 use crate::util::{ClientId, NodeId, Unit};
 use alloc::{format, string::String};
 use core::fmt;
@@ -33,6 +34,21 @@ impl Naming {
             Naming::Letters(prefix) => format!("{prefix}{}", letters(id.0)),
             Naming::Numbers(prefix) => format!("{prefix}{}", id.0),
         }
+    }
+}
+
+impl Cluster {
+    /// Changes the default names. Each node keeps the name that it has.
+    pub(super) fn set_naming(&mut self, naming: Naming) {
+        for id in self.nodes.iter().map(|node| node.id) {
+            let (named, name) = (Nameable::Unit(Unit::Node(id)), self.name(id));
+            if name == naming.name(id) {
+                self.names.retain(|other, _| other != named);
+            } else if let Ok(name) = Text::new(&name) {
+                self.names.insert(named, name);
+            }
+        }
+        self.naming = naming;
     }
 }
 

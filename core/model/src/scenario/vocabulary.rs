@@ -6,7 +6,7 @@
 use super::{
     Preset, Problem, SETTINGS, Scenario, ScriptLine, Setting, Topic,
     compressed::{self, LongError},
-    preset,
+    preset::{self, catalogue},
     settings::selection::{LOAD_SETTINGS, PLACEMENT_SETTINGS, RING_SETTINGS, TRANSACTION_SETTINGS},
 };
 use alloc::string::String;
@@ -43,7 +43,7 @@ static FULL: Vocabulary = Vocabulary {
 static RING: Vocabulary = Vocabulary {
     is_full: false,
     settings: &RING_SETTINGS,
-    presets: |topic| if topic == Topic::SpreadingData { preset::spreading_data::ALL } else { &[] },
+    presets: |topic| if topic == Topic::SpreadingData { catalogue::SPREADING_DATA } else { &[] },
     blanks: || &[],
     unpack: None,
     normalize: None,
@@ -51,8 +51,8 @@ static RING: Vocabulary = Vocabulary {
 static PLACEMENT: Vocabulary = Vocabulary {
     settings: &PLACEMENT_SETTINGS,
     presets: |topic| match topic {
-        Topic::Racks => preset::racks::ALL,
-        Topic::Leaders => preset::leaders::ALL,
+        Topic::Racks => catalogue::RACKS,
+        Topic::Leaders => catalogue::LEADERS,
         _ => (RING.presets)(topic),
     },
     normalize: Some(normalize),
@@ -61,10 +61,10 @@ static PLACEMENT: Vocabulary = Vocabulary {
 static LOAD: Vocabulary = Vocabulary {
     settings: &LOAD_SETTINGS,
     presets: |topic| match topic {
-        Topic::HotSpots => preset::hot_spots::ALL,
-        Topic::Ranges => preset::ranges::ALL,
-        Topic::Queries => preset::queries::ALL,
-        Topic::Moving => preset::moving::ALL,
+        Topic::HotSpots => catalogue::HOT_SPOTS,
+        Topic::Ranges => catalogue::RANGES,
+        Topic::Queries => catalogue::QUERIES,
+        Topic::Moving => catalogue::MOVING,
         _ => (RING.presets)(topic),
     },
     normalize: Some(normalize),
@@ -72,7 +72,7 @@ static LOAD: Vocabulary = Vocabulary {
 };
 static TRANSACTIONS: Vocabulary = Vocabulary {
     settings: &TRANSACTION_SETTINGS,
-    presets: |topic| if topic == Topic::Transactions { preset::transactions::ALL } else { &[] },
+    presets: |topic| if topic == Topic::Transactions { catalogue::TRANSACTIONS } else { &[] },
     ..RING
 };
 

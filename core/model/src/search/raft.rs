@@ -2,13 +2,12 @@
 //! saw. All other checks need the servers' states.
 
 use super::{
-    PlantedBug, Property, Question,
+    Property, Question,
     trial::{Trial, peer},
 };
 use crate::{
     consistency::{self, Finding, Guarantee, Violation, history::History},
-    protocol::consensus,
-    results::{RaftRun, Simulation, worlds::raft_world},
+    results::{Play, RaftRun, Simulation},
     scenario::{Scenario, Verb},
     sim::Peer,
     trace::{Actor, Arrival, Ended, EventKind, Message, OpAt, Trace, time_text},
@@ -17,11 +16,14 @@ use crate::{
 use alloc::{format, string::String, vec::Vec};
 
 /// `None` if the property is not checked for Raft.
-pub(super) fn trial(question: &Question, scenario: &Scenario) -> Result<Option<Trial>, String> {
-    let bug = if let Some(PlantedBug::Raft(bug)) = question.bug { Some(bug) } else { None };
+pub(super) fn trial(
+    question: &Question,
+    scenario: &Scenario,
+    play: Play<'_>,
+) -> Result<Option<Trial>, String> {
     let max_steps = question.bounds.max_steps.min(limit::RAFT_STEPS);
     let of_states = |judge: fn(&RaftRun) -> (Finding, String)| {
-        let mut run = RaftRun::new(scenario, bug)?;
+        let mut run = play.with_elections()?;
         if run.trace.steps > max_steps {
             run.trace.ended = Ended::Steps;
         }
@@ -34,9 +36,7 @@ pub(super) fn trial(question: &Question, scenario: &Scenario) -> Result<Option<T
         Property::Guarantee(guarantee) => Some(guarantee),
         Property::StableLeader => None,
     };
-    let mut trace = raft_world(scenario, bug.map(consensus::PlantedBug::Raft))?
-        .at_most(max_steps)
-        .run(scenario.experiment().until_ns());
+    let mut trace = play.at_most(max_steps).trace()?;
     Simulation::name_actors(&mut trace, scenario.now());
     let judged = match guarantee {
         None => Some(stable_leader(scenario, &trace)),

@@ -1,11 +1,11 @@
 //! Runs one story with any protocol, and judges it.
 
-use super::{PlantedBug, Property, Question, TimedFailure, failure::with_failures, raft};
+use super::{Property, Question, TimedFailure, failure::with_failures, raft};
 use crate::{
     consistency::{self, Finding, Untested, Violation},
-    results::{Simulation, worlds::multi_leader_world},
-    scenario::{Replication, Scenario},
-    sim::{Machine, Peer, World},
+    results::{Checked, Play, Simulation},
+    scenario::Scenario,
+    sim::Peer,
     trace::{Actor, Ended, Trace},
     util::{Pace, limit},
 };
@@ -89,48 +89,31 @@ impl Trial {
 
 /// `None` if the property is not checked for the scenario's protocol.
 fn simulate(question: &Question, scenario: &Scenario) -> Result<Option<Trial>, String> {
-    macro_rules! bug {
-        ($protocol:ident) => {
-            if let Some(PlantedBug::$protocol(bug)) = question.bug { Some(bug) } else { None }
-        };
+    let play = Play::new(scenario, 0)?.with_bug(question.bug);
+    if scenario.experiment().traits().has_elections {
+        return raft::trial(question, scenario, play);
     }
-    Ok(match scenario.experiment().replication() {
-        Replication::Single | Replication::Leader => {
-            run(question, Simulation::world(scenario, 0, bug!(Leader))?)
-        }
-        Replication::Leaderless => {
-            run(question, Simulation::leaderless_world(scenario, 0, bug!(Leaderless))?)
-        }
-        Replication::Multi => {
-            run(question, multi_leader_world(scenario, &scenario.modes()[0], bug!(MultiLeader))?)
-        }
-        Replication::Raft | Replication::Paxos | Replication::Zab => raft::trial(question, scenario)?,
-    })
-}
-
-fn run<M: Machine>(question: &Question, world: World<M>) -> Option<Trial> {
-    let until_ns = question.base.experiment().until_ns();
-    let mut world = world.at_most(question.bounds.max_steps.min(limit::SIM_STEPS));
-    while world.step(until_ns) {
-        if question.property == Property::Invariants
-            && let Err(rule) = world.check()
-        {
-            let at_ns = world.now_ns();
-            let finding = Finding::Violated(Violation { at_ns, event: None, op: None });
-            let sentence = format!("The protocol broke its own rules: {rule}.");
-            return Some(Trial::judged(world.end(at_ns), finding, sentence));
-        }
-    }
-    let mut trace = world.end(until_ns);
-    Simulation::name_actors(&mut trace, question.base.now());
-    let (finding, sentence) = match question.property {
-        Property::Guarantee(guarantee) => {
-            consistency::one(&trace, guarantee).map(|verdict| (verdict.finding, verdict.sentence))?
-        }
-        Property::Invariants => (Finding::Held, "The protocol kept its own rules.".into()),
-        Property::StableLeader => return None,
+    let play = play.at_most(question.bounds.max_steps.min(limit::SIM_STEPS));
+    let mut trace = match question.property {
+        Property::Invariants => match play.checked()? {
+            Checked { trace, broken_rule: None } => trace,
+            Checked { trace, broken_rule: Some(rule) } => {
+                let finding = Finding::Violated(Violation { at_ns: trace.end_ns, event: None, op: None });
+                let sentence = format!("The protocol broke its own rules: {rule}.");
+                return Ok(Some(Trial::judged(trace, finding, sentence)));
+            }
+        },
+        Property::Guarantee(_) | Property::StableLeader => play.trace()?,
     };
-    Some(Trial::judged(trace, finding, sentence))
+    Simulation::name_actors(&mut trace, question.base.now());
+    let judged = match question.property {
+        Property::Guarantee(guarantee) => {
+            consistency::one(&trace, guarantee).map(|verdict| (verdict.finding, verdict.sentence))
+        }
+        Property::Invariants => Some((Finding::Held, "The protocol kept its own rules.".into())),
+        Property::StableLeader => None,
+    };
+    Ok(judged.map(|(finding, sentence)| Trial::judged(trace, finding, sentence)))
 }
 
 pub(super) const fn peer(actor: Actor) -> Peer {

@@ -46,6 +46,9 @@ pub fn completions(text: &str, start: &str) -> Completions {
     let Some(cast) = analysis.cast.filter(|_| !start.contains('#')) else { return Completions::default() };
     match start.split_once(' ').map(|(first, rest)| (first.to_lowercase(), rest)) {
         Some((first, rest)) if first == "at" => of_event(rest, &cast).unwrap_or_default(),
+        Some((first, rest)) if first == "every" => {
+            rest.split_once(" to ").and_then(|(_, rest)| of_event(rest, &cast)).unwrap_or_default()
+        }
         Some((first, rest)) if first == "expect" => {
             offer(rest, expected_results().into_iter().map(|it| (it, "")))
         }
@@ -57,7 +60,12 @@ pub fn completions(text: &str, start: &str) -> Completions {
 }
 
 fn line_starts(systems: &[Chosen]) -> impl Iterator<Item = (String, &'static str)> {
-    let keywords = [("at ", "an event"), ("setup \"Name\":", "to compare"), ("expect ", "a result")];
+    let keywords = [
+        ("at ", "an event"),
+        ("every 1 s from 1 s to 60 s ", "a repeated event"),
+        ("setup \"Name\":", "to compare"),
+        ("expect ", "a result"),
+    ];
     let own = systems
         .iter()
         .flat_map(|it| it.settings().map(|setting| (own_name(it.name(setting)), it.system().name)));

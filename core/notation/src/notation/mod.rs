@@ -24,6 +24,7 @@ mod expectation;
 mod quantity;
 mod read;
 mod remark;
+mod series;
 mod token;
 mod value;
 mod verbs;
@@ -31,6 +32,8 @@ mod write;
 
 pub use complete::{Completion, Completions, completions};
 pub use expectation::{expectation, expected_results};
+#[doc(hidden)]
+pub use read::keys_set_by;
 pub use read::{VERSIONS, from_text};
 pub use remark::{Fix, Remark};
 pub use verbs::{EVENTS, Event, sentence};
@@ -77,6 +80,24 @@ pub fn is_text(input: &str) -> bool {
     let has_line =
         input.contains(char::is_whitespace) || start.split('=').next().is_some_and(|key| key.contains(':'));
     has_line && !is_link && !has_field
+}
+
+/// The same cluster and events without their example, so that [`to_text`] writes all of them out. Settings that only keep old links
+/// unchanged, and don't matter to this scenario, get the values that a text has anyway.
+#[doc(hidden)]
+pub fn written_out(scenario: &Scenario) -> Scenario {
+    let own = scenario.without_example();
+    let (mut fields, is_simulated) = (Fields::of(&own), own.experiment().traits().is_simulated());
+    let timed = [Pane::Groups, Pane::Commit, Pane::Ranges, Pane::Load];
+    let is_timed = is_simulated || has_events(&own) || timed.iter().any(|pane| own.show().has(*pane));
+    for (key, value) in derived(&own, false) {
+        let is_unused = (key == "model" && !is_simulated) || (key == "until" && !is_timed);
+        if is_unused && fields.get(key).is_none() {
+            fields.set(key, value);
+        }
+    }
+    let parsed = fields.parse();
+    if parsed.problems.is_empty() { parsed.scenario } else { scenario.clone() }
 }
 
 /// The fields that follow from the rest of a text. An example brings its own, except for the behaviour of a real system.

@@ -137,7 +137,7 @@ pub(super) fn bare(text: &str) -> String {
             || "#\\\u{200b}\u{feff}".contains(it)
     };
     let is_keyword = ["none", "nothing", "and", "no", "not"].contains(&text.to_lowercase().as_str());
-    if text.is_empty() || text.contains(is_special) || text.ends_with('.') || is_keyword {
+    if text.is_empty() || text.contains(is_special) || text.ends_with(['.', '…']) || is_keyword {
         quoted(text)
     } else {
         text.into()

@@ -107,6 +107,7 @@ fn read_item(
         };
         atoms.extend(Some(atom).filter(|_| {
             !matches!(token.word.as_str(), "to" | "after")
+                || key == "verify"
                 || text_position(key).is_some()
                 || VERBATIM.contains(&key)
         }));

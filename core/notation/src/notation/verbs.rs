@@ -210,6 +210,8 @@ struct Voice<'a> {
     time: &'a dyn Fn(u64) -> String,
     /// The sender of a request that names none.
     client: String,
+    /// Follows the value of a write.
+    more: &'a str,
 }
 
 fn spoken(verb: &Verb, voice: &Voice<'_>) -> String {
@@ -224,6 +226,7 @@ fn spoken(verb: &Verb, voice: &Voice<'_>) -> String {
             return (slot.shape == Shape::Client).then(|| voice.client.clone());
         };
         Some(match slot.shape {
+            Shape::Text if slot.name == "value" => (voice.text)(&Text::unescape(atom).ok()?) + voice.more,
             Shape::Text => (voice.text)(&Text::unescape(atom).ok()?),
             Shape::One(_) if atom == FIRST_PARTITION => return None,
             Shape::One(_) | Shape::Client | Shape::Set | Shape::Units => set(atom),
@@ -255,11 +258,14 @@ fn ordinal(number: u32) -> String {
 pub fn sentence(cluster: &Cluster, verb: &Verb, time: fn(u64) -> String) -> String {
     let client =
         if cluster.client_names().next().is_some() { name_in(cluster, "c1") } else { "the client".into() };
-    spoken(verb, &Voice { name: &|id| name_in(cluster, id), text: |text| text.into(), time: &time, client })
+    spoken(
+        verb,
+        &Voice { name: &|id| name_in(cluster, id), text: |text| text.into(), time: &time, client, more: "" },
+    )
 }
 
-/// Writes an event so that it reads back.
-pub(super) fn written(cast: &Cast, verb: &Verb) -> String {
+/// Writes an event so that it reads back. `more` follows the value of a write.
+pub(super) fn written(cast: &Cast, verb: &Verb, more: &str) -> String {
     let time = &|ns: u64| time_text(ns.into());
-    spoken(verb, &Voice { name: &|id| cast.text(id), text: bare, time, client: "the client".into() })
+    spoken(verb, &Voice { name: &|id| cast.text(id), text: bare, time, client: "the client".into(), more })
 }

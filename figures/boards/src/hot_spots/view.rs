@@ -14,10 +14,9 @@ use crate::{
     view::{Choice, ControlGroup, DataTable, Entry, Group, Model, Obstacle, Results, View},
 };
 use quorate_model::{
-    load::LoadRun,
+    load::Limit,
     results::Run,
     scenario::{Edit, Pane, Scenario, preset},
-    util::{SECOND_NS, limit},
 };
 use std::cell::OnceCell;
 
@@ -73,30 +72,29 @@ pub static BOARD: BoardView =
 const MODEL: &str = "Requests arrive at random, and each node has one queue. The numbers are averages from queueing theory: up to 90% load, p99 is within 5% of a simulation of every request, or 10% if several requests of fixed length run at once. Around 100% it is only a rough guide. With coalescing, about a fifth more reads get through than shown. A queue that drops what timed out answers every request that it starts. Partitions are equal, and dealt to the nodes in turn. A read, a write and a replicated write cost the same. Since behaviour 5, the replication decides which replicas take requests, and a paused node serves nothing. A repair reads all of a node’s data, and we assume 0.1 s more for each range of tokens. Ten web servers have a cache each. Cures take effect at once. Left out: the network, elections, and the queue of a node that crashes. A node that was declared dead stays out, even if it has the last copy.";
 
 fn check(run: &Run) -> Result<(), Obstacle> {
-    let (cluster, experiment) = (run.scenario().now(), run.scenario().experiment());
-    let (reason, label, edit) = match () {
-        () if experiment.until_ns() < 10 * SECOND_NS => {
+    let Some(limit) = Limit::broken_by(run.scenario()) else { return Ok(()) };
+    let (reason, label, edit) = match limit {
+        Limit::TooShort => {
             ("Hot spots need a run of at least 10 seconds.", "Simulate 3 minutes", Edit::set("until", "180s"))
         }
-        () if cluster.nodes().len() > limit::SIM_NODES as usize => {
+        Limit::Nodes => {
             ("Hot spots are simulated for at most 64 nodes.", "Use 12 nodes", Edit::set("nodes", 12))
         }
-        () if cluster.parts() > limit::SIM_PARTITIONS => (
+        Limit::Partitions => (
             "Hot spots are simulated for at most 256 partitions.",
             "Use 120 partitions",
             Edit::set("parts", 120),
         ),
-        () if experiment.retries() > limit::LOAD_RETRIES => (
+        Limit::Retries => (
             "Hot spots are simulated with at most 10 retries.",
             "Retry 3 times",
             Edit::set("retry", "3.100ms"),
         ),
-        () if LoadRun::work(run.scenario()) * experiment.cases().len() as u64 > limit::LOAD_WORK => (
+        Limit::Work => (
             "This would take too long to simulate. Use fewer partitions, copies, events, or requests at a time.",
             "Start from an example",
             Edit::Preset(run.scenario().vocabulary().preset("celebrity").unwrap_or(preset::first())),
         ),
-        () => return Ok(()),
     };
     Err(Obstacle { reason: reason.into(), fix: Some(Choice::new(label, [edit])) })
 }

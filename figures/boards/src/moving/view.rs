@@ -7,7 +7,7 @@ use crate::{
     view::{Choice, ControlGroup, DataTable, Entry, Group, Model, Obstacle, Results, Section, View},
 };
 use quorate_model::{
-    resharding::{FULL_SPEED_MB, Operation, Phase, Reply, Request, Span},
+    resharding::{Limit, Operation, Phase, Reply, Request, Span},
     results::Run,
     scenario::{Edit, Method, Pane, Scenario, Verification},
     util::limit,
@@ -169,19 +169,16 @@ fn controls(scenario: &Scenario) -> Vec<ControlGroup> {
 }
 
 fn check(run: &Run) -> Result<(), Obstacle> {
-    let load = run.scenario().load();
-    let nodes =
-        if run.scenario().moving().method == Method::Dual { run.scenario().now().nodes().len() } else { 1 };
-    let (reason, label, edit) = if load.move_mb_per_s > FULL_SPEED_MB {
-        ("A node can copy at most 200 MB per second here.", "Copy at 100 MB/s", Edit::set("move", 100))
-    } else if u64::from(load.rate) > u64::from(load.capacity) * nodes as u64 {
-        (
+    let (reason, label, edit) = match Limit::broken_by(run.scenario()) {
+        None => return Ok(()),
+        Some(Limit::CopyRate) => {
+            ("A node can copy at most 200 MB per second here.", "Copy at 100 MB/s", Edit::set("move", 100))
+        }
+        Some(Limit::Capacity) => (
             "The old node can’t serve its requests even without a move.",
             "Use a bigger node",
-            Edit::set("cap", load.rate.saturating_mul(5).min(limit::REQUESTS_PER_S)),
-        )
-    } else {
-        return Ok(());
+            Edit::set("cap", run.scenario().load().rate.saturating_mul(5).min(limit::REQUESTS_PER_S)),
+        ),
     };
     Err(Obstacle { reason: reason.into(), fix: Some(Choice::new(label, [edit])) })
 }

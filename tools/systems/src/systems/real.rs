@@ -123,7 +123,7 @@ impl Real {
                 .with_text("The real run no longer applies: it was recorded with other settings. ");
             return notes.child(text.child(button("recorded", "", "Use the recorded settings")));
         }
-        let story = story_name(trial.chosen.system(), trial.incident);
+        let story = story_name(trial.chosen.system(), trial.incident.id);
         let known = DIFFERENCES.iter().filter(|difference| difference.stories.contains(&&*story));
         let which = if *takes > 1 {
             format!(", as the first of {takes} takes, whose times vary")

@@ -6,11 +6,11 @@ use alloc::{string::String, vec::Vec};
 use quorate_model::{
     consistency::{self, Fates, Guarantee, Merges},
     metrics::{LAG_WARNING_NS, Lag, Leadership},
-    results::{RaftRun, Simulation},
+    results::Play,
     scenario::Scenario,
     search,
     trace::{Actor, EventKind, Keeps, Trace},
-    util::{distinct, limit},
+    util::distinct,
 };
 
 /// One leader, or none.
@@ -34,7 +34,7 @@ fn rules(scenario: &Scenario) -> Vec<(&'static str, String)> {
 
 fn timeline(scenario: &Scenario, mode: usize) -> Option<Observation> {
     let scenario = &(mode < scenario.modes().len()).then(|| scenario.only_mode(mode))?;
-    let trace = Simulation::trace_at_most(scenario, 0, limit::SIM_STEPS).ok()?;
+    let trace = Play::new(scenario, 0).ok()?.with_replicas().ok()?;
     let mut record = Record::new(scenario, &trace)?;
     add_fates(&mut record, &trace, &consistency::fates(&trace));
     record.add_verdicts(&consistency::all(&trace));
@@ -93,8 +93,7 @@ fn add_lag(record: &mut Record<'_>, trace: &Trace) {
 }
 
 fn leaders(scenario: &Scenario, _: usize) -> Option<Observation> {
-    let simulation = Simulation::with_several_leaders(scenario, scenario.modes()[0].clone(), None).ok()?;
-    let trace = simulation.trace();
+    let trace = &Play::new(scenario, 0).ok()?.with_several_leaders().ok()?;
     let (mut record, merges) = (Record::new(scenario, trace)?, Merges::new(trace));
     if let Some(halt) = trace.events.iter().find(|event| matches!(event.what, EventKind::Halted(_))) {
         record.add(Fact::of_run(FactKind::Halted, halt.at_ns, 1));
@@ -118,7 +117,7 @@ fn leaders(scenario: &Scenario, _: usize) -> Option<Observation> {
 }
 
 fn raft(scenario: &Scenario, _: usize) -> Option<Observation> {
-    let run = RaftRun::new(scenario, None).ok()?;
+    let run = Play::new(scenario, 0).ok()?.with_elections().ok()?;
     let mut record = Record::new(scenario, &run.trace)?;
     add_fates(&mut record, &run.trace, &run.fates());
     record.add_verdicts(&run.verdicts());

@@ -1,24 +1,11 @@
 //! etcd: one Raft group for all keys.
 
-use super::{fields, params};
+use super::fields;
 use crate::{
     protocol::consensus::Algorithm,
-    real_systems::{Chosen, Incident, Manual, Protocol, Source, System, SystemSetting, Values, Words},
+    real_systems::{Chosen, Protocol, System, SystemSetting, Values, Words},
 };
 use alloc::format;
-
-const FAILURES: Source = Source {
-    title: "etcd documentation, Failure modes",
-    url: "https://etcd.io/docs/v3.6/op-guide/failures/",
-};
-const GUARANTEES: Source = Source {
-    title: "etcd documentation, API guarantees",
-    url: "https://etcd.io/docs/v3.6/learning/api_guarantees/",
-};
-const OPTIONS: Source = Source {
-    title: "etcd documentation, Configuration options",
-    url: "https://etcd.io/docs/v3.6/op-guide/configuration/",
-};
 
 pub(super) static SYSTEM: System = System {
     id: "etcd",
@@ -81,39 +68,3 @@ pub(super) fn refusal(chosen: &Chosen) -> Option<&'static str> {
     (chosen.number("et") < 5 * chosen.number("hb"))
         .then_some("etcd only starts if election-timeout is at least five times heartbeat-interval")
 }
-
-pub(super) static MANUAL: Manual = Manual {
-    incidents: &[
-        Incident {
-            id: "leader",
-            title: "The leader loses power",
-            set: "",
-            params: params!(
-                "nodes=3&until=7s&do=1000.put.x.1_2000.crash.n1_4500.put.x.2.c2.n2_6000.get.x.c2.n2"
-            ),
-            outcome: "No write succeeds until a new leader is elected, after about 1 to 2 s. No committed write is lost.",
-            source: FAILURES,
-        },
-        Incident {
-            id: "return",
-            title: "A member returns after 8 s without a network",
-            set: "",
-            params: params!("nodes=3&until=14s&do=1000.put.x.1_2000.cut.n3.n1-n2_10000.heal_13000.get.x"),
-            outcome: "The leader stays. In plain Raft, the member’s higher term would force an election.",
-            source: OPTIONS,
-        },
-        Incident {
-            id: "serializable",
-            title: "A member that is cut off answers a serializable read",
-            set: "reads.serializable",
-            params: params!(
-                "nodes=3&until=6s&do=1000.put.x.old_2000.split.n3-c2.n1-n2-c1_3000.put.x.new_5000.get.x.c2.n3"
-            ),
-            outcome: "It returns the old value. A linearizable read would get no answer there.",
-            source: GUARANTEES,
-        },
-    ],
-    simulated: "One Raft group, with etcd’s timeouts, PreVote and CheckQuorum. Clients don’t repeat a write that timed out.",
-    left_out: "Watches, leases on keys, transactions and alarms. A real follower forwards a request to the leader, but here it redirects the client. A real change of members takes effect when it is applied, not when it is appended.",
-    sources: &[FAILURES, GUARANTEES, OPTIONS],
-};

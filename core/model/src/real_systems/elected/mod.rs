@@ -7,7 +7,7 @@ mod spanner;
 mod tidb;
 mod zookeeper;
 
-use super::{Chosen, Manual, System, SystemSetting, Values, record::column};
+use super::{Chosen, Manual, System, SystemSetting, Values, catalogue, record::column};
 use alloc::{
     string::{String, ToString},
     vec::Vec,
@@ -17,12 +17,12 @@ use alloc::{
 type Refusal = fn(&Chosen) -> Option<&'static str>;
 
 const RECORDS: &[(&System, &Manual, Option<Refusal>)] = &[
-    (&etcd::SYSTEM, &etcd::MANUAL, Some(etcd::refusal)),
-    (&zookeeper::SYSTEM, &zookeeper::MANUAL, None),
-    (&cockroachdb::SYSTEM, &cockroachdb::MANUAL, None),
-    (&tidb::SYSTEM, &tidb::MANUAL, None),
-    (&spanner::SYSTEM, &spanner::MANUAL, None),
-    (&dynamodb::SYSTEM, &dynamodb::MANUAL, None),
+    (&etcd::SYSTEM, &catalogue::ETCD, Some(etcd::refusal)),
+    (&zookeeper::SYSTEM, &catalogue::ZOOKEEPER, None),
+    (&cockroachdb::SYSTEM, &catalogue::COCKROACHDB, None),
+    (&tidb::SYSTEM, &catalogue::TIDB, None),
+    (&spanner::SYSTEM, &catalogue::SPANNER, None),
+    (&dynamodb::SYSTEM, &catalogue::DYNAMODB_TABLE, None),
 ];
 
 pub static ELECTED: &[&System] = column!(RECORDS.0);
@@ -71,11 +71,3 @@ const fn replicas(names: &'static [(&'static str, &'static str)]) -> SystemSetti
         help: "How many nodes have each range of keys. A majority of them must be up.",
     }
 }
-
-/// Builds an incident's params, with two clients and a fast network.
-macro_rules! params {
-    ($rest:literal) => {
-        concat!("clients=2&link=all.const.1ms&disk=all.1ms&", $rest)
-    };
-}
-use params;

@@ -6,23 +6,23 @@ mod crdts;
 mod documents;
 mod sql;
 
-use super::{Manual, System, record::column};
+use super::{Manual, System, catalogue, record::column};
 use crate::protocol::multi_leader::{Overwrite, Rules};
 
 const RECORDS: &[(&System, &Manual)] = &[
-    (&sql::MYSQL, &sql::MYSQL_MANUAL),
-    (&sql::MARIADB, &sql::MARIADB_MANUAL),
-    (&sql::GALERA, &sql::GALERA_MANUAL),
-    (&sql::PGLOGICAL, &sql::PGLOGICAL_MANUAL),
-    (&sql::BDR, &sql::BDR_MANUAL),
-    (&documents::COUCHDB, &documents::COUCHDB_MANUAL),
-    (&documents::DYNAMODB, &documents::DYNAMODB_MANUAL),
-    (&documents::COSMOS, &documents::COSMOS_MANUAL),
-    (&documents::DIRECTORY, &documents::DIRECTORY_MANUAL),
-    (&crdts::REDIS, &crdts::REDIS_MANUAL),
-    (&crdts::RIAK, &crdts::RIAK_MANUAL),
-    (&crdts::AUTOMERGE, &crdts::AUTOMERGE_MANUAL),
-    (&crdts::YJS, &crdts::YJS_MANUAL),
+    (&sql::MYSQL, &catalogue::MYSQL_RING),
+    (&sql::MARIADB, &catalogue::MARIADB_RING),
+    (&sql::GALERA, &catalogue::GALERA),
+    (&sql::PGLOGICAL, &catalogue::PGLOGICAL),
+    (&sql::BDR, &catalogue::BDR),
+    (&documents::COUCHDB, &catalogue::COUCHDB),
+    (&documents::DYNAMODB, &catalogue::DYNAMODB),
+    (&documents::COSMOS, &catalogue::COSMOS),
+    (&documents::DIRECTORY, &catalogue::ACTIVE_DIRECTORY),
+    (&crdts::REDIS, &catalogue::REDIS_ACTIVE_ACTIVE),
+    (&crdts::RIAK, &catalogue::RIAK_TYPES),
+    (&crdts::AUTOMERGE, &catalogue::AUTOMERGE),
+    (&crdts::YJS, &catalogue::YJS),
 ];
 
 pub static MULTI_LEADER: &[&System] = column!(RECORDS.0);
@@ -37,10 +37,3 @@ pub fn multi_leader_manual(system: &System) -> Option<&'static Manual> {
 
 const STREAMING: Rules = Rules { exchange_ns: 0, ..Rules::DEFAULT };
 const CAUSAL: Rules = Rules { overwrite: Overwrite::Always, ..STREAMING };
-
-const BOTH_INSERT: &str = "skew=none&until=160ms&do=9.put.title.Foo_13.put.title.Bar.c2";
-const BOTH_UPDATE: &str = "skew=none&until=150ms&do=5.put.title.Old_66.put.title.Bar.c2_70.put.title.Foo";
-const DELETE_THEN_UPDATE: &str = "skew=none&until=150ms&do=5.put.title.Old_66.del.title.c2_70.put.title.Foo";
-const TWICE_THEN_ONCE: &str = "skew=none&until=110ms&do=5.put.title.Baz_22.put.title.Foo_30.put.title.Bar.c2";
-const SAME_ID: &str = "skew=none&do=9.insert.Bar.c2_13.insert.Foo";
-const LIKES: &str = "skew=none&do=9.incr.likes.c2_13.incr.likes";

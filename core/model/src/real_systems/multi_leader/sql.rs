@@ -1,9 +1,9 @@
 //! SQL databases that replicate rows between several leaders.
 
-use super::{BOTH_INSERT, BOTH_UPDATE, SAME_ID, STREAMING};
+use super::STREAMING;
 use crate::{
     protocol::multi_leader::{Deletes, Overwrite, Rules, Topology},
-    real_systems::{Chosen, Incident, Manual, Protocol, Source, System, SystemSetting, Values, Words},
+    real_systems::{Chosen, Protocol, System, SystemSetting, Values, Words},
     storage::conflict::Conflict,
 };
 use alloc::vec::Vec;
@@ -62,35 +62,6 @@ pub(super) static MYSQL: System = System {
     cluster: |_| Vec::new(),
 };
 
-const MYSQL_SOURCE: Source = Source {
-    title: "MySQL 8.4 Reference Manual, Replica Server Options and Variables",
-    url: "https://dev.mysql.com/doc/refman/8.4/en/replication-options-replica.html",
-};
-
-pub(super) static MYSQL_MANUAL: Manual = Manual {
-    incidents: &[
-        Incident {
-            id: "update",
-            title: "Both update one row",
-            set: "",
-            params: BOTH_UPDATE,
-            outcome: "Each applies the other’s update. They swap their values, without an error.",
-            source: MYSQL_SOURCE,
-        },
-        Incident {
-            id: "ids",
-            title: "Both insert a row",
-            set: "",
-            params: SAME_ID,
-            outcome: "Both rows get the id 1. Replication stops with error 1062.",
-            source: MYSQL_SOURCE,
-        },
-    ],
-    simulated: "Each server passes changed rows to the next, and ignores its own when they come back. Nothing detects conflicting updates.",
-    left_out: "Statement-based logging, Group Replication, and restarting replication by hand. Failover needs a tool of your own.",
-    sources: &[MYSQL_SOURCE],
-};
-
 pub(super) static MARIADB: System = System {
     id: "mariadb-ring",
     name: "MariaDB ring replication",
@@ -112,35 +83,6 @@ pub(super) static MARIADB: System = System {
     ],
     protocol: Protocol::MultiLeader(binary_log),
     cluster: |_| Vec::new(),
-};
-
-const MARIADB_SOURCE: Source = Source {
-    title: "MariaDB documentation, Multi-Master Ring Replication",
-    url: "https://mariadb.com/docs/server/ha-and-performance/standard-replication/multi-master-ring-replication",
-};
-
-pub(super) static MARIADB_MANUAL: Manual = Manual {
-    incidents: &[
-        Incident {
-            id: "update",
-            title: "Both update one row",
-            set: "",
-            params: BOTH_UPDATE,
-            outcome: "Each applies the other’s update. They swap their values, without an error.",
-            source: MARIADB_SOURCE,
-        },
-        Incident {
-            id: "ids",
-            title: "Both insert a row",
-            set: "",
-            params: SAME_ID,
-            outcome: "Both rows get the id 1. Replication stops with error 1062.",
-            source: MARIADB_SOURCE,
-        },
-    ],
-    simulated: "A ring with `binlog_format=ROW` and `log_slave_updates=ON`. Neither is the default.",
-    left_out: "The default format, MIXED, which repeats statements: increments add up, and a missing row is no error. Failover needs a tool of your own.",
-    sources: &[MARIADB_SOURCE],
 };
 
 pub(super) static GALERA: System = System {
@@ -165,25 +107,6 @@ pub(super) static GALERA: System = System {
     cluster: |_| Vec::new(),
 };
 
-const GALERA_SOURCE: Source = Source {
-    title: "Galera Cluster documentation, Certification-Based Replication",
-    url: "https://galeracluster.com/library/documentation/certification-based-replication.html",
-};
-
-pub(super) static GALERA_MANUAL: Manual = Manual {
-    incidents: &[Incident {
-        id: "conflict",
-        title: "Both write one row",
-        set: "",
-        params: BOTH_INSERT,
-        outcome: "One commit waits for a round trip. The other gets a deadlock error, so nothing is lost silently.",
-        source: GALERA_SOURCE,
-    }],
-    simulated: "What clients of explicit transactions see: a commit waits for the farthest node, and one of two conflicting commits fails.",
-    left_out: "Galera’s own protocol. It broadcasts write sets in one order, while here the leaders vote, so data arrives later. Since behaviour 4, a majority of all nodes goes on without a silent one after 5 s. A real one needs only a majority of those that were left. Autocommit statements are retried once.",
-    sources: &[GALERA_SOURCE],
-};
-
 pub(super) static PGLOGICAL: System = System {
     id: "pglogical",
     name: "PostgreSQL with pglogical",
@@ -202,25 +125,6 @@ pub(super) static PGLOGICAL: System = System {
     }],
     protocol: Protocol::MultiLeader(logical_replication),
     cluster: |_| Vec::new(),
-};
-
-const PGLOGICAL_SOURCE: Source = Source {
-    title: "pglogical 2, Configuration options",
-    url: "https://enterprisedb.com/docs/supported-open-source/pglogical2/configuration-options",
-};
-
-pub(super) static PGLOGICAL_MANUAL: Manual = Manual {
-    incidents: &[Incident {
-        id: "update",
-        title: "Both update one row",
-        set: "",
-        params: BOTH_UPDATE,
-        outcome: "Each applies the other’s update. They swap their values, without an error.",
-        source: PGLOGICAL_SOURCE,
-    }],
-    simulated: "Subscriptions in both directions. Deletions are always applied, and updates of missing rows are skipped.",
-    left_out: "The resolutions `error`, `keep_local` and `first_update_wins`. With equal timestamps, real nodes swap their rows. With three nodes, real changes can overtake each other.",
-    sources: &[PGLOGICAL_SOURCE],
 };
 
 pub(super) static BDR: System = System {
@@ -244,23 +148,4 @@ pub(super) static BDR: System = System {
         (conflict, Rules { interleaves_ids: true, ..rules })
     }),
     cluster: |_| Vec::new(),
-};
-
-const BDR_SOURCE: Source = Source {
-    title: "EDB Postgres Distributed 5, Conflicts",
-    url: "https://www.enterprisedb.com/docs/pgd/5/consistency/conflicts/",
-};
-
-pub(super) static BDR_MANUAL: Manual = Manual {
-    incidents: &[Incident {
-        id: "update",
-        title: "Both update one row",
-        set: "",
-        params: BOTH_UPDATE,
-        outcome: "The later commit wins on both nodes.",
-        source: BDR_SOURCE,
-    }],
-    simulated: "Conflicts between whole rows. An update of a recently deleted row is skipped. Sequences give each node ids of its own.",
-    left_out: "Column-level conflicts, CRDT types, commit scopes, the log of conflicts, and the format of ids. After VACUUM, an update brings a deleted row back. With three nodes, real changes can overtake each other.",
-    sources: &[BDR_SOURCE],
 };

@@ -1,27 +1,10 @@
-//! The ready-made examples. Each is an address, written in the same grammar as a shared link.
+//! The ready-made examples. Each is a text in `cases/examples`, and `catalogue` has it as an address.
 //!
-//! To add an example, add a row to the file of its topic. Never change the `params` of an existing one: shared links start from
-//! them, and `v=1` promises that they keep their meaning.
+//! Never change the scenario of a released example: shared links start from it, and `v=1` promises that they keep their meaning.
 
 pub(super) mod blank;
-mod catching_up;
-mod clocks;
-mod conflicts;
-mod crashes;
-mod elections;
-pub(super) mod hot_spots;
-pub(super) mod leaders;
-mod many_groups;
-mod merging;
-pub(super) mod moving;
-pub(super) mod queries;
-mod quorums;
-pub(super) mod racks;
-pub(super) mod ranges;
-mod several_leaders;
-pub(super) mod spreading_data;
-mod stale_reads;
-pub(super) mod transactions;
+#[rustfmt::skip]
+pub(super) mod catalogue;
 
 use super::{Naming, Pane, Scenario, Vocabulary, address};
 use crate::consistency::Guarantee;
@@ -34,7 +17,7 @@ pub struct Preset {
     pub id: &'static str,
     /// The title in the list of examples.
     pub title: &'static str,
-    /// A sentence about what the example shows. Test its numbers with `the_page_says`.
+    /// A sentence about what the example shows.
     pub about: &'static str,
     /// The views that are relevant to the example, best first.
     pub views: &'static [Pane],
@@ -101,24 +84,24 @@ impl Topic {
     /// The topic's examples, in display order.
     pub const fn presets(self) -> &'static [Preset] {
         match self {
-            Topic::SpreadingData => spreading_data::ALL,
-            Topic::Racks => racks::ALL,
-            Topic::Leaders => leaders::ALL,
-            Topic::Crashes => crashes::ALL,
-            Topic::StaleReads => stale_reads::ALL,
-            Topic::Quorums => quorums::ALL,
-            Topic::Conflicts => conflicts::ALL,
-            Topic::CatchingUp => catching_up::ALL,
-            Topic::SeveralLeaders => several_leaders::ALL,
-            Topic::Merging => merging::ALL,
-            Topic::Elections => elections::ALL,
-            Topic::ManyGroups => many_groups::ALL,
-            Topic::Clocks => clocks::ALL,
-            Topic::Transactions => transactions::ALL,
-            Topic::HotSpots => hot_spots::ALL,
-            Topic::Ranges => ranges::ALL,
-            Topic::Queries => queries::ALL,
-            Topic::Moving => moving::ALL,
+            Topic::SpreadingData => catalogue::SPREADING_DATA,
+            Topic::Racks => catalogue::RACKS,
+            Topic::Leaders => catalogue::LEADERS,
+            Topic::Crashes => catalogue::CRASHES,
+            Topic::StaleReads => catalogue::STALE_READS,
+            Topic::Quorums => catalogue::QUORUMS,
+            Topic::Conflicts => catalogue::CONFLICTS,
+            Topic::CatchingUp => catalogue::CATCHING_UP,
+            Topic::SeveralLeaders => catalogue::SEVERAL_LEADERS,
+            Topic::Merging => catalogue::MERGING,
+            Topic::Elections => catalogue::ELECTIONS,
+            Topic::ManyGroups => catalogue::MANY_GROUPS,
+            Topic::Clocks => catalogue::CLOCKS,
+            Topic::Transactions => catalogue::TRANSACTIONS,
+            Topic::HotSpots => catalogue::HOT_SPOTS,
+            Topic::Ranges => catalogue::RANGES,
+            Topic::Queries => catalogue::QUERIES,
+            Topic::Moving => catalogue::MOVING,
         }
     }
 
@@ -153,7 +136,7 @@ pub fn all() -> impl Iterator<Item = &'static Preset> + Clone {
 
 /// The preset that an empty address is parsed as. The playground opens with another one.
 pub const fn first() -> &'static Preset {
-    &spreading_data::ALL[0]
+    &catalogue::SPREADING_DATA[0]
 }
 
 /// The empty starts, which are in no list of examples.

@@ -1,6 +1,6 @@
 //! Sorts the lines of a text into settings, setups, events, captions and expectations. Names mean nothing yet.
 
-use super::Remarks;
+use super::{Remarks, every};
 use crate::notation::{
     Fix, Remark,
     quantity::time_at,
@@ -94,7 +94,8 @@ impl<'a> Lines<'a> {
         let (text, column) = (line.trim_start(), column_of(line, line.trim_start()));
         let mut words = text.split(|it: char| it.is_whitespace() || it == ':').filter(|it| !it.is_empty());
         let (first, second) = (words.next().unwrap_or_default().to_lowercase(), words.next());
-        let is_event = first == "at" && !text[2..].trim_start().starts_with([':', '=']);
+        let is_event = matches!(first.as_str(), "at" | "every")
+            && text.get(first.len()..).is_some_and(|rest| !rest.trim_start().starts_with([':', '=']));
         let was_empty = self.block.is_some_and(|(_, has_lines)| !has_lines);
         self.block = self.block.filter(|(indent, _)| column > *indent).map(|(indent, _)| (indent, true));
         match first.as_str() {
@@ -102,7 +103,7 @@ impl<'a> Lines<'a> {
             "quorate" => Err(Remark::new(column, "This version of the notation is unknown.", "1")
                 .suggest(Fix::From(column), String::from("quorate 1"))),
             "setup" if text.ends_with(':') => self.add_setup(number, text[5..text.len() - 1].trim(), column),
-            "at" | "expect" if self.block.is_some() && (is_event || first == "expect") => {
+            "at" | "every" | "expect" if self.block.is_some() && (is_event || first == "expect") => {
                 let message = if is_event {
                     "All setups have the same events."
                 } else {
@@ -112,6 +113,11 @@ impl<'a> Lines<'a> {
                     .suggest(Fix::From(1), String::from(text)))
             }
             "at" if is_event => self.add_event(number, line),
+            "every" if is_event => {
+                let room = limit::SCRIPT_LINES.saturating_sub(self.events.len());
+                self.events.extend(every::events(number, text.trim_end(), column, room)?);
+                Ok(())
+            }
             "expect" => {
                 self.expectations.push((number, tokens(text.trim_end_matches('.'), column)?));
                 Ok(())

@@ -2,6 +2,7 @@
 
 mod address;
 mod event;
+mod every;
 mod guess;
 mod lines;
 pub(super) mod names;
@@ -146,6 +147,13 @@ pub fn from_text(text: &str) -> Reading {
     read(text).reading
 }
 
+/// The keys that a text sets outside its setups, as an address spells them. A key counts even if it gets its default.
+#[doc(hidden)]
+pub fn keys_set_by(text: &str) -> Vec<String> {
+    let key = |(_, meaning)| if let Meaning::Field(0, key) = meaning { Some(key) } else { None };
+    read(text).meanings.into_iter().filter_map(key).collect()
+}
+
 #[derive(Default)]
 pub(super) struct Analysis {
     pub(super) reading: Reading,
@@ -231,7 +239,9 @@ fn analyse(lines: &Lines<'_>, remarks: &mut Remarks) -> Analysis {
     };
     let meanings = (entries.iter().map(|entry| (entry.line.line, field(entry))))
         .chain((1..).zip(&lines.setups).map(|(number, (line, _))| (*line, Meaning::Setup(number))))
-        .chain(script.iter().map(|(line, events)| (line.line, Meaning::Events(events.clone()))))
+        .chain(script.chunk_by(|one, next| one.0.line == next.0.line).map(|all| {
+            (all[0].0.line, Meaning::Events(all.iter().flat_map(|(_, events)| events.clone()).collect()))
+        }))
         .collect();
     let reading = Reading { scenario: Some(scenario), ..Reading::default() };
     Analysis { reading, meanings, cast: Some(cast), systems: systems.into_iter().flatten().collect() }

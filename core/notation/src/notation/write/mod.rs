@@ -1,5 +1,6 @@
 //! Writes a scenario as a text. Like its address, the text lists only what differs from the example.
 
+mod fold;
 mod names;
 mod revise;
 mod setups;
@@ -14,11 +15,10 @@ use super::{
     read::setting::{OTHER_FIELDS, own_name},
     token::{quoted, split_comment, unquoted},
     value::{self, NONE, PER_ID},
-    verbs,
 };
 use alloc::{format, string::String, vec, vec::Vec};
 use quorate_model::{
-    scenario::{Scenario, ScriptLine, Setting},
+    scenario::{Scenario, Setting},
     util::OrderBy,
 };
 
@@ -155,10 +155,6 @@ impl<'a> Draft<'a> {
         }
     }
 
-    fn event(&self, line: &ScriptLine) -> (u64, String) {
-        (line.at_ns, verbs::written(&self.cast, &line.verb))
-    }
-
     fn text(&self) -> String {
         let narration = self.scenario.narration();
         let of_setup = |setup: usize| {
@@ -170,18 +166,19 @@ impl<'a> Draft<'a> {
                 .map_or_else(|| "setup:".into(), |it| format!("setup {}:", quoted(it)));
             [head].into_iter().chain(of_setup(number).map(|line| format!("  {line}")))
         };
-        let script = self
-            .scenario
-            .experiment()
-            .script()
-            .iter()
-            .filter(|_| self.has_script)
-            .map(|line| self.event(line));
-        let mut story: Vec<(u64, String)> = script
-            .chain(narration.captions.iter().map(|(ns, text)| (*ns, format!("say {}", quoted(text)))))
-            .collect();
+        let script: Vec<_> = self.scenario.experiment().script().iter().filter(|_| self.has_script).collect();
+        let (events, time) = (fold::fold(&script), |ns: u64| time_text(ns.into()));
+        let single = events.iter().filter(|events| events.len() == 1).map(|events| events[0].at_ns);
+        let width = single
+            .chain(narration.captions.iter().map(|it| it.0))
+            .map(|ns| time(ns).len())
+            .max()
+            .unwrap_or(0);
+        let caption =
+            |(ns, text): &(u64, String)| (*ns, format!("at {:width$}  say {}", time(*ns), quoted(text)));
+        let events = events.iter().map(|events| (events[0].at_ns, fold::line(&self.cast, events, width)));
+        let mut story: Vec<(u64, String)> = events.chain(narration.captions.iter().map(caption)).collect();
         story.order_by_key(|(at_ns, _)| *at_ns);
-        let width = story.iter().map(|(ns, _)| time_text((*ns).into()).len()).max().unwrap_or(0);
         let shown = quorate_model::scenario::Narration {
             labels: if self.setups > 0 { narration.labels.clone() } else { Vec::new() },
             ..Default::default()
@@ -189,7 +186,7 @@ impl<'a> Draft<'a> {
         let parts: [Vec<String>; 4] = [
             of_setup(0).collect(),
             (1..=self.setups).flat_map(setup).collect(),
-            story.iter().map(|(ns, text)| format!("at {:width$}  {text}", time_text((*ns).into()))).collect(),
+            story.into_iter().map(|(_, line)| line).collect(),
             narration.expectations.iter().map(|it| format!("expect {}", expectation(&shown, it))).collect(),
         ];
         parts

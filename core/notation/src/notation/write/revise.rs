@@ -1,6 +1,6 @@
 //! Changes a text to match a scenario, and keeps the writer's comments, order and spelling where nothing has changed.
 
-use super::Draft;
+use super::{Draft, fold};
 use crate::notation::{
     from_text,
     quantity::time_text,
@@ -96,30 +96,28 @@ fn change_events(lines: &mut Vec<Line>, after: &Draft<'_>) {
             None
         }
     };
-    let width = new
-        .iter()
-        .map(|it| it.at_ns)
-        .chain(lines.iter().filter_map(time))
-        .map(|ns| time_text(ns.into()).len())
-        .max()
-        .unwrap_or(0);
-    let rewrite = |line: &mut Line, event: &ScriptLine| {
-        replace(line, &format!("at {:width$}  {}", time_text(event.at_ns.into()), after.event(event).1));
-        line.meaning = Some(Meaning::Events([event.clone()].into()));
+    let new = fold::fold(&new);
+    let is_single = |line: &&Line| !line.text.trim_start().starts_with("every");
+    let times = new.iter().filter(|events| events.len() == 1).map(|events| events[0].at_ns);
+    let times = times.chain(lines.iter().filter(is_single).filter_map(time));
+    let width = times.map(|ns| time_text(ns.into()).len()).max().unwrap_or(0);
+    let rewrite = |line: &mut Line, events: &[&ScriptLine]| {
+        replace(line, &fold::line(&after.cast, events, width));
+        line.meaning = Some(Meaning::Events(events.iter().copied().cloned().collect()));
     };
     // An event that hasn't passed another one stays in its line.
-    if let (&[at], [event]) = (&gone[..], &new[..])
-        && lines[..at].iter().filter_map(time).all(|ns| ns <= event.at_ns)
-        && lines[at + 1..].iter().filter_map(time).all(|ns| ns > event.at_ns)
+    if let (&[at], [events]) = (&gone[..], &new[..])
+        && lines[..at].iter().filter_map(time).all(|ns| ns <= events[0].at_ns)
+        && lines[at + 1..].iter().filter_map(time).all(|ns| ns > events[0].at_ns)
     {
-        return rewrite(&mut lines[at], event);
+        return rewrite(&mut lines[at], events);
     }
     let mut free: Vec<Line> = gone.into_iter().rev().map(|at| lines.remove(at)).collect();
-    for event in new {
+    for events in &new {
         let mut line = free.pop().unwrap_or(Line { text: String::new(), meaning: None });
-        rewrite(&mut line, event);
+        rewrite(&mut line, events);
         let earlier =
-            lines.iter().rposition(|it| time(it).is_some_and(|ns| ns <= event.at_ns)).map(|at| at + 1);
+            lines.iter().rposition(|it| time(it).is_some_and(|ns| ns <= events[0].at_ns)).map(|at| at + 1);
         lines.insert(earlier.or(lines.iter().position(|it| time(it).is_some())).unwrap_or(lines.len()), line);
     }
 }

@@ -1,6 +1,6 @@
 //! Decides which fields go under a `setup`.
 
-use crate::notation::{Fields, is_played, read::setting::Owner};
+use crate::notation::{BASE, Fields, is_played, read::setting::Owner};
 use alloc::{format, string::String, vec, vec::Vec};
 use quorate_model::scenario::{SETTINGS, Scenario};
 
@@ -78,6 +78,14 @@ fn of_modes(scenario: &Scenario, fields: &mut Fields) -> Vec<Fields> {
             setup.take(&key);
         }
         fields.set(&key, value);
+    }
+    // A setup without a line would hide what it is compared by.
+    let compared: Vec<String> = setups.iter().flat_map(|it| &it.0).map(|(key, _)| key.clone()).collect();
+    let is_own_text = scenario.preset().id == BASE && !scenario.has_system();
+    for (number, setup) in (1..).zip(&mut setups).filter(|(_, setup)| is_own_text && setup.0.is_empty()) {
+        for key in &compared {
+            setup.set(key, scenario.setting(&format!("{key}{number}")));
+        }
     }
     setups
 }

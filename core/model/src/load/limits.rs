@@ -1,0 +1,32 @@
+//! The scenarios that hot spots can't simulate.
+
+use super::LoadRun;
+use crate::{
+    scenario::Scenario,
+    util::{SECOND_NS, limit},
+};
+
+#[doc(hidden)]
+#[derive(Clone, Copy)]
+pub enum Limit {
+    TooShort,
+    Nodes,
+    Partitions,
+    Retries,
+    Work,
+}
+
+impl Limit {
+    /// The first one that a scenario breaks.
+    pub fn broken_by(scenario: &Scenario) -> Option<Limit> {
+        let (cluster, experiment) = (scenario.now(), scenario.experiment());
+        Some(match () {
+            () if experiment.until_ns() < 10 * SECOND_NS => Limit::TooShort,
+            () if cluster.nodes().len() > limit::SIM_NODES as usize => Limit::Nodes,
+            () if cluster.parts() > limit::SIM_PARTITIONS => Limit::Partitions,
+            () if experiment.retries() > limit::LOAD_RETRIES => Limit::Retries,
+            () if LoadRun::work(scenario) * experiment.cases().len() as u64 > limit::LOAD_WORK => Limit::Work,
+            () => return None,
+        })
+    }
+}

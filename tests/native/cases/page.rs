@@ -1,0 +1,62 @@
+//! Checks on the words and the picture that a reader gets.
+
+use super::{Probe, Subject, catalogue, list};
+use quorate_core::util::at_once;
+use quorate_figures::{
+    catalog, explain,
+    picture::Palette,
+    view::{Explanation, Results, View},
+};
+
+pub(super) const PROBES: &[Probe] = &[
+    ("headline", |it, _| headline(it)),
+    ("page", |it, _| {
+        let tables: String = (view(it).tables)(it.results()).iter().map(|table| (table.csv)()).collect();
+        format!("{}\n{}", headline(it), plain(&tables))
+    }),
+    ("line", |it, words| {
+        list(it.ask("page").unwrap_or_default().lines().filter(|line| line.contains(words)))
+    }),
+    ("why", |it, _| plain(&(view(it).why)(it.results()).concat())),
+    ("causes", |it, _| causes(it).join(" ")),
+    ("cause", |it, number| causes(it).swap_remove(number.parse::<usize>().expect("a number") - 1)),
+    ("steps", |it, _| list(explanation(it).steps)),
+    ("account", |it, _| {
+        let at_end = Results { at_ns: it.scenario.experiment().until_ns(), ..it.results().clone() };
+        let headline = (view(it).headline)(&at_end);
+        format!("{} {}", plain(&headline.title.then(headline.second).to_string()), causes(it).join(" "))
+    }),
+    ("picture", |it, _| picture(it)),
+    ("labels", |it, label| picture(it).matches(&format!(">{label}<")).count().to_string()),
+    ("description", |it, _| it.case.note("about").unwrap_or_default().into()),
+    ("documentation", |it, _| catalogue::row(it.case)),
+    ("ignored events", |it, _| it.scenario.experiment().ignored_lines(it.scenario.now()).len().to_string()),
+    ("ignored", |it, _| {
+        list(it.scenario.experiment().ignored_lines(it.scenario.now()).into_iter().map(|it| it.1))
+    }),
+];
+
+fn view(subject: &Subject) -> &'static View {
+    catalog::shown_views(&subject.scenario).next().expect("a view")
+}
+
+fn plain(text: &str) -> String {
+    text.replace('\u{202f}', " ")
+}
+
+fn headline(subject: &Subject) -> String {
+    let headline = (view(subject).headline)(subject.results());
+    plain(&format!("{} {}", headline.title, headline.second))
+}
+
+fn explanation(subject: &Subject) -> Explanation {
+    at_once(async |pace| explain::explain(view(subject), &subject.scenario, pace).await)
+}
+
+fn causes(subject: &Subject) -> Vec<String> {
+    explanation(subject).causes.iter().map(|cause| plain(&cause.sentence.to_string())).collect()
+}
+
+fn picture(subject: &Subject) -> String {
+    plain(&view(subject).svg(subject.results(), 1_216.0, Palette::Light).expect("a picture"))
+}

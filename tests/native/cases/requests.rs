@@ -1,0 +1,128 @@
+//! Checks of one line on a run over time. Times are in ms, and rounded down.
+
+use super::{Probe, Subject, list};
+use quorate_core::{
+    consistency::{Finding, Merges},
+    metrics::{Latencies, Leadership, Operations},
+    trace::{Event, EventKind, Moment, Names, OpKind, Operation, Outcome, Trace, describe},
+    util::PartitionId,
+};
+
+const MS: u64 = 1_000_000;
+
+pub(super) const PROBES: &[Probe] = &[
+    ("answers", |it, kind| each(it, kind, |trace, op| answer(trace, op).into())),
+    ("took", |it, kind| each(it, kind, |_, op| ms(op.end_ns.map(|ns| ns - op.start_ns)))),
+    ("began", |it, kind| each(it, kind, |_, op| ms(Some(op.start_ns)))),
+    ("ended", |it, kind| each(it, kind, |_, op| ms(op.end_ns))),
+    ("keys", |it, kind| each(it, kind, |trace, op| trace.texts.get(op.key).into())),
+    ("partitions", |it, kind| each(it, kind, |_, op| op.partition.to_string())),
+    ("senders", |it, kind| each(it, kind, |trace, op| trace.name(op.client))),
+    ("answered by", |it, kind| {
+        each(it, kind, |trace, op| op.answered_by.map_or("-".into(), |by| trace.name(by)))
+    }),
+    ("acknowledged", |it, _| chosen(it, "done writes").count().to_string()),
+    ("write percentile", |it, percent| {
+        let ppm = percent.parse::<u32>().expect("a number") * 10_000;
+        let ns = Latencies::of(trace(it), Operations::Writes).quantile_ns(ppm).expect("writes");
+        format!("{:.1}", ns as f64 / MS as f64)
+    }),
+    ("lost", |it, _| it.played().fates().lost.len().to_string()),
+    ("lost writes", |it, _| {
+        list(it.played().fates().lost.iter().map(|lost| Names::new(trace(it)).op(lost.op)))
+    }),
+    ("discarded", |it, _| it.played().fates().dropped.len().to_string()),
+    ("failed", |it, _| guarantees(it, |finding| matches!(finding, Finding::Violated(_)))),
+    ("undecided", |it, _| guarantees(it, |finding| finding == Finding::Undecided)),
+    ("verdict", |it, name| {
+        list(
+            it.play()
+                .verdicts(it.played())
+                .into_iter()
+                .filter(|it| it.rule.name() == name)
+                .map(|it| it.sentence),
+        )
+    }),
+    ("timestamps", |it, _| list(trace(it).versions.iter().map(|(_, version)| version.clock_us))),
+    ("leaders", |it, _| list(takeovers(it).map(|event| trace(it).name(event.actor)))),
+    ("takeovers", |it, _| list(takeovers(it).map(|event| event.at_ns / MS))),
+    ("last leader", |it, _| list(takeovers(it).last().map(|event| trace(it).name(event.actor)))),
+    ("last takeover", |it, _| ms(takeovers(it).last().map(|event| event.at_ns))),
+    ("without a leader", |it, _| ms(Some(Leadership::of(trace(it), PartitionId(1)).unled_ns()))),
+    ("events", |it, words| list(events(it, words))),
+    ("count", |it, words| events(it, words).len().to_string()),
+    ("log lengths", |it, _| {
+        list(Moment::new(trace(it), u64::MAX).replicas(PartitionId(1)).map(|it| it.1.log.head()))
+    }),
+    ("holds", |it, place| {
+        let ((node, at_ms), names) =
+            (place.split_once(" at ").expect("a node and a time"), Names::new(trace(it)));
+        let moment = Moment::new(trace(it), at_ms.parse::<u64>().expect("ms") * MS);
+        let (_, state) = moment.actors().find(|(at, _)| names.actor(*at) == node).expect("the node");
+        let mut versions: Vec<String> =
+            state.versions.iter().map(|version| names.version(*version)).collect();
+        versions.sort();
+        list(versions)
+    }),
+    ("merged on", |it, node| {
+        let (trace, merges) = (trace(it), Merges::new(trace(it)));
+        let last =
+            merges.all.iter().rfind(|merge| merge.key == merges.all[0].key && trace.name(merge.node) == node);
+        last.and_then(|merge| merge.value).map_or("nothing", |value| trace.texts.get(value)).into()
+    }),
+];
+
+fn trace<'a>(subject: &'a Subject) -> &'a Trace {
+    subject.played().trace()
+}
+
+fn ms(ns: Option<u64>) -> String {
+    ns.map_or("-".into(), |ns| (ns / MS).to_string())
+}
+
+/// `kind` is empty, `reads` or `writes`. With `done` in front, only those that succeeded count.
+fn chosen<'a>(subject: &'a Subject, kind: &'a str) -> impl Iterator<Item = &'a Operation> {
+    let (is_done, kind) = kind.strip_prefix("done ").map_or((false, kind), |kind| (true, kind));
+    assert!(
+        ["", "reads", "writes"].contains(&kind),
+        "{}: {kind} are no requests",
+        subject.case.path.display()
+    );
+    let is_of_kind = move |op: &&Operation| kind.is_empty() || op.kind.is_write() == (kind == "writes");
+    trace(subject)
+        .operations
+        .iter()
+        .filter(is_of_kind)
+        .filter(move |op| !is_done || op.outcome == Outcome::Ok)
+}
+
+fn each(subject: &Subject, kind: &str, about: fn(&Trace, &Operation) -> String) -> String {
+    list(chosen(subject, kind).map(|op| about(trace(subject), op)))
+}
+
+fn answer<'a>(trace: &'a Trace, op: &Operation) -> &'a str {
+    match op.outcome {
+        Outcome::Ok if op.kind == OpKind::Get => op.result.map_or("nothing", |value| trace.texts.get(value)),
+        Outcome::Ok => "ok",
+        Outcome::Fail => "refused",
+        Outcome::Unknown => "no answer",
+    }
+}
+
+fn guarantees(subject: &Subject, is_meant: fn(Finding) -> bool) -> String {
+    let verdicts = subject.play().verdicts(subject.played());
+    list(verdicts.iter().filter(|verdict| is_meant(verdict.finding)).map(|verdict| verdict.rule.name()))
+}
+
+fn takeovers<'a>(subject: &'a Subject) -> impl Iterator<Item = &'a Event> {
+    trace(subject).events.iter().filter(|event| matches!(event.what, EventKind::Leads { .. }))
+}
+
+/// The lines of the trace that have these words, with single spaces. `…` stands for any words.
+fn events(subject: &Subject, words: &str) -> Vec<String> {
+    let described = describe(trace(subject));
+    let lines = described.lines().skip(1).take_while(|line| *line != "operations");
+    let lines =
+        lines.map(|line| line.split_whitespace().collect::<Vec<_>>().join(" ").replacen(".000 ms", " ms", 1));
+    lines.filter(|line| words.split(" … ").all(|part| line.contains(part))).collect()
+}
