@@ -16,6 +16,17 @@ fn the_page_opens_with_a_clean_console() -> Outcome {
 }
 
 #[test]
+fn every_view_opens_with_its_picture() -> Outcome {
+    let reader = Reader::blank()?;
+    for view in quorate_figures::catalog::VIEWS {
+        reader.follow(view.example)?;
+        reader.wait(view.title, "document.querySelector('.stage svg')")?;
+        reader.check()?;
+    }
+    Ok(())
+}
+
+#[test]
 fn the_page_fits_a_phone() -> Outcome {
     let reader = Reader::blank()?;
     reader.width(360)?;

@@ -785,6 +785,7 @@ fn of_consistency__Untested() {
     let _: fn(&trace::Trace) -> Option<consistency::Untested> = consistency::Untested::gap_in_model;
     let _: fn(&trace::Trace) -> Option<consistency::Untested> = consistency::Untested::of_reads;
     { trait Is: Clone + Copy + Eq + PartialEq + Send + Sync + std::fmt::Debug {} impl Is for consistency::Untested {} }
+    let _: consistency::Untested = consistency::Untested::OlderBehaviour;
 }
 
 fn of_consistency__Verdict() {
@@ -1569,6 +1570,56 @@ fn of_forecast__review__WriteTimes() {
     let _ = |it: &forecast::review::WriteTimes| { let forecast::review::WriteTimes { median_ns: _, p99_ns: _, p999_ns: _, writes: _ } = it; };
     let _: fn(u64, u64, u64, u32) -> forecast::review::WriteTimes = |median_ns, p99_ns, p999_ns, writes| forecast::review::WriteTimes { median_ns, p99_ns, p999_ns, writes };
     { trait Is: Clone + Copy + Eq + PartialEq + Send + Sync + std::fmt::Debug {} impl Is for forecast::review::WriteTimes {} }
+}
+
+fn of_front() {
+    { use quorate_core::front::Check; }
+    { use quorate_core::front::Error; }
+    { use quorate_core::front::Report; }
+    { use quorate_core::front::Request; }
+    { use quorate_core::front::Setup; }
+    { use quorate_core::front::run; }
+}
+
+fn of_front__Check() {
+    let _: for<'this> fn(&'this front::Check) -> &'this str = front::Check::name;
+    let _: fn(&front::Check) -> Option<bool> = front::Check::passed;
+    { const fn f(a0: &front::Check) -> Option<bool> { front::Check::passed(a0) } }
+    { trait Is: Clone + Send + Sync + std::fmt::Debug + std::fmt::Display {} impl Is for front::Check {} }
+}
+
+fn of_front__Error() {
+    { trait Is: Clone + Eq + PartialEq + Send + Sync + std::error::Error + std::fmt::Debug + std::fmt::Display {} impl Is for front::Error {} }
+}
+
+fn of_front__Report() {
+    let _: for<'this> fn(&'this front::Report) -> &'this [front::Setup] = front::Report::setups;
+    let _: for<'this> fn(&'this front::Report) -> &'this [front::Check] = front::Report::expectations;
+    let _: for<'this> fn(&'this front::Report) -> &'this [String] = front::Report::warnings;
+    let _: fn(&front::Report, &str) -> Result<Vec<String>, front::Error> = front::Report::replicas_of;
+    let _: fn(&front::Report) -> String = front::Report::address;
+    { trait Is: Clone + Send + Sync + std::fmt::Debug {} impl Is for front::Report {} }
+}
+
+fn of_front__Request() {
+    let _: fn(&front::Request) -> Option<bool> = front::Request::succeeded;
+    { const fn f(a0: &front::Request) -> Option<bool> { front::Request::succeeded(a0) } }
+    let _: for<'this> fn(&'this front::Request) -> Option<&'this str> = front::Request::value;
+    let _: fn(&front::Request) -> Option<std::time::Duration> = front::Request::latency;
+    { const fn f(a0: &front::Request) -> Option<std::time::Duration> { front::Request::latency(a0) } }
+    { trait Is: Clone + Send + Sync + std::fmt::Debug + std::fmt::Display {} impl Is for front::Request {} }
+}
+
+fn of_front__Setup() {
+    let _: for<'this> fn(&'this front::Setup) -> &'this str = front::Setup::name;
+    let _: for<'this> fn(&'this front::Setup) -> &'this [front::Request] = front::Setup::requests;
+    let _: for<'this> fn(&'this front::Setup) -> &'this [String] = front::Setup::lost_writes;
+    let _: for<'this> fn(&'this front::Setup) -> &'this [front::Check] = front::Setup::guarantees;
+    { trait Is: Clone + Send + Sync + std::fmt::Debug {} impl Is for front::Setup {} }
+}
+
+fn of_front__run() {
+    let _: fn(&str) -> Result<front::Report, front::Error> = front::run;
 }
 
 fn of_hash() {
@@ -5092,6 +5143,7 @@ fn of_quorate_core() {
     { use quorate_core::transactions; }
     { use quorate_core::util; }
     { use quorate_core::workload; }
+    { use quorate_core::front; }
 }
 
 fn of_quorum() {

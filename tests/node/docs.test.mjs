@@ -3,9 +3,10 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { quorate, thrown } from "./quorate.mjs";
+import { DIST } from "./dist.mjs";
 
 const guide = await readFile(new URL("../../docs/javascript.md", import.meta.url), "utf8");
-const types = await readFile(new URL("../../dist/module/quorate.d.ts", import.meta.url), "utf8");
+const types = await readFile(new URL("module/quorate.d.ts", DIST), "utf8");
 const functions = Object.keys(quorate).filter((name) => /^[a-z]+$|Cluster$|Keys$|Text$/.test(name) && name !== "default");
 
 for (const [, title, example] of guide.matchAll(/^## ([^\n]+)\n(?:(?!^## ).)*?^```js\n(.*?)^```/gms)) {

@@ -2,8 +2,9 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
+import { DIST } from "./dist.mjs";
 
-const dist = new URL("../../dist/module/", import.meta.url);
+const dist = new URL("module/", DIST);
 
 // If the module tried to use a page, these would throw.
 for (const name of ["document", "window", "localStorage"]) {

@@ -1,13 +1,9 @@
-// The module under test, from dist/ or from the folder in QUORATE_DIST.
+// The module under test.
 import { readFile } from "node:fs/promises";
-import { pathToFileURL } from "node:url";
+import { DIST } from "./dist.mjs";
 
-const dist = process.env.QUORATE_DIST
-  ? pathToFileURL(`${process.env.QUORATE_DIST}/`)
-  : new URL("../../dist/", import.meta.url);
-
-export const quorate = await import(new URL("quorate.js", dist));
-const { memory } = await quorate.default({ module_or_path: await readFile(new URL("quorate_bg.wasm", dist)) });
+export const quorate = await import(new URL("quorate.js", DIST));
+const { memory } = await quorate.default({ module_or_path: await readFile(new URL("quorate_bg.wasm", DIST)) });
 
 /** The module's memory in bytes. It never shrinks. */
 export const memoryTaken = () => memory.buffer.byteLength;

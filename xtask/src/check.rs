@@ -17,8 +17,10 @@ struct Step {
     claim: &'static str,
     /// Advice to show if the step fails.
     next: &'static str,
-    work: fn() -> Outcome,
+    work: Work,
 }
+
+type Work = fn() -> Outcome;
 
 /// `cargo xtask test`, the quick steps first.
 const FIRST_TIER: &[Step] = &[
@@ -52,13 +54,22 @@ const RELEASE: &[Step] = &[
 ];
 
 /// These steps start at once, in the background, so that no core is idle until their turn.
-const HEAD_STARTS: [(&str, fn() -> Outcome); 2] = [("serve", serve), ("build", release_quietly)];
+const HEAD_STARTS: [(&str, Work); 2] = [("serve", serve), ("build", release_quietly)];
 
 /// The files in `tests/node` that need the release: its speed, its memory or its package.
-const NODE_OF_RELEASE: [&str; 0] = [];
+const NODE_OF_RELEASE: [&str; 9] =
+    ["check", "command", "everywhere", "hostile", "keys", "manners", "markdown", "site-search", "vite"];
 
 /// The browser tests that open every page and every view.
-const PAGES: [&str; 0] = [];
+const PAGES: [&str; 7] = [
+    "every_page_is_fine_on_wide_screens",
+    "every_lesson_can_redraw",
+    "every_view_opens",
+    "every_edit_shows_its_effect",
+    "figures_fit_and_are_accessible",
+    "tools::",
+    "text::",
+];
 
 /// A fast check to run between edits. A full run skips it, because `fmt` and `native` cover the same ground.
 const QUICK: Step =
@@ -298,7 +309,8 @@ fn node() -> Outcome {
 fn node_tests(except: &[&str]) -> Outcome<Run> {
     let mut tests = build::files_under(&root().join("tests/node"))?;
     tests.retain(|file| {
-        file.extension().is_some_and(|e| e == "mjs") && !except.iter().any(|it| file.ends_with(it))
+        file.extension().is_some_and(|e| e == "mjs")
+            && !except.iter().any(|it| file.ends_with(format!("{it}.test.mjs")))
     });
     // By default, Node.js leaves one core idle.
     Ok(Run::new("node", ["--test".into(), format!("--test-concurrency={}", cores())]).args(tests))

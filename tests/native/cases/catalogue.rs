@@ -138,7 +138,7 @@ fn the_examples_are_those_of_their_files() {
         let is_row = listed(line).next().is_some();
         docs +=
             if is_row && !is_in_table { "| example | what it shows | result |\n|---|---|---|\n" } else { "" };
-        docs += &if is_row { row(rows.next().unwrap()) } else { format!("{line}\n") };
+        docs += &if is_row { row(rows.next().unwrap()) } else { line.to_owned() + "\n" };
         is_in_table = is_row;
     }
     golden("../../docs/presets.md", &docs);
