@@ -1,6 +1,9 @@
 // The editor of the tab "Text". web/src/page/text/editor.rs reads what is typed, and sends back the text and the places to mark.
 import { acceptCompletion, autocompletion, moveCompletionSelection } from "@codemirror/autocomplete";
-import { defaultKeymap, history, historyKeymap } from "@codemirror/commands";
+import {
+  copyLineDown, copyLineUp, deleteLine, history, historyKeymap, indentLess, indentMore, insertBlankLine, moveLineDown, moveLineUp, selectLine,
+  standardKeymap,
+} from "@codemirror/commands";
 import { setDiagnostics } from "@codemirror/lint";
 import { Annotation, EditorState, StateEffect, Transaction } from "@codemirror/state";
 import { Decoration, EditorView, MatchDecorator, ViewPlugin, keymap, lineNumbers } from "@codemirror/view";
@@ -13,6 +16,17 @@ import { Decoration, EditorView, MatchDecorator, ViewPlugin, keymap, lineNumbers
 const PAUSE_MS = 200;
 /** Marks a change that came from the page. */
 const FROM_PAGE = Annotation.define();
+
+/** The library's other default keys need a programming language, and would add 2 KB. */
+const LINE_KEYS = [
+  { key: "Alt-ArrowUp", run: moveLineUp, shift: copyLineUp },
+  { key: "Alt-ArrowDown", run: moveLineDown, shift: copyLineDown },
+  { key: "Mod-Enter", run: insertBlankLine },
+  { key: "Alt-l", mac: "Ctrl-l", run: selectLine },
+  { key: "Mod-[", run: indentLess },
+  { key: "Mod-]", run: indentMore },
+  { key: "Shift-Mod-k", run: deleteLine },
+];
 
 /**
  * The editor when its tab was last closed, with its cursor and its undo history.
@@ -86,7 +100,7 @@ export function open(host, onText, onKey, complete) {
     EditorView.scrollMargins.of(() => ({ bottom: 100 })),
     // Nothing is chosen at first, so that Enter always ends a line unless the reader has picked something.
     autocompletion({ override: [completions(complete, signal)], icons: false, selectOnOpen: false }),
-    keymap.of([{ key: "Tab", run: acceptFirst }, ...defaultKeymap.filter((it) => it.key !== "Escape"), ...historyKeymap]),
+    keymap.of([{ key: "Tab", run: acceptFirst }, ...LINE_KEYS, ...standardKeymap, ...historyKeymap]),
     EditorView.contentAttributes.of({ "aria-label": "The scenario as text" }),
   ];
   const { state } = (closed ?? EditorState.create()).update({ effects: StateEffect.reconfigure.of(extensions) });

@@ -13,7 +13,7 @@ const { metafile } = await build({
   minify: true,
   format: "esm",
   target: "es2022",
-  banner: { js: "// Includes libraries under the licences in licenses.txt." },
+  banner: { js: "/*! Includes libraries under the licences in licenses.txt. */" },
   metafile: true,
 });
 rmSync(join(site, "search"), { recursive: true, force: true });

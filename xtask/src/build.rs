@@ -96,7 +96,7 @@ pub fn write_dist(site: Option<&str>) -> Outcome {
     all(tools()?.iter().map(|tool| bundle("tool", &wasm("release", tool), &programs)).chain([keys]))?;
     optimize(&staged)?;
     join_parts(&staged)?;
-    for script in ["playground.js", "boot.js", "presses.js"] {
+    for script in ["playground.js", "boot.js", "presses.js", "editor.js"] {
         minify(&staged.join(script))?;
     }
     minify(&staged.join(module::FOLDER).join("quorate-keys.js"))?;
@@ -167,7 +167,7 @@ fn optimize(folder: &Path) -> Outcome {
         .map_err(|failure| failure.or_next("run `npm ci`, which brings the right version of Binaryen"))
 }
 
-/// Minifies a script in place. Hand-written scripts stay readable, unless they are part of the first download.
+/// Minifies a script in place. Hand-written scripts stay readable, unless they are part of the first download or have libraries.
 fn minify(script: &Path) -> Outcome {
     let terser = Run::new(
         "node",

@@ -17,7 +17,10 @@ use quorate_core::{
 use quorate_figures::{Shared, catalog, view::Results};
 use quorate_tests::golden;
 use quorate_tool_systems::systems::Trial;
-use std::cell::{Cell, OnceCell};
+use std::{
+    cell::{Cell, OnceCell},
+    panic::{AssertUnwindSafe, catch_unwind},
+};
 
 /// The name of a check, and what it finds. It gets the words that follow its name.
 type Probe = (&'static str, fn(&Subject, &str) -> String);
@@ -181,7 +184,9 @@ fn run_all(name: &str) {
         (under(&folder().join(name)).expect("the cases"), std::env::var("CASE").unwrap_or_default());
     assert!(cases.len() > 50, "the cases were not found");
     for case in cases.iter().filter(|case| case.path.to_string_lossy().contains(&wanted)) {
-        match run(case, &mut failures) {
+        // One case that panics must not hide the others.
+        let ran = catch_unwind(AssertUnwindSafe(|| run(case, &mut failures)));
+        match ran.unwrap_or_else(|_| Err("it panicked: see above".into())) {
             Ok(text) => recordings.extend((text != case.text).then_some((case, text))),
             Err(why) => failures.push(format!("{}: {why}", case.path.display())),
         }

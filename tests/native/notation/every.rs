@@ -28,6 +28,10 @@ fn keys_or_values_count_up_and_other_sentences_repeat() {
     ] {
         assert_eq!(script(line), expected, "{line}");
     }
+    assert_eq!(
+        script("Every 1 s, from 1 s to 3s: the client reads k1, k2... from n2"),
+        "1s.get.k1.n2_2s.get.k2.n2_3s.get.k3.n2"
+    );
 }
 
 #[test]
@@ -44,6 +48,9 @@ fn a_mistake_is_reported_once_at_its_line() {
         ("every 1 s to 9 s Ann writes x = 1, x = 2", "not clear"),
         ("every 1 s to 9 s Ann writes a new key", "not clear"),
         ("every 1 s to 9 s …", "not clear"),
+        ("every 1 s to 9 s Ann writes k1 = 1, k2 = 1, …, k9 = 1", "not clear"),
+        ("every 1 s to 9 s say hi", "can’t be repeated"),
+        ("evry 1 s to 9 s Ann reads x", "starts with “every”"),
         ("every 1 s to 9 s Ann reads x from Paris", "Nothing is called"),
     ] {
         let errors = from_text(&format!("replication: leader\n{line}")).errors;
@@ -52,6 +59,17 @@ fn a_mistake_is_reported_once_at_its_line() {
             "{line}: {errors:?}"
         );
     }
+}
+
+#[test]
+fn no_fix_drops_the_series_and_a_longer_run_covers_all_repeats() {
+    let line = "every 1 s to 8 s Ann writs k1 = 1, k2 = 1, …";
+    assert!(from_text(line).errors[0].fixed(line).is_none_or(|fixed| fixed.ends_with("k2 = 1, …")));
+    let warning = &from_text("replication: leader\nrun for: 2 s\nevery 1 s to 8 s Ann reads x").warnings[0];
+    assert!(
+        warning.message.starts_with("A repeat") && warning.suggestion.as_deref() == Some("run for: 10 s"),
+        "{warning:?}"
+    );
 }
 
 #[test]
@@ -65,7 +83,12 @@ fn steady_requests_are_folded_again() {
 fn moving_one_write_splits_its_line_and_keeps_the_comments() {
     let text = "replication: leader\nrun for: 30 s\nevery 1 s to 20 s Ann writes x = 1, 2, …  # load\nat 3.5 s n1 crashes # why\n";
     let old = scenario(text);
-    let new = old.edited(&Edit::set("do", old.setting("do").replace("_10s.", "_10500."))).unwrap();
+    let new = old
+        .edited(&Edit::set(
+            "do",
+            old.setting("do").replace("_10s.", "_10500.").replace("3500.kill", "3600.kill"),
+        ))
+        .unwrap();
     let changed = revised(text, &new);
     assert_eq!(scenario(&changed), new);
     assert!(

@@ -3,7 +3,7 @@
 use super::Action;
 use quorate_core::{
     notation::{self, Reading, Remark},
-    scenario::{Edit, Scenario, Vocabulary},
+    scenario::{Edit, Preset, Scenario, Vocabulary},
 };
 use quorate_figures::Shared;
 use std::rc::Rc;
@@ -28,6 +28,8 @@ pub struct Draft {
     pub reading: Reading,
     /// A text for the scenario on the page.
     good: String,
+    /// The example that `good` writes out, with or without changes.
+    example: Option<&'static Preset>,
 }
 
 fn with_look(scenario: &Scenario, from: Option<&Scenario>) -> Scenario {
@@ -56,9 +58,10 @@ impl Draft {
         });
         // A text that names no example describes the page without its example.
         let is_own = ran.as_ref().is_none_or(|(.., old)| old.preset() != scenario.preset());
+        let example = is_own.then(|| scenario.preset());
         let start = scenario.clone().with_vocabulary(Vocabulary::FULL);
         let scenario = &if is_own { notation::written_out(&start) } else { start };
-        let plain = |scenario| with_look(scenario, None).address();
+        let plain = |scenario| with_look(&notation::written_out(scenario), None).address();
         let (text, good) = match &ran {
             Some((text, good, old)) if plain(old) == plain(scenario) => ((*text).clone(), (*good).clone()),
             Some((text, good, old)) => {
@@ -80,13 +83,24 @@ impl Draft {
                 (typed.map_or(&good, |typed| &typed.text).clone(), good)
             }
         };
-        Draft { reading: notation::from_text(&text), text, good }
+        Draft { reading: notation::from_text(&text), text, good, example }
     }
 
     /// The action for a text that the reader has made of this one.
     pub fn write(&self, text: String) -> Action {
-        let scenario = notation::from_text(&text).scenario.map(Shared::new);
+        let read = notation::from_text(&text).scenario;
+        let scenario = read.map(|own| Shared::new(self.in_example(&text, &own).unwrap_or(own)));
         Action::Write(Rc::new(Typed { text, good: Some(self.good.clone()) }), scenario)
+    }
+
+    /// An edit of a written-out example is a change to that example, as a drag would be. So the page keeps its title and its names, and
+    /// says what the reader changed. A text that has lost most of those lines is the reader's own.
+    fn in_example(&self, text: &str, own: &Scenario) -> Option<Scenario> {
+        let old: Vec<&str> =
+            self.good.lines().filter(|line| !line.is_empty() && !line.starts_with('#')).collect();
+        let kept = old.iter().filter(|line| text.lines().any(|it| it == **line)).count();
+        let is_edit = 2 * kept >= old.len() && own.preset().id == "blank";
+        notation::as_changes_to(self.example.filter(|_| is_edit)?, own)
     }
 
     /// True if the page has yet to read or run what was typed, because it was left too soon.
@@ -149,6 +163,24 @@ mod tests {
             ["# mine", "copies: 2", "oops", "tokens of D"].iter().all(|line| changed.contains(line)),
             "{changed}"
         );
+    }
+
+    #[test]
+    fn an_edit_of_a_written_out_example_is_a_change_to_it_but_a_new_text_is_not() {
+        for example in quorate_core::scenario::preset::all() {
+            let opened = example.scenario().opened();
+            let draft = Draft::new(None, &opened);
+            let Action::Write(_, Some(read)) = draft.write(format!("# mine\n{}", draft.text)) else {
+                panic!()
+            };
+            assert_eq!(with_look(&read, None).address(), with_look(&opened, None).address());
+        }
+        let text = format!("{}copies: 2 # mine\n", draft(&start()).text);
+        let edited = typing(&start(), &[&text]);
+        assert_eq!((edited.scenario().address().as_str(), draft(&edited).text), ("v=1&s=quarter&rf=2", text));
+        let grown = draft(&edited.after(&Action::Edit(Edit::AddNode))).text;
+        assert!(grown.contains("nodes: A, B, C, D, E\n") && grown.contains("# mine"), "{grown}");
+        assert_eq!(typing(&edited, &[GOOD]).scenario().preset().id, "blank");
     }
 
     #[test]

@@ -15,13 +15,7 @@ use crate::{
     sim::{Machine, World},
     trace::{self, Trace},
 };
-use alloc::{
-    borrow::Cow,
-    boxed::Box,
-    format,
-    string::{String, ToString},
-    vec::Vec,
-};
+use alloc::{borrow::Cow, boxed::Box, format, string::String, vec::Vec};
 
 /// One setup of a scenario, ready to run. All errors are sentences for the user.
 #[doc(hidden)]
@@ -178,7 +172,7 @@ impl<'a> Play<'a> {
         while world.step(until_ns) {
             if CHECKS && let Err(rule) = world.check() {
                 let at_ns = world.now_ns();
-                return Checked { trace: world.end(at_ns), broken_rule: Some(rule.to_string()) };
+                return Checked { trace: world.end(at_ns), broken_rule: Some(rule) };
             }
         }
         Checked { trace: world.end(until_ns), broken_rule: None }

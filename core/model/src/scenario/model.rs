@@ -82,14 +82,13 @@ impl Scenario {
         example
     }
 
-    /// The same scenario as changes to the empty start. Its nodes keep their names, and so their tokens.
+    /// The same scenario as changes to another example. Its nodes keep their names, and so their tokens.
     #[doc(hidden)]
     #[must_use]
-    pub fn without_example(&self) -> Scenario {
-        let mut own =
-            Scenario { vocabulary: Vocabulary::FULL, preset: &preset::blank::ALL[0], ..self.clone() };
+    pub fn starting_from(&self, preset: &'static Preset) -> Scenario {
+        let mut own = Scenario { vocabulary: Vocabulary::FULL, preset, ..self.clone() };
         for cluster in [&mut own.now, &mut own.before].into_iter().chain(&mut own.other) {
-            cluster.set_naming(own.preset.naming);
+            cluster.set_naming(preset.naming);
         }
         own
     }

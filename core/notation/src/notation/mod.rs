@@ -32,16 +32,19 @@ mod write;
 
 pub use complete::{Completion, Completions, completions};
 pub use expectation::{expectation, expected_results};
-#[doc(hidden)]
-pub use read::keys_set_by;
 pub use read::{VERSIONS, from_text};
+#[doc(hidden)]
+pub use read::{from_text_without_warnings, keys_set_by};
 pub use remark::{Fix, Remark};
 pub use verbs::{EVENTS, Event, sentence};
 pub use write::{revised, to_text};
 
 use alloc::{format, string::String, vec::Vec};
 use quorate_model::{
-    scenario::{Load, Pane, Scenario, SchemeKind, default_behaviour},
+    scenario::{
+        Load, Pane, Scenario, SchemeKind, default_behaviour,
+        preset::{self, Preset},
+    },
     util::Named,
 };
 
@@ -86,7 +89,7 @@ pub fn is_text(input: &str) -> bool {
 /// unchanged, and don't matter to this scenario, get the values that a text has anyway.
 #[doc(hidden)]
 pub fn written_out(scenario: &Scenario) -> Scenario {
-    let own = scenario.without_example();
+    let own = scenario.starting_from(preset::find(BASE).unwrap_or(preset::first()));
     let (mut fields, is_simulated) = (Fields::of(&own), own.experiment().traits().is_simulated());
     let timed = [Pane::Groups, Pane::Commit, Pane::Ranges, Pane::Load];
     let is_timed = is_simulated || has_events(&own) || timed.iter().any(|pane| own.show().has(*pane));
@@ -98,6 +101,20 @@ pub fn written_out(scenario: &Scenario) -> Scenario {
     }
     let parsed = fields.parse();
     if parsed.problems.is_empty() { parsed.scenario } else { scenario.clone() }
+}
+
+/// The inverse of [`written_out`]: the same scenario as changes to an example. `None` if an address can't say that.
+#[doc(hidden)]
+pub fn as_changes_to(example: &'static Preset, scenario: &Scenario) -> Option<Scenario> {
+    let (mut fields, meant) = (Fields::of(&scenario.starting_from(example)), written_out(scenario));
+    let is_same = |fields: &Fields| written_out(&fields.parse().scenario) == meant;
+    for key in ["model", "until"] {
+        let mut fewer = fields.clone();
+        if fewer.take(key).is_some() && is_same(&fewer) {
+            fields = fewer;
+        }
+    }
+    is_same(&fields).then(|| fields.parse().scenario)
 }
 
 /// The fields that follow from the rest of a text. An example brings its own, except for the behaviour of a real system.

@@ -34,7 +34,7 @@ fn read(content: &str) -> Result<String, JsValue> {
     if !notation::is_text(content) {
         return Ok(content.trim().into());
     }
-    let notation::Reading { scenario, errors, .. } = notation::from_text(content);
+    let notation::Reading { scenario, errors, .. } = notation::from_text_without_warnings(content);
     scenario.map(|scenario| scenario.address()).ok_or_else(|| {
         errors.first().map_or(JsValue::NULL, |error| {
             let hint = error

@@ -91,7 +91,10 @@ impl<'a> Match<'a> {
             }
             tries.push(attempt);
         }
-        Err(guess(line, &tries, cast))
+        let error = guess(line, &tries, cast);
+        // A new sentence would drop the rest of the series.
+        let is_harmful = line.is_series && matches!(error.fix, Fix::From(_));
+        Err(if is_harmful { Remark { fix: Fix::ByHand, ..error } } else { error })
     }
 
     fn read(&mut self, tokens: &[Token<'a>]) -> Result<(), (usize, String)> {

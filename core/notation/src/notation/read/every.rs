@@ -10,7 +10,8 @@ use crate::notation::{
 use alloc::{format, string::String, vec::Vec};
 use quorate_model::util::limit;
 
-const EXAMPLE: &str = "every 1 s from 1 s to 60 s Ann writes k1 = 1, k2 = 1, …";
+const DOTS: &str = "…";
+pub(super) const EXAMPLE: &str = "every 1 s from 1 s to 60 s Ann writes k1 = 1, k2 = 1, …";
 
 /// `text` starts with `every`, at `column`. `room` is the number of events that the script can still take.
 pub(super) fn events(
@@ -19,14 +20,17 @@ pub(super) fn events(
     column: usize,
     room: usize,
 ) -> Result<Vec<EventLine<'_>>, Remark> {
-    let all = tokens(text.strip_suffix('.').filter(|rest| !rest.ends_with('.')).unwrap_or(text), column)?;
+    let all = words(text.strip_suffix('.').filter(|rest| !rest.ends_with('.')).unwrap_or(text), column)?;
+    let after_comma = |at: usize| at + usize::from(word(&all, at) == ",");
     let end = column + text.chars().count();
     let wrong = |at: usize, message: &str, allowed: &str| {
         Remark::new(all.get(at).map_or(end, |it| it.column), message, allowed)
             .suggest(Fix::ByHand, String::from(EXAMPLE))
     };
     let time = |at: usize| {
-        let time = time_at(&all, at).filter(|(ns, _)| *ns <= limit::SIM_NS);
+        let time = time_at(&all, at)
+            .filter(|(ns, _)| *ns <= limit::SIM_NS)
+            .map(|(ns, next)| (ns, after_comma(next)));
         time.ok_or_else(|| {
             wrong(at, "This needs a time with a unit.", "0 to 24 h, in ns, us, ms, s, min or h")
         })
@@ -46,14 +50,50 @@ pub(super) fn events(
             format!("{} in the whole text", limit::SCRIPT_LINES),
         )
     })?;
-    let sentence = Sentence::of(&all[next + usize::from(word(&all, next) == ",")..])?;
+    if word(&all, next) == "say" {
+        return Err(wrong(
+            next,
+            "A caption can’t be repeated. It stays until the next one.",
+            "a request or a fault",
+        ));
+    }
+    let sentence = Sentence::of(&all[next..])?;
     let event = |index| EventLine {
         line,
         at_ns: first_ns + index * step_ns,
         tokens: sentence.nth(index as usize),
         end,
+        is_series: !sentence.counters.is_empty(),
     };
     Ok((0..=repeats).map(event).collect())
+}
+
+/// The tokens of the line. Dots are a token of their own, and a time may end with a colon.
+fn words(text: &str, column: usize) -> Result<Vec<Token<'_>>, Remark> {
+    let mut words = Vec::new();
+    for mut token in tokens(text, column)? {
+        if token
+            .word
+            .strip_suffix(':')
+            .is_some_and(|unit| time_at(&tokens(&format!("1{unit}"), 0).unwrap_or_default(), 0).is_some())
+        {
+            token.word.pop();
+        }
+        let start = ["…", "..."]
+            .iter()
+            .find_map(|dots| token.text.strip_suffix(dots))
+            .filter(|_| !token.word.is_empty());
+        if let Some(start) = start {
+            words.extend((!start.is_empty()).then(|| Token {
+                text: start.into(),
+                word: start.to_lowercase(),
+                ..token.clone()
+            }));
+            token.word = DOTS.into();
+        }
+        words.push(token);
+    }
+    Ok(words)
 }
 
 /// The sentence of the first event, and the tokens that count up.
@@ -65,13 +105,13 @@ struct Sentence<'a, 'b> {
 impl<'a, 'b> Sentence<'a, 'b> {
     fn of(all: &'b [Token<'a>]) -> Result<Self, Remark> {
         let unclear = |token: &Token<'_>| {
-            let allowed = "two writes and “…”, whose keys or values end in a number that counts up";
-            let suggestion = String::from("writes k1 = 1, k2 = 1, …  or  writes x = 1, x = 2, …");
-            Remark::new(token.column, "It is not clear how these writes go on.", allowed)
+            let allowed = "two keys or values that end in a number that counts up, and then only “…”";
+            let suggestion =
+                String::from("writes k1 = 1, k2 = 1, …  or  writes x = 1, x = 2, …  or  reads k1, k2, …");
+            Remark::new(token.column, "It is not clear how these requests go on.", allowed)
                 .suggest(Fix::ByHand, suggestion)
         };
-        let Some(dots) = all.iter().position(|it| it.word.ends_with('…') || it.word.ends_with("..."))
-        else {
+        let Some(dots) = all.iter().position(|it| it.word == DOTS) else {
             // Somebody who writes "a new key", or lists two writes, means a series.
             let is_meant = |pair: &&[Token<'_>]| match (&*pair[0].word, &*pair[1].word) {
                 ("new", noun) => noun.starts_with("key") || noun.starts_with("value"),
@@ -83,25 +123,30 @@ impl<'a, 'b> Sentence<'a, 'b> {
                 |it| Err(unclear(&it[0])),
             );
         };
-        let key = all[..dots].iter().position(|it| it.word == "=").and_then(|sign| sign.checked_sub(1));
-        let is_alone = matches!(&*all[dots].word, "…" | "...");
-        let key = key.filter(|_| is_alone).ok_or_else(|| unclear(&all[dots]))?;
-        let items = all[key..dots].split(|it| it.word == ",").filter(|item| !item.is_empty());
-        let writes = items.map(|item| match item {
-            [key, sign, value] if sign.word == "=" => Ok([&key.text, &value.text]),
-            [value] => Ok([&all[key].text, &value.text]),
-            _ => Err(unclear(&item[0])),
-        });
-        let writes = writes.collect::<Result<Vec<_>, _>>()?;
-        let series = |side: usize| {
-            let series = Series::of(writes[0][side], writes.get(1)?[side])?;
+        let start = all[..dots].iter().position(Token::is_sign).and_then(|sign| sign.checked_sub(1));
+        let start = start.filter(|_| word(all, dots + 1) != ",").ok_or_else(|| unclear(&all[dots]))?;
+        let items: Vec<&[Token<'_>]> =
+            all[start..dots].split(|it| it.word == ",").filter(|item| !item.is_empty()).collect();
+        let first = items
+            .first()
+            .copied()
+            .filter(|first| matches!(first.len(), 1 | 3))
+            .ok_or_else(|| unclear(&all[start]))?;
+        // In `x = 1, 2, …`, a later item lacks the start of the first.
+        let text = |item: &'b [Token<'a>], at: usize| match item.len() {
+            length if length == first.len() => Some(&item[at].text),
+            1 => Some(if at == 2 { &item[0].text } else { &first[at].text }),
+            _ => None,
+        };
+        let counter = |at: usize| {
+            let series = Series::of(&first[at].text, text(items.get(1)?, at)?)?;
             let is_followed =
-                writes.iter().enumerate().all(|(index, write)| series.nth(index) == *write[side]);
-            is_followed.then_some((key + 2 * side, series))
+                items.iter().enumerate().all(|(index, item)| text(item, at) == Some(&series.nth(index)));
+            is_followed.then_some((start + at, series))
         };
         let counters =
-            [0, 1].map(series).into_iter().collect::<Option<_>>().ok_or_else(|| unclear(&all[key]))?;
-        Ok(Sentence { tokens: [&all[..key + 3], &all[dots + 1..]].concat(), counters })
+            (0..first.len()).map(counter).collect::<Option<_>>().ok_or_else(|| unclear(&all[start]))?;
+        Ok(Sentence { tokens: [&all[..start], first, &all[dots + 1..]].concat(), counters })
     }
 
     fn nth(&self, index: usize) -> Vec<Token<'a>> {

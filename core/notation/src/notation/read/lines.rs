@@ -41,6 +41,8 @@ pub(super) struct EventLine<'a> {
     pub(super) tokens: Vec<Token<'a>>,
     /// The column after the last token.
     pub(super) end: usize,
+    /// True if the line lists keys or values that `tokens` lack.
+    pub(super) is_series: bool,
 }
 
 /// Splits a text at line ends of any kind.
@@ -181,6 +183,7 @@ impl<'a> Lines<'a> {
                 at_ns,
                 tokens: sentence,
                 end: line.chars().count() + 1,
+                is_series: false,
             }),
         }
         Ok(())
@@ -220,6 +223,14 @@ fn neither(text: &str, column: usize) -> Remark {
     let lower = text.to_lowercase();
     let has_verb = lower.split_whitespace().skip(1).any(is_keyword);
     let suggestion = match text.find(|it: char| it.is_ascii_digit()).map(|at| text.split_at(at)) {
+        _ if lower.starts_with("ev") && lower.contains(" to ") || lower.contains(" every ") => {
+            return Remark::new(
+                column,
+                "A repeated event starts with “every”.",
+                "“every”, then “from” and “to”",
+            )
+            .suggest(Fix::ByHand, String::from(every::EXAMPLE));
+        }
         _ if lower.starts_with("setup") => format!("{}:", text.replacen(':', "", 1)),
         Some((start, rest))
             if ["", "after", "in", "t =", "t="].contains(&start.trim().to_lowercase().as_str()) =>
@@ -229,8 +240,7 @@ fn neither(text: &str, column: usize) -> Remark {
         Some((name, value)) if name.ends_with(' ') && !has_verb => format!("{}: {value}", name.trim_end()),
         _ => format!("at 10 ms {text}"),
     };
-    let allowed =
-        "“name: value”, “at TIME sentence”, “setup \"name\":”, “expect result”, or a comment after #";
+    let allowed = "“name: value”, “at TIME sentence”, “every TIME from TIME to TIME sentence”, “setup \"name\":”, “expect result”, or a comment after #";
     Remark::new(column, "This is neither a setting nor an event.", allowed)
         .suggest(Fix::From(column), suggestion)
 }

@@ -26,7 +26,7 @@ use lines::{Lines, SettingLine};
 use names::Names;
 use quorate_model::{
     real_systems::Chosen,
-    scenario::{ScriptLine, Text},
+    scenario::{Scenario, ScriptLine, Text},
     util::{OrderBy, limit},
 };
 use setting::{Target, by_name};
@@ -147,6 +147,12 @@ pub fn from_text(text: &str) -> Reading {
     read(text).reading
 }
 
+/// Like [`from_text`], without the code that looks for most warnings. A widget doesn't show them, and so downloads less.
+#[doc(hidden)]
+pub fn from_text_without_warnings(text: &str) -> Reading {
+    read_with(text, |_, _, _| ()).reading
+}
+
 /// The keys that a text sets outside its setups, as an address spells them. A key counts even if it gets its default.
 #[doc(hidden)]
 pub fn keys_set_by(text: &str) -> Vec<String> {
@@ -164,12 +170,18 @@ pub(super) struct Analysis {
     pub(super) systems: Vec<Chosen>,
 }
 
+type Warn = fn(&address::Source<'_>, &Scenario, &mut Remarks);
+
 pub(super) fn read(text: &str) -> Analysis {
+    read_with(text, warnings::add)
+}
+
+fn read_with(text: &str, warn: Warn) -> Analysis {
     if text.chars().count() > MAX_CHARS || split(text).len() > MAX_LINES {
         return Analysis { reading: Reading::too_long(), ..Analysis::default() };
     }
     let mut remarks = Remarks::default();
-    let mut analysis = analyse(&Lines::of(text, &mut remarks), &mut remarks);
+    let mut analysis = analyse(&Lines::of(text, &mut remarks), warn, &mut remarks);
     for list in [&mut remarks.errors, &mut remarks.warnings] {
         list.order_by_key(|remark| remark.line);
         list.truncate(MAX_REMARKS);
@@ -179,7 +191,7 @@ pub(super) fn read(text: &str) -> Analysis {
     analysis
 }
 
-fn analyse(lines: &Lines<'_>, remarks: &mut Remarks) -> Analysis {
+fn analyse(lines: &Lines<'_>, warn: Warn, remarks: &mut Remarks) -> Analysis {
     let find = |key: &str, setup| {
         lines.settings.iter().find(|it| it.setup == setup && by_name(it.name) == Some((key, "")))
     };
@@ -229,7 +241,7 @@ fn analyse(lines: &Lines<'_>, remarks: &mut Remarks) -> Analysis {
     };
     let scenario = source.scenario(&start, remarks);
     if remarks.errors.is_empty() {
-        warnings::add(&source, &scenario, remarks);
+        warn(&source, &scenario, remarks);
     }
     let field = |it: &Entry<'_>| {
         Meaning::Field(

@@ -130,12 +130,14 @@ fn of_events(
         let (line, column, event) = script[*at];
         let is_shared = ignored.iter().all(|all| all.iter().any(|(other, _)| other == at));
         let place = if is_shared { String::new() } else { format!(" in setup {number}") };
+        let is_repeat = script[..*at].iter().any(|it| it.0 == line && it.2.at_ns < event.at_ns);
         let warning = Remark::new(
             column,
-            format!("This is ignored{place}. It {why}."),
+            format!("{} is ignored{place}. It {why}.", if is_repeat { "A repeat of this" } else { "This" }),
             "an event that can happen in this run",
         );
-        let longer = format!("run for: {}", time_text((event.at_ns + 2_000_000_000).into()));
+        let last_ns = script.iter().rfind(|it| it.0 == line).map_or(event.at_ns, |it| it.2.at_ns);
+        let longer = format!("run for: {}", time_text((last_ns + 2_000_000_000).into()));
         remarks.warn(
             line,
             warning.suggest(Fix::ByHand, (event.at_ns > experiment.until_ns()).then_some(longer)),

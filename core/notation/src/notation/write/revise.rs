@@ -113,8 +113,14 @@ fn change_events(lines: &mut Vec<Line>, after: &Draft<'_>) {
         return rewrite(&mut lines[at], events);
     }
     let mut free: Vec<Line> = gone.into_iter().rev().map(|at| lines.remove(at)).collect();
-    for events in &new {
-        let mut line = free.pop().unwrap_or(Line { text: String::new(), meaning: None });
+    // A line keeps its comment if it still has one of its events. The others take what is left.
+    let has_verb = |line: &Line, verb| matches!(&line.meaning, Some(Meaning::Events(old)) if old.iter().any(|it| it.verb == verb));
+    let mut own_line = |events: &Vec<&ScriptLine>| {
+        free.iter().rposition(|line| has_verb(line, events[0].verb.clone())).map(|at| free.remove(at))
+    };
+    let own_lines: Vec<Option<Line>> = new.iter().map(&mut own_line).collect();
+    for (events, line) in new.iter().zip(own_lines) {
+        let mut line = line.or_else(|| free.pop()).unwrap_or(Line { text: String::new(), meaning: None });
         rewrite(&mut line, events);
         let earlier =
             lines.iter().rposition(|it| time(it).is_some_and(|ns| ns <= events[0].at_ns)).map(|at| at + 1);
