@@ -53,7 +53,7 @@ fn a_change_on_the_page_changes_the_text_and_keeps_comments() -> Outcome {
     reader.keys("# mine")?;
     reader.focus_on("[name=tab-text]")?;
     reader.act("Add")?;
-    editor_says(&reader, "nodes: 5")?;
+    editor_says(&reader, "nodes: A, B, C, D, E")?;
     editor_says(&reader, "# mine")?;
     reader.check()
 }
