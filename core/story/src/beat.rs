@@ -1,0 +1,92 @@
+//! One step of a story.
+
+use alloc::vec::Vec;
+use quorate_model::trace::{ActorAt, MessageAt, OpAt};
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Beat {
+    pub kind: BeatKind,
+    pub at_ns: u64,
+    /// When it has had its effect on the nodes.
+    pub until_ns: u64,
+    /// Its place among the events of the trace.
+    pub event: usize,
+    pub weight: Weight,
+    /// They all start at one actor, or all end at one, or are a request and its answer.
+    pub messages: Vec<MessageAt>,
+    /// The lines of the script that it shows.
+    pub lines: Vec<usize>,
+    /// The numbers of the causes among those lines.
+    pub causes: Vec<u32>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum BeatKind {
+    /// A request and its answer, in one step.
+    Request(OpAt),
+    Sends(OpAt),
+    /// The last of several attempts.
+    SendsAgain(OpAt),
+    /// A node passes a write on. `missed` are the nodes whose copy got lost on the way.
+    Copies { write: OpAt, from: ActorAt, reached: Vec<ActorAt>, missed: Vec<ActorAt> },
+    /// The replicas whose answers count for a read. They may include the coordinator.
+    Consults { read: OpAt, coordinator: ActorAt, replicas: Vec<ActorAt> },
+    /// The client has its answer, or gives up, or still waits at the end. `holders` had the write when that was decided.
+    Ends { request: OpAt, holders: Vec<ActorAt> },
+    /// Running nodes throw a write out of their logs.
+    Drops { write: OpAt, nodes: Vec<ActorAt> },
+    /// `voters` is empty unless the nodes elect their leader.
+    Leads { node: ActorAt, voters: Vec<ActorAt> },
+    StepsDown(ActorAt),
+    /// The best attempt of a candidate that never wins.
+    LosesElection { node: ActorAt, voters: Vec<ActorAt> },
+    /// Without a line of the script, the system itself did this.
+    Switches(Switch, Vec<ActorAt>),
+    /// Any other line of the script.
+    Line(usize),
+    /// A caption, with its index.
+    Says(usize),
+    /// The fact, if no other step shows it.
+    Finding,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Switch {
+    Crash,
+    PowerLoss,
+    Restart,
+    Pause,
+    Resume,
+}
+
+/// If there are too many beats, the lightest are left out.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Weight {
+    /// It is about other data.
+    Aside,
+    /// It comes after the fact, or adds little.
+    Minor,
+    /// It sets the scene.
+    Major,
+    /// It is never left out.
+    Needed,
+    Fact,
+}
+
+impl Beat {
+    pub(crate) fn new(kind: BeatKind, (at_ns, event): (u64, usize), weight: Weight) -> Self {
+        let (messages, lines, causes) = (Vec::new(), Vec::new(), Vec::new());
+        Beat { kind, at_ns, until_ns: at_ns, event, weight, messages, lines, causes }
+    }
+
+    /// The nodes that something happens to, without a message.
+    pub fn marked_nodes(&self) -> &[ActorAt] {
+        match &self.kind {
+            BeatKind::Drops { nodes, .. } | BeatKind::Switches(_, nodes) => nodes,
+            BeatKind::Leads { node, .. } | BeatKind::StepsDown(node) | BeatKind::LosesElection { node, .. } => {
+                core::slice::from_ref(node)
+            }
+            _ => &[],
+        }
+    }
+}

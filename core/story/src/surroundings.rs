@@ -1,0 +1,140 @@
+//! The beats around the followed requests: faults, changes of leader, captions, and the other requests.
+
+use crate::{Beat, BeatKind, Point, Story, Switch, Weight, followed, point::operations};
+use alloc::{vec, vec::Vec};
+use quorate_model::{
+    protocol::consensus::Servers,
+    results::{Candidacy, RaftRun},
+    scenario::Verb,
+    trace::{Actor, ActorAt, EventKind, Operation, Outcome},
+    util::OrderBy,
+};
+
+pub(crate) fn beats(story: &Story) -> Vec<Beat> {
+    let trace = story.trace();
+    let captions = story.scenario.narration().captions.iter().enumerate();
+    let captions = captions.map(|(at, (ns, _))| Beat::new(BeatKind::Says(at), (*ns, trace.events_until(*ns)), Weight::Needed));
+    let mut beats = switches(story);
+    beats.extend(lines(story, &beats));
+    beats.extend(leaders(story).into_iter().chain(lost_election(story)).chain(requests(story)).chain(captions));
+    beats
+}
+
+fn weight(story: &Story, at_ns: u64) -> Weight {
+    if at_ns <= story.fact.at_ns { Weight::Major } else { Weight::Minor }
+}
+
+fn switches(story: &Story) -> Vec<Beat> {
+    let (trace, mut beats) = (story.trace(), Vec::<Beat>::new());
+    for (at, event) in trace.events.iter().enumerate() {
+        let switch = match event.what {
+            EventKind::Killed => Switch::Crash,
+            EventKind::Crashed => Switch::PowerLoss,
+            EventKind::Restarted => Switch::Restart,
+            EventKind::Paused => Switch::Pause,
+            EventKind::Resumed => Switch::Resume,
+            _ => continue,
+        };
+        let Actor::Node(id) = trace.actor(event.actor) else { continue };
+        let is_it = |unit| story.scenario.now().nodes().iter().any(|node| node.id == id && node.is_in(unit));
+        let is_cause = |verb: &Verb| match (verb, switch) {
+            (Verb::Kill(unit), Switch::Crash) | (Verb::Crash(unit), Switch::PowerLoss) | (Verb::Up(unit), Switch::Restart | Switch::Resume) => {
+                is_it(*unit)
+            }
+            (Verb::Pause(node, _), Switch::Pause) => *node == id,
+            _ => false,
+        };
+        let lines = story.script.iter().enumerate().filter(|(_, line)| line.at_ns == event.at_ns && is_cause(&line.verb));
+        match beats.last_mut().filter(|beat| beat.at_ns == event.at_ns).map(|beat| &mut beat.kind) {
+            Some(BeatKind::Switches(same, nodes)) if *same == switch => nodes.push(event.actor),
+            _ => beats.push(Beat::new(BeatKind::Switches(switch, vec![event.actor]), (event.at_ns, at), weight(story, event.at_ns))),
+        }
+        if let Some(beat) = beats.last_mut() {
+            beat.lines.extend(lines.map(|(line, _)| line));
+        }
+    }
+    beats
+}
+
+/// The faults that no switch shows.
+fn lines(story: &Story, switches: &[Beat]) -> Vec<Beat> {
+    let (trace, ignored) = (story.trace(), story.scenario.experiment().ignored_lines(story.scenario.now()));
+    let beat = |(at, line): (usize, &quorate_model::scenario::ScriptLine)| {
+        let is_shown = line.verb.request_options().is_some() || switches.iter().any(|beat| beat.lines.contains(&at));
+        if is_shown || line.verb.has_role() || ignored.iter().any(|(other, _)| *other == at) {
+            return None;
+        }
+        let first = trace.events.partition_point(|event| event.at_ns < line.at_ns);
+        let mut then = trace.events[first..].iter().take_while(|event| event.at_ns == line.at_ns);
+        let event = first + then.position(|event| event.what == EventKind::Acted(at as u32)).unwrap_or(0);
+        Some(Beat { lines: vec![at], ..Beat::new(BeatKind::Line(at), (line.at_ns, event), weight(story, line.at_ns)) })
+    };
+    story.script.iter().enumerate().filter_map(beat).collect()
+}
+
+fn voters(run: &RaftRun, votes: Servers) -> Vec<ActorAt> {
+    votes.iter().map(|id| run.actor(id)).collect()
+}
+
+fn leaders(story: &Story) -> Vec<Beat> {
+    let (trace, run) = (story.trace(), story.played.elections().filter(|_| story.knows_holdings()));
+    let (candidacies, mut beats, mut is_led) = (run.map(RaftRun::candidacies).unwrap_or_default(), Vec::new(), false);
+    let own = trace.events.iter().enumerate().filter(|(_, event)| event.what.partition() == Some(story.partition));
+    for (at, event) in own {
+        let (node, place) = (event.actor, (event.at_ns, at));
+        match event.what {
+            // The first leader is part of the scene, unless the story is about its election.
+            EventKind::Leads { .. } if event.at_ns == 0 || (!is_led && at != story.fact.event) => is_led = true,
+            EventKind::Leads { .. } => {
+                let won = run.zip(candidacies.iter().find(|it| it.won_ns == Some(event.at_ns)));
+                let voters = won.map(|(run, it)| voters(run, it.votes)).unwrap_or_default();
+                beats.push(Beat::new(BeatKind::Leads { node, voters }, place, weight(story, event.at_ns)));
+                is_led = true;
+            }
+            EventKind::StepsDown { .. } => {
+                let matters = matches!(story.fact.point, Point::NoLeader(_) | Point::Unanswered(_)) && at <= story.fact.event;
+                beats.push(Beat::new(BeatKind::StepsDown(node), place, if matters { Weight::Major } else { Weight::Aside }));
+            }
+            _ => {}
+        }
+    }
+    let is_takeover = |beat: &&mut Beat| matches!(beat.kind, BeatKind::Leads { .. }) && beat.event <= story.fact.event;
+    if let (Point::Lost { winner: None, .. } | Point::TwoLeaders { .. }, Some(last)) = (story.fact.point, beats.iter_mut().rfind(is_takeover)) {
+        last.weight = Weight::Needed;
+    }
+    beats
+}
+
+/// If the run ends without a leader, the candidate that came closest.
+fn lost_election(story: &Story) -> Option<Beat> {
+    let run = story.played.elections().filter(|_| story.knows_holdings() && matches!(story.fact.point, Point::NoLeader(_)))?;
+    let since_ns = run.outages().last().map_or(0, |outage| outage.from_ns);
+    let mut lost: Vec<Candidacy> = run.candidacies().into_iter().filter(|it| it.at_ns >= since_ns && it.won_ns.is_none()).collect();
+    lost.order_by_key(|it| usize::MAX - it.votes.iter().count());
+    let best = lost.first()?;
+    let kind = BeatKind::LosesElection { node: run.actor(best.server), voters: voters(run, best.votes) };
+    Some(Beat::new(kind, (best.at_ns, run.trace.events_until(best.at_ns)), Weight::Needed))
+}
+
+/// The reader wants to know what the key was before, what it is afterwards, and whether anything failed.
+fn requests(story: &Story) -> Vec<Beat> {
+    let trace = story.trace();
+    let start_ns = story.fact.point.requests().map(|op| trace.operation(op).start_ns).min().unwrap_or(0);
+    let others = || operations(trace).filter(|(at, _)| story.fact.point.requests().all(|op| op != *at));
+    let is_of_key = |op: &Operation| Some(op.key) == story.key;
+    let major = [
+        others().rfind(|(_, op)| is_of_key(op) && op.kind.is_write() && op.start_ns <= start_ns),
+        others().find(|(_, op)| is_of_key(op) && !op.kind.is_write() && op.start_ns >= story.fact.at_ns),
+        others().find(|(_, op)| op.outcome != Outcome::Ok && op.end_ns.is_some()),
+    ];
+    let beat = |(at, op): (_, &Operation)| {
+        let weight = match () {
+            () if major.iter().flatten().any(|(other, _)| *other == at) => Weight::Major,
+            () if is_of_key(op) => Weight::Minor,
+            () => Weight::Aside,
+        };
+        // Their messages are only looked up if they get a row.
+        Beat::new(BeatKind::Request(at), followed::start_of(trace, at), weight)
+    };
+    others().map(beat).collect()
+}
