@@ -29,6 +29,7 @@
 //! - [`view`]: the views defined as data, so that the page can draw them all the same way.
 //! - [`catalog`]: the list of all views.
 //! - [`explain`]: facts and their [`causes`], in words.
+//! - [`story`]: the one fact of a replicated run that matters, and the steps that lead to it.
 //! - [`board`]: a picture whose marks have their own menus.
 //! - [`example_search`]: searches the examples.
 //! - [`embedding`]: code to show a figure in another page.
@@ -56,5 +57,7 @@ pub use quorate_kit::{
 };
 #[doc(inline)]
 pub use quorate_placement_views::{merkle, quorums, racks, ring, stale_reads, unit_menu};
+#[doc(inline)]
+pub use quorate_story_figure as story;
 #[doc(inline)]
 pub use quorate_timeline::{timeline, versions};

@@ -1,6 +1,7 @@
 use crate::{
     address::Address,
     call::{Answer, answer, read_address},
+    run::names::Nanoseconds,
     text::{CheckedExpectation, TextRemark},
 };
 use quorate_core::{
@@ -8,7 +9,11 @@ use quorate_core::{
     scenario::{Keys, Pane, Scenario},
     util::at_once,
 };
-use quorate_figures::{Shared, catalog, view::Results};
+use quorate_figures::{
+    Shared, catalog, explain,
+    story::{self, Row, Story, Weight},
+    view::Results,
+};
 use serde::Serialize;
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
@@ -30,6 +35,8 @@ pub struct Explanation {
     causes: Vec<Proven>,
     /// At most two changes that help, each with its result and its price.
     what_ifs: Vec<Proven>,
+    /// The steps that lead to the one fact that matters, in order. Empty unless the view shows a replicated run.
+    story: Vec<StoryStep>,
     /// One for each `expect` line of a scenario text.
     expectations: Vec<CheckedExpectation>,
     /// Only if a scenario text has warnings, as in `fromText`. For example, only the first of several blocks is read.
@@ -43,6 +50,26 @@ pub struct Explanation {
 pub struct Proven {
     sentence: String,
     address: String,
+}
+
+#[derive(Debug, Serialize, Tsify)]
+#[serde(rename_all = "camelCase")]
+pub struct StoryStep {
+    at: Nanoseconds,
+    sentence: String,
+    /// True for exactly one step of a story.
+    is_fact: bool,
+}
+
+impl StoryStep {
+    fn all(story: &Story) -> Vec<Self> {
+        let step = |Row { beat, .. }| StoryStep {
+            at: beat.at_ns.into(),
+            sentence: story::sentence(story, &beat).into(),
+            is_fact: beat.weight == Weight::Fact,
+        };
+        story.rows(story::MAX_ROWS).into_iter().map(step).collect()
+    }
 }
 
 /// Says what happens at an address and why, in the words of the playground. Each cause was proven by running the scenario again
@@ -82,13 +109,13 @@ impl Explanation {
         if view.pane == Pane::Ring && matches!(scenario.keys(), Keys::Generated(_)) {
             results.keys = Some(Shared::new(results.run.generated_keys()));
         }
-        let (headline, found) = (
-            (view.headline)(&results),
-            at_once(async |pace| quorate_figures::explain::explain(view, scenario, pace).await),
-        );
+        let (headline, found) =
+            ((view.headline)(&results), at_once(async |pace| explain::explain(view, scenario, pace).await));
+        let story = explain::story(view, scenario, headline.about_mode.unwrap_or(0), &found);
         let proven = |sentence: String, proof: &Scenario| Proven { sentence, address: proof.address() };
         Explanation {
             expectations: CheckedExpectation::all(scenario),
+            story: story.as_ref().map(StoryStep::all).unwrap_or_default(),
             headline: headline.title.into(),
             second: headline.second.into(),
             facts: found.facts.into_iter().map(String::from).collect(),

@@ -11,7 +11,7 @@ const BROWSER: [&str; 7] =
     ["wasm-bindgen", "js-sys", "web-sys", "yew", "gloo-events", "gloo-timers", "getrandom"];
 
 /// Each crate's folder, and our crates that it uses, without their prefix `quorate-`. None of these may know a browser.
-const LAYERS: [(&str, &str); 21] = [
+const LAYERS: [(&str, &str); 23] = [
     ("core/placement", ""),
     ("core/history", "placement"),
     ("core/protocols", "placement history"),
@@ -22,12 +22,14 @@ const LAYERS: [(&str, &str); 21] = [
     ("core/causes", "model"),
     ("core/forecast", "model"),
     ("core/notation", "model"),
+    ("core/story", "model causes"),
     ("core", "placement history protocols model keys recorded cluster causes forecast notation"),
     ("figures/kit", "model causes notation"),
     ("figures/placement", "model kit"),
     ("figures/timeline", "model kit placement-views"),
     ("figures/boards", "model kit timeline"),
-    ("figures", "model kit placement-views timeline boards"),
+    ("figures/story", "model kit story"),
+    ("figures", "model kit placement-views timeline boards story-figure"),
     ("tools/cluster", "model kit cluster"),
     ("tools/histories", "model kit recorded"),
     ("tools/keys", "model kit keys"),

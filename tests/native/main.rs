@@ -37,6 +37,7 @@ mod slices;
 mod source;
 mod stale_rate;
 mod staleness;
+mod story;
 mod survival;
 mod swarm;
 mod texts;

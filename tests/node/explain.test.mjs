@@ -20,10 +20,18 @@ test("the address of a cause or a cure is a run without the loss", () => {
   }
 });
 
+test("the story is about the setup that the headline is about, and has one fact", () => {
+  const { story } = explain("s=crash-modes");
+  const facts = story.filter((step) => step.isFact);
+  assert.equal(facts.length, 1);
+  assert.match(facts[0].sentence, /without x=3. It is lost/);
+  assert.equal(story.find((step) => step.sentence === "n1 crashes.").at, "35000000");
+});
+
 test("a view without suspects has a headline and no causes", () => {
   const { headline, second, ...rest } = explain("s=quarter");
   assert.ok(headline.length > 0 && second.length > 0);
-  assert.deepEqual(rest, { facts: [], causes: [], whatIfs: [], expectations: [] });
+  assert.deepEqual(rest, { facts: [], causes: [], whatIfs: [], story: [], expectations: [] });
 });
 
 test("the keys that moved are counted, however many there are", () => {

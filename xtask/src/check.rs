@@ -244,7 +244,7 @@ fn doc() -> Outcome {
 }
 
 fn no_std() -> Outcome {
-    cargo("check -p quorate-core --target wasm32v1-none").go()
+    cargo("check -p quorate-core -p quorate-story --target wasm32v1-none").go()
 }
 
 /// Builds the release site. The Cargo command includes a test target, so that the site generators reuse the dependencies already

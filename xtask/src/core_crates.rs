@@ -1,7 +1,7 @@
 //! The crates behind `quorate-core`. A Cargo profile applies to one package, so an option for all of core must name each of them.
 
 /// Each is `quorate-<name>` in `core/<name>`, and depends only on earlier ones.
-pub const NAMES: [&str; 10] = [
+pub const NAMES: [&str; 11] = [
     "placement",
     "history",
     "protocols",
@@ -12,6 +12,7 @@ pub const NAMES: [&str; 10] = [
     "causes",
     "forecast",
     "notation",
+    "story",
 ];
 
 /// The arguments that make Cargo compile all of core at this optimization level, given as a TOML value.

@@ -4,7 +4,7 @@
 use crate::failure::{Failure, Outcome};
 use crate::run::{Run, timed};
 
-const FAMILIES: [&str; 12] = [
+const FAMILIES: [&str; 13] = [
     "leader",
     "leaderless",
     "multi",
@@ -17,6 +17,7 @@ const FAMILIES: [&str; 12] = [
     "members",
     "systems",
     "claims",
+    "story",
 ];
 
 /// Builds an optimized program and runs the seeds on all cores.

@@ -28,18 +28,39 @@ pub enum BeatKind {
     /// The last of several attempts.
     SendsAgain(OpAt),
     /// A node passes a write on. `missed` are the nodes whose copy got lost on the way.
-    Copies { write: OpAt, from: ActorAt, reached: Vec<ActorAt>, missed: Vec<ActorAt> },
+    Copies {
+        write: OpAt,
+        from: ActorAt,
+        reached: Vec<ActorAt>,
+        missed: Vec<ActorAt>,
+    },
     /// The replicas whose answers count for a read. They may include the coordinator.
-    Consults { read: OpAt, coordinator: ActorAt, replicas: Vec<ActorAt> },
+    Consults {
+        read: OpAt,
+        coordinator: ActorAt,
+        replicas: Vec<ActorAt>,
+    },
     /// The client has its answer, or gives up, or still waits at the end. `holders` had the write when that was decided.
-    Ends { request: OpAt, holders: Vec<ActorAt> },
+    Ends {
+        request: OpAt,
+        holders: Vec<ActorAt>,
+    },
     /// Running nodes throw a write out of their logs.
-    Drops { write: OpAt, nodes: Vec<ActorAt> },
+    Drops {
+        write: OpAt,
+        nodes: Vec<ActorAt>,
+    },
     /// `voters` is empty unless the nodes elect their leader.
-    Leads { node: ActorAt, voters: Vec<ActorAt> },
+    Leads {
+        node: ActorAt,
+        voters: Vec<ActorAt>,
+    },
     StepsDown(ActorAt),
     /// The best attempt of a candidate that never wins.
-    LosesElection { node: ActorAt, voters: Vec<ActorAt> },
+    LosesElection {
+        node: ActorAt,
+        voters: Vec<ActorAt>,
+    },
     /// Without a line of the script, the system itself did this.
     Switches(Switch, Vec<ActorAt>),
     /// Any other line of the script.
@@ -79,13 +100,22 @@ impl Beat {
         Beat { kind, at_ns, until_ns: at_ns, event, weight, messages, lines, causes }
     }
 
+    /// False if the nodes are the same just before it and at its start.
+    pub(crate) const fn changes_nodes(&self) -> bool {
+        match &self.kind {
+            BeatKind::Copies { reached, .. } => !reached.is_empty(),
+            BeatKind::Ends { .. } | BeatKind::Consults { .. } | BeatKind::Says(_) => false,
+            _ => true,
+        }
+    }
+
     /// The nodes that something happens to, without a message.
     pub fn marked_nodes(&self) -> &[ActorAt] {
         match &self.kind {
             BeatKind::Drops { nodes, .. } | BeatKind::Switches(_, nodes) => nodes,
-            BeatKind::Leads { node, .. } | BeatKind::StepsDown(node) | BeatKind::LosesElection { node, .. } => {
-                core::slice::from_ref(node)
-            }
+            BeatKind::Leads { node, .. }
+            | BeatKind::StepsDown(node)
+            | BeatKind::LosesElection { node, .. } => core::slice::from_ref(node),
             _ => &[],
         }
     }

@@ -35,6 +35,12 @@ impl Story {
         actors.filter(|(_, actor)| matches!(actor, Actor::Node(_))).map(|(at, _)| at)
     }
 
+    /// True if a node is meant to have the followed key.
+    pub fn is_replica(&self, node: ActorAt) -> bool {
+        let mut placed = self.trace().replicas.iter().filter(|(partition, _)| *partition == self.partition);
+        self.trace().is_in_group(node, self.partition) && placed.all(|(_, nodes)| nodes.contains(&node))
+    }
+
     /// False if the run didn't record the logs of the followed group.
     pub fn knows_holdings(&self) -> bool {
         self.played.elections().is_none_or(|run| run.partition == self.partition)
@@ -50,7 +56,10 @@ impl Story {
         NodeState {
             running: moment.actor(node).map_or(Running::On, |actor| actor.running),
             is_member: self.trace().standing(node, moment.at_ns()) != Standing::Left
-                && self.trace().absences(node).all(|(from_ns, to_ns)| !(from_ns..to_ns).contains(&moment.at_ns())),
+                && self
+                    .trace()
+                    .absences(node)
+                    .all(|(from_ns, to_ns)| !(from_ns..to_ns).contains(&moment.at_ns())),
             leads: replica.is_some_and(|replica| matches!(replica.role, Role::Leads { .. })),
             writes,
         }
@@ -61,36 +70,49 @@ impl Story {
         let trace = self.trace();
         if let Some(run) = self.played.elections() {
             let server = run.servers().iter().find(|id| run.actor(*id) == node);
-            return server.map_or_else(Vec::new, |id| self.writes_of_server(run, run.state(id, moment.at_ns())));
+            return server
+                .map_or_else(Vec::new, |id| self.writes_of_server(run, run.state(id, moment.at_ns())));
         }
         let Some(actor) = moment.actor(node) else { return Vec::new() };
         if trace.keeps != Keeps::Log {
             let versions = actor.versions.iter().map(|version| trace.versions.get(*version));
-            return versions.filter(|version| Some(version.key) == self.key).map(|version| version.op).collect();
+            return versions
+                .filter(|version| Some(version.key) == self.key)
+                .map(|version| version.op)
+                .collect();
         }
         let Some(replica) = moment.replica(node, self.partition) else { return Vec::new() };
-        let entries: Vec<_> = replica.log.entries().iter().filter(|entry| self.is_write_of_key(entry.op)).collect();
+        let entries: Vec<_> =
+            replica.log.entries().iter().filter(|entry| self.is_write_of_key(entry.op)).collect();
         let mut writes: Vec<OpAt> = entries.iter().map(|entry| entry.op).collect();
         // Some systems keep the data of entries that they remove from their log.
-        let stored = self.key.and_then(|key| replica.stored_value(key)).filter(|_| actor.running != Running::Off);
-        if let Some(stored) = stored.filter(|stored| entries.last().is_none_or(|entry| entry.position <= stored.position)) {
-            let has_value = |op: &OpAt| trace.results(trace.operation(*op)).any(|(_, value)| Some(value) == stored.value)
-                || trace.stored_value(trace.operation(*op)) == stored.value;
+        let stored =
+            self.key.and_then(|key| replica.stored_value(key)).filter(|_| actor.running != Running::Off);
+        if let Some(stored) =
+            stored.filter(|stored| entries.last().is_none_or(|entry| entry.position <= stored.position))
+        {
+            let has_value = |op: &OpAt| {
+                trace.results(trace.operation(*op)).any(|(_, value)| Some(value) == stored.value)
+                    || trace.stored_value(trace.operation(*op)) == stored.value
+            };
             if !writes.last().is_some_and(has_value) {
-                let earlier = operations(trace).filter(|(_, op)| op.start_ns <= moment.at_ns()).map(|(at, _)| at);
+                let earlier =
+                    operations(trace).filter(|(_, op)| op.start_ns <= moment.at_ns()).map(|(at, _)| at);
                 writes.extend(earlier.rev().find(|op| self.is_write_of_key(*op) && has_value(op)));
             }
         }
         writes
     }
 
-    fn is_write_of_key(&self, op: OpAt) -> bool {
+    pub(crate) fn is_write_of_key(&self, op: OpAt) -> bool {
         let op = self.trace().operation(op);
         op.kind.is_write() && op.matched && Some(op.key) == self.key
     }
 
     fn writes_of_server(&self, run: &RaftRun, state: &ServerState) -> Vec<OpAt> {
-        let command = |entry: &consensus::Entry| if let Payload::Command(command) = entry.payload { Some(command.op) } else { None };
+        let command = |entry: &consensus::Entry| {
+            if let Payload::Command(command) = entry.payload { Some(command.op) } else { None }
+        };
         let committed = run.committed.iter().map(|(_, entry)| entry);
         let compacted = committed.take_while(|entry| entry.position.index <= state.log.snapshot.last.index);
         let writes = compacted.chain(&state.log.entries).filter_map(command);
@@ -101,19 +123,30 @@ impl Story {
     pub(crate) fn changes(&self, write: OpAt) -> Vec<Change> {
         let (trace, mut changes) = (self.trace(), Vec::<Change>::new());
         let mut note = |change: Change| {
-            if changes.iter().rfind(|it| it.node == change.node).is_some_and(|it| it.has_it) != change.has_it {
+            if changes.iter().rfind(|it| it.node == change.node).is_some_and(|it| it.has_it) != change.has_it
+            {
                 changes.push(change);
             }
         };
         let start_ns = trace.operation(write).start_ns;
         if let Some(run) = self.played.elections() {
-            for (node, (at_ns, state)) in run.servers().iter().flat_map(|id| run.history(id).iter().map(move |it| (run.actor(id), it))) {
+            for (node, (at_ns, state)) in
+                run.servers().iter().flat_map(|id| run.history(id).iter().map(move |it| (run.actor(id), it)))
+            {
                 if *at_ns >= start_ns {
                     let then = trace.events[..trace.events_until(*at_ns)].iter().enumerate().rev();
                     let mut then = then.take_while(|(_, event)| event.at_ns == *at_ns);
-                    let arrival = then.find(|(_, event)| event.actor == node && matches!(event.what, EventKind::Arrived(_)));
-                    let event = arrival.map_or_else(|| trace.events_until(*at_ns).saturating_sub(1), |(at, _)| at);
-                    note(Change { at_ns: *at_ns, event, node, has_it: self.writes_of_server(run, state).contains(&write) });
+                    let arrival = then.find(|(_, event)| {
+                        event.actor == node && matches!(event.what, EventKind::Arrived(_))
+                    });
+                    let event =
+                        arrival.map_or_else(|| trace.events_until(*at_ns).saturating_sub(1), |(at, _)| at);
+                    note(Change {
+                        at_ns: *at_ns,
+                        event,
+                        node,
+                        has_it: self.writes_of_server(run, state).contains(&write),
+                    });
                 }
             }
             changes.order_by_key(|change| (change.at_ns, change.event));
@@ -123,15 +156,26 @@ impl Story {
         while let Some(event) = moment.step(trace) {
             let may_change = match event.what {
                 EventKind::Accepted { op, .. } | EventKind::Received { op, .. } => op == write,
-                EventKind::Stored { version, .. } | EventKind::Dropped { version, .. } => trace.versions.get(version).op == write,
+                EventKind::Stored { version, .. } | EventKind::Dropped { version, .. } => {
+                    trace.versions.get(version).op == write
+                }
                 what => matches!(
                     what,
-                    EventKind::Discarded { .. } | EventKind::Installed { .. } | EventKind::Killed | EventKind::Crashed | EventKind::Restarted
+                    EventKind::Discarded { .. }
+                        | EventKind::Installed { .. }
+                        | EventKind::Killed
+                        | EventKind::Crashed
+                        | EventKind::Restarted
                 ),
             };
             if may_change && event.at_ns >= start_ns {
                 let has_it = self.writes(&moment, event.actor).contains(&write);
-                note(Change { at_ns: event.at_ns, event: moment.event_count() - 1, node: event.actor, has_it });
+                note(Change {
+                    at_ns: event.at_ns,
+                    event: moment.event_count() - 1,
+                    node: event.actor,
+                    has_it,
+                });
             }
         }
         changes

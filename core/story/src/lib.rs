@@ -59,7 +59,7 @@ impl Story {
         story.record_own_group();
         let mut beats = followed::beats(&story);
         beats.extend(surroundings::beats(&story));
-        story.fact.mark(&mut beats);
+        story.fact.mark(story.trace(), &mut beats);
         beats.order_by_key(|beat| (beat.at_ns, beat.event));
         Ok(Story { beats, ..story })
     }
@@ -68,23 +68,24 @@ impl Story {
         self.played.trace()
     }
 
-    /// Makes sure that these lines of the script get a row, and numbers them from 1. They are the proven causes of the fact.
-    pub fn add_causes(&mut self, lines: &[usize]) {
-        for (number, line) in (1..).zip(lines) {
-            for beat in self.beats.iter_mut().filter(|beat| beat.lines.contains(line)) {
-                beat.weight = beat.weight.max(Weight::Needed);
-                beat.causes.push(number);
-            }
+    /// Makes sure that a line of the script gets a row, with the number that it has as a cause.
+    pub fn add_cause(&mut self, number: u32, line: usize) {
+        for beat in self.beats.iter_mut().filter(|beat| beat.lines.contains(&line)) {
+            beat.weight = beat.weight.max(Weight::Needed);
+            beat.causes.push(number);
         }
     }
 
     /// Elected servers have their logs recorded for one group only. If the fact is in another, the same run is repeated for that.
     fn record_own_group(&mut self) {
-        let Some(key) = self.key.filter(|_| self.played.elections().is_some_and(|run| run.partition != self.partition)) else {
+        let Some(key) =
+            self.key.filter(|_| self.played.elections().is_some_and(|run| run.partition != self.partition))
+        else {
             return;
         };
         let script: Vec<String> = self.script.iter().map(ScriptLine::line).collect();
-        let edits = [Edit::set("do", script.join("_")), Edit::set("pick", Text::escape(self.trace().texts.get(key)))];
+        let edits =
+            [Edit::set("do", script.join("_")), Edit::set("pick", Text::escape(self.trace().texts.get(key)))];
         let again = self.scenario.edited_together(&edits).and_then(|scenario| Play::new(&scenario, 0)?.run());
         if let Some(again) = again.ok().filter(|again| again.trace().operations == self.trace().operations) {
             self.played = again;

@@ -1,13 +1,17 @@
 //! Finds the facts of a run, and chooses the one that the story is about.
 
-use crate::{Beat, BeatKind, Weight};
+use crate::{Beat, BeatKind, Weight, followed::brings_data};
 use alloc::vec::Vec;
+use core::cmp::Reverse;
 use quorate_causes::causes::FactKind;
 use quorate_model::{
     consistency::{Guarantee, LossReason, Merges, Violation},
     results::{Play, Played},
     scenario::{Expected, Focus, Scenario, Trouble},
-    trace::{ActorAt, EventKind, Keeps, Moment, OpAt, OpKind, Operation, Outcome, Trace, VersionAt},
+    trace::{
+        ActorAt, Event, EventKind, Keeps, MessageAt, Moment, OpAt, OpKind, Operation, Outcome, Role, Topic,
+        Trace, VersionAt,
+    },
     util::OrderBy,
 };
 
@@ -24,29 +28,56 @@ pub struct Fact {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Point {
     /// `winner` is the write that took its place.
-    Lost { write: OpAt, node: ActorAt, why: LossReason, winner: Option<OpAt> },
+    Lost {
+        write: OpAt,
+        node: ActorAt,
+        why: LossReason,
+        winner: Option<OpAt>,
+    },
     /// Two writes both got the same id, or both won the same compare-and-set.
     ClaimedTwice([OpAt; 2]),
     /// A leader can't apply another one's write, and stops replicating.
-    Halted { write: OpAt, node: ActorAt },
+    Halted {
+        write: OpAt,
+        node: ActorAt,
+    },
     /// A node keeps or merges two writes that didn't know of each other.
-    Conflict { writes: [OpAt; 2], node: ActorAt },
+    Conflict {
+        writes: [OpAt; 2],
+        node: ActorAt,
+    },
     /// A write replaces one that its client hadn't seen.
-    Overwritten { write: OpAt, winner: Option<OpAt> },
+    Overwritten {
+        write: OpAt,
+        winner: Option<OpAt>,
+    },
     /// A read lacks a write that had its "ok" before, or that an `earlier` read has found.
-    StaleRead { read: OpAt, missed: OpAt, earlier: Option<OpAt> },
+    StaleRead {
+        read: OpAt,
+        missed: OpAt,
+        earlier: Option<OpAt>,
+    },
     /// A node accepts a write although another has taken over.
-    TwoLeaders { write: OpAt, node: ActorAt },
+    TwoLeaders {
+        write: OpAt,
+        node: ActorAt,
+    },
     AppliedTwice(OpAt),
     /// Any other guarantee is broken.
-    Broken { rule: Guarantee, request: Option<OpAt> },
+    Broken {
+        rule: Guarantee,
+        request: Option<OpAt>,
+    },
     /// Only nodes that are down have the write.
     Stranded(OpAt),
     /// No node can take writes at the end. The request is the first that failed for that.
     NoLeader(Option<OpAt>),
     Unanswered(OpAt),
     /// The request is a write that the new leader has to take over.
-    Failover { node: ActorAt, request: Option<OpAt> },
+    Failover {
+        node: ActorAt,
+        request: Option<OpAt>,
+    },
     /// Nothing went wrong with this request, or with a run that has none.
     Fine(Option<OpAt>),
 }
@@ -55,17 +86,22 @@ impl Point {
     /// The requests that it is about, the main one first.
     pub fn requests(self) -> impl Iterator<Item = OpAt> {
         let requests = match self {
-            Point::Lost { write, winner, .. } | Point::Overwritten { write, winner } => [Some(write), winner, None],
-            Point::ClaimedTwice([one, other]) | Point::Conflict { writes: [one, other], .. } => [Some(one), Some(other), None],
+            Point::Lost { write, winner, .. } | Point::Overwritten { write, winner } => {
+                [Some(write), winner, None]
+            }
+            Point::ClaimedTwice([one, other]) | Point::Conflict { writes: [one, other], .. } => {
+                [Some(one), Some(other), None]
+            }
             Point::StaleRead { read, missed, earlier } => [Some(missed), Some(read), earlier],
             Point::Halted { write: op, .. }
             | Point::TwoLeaders { write: op, .. }
             | Point::AppliedTwice(op)
             | Point::Stranded(op)
             | Point::Unanswered(op) => [Some(op), None, None],
-            Point::Broken { request, .. } | Point::NoLeader(request) | Point::Failover { request, .. } | Point::Fine(request) => {
-                [request, None, None]
-            }
+            Point::Broken { request, .. }
+            | Point::NoLeader(request)
+            | Point::Failover { request, .. }
+            | Point::Fine(request) => [request, None, None],
         };
         requests.into_iter().flatten()
     }
@@ -81,11 +117,12 @@ impl Fact {
     }
 
     /// Finds the beat that shows this fact, or adds one.
-    pub(crate) fn mark(&self, beats: &mut Vec<Beat>) {
+    pub(crate) fn mark(&self, trace: &Trace, beats: &mut Vec<Beat>) {
         let shows_it = |beat: &Beat| match (self.point, &beat.kind) {
-            (Point::Lost { node: lacking, why: LossReason::LeaderLacks { since_ns }, .. }, BeatKind::Leads { node, .. }) => {
-                (lacking, since_ns, since_ns) == (*node, beat.at_ns, self.at_ns)
-            }
+            (
+                Point::Lost { node: lacking, why: LossReason::LeaderLacks { since_ns }, .. },
+                BeatKind::Leads { node, .. },
+            ) => (lacking, since_ns, since_ns) == (*node, beat.at_ns, self.at_ns),
             (Point::Failover { .. }, BeatKind::Leads { .. }) => beat.event == self.event,
             (
                 Point::StaleRead { read: op, .. } | Point::Unanswered(op) | Point::Fine(Some(op)),
@@ -95,15 +132,50 @@ impl Fact {
         };
         match beats.iter_mut().find(|beat| shows_it(beat)) {
             Some(beat) => beat.weight = Weight::Fact,
-            None => beats.push(Beat::new(BeatKind::Finding, (self.at_ns, self.event), Weight::Fact)),
+            None => {
+                let messages = self.delivery(trace).into_iter().collect();
+                beats.retain(|beat| {
+                    !matches!(beat.kind, BeatKind::Copies { .. }) || beat.messages != messages
+                });
+                beats.push(Beat {
+                    messages,
+                    ..Beat::new(BeatKind::Finding, (self.at_ns, self.event), Weight::Fact)
+                });
+            }
         }
+    }
+
+    /// The message with which one write meets the other, if the fact happens when it arrives.
+    fn delivery(&self, trace: &Trace) -> Option<MessageAt> {
+        let (Point::Lost { node, winner: Some(_), .. }
+        | Point::Conflict { node, .. }
+        | Point::Halted { node, .. }) = self.point
+        else {
+            return None;
+        };
+        let is_followed = |version| self.point.requests().any(|op| op == trace.versions.get(version).op);
+        let before = trace.events.get(..self.event)?.iter().rev().filter(|event| event.actor == node);
+        let mut arrived =
+            before.filter_map(|event| if let EventKind::Arrived(at) = event.what { Some(at) } else { None });
+        arrived.next().filter(|at| {
+            let message = trace.message(*at);
+            message.from != node
+                && message.topic != Topic::Request
+                && brings_data(message.topic)
+                && message.version.is_some_and(is_followed)
+        })
     }
 }
 
-pub(crate) fn choose(setup: (&Scenario, usize), play: &Play<'_>, played: &Played, followed: Option<OpAt>) -> Fact {
+pub(crate) fn choose(
+    setup: (&Scenario, usize),
+    play: &Play<'_>,
+    played: &Played,
+    followed: Option<OpAt>,
+) -> Fact {
     let trace = played.trace();
     let mut facts = all(play, played);
-    // A conflict that was resolved is news, but more so than a failover.
+    // A conflict that was resolved has no kind. It ranks below all trouble, and above a failover.
     facts.order_by_key(|fact| (fact.kind.map_or(FactKind::NotPaid.rank(), FactKind::rank), fact.event));
     if let Some(op) = followed.filter(|op| op.at() < trace.operations.len()) {
         let is_about_it = |fact: &&Fact| match fact.point {
@@ -114,7 +186,8 @@ pub(crate) fn choose(setup: (&Scenario, usize), play: &Play<'_>, played: &Played
     }
     let wished = wishes(setup).find_map(|kind| facts.iter().find(|fact| fact.kind == Some(kind)));
     let telling = || {
-        let fault_ns = setup.0.experiment().script().iter().find(|line| line.verb.request_options().is_none());
+        let fault_ns =
+            setup.0.experiment().script().iter().find(|line| line.verb.request_options().is_none());
         let writes = || operations(trace).filter(|(_, op)| op.kind.is_write() && op.outcome == Outcome::Ok);
         let after_fault = fault_ns.and_then(|line| writes().find(|(_, op)| op.start_ns >= line.at_ns));
         after_fault.or_else(|| writes().last()).or_else(|| operations(trace).next()).map(|(at, _)| at)
@@ -124,15 +197,22 @@ pub(crate) fn choose(setup: (&Scenario, usize), play: &Play<'_>, played: &Played
 
 /// The kinds of facts that the author is interested in, whether they hope for them or fear them.
 fn wishes((scenario, setup): (&Scenario, usize)) -> impl Iterator<Item = FactKind> {
-    let of_guarantee = |rule| if rule == Guarantee::AcknowledgedKept { FactKind::Lost } else { FactKind::Broken(rule) };
-    let own = scenario.narration().expectations.iter().filter(move |it| it.setup.is_none_or(|number| number == setup + 1));
+    let of_guarantee =
+        |rule| if rule == Guarantee::AcknowledgedKept { FactKind::Lost } else { FactKind::Broken(rule) };
+    let own = scenario
+        .narration()
+        .expectations
+        .iter()
+        .filter(move |it| it.setup.is_none_or(|number| number == setup + 1));
     let expected = own.filter_map(move |expectation| match expectation.subject {
         Expected::Incident(Trouble::LostWrite) => Some(FactKind::Lost),
         Expected::Incident(Trouble::StaleRead) => Some(FactKind::Broken(Guarantee::FreshReads)),
         Expected::Incident(Trouble::FailedRequest) => Some(FactKind::Unanswered),
         Expected::Incident(Trouble::Failover) => Some(FactKind::Failover),
         Expected::Holds(rule) => Some(of_guarantee(rule)),
-        Expected::Incident(Trouble::StoppedPartition | Trouble::OverloadedNode) | Expected::LastRead(..) => None,
+        Expected::Incident(Trouble::StoppedPartition | Trouble::OverloadedNode) | Expected::LastRead(..) => {
+            None
+        }
     });
     expected.chain(scenario.focus().and_then(move |focus| match focus {
         Focus::Guarantee(rule) => Some(of_guarantee(rule)),
@@ -151,7 +231,10 @@ pub(crate) fn operations(trace: &Trace) -> impl DoubleEndedIterator<Item = (OpAt
 
 /// The event at which a client has its answer or gives up, or else the end of the trace.
 pub(crate) fn end_of(trace: &Trace, op: OpAt) -> usize {
-    let first = trace.operation(op).end_ns.map_or(trace.events.len(), |ns| trace.events.partition_point(|it| it.at_ns < ns));
+    let first = trace
+        .operation(op)
+        .end_ns
+        .map_or(trace.events.len(), |ns| trace.events.partition_point(|it| it.at_ns < ns));
     first + trace.events[first..].iter().take_while(|event| event.what != EventKind::Returned(op)).count()
 }
 
@@ -159,35 +242,71 @@ fn all(play: &Play<'_>, played: &Played) -> Vec<Fact> {
     let trace = played.trace();
     let mut facts = if trace.keeps == Keeps::Changes { of_merges(trace) } else { of_fates(played) };
     let has_loss = facts.iter().any(|fact| fact.kind == Some(FactKind::Lost));
-    for verdict in play.verdicts(played).iter().filter(|it| !has_loss || it.rule != Guarantee::AcknowledgedKept) {
+    for verdict in
+        play.verdicts(played).iter().filter(|it| !has_loss || it.rule != Guarantee::AcknowledgedKept)
+    {
         facts.extend(verdict.violation().map(|violation| of_violation(trace, verdict.rule, violation)));
     }
-    let longest_ns = trace.operations.iter().filter_map(|op| Some(op.done_ns()? - op.start_ns)).max().unwrap_or(0);
-    let has_failed = |op: &Operation| op.outcome != Outcome::Ok && (op.end_ns.is_some() || op.start_ns + longest_ns < trace.end_ns);
+    let longest_ns =
+        trace.operations.iter().filter_map(|op| Some(op.done_ns()? - op.start_ns)).max().unwrap_or(0);
+    let has_failed = |op: &Operation| {
+        op.outcome != Outcome::Ok && (op.end_ns.is_some() || op.start_ns + longest_ns < trace.end_ns)
+    };
     let failed = || operations(trace).filter(|(_, op)| has_failed(op));
-    facts.extend(failed().map(|(op, _)| Fact::at(trace, end_of(trace, op), Point::Unanswered(op), Some(FactKind::Unanswered))));
+    facts.extend(failed().map(|(op, _)| {
+        Fact::at(trace, end_of(trace, op), Point::Unanswered(op), Some(FactKind::Unanswered))
+    }));
     if trace.keeps != Keeps::Versions && !trace.has_pipeline {
-        let mut takeovers = trace.events.iter().enumerate().filter(|(_, event)| matches!(event.what, EventKind::Leads { .. }));
-        let is_first = |at: usize| {
-            let own = trace.events[at].what.partition();
-            trace.events[at].at_ns == 0
-                || !trace.events[..at].iter().any(|it| matches!(it.what, EventKind::Leads { .. }) && it.what.partition() == own)
-        };
-        // Without requests, the first election is all that there is to tell.
-        let first = takeovers.clone().find(|(_, event)| event.at_ns > 0).filter(|_| trace.operations.is_empty());
-        facts.extend(takeovers.find(|(at, _)| !is_first(*at)).or(first).map(|(at, event)| {
-            let is_own = |op: &Operation| op.kind.is_write() && Some(op.partition) == event.what.partition();
-            let writes = || operations(trace).filter(|(_, op)| is_own(op));
-            let write = writes().rfind(|(_, op)| op.start_ns < event.at_ns).or_else(|| writes().next());
-            Fact::at(trace, at, Point::Failover { node: event.actor, request: write.map(|it| it.0) }, Some(FactKind::Failover))
-        }));
+        facts.extend(failover(trace));
         if trace.keeps == Keeps::Log && ends_without_leader(played) {
-            let last_ok_ns = trace.operations.iter().filter(|op| op.kind.is_write()).filter_map(Operation::done_ns).max();
+            let last_ok_ns =
+                trace.operations.iter().filter(|op| op.kind.is_write()).filter_map(Operation::done_ns).max();
             let request = failed().find(|(_, op)| op.end_ns.unwrap_or(u64::MAX) >= last_ok_ns.unwrap_or(0));
             facts.push(Fact::at_end(trace, Point::NoLeader(request.map(|it| it.0)), FactKind::NoLeader));
         }
     }
     facts
+}
+
+/// The change of leader that a request waited longest for, or else the first. A leader that comes back replaces nobody.
+fn failover(trace: &Trace) -> Option<Fact> {
+    let leads =
+        trace.events.iter().enumerate().filter(|(_, event)| matches!(event.what, EventKind::Leads { .. }));
+    let leads: Vec<(usize, &Event)> = leads.collect();
+    let replaces = |(number, (_, event)): &(usize, &(usize, &Event))| {
+        let before =
+            leads[..*number].iter().rfind(|(_, other)| other.what.partition() == event.what.partition());
+        // Without requests, the first election is all that there is to tell.
+        event.at_ns > 0 && before.map_or(trace.operations.is_empty(), |(_, other)| other.actor != event.actor)
+    };
+    let with_write = |(_, &(at, event)): (usize, &(usize, &Event))| {
+        let writes = || {
+            operations(trace)
+                .filter(|(_, op)| op.kind.is_write() && Some(op.partition) == event.what.partition())
+        };
+        let waited_ns = |op: &Operation| {
+            op.done_ns().filter(|ns| (op.start_ns..*ns).contains(&event.at_ns)).map(|ns| ns - op.start_ns)
+        };
+        let before = writes().filter(|(_, op)| op.start_ns < event.at_ns).max_by_key(|(_, op)| waited_ns(op));
+        let point = Point::Failover {
+            node: event.actor,
+            request: before.or_else(|| writes().next()).map(|(op, _)| op),
+        };
+        let is_first = leads
+            .iter()
+            .all(|(earlier, other)| *earlier >= at || other.what.partition() != event.what.partition());
+        (
+            (is_first, Reverse(before.and_then(|(_, op)| waited_ns(op)))),
+            Fact::at(trace, at, point, Some(FactKind::Failover)),
+        )
+    };
+    leads
+        .iter()
+        .enumerate()
+        .filter(replaces)
+        .map(with_write)
+        .min_by_key(|(rank, _)| *rank)
+        .map(|(_, fact)| fact)
 }
 
 fn ends_without_leader(played: &Played) -> bool {
@@ -196,21 +315,29 @@ fn ends_without_leader(played: &Played) -> bool {
         return run.group().leader(trace.end_ns).is_none();
     }
     let end = Moment::new(trace, trace.end_ns);
-    let is_used = |partition| trace.operations.is_empty() || trace.operations.iter().any(|op| op.partition == partition);
-    let is_led = |partition| end.replicas(partition).any(|(_, it)| matches!(it.role, quorate_model::trace::Role::Leads { .. }));
+    let is_used = |partition| {
+        trace.operations.is_empty() || trace.operations.iter().any(|op| op.partition == partition)
+    };
+    let is_led = |partition| end.replicas(partition).any(|(_, it)| matches!(it.role, Role::Leads { .. }));
     end.latest_leaders().any(|(partition, _)| is_used(partition) && !is_led(partition))
 }
 
 fn of_fates(played: &Played) -> Vec<Fact> {
     let (trace, fates) = (played.trace(), played.fates());
     let lost = fates.lost.iter().map(|lost| {
-        let winner = if let LossReason::Replaced { by, .. } = lost.why { Some(trace.versions.get(by).op) } else { None };
+        let winner = if let LossReason::Replaced { by, .. } = lost.why {
+            Some(trace.versions.get(by).op)
+        } else {
+            None
+        };
         // A write that a new leader lacks is only lost once it also has its "ok".
-        let event = (lost.event as usize).max(end_of(trace, lost.op).min(trace.events.len().saturating_sub(1)));
+        let event =
+            (lost.event as usize).max(end_of(trace, lost.op).min(trace.events.len().saturating_sub(1)));
         let point = Point::Lost { write: lost.op, node: lost.node, why: lost.why, winner };
         Fact::at(trace, event, point, Some(FactKind::Lost))
     });
-    let stranded = fates.unreachable.iter().map(|op| Fact::at_end(trace, Point::Stranded(*op), FactKind::Stranded));
+    let stranded =
+        fates.unreachable.iter().map(|op| Fact::at_end(trace, Point::Stranded(*op), FactKind::Stranded));
     lost.chain(stranded).collect()
 }
 
@@ -224,12 +351,18 @@ fn of_merges(trace: &Trace) -> Vec<Fact> {
     }
     for merge in merges.all.iter().filter(|merge| merge.discarded.is_empty()) {
         let rival = merge.rivals.iter().map(|rival| op(*rival)).find(|rival| *rival != op(merge.version));
-        let point = rival.map(|rival| Point::Conflict { writes: [op(merge.version), rival], node: merge.node });
+        let point =
+            rival.map(|rival| Point::Conflict { writes: [op(merge.version), rival], node: merge.node });
         facts.extend(point.map(|point| Fact::at(trace, merge.event as usize, point, None)));
     }
     for (at, event) in trace.events.iter().enumerate() {
         if let EventKind::Halted(version) = event.what {
-            facts.push(Fact::at(trace, at, Point::Halted { write: op(version), node: event.actor }, Some(FactKind::Halted)));
+            facts.push(Fact::at(
+                trace,
+                at,
+                Point::Halted { write: op(version), node: event.actor },
+                Some(FactKind::Halted),
+            ));
         }
     }
     facts.extend(Merges::double_claim(trace).map(|pair| {
@@ -237,7 +370,9 @@ fn of_merges(trace: &Trace) -> Vec<Fact> {
         Fact::at(trace, event, Point::ClaimedTwice(pair.map(op)), Some(FactKind::ClaimedTwice))
     }));
     let stranded = merges.stranded(trace).into_iter();
-    facts.extend(stranded.map(|version| Fact::at_end(trace, Point::Stranded(op(version)), FactKind::Stranded)));
+    facts.extend(
+        stranded.map(|version| Fact::at_end(trace, Point::Stranded(op(version)), FactKind::Stranded)),
+    );
     facts
 }
 
@@ -265,10 +400,11 @@ fn of_violation(trace: &Trace, rule: Guarantee, Violation { at_ns, event, op }: 
 fn overwritten(trace: &Trace, write: OpAt, event: usize) -> Point {
     let key = trace.operation(write).key;
     let other = |op: OpAt| (op != write && trace.operation(op).key == key).then_some(op);
-    let stored = trace.events.iter().skip(event.saturating_sub(2)).take(5).find_map(|event| match event.what {
-        EventKind::Stored { version, .. } => other(trace.versions.get(version).op),
-        _ => None,
-    });
+    let stored =
+        trace.events.iter().skip(event.saturating_sub(2)).take(5).find_map(|event| match event.what {
+            EventKind::Stored { version, .. } => other(trace.versions.get(version).op),
+            _ => None,
+        });
     Point::Overwritten { write, winner: stored }
 }
 
@@ -283,15 +419,20 @@ fn of_read(trace: &Trace, at: OpAt) -> Option<Point> {
         return Some(Point::Conflict { writes: [other, one], node });
     }
     let of_key = || operations(trace).filter(|(_, op)| op.key == read.key);
-    let writer = |value| of_key().rfind(|(_, op)| op.kind.is_write() && op.matched && trace.stored_value(op) == value);
+    let writer =
+        |value| of_key().rfind(|(_, op)| op.kind.is_write() && op.matched && trace.stored_value(op) == value);
     let is_before = |op: &Operation| op.done_ns().is_some_and(|ns| ns <= read.start_ns);
     // The write that the read returns must not be the later one.
-    let found_ns = writer(read.result).filter(|(_, op)| op.start_ns < read.start_ns).map(|(_, op)| op.start_ns);
-    let is_newer = |op: &Operation| trace.stored_value(op) != read.result && found_ns.is_none_or(|ns| ns < op.start_ns);
+    let found_ns =
+        writer(read.result).filter(|(_, op)| op.start_ns < read.start_ns).map(|(_, op)| op.start_ns);
+    let is_newer =
+        |op: &Operation| trace.stored_value(op) != read.result && found_ns.is_none_or(|ns| ns < op.start_ns);
     if read.result.is_some() && found_ns.is_none() {
         return None;
     }
-    if let Some((missed, _)) = of_key().rfind(|(_, op)| op.kind.is_write() && op.matched && is_before(op) && is_newer(op)) {
+    if let Some((missed, _)) =
+        of_key().rfind(|(_, op)| op.kind.is_write() && op.matched && is_before(op) && is_newer(op))
+    {
         return Some(Point::StaleRead { read: at, missed, earlier: None });
     }
     of_key().rev().filter(|(_, op)| op.kind == OpKind::Get && is_before(op)).find_map(|(earlier, op)| {

@@ -1,6 +1,6 @@
 //! Chooses the beats that fit, and adds what the nodes hold after each.
 
-use crate::{Beat, BeatKind, NodeState, Story, Weight, followed};
+use crate::{Beat, BeatKind, NodeState, Story, Weight};
 use alloc::vec::Vec;
 use quorate_model::{trace::Moment, util::OrderBy};
 
@@ -28,16 +28,26 @@ impl Story {
         kept.order();
         let (trace, mut moment) = (self.trace(), Moment::start(self.trace()));
         let row = |(number, at): (usize, &usize)| {
-            let mut beat = self.beats[*at].clone();
-            if let BeatKind::Request(op) = beat.kind {
-                beat = followed::request(trace, op, beat.weight);
-            }
-            let next_ns = kept.get(number + 1).map_or(u64::MAX, |next| self.beats[*next].at_ns);
-            let state_ns = beat.until_ns.min(next_ns.saturating_sub(1)).max(beat.at_ns);
+            let beat = self.beats[*at].clone();
+            let later = kept[number + 1..].iter().map(|next| &self.beats[*next]);
+            let limit_ns = later.map(|next| next.at_ns.saturating_sub(next.changes_nodes().into())).min();
+            let state_ns = self.settled_ns(&beat, limit_ns.unwrap_or(u64::MAX)).max(beat.at_ns);
             moment.forward(trace, state_ns);
             Row { beat, state_ns, nodes: self.nodes().map(|node| self.state(&moment, node)).collect() }
         };
         kept.iter().enumerate().map(row).collect()
+    }
+
+    /// When a beat has had its effect, at the latest at the limit. A write whose copies get no rows includes them.
+    fn settled_ns(&self, beat: &Beat, limit_ns: u64) -> u64 {
+        let has_copies =
+            |op| self.beats.iter().any(|it| matches!(it.kind, BeatKind::Copies { write, .. } if write == op));
+        let changes = match beat.kind {
+            BeatKind::Request(op) if self.is_write_of_key(op) && !has_copies(op) => self.changes(op),
+            _ => Vec::new(),
+        };
+        let copied = changes.iter().filter(|it| it.has_it && it.at_ns <= limit_ns).map(|it| it.at_ns);
+        copied.fold(beat.until_ns.min(limit_ns), u64::max)
     }
 
     /// The nodes just before this time.

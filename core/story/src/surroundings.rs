@@ -3,7 +3,7 @@
 use crate::{Beat, BeatKind, Point, Story, Switch, Weight, followed, point::operations};
 use alloc::{vec, vec::Vec};
 use quorate_model::{
-    protocol::consensus::Servers,
+    protocol::consensus::{Event, ServerId},
     results::{Candidacy, RaftRun},
     scenario::Verb,
     trace::{Actor, ActorAt, EventKind, Operation, Outcome},
@@ -13,10 +13,13 @@ use quorate_model::{
 pub(crate) fn beats(story: &Story) -> Vec<Beat> {
     let trace = story.trace();
     let captions = story.scenario.narration().captions.iter().enumerate();
-    let captions = captions.map(|(at, (ns, _))| Beat::new(BeatKind::Says(at), (*ns, trace.events_until(*ns)), Weight::Needed));
+    let captions = captions
+        .map(|(at, (ns, _))| Beat::new(BeatKind::Says(at), (*ns, trace.events_until(*ns)), Weight::Needed));
     let mut beats = switches(story);
     beats.extend(lines(story, &beats));
-    beats.extend(leaders(story).into_iter().chain(lost_election(story)).chain(requests(story)).chain(captions));
+    beats.extend(
+        leaders(story).into_iter().chain(lost_election(story)).chain(requests(story)).chain(captions),
+    );
     beats
 }
 
@@ -38,16 +41,24 @@ fn switches(story: &Story) -> Vec<Beat> {
         let Actor::Node(id) = trace.actor(event.actor) else { continue };
         let is_it = |unit| story.scenario.now().nodes().iter().any(|node| node.id == id && node.is_in(unit));
         let is_cause = |verb: &Verb| match (verb, switch) {
-            (Verb::Kill(unit), Switch::Crash) | (Verb::Crash(unit), Switch::PowerLoss) | (Verb::Up(unit), Switch::Restart | Switch::Resume) => {
-                is_it(*unit)
-            }
+            (Verb::Kill(unit), Switch::Crash)
+            | (Verb::Crash(unit), Switch::PowerLoss)
+            | (Verb::Up(unit), Switch::Restart | Switch::Resume) => is_it(*unit),
             (Verb::Pause(node, _), Switch::Pause) => *node == id,
             _ => false,
         };
-        let lines = story.script.iter().enumerate().filter(|(_, line)| line.at_ns == event.at_ns && is_cause(&line.verb));
+        let lines = story
+            .script
+            .iter()
+            .enumerate()
+            .filter(|(_, line)| line.at_ns == event.at_ns && is_cause(&line.verb));
         match beats.last_mut().filter(|beat| beat.at_ns == event.at_ns).map(|beat| &mut beat.kind) {
             Some(BeatKind::Switches(same, nodes)) if *same == switch => nodes.push(event.actor),
-            _ => beats.push(Beat::new(BeatKind::Switches(switch, vec![event.actor]), (event.at_ns, at), weight(story, event.at_ns))),
+            _ => beats.push(Beat::new(
+                BeatKind::Switches(switch, vec![event.actor]),
+                (event.at_ns, at),
+                weight(story, event.at_ns),
+            )),
         }
         if let Some(beat) = beats.last_mut() {
             beat.lines.extend(lines.map(|(line, _)| line));
@@ -60,46 +71,80 @@ fn switches(story: &Story) -> Vec<Beat> {
 fn lines(story: &Story, switches: &[Beat]) -> Vec<Beat> {
     let (trace, ignored) = (story.trace(), story.scenario.experiment().ignored_lines(story.scenario.now()));
     let beat = |(at, line): (usize, &quorate_model::scenario::ScriptLine)| {
-        let is_shown = line.verb.request_options().is_some() || switches.iter().any(|beat| beat.lines.contains(&at));
+        let is_shown =
+            line.verb.request_options().is_some() || switches.iter().any(|beat| beat.lines.contains(&at));
         if is_shown || line.verb.has_role() || ignored.iter().any(|(other, _)| *other == at) {
             return None;
         }
         let first = trace.events.partition_point(|event| event.at_ns < line.at_ns);
         let mut then = trace.events[first..].iter().take_while(|event| event.at_ns == line.at_ns);
         let event = first + then.position(|event| event.what == EventKind::Acted(at as u32)).unwrap_or(0);
-        Some(Beat { lines: vec![at], ..Beat::new(BeatKind::Line(at), (line.at_ns, event), weight(story, line.at_ns)) })
+        Some(Beat {
+            lines: vec![at],
+            ..Beat::new(BeatKind::Line(at), (line.at_ns, event), weight(story, line.at_ns))
+        })
     };
-    story.script.iter().enumerate().filter_map(beat).collect()
+    let mut beats: Vec<Beat> = story.script.iter().enumerate().filter_map(beat).collect();
+    // Links of one node that fail together are one step.
+    beats.dedup_by(|later, first| {
+        let verbs = [&first, &later].map(|beat| &story.script[beat.lines[0]].verb);
+        let is_alike =
+            matches!(verbs, [Verb::Cut(one, _, false), Verb::Cut(other, _, false)] if one == other);
+        let belongs = is_alike && first.at_ns == later.at_ns;
+        if belongs {
+            first.lines.append(&mut later.lines);
+        }
+        belongs
+    });
+    beats
 }
 
-fn voters(run: &RaftRun, votes: Servers) -> Vec<ActorAt> {
-    votes.iter().map(|id| run.actor(id)).collect()
+/// In Zab, a server that hears of the leader much later still counts as its voter. It didn't help to elect it.
+fn voters(run: &RaftRun, candidacy: &Candidacy) -> Vec<ActorAt> {
+    let period = candidacy.at_ns..=candidacy.won_ns.unwrap_or(u64::MAX);
+    let is_in_time = |id: &ServerId| {
+        let mut own = run.events.iter().filter(|(at_ns, server, _)| server == id && period.contains(at_ns));
+        *id == candidacy.server || own.any(|(.., event)| matches!(event, Event::Ballot { candidate, refusal: None, .. } if *candidate == candidacy.server))
+    };
+    candidacy.votes.iter().filter(is_in_time).map(|id| run.actor(id)).collect()
 }
 
 fn leaders(story: &Story) -> Vec<Beat> {
     let (trace, run) = (story.trace(), story.played.elections().filter(|_| story.knows_holdings()));
-    let (candidacies, mut beats, mut is_led) = (run.map(RaftRun::candidacies).unwrap_or_default(), Vec::new(), false);
-    let own = trace.events.iter().enumerate().filter(|(_, event)| event.what.partition() == Some(story.partition));
+    let (candidacies, mut beats, mut is_led) =
+        (run.map(RaftRun::candidacies).unwrap_or_default(), Vec::new(), false);
+    let own =
+        trace.events.iter().enumerate().filter(|(_, event)| event.what.partition() == Some(story.partition));
     for (at, event) in own {
         let (node, place) = (event.actor, (event.at_ns, at));
         match event.what {
             // The first leader is part of the scene, unless the story is about its election.
-            EventKind::Leads { .. } if event.at_ns == 0 || (!is_led && at != story.fact.event) => is_led = true,
+            EventKind::Leads { .. } if event.at_ns == 0 || (!is_led && at != story.fact.event) => {
+                is_led = true
+            }
             EventKind::Leads { .. } => {
                 let won = run.zip(candidacies.iter().find(|it| it.won_ns == Some(event.at_ns)));
-                let voters = won.map(|(run, it)| voters(run, it.votes)).unwrap_or_default();
+                let voters = won.map(|(run, it)| voters(run, it)).unwrap_or_default();
                 beats.push(Beat::new(BeatKind::Leads { node, voters }, place, weight(story, event.at_ns)));
                 is_led = true;
             }
             EventKind::StepsDown { .. } => {
-                let matters = matches!(story.fact.point, Point::NoLeader(_) | Point::Unanswered(_)) && at <= story.fact.event;
-                beats.push(Beat::new(BeatKind::StepsDown(node), place, if matters { Weight::Major } else { Weight::Aside }));
+                let matters = matches!(story.fact.point, Point::NoLeader(_) | Point::Unanswered(_))
+                    && at <= story.fact.event;
+                beats.push(Beat::new(
+                    BeatKind::StepsDown(node),
+                    place,
+                    if matters { Weight::Major } else { Weight::Aside },
+                ));
             }
             _ => {}
         }
     }
-    let is_takeover = |beat: &&mut Beat| matches!(beat.kind, BeatKind::Leads { .. }) && beat.event <= story.fact.event;
-    if let (Point::Lost { winner: None, .. } | Point::TwoLeaders { .. }, Some(last)) = (story.fact.point, beats.iter_mut().rfind(is_takeover)) {
+    let is_takeover =
+        |beat: &&mut Beat| matches!(beat.kind, BeatKind::Leads { .. }) && beat.event <= story.fact.event;
+    if let (Point::Lost { winner: None, .. } | Point::TwoLeaders { .. }, Some(last)) =
+        (story.fact.point, beats.iter_mut().rfind(is_takeover))
+    {
         last.weight = Weight::Needed;
     }
     beats
@@ -107,12 +152,16 @@ fn leaders(story: &Story) -> Vec<Beat> {
 
 /// If the run ends without a leader, the candidate that came closest.
 fn lost_election(story: &Story) -> Option<Beat> {
-    let run = story.played.elections().filter(|_| story.knows_holdings() && matches!(story.fact.point, Point::NoLeader(_)))?;
+    let run = story
+        .played
+        .elections()
+        .filter(|_| story.knows_holdings() && matches!(story.fact.point, Point::NoLeader(_)))?;
     let since_ns = run.outages().last().map_or(0, |outage| outage.from_ns);
-    let mut lost: Vec<Candidacy> = run.candidacies().into_iter().filter(|it| it.at_ns >= since_ns && it.won_ns.is_none()).collect();
+    let mut lost: Vec<Candidacy> =
+        run.candidacies().into_iter().filter(|it| it.at_ns >= since_ns && it.won_ns.is_none()).collect();
     lost.order_by_key(|it| usize::MAX - it.votes.iter().count());
     let best = lost.first()?;
-    let kind = BeatKind::LosesElection { node: run.actor(best.server), voters: voters(run, best.votes) };
+    let kind = BeatKind::LosesElection { node: run.actor(best.server), voters: voters(run, best) };
     Some(Beat::new(kind, (best.at_ns, run.trace.events_until(best.at_ns)), Weight::Needed))
 }
 
@@ -133,8 +182,7 @@ fn requests(story: &Story) -> Vec<Beat> {
             () if is_of_key(op) => Weight::Minor,
             () => Weight::Aside,
         };
-        // Their messages are only looked up if they get a row.
-        Beat::new(BeatKind::Request(at), followed::start_of(trace, at), weight)
+        followed::request(trace, at, weight)
     };
     others().map(beat).collect()
 }

@@ -5,7 +5,7 @@ use crate::{
     causes::{Fact, FactKind, Fate, Step, StepKind, Subject},
     moving::text::many,
     racks::Terms,
-    text::{duration, instant, short, short_key, span},
+    text::{duration, instant, span},
     timeline::text::ends,
 };
 use quorate_model::{
@@ -65,18 +65,18 @@ impl Words<'_> {
     pub(super) fn subject(&self, fact: &Fact) -> String {
         let line = match &fact.subject {
             Subject::Request(request) => &request.line,
-            Subject::Node(id) => return short(&self.scenario.now().name(*id)),
+            Subject::Node(id) => return self.peer(Peer::Node(*id)),
             Subject::Run if fact.kind == FactKind::Behind => return "a follower".into(),
             Subject::Run => return "the request".into(),
         };
         match &line.verb {
             Verb::Put(key, value, _) | Verb::Cas(key, _, value, _) => {
-                format!("{}={}", short(key.as_str()), short_key(value.as_str()))
+                format!("{}={}", key.as_str(), value.as_str())
             }
-            Verb::Get(key, _) => format!("the read of {} at {}", short(key.as_str()), instant(line.at_ns)),
-            Verb::Delete(key, _) => format!("the deletion of {}", short(key.as_str())),
-            Verb::Increment(key, _) => format!("{}+1 at {}", short(key.as_str()), instant(line.at_ns)),
-            Verb::Insert(value, _) => format!("the insert of “{}”", short_key(value.as_str())),
+            Verb::Get(key, _) => format!("the read of {} at {}", key.as_str(), instant(line.at_ns)),
+            Verb::Delete(key, _) => format!("the deletion of {}", key.as_str()),
+            Verb::Increment(key, _) => format!("{}+1 at {}", key.as_str(), instant(line.at_ns)),
+            Verb::Insert(value, _) => format!("the insert of “{}”", value.as_str()),
             _ => "the request".into(),
         }
     }
@@ -104,6 +104,7 @@ impl Words<'_> {
         match fate {
             Fate::Same => happens,
             Fate::Gone => gone,
+            Fate::Amount(0) if fact.kind == FactKind::Failover => "some node always acts as leader".into(),
             Fate::Amount(amount) => {
                 format!("{}, not {}", self.happens(&Fact { amount, ..fact.clone() }), Self::amount(fact))
             }
@@ -184,7 +185,7 @@ impl Words<'_> {
     }
 
     pub(super) fn peer(&self, peer: Peer) -> String {
-        short(&ends(self.scenario.now(), &[peer].into()))
+        ends(self.scenario.now(), &[peer].into())
     }
 
     pub(super) fn actor(&self, actor: Actor) -> String {

@@ -14,6 +14,7 @@ use crate::{
         SuspectKind,
     },
     commit,
+    story::Story,
     text::{Sentence, capital, instant, joined},
     timeline,
     view::{Cause, CausePlace, Explanation, View},
@@ -40,6 +41,18 @@ pub fn explain<'a>(view: &'a View, scenario: &'a Scenario, pace: &'a Pace) -> Ta
         }
         explanation
     })
+}
+
+/// The story of a setup, with a row for each of its causes. `None` unless the view shows a replicated run.
+pub fn story(view: &View, scenario: &Scenario, setup: usize, explanation: &Explanation) -> Option<Story> {
+    let is_sequence = matches!(view.pane, Pane::Time | Pane::Leaders | Pane::Raft);
+    let mut story = is_sequence.then(|| Story::new(scenario, setup, None))?.ok()?;
+    for (number, cause) in (1..).zip(&explanation.causes).filter(|(_, cause)| cause.lane == setup) {
+        if let Some(CausePlace::Line(line)) = cause.place {
+            story.add_cause(number, line);
+        }
+    }
+    Some(story)
 }
 
 pub fn in_words(pane: Pane, observer: &Observer, scenario: &Scenario, findings: &Findings) -> Explanation {

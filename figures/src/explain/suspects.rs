@@ -46,7 +46,8 @@ impl Words<'_> {
             _ => format!("the {noun}"),
         };
         match verb {
-            Verb::Kill(Unit::Node(id)) | Verb::Crash(Unit::Node(id)) => own(id, "crash"),
+            Verb::Kill(Unit::Node(id)) => own(id, "crash"),
+            Verb::Crash(Unit::Node(id)) => own(id, "power failure"),
             Verb::Kill(unit) | Verb::Crash(unit) => format!("the outage of {}", self.unit(*unit)),
             Verb::Up(unit) => format!("{}’s restart", self.unit(*unit)),
             Verb::Pause(id, _) => own(id, "pause"),

@@ -3,7 +3,7 @@
 use super::Words;
 use crate::{
     causes::{self, Proposal, Suspect, SuspectKind},
-    text::{Sentence, setting_value, several, span},
+    text::{Sentence, joined, setting_value, several, span},
     timeline::{editor::modes, text::action},
     view::{Choice, WhatIf},
 };
@@ -32,6 +32,7 @@ impl Words<'_> {
     pub(super) fn what_if(&self, what_if: &causes::WhatIf) -> WhatIf {
         let (title, price) = match &what_if.proposal {
             Proposal::Without(suspect) => (format!("Without {}", self.suspect(suspect)), Sentence::default()),
+            Proposal::Cure("set", _) => (self.own_settings(what_if), measured_price(what_if)),
             Proposal::Cure(key, value) => {
                 if let Some(title) = Rule::find(key).and_then(|rule| action(rule.id, value)) {
                     (title, measured_price(what_if))
@@ -53,6 +54,23 @@ impl Words<'_> {
         }
     }
 
+    /// "Set acks = all", in the spelling of a real system.
+    fn own_settings(&self, what_if: &causes::WhatIf) -> String {
+        let [now, then] =
+            [self.scenario, &what_if.scenario].map(|it| it.modes()[what_if.lane].system.as_ref());
+        let changes = now.zip(then).into_iter().flat_map(|(now, then)| {
+            let changed = then.settings().filter(|it| then.get(it.key) != now.get(it.key));
+            changed.map(|it| {
+                format!(
+                    "{} = {}",
+                    then.name(it),
+                    Some(then.get(it.key)).filter(|it| !it.is_empty()).unwrap_or("''")
+                )
+            })
+        });
+        format!("Set {}", joined(&changes.collect::<Vec<_>>()))
+    }
+
     /// Offers the corrected run of an old link, in which `fact` happens.
     pub(super) fn correction(&self, lane: usize, fact: &causes::Fact) -> WhatIf {
         let proof = self.scenario.clone().opened();
@@ -68,6 +86,9 @@ impl Words<'_> {
         let is_sequence = matches!(self.pane, Pane::Time | Pane::Leaders | Pane::Raft);
         let alternative = match &what_if.proposal {
             Proposal::Cure("place", value) => return vec![Edit::Compare(None), Edit::set("place2", value)],
+            Proposal::Cure("set", value) => {
+                return vec![Edit::set(&format!("set{}", what_if.lane + 1), value)];
+            }
             Proposal::Cure(key, value) if is_sequence => Alternative::With((*key).into(), value.clone()),
             Proposal::Cure(key, value) => return vec![Edit::set(key, value)],
             Proposal::Without(Suspect { kind: SuspectKind::Line(at, _), .. }) if is_sequence => {
@@ -87,16 +108,15 @@ impl Words<'_> {
 }
 
 fn measured_price(what_if: &causes::WhatIf) -> Sentence {
-    let time = |what: &str, times: Option<[u64; 2]>| {
-        times
-            .map(|[now, then]| format!("Normally, {what} take {}, not {}.", span(then), span(now)))
-            .unwrap_or_default()
+    let time = |(what, times): (&str, Option<[u64; 2]>)| {
+        times.map(|[now, then]| format!("{what} take {}, not {}", span(then), span(now)))
     };
+    let times: Vec<String> =
+        [("writes", what_if.write_ns), ("reads", what_if.read_ns)].into_iter().filter_map(time).collect();
+    let times = (!times.is_empty()).then(|| format!("In this run, {}.", times.join(", and ")));
     let others = what_if.refused.saturating_sub(what_if.refuses_subject.into()) as u32;
     let refused = (others > 0)
         .then(|| format!("{} no “ok”.", several(others, "more request gets", "more requests get")));
-    let price = Sentence::from(refused.unwrap_or_default())
-        .then(time("writes", what_if.write_ns))
-        .then(time("reads", what_if.read_ns));
+    let price = Sentence::from(refused.unwrap_or_default()).then(times.unwrap_or_default());
     if price.is_empty() { "It costs no time in this run.".into() } else { price }
 }

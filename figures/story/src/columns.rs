@@ -15,15 +15,23 @@ impl Column {
         match (self.node, &self.actors[..]) {
             (None, [client]) if names.actor(*client) == "The client" => "Client".into(),
             (None, clients) if clients.len() > 3 => format!("{} clients", clients.len()),
-            (None, clients) => clients.iter().map(|client| names.actor(*client)).collect::<Vec<_>>().join(", "),
-            (Some(_), nodes) => names.nodes(nodes),
+            (None, clients) => {
+                clients.iter().map(|client| names.actor(*client)).collect::<Vec<_>>().join(", ")
+            }
+            (Some(_), nodes) => names
+                .list(nodes)
+                .unwrap_or_else(|| format!("{} and {} more", names.actor(nodes[0]), nodes.len() - 1)),
         }
     }
 }
 
 /// The splits that last into some row.
-pub(crate) fn splits<'a>(story: &'a Story, rows: &'a [Row]) -> impl Iterator<Item = &'a NetworkSplit> + Clone {
-    story.trace().splits.iter().filter(|split| rows.iter().any(|row| (split.from_ns..split.to_ns).contains(&row.state_ns)))
+fn splits<'a>(story: &'a Story, rows: &'a [Row]) -> impl Iterator<Item = &'a NetworkSplit> + Clone {
+    story
+        .trace()
+        .splits
+        .iter()
+        .filter(|split| rows.iter().any(|row| (split.from_ns..split.to_ns).contains(&row.state_ns)))
 }
 
 fn side(split: &NetworkSplit, actor: ActorAt) -> Option<usize> {
@@ -37,19 +45,25 @@ pub(crate) fn columns(story: &Story, rows: &[Row], start: &[NodeState]) -> (Vec<
     let part = |at: usize, node: ActorAt| {
         let in_row = |row: &Row| {
             let arrows = messages(row).into_iter().filter(|it| it.from == node || it.to == node);
-            let arrows: Vec<_> = arrows.map(|it| (it.from == node, matches!(it.arrival, Arrival::At(_)))).take(2).collect();
+            let arrows: Vec<_> =
+                arrows.map(|it| (it.from == node, matches!(it.arrival, Arrival::At(_)))).take(2).collect();
             (row.nodes[at].clone(), row.beat.marked_nodes().contains(&node), arrows)
         };
-        (&start[at], rows.iter().map(in_row).collect::<Vec<_>>(), splits(story, rows).map(|it| side(it, node)).collect::<Vec<_>>())
-    };
-    let is_replica = |node: ActorAt| {
-        let mut placed = trace.replicas.iter().filter(|(partition, _)| *partition == story.partition);
-        trace.is_in_group(node, story.partition) && placed.all(|(_, nodes)| nodes.contains(&node))
+        (
+            &start[at],
+            rows.iter().map(in_row).collect::<Vec<_>>(),
+            splits(story, rows).map(|it| side(it, node)).collect::<Vec<_>>(),
+        )
     };
     let (mut columns, mut parts, mut idle) = (Vec::<Column>::new(), Vec::new(), 0);
     for (at, node) in story.nodes().enumerate() {
         let own = part(at, node);
-        if !is_replica(node) && own.1.iter().all(|(state, is_marked, arrows)| state.writes.is_empty() && !is_marked && arrows.is_empty()) {
+        if !story.is_replica(node)
+            && own
+                .1
+                .iter()
+                .all(|(state, is_marked, arrows)| state.writes.is_empty() && !is_marked && arrows.is_empty())
+        {
             idle += 1;
         } else if let Some(same) = parts.iter().position(|other| *other == own) {
             columns[same].actors.push(node);
@@ -59,11 +73,18 @@ pub(crate) fn columns(story: &Story, rows: &[Row], start: &[NodeState]) -> (Vec<
         }
     }
     let all = splits(story, rows);
-    let main = all.clone().filter(|split| split.from_ns <= story.fact.at_ns).last().or(all.clone().next());
+    let main = all
+        .clone()
+        .filter(|split| split.from_ns <= story.fact.at_ns)
+        .max_by_key(|split| split.groups.concat().len())
+        .or(all.clone().next());
     let side = |actor| main.map_or(Some(0), |split| side(split, actor));
     let mut clients: Vec<ActorAt> = rows.iter().flat_map(messages).flat_map(|it| [it.from, it.to]).collect();
     clients.extend(story.fact.point.requests().map(|op| trace.operation(op).client));
-    for client in quorate_model::util::distinct(clients).into_iter().filter(|at| matches!(trace.actor(*at), Actor::Client(_))) {
+    for client in quorate_model::util::distinct(clients)
+        .into_iter()
+        .filter(|at| matches!(trace.actor(*at), Actor::Client(_)))
+    {
         let own = side(client).unwrap_or(0);
         match columns.iter_mut().find(|it| it.node.is_none() && side(it.actors[0]).unwrap_or(0) == own) {
             Some(column) => column.actors.push(client),

@@ -59,7 +59,9 @@ pub(crate) struct Layout {
 /// Breaks between words if it can, or else after a hyphen or an equals sign, or else anywhere.
 pub(crate) fn wrap(text: &str, size: f64, is_bold: bool, width: f64) -> Vec<String> {
     let fits = |text: &str| text_width(text.trim_end(), size, is_bold) <= width;
-    let pieces = text.split_inclusive(' ').flat_map(|word| word.split_inclusive(move |it| !fits(word) && "-=_.".contains(it)));
+    let pieces = text
+        .split_inclusive(' ')
+        .flat_map(|word| word.split_inclusive(move |it| !fits(word) && "-=_.".contains(it)));
     let mut lines = vec![String::new()];
     for piece in pieces.flat_map(|piece| piece.split_inclusive(move |_| !fits(piece))) {
         match lines.last_mut().filter(|last| last.is_empty() || fits(&format!("{last}{piece}"))) {
@@ -68,6 +70,14 @@ pub(crate) fn wrap(text: &str, size: f64, is_bold: bool, width: f64) -> Vec<Stri
         }
     }
     lines.iter().map(|line| line.trim_end().to_owned()).filter(|line| !line.is_empty()).collect()
+}
+
+/// Like [`wrap`], with lines of about the same length.
+fn balance(text: &str, size: f64, is_bold: bool, width: f64) -> Vec<String> {
+    let widest = wrap(text, size, is_bold, width);
+    let pieces = |lines: &[String]| (lines.len(), lines.iter().flat_map(|line| line.split(' ')).count());
+    let mut narrower = (6..10).map(|tenths| wrap(text, size, is_bold, width * f64::from(tenths) / 10.0));
+    narrower.find(|lines| pieces(lines) == pieces(&widest)).unwrap_or(widest)
 }
 
 impl Layout {
@@ -87,21 +97,41 @@ impl Layout {
     }
 
     fn of(story: &Story, rows: Vec<Row>, width: f64, room: f64) -> Layout {
-        let (is_narrow, start) = (width < NARROW, story.nodes_before(rows.first().map_or(0, |row| row.beat.at_ns)));
+        let (is_narrow, start) =
+            (width < NARROW, story.nodes_before(rows.first().map_or(0, |row| row.beat.at_ns)));
         let (columns, idle) = columns(story, &rows, &start);
         let count = columns.len().max(1) as f64;
-        let pitch = if is_narrow { (width * 0.4 / count).clamp(20.0, 36.0) } else { (width * 0.52 / count).min(130.0) };
-        let mut writes: Vec<OpAt> = rows.iter().flat_map(|row| &row.nodes).chain(&start).flat_map(|it| it.writes.clone()).collect();
+        let pitch = if is_narrow {
+            (width * 0.4 / count).clamp(20.0, 36.0)
+        } else {
+            (width * 0.52 / count).min(130.0)
+        };
+        let mut writes: Vec<OpAt> =
+            rows.iter().flat_map(|row| &row.nodes).chain(&start).flat_map(|it| it.writes.clone()).collect();
         writes = quorate_model::util::distinct(writes);
         let (font, words_x) = if is_narrow { (SMALL, MARGIN) } else { (15.0, 112.0) };
         let (headings, lines, footer) = (Vec::new(), Vec::new(), Vec::new());
         let size = (width, 0.0);
-        let mut layout = Layout { size, is_narrow, font, words_x, start, columns, pitch, headings, has_stairs: false, lines, writes, footer };
+        let mut layout = Layout {
+            size,
+            is_narrow,
+            font,
+            words_x,
+            start,
+            columns,
+            pitch,
+            headings,
+            has_stairs: false,
+            lines,
+            writes,
+            footer,
+        };
         let top = layout.add_headings(Names(story));
         let footer = layout.footer(story, &rows, idle);
         let footer_height = footer.last().map_or(0.0, |(.., (_, y))| y + MARGIN);
         let bottom = layout.add_lines(story, rows, top, room - footer_height);
-        layout.footer = footer.into_iter().map(|(words, write, (x, y))| (words, write, (x, bottom + y))).collect();
+        layout.footer =
+            footer.into_iter().map(|(words, write, (x, y))| (words, write, (x, bottom + y))).collect();
         layout.size.1 = bottom + footer_height;
         layout
     }
@@ -109,9 +139,14 @@ impl Layout {
     /// Returns the top of the first row.
     fn add_headings(&mut self, names: Names<'_>) -> f64 {
         let labels: Vec<String> = self.columns.iter().map(|column| column.label(names)).collect();
-        let wrapped: Vec<Vec<String>> = labels.iter().map(|label| wrap(label, SMALL, true, self.pitch - 4.0)).collect();
+        let wrapped: Vec<Vec<String>> =
+            labels.iter().map(|label| wrap(label, SMALL, true, self.pitch - 4.0)).collect();
         let most = wrapped.iter().map(Vec::len).max().unwrap_or(0);
-        let is_whole = |label: &String| label.split_inclusive([' ', '-']).all(|it| text_width(it.trim_end(), SMALL, true) <= self.pitch - 4.0);
+        let is_whole = |label: &String| {
+            label
+                .split_inclusive([' ', '-'])
+                .all(|it| text_width(it.trim_end(), SMALL, true) <= self.pitch - 4.0)
+        };
         self.has_stairs = most > 3 || !labels.iter().all(is_whole);
         let mut bottom = 2.0;
         if self.has_stairs {
@@ -134,7 +169,7 @@ impl Layout {
         for row in rows {
             let (is_fact, at_ns) = (row.beat.weight == Weight::Fact, row.beat.at_ns);
             let indent = if self.is_narrow { BADGE * row.beat.causes.len() as f64 } else { 0.0 };
-            let words = wrap(&sentence(story, &row.beat).to_string(), self.font, is_fact, width - indent);
+            let words = balance(&sentence(story, &row.beat).to_string(), self.font, is_fact, width - indent);
             let values = if is_fact && !self.is_narrow && story.key.is_some() { 50.0 } else { 0.0 };
             let height = (leading * words.len() as f64 + 6.0).max(24.0).max(values);
             let time = match last_ns.replace(at_ns).map(|last_ns| at_ns - last_ns) {
@@ -142,9 +177,17 @@ impl Layout {
                 Some(step_ns) if step_ns < at_ns / 100 => format!("+{}", span(step_ns)),
                 _ => short_instant(at_ns),
             };
-            self.lines.push(Line { row, time, words, top: 0.0, height, y: if values > 0.0 { -10.0 } else { 0.0 } });
+            self.lines.push(Line {
+                row,
+                time,
+                words,
+                top: 0.0,
+                height,
+                y: if values > 0.0 { -10.0 } else { 0.0 },
+            });
         }
-        let spare = (limit - top - self.lines.iter().map(|line| line.height).sum::<f64>()) / self.lines.len().max(1) as f64;
+        let spare = (limit - top - self.lines.iter().map(|line| line.height).sum::<f64>())
+            / self.lines.len().max(1) as f64;
         for line in &mut self.lines {
             line.height += spare.clamp(0.0, 24.0).floor();
             (line.top, line.y) = (top, line.y + top + line.height / 2.0);
@@ -156,16 +199,26 @@ impl Layout {
     /// The legend, and what is left out. The places are relative to the last row.
     fn footer(&self, story: &Story, rows: &[Row], idle: usize) -> Vec<(String, Option<OpAt>, (f64, f64))> {
         let (names, trace) = (Names(story), story.trace());
-        let mut items: Vec<(String, Option<OpAt>)> = self.writes.first().map(|op| (format!("{} on a node:", names.key(*op)), None)).into_iter().collect();
+        let mut items: Vec<(String, Option<OpAt>)> = self
+            .writes
+            .first()
+            .map(|op| (format!("{} on a node:", names.key(*op)), None))
+            .into_iter()
+            .collect();
         items.extend(self.writes.iter().map(|op| (names.value(*op), Some(*op))));
         let is_failure = |kind: &BeatKind| matches!(kind, BeatKind::Request(op) if trace.operation(*op).outcome != Outcome::Ok);
-        let failed = story.beats.iter().filter(|it| is_failure(&it.kind)).count() - rows.iter().filter(|it| is_failure(&it.beat.kind)).count();
+        let failed = story.beats.iter().filter(|it| is_failure(&it.kind)).count()
+            - rows.iter().filter(|it| is_failure(&it.beat.kind)).count();
         let missing = [
             (story.beats.len() - rows.len() - failed, "step", "steps"),
             (failed, "request without an “ok”", "requests without an “ok”"),
             (idle, "node without a part", "nodes without a part"),
         ];
-        let missing: Vec<String> = missing.iter().filter(|it| it.0 > 0).map(|(count, one, many)| several(*count as u32, one, many)).collect();
+        let missing: Vec<String> = missing
+            .iter()
+            .filter(|it| it.0 > 0)
+            .map(|(count, one, many)| several(*count as u32, one, many))
+            .collect();
         items.extend((!missing.is_empty()).then(|| (format!("Not shown: {}", missing.join(", ")), None)));
         let (mut placed, mut x, mut y, right) = (Vec::new(), MARGIN, SMALL_LINE + 2.0, self.size.0 - MARGIN);
         for (words, mut write) in items {

@@ -7,10 +7,7 @@ mod layout;
 mod names;
 mod sentences;
 
-pub use diagram::diagram;
+pub use diagram::{Diagram, diagram};
 pub use layout::MAX_ROWS;
-pub use quorate_story::{Beat, BeatKind, Point, Row, Story, Weight};
+pub use quorate_story::{Beat, BeatKind, NodeState, Point, Row, Story, Weight};
 pub use sentences::sentence;
-
-#[cfg(test)]
-mod tests;

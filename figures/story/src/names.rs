@@ -5,7 +5,7 @@ use quorate_model::trace::{Actor, ActorAt, OpAt, OpKind, TextAt};
 use quorate_story::Story;
 
 /// A list with more characters is counted instead.
-const LIST_CHARS: usize = 26;
+const LIST_CHARS: usize = 30;
 
 #[derive(Clone, Copy)]
 pub(crate) struct Names<'a>(pub(crate) &'a Story);
@@ -15,25 +15,38 @@ impl Names<'_> {
         let trace = self.0.trace();
         let clients = trace.actors.iter().filter(|actor| matches!(actor, Actor::Client(_))).count();
         let actor = trace.actor(at);
-        let is_anonymous = matches!(actor, Actor::Client(_)) && clients == 1 && trace.names.get(actor).is_none();
+        let is_anonymous =
+            matches!(actor, Actor::Client(_)) && clients == 1 && trace.names.get(actor).is_none();
         if is_anonymous { "The client".into() } else { trace.name(at) }
     }
 
-    pub(crate) fn nodes(self, nodes: &[ActorAt]) -> String {
+    /// `None` if the list is too long to read.
+    pub(crate) fn list(self, nodes: &[ActorAt]) -> Option<String> {
         let list = joined(&nodes.iter().map(|node| self.actor(*node)).collect::<Vec<_>>());
-        match nodes.len() {
+        (nodes.len() == 1 || (matches!(nodes.len(), 2 | 3) && list.chars().count() <= LIST_CHARS))
+            .then_some(list)
+    }
+
+    pub(crate) fn nodes(self, nodes: &[ActorAt]) -> String {
+        self.list(nodes).unwrap_or_else(|| match nodes.len() {
             0 => "no node".into(),
-            1 => list,
-            count if count <= 3 && list.chars().count() <= LIST_CHARS => list,
             count if count == self.0.nodes().count() => format!("all {count} nodes"),
             count => format!("{count} nodes"),
-        }
+        })
+    }
+
+    /// Nodes in a sentence that has already named some.
+    pub(crate) fn others(self, nodes: &[ActorAt]) -> String {
+        self.list(nodes).unwrap_or_else(|| format!("{} other nodes", nodes.len()))
     }
 
     /// The nodes with a verb, which has its singular and its plural.
     pub(crate) fn doing(self, nodes: &[ActorAt], [one, many]: [&str; 2]) -> String {
         let subject = self.nodes(nodes);
-        let subject = subject.strip_prefix("all ").filter(|_| nodes.len() > 1).map_or(subject.clone(), |rest| format!("All {rest}"));
+        let subject = subject
+            .strip_prefix("all ")
+            .filter(|_| nodes.len() > 1)
+            .map_or(subject.clone(), |rest| format!("All {rest}"));
         format!("{subject} {}", if nodes.len() == 1 { one } else { many })
     }
 
@@ -74,7 +87,11 @@ impl Names<'_> {
     /// Like [`request`](Self::request), at the start of a sentence. A key keeps its spelling.
     pub(crate) fn subject(self, op: OpAt) -> String {
         let words = self.request(op);
-        if matches!(self.0.trace().operation(op).kind, OpKind::Put | OpKind::Cas) { words } else { words.replacen('t', "T", 1) }
+        if matches!(self.0.trace().operation(op).kind, OpKind::Put | OpKind::Cas) {
+            words
+        } else {
+            words.replacen('t', "T", 1)
+        }
     }
 
     /// "Ann writes x=1".
@@ -87,6 +104,12 @@ impl Names<'_> {
             OpKind::Increment => format!("increments {}", self.key(op)),
         };
         format!("{} {action}", self.client(op))
+    }
+
+    /// " for apple", if other keys have other leaders.
+    pub(crate) fn group(self) -> String {
+        let key = self.0.key.filter(|_| self.0.trace().groups.len() > 1);
+        key.map(|key| format!(" for {}", self.text(Some(key)))).unwrap_or_default()
     }
 
     /// The system's own word, such as "primary".

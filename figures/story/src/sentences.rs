@@ -15,26 +15,42 @@ use quorate_story::{Beat, BeatKind, Story, Switch, Weight};
 pub fn sentence(story: &Story, beat: &Beat) -> Sentence {
     let names = Names(story);
     let plain = plain(names, beat);
-    if beat.weight == Weight::Fact { finding::words(names, beat, plain) } else { plain }.into()
+    let words = if beat.weight == Weight::Fact { finding::words(names, beat, plain) } else { plain };
+    // A caption has its writer's punctuation.
+    if matches!(beat.kind, BeatKind::Says(_)) { words } else { format!("{words}.") }.into()
 }
 
 fn plain(names: Names<'_>, beat: &Beat) -> String {
     let story = names.0;
     match &beat.kind {
-        BeatKind::Request(op) => format!("{} and {}", names.asks(*op), outcome(names, *op)),
+        BeatKind::Request(op) => {
+            let request = story.trace().operation(*op);
+            let retried_ns = request.done_ns().filter(|_| beat.at_ns > request.start_ns);
+            let delay = retried_ns.map(|done_ns| format!(" after {}", span(done_ns - request.start_ns)));
+            format!("{} and {}{}", names.asks(*op), outcome(names, *op), delay.unwrap_or_default())
+        }
         BeatKind::Sends(op) => format!("{}{}", names.asks(*op), mishap(names, beat)),
         BeatKind::SendsAgain(op) => format!("{} tries again{}", names.client(*op), mishap(names, beat)),
         BeatKind::Copies { write, reached, missed, .. } => {
-            let (write, others) = (names.subject(*write), names.nodes(missed));
+            let (write, others) = (names.subject(*write), names.others(missed));
             match (reached.is_empty(), missed.is_empty()) {
                 (true, _) => format!("{write} can’t reach {others}"),
                 (_, true) => format!("{write} reaches {}", names.nodes(reached)),
                 _ => format!("{write} reaches {}, but not {others}", names.nodes(reached)),
             }
         }
-        BeatKind::Consults { read, replicas, .. } => format!("{}. {}", names.asks(*read), names.doing(replicas, ["answers", "answer"])),
+        BeatKind::Consults { read, replicas, .. } => {
+            let answers = names.doing(replicas, ["answers", "answer"]);
+            let is_sent = story.beats.iter().any(|other| other.kind == BeatKind::Sends(*read));
+            if is_sent { answers } else { format!("{}. {answers}", names.asks(*read)) }
+        }
         BeatKind::Ends { request, holders } => {
-            let ending = format!("{} {}", names.client(*request), outcome(names, *request));
+            let (client, answer) =
+                (names.client(*request), beat.messages.first().map(|at| story.trace().message(*at)));
+            let ending = match answer.filter(|answer| !matches!(answer.arrival, Arrival::At(_))) {
+                Some(lost) => format!("{client} never gets the answer of {}", names.actor(lost.from)),
+                None => format!("{client} {}", outcome(names, *request)),
+            };
             let is_write = story.trace().operation(*request).kind.is_write() && story.knows_holdings();
             match holders.len() {
                 _ if !is_write => ending,
@@ -43,13 +59,21 @@ fn plain(names: Names<'_>, beat: &Beat) -> String {
                 _ => format!("{ending}. {} it", names.doing(holders, ["has", "have"])),
             }
         }
-        BeatKind::Drops { write, nodes } => format!("{} {}", names.doing(nodes, ["drops", "drop"]), names.request(*write)),
-        BeatKind::Leads { node, voters } if voters.is_empty() => format!("{} becomes {}", names.actor(*node), names.leader()),
-        BeatKind::Leads { node, voters } => format!("{} is elected with {}", names.actor(*node), votes(story, voters)),
+        BeatKind::Drops { write, nodes } => {
+            format!("{} {}", names.doing(nodes, ["drops", "drop"]), names.request(*write))
+        }
+        BeatKind::Leads { node, voters } if voters.is_empty() => {
+            format!("{} becomes {}{}", names.actor(*node), names.leader(), names.group())
+        }
+        BeatKind::Leads { node, voters } => {
+            format!("{} is elected{} with {}", names.actor(*node), names.group(), votes(story, voters))
+        }
         BeatKind::StepsDown(node) => format!("{} steps down", names.actor(*node)),
-        BeatKind::LosesElection { node, voters } => format!("{} gets {}, and doesn’t win", names.actor(*node), votes(story, voters)),
+        BeatKind::LosesElection { node, voters } => {
+            format!("{} gets {}, and doesn’t win", names.actor(*node), votes(story, voters))
+        }
         BeatKind::Switches(switch, nodes) => names.doing(nodes, verb(*switch, beat.lines.is_empty())),
-        BeatKind::Line(line) => fault(names, &story.script[*line].verb),
+        BeatKind::Line(line) => fault(names, &story.script[*line].verb, &beat.lines),
         BeatKind::Says(caption) => story.scenario.narration().captions[*caption].1.clone(),
         BeatKind::Finding => String::new(),
     }
@@ -63,15 +87,21 @@ fn outcome(names: Names<'_>, at: OpAt) -> String {
         (Outcome::Ok, _) => "gets “ok”".into(),
         (Outcome::Fail, _) => "gets an error".into(),
         (Outcome::Unknown, Some(end_ns)) => {
-            format!("gets no {} in {}", if op.kind.is_write() { "“ok”" } else { "answer" }, span(end_ns - op.start_ns))
-        },
+            format!(
+                "gets no {} in {}",
+                if op.kind.is_write() { "“ok”" } else { "answer" },
+                span(end_ns - op.start_ns)
+            )
+        }
         (Outcome::Unknown, None) => "is still waiting at the end".into(),
     }
 }
 
 /// Says why the request of a row doesn't arrive.
 fn mishap(names: Names<'_>, beat: &Beat) -> String {
-    let Some(message) = beat.messages.first().map(|at| names.0.trace().message(*at)) else { return String::new() };
+    let Some(message) = beat.messages.first().map(|at| names.0.trace().message(*at)) else {
+        return String::new();
+    };
     match message.arrival {
         Arrival::Lost(_, Loss::Off) => format!(", but {} is down", names.actor(message.to)),
         Arrival::Lost(..) => format!(", but can’t reach {}", names.actor(message.to)),
@@ -96,22 +126,36 @@ const fn verb(switch: Switch, is_by_system: bool) -> [&'static str; 2] {
     }
 }
 
-/// The notation's sentence, unless that lists many names.
-fn fault(names: Names<'_>, verb: &Verb) -> String {
-    let trace = names.0.trace();
+/// The notation's sentence, unless that lists many names. `lines` has several cuts if they start at the same nodes.
+fn fault(names: Names<'_>, verb: &Verb, lines: &[usize]) -> String {
+    let (story, trace) = (names.0, names.0.trace());
     let nodes = |peers: &[Peer]| -> Vec<ActorAt> {
-        peers.iter().filter_map(|peer| if let Peer::Node(id) = peer { trace.place(Actor::Node(*id)) } else { None }).collect()
+        peers
+            .iter()
+            .filter_map(|peer| if let Peer::Node(id) = peer { trace.place(Actor::Node(*id)) } else { None })
+            .collect()
     };
-    let written = || notation::sentence(names.0.scenario.now(), verb, span);
-    let words = match verb {
-        Verb::Split(groups) if groups.iter().all(|group| !nodes(group).is_empty()) => {
-            let sides: Vec<String> = groups.iter().map(|group| names.nodes(&nodes(group))).collect();
-            format!("the network splits: {}", sides.join(" | "))
-        }
-        Verb::Cut(one, other, false) if !nodes(one).is_empty() && !nodes(other).is_empty() && one.len() + other.len() > 2 => {
-            return format!("{} cut off from {}", names.doing(&nodes(one), ["is", "are"]), names.nodes(&nodes(other)));
-        }
-        _ => written(),
+    let are_nodes = |peers: &[Peer]| !peers.is_empty() && nodes(peers).len() == peers.len();
+    let far_end = |line: &usize| {
+        if let Verb::Cut(_, other, _) = &story.script[*line].verb { other.to_vec() } else { Vec::new() }
     };
-    words.strip_prefix("the ").map_or(words.clone(), |rest| format!("The {rest}"))
+    let far: Vec<Peer> = lines.iter().flat_map(far_end).collect();
+    match verb {
+        Verb::Split(groups) if groups.len() > 2 => format!("The network splits into {} parts", groups.len()),
+        Verb::Split(groups) if groups.len() == 2 && groups.iter().all(|group| !nodes(group).is_empty()) => {
+            let [one, other] = [&groups[0], &groups[1]].map(|group| nodes(group));
+            let smaller = if other.len() < one.len() { other } else { one };
+            format!("A split cuts {} off from the other nodes", names.nodes(&smaller))
+        }
+        Verb::Cut(one, _, false) if are_nodes(one) && are_nodes(&far) && one.len() + far.len() > 2 => {
+            format!("{} cut off from {}", names.doing(&nodes(one), ["is", "are"]), names.others(&nodes(&far)))
+        }
+        _ => {
+            let written = lines
+                .iter()
+                .map(|line| notation::sentence(story.scenario.now(), &story.script[*line].verb, span));
+            let words = written.collect::<Vec<_>>().join(", and ");
+            words.strip_prefix("the ").map_or_else(|| words.clone(), |rest| format!("The {rest}"))
+        }
+    }
 }

@@ -9,4 +9,5 @@ mod members;
 mod moving;
 mod multi_leader;
 mod seeds;
+mod story;
 mod systems;

@@ -23,6 +23,7 @@ mod promises;
 pub mod raft;
 mod recount;
 mod script;
+pub mod story;
 pub mod systems;
 
 pub use draw::address;

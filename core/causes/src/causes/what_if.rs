@@ -12,13 +12,15 @@ use alloc::{format, rc::Rc, string::String, vec::Vec};
 use quorate_model::{
     consistency::{Guarantee, Untested},
     metrics::{Latencies, Operations},
+    real_systems::Chosen,
     scenario::{Edit, Scenario, ScriptLine},
     search::{self, Property, Worth},
-    trace::Outcome,
     util::OrderBy,
 };
 
 const MAX: usize = 2;
+/// The most cures of a real system that are compared.
+const MAX_OWN: usize = 2;
 
 /// Another run in which the worst fact is gone or smaller.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -34,7 +36,7 @@ pub struct WhatIf {
     pub refused: u64,
     /// True if the fact's own request is one of them. It isn't saved there, but nobody is told that it is.
     pub refuses_subject: bool,
-    /// The mean time of a write without any fault, now and there. `None` if it stays about the same.
+    /// The mean time of the writes that get their "ok" in both runs, now and there. `None` if it stays about the same.
     pub write_ns: Option<[u64; 2]>,
     /// The same for reads.
     pub read_ns: Option<[u64; 2]>,
@@ -42,7 +44,7 @@ pub struct WhatIf {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Proposal {
-    /// A setting, without the suffix of a lane, and its new value.
+    /// A setting, without the suffix of a lane, and its new value. For a real system, it is `set`, with all its own settings.
     Cure(&'static str, String),
     Without(Suspect),
 }
@@ -95,8 +97,37 @@ fn setting(scenario: &Scenario, lane: usize, key: &str, value: &str) -> Edit {
 fn is_sound(here: &Replay, fact: &Fact, (key, value): (&'static str, &str)) -> bool {
     let Some(property) = property(fact, &here.scenario) else { return false };
     let changed = here.scenario.only_mode(here.lane).edited(&Edit::set(key, value));
-    here.scenario.modes()[here.lane].system.is_none()
+    here.scenario.modes()[here.lane].system.is_some() == (key == "set")
         && changed.is_ok_and(|changed| search::worth_of(&changed, property, &[key]) != Worth::Luck)
+}
+
+/// The settings of a real system with one other value. Then the same for settings with which its writes wait for a follower.
+fn own_settings(here: &Replay) -> Vec<(&'static str, String)> {
+    let Some(chosen) = here.scenario.modes().get(here.lane).and_then(|mode| mode.system.as_ref()) else {
+        return Vec::new();
+    };
+    let mut all = Vec::new();
+    for base in [chosen.clone()].into_iter().chain(chosen.waiting_for_a_follower()) {
+        for (key, value) in
+            base.settings().flat_map(|it| it.offered().into_iter().map(|value| (it.key, value)))
+        {
+            let mut changed = base.clone();
+            if changed.set(key, &value).is_ok() && changed != *chosen && !all.contains(&changed) {
+                all.push(changed);
+            }
+        }
+    }
+    // A word such as `majority` stays right when the cluster grows, and a number doesn't.
+    all.order_by_key(|changed| {
+        let values = || {
+            chosen
+                .settings()
+                .map(|it| [changed, chosen].map(|of| of.get(it.key)))
+                .filter(|[new, old]| new != old)
+        };
+        (values().count(), values().any(|[new, _]| new.parse::<u32>().is_ok()))
+    });
+    all.iter().map(Chosen::address).map(|[_, settings]| ("set", settings)).collect()
 }
 
 async fn cures(
@@ -107,7 +138,8 @@ async fn cures(
 ) -> Result<(), Unknown> {
     let has_messages = inquiry.observer.plays == Plays::Messages;
     let mut candidates = Vec::new();
-    for (key, value) in (inquiry.observer.cures)(&here.scenario) {
+    let own = if has_messages { own_settings(here) } else { Vec::new() };
+    for (key, value) in (inquiry.observer.cures)(&here.scenario).into_iter().chain(own) {
         if has_messages && !is_sound(here, fact, (key, &value)) {
             continue;
         }
@@ -125,8 +157,12 @@ async fn cures(
             fate.eases(fact) && !is_slight && instead(fact, &here.seen, &there.seen).is_none()
         };
         if helps {
+            // Runs of real systems are long, and only one of their cures is offered.
+            if key == "set" && candidates.len() == MAX_OWN {
+                break;
+            }
             let (proposal, refused) =
-                (Proposal::Cure(key, value), successes(&here.seen).saturating_sub(successes(&there.seen)));
+                (Proposal::Cure(key, value), here.seen.successes().saturating_sub(there.seen.successes()));
             let (lane, fact, scenario) = (here.lane, fact.clone(), there.scenario.clone());
             let refuses_subject = fact.request().is_some_and(|it| !there.seen.answered.contains(it));
             candidates.push((
@@ -146,7 +182,9 @@ async fn cures(
         }
     }
     candidates.order_by_key(|(there, it)| {
-        (it.fate != Fate::Gone, it.refused, mean_ns(&there.seen, Operations::Writes))
+        // A real system's cures already have their order.
+        let is_own = matches!(it.proposal, Proposal::Cure("set", _));
+        (it.fate != Fate::Gone, it.refused, mean_ns(&there.seen, Operations::Writes).filter(|_| !is_own))
     });
     for (there, what_if) in candidates {
         let is_alike = |other: &WhatIf| matches!((&other.proposal, &what_if.proposal), (Proposal::Cure(one, _), Proposal::Cure(two, _)) if one == two);
@@ -174,11 +212,6 @@ fn is_cured(fact: &Fact, here: &Observation, there: &Observation) -> bool {
     !has(there, fact.kind) && !has_gap && !stops_failover && !there.facts.iter().any(is_new_trouble)
 }
 
-fn successes(seen: &Observation) -> u64 {
-    seen.trace.iter().flat_map(|trace| &trace.operations).filter(|op| op.outcome == Outcome::Ok).count()
-        as u64
-}
-
 fn mean_ns(seen: &Observation, operations: Operations) -> Option<u64> {
     Latencies::of(seen.trace.as_ref()?, operations).mean_ns()
 }
@@ -201,7 +234,7 @@ async fn distrusted(
     else {
         return Ok(None);
     };
-    if successes(&after.seen) < successes(&before.seen) {
+    if after.seen.successes() < before.seen.successes() {
         return Ok(None);
     }
     let until_ns = there.scenario.experiment().until_ns();
@@ -220,9 +253,17 @@ async fn distrusted(
             return Ok(None);
         }
     }
-    let price = |operations| {
-        let (now, then) = mean_ns(&before.seen, operations).zip(mean_ns(&after.seen, operations))?;
-        super::claim::differ(now, then).then_some([now, then])
-    };
-    Ok(Some(WhatIf { write_ns: price(Operations::Writes), read_ns: price(Operations::Reads), ..what_if }))
+    let runs = [here, there].map(|replay| &*replay.seen);
+    Ok(Some(WhatIf { write_ns: price(runs, true), read_ns: price(runs, false), ..what_if }))
+}
+
+/// The mean time of the writes or the reads that succeed in both runs. `None` if it is about the same.
+fn price([here, there]: [&Observation; 2], of_writes: bool) -> Option<[u64; 2]> {
+    let pairs = here.trace.as_ref()?.operations.iter().zip(&there.trace.as_ref()?.operations);
+    let same = pairs.filter(|(one, other)| one.kind.is_write() == of_writes && one.kind == other.kind);
+    let times = same
+        .filter_map(|(one, other)| Some([one.done_ns()? - one.start_ns, other.done_ns()? - other.start_ns]));
+    let (count, sums) =
+        times.fold((0, [0, 0]), |(count, [now, then]), [one, other]| (count + 1, [now + one, then + other]));
+    super::claim::differ(sums[0], sums[1]).then(|| sums.map(|sum| sum / count))
 }

@@ -32,7 +32,7 @@ fn words(news: News, algorithm: Algorithm) -> Words {
             "That is a bug in Quorate. Please report this link.".into(),
         ),
         News::Partly { stopped, unharmed, gap_ns, is_over } => (
-            if is_over { format!("Only {stopped} had no leader, for up to {}.", nearest_ms(gap_ns)) } else { format!("Only {stopped} stopped, and had no leader at the end.") },
+            if is_over { format!("Only {stopped} had no leader, for up to {}.", nearest_ms(gap_ns)) } else { format!("Only {stopped} had no leader at the end.") },
             format!("Each partition has a group of its own, and {unharmed} never lost a leader."),
         ),
         News::Compared { writes, acknowledged, lost } => compared(writes, acknowledged, lost),

@@ -216,12 +216,13 @@ fn partly(story: &Story) -> Option<News> {
         groups::all(story).into_iter().partition(|group| groups::stopped_ns(story, group) > 0);
     let gap_ns = stopped.iter().map(|group| groups::stopped_ns(story, group)).max()?;
     let is_led = |group: &RaftGroup| group.leader(story.end_ns()).is_some();
+    let is_over = stopped.iter().all(is_led);
     (story.stale_reads.is_empty() && !unharmed.is_empty() && unharmed.iter().all(is_led)).then(|| {
         News::Partly {
-            stopped: groups::keys(story, stopped.iter()),
+            stopped: groups::keys(story, stopped.iter().filter(|group| is_over || !is_led(group))),
             unharmed: groups::keys(story, unharmed.iter()),
             gap_ns,
-            is_over: stopped.iter().all(is_led),
+            is_over,
         }
     })
 }

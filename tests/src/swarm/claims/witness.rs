@@ -91,8 +91,10 @@ impl Witness {
             }
             (FactKind::Halted, _) => trace.events.iter().any(|it| matches!(it.what, EventKind::Halted(_))),
             (FactKind::Failover, _) if !is_raft => {
-                let has_failover =
-                    trace.events.iter().any(|it| it.at_ns > 0 && matches!(it.what, EventKind::Leads { .. }));
+                let leads = || trace.events.iter().filter(|it| matches!(it.what, EventKind::Leads { .. }));
+                let first: Vec<_> =
+                    leads().filter(|it| it.at_ns == 0).map(|it| (it.actor, it.what.partition())).collect();
+                let has_failover = leads().any(|it| !first.contains(&(it.actor, it.what.partition())));
                 return (!has_failover).then_some(None);
             }
             (FactKind::Behind, Subject::Node(id)) => {

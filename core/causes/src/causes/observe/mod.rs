@@ -11,7 +11,11 @@ pub use traces::{LEADERS, RAFT, TIMELINE};
 use super::{Fact, Request};
 use crate::causes::FactKind;
 use alloc::{string::String, vec::Vec};
-use quorate_model::{scenario::Scenario, trace::Trace, util::OrderBy};
+use quorate_model::{
+    scenario::Scenario,
+    trace::{Outcome, Trace},
+    util::OrderBy,
+};
 
 pub struct Observer {
     /// The number of runs that the view shows side by side.
@@ -57,6 +61,12 @@ impl Observation {
     fn new(mut facts: Vec<Fact>, steps: u64) -> Self {
         facts.order_by_key(|fact| (fact.kind.rank(), fact.at_ns));
         Observation { facts, trace: None, answered: Vec::new(), tested: Vec::new(), noise: 0, steps }
+    }
+
+    /// The number of requests that get an "ok".
+    pub(super) fn successes(&self) -> u64 {
+        self.trace.iter().flat_map(|trace| &trace.operations).filter(|op| op.outcome == Outcome::Ok).count()
+            as u64
     }
 
     pub(super) fn twin(&self, fact: &Fact) -> Option<&Fact> {

@@ -9,7 +9,7 @@ use quorate_model::{
     results::Play,
     scenario::Scenario,
     search,
-    trace::{Actor, EventKind, Keeps, Trace},
+    trace::{Actor, Event, EventKind, Keeps, Trace},
     util::distinct,
 };
 
@@ -72,7 +72,10 @@ fn add_leadership(record: &mut Record<'_>, trace: &Trace) {
     if is_unled {
         record.add_at_end(FactKind::NoLeader);
     }
-    if leads().any(|event| event.at_ns > 0) {
+    // A leader that comes back replaces nobody.
+    let first =
+        |event: &Event| leads().find(|it| it.at_ns == 0 && it.what.partition() == event.what.partition());
+    if leads().any(|event| first(event).is_none_or(|first| first.actor != event.actor)) {
         record.add_failover(unled_ns);
     }
 }

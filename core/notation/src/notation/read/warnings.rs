@@ -156,7 +156,7 @@ fn of_events(
         let name = |peer: Peer| source.cast.text(&format!("{peer}"));
         has_roles |= verb.has_role();
         match (verb, verb.request_options()) {
-            (Verb::Kill(_) | Verb::Crash(_) | Verb::Pause(..), _) => down.extend(nodes),
+            (Verb::Kill(_) | Verb::Crash(_) | Verb::Pause(..) | Verb::Stop(_), _) => down.extend(nodes),
             (Verb::Up(unit), _) => {
                 let (before, nodes) = (down.len(), nodes.collect::<Vec<_>>());
                 down.retain(|id| !nodes.contains(id));

@@ -238,7 +238,8 @@ impl Report<'_> {
     fn lagged(&self, read: OpAt) -> Option<Evidence> {
         let (trace, read) = (self.lane.trace, self.lane.trace.operation(read));
         let node = read.answered_by.filter(|_| trace.keeps == Keeps::Log)?;
-        let write = missed_write(trace, read, |_| true)?;
+        let write =
+            missed_write(trace, read, |_| true).filter(|write| trace.stored_value(write) != read.result)?;
         let mut position_in_log = None;
         for event in
             trace.events[..trace.events_until(read.start_ns)].iter().filter(|event| event.actor == node)

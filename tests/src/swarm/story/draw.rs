@@ -1,0 +1,89 @@
+//! Writes a scenario as a reader might: any system or protocol, long names, and a few faults among a few requests.
+
+use crate::swarm::draw::Dice;
+use quorate_core::real_systems;
+
+const PROTOCOLS: [&str; 10] = [
+    "replication: leader",
+    "replication: leader\nacknowledge: semi 1",
+    "replication: leaderless",
+    "replication: leaderless\nwrite quorum: 1\nread quorum: 1",
+    "replication: multi",
+    "replication: raft",
+    "replication: paxos",
+    "replication: zab",
+    "replication: raft\npartitioning: range\nsplit points: h, p\ngroup per partition: on",
+    "replication: leader\nfailure detection: timeout 1 s",
+];
+const NAMES: [&str; 5] = ["n", "db-", "broker-10", "es-data-hot-", "orders-replica-eu-"];
+const CLIENTS: [[&str; 3]; 2] = [["Ann", "Ben", "Cleo"], ["Checkout", "Warehouse", "Support"]];
+const KEYS: [&str; 3] = ["x", "invoice", "shipping-address"];
+const VALUES: [&str; 3] = ["", "plan-", "booked-by-guest-"];
+const LENGTHS_MS: [u32; 6] = [50, 400, 3_000, 20_000, 60_000, 120_000];
+
+pub fn text(seed: u64) -> String {
+    let dice = &mut Dice::new(seed, "story");
+    let systems: Vec<&str> = real_systems::all().map(|system| system.id).collect();
+    let rules = if dice.chance(50) {
+        dice.one_of(&PROTOCOLS).to_string()
+    } else {
+        format!("system: {}", dice.one_of(&systems))
+    };
+    let name = *dice.one_of(&NAMES);
+    let nodes: Vec<String> = (1..=dice.between(3, 9)).map(|number| format!("{name}{number}")).collect();
+    let nodes: Vec<&str> = nodes.iter().map(String::as_str).collect();
+    let (clients, length_ms) = (*dice.one_of(&CLIENTS), *dice.one_of(&LENGTHS_MS));
+    let (key, value) = (*dice.one_of(&KEYS), *dice.one_of(&VALUES));
+    let mut lines: Vec<(u32, String)> = Vec::new();
+    for number in 1..=dice.between(2, 7) {
+        let (client, key) = (*dice.one_of(&clients), if dice.chance(20) { "label" } else { key });
+        let request = if number == 1 || dice.chance(50) {
+            format!("writes {key} = {value}{number}")
+        } else {
+            format!("reads {key}")
+        };
+        let via = if dice.chance(25) { format!(" via {}", dice.one_of(&nodes)) } else { String::new() };
+        lines.push((dice.between(0, length_ms * 9 / 10), format!("{client} {request}{via}")));
+    }
+    for _ in 0..dice.between(1, 3) {
+        // Faults matter most next to a request.
+        let near_ms = dice.one_of(&lines).0;
+        let at_ms = (near_ms + *dice.one_of(&[0, 2, 5, length_ms / 20])).saturating_sub(*dice.one_of(&[
+            0,
+            0,
+            length_ms / 20,
+        ]));
+        let (fault, repair) = fault(dice, &nodes, clients, length_ms);
+        lines.push((at_ms.min(length_ms - 1), fault));
+        let repaired_ms = at_ms + dice.between(1, length_ms);
+        lines.extend(repair.filter(|_| repaired_ms < length_ms).map(|repair| (repaired_ms, repair)));
+    }
+    lines.sort_by_key(|(at_ms, _)| *at_ms);
+    let lines: Vec<String> = lines.iter().map(|(at_ms, line)| format!("at {at_ms} ms {line}")).collect();
+    let (nodes, clients) = (nodes.join(", "), clients.join(", "));
+    format!("{rules}\nnodes: {nodes}\nclients: {clients}\nrun for: {length_ms} ms\n{}\n", lines.join("\n"))
+}
+
+/// A fault, and the line that ends it.
+fn fault(
+    dice: &mut Dice,
+    nodes: &[&str],
+    [client, ..]: [&str; 3],
+    length_ms: u32,
+) -> (String, Option<String>) {
+    let last = nodes.len() as u32 - 1;
+    // The first node usually leads.
+    let at = if dice.chance(50) { 0 } else { dice.between(0, last) as usize };
+    let (node, next, heal) = (nodes[at], nodes[(at + 1) % nodes.len()], Some("the network heals".into()));
+    let (left, right) = nodes.split_at(dice.between(1, last) as usize);
+    match dice.between(0, 7) {
+        0 => (format!("{node} crashes"), Some(format!("{node} comes back"))),
+        1 => (format!("{node} loses power"), Some(format!("{node} comes back"))),
+        2 => (format!("{node} pauses for {} ms", length_ms / 2), None),
+        3 => (format!("the link between {node} and {next} fails"), heal),
+        4 => (format!("the link from {node} to {next} fails"), heal),
+        5 => (format!("{node} is {} ms slower", length_ms / 10), None),
+        6 => (format!("the clock of {node} is {} ms ahead", length_ms / 2), None),
+        _ => (format!("the network splits into {}, {client} | {}", left.join(", "), right.join(", ")), heal),
+    }
+}

@@ -1,0 +1,94 @@
+//! Checks that a picture shows its rows, and that it can be read.
+
+use super::require;
+use quorate_core::trace::{ActorAt, Arrival, Message, Running};
+use quorate_figures::{
+    picture::{Element, Node, Part, legible::illegible},
+    story::{Diagram, Story},
+};
+
+/// Arrows that are closer than this run together.
+const APART: f64 = 6.0;
+/// An arrow starts and ends this close to a lifeline.
+const NEAR: f64 = 8.0;
+
+pub(super) fn judge(story: &Story, diagram: &Diagram, room: (f64, f64)) -> Result<(), String> {
+    let (picture, size) = (&diagram.picture, diagram.picture.size());
+    require(size.0 <= room.0 && size.1 <= room.1, || format!("the picture needs {size:?}"))?;
+    let faults = illegible(picture);
+    require(faults.is_empty(), || faults.join(", "))?;
+    let mut texts = picture.descendants().into_iter().filter(|it| it.tag() == "text");
+    require(texts.all(|text| text.number("font-size") >= 13.0), || "some type is under 13 px".into())?;
+    let tinted = picture.descendants().into_iter().filter(|it| it.attribute("class") == Some("fact")).count();
+    require(tinted == 1, || format!("{tinted} rows are tinted"))?;
+    arrows(story, diagram)?;
+    diagram.columns.iter().try_for_each(|(actors, _)| column(story, diagram, actors))
+}
+
+/// The two ends of a straight line: x, y, x, y.
+fn ends(line: &Element) -> [f64; 4] {
+    let numbers =
+        line.attribute("d").unwrap_or_default().split(['M', 'L', ' ', ',']).filter_map(|it| it.parse().ok());
+    numbers.collect::<Vec<f64>>().try_into().expect("a straight line")
+}
+
+fn arrows(story: &Story, diagram: &Diagram) -> Result<(), String> {
+    let x = |actor| {
+        diagram.columns.iter().find(|(actors, _)| actors.contains(&actor)).map_or(f64::NAN, |(_, x)| *x)
+    };
+    let mut drawn: Vec<(&Message, [f64; 4])> = Vec::new();
+    for arrow in diagram.picture.descendants() {
+        let (Some(Part::Message(_, at)), [Node::Element(shaft), ..]) = (arrow.part(), arrow.nodes()) else {
+            continue;
+        };
+        let (message, [start, y, end, _]) = (story.trace().message(at), ends(shaft));
+        let (from, to) = (x(message.from), x(message.to));
+        let is_on_its_way =
+            (0.0..1.0).contains(&((end - start) / (to - from))) && (start - from).abs() <= NEAR;
+        let has_arrived = matches!(message.arrival, Arrival::At(_));
+        require(is_on_its_way && has_arrived == ((end - to).abs() <= NEAR), || {
+            format!("{message:?} goes from {start} to {end}")
+        })?;
+        // Copies from one node, and answers to one node, share their line.
+        let is_clear = |(other, line): &(&Message, [f64; 4])| {
+            (line[1] - y).abs() >= APART || other.from == message.from || other.to == message.to
+        };
+        require(drawn.iter().all(is_clear), || format!("{message:?} runs into another arrow"))?;
+        drawn.push((message, [start, y, end, y]));
+    }
+    Ok(())
+}
+
+/// A column has a whole name, and its band fits each of its nodes in each row.
+fn column(story: &Story, diagram: &Diagram, actors: &[ActorAt]) -> Result<(), String> {
+    let places: Vec<usize> =
+        story.nodes().enumerate().filter(|(_, node)| actors.contains(node)).map(|(at, _)| at).collect();
+    let all = diagram.picture.descendants();
+    let Some(group) =
+        all.iter().find(|it| it.part() == Some(Part::Actor(0, actors[0]))).filter(|_| !places.is_empty())
+    else {
+        return require(places.is_empty(), || "a column isn't drawn".into());
+    };
+    let (inside, name) = (group.descendants(), story.trace().name(actors[0]));
+    let mut label: Vec<&Element> = inside.iter().copied().filter(|it| it.tag() == "text").collect();
+    label.sort_by(|one, other| one.number("y").total_cmp(&other.number("y")));
+    let words = label
+        .iter()
+        .flat_map(|text| text.nodes())
+        .filter_map(|node| if let Node::Text(it) = node { Some(&**it) } else { None });
+    require(words.collect::<String>().starts_with(&name), || format!("the name {name} isn't whole"))?;
+    let bands: Vec<&Element> =
+        inside.into_iter().filter(|it| it.attribute("class") == Some("band")).collect();
+    for (row, y) in &diagram.rows {
+        let here: Vec<_> =
+            bands.iter().filter(|band| (ends(band)[1]..ends(band)[3]).contains(&(y + 1.0))).collect();
+        for state in places.iter().map(|at| &row.nodes[*at]) {
+            let is_down = state.running != Running::On || !state.is_member;
+            let fits = here.is_empty() == (state.writes.is_empty() && !is_down)
+                && here.iter().all(|band| band.attribute("stroke-dasharray").is_some() == is_down)
+                && *state == row.nodes[places[0]];
+            require(fits, || format!("the band of {name} doesn't show {state:?}"))?;
+        }
+    }
+    Ok(())
+}
