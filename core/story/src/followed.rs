@@ -210,8 +210,8 @@ fn copying(story: &Story, write: OpAt, changes: &[Change], most_needed: usize) -
         let kind = BeatKind::Copies { write, from, reached, missed };
         let until_ns = own[own.len() - 1].at_ns;
         beats.push(Beat {
-            messages,
             until_ns,
+            messages,
             ..Beat::new(kind, (own[0].at_ns, own[0].event), Weight::Minor)
         });
     }

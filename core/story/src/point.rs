@@ -130,19 +130,13 @@ impl Fact {
             ) => op == *request,
             _ => false,
         };
-        match beats.iter_mut().find(|beat| shows_it(beat)) {
-            Some(beat) => beat.weight = Weight::Fact,
-            None => {
-                let messages = self.delivery(trace).into_iter().collect();
-                beats.retain(|beat| {
-                    !matches!(beat.kind, BeatKind::Copies { .. }) || beat.messages != messages
-                });
-                beats.push(Beat {
-                    messages,
-                    ..Beat::new(BeatKind::Finding, (self.at_ns, self.event), Weight::Fact)
-                });
-            }
+        if let Some(beat) = beats.iter_mut().find(|beat| shows_it(beat)) {
+            beat.weight = Weight::Fact;
+            return;
         }
+        let messages = self.delivery(trace).into_iter().collect();
+        beats.retain(|beat| !matches!(beat.kind, BeatKind::Copies { .. }) || beat.messages != messages);
+        beats.push(Beat { messages, ..Beat::new(BeatKind::Finding, (self.at_ns, self.event), Weight::Fact) });
     }
 
     /// The message with which one write meets the other, if the fact happens when it arrives.
@@ -190,7 +184,7 @@ pub(crate) fn choose(
             setup.0.experiment().script().iter().find(|line| line.verb.request_options().is_none());
         let writes = || operations(trace).filter(|(_, op)| op.kind.is_write() && op.outcome == Outcome::Ok);
         let after_fault = fault_ns.and_then(|line| writes().find(|(_, op)| op.start_ns >= line.at_ns));
-        after_fault.or_else(|| writes().last()).or_else(|| operations(trace).next()).map(|(at, _)| at)
+        after_fault.or_else(|| writes().next_back()).or_else(|| operations(trace).next()).map(|(at, _)| at)
     };
     wished.or(facts.first()).copied().unwrap_or_else(|| fine(trace, telling()))
 }

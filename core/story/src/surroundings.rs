@@ -120,7 +120,7 @@ fn leaders(story: &Story) -> Vec<Beat> {
         match event.what {
             // The first leader is part of the scene, unless the story is about its election.
             EventKind::Leads { .. } if event.at_ns == 0 || (!is_led && at != story.fact.event) => {
-                is_led = true
+                is_led = true;
             }
             EventKind::Leads { .. } => {
                 let won = run.zip(candidacies.iter().find(|it| it.won_ns == Some(event.at_ns)));

@@ -137,7 +137,7 @@ fn fault(names: Names<'_>, verb: &Verb, lines: &[usize]) -> String {
     };
     let are_nodes = |peers: &[Peer]| !peers.is_empty() && nodes(peers).len() == peers.len();
     let far_end = |line: &usize| {
-        if let Verb::Cut(_, other, _) = &story.script[*line].verb { other.to_vec() } else { Vec::new() }
+        if let Verb::Cut(_, other, _) = &story.script[*line].verb { other.clone() } else { Vec::new() }
     };
     let far: Vec<Peer> = lines.iter().flat_map(far_end).collect();
     match verb {

@@ -164,7 +164,8 @@ fn effect(changes: &[Suspect], replays @ [here, there]: [&Replay; 2]) -> Option<
         here.seen.facts.iter().filter(is_after).find(|fact| Fate::of(fact, &there.seen) != Fate::Same);
     let prevented = there.seen.facts.iter().find(|fact| Fate::of(fact, &here.seen) == Fate::Gone);
     // A repair is no cause. A change only helps if no more requests fail with it, and a scenario without an example has no changes.
-    let brought = brought.filter(|_| changes.iter().all(Suspect::can_be_blamed));
+    let has_repair = changes.iter().any(|it| matches!(it.kind, SuspectKind::Line(..)) && !it.can_be_blamed());
+    let brought = brought.filter(|fact| !has_repair || Fate::of(fact, &there.seen) != Fate::Gone);
     let helps = !here.scenario.preset().is_blank() && here.seen.successes() >= there.seen.successes();
     let all = [(ClaimKind::Cause, brought), (ClaimKind::Prevention, prevented.filter(|_| helps))];
     let (kind, fact) = all
