@@ -67,7 +67,7 @@ fn noise_in_a_sample_is_no_cure() {
     );
 }
 
-/// All that a text's view says, with ordinary spaces: its headline, its causes and what would help.
+/// The headline, causes and cures of a text, with ordinary spaces.
 fn words(text: &str) -> (String, Explanation) {
     let read = from_text(text);
     assert_eq!(read.warnings, [], "{text}");

@@ -1,4 +1,4 @@
-//! Which fact a story chooses, and its sentences.
+//! Checks the fact that a story chooses, and its sentences.
 
 use quorate_core::{
     scenario::{self, Pane, Scenario},

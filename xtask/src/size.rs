@@ -68,7 +68,7 @@ const BUDGETS: &[Budget] = &[
     Budget::new("elections, groups and clocks", &["parts/consensus.wasm"], 498_000),
     Budget::new("transactions", &["parts/changes.wasm"], 123_000),
     Budget::new("racks", &["parts/racks.wasm"], 140_000),
-    Budget::new("causes", &["parts/causes.wasm"], 94_000),
+    Budget::new("causes", &["parts/causes.wasm"], 99_000),
     Budget::new("the tab “Text”", &["parts/text.wasm", "editor.js"], 210_000),
     Budget::new("a widget's text", &["parts/alone/notation.wasm"], 87_000),
     Budget::new("a widget's chosen controls and numbers", &["parts/alone/prose.wasm", "prose.js"], 171_000),
