@@ -1,8 +1,6 @@
 //! The story of a run: the one fact that matters, and the steps that lead to it.
 //!
-//! ```text
-//! Played ─▶ Point ─▶ Beats ─ as many as fit ─▶ Rows, with their messages and what each node holds
-//! ```
+//! A run has one [`Point`]. Each step is a [`Beat`], and the beats that fit become [`Row`]s, which add the state of each node.
 //!
 //! It has no words and no layout. `quorate-core` doesn't pass this crate on, so its types may change.
 #![no_std]

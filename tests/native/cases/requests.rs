@@ -118,7 +118,7 @@ fn takeovers<'a>(subject: &'a Subject) -> impl Iterator<Item = &'a Event> {
     trace(subject).events.iter().filter(|event| matches!(event.what, EventKind::Leads { .. }))
 }
 
-/// The lines of the trace that have these words, with single spaces. `…` stands for any words.
+/// Finds the lines of the trace that contain these words. Repeated spaces count as one, and `…` matches anything.
 fn events(subject: &Subject, words: &str) -> Vec<String> {
     let described = describe(trace(subject));
     let lines = described.lines().skip(1).take_while(|line| *line != "operations");

@@ -6,9 +6,9 @@ use quorate_tests::swarm::story::{ROOMS, judge, story, text, try_seed};
 
 #[test]
 fn stories_agree_with_their_runs_and_fit_a_desktop_and_a_phone() {
-    // In seed 143, the "ok" of a lost write never reaches its client.
+    // In seed 143, the "ok" of a lost write never reaches its client. In 3,437, a crashed node refuses a connection.
     let failure = |seed| try_seed(seed).err().map(|failure| format!("seed {seed}: {failure}"));
-    let failures: Vec<String> = (0..150).filter_map(failure).collect();
+    let failures: Vec<String> = (0..150).chain([3_437]).filter_map(failure).collect();
     assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
 

@@ -22,7 +22,9 @@ pub(super) fn judge(story: &Story, diagram: &Diagram) -> Result<(), String> {
                 .enumerate()
                 .any(|(at, it)| it == node && pair.iter().all(|row| row.nodes[at].running != Running::On))
         };
-        let mut senders = pair[1].beat.messages.iter().map(|at| story.trace().message(*at));
+        let messages = pair[1].beat.messages.iter().map(|at| story.trace().message(*at));
+        // After a crash, the machine still refuses connections.
+        let mut senders = messages.filter(|message| message.topic != Topic::Closed);
         // A message that was on its way outlives its sender.
         let is_wrong = senders.any(|message| is_down(message.from) && message.sent_ns > pair[1].state_ns);
         require(!is_wrong, || format!("in {:?}, a node that is down sends a message", pair[1].beat))?;
