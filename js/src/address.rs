@@ -1,11 +1,11 @@
 use crate::error::{ApiError, ErrorCode};
 use crate::text::TextRemark;
 use crate::value::Value;
-use quorate_core::{
-    notation,
+use quorate_model::{
     scenario::{self, Scenario},
     util::limit,
 };
+use quorate_notation::notation;
 use serde::Deserialize;
 use tsify::Tsify;
 

@@ -5,8 +5,8 @@ pub(crate) use quorate_js_keys::call::{
 };
 
 use crate::{address::Address, error::ApiError, read_cluster::ClusterOutput};
-use quorate_core::util::limit;
 use quorate_js_keys::call::{read, read_text};
+use quorate_model::util::limit;
 use serde::{Serialize, de::DeserializeOwned};
 use tsify::{Ts, Tsify};
 

@@ -5,9 +5,9 @@ use crate::error::{ApiError, ErrorCode};
 use crate::instant::HistoryTime;
 use crate::read::list;
 use crate::value::Value;
-use quorate_core::trace::Outcome;
-use quorate_core::util::limit;
-use quorate_core::{
+use quorate_model::trace::Outcome;
+use quorate_model::util::limit;
+use quorate_model::{
     consistency::{
         REPEATED_ID,
         linearizability::{History, Kind, Model, NewOperation, Proof, linearizable},

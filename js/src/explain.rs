@@ -4,16 +4,16 @@ use crate::{
     run::names::Nanoseconds,
     text::{CheckedExpectation, TextRemark},
 };
-use quorate_core::{
-    results::Run,
-    scenario::{Keys, Pane, Scenario},
-    util::at_once,
-};
 use quorate_figures::{
     Shared, catalog, explain,
     story::{self, Pins, Row, Story, Weight},
     timeline,
     view::{Results, SetupRow, SetupTable},
+};
+use quorate_model::{
+    results::Run,
+    scenario::{Keys, Pane, Scenario},
+    util::at_once,
 };
 use serde::Serialize;
 use tsify::{Ts, Tsify};
@@ -163,7 +163,7 @@ impl Explanation {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use quorate_core::scenario;
+    use quorate_model::scenario;
 
     #[test]
     fn every_view_has_a_headline_and_only_those_with_suspects_have_causes() {

@@ -6,11 +6,11 @@ use crate::{
     render::ThemeName,
     text::{CheckedExpectation, TextRemark},
 };
-use quorate_core::{results::Run, scenario::Scenario};
 use quorate_figures::{
     Shared, catalog,
     illustration::{self, Form, Options},
 };
+use quorate_model::{results::Run, scenario::Scenario};
 use serde::{Deserialize, Serialize};
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;

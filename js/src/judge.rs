@@ -3,13 +3,13 @@ use crate::{
     call::{Answer, answer},
     error::{ApiError, ErrorCode},
 };
-use quorate_core::{
-    notation::is_text,
+use quorate_figures::challenge::{self, Challenge, Judge, Stage, Verdict};
+use quorate_js_keys::call::read;
+use quorate_model::{
     scenario::{self, Scenario},
     util::{Named, at_once},
 };
-use quorate_figures::challenge::{self, Challenge, Judge, Stage, Verdict};
-use quorate_js_keys::call::read;
+use quorate_notation::notation::is_text;
 use serde::Serialize;
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;

@@ -5,8 +5,8 @@ use crate::error::{ApiError, ErrorCode};
 use crate::number::Integer;
 use crate::read_cluster::{ClusterOutput, OutputProblem};
 use crate::value::Value;
-use quorate_core::own_cluster::{Database, Domain, Rules, Scope, read};
-use quorate_core::util::either;
+use quorate_cluster::own_cluster::{Database, Domain, Rules, Scope, read};
+use quorate_model::util::either;
 use quorate_tool_cluster::cluster::judgement::{self, Judgement, LEVELS, UnknownName};
 use serde::{Deserialize, Serialize};
 use tsify::{Ts, Tsify};
@@ -150,7 +150,7 @@ impl ClusterJudgement {
 fn rules(options: &JudgeClusterOptions) -> Result<Rules, ApiError> {
     let Some(name) = &options.level else { return Ok(Rules::default()) };
     let level = LEVELS.into_iter().find(|level| level.label().eq_ignore_ascii_case(&name.replace('-', "_")));
-    let unknown = || format!("is unknown: use {}", either(&LEVELS.map(quorate_core::quorum::Level::label)));
+    let unknown = || format!("is unknown: use {}", either(&LEVELS.map(quorate_model::quorum::Level::label)));
     let level = level.ok_or_else(|| ApiError::new(ErrorCode::Range, "level", &unknown()))?;
     Ok(Rules { level, ..Rules::default() })
 }

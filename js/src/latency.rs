@@ -2,9 +2,9 @@
 
 use crate::error::{ApiError, ErrorCode};
 use crate::value::Value;
-use quorate_core::pbs::{Leg, Legs, Model};
-use quorate_core::scenario::{self, Code, Problem};
-use quorate_core::sim::{Latency, LatencyError};
+use quorate_model::pbs::{Leg, Legs, Model};
+use quorate_model::scenario::{self, Code, Problem};
+use quorate_model::sim::{Latency, LatencyError};
 use serde::Deserialize;
 use tsify::Tsify;
 

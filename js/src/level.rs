@@ -1,6 +1,6 @@
 use crate::error::ApiError;
 use crate::value::Value;
-use quorate_core::quorum::Level;
+use quorate_model::quorum::Level;
 use serde::{Deserialize, Serialize, Serializer};
 use tsify::Tsify;
 

@@ -2,7 +2,7 @@ pub mod state;
 
 use crate::call::{Answer, call};
 use crate::error::{ApiError, ErrorCode};
-use quorate_core::crdt::{
+use quorate_model::crdt::{
     Crdt, Footprint, GCounter, GSet, LwwMap, LwwRegister, MvRegister, OrSet, PnCounter, Rga, TwoPhaseSet,
 };
 use serde::{Deserialize, Serialize};

@@ -6,7 +6,8 @@ use crate::{
     level::LevelName,
     render::ThemeName,
 };
-use quorate_core::{
+use quorate_js_keys::words;
+use quorate_model::{
     hash,
     results::balanced_tokens,
     scenario::{
@@ -14,7 +15,6 @@ use quorate_core::{
     },
     util::{NodeId, Point, Unit, limit},
 };
-use quorate_js_keys::words;
 use serde::{Serialize, Serializer};
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;

@@ -2,10 +2,10 @@
 
 use crate::address::Address;
 use crate::error::{ApiError, ErrorCode};
-use quorate_core::results::{Racks, Run};
-use quorate_core::scenario::{Cluster, Edit, Scenario};
-use quorate_core::topology::Site;
-use quorate_core::util::{NodeId, Unit};
+use quorate_model::results::{Racks, Run};
+use quorate_model::scenario::{Cluster, Edit, Scenario};
+use quorate_model::topology::Site;
+use quorate_model::util::{NodeId, Unit};
 
 /// The scenario with the racks view shown and any comparison turned off.
 pub(crate) fn in_racks(scenario: Scenario) -> Scenario {

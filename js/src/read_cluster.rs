@@ -1,7 +1,7 @@
 use crate::call::{Answer, answer_in_rows, read_output};
 use crate::error::{ApiError, ErrorCode};
 use crate::value::Value;
-use quorate_core::own_cluster::{self as own, Cluster, NodeState, read, saved};
+use quorate_cluster::own_cluster::{self as own, Cluster, NodeState, read, saved};
 use serde::{Deserialize, Serialize, Serializer};
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;

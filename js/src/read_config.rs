@@ -4,8 +4,8 @@ use crate::call::{Answer, answer, read_optional, read_output};
 use crate::error::{ApiError, ErrorCode, nearest};
 use crate::read_cluster::ClusterOutput;
 use crate::value::Value;
-use quorate_core::real_systems::{Chosen, ConfigFile, LineEffect, SYSTEMS, find};
-use quorate_core::{
+use quorate_model::real_systems::{Chosen, ConfigFile, LineEffect, SYSTEMS, find};
+use quorate_model::{
     scenario::default_behaviour,
     util::{Named, either},
 };

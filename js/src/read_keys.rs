@@ -3,7 +3,7 @@
 use crate::call::{Answer, call_for_rows};
 use crate::error::{ApiError, ErrorCode};
 use crate::value::Value;
-use quorate_core::workload::{BadLine, KeyFileReader};
+use quorate_model::workload::{BadLine, KeyFileReader};
 use serde::{Deserialize, Serialize};
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;

@@ -4,14 +4,14 @@ use crate::error::{ApiError, ErrorCode};
 use crate::number::Integer;
 use crate::racks::in_racks;
 use crate::value::Value;
-use quorate_core::results::Run;
-use quorate_core::scenario::{self, Edit, Pane, Scenario, Theme};
 use quorate_figures::ring::Size;
 use quorate_figures::{
     catalog::{self, Drawing, Picture},
     picture::Palette,
 };
 use quorate_js_keys::words;
+use quorate_model::results::Run;
+use quorate_model::scenario::{self, Edit, Pane, Scenario, Theme};
 use serde::{Deserialize, Serialize};
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
@@ -146,7 +146,7 @@ pub fn render(address: Ts<Address>, options: Option<Ts<RenderOptions>>) -> Answe
 impl Svg {
     /// Draws the picture for an address. An address that is too long is treated as empty, as in `parse`.
     fn new(address: Address, options: &RenderOptions) -> Result<Self, ApiError> {
-        let is_text = matches!(&address, Address::Text(text) if quorate_core::notation::is_text(text));
+        let is_text = matches!(&address, Address::Text(text) if quorate_notation::notation::is_text(text));
         let scenario = if let Address::TooLong(_) = address {
             scenario::parse("").scenario
         } else {

@@ -18,13 +18,6 @@ use events::Events;
 use metrics::RunMetrics;
 use names::{ActorName, Digits, Nanoseconds};
 use operations::Operations;
-use quorate_core::results::Run;
-use quorate_core::{
-    results::{Play, Played},
-    scenario::{Pane, Scenario},
-    trace::{Ended, Trace},
-    util::{Digest, limit},
-};
 use quorate_figures::catalog;
 use quorate_figures::{
     Shared,
@@ -32,6 +25,13 @@ use quorate_figures::{
     story::Pins,
 };
 use quorate_js_keys::words;
+use quorate_model::results::Run;
+use quorate_model::{
+    results::{Play, Played},
+    scenario::{Pane, Scenario},
+    trace::{Ended, Trace},
+    util::{Digest, limit},
+};
 use raft::RunRaft;
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
@@ -261,8 +261,8 @@ fn check_length(trace: &Trace) -> Result<(), ApiError> {
 mod tests {
     use super::*;
     use crate::read::read;
-    use quorate_core::scenario;
-    use quorate_core::trace::{ActorAt, Event, EventKind};
+    use quorate_model::scenario;
+    use quorate_model::trace::{ActorAt, Event, EventKind};
     use serde_json::{Value as Json, json};
 
     fn result(address: &str, options: &str) -> Result<RunResult, ApiError> {

@@ -6,13 +6,13 @@ use crate::error::{ApiError, ErrorCode, nearest};
 use crate::number::Integer;
 use crate::run::names::{Digits, Nanoseconds};
 use crate::seed::Seed;
-use quorate_core::scenario::Scenario;
-use quorate_core::search::{
+use quorate_js_keys::words;
+use quorate_model::scenario::Scenario;
+use quorate_model::search::{
     self as engine, Bounds, FailureKind, FaultKind, FaultProperty, Level, Property, Question, Remedy, Report,
     Story, StoryStep,
 };
-use quorate_core::util::{Named, at_once, limit};
-use quorate_js_keys::words;
+use quorate_model::util::{Named, at_once, limit};
 use serde::{Deserialize, Serialize};
 use std::cell::RefCell;
 use tsify::{Ts, Tsify};

@@ -2,11 +2,9 @@ use crate::{
     address::Address,
     call::{Answer, answer, read_address},
 };
-use quorate_core::{
-    notation::{self, Reading, Remark},
-    scenario::Scenario,
-};
 use quorate_figures::{catalog, explain};
+use quorate_model::scenario::Scenario;
+use quorate_notation::notation::{self, Reading, Remark};
 use serde::Serialize;
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;

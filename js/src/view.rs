@@ -2,9 +2,9 @@
 
 use crate::address::Address;
 use crate::error::{ApiError, ErrorCode};
-use quorate_core::results::{Engines, Run};
-use quorate_core::scenario::Scenario;
 use quorate_figures::view::Entry;
+use quorate_model::results::{Engines, Run};
+use quorate_model::scenario::Scenario;
 
 /// Parses an address, and fails if the view can't show it. If the view suggests a fix that works, the error's hint is the
 /// corrected address.

@@ -2,10 +2,11 @@
 
 use minijinja::{Value, context};
 use quorate_cases::Case;
-use quorate_core::{notation::from_text, results::Run, scenario::Scenario};
 use quorate_figures::challenge::Terms;
 use quorate_figures::illustration::{Form, Illustration, Options};
 use quorate_figures::{Shared, catalog, picture::to_html, text::anchor};
+use quorate_model::{results::Run, scenario::Scenario};
+use quorate_notation::notation::from_text;
 
 use crate::frame::Templates;
 use crate::{Outcome, Page, path, sources};

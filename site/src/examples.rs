@@ -1,12 +1,12 @@
 //! The page that lists all the playground's examples, grouped by topic, and a page for each.
 
 use minijinja::{Value, context};
-use quorate_core::results::Run;
-use quorate_core::scenario::{Preset, Theme, Topic, preset};
 use quorate_figures::illustration::{Illustration, Options};
 use quorate_figures::picture::to_html;
 use quorate_figures::view::{Entry, Results, View};
 use quorate_figures::{Shared, catalog, text::anchor};
+use quorate_model::results::Run;
+use quorate_model::scenario::{Preset, Theme, Topic, preset};
 
 use crate::frame::Templates;
 use crate::path::poster;

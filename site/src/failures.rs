@@ -2,9 +2,10 @@
 
 use minijinja::{Value, context};
 use quorate_cases::Case;
-use quorate_core::{notation::from_text, results::Run};
 use quorate_figures::illustration::{Form, Illustration, Options, pins};
 use quorate_figures::{Shared, catalog, picture::to_html};
+use quorate_model::results::Run;
+use quorate_notation::notation::from_text;
 
 use crate::frame::Templates;
 use crate::path::Lesson;

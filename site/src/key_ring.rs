@@ -1,12 +1,12 @@
 //! A hash ring with its keys, for pages that report how many keys moved.
 
 use minijinja::Value;
-use quorate_core::{results::Run, util::NodeId, workload::KeyCloud};
 use quorate_figures::{
     picture::{Palette, to_svg},
     ring::ring_with_dots,
     text::{list, name},
 };
+use quorate_model::{results::Run, util::NodeId, workload::KeyCloud};
 
 use crate::{Outcome, scenario};
 

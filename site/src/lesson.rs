@@ -4,8 +4,8 @@
 //! Placeholders in braces are filled with numbers from the figure's run, or from a run named in the front matter.
 
 use minijinja::{Value, context};
-use quorate_core::results::Run;
 use quorate_figures::lesson::{Fields, Figure, Question, Scene, numbers};
+use quorate_model::results::Run;
 
 use crate::challenges::Posed;
 use crate::frame::Templates;

@@ -27,7 +27,7 @@ use examples::Example;
 use frame::Templates;
 use markdown::Document;
 use minijinja::{Value, context};
-use quorate_core::scenario::{Scenario, parse};
+use quorate_model::scenario::{Scenario, parse};
 use sources::texts;
 
 /// This crate's result type. The error message names the file and the problem.
@@ -216,7 +216,7 @@ fn scenario(address: &str) -> Outcome<Scenario> {
 mod tests {
     use std::collections::BTreeSet;
 
-    use quorate_core::scenario::preset;
+    use quorate_model::scenario::preset;
 
     use super::{Page, Templates, pages, published_at};
 

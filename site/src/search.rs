@@ -6,12 +6,12 @@ use std::collections::BTreeSet;
 
 use minijinja::{Value, context};
 use quorate_cases::Case;
-use quorate_core::real_systems::{Chosen, ELECTED, Incident, MULTI_LEADER, SYSTEMS, System, all, placement};
-use quorate_core::scenario::{Pane, Preset, default_behaviour, preset};
-use quorate_core::util::Named;
 use quorate_figures::catalog;
 use quorate_figures::text::glossary::Term;
 use quorate_figures::text::in_words_of;
+use quorate_model::real_systems::{Chosen, ELECTED, Incident, MULTI_LEADER, SYSTEMS, System, all, placement};
+use quorate_model::scenario::{Pane, Preset, default_behaviour, preset};
+use quorate_model::util::Named;
 
 use crate::challenges::Posed;
 use crate::markdown::Document;

@@ -1,13 +1,13 @@
 //! The real systems page: a tool that runs incidents on these systems, and a list of everything the tool covers.
 
 use minijinja::{Value, context};
-use quorate_core::real_systems::{
-    CASSANDRA_IN_TWO_DCS, Chosen, ELECTED, Incident, MULTI_LEADER, Source, System, SystemSetting, Values, all,
-};
-use quorate_core::{scenario::default_behaviour, util::Named};
 use quorate_figures::picture::{Element, to_html};
 use quorate_figures::text::in_words_of;
 use quorate_figures::tool::tags::prose;
+use quorate_model::real_systems::{
+    CASSANDRA_IN_TWO_DCS, Chosen, ELECTED, Incident, MULTI_LEADER, Source, System, SystemSetting, Values, all,
+};
+use quorate_model::{scenario::default_behaviour, util::Named};
 use quorate_tool_systems::systems;
 
 use crate::frame::Templates;

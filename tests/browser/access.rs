@@ -2,13 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use quorate_core::{
-    results::Run,
-    scenario::{Preset, parse, preset},
-};
 use quorate_figures::{
     picture::{Palette, to_svg},
     racks::racks,
+};
+use quorate_model::{
+    results::Run,
+    scenario::{Preset, parse, preset},
 };
 use quorate_tests::webdriver::{Failure, Outcome, Theme};
 use serde_json::json;

@@ -76,7 +76,7 @@ fn invalid_addresses_get_an_error_and_a_working_suggestion() -> Outcome {
     );
     assert!(!reader.text(".problems")?.contains("vnodes"));
     let address = reader.address()?;
-    assert_eq!(quorate_core::scenario::parse(&address).problems, vec![]);
+    assert_eq!(quorate_model::scenario::parse(&address).problems, vec![]);
     reader.press("undo")?;
     reader.says("h1", "D joined")?;
     reader.follow("v=1&s=nothing")?;

@@ -2,8 +2,8 @@
 
 use std::{fmt::Write, path::Path, process::Command};
 
-use quorate_core::scenario::preset;
 use quorate_figures::catalog::VIEWS;
+use quorate_model::scenario::preset;
 use quorate_tests::webdriver::{Outcome, Page};
 use xtask::serve::server::Site;
 

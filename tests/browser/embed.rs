@@ -1,7 +1,7 @@
 //! Figures embedded in other people's pages. Each test builds a tiny page on a different origin from ours.
 
 use quorate::state::{Action, State};
-use quorate_core::{
+use quorate_model::{
     scenario::Edit,
     util::{DcId, NodeId, RackId, Unit},
 };

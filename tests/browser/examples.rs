@@ -1,6 +1,6 @@
 //! The list of examples: search, topics and preview.
 
-use quorate_core::scenario::{Topic, preset};
+use quorate_model::scenario::{Topic, preset};
 use quorate_tests::webdriver::{Outcome, Theme};
 use serde_json::json;
 

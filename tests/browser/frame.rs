@@ -1,7 +1,7 @@
 //! The frame around every view: the picture's place, the drawer, and presenting.
 
-use quorate_core::{results::Run, scenario::parse};
 use quorate_figures::{Shared, catalog};
+use quorate_model::{results::Run, scenario::parse};
 use quorate_tests::webdriver::{Failure, Outcome};
 use serde_json::json;
 

@@ -1,6 +1,6 @@
 //! The home page and the page for choosing a design. Both respond before any WebAssembly has loaded.
 
-use quorate_core::{results::RaftRun, scenario::parse};
+use quorate_model::{results::RaftRun, scenario::parse};
 use quorate_tests::webdriver::{Outcome, Page, site};
 use serde_json::json;
 

@@ -1,7 +1,7 @@
 //! Everything works with the keyboard alone, and the focus is always visible.
 
 use quorate::state::{Action, State};
-use quorate_core::{
+use quorate_model::{
     scenario::Edit,
     util::{NodeId, Unit},
 };

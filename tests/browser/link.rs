@@ -1,7 +1,7 @@
 //! Opening a copied link shows exactly the same page, bit for bit.
 
 use quorate::state::State;
-use quorate_core::scenario::Edit;
+use quorate_model::scenario::Edit;
 use quorate_tests::webdriver::{Outcome, site};
 use serde_json::{Value, json};
 

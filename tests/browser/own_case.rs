@@ -1,8 +1,8 @@
 //! Readers build their own case from "New", without typing an address. Every click, drag and choice from a menu counts.
 
 use quorate::state::State;
-use quorate_core::{results::Health, trace::Operation};
 use quorate_figures::timeline::player::Playback;
+use quorate_model::{results::Health, trace::Operation};
 use quorate_tests::webdriver::Outcome;
 
 use crate::reader::Reader;

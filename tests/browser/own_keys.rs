@@ -3,7 +3,7 @@
 
 use std::{fs, path::PathBuf};
 
-use quorate_core::{
+use quorate_model::{
     scenario::Attachment,
     workload::{Format, KeyReader},
 };

@@ -1,7 +1,7 @@
 //! The playground opens and fits the window. After every action, it shows the same results as native code.
 
 use quorate::state::{Action, State};
-use quorate_core::{
+use quorate_model::{
     scenario::{Edit, preset},
     util::{NodeId, Unit},
 };
@@ -205,7 +205,7 @@ fn the_node_menu_sets_name_weight_and_power() -> Outcome {
     shows(&off)?;
     open("n3")?;
     fill("first", "señor\u{e007}")?;
-    let name = quorate_core::scenario::Text::new("señor").expect("a text");
+    let name = quorate_model::scenario::Text::new("señor").expect("a text");
     let named = edited(&off, Edit::Rename(Unit::Node(NodeId(3)), name));
     shows(&named)?;
     open("n1")?;
@@ -230,7 +230,7 @@ fn a_typed_key_is_traced_in_text_and_picture() -> Outcome {
     let field = reader.reveal("[name=key]")?;
     field.clear()?;
     field.type_keys("user:alice\u{e007}")?;
-    let text = quorate_core::scenario::Text::new("user:alice").expect("a text");
+    let text = quorate_model::scenario::Text::new("user:alice").expect("a text");
     let state = edited(&State::open("v=1&s=ring"), Edit::set("pick", text.escaped()));
     reader.shows(&state)?;
     reader.says(".why", &quorate_figures::ring::why_text(state.run()))?;

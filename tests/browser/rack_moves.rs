@@ -2,7 +2,7 @@
 
 use crate::reader::{Reader, mark};
 use quorate::state::State;
-use quorate_core::{
+use quorate_model::{
     scenario::Scenario,
     util::{NodeId, RackId, Unit},
 };

@@ -2,7 +2,7 @@
 //! same results as native code.
 
 use quorate::state::{Action, State};
-use quorate_core::{
+use quorate_model::{
     results::{Health, Racks},
     scenario::{Edit, PlacementKind},
     util::{DcId, NodeId, RackId, Unit},
@@ -87,7 +87,7 @@ fn open(id: &str) -> Outcome<(Reader, State)> {
 #[test]
 fn rack_examples_match_native_code() -> Outcome {
     let reader = Reader::open("v=1")?;
-    for preset in quorate_core::scenario::preset::all() {
+    for preset in quorate_model::scenario::preset::all() {
         let address = format!("v=1&s={}", preset.id);
         let state = State::open(&address);
         // If the time view is open as well, the headline describes the simulation instead of the racks.

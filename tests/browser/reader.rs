@@ -3,7 +3,7 @@
 use std::ops::Deref;
 
 use quorate::state::{Action, State};
-use quorate_core::scenario::{Edit, preset};
+use quorate_model::scenario::{Edit, preset};
 use quorate_tests::webdriver::{Element, Failure, Outcome, Page, site};
 use serde_json::json;
 
@@ -270,6 +270,6 @@ pub(crate) fn edited(state: &State, edit: Edit) -> State {
 
 /// The playground's full URL with this fragment.
 pub(crate) fn link(fragment: &str) -> Outcome<String> {
-    let example = quorate_core::scenario::parse(fragment).scenario.preset().id;
+    let example = quorate_model::scenario::parse(fragment).scenario.preset().id;
     Ok(format!("{}examples/{example}/#{fragment}", site()?.url()))
 }

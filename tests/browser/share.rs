@@ -175,10 +175,10 @@ fn a_ring_has_nothing_that_moves_and_its_block_is_its_text() -> Outcome {
     reader.says(".copy-line:has([name=copy-code])", "```quorate")?;
     let block = copied(&reader, "copy-code")?;
     let text = block.trim_start_matches("```quorate").trim_end_matches('`');
-    let read = quorate_core::notation::from_text(text).scenario.map(|scenario| scenario.address());
+    let read = quorate_notation::notation::from_text(text).scenario.map(|scenario| scenario.address());
     assert_eq!(
         read,
-        Some(quorate_core::scenario::parse("v=1&s=quarter&rf=1&title=Go-20-231").scenario.address())
+        Some(quorate_model::scenario::parse("v=1&s=quarter&rf=1&title=Go-20-231").scenario.address())
     );
     reader.check()
 }

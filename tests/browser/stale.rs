@@ -2,11 +2,11 @@
 //! the trials.
 
 use quorate::state::{Action, StalenessQuestion, State};
-use quorate_core::{
+use quorate_figures::stale_reads::{text as said, text::QUANTILE};
+use quorate_model::{
     pbs::Findings,
     scenario::{Edit, Show},
 };
-use quorate_figures::stale_reads::{text as said, text::QUANTILE};
 use quorate_tests::webdriver::{Failure, Outcome, Page, Theme};
 
 use crate::reader::{Reader, edited};
@@ -64,7 +64,7 @@ fn the_sentence_and_suggestions_change_the_settings_and_the_address() -> Outcome
     shows(&reader, &two)?;
     reader.press("close-drawer")?;
     reader.press("next")?;
-    let quorum = quorate_core::quorum::Quorum::new(3, 2, 1).expect("a quorum");
+    let quorum = quorate_model::quorum::Quorum::new(3, 2, 1).expect("a quorum");
     let choice = said::next(StalenessQuestion::START, quorum).remove(0);
     shows(&reader, &two.after(&Action::Edits(choice.edits.into())))?;
     reader.choose("wars", "own")?;

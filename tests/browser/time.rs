@@ -1,8 +1,8 @@
 //! The time page: playing, seeking, editing the script. After every action, the page must show the same results as native code.
 
 use quorate::state::{Action, State};
-use quorate_core::scenario::{Pane, Show, Verb};
 use quorate_figures::timeline::player::Playback;
+use quorate_model::scenario::{Pane, Show, Verb};
 use quorate_tests::webdriver::{Failure, Outcome, Theme};
 
 use crate::reader::Reader;
@@ -51,7 +51,7 @@ fn shows(reader: &Reader, state: &State) -> Outcome {
 #[test]
 fn time_examples_match_native_code() -> Outcome {
     let reader = Reader::open("v=1")?;
-    for preset in quorate_core::scenario::preset::all() {
+    for preset in quorate_model::scenario::preset::all() {
         let state = State::open(&format!("v=1&s={}", preset.id));
         if state.scenario().show() != Show::TIME {
             continue;

@@ -5,7 +5,7 @@
 //! `run.js` calls each check there.
 #![cfg(any(test, target_arch = "wasm32"))]
 
-use quorate_core::{
+use quorate_model::{
     anti_entropy::{Shape, Tree},
     clocks::story::{ClusterRun, FollowerRun},
     hash::HashFn,

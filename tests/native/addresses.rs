@@ -1,7 +1,7 @@
 //! Addresses: old links keep their meaning, no input can crash or stall the parser, and mail programs and HTML encoders leave
 //! our links intact.
 
-use quorate_core::{
+use quorate_model::{
     results::Run,
     scenario::{Code, Parsed, SETTINGS, Setting, parse, preset},
     util::{Digest, Named},

@@ -1,6 +1,6 @@
 //! Tests of the simulator's versions that need more than the checks of a case. The others are `cases/protocols/behaviour-…`.
 
-use quorate_core::{
+use quorate_model::{
     results::Simulation,
     trace::{Outcome, Trace},
     util::Digest,

@@ -1,11 +1,11 @@
 //! Causes and cures that need more than the checks of a case.
 
-use quorate_core::{results::Run, util::at_once};
 use quorate_figures::{
     Shared, catalog, explain,
     notation::from_text,
     view::{Explanation, Results},
 };
+use quorate_model::{results::Run, util::at_once};
 
 fn explained(rest: &str) -> Explanation {
     let scenario = crate::scenario_at(&format!("v=1&s={rest}"));

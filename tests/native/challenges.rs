@@ -1,12 +1,12 @@
 //! The lines, the rules and the links of challenges. `cases/challenges.rs` plays those that the site has.
 
 use quorate::state::{Action, State};
-use quorate_core::{
-    notation::{from_text, to_text},
+use quorate_figures::challenge::{Challenge, Judge, REFEREE, start_of, why};
+use quorate_model::{
     scenario::{Edit, Scenario, ScriptLine, parse},
     util::{Named, at_once},
 };
-use quorate_figures::challenge::{Challenge, Judge, REFEREE, start_of, why};
+use quorate_notation::notation::{from_text, to_text};
 
 const RUN: &str = "goal: Try.\nreplication: leader\nnodes: A, B, C\nship interval: 50 ms\nrun for: 400 ms\nat 20 ms Ann writes x = 1\n";
 const BREAK: &str =

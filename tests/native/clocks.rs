@@ -1,6 +1,6 @@
 //! Random histories on clocks that stay within their error bound, or exceed it. The checkers see only real times and results.
 
-use quorate_core::{
+use quorate_model::{
     clocks::{
         Clock, MS, POLL_NS, TrueTime,
         anomaly::{self, Anomaly},

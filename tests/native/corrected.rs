@@ -1,8 +1,13 @@
 //! Every way to a real system gets the corrected simulation. An old link keeps its run, but not a pass that the corrected one fails.
 
-use quorate_core::{
+use quorate_figures::{
+    Shared, catalog, explain,
+    timeline::{player::Playback, text::facts},
+    view::Results,
+};
+use quorate_lab::Story;
+use quorate_model::{
     consistency::{self, Guarantee},
-    notation::{from_text, to_text},
     protocol::Behaviour,
     real_systems::{Chosen, all},
     results::{Run, Simulation},
@@ -10,12 +15,7 @@ use quorate_core::{
     search::{Bounds, Question, search},
     util::at_once,
 };
-use quorate_figures::{
-    Shared, catalog, explain,
-    timeline::{player::Playback, text::facts},
-    view::Results,
-};
-use quorate_lab::Story;
+use quorate_notation::notation::{from_text, to_text};
 use std::cell::RefCell;
 
 const KAFKA: &str = include_str!("../texts/kafka-controller-cut.quorate");

@@ -1,13 +1,13 @@
 //! The "Check a history" page, driven through its controls.
 
-use quorate_core::{
-    consistency::linearizability::{Cell, History, Kind},
-    results::Simulation,
-    scenario::parse,
-};
 use quorate_figures::{
     picture::to_html,
     tool::{Command, Tool},
+};
+use quorate_model::{
+    consistency::linearizability::{Cell, History, Kind},
+    results::Simulation,
+    scenario::parse,
 };
 use quorate_tool_histories::history_check::Page;
 use std::fmt::Write;

@@ -2,7 +2,7 @@
 //! writes asynchronous replication puts at risk and loses.
 
 use crate::scenario_at;
-use quorate_core::{
+use quorate_model::{
     failure_detector::Detector,
     metrics::{Interval, Latencies, Operations, Risk},
     protocol::{
@@ -127,10 +127,10 @@ fn one_way(followers: u16, writes: u64) -> World<LeaderFollower> {
     let (client, nodes) = (ActorAt(0), (1..=followers + 1).map(ActorAt).collect::<Vec<_>>());
     let setup = Rc::new(Setup {
         behaviour: Behaviour::V2,
-        conduct: quorate_core::protocol::leader_follower::Conduct::PLAIN,
+        conduct: quorate_model::protocol::leader_follower::Conduct::PLAIN,
         rules: synchronous(),
         groups: vec![Members { partition, nodes: nodes.clone() }],
-        roster: quorate_core::protocol::Roster::default(),
+        roster: quorate_model::protocol::Roster::default(),
         named_standby: None,
         standbys: Vec::new(),
         in_sync: None,
@@ -151,11 +151,11 @@ fn one_way(followers: u16, writes: u64) -> World<LeaderFollower> {
     }
     let cast = |actor, machine| ActorSpec { actor, machine, disk_ns: 0, skew_ns: 0, drift_ppm: 0 };
     let mut all = vec![cast(
-        Actor::Client(quorate_core::util::ClientId(1)),
+        Actor::Client(quorate_model::util::ClientId(1)),
         LeaderFollower::client(&setup, client, None),
     )];
     for node in &nodes {
-        let id = quorate_core::util::NodeId(u32::from(node.0));
+        let id = quorate_model::util::NodeId(u32::from(node.0));
         all.push(cast(Actor::Node(id), LeaderFollower::node(&setup, *node)));
     }
     let script = (0..writes).map(|number| (number * 1_000 * MS, Step::Ask(client, wish))).collect();

@@ -49,8 +49,8 @@ mod verdicts;
 
 /// The scenario at an address, which must have no problems.
 #[track_caller]
-fn scenario_at(address: &str) -> quorate_core::scenario::Scenario {
-    let parsed = quorate_core::scenario::parse(address);
+fn scenario_at(address: &str) -> quorate_model::scenario::Scenario {
+    let parsed = quorate_model::scenario::parse(address);
     assert_eq!(parsed.problems, [], "{address}");
     parsed.scenario
 }

@@ -1,7 +1,7 @@
 //! The core must reproduce published results and independently computed reference values. `papers/README.md` lists the sources.
 #![allow(clippy::unwrap_used, reason = "a row that cannot be read must fail the test")]
 
-use quorate_core::{
+use quorate_model::{
     anti_entropy::{Descent, Shape, Tree, expected_comparisons},
     fault_tolerance::{RackLoss, loss},
     hash::HashFn,

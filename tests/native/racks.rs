@@ -2,7 +2,8 @@
 
 use proptest::prelude::*;
 use quorate::state::{Action, State};
-use quorate_core::{
+use quorate_figures::racks::text;
+use quorate_model::{
     fault_tolerance::Outage,
     hash::HashFn,
     quorum::Level,
@@ -11,7 +12,6 @@ use quorate_core::{
     topology::Site,
     util::{DcId, Digest, Named, NodeId, RackId, Unit},
 };
-use quorate_figures::racks::text;
 use quorate_tests::tries;
 
 const fn node(number: u32) -> Unit {
@@ -60,7 +60,7 @@ fn nodes_racks_and_data_centres_can_be_switched_off_and_on() {
     let all = after(&start("two-dcs"), &[Edit::set("down", "none")]);
     assert_eq!((off(&all), on(&all).len()), (vec![], 12));
     for (unit, left) in
-        [(node(4), 11), (rack(2), 10), (dc(2), 6), (Unit::Area(quorate_core::util::AreaId(1)), 0)]
+        [(node(4), 11), (rack(2), 10), (dc(2), 6), (Unit::Area(quorate_model::util::AreaId(1)), 0)]
     {
         let dark = after(&all, &[Edit::Power(unit, false)]);
         assert_eq!((off(&dark), on(&dark).len()), (vec![unit], left));

@@ -1,8 +1,8 @@
 //! Tests of real systems that need more than the checks of a case.
 
-use quorate_core::{
+use quorate_forecast::forecast::Forecast;
+use quorate_model::{
     consistency,
-    forecast::Forecast,
     real_systems::{Chosen, find},
     results::Simulation,
     scenario::parse,

@@ -1,7 +1,7 @@
 //! Slow runs are computed in slices, so that the page stays responsive. The addresses here are the slowest that the limits allow.
 
 use quorate::state::{Action, Job, SLICE, State};
-use quorate_core::{
+use quorate_model::{
     results::Engines,
     scenario::Vocabulary,
     util::{Digest, limit},

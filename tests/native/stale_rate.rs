@@ -1,7 +1,7 @@
 //! Checks the simulated stale-read rate against theory. A single client alternately writes and reads one key, and coordinates its
 //! own requests over links with exponential latency. This exactly matches the four message delays of the PBS model.
 
-use quorate_core::{
+use quorate_model::{
     metrics::Requests,
     pbs::{Leg, Legs, Sampling, TrialSettings},
     results::Simulation,

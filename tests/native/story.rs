@@ -1,15 +1,15 @@
 //! Checks the fact that a story chooses, and its sentences.
 
-use quorate_core::{
-    scenario::{self, Edit, Scenario},
-    util::at_once,
-};
 use quorate_figures::{
     explain::explain_run,
     notation::from_text,
     story::{BeatKind, MAX_ROWS, Pins, Scene, Weight, diagram, sentence},
     timeline::{self, SequenceView},
     view::CausePlace,
+};
+use quorate_model::{
+    scenario::{self, Edit, Scenario},
+    util::at_once,
 };
 use quorate_tests::swarm::story::{ROOMS, Told, judge};
 
@@ -139,7 +139,7 @@ fn every_setup_of_every_replicated_example_has_a_true_and_legible_story() {
 }
 
 fn results(scenario: &Scenario) -> quorate_figures::view::Results {
-    quorate_figures::catalog::results_for(quorate_figures::Shared::new(quorate_core::results::Run::new(
+    quorate_figures::catalog::results_for(quorate_figures::Shared::new(quorate_model::results::Run::new(
         scenario.clone(),
     )))
 }
@@ -267,7 +267,7 @@ fn the_last_change_of_a_scenario_without_an_example_is_told() {
     let causes = |edit: Edit| {
         let now = before.edited(&edit).expect("an edit");
         let view = quorate_figures::catalog::shown_views(&now).next().expect("a view");
-        let run = quorate_core::results::Run::new(now.clone());
+        let run = quorate_model::results::Run::new(now.clone());
         let found = at_once(async |pace| explain_run(view, run, Some(before.clone()), pace).await);
         found
             .causes

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use quorate_core::{
+use quorate_model::{
     consistency::{self, Guarantee},
     metrics::Lag,
     results::Run,

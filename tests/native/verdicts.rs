@@ -1,6 +1,6 @@
 //! Tests the verdicts on tricky runs, and checks that they agree with the checker for recorded histories.
 
-use quorate_core::{
+use quorate_model::{
     consistency::{
         self, Guarantee, Verdict,
         history::{History, Kind, Model, NewOperation},

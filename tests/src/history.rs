@@ -1,6 +1,6 @@
 //! A brute-force checker of linearizability that is too simple to be wrong.
 
-use quorate_core::{
+use quorate_model::{
     consistency::linearizability::{Cell, History, HistoryOp, Kind, Model},
     trace::Outcome,
 };

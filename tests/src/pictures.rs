@@ -1,15 +1,15 @@
 //! The golden pictures of addresses. Native tests compare and update their files in `tests/golden`. Node.js and Chromium must
 //! produce the same bytes.
 
-use quorate_core::{
-    results::{Racks, Run},
-    scenario::parse,
-};
 use quorate_figures::{
     catalog::{Drawing, Picture, render},
     picture::{Element, Palette, to_svg},
     racks,
     ring::Size,
+};
+use quorate_model::{
+    results::{Racks, Run},
+    scenario::parse,
 };
 
 /// Draws a picture of the racks at a width in pixels.

@@ -5,8 +5,8 @@ use crate::{
     components::form_elements::{button, forward_click},
     parts::{NOT_LOADED, NotLoaded, part, use_loading},
 };
-use quorate_core::scenario::{Pane, Scenario, Vocabulary};
 use quorate_figures::catalog;
+use quorate_model::scenario::{Pane, Scenario, Vocabulary};
 use std::cell::Cell;
 use yew::prelude::*;
 

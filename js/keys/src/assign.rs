@@ -9,11 +9,11 @@ use crate::seed::Seed;
 use crate::sites;
 use crate::value::Value;
 use crate::words;
-use quorate_core::hash::{self, HashFn};
-use quorate_core::placement::{KafkaAdminUtils, KafkaStart, KraftStriped, PlacementError, RedisCli, Table};
-use quorate_core::results::place_numbered;
-use quorate_core::scenario::PlacementKind;
-use quorate_core::util::limit;
+use quorate_model::hash::{self, HashFn};
+use quorate_model::placement::{KafkaAdminUtils, KafkaStart, KraftStriped, PlacementError, RedisCli, Table};
+use quorate_model::results::place_numbered;
+use quorate_model::scenario::PlacementKind;
+use quorate_model::util::limit;
 use serde::{Deserialize, Serialize, Serializer};
 use tsify::{Ts, Tsify};
 

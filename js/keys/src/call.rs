@@ -4,7 +4,7 @@
 use crate::error::{ApiError, ErrorCode};
 use crate::value::Value;
 use js_sys::JsString;
-use quorate_core::util::limit;
+use quorate_model::util::limit;
 use serde::{Serialize, de::DeserializeOwned};
 use serde_wasm_bindgen::Serializer;
 use std::io;

@@ -1,8 +1,8 @@
 use crate::error::{ApiError, ErrorCode, nearest};
 use crate::value::Value;
-use quorate_core::placement::{self, PlacementError};
-use quorate_core::topology::Topology;
-use quorate_core::util::{limit, shortened};
+use quorate_model::placement::{self, PlacementError};
+use quorate_model::topology::Topology;
+use quorate_model::util::{limit, shortened};
 use serde::Deserialize;
 use tsify::Tsify;
 

@@ -1,5 +1,5 @@
 use crate::{error::ApiError, value::Value};
-use quorate_core::util;
+use quorate_model::util;
 use serde::{Deserialize, Serialize};
 use std::ops::Deref;
 use tsify::Tsify;

@@ -5,7 +5,7 @@ use crate::hash::HashName;
 use crate::many;
 use crate::number::{Integer, Share};
 use crate::value::Value;
-use quorate_core::util::limit;
+use quorate_model::util::limit;
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 use tsify::{Ts, Tsify};

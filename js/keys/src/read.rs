@@ -5,7 +5,7 @@
 
 use crate::error::{ApiError, ErrorCode, nearest};
 use crate::value::Value;
-use quorate_core::util::{limit, shortened};
+use quorate_model::util::{limit, shortened};
 use serde::de::value::{MapDeserializer, SeqAccessDeserializer, StrDeserializer};
 use serde::de::{Deserialize, DeserializeSeed, Deserializer, MapAccess, SeqAccess, Visitor};
 use serde::forward_to_deserialize_any;

@@ -6,12 +6,12 @@ use crate::hash::{HashValueInput, Key};
 use crate::number::Integer;
 use crate::read::list;
 use crate::value::Value;
-use quorate_core::hash::HashFn;
-use quorate_core::partition::{
+use quorate_model::hash::HashFn;
+use quorate_model::partition::{
     BoundedLoads, EnvoyRing, Maglev, MultiProbe, Rendezvous, Ring, RingNode, RingSize, WeightedNode,
     generated_tokens, jump_bucket,
 };
-use quorate_core::util::{NodeId, Point, counted, limit};
+use quorate_model::util::{NodeId, Point, counted, limit};
 use serde::Deserialize;
 use std::{borrow::Cow, collections::BTreeMap};
 use tsify::{Ts, Tsify};

@@ -2,8 +2,8 @@
 
 use crate::cluster::{NodeSpec, Nodes};
 use crate::error::{ApiError, ErrorCode};
-use quorate_core::topology::{Member, Topology};
-use quorate_core::util::{NodeId, limit};
+use quorate_model::topology::{Member, Topology};
+use quorate_model::util::{NodeId, limit};
 
 /// The default data centre, for nodes that don't specify one.
 const DC: &str = "dc1";
@@ -79,7 +79,7 @@ mod tests {
         SchemeName,
         tests::{nodes, partitioning},
     };
-    use quorate_core::hash::HashFn;
+    use quorate_model::hash::HashFn;
 
     fn of(ids: &[&str]) -> Nodes {
         let json: Vec<_> = ids.iter().map(|id| format!(r#"{{"id": "{id}"}}"#)).collect();

@@ -7,7 +7,7 @@ pub use keys::{KeyValue, SystemKey, TypedValue};
 pub use options::{SystemNode, SystemOptions, SystemPlaced, SystemPlacements};
 
 use crate::call::{Answer, answer_in_rows};
-use quorate_core::key_lookup::{NodeUse, SYSTEMS, Setting, SettingKind, System};
+use quorate_keys::key_lookup::{NodeUse, SYSTEMS, Setting, SettingKind, System};
 use serde::Serialize;
 use tsify::Tsify;
 use wasm_bindgen::prelude::*;

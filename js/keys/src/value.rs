@@ -1,7 +1,7 @@
 //! The options of a call as plain data. `front.js` copies them, and `read.rs` converts them to typed options.
 
 use crate::error::{ApiError, ErrorCode, nearest};
-use quorate_core::util::{counted, limit};
+use quorate_model::util::{counted, limit};
 use serde::de::{Deserialize, Deserializer, MapAccess, SeqAccess, Visitor};
 use std::fmt::{self, Formatter};
 use std::ops::RangeInclusive;

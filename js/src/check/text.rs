@@ -3,8 +3,8 @@
 use super::{Checked, HistoryText};
 use crate::error::{ApiError, ErrorCode};
 use crate::value::Value;
-use quorate_core::recorded::{self, Contradiction, DataType, Format, Recording, Rule, Verdict};
-use quorate_core::util::{Named, at_once, limit};
+use quorate_model::util::{Named, at_once, limit};
+use quorate_recorded::recorded::{self, Contradiction, DataType, Format, Recording, Rule, Verdict};
 use serde::{Deserialize, Serialize};
 use tsify::Tsify;
 

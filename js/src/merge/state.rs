@@ -2,7 +2,7 @@
 
 use crate::error::{ApiError, ErrorCode};
 use crate::value::Value;
-use quorate_core::crdt::{
+use quorate_model::crdt::{
     Dot, GCounter, GSet, Letter, LwwMap, LwwRegister, MvRegister, OrSet, PnCounter, ReplicaId, Rga,
     TwoPhaseSet,
 };

@@ -1,5 +1,5 @@
 use super::names::{Nanoseconds, RunPartition};
-use quorate_core::{
+use quorate_model::{
     metrics::{Failover, Interval, Latencies, Leadership, MessageCost, Operations, Risk},
     results::Played,
     results::RaftOutage,

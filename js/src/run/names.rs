@@ -1,6 +1,6 @@
 //! Names and 64-bit integers, which are passed to JavaScript as strings.
 
-use quorate_core::{trace::Actor, util::PartitionId};
+use quorate_model::{trace::Actor, util::PartitionId};
 use serde::{Serialize, Serializer};
 use tsify::Tsify;
 

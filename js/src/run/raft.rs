@@ -1,5 +1,5 @@
 use super::names::{ActorName, Digits, Nanoseconds};
-use quorate_core::{
+use quorate_model::{
     protocol::raft::{Campaign, Entry, Payload, Role, ServerId, Servers},
     results::{Candidacy, RaftRun},
 };

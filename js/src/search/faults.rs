@@ -2,9 +2,9 @@
 
 use super::{DEFAULT_RUNS, FoundStep, FoundStory, SearchOptions, Searched, kinds, word};
 use crate::error::{ApiError, ErrorCode};
-use quorate_core::scenario::Scenario;
-use quorate_core::search::{FaultProperty, FaultQuestion, FaultStory};
-use quorate_core::util::{Named, at_once};
+use quorate_model::scenario::Scenario;
+use quorate_model::search::{FaultProperty, FaultQuestion, FaultStory};
+use quorate_model::util::{Named, at_once};
 use std::cell::RefCell;
 
 pub(super) fn search(base: Scenario, options: SearchOptions) -> Result<Searched, ApiError> {

@@ -1,6 +1,6 @@
 //! Takes the numbers in the page's text from simulations of the linked runs.
 
-use quorate_core::{
+use quorate_model::{
     consistency::{self, Guarantee},
     metrics::{Failover, Latencies, Leadership, Operations},
     results::Play,

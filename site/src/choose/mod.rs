@@ -8,12 +8,12 @@ mod measure;
 mod rules;
 
 use minijinja::{Value, context};
-use quorate_core::results::Run;
 use quorate_figures::catalog;
 use quorate_figures::{
     Shared,
     picture::{Palette, to_svg},
 };
+use quorate_model::results::Run;
 
 use crate::{Outcome, Page, frame::Templates, scenario};
 use compare::Way;

@@ -3,10 +3,8 @@
 
 use std::{cmp::Reverse, collections::BTreeSet};
 
-use quorate_core::{
-    notation::{EVENTS, Event, expected_results},
-    scenario::{SETTINGS, Setting},
-};
+use quorate_model::scenario::{SETTINGS, Setting};
+use quorate_notation::notation::{EVENTS, Event, expected_results};
 
 const GUIDE: &str = include_str!("../../../docs/notation.md");
 

@@ -3,14 +3,14 @@
 
 use super::{Subject, list, on_the_site, read};
 use quorate_cases::{Case, folder, listed, under};
-use quorate_core::{
-    notation::keys_set_by,
+use quorate_model::{
     real_systems::all,
     results::Play,
     scenario::{Scenario, Text, preset},
     trace::describe,
     util::{Named, NodeId, distinct},
 };
+use quorate_notation::notation::keys_set_by;
 use quorate_tests::golden;
 use std::{fmt::Write, fs};
 
@@ -61,7 +61,7 @@ fn constant(words: &str) -> String {
 }
 
 /// The fields of an example's address. Without a line `behaviour`, it has version 1 like every address that names none.
-fn example_params(case: &Case, naming: quorate_core::scenario::Naming) -> String {
+fn example_params(case: &Case, naming: quorate_model::scenario::Naming) -> String {
     let (scenario, keys) = (scenario(case), keys_set_by(&case.text));
     let is_default = |item: &&str| {
         let named = item.strip_prefix('n').and_then(|item| item.split_once('.'));
@@ -88,7 +88,7 @@ fn example_params(case: &Case, naming: quorate_core::scenario::Naming) -> String
 }
 
 fn example(case: &Case) -> String {
-    use quorate_core::scenario::Naming::{Letters, Numbers};
+    use quorate_model::scenario::Naming::{Letters, Numbers};
     let first_name: &'static str = case.note("naming").unwrap_or("n1").to_owned().leak();
     let naming = first_name.strip_suffix('1').map(Numbers).or(first_name.strip_suffix('A').map(Letters));
     let naming = naming.expect("the first name ends in 1 or A");
@@ -96,7 +96,7 @@ fn example(case: &Case) -> String {
     let views =
         list(case.note("views").unwrap_or(&shown).split(", ").map(|view| format!("Pane::{}", variant(view))));
     let focus = case.note("focus").unwrap_or("availability");
-    let is_guarantee = quorate_core::consistency::Guarantee::all().any(|rule| rule.name() == focus);
+    let is_guarantee = quorate_model::consistency::Guarantee::all().any(|rule| rule.name() == focus);
     let focus =
         if is_guarantee { format!("Guarantee(Guarantee::{})", variant(focus)) } else { variant(focus) };
     let (id, title, about, lesson) =

@@ -2,12 +2,12 @@
 
 use super::read;
 use quorate_cases::{Case, folder, under};
-use quorate_core::{
-    notation::to_text,
+use quorate_figures::challenge::{Challenge, Judge, Stage, Verdict, moves, why};
+use quorate_model::{
     scenario::{Edit, Scenario, parse},
     util::{Named, at_once},
 };
-use quorate_figures::challenge::{Challenge, Judge, Stage, Verdict, moves, why};
+use quorate_notation::notation::to_text;
 
 fn judged(challenge: &Challenge, answer: &Scenario) -> Verdict {
     at_once(async |pace| Judge::FULL.verdict(challenge, answer, pace).await)

@@ -8,14 +8,14 @@ mod recorded;
 mod requests;
 
 use quorate_cases::{Case, folder, under, varied};
-use quorate_core::{
-    causes::review_with_all,
-    notation::from_text,
+use quorate_causes::causes::review_with_all;
+use quorate_figures::{Shared, catalog, view::Results};
+use quorate_model::{
     real_systems::{SYSTEMS, find},
     results::{Play, Played, Run},
     scenario::{Scenario, parse},
 };
-use quorate_figures::{Shared, catalog, view::Results};
+use quorate_notation::notation::from_text;
 use quorate_tests::golden;
 use quorate_tool_systems::systems::Trial;
 use std::{

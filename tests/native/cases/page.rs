@@ -1,12 +1,12 @@
 //! Checks on the words and the picture that a reader gets.
 
 use super::{Probe, Subject, catalogue, list};
-use quorate_core::util::at_once;
 use quorate_figures::{
     catalog, explain, hot_spots,
     picture::{Palette, to_svg},
     view::{Explanation, Headline, Results, View},
 };
+use quorate_model::util::at_once;
 
 pub(super) const PROBES: &[Probe] = &[
     ("headline", |it, _| headline(it)),

@@ -1,7 +1,7 @@
 //! Checks on rings and racks. Shares are percentages. After a check on racks, `before` or `other` chooses that cluster.
 
 use super::{Probe, Subject, list};
-use quorate_core::{
+use quorate_model::{
     results::{Health, NodeOwnership, Racks, Run, SetCount},
     util::{Share, distinct},
 };

@@ -1,7 +1,7 @@
 //! Checks of one line on a run over time. Times are in ms, and rounded down.
 
 use super::{Probe, Subject, list};
-use quorate_core::{
+use quorate_model::{
     consistency::{Finding, Merges},
     metrics::{Latencies, Leadership, Operations},
     trace::{Event, EventKind, Moment, Names, OpKind, Operation, Outcome, Trace, describe},

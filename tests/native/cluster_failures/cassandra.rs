@@ -5,11 +5,9 @@ use super::{
     kafka::topic,
     pages::{assert_says, html, report, today, today_after},
 };
-use quorate_core::{
-    own_cluster::{Cluster, Domain, Failures, NodeState, Rules, Scope, read::read, saved},
-    quorum::Level,
-};
+use quorate_cluster::own_cluster::{Cluster, Domain, Failures, NodeState, Rules, Scope, read::read, saved};
 use quorate_figures::tool::Tool;
+use quorate_model::quorum::Level;
 use quorate_tool_cluster::cluster::Page;
 
 /// The cluster after the reader has confirmed the usual replication factor.

@@ -2,7 +2,7 @@
 
 use super::cluster_in;
 use super::pages::{assert_says, report, today, today_after};
-use quorate_core::own_cluster::{Cluster, Dataset, NodeState, saved};
+use quorate_cluster::own_cluster::{Cluster, Dataset, NodeState, saved};
 
 #[test]
 fn a_rack_with_two_brokers_stops_four_partitions() {

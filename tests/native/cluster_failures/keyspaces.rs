@@ -4,11 +4,11 @@ use super::{
     cluster_in,
     pages::{assert_says, html, report, today, today_after},
 };
-use quorate_core::{
-    own_cluster::{Domain, KeyspaceFailures, Outlook, Rules, Scope, Strategy, read::read, saved},
-    util::Random,
+use quorate_cluster::own_cluster::{
+    Domain, KeyspaceFailures, Outlook, Rules, Scope, Strategy, read::read, saved,
 };
 use quorate_figures::tool::Tool;
+use quorate_model::util::Random;
 use quorate_tool_cluster::cluster::Page;
 
 const THREE: &str = "NetworkTopologyStrategy', 'dc1': '3'";

@@ -9,10 +9,10 @@ mod real_kills;
 mod unusual_outputs;
 mod year;
 
-use quorate_core::{
-    own_cluster::{Cluster, Database, Dataset, Node, NodeState, Partition, Replica, read::read},
-    util::Random,
+use quorate_cluster::own_cluster::{
+    Cluster, Database, Dataset, Node, NodeState, Partition, Replica, read::read,
 };
+use quorate_model::util::Random;
 
 const PLACED: [Database; 6] = [
     Database::Kafka,

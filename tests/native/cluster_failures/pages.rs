@@ -1,7 +1,7 @@
 //! Helpers that render the pages of a pasted cluster, and what they say about Redis, Elasticsearch and others.
 
 use super::{PLACED, cassandra::ring, cluster_in, kafka::topic, random_cluster};
-use quorate_core::own_cluster::{Cluster, Failures, NodeState, Rules};
+use quorate_cluster::own_cluster::{Cluster, Failures, NodeState, Rules};
 use quorate_figures::picture::{Element, to_html};
 use quorate_tool_cluster::cluster::{review::Review, today::Today};
 

@@ -5,10 +5,8 @@ use super::{
     pages::{assert_says, today},
 };
 use crate::dumps::dump;
-use quorate_core::{
-    own_cluster::{Availability, Cluster, Failures, Rules},
-    quorum::Level,
-};
+use quorate_cluster::own_cluster::{Availability, Cluster, Failures, Rules};
+use quorate_model::quorum::Level;
 
 fn dumped(name: &str) -> Cluster {
     cluster_in(&dump(name))

@@ -4,15 +4,13 @@ use super::{
     cluster_in,
     pages::{assert_says, today},
 };
-use quorate_core::{
-    own_cluster::{
-        Scope,
-        plan::{Change, Obstacle},
-        read::read,
-        saved,
-    },
-    util::{Pace, at_once},
+use quorate_cluster::own_cluster::{
+    Scope,
+    plan::{Change, Obstacle},
+    read::read,
+    saved,
 };
+use quorate_model::util::{Pace, at_once};
 
 fn with_observers(in_sync: &str) -> String {
     format!(

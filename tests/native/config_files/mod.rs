@@ -1,6 +1,6 @@
 //! Configuration files as people keep them, and what the simulation takes from them.
 
-use quorate_core::{
+use quorate_model::{
     real_systems::{Chosen, ConfigFile, LineEffect, SYSTEMS, find},
     util::NodeId,
 };

@@ -1,7 +1,7 @@
 //! `sharded=on`: keys go to their partition's own group.
 
 use super::{answers, scenario, simulate, took_ms};
-use quorate_core::{
+use quorate_model::{
     results::{RaftRun, Simulation},
     trace::Trace,
 };
@@ -49,7 +49,7 @@ fn the_key_to_follow_chooses_the_group_and_the_meaning_of_a_role() {
 
 #[test]
 fn random_clusters_with_a_group_per_key_lose_nothing() {
-    use quorate_core::protocol::consensus::Algorithm::{Paxos, Zab};
+    use quorate_model::protocol::consensus::Algorithm::{Paxos, Zab};
     let mut with_several = 0;
     for (seed, algorithm) in (0..200).zip([Paxos, Zab].into_iter().cycle()) {
         let address = address_with(algorithm, seed);

@@ -8,7 +8,7 @@ mod swarm;
 mod systems;
 mod zab;
 
-use quorate_core::{
+use quorate_model::{
     results::RaftRun,
     scenario::Scenario,
     trace::{EventKind, Trace},

@@ -1,6 +1,7 @@
 //! Short swarm tests. `cargo xtask swarm --family paxos` and `--family zab` run long ones.
 
-use quorate_core::{
+use quorate_figures::{Shared, elections::VIEW, picture::Palette};
+use quorate_model::{
     protocol::{
         consensus::{Algorithm, Payload, PlantedBug},
         paxos, zab,
@@ -10,7 +11,6 @@ use quorate_core::{
     trace::Topic,
     util::Named,
 };
-use quorate_figures::{Shared, elections::VIEW, picture::Palette};
 use quorate_tests::swarm::raft::{Check, address_with, try_seed_with};
 
 fn count_runs(algorithm: Algorithm, features: [fn(&RaftRun) -> bool; 2]) -> [u32; 2] {

@@ -1,7 +1,7 @@
 //! The settings of systems that elect their leaders.
 
 use super::{answers, scenario};
-use quorate_core::{
+use quorate_model::{
     hash::HashFn,
     real_systems::{ELECTED, find},
     results::{RaftRun, Run, Simulation},

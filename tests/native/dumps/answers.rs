@@ -1,13 +1,10 @@
 use super::{cluster, dump, dumps};
-use quorate_core::{
-    own_cluster::{
-        CONFIG_SHARD, Cluster,
-        read::{read, supplement, typed_size},
-        saved::{self, OpenError},
-    },
-    results::Run,
-    scenario::parse,
+use quorate_cluster::own_cluster::{
+    CONFIG_SHARD, Cluster,
+    read::{read, supplement, typed_size},
+    saved::{self, OpenError},
 };
+use quorate_model::{results::Run, scenario::parse};
 
 fn racks(cluster: &Cluster) -> String {
     cluster.nodes.iter().map(|node| node.rack.as_deref().unwrap_or("-")).collect::<Vec<_>>().join(" ")

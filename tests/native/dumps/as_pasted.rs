@@ -1,7 +1,7 @@
 //! Outputs as they arrive from tickets, logs and terminals give the result of the clean output.
 
 use super::{cluster, dump, dumps, neighbours, states::status};
-use quorate_core::own_cluster::read::read;
+use quorate_cluster::own_cluster::read::read;
 
 #[test]
 fn a_prefix_a_fence_or_another_line_end_changes_nothing() {

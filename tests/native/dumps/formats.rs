@@ -1,5 +1,5 @@
 use super::{cluster, dump, dumps, layout};
-use quorate_core::own_cluster::{Cluster, Move, NodeState, read::read};
+use quorate_cluster::own_cluster::{Cluster, Move, NodeState, read::read};
 
 const KAFKA: &str = "kafka/kafka-topics-describe.v4.SYNTHETIC.txt";
 

@@ -1,7 +1,7 @@
 //! Outputs that look like something else: masked addresses that look like one node, and a replica set that looks like shards.
 
 use super::{cluster, dump, layout};
-use quorate_core::own_cluster::{Cluster, NodeState, read::read};
+use quorate_cluster::own_cluster::{Cluster, NodeState, read::read};
 
 const STATES: [bool; 3] = [false, true, true];
 

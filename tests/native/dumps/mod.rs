@@ -13,7 +13,7 @@ mod signs;
 mod states;
 mod vitals;
 
-use quorate_core::own_cluster::{Cluster, Partition, read::read};
+use quorate_cluster::own_cluster::{Cluster, Partition, read::read};
 use std::{fs, path::Path};
 
 fn folder() -> &'static Path {

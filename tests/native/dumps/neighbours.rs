@@ -4,7 +4,7 @@ use super::{
     cluster, layout,
     states::{judged, status},
 };
-use quorate_core::own_cluster::{NodeState, read::referral};
+use quorate_cluster::own_cluster::{NodeState, read::referral};
 
 const KCAT: &str = r#"Metadata for all topics (from broker 4: k4:9092/4):
  2 brokers:

@@ -1,11 +1,8 @@
 //! Cassandra's partitions, compared with a full walk of the ring for every token.
 
 use super::{cluster, hostile::below};
-use quorate_core::{
-    own_cluster::{Cluster, Partition},
-    results::Run,
-    scenario::parse,
-};
+use quorate_cluster::own_cluster::{Cluster, Partition};
+use quorate_model::{results::Run, scenario::parse};
 use std::{collections::BTreeSet, fmt::Write};
 
 /// Generates `nodetool ring` output, with the same padding as Cassandra. `places` has each node's (data centre, rack).

@@ -1,7 +1,7 @@
 //! A paste that shows trouble gets no yes, whatever its layout. These texts are made up, in the tools' layouts.
 
 use super::{dump, states::judged};
-use quorate_core::own_cluster::{
+use quorate_cluster::own_cluster::{
     read::{read, signs},
     saved,
 };

@@ -1,7 +1,7 @@
 //! The advice tells a node that is down from one that is gone, has lost its address or is starting.
 
 use super::{cluster, dump};
-use quorate_core::own_cluster::{NodeState, Rules, read::read};
+use quorate_cluster::own_cluster::{NodeState, Rules, read::read};
 use quorate_tool_cluster::cluster::judgement::{Judgement, group, judge_group, judge_paste};
 
 /// `nodetool status`, with one node per rack.

@@ -8,7 +8,7 @@ use super::{
     signs::{expect, members},
     states::{judged, status},
 };
-use quorate_core::own_cluster::{Strategy, read::read};
+use quorate_cluster::own_cluster::{Strategy, read::read};
 use quorate_figures::{
     picture::to_html,
     tool::{Command, Tool},

@@ -1,7 +1,7 @@
 //! Generates random values for every simulation setting in an address. Most are within the limits, and some are slightly outside.
 
 use proptest::{collection::vec, prelude::*, sample::select, string::string_regex};
-use quorate_core::{
+use quorate_model::{
     quorum::Level,
     scenario::{Edit, RequestOptions, ScriptLine, Setting, Text, Verb},
     sim::{Ends, Peer},

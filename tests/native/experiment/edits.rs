@@ -1,6 +1,6 @@
 //! Tests the effect of edits on the settings of a run.
 
-use quorate_core::{
+use quorate_model::{
     protocol::leader_follower::Waits,
     results::Run,
     scenario::{Edit, Replication, Scenario, ScriptLine, Verb, parse},

@@ -5,17 +5,17 @@ mod merkle;
 mod quorum;
 mod sequence;
 
-use quorate_core::{
+use quorate_figures::{
+    catalog::{Drawing, Picture, render},
+    picture::{Palette, text_width, to_svg},
+    ring::Size,
+};
+use quorate_model::{
     pbs::{Model, Sampling, TrialSettings},
     quorum::Quorum,
     results::Run,
     scenario::{Edit, Text, parse, preset},
     util::Unit,
-};
-use quorate_figures::{
-    catalog::{Drawing, Picture, render},
-    picture::{Palette, text_width, to_svg},
-    ring::Size,
 };
 use quorate_tests::{
     golden,
@@ -147,7 +147,7 @@ fn markup_in_keys_and_values_is_escaped_in_merkle_pictures() {
 }
 
 fn named_pictures() -> impl Iterator<Item = (&'static str, Picture)> {
-    quorate_core::util::Named::words().into_iter().filter(|(_, picture)| *picture != Picture::Auto)
+    quorate_model::util::Named::words().into_iter().filter(|(_, picture)| *picture != Picture::Auto)
 }
 
 #[test]

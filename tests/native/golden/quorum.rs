@@ -1,10 +1,10 @@
 //! Golden pictures of quorums. They are drawn from N, W and R alone, without a simulation.
 
-use quorate_core::quorum::Quorum;
 use quorate_figures::{
     picture::{Element, Palette, to_svg},
     quorums::{matrix, sets},
 };
+use quorate_model::quorum::Quorum;
 
 /// Draws a quorum at a width in pixels.
 pub(crate) type Draw = fn(Quorum, f64) -> Element;

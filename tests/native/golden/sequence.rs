@@ -1,10 +1,5 @@
 //! Golden pictures of the time page, for hand-written runs.
 
-use quorate_core::{
-    metrics::Spans,
-    protocol::leader_follower::{Ack, Stage, Waits},
-    trace::Trace,
-};
 use quorate_figures::{
     chart::Curve,
     picture::{Palette, to_svg},
@@ -13,6 +8,11 @@ use quorate_figures::{
         sample::{MS, crash, many},
         sequence,
     },
+};
+use quorate_model::{
+    metrics::Spans,
+    protocol::leader_follower::{Ack, Stage, Waits},
+    trace::Trace,
 };
 
 const WAITS: [Waits; 3] = [Waits::Leader, Waits::Any(1), Waits::All];

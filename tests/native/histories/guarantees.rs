@@ -1,6 +1,6 @@
 //! Tests our checks of client-visible guarantees against a naive implementation of their definitions, using recorded histories.
 
-use quorate_core::{
+use quorate_model::{
     consistency::{
         Guarantee,
         history::{History, HistoryOp, Instant, Kind, Model, NewOperation},

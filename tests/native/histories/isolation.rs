@@ -1,6 +1,6 @@
 //! The isolation checker, compared with the verdicts of Elle and with brute force.
 
-use quorate_core::{
+use quorate_model::{
     consistency::isolation::{
         Access, Anomaly, Interval, Object, Phenomenon, Status, Transaction, Witness, analyze, check,
     },

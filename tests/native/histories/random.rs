@@ -1,4 +1,4 @@
-use quorate_core::{
+use quorate_model::{
     consistency::linearizability::{History, Kind, Model, NewOperation, Proof, linearizable},
     trace::Outcome,
     util::{Named, Random},

@@ -2,10 +2,8 @@
 //! force, and also runs them on long histories.
 
 use super::recorded::judged;
-use quorate_core::{
-    recorded::{Options, Report, Rule, Verdict, judge, read},
-    util::{Random, at_once},
-};
+use quorate_model::util::{Random, at_once};
+use quorate_recorded::recorded::{Options, Report, Rule, Verdict, judge, read};
 use std::collections::BTreeSet;
 
 /// A read, a write or a compare-and-set. The value 0 is nil.

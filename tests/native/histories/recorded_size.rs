@@ -1,11 +1,11 @@
 //! Long histories of each data type, from a store that behaves correctly until it loses all its data near the end.
 
 use super::recorded::judged;
-use quorate_core::{
+use quorate_model::{
     consistency::linearizability::{Proof, linearizable},
-    recorded::DataType,
     util::{Named, Random},
 };
+use quorate_recorded::recorded::DataType;
 use std::{collections::BTreeMap, fmt::Write, time::Instant};
 
 const CLIENTS: usize = 10;

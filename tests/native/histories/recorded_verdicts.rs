@@ -1,7 +1,8 @@
 //! Tests small recorded histories with known verdicts. On random histories, checks that stronger guarantees imply weaker ones.
 
 use super::recorded::judged;
-use quorate_core::{recorded::Verdict, util::Random};
+use quorate_model::util::Random;
+use quorate_recorded::recorded::Verdict;
 use std::fmt::Write;
 
 /// A sign for each guarantee: passed (+), failed (-) or not decided (?). For registers the order is linearizable, sequential, causal,

@@ -1,5 +1,5 @@
 use super::random::compare;
-use quorate_core::{
+use quorate_model::{
     consistency::linearizability::{History, Kind, Model, NewOperation},
     trace::Outcome,
 };

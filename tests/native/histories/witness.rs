@@ -1,5 +1,5 @@
 use super::random::any;
-use quorate_core::{
+use quorate_model::{
     consistency::linearizability::{Cell, History, HistoryOp, Kind, Model, Proof, linearizable},
     util::{Named, Random},
 };

@@ -1,6 +1,6 @@
 //! The mechanisms of behaviour 4, in cases that no recording has.
 
-use quorate_core::{
+use quorate_model::{
     consistency,
     real_systems::{Chosen, SYSTEMS, Values},
     results::Simulation,

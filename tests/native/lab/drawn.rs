@@ -1,7 +1,7 @@
 //! Stories that nobody chose, and their table on the accuracy page.
 
-use quorate_core::real_systems::find;
 use quorate_lab::drawn::{self, Drawn};
+use quorate_model::real_systems::find;
 
 const HEAD: &str = "| System | Stories | The two takes agree | Of those, we agree | We agree, of all | Rejected takes |\n|---|---|---|---|---|---|\n";
 

@@ -1,6 +1,6 @@
 //! Failovers that the servers or Patroni's standby decide, under faults that nobody chose.
 
-use quorate_core::{
+use quorate_model::{
     consistency,
     results::Play,
     trace::{EventKind, Outcome, Trace},

@@ -1,16 +1,16 @@
 //! The recordings as the site shows them.
 
 use super::{STORIES, story};
-use quorate_core::{
-    real_systems::{Incident, SYSTEMS, System, all},
-    recorded,
-    scenario::{Scenario, Verb},
-    util::{Pace, at_once},
-};
 use quorate_lab::{
     Comparison, Story, Summary,
     incidents::{Recording, pack, story_name},
 };
+use quorate_model::{
+    real_systems::{Incident, SYSTEMS, System, all},
+    scenario::{Scenario, Verb},
+    util::{Pace, at_once},
+};
+use quorate_recorded::recorded;
 use quorate_tests::golden;
 use quorate_tool_systems::systems::Trial;
 use std::{collections::BTreeSet, fmt::Write};
@@ -166,8 +166,8 @@ fn each_recorded_system_opens_with_an_incident_whose_recording_shows_what_the_he
     for system in SYSTEMS.iter().filter(|system| !stories_of(Some(system)).is_empty()) {
         let trial = Trial::read(&format!("sys={}&model=5", system.id));
         let recording = Recording::of(system, trial.incident).unwrap_or_else(|| panic!("{system:?}"));
-        let trace = quorate_core::results::Play::new(&trial.scenario(), 0).unwrap().trace().unwrap();
+        let trace = quorate_model::results::Play::new(&trial.scenario(), 0).unwrap().trace().unwrap();
         let has_real_loss = recording.take.seen.requests.iter().any(|request| request.is_lost);
-        assert_eq!(has_real_loss, !quorate_core::consistency::lost(&trace).is_empty(), "{system:?}");
+        assert_eq!(has_real_loss, !quorate_model::consistency::lost(&trace).is_empty(), "{system:?}");
     }
 }

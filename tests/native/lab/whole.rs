@@ -1,17 +1,17 @@
 //! `system: X` brings the whole system: its placement, its client, its names, and a run that is long enough.
 
-use quorate_core::{
-    real_systems::{ELECTED, SYSTEMS},
-    results::Run,
-    scenario::Scenario,
-    util::at_once,
-};
 use quorate_figures::{
     Shared,
     catalog::{self, Kind},
     explain,
     notation::{from_text, to_text},
     view::BarItem,
+};
+use quorate_model::{
+    real_systems::{ELECTED, SYSTEMS},
+    results::Run,
+    scenario::Scenario,
+    util::at_once,
 };
 
 /// Lines are separated by " / ".
@@ -244,7 +244,7 @@ fn a_lucky_run_links_to_an_unlucky_one_and_keeps_its_verdict() {
 #[test]
 fn new_offers_every_system() {
     let starts = catalog::system_starts();
-    assert_eq!(starts.len(), quorate_core::real_systems::all().count());
+    assert_eq!(starts.len(), quorate_model::real_systems::all().count());
     for (name, address) in starts {
         let scenario = crate::scenario_at(&address);
         assert!(scenario.has_system() && !page(&scenario).is_empty(), "{name}");

@@ -1,7 +1,7 @@
 //! Runs both models with random settings, including the most extreme ones, and checks the rules that must hold in every run.
 
 use super::{ONE_NODE, assert_near, run, scenario};
-use quorate_core::{
+use quorate_model::{
     load::{LoadRun, Sample, Status},
     ranges::{Block, RangeEvent, RangeRun, STEPS},
     scenario::{Backoff, Cure},

@@ -8,7 +8,7 @@ mod theory;
 mod timeline;
 mod work;
 
-use quorate_core::{load::LoadRun, scenario::Scenario};
+use quorate_model::{load::LoadRun, scenario::Scenario};
 
 /// A cluster that is a single queue.
 const ONE_NODE: &str = "nodes=1&parts=1&rf=1";

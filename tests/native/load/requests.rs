@@ -3,7 +3,7 @@
 //! Like the model, the simulator assumes that with `queue=auto`, a request that starts before its timeout also finishes before it.
 
 use super::{ONE_NODE, assert_near, run, scenario, steady_ms};
-use quorate_core::{
+use quorate_model::{
     load::{LoadRun, Sample, WEB_SERVERS},
     scenario::{Backoff, Cure, Scenario, ServiceTime},
     util::{Random, SECOND_NS},

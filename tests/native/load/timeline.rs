@@ -1,7 +1,7 @@
 //! Compares the fluid model with the timeline simulator, which simulates every message.
 
 use super::{assert_near, run, scenario};
-use quorate_core::{
+use quorate_model::{
     metrics::{Lag, Latencies, Operations},
     results::Simulation,
     trace::{Actor, Trace},

@@ -1,4 +1,4 @@
-use quorate_core::{consistency::Merges, results::Simulation, scenario::parse};
+use quorate_model::{consistency::Merges, results::Simulation, scenario::parse};
 
 #[test]
 fn each_letter_of_a_merged_text_names_the_leader_that_inserted_it() {

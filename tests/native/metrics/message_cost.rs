@@ -1,4 +1,4 @@
-use quorate_core::{
+use quorate_model::{
     metrics::{MessageCost, Operations},
     results::Simulation,
     scenario::parse,

@@ -1,4 +1,4 @@
-use quorate_core::{
+use quorate_model::{
     metrics::{Gauge, Lag, ReportedLag},
     results::Simulation,
     trace::Actor,

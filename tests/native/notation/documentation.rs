@@ -1,10 +1,8 @@
 //! `docs/notation.md` is made from `documentation.md` and the tables of the notation.
 
 use super::{assert_file, scenario};
-use quorate_core::{
-    notation::{EVENTS, VERSIONS, expected_results},
-    scenario::Setting,
-};
+use quorate_model::scenario::Setting;
+use quorate_notation::notation::{EVENTS, VERSIONS, expected_results};
 
 const TEMPLATE: &str = include_str!("documentation.md");
 /// The settings that most texts need, each with a value.
@@ -38,7 +36,7 @@ fn the_documentation_follows_the_tables() {
         }
         format!("| {} | {} |", code(setting.names), code(values.split(", ")))
     };
-    let event = |event: &quorate_core::notation::Event| {
+    let event = |event: &quorate_notation::notation::Event| {
         scenario(&format!("at 0 Ann reads x\nat 1 s {}", event.example()));
         format!("| `{}` | {} |", event.example().replace('|', "\\|"), event.note)
     };

@@ -1,10 +1,8 @@
 //! Texts that follow the picture, and completions.
 
 use super::scenario;
-use quorate_core::{
-    notation::{completions, from_text, revised},
-    scenario::{Edit, ScriptLine},
-};
+use quorate_model::scenario::{Edit, ScriptLine};
+use quorate_notation::notation::{completions, from_text, revised};
 
 const TEXT: &str = "\
 # My case

@@ -1,15 +1,15 @@
 //! Every line has an effect or gets a warning. This adds each setting to a text of each kind.
 
 use super::scenario;
-use quorate_core::{
-    notation::from_text,
-    results::Run,
-    scenario::{SETTINGS, Scenario, Setting, preset},
-};
 use quorate_figures::{
     Shared, catalog,
     picture::{Palette, to_svg},
 };
+use quorate_model::{
+    results::Run,
+    scenario::{SETTINGS, Scenario, Setting, preset},
+};
+use quorate_notation::notation::from_text;
 
 const EVENTS: &str =
     "at 400 ms Ann writes x = 1 / at 450 ms n2 crashes / at 500 ms Ann reads x / run for: 900 ms";

@@ -1,9 +1,7 @@
 use super::scenario;
 use proptest::{collection::vec, prelude::*};
-use quorate_core::{
-    notation::{from_text, revised, to_text},
-    scenario::{Edit, parse},
-};
+use quorate_model::scenario::{Edit, parse};
+use quorate_notation::notation::{from_text, revised, to_text};
 
 fn script(line: &str) -> String {
     scenario(&format!("replication: leader\n{line}")).setting("do")

@@ -1,11 +1,9 @@
 //! A first draft runs and gets the right view, and no suggestion changes its meaning.
 
 use super::{running::checks, scenario};
-use quorate_core::{
-    notation::{MAX_LINES, from_text},
-    results::Run,
-};
 use quorate_figures::{Shared, catalog, illustration::mermaid, story::Pins};
+use quorate_model::results::Run;
+use quorate_notation::notation::{MAX_LINES, from_text};
 
 fn lines(text: &str) -> String {
     text.replace(" / ", "\n")

@@ -10,7 +10,8 @@ mod running;
 mod setups;
 mod there_and_back;
 
-use quorate_core::{notation::from_text, scenario::Scenario};
+use quorate_model::scenario::Scenario;
+use quorate_notation::notation::from_text;
 
 fn scenario(text: &str) -> Scenario {
     let reading = from_text(text);

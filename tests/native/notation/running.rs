@@ -1,12 +1,12 @@
 //! Roles are looked up when their event happens, and expectations are checked against the run.
 
 use super::scenario;
-use quorate_core::{
+use quorate_figures::{catalog, explain};
+use quorate_model::{
     results::{RaftRun, Simulation},
     scenario::{Scenario, ScriptLine},
     trace::Trace,
 };
-use quorate_figures::{catalog, explain};
 
 const ROLES: &str = include_str!("../../texts/roles.quorate");
 
@@ -29,7 +29,7 @@ fn the_leader_is_whoever_leads_at_that_time() {
     let lines = played(&scenario, run.trace());
     assert_eq!(lines[1..4], ["30.kill.n1", "200.up.n1", "300.cut.n2.n1-n3"]);
     // The same run results from the ids, so a role changes nothing else.
-    let fixed = scenario.edited(&quorate_core::scenario::Edit::set("do", lines.join("_"))).unwrap();
+    let fixed = scenario.edited(&quorate_model::scenario::Edit::set("do", lines.join("_"))).unwrap();
     assert_eq!(Simulation::new(&fixed, 1).unwrap().trace().operations, run.trace().operations);
 }
 

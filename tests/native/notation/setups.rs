@@ -2,20 +2,20 @@
 
 use super::{running::checks, scenario};
 use proptest::{collection::vec, prelude::*, sample::Index};
-use quorate_core::{
-    causes,
-    load::LoadRun,
-    notation::{from_text, to_text},
-    real_systems::{Chosen, all},
-    results::{RaftRun, Run, Simulation},
-    scenario::{Edit, Pane, Scenario, parse},
-    util::{Digest, Named, at_once},
-};
+use quorate_causes::causes;
 use quorate_figures::{
     Shared, catalog, explain,
     illustration::{Illustration, Options},
     timeline::editor::modes,
 };
+use quorate_model::{
+    load::LoadRun,
+    real_systems::{Chosen, all},
+    results::{RaftRun, Run, Simulation},
+    scenario::{Edit, Pane, Scenario, parse},
+    util::{Digest, Named, at_once},
+};
+use quorate_notation::notation::{from_text, to_text};
 
 /// Some repeat what one system would choose anyway, so that only the text knows that they are meant for all.
 const SHARED: [&str; 8] = [

@@ -1,13 +1,13 @@
 use super::scenario;
 use crate::experiment::any;
 use proptest::{collection::vec, prelude::*, sample::select};
-use quorate_core::{
-    notation::{self, EVENTS, VERSIONS, from_text, is_text, to_text},
+use quorate_figures::{Shared, catalog};
+use quorate_model::{
     real_systems::{Chosen, all},
     results::Run,
     scenario::{Control, Edit, SETTINGS, Scenario, Setting, Text, parse, preset},
 };
-use quorate_figures::{Shared, catalog};
+use quorate_notation::notation::{self, EVENTS, VERSIONS, from_text, is_text, to_text};
 use std::{fs, path::Path};
 
 fn there_and_back(there: &Scenario) -> Result<(), String> {
@@ -224,7 +224,7 @@ fn an_address_is_not_taken_for_a_text() {
 #[test]
 fn a_node_keeps_its_name_and_its_id_across_the_change() {
     let read = scenario("nodes before: A, B, C\nnodes: A, C, D");
-    let names = |cluster: &quorate_core::scenario::Cluster| {
+    let names = |cluster: &quorate_model::scenario::Cluster| {
         cluster.nodes().iter().map(|it| format!("{}={}", it.id, cluster.name(it.id))).collect::<Vec<_>>()
     };
     assert_eq!(

@@ -2,7 +2,7 @@
 
 use super::topologies::{add, are_different, even_sites, loads, sites, spread, topology};
 use proptest::prelude::*;
-use quorate_core::{
+use quorate_model::{
     placement::{Awareness, Copies},
     topology::Topology,
 };

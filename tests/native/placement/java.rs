@@ -1,6 +1,6 @@
 //! The random generator `java.util.Random`, implemented from its documentation.
 
-use quorate_core::placement::Draws;
+use quorate_model::placement::Draws;
 
 /// The 48-bit state of a linear congruential generator.
 pub(crate) struct JavaRandom(u64);

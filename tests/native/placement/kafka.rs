@@ -5,7 +5,7 @@ use super::{
     topologies::{are_different, cases, number, racks, sites, topology},
 };
 use proptest::prelude::*;
-use quorate_core::{
+use quorate_model::{
     placement::{Copies, KafkaAdminUtils, KafkaStart, KraftStriped, PlacementError, Table, Zeros},
     topology::{Member, Topology},
     util::NodeId,

@@ -2,7 +2,7 @@
 
 use super::topologies::{add, cases, number};
 use proptest::prelude::*;
-use quorate_core::{
+use quorate_model::{
     placement::{AntiAffinity, Copies, PlacementError, RedisCli, Table, anti_affinity},
     topology::Topology,
 };

@@ -3,7 +3,7 @@
 
 use super::topologies::{are_different, even_sites, loads, racks, sites, spread, topology};
 use proptest::prelude::*;
-use quorate_core::{
+use quorate_model::{
     placement::{Copies, Spread, Table},
     topology::{Member, Topology},
 };

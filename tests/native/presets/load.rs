@@ -1,7 +1,7 @@
 //! Examples of hot spots and of many groups.
 
 use super::{run, the_page_says};
-use quorate_core::{
+use quorate_model::{
     load::{LoadRun, Metric, Severity},
     multi_raft::{GroupRun, Setup},
     scenario::parse,

@@ -7,8 +7,8 @@ mod stale;
 mod time;
 mod views;
 
-use quorate_core::{results::Run, scenario::preset};
 use quorate_figures::{Shared, catalog};
+use quorate_model::{results::Run, scenario::preset};
 use std::path::Path;
 
 const DOCS: &str = include_str!("../../../docs/presets.md");
@@ -49,7 +49,7 @@ fn every_example_links_to_a_lesson_that_exists() {
 
 #[test]
 fn notes_on_real_systems_cite_examples_that_exist() {
-    let notes = quorate_core::real_systems::consensus::SYSTEMS.iter().map(|system| system.behaviour);
+    let notes = quorate_model::real_systems::consensus::SYSTEMS.iter().map(|system| system.behaviour);
     for cited in notes.flat_map(|note| note.split("example “").skip(1)) {
         assert!(preset::all().any(|preset| cited.starts_with(&format!("{}”", preset.title))), "{cited}");
     }

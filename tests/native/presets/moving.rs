@@ -1,7 +1,7 @@
 //! Tests the data migration examples. Times are checked against formulas, not against recorded values.
 
 use super::headline;
-use quorate_core::{
+use quorate_model::{
     resharding::{Audit, Ending, MoveRun, Phase, Setup, Side},
     scenario::parse,
 };

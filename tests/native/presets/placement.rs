@@ -1,13 +1,13 @@
 //! Examples of rings and racks.
 
 use super::{run, the_document_says};
-use quorate_core::{
+use quorate_figures::racks::text::node_load;
+use quorate_model::{
     partition::{Assignment, balance::expected_deviation},
     results::{Health, Racks, Run},
     scenario::preset,
     util::{NodeId, RackId, Unit},
 };
-use quorate_figures::racks::text::node_load;
 
 fn racks(run: &Run) -> &Racks {
     run.racks().expect("the example shows racks")

@@ -4,7 +4,7 @@ use super::{
     the_document_says, the_page_says,
     time::{MS, trace},
 };
-use quorate_core::{
+use quorate_model::{
     pbs::{Findings, Model, Sampling, TrialSettings},
     quorum::{Operation, Quorum},
     scenario::{LatencySource, Scenario, preset},

@@ -1,7 +1,7 @@
 //! Examples with a timeline.
 
 use super::{headline, run, the_document_says, the_page_says};
-use quorate_core::{
+use quorate_model::{
     metrics::{LAG_CRITICAL_NS, LAG_WARNING_NS, Lag},
     results::{Play, Run, Simulation, Theory},
     scenario::{Edit, Pane, preset},
@@ -74,7 +74,7 @@ fn write_latency_matches_theory_for_each_k_of_three() {
     for rule in
         ["ack=remote-write", "ack=remote-apply", "store=system", "flush=50ms", "giveup=20ms", "lag=1s"]
     {
-        let scenario = quorate_core::scenario::parse(&format!("v=1&s=slowest-of-three&{rule}")).scenario;
+        let scenario = quorate_model::scenario::parse(&format!("v=1&s=slowest-of-three&{rule}")).scenario;
         assert!(Theory::new(&scenario, 0).is_none(), "{rule} changes what a write waits for");
     }
 }

@@ -1,16 +1,16 @@
 //! Tests which views each example offers.
 
 use super::run;
-use quorate_core::{
-    results::Run,
-    scenario::{Edit, parse, preset},
-    util::Named,
-};
 use quorate_figures::{
     Shared,
     catalog::{self, VIEWS},
     elections,
     view::BarItem,
+};
+use quorate_model::{
+    results::Run,
+    scenario::{Edit, parse, preset},
+    util::Named,
 };
 
 #[test]

@@ -2,7 +2,7 @@
 //! or drops it.
 
 use super::MS;
-use quorate_core::{
+use quorate_model::{
     protocol::raft::{
         Body, Breach, Bug, Command, Config, Disk, Entry, Event, Log, Membership, Message, Output, Payload,
         Position, Property, Role, Rules, Safety, Server, ServerId, Servers,

@@ -1,7 +1,7 @@
 //! Compares simulated clusters with measurements of a real etcd. `vectors/etcd-raft/README.md` says how they were taken.
 
 use super::{MS, is_answered, result, simulate, winners};
-use quorate_core::{protocol::raft::Event, results::RaftRun};
+use quorate_model::{protocol::raft::Event, results::RaftRun};
 use serde_json::Value;
 
 fn rows(name: &str) -> Vec<Value> {

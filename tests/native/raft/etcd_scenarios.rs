@@ -1,7 +1,7 @@
 //! Replays the interaction tests of etcd's Raft library against our servers. `vectors/etcd-raft/README.md` says what is compared.
 
 use super::{MS, cluster::command, read};
-use quorate_core::{
+use quorate_model::{
     protocol::raft::{
         Body, Bug, Campaign, Config, Disk, Entry, Log, Membership, Message, Output, Payload, Position,
         PreVote, Rules, Server, ServerId, Servers,

@@ -14,7 +14,7 @@ mod statistics;
 mod swarm;
 mod verdicts;
 
-use quorate_core::{
+use quorate_model::{
     protocol::raft::{Event, ServerId},
     results::RaftRun,
 };

@@ -1,6 +1,6 @@
 //! A short swarm test of random Raft clusters. `cargo xtask swarm --family raft` runs a long one.
 
-use quorate_core::{
+use quorate_model::{
     protocol::raft::{Bug, Event, Payload, Property, StepDown},
     results::RaftRun,
     trace::Topic,
@@ -78,13 +78,13 @@ fn each_planted_bug_is_found_by_the_check_that_it_breaks() {
 
 #[test]
 fn any_run_can_be_drawn_and_every_choice_in_its_menus_works() {
-    use quorate_core::{results::Run, scenario::parse};
     use quorate_figures::{
         Shared,
         elections::{SEQUENCE, VIEW},
         picture::Palette,
         view::BarItem,
     };
+    use quorate_model::{results::Run, scenario::parse};
     for seed in 0..36 {
         let rival = if seed % 4 == 0 { "on" } else { "off" };
         let address = format!(

@@ -1,17 +1,17 @@
 //! The verdicts, lost writes and metrics that the JavaScript module reports for Raft.
 
 use super::{MS, simulate};
-use quorate_core::{
+use quorate_figures::{
+    Shared,
+    elections::{VIEW, story::Story},
+    view::Results,
+};
+use quorate_model::{
     consistency::{Guarantee, Untested, Verdict},
     protocol::raft::{Bug, Payload},
     results::{RaftRun, Run},
     scenario::{Scenario, parse, preset},
     trace::{OpAt, Outcome},
-};
-use quorate_figures::{
-    Shared,
-    elections::{VIEW, story::Story},
-    view::Results,
 };
 use quorate_tests::swarm::raft::address;
 

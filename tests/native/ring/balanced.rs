@@ -2,7 +2,7 @@
 //! rebuilt from the address alone.
 
 use proptest::{collection::vec, prelude::*, sample::select};
-use quorate_core::{
+use quorate_model::{
     partition::Ring,
     results::Run,
     scenario::{Edit, parse},

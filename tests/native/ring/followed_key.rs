@@ -1,13 +1,13 @@
 //! The ring, the racks and the simulator must have the followed key on the same nodes, or say where they differ.
 
 use proptest::{prelude::*, sample::select};
-use quorate_core::{
+use quorate_figures::{racks, ring};
+use quorate_model::{
     results::{Engines, Run, SimulatedReplicas, Simulation},
     scenario::{Edit, Scenario, parse},
     trace::{Actor, EventKind},
     util::{NodeId, Unit, distinct},
 };
-use quorate_figures::{racks, ring};
 use quorate_tests::tries;
 
 /// Mostly those that work on a ring, because the others never show one.

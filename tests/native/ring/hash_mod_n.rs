@@ -1,6 +1,6 @@
 //! Checks the results for addresses that use hash mod N by hashing every key directly.
 
-use quorate_core::{
+use quorate_model::{
     hash::HashFn,
     results::Run,
     scenario::{Keys, parse},

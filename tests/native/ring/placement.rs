@@ -5,7 +5,7 @@ use super::{
     naive::{Everywhere, NaiveRing, hash_value, point, value},
 };
 use proptest::prelude::*;
-use quorate_core::{
+use quorate_model::{
     partition::Ring,
     util::{Count, NodeId},
 };

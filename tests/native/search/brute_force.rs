@@ -1,7 +1,7 @@
 //! A brute-force reference search with no pruning. It generates its own scripts, and runs and checks them as the playground does.
 
 use super::{MS, question, run};
-use quorate_core::{
+use quorate_model::{
     consistency::{self, Guarantee, history::History},
     results::{RaftRun, Simulation},
     scenario::{Edit, Replication, Scenario},
@@ -196,7 +196,7 @@ fn with_several_leaders_or_raft_the_search_counts_what_brute_force_counts() {
 #[test]
 #[ignore = "takes minutes"]
 fn every_example_counts_what_brute_force_counts() {
-    for example in quorate_core::search::EXAMPLES.iter().filter(|example| example.id != "sloppy-quorum") {
+    for example in quorate_model::search::EXAMPLES.iter().filter(|example| example.id != "sloppy-quorum") {
         compare(example.id, example.kinds, example.window_ms);
     }
 }

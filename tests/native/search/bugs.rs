@@ -1,7 +1,7 @@
 //! Checks that the search finds every planted bug in the four protocols, using the questions in `bugs.txt`.
 
 use super::{MS, run};
-use quorate_core::{
+use quorate_model::{
     protocol::{leader_follower, leaderless, multi_leader, raft},
     search::{Bounds, FailureKind, PlantedBug, Property, Question},
     util::Named,

@@ -1,6 +1,6 @@
 //! Tests the fault search on payments and data migrations: known answers, story counts, and every planted bug.
 
-use quorate_core::{
+use quorate_model::{
     resharding::{self, Audit, MoveRun},
     scenario::parse,
     search::{

@@ -2,7 +2,7 @@
 //! to rule out a checker that always reports a violation.
 
 use super::{question, run, story};
-use quorate_core::{
+use quorate_model::{
     consistency::Finding,
     scenario::Edit,
     search::{FailureKind, Property, Question},

@@ -7,7 +7,7 @@ mod known_answers;
 mod paused_primary;
 mod stories;
 
-use quorate_core::{
+use quorate_model::{
     search::{Example, Property, Question, Report, Story, search},
     util::at_once,
 };

@@ -1,7 +1,7 @@
 //! A real PostgreSQL primary under Patroni takes writes when it wakes from a long pause, and loses them. So does a Redis master
 //! under Sentinel. Ours refuse them, so nothing may count such a run as passed.
 
-use quorate_core::{
+use quorate_model::{
     consistency::{self, Finding, Guarantee, Untested},
     results::Simulation,
     scenario::Scenario,

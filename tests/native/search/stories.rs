@@ -1,7 +1,7 @@
 //! The results of a search: links, maps, remedies, progress and limits.
 
 use super::{MS, brute_force::endings, question, run, story};
-use quorate_core::{
+use quorate_model::{
     consistency::Guarantee,
     results::{RaftRun, Simulation},
     scenario::{Edit, Replication, Scenario, parse},
@@ -251,7 +251,7 @@ fn every_kind_of_failure_survives_its_link() {
     question.bounds.kinds = FailureKind::words().into_iter().map(|(_, kind)| kind).collect();
     for failure in question.failures().unwrap() {
         let scenario =
-            story.with_failures(&[quorate_core::search::TimedFailure { at_ns: 1_500_000, failure }]);
+            story.with_failures(&[quorate_model::search::TimedFailure { at_ns: 1_500_000, failure }]);
         assert_eq!(parse(&scenario.address()).scenario.experiment(), scenario.experiment());
     }
 }

@@ -1,4 +1,4 @@
-use quorate_core::protocol::leader_follower::Bug;
+use quorate_model::protocol::leader_follower::Bug;
 use quorate_tests::swarm::try_seed;
 
 /// For each planted bug, a seed that finds it and the property it violates. All of these seeds are below 14,000. `cargo xtask

@@ -1,6 +1,6 @@
 //! Checks that two-phase commit is always atomic, and only blocks while there is no coordinator.
 
-use quorate_core::{
+use quorate_model::{
     transactions::{Bug, Ending, MS, Method, Outage, PaymentRun, Setup, crossing},
     util::Named,
 };

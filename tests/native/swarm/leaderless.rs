@@ -1,4 +1,4 @@
-use quorate_core::protocol::leaderless::Bug;
+use quorate_model::protocol::leaderless::Bug;
 use quorate_tests::swarm::{
     leaderless::{Property, draw, expected_properties, try_seed},
     run_long,

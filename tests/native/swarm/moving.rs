@@ -1,6 +1,6 @@
 //! Swarm tests of data migrations, and the planted bugs that they must find.
 
-use quorate_core::{
+use quorate_model::{
     resharding::{Bug, Ending, MoveRun, Phase, Setup},
     scenario::parse,
     util::Named,

@@ -1,9 +1,9 @@
-use quorate_core::{protocol::multi_leader::Bug, results::Run, scenario::parse};
 use quorate_figures::{
     Shared, catalog,
     leaders::{SEQUENCE, VIEW},
     picture::Palette,
 };
+use quorate_model::{protocol::multi_leader::Bug, results::Run, scenario::parse};
 use quorate_tests::swarm::{crdts, multi_leader};
 
 #[test]

@@ -1,10 +1,10 @@
 //! The rows of clusters that nobody chose agree with core and can be read, and the judge notices those that don't.
 
-use quorate_core::{results::Run, scenario::parse};
 use quorate_figures::{
     picture::Room,
     racks::{Picks, Rows},
 };
+use quorate_model::{results::Run, scenario::parse};
 use quorate_tests::swarm::racks::{judge, try_seed};
 
 #[test]

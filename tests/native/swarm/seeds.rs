@@ -1,4 +1,4 @@
-use quorate_core::scenario::parse;
+use quorate_model::scenario::parse;
 use quorate_tests::swarm::{Property, address, expected_properties, run_long, try_seed};
 
 /// The number of seeds to run. They take about ten seconds, mostly in the second judge (our naive reference checker).

@@ -1,7 +1,7 @@
 //! The stories of scenarios that nobody chose agree with their runs and can be read, and the judge notices those that don't.
 
-use quorate_core::trace::{MessageAt, Running};
 use quorate_figures::story::{Diagram, Weight};
+use quorate_model::trace::{MessageAt, Running};
 use quorate_tests::swarm::story::{ROOMS, Told, judge, text, try_seed};
 
 #[test]
@@ -46,7 +46,8 @@ fn the_judge_notices_a_headline_about_another_fact_and_a_cause_without_a_row() {
         |it| it.pins.causes.push((1, vec![quorate_figures::causes::SuspectKind::Surge])),
     ];
     for spoil in spoilers {
-        let mut told = Told::new(&quorate_core::scenario::parse("v=1&s=lww-skew").scenario).expect("a story");
+        let mut told =
+            Told::new(&quorate_model::scenario::parse("v=1&s=lww-skew").scenario).expect("a story");
         assert_eq!(told.judge(), Ok(()));
         spoil(&mut told);
         assert!(told.judge().is_err());

@@ -1,4 +1,4 @@
-use quorate_core::real_systems::SYSTEMS;
+use quorate_model::real_systems::SYSTEMS;
 use quorate_tests::swarm::{
     judge, pipeline,
     systems::{PROMISES, try_seed},

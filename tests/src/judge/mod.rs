@@ -8,7 +8,7 @@ mod replicas;
 
 use clients::Clients;
 use nodes::Nodes;
-use quorate_core::{
+use quorate_model::{
     consistency::{self, Guarantee, Verdict},
     trace::{Names, OpAt, Trace},
 };

@@ -2,7 +2,7 @@ use super::{
     Opinion,
     replicas::{Replica, Replicas},
 };
-use quorate_core::{
+use quorate_model::{
     trace::{
         ActorAt, Arrival, Event, EventKind, Keeps, OpAt, Operation, Outcome, TextAt, Topic, Trace, Version,
         VersionAt,
@@ -149,7 +149,7 @@ impl<'a> Nodes<'a> {
                 .iter()
                 .any(|event| matches!(event.what, EventKind::Accepted { op: of, .. } if of == op))
         };
-        let is_repetition = |message: &quorate_core::trace::Message| {
+        let is_repetition = |message: &quorate_model::trace::Message| {
             let op = message.op.filter(|op| trace.operation(*op).kind.is_write());
             message.topic == Topic::Request
                 && matches!(message.arrival, Arrival::InTransit(_))
@@ -361,7 +361,9 @@ impl Nodes<'_> {
             }
             // The key may also be missing because it was later deleted and its tombstone purged.
             let is_deleted = (0..).map(OpAt).zip(&trace.operations).any(|(other, delete)| {
-                delete.key == op.key && delete.kind == quorate_core::trace::OpKind::Delete && !over(other, op)
+                delete.key == op.key
+                    && delete.kind == quorate_model::trace::OpKind::Delete
+                    && !over(other, op)
             });
             let is_kept = |may_be_off: bool| {
                 let nodes = held.iter().filter(|(node, _)| may_be_off || !self.is_off(**node));

@@ -1,4 +1,4 @@
-use quorate_core::{
+use quorate_model::{
     trace::{Actor, ActorAt, Event, EventKind, OpAt, TextAt, Topic, Trace},
     util::PartitionId,
 };

@@ -1,7 +1,7 @@
 //! Random payments with crashes, closed accounts and an unreliable network. The judge sees only messages, locks, balances and
 //! unrelated requests to the same accounts. It never looks at the coordinator's log.
 
-use quorate_core::{
+use quorate_model::{
     transactions::{
         Answer, Bug, Delivery, Ending, MS, Message, Method, Order, Outage, Party, PaymentRun, Setup,
     },

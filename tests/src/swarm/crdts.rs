@@ -4,7 +4,7 @@
 //! the operations that a replica has seen (Burckhardt et al., "Replicated Data Types: Specification, Verification, Optimality",
 //! POPL 2014).
 
-use quorate_core::{
+use quorate_model::{
     crdt::{
         Crdt, Dot, GCounter, GSet, LwwMap, LwwRegister, MvRegister, OrSet, PnCounter, ReplicaId, Rga,
         TwoPhaseSet,

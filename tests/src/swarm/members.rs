@@ -4,7 +4,7 @@
 //! Every key is written once. The judge sees only the clients' requests and responses, and when nodes joined and left. Faults
 //! end at `CALM`, except on removed nodes, and clients then read every key again.
 
-use quorate_core::{
+use quorate_model::{
     consistency::{self, Guarantee},
     protocol::{leader_follower, leaderless, multi_leader},
     results::Simulation,

@@ -3,7 +3,7 @@
 //! The judge sees only the clients' requests and replies, with their times. Unlike the page's audit, it doesn't replay them.
 //! Instead, it works out which writes each read must and must not contain.
 
-use quorate_core::{
+use quorate_model::{
     resharding::{Audit, Bug, Ending, MoveRun, Operation, Reply, Request, Setup, Side},
     scenario::{Method, MoveOptions, OldTable, Verification},
     util::{Random, SECOND_NS},

@@ -3,7 +3,7 @@
 //! Each conflict rule must meet its guarantees. A second judge computes the final values from the writes alone, without version
 //! vectors.
 
-use quorate_core::{
+use quorate_model::{
     consistency::{self, Guarantee},
     protocol::multi_leader::{Bug, Clock},
     results::Simulation,

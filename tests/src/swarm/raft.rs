@@ -9,7 +9,7 @@ mod judge;
 pub use judge::{Check, judge};
 
 use draw::{Plan, QUIET_MS};
-use quorate_core::{
+use quorate_model::{
     protocol::{
         consensus::{Algorithm, PlantedBug},
         raft::Bug,

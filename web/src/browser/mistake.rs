@@ -1,4 +1,4 @@
-use quorate_core::{scenario::Problem, util::Named};
+use quorate_model::{scenario::Problem, util::Named};
 use serde::Serialize;
 use wasm_bindgen::JsValue;
 use web_sys::Element;

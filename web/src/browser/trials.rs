@@ -1,5 +1,5 @@
 use crate::{parts::part, state::StalenessQuestion};
-use quorate_core::{pbs::Sampling, scenario::parse};
+use quorate_model::{pbs::Sampling, scenario::parse};
 use wasm_bindgen::prelude::*;
 
 part!(load_trials in quorums: OpenTrials = open_trials);

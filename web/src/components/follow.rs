@@ -1,13 +1,13 @@
 use super::{Dispatch, form_elements::refusal};
 use crate::state::Action;
-use quorate_core::{
-    results::Run,
-    scenario::{Edit, Text},
-};
 use quorate_figures::{
     Shared,
     ring::{Phrase, Tone},
     text,
+};
+use quorate_model::{
+    results::Run,
+    scenario::{Edit, Text},
 };
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;

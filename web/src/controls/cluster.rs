@@ -6,13 +6,13 @@ use crate::{
     components::form_elements::{Select, button, choice},
     state::Action,
 };
-use quorate_core::{
+use quorate_figures::text::short;
+use quorate_model::{
     quorum::Level,
     real_systems::placement::{self, PlacementModel},
     scenario::{Cluster, Edit, PlacementKind, Replicas, SchemeKind},
     util::{DcId, Named, Unit},
 };
-use quorate_figures::text::short;
 use yew::prelude::*;
 
 /// The drop-down value for a user-defined placement table.
@@ -21,7 +21,7 @@ const NONE: &str = "none";
 
 pub(super) fn hash(panel: &Panel<'_>) -> Html {
     let chosen = panel.scenario().now().hash();
-    let functions = quorate_core::scenario::KeyHash::all().map(|hash| (hash.id(), hash.label())).collect();
+    let functions = quorate_model::scenario::KeyHash::all().map(|hash| (hash.id(), hash.label())).collect();
     let onchange = panel.on_value(|id| Some(Edit::set("hash", id)));
     html! { <label class="field hash" title={chosen.note()}><span class="label">{ "Hash function" }</span>{ choice("hash", functions, &panel.scenario().setting("hash"), onchange) }</label> }
 }

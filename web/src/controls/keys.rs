@@ -7,8 +7,8 @@ use crate::{
     dialogs::{Dialogs, KeysDialogProps, KeysProps, LazyDialog},
     state::State,
 };
-use quorate_core::scenario::Keys;
 use quorate_figures::{Shared, text};
+use quorate_model::scenario::Keys;
 use yew::prelude::*;
 
 /// A button that shows the current set of keys, and opens a dialog to change it.

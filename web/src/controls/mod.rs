@@ -26,15 +26,15 @@ use crate::{
     },
     state::{Action, State},
 };
-use quorate_core::{
-    real_systems::{ELECTED, MULTI_LEADER, SYSTEMS},
-    results::Run,
-    scenario::{Control, Edit, Scenario, Setting},
-};
 use quorate_figures::{
     Shared, catalog,
     text::choice_label,
     view::{BarItem, Choice, Results, View},
+};
+use quorate_model::{
+    real_systems::{ELECTED, MULTI_LEADER, SYSTEMS},
+    results::Run,
+    scenario::{Control, Edit, Scenario, Setting},
 };
 use slider::slider;
 use std::cell::RefCell;

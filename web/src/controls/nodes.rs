@@ -2,8 +2,8 @@
 
 use super::{Panel, labelled};
 use crate::components::form_elements::button;
-use quorate_core::scenario::Edit;
 use quorate_figures::{racks::text::power_act, text::short};
+use quorate_model::scenario::Edit;
 use yew::prelude::*;
 
 /// Buttons that add a node or remove the last one.

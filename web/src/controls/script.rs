@@ -9,11 +9,11 @@ use crate::{
     },
     state::Action,
 };
-use quorate_core::{
+use quorate_figures::text::{read_round_trips, round_trips};
+use quorate_model::{
     scenario::{Control, Edit, LinkRule, Pane, Setting},
     sim::{Latency, Peer},
 };
-use quorate_figures::text::{read_round_trips, round_trips};
 use yew::prelude::*;
 
 /// The maximum number of individual links that get a slider.

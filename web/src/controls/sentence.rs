@@ -9,12 +9,12 @@ use crate::{
     },
     state::Action,
 };
-use quorate_core::scenario::{Control, Edit, Scenario, Setting};
 use quorate_figures::{
     catalog::Kind,
     text::{capital, choice_label, lower, setting_value},
     view::{BarItem, Choice, Comparing, Group, Results, View},
 };
+use quorate_model::scenario::{Control, Edit, Scenario, Setting};
 use yew::prelude::*;
 
 /// Two columns.

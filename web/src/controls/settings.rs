@@ -2,8 +2,8 @@
 
 use super::{ControlsProps, Panel, control};
 use crate::components::use_choice;
-use quorate_core::scenario::{Control, Scenario};
 use quorate_figures::view::{self, ControlGroup};
+use quorate_model::scenario::{Control, Scenario};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

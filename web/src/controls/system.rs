@@ -5,13 +5,13 @@ use crate::{
     components::{form_elements::Select, forward},
     state::Action,
 };
-use quorate_core::{
+use quorate_figures::text::system_settings::{Row, rows};
+use quorate_model::{
     real_systems::{Chosen, SYSTEMS, System},
     scenario::Edit,
     scenario::default_behaviour,
     util::Named,
 };
-use quorate_figures::text::system_settings::{Row, rows};
 use yew::prelude::*;
 
 const KEYS: [[&str; 2]; 3] = [["sys1", "set1"], ["sys2", "set2"], ["sys3", "set3"]];

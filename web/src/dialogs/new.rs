@@ -10,11 +10,11 @@ use crate::{
     state::Action,
     vocabulary,
 };
-use quorate_core::scenario::Edit;
 use quorate_figures::{
     Shared,
     catalog::{Start, starts, system_starts},
 };
+use quorate_model::scenario::Edit;
 use yew::prelude::*;
 
 /// A sheet of paper with a plus.

@@ -13,8 +13,8 @@ use crate::{
     state::{Action, State},
     views::{bundles::load_drawer, placeholder},
 };
-use quorate_core::scenario::{Pane, Show};
 use quorate_figures::{catalog, view::Entry};
+use quorate_model::scenario::{Pane, Show};
 use std::{cell::Cell, rc::Rc};
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;

@@ -9,11 +9,11 @@ use crate::{
     views::bundles,
 };
 use gloo_timers::callback::Timeout;
-use quorate_core::{
+use quorate_figures::Shared;
+use quorate_model::{
     scenario::{Edit, Theme},
     util::Named,
 };
-use quorate_figures::Shared;
 use std::cell::RefCell;
 use yew::prelude::*;
 

@@ -11,11 +11,11 @@ use crate::{
     vocabulary::{self, Waiting},
 };
 use gloo_timers::callback::Timeout;
-use quorate_core::{
+use quorate_figures::{Shared, picture::Part, view::Results};
+use quorate_model::{
     results::Engines,
     scenario::{Edit, Pane, Show},
 };
-use quorate_figures::{Shared, picture::Part, view::Results};
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -6,7 +6,7 @@ use crate::{
     state::{Action, State},
 };
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
-use quorate_core::scenario::{Edit, TextSize};
+use quorate_model::scenario::{Edit, TextSize};
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 

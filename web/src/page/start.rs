@@ -6,8 +6,8 @@ use crate::{
     vocabulary,
 };
 use js_sys::Function;
-use quorate_core::scenario::Pane;
 use quorate_figures::{Shared, catalog};
+use quorate_model::scenario::Pane;
 use wasm_bindgen::prelude::*;
 use web_sys::Element;
 

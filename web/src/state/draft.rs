@@ -1,11 +1,9 @@
 //! The text in the editor, and how it keeps in step with the page.
 
 use super::Action;
-use quorate_core::{
-    notation::{self, Reading, Remark},
-    scenario::{Edit, Preset, Scenario, Vocabulary},
-};
 use quorate_figures::{Shared, challenge::start_of};
+use quorate_model::scenario::{Edit, Preset, Scenario, Vocabulary};
+use quorate_notation::notation::{self, Reading, Remark};
 use std::rc::Rc;
 
 /// The page sets these while the reader only watches, so they don't change the text.
@@ -169,7 +167,7 @@ mod tests {
 
     #[test]
     fn an_edit_of_a_written_out_example_is_a_change_to_it_but_a_new_text_is_not() {
-        for example in quorate_core::scenario::preset::all() {
+        for example in quorate_model::scenario::preset::all() {
             let opened = example.scenario().opened();
             let draft = Draft::new(None, &opened);
             let Action::Write(_, Some(read)) = draft.write(format!("# mine\n{}", draft.text)) else {

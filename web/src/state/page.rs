@@ -1,17 +1,17 @@
 use super::Typed;
-use quorate_core::{
+use quorate_figures::{
+    Shared,
+    catalog::{ENTRIES, Kind, VIEWS, shown_entries},
+    challenge::Referee,
+    view::{Entry, View},
+};
+use quorate_model::{
     results::{Engines, Run},
     scenario::{
         Attachment, Edit, Keys, Pane, Parsed, PlacementKind, Problem, Scenario, SchemeKind, Show, Vocabulary,
     },
     util::{Pace, at_once},
     workload::UserKeys,
-};
-use quorate_figures::{
-    Shared,
-    catalog::{ENTRIES, Kind, VIEWS, shown_entries},
-    challenge::Referee,
-    view::{Entry, View},
 };
 use std::rc::Rc;
 
@@ -561,7 +561,7 @@ impl State {
         let (good, next) = match (scenario, old) {
             (Some(scenario), _) => {
                 self.problems.clear();
-                let has_theme = scenario.theme() != quorate_core::scenario::Theme::Auto;
+                let has_theme = scenario.theme() != quorate_model::scenario::Theme::Auto;
                 let kept = if has_theme { &LOOK[2..] } else { &LOOK[1..] };
                 (Some(typed.text.clone()), with(kept, self.scenario(), scenario.clone()))
             }

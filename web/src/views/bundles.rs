@@ -13,10 +13,6 @@ use crate::{
     controls::{self, Special},
     parts::{NotLoaded, part},
 };
-use quorate_core::{
-    results::{Engines, Run},
-    scenario::{Pane, Scenario},
-};
 use quorate_figures::{
     Shared,
     catalog::{self, Download},
@@ -24,6 +20,10 @@ use quorate_figures::{
     picture::Element,
     ring, timeline,
     view::{Results, View},
+};
+use quorate_model::{
+    results::{Engines, Run},
+    scenario::{Pane, Scenario},
 };
 use std::cell::{Cell, RefCell};
 

@@ -8,16 +8,16 @@ use crate::{
     state::{Action, SLICE, State},
 };
 use gloo_timers::future::TimeoutFuture;
-use quorate_core::{
-    causes::judging_panes,
-    results::Run,
-    scenario::{Edit, Pane, Scenario},
-    util::{Pace, Task},
-};
+use quorate_causes::causes::judging_panes;
 use quorate_figures::{
     Shared, catalog,
     explain::{checks, explain_run},
     view::{Cause, Check, Explanation, View, WhatIf},
+};
+use quorate_model::{
+    results::Run,
+    scenario::{Edit, Pane, Scenario},
+    util::{Pace, Task},
 };
 use std::{
     cell::Cell,

@@ -7,7 +7,7 @@ use crate::{
     parts::{NOT_LOADED, use_loading},
     state::Action,
 };
-use quorate_core::scenario::Pane;
+use quorate_model::scenario::Pane;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

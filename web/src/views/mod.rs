@@ -31,12 +31,12 @@ pub(crate) use story::heading;
 
 use crate::{components::Dispatch, controls::Panel, state::State};
 use loading::Loading;
-use quorate_core::{results::Run, scenario::Pane, util::Named};
 use quorate_figures::{
     Shared, catalog,
     picture::{Part, Room},
     view::{Entry, Results, View},
 };
+use quorate_model::{results::Run, scenario::Pane, util::Named};
 use std::rc::Rc;
 use web_sys::Element;
 use yew::{html::BaseComponent, prelude::*, virtual_dom::VComp};
@@ -89,7 +89,7 @@ impl ViewProps {
 
     /// True if the picture is for a projector.
     fn is_large(&self) -> bool {
-        self.is_presenting() || self.state.scenario().text() == quorate_core::scenario::TextSize::Large
+        self.is_presenting() || self.state.scenario().text() == quorate_model::scenario::TextSize::Large
     }
 
     /// The picture's room before it is measured. It follows `frame.css` and `figure.css`, which saves drawing it twice.

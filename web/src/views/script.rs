@@ -5,8 +5,8 @@ use crate::{
     },
     state::{Action, State},
 };
-use quorate_core::scenario::{Edit, ScriptLine as Line};
 use quorate_figures::{Shared, text::shown_of, timeline::text};
+use quorate_model::scenario::{Edit, ScriptLine as Line};
 use yew::prelude::*;
 
 const MAX: usize = 100;

@@ -13,11 +13,11 @@ use crate::{
     },
     state::State,
 };
-use quorate_core::scenario::Scenario;
 use quorate_figures::{
     Shared,
     view::{Entry, Headline, Obstacle, Results, SetupRow, SetupTable, View},
 };
+use quorate_model::scenario::Scenario;
 use std::cell::RefCell;
 use yew::prelude::*;
 

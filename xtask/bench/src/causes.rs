@@ -2,7 +2,8 @@
 
 use std::{collections::BTreeMap, hint::black_box, time::Instant};
 
-use quorate_core::{causes::investigate, util::at_once};
+use quorate_causes::causes::investigate;
+use quorate_model::util::at_once;
 use quorate_tests::swarm::claims::draw;
 use xtask::failure::{Failure, Outcome};
 

@@ -8,8 +8,8 @@
 //! A [`Fact`] says what happened, and never why. A [`Claim`] holds the scenario that proves it, and only this module can make one.
 //!
 //! ```
-//! # mod quorate_core { pub use {quorate_causes::causes, quorate_model::{scenario, util}}; }
-//! use quorate_core::{causes::{self, FactKind}, scenario::parse, util::at_once};
+//! use quorate_causes::causes::{self, FactKind};
+//! use quorate_model::{scenario::parse, util::at_once};
 //!
 //! let scenario = parse("v=1&s=crash-modes&modes=1").scenario;
 //! let findings = at_once(async |pace| causes::investigate(&causes::TIMELINE, &scenario, pace).await);

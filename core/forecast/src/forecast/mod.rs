@@ -15,8 +15,8 @@
 //! most of the repair, but still counts the skipped time and writes.
 //!
 //! ```
-//! # mod quorate_core { pub use quorate_forecast::forecast; pub use quorate_model::scenario; }
-//! use quorate_core::{forecast::Forecast, scenario::parse};
+//! use quorate_forecast::forecast::Forecast;
+//! use quorate_model::scenario::parse;
 //!
 //! let scenario = parse("v=1&nodes=1&rf=1&repl=leader&fail=node.2.10min").scenario;
 //! let forecast = Forecast::new(&scenario, 0).unwrap();

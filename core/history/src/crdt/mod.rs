@@ -4,8 +4,7 @@
 //! study of Convergent and Commutative Replicated Data Types" (INRIA RR-7506, 2011). Tombstones are never collected.
 //!
 //! ```
-//! # use quorate_history as quorate_core;
-//! use quorate_core::crdt::{Crdt, OrSet, ReplicaId};
+//! use quorate_history::crdt::{Crdt, OrSet, ReplicaId};
 //!
 //! let mut ann = OrSet::default();
 //! ann.add(ReplicaId(0), "milk");

@@ -5,8 +5,7 @@
 //! we either follow the rule for a new cluster or name no node. [`System::owner`] says which.
 //!
 //! ```
-//! # use quorate_keys as quorate_core;
-//! use quorate_core::key_lookup::{Request, find};
+//! use quorate_keys::key_lookup::{Request, find};
 //!
 //! let mut request = Request::new(find("redis").unwrap());
 //! request.keys.push(vec![request.system.key_types[0].parse("user:42").unwrap()]);

@@ -30,8 +30,7 @@ use alloc::{
 /// This is how long a write takes with a link latency of 4 ms and a disk latency of 3 ms:
 ///
 /// ```
-/// # use quorate_model as quorate_core;
-/// use quorate_core::{results::Simulation, scenario::parse};
+/// # use quorate_model::{results::Simulation, scenario::parse};
 ///
 /// let write_latency_ms = |ack: &str| {
 ///     let cluster = "v=1&repl=leader&show=time&nodes=3&link=all.const.4ms&disk=all.3ms&until=100ms";

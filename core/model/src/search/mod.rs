@@ -15,8 +15,7 @@
 //!
 //! ```
 //! use core::cell::RefCell;
-//! # use quorate_model as quorate_core;
-//! use quorate_core::{consistency::Guarantee, search::{Example, search}, util::at_once};
+//! use quorate_model::{consistency::Guarantee, search::{Example, search}, util::at_once};
 //!
 //! let question = Example::find("async").expect("an example").question(Guarantee::AcknowledgedKept.into());
 //! let report = at_once(async |pace| search(&question, &RefCell::default(), pace).await)?;

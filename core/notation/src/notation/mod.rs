@@ -8,8 +8,7 @@
 //! and a text must mean the same for ever: names and sentences may be added, but never changed.
 //!
 //! ```
-//! # mod quorate_core { pub use quorate_notation::notation; }
-//! use quorate_core::notation::{from_text, to_text};
+//! use quorate_notation::notation::{from_text, to_text};
 //!
 //! let text = "replication: leader\n\nat 2 ms   Ann writes x = 1\nat 30 ms  the leader crashes\n";
 //! let scenario = from_text(text).scenario.unwrap();

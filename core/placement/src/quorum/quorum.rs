@@ -13,14 +13,13 @@ use crate::util::{Count, Share, choose, limit};
 /// The number of replicas, and how many of them a write and a read wait for: 1 ≤ w ≤ n and 1 ≤ r ≤ n.
 ///
 /// ```
-/// # use quorate_placement as quorate_core;
-/// use quorate_core::quorum::{Operation, Quorum};
+/// # use quorate_placement::quorum::{Operation, Quorum};
 ///
 /// let quorum = Quorum::new(5, 4, 4)?;
 /// assert_eq!((quorum.overlap(), quorum.tolerates_both()), (3, 1));
 /// let weak = Quorum::new(5, 3, 1)?;
 /// assert_eq!((weak.is_strong(), weak.missed_reads().scaled(1_000)), (false, 400));
-/// # Ok::<(), quorate_core::quorum::QuorumError>(())
+/// # Ok::<(), quorate_placement::quorum::QuorumError>(())
 /// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Quorum {

@@ -5,8 +5,7 @@ use strum::VariantArray;
 /// `VariantArray` get it for free.
 ///
 /// ```
-/// # use quorate_placement as quorate_core;
-/// use quorate_core::util::Named;
+/// # use quorate_placement::util::Named;
 /// use strum::{IntoStaticStr, VariantArray};
 ///
 /// #[derive(Clone, Copy, Debug, PartialEq, IntoStaticStr, VariantArray)]

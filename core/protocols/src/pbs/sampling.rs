@@ -11,8 +11,7 @@ use super::{
 /// one.
 ///
 /// ```
-/// # use quorate_protocols as quorate_core;
-/// use quorate_core::pbs::{TrialSettings, Model, Sampling};
+/// # use quorate_protocols::pbs::{TrialSettings, Model, Sampling};
 ///
 /// let settings = TrialSettings::new(3, 1, 1, 50_000).unwrap();
 /// let mut sampling = Sampling::new(&Model::LnkdSsd.legs(), settings, 1);

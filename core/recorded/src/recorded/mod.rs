@@ -9,8 +9,8 @@
 //! Left out: queues, and reads by predicate.
 //!
 //! ```
-//! # mod quorate_core { pub use {quorate_placement::util, quorate_recorded::recorded}; }
-//! use quorate_core::{recorded::{Options, Rule, judge, read}, util::at_once};
+//! use quorate_placement::util::at_once;
+//! use quorate_recorded::recorded::{Options, Rule, judge, read};
 //!
 //! let text = "client,action,value,start,end\n1,write,a,0,1\n1,write,b,2,3\n2,read,a,4,5";
 //! let report = at_once(async |pace| judge(&read(text, &Options::default(), pace).await, pace).await);

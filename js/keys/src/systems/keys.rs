@@ -2,7 +2,7 @@
 
 use crate::error::{ApiError, ErrorCode};
 use crate::value::Value;
-use quorate_core::key_lookup::{Column, Encoding, Key, KeyType, System};
+use quorate_keys::key_lookup::{Column, Encoding, Key, KeyType, System};
 use serde::Deserialize;
 use tsify::Tsify;
 

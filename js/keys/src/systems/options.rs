@@ -7,10 +7,10 @@ use crate::error::{ApiError, ErrorCode};
 use crate::number::Integer;
 use crate::place::UpToAMillion;
 use crate::value::Value;
-use quorate_core::key_lookup::{
+use quorate_keys::key_lookup::{
     Encoding, Field, KeyType, Node, NodeUse, Placement, Refusal, Request, SYSTEMS, SettingKind, System,
 };
-use quorate_core::util::{distinct, limit};
+use quorate_model::util::{distinct, limit};
 use serde::{Deserialize, Serialize, Serializer};
 use tsify::Tsify;
 

@@ -1,15 +1,15 @@
 //! Draws an example, and edits it as a reader could.
 
-use quorate_core::{
-    results::Run,
-    scenario::{Edit, Pane, Scenario, preset},
-    util::Random,
-};
 use quorate_figures::{
     Shared, catalog, commit, elections, hot_spots, leaders, moving,
     target::Target,
     timeline,
     view::{BarItem, Results, View},
+};
+use quorate_model::{
+    results::Run,
+    scenario::{Edit, Pane, Scenario, preset},
+    util::Random,
 };
 use std::sync::LazyLock;
 

@@ -6,16 +6,18 @@ mod witness;
 pub use draw::draw;
 
 use super::require;
-use quorate_core::{
-    causes::{self, Answer, Claim, ClaimKind, Detail, Fact, FactKind, Fate, Findings, Proposal, Suspect},
-    load::LoadRun,
-    results::Run,
-    scenario::{Case, Pane, Scenario, parse},
-    util::at_once,
+use quorate_causes::causes::{
+    self, Answer, Claim, ClaimKind, Detail, Fact, FactKind, Fate, Findings, Proposal, Suspect,
 };
 use quorate_figures::{
     Shared, explain, timeline,
     view::{Headline, Results, View},
+};
+use quorate_model::{
+    load::LoadRun,
+    results::Run,
+    scenario::{Case, Pane, Scenario, parse},
+    util::at_once,
 };
 use witness::Witness;
 

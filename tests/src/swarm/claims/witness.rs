@@ -1,8 +1,8 @@
 //! The second judge of facts. It runs a scenario itself, and shares no code with `causes`.
 
 use crate::judge::{Opinion, opinion_on};
-use quorate_core::{
-    causes::{Fact, FactKind, Request, Subject},
+use quorate_causes::causes::{Fact, FactKind, Request, Subject};
+use quorate_model::{
     consistency::{self, Guarantee, Merges, Verdict},
     load::LoadRun,
     metrics::Lag,

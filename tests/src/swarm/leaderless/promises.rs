@@ -1,5 +1,5 @@
 use super::{NodeFailure, RandomRun};
-use quorate_core::{
+use quorate_model::{
     protocol::leaderless::{Ask, Conflict, Coordinate, ReadRepair},
     quorum::Level,
 };

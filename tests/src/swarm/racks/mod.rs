@@ -5,16 +5,16 @@ mod draw;
 pub use draw::{address, address_with_keys};
 
 use super::require;
-use quorate_core::{
-    results::{Health, Racks, Run},
-    scenario::parse,
-    util::Unit,
-};
 use quorate_figures::{
     copy_rows::Spot,
     keys,
     picture::{Element, Node, Room, legible::illegible},
     racks::{Picks, Rows, text},
+};
+use quorate_model::{
+    results::{Health, Racks, Run},
+    scenario::parse,
+    util::Unit,
 };
 
 /// The playground's stage on a desktop, and on a phone of 390 × 844.
@@ -120,7 +120,7 @@ fn judge_rows(racks: &Racks, drawn: &Element, rows: &[(Vec<u32>, f64)]) -> Resul
         }
     }
     let at = racks.at(racks.level());
-    let is_plain = !racks.is_split() && racks.level() != quorate_core::quorum::Level::Any;
+    let is_plain = !racks.is_split() && racks.level() != quorate_model::quorum::Level::Any;
     require(!is_plain || working == at.writable, || {
         format!("{working} work in the picture, but {} survive", at.writable)
     })

@@ -2,7 +2,7 @@
 //! more likely (Groce et al., "Swarm Testing", 2012).
 
 use crate::swarm::draw::Dice;
-use quorate_core::{
+use quorate_model::{
     protocol::consensus::{Algorithm, Event, PlantedBug},
     results::RaftRun,
     scenario::parse,

@@ -2,7 +2,7 @@
 
 use crate::history::{has_valid_order, is_valid_order};
 use crate::swarm::require;
-use quorate_core::{
+use quorate_model::{
     consistency::linearizability::{History, Proof, linearizable},
     protocol::consensus::{Algorithm, Entry, Membership, Payload, Property, ReadMethod, Role},
     results::{RaftRun, ServerState},

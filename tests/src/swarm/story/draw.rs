@@ -1,7 +1,7 @@
 //! Writes a scenario as a reader might: any system or protocol, long names, and a few faults among a few requests.
 
 use crate::swarm::draw::Dice;
-use quorate_core::real_systems;
+use quorate_model::real_systems;
 
 const PROTOCOLS: [&str; 10] = [
     "replication: leader",

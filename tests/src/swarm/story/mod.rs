@@ -8,7 +8,6 @@ mod words;
 pub use draw::text;
 
 use super::require;
-use quorate_core::{results::Run, scenario::Scenario, util::at_once};
 use quorate_figures::{
     Shared, catalog, explain,
     notation::from_text,
@@ -16,6 +15,7 @@ use quorate_figures::{
     timeline,
     view::{Explanation, Headline},
 };
+use quorate_model::{results::Run, scenario::Scenario, util::at_once};
 
 /// The playground's stage on a desktop, and on a phone of 390 × 844.
 pub const ROOMS: [(f64, f64); 2] = [(890.0, 625.0), (374.0, 470.0)];

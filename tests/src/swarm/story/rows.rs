@@ -1,8 +1,10 @@
 //! Checks the rows of a story against the events of its trace, without the code that found them.
 
 use super::require;
-use quorate_core::trace::{ActorAt, Arrival, EventKind, Keeps, OpAt, OpKind, Outcome, Running, Topic, Trace};
 use quorate_figures::story::{BeatKind, Diagram, NodeState, Point, Row, Story, Weight};
+use quorate_model::trace::{
+    ActorAt, Arrival, EventKind, Keeps, OpAt, OpKind, Outcome, Running, Topic, Trace,
+};
 
 pub(super) fn judge(story: &Story, diagram: &Diagram) -> Result<(), String> {
     let rows: Vec<&Row> = diagram.rows.iter().map(|(row, _)| row).collect();

@@ -1,4 +1,4 @@
-use quorate_core::scenario::{Preset, Topic};
+use quorate_model::scenario::{Preset, Topic};
 use std::iter::once;
 
 /// The reader's search text, selected topic and selected example.

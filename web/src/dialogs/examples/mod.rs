@@ -18,8 +18,8 @@ use crate::{
 use choice::Choice;
 use found::{Fit, Found};
 use preview::{DrawExample, Preview};
-use quorate_core::scenario::{Edit, Preset, Topic, preset};
 use quorate_figures::text;
+use quorate_model::scenario::{Edit, Preset, Topic, preset};
 use std::{cell::RefCell, rc::Rc};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;

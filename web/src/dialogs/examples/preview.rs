@@ -1,8 +1,8 @@
 use crate::components::{SharedElement, figure, form_elements::button};
 use gloo_timers::callback::Timeout;
-use quorate_core::scenario::{Edit, Preset, Scenario};
 use quorate_figures::catalog;
 use quorate_figures::{Shared, picture::Element};
+use quorate_model::scenario::{Edit, Preset, Scenario};
 use std::{pin::Pin, rc::Rc};
 use yew::{platform::spawn_local, prelude::*};
 

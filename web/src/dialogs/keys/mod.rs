@@ -13,12 +13,12 @@ use crate::{
     },
     state::{Action, State},
 };
-use quorate_core::{
+use quorate_figures::{Shared, text};
+use quorate_model::{
     results::Run,
     scenario::{Edit, Generated, Keys, Text},
     util::limit,
 };
-use quorate_figures::{Shared, text};
 use user_keys::OwnKeys;
 use wasm_bindgen::JsCast;
 use web_sys::Element;

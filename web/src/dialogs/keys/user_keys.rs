@@ -9,8 +9,8 @@ use crate::{
     },
     state::{Action, State},
 };
-use quorate_core::workload::{Format, KeyFileReader, UserKeys};
 use quorate_figures::{Shared, text};
+use quorate_model::workload::{Format, KeyFileReader, UserKeys};
 use std::{cell::Cell, rc::Rc};
 use wasm_bindgen::JsCast;
 use web_sys::{Blob, ClipboardEvent, FileList, HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};

@@ -8,11 +8,9 @@ use crate::{
     },
     parts::{NOT_LOADED, part, use_loading},
 };
-use quorate_core::{
-    notation,
-    scenario::{Edit, Scenario, Text, Vocabulary},
-};
 use quorate_figures::{Shared, embedding::Embedding};
+use quorate_model::scenario::{Edit, Scenario, Text, Vocabulary};
+use quorate_notation::notation;
 use yew::prelude::*;
 
 part!(load_writer in text: fn(&Scenario, &str) -> String = titled_text);

@@ -20,16 +20,16 @@ use code::Code;
 use copy_line::CopyLine;
 use pictures::Pictures;
 use preview::{Host, Preview, host_settings};
-use quorate_core::{
-    scenario::{Edit, Scenario, Theme},
-    util::Named,
-};
 use quorate_figures::{
     Shared, catalog,
     challenge::start_of,
     embedding::Embedding,
     text::instant,
     view::{Results, View},
+};
+use quorate_model::{
+    scenario::{Edit, Scenario, Theme},
+    util::Named,
 };
 use site::Site;
 use std::cell::RefCell;

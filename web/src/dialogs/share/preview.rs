@@ -2,7 +2,7 @@ use crate::{
     browser,
     components::{form_elements::choice, forward},
 };
-use quorate_core::{scenario::Theme, util::Named};
+use quorate_model::{scenario::Theme, util::Named};
 use std::ops::RangeInclusive;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, EventTarget, HtmlElement, HtmlSelectElement};

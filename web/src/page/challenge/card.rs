@@ -16,12 +16,12 @@ use crate::{
     state::{Action, State},
     views::are_loaded,
 };
-use quorate_core::scenario::{Edit, Scenario};
 use quorate_figures::{
     Shared,
     challenge::{self, Attack, Challenge, Check, Condition, Judge, Progress},
     text::{anchor, capital, counted},
 };
+use quorate_model::scenario::{Edit, Scenario};
 use std::rc::Rc;
 use web_sys::HtmlSelectElement;
 use yew::{platform::spawn_local, prelude::*};

@@ -7,12 +7,12 @@ use crate::{
     views::bundles,
 };
 use gloo_timers::future::TimeoutFuture;
-use quorate_core::{
-    causes::{Observer, RACKS, judging_panes},
+use quorate_causes::causes::{Observer, RACKS, judging_panes};
+use quorate_figures::challenge::Judge;
+use quorate_model::{
     scenario::{Pane, Scenario},
     util::{Pace, Task},
 };
-use quorate_figures::challenge::Judge;
 use std::{
     cell::Cell,
     rc::Rc,

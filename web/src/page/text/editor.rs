@@ -8,7 +8,7 @@ use crate::{
     views::Checks,
 };
 use js_sys::Array;
-use quorate_core::notation::{self, Remark};
+use quorate_notation::notation::{self, Remark};
 use wasm_bindgen::prelude::*;
 use web_sys::Element;
 use yew::prelude::*;

@@ -25,8 +25,8 @@ pub use mounted::{Mounted, address_of, load_settings, load_widgets, mount};
 
 use attributes::Attributes;
 use prose::{Composed, LoadingProse, Prose, Shown};
-use quorate_core::scenario::Problem;
 use quorate_figures::{Shared, catalog};
+use quorate_model::scenario::Problem;
 use std::{cell::RefCell, rc::Rc};
 use web_sys::Element;
 use yew::prelude::*;

@@ -14,12 +14,12 @@ use crate::{
     vocabulary,
 };
 use js_sys::{Array, Promise};
-use quorate_core::{
-    notation,
+use quorate_figures::Shared;
+use quorate_model::{
     scenario::{Edit, Scenario},
     trace::Trace,
 };
-use quorate_figures::Shared;
+use quorate_notation::notation;
 use std::cell::{Cell, RefCell};
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::future_to_promise;

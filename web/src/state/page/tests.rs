@@ -1,5 +1,5 @@
 use super::*;
-use quorate_core::{
+use quorate_model::{
     scenario::{Pane, ScriptLine},
     util::Digest,
 };

@@ -11,12 +11,12 @@ use crate::{
     page::Tab,
     state::Action,
 };
-use quorate_core::{quorum::Quorum, scenario::Edit};
 use quorate_figures::{
     Shared,
     picture::Part,
     quorums::{VIEW, matrix, sets, text},
 };
+use quorate_model::{quorum::Quorum, scenario::Edit};
 use std::cell::Cell;
 use wasm_bindgen::JsCast;
 use web_sys::Element;

@@ -13,16 +13,16 @@ use crate::{
         widget_control,
     },
 };
-use quorate_core::{
-    results::{Racks, Run},
-    util::{NodeId, PartitionId, Unit},
-};
 use quorate_figures::{
     Shared,
     picture::{FONT, Part, px, view_box},
     racks::{self, Picks, Rows, VIEW, text},
     target::Target,
     unit_menu,
+};
+use quorate_model::{
+    results::{Racks, Run},
+    util::{NodeId, PartitionId, Unit},
 };
 use std::rc::Rc;
 use yew::prelude::*;

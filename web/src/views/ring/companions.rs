@@ -4,12 +4,12 @@ use crate::{
     state::State,
     views::surface::{Handlers, Surface},
 };
-use quorate_core::{results::Run, util::Unit, workload::KeyCloud};
 use quorate_figures::{
     Shared,
     picture::Part,
     ring::{self, Size},
 };
+use quorate_model::{results::Run, util::Unit, workload::KeyCloud};
 use yew::prelude::*;
 
 /// Properties for the text and controls shown around the ring.

@@ -1,10 +1,10 @@
 use crate::components::{Layer, SharedElement, forward};
-use quorate_core::results::Run;
 use quorate_figures::{
     Shared,
     picture::{Part, px, view_box},
     ring,
 };
+use quorate_model::results::Run;
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -1,10 +1,10 @@
 use crate::browser::Slice;
-use quorate_core::{
+use quorate_figures::Shared;
+use quorate_model::{
     results::Run,
     scenario::{KeyHash, Keys},
     workload::{Chunk, KeyCloud, UserKeys},
 };
-use quorate_figures::Shared;
 use std::{cell::Cell, rc::Rc};
 use yew::{platform::spawn_local, prelude::*};
 

@@ -16,7 +16,6 @@ use super::{
 use crate::{components::figure as static_figure, controls::nodes, page::Frame, state::Action};
 use figure::RingFigure;
 use hashed_keys::use_hashed_keys;
-use quorate_core::{scenario::Pane, util::Unit};
 use quorate_figures::{
     Shared,
     picture::Part,
@@ -24,6 +23,7 @@ use quorate_figures::{
     unit_menu,
     view::Results,
 };
+use quorate_model::{scenario::Pane, util::Unit};
 use yew::prelude::*;
 
 /// The height of the ring in a widget that may be as high as it likes.

@@ -4,7 +4,6 @@ use crate::{
     components::Layer,
     views::{causes::use_known, player::Pace},
 };
-use quorate_core::trace::OpAt;
 use quorate_figures::{
     Shared,
     challenge::Budget,
@@ -17,6 +16,7 @@ use quorate_figures::{
     },
     view::Results,
 };
+use quorate_model::trace::OpAt;
 use yew::prelude::*;
 
 /// Finds what a part offers.

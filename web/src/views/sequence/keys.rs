@@ -9,8 +9,8 @@ use crate::{
         player::{PlayerAction, keys},
     },
 };
-use quorate_core::scenario::{Edit, ScriptLine, Verb};
 use quorate_figures::{picture::Part, view::Choice};
+use quorate_model::scenario::{Edit, ScriptLine, Verb};
 use web_sys::Element;
 use yew::prelude::*;
 

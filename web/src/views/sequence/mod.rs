@@ -22,12 +22,12 @@ use crate::{
     state::Action,
 };
 use diagram::{Diagram, Sight, use_scene};
-use quorate_core::scenario::{Edit, Scenario};
 use quorate_figures::{
     picture::Part,
     timeline::{DiagramLayout, Lane, SequenceView, editor::ADDITIONS, text},
     view::Results,
 };
+use quorate_model::scenario::{Edit, Scenario};
 use rows::{Rows, use_told};
 use yew::prelude::*;
 

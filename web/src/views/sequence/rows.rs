@@ -7,7 +7,6 @@ use crate::{
     views::{causes::use_known, player::Pace},
 };
 use gloo_events::{EventListener, EventListenerOptions};
-use quorate_core::scenario::{Edit, ScriptLine};
 use quorate_figures::{
     Shared,
     challenge::Budget,
@@ -20,6 +19,7 @@ use quorate_figures::{
     },
     view::Results,
 };
+use quorate_model::scenario::{Edit, ScriptLine};
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;

@@ -1,5 +1,5 @@
 //! The stale-reads view plots the probability of a stale read against the time since the write. This module runs the trials and
-//! shows the results; the simulation is in [`quorate_core::pbs`].
+//! shows the results; the simulation is in [`quorate_model::pbs`].
 
 mod trials;
 

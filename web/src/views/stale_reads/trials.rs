@@ -1,10 +1,10 @@
 use crate::browser::{Slice, Worker, WorkerMessage, now_ms};
 use js_sys::Function;
-use quorate_core::pbs::Findings;
 use quorate_figures::{
     Shared,
     stale_reads::{StalenessQuestion, TrialResults},
 };
+use quorate_model::pbs::Findings;
 use std::{
     cell::{Cell, RefCell},
     rc::Rc,

@@ -11,12 +11,12 @@ use super::{
     tables::table,
 };
 use crate::{components::use_width, page::Tab};
-use quorate_core::trace::Moment;
 use quorate_figures::{
     Shared,
     timeline::{self, Lane, SequenceView, player::Playback, text},
     view::View,
 };
+use quorate_model::trace::Moment;
 use verdicts::verdicts;
 use versions::Versions;
 use yew::prelude::*;

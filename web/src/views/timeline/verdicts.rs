@@ -1,16 +1,16 @@
 use super::PlayerAction;
 use crate::components::{figure, form_elements::button};
-use quorate_core::{
+use quorate_figures::{
+    Shared, history,
+    timeline::{player::Playback, text},
+};
+use quorate_model::{
     consistency::{
         Finding, Guarantee, fates,
         linearizability::{History, linearizable},
     },
     trace::Names,
     util::distinct,
-};
-use quorate_figures::{
-    Shared, history,
-    timeline::{player::Playback, text},
 };
 use yew::prelude::*;
 

@@ -2,19 +2,19 @@ use crate::{
     components::{figure, form_elements::Select, forward},
     views::details::fold,
 };
-use quorate_core::{
-    anti_entropy::{Comparison, PartitionVersions, Shape},
-    hash::HashFn,
-    protocol::leaderless::SWEEP_DEPTH,
-    trace::{ActorAt, EventKind, Keeps, Moment, TextAt, Trace},
-    util::{PartitionId, Point, distinct},
-};
 use quorate_figures::{
     Shared,
     merkle::{self, text::MerkleView},
     text,
     timeline::player::Playback,
     versions,
+};
+use quorate_model::{
+    anti_entropy::{Comparison, PartitionVersions, Shape},
+    hash::HashFn,
+    protocol::leaderless::SWEEP_DEPTH,
+    trace::{ActorAt, EventKind, Keeps, Moment, TextAt, Trace},
+    util::{PartitionId, Point, distinct},
 };
 use wasm_bindgen::JsCast;
 use web_sys::HtmlSelectElement;
@@ -62,7 +62,7 @@ pub(super) fn Versions(VersionsProps { playback, at_ns, width }: &VersionsProps)
         let drawn = versions::versions(history, f64::from(each))?;
         let label = versions::text::description(
             trace,
-            &quorate_core::metrics::Holdings::of(trace, history.key),
+            &quorate_model::metrics::Holdings::of(trace, history.key),
             *at_ns,
         );
         let title = (playback.mode_count() > 1).then(|| html! { <h3>{ playback.title(mode).0 }</h3> });

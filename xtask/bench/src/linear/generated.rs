@@ -1,6 +1,6 @@
 //! Random histories of one register, which are all linearizable.
 
-use quorate_core::{
+use quorate_model::{
     consistency::linearizability::{History, Kind, Model, NewOperation},
     trace::Outcome,
     util::Random,

@@ -3,11 +3,11 @@
 mod generated;
 mod porcupine;
 
-use quorate_core::{
+use quorate_model::{
     consistency::linearizability::{History, linearizable},
-    recorded::{self, Options},
     util::at_once,
 };
+use quorate_recorded::recorded::{self, Options};
 use xtask::{
     failure::{Failure, Outcome, read},
     root,

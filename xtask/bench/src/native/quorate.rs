@@ -1,4 +1,4 @@
-use quorate_core::{
+use quorate_model::{
     hash::HashFn,
     partition::{Ring, RingNode, generated_tokens, movement},
     util::NodeId,

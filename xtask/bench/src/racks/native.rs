@@ -1,6 +1,11 @@
 //! Native benchmarks of our algorithms against the naive baseline.
 
-use quorate_core::{
+use quorate_figures::{
+    catalog::{Drawing, Picture, render},
+    picture::Palette,
+    ring::Size,
+};
+use quorate_model::{
     fault_tolerance::{Breaking, Counted, Grain},
     placement::{
         Awareness, Copies, Copysets, HdfsDefault, HdfsWriter, KafkaAdminUtils, KafkaStart, KraftStriped,
@@ -11,11 +16,6 @@ use quorate_core::{
     scenario::{Edit, Scenario, parse},
     topology::{Member, Topology},
     util::{NodeId, RackId, Unit},
-};
-use quorate_figures::{
-    catalog::{Drawing, Picture, render},
-    picture::Palette,
-    ring::Size,
 };
 use xtask::failure::{Failure, Outcome};
 

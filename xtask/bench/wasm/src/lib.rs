@@ -1,7 +1,7 @@
 //! Lets the benchmarks run the same simulation code natively and in WebAssembly. This is a separate crate because the page's
 //! module has no way to run a simulation without displaying it.
 
-use quorate_core::{
+use quorate_model::{
     results::Simulation,
     scenario::{Scenario, parse},
 };
