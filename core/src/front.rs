@@ -2,20 +2,20 @@
 //!
 //! The results are opaque, so they can learn more in later releases. They are the answers that the playground gives for the same text.
 
-use crate::{
-    causes::{Answers, review_with_all},
-    consistency::Verdict,
-    notation::{Remark, expectation, from_text},
-    results::{Engines, Play, Run},
-    scenario::{Edit, Scenario},
-    trace::{Ended, Names, OpAt, OpKind, Outcome, Trace},
-};
 use alloc::{
     format,
     string::{String, ToString},
     vec::Vec,
 };
 use core::{fmt, time::Duration};
+use quorate_causes::causes::{Answers, review_with_all};
+use quorate_model::{
+    consistency::Verdict,
+    results::{Engines, Play, Run},
+    scenario::{Edit, Scenario},
+    trace::{Ended, Names, OpAt, OpKind, Outcome, Trace},
+};
+use quorate_notation::notation::{Remark, expectation, from_text};
 
 /// Runs every setup of a text, with any kind of replication. `docs/notation.md` describes the text.
 pub fn run(text: &str) -> Result<Report, Error> {

@@ -80,29 +80,14 @@
 extern crate alloc;
 
 pub mod front;
+mod released;
 
-#[doc(inline)]
-pub use quorate_causes::causes;
-#[doc(inline)]
-pub use quorate_cluster::own_cluster;
-#[doc(inline)]
-pub use quorate_forecast::forecast;
-#[doc(inline)]
-pub use quorate_history::{anti_entropy, consistency, crdt, metrics, storage, trace};
-#[doc(inline)]
-pub use quorate_keys::key_lookup;
-#[doc(inline)]
-pub use quorate_model::{
-    clocks, load, multi_raft, queries, ranges, real_systems, resharding, results, scenario, search,
+pub use released::{
+    anti_entropy, causes, clocks, consistency, crdt, failure_detector, fault_tolerance, forecast, hash,
+    key_lookup, load, metrics, multi_raft, notation, own_cluster, partition, pbs, placement, protocol,
+    queries, quorum, ranges, real_systems, recorded, resharding, results, scenario, search, sim, storage,
+    topology, trace, transactions, util, workload,
 };
-#[doc(inline)]
-pub use quorate_notation::notation;
-#[doc(inline)]
-pub use quorate_placement::{fault_tolerance, hash, partition, placement, quorum, topology, util, workload};
-#[doc(inline)]
-pub use quorate_protocols::{failure_detector, pbs, protocol, sim, transactions};
-#[doc(inline)]
-pub use quorate_recorded::recorded;
 
 /// Runs the examples of the README as tests.
 #[cfg(doctest)]

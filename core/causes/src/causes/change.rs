@@ -20,7 +20,6 @@ use quorate_model::{
 /// More changes of one kind than this are told as one. A real system's timeouts change many settings, and move every event.
 const MAX_APART: usize = 3;
 
-#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Change {
     pub kind: ChangeKind,
@@ -28,7 +27,6 @@ pub struct Change {
     pub suspects: Vec<Suspect>,
 }
 
-#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ChangeKind {
     /// The line with this index is new.
@@ -46,7 +44,6 @@ pub enum ChangeKind {
     Settings,
 }
 
-#[doc(hidden)]
 #[derive(Clone, Debug)]
 pub struct Effect {
     pub change: Change,
@@ -57,7 +54,6 @@ pub struct Effect {
 }
 
 /// The difference that matters most between a run and its proof.
-#[doc(hidden)]
 #[derive(Clone, Debug)]
 pub enum Detail {
     /// The change causes or prevents a fact. The other is the worst that it does the opposite way.

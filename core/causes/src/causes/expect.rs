@@ -24,7 +24,6 @@ pub struct Review {
 }
 
 /// A [`Review`] with what happened instead.
-#[doc(hidden)]
 pub struct Answers {
     pub review: Review,
     /// For each expectation that isn't met, a space and a sentence. Empty for the others.
@@ -37,13 +36,11 @@ pub fn review(observer: Option<&Observer>, scenario: &Scenario) -> Review {
 }
 
 /// Asks whichever observers it needs, and so links every simulator.
-#[doc(hidden)]
 pub fn review_with_all(scenario: &Scenario) -> Answers {
     review_in(&observer_of, scenario)
 }
 
 /// Finds any observer that an expectation may need, and so links every simulator.
-#[doc(hidden)]
 pub fn observer_of(pane: Pane) -> Option<&'static Observer> {
     let observers = [
         (Pane::Time, &TIMELINE),
@@ -57,13 +54,11 @@ pub fn observer_of(pane: Pane) -> Option<&'static Observer> {
 }
 
 /// The views whose observers [`review_in`] asks for.
-#[doc(hidden)]
 pub fn judging_panes(scenario: &Scenario) -> Vec<Pane> {
     once_each(setups(scenario).iter().flat_map(panes))
 }
 
 /// `observer` finds the observer of a view, if that is there.
-#[doc(hidden)]
 pub fn review_in<'a>(observer: &dyn Fn(Pane) -> Option<&'a Observer>, scenario: &Scenario) -> Answers {
     let (expectations, script) = (&scenario.narration().expectations, scenario.experiment().script());
     let setups = setups(scenario);
@@ -151,7 +146,6 @@ fn judge(setup: &Scenario, subject: &Expected) -> Option<Pane> {
 }
 
 /// What is still under way when the run of a real system ends.
-#[doc(hidden)]
 pub fn cut_short(observer: &Observer, scenario: &Scenario, lane: usize) -> Option<Unfinished> {
     scenario.modes().get(lane)?.system.as_ref().filter(|_| observer.plays == Plays::Messages)?;
     scenario

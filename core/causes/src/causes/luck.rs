@@ -9,7 +9,6 @@ use quorate_model::{
 };
 
 /// A run of the same scenario that breaks a guarantee which the reader's run keeps.
-#[doc(hidden)]
 #[derive(Clone, Debug)]
 pub struct BadLuck {
     pub lane: usize,
@@ -22,7 +21,6 @@ pub struct BadLuck {
     pub has_other_loss: bool,
 }
 
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Chance {
     Candidate,
@@ -60,7 +58,6 @@ fn noticed(mut seen: Observation) -> Observation {
 }
 
 /// Looks at the lanes with a real system that lose no write. Without a fault, chance has nothing to decide.
-#[doc(hidden)]
 pub async fn bad_luck(observer: &Observer, scenario: &Scenario, pace: &Pace) -> Option<BadLuck> {
     let mut script = scenario.experiment().script().iter();
     if observer.plays != Plays::Messages || script.all(|line| line.verb.request_options().is_some()) {

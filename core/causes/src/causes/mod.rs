@@ -32,19 +32,16 @@ mod what_if;
 mod why;
 
 pub use chance::SEEDS;
-#[doc(hidden)]
 pub use change::{Change, ChangeKind, Detail, Effect};
 pub use claim::{Claim, ClaimKind, Fate, MissingMessage};
-#[doc(hidden)]
-pub use expect::{Answers, cut_short, judging_panes, observer_of, review_in, review_with_all};
-pub use expect::{Review, review};
+pub use expect::{
+    Answers, Review, cut_short, judging_panes, observer_of, review, review_in, review_with_all,
+};
 pub use fact::{Fact, FactKind, Request, Step, StepKind, Subject};
-#[doc(hidden)]
 pub use luck::{BadLuck, Chance, bad_luck};
-#[doc(hidden)]
-pub use observe::requests;
-pub use observe::{HOT_SPOTS, LEADERS, MOVING, Observation, Observer, PAYMENTS, RACKS, RAFT, TIMELINE};
-#[doc(hidden)]
+pub use observe::{
+    HOT_SPOTS, LEADERS, MOVING, Observation, Observer, PAYMENTS, RACKS, RAFT, TIMELINE, requests,
+};
 pub use outdated::hidden_harm;
 pub use suspect::{Suspect, SuspectKind};
 pub use what_if::{Proposal, WhatIf};
@@ -80,7 +77,6 @@ pub fn investigate<'a>(observer: &'a Observer, scenario: &'a Scenario, pace: &'a
 }
 
 /// The fact that a story is about.
-#[doc(hidden)]
 #[derive(Clone, Debug)]
 pub struct Question {
     pub lane: usize,
@@ -94,7 +90,6 @@ pub struct Question {
 }
 
 /// The answer to a [`Question`].
-#[doc(hidden)]
 #[derive(Clone, Debug, Default)]
 pub struct Answer {
     /// Its claims only blame faults.
@@ -106,7 +101,6 @@ pub struct Answer {
 }
 
 /// Like [`investigate`], for the fact of a story.
-#[doc(hidden)]
 pub fn answer<'a>(
     observer: &'a Observer,
     scenario: &'a Scenario,

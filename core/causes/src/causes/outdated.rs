@@ -14,7 +14,6 @@ pub(super) fn corrected_harm(observer: &Observer, scenario: &Scenario, lane: usi
 }
 
 /// The worst harm that only the corrected simulation shows, and its lane.
-#[doc(hidden)]
 pub fn hidden_harm(observer: &Observer, scenario: &Scenario) -> Option<(usize, Fact)> {
     let of_lane = |lane| {
         let harm = corrected_harm(observer, scenario, lane);

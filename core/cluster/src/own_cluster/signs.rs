@@ -4,7 +4,6 @@ use super::{Cluster, Database, Node, Strategy};
 use alloc::vec::Vec;
 
 /// The alarms, voters and shares in a paste. A [`Cluster`] has no fields for them.
-#[doc(hidden)]
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Signs {
     pub alarm: Option<Alarm>,
@@ -23,7 +22,6 @@ impl Signs {
 }
 
 /// The most serious one comes first.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Alarm {
     /// `rs.status()` lists no primary.
@@ -44,7 +42,6 @@ pub enum Alarm {
     HiddenFlags,
 }
 
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Voter {
     /// `None` if it holds none of the pasted data.

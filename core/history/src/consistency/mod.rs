@@ -23,14 +23,8 @@ mod untested;
 mod verdict;
 
 pub use fates::{Fates, LossReason, Lost, fates, lost};
-#[doc(hidden)]
-pub use guarantees::diverged_key;
-#[doc(hidden)]
-pub use guarantees::{Evidence, WeakerChecks};
-pub use guarantees::{REPEATED_ID, stale_reads};
+pub use guarantees::{Evidence, REPEATED_ID, WeakerChecks, diverged_key, stale_reads};
 pub use merges::{Merge, Merges};
 pub use report::report;
 pub use untested::Untested;
-#[doc(hidden)]
-pub use verdict::one;
-pub use verdict::{Finding, Guarantee, Verdict, Violation, all, of_history};
+pub use verdict::{Finding, Guarantee, Verdict, Violation, all, of_history, one};

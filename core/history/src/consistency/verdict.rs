@@ -200,7 +200,6 @@ pub fn all(trace: &Trace) -> Vec<Verdict> {
 }
 
 /// Checks one guarantee, with less work than [`all`]. `None` if it doesn't apply to this kind of replication.
-#[doc(hidden)]
 pub fn one(trace: &Trace, guarantee: Guarantee) -> Option<Verdict> {
     if trace.keeps == Keeps::Changes {
         return all(trace).into_iter().find(|verdict| verdict.rule == guarantee);

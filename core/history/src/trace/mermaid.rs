@@ -218,7 +218,6 @@ const fn is_note(what: EventKind) -> bool {
 
 /// Escapes text for Mermaid. Keeps letters of any script, digits, spaces and a few symbols. Other ASCII characters become numeric
 /// escapes, because they could end the text (`;`, `#`, a line break) or start a directive (`%%{`), HTML or a formula (`$$`).
-#[doc(hidden)]
 pub fn escaped(text: &str) -> String {
     let mut escaped = String::with_capacity(text.len());
     for char in text.chars() {

@@ -27,9 +27,7 @@ pub use actor::{Actor, ActorAt};
 pub use describe::{describe, describe_all};
 pub use event::{DropReason, Event, EventKind, Standing, StoreReason};
 pub use log::{Entry, Log};
-#[doc(hidden)]
-pub use mermaid::escaped as mermaid_text;
-pub use mermaid::{mermaid, mermaid_of_consensus, mermaid_of_raft};
+pub use mermaid::{escaped as mermaid_text, mermaid, mermaid_of_consensus, mermaid_of_raft};
 pub use message::{Arrival, Loss, Message, MessageAt, Style, Topic};
 pub use moment::{ActorState, LatestLeader, Moment, Running};
 pub use names::{Names, op_name, time_text};

@@ -6,7 +6,6 @@ use crate::{
     util::{SECOND_NS, limit},
 };
 
-#[doc(hidden)]
 #[derive(Clone, Copy)]
 pub enum Limit {
     TooShort,

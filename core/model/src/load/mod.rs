@@ -30,14 +30,11 @@ mod work;
 pub use alerts::{Alert, Metric, Severity};
 pub use cluster::{Origin, Server, Status};
 pub use cures::{CureEvent, MAX_SPEED};
-#[doc(hidden)]
 pub use limits::Limit;
 pub use queue::Queue;
 pub use repair::{RANGE_SECONDS, repair_seconds};
 pub use run::{LoadRun, NodeSample, SAMPLES, Sample};
-#[doc(hidden)]
-pub use traffic::modulus;
-pub use traffic::{Cause, LETTERS, WEB_SERVERS};
+pub use traffic::{Cause, LETTERS, WEB_SERVERS, modulus};
 
 /// The transfer rate, in MB per second, at which moving data uses all of a node's capacity. A slower move uses proportionally
 /// less.

@@ -56,7 +56,6 @@ pub(super) struct Traffic {
 }
 
 /// The number of partitions, if the remainder of a key's hash chooses one: with hash mod N, and with Kafka's partitions.
-#[doc(hidden)]
 pub fn modulus(cluster: &Cluster) -> Option<u32> {
     let is_kafka = (cluster.scheme(), cluster.hash()) == (SchemeKind::Slots, HashFn::Murmur2);
     (cluster.scheme() == SchemeKind::Mod || is_kafka).then(|| super::cluster::partition_count(cluster))

@@ -3,7 +3,6 @@
 use super::FULL_SPEED_MB;
 use crate::scenario::{Method, Scenario};
 
-#[doc(hidden)]
 #[derive(Clone, Copy)]
 pub enum Limit {
     CopyRate,

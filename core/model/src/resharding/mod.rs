@@ -15,7 +15,6 @@ mod setup;
 mod world;
 
 pub use audit::Audit;
-#[doc(hidden)]
 pub use limits::Limit;
 pub use run::{Ending, MoveRun, Operation, Pause, Phase, Point, Redirects, Reply, Request, Side, Span};
 pub use setup::{Bug, FULL_SPEED_MB, ROUTING_NS, Setup, TELLING_NS};

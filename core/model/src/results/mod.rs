@@ -29,11 +29,9 @@ pub use failure_sets::{FailureSets, SetCount};
 pub use followed_key::{FollowedKey, SimulatedReplicas};
 pub use home_regions::{HomeComparison, Locality, WriteCost};
 pub use merging::{Document, Merging};
-#[doc(hidden)]
 pub use overturned::overturned;
 pub use placement::{PartitionLayout, place_numbered};
 pub(crate) use placement::{copies_of, topology_of};
-#[doc(hidden)]
 pub use play::{Checked, Play, Played};
 pub use racks::{Health, Racks, level_of};
 pub use raft::{Candidacy, RaftGroup, RaftOutage, RaftRun, ServerState};

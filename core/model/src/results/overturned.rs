@@ -8,7 +8,6 @@ use alloc::vec::Vec;
 
 /// Marks each verdict of a mode as not tested if the [corrected](Scenario::corrected) mode breaks that guarantee. `judge` runs the
 /// first mode of a scenario and returns its verdicts, and is only called for old links.
-#[doc(hidden)]
 pub fn overturned(
     mut verdicts: Vec<Verdict>,
     (scenario, mode): (&Scenario, usize),

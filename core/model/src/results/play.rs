@@ -18,7 +18,6 @@ use crate::{
 use alloc::{borrow::Cow, boxed::Box, format, string::String, vec::Vec};
 
 /// One setup of a scenario, ready to run. All errors are sentences for the user.
-#[doc(hidden)]
 pub struct Play<'a> {
     /// Its first mode is the one that runs.
     pub(super) scenario: Cow<'a, Scenario>,
@@ -28,14 +27,12 @@ pub struct Play<'a> {
 }
 
 /// A finished run. The trace of an election lacks the logs of followers, so such a run has checks of its own.
-#[doc(hidden)]
 pub enum Played {
     Replicas(Box<Trace>),
     Elections(Box<RaftRun>),
 }
 
 /// A run that ends as soon as a node breaks a rule of its protocol.
-#[doc(hidden)]
 pub struct Checked {
     pub trace: Trace,
     pub broken_rule: Option<String>,

@@ -5,7 +5,6 @@ use super::Scenario;
 use crate::protocol::Behaviour;
 
 /// A real system gets every correction. Our own rules keep the version that texts have always had.
-#[doc(hidden)]
 pub const fn default_behaviour(has_system: bool) -> Behaviour {
     if has_system { Behaviour::V5 } else { Behaviour::V3 }
 }

@@ -33,7 +33,6 @@ impl fmt::Display for LongError {
 
 impl core::error::Error for LongError {}
 
-#[doc(hidden)]
 pub fn pack(params: &str) -> String {
     let packed = Base64UrlUnpadded::encode_string(&compress_to_vec(params.as_bytes(), 9));
     // A value must end in a letter or digit, but base64url can end in `-` or `_`. Putting the checksum last solves this.
@@ -44,7 +43,6 @@ pub(super) fn unpack(value: &str) -> Result<String, LongError> {
     unpack_up_to(value, limit::ADDRESS_CHARS)
 }
 
-#[doc(hidden)]
 pub fn unpack_up_to(value: &str, max_bytes: usize) -> Result<String, LongError> {
     let (packed, checksum) = value.rsplit_once('.').ok_or(LongError::Letters)?;
     let bytes = Base64UrlUnpadded::decode_vec(packed).map_err(|_| LongError::Letters)?;

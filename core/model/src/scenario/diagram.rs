@@ -3,7 +3,6 @@
 use super::{Edit, Focus, Scenario, ScriptLine};
 use strum::{IntoStaticStr, VariantArray};
 
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, VariantArray)]
 #[strum(serialize_all = "kebab-case")]
 pub enum DiagramKind {

@@ -4,7 +4,6 @@ use super::{Parsed, Scenario};
 use alloc::{format, string::String, vec::Vec};
 
 /// The keys and values, without `v`.
-#[doc(hidden)]
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Fields(pub Vec<(String, String)>);
 

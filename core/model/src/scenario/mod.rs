@@ -21,7 +21,6 @@ mod alternative;
 mod behaviour;
 mod cluster;
 mod commit_options;
-#[doc(hidden)]
 pub mod compressed;
 mod defaults;
 mod diagram;
@@ -68,20 +67,16 @@ pub use crate::clocks::{ClockOptions, ClockStory, Safeguard};
 pub use crate::{protocol::MemberChange, workload::Attachment};
 pub use address::{Parsed, parse, parse_and_check_events};
 pub use alternative::Alternative;
-#[doc(hidden)]
 pub use behaviour::default_behaviour;
 pub use cluster::{Cluster, Departure, Node, TokenRule, TokenSpec};
 pub use commit_options::{CommitOptions, CommitStory};
-#[doc(hidden)]
 pub use diagram::DiagramKind;
 pub use edit::Edit;
 pub use experiment::{Experiment, LinkRule, Load, RequestOptions, ScriptLine, Verb};
-#[doc(hidden)]
 pub use fields::Fields;
 pub use forecast_options::{Domain, FailureRate, FailureRates, ForecastOptions};
 pub use grammar::latency::latency;
 pub use group_options::GroupOptions;
-#[doc(hidden)]
 pub use key_hash::KeyHash;
 pub use keys::{Generated, Keys};
 pub use kind::{PlacementKind, SchemeKind};
@@ -102,7 +97,6 @@ pub use range_options::{RangeChange, RangeOptions};
 pub use replicas::Replicas;
 pub use replication::{Replication, ReplicationTraits};
 pub use settings::{Control, Family, Rule, RuleId, RuleTopic, SETTINGS, Setting};
-#[doc(hidden)]
 pub use settling::Unfinished;
 pub use show::{Pane, Show};
 pub use staleness_options::{LatencySource, StalenessOptions};

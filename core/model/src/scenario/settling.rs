@@ -13,7 +13,6 @@ const PATIENCE_NS: u64 = 130 * SECOND_NS;
 const MARGIN_NS: u64 = 2 * SECOND_NS;
 
 /// What is still under way at the end of a run. If it is neither, a failover is due later, but will never come.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Unfinished {
     pub has_failover: bool,

@@ -23,7 +23,6 @@
 //! # Ok::<(), String>(())
 //! ```
 
-#[doc(hidden)]
 pub mod cure;
 mod examples;
 mod exhaustive;

@@ -32,13 +32,9 @@ mod write;
 
 pub use complete::{Completion, Completions, completions};
 pub use expectation::{expectation, expected_results};
-pub use read::{VERSIONS, from_text};
-#[doc(hidden)]
-pub use read::{from_text_without_warnings, keys_set_by};
+pub use read::{VERSIONS, from_text, from_text_without_warnings, keys_set_by};
 pub use remark::{Fix, Remark};
-#[doc(hidden)]
-pub use verbs::sentence_in;
-pub use verbs::{EVENTS, Event, sentence};
+pub use verbs::{EVENTS, Event, sentence, sentence_in};
 pub use write::{revised, to_text};
 
 use alloc::{format, string::String, vec::Vec};
@@ -91,7 +87,6 @@ pub fn is_text(input: &str) -> bool {
 
 /// The same cluster and events without their example, so that [`to_text`] writes all of them out. Settings that only keep old links
 /// unchanged, and don't matter to this scenario, get the values that a text has anyway.
-#[doc(hidden)]
 pub fn written_out(scenario: &Scenario) -> Scenario {
     let own = scenario.starting_from(preset::find(BASE).unwrap_or(preset::first()));
     let (mut fields, is_simulated) = (Fields::of(&own), own.experiment().traits().is_simulated());
@@ -108,7 +103,6 @@ pub fn written_out(scenario: &Scenario) -> Scenario {
 }
 
 /// The inverse of [`written_out`]: the same scenario as changes to an example. `None` if an address can't say that.
-#[doc(hidden)]
 pub fn as_changes_to(example: &'static Preset, scenario: &Scenario) -> Option<Scenario> {
     let (mut fields, meant) = (Fields::of(&scenario.starting_from(example)), written_out(scenario));
     let is_same = |fields: &Fields| written_out(&fields.parse().scenario) == meant;
@@ -189,7 +183,6 @@ fn settled(fields: &Fields, length: String, play: Player<'_>) -> String {
 type Player<'a> = &'a dyn Fn(&Scenario) -> Option<Trace>;
 
 /// The trace of a run that reaches its end. This links every simulator.
-#[doc(hidden)]
 pub fn play(scenario: &Scenario) -> Option<Trace> {
     Play::new(scenario, 0).ok()?.trace().ok().filter(|it| it.ended == Ended::Until)
 }

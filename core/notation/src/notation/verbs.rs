@@ -260,7 +260,6 @@ pub fn sentence(cluster: &Cluster, verb: &Verb, time: fn(u64) -> String) -> Stri
 }
 
 /// Like [`sentence`], with a real system's name for the monitor.
-#[doc(hidden)]
 pub fn sentence_in(scenario: &Scenario, verb: &Verb, time: fn(u64) -> String) -> String {
     described(scenario.now(), scenario.decider(), verb, time)
 }

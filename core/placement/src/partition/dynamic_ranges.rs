@@ -11,12 +11,10 @@ const SPLIT_SIZE: u32 = 1_000;
 
 /// The sizes of the ranges on each node.
 #[derive(Clone, Debug)]
-#[doc(hidden)]
 pub struct DynamicRanges(Vec<Vec<u32>>);
 
 impl DynamicRanges {
     /// Gives each range to the node that is emptiest at the time. There must be at least one node.
-    #[doc(hidden)]
     pub fn new(nodes: usize, ranges: u32, seed: u64) -> Self {
         let mut random = Random::new(seed, "range sizes");
         let mut scheme = DynamicRanges(vec![Vec::new(); nodes]);
@@ -25,14 +23,12 @@ impl DynamicRanges {
     }
 
     /// The amount of data on each node.
-    #[doc(hidden)]
     pub fn loads(&self) -> Vec<u32> {
         self.0.iter().map(|ranges| ranges.iter().sum()).collect()
     }
 
     /// Adds a node, and returns the amount of data that moved. The balancer stops as soon as all loads are within one full range
     /// of each other.
-    #[doc(hidden)]
     pub fn add_node(&mut self) -> u32 {
         self.0.push(Vec::new());
         let (mut loads, mut moved) = (self.loads(), 0);
@@ -50,7 +46,6 @@ impl DynamicRanges {
     }
 
     /// Removes the node with this index, and returns the amount of data that moved. At least one node must remain.
-    #[doc(hidden)]
     pub fn remove_node(&mut self, node: usize) -> u32 {
         let ranges = self.0.remove(node);
         self.spread(ranges.iter().copied());

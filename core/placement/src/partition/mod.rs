@@ -26,7 +26,6 @@ pub use allocation::{Joined, MAX_REPLICAS, TokenAllocator};
 pub use assignment::{Assignment, Move};
 pub use bounded_loads::BoundedLoads;
 pub use directory::Directory;
-#[doc(hidden)]
 pub use dynamic_ranges::DynamicRanges;
 pub use envoy_ring::{EnvoyRing, RingSize};
 pub use jump::jump_bucket;

@@ -18,7 +18,6 @@ pub fn closest_word<'a>(word: &str, words: impl IntoIterator<Item = &'a str>) ->
 }
 
 /// The Levenshtein distance. The `strsim` crate provides it too, but needs the standard library.
-#[doc(hidden)]
 pub fn edit_distance(a: &str, b: &str) -> usize {
     let mut row: Vec<usize> = (0..=b.chars().count()).collect();
     for (i, from) in a.chars().enumerate() {

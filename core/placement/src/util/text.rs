@@ -81,7 +81,6 @@ pub fn shortened(value: &str) -> String {
 }
 
 /// The alphabet position (0 to 25) of the key's byte at index `at`. Non-letters count as A or Z, and a missing byte counts as A.
-#[doc(hidden)]
 pub fn letter_at(key: &str, at: usize) -> u8 {
     key.as_bytes().get(at).map_or(0, |byte| byte.to_ascii_lowercase().clamp(b'a', b'z') - b'a')
 }

@@ -34,7 +34,6 @@ pub(in crate::causes) fn operation(trace: &Trace, Request { line, nth }: &Reques
 }
 
 /// The operations that the script started, each with the index of its line.
-#[doc(hidden)]
 pub fn requests(scenario: &Scenario, trace: &Trace) -> Vec<(OpAt, usize, Request)> {
     let (experiment, mut requests) = (scenario.experiment(), Vec::<(OpAt, usize, Request)>::new());
     let ignored = experiment.ignored_lines(scenario.now());

@@ -26,7 +26,6 @@ mod words;
 pub use elsewhere::{Referral, referral};
 pub use keyspaces::lists_keyspaces;
 pub use problem::Problem;
-#[doc(hidden)]
 pub use signs::signs;
 pub use words::typed_size;
 

@@ -33,7 +33,6 @@ const MAX_LAG: i64 = 20;
 const MAX_SILENCE_MS: i64 = 10_000;
 
 /// The signs in the text from which `cluster` was read.
-#[doc(hidden)]
 pub fn signs(text: &str, cluster: &Cluster) -> Signs {
     let text = intake::plain(&text[..text.floor_char_boundary(limit::PASTE_BYTES)]);
     let found = Found::in_text(&text, cluster.database);

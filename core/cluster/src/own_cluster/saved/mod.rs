@@ -111,7 +111,6 @@ pub fn is_file(text: &str) -> bool {
     text.trim_start_matches(['\u{feff}', ' ', '\r', '\n']).starts_with(MAGIC)
 }
 
-#[doc(hidden)]
 pub use {parse::from_file_with_signs, write::to_file_with_signs};
 
 pub fn from_file(text: &str) -> Result<Cluster, OpenError> {
@@ -127,7 +126,6 @@ pub fn to_address(cluster: &Cluster) -> Option<String> {
     to_address_with_signs(cluster, &Signs::default())
 }
 
-#[doc(hidden)]
 pub fn to_address_with_signs(cluster: &Cluster, signs: &Signs) -> Option<String> {
     // A random token has 8 bytes that can't be compressed.
     if cluster.nodes.iter().map(|node| node.tokens.len()).sum::<usize>() > limit::ADDRESS_CHARS / 8 {
@@ -143,7 +141,6 @@ pub fn from_link(value: &str) -> Result<Cluster, OpenError> {
     from_link_with_signs(value).map(|(cluster, _)| cluster)
 }
 
-#[doc(hidden)]
 pub fn from_link_with_signs(value: &str) -> Result<(Cluster, Signs), OpenError> {
     if value.len() > limit::ADDRESS_CHARS {
         return Err(OpenError::DamagedLink);

@@ -13,7 +13,6 @@ use core::str::{FromStr, SplitAsciiWhitespace};
 const MAX_AMOUNT: u64 = 1 << 50;
 const MAX_WEIGHT: u64 = 1 << 32;
 
-#[doc(hidden)]
 pub fn from_file_with_signs(text: &str) -> Result<(Cluster, Signs), OpenError> {
     let lines =
         (1..).zip(text.trim_start_matches('\u{feff}').lines()).filter(|(_, line)| !line.trim().is_empty());

@@ -7,7 +7,6 @@ use alloc::{
 };
 use core::fmt::Write;
 
-#[doc(hidden)]
 pub fn to_file_with_signs(cluster: &Cluster, signs: &Signs) -> String {
     let mut file = String::new();
     let mut add = |fields: &[&str]| {

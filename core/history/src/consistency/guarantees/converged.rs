@@ -35,7 +35,6 @@ fn differences(nodes: &Nodes<'_>) -> Vec<Difference> {
 }
 
 /// The key that the verdict on convergence names.
-#[doc(hidden)]
 pub fn diverged_key(trace: &Trace) -> Option<TextAt> {
     let mut all = differences(&Nodes::new(trace)).into_iter();
     all.find_map(|it| if let Difference::Conflict(key, _) = it { Some(key) } else { None })?

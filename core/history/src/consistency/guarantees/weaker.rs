@@ -17,10 +17,8 @@ use alloc::{string::String, vec::Vec};
 /// The maximum number of (read, write) pairs with the same key and value. Each pair takes four bytes.
 const MAX_PAIRS: usize = 10_000_000;
 
-#[doc(hidden)]
 pub struct WeakerChecks<'a>(Clients<'a>);
 
-#[doc(hidden)]
 pub enum Evidence {
     Held,
     /// The read returned an older version than the one written by `newer`. `older` is the latest write of the value that the read
@@ -37,7 +35,6 @@ pub enum Evidence {
 
 impl<'a> WeakerChecks<'a> {
     /// Returns `None` if the same values are written so often that there are too many ways to match reads to writes.
-    #[doc(hidden)]
     pub fn new(history: &'a History) -> Option<Self> {
         let mut values: Vec<_> =
             history.operations().iter().map(|op| (op.key, op.value, op.kind == Kind::Read)).collect();
@@ -53,7 +50,6 @@ impl<'a> WeakerChecks<'a> {
 
     /// Checks one guarantee. The searches for a valid order take quadratic time. The session guarantees are checked in `recorded`
     /// instead, because the checks here would order writes by real time.
-    #[doc(hidden)]
     pub fn check(&self, guarantee: Guarantee) -> Evidence {
         let Clients { history, versions, .. } = &self.0;
         match guarantee {

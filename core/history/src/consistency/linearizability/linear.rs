@@ -83,7 +83,6 @@ pub fn linearizable(history: &History) -> Linear {
 
 /// Like [`linearizable`], but for a history with one key and with a custom step limit. Any witness is left empty. Also returns the
 /// number of steps taken.
-#[doc(hidden)]
 pub fn decide(history: &History, max_steps: u64) -> (Proof, u64) {
     let mut work = Work { steps: max_steps, ..Work::new(history) };
     let part = KeyHistory::new(history, &(0..history.operations().len() as u32).collect::<Vec<_>>());

@@ -32,9 +32,7 @@ mod zones;
 pub use super::history::{
     Cell, History, HistoryError, HistoryNames, HistoryOp, Instant, Kind, Model, NewOperation,
 };
-#[doc(hidden)]
-pub use linear::decide;
 pub(super) use linear::first_violation;
-pub use linear::{Linear, Proof, linearizable};
+pub use linear::{Linear, Proof, decide, linearizable};
 pub(super) use subhistory::{NOTHING, Transition, Work, transition};
 pub(super) use visited::Visited;

@@ -165,13 +165,11 @@ pub fn from_text(text: &str) -> Reading {
 
 /// Like [`from_text`], without the code that looks for most warnings. A widget doesn't show them, and so downloads less. `play`
 /// is only called for a real system without `run for`.
-#[doc(hidden)]
 pub fn from_text_without_warnings(text: &str, play: Player<'_>) -> Reading {
     read_with(text, |_, _, _| (), play).reading
 }
 
 /// The keys that a text sets outside its setups, as an address spells them. A key counts even if it gets its default.
-#[doc(hidden)]
 pub fn keys_set_by(text: &str) -> Vec<String> {
     let key = |(_, meaning)| if let Meaning::Field(0, key) = meaning { Some(key) } else { None };
     read(text).meanings.into_iter().filter_map(key).collect()

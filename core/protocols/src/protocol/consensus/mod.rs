@@ -28,6 +28,5 @@ pub(super) use replica::{Action, Replica, Saved};
 pub use replica::{Disk, Role};
 pub use rules::{ChangeMethod, PreVote, ReadMethod, Rules};
 pub use safety::{Breach, Property, Safety, ServerView};
-#[doc(hidden)]
 pub use setup::{Habits, Setup};
 pub use store::{Command, Reply, Store};

@@ -3,7 +3,6 @@ use crate::{protocol::raft::Config, trace::ActorAt, util::PartitionId};
 
 /// Everything about a consensus group that is known before it starts.
 #[derive(Clone, Copy, Debug)]
-#[doc(hidden)]
 pub struct Setup {
     pub algorithm: Algorithm,
     pub partition: PartitionId,
@@ -29,7 +28,6 @@ pub struct Setup {
 
 /// What a real system does beyond its algorithm.
 #[derive(Clone, Copy, Debug, Default)]
-#[doc(hidden)]
 pub struct Habits {
     /// A client pings its server at the first interval, and turns to another after the second without an answer. It also notices
     /// at once that a process has closed its port.

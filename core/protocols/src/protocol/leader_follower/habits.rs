@@ -5,7 +5,6 @@ use crate::trace::ActorAt;
 use alloc::vec::Vec;
 
 /// The servers that elect a leader among themselves, instead of a monitor.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Voters {
     /// The members of a MongoDB replica set. Each stands for itself, and gets no vote from one with a newer log.
@@ -14,7 +13,6 @@ pub enum Voters {
     Sentinels,
 }
 
-#[doc(hidden)]
 #[derive(Clone, Debug)]
 pub struct Habits {
     pub voters: Option<Voters>,

@@ -49,7 +49,6 @@ pub use actor::LeaderFollower;
 pub use bug::Bug;
 pub use conduct::{Comeback, Conduct, Driver, Subscription};
 pub(crate) use dependencies::Dependencies;
-#[doc(hidden)]
 pub use habits::{Habits, Voters};
 pub use in_sync::InSyncRules;
 pub use message::Message;

@@ -28,5 +28,4 @@ mod setup;
 
 pub use actor::MultiLeader;
 pub use rules::{Bug, Clock, Deletes, Overwrite, Rules, Topology};
-#[doc(hidden)]
 pub use setup::Setup;

@@ -10,7 +10,6 @@ use alloc::vec::Vec;
 
 /// Everything that the actors know from the start. Data centres are numbered from 0.
 #[derive(Debug)]
-#[doc(hidden)]
 pub struct Setup {
     pub partition: PartitionId,
     pub rules: Rules,

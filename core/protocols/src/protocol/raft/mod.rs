@@ -11,7 +11,6 @@ mod bug;
 mod message;
 mod server;
 
-#[doc(hidden)]
 pub use super::consensus::Setup;
 pub use super::consensus::{
     Breach, Campaign, ChangeMethod, Command, Consensus as Raft, Disk, Entry, Event, Log, Membership, Node,

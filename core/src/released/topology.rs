@@ -1,0 +1,3 @@
+//! The physical layout of a cluster: regions contain data centres, which contain racks of nodes.
+
+pub use quorate_placement::topology::{Dc, Member, Rack, Site, Topology};
