@@ -11,11 +11,13 @@ const BROWSER: [&str; 7] =
     ["wasm-bindgen", "js-sys", "web-sys", "yew", "gloo-events", "gloo-timers", "getrandom"];
 
 /// Each crate's folder, and our crates that it uses, without their prefix `quorate-`. None of these may know a browser.
-const LAYERS: [(&str, &str); 24] = [
+const LAYERS: [(&str, &str); 26] = [
     ("core/placement", ""),
     ("core/history", "placement"),
     ("core/protocols", "placement history"),
-    ("core/model", "placement history protocols"),
+    ("core/scenario", "placement history protocols"),
+    ("core/capacity", "placement protocols scenario"),
+    ("core/model", "placement history protocols scenario capacity"),
     ("core/keys", "placement"),
     ("core/recorded", "placement history"),
     ("core/cluster", "placement model"),

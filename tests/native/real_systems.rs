@@ -3,7 +3,7 @@
 use quorate_forecast::forecast::Forecast;
 use quorate_model::{
     consistency,
-    real_systems::{Chosen, find},
+    real_systems::{Chosen, SYSTEMS, find},
     results::Simulation,
     scenario::parse,
     trace::{EventKind, Outcome},
@@ -46,4 +46,17 @@ fn only_strict_patroni_is_said_to_hang_without_its_last_standby() {
 fn there_is_no_forecast_for_a_single_open_block() {
     let scenario = parse("v=1&sys=hdfs&fail=node.2.10min").scenario;
     assert!(Forecast::new(&scenario, 0).unwrap_err().contains("application"));
+}
+
+#[test]
+fn incidents_can_be_simulated() {
+    for system in SYSTEMS {
+        for incident in system.incidents() {
+            let scenario = crate::scenario_at(&incident.address(system));
+            if let Err(why) = Simulation::new(&scenario, 0) {
+                panic!("{}, {}: {why}", system.id, incident.id);
+            }
+            assert_eq!(incident.outcome.is_empty(), incident.source.title.is_empty(), "{}", incident.id);
+        }
+    }
 }

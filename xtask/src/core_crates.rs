@@ -1,10 +1,12 @@
 //! The crates behind `quorate-core`. A Cargo profile applies to one package, so an option for all of core must name each of them.
 
 /// Each is `quorate-<name>` in `core/<name>`, and depends only on earlier ones.
-pub const NAMES: [&str; 12] = [
+pub const NAMES: [&str; 14] = [
     "placement",
     "history",
     "protocols",
+    "scenario",
+    "capacity",
     "model",
     "keys",
     "recorded",

@@ -1,5 +1,5 @@
-//! The reader's choices and their results: scenarios and their addresses, real systems by name, the models behind the views,
-//! and the search for failures.
+//! Everything that follows from a scenario: its results, the health of its partitions, where its keys go, and the search for
+//! failures.
 //!
 //! It passes on the modules of the crates below it, so views need only this crate. Programs use `quorate-core`.
 #![no_std]
@@ -9,18 +9,13 @@ extern crate alloc;
 
 pub mod fates;
 pub mod key_moves;
-pub mod load;
-pub mod multi_raft;
-pub mod queries;
-pub mod ranges;
-pub mod real_systems;
-pub mod resharding;
 pub mod results;
-pub mod scenario;
 pub mod search;
 
+pub use quorate_capacity::{load, multi_raft, queries, ranges, resharding};
 pub use quorate_history::{anti_entropy, consistency, crdt, metrics, storage, trace};
 pub use quorate_placement::{
     fault_tolerance, hash, margin, partition, placement, quorum, topology, util, workload,
 };
 pub use quorate_protocols::{clocks, failure_detector, pbs, protocol, sim, transactions};
+pub use quorate_scenario::{real_systems, scenario};

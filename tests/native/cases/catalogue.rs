@@ -133,7 +133,7 @@ fn the_examples_are_those_of_their_files() {
         write!(rust, "\npub(in crate::scenario) static {}: &[Preset] = &[\n{rows}];\n", constant(topic))
             .unwrap();
     }
-    golden("../../core/model/src/scenario/preset/catalogue.rs", &rust);
+    golden("../../core/scenario/src/scenario/preset/catalogue.rs", &rust);
 
     let (mut docs, mut rows, mut is_in_table) = (String::new(), ordered.iter(), false);
     for line in order.lines() {
@@ -222,7 +222,7 @@ fn the_manuals_and_incidents_are_those_of_their_files() {
         write!(rust, "\npub(super) static {name}: Manual = Manual {{ {fields}, incidents: &[\n{rows}] }};\n")
             .unwrap();
     }
-    golden("../../core/model/src/real_systems/catalogue.rs", &rust);
+    golden("../../core/scenario/src/real_systems/catalogue.rs", &rust);
 }
 
 #[test]

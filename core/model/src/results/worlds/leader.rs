@@ -82,8 +82,8 @@ fn habits(builder: &WorldBuilder<'_>, mode: &Mode) -> Habits {
         trusts_reports: experiment.behaviour() >= Behaviour::V4
             && chosen.is_some_and(|it| it.get("sen") == "apart"),
         shards: shards(builder, mode),
-        tie: experiment.tie as usize - 1,
-        phase: experiment.phase.into(),
+        tie: experiment.tie() as usize - 1,
+        phase: experiment.phase().into(),
     }
 }
 

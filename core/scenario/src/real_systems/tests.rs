@@ -58,19 +58,6 @@ fn every_setting_survives_the_address() {
 }
 
 #[test]
-fn incidents_can_be_simulated() {
-    for system in SYSTEMS {
-        for incident in system.incidents() {
-            let scenario = scenario(&incident.address(system));
-            if let Err(why) = crate::results::Simulation::new(&scenario, 0) {
-                panic!("{}, {}: {why}", system.id, incident.id);
-            }
-            assert_eq!(incident.outcome.is_empty(), incident.source.title.is_empty(), "{}", incident.id);
-        }
-    }
-}
-
-#[test]
 fn the_address_applies_the_system_first_and_then_everything_else() {
     let plain = scenario("v=1&s=crash-modes&sys=postgresql.17");
     let changed = scenario("v=1&ack=quorum&s=crash-modes&sys=postgresql.17");

@@ -23,33 +23,39 @@ impl Chosen {
         (self.system().ways().client_timeout)(self)
     }
 
-    pub(crate) fn has_arbiter(&self) -> bool {
+    #[doc(hidden)]
+    pub fn has_arbiter(&self) -> bool {
         self.get("arb") == "last"
     }
 
     /// The priority of a member, counted from 0.
-    pub(crate) fn priority(&self, member: usize) -> u64 {
+    #[doc(hidden)]
+    pub fn priority(&self, member: usize) -> u64 {
         let key = super::mongodb::PRIORITIES.get(member).filter(|key| !self.get(key).is_empty());
         key.map_or(1, |key| self.number(key))
     }
 
-    pub(crate) fn picks_standby(&self, rules: &Rules) -> bool {
+    #[doc(hidden)]
+    pub fn picks_standby(&self, rules: &Rules) -> bool {
         self.get("sm") == "on" && rules.elect == Elect::Safe
     }
 
-    pub(crate) fn has_masters(&self) -> bool {
+    #[doc(hidden)]
+    pub fn has_masters(&self) -> bool {
         self.system().ways().has_masters
     }
 
     /// `timeout_ns` is the client's.
-    pub(crate) fn elected_habits(&self, timeout_ns: u64) -> consensus::Habits {
+    #[doc(hidden)]
+    pub fn elected_habits(&self, timeout_ns: u64) -> consensus::Habits {
         (self.system().ways().in_consensus)(timeout_ns)
     }
 }
 
 impl Scenario {
     /// The servers that elect the leader of a mode. While members join or leave, the monitor stands in for them.
-    pub(crate) fn voters(&self, mode: &Mode) -> Option<Voters> {
+    #[doc(hidden)]
+    pub fn voters(&self, mode: &Mode) -> Option<Voters> {
         let (chosen, experiment) = (mode.system.as_ref()?, self.experiment());
         let has_changes =
             experiment.script().iter().any(|line| matches!(line.verb, Verb::Add(_) | Verb::Remove(_)));

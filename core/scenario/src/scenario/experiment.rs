@@ -1,5 +1,5 @@
 //! The settings of the simulation: replication, network, disks, clocks, clients, and a script of operations and faults.
-//! [`Simulation`](crate::results::Simulation) runs them.
+//! `results::Simulation` in `quorate-model` runs them.
 
 use super::{Case, Cluster, Mode, Replication, ReplicationTraits, Text, grammar};
 use crate::{
@@ -164,9 +164,27 @@ impl Experiment {
         self.drift_ppm.iter().map(|(id, ppm)| (id, *ppm))
     }
 
+    /// Which of several equal candidates is promoted, from 1.
+    #[doc(hidden)]
+    pub const fn tie(&self) -> u32 {
+        self.tie
+    }
+
+    /// The share of a real system's round that is still to come when the run starts, in percent.
+    #[doc(hidden)]
+    pub const fn phase(&self) -> u32 {
+        self.phase
+    }
+
     /// The time that a node takes to apply one log entry as a follower.
     pub fn apply_ns(&self, id: NodeId) -> u64 {
         self.applies().find(|(node, _)| *node == id).map_or(self.default_apply_ns(), |(_, ns)| ns)
+    }
+
+    /// Like [`apply_ns`](Self::apply_ns), but also in [`Behaviour::V1`]. The model of load has always used the setting.
+    #[doc(hidden)]
+    pub fn apply_setting_ns(&self, id: NodeId) -> u64 {
+        self.applies.get(id).copied().unwrap_or(self.apply_ns)
     }
 
     /// The default time to apply an entry, for nodes without an override.
@@ -276,7 +294,8 @@ impl Experiment {
     }
 
     /// Why a line is ignored. Doesn't cover the reasons that [`member_plan`](Self::member_plan) reports.
-    pub(crate) fn why_ignored(&self, line: &ScriptLine, cluster: &Cluster) -> Option<String> {
+    #[doc(hidden)]
+    pub fn why_ignored(&self, line: &ScriptLine, cluster: &Cluster) -> Option<String> {
         let is_real_stop = matches!(line.verb, Verb::Stop(_))
             && self.traits().has_elections
             && self.modes[0].system.is_some();

@@ -334,8 +334,7 @@ impl<'a> Simulation<'a> {
     /// Lets a follower apply its log. Applying an entry costs as much as serving a request, and takes priority.
     fn replicate(&mut self, at_ns: u64, at: usize, node: &mut NodeSample) {
         let (experiment, from_s) = (self.scenario.experiment(), seconds(at_ns));
-        let apply_ns =
-            experiment.applies.get(self.cluster.servers[at].id).copied().unwrap_or(experiment.apply_ns);
+        let apply_ns = experiment.apply_setting_ns(self.cluster.servers[at].id);
         let free = node.capacity * (1.0 - MIN_FREE - node.upkeep()).max(0.0) * (1.0 - node.paused);
         let log = &mut self.pending[at].log;
         log.receive(from_s, from_s + self.step_s, node.replicated * self.step_s);

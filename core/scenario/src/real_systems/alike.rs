@@ -114,7 +114,7 @@ fn of_leaderless(rules: &leaderless::Rules, scenario: &Scenario) -> Traits {
 }
 
 /// The number of replicas that a request waits for, assuming one data centre. The level takes precedence over `count`.
-pub(crate) const fn replicas_in_one_dc(level: Option<Level>, count: u32, copies: u32) -> u32 {
+pub const fn replicas_in_one_dc(level: Option<Level>, count: u32, copies: u32) -> u32 {
     match level {
         None => count,
         Some(Level::Any) => 0,

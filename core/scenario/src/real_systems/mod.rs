@@ -47,8 +47,7 @@ mod vitess;
 mod voldemort;
 
 pub use crate::trace::Words;
-pub use alike::alike;
-pub(crate) use alike::replicas_in_one_dc;
+pub use alike::{alike, replicas_in_one_dc};
 pub use chosen::Chosen;
 pub use config_file::{ConfigFile, ConfigLine, LineEffect, UnnamedSetting};
 pub use differences::{DIFFERENCES, Difference};

@@ -307,7 +307,9 @@ impl Cluster {
     }
 
     /// The same cluster without these nodes, and with everything powered on.
-    pub(crate) fn without(&self, ids: &[NodeId]) -> Cluster {
+    #[doc(hidden)]
+    #[must_use]
+    pub fn without(&self, ids: &[NodeId]) -> Cluster {
         let mut cluster = self.all_on();
         cluster.nodes.retain(|node| !ids.contains(&node.id));
         cluster

@@ -1,0 +1,15 @@
+//! What a reader can choose: scenarios with their addresses and edits, and real systems by name. It runs nothing.
+//!
+//! A scenario holds a system's settings, and a system sets the fields of a scenario, so the two modules share a crate. Views use
+//! them through `quorate-model`, and programs through `quorate-core`.
+#![no_std]
+#![forbid(unsafe_code)]
+
+extern crate alloc;
+
+pub mod real_systems;
+pub mod scenario;
+
+use quorate_history::{consistency, metrics, storage, trace};
+use quorate_placement::{hash, partition, quorum, topology, util, workload};
+use quorate_protocols::{clocks, failure_detector, pbs, protocol, sim, transactions};
