@@ -8,7 +8,6 @@ mod challenges;
 mod clocks;
 mod cluster_failures;
 mod cluster_plans;
-mod config_files;
 mod conflicts;
 mod consensus;
 mod corrected;

@@ -240,8 +240,7 @@ impl Chosen {
     }
 
     /// Reads a version as it is written in an address: `postgresql.17`, `mysql.8-4`, or only `mysql` for the newest.
-    #[doc(hidden)]
-    pub fn read(text: &str) -> Result<Chosen, String> {
+    pub(crate) fn read(text: &str) -> Result<Chosen, String> {
         let (id, version) = text.split_once('.').unwrap_or((text, ""));
         let mut chosen = Chosen::new(find(id).ok_or("is not a system that we can simulate")?);
         if !version.is_empty() {
@@ -276,9 +275,8 @@ impl Chosen {
         Ok(())
     }
 
-    /// The inverse of `read_settings`.
-    #[doc(hidden)]
-    pub fn write_settings(&self) -> String {
+    /// The inverse of [`read_settings`](Self::read_settings).
+    pub(crate) fn write_settings(&self) -> String {
         if self.changed.is_empty() {
             return "none".into();
         }

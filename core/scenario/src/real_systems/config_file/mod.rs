@@ -6,6 +6,8 @@ mod home;
 mod manifest;
 mod patroni;
 mod standbys;
+#[cfg(test)]
+mod tests;
 mod text;
 mod yaml;
 
@@ -200,8 +202,7 @@ impl ConfigFile {
         2 * shared >= names.len().max(later.len())
     }
 
-    #[doc(hidden)]
-    pub fn sets(&self, setting: &SystemSetting) -> bool {
+    fn sets(&self, setting: &SystemSetting) -> bool {
         let is_followed =
             |line: &&ConfigLine| matches!(line.effect, LineEffect::Used | LineEffect::Unsupported);
         self.lines.iter().filter(is_followed).any(|line| is_name_of(setting, &line.name, true))

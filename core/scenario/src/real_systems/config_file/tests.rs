@@ -1,13 +1,12 @@
 //! Configuration files as people keep them, and what the simulation takes from them.
 
-use quorate_model::{
-    real_systems::{Chosen, ConfigFile, LineEffect, SYSTEMS, find},
-    util::NodeId,
+use super::{
+    text::MAX_BYTES,
+    yaml::{MAX_DEPTH, MAX_NODES},
+    *,
 };
+use crate::real_systems::find;
 
-const MAX_BYTES: usize = 1 << 20;
-const MAX_DEPTH: usize = 64;
-const MAX_NODES: usize = 50_000;
 const NODES: &[(NodeId, &str)] = &[(NodeId(1), "db"), (NodeId(2), "s1"), (NodeId(3), "s2")];
 
 fn read(system: &str, text: &str) -> ConfigFile {
