@@ -10,6 +10,7 @@ pub mod clocks;
 pub mod failure_detector;
 pub mod pbs;
 pub mod protocol;
+pub mod released;
 pub mod sim;
 pub mod transactions;
 

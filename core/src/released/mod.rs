@@ -3,6 +3,8 @@
 //! Every item is exported by name, and never through a whole module or a glob. So the inner crates can add, move and rename their
 //! items freely. If a released item had to change, its old form is here, written in terms of the working one.
 
+mod first_rows;
+
 pub mod anti_entropy;
 pub mod causes;
 pub mod clocks;

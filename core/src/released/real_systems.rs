@@ -8,12 +8,27 @@ pub use quorate_model::real_systems::{
 
 /// How real systems elect leaders.
 pub mod consensus {
-    pub use quorate_model::real_systems::consensus::{RaftSettings, SETTINGS, SYSTEMS, System};
+    use crate::released::first_rows::first_rows;
+    use quorate_model::real_systems::consensus;
+
+    pub use consensus::{RaftSettings, System};
+
+    /// The default settings of the systems of release 1.2.
+    pub static SETTINGS: [RaftSettings; 7] = first_rows!(consensus::SETTINGS, |row| row.copied());
+
+    /// The systems of release 1.2.
+    pub static SYSTEMS: [System; 11] = first_rows!(consensus::SYSTEMS, |row| System { ..*row });
 }
 
 /// The placement rules of real systems, with their versions and the parts that we leave out.
 pub mod placement {
-    pub use quorate_model::real_systems::placement::{ALL, PlacementModel, by_placement, list};
+    use crate::released::first_rows::first_rows;
+    use quorate_model::real_systems::placement;
+
+    pub use placement::{PlacementModel, by_placement, list};
+
+    /// The placements of release 1.2. The last two are for replicas on consecutive nodes, and for tables that the user wrote.
+    pub const ALL: [PlacementModel; 13] = first_rows!(placement::ALL, |row| PlacementModel { ..*row });
 }
 
 /// Determines from the output of one query whether a real PostgreSQL primary could lose acknowledged writes.
@@ -25,5 +40,11 @@ pub mod primary_status {
 
 /// The thresholds at which real systems split and merge their ranges.
 pub mod ranges {
-    pub use quorate_model::real_systems::ranges::{ALL, RangeDefaults};
+    use crate::released::first_rows::first_rows;
+    use quorate_model::real_systems::ranges;
+
+    pub use ranges::RangeDefaults;
+
+    /// The systems of release 1.2.
+    pub static ALL: [RangeDefaults; 9] = first_rows!(ranges::ALL, |row| RangeDefaults { ..*row });
 }

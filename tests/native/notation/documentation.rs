@@ -43,7 +43,7 @@ fn the_documentation_follows_the_tables() {
     let text = TEMPLATE
         .replace("{settings}", &USUAL.map(setting).join("\n"))
         .replace("{events}", &EVENTS.iter().map(event).collect::<Vec<_>>().join("\n"))
-        .replace("{systems}", &code(VERSIONS.map(|(id, version)| format!("{id} {version}"))))
+        .replace("{systems}", &code(VERSIONS.iter().map(|(id, version)| format!("{id} {version}"))))
         .replace(
             "{results}",
             &code(expected_results().iter().filter(|it| !it.starts_with("a ") && !it.starts_with("an "))),

@@ -8,13 +8,11 @@ use quorate_model::{
 };
 
 fn planted_bugs() -> Vec<(String, PlantedBug)> {
-    use leader_follower::Bug::{CountNewcomer, SwitchEarly};
-    use leaderless::Bug::{KeepQuorum, KeepReplicas, SkipPending};
     use multi_leader::Bug::{
         DropsTombstonesEarly, LeavesAtOnce, MergesInArrivalOrder, MissesLoops, SkipsUnconfirmed,
     };
-    let leader = leader_follower::Bug::ALL.into_iter().chain([CountNewcomer, SwitchEarly]);
-    let leaderless = leaderless::Bug::ALL.into_iter().chain([SkipPending, KeepQuorum, KeepReplicas]);
+    let leader = leader_follower::BUGS.iter().copied();
+    let leaderless = leaderless::BUGS.iter().copied();
     let multi = [MergesInArrivalOrder, DropsTombstonesEarly, MissesLoops, SkipsUnconfirmed, LeavesAtOnce];
     leader
         .map(|bug| (format!("leader.{bug:?}"), PlantedBug::Leader(bug)))

@@ -1,5 +1,5 @@
-use quorate_model::protocol::leader_follower::Bug;
-use quorate_tests::swarm::try_seed;
+use quorate_model::protocol::leader_follower::{BUGS, Bug};
+use quorate_tests::swarm::{members, try_seed};
 
 /// For each planted bug, a seed that finds it and the property it violates. All of these seeds are below 14,000. `cargo xtask
 /// swarm --bug NAME` finds more.
@@ -39,5 +39,6 @@ fn runs_that_find_a_bug_pass_without_it() {
 
 #[test]
 fn every_bug_has_a_seed() {
-    assert!(Bug::ALL.iter().all(|bug| FOUND.iter().any(|(found, ..)| found == bug)));
+    let bugs = members::other_bugs(BUGS, members::Bug::Leader);
+    assert!(bugs.iter().all(|bug| FOUND.iter().any(|(found, ..)| found == bug)));
 }

@@ -1,7 +1,7 @@
-use quorate_model::protocol::leaderless::Bug;
+use quorate_model::protocol::leaderless::{BUGS, Bug};
 use quorate_tests::swarm::{
     leaderless::{Property, draw, expected_properties, try_seed},
-    run_long,
+    members, run_long,
 };
 
 /// The number of seeds to run. They take about ten seconds, mostly in the second judge (our naive reference checker).
@@ -38,7 +38,8 @@ fn every_planted_leaderless_bug_is_found() {
         }
         assert_eq!(try_seed(seed, None), Ok(()));
     }
-    assert!(Bug::ALL.iter().all(|bug| FOUND.iter().any(|(found, ..)| found == bug)), "none is left out");
+    let bugs = members::other_bugs(BUGS, members::Bug::Leaderless);
+    assert!(bugs.iter().all(|bug| FOUND.iter().any(|(found, ..)| found == bug)), "none is left out");
 }
 
 #[test]

@@ -30,6 +30,12 @@ pub const BUGS: [(&str, Bug); 6] = [
     ("LeavesAtOnce", Bug::Multi(multi_leader::Bug::LeavesAtOnce)),
 ];
 
+/// The bugs of one protocol that show without a change of members. `of_protocol` is its variant of [`Bug`].
+pub fn other_bugs<B: Copy>(all: &[B], of_protocol: fn(B) -> Bug) -> Vec<B> {
+    let needs_change = |bug: &B| BUGS.iter().any(|(_, planted)| *planted == of_protocol(*bug));
+    all.iter().copied().filter(|bug| !needs_change(bug)).collect()
+}
+
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Kind {
     Leader,

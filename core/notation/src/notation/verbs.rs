@@ -29,8 +29,18 @@ const fn event(
     Event { address, sentence, hints, note: if cfg!(target_arch = "wasm32") { "" } else { note } }
 }
 
+impl Event {
+    /// For the array in `quorate-core`, which has to be made at compile time.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn copied(&self) -> Event {
+        Event { ..*self }
+    }
+}
+
+/// Every kind of event. A new one goes last, because `quorate-core` offers the first rows as an array.
 #[rustfmt::skip]
-pub static EVENTS: [Event; 29] = [
+pub static EVENTS: &[Event] = &[
     event("put.key.value.level?.client?.node?", "{client} writes {key} = {value} [via/to/on/through {node}] [at {level}]", "put puts set sets saves stores updates write", ""),
     event("get.key.level?.client?.node?", "{client} reads {key} [from/via/on/through {node}] [at {level}]", "get gets fetches read", ""),
     event("del.key.level?.client?.node?", "{client} deletes {key} [via/on/through {node}] [at {level}]", "delete removes", ""),

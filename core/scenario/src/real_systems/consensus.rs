@@ -15,12 +15,20 @@ pub struct RaftSettings {
 const KEYS: [&str; 8] = ["timer", "beat", "prevote", "check-quorum", "read", "lease", "change", "once"];
 
 impl RaftSettings {
+    /// For the array in `quorate-core`, which has to be made at compile time.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn copied(&self) -> RaftSettings {
+        RaftSettings { ..*self }
+    }
+
     pub fn edits(&self) -> Vec<Edit> {
         KEYS.into_iter().zip(self.values).map(|(key, value)| Edit::set(key, value)).collect()
     }
 }
 
-pub static SETTINGS: [RaftSettings; 7] = [
+/// A new one goes last, because `quorate-core` offers the first rows as an array.
+pub static SETTINGS: &[RaftSettings] = &[
     RaftSettings {
         name: "basic Raft",
         values: ["150ms.300ms", "auto", "off", "off", "index", "auto", "single", "on"],
@@ -56,7 +64,8 @@ pub struct System {
     pub source: &'static str,
 }
 
-pub static SYSTEMS: [System; 11] = [
+/// A new one goes last, because `quorate-core` offers the first rows as an array.
+pub static SYSTEMS: &[System] = &[
     System {
         name: "etcd 3.4 to 3.6",
         behaviour: "Very close to this Raft. Elections start after 1 to 2 s of silence, and PreVote is on since 3.5. A change of members takes effect when it is applied, not when it is appended. Clients don’t retry a write that timed out.",

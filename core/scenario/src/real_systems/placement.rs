@@ -22,9 +22,14 @@ pub struct PlacementModel {
     pub source: &'static str,
 }
 
-/// One entry per placement, plus two at the end: one for replicas on consecutive nodes in the list, and one for user-written
-/// tables.
-pub const ALL: [PlacementModel; 13] = [
+/// The row of [`ALL`] for replicas on consecutive nodes in the list.
+const LIST: usize = PlacementKind::VARIANTS.len();
+/// The row for tables that the user wrote.
+const TABLE: usize = LIST + 1;
+
+/// One row for each placement, and then those for lists and tables. A new one goes last, because `quorate-core` offers the first
+/// rows as an array.
+pub static ALL: &[PlacementModel] = &[
     PlacementModel {
         id: "cassandra-simple",
         name: "Cassandra, SimpleStrategy",
@@ -155,13 +160,12 @@ const _: () = {
 
 /// The system that uses this placement. `None` means a table that the user wrote.
 pub fn by_placement(placement: Option<PlacementKind>) -> &'static PlacementModel {
-    &ALL[placement.map_or(ALL.len() - 1, |placement| placement as usize)]
+    &ALL[placement.map_or(TABLE, |placement| placement as usize)]
 }
 
 /// The entry for partitions that are copied to the next nodes in the list.
 pub fn list() -> &'static PlacementModel {
-    let [.., list, _] = &ALL;
-    list
+    &ALL[LIST]
 }
 
 #[cfg(test)]
@@ -175,7 +179,7 @@ mod tests {
             assert_eq!(by_placement(Some(placement)).placement, Some(placement), "{word}");
         }
         assert_eq!((by_placement(None).id, list().id), ("table", "list"));
-        for system in &ALL {
+        for system in ALL {
             let texts = [system.name, system.version, system.modelled, system.not_modelled, system.source];
             assert!(texts.iter().all(|text| text.len() > 3), "{}", system.id);
         }

@@ -28,7 +28,8 @@ const NONE: RangeDefaults = RangeDefaults {
     source: "",
 };
 
-pub static ALL: [RangeDefaults; 9] = [
+/// A new one goes last, because `quorate-core` offers the first rows as an array.
+pub static ALL: &[RangeDefaults] = &[
     RangeDefaults {
         name: "HBase",
         version: "2",

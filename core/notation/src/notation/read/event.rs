@@ -99,7 +99,7 @@ pub(super) fn fill<'a>(shape: Shape, tokens: &[Token<'a>], at: usize) -> Option<
 impl<'a> Match<'a> {
     pub(super) fn best(line: &EventLine<'a>, cast: &Cast) -> Result<Self, Remark> {
         let mut tries = Vec::new();
-        for event in &EVENTS {
+        for event in EVENTS {
             let mut attempt = Match { event, fillings: Vec::new(), words: 0, miss: None, lasts_ns: None };
             attempt.miss = attempt.read(&line.tokens).err();
             if attempt.miss.is_none() {

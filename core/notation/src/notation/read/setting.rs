@@ -19,7 +19,8 @@ use quorate_model::{
 };
 
 /// The version that `system:` means if it names none. These never change, whichever versions are added.
-pub const VERSIONS: [(&str, &str); 38] = [
+/// A new system goes last, because `quorate-core` offers the first rows as an array.
+pub const VERSIONS: &[(&str, &str)] = &[
     ("active-directory", ""),
     ("alloydb", "18"),
     ("automerge", "3"),
@@ -274,8 +275,9 @@ pub(super) fn system(line: &SettingLine<'_>) -> Result<String, Remark> {
     let has_name = |system: &&System| find(&id).is_none() && plain(system.name).replace(' ', "-") == id;
     let id = all().find(has_name).map_or(id.clone(), |system| system.id.into());
     let Some(&(_, usual)) = VERSIONS.iter().find(|(known, _)| *known == id) else {
-        let ids = VERSIONS.map(|(id, _)| id);
-        let near = ids.into_iter().find(|it| id.len() > 3 && it.starts_with(&id)).or(alike(&id, ids));
+        let ids: Vec<&str> = VERSIONS.iter().map(|(id, _)| *id).collect();
+        let completed = ids.iter().copied().find(|known| id.len() > 3 && known.starts_with(&id));
+        let near = completed.or(alike(&id, ids.iter().copied()));
         let is_raft = ["raft", "consul"].iter().any(|it| id.contains(it));
         let suggestion =
             if is_raft { Some("replication: raft".into()) } else { near.map(|id| format!("system: {id}")) };

@@ -37,22 +37,22 @@ pub enum Bug {
     SwitchEarly,
 }
 
-impl Bug {
-    /// The bugs that can appear without a membership change.
-    pub const ALL: [Bug; 14] = [
-        Bug::AcknowledgeBeforePersisting,
-        Bug::ConfirmBeforePersisting,
-        Bug::PromoteLeastFar,
-        Bug::NoEpochCheck,
-        Bug::BreakPromise,
-        Bug::ForgetEpoch,
-        Bug::ApplyTwice,
-        Bug::SkipGap,
-        Bug::CountTwice,
-        Bug::KeepTail,
-        Bug::IgnoreLease,
-        Bug::EmptySnapshot,
-        Bug::ServeBehind,
-        Bug::DropBeforeRecorded,
-    ];
-}
+/// Every bug, in the order of the enum.
+pub const BUGS: &[Bug] = &[
+    Bug::AcknowledgeBeforePersisting,
+    Bug::ConfirmBeforePersisting,
+    Bug::PromoteLeastFar,
+    Bug::NoEpochCheck,
+    Bug::BreakPromise,
+    Bug::ForgetEpoch,
+    Bug::ApplyTwice,
+    Bug::SkipGap,
+    Bug::CountTwice,
+    Bug::KeepTail,
+    Bug::IgnoreLease,
+    Bug::EmptySnapshot,
+    Bug::ServeBehind,
+    Bug::DropBeforeRecorded,
+    Bug::CountNewcomer,
+    Bug::SwitchEarly,
+];

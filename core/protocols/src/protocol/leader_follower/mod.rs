@@ -46,7 +46,7 @@ mod standbys;
 mod subscriber;
 
 pub use actor::LeaderFollower;
-pub use bug::Bug;
+pub use bug::{BUGS, Bug};
 pub use conduct::{Comeback, Conduct, Driver, Subscription};
 pub(crate) use dependencies::Dependencies;
 pub use habits::{Habits, Voters};

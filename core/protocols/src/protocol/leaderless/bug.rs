@@ -33,19 +33,20 @@ pub enum Bug {
     KeepReplicas,
 }
 
-impl Bug {
-    /// The bugs that can appear without a membership change.
-    pub const ALL: [Bug; 11] = [
-        Bug::CountTwice,
-        Bug::AcknowledgeEarly,
-        Bug::AnswerBeforePersisting,
-        Bug::CountHints,
-        Bug::Overwrite,
-        Bug::OneSibling,
-        Bug::RestartNumbering,
-        Bug::TrustDigest,
-        Bug::SkipRepair,
-        Bug::ForgetHint,
-        Bug::PurgeAtOnce,
-    ];
-}
+/// Every bug, in the order of the enum.
+pub const BUGS: &[Bug] = &[
+    Bug::CountTwice,
+    Bug::AcknowledgeEarly,
+    Bug::AnswerBeforePersisting,
+    Bug::CountHints,
+    Bug::Overwrite,
+    Bug::OneSibling,
+    Bug::RestartNumbering,
+    Bug::TrustDigest,
+    Bug::SkipRepair,
+    Bug::ForgetHint,
+    Bug::PurgeAtOnce,
+    Bug::SkipPending,
+    Bug::KeepQuorum,
+    Bug::KeepReplicas,
+];

@@ -50,7 +50,7 @@ mod write_path;
 
 pub use crate::storage::conflict::Conflict;
 pub use actor::Leaderless;
-pub use bug::Bug;
+pub use bug::{BUGS, Bug};
 pub use message::Message;
 pub use rules::{Ask, Coordinate, Gossip, Hints, ReadRepair, Repair, Rules, Speculate, Stamp};
 pub use setup::{Group, Setup};
