@@ -1,7 +1,7 @@
 use crate::call::{Answer, answer_in_rows, read_output};
 use crate::error::{ApiError, ErrorCode};
 use crate::value::Value;
-use quorate_cluster::own_cluster::{self as own, Cluster, NodeState, read, saved};
+use quorate_cluster::own_cluster::{self as own, Cluster, ClusterState, NodeState, read};
 use serde::{Deserialize, Serialize, Serializer};
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
@@ -202,7 +202,7 @@ impl RealCluster {
         RealCluster {
             format: Some(format.name().into()),
             address: cluster.playground_address(),
-            link: saved::to_address(&cluster),
+            link: ClusterState::without_signs(cluster.clone()).to_address(),
             partitions: cluster.datasets.iter().flat_map(partitions).collect(),
             replication_factors: cluster.replication_factors.iter().map(factor).collect(),
             keyspaces: cluster.keyspaces.into_iter().map(RealKeyspace::new).collect(),

@@ -24,7 +24,29 @@ pub mod read {
 
 /// Saves a cluster, including the details that the user has entered, as a file or a link.
 pub mod saved {
-    pub use quorate_cluster::own_cluster::saved::{
-        OpenError, from_file, from_link, is_file, to_address, to_file,
-    };
+    use super::Cluster;
+    use alloc::string::String;
+    use quorate_cluster::own_cluster::ClusterState;
+
+    pub use quorate_cluster::own_cluster::saved::{OpenError, is_file};
+
+    /// Reads a saved file. It drops the file's alarms and voters, so a sound layout doesn't mean that the cluster is well.
+    pub fn from_file(text: &str) -> Result<Cluster, OpenError> {
+        ClusterState::from_file(text).map(|state| state.layout)
+    }
+
+    /// Reads the value of `cluster` in an address. Like [`from_file`], it drops alarms and voters.
+    pub fn from_link(value: &str) -> Result<Cluster, OpenError> {
+        ClusterState::from_link(value).map(|state| state.layout)
+    }
+
+    /// Writes a file without alarms or voters.
+    pub fn to_file(cluster: &Cluster) -> String {
+        ClusterState::without_signs(cluster.clone()).to_file()
+    }
+
+    /// The address of the page /cluster/ that shows this cluster without alarms or voters, or `None` if it is too large for a link.
+    pub fn to_address(cluster: &Cluster) -> Option<String> {
+        ClusterState::without_signs(cluster.clone()).to_address()
+    }
 }

@@ -4,8 +4,9 @@ use super::cluster_in;
 use super::{
     kafka::topic,
     pages::{assert_says, html, report, today, today_after},
+    reopened, saved_file,
 };
-use quorate_cluster::own_cluster::{Cluster, Domain, Failures, NodeState, Rules, Scope, read::read, saved};
+use quorate_cluster::own_cluster::{Cluster, Domain, Failures, NodeState, Rules, Scope, read::read};
 use quorate_figures::tool::Tool;
 use quorate_model::quorum::Level;
 use quorate_tool_cluster::cluster::Page;
@@ -68,7 +69,7 @@ fn only_the_data_centre_with_too_few_replicas_is_named_and_marked() {
 #[test]
 fn the_plan_agrees_that_a_second_data_centre_survives_the_first() {
     let mut page = Page::default();
-    page.use_control("paste", &saved::to_file(&ring(2, &[])));
+    page.use_control("paste", &saved_file(&ring(2, &[])));
     page.use_control("tab", "plan");
     while page.work() {}
     let page = html(&page.elements());
@@ -211,7 +212,7 @@ fn even_shares_can_rule_out_rack_awareness_too() {
     let cluster =
         cluster_in(&format!("Datacenter: dc1\n====\n{}", (0..6).map(line).collect::<Vec<_>>().concat()));
     assert!(cluster.ignores_racks);
-    assert!(saved::from_file(&saved::to_file(&cluster)).expect("our own file").ignores_racks);
+    assert!(reopened(&cluster).ignores_racks);
     assert_says(&today(&cluster, Some("rack.0")), &["<h1>No, you can"], &[]);
 }
 
@@ -279,7 +280,7 @@ fn no_rack_may_go_off_while_a_dead_node_is_being_removed() {
         assert_says(&today(&cluster, Some(rack)), &[], &["<h1>Yes"]);
     }
     assert_says(&today(&cluster, None), &["nodetool removenode status"], &["Bring back"]);
-    assert_eq!(saved::from_file(&saved::to_file(&cluster)).expect("our own file").nodes, cluster.nodes);
+    assert_eq!(reopened(&cluster).nodes, cluster.nodes);
 }
 
 #[test]

@@ -1,8 +1,8 @@
 //! What the pages say about a pasted Kafka cluster.
 
-use super::cluster_in;
 use super::pages::{assert_says, report, today, today_after};
-use quorate_cluster::own_cluster::{Cluster, Dataset, NodeState, saved};
+use super::{cluster_in, reopened};
+use quorate_cluster::own_cluster::{Cluster, Dataset, NodeState};
 
 #[test]
 fn a_rack_with_two_brokers_stops_four_partitions() {
@@ -242,7 +242,7 @@ fn an_unclean_election_is_reported_as_lost_records() {
     let mut cluster = topic("unclean.leader.election.enable=true", &["1,2"]);
     assert_says(&today(&cluster, Some("node.0.1")), &["Unclean elections are on"], &["records can be lost"]);
     cluster.datasets[0].partitions[0].replicas[1].is_in_sync = false;
-    let reopened = saved::from_file(&saved::to_file(&cluster)).expect("our own file");
+    let reopened = reopened(&cluster);
     let warnings = ["offline, unless a lagging replica takes over", "acknowledged records can be lost"];
     assert_says(&today(&reopened, Some("node.0")), &warnings, &[]);
     assert_says(&today(&topic("unclean.leader.election.enable=false", &["1,2"]), None), &[], &["Unclean"]);

@@ -3,10 +3,9 @@
 use super::{
     cluster_in,
     pages::{assert_says, html, report, today, today_after},
+    reopened, saved_file,
 };
-use quorate_cluster::own_cluster::{
-    Domain, KeyspaceFailures, Outlook, Rules, Scope, Strategy, read::read, saved,
-};
+use quorate_cluster::own_cluster::{Domain, KeyspaceFailures, Outlook, Rules, Scope, Strategy, read::read};
 use quorate_figures::tool::Tool;
 use quorate_model::util::Random;
 use quorate_tool_cluster::cluster::Page;
@@ -292,9 +291,9 @@ fn tokens_do_not_change_an_answer_that_the_racks_decide() {
 fn a_saved_cluster_keeps_its_keyspaces_and_can_hide_their_names() {
     let classes = [("secret", THREE), ("odd", "X'"), ("system_auth", SIMPLE_ONE)];
     let mut cluster = cluster_in(&(status(1) + &listing(&classes)).replace("dc1", "Berlin West"));
-    assert_eq!(saved::from_file(&saved::to_file(&cluster)).expect("our own file"), cluster);
+    assert_eq!(reopened(&cluster), cluster);
     cluster.replace_names();
-    assert_says(&saved::to_file(&cluster), &["system_auth", "topology dc1 3"], &["secret", "Berlin"]);
+    assert_says(&saved_file(&cluster), &["system_auth", "topology dc1 3"], &["secret", "Berlin"]);
 }
 
 /// The reference walks the ring by hand: `SimpleStrategy` takes the next three nodes.

@@ -10,7 +10,7 @@ mod unusual_outputs;
 mod year;
 
 use quorate_cluster::own_cluster::{
-    Cluster, Database, Dataset, Node, NodeState, Partition, Replica, read::read,
+    Cluster, ClusterState, Database, Dataset, Node, NodeState, Partition, Replica, read::read,
 };
 use quorate_model::util::Random;
 
@@ -82,4 +82,13 @@ fn random_cluster(database: Database, seed: u64, is_healthy: bool) -> Cluster {
         ..Dataset::default()
     }];
     cluster
+}
+
+fn saved_file(cluster: &Cluster) -> String {
+    ClusterState::without_signs(cluster.clone()).to_file()
+}
+
+/// The cluster after it was saved and opened again.
+fn reopened(cluster: &Cluster) -> Cluster {
+    ClusterState::from_file(&saved_file(cluster)).expect("our own file").layout
 }

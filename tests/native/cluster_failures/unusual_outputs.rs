@@ -3,12 +3,12 @@
 use super::{
     cluster_in,
     pages::{assert_says, today},
+    reopened,
 };
 use quorate_cluster::own_cluster::{
     Scope,
     plan::{Change, Obstacle},
     read::read,
-    saved,
 };
 use quorate_model::util::{Pace, at_once};
 
@@ -37,7 +37,7 @@ fn observers_do_not_lag_and_count_only_after_their_promotion() {
 
 #[test]
 fn no_plan_drops_the_observers_even_after_saving() {
-    let cluster = saved::from_file(&saved::to_file(&cluster_in(&with_observers("2,1")))).expect("a cluster");
+    let cluster = reopened(&cluster_in(&with_observers("2,1")));
     let change = Change { remove: vec![0], ..Change::default() };
     assert_eq!(
         at_once(async |pace: &Pace| change.plan(&cluster, pace).await).err(),

@@ -1,8 +1,8 @@
 use super::{cluster, dump, dumps};
 use quorate_cluster::own_cluster::{
-    CONFIG_SHARD, Cluster,
+    CONFIG_SHARD, Cluster, ClusterState,
     read::{read, supplement, typed_size},
-    saved::{self, OpenError},
+    saved::OpenError,
 };
 use quorate_model::{results::Run, scenario::parse};
 
@@ -70,22 +70,26 @@ fn sizes_are_typed_or_pasted() {
 #[test]
 fn links_restore_the_cluster_and_notice_damage() {
     for cluster in clusters() {
-        let address = saved::to_address(&cluster).unwrap();
+        let state = ClusterState::without_signs(cluster);
+        let address = state.to_address().unwrap();
         let link = address.strip_prefix("cluster=").unwrap();
-        assert_eq!(saved::from_link(link), Ok(cluster));
-        assert_eq!(saved::from_link(&link[..link.len() - 1]), Err(OpenError::DamagedLink));
+        assert_eq!(ClusterState::from_link(link), Ok(state));
+        assert_eq!(ClusterState::from_link(&link[..link.len() - 1]), Err(OpenError::DamagedLink));
     }
 }
 
 #[test]
 fn version_1_keeps_its_meaning() {
     let file = "quorate-cluster 1 kafka racks\nnode 1 - - rack%20a - up\nnode 2 - - - - down\ndataset t 2\np 0 0,1! 0 - 9\nend\n";
-    let cluster = saved::from_file(file).unwrap();
-    assert_eq!((super::layout(&cluster), racks(&cluster)), (vec!["t 0: 1* 2!".into()], "rack a -".into()));
-    assert_eq!(saved::to_file(&cluster), file);
-    assert_eq!(saved::from_file(&file.replace("0,1!", "0,2")), Err(OpenError::DamagedLine(5)));
-    assert_eq!(saved::from_file(&file.replace("end", "")), Err(OpenError::IncompleteFile));
-    assert_eq!(saved::from_file("quorate-cluster 2"), Err(OpenError::NewerVersion));
+    let state = ClusterState::from_file(file).unwrap();
+    assert_eq!(
+        (super::layout(&state.layout), racks(&state.layout)),
+        (vec!["t 0: 1* 2!".into()], "rack a -".into())
+    );
+    assert_eq!(state.to_file(), file);
+    assert_eq!(ClusterState::from_file(&file.replace("0,1!", "0,2")), Err(OpenError::DamagedLine(5)));
+    assert_eq!(ClusterState::from_file(&file.replace("end", "")), Err(OpenError::IncompleteFile));
+    assert_eq!(ClusterState::from_file("quorate-cluster 2"), Err(OpenError::NewerVersion));
 }
 
 #[test]
@@ -93,7 +97,7 @@ fn replacing_names_leaves_none_and_keeps_the_layout() {
     for original in clusters() {
         let mut replaced = original.clone();
         replaced.replace_names();
-        let file = saved::to_file(&replaced);
+        let file = ClusterState::without_signs(replaced).to_file();
         let of_nodes = original.nodes.iter().flat_map(|it| {
             [&it.id, &it.host, &it.rack, &it.data_centre].into_iter().flatten().chain([&it.name])
         });
@@ -106,7 +110,7 @@ fn replacing_names_leaves_none_and_keeps_the_layout() {
         let partitions = |cluster: Cluster| {
             cluster.datasets.into_iter().map(|dataset| dataset.partitions).collect::<Vec<_>>()
         };
-        assert_eq!(partitions(saved::from_file(&file).unwrap()), partitions(original));
+        assert_eq!(partitions(ClusterState::from_file(&file).unwrap().layout), partitions(original));
     }
 }
 

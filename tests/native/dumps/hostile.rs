@@ -3,7 +3,7 @@ use super::{
     members::{FOLLOWER, INFO, LEADER, REPLICA, RPK_HEALTH, etcd, patroni},
     neighbours,
 };
-use quorate_cluster::own_cluster::{read::read, saved};
+use quorate_cluster::own_cluster::{ClusterState, read::read};
 use quorate_tool_cluster::cluster::judgement::{group, judge_group};
 use std::collections::BTreeSet;
 
@@ -26,7 +26,8 @@ fn check(text: &str) {
         assert!(problem.column <= line.chars().count() + 1, "{problem:?} in {text}");
     }
     for found in reading.clusters {
-        assert_eq!(saved::from_file(&saved::to_file(&found.cluster)).as_ref(), Ok(&found.cluster), "{text}");
+        let state = ClusterState::without_signs(found.cluster.clone());
+        assert_eq!(ClusterState::from_file(&state.to_file()), Ok(state), "{text}");
         let _ = (found.cluster.playground_address(), found.cluster.guess_racks());
     }
 }
@@ -124,12 +125,12 @@ fn a_cut_invents_no_node_and_no_token_without_a_warning() {
 fn mutated_dumps_and_files_do_no_harm() {
     let (forms, mut state) = (forms(), 1);
     for text in &forms {
-        let file = saved::to_file(&read(text).clusters[0].cluster);
+        let file = ClusterState::without_signs(read(text).clusters.remove(0).cluster).to_file();
         for _ in 0..500 {
             let other = &forms[below(&mut state, forms.len())];
             check(&mutated(text, other, &mut state));
-            if let Ok(cluster) = saved::from_file(&mutated(&file, &file, &mut state)) {
-                let _ = (cluster.playground_address(), saved::to_address(&cluster));
+            if let Ok(opened) = ClusterState::from_file(&mutated(&file, &file, &mut state)) {
+                let _ = (opened.layout.playground_address(), opened.to_address());
             }
         }
     }

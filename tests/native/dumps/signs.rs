@@ -2,8 +2,8 @@
 
 use super::{dump, states::judged};
 use quorate_cluster::own_cluster::{
+    ClusterState,
     read::{read, signs},
-    saved,
 };
 use quorate_figures::{
     picture::to_html,
@@ -22,9 +22,9 @@ pub(super) fn expect(text: &str, off: &[&str], survives: Option<bool>, reason: &
         .any(|it| words.contains(it));
     assert!(survives == Some(true) || !reassures, "{words}");
     if let Some(cluster) = read(text).clusters.pop().map(|found| found.cluster) {
-        let signs = signs(text, &cluster);
-        let address = saved::to_address_with_signs(&cluster, &signs).expect("it fits");
-        assert_eq!(saved::from_link_with_signs(&address["cluster=".len()..]), Ok((cluster, signs)));
+        let state = ClusterState { signs: signs(text, &cluster), layout: cluster };
+        let address = state.to_address().expect("it fits");
+        assert_eq!(ClusterState::from_link(&address["cluster=".len()..]), Ok(state));
     }
 }
 

@@ -3,7 +3,22 @@
 use super::{Cluster, Database, Node, Strategy};
 use alloc::vec::Vec;
 
-/// The alarms, voters and shares in a paste. A [`Cluster`] has no fields for them.
+/// All that is known about a real cluster. A saved file or a link holds exactly this.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ClusterState {
+    /// Its nodes, and where its replicas are.
+    pub layout: Cluster,
+    pub signs: Signs,
+}
+
+impl ClusterState {
+    /// A cluster whose alarms and voters are not known.
+    pub fn without_signs(layout: Cluster) -> Self {
+        ClusterState { layout, signs: Signs::default() }
+    }
+}
+
+/// The alarms, voters and shares in a paste.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Signs {
     pub alarm: Option<Alarm>,

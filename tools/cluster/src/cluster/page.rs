@@ -13,7 +13,7 @@ use crate::{
     },
 };
 use quorate_cluster::own_cluster::{
-    Cluster, Signs,
+    Cluster, ClusterState,
     read::{Reading, add_keyspaces, read},
     saved,
 };
@@ -91,11 +91,11 @@ impl Page {
         self.show(Screen::Paste);
     }
 
-    fn open(&mut self, saved: Result<(Cluster, Signs), saved::OpenError>) {
+    fn open(&mut self, saved: Result<ClusterState, saved::OpenError>) {
         match saved {
-            Ok((cluster, signs)) => {
+            Ok(state) => {
                 (self.text, self.reading) = Default::default();
-                self.set_draft(Draft::opened(cluster, signs));
+                self.set_draft(Draft::opened(state));
                 self.show(Screen::Results(Tab::Today));
             }
             Err(error) => self.refuse(Refusal::cannot_open(&error)),
@@ -104,7 +104,7 @@ impl Page {
 
     fn paste(&mut self, text: &str) {
         if saved::is_file(text) {
-            return self.open(saved::from_file_with_signs(text));
+            return self.open(ClusterState::from_file(text));
         }
         let reading = read(text);
         let members = reading.clusters.is_empty().then(|| group(text)).flatten();
@@ -302,7 +302,7 @@ impl Tool for Page {
                 ("tab", id) => screen = Tab::named(id).map(Screen::Results),
                 ("sample", id) if is_new => self.try_sample(id),
                 ("cluster", link) if is_new => {
-                    self.open(saved::from_link_with_signs(link));
+                    self.open(ClusterState::from_link(link));
                     if self.refusal.is_some() {
                         return;
                     }

@@ -8,7 +8,7 @@ use crate::{
         tags::{button, fold, tag},
     },
 };
-use quorate_cluster::own_cluster::{Cluster, Database, Signs, saved};
+use quorate_cluster::own_cluster::{Cluster, ClusterState, Database, Signs};
 
 /// The state of the sharing prompt below the toolbar.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
@@ -24,8 +24,7 @@ impl Sharing {
     pub(super) fn choose(&mut self, cluster: &Cluster, signs: &Signs, value: &str, place: &str) -> Command {
         let (state, command) = match value {
             "ask" => (Sharing::Asking, FOCUS_QUESTION),
-            "replaced" | "original" => match saved::to_address_with_signs(&with_names(cluster, value), signs)
-            {
+            "replaced" | "original" => match with_names(cluster, signs, value).to_address() {
                 Some(address) => (Sharing::Closed, Command::CopyLink(format!("#{place}&{address}"))),
                 None => (Sharing::TooLarge, FOCUS_QUESTION),
             },
@@ -56,16 +55,16 @@ impl Sharing {
     }
 }
 
-fn with_names(cluster: &Cluster, names: &str) -> Cluster {
-    let mut cluster = cluster.clone();
+fn with_names(cluster: &Cluster, signs: &Signs, names: &str) -> ClusterState {
+    let mut layout = cluster.clone();
     if names != "original" {
-        cluster.replace_names();
+        layout.replace_names();
     }
-    cluster
+    ClusterState { layout, signs: signs.clone() }
 }
 
 pub(super) fn save(cluster: &Cluster, signs: &Signs, names: &str) -> Command {
-    let text = saved::to_file_with_signs(&with_names(cluster, names), signs);
+    let text = with_names(cluster, signs, names).to_file();
     Command::Download { file_name: format!("{}.quorate.txt", cluster.database.id()), text }
 }
 

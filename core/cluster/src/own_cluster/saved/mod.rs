@@ -22,7 +22,7 @@
 mod parse;
 mod write;
 
-use super::{Alarm, Cluster, Database, NodeState, Omission, Signs};
+use super::{Alarm, ClusterState, Database, NodeState, Omission};
 use crate::{scenario::compressed, util::limit};
 use alloc::{format, string::String};
 use core::fmt;
@@ -111,43 +111,34 @@ pub fn is_file(text: &str) -> bool {
     text.trim_start_matches(['\u{feff}', ' ', '\r', '\n']).starts_with(MAGIC)
 }
 
-pub use {parse::from_file_with_signs, write::to_file_with_signs};
-
-pub fn from_file(text: &str) -> Result<Cluster, OpenError> {
-    from_file_with_signs(text).map(|(cluster, _)| cluster)
-}
-
-pub fn to_file(cluster: &Cluster) -> String {
-    to_file_with_signs(cluster, &Signs::default())
-}
-
-/// The address of the page /cluster/ that shows this cluster, or `None` if it is too large for a link.
-pub fn to_address(cluster: &Cluster) -> Option<String> {
-    to_address_with_signs(cluster, &Signs::default())
-}
-
-pub fn to_address_with_signs(cluster: &Cluster, signs: &Signs) -> Option<String> {
-    // A random token has 8 bytes that can't be compressed.
-    if cluster.nodes.iter().map(|node| node.tokens.len()).sum::<usize>() > limit::ADDRESS_CHARS / 8 {
-        return None;
+impl ClusterState {
+    /// The address of the page /cluster/ that shows this cluster, or `None` if it is too large for a link.
+    pub fn to_address(&self) -> Option<String> {
+        // A random token has 8 bytes that can't be compressed.
+        if self.layout.nodes.iter().map(|node| node.tokens.len()).sum::<usize>() > limit::ADDRESS_CHARS / 8 {
+            return None;
+        }
+        let text = Some(self.to_file()).filter(|text| text.len() <= LINK_TEXT_BYTES)?;
+        Some(format!("cluster={}", compressed::pack(&text)))
+            .filter(|address| address.len() <= limit::ADDRESS_CHARS)
     }
-    let text = Some(to_file_with_signs(cluster, signs)).filter(|text| text.len() <= LINK_TEXT_BYTES)?;
-    Some(format!("cluster={}", compressed::pack(&text)))
-        .filter(|address| address.len() <= limit::ADDRESS_CHARS)
-}
 
-/// Reads the value of `cluster` in an address.
-pub fn from_link(value: &str) -> Result<Cluster, OpenError> {
-    from_link_with_signs(value).map(|(cluster, _)| cluster)
-}
-
-pub fn from_link_with_signs(value: &str) -> Result<(Cluster, Signs), OpenError> {
-    if value.len() > limit::ADDRESS_CHARS {
-        return Err(OpenError::DamagedLink);
+    /// Reads the value of `cluster` in an address.
+    pub fn from_link(value: &str) -> Result<Self, OpenError> {
+        if value.len() > limit::ADDRESS_CHARS {
+            return Err(OpenError::DamagedLink);
+        }
+        let text = compressed::unpack_up_to(value, LINK_TEXT_BYTES).map_err(|_| OpenError::DamagedLink)?;
+        Self::from_file(&text)
     }
-    from_file_with_signs(
-        &compressed::unpack_up_to(value, LINK_TEXT_BYTES).map_err(|_| OpenError::DamagedLink)?,
-    )
+
+    pub fn to_file(&self) -> String {
+        write::file(self)
+    }
+
+    pub fn from_file(text: &str) -> Result<Self, OpenError> {
+        parse::file(text)
+    }
 }
 
 impl Database {

@@ -3,7 +3,8 @@
 use super::{ALARMS, DATABASES, MAGIC, OMISSIONS, OpenError, STATES};
 use crate::{
     own_cluster::{
-        Cluster, Database, Dataset, Guesses, Keyspace, Move, Node, Partition, Replica, Signs, Strategy, Voter,
+        Cluster, ClusterState, Database, Dataset, Guesses, Keyspace, Move, Node, Partition, Replica, Signs,
+        Strategy, Voter,
     },
     util::limit,
 };
@@ -13,7 +14,7 @@ use core::str::{FromStr, SplitAsciiWhitespace};
 const MAX_AMOUNT: u64 = 1 << 50;
 const MAX_WEIGHT: u64 = 1 << 32;
 
-pub fn from_file_with_signs(text: &str) -> Result<(Cluster, Signs), OpenError> {
+pub(super) fn file(text: &str) -> Result<ClusterState, OpenError> {
     let lines =
         (1..).zip(text.trim_start_matches('\u{feff}').lines()).filter(|(_, line)| !line.trim().is_empty());
     let mut lines = lines.map(|(number, line)| (number, Fields(line.split_ascii_whitespace())));
@@ -30,7 +31,7 @@ pub fn from_file_with_signs(text: &str) -> Result<(Cluster, Signs), OpenError> {
         if kind == "end" && !cluster.nodes.is_empty() {
             cluster.datasets.retain(|dataset| !dataset.partitions.is_empty());
             cluster.place_token_ranges();
-            return Ok((cluster, signs));
+            return Ok(ClusterState { layout: cluster, signs });
         }
         add(&mut cluster, &mut signs, kind, &mut fields).ok_or(OpenError::DamagedLine(number))?;
     }

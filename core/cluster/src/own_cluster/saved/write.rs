@@ -1,5 +1,5 @@
 use super::{ALARMS, MAGIC, OMISSIONS, word_for};
-use crate::own_cluster::{Cluster, Keyspace, Move, Node, Partition, Replica, Signs, Strategy, Voter};
+use crate::own_cluster::{ClusterState, Keyspace, Move, Node, Partition, Replica, Strategy, Voter};
 use alloc::{
     format,
     string::{String, ToString},
@@ -7,7 +7,7 @@ use alloc::{
 };
 use core::fmt::Write;
 
-pub fn to_file_with_signs(cluster: &Cluster, signs: &Signs) -> String {
+pub(super) fn file(ClusterState { layout: cluster, signs }: &ClusterState) -> String {
     let mut file = String::new();
     let mut add = |fields: &[&str]| {
         let used = fields.iter().rposition(|field| !field.is_empty()).map_or(0, |last| last + 1);

@@ -3,7 +3,7 @@
 use super::listing::Listing;
 use crate::{cluster::words::Words, text::several};
 use quorate_cluster::own_cluster::{
-    Cluster, Database, Signs,
+    Cluster, ClusterState, Database, Signs,
     read::{Reading, Supplement, add_keyspaces, lists_keyspaces, signs, supplement, typed_size},
 };
 use quorate_model::util::{limit, shortened};
@@ -35,7 +35,7 @@ pub(super) struct Reply {
 }
 
 impl Draft {
-    pub(in crate::cluster) fn opened(cluster: Cluster, signs: Signs) -> Self {
+    pub(in crate::cluster) fn opened(ClusterState { layout: cluster, signs }: ClusterState) -> Self {
         let all = || 0..cluster.datasets.len();
         let has_sizes = matches!(cluster.database, Database::Cassandra | Database::Elasticsearch);
         let lacks_min_in_sync =
@@ -62,7 +62,10 @@ impl Draft {
 
     pub(in crate::cluster) fn pasted(cluster: Cluster, text: &str, reading: &Reading) -> Self {
         let signs = signs(text, &cluster);
-        Draft { listing: Some(Listing::new(text, reading)), ..Draft::opened(cluster, signs) }
+        Draft {
+            listing: Some(Listing::new(text, reading)),
+            ..Draft::opened(ClusterState { layout: cluster, signs })
+        }
     }
 
     pub(in crate::cluster) fn tell(&mut self, text: Result<String, String>) {
