@@ -8,7 +8,7 @@ use alloc::{
     vec::Vec,
 };
 use core::{fmt, time::Duration};
-use quorate_causes::causes::{Answers, review_with_all};
+use quorate_causes::causes::{Review, observer_of, review};
 use quorate_model::{
     consistency::Verdict,
     results::{Engines, Play, Run},
@@ -28,8 +28,8 @@ pub fn run(text: &str) -> Result<Report, Error> {
     let count = if is_played { Play::setups(&scenario) } else { 0 };
     let setups = (0..count).map(|at| Setup::new(&scenario, at)).collect::<Result<_, _>>().map_err(Error)?;
     let narration = scenario.narration();
-    let Answers { review, instead } = review_with_all(&scenario);
-    let answers = narration.expectations.iter().zip(review.are_met).zip(instead);
+    let Review { are_met, instead, .. } = review(&observer_of, &scenario);
+    let answers = narration.expectations.iter().zip(are_met).zip(instead);
     let expectations = answers.map(|((expected, passed), instead)| {
         let name = expectation(narration, expected);
         let answer = passed.map_or("Can’t tell", |is_met| if is_met { "Met" } else { "Not met" });

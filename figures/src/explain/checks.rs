@@ -1,7 +1,7 @@
 //! Says whether a run is as its author wrote and expected it.
 
 use crate::{
-    causes::{Answers, cut_short, review_in},
+    causes::{Review, cut_short, review},
     notation::expectation,
     text::{instant, span},
     timeline::text::verb,
@@ -13,7 +13,8 @@ use quorate_model::scenario::{Expectation, Scenario, ScriptLine, Unfinished};
 /// [`judging_panes`](crate::causes::judging_panes).
 pub fn checks(views: &[&View], scenario: &Scenario) -> Vec<Check> {
     let observer = |pane| views.iter().find(|view| view.pane == pane)?.observer;
-    let (Answers { review, instead }, narration) = (review_in(&observer, scenario), scenario.narration());
+    let Review { are_met, instead, idle_lines } = review(&observer, scenario);
+    let narration = scenario.narration();
     let unfinished = |number: Option<usize>| {
         let meant = (0..scenario.modes().len()).filter(|at| number.is_none_or(|it| it == at + 1));
         let setups = meant.map(|at| scenario.only_mode(at));
@@ -51,8 +52,8 @@ pub fn checks(views: &[&View], scenario: &Scenario) -> Vec<Check> {
         expected: None,
         is_met: None,
     };
-    let expectations = narration.expectations.iter().zip(review.are_met).zip(instead).map(of_expectation);
-    expectations.chain(review.idle_lines.iter().map(of_line)).collect()
+    let expectations = narration.expectations.iter().zip(are_met).zip(instead).map(of_expectation);
+    expectations.chain(idle_lines.iter().map(of_line)).collect()
 }
 
 pub(super) const fn under_way(unfinished: Unfinished) -> &'static str {

@@ -2,7 +2,7 @@
 
 use super::Words;
 use crate::{
-    causes::{Answer, Claim, ClaimKind, Detail, Effect, Fact, FactKind, Fate, SuspectKind},
+    causes::{Claim, ClaimKind, Detail, Effect, Fact, FactKind, Fate, Findings, SuspectKind},
     story::{self, MAX_ROWS, Stories, Story},
     text::{Sentence, either, instant},
     view::{Cause, Explanation},
@@ -11,11 +11,8 @@ use quorate_model::{scenario::Alternative, util::OrderBy};
 
 impl Words<'_> {
     /// The first cause is that of the story's fact. The reader's change that matters most comes next.
-    pub(super) fn forwards(
-        &self,
-        stories: &Stories,
-        Answer { findings, effects, is_incurable }: &Answer,
-    ) -> Explanation {
+    pub(super) fn forwards(&self, stories: &Stories, findings: &Findings) -> Explanation {
+        let Findings { effects, is_incurable, .. } = findings;
         let tells = |effect: &Effect, claim: &Claim| matches!(&effect.detail, Detail::Fact(own, _) if (own.kind, &own.fact) == (claim.kind, &claim.fact) && own.suspects.iter().map(|it| &it.kind).eq(claim.suspects.iter().map(|it| &it.kind)));
         let of_claim = |(at, claim): (usize, &Claim)| match effects.iter().find(|effect| tells(effect, claim))
         {

@@ -58,9 +58,9 @@ pub fn explain_run<'a>(
                     words.lanes = stories.setups.iter().map(|it| format!("“{}”", it.title)).collect();
                 }
                 let question = causes::Question { before, ..stories.main().question(stories.main) };
-                words.forwards(stories, &causes::answer(observer, scenario, question, pace).await)
+                words.forwards(stories, &causes::investigate(observer, scenario, Some(question), pace).await)
             }
-            None => words.explanation(&causes::investigate(observer, scenario, pace).await),
+            None => words.explanation(&causes::investigate(observer, scenario, None, pace).await),
         };
         words.add_doubts(&mut explanation, observer, pace).await;
         if let Some((lane, fact)) = causes::hidden_harm(observer, scenario) {

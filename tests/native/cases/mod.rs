@@ -8,7 +8,7 @@ mod recorded;
 mod requests;
 
 use quorate_cases::{Case, folder, under, varied};
-use quorate_causes::causes::review_with_all;
+use quorate_causes::causes::{observer_of, review};
 use quorate_figures::{Shared, catalog, view::Results};
 use quorate_model::{
     real_systems::{SYSTEMS, find},
@@ -148,7 +148,7 @@ fn on_the_site(case: &Case) -> Option<Scenario> {
 /// Returns the case with the current output of its recordings, and adds its failures.
 fn run(case: &Case, failures: &mut Vec<String>) -> Result<String, String> {
     let own = read(&case.text)?;
-    if review_with_all(&own).review.are_met.iter().any(|is_met| *is_met != Some(true)) {
+    if review(&observer_of, &own).are_met.iter().any(|is_met| *is_met != Some(true)) {
         return Err("an expectation is not met".into());
     }
     let start =
@@ -223,7 +223,7 @@ fn each_cure_prevents_its_famous_failure() {
     for case in under(&folder().join("failures")).expect("the cases") {
         let damage: Vec<&str> = case.text.lines().filter(|line| line.starts_with("expect ")).collect();
         let cured = read(&(case.cure() + &damage.join("\n"))).expect("a valid cure");
-        let are_met = review_with_all(&cured).review.are_met;
+        let are_met = review(&observer_of, &cured).are_met;
         let (own, of_damage) = are_met.split_at(are_met.len() - damage.len());
         assert!(!damage.is_empty() && of_damage.iter().all(|it| *it == Some(false)), "{}", case.id());
         assert!(own.iter().all(|it| *it == Some(true)), "{}", case.id());

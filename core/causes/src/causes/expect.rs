@@ -19,25 +19,10 @@ use quorate_model::{
 pub struct Review {
     /// True for each expectation that is met. `None` if the run can't tell.
     pub are_met: Vec<Option<bool>>,
+    /// For each expectation that isn't met, a space and a sentence that says what happened instead. Empty for the others.
+    pub instead: Vec<String>,
     /// The events that don't happen in some setup, because no node has their role at that time.
     pub idle_lines: Vec<ScriptLine>,
-}
-
-/// A [`Review`] with what happened instead.
-pub struct Answers {
-    pub review: Review,
-    /// For each expectation that isn't met, a space and a sentence. Empty for the others.
-    pub instead: Vec<String>,
-}
-
-/// Asks one observer about everything. Without one, it can't tell anything.
-pub fn review(observer: Option<&Observer>, scenario: &Scenario) -> Review {
-    review_in(&|_| observer, scenario).review
-}
-
-/// Asks whichever observers it needs, and so links every simulator.
-pub fn review_with_all(scenario: &Scenario) -> Answers {
-    review_in(&observer_of, scenario)
 }
 
 /// Finds any observer that an expectation may need, and so links every simulator.
@@ -53,13 +38,14 @@ pub fn observer_of(pane: Pane) -> Option<&'static Observer> {
     observers.iter().find(|it| it.0 == pane).map(|it| it.1)
 }
 
-/// The views whose observers [`review_in`] asks for.
+/// The views whose observers [`review`] asks for.
 pub fn judging_panes(scenario: &Scenario) -> Vec<Pane> {
     once_each(setups(scenario).iter().flat_map(panes))
 }
 
-/// `observer` finds the observer of a view, if that is there.
-pub fn review_in<'a>(observer: &dyn Fn(Pane) -> Option<&'a Observer>, scenario: &Scenario) -> Answers {
+/// Runs the setups, and compares them with the expectations. `observer` finds the observer of a view, as [`observer_of`] does.
+/// Where it finds none, the review can't tell.
+pub fn review<'a>(observer: &dyn Fn(Pane) -> Option<&'a Observer>, scenario: &Scenario) -> Review {
     let (expectations, script) = (&scenario.narration().expectations, scenario.experiment().script());
     let setups = setups(scenario);
     let mut runs: Vec<(usize, Pane, Option<Observation>)> = Vec::new();
@@ -92,7 +78,7 @@ pub fn review_in<'a>(observer: &dyn Fn(Pane) -> Option<&'a Observer>, scenario: 
     let played: Vec<_> = traces.map(|trace| scenario.experiment().script_in(trace)).collect();
     let idle = script.iter().enumerate().filter(|(at, _)| played.iter().any(|it| it[*at].verb.has_role()));
     let (are_met, instead) = expectations.iter().map(is_met).unzip();
-    Answers { review: Review { are_met, idle_lines: idle.map(|(_, it)| it.clone()).collect() }, instead }
+    Review { are_met, instead, idle_lines: idle.map(|(_, line)| line.clone()).collect() }
 }
 
 /// The other observers refuse by themselves what they can't simulate.

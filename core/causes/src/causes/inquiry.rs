@@ -40,8 +40,8 @@ impl<'a> Inquiry<'a> {
         Inquiry { observer, scenario, question: None, pace, spent: Cell::new(0), replays: RefCell::default() }
     }
 
-    pub(super) fn about(self, question: Question) -> Self {
-        Inquiry { question: Some(question), ..self }
+    pub(super) fn about(self, question: Option<Question>) -> Self {
+        Inquiry { question, ..self }
     }
 
     /// Allows the same amount of work again.

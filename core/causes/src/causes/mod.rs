@@ -12,7 +12,7 @@
 //! use quorate_model::{scenario::parse, util::at_once};
 //!
 //! let scenario = parse("v=1&s=crash-modes&modes=1").scenario;
-//! let findings = at_once(async |pace| causes::investigate(&causes::TIMELINE, &scenario, pace).await);
+//! let findings = at_once(async |pace| causes::investigate(&causes::TIMELINE, &scenario, None, pace).await);
 //! assert_eq!(findings.claims[0].fact.kind, FactKind::Lost);
 //! assert!(!findings.claims[0].scenario.address().contains("kill"));
 //! ```
@@ -34,9 +34,7 @@ mod why;
 pub use chance::SEEDS;
 pub use change::{Change, ChangeKind, Detail, Effect};
 pub use claim::{Claim, ClaimKind, Fate, MissingMessage};
-pub use expect::{
-    Answers, Review, cut_short, judging_panes, observer_of, review, review_in, review_with_all,
-};
+pub use expect::{Review, cut_short, judging_panes, observer_of, review};
 pub use fact::{Fact, FactKind, Request, Step, StepKind, Subject};
 pub use luck::{BadLuck, Chance, bad_luck};
 pub use observe::{
@@ -64,16 +62,10 @@ pub struct Findings {
     pub what_ifs: Vec<WhatIf>,
     /// True if the work reached its limit. Whatever was still open then is left out.
     pub is_cut_short: bool,
-}
-
-/// Finds the facts, their causes, and what would have helped.
-pub fn investigate<'a>(observer: &'a Observer, scenario: &'a Scenario, pace: &'a Pace) -> Task<'a, Findings> {
-    Box::pin(async move {
-        let inquiry = Inquiry::new(observer, scenario, pace);
-        let findings = why::find(&inquiry).await;
-        inquiry.renew();
-        Findings { what_ifs: what_if::find(&inquiry, &findings).await, ..findings }
-    })
+    /// One for each of the reader's changes to the example, the one that matters most first. Empty without a [`Question`].
+    pub effects: Vec<Effect>,
+    /// True if data comes to harm in a real system, and none of its usual settings prevents that. False without a [`Question`].
+    pub is_incurable: bool,
 }
 
 /// The fact that a story is about.
@@ -89,41 +81,39 @@ pub struct Question {
     pub before: Option<Scenario>,
 }
 
-/// The answer to a [`Question`].
-#[derive(Clone, Debug, Default)]
-pub struct Answer {
-    /// Its claims only blame faults.
-    pub findings: Findings,
-    /// One for each of the reader's changes to the example, the one that matters most first.
-    pub effects: Vec<Effect>,
-    /// True if data comes to harm in a real system, and none of its usual settings prevents that.
-    pub is_incurable: bool,
-}
-
-/// Like [`investigate`], for the fact of a story.
-pub fn answer<'a>(
+/// Finds the facts, their causes, and what would have helped.
+///
+/// With a question, it explains that fact. Its claims then only blame faults, and the reader's changes are in
+/// [`effects`](Findings::effects).
+pub fn investigate<'a>(
     observer: &'a Observer,
     scenario: &'a Scenario,
-    question: Question,
+    question: Option<Question>,
     pace: &'a Pace,
-) -> Task<'a, Answer> {
+) -> Task<'a, Findings> {
     Box::pin(async move {
+        let has_question = question.is_some();
         let inquiry = Inquiry::new(observer, scenario, pace).about(question);
-        let findings = why::find(&inquiry).await;
+        let mut findings = why::find(&inquiry).await;
+        // Each stage may do the full amount of work, so that a costly one doesn't starve the next.
+        if has_question {
+            inquiry.renew();
+            findings.effects = change::effects(&inquiry).await;
+        }
         inquiry.renew();
-        let effects = change::effects(&inquiry).await;
-        inquiry.renew();
-        let what_ifs = what_if::find(&inquiry, &findings).await;
-        let is_incurable = why::worst(&inquiry, &findings.facts).is_some_and(|(lane, fact)| {
-            fact.kind.is_harm() && scenario.modes().get(lane).is_some_and(|mode| mode.system.is_some())
-        });
-        // No setting reaches a request that has a level of its own.
-        let mut requests =
-            scenario.experiment().script().iter().filter_map(|line| line.verb.request_options());
-        let is_incurable = is_incurable
-            && requests.all(|it| it.level.is_none())
-            && what_ifs.is_empty()
-            && !inquiry.is_spent();
-        Answer { findings: Findings { what_ifs, ..findings }, effects, is_incurable }
+        findings.what_ifs = what_if::find(&inquiry, &findings).await;
+        findings.is_incurable = has_question && is_incurable(&inquiry, scenario, &findings);
+        findings
     })
+}
+
+/// True if the worst fact is harm in a real system, and the search for a cure has tried everything in vain.
+fn is_incurable(inquiry: &Inquiry<'_>, scenario: &Scenario, findings: &Findings) -> bool {
+    let harms_real_system = why::worst(inquiry, &findings.facts).is_some_and(|(lane, fact)| {
+        fact.kind.is_harm() && scenario.modes().get(lane).is_some_and(|mode| mode.system.is_some())
+    });
+    // No setting reaches a request that has a level of its own.
+    let mut requests = scenario.experiment().script().iter().filter_map(|line| line.verb.request_options());
+    let follows_settings = requests.all(|request| request.level.is_none());
+    harms_real_system && follows_settings && findings.what_ifs.is_empty() && !inquiry.is_spent()
 }

@@ -39,7 +39,7 @@ pub(super) async fn find(inquiry: &Inquiry<'_>) -> Findings {
         others.extend(of_changes(inquiry, &lanes).await.unwrap_or_default());
     }
     let claims = chosen(inquiry, main, others).await;
-    Findings { facts, claims, what_ifs: Vec::new(), is_cut_short: inquiry.is_spent() }
+    Findings { facts, claims, is_cut_short: inquiry.is_spent(), ..Findings::default() }
 }
 
 /// The fact to explain, with its lane. An unchanged example is about its own guarantee.

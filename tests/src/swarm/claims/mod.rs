@@ -7,7 +7,7 @@ pub use draw::draw;
 
 use super::require;
 use quorate_causes::causes::{
-    self, Answer, Claim, ClaimKind, Detail, Fact, FactKind, Fate, Findings, Proposal, Suspect,
+    self, Claim, ClaimKind, Detail, Fact, FactKind, Fate, Findings, Proposal, Suspect,
 };
 use quorate_figures::{
     Shared, explain, timeline,
@@ -29,17 +29,15 @@ pub fn try_seed(seed: u64) -> Result<Findings, String> {
     let results = Results::for_views(Shared::new(Run::new(scenario.clone())), [view]);
     let question =
         timeline::stories(&results).filter(|_| seed % 2 == 1).map(|it| it.main().question(it.main));
-    let findings = at_once(async |pace| match question {
-        Some(question) => with_effects(causes::answer(observer, &scenario, question, pace).await),
-        None => causes::investigate(observer, &scenario, pace).await,
-    });
+    let findings =
+        with_effects(at_once(async |pace| causes::investigate(observer, &scenario, question, pace).await));
     judge(view, &scenario, &findings).map_err(|failure| format!("{}\n  {failure}", scenario.params()))?;
     Ok(findings)
 }
 
 /// The effects of the reader's changes are claims too. One with several parts needn't be the smallest that has its effect, so it is left out.
-fn with_effects(Answer { mut findings, effects, .. }: Answer) -> Findings {
-    let claims = effects
+fn with_effects(mut findings: Findings) -> Findings {
+    let claims = std::mem::take(&mut findings.effects)
         .into_iter()
         .filter_map(|it| if let Detail::Fact(claim, _) = it.detail { Some(*claim) } else { None });
     findings.claims.extend(claims.filter(|claim| claim.suspects.len() == 1));
