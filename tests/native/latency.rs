@@ -127,7 +127,7 @@ fn one_way(followers: u16, writes: u64) -> World<LeaderFollower> {
     let (client, nodes) = (ActorAt(0), (1..=followers + 1).map(ActorAt).collect::<Vec<_>>());
     let setup = Rc::new(Setup {
         behaviour: Behaviour::V2,
-        conduct: quorate_model::protocol::leader_follower::Conduct::PLAIN,
+        quirks: quorate_model::protocol::leader_follower::Quirks::PLAIN,
         rules: synchronous(),
         groups: vec![Members { partition, nodes: nodes.clone() }],
         roster: quorate_model::protocol::Roster::default(),
@@ -142,6 +142,8 @@ fn one_way(followers: u16, writes: u64) -> World<LeaderFollower> {
         retries: 0,
         retry_wait_ns: 0,
         seed: 1,
+        tie: 0,
+        phase: 50,
         bug: None,
     });
     let mut network = Network::new(usize::from(followers) + 2, Latency::Constant(0), 0, 1);
@@ -149,14 +151,13 @@ fn one_way(followers: u16, writes: u64) -> World<LeaderFollower> {
     for follower in &nodes[1..] {
         network.join(nodes[0], *follower, entries);
     }
-    let cast = |actor, machine| ActorSpec { actor, machine, disk_ns: 0, skew_ns: 0, drift_ppm: 0 };
-    let mut all = vec![cast(
-        Actor::Client(quorate_model::util::ClientId(1)),
-        LeaderFollower::client(&setup, client, None),
-    )];
+    let cast = |actor, me| {
+        let machine = LeaderFollower::of(actor, me, &setup, None);
+        ActorSpec { actor, machine, disk_ns: 0, skew_ns: 0, drift_ppm: 0 }
+    };
+    let mut all = vec![cast(Actor::Client(quorate_model::util::ClientId(1)), client)];
     for node in &nodes {
-        let id = quorate_model::util::NodeId(u32::from(node.0));
-        all.push(cast(Actor::Node(id), LeaderFollower::node(&setup, *node)));
+        all.push(cast(Actor::Node(quorate_model::util::NodeId(u32::from(node.0))), *node));
     }
     let script = (0..writes).map(|number| (number * 1_000 * MS, Step::Ask(client, wish))).collect();
     World::new(all, network, script, texts, false)

@@ -14,10 +14,11 @@ pub mod consensus {
 /// Leader–follower replication: all writes go to one replica of a partition, the leader, which ships its log to the others.
 pub mod leader_follower {
     pub use quorate_protocols::protocol::leader_follower::{
-        Ack, Bug, Comeback, Conduct, Driver, Elect, Fence, InSyncRules, Judge, LeaderFollower, LogKind,
-        Members, Message, MinFollowers, ReadConcern, Reads, Rejoin, Replace, Rules, Setup, Stage, Standbys,
-        Store, Subscription, Waits,
+        Ack, Bug, Comeback, Driver, Elect, Fence, InSyncRules, Judge, LeaderFollower, LogKind, Members,
+        Message, MinFollowers, ReadConcern, Reads, Rejoin, Replace, Rules, Stage, Standbys, Store,
+        Subscription, Waits,
     };
+    pub use quorate_protocols::released::{Conduct, Setup};
 }
 
 /// Leaderless replication: any node can coordinate a request.

@@ -5,7 +5,7 @@ use alloc::{boxed::Box, string::String, vec::Vec};
 use quorate_model::{
     failure_detector::Detector,
     protocol::{
-        leader_follower::{Conduct, Fence, Rules},
+        leader_follower::{Fence, Quirks, Rules},
         leaderless,
     },
     results::Simulation,
@@ -53,7 +53,7 @@ impl Baseline {
         let longest_ns = rates.iter().map(|(_, rate)| rate.repair_ns).max().unwrap_or(0);
         let [period_ns, detect_ns, waits_ns] = match scenario.modes().get(mode) {
             Some(mode) if is_leaderless => leaderless_times_ns(&mode.quorum, experiment.timeout_ns()),
-            Some(mode) => times_ns(&mode.conduct(default_behaviour(scenario.has_system())), longest_ns),
+            Some(mode) => times_ns(&mode.quirks(default_behaviour(scenario.has_system())), longest_ns),
             None => [0; 3],
         };
         let means = experiment.links().iter().filter_map(|rule| rule.latency.mean_ns(Route::default()));
@@ -94,19 +94,19 @@ impl Baseline {
 
 /// Returns three durations: the longest period of any recurring activity, the time to detect a failed leader, and the sum of the
 /// other timeouts. If you add a timeout to the rules, include it here.
-fn times_ns((rules, conduct): &(Rules, Conduct), longest_repair_ns: u64) -> [u64; 3] {
+fn times_ns((rules, quirks): &(Rules, Quirks), longest_repair_ns: u64) -> [u64; 3] {
     let detect_ns = match rules.detect {
         Detector::None => 0,
         Detector::Timeout(ns) => ns,
         _ => 10 * rules.beat_ns(),
     };
     // Failures are spread over five periods, so this lets them come at any moment of a round.
-    let period_ns = rules.beat_ns().max(rules.ship_ns).max(rules.flush_ns).max(conduct.round_ns / 5);
+    let period_ns = rules.beat_ns().max(rules.ship_ns).max(rules.flush_ns).max(quirks.round_ns / 5);
     // A timeout longer than the longest repair never fires.
     let give_up_ns = rules.give_up_ns.or(rules.drop_ns).filter(|ns| *ns <= longest_repair_ns).unwrap_or(0);
     let lease_ns = if let Fence::Lease(ns) = rules.fence { ns } else { 0 };
     let lag_ns = rules.min_followers.map_or(0, |followers| followers.lag_ns);
-    let demotion_ns = conduct.round_ns + conduct.demotion_ns.unwrap_or(0) + conduct.restart_ns;
+    let demotion_ns = quirks.round_ns + quirks.demotion_ns.unwrap_or(0) + quirks.restart_ns;
     [
         period_ns,
         detect_ns,

@@ -30,7 +30,7 @@ pub enum Behaviour {
     /// As version 2, but a snapshot also carries the timelines of the entries that follow it.
     #[strum(serialize = "3")]
     V3,
-    /// As version 3, but a real system also has the [`Conduct`](leader_follower::Conduct) that its servers show in the lab, and
+    /// As version 3, but a real system also has the [`Quirks`](leader_follower::Quirks) that its servers show in the lab, and
     /// Galera goes on with a majority.
     #[strum(serialize = "4")]
     V4,

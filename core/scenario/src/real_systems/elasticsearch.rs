@@ -7,7 +7,7 @@ use super::{
 };
 use crate::{
     failure_detector::Detector,
-    protocol::leader_follower::{Ack, Conduct, Elect, LogKind, Rules, Stage, Waits},
+    protocol::leader_follower::{Ack, Elect, LogKind, Quirks, Rules, Stage, Waits},
 };
 use alloc::{string::ToString, vec};
 
@@ -20,7 +20,7 @@ pub(super) const RECORD: Record = Record {
     manual: &catalogue::ELASTICSEARCH,
     gauge: None,
     demotes_late: false,
-    conduct,
+    quirks,
     has_pipeline: false,
     has_status_check: false,
     caveat,
@@ -115,11 +115,11 @@ fn behave(chosen: &Chosen, rules: &mut Rules) {
     rules.keep = 10_000;
 }
 
-fn conduct(_: &Chosen, rules: &mut Rules) -> Conduct {
+fn quirks(_: &Chosen, rules: &mut Rules) -> Quirks {
     if let Detector::Timeout(ns) = &mut rules.detect {
         // The master waits for `follower_check.interval` before each check. The silence begins within the first of those.
         *ns += CHECKS * S;
     }
     // The connection to a replica has no timeout. Linux gives up after about 15 minutes (`tcp_retries2`).
-    Conduct { connection_ns: Some(925 * S), ..Conduct::REAL }
+    Quirks { connection_ns: Some(925 * S), ..Quirks::REAL }
 }

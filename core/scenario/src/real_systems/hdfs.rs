@@ -18,7 +18,7 @@ pub(super) const RECORD: Record = Record {
     manual: &catalogue::HDFS,
     gauge: None,
     demotes_late: false,
-    conduct: super::record::plain,
+    quirks: super::record::plain,
     has_pipeline: true,
     has_status_check: false,
     caveat: |_, _| None,

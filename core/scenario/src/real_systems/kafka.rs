@@ -7,7 +7,7 @@ use super::{
 };
 use crate::{
     failure_detector::Detector,
-    protocol::leader_follower::{Ack, Conduct, Driver, Elect, LogKind, Rules, Stage, Waits},
+    protocol::leader_follower::{Ack, Driver, Elect, LogKind, Quirks, Rules, Stage, Waits},
     scenario::Cluster,
 };
 use alloc::{string::ToString, vec};
@@ -23,7 +23,7 @@ pub(super) const RECORD: Record = Record {
     manual: &catalogue::KAFKA,
     gauge: None,
     demotes_late: false,
-    conduct,
+    quirks,
     has_pipeline: false,
     has_status_check: false,
     caveat,
@@ -210,13 +210,13 @@ fn behave(chosen: &Chosen, rules: &mut Rules) {
     rules.keep = 10_000;
 }
 
-const fn conduct(_: &Chosen, _: &mut Rules) -> Conduct {
-    Conduct {
+fn quirks(_: &Chosen, _: &mut Rules) -> Quirks {
+    Quirks {
         driver: Driver::Producer { deadline_ns: 120_000 * MS },
         // Followers just stop fetching from an old leader. Only the controller's metadata tells it why.
         demotion_ns: Some(0),
         // replica.socket.timeout.ms
         connection_ns: Some(30_000 * MS),
-        ..Conduct::REAL
+        ..Quirks::REAL
     }
 }

@@ -18,7 +18,7 @@ pub(super) const RECORD: Record = Record {
     manual: &catalogue::MARIADB,
     gauge: Some(Gauge::SecondsBehindSource),
     demotes_late: false,
-    conduct: mysql::conduct,
+    quirks: mysql::quirks,
     has_pipeline: false,
     has_status_check: false,
     caveat: mysql::caveat,

@@ -60,7 +60,7 @@ use crate::{
     metrics::Gauge,
     protocol::{
         Behaviour,
-        leader_follower::{Conduct, Rules},
+        leader_follower::{Quirks, Rules},
     },
 };
 use config_file::ConfigFiles;
@@ -176,14 +176,14 @@ impl System {
 }
 
 impl Chosen {
-    /// The conduct of this system's servers and drivers. Before version 4, only `failsafe_mode` and subscriptions have an effect.
-    pub(crate) fn conduct(&self, behaviour: Behaviour, rules: &mut Rules) -> Conduct {
-        match self.system().entry(column!(RECORDS.conduct)) {
-            Some(conduct) if behaviour >= Behaviour::V4 => conduct(self, rules),
-            _ => Conduct {
+    /// The quirks of this system's servers and drivers. Before version 4, only `failsafe_mode` and subscriptions have an effect.
+    pub(crate) fn quirks(&self, behaviour: Behaviour, rules: &mut Rules) -> Quirks {
+        match self.system().entry(column!(RECORDS.quirks)) {
+            Some(quirks) if behaviour >= Behaviour::V4 => quirks(self, rules),
+            _ => Quirks {
                 has_failsafe: self.get("failsafe") == "on",
                 subscription: postgresql_logical::subscription(self),
-                ..Conduct::PLAIN
+                ..Quirks::PLAIN
             },
         }
     }

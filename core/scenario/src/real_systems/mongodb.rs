@@ -8,8 +8,7 @@ use super::{
 use crate::{
     failure_detector::Detector,
     protocol::leader_follower::{
-        Ack, Comeback, Conduct, Driver, Elect, Fence, LogKind, ReadConcern, Reads, Rules, Stage, Voters,
-        Waits,
+        Ack, Comeback, Driver, Elect, Fence, LogKind, Quirks, ReadConcern, Reads, Rules, Stage, Voters, Waits,
     },
 };
 use alloc::vec;
@@ -21,7 +20,7 @@ pub(super) const RECORD: Record = Record {
     manual: &catalogue::MONGODB,
     gauge: None,
     demotes_late: false,
-    conduct,
+    quirks,
     has_pipeline: false,
     has_status_check: false,
     caveat,
@@ -279,11 +278,11 @@ fn behave(chosen: &Chosen, rules: &mut Rules) {
 }
 
 /// From `topology_coordinator.cpp` and `oplog_fetcher.cpp`.
-fn conduct(_: &Chosen, rules: &mut Rules) -> Conduct {
-    let Detector::Timeout(timeout_ns) = rules.detect else { return Conduct::REAL };
+fn quirks(_: &Chosen, rules: &mut Rules) -> Quirks {
+    let Detector::Timeout(timeout_ns) = rules.detect else { return Quirks::REAL };
     // A request for more of the oplog returns after half the election timeout, and counts as a sign of life.
     rules.beat_ns = rules.beat_ns().min(timeout_ns.div_ceil(2));
     // It gets 5 s on top of that, and is tried once more before the secondary looks for another source.
     let source_ns = Some(2 * (timeout_ns / 2 + 5_000 * MS));
-    Conduct { driver: Driver::Selecting, comeback: Comeback::Follower, source_ns, ..Conduct::REAL }
+    Quirks { driver: Driver::Selecting, comeback: Comeback::Follower, source_ns, ..Quirks::REAL }
 }

@@ -9,7 +9,7 @@ use crate::{
     failure_detector::Detector,
     metrics::Gauge,
     protocol::leader_follower::{
-        Ack, Conduct, Elect, Fence, Judge, LogKind, Reads, Rejoin, Rules, Stage, Waits,
+        Ack, Elect, Fence, Judge, LogKind, Quirks, Reads, Rejoin, Rules, Stage, Waits,
     },
     util::limit,
 };
@@ -40,7 +40,7 @@ pub(super) const RECORD: Record = Record {
     manual: &catalogue::MYSQL,
     gauge: Some(Gauge::SecondsBehindSource),
     demotes_late: false,
-    conduct,
+    quirks,
     has_pipeline: false,
     has_status_check: false,
     caveat,
@@ -218,6 +218,6 @@ pub(super) fn fail_over(is_automatic: bool, rules: &mut Rules) {
 }
 
 /// A replica gives up on a silent connection after `replica_net_timeout`.
-pub(super) const fn conduct(_: &Chosen, _: &mut Rules) -> Conduct {
-    Conduct { connection_ns: Some(60_000 * MS), ..Conduct::REAL }
+pub(super) fn quirks(_: &Chosen, _: &mut Rules) -> Quirks {
+    Quirks { connection_ns: Some(60_000 * MS), ..Quirks::REAL }
 }

@@ -9,7 +9,7 @@ use crate::{
     failure_detector::Detector,
     metrics::Gauge,
     protocol::leader_follower::{
-        self, Ack, Conduct, Elect, Fence, Judge, LogKind, Reads, Rejoin, Rules, Stage, Waits,
+        self, Ack, Elect, Fence, Judge, LogKind, Quirks, Reads, Rejoin, Rules, Stage, Waits,
     },
     util::NodeId,
 };
@@ -27,7 +27,7 @@ pub(super) const RECORD: Record = Record {
     manual: &catalogue::POSTGRESQL,
     gauge: Some(Gauge::ReplayLag),
     demotes_late: true,
-    conduct,
+    quirks,
     has_pipeline: false,
     has_status_check: true,
     caveat,
@@ -301,15 +301,15 @@ fn behave(chosen: &Chosen, rules: &mut Rules) {
 }
 
 /// From Patroni's `ha.py` and `config.py`.
-fn conduct(chosen: &Chosen, rules: &mut Rules) -> Conduct {
+fn quirks(chosen: &Chosen, rules: &mut Rules) -> Quirks {
     // A standby gives up on a silent connection after `wal_receiver_timeout`.
-    let database = Conduct {
+    let database = Quirks {
         connection_ns: Some(rules.silence_ns.min(60_000 * MS)),
         commits_on_cancel: true,
-        ..Conduct::REAL
+        ..Quirks::REAL
     };
     let Fence::Lease(lease_ns) = rules.fence else { return database };
-    Conduct {
+    Quirks {
         // Patroni shortens `loop_wait` until a round and two `retry_timeout`s fit into `ttl`.
         round_ns: lease_ns.saturating_sub(RETRY_TIMEOUT_NS).clamp(1_000 * MS, LOOP_WAIT_NS).min(lease_ns / 2),
         // Patroni has to find out first, and then stops the database.

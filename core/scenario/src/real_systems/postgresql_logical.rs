@@ -8,7 +8,7 @@ use super::{
 use crate::{
     failure_detector::Detector,
     protocol::leader_follower::{
-        Ack, Conduct, Elect, Fence, Judge, LogKind, Rules, Stage, Subscription, Waits,
+        Ack, Elect, Fence, Judge, LogKind, Quirks, Rules, Stage, Subscription, Waits,
     },
     util::SECOND_NS,
 };
@@ -19,7 +19,7 @@ pub(super) const RECORD: Record = Record {
     manual: &catalogue::POSTGRESQL_LOGICAL,
     gauge: None,
     demotes_late: false,
-    conduct: |chosen, rules| Conduct { subscription: subscription(chosen), ..record::plain(chosen, rules) },
+    quirks: |chosen, rules| Quirks { subscription: subscription(chosen), ..record::plain(chosen, rules) },
     has_pipeline: false,
     has_status_check: false,
     caveat: |_, _| None,

@@ -6,7 +6,7 @@ use crate::{
     metrics::Gauge,
     protocol::{
         consensus,
-        leader_follower::{Conduct, Rules, Voters},
+        leader_follower::{Quirks, Rules, Voters},
     },
     scenario::Cluster,
 };
@@ -21,8 +21,8 @@ pub(super) struct Record {
     pub(super) gauge: Option<Gauge>,
     /// True if a separate program demotes an old leader, and only when it next looks. Patroni and Sentinel do that.
     pub(super) demotes_late: bool,
-    /// Returns the conduct of its servers and drivers, used since version 4. It may also adjust the timers in the rules.
-    pub(super) conduct: fn(&Chosen, &mut Rules) -> Conduct,
+    /// Returns the quirks of its servers and drivers, used since version 4. It may also adjust the timers in the rules.
+    pub(super) quirks: fn(&Chosen, &mut Rules) -> Quirks,
     /// True if writes travel along a chain of nodes.
     pub(super) has_pipeline: bool,
     /// True if [`primary_status`](super::primary_status) can judge a real server.
@@ -80,12 +80,12 @@ impl Ways {
     }
 }
 
-/// The conduct of a system that the lab has no servers for, or that has no leader. Only its heartbeats follow its timeout.
-pub(super) fn plain(_: &Chosen, rules: &mut Rules) -> Conduct {
+/// The quirks of a system that the lab has no servers for, or that has no leader. Only its heartbeats follow its timeout.
+pub(super) fn plain(_: &Chosen, rules: &mut Rules) -> Quirks {
     if let Detector::Timeout(ns) = rules.detect {
         rules.beat_ns = rules.beat_ns().min(ns.div_ceil(2));
     }
-    Conduct::PLAIN
+    Quirks::PLAIN
 }
 
 /// Copies one field out of every record at compile time, so that a program downloads only the fields that it uses.

@@ -8,7 +8,7 @@ use super::{
 use crate::{
     failure_detector::Detector,
     protocol::leader_follower::{
-        Ack, Comeback, Conduct, Elect, Fence, Judge, LogKind, MinFollowers, Reads, Rules, Stage, Store,
+        Ack, Comeback, Elect, Fence, Judge, LogKind, MinFollowers, Quirks, Reads, Rules, Stage, Store,
         Voters, Waits,
     },
     scenario::Cluster,
@@ -109,7 +109,7 @@ pub(super) const RECORD: Record = Record {
     manual: &catalogue::REDIS,
     gauge: None,
     demotes_late: true,
-    conduct,
+    quirks,
     has_pipeline: false,
     has_status_check: false,
     caveat,
@@ -124,7 +124,7 @@ pub(super) const CLUSTER_RECORD: Record = Record {
     manual: &catalogue::REDIS_CLUSTER,
     gauge: None,
     demotes_late: false,
-    conduct: conduct_in_cluster,
+    quirks: quirks_in_cluster,
     has_pipeline: false,
     has_status_check: false,
     caveat,
@@ -139,7 +139,7 @@ pub(super) const VALKEY_RECORD: Record = Record {
     manual: &catalogue::VALKEY,
     gauge: None,
     demotes_late: true,
-    conduct,
+    quirks,
     has_pipeline: false,
     has_status_check: false,
     caveat,
@@ -260,26 +260,26 @@ fn behave(chosen: &Chosen, rules: &mut Rules) {
 }
 
 /// From `sentinel.c`: `sentinelSendPeriodicCommands`, `sentinelSelectSlave` and `sentinelRefreshInstanceInfo`.
-fn conduct(_: &Chosen, rules: &mut Rules) -> Conduct {
-    let Detector::Timeout(down_ns) = rules.detect else { return Conduct::REAL };
+fn quirks(_: &Chosen, rules: &mut Rules) -> Quirks {
+    let Detector::Timeout(down_ns) = rules.detect else { return Quirks::REAL };
     // Sentinel pings more often if its timeout is short, and counts the timeout from the first ping without an answer.
     rules.beat_ns = rules.beat_ns().min(down_ns);
     rules.detect = Detector::Timeout(down_ns + rules.beat_ns);
-    Conduct {
+    Quirks {
         // It watches an old master for 8 s before it demotes it, and looks every 10 s.
         demotion_ns: Some(10_000 * MS),
         comeback: Comeback::Leader,
         // A replica's link may have been down for ten timeouts when the master counts as down, which takes one.
         stale_ns: Some(LINK_TIMEOUT_NS + 9 * down_ns),
         connection_ns: Some(LINK_TIMEOUT_NS),
-        ..Conduct::REAL
+        ..Quirks::REAL
     }
 }
 
 /// From `cluster_legacy.c`: `clusterCron` and `clusterHandleSlaveFailover`.
-fn conduct_in_cluster(_: &Chosen, rules: &mut Rules) -> Conduct {
+fn quirks_in_cluster(_: &Chosen, rules: &mut Rules) -> Quirks {
     let (Detector::Timeout(detect_ns), Fence::Lease(timeout_ns)) = (rules.detect, rules.fence) else {
-        return Conduct::REAL;
+        return Quirks::REAL;
     };
     // A node pings one of the others each second, which are five in the usual cluster, and each after half the timeout at the
     // latest. The timeout counts from the first ping without an answer.
@@ -289,7 +289,7 @@ fn conduct_in_cluster(_: &Chosen, rules: &mut Rules) -> Conduct {
         (Detector::Timeout(detect_ns + round_ns), Fence::Lease(timeout_ns + round_ns));
     // cluster-replica-validity-factor is 10, and one repl-ping-replica-period of 10 s is added.
     let stale_ns = Some(LINK_TIMEOUT_NS + 10_000 * MS + 10 * timeout_ns);
-    Conduct { round_ns, stale_ns, connection_ns: Some(LINK_TIMEOUT_NS), ..Conduct::REAL }
+    Quirks { round_ns, stale_ns, connection_ns: Some(LINK_TIMEOUT_NS), ..Quirks::REAL }
 }
 
 fn behave_in_cluster(chosen: &Chosen, rules: &mut Rules) {

@@ -17,7 +17,7 @@ pub(super) const RECORD: Record = Record {
     manual: &catalogue::VITESS,
     gauge: None,
     demotes_late: false,
-    conduct: record::plain,
+    quirks: record::plain,
     has_pipeline: false,
     has_status_check: false,
     caveat: |_, _| None,

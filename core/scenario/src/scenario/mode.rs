@@ -4,7 +4,7 @@
 use crate::{
     protocol::{
         Behaviour,
-        leader_follower::{self, Conduct},
+        leader_follower::{self, Quirks},
         leaderless, multi_leader,
     },
     quorum::Level,
@@ -86,11 +86,11 @@ impl Mode {
 
     /// The rules of a leader as they run in this behaviour, and what the real system does beyond them.
     #[doc(hidden)]
-    pub fn conduct(&self, behaviour: Behaviour) -> (leader_follower::Rules, Conduct) {
+    pub fn quirks(&self, behaviour: Behaviour) -> (leader_follower::Rules, Quirks) {
         let mut rules = self.leader.clone();
-        let conduct =
-            self.system.as_ref().map_or(Conduct::PLAIN, |chosen| chosen.conduct(behaviour, &mut rules));
-        (rules, conduct)
+        let quirks =
+            self.system.as_ref().map_or(Quirks::PLAIN, |chosen| chosen.quirks(behaviour, &mut rules));
+        (rules, quirks)
     }
 
     /// The followers that writes wait for, if the user listed any by name.

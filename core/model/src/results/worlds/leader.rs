@@ -4,9 +4,7 @@ use super::{ReplicaPlacement, Schedule, WorldBuilder};
 use crate::{
     failure_detector::Detector,
     protocol::Behaviour,
-    protocol::leader_follower::{
-        Bug, Conduct, Habits, InSyncRules, LeaderFollower, Members, Rules, Setup, Waits,
-    },
+    protocol::leader_follower::{Bug, InSyncRules, LeaderFollower, Members, Quirks, Rules, Setup, Waits},
     real_systems::Chosen,
     scenario::{Mode, Scenario, SchemeKind, Verb},
     sim::{Fault, Network, Peer, Step, World},
@@ -22,7 +20,7 @@ pub(crate) fn leader_world(
     mode: &Mode,
     bug: Option<Bug>,
 ) -> Result<World<LeaderFollower>, String> {
-    let (ref rules, conduct) = mode.conduct(scenario.experiment().behaviour());
+    let (ref rules, of_system) = mode.quirks(scenario.experiment().behaviour());
     let script = scenario.experiment().script();
     let voters = scenario.voters(mode);
     let is_watched = rules.detect != Detector::None && voters.is_none()
@@ -36,28 +34,28 @@ pub(crate) fn leader_world(
     }
     let Schedule { mut script, workload } = builder.schedule()?;
     let network = builder.network()?;
-    let habits = Rc::new(Habits { voters, ..habits(&builder, mode) });
-    side_with_masters(&builder, &habits.shards, &mut script);
-    let mut setup = Setup { conduct, bug, ..setup(&builder, rules, &network) };
+    let quirks = in_this_cluster(of_system, &builder, mode);
+    side_with_masters(&builder, &quirks.shards, &mut script);
+    let mut setup = Setup { bug, ..setup(&builder, rules, quirks, &network) };
     for group in &mut setup.groups {
         // The highest priority leads first, unless the reader has chosen a member that can lead.
         let first = builder.scenario.experiment().first_leader().and_then(|id| builder.node(id));
         group.nodes.order_by_key(|node| {
-            let priority = habits.priority(*node);
-            Reverse((priority > 0 && Some(*node) == first && !habits.priorities.is_empty(), priority))
+            let priority = setup.quirks.priority(*node);
+            Reverse((priority > 0 && Some(*node) == first && !setup.quirks.priorities.is_empty(), priority))
         });
     }
     let setup = Rc::new(setup);
-    let machine =
-        |me: ActorAt, actor: Actor| LeaderFollower::of(actor, me, (&setup, &habits), workload.clone());
-    let is_everywhere = builder.placement.is_none() && habits.arbiter.is_none();
-    let mut world = builder.world(network, script, machine).with_connections(conduct.connection_ns);
+    let quirks = &setup.quirks;
+    let machine = |me: ActorAt, actor: Actor| LeaderFollower::of(actor, me, &setup, workload.clone());
+    let is_everywhere = builder.placement.is_none() && quirks.arbiter.is_none();
+    let mut world = builder.world(network, script, machine).with_connections(quirks.connection_ns);
     world.trace_mut().real_leader_steps_down_late =
-        mode.real_leader_steps_down_late() && conduct.demotion_ns.is_none();
+        mode.real_leader_steps_down_late() && quirks.demotion_ns.is_none();
     world.trace_mut().has_pipeline = rules.pipeline.is_some();
     if !is_everywhere {
         let with_data = |group: &Members| {
-            group.nodes.iter().copied().filter(|node| Some(*node) != habits.arbiter).collect()
+            group.nodes.iter().copied().filter(|node| Some(*node) != quirks.arbiter).collect()
         };
         world.trace_mut().replicas =
             setup.groups.iter().map(|group| (group.partition, with_data(group))).collect();
@@ -65,14 +63,16 @@ pub(crate) fn leader_world(
     Ok(world)
 }
 
-fn habits(builder: &WorldBuilder<'_>, mode: &Mode) -> Habits {
+/// Adds the quirks that depend on the cluster or on the run.
+fn in_this_cluster(of_system: Quirks, builder: &WorldBuilder<'_>, mode: &Mode) -> Quirks {
     let (experiment, chosen) = (builder.scenario.experiment(), mode.system.as_ref());
     let nodes: Vec<ActorAt> =
         builder.scenario.now().nodes().iter().filter_map(|node| builder.node(node.id)).collect();
-    let has_votes = builder.scenario.voters(mode).is_some();
+    let voters = builder.scenario.voters(mode);
+    let has_votes = voters.is_some();
     let priorities = nodes.iter().enumerate().filter_map(|(at, node)| Some((*node, chosen?.priority(at))));
-    Habits {
-        voters: None,
+    Quirks {
+        voters,
         arbiter: nodes
             .last()
             .copied()
@@ -82,8 +82,7 @@ fn habits(builder: &WorldBuilder<'_>, mode: &Mode) -> Habits {
         trusts_reports: experiment.behaviour() >= Behaviour::V4
             && chosen.is_some_and(|it| it.get("sen") == "apart"),
         shards: shards(builder, mode),
-        tie: experiment.tie() as usize - 1,
-        phase: experiment.phase().into(),
+        ..of_system
     }
 }
 
@@ -108,7 +107,7 @@ fn side_with_masters(builder: &WorldBuilder<'_>, shards: &[Members], script: &mu
     }
 }
 
-fn setup(builder: &WorldBuilder<'_>, rules: &Rules, network: &Network) -> Setup {
+fn setup(builder: &WorldBuilder<'_>, rules: &Rules, quirks: Quirks, network: &Network) -> Setup {
     let experiment = builder.scenario.experiment();
     let groups: Vec<Members> =
         builder.used_partitions.iter().map(|partition| members(builder, *partition)).collect();
@@ -133,7 +132,7 @@ fn setup(builder: &WorldBuilder<'_>, rules: &Rules, network: &Network) -> Setup 
     Setup {
         behaviour: experiment.behaviour(),
         rules: Rules { beat_ns: rules.beat_ns(), ..of_nodes },
-        conduct: Conduct::PLAIN,
+        quirks,
         in_sync,
         nearest: groups.iter().map(nearest).collect(),
         groups,
@@ -147,6 +146,8 @@ fn setup(builder: &WorldBuilder<'_>, rules: &Rules, network: &Network) -> Setup 
         retries: experiment.retries(),
         retry_wait_ns: experiment.retry_wait_ns(),
         seed: builder.scenario.now().seed(),
+        tie: experiment.tie() as usize - 1,
+        phase: experiment.phase().into(),
         bug: None,
     }
 }

@@ -1,5 +1,5 @@
 use super::{
-    Habits, Setup,
+    Setup,
     client::Client,
     controller::Controller,
     message::Message,
@@ -12,7 +12,6 @@ use crate::{
     protocol::Workload,
     sim::{ClientRequest, Machine, Order},
     trace::{Actor, ActorAt, OpAt},
-    util::{ClientId, NodeId},
 };
 use alloc::{rc::Rc, string::String};
 
@@ -32,34 +31,17 @@ enum Kind {
 }
 
 impl LeaderFollower {
-    pub fn node(setup: &Rc<Setup>, me: ActorAt) -> Self {
-        Self::of(Actor::Node(NodeId(1)), me, (setup, &Rc::default()), None)
-    }
-
-    pub fn client(setup: &Rc<Setup>, me: ActorAt, workload: Option<Rc<Workload>>) -> Self {
-        Self::of(Actor::Client(ClientId(1)), me, (setup, &Rc::default()), workload)
-    }
-
-    pub fn monitor(setup: &Rc<Setup>) -> Self {
-        Self::of(Actor::Monitor, ActorAt(0), (setup, &Rc::default()), None)
-    }
-
     /// Only the kind of the actor matters.
     #[doc(hidden)]
-    pub fn of(
-        actor: Actor,
-        me: ActorAt,
-        (setup, habits): (&Rc<Setup>, &Rc<Habits>),
-        workload: Option<Rc<Workload>>,
-    ) -> Self {
+    pub fn of(actor: Actor, me: ActorAt, setup: &Rc<Setup>, workload: Option<Rc<Workload>>) -> Self {
         LeaderFollower(match (actor, setup.rules.pipeline, &setup.in_sync) {
             (Actor::Node(_), Some(_), _) => Kind::DataNode(DataNode::new(setup, me)),
-            (Actor::Node(_), ..) => Kind::Node(Node::new(setup, habits, me)),
+            (Actor::Node(_), ..) => Kind::Node(Node::new(setup, me)),
             (Actor::Client(_), Some(_), _) => Kind::FileClient(FileClient::new(setup, me, workload)),
-            (Actor::Client(_), ..) => Kind::Client(Client::new(setup, habits, me, workload)),
+            (Actor::Client(_), ..) => Kind::Client(Client::new(setup, me, workload)),
             (Actor::Monitor, Some(_), _) => Kind::NameNode(NameNode::new(setup)),
             (Actor::Monitor, _, Some(rules)) => Kind::Controller(Controller::new(setup, rules)),
-            (Actor::Monitor, ..) => Kind::Monitor(Monitor::new(setup, habits)),
+            (Actor::Monitor, ..) => Kind::Monitor(Monitor::new(setup)),
         })
     }
 }

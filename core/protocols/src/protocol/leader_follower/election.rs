@@ -78,7 +78,7 @@ pub(super) fn timeline(epoch: u64, restarts: u32) -> u32 {
 impl Replica {
     /// Called when this replica begins to follow somebody, or nobody.
     pub(super) fn start_election_timer(&mut self, effects: &mut Effects) {
-        if self.habits.voters.is_some() {
+        if self.setup.quirks.voters.is_some() {
             (self.ballot.campaign, self.ballot.takeover_ns) = (None, None);
             self.postpone_election(effects);
             if self.others().next().is_none() {
@@ -90,13 +90,14 @@ impl Replica {
 
     fn set_election_timer(&self, effects: &mut Effects) {
         // A member with a priority looks often enough to take over in time.
-        let most_ns = if self.habits.priorities.is_empty() { u64::MAX } else { self.setup.rules.beat_ns };
+        let most_ns =
+            if self.setup.quirks.priorities.is_empty() { u64::MAX } else { self.setup.rules.beat_ns };
         self.timer((self.ballot.due_ns - effects.now_ns()).min(most_ns), timer::ELECT, effects);
     }
 
     fn postpone_election(&mut self, effects: &Effects) {
         let timeout_ns = self.setup.reply_timeout_ns();
-        let spread_ns = match self.habits.voters {
+        let spread_ns = match self.setup.quirks.voters {
             Some(Voters::Members) => timeout_ns * OFFSET_PERCENT / 100,
             _ => self.setup.rules.beat_ns / 2,
         };
@@ -106,11 +107,12 @@ impl Replica {
 
     /// A member that outranks its leader waits one timeout, and another for each member that outranks it.
     pub(super) fn on_word_from_leader(&mut self, effects: &Effects) {
-        let Some(leader) = self.leader.filter(|_| self.habits.voters.is_some()) else { return };
+        let Some(leader) = self.leader.filter(|_| self.setup.quirks.voters.is_some()) else { return };
         self.postpone_election(effects);
-        let own = self.habits.priority(self.me);
-        if own > self.habits.priority(leader) && self.ballot.takeover_ns.is_none() {
-            let turn = 1 + self.others().filter(|node| self.habits.priority(*node) > own).count() as u64;
+        let own = self.setup.quirks.priority(self.me);
+        if own > self.setup.quirks.priority(leader) && self.ballot.takeover_ns.is_none() {
+            let turn =
+                1 + self.others().filter(|node| self.setup.quirks.priority(*node) > own).count() as u64;
             self.ballot.takeover_ns = Some(effects.now_ns() + turn * self.setup.reply_timeout_ns());
         }
     }
@@ -120,7 +122,7 @@ impl Replica {
         let is_takeover = self.ballot.takeover_ns.take_if(|ns| *ns <= now_ns).is_some();
         if now_ns >= self.ballot.due_ns {
             self.postpone_election(effects);
-            if self.habits.voters == Some(Voters::Sentinels) {
+            if self.setup.quirks.voters == Some(Voters::Sentinels) {
                 self.ballot.due_ns -=
                     self.setup.reply_timeout_ns() - self.setup.answer_ns().min(self.setup.reply_timeout_ns());
             }
@@ -135,13 +137,15 @@ impl Replica {
 
     /// A primary that shuts down asks an electable member that has its whole log to stand at once.
     pub(super) fn name_successor(&self, effects: &mut Effects) {
-        let (Role::Leader(leader), Some(Voters::Members)) = (&self.role, self.habits.voters) else { return };
+        let (Role::Leader(leader), Some(Voters::Members)) = (&self.role, self.setup.quirks.voters) else {
+            return;
+        };
         let since_ns = effects.now_ns().saturating_sub(self.setup.rules.beat_ns.saturating_mul(2));
         let fit = leader.followers().iter().filter(|it| {
             let is_there = it.heard_ns.unwrap_or(0) >= since_ns;
-            is_there && it.matched >= self.log.head() && self.habits.priority(it.follower) > 0
+            is_there && it.matched >= self.log.head() && self.setup.quirks.priority(it.follower) > 0
         });
-        if let Some(best) = fit.min_by_key(|it| Reverse(self.habits.priority(it.follower))) {
+        if let Some(best) = fit.min_by_key(|it| Reverse(self.setup.quirks.priority(it.follower))) {
             let body = Body::Promotion { timeline: 0, changes_done: self.changes_done };
             self.send_in(self.epoch, best.follower, body, effects);
         }
@@ -149,7 +153,7 @@ impl Replica {
 
     /// Only a Sentinel that has won a vote can promote a replica. Anybody else's promotion starts an election.
     pub(super) fn is_asked_to_stand(&self, from: ActorAt) -> bool {
-        self.habits.voters.is_some_and(|it| it == Voters::Members || self.setup.monitor == Some(from))
+        self.setup.quirks.voters.is_some_and(|it| it == Voters::Members || self.setup.monitor == Some(from))
     }
 
     /// The old leader has stepped down for this replica, so it needs no trial.
@@ -158,7 +162,7 @@ impl Replica {
     }
 
     fn stand(&mut self, stage: Stage, is_takeover: bool, effects: &mut Effects) {
-        if self.habits.priority(self.me) == 0 || !matches!(self.role, Role::Follower(_)) {
+        if self.setup.quirks.priority(self.me) == 0 || !matches!(self.role, Role::Follower(_)) {
             return;
         }
         let (epoch, is_trial) = (self.promised + 1, stage == Stage::Trial);
@@ -198,7 +202,7 @@ impl Replica {
     }
 
     pub(super) fn on_candidacy(&mut self, from: ActorAt, epoch: u64, it: Candidacy, effects: &mut Effects) {
-        let is_fit = self.habits.voters == Some(Voters::Sentinels) || it.log >= self.standing();
+        let is_fit = self.setup.quirks.voters == Some(Voters::Sentinels) || it.log >= self.standing();
         let is_granted = if it.is_trial {
             is_fit && epoch > self.promised && (it.is_takeover || !self.hears_leader(effects))
         } else {
@@ -238,7 +242,7 @@ impl Replica {
         if 2 * (1 + votes.iter().filter(counts).count()) <= self.members().count() {
             return;
         }
-        match (stage, self.habits.voters) {
+        match (stage, self.setup.quirks.voters) {
             (Stage::Trial, _) => self.stand(Stage::Vote, false, effects),
             (Stage::Vote, Some(Voters::Sentinels)) => self.promote_best_replica(effects),
             (Stage::Vote, _) => self.catch_up(effects),
@@ -253,11 +257,11 @@ impl Replica {
         let all = || votes.iter().map(|(node, vote)| (*node, vote.log, vote.silent_ns)).chain([own]);
         let least_ns = all().map(|(.., silent_ns)| silent_ns).min().unwrap_or(0);
         let is_recent =
-            |silent_ns: u64| self.setup.conduct.stale_ns.is_none_or(|ns| silent_ns <= least_ns + ns);
+            |silent_ns: u64| self.setup.quirks.stale_ns.is_none_or(|ns| silent_ns <= least_ns + ns);
         let nodes = &self.setup.groups[usize::from(self.group)].nodes;
         let best = all()
             .filter(|(_, log, silent_ns)| log.is_some() && is_recent(*silent_ns))
-            .max_by_key(|(node, log, _)| (*log, Reverse(self.habits.rank(nodes, *node))));
+            .max_by_key(|(node, log, _)| (*log, Reverse(self.setup.rank(nodes, *node))));
         self.postpone_election(effects);
         match best {
             Some((node, ..)) if node == self.me => self.on_promotion(epoch, timeline(epoch, 0), effects),
@@ -331,19 +335,19 @@ impl Replica {
 
     /// Drivers watch every server, so they hear of a new leader as soon as they reach it.
     pub(super) fn start_announcing(&mut self) {
-        if self.habits.voters.is_some() {
+        if self.setup.quirks.voters.is_some() {
             self.ballot.uninformed.clone_from(&self.setup.clients);
         }
     }
 
     /// Called with each heartbeat. An old leader that ignores epochs is told too, for as long as it doesn't follow.
     pub(super) fn announce(&self, effects: &mut Effects) {
-        let (Role::Leader(leader), Some(_)) = (&self.role, self.habits.voters) else { return };
+        let (Role::Leader(leader), Some(_)) = (&self.role, self.setup.quirks.voters) else { return };
         for client in &self.ballot.uninformed {
             self.send(*client, Body::Reminder { leader: self.me }, effects);
         }
         let unsynced = leader.followers().iter().filter(|progress| !progress.is_synced);
-        for progress in unsynced.filter(|_| self.setup.conduct.demotion_ns.is_some()) {
+        for progress in unsynced.filter(|_| self.setup.quirks.demotion_ns.is_some()) {
             self.send(progress.follower, Body::NewLeader { leader: self.me }, effects);
         }
     }

@@ -6,7 +6,7 @@
 //! ```
 //!
 //! Modelled on PostgreSQL's streaming replication, `MySQL`'s semi-synchronous replication, MongoDB's replica sets, Redis with
-//! Sentinel, and Apache Kafka. [`Rules`] captures the differences between them, and [`Conduct`] the habits of each.
+//! Sentinel, and Apache Kafka. [`Rules`] captures the differences between them, and [`Quirks`] what each does beyond that.
 //!
 //! - The leader writes to its disk, ships its log, and acknowledges a write once it has the confirmations that
 //!   [`Rules::ack`] requires.
@@ -22,12 +22,10 @@
 mod actor;
 mod bug;
 mod client;
-mod conduct;
 mod controller;
 mod dependencies;
 mod election;
 mod follower;
-mod habits;
 mod in_sync;
 mod leader;
 mod members;
@@ -36,6 +34,7 @@ mod monitor;
 mod node;
 mod pipeline;
 mod progress;
+mod quirks;
 mod reads;
 mod relay;
 mod replica;
@@ -47,11 +46,10 @@ mod subscriber;
 
 pub use actor::LeaderFollower;
 pub use bug::{BUGS, Bug};
-pub use conduct::{Comeback, Conduct, Driver, Subscription};
 pub(crate) use dependencies::Dependencies;
-pub use habits::{Habits, Voters};
 pub use in_sync::InSyncRules;
 pub use message::Message;
+pub use quirks::{Comeback, Driver, Quirks, Subscription, Voters};
 pub use reads::ReadConcern;
 pub use rules::{
     Ack, Elect, Fence, Judge, LogKind, MinFollowers, Reads, Rejoin, Replace, Rules, Stage, Store, Waits,

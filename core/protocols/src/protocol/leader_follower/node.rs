@@ -1,5 +1,5 @@
 use super::{
-    Driver, Habits, Setup,
+    Driver, Setup,
     message::{Body, Message},
     replica::{Effects, Replica, timer},
 };
@@ -17,9 +17,9 @@ pub(super) struct Node {
 }
 
 impl Node {
-    pub(super) fn new(setup: &Rc<Setup>, habits: &Rc<Habits>, me: ActorAt) -> Self {
+    pub(super) fn new(setup: &Rc<Setup>, me: ActorAt) -> Self {
         let replica = |(group, members): (u16, &super::Members)| {
-            members.nodes.contains(&me).then(|| Replica::new(Rc::clone(setup), Rc::clone(habits), me, group))
+            members.nodes.contains(&me).then(|| Replica::new(Rc::clone(setup), me, group))
         };
         Node { replicas: (0..).zip(&setup.groups).map(replica).collect(), was_started: false, version: 1 }
     }
@@ -76,7 +76,7 @@ impl Node {
     /// The operating system refuses a client's connection to a process that has ended.
     pub(super) fn on_closed_port(&mut self, from: ActorAt, message: &Message, effects: &mut Effects) {
         if let (Body::Request { op, .. }, Some(replica)) = (&message.body, self.replica(message.group))
-            && replica.setup.conduct.driver != Driver::Plain
+            && replica.setup.quirks.driver != Driver::Plain
         {
             replica.send(from, Body::Reset { op: *op, was_received: false }, effects);
         }

@@ -6,7 +6,7 @@
 //! ```
 //!
 //! A follower notices late that its source is gone, because it is waiting on an open connection. The same wait keeps it from
-//! copying from a new leader. See [`Conduct::source_ns`](super::Conduct::source_ns).
+//! copying from a new leader. See [`Quirks::source_ns`](super::Quirks::source_ns).
 
 use super::{
     message::{Body, Message, Relayed},
@@ -65,7 +65,7 @@ impl Replica {
 
     /// Called when this follower begins to suspect its leader.
     pub(super) fn wait_for_source(&mut self, effects: &mut Effects) {
-        if let Some(ns) = self.setup.conduct.source_ns.filter(|_| !self.source.is_closed) {
+        if let Some(ns) = self.setup.quirks.source_ns.filter(|_| !self.source.is_closed) {
             self.source.stuck_until_ns = self.source.heard_ns + ns;
             self.set_source_timer(effects);
         }

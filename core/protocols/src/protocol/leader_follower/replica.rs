@@ -1,5 +1,5 @@
 use super::{
-    Bug, Comeback, Driver, Fence, Habits, Judge, Setup, Waits,
+    Bug, Comeback, Driver, Fence, Judge, Setup, Waits,
     election::{self, Ballot},
     follower::Follower,
     in_sync::InSync,
@@ -28,7 +28,6 @@ pub(super) type Effects = crate::sim::Effects<Message>;
 #[expect(clippy::struct_excessive_bools, reason = "each can change without the others")]
 pub(super) struct Replica {
     pub(super) setup: Rc<Setup>,
-    pub(super) habits: Rc<Habits>,
     pub(super) ballot: Ballot,
     pub(super) me: ActorAt,
     pub(super) group: u16,
@@ -104,15 +103,14 @@ pub(super) mod timer {
 }
 
 impl Replica {
-    pub(super) fn new(setup: Rc<Setup>, habits: Rc<Habits>, me: ActorAt, group: u16) -> Self {
+    pub(super) fn new(setup: Rc<Setup>, me: ActorAt, group: u16) -> Self {
         let members = &setup.groups[usize::from(group)];
         let random = Random::new(setup.seed, &format!("dice of {} for {}", me.0, members.partition));
         let timeouts =
-            format!("timeouts of {} for {} {} {}", me.0, members.partition, habits.tie, habits.phase);
+            format!("timeouts of {} for {} {} {}", me.0, members.partition, setup.tie, setup.phase);
         Replica {
             // The phase draws the timeouts, so that a system runs alike on pages with different seeds.
             ballot: Ballot::new(Random::new(0, &timeouts)),
-            habits,
             me,
             group,
             partition: members.partition,
@@ -293,7 +291,7 @@ impl Replica {
         if is_flushed && self.setup.watches_followers() {
             self.close_connection(effects);
         }
-        if is_flushed && self.setup.conduct.driver != Driver::Plain {
+        if is_flushed && self.setup.quirks.driver != Driver::Plain {
             self.reset_connections(effects);
         }
         if is_flushed && self.stop_ns == Some(effects.now_ns()) {
@@ -331,8 +329,8 @@ impl Replica {
             effects.note(EventKind::Installed { partition: self.partition, position: self.log.base() });
         }
         self.stop_ns = None;
-        let has_voters = self.habits.voters.is_some();
-        self.was_leader |= leads && !has_voters && self.setup.conduct.comeback == Comeback::Leader;
+        let has_voters = self.setup.quirks.voters.is_some();
+        self.was_leader |= leads && !has_voters && self.setup.quirks.comeback == Comeback::Leader;
         self.source = Source { heard_ns: effects.now_ns(), ..Source::default() };
         self.restart_in_sync();
         self.roll_back(self.applicable(), effects);
@@ -346,7 +344,7 @@ impl Replica {
                 self.become_follower(None, None, effects);
                 self.ask_for_leader(effects);
             }
-            None if has_voters && self.setup.conduct.comeback != Comeback::Leader => {
+            None if has_voters && self.setup.quirks.comeback != Comeback::Leader => {
                 self.become_follower(None, None, effects);
             }
             None if leads => {
@@ -369,7 +367,7 @@ impl Replica {
 
     /// `None` if there is none, or if the servers elect their leader themselves.
     pub(super) fn monitor(&self) -> Option<ActorAt> {
-        self.setup.monitor.filter(|_| self.habits.voters.is_none())
+        self.setup.monitor.filter(|_| self.setup.quirks.voters.is_none())
     }
 
     /// Asks the monitor who the leader is, and retries until it gets an answer.

@@ -1,4 +1,4 @@
-use super::{Bug, Conduct, Elect, InSyncRules, Judge, ReadConcern, Rules, Store, Waits};
+use super::{Bug, Elect, InSyncRules, Judge, Quirks, ReadConcern, Rules, Store, Waits};
 use crate::{
     failure_detector::Detector,
     protocol::{Behaviour, Roster},
@@ -12,7 +12,7 @@ use alloc::vec::Vec;
 pub struct Setup {
     pub behaviour: Behaviour,
     pub rules: Rules,
-    pub conduct: Conduct,
+    pub quirks: Quirks,
     /// The partitions that are simulated.
     pub groups: Vec<Members>,
     /// The nodes that join or leave. Membership changes are only supported with a single partition.
@@ -37,6 +37,10 @@ pub struct Setup {
     /// The pause before each retry.
     pub retry_wait_ns: u64,
     pub seed: u64,
+    /// The number of equal candidates that are passed over.
+    pub tie: usize,
+    /// The share of a round that is still to come when the run starts, in percent.
+    pub phase: u64,
     /// An injected bug. Only tests use it.
     pub bug: Option<Bug>,
 }
@@ -52,6 +56,23 @@ pub struct Members {
 impl Setup {
     pub(super) fn has(&self, bug: Bug) -> bool {
         cfg!(any(test, feature = "bugs")) && self.bug == Some(bug)
+    }
+
+    /// Orders candidates that are equally good. The lowest wins.
+    pub(super) fn rank(&self, nodes: &[ActorAt], node: ActorAt) -> usize {
+        let at = nodes.iter().position(|known| *known == node).unwrap_or(0);
+        if self.tie > 0 && at <= self.tie { at + nodes.len() } else { at }
+    }
+
+    /// The follower that the first leader waits for, if it picks one.
+    pub(super) fn first_standby(&self, nodes: &[ActorAt]) -> Option<ActorAt> {
+        let followers = nodes.iter().skip(1).copied().filter(|_| self.quirks.picks_standby);
+        followers.min_by_key(|node| self.rank(nodes, *node))
+    }
+
+    /// The time until the first round begins.
+    pub(super) const fn first_round_ns(&self, round_ns: u64) -> u64 {
+        round_ns * self.phase / 100
     }
 
     pub(super) fn apply_ns(&self, node: ActorAt) -> u64 {

@@ -10,7 +10,7 @@ use core::mem;
 impl Setup {
     /// The subscription, if this node is the partition's subscriber.
     pub(super) fn subscription(&self, group: usize, node: ActorAt) -> Option<Subscription> {
-        self.conduct
+        self.quirks
             .subscription
             .filter(|_| matches!(self.groups[group].nodes[..], [_, .., last] if last == node))
     }
@@ -38,14 +38,14 @@ impl Replica {
 
     /// True if the subscriber only gets what the other followers have confirmed.
     pub(super) fn holds_back_subscriber(&self) -> bool {
-        self.setup.conduct.subscription.is_some_and(|it| it.waits_for_standbys)
+        self.setup.quirks.subscription.is_some_and(|it| it.waits_for_standbys)
             && self.me == self.first_leader()
     }
 
     /// The last position that the leader may send to this follower.
     pub(super) fn shippable_to(&self, follower: ActorAt) -> u64 {
         match &self.role {
-            _ if self.habits.arbiter == Some(follower) => 0,
+            _ if self.setup.quirks.arbiter == Some(follower) => 0,
             Role::Leader(leader)
                 if self.holds_back_subscriber()
                     && self.setup.subscription(self.group.into(), follower).is_some() =>

@@ -23,11 +23,11 @@ impl Client {
     /// True if a request waits for so long that the driver's own checks have given up on a silent leader by then. Its retry then
     /// waits for a leader that answers.
     pub(super) fn outwaits_its_checks(&self) -> bool {
-        self.setup.conduct.driver == Driver::Selecting && self.setup.timeout_ns >= 2 * MONITOR_NS
+        self.setup.quirks.driver == Driver::Selecting && self.setup.timeout_ns >= 2 * MONITOR_NS
     }
 
     pub(super) fn deadline_ns(&self, request: &ClientRequest) -> Option<u64> {
-        match self.setup.conduct.driver {
+        match self.setup.quirks.driver {
             Driver::Producer { deadline_ns } if request.kind.is_write() => Some(deadline_ns),
             _ => None,
         }
@@ -37,7 +37,7 @@ impl Client {
     pub(super) fn max_retries(&self, request: &ClientRequest) -> u32 {
         match self.setup.retries {
             limit::RETRIES if self.is_producing(request) => u32::MAX,
-            retries if self.setup.conduct.driver == Driver::Selecting => retries.min(1),
+            retries if self.setup.quirks.driver == Driver::Selecting => retries.min(1),
             retries => retries,
         }
     }
@@ -55,7 +55,7 @@ impl Client {
             self.known.get_mut(usize::from(group)).filter(|known| epoch >= known.producing_to.1)
         {
             known.producing_to = (leader, epoch);
-            if self.habits.voters.is_some() {
+            if self.setup.quirks.voters.is_some() {
                 known.leader = leader;
             }
         }
@@ -80,7 +80,7 @@ impl Client {
     /// Handles a request that found no leader. A real driver wouldn't have sent it, but held it back, so this counts as no retry.
     pub(super) fn on_no_leader(&mut self, at: usize, is_port_closed: bool, effects: &mut Effects) {
         let Pending { request, since_ns, .. } = self.pending[at];
-        let is_selecting = self.setup.conduct.driver == Driver::Selecting;
+        let is_selecting = self.setup.quirks.driver == Driver::Selecting;
         if !(is_selecting || is_port_closed && self.is_producing(&request)) {
             return self.retry(at, Outcome::Fail, effects);
         }
@@ -120,7 +120,7 @@ impl Client {
     fn cancel(&mut self, effects: &mut Effects) {
         let open: Vec<Pending> = self.pending.clone();
         for Pending { op, request, target, is_pausing, .. } in open {
-            if self.setup.conduct.commits_on_cancel && request.kind.is_write() && !is_pausing {
+            if self.setup.quirks.commits_on_cancel && request.kind.is_write() && !is_pausing {
                 let ClientRequest { group, partition, .. } = request;
                 effects.send(target, Message { group, partition, epoch: 0, body: Body::Cancel { op } });
             } else {

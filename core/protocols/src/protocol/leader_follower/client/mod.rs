@@ -1,7 +1,7 @@
 mod driver;
 
 use super::{
-    Driver, Habits, Reads, Setup,
+    Driver, Reads, Setup,
     message::{Body, LogPosition, Message},
     replica::Effects,
 };
@@ -19,7 +19,6 @@ use core::mem;
 #[derive(Clone, Debug)]
 pub(super) struct Client {
     setup: Rc<Setup>,
-    habits: Rc<Habits>,
     me: ActorAt,
     /// The client's view of each partition, indexed like `setup.groups`.
     known: Vec<GroupView>,
@@ -85,12 +84,7 @@ const DEADLINE: u64 = 1 << 59;
 const MONITOR_NS: u64 = 10_000_000_000;
 
 impl Client {
-    pub(super) fn new(
-        setup: &Rc<Setup>,
-        habits: &Rc<Habits>,
-        me: ActorAt,
-        workload: Option<Rc<Workload>>,
-    ) -> Self {
+    pub(super) fn new(setup: &Rc<Setup>, me: ActorAt, workload: Option<Rc<Workload>>) -> Self {
         let known = |members: &super::Members| GroupView {
             leader: members.nodes.first().copied().unwrap_or(ActorAt(0)),
             producing_to: (members.nodes.first().copied().unwrap_or(ActorAt(0)), 1),
@@ -110,7 +104,6 @@ impl Client {
             changes_done: 0,
             pinned: None,
             setup: Rc::clone(setup),
-            habits: Rc::clone(habits),
         }
     }
 
@@ -177,7 +170,7 @@ impl Client {
         let is_heard = |node: &ActorAt| !self.is_silent(*node);
         let mut nodes: Vec<ActorAt> = setup
             .members(group, self.changes_done)
-            .filter(|node| self.habits.arbiter != Some(*node))
+            .filter(|node| self.setup.quirks.arbiter != Some(*node))
             .collect();
         if nodes.iter().any(is_heard) {
             nodes.retain(is_heard);
@@ -267,7 +260,7 @@ impl Client {
             }
             Body::Members { done } => self.changes_done = self.changes_done.max(done),
             Body::NewLeader { leader } | Body::Reminder { leader } => {
-                if self.habits.voters.is_some() {
+                if self.setup.quirks.voters.is_some() {
                     self.on_located(message.group, leader, message.epoch);
                 } else if let Some(known) = self.known.get_mut(usize::from(message.group)) {
                     known.leader = leader;
@@ -337,7 +330,7 @@ impl Client {
     /// followers.
     fn ask_for_leader(&self, at: usize, effects: &mut Effects) {
         let Pending { target, request, .. } = self.pending[at];
-        if self.is_producing(&request) || self.habits.voters.is_some() {
+        if self.is_producing(&request) || self.setup.quirks.voters.is_some() {
             return self.ask_nodes(&request, effects);
         }
         if let Some(monitor) = self.setup.monitor

@@ -75,7 +75,7 @@ impl Replica {
         let leader = self.leader;
         let is_fresh = match self.setup.rules.reads {
             Reads::Leader => false,
-            _ if !self.is_member() || self.habits.arbiter == Some(self.me) => false,
+            _ if !self.is_member() || self.setup.quirks.arbiter == Some(self.me) => false,
             _ if self.setup.rules.concern == ReadConcern::Linearizable => false,
             Reads::Position => self.applied_position() >= min_position || self.setup.has(Bug::ServeBehind),
             Reads::Bounded(max_ns) => self.staleness_ns(effects).is_some_and(|ns| ns <= max_ns.cast_signed()),

@@ -1,6 +1,6 @@
 //! A database that knows nothing of epochs or leases takes writes until another program stops it. Sentinel and Patroni are such
 //! programs, and a Kafka broker waits for word from its controller. See
-//! [`Conduct::demotion_ns`](crate::protocol::leader_follower::Conduct::demotion_ns).
+//! [`Quirks::demotion_ns`](crate::protocol::leader_follower::Quirks::demotion_ns).
 
 use crate::{
     protocol::leader_follower::{
@@ -29,7 +29,7 @@ impl Replica {
                 }
             }
             Body::Promotion { .. }
-                if self.setup.conduct.comeback == Comeback::Leader && epoch > self.epoch =>
+                if self.setup.quirks.comeback == Comeback::Leader && epoch > self.epoch =>
             {
                 (self.was_leader, self.must_copy) = (false, false);
             }
@@ -45,7 +45,7 @@ impl Replica {
         body: &Body,
         effects: &mut Effects,
     ) -> bool {
-        let Some(ns) = self.setup.conduct.demotion_ns.filter(|_| epoch > self.epoch) else { return false };
+        let Some(ns) = self.setup.quirks.demotion_ns.filter(|_| epoch > self.epoch) else { return false };
         let (me, has_leases) = (self.me, matches!(self.setup.rules.fence, Fence::Lease(_)));
         let Some(leader) = self.as_leader().filter(|leader| leader.has_lease || !has_leases) else {
             return false;
@@ -72,7 +72,7 @@ impl Replica {
     pub(crate) fn on_demotion_timer(&mut self, effects: &mut Effects) {
         match self.as_leader().and_then(|leader| leader.successor_epoch) {
             Some(epoch) => {
-                self.closed_until_ns = effects.now_ns() + self.setup.conduct.restart_ns;
+                self.closed_until_ns = effects.now_ns() + self.setup.quirks.restart_ns;
                 self.on_newer_epoch(epoch, effects);
             }
             None => {

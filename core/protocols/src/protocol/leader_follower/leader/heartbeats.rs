@@ -4,7 +4,7 @@ use crate::{
     protocol::{
         Behaviour,
         leader_follower::{
-            Bug, Conduct, Fence, Judge,
+            Bug, Fence, Judge, Quirks,
             message::{Body, Heartbeat, HeartbeatReply, Renewal, Watermark},
             progress::Progress,
             replica::{Effects, Replica, Role, timer},
@@ -67,7 +67,7 @@ impl Replica {
     pub(crate) fn on_renewed(&mut self, epoch: u64, renewal: Renewal, effects: &mut Effects) {
         let (fence, partition) = (self.setup.rules.fence, self.partition);
         let (is_current, gives_up) = (epoch == self.epoch, self.setup.rules.give_up_ns.is_some());
-        let Conduct { round_ns, demotion_ns, .. } = self.setup.conduct;
+        let Quirks { round_ns, demotion_ns, .. } = self.setup.quirks;
         let Some(leader) = self.as_leader().filter(|_| is_current) else { return };
         let registration = &mut leader.registration;
         registration.round_ns = registration.round_ns.max(renewal.sent_ns + round_ns);
@@ -135,7 +135,7 @@ impl Replica {
 
     /// True if this leader may serve requests. If leases are in use, it must hold a valid lease, or not have been stopped yet.
     pub(super) fn check_lease(&mut self, effects: &mut Effects) -> bool {
-        match (&self.role, self.setup.rules.fence, self.setup.conduct.demotion_ns) {
+        match (&self.role, self.setup.rules.fence, self.setup.quirks.demotion_ns) {
             (Role::Leader(leader), Fence::Lease(_), Some(_)) => leader.has_lease,
             _ => self.enforce_lease(effects),
         }
@@ -143,7 +143,7 @@ impl Replica {
 
     /// Acts on the end of the lease: at once, or after the time that it takes to stop the database.
     fn watch_lease(&mut self, effects: &mut Effects) {
-        let demotion_ns = self.setup.conduct.demotion_ns;
+        let demotion_ns = self.setup.quirks.demotion_ns;
         match demotion_ns {
             Some(ns) if self.lease_left_ns(effects) <= 0 && self.check_lease(effects) => {
                 self.timer(ns, timer::DEMOTE, effects);
@@ -158,7 +158,7 @@ impl Replica {
     pub(crate) fn keep_majority(&mut self, effects: &mut Effects) {
         match self.lease_left_ns(effects) {
             i64::MAX => {}
-            _ if self.habits.voters.is_none() || self.others().next().is_none() => {}
+            _ if self.setup.quirks.voters.is_none() || self.others().next().is_none() => {}
             left_ns @ 1.. => self.timer(left_ns.unsigned_abs(), timer::LEASE, effects),
             _ => self.step_down(effects),
         }
@@ -169,7 +169,7 @@ impl Replica {
         let Fence::Lease(_) = self.setup.rules.fence else { return true };
         let (left_ns, partition) = (self.lease_left_ns(effects), self.partition);
         let has_lease = left_ns > 0 || self.setup.has(Bug::IgnoreLease);
-        let overdue_ns = if self.setup.conduct.demotion_ns.is_some() { 0 } else { left_ns };
+        let overdue_ns = if self.setup.quirks.demotion_ns.is_some() { 0 } else { left_ns };
         let Some(leader) = self.as_leader() else { return false };
         if mem::replace(&mut leader.has_lease, has_lease) && !has_lease {
             let since_ns = effects.now_ns().saturating_add_signed(overdue_ns);
@@ -206,7 +206,7 @@ impl Replica {
     /// True if the monitor's lease won't outlast the next heartbeat, so the leader relies on its followers instead.
     fn is_failsafe(&self, now_ns: u64) -> bool {
         let Role::Leader(leader) = &self.role else { return false };
-        self.setup.conduct.has_failsafe
+        self.setup.quirks.has_failsafe
             && leader.has_lease
             && leader.registration.lease_until_ns <= now_ns + self.setup.rules.beat_ns
     }

@@ -306,7 +306,7 @@ impl Replica {
         self.role_changes += 1;
         self.leader = Some(self.me);
         let lease_until_ns = match self.setup.rules.fence {
-            Fence::Lease(ns) if is_first || self.habits.voters.is_some() => {
+            Fence::Lease(ns) if is_first || self.setup.quirks.voters.is_some() => {
                 self.lease_clock_ns(effects).saturating_add(ns.cast_signed())
             }
             _ => i64::MIN,
@@ -315,10 +315,10 @@ impl Replica {
         let followers = followers.map(|actor| Progress::new(actor, is_first, lease_until_ns)).collect();
         let mut leader = Leader::new(followers, &self.log, self.applicable(), is_first);
         if is_first {
-            let round_ns = self.setup.conduct.round_ns;
-            leader.registration.round_ns = self.habits.first_round_ns(round_ns);
+            let round_ns = self.setup.quirks.round_ns;
+            leader.registration.round_ns = self.setup.first_round_ns(round_ns);
             leader.choice.standby =
-                self.habits.first_standby(&self.setup.groups[usize::from(self.group)].nodes);
+                self.setup.first_standby(&self.setup.groups[usize::from(self.group)].nodes);
             if let Fence::Lease(ns) = self.setup.rules.fence {
                 leader.registration.lease_until_ns = effects
                     .now_ns()
@@ -360,7 +360,7 @@ impl Replica {
         for PendingWrite { op, client, .. } in leader.unacknowledged.iter().copied() {
             self.send(client, Body::Reset { op, was_received: true }, effects);
         }
-        for progress in leader.followers.iter().filter(|_| self.setup.conduct.source_ns.is_some()) {
+        for progress in leader.followers.iter().filter(|_| self.setup.quirks.source_ns.is_some()) {
             self.send(progress.follower, Body::Closed, effects);
         }
     }

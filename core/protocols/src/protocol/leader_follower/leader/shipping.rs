@@ -161,7 +161,7 @@ impl Replica {
         let common = self.log.history.common(self.shippable(), timelines, head);
         let last = self.shippable_to(from).max(common);
         let is_new = head == 0 && self.newcomer() == Some(from) && (1..=last).contains(&self.applied);
-        if is_new || common < self.log.base() && self.habits.arbiter != Some(from) {
+        if is_new || common < self.log.base() && self.setup.quirks.arbiter != Some(from) {
             self.send_snapshot(from, is_new, effects);
         } else {
             let batch = Batch::new(self.log.range(common + 1, last));

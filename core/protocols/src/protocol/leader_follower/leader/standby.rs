@@ -44,7 +44,7 @@ impl Replica {
         let Choice { standby, next, is_gone } = leader.choice;
         let connected = || leader.followers.iter().filter(|it| it.has_reported_since(since_ns));
         let is_fine = !is_gone && connected().any(|it| Some(it.follower) == standby);
-        if !self.habits.picks_standby || is_fine || next.is_some() {
+        if !self.setup.quirks.picks_standby || is_fine || next.is_some() {
             return;
         }
         let able = connected().filter(|it| Some(it.follower) != standby && it.matched >= leader.commit_index);

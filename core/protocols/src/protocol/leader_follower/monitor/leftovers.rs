@@ -30,15 +30,15 @@ impl Monitor {
     }
 
     pub(super) fn start_reminding(&mut self, group: usize, old_leader: ActorAt, effects: &mut Effects) {
-        let conduct = self.setup.conduct;
-        if conduct.driver == Driver::Plain {
+        let quirks = &self.setup.quirks;
+        if quirks.driver == Driver::Plain {
             return;
         }
         let state = &mut self.groups[group];
         state.uninformed.retain(|actor| !self.setup.clients.contains(actor) && *actor != old_leader);
         state
             .uninformed
-            .extend(self.setup.clients.iter().copied().chain(conduct.demotion_ns.and(Some(old_leader))));
+            .extend(self.setup.clients.iter().copied().chain(quirks.demotion_ns.and(Some(old_leader))));
         state.uninformed.retain(|actor| *actor != state.leader);
         self.set_timer(group, REMIND, REMINDER_NS, effects);
     }
@@ -62,7 +62,7 @@ impl Monitor {
     /// True if the node that asks who leads is the leader itself, has come back as a follower, and has others to stand against.
     pub(super) fn leaves_vacancy(&self, group: usize, node: ActorAt) -> bool {
         let state = &self.groups[group];
-        self.setup.conduct.comeback == Comeback::Follower
+        self.setup.quirks.comeback == Comeback::Follower
             && state.leader == node
             && matches!(state.phase, Phase::Steady | Phase::Asking(_))
             && self.followers(group).next().is_some()

@@ -60,7 +60,7 @@ impl Monitor {
         let now_ns = effects.now_ns();
         let (can_vote, recently_ns) = (self.has_most_masters(now_ns), self.recently_ns(now_ns));
         let timeout_ns = now_ns.saturating_sub(self.setup.reply_timeout_ns());
-        for (shard, members) in self.shards.iter_mut().zip(&self.habits.shards) {
+        for (shard, members) in self.shards.iter_mut().zip(&self.setup.quirks.shards) {
             if let Some(group) = self.setup.groups.iter().position(|it| it.partition == members.partition) {
                 shard.master = self.groups[group].leader;
             } else if can_vote && !shard.has_master_since(timeout_ns) {

@@ -16,7 +16,7 @@ mod operator;
 mod reports;
 
 use super::{
-    Bug, Elect, Fence, Habits, Judge, Setup, Waits,
+    Bug, Elect, Fence, Judge, Setup, Waits,
     message::{Body, LogPosition, Message, Renewal},
     replica::Effects,
 };
@@ -33,7 +33,6 @@ use core::cmp::Reverse;
 #[derive(Clone, Debug)]
 pub(super) struct Monitor {
     setup: Rc<Setup>,
-    habits: Rc<Habits>,
     groups: Vec<GroupState>,
     shards: Vec<masters::Shard>,
     agenda: Agenda,
@@ -129,7 +128,7 @@ const MASTERS: u64 = 1 << 58;
 const MAX_DOUBLINGS: u32 = 6;
 
 impl Monitor {
-    pub(super) fn new(setup: &Rc<Setup>, habits: &Rc<Habits>) -> Self {
+    pub(super) fn new(setup: &Rc<Setup>) -> Self {
         let state = |members: &super::Members| GroupState {
             leader: members.nodes.first().copied().unwrap_or(ActorAt(0)),
             unconfirmed: None,
@@ -145,16 +144,15 @@ impl Monitor {
             leader_heard_ns: 0,
             reports: Vec::new(),
             chosen_ns: 0,
-            head_start_ns: setup.conduct.round_ns - habits.first_round_ns(setup.conduct.round_ns),
-            standby: habits.first_standby(&members.nodes).map(|node| (node, 0)),
+            head_start_ns: setup.quirks.round_ns - setup.first_round_ns(setup.quirks.round_ns),
+            standby: setup.first_standby(&members.nodes).map(|node| (node, 0)),
             is_vacant: false,
             uninformed: Vec::new(),
         };
         Monitor {
             groups: setup.groups.iter().map(state).collect(),
-            shards: habits.shards.iter().map(masters::Shard::new).collect(),
+            shards: setup.quirks.shards.iter().map(masters::Shard::new).collect(),
             setup: Rc::clone(setup),
-            habits: Rc::clone(habits),
             agenda: Agenda::default(),
             attempts: 0,
         }
@@ -174,7 +172,7 @@ impl Monitor {
     fn candidates(&self, group: usize) -> impl Iterator<Item = ActorAt> + '_ {
         let GroupState { leader, is_vacant, tries, .. } = self.groups[group];
         // A leader that never steps down by itself is asked too, once the followers alone have proved too few.
-        let is_needed = tries > 0 && self.setup.conduct.demotion_ns.is_some();
+        let is_needed = tries > 0 && self.setup.quirks.demotion_ns.is_some();
         let with_leader = is_vacant || is_needed || self.setup.rules.judge == Judge::Monitor;
         self.setup.members(group, self.agenda.done).filter(move |node| {
             (with_leader || *node != leader) && self.setup.subscription(group, *node).is_none()
@@ -199,7 +197,7 @@ impl Monitor {
         if group >= self.groups.len() {
             return;
         }
-        if self.habits.voters.is_some() {
+        if self.setup.quirks.voters.is_some() {
             return self.on_message_to_operator(group, from, message, effects);
         }
         let done = self.agenda.done;
@@ -395,20 +393,20 @@ impl Monitor {
         let lacks_named = named.is_some_and(|named| {
             named != self.groups[group].leader && !answers.iter().any(|answer| answer.from == named)
         });
-        if !self.habits.picks_standby && (answers.len() < needed || lacks_named) {
+        if !self.setup.quirks.picks_standby && (answers.len() < needed || lacks_named) {
             return;
         }
         // On a tie, the first in the list of replicas wins. A leader that has restarted is the last to stand for election.
         let GroupState { is_vacant, leader_heard_ns, standby, .. } = self.groups[group];
-        let index_of = |node: ActorAt| self.habits.rank(&self.setup.groups[group].nodes, node);
+        let index_of = |node: ActorAt| self.setup.rank(&self.setup.groups[group].nodes, node);
         let key = |answer: &&Answer| {
             (answer.log_position, Reverse((is_vacant && answer.from == leader, index_of(answer.from))))
         };
         let is_recent = |answer: &&Answer| {
-            self.setup.conduct.stale_ns.is_none_or(|ns| answer.heard_ns + ns >= leader_heard_ns)
+            self.setup.quirks.stale_ns.is_none_or(|ns| answer.heard_ns + ns >= leader_heard_ns)
         };
         let is_allowed = |answer: &&Answer| {
-            !self.habits.picks_standby
+            !self.setup.quirks.picks_standby
                 || answer.from == leader
                 || standby.is_some_and(|(node, _)| node == answer.from)
         };
@@ -457,7 +455,7 @@ impl Monitor {
         (self.groups[group].phase, self.groups[group].tries) = (Phase::Steady, 0);
         (self.groups[group].is_vacant, self.groups[group].head_start_ns) = (false, 0);
         self.groups[group].standby = None;
-        if self.habits.picks_standby {
+        if self.setup.quirks.picks_standby {
             // Nobody has asked the followers during the failover, so their silence means nothing.
             self.groups[group].follower_heard_ns = effects.now_ns();
         }
@@ -495,7 +493,7 @@ impl Monitor {
         }
         match &self.groups[group].phase {
             Phase::Steady => {}
-            _ if self.habits.voters.is_some() => self.groups[group].phase = Phase::Steady,
+            _ if self.setup.quirks.voters.is_some() => self.groups[group].phase = Phase::Steady,
             Phase::Asking(answers) if answers.is_empty() => {
                 // Even the follower that raised the alarm hasn't answered, so answers may just be slow.
                 self.groups[group].phase = Phase::Steady;
@@ -539,7 +537,7 @@ impl Monitor {
         };
         let (leader, epoch) = (*leader, *epoch);
         // A primary doesn't step down for a member that can't be elected. It takes one that can.
-        let is_electable = |node: &ActorAt| self.habits.priority(*node) > 0;
+        let is_electable = |node: &ActorAt| self.setup.quirks.priority(*node) > 0;
         let Some(to) = [to].into_iter().chain(self.followers(group)).find(is_electable) else { return };
         if to != leader && self.followers(group).any(|node| node == to) {
             self.enter(group, Phase::HandingOver(to), effects);

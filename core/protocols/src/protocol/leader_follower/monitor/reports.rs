@@ -24,7 +24,7 @@ impl Monitor {
     /// Older reports don't matter, so the replicas are only asked once a failover is near.
     pub(super) fn on_reports_timer(&mut self, group: usize, effects: &mut Effects) {
         let (state, now_ns, beat_ns) = (&self.groups[group], effects.now_ns(), self.setup.rules.beat_ns);
-        let Some(due_ns) = state.suspects_at().filter(|_| self.habits.trusts_reports) else { return };
+        let Some(due_ns) = state.suspects_at().filter(|_| self.setup.quirks.trusts_reports) else { return };
         let start_ns = due_ns.saturating_sub(self.valid_ns()).max(state.leader_heard_ns + 2 * beat_ns);
         if now_ns >= start_ns && matches!(state.phase, Phase::Steady) {
             for follower in self.followers(group) {
@@ -35,7 +35,7 @@ impl Monitor {
     }
 
     pub(super) fn note_report(&mut self, group: usize, answer: Answer, now_ns: u64) {
-        if self.habits.trusts_reports {
+        if self.setup.quirks.trusts_reports {
             let reports = &mut self.groups[group].reports;
             reports.retain(|(known, _)| known.from != answer.from);
             reports.push((answer, now_ns));
@@ -55,7 +55,7 @@ impl Monitor {
     /// True while the chosen replica still has time to take over.
     pub(super) fn awaits_choice(&self, group: usize, now_ns: u64) -> bool {
         let state = &self.groups[group];
-        self.habits.trusts_reports
+        self.setup.quirks.trusts_reports
             && matches!(state.phase, Phase::Promoting(to) if to != state.leader)
             && now_ns < state.chosen_ns + PATIENCE_NS
     }

@@ -1,9 +1,14 @@
 //! Mechanisms of a real system that its [`Rules`](super::Rules) don't describe. Readers don't choose these: they come
 //! with the system, since [`Behaviour::V4`](crate::protocol::Behaviour::V4).
 
+use super::Members;
+use crate::trace::ActorAt;
+use alloc::vec::Vec;
+
 /// The mechanisms of one real system.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Conduct {
+#[derive(Clone, Debug)]
+#[expect(clippy::struct_excessive_bools, reason = "each is a mechanism of its own")]
+pub struct Quirks {
     pub driver: Driver,
     /// The interval at which the leader checks in with the monitor, such as Patroni's `loop_wait`. A run starts halfway between
     /// two rounds. 0 means with every heartbeat.
@@ -28,6 +33,27 @@ pub struct Conduct {
     pub commits_on_cancel: bool,
     /// Set if the last replica is a logical subscriber.
     pub subscription: Option<Subscription>,
+    /// Set if the servers elect their leader themselves.
+    pub voters: Option<Voters>,
+    /// A member that votes, but has no data.
+    pub arbiter: Option<ActorAt>,
+    /// The members whose priority isn't 1.
+    pub priorities: Vec<(ActorAt, u64)>,
+    /// Writes wait for one follower that the leader chooses, and no other is promoted: Patroni's `synchronous_mode: on`.
+    pub picks_standby: bool,
+    /// The monitor chooses by what the replicas last told it, and then waits long for its choice, as Sentinel does.
+    pub trusts_reports: bool,
+    /// All shards of a Redis Cluster that has several, whether or not clients use them.
+    pub shards: Vec<Members>,
+}
+
+/// The servers that elect a leader among themselves, instead of a monitor.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Voters {
+    /// The members of a MongoDB replica set. Each stands for itself, and gets no vote from one with a newer log.
+    Members,
+    /// A Sentinel on each server. The one that wins the vote promotes the best replica that it reaches.
+    Sentinels,
 }
 
 /// PostgreSQL's logical replication. A subscriber is never promoted, and can't undo rows that it has applied.
@@ -39,9 +65,9 @@ pub struct Subscription {
     pub waits_for_standbys: bool,
 }
 
-impl Conduct {
+impl Quirks {
     /// A cluster that follows its rules and nothing else.
-    pub const PLAIN: Conduct = Conduct {
+    pub const PLAIN: Quirks = Quirks {
         driver: Driver::Plain,
         round_ns: 0,
         demotion_ns: None,
@@ -53,10 +79,26 @@ impl Conduct {
         connection_ns: None,
         commits_on_cancel: false,
         subscription: None,
+        voters: None,
+        arbiter: None,
+        priorities: Vec::new(),
+        picks_standby: false,
+        trusts_reports: false,
+        shards: Vec::new(),
     };
 
     /// The starting point for systems that the lab has servers for.
-    pub const REAL: Conduct = Conduct { driver: Driver::Watching, ..Conduct::PLAIN };
+    pub const REAL: Quirks = {
+        let mut quirks = Quirks::PLAIN;
+        quirks.driver = Driver::Watching;
+        quirks
+    };
+
+    /// A member with priority 0 never leads.
+    pub fn priority(&self, node: ActorAt) -> u64 {
+        let given = self.priorities.iter().find(|(member, _)| *member == node);
+        if self.arbiter == Some(node) { 0 } else { given.map_or(1, |(_, priority)| *priority) }
+    }
 }
 
 /// The role in which a leader comes back after a restart.
