@@ -3,7 +3,7 @@
 use super::{
     Chosen, Protocol, System, Words, catalogue,
     config_file::ConfigFiles,
-    record::{Layout, Record, Ways},
+    record::{self, Layout, Record},
 };
 use crate::{
     failure_detector::Detector,
@@ -18,14 +18,19 @@ pub(super) const RECORD: Record = Record {
     manual: &catalogue::ALLOYDB,
     gauge: None,
     demotes_late: false,
-    quirks: super::record::plain,
+    quirks: record::plain,
     has_pipeline: false,
     has_status_check: false,
     caveat: |_, _| None,
     is_caveat_known: false,
     assumptions: &[],
     config: &ConfigFiles::NONE,
-    ways: &Ways { layout: Layout::Given, ..Ways::sql("AlloyDB") },
+    decider: Some("AlloyDB"),
+    client_timeout: record::sql_timeout,
+    voters: |_| None,
+    has_masters: false,
+    layout: Layout::Given,
+    consensus: None,
 };
 
 static ALLOYDB: System = System {

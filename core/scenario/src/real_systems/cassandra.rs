@@ -4,7 +4,7 @@ use super::{
     Chosen, Protocol, System, SystemSetting, Values, Words, catalogue,
     config_file::{ConfigFile, ConfigFiles, Fixed, Home, LineEffect},
     cql,
-    record::{Record, Ways},
+    record::{self, Layout, Record},
 };
 use alloc::vec::Vec;
 use alloc::{format, vec};
@@ -14,14 +14,19 @@ pub(super) const RECORD: Record = Record {
     manual: &catalogue::CASSANDRA,
     gauge: None,
     demotes_late: false,
-    quirks: super::record::plain,
+    quirks: record::plain,
     has_pipeline: false,
     has_status_check: false,
     caveat,
     is_caveat_known: false,
     assumptions: &[],
     config: &FILES,
-    ways: &Ways::PLAIN,
+    decider: None,
+    client_timeout: |_| None,
+    voters: |_| None,
+    has_masters: false,
+    layout: Layout::Given,
+    consensus: None,
 };
 
 static CASSANDRA: System = System {

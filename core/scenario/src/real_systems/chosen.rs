@@ -1,4 +1,4 @@
-use super::{Protocol, System, SystemSetting, Values, alike, elected, find, system::in_version};
+use super::{Protocol, System, SystemSetting, Values, alike, find, system::in_version};
 use crate::{
     protocol::{
         leader_follower::{Rules, Stage, Waits},
@@ -268,7 +268,7 @@ impl Chosen {
             let (key, value) = item.split_once('.').unwrap_or((item, ""));
             next.set(key, value)?;
         }
-        if let Some(why) = elected::refusal(&next) {
+        if let Some(why) = (next.system().consensus().refusal)(&next) {
             return Err(why.into());
         }
         *self = next;

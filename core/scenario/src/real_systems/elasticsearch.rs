@@ -3,7 +3,7 @@
 use super::{
     Chosen, Protocol, System, SystemSetting, Values, Words, catalogue,
     config_file::{ConfigFiles, Fixed, Home},
-    record::{Layout, Record, Ways},
+    record::{Layout, Record},
 };
 use crate::{
     failure_detector::Detector,
@@ -27,16 +27,13 @@ pub(super) const RECORD: Record = Record {
     is_caveat_known: false,
     assumptions: &[],
     config: &FILES,
-    ways: &Ways {
-        decider: Some("the master node"),
-        // The socket timeout of the Java client.
-        client_timeout: |_| Some("30s"),
-        layout: Layout::Partitioned(
-            |_, _| vec![("place", "awareness"), ("rf", "2"), ("level", "one")],
-            Some(4),
-        ),
-        ..Ways::PLAIN
-    },
+    decider: Some("the master node"),
+    // The socket timeout of the Java client.
+    client_timeout: |_| Some("30s"),
+    voters: |_| None,
+    has_masters: false,
+    layout: Layout::Partitioned(|_, _| vec![("place", "awareness"), ("rf", "2"), ("level", "one")], Some(4)),
+    consensus: None,
 };
 
 static ELASTICSEARCH: System = System {

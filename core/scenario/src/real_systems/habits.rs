@@ -14,13 +14,7 @@ impl Chosen {
     /// The real name of what replaces a leader, as it stands in a sentence: "the controller".
     #[doc(hidden)]
     pub fn decider(&self) -> Option<&'static str> {
-        self.system().ways().decider
-    }
-
-    /// How long its usual driver waits for an answer, if [`System::cluster`](super::System::cluster) doesn't say so.
-    #[doc(hidden)]
-    pub fn client_timeout(&self) -> Option<&'static str> {
-        (self.system().ways().client_timeout)(self)
+        self.system().decider()
     }
 
     #[doc(hidden)]
@@ -42,13 +36,13 @@ impl Chosen {
 
     #[doc(hidden)]
     pub fn has_masters(&self) -> bool {
-        self.system().ways().has_masters
+        self.system().has_masters()
     }
 
     /// `timeout_ns` is the client's.
     #[doc(hidden)]
     pub fn elected_habits(&self, timeout_ns: u64) -> consensus::Habits {
-        (self.system().ways().in_consensus)(timeout_ns)
+        (self.system().consensus().habits)(timeout_ns)
     }
 }
 
@@ -61,7 +55,7 @@ impl Scenario {
             experiment.script().iter().any(|line| matches!(line.verb, Verb::Add(_) | Verb::Remove(_)));
         let has_roles =
             chosen.has_arbiter() || (0..super::mongodb::PRIORITIES.len()).any(|at| chosen.priority(at) != 1);
-        let voters = (chosen.system().ways().voters)(chosen)?;
+        let voters = chosen.voters()?;
         let is_unchanged = mode.leader.elect == Elect::Majority
             && mode.leader.judge == Judge::Followers
             && matches!(mode.leader.detect, Detector::Timeout(_))

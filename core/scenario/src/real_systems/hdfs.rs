@@ -3,7 +3,7 @@
 use super::{
     Chosen, Protocol, System, SystemSetting, Values, Words, catalogue,
     config_file::ConfigFiles,
-    record::{Layout, Record, Ways},
+    record::{self, Layout, Record},
 };
 use crate::{
     failure_detector::Detector,
@@ -18,19 +18,20 @@ pub(super) const RECORD: Record = Record {
     manual: &catalogue::HDFS,
     gauge: None,
     demotes_late: false,
-    quirks: super::record::plain,
+    quirks: record::plain,
     has_pipeline: true,
     has_status_check: false,
     caveat: |_, _| None,
     is_caveat_known: false,
     assumptions: &[],
     config: &ConfigFiles::NONE,
-    ways: &Ways {
-        decider: Some("the NameNode"),
-        // A run follows a single block.
-        layout: Layout::Partitioned(|_, _| [("place", "hdfs"), ("level", "one")].into(), None),
-        ..Ways::PLAIN
-    },
+    decider: Some("the NameNode"),
+    client_timeout: |_| None,
+    voters: |_| None,
+    has_masters: false,
+    // A run follows a single block.
+    layout: Layout::Partitioned(|_, _| [("place", "hdfs"), ("level", "one")].into(), None),
+    consensus: None,
 };
 
 static HDFS: System = System {

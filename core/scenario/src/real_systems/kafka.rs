@@ -3,7 +3,7 @@
 use super::{
     Chosen, Protocol, System, SystemSetting, Values, Words, catalogue,
     config_file::{ConfigFile, ConfigFiles, ConfigLine, Fixed, Home, LineEffect, Nearest},
-    record::{Fields, Layout, Record, Ways},
+    record::{Fields, Layout, Record},
 };
 use crate::{
     failure_detector::Detector,
@@ -30,13 +30,13 @@ pub(super) const RECORD: Record = Record {
     is_caveat_known: false,
     assumptions: &[],
     config: &FILES,
-    ways: &Ways {
-        decider: Some("the controller"),
-        // request.timeout.ms
-        client_timeout: |_| Some("30s"),
-        layout: Layout::Partitioned(layout, Some(4)),
-        ..Ways::PLAIN
-    },
+    decider: Some("the controller"),
+    // request.timeout.ms
+    client_timeout: |_| Some("30s"),
+    voters: |_| None,
+    has_masters: false,
+    layout: Layout::Partitioned(layout, Some(4)),
+    consensus: None,
 };
 
 static KAFKA: System = System {

@@ -19,7 +19,7 @@ fn level(chosen: &Chosen, mode: &Mode) -> &'static str {
     match (chosen.system().protocol, mode.leader.ack.waits) {
         (Protocol::Elected(Algorithm::Raft, _), _) => "raft",
         (Protocol::Elected(..), _) => "quorum",
-        _ if (chosen.system().ways().voters)(chosen).is_some() => "quorum",
+        _ if chosen.voters().is_some() => "quorum",
         _ if mode.leader.give_up_ns.is_some() => "one",
         (_, Waits::Any(1) | Waits::AnyOf(1, _) | Waits::FirstOf(1, _)) => "two",
         (_, Waits::Any(2) | Waits::AnyOf(2, _) | Waits::FirstOf(2, _)) => "three",
@@ -49,7 +49,7 @@ impl Scenario {
                 || self.shows(Pane::Load)
                 || !has_events && !self.shows_time() && chosen.system().has_leader());
         let (nodes, slots) = (cluster.nodes().len(), ("scheme", String::from("slots")));
-        match chosen.system().ways().layout {
+        match chosen.system().layout() {
             Layout::Partitioned(fields, least) => {
                 let fields = fields(chosen, cluster).into_iter().map(|(key, value)| (key, value.into()));
                 let has_room = least.is_some_and(|least| nodes >= least);

@@ -5,7 +5,7 @@ use super::{
     Chosen, Protocol, System, SystemSetting, Values, Words, catalogue,
     config_file::{ConfigFiles, Fixed},
     mysql::{self, BINLOG_FORMAT, fail_over, replicate},
-    record::{Record, Ways},
+    record::{self, Layout, Record},
 };
 use crate::{
     metrics::Gauge,
@@ -28,7 +28,12 @@ pub(super) const RECORD: Record = Record {
         "This assumes sync_binlog = 1. With MariaDB’s default of 0, confirmed writes can be lost.",
     )],
     config: &FILES,
-    ways: &Ways::sql("MaxScale"),
+    decider: Some("MaxScale"),
+    client_timeout: record::sql_timeout,
+    voters: |_| None,
+    has_masters: false,
+    layout: Layout::Whole,
+    consensus: None,
 };
 
 static MARIADB: System = System {

@@ -51,7 +51,6 @@ pub use alike::{alike, replicas_in_one_dc};
 pub use chosen::Chosen;
 pub use config_file::{ConfigFile, ConfigLine, LineEffect, UnnamedSetting};
 pub use differences::{DIFFERENCES, Difference};
-pub use elected::ELECTED;
 pub use incident::Incident;
 pub use multi_leader::{CASSANDRA_IN_TWO_DCS, MULTI_LEADER, multi_leader_manual};
 pub use system::{Manual, Protocol, Source, System, SystemSetting, Values};
@@ -60,12 +59,13 @@ use crate::{
     metrics::Gauge,
     protocol::{
         Behaviour,
-        leader_follower::{Quirks, Rules},
+        leader_follower::{Quirks, Rules, Voters},
     },
 };
 use config_file::ConfigFiles;
-use record::{Record, Ways, column};
+use record::{Consensus, Layout, Record, column};
 
+/// The systems that elect their leaders come last.
 const RECORDS: &[Record] = &[
     postgresql::RECORD,
     mysql::RECORD,
@@ -86,26 +86,43 @@ const RECORDS: &[Record] = &[
     dynamo::RECORD,
     vitess::RECORD,
     postgresql_logical::RECORD,
+    elected::etcd::RECORD,
+    elected::zookeeper::RECORD,
+    elected::cockroachdb::RECORD,
+    elected::tidb::RECORD,
+    elected::spanner::RECORD,
+    elected::dynamodb::RECORD,
 ];
 
+/// The system of each record.
+static WITH_RECORD: &[&System] = column!(RECORDS.system);
+
+const FIRST_ELECTED: usize = {
+    let mut at = 0;
+    while RECORDS[at].consensus.is_none() {
+        at += 1;
+    }
+    at
+};
+
 /// The systems, in the order in which the page lists them.
-pub static SYSTEMS: &[&System] = column!(RECORDS.system);
+pub static SYSTEMS: &[&System] = WITH_RECORD.split_at(FIRST_ELECTED).0;
+
+/// The systems whose servers elect their leaders, with Raft, Paxos or Zab.
+pub static ELECTED: &[&System] = WITH_RECORD.split_at(FIRST_ELECTED).1;
 
 #[cfg(test)]
 mod tests;
 
 impl System {
-    /// This system's entry in a column of the records. `None` for a system with several leaders or elected ones.
+    /// This system's entry in a column of the records. `None` for a system with several leaders.
     fn entry<T: Copy>(&self, column: &[T]) -> Option<T> {
-        column.get(SYSTEMS.iter().position(|system| *system == self)?).copied()
+        column.get(WITH_RECORD.iter().position(|system| *system == self)?).copied()
     }
 
     pub fn manual(&self) -> &'static Manual {
         let manuals = column!(RECORDS.manual);
-        multi_leader_manual(self)
-            .or_else(|| elected::manual(self))
-            .or_else(|| self.entry(manuals))
-            .unwrap_or(manuals[0])
+        multi_leader_manual(self).or_else(|| self.entry(manuals)).unwrap_or(manuals[0])
     }
 
     /// The example that its incidents are variations of. `None` if they run on the page "Real systems".
@@ -151,8 +168,20 @@ impl System {
         assumptions.iter().find(|(id, _)| *id == incident.id).map(|(_, sentence)| *sentence)
     }
 
-    fn ways(&self) -> &'static Ways {
-        elected::ways(self).or_else(|| self.entry(column!(RECORDS.ways))).unwrap_or(&Ways::PLAIN)
+    fn decider(&self) -> Option<&'static str> {
+        self.entry(column!(RECORDS.decider))?
+    }
+
+    fn has_masters(&self) -> bool {
+        self.entry(column!(RECORDS.has_masters)) == Some(true)
+    }
+
+    fn layout(&self) -> Layout {
+        self.entry(column!(RECORDS.layout)).unwrap_or(Layout::Given)
+    }
+
+    fn consensus(&self) -> Consensus {
+        self.entry(column!(RECORDS.consensus)).flatten().unwrap_or(Consensus::PLAIN)
     }
 
     fn config(&self) -> &'static ConfigFiles {
@@ -186,6 +215,17 @@ impl Chosen {
                 ..Quirks::PLAIN
             },
         }
+    }
+
+    /// How long its usual driver waits for an answer, if [`System::cluster`] doesn't say so.
+    #[doc(hidden)]
+    pub fn client_timeout(&self) -> Option<&'static str> {
+        self.system().entry(column!(RECORDS.client_timeout))?(self)
+    }
+
+    /// The servers that elect its leader instead of the monitor.
+    fn voters(&self) -> Option<Voters> {
+        self.system().entry(column!(RECORDS.voters))?(self)
     }
 
     /// A warning if the settings can lose or block writes in a way that a run may not show. `servers` includes the leader.

@@ -3,7 +3,7 @@
 use super::{
     Chosen, Protocol, System, SystemSetting, Values, Words, catalogue,
     config_file::{ConfigFile, ConfigFiles, Fixed, LineEffect},
-    record::{Layout, Record, Ways},
+    record::{Layout, Record},
 };
 use crate::{
     failure_detector::Detector,
@@ -27,14 +27,13 @@ pub(super) const RECORD: Record = Record {
     is_caveat_known: false,
     assumptions: &[],
     config: &FILES,
-    ways: &Ways {
-        decider: Some("the operator"),
-        // The driver has no timeout, but closes its connections once a check of the server has timed out.
-        client_timeout: |_| Some("20s"),
-        voters: |_| Some(Voters::Members),
-        layout: Layout::Whole,
-        ..Ways::PLAIN
-    },
+    decider: Some("the operator"),
+    // The driver has no timeout, but closes its connections once a check of the server has timed out.
+    client_timeout: |_| Some("20s"),
+    voters: |_| Some(Voters::Members),
+    has_masters: false,
+    layout: Layout::Whole,
+    consensus: None,
 };
 
 static MONGODB: System = System {

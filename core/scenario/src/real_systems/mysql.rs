@@ -3,7 +3,7 @@
 use super::{
     Chosen, Protocol, System, SystemSetting, Values, Words, catalogue,
     config_file::{ConfigFiles, Fixed, Home},
-    record::{Record, Ways},
+    record::{self, Layout, Record},
 };
 use crate::{
     failure_detector::Detector,
@@ -47,7 +47,12 @@ pub(super) const RECORD: Record = Record {
     is_caveat_known: false,
     assumptions: &[],
     config: &FILES,
-    ways: &Ways::sql("Orchestrator"),
+    decider: Some("Orchestrator"),
+    client_timeout: record::sql_timeout,
+    voters: |_| None,
+    has_masters: false,
+    layout: Layout::Whole,
+    consensus: None,
 };
 
 static MYSQL: System = System {

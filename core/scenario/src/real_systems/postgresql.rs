@@ -3,7 +3,7 @@
 use super::{
     Chosen, Protocol, System, SystemSetting, Values, Words, catalogue,
     config_file::{ConfigFile, ConfigFiles, Fixed, Home, LineEffect},
-    record::{Record, Ways},
+    record::{self, Layout, Record},
 };
 use crate::{
     failure_detector::Detector,
@@ -34,7 +34,12 @@ pub(super) const RECORD: Record = Record {
     is_caveat_known: true,
     assumptions: &[],
     config: &FILES,
-    ways: &Ways::sql("etcd"),
+    decider: Some("etcd"),
+    client_timeout: record::sql_timeout,
+    voters: |_| None,
+    has_masters: false,
+    layout: Layout::Whole,
+    consensus: None,
 };
 
 static POSTGRESQL: System = System {

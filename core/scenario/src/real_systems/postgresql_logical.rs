@@ -3,7 +3,7 @@
 use super::{
     Chosen, Protocol, System, SystemSetting, Values, Words, catalogue,
     config_file::ConfigFiles,
-    record::{self, Record, Ways},
+    record::{self, Layout, Record},
 };
 use crate::{
     failure_detector::Detector,
@@ -26,7 +26,12 @@ pub(super) const RECORD: Record = Record {
     is_caveat_known: false,
     assumptions: &[],
     config: &ConfigFiles::NONE,
-    ways: &Ways::sql("etcd"),
+    decider: Some("etcd"),
+    client_timeout: record::sql_timeout,
+    voters: |_| None,
+    has_masters: false,
+    layout: Layout::Whole,
+    consensus: None,
 };
 
 static LOGICAL: System = System {

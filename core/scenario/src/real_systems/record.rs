@@ -5,7 +5,7 @@ use crate::{
     failure_detector::Detector,
     metrics::Gauge,
     protocol::{
-        consensus,
+        consensus::Habits,
         leader_follower::{Quirks, Rules, Voters},
     },
     scenario::Cluster,
@@ -34,11 +34,6 @@ pub(super) struct Record {
     /// Assumptions of runs that differ from the real defaults. Each entry is (incident, sentence).
     pub(super) assumptions: &'static [(&'static str, &'static str)],
     pub(super) config: &'static ConfigFiles,
-    pub(super) ways: &'static Ways,
-}
-
-/// What a system's name brings besides its rules. Systems that elect their leaders have this too.
-pub(super) struct Ways {
     /// The real name of what replaces a leader, as it stands in a sentence: "the controller".
     pub(super) decider: Option<&'static str>,
     /// How long its usual driver waits for an answer, if [`System::cluster`] doesn't say so.
@@ -48,8 +43,22 @@ pub(super) struct Ways {
     /// True if the masters of all shards decide together.
     pub(super) has_masters: bool,
     pub(super) layout: Layout,
+    /// Set if its servers run Raft, Paxos or Zab.
+    pub(super) consensus: Option<Consensus>,
+}
+
+/// How a system that elects its leaders differs from its algorithm.
+#[derive(Clone, Copy)]
+pub(super) struct Consensus {
     /// It gets the client's timeout in ns.
-    pub(super) in_consensus: fn(u64) -> consensus::Habits,
+    pub(super) habits: fn(u64) -> Habits,
+    /// Says why the real system wouldn't start with this combination of settings.
+    pub(super) refusal: fn(&Chosen) -> Option<&'static str>,
+}
+
+impl Consensus {
+    /// A system that follows its algorithm and nothing else.
+    pub(super) const PLAIN: Consensus = Consensus { habits: |_| Habits::default(), refusal: |_| None };
 }
 
 pub(super) type Fields = Vec<(&'static str, &'static str)>;
@@ -64,20 +73,40 @@ pub(super) enum Layout {
     Partitioned(fn(&Chosen, &Cluster) -> Fields, Option<usize>),
 }
 
-impl Ways {
-    pub(super) const PLAIN: Ways = Ways {
-        decider: None,
-        client_timeout: |_| None,
-        voters: |_| None,
-        has_masters: false,
-        layout: Layout::Given,
-        in_consensus: |_| consensus::Habits::default(),
-    };
-
-    /// A SQL database. Its drivers wait for as long as TCP does, and a minute outlasts a failover.
-    pub(super) const fn sql(decider: &'static str) -> Ways {
-        Ways { decider: Some(decider), client_timeout: |_| Some("60s"), layout: Layout::Whole, ..Ways::PLAIN }
+impl Record {
+    /// A system that elects its leaders. It has no monitor and no followers, so most fields don't apply to it.
+    pub(super) const fn elected(
+        system: &'static System,
+        manual: &'static Manual,
+        layout: Layout,
+        consensus: Consensus,
+    ) -> Record {
+        Record {
+            system,
+            manual,
+            gauge: None,
+            demotes_late: false,
+            quirks: |_, _| Quirks::PLAIN,
+            has_pipeline: false,
+            has_status_check: false,
+            caveat: |_, _| None,
+            is_caveat_known: false,
+            assumptions: &[],
+            config: &ConfigFiles::NONE,
+            decider: None,
+            client_timeout: |_| None,
+            voters: |_| None,
+            has_masters: false,
+            layout,
+            consensus: Some(consensus),
+        }
     }
+}
+
+/// The drivers of SQL databases wait for as long as TCP does, and a minute outlasts a failover.
+#[expect(clippy::unnecessary_wraps, reason = "it is a `Record::client_timeout`")]
+pub(super) const fn sql_timeout(_: &Chosen) -> Option<&'static str> {
+    Some("60s")
 }
 
 /// The quirks of a system that the lab has no servers for, or that has no leader. Only its heartbeats follow its timeout.

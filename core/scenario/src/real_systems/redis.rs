@@ -3,7 +3,7 @@
 use super::{
     Chosen, Protocol, System, SystemSetting, Values, Words, catalogue,
     config_file::{ConfigFile, ConfigFiles, Home, LineEffect},
-    record::{Fields, Layout, Record, Ways},
+    record::{Fields, Layout, Record},
 };
 use crate::{
     failure_detector::Detector,
@@ -116,7 +116,12 @@ pub(super) const RECORD: Record = Record {
     is_caveat_known: false,
     assumptions: &[],
     config: &FILES,
-    ways: &SENTINEL_WAYS,
+    decider: Some("Sentinel"),
+    client_timeout,
+    voters: |chosen| (chosen.get("sen") == "together").then_some(Voters::Sentinels),
+    has_masters: false,
+    layout: Layout::Whole,
+    consensus: None,
 };
 
 pub(super) const CLUSTER_RECORD: Record = Record {
@@ -131,7 +136,12 @@ pub(super) const CLUSTER_RECORD: Record = Record {
     is_caveat_known: false,
     assumptions: &[],
     config: &CLUSTER_FILES,
-    ways: &CLUSTER_WAYS,
+    decider: Some("the other masters"),
+    client_timeout,
+    voters: |_| None,
+    has_masters: true,
+    layout: Layout::Partitioned(layout, Some(6)),
+    consensus: None,
 };
 
 pub(super) const VALKEY_RECORD: Record = Record {
@@ -146,23 +156,12 @@ pub(super) const VALKEY_RECORD: Record = Record {
     is_caveat_known: false,
     assumptions: &[],
     config: &FILES,
-    ways: &SENTINEL_WAYS,
-};
-
-const SENTINEL_WAYS: Ways = Ways {
     decider: Some("Sentinel"),
+    client_timeout,
     voters: |chosen| (chosen.get("sen") == "together").then_some(Voters::Sentinels),
+    has_masters: false,
     layout: Layout::Whole,
-    client_timeout,
-    ..Ways::PLAIN
-};
-
-const CLUSTER_WAYS: Ways = Ways {
-    decider: Some("the other masters"),
-    has_masters: true,
-    layout: Layout::Partitioned(layout, Some(6)),
-    client_timeout,
-    ..Ways::PLAIN
+    consensus: None,
 };
 
 /// A client that sends WAIT is more patient than WAIT itself.

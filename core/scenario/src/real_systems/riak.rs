@@ -3,7 +3,7 @@
 use super::{
     Chosen, Protocol, System, SystemSetting, Values, Words, catalogue,
     config_file::ConfigFiles,
-    record::{Record, Ways},
+    record::{self, Layout, Record},
 };
 use crate::{
     protocol::leaderless::{Conflict, Gossip, Hints, ReadRepair, Repair, Rules},
@@ -18,14 +18,19 @@ pub(super) const RECORD: Record = Record {
     manual: &catalogue::RIAK,
     gauge: None,
     demotes_late: false,
-    quirks: super::record::plain,
+    quirks: record::plain,
     has_pipeline: false,
     has_status_check: false,
     caveat: |_, _| None,
     is_caveat_known: false,
     assumptions: &[],
     config: &ConfigFiles::NONE,
-    ways: &Ways::PLAIN,
+    decider: None,
+    client_timeout: |_| None,
+    voters: |_| None,
+    has_masters: false,
+    layout: Layout::Given,
+    consensus: None,
 };
 
 static RIAK: System = System {

@@ -4,7 +4,7 @@ use super::{
     Protocol, System, SystemSetting, Values, Words, cassandra, catalogue,
     config_file::ConfigFiles,
     cql,
-    record::{Record, Ways},
+    record::{self, Layout, Record},
 };
 use alloc::{string::ToString, vec};
 
@@ -13,14 +13,19 @@ pub(super) const RECORD: Record = Record {
     manual: &catalogue::SCYLLADB,
     gauge: None,
     demotes_late: false,
-    quirks: super::record::plain,
+    quirks: record::plain,
     has_pipeline: false,
     has_status_check: false,
     caveat: cassandra::caveat,
     is_caveat_known: false,
     assumptions: &[],
     config: &FILES,
-    ways: &Ways::PLAIN,
+    decider: None,
+    client_timeout: |_| None,
+    voters: |_| None,
+    has_masters: false,
+    layout: Layout::Given,
+    consensus: None,
 };
 
 static SCYLLADB: System = System {

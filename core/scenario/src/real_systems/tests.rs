@@ -9,6 +9,12 @@ fn scenario(address: &str) -> Scenario {
 }
 
 #[test]
+fn the_systems_that_elect_their_leaders_are_listed_apart() {
+    let is_elected = |system: &&System| matches!(system.protocol, Protocol::Elected(..));
+    assert!(ELECTED.iter().all(is_elected) && !SYSTEMS.iter().any(is_elected));
+}
+
+#[test]
 fn every_table_is_complete() {
     for (at, system) in SYSTEMS.iter().enumerate() {
         assert!(SYSTEMS[..at].iter().all(|other| other.id != system.id), "{}", system.id);

@@ -3,7 +3,7 @@
 use super::{
     Chosen, Protocol, System, SystemSetting, Values, Words, catalogue,
     config_file::ConfigFiles,
-    record::{self, Layout, Record, Ways},
+    record::{self, Layout, Record},
 };
 use crate::{
     failure_detector::Detector,
@@ -24,7 +24,12 @@ pub(super) const RECORD: Record = Record {
     is_caveat_known: false,
     assumptions: &[],
     config: &ConfigFiles::NONE,
-    ways: &Ways { layout: Layout::Given, ..Ways::sql("VTOrc") },
+    decider: Some("VTOrc"),
+    client_timeout: record::sql_timeout,
+    voters: |_| None,
+    has_masters: false,
+    layout: Layout::Given,
+    consensus: None,
 };
 
 static VITESS: System = System {

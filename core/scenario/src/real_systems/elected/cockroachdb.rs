@@ -3,15 +3,21 @@
 use super::{ranges, replicas};
 use crate::{
     protocol::consensus::{Algorithm, Habits},
-    real_systems::{Protocol, System, Words, record::Ways},
+    real_systems::{
+        Protocol, System, Words, catalogue,
+        record::{Consensus, Layout, Record},
+    },
     util::SECOND_NS,
 };
 
-/// A node drains its leases before it stops.
-pub(super) const WAYS: Ways =
-    Ways { in_consensus: |_| Habits { hands_over: true, ..Habits::default() }, ..Ways::PLAIN };
+pub(in crate::real_systems) const RECORD: Record =
+    Record::elected(&SYSTEM, &catalogue::COCKROACHDB, Layout::Given, CONSENSUS);
 
-pub(super) static SYSTEM: System = System {
+/// A node drains its leases before it stops.
+const CONSENSUS: Consensus =
+    Consensus { habits: |_| Habits { hands_over: true, ..Habits::default() }, ..Consensus::PLAIN };
+
+static SYSTEM: System = System {
     id: "cockroachdb",
     name: "CockroachDB",
     versions: &["25.2"],

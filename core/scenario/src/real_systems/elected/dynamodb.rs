@@ -3,11 +3,17 @@
 use super::fields;
 use crate::{
     protocol::consensus::Algorithm,
-    real_systems::{Protocol, System, SystemSetting, Values, Words},
+    real_systems::{
+        Protocol, System, SystemSetting, Values, Words, catalogue,
+        record::{Consensus, Layout, Record},
+    },
     util::SECOND_NS,
 };
 
-pub(super) static SYSTEM: System = System {
+pub(in crate::real_systems) const RECORD: Record =
+    Record::elected(&SYSTEM, &catalogue::DYNAMODB_TABLE, Layout::Given, Consensus::PLAIN);
+
+static SYSTEM: System = System {
     id: "dynamodb-table",
     name: "DynamoDB in one region",
     versions: &[""],

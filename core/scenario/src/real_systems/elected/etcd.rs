@@ -4,25 +4,27 @@ use super::fields;
 use crate::{
     protocol::consensus::{Algorithm, Habits},
     real_systems::{
-        Chosen, Protocol, System, SystemSetting, Values, Words,
-        record::{Layout, Ways},
+        Chosen, Protocol, System, SystemSetting, Values, Words, catalogue,
+        record::{Consensus, Layout, Record},
     },
     util::SECOND_NS,
 };
 use alloc::format;
 
+pub(in crate::real_systems) const RECORD: Record =
+    Record::elected(&SYSTEM, &catalogue::ETCD, Layout::Whole, CONSENSUS);
+
 /// Its client has the keepalive of etcdctl.
-pub(super) const WAYS: Ways = Ways {
-    layout: Layout::Whole,
-    in_consensus: |_| Habits {
+const CONSENSUS: Consensus = Consensus {
+    habits: |_| Habits {
         ping_ns: Some([2 * SECOND_NS, 6 * SECOND_NS]),
         hands_over: true,
         checks_changes: true,
     },
-    ..Ways::PLAIN
+    refusal,
 };
 
-pub(super) static SYSTEM: System = System {
+static SYSTEM: System = System {
     id: "etcd",
     name: "etcd",
     versions: &["3.4", "3.5", "3.6"],
@@ -79,7 +81,7 @@ pub(super) static SYSTEM: System = System {
     },
 };
 
-pub(super) fn refusal(chosen: &Chosen) -> Option<&'static str> {
+fn refusal(chosen: &Chosen) -> Option<&'static str> {
     (chosen.number("et") < 5 * chosen.number("hb"))
         .then_some("etcd only starts if election-timeout is at least five times heartbeat-interval")
 }

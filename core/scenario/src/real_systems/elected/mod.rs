@@ -1,51 +1,17 @@
 //! Systems whose servers elect their leaders, with Raft, Paxos or Zab. Their incidents open in the playground.
 
-mod cockroachdb;
-mod dynamodb;
-mod etcd;
-mod spanner;
-mod tidb;
-mod zookeeper;
+pub(super) mod cockroachdb;
+pub(super) mod dynamodb;
+pub(super) mod etcd;
+pub(super) mod spanner;
+pub(super) mod tidb;
+pub(super) mod zookeeper;
 
-use super::{
-    Chosen, Manual, System, SystemSetting, Values, catalogue,
-    record::{Ways, column},
-};
+use super::{Chosen, SystemSetting, Values};
 use alloc::{
     string::{String, ToString},
     vec::Vec,
 };
-
-/// Says why the real system wouldn't start with this combination of settings.
-type Refusal = fn(&Chosen) -> Option<&'static str>;
-
-const RECORDS: &[(&System, &Manual, Option<Refusal>, &Ways)] = &[
-    (&etcd::SYSTEM, &catalogue::ETCD, Some(etcd::refusal), &etcd::WAYS),
-    (&zookeeper::SYSTEM, &catalogue::ZOOKEEPER, None, &zookeeper::WAYS),
-    (&cockroachdb::SYSTEM, &catalogue::COCKROACHDB, None, &cockroachdb::WAYS),
-    (&tidb::SYSTEM, &catalogue::TIDB, None, &Ways::PLAIN),
-    (&spanner::SYSTEM, &catalogue::SPANNER, None, &Ways::PLAIN),
-    (&dynamodb::SYSTEM, &catalogue::DYNAMODB_TABLE, None, &Ways::PLAIN),
-];
-
-pub static ELECTED: &[&System] = column!(RECORDS.0);
-
-pub(super) fn manual(system: &System) -> Option<&'static Manual> {
-    Some(column!(RECORDS.1)[position(system)?])
-}
-
-pub(super) fn ways(system: &System) -> Option<&'static Ways> {
-    Some(column!(RECORDS.3)[position(system)?])
-}
-
-/// See [`Refusal`].
-pub(super) fn refusal(chosen: &Chosen) -> Option<&'static str> {
-    column!(RECORDS.2)[position(chosen.system())?]?(chosen)
-}
-
-fn position(system: &System) -> Option<usize> {
-    ELECTED.iter().position(|other| *other == system)
-}
 
 type Fields = Vec<(&'static str, String)>;
 

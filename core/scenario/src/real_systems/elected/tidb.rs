@@ -3,12 +3,18 @@
 use super::{ranges, replicas};
 use crate::{
     protocol::consensus::Algorithm,
-    real_systems::{Protocol, System, SystemSetting, Values, Words},
+    real_systems::{
+        Protocol, System, SystemSetting, Values, Words, catalogue,
+        record::{Consensus, Layout, Record},
+    },
     util::SECOND_NS,
 };
 use alloc::format;
 
-pub(super) static SYSTEM: System = System {
+pub(in crate::real_systems) const RECORD: Record =
+    Record::elected(&SYSTEM, &catalogue::TIDB, Layout::Given, Consensus::PLAIN);
+
+static SYSTEM: System = System {
     id: "tidb",
     name: "TiDB",
     versions: &["8.5"],

@@ -4,24 +4,26 @@ use super::fields;
 use crate::{
     protocol::consensus::{Algorithm, Habits},
     real_systems::{
-        Protocol, System, SystemSetting, Values, Words,
-        record::{Layout, Ways},
+        Protocol, System, SystemSetting, Values, Words, catalogue,
+        record::{Consensus, Layout, Record},
     },
     util::SECOND_NS,
 };
 use alloc::format;
 
+pub(in crate::real_systems) const RECORD: Record =
+    Record::elected(&SYSTEM, &catalogue::ZOOKEEPER, Layout::Whole, CONSENSUS);
+
 /// The client's timeout stands for that of its session.
-pub(super) const WAYS: Ways = Ways {
-    layout: Layout::Whole,
-    in_consensus: |timeout_ns| {
+const CONSENSUS: Consensus = Consensus {
+    habits: |timeout_ns| {
         let third_ns = (timeout_ns / 3).max(SECOND_NS);
         Habits { ping_ns: Some([third_ns, 2 * third_ns]), ..Habits::default() }
     },
-    ..Ways::PLAIN
+    ..Consensus::PLAIN
 };
 
-pub(super) static SYSTEM: System = System {
+static SYSTEM: System = System {
     id: "zookeeper",
     name: "ZooKeeper",
     versions: &["3.8", "3.9"],
