@@ -215,3 +215,6 @@ pub(crate) fn with_data(program: &[u8], segments: &[Segment<'_>]) -> Result<Vec<
     MoreData(segments).parse_core_module(&mut module, Parser::new(0), program)?;
     Ok(module.finish())
 }
+
+#[cfg(test)]
+mod tests;
