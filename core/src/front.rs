@@ -11,7 +11,7 @@ use core::{fmt, time::Duration};
 use quorate_causes::causes::{Review, observer_of, review};
 use quorate_model::{
     consistency::Verdict,
-    results::{Engines, Play, Run},
+    results::{Engines, Run, Runner},
     scenario::{Edit, Scenario},
     trace::{Ended, Names, OpAt, OpKind, Outcome, Trace},
 };
@@ -25,7 +25,7 @@ pub fn run(text: &str) -> Result<Report, Error> {
     };
     let is_played =
         scenario.experiment().traits().is_simulated() || !scenario.experiment().script().is_empty();
-    let count = if is_played { Play::setups(&scenario) } else { 0 };
+    let count = if is_played { Runner::setups(&scenario) } else { 0 };
     let setups = (0..count).map(|at| Setup::new(&scenario, at)).collect::<Result<_, _>>().map_err(Error)?;
     let narration = scenario.narration();
     let Review { are_met, instead, .. } = review(&observer_of, &scenario);
@@ -109,7 +109,7 @@ pub struct Setup {
 
 impl Setup {
     fn new(scenario: &Scenario, at: usize) -> Result<Self, String> {
-        let play = Play::new(scenario, at)?;
+        let play = Runner::new(scenario, at)?;
         let played = play.run()?.named(&play);
         let (trace, names) = (played.trace(), Names::new(played.trace()));
         if trace.ended == Ended::Steps {

@@ -4,7 +4,7 @@ use crate::call::{Answer, answer, read_optional, read_output};
 use crate::error::{ApiError, ErrorCode, nearest};
 use crate::read_cluster::ClusterOutput;
 use crate::value::Value;
-use quorate_model::real_systems::{Chosen, ConfigFile, LineEffect, SYSTEMS, find};
+use quorate_model::real_systems::{ConfigFile, LineEffect, SYSTEMS, SystemConfig, find};
 use quorate_model::{
     scenario::default_behaviour,
     util::{Named, either},
@@ -72,7 +72,7 @@ fn read(text: &str, options: &ReadConfigOptions) -> Result<ConfigReading, ApiErr
             ApiError::about(ErrorCode::Word, &Value::Text(id.into()), &format!("is not {}", either(&ids)));
         ApiError { hint: nearest(id, &ids).map(Into::into), ..error.at("system") }
     })?;
-    let file = ConfigFile::read_paste(&[], text, &Chosen::new(system));
+    let file = ConfigFile::read_paste(&[], text, &SystemConfig::new(system));
     let ([system, settings], model) = (file.chosen.address(), default_behaviour(true).id());
     let address = format!("v=1&s=crash-modes&modes=1&model={model}&sys={system}&set={settings}");
     let (mut used, mut ignored, mut problems) = (Vec::new(), Vec::new(), Vec::new());

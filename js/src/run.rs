@@ -27,7 +27,7 @@ use quorate_figures::{
 use quorate_js_keys::words;
 use quorate_model::results::Run;
 use quorate_model::{
-    results::{Play, Played},
+    results::{Played, Runner},
     scenario::{Pane, Scenario},
     trace::{Ended, Trace},
     util::{Digest, limit},
@@ -200,10 +200,10 @@ impl SimulatedMode {
             let cause = "has no replication to simulate: add repl=leader, and a script such as do=1.put.x.1";
             return Err(refused(of_view.unwrap_or(cause)));
         }
-        let modes = Play::setups(&scenario) as u32;
+        let modes = Runner::setups(&scenario) as u32;
         let mode = options.mode.as_ref().map_or(Ok(1), |mode| mode.integer(1..=modes));
         let mode = mode.map_err(|error| error.at("mode"))?;
-        let simulation = Play::new(&scenario, mode as usize - 1)
+        let simulation = Runner::new(&scenario, mode as usize - 1)
             .and_then(|play| play.run())
             .map_err(|cause| refused(of_view.unwrap_or(&cause)))?;
         Ok(SimulatedMode { scenario, mode, simulation, warnings })
@@ -220,13 +220,13 @@ impl RunResult {
         let simulation = Rc::new(simulation);
         let trace = simulation.trace();
         let fates = simulation.fates();
-        let verdicts = Play::new(&scenario, mode as usize - 1)
+        let verdicts = Runner::new(&scenario, mode as usize - 1)
             .map(|play| play.verdicts(&simulation))
             .unwrap_or_default();
         Ok(RunResult {
             address: scenario.address(),
             mode,
-            modes: Play::setups(&scenario) as u32,
+            modes: Runner::setups(&scenario) as u32,
             digest: format!("{:016x}", Digest::of(trace).value()),
             end: trace.end_ns.into(),
             ended: trace.ended.into(),

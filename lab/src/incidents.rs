@@ -9,7 +9,7 @@ use crate::{
     take::Take,
 };
 use quorate_model::{
-    real_systems::{Chosen, Incident, System},
+    real_systems::{Incident, System, SystemConfig},
     trace::Outcome,
 };
 use std::fmt::Write;
@@ -28,7 +28,7 @@ const FATES: [((Outcome, bool), &str); 4] = [
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Recording {
     /// The version and the settings that it was recorded for.
-    pub chosen: Chosen,
+    pub chosen: SystemConfig,
     /// The first take.
     pub take: Take,
     pub takes: usize,
@@ -113,7 +113,7 @@ impl Recording {
             seen: Seen { requests: items(requests, read_request)?, reigns: items(reigns, read_reign)? },
             contents: items(contents, |words| Some(((*words.first()?).into(), (*words.get(1)?).into())))?,
         };
-        let chosen = Chosen::new(system).in_version(release).ok()?.with_settings(settings);
+        let chosen = SystemConfig::new(system).in_version(release).ok()?.with_settings(settings);
         Some(Recording { chosen, take, takes: takes.parse().ok()? })
     }
 }

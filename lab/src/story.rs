@@ -8,7 +8,7 @@ use crate::{
 };
 use quorate_cases::{Case, varied};
 use quorate_model::{
-    protocol::Behaviour, real_systems::System, results::Play, scenario::Scenario, trace::EventKind,
+    protocol::Behaviour, real_systems::System, results::Runner, scenario::Scenario, trace::EventKind,
 };
 use quorate_notation::notation::from_text;
 use std::{
@@ -146,7 +146,7 @@ impl Story {
     }
 
     pub fn simulated(&self) -> Result<Seen, String> {
-        let played = Play::new(&self.scenario, 0)?.run_checked()?;
+        let played = Runner::new(&self.scenario, 0)?.run_checked()?;
         let (trace, mut lost) = (played.trace(), played.fates().lost);
         if played.elections().is_some() {
             return Ok(Seen::simulated(trace, &lost, true));

@@ -6,14 +6,14 @@ use quorate_figures::picture::to_html;
 use quorate_figures::view::{Entry, Results, View};
 use quorate_figures::{Shared, catalog, text::anchor};
 use quorate_model::results::Run;
-use quorate_model::scenario::{Preset, Theme, Topic, preset};
+use quorate_model::scenario::{Example, Theme, Topic, preset};
 
 use crate::frame::Templates;
 use crate::path::poster;
 use crate::{Outcome, Page};
 
 pub(crate) fn page(templates: &Templates) -> Outcome<Page> {
-    let row = |preset: &'static Preset| {
+    let row = |preset: &'static Example| {
         context! { id => preset.id, title => preset.title, about => preset.about }
     };
     let group = |topic: &Topic| {
@@ -37,18 +37,18 @@ pub(crate) fn page(templates: &Templates) -> Outcome<Page> {
 }
 
 /// An example with its first view.
-pub(crate) struct Example {
-    preset: &'static Preset,
+pub(crate) struct ExamplePage {
+    preset: &'static Example,
     view: &'static View,
     results: Results,
 }
 
-impl Example {
-    pub(crate) fn all() -> impl Iterator<Item = Example> {
+impl ExamplePage {
+    pub(crate) fn all() -> impl Iterator<Item = ExamplePage> {
         preset::all().filter_map(|preset| {
             let run = Shared::new(Run::new(preset.scenario().opened()));
             let view = catalog::shown_views(run.scenario()).next()?;
-            Some(Example { preset, view, results: catalog::results_for(run) })
+            Some(ExamplePage { preset, view, results: catalog::results_for(run) })
         })
     }
 

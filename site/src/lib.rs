@@ -23,7 +23,7 @@ mod sources;
 mod systems;
 mod tools;
 
-use examples::Example;
+use examples::ExamplePage;
 use frame::Templates;
 use markdown::Document;
 use minijinja::{Value, context};
@@ -66,7 +66,7 @@ pub fn files(site: Option<&str>) -> Outcome<Vec<File>> {
     if let (Some(site), Some(guide)) = (site, pages.iter_mut().find(|page| page.path == "embedding/")) {
         guide.html = published_at(&guide.html, site.trim_end_matches('/'));
     }
-    let examples: Vec<Example> = Example::all().collect();
+    let examples: Vec<ExamplePage> = ExamplePage::all().collect();
     let mut files = Vec::new();
     let mut add = |path: &str, text: String| files.push((path.to_owned(), text.into_bytes()));
     for page in &pages {
@@ -84,7 +84,7 @@ pub fn files(site: Option<&str>) -> Outcome<Vec<File>> {
     let Some(site) = site else { return Ok(files) };
     let site = site.trim_end_matches('/');
     let paths: Vec<String> =
-        pages.iter().map(|page| page.path.clone()).chain(examples.iter().map(Example::path)).collect();
+        pages.iter().map(|page| page.path.clone()).chain(examples.iter().map(ExamplePage::path)).collect();
     add("sitemap.xml", templates.fill("sitemap.xml", context! { site, paths })?);
     let lessons = path::newest()?;
     add("feed.xml", templates.fill("feed.xml", context! { site, lessons })?);
@@ -101,7 +101,7 @@ fn published_at(html: &str, site: &str) -> String {
 }
 
 #[cfg(feature = "previews")]
-fn previews(pages: &[Page], examples: &[Example]) -> Outcome<Vec<File>> {
+fn previews(pages: &[Page], examples: &[ExamplePage]) -> Outcome<Vec<File>> {
     let painter = preview::Painter::new()?;
     let (playground, posters) = preview::PLAYGROUND;
     let mut files = vec![(format!("{playground}preview.png"), painter.png(&preview::svg(&posters)?)?)];

@@ -9,8 +9,10 @@ use quorate_cases::Case;
 use quorate_figures::catalog;
 use quorate_figures::text::glossary::Term;
 use quorate_figures::text::in_words_of;
-use quorate_model::real_systems::{Chosen, ELECTED, Incident, MULTI_LEADER, SYSTEMS, System, all, placement};
-use quorate_model::scenario::{Pane, Preset, default_behaviour, preset};
+use quorate_model::real_systems::{
+    ELECTED, Incident, MULTI_LEADER, SYSTEMS, System, SystemConfig, all, placement,
+};
+use quorate_model::scenario::{Example, Pane, default_behaviour, preset};
 use quorate_model::util::Named;
 
 use crate::challenges::Posed;
@@ -35,7 +37,7 @@ pub(crate) fn index(pages: &[Page], lessons: &[Lesson], terms: &[Term], challeng
         .chain(challenges.iter().map(of_challenge))
         .collect();
     let system = |system: &'static System| {
-        let [sys, _] = Chosen::new(system).address();
+        let [sys, _] = SystemConfig::new(system).address();
         context! { id => system.id, name => system.name, sys }
     };
     context! { entries, systems => all().map(system).collect::<Vec<_>>() }
@@ -113,14 +115,14 @@ fn of_term(term: &Term) -> Value {
     entry("Term", &term.name, &markdown::to_text(&term.meaning), &address, &words)
 }
 
-fn of_example(preset: &'static Preset, cases: &[Case]) -> Value {
+fn of_example(preset: &'static Example, cases: &[Case]) -> Value {
     let address = format!("play/#{}", preset.scenario().opened().address());
     let asks = asks(cases.iter().find(|case| case.id() == preset.id));
     context! { asks, ..entry("Example", preset.title, preset.about, &address, &keywords(preset)) }
 }
 
 /// Extra search terms for an example: its topic, lesson and systems, and its id, which is often the name of an anomaly.
-fn keywords(preset: &'static Preset) -> String {
+fn keywords(preset: &'static Example) -> String {
     let scenario = preset.scenario();
     let traits = scenario.experiment().traits();
     let replicated = |has_leader: bool| {
@@ -164,7 +166,7 @@ fn of_system(system: &'static System, cases: &[Case]) -> Vec<Value> {
         link => link.trim_start_matches("../").into(),
     };
     let incident = |incident: &'static Incident| {
-        let chosen = Chosen::new(system).with_settings(incident.set);
+        let chosen = SystemConfig::new(system).with_settings(incident.set);
         let settings = chosen.changes().flat_map(|(name, value)| [name, value]);
         let words: Vec<&str> = [system.name, incident.id].into_iter().chain(settings).collect();
         let (kind, title) =

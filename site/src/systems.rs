@@ -5,7 +5,8 @@ use quorate_figures::picture::{Element, to_html};
 use quorate_figures::text::in_words_of;
 use quorate_figures::tool::tags::prose;
 use quorate_model::real_systems::{
-    CASSANDRA_IN_TWO_DCS, Chosen, ELECTED, Incident, MULTI_LEADER, Source, System, SystemSetting, Values, all,
+    CASSANDRA_IN_TWO_DCS, ELECTED, Incident, MULTI_LEADER, Source, System, SystemConfig, SystemSetting,
+    Values, all,
 };
 use quorate_model::{scenario::default_behaviour, util::Named};
 use quorate_tool_systems::systems;
@@ -31,7 +32,7 @@ pub(crate) fn page(templates: &Templates) -> Outcome<Page> {
 }
 
 fn reference(system: &'static System) -> Value {
-    let newest = Chosen::new(system);
+    let newest = SystemConfig::new(system);
     let setting = |setting: &'static SystemSetting| {
         let words = match &setting.values {
             Values::Words(words) => {

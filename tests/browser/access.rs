@@ -8,7 +8,7 @@ use quorate_figures::{
 };
 use quorate_model::{
     results::Run,
-    scenario::{Preset, parse, preset},
+    scenario::{Example, parse, preset},
 };
 use quorate_tests::webdriver::{Failure, Outcome, Theme};
 use serde_json::json;
@@ -26,7 +26,7 @@ const ILLEGIBLE: &str = "
         return texts.filter(([, box]) => box.width && (isCut(box) || texts.some(([, other]) => overlap(box, other))));
     })";
 
-fn of_racks() -> impl Iterator<Item = &'static Preset> {
+fn of_racks() -> impl Iterator<Item = &'static Example> {
     preset::all().filter(|preset| preset.scenario().shows_racks())
 }
 
@@ -37,7 +37,7 @@ fn faultless((width, height): (u32, u32), least_share: f64, theme: Theme) -> Out
     reader.size(width, height)?;
     reader.prefers(theme, true)?;
     let mut seen = BTreeSet::new();
-    for Preset { id, .. } in preset::all() {
+    for Example { id, .. } in preset::all() {
         reader.follow_here(&format!("v=1&s={id}"))?;
         let what = |failure| Failure::new(format!("{id} at {width}, {}: {failure:?}", theme.name()));
         reader.check().map_err(what)?;

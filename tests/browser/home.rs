@@ -1,6 +1,6 @@
 //! The home page and the page for choosing a design. Both respond before any WebAssembly has loaded.
 
-use quorate_model::{results::RaftRun, scenario::parse};
+use quorate_model::{results::ConsensusRun, scenario::parse};
 use quorate_tests::webdriver::{Outcome, Page, site};
 use serde_json::json;
 
@@ -166,7 +166,7 @@ fn simulated_writes(round_trips: [[u32; 3]; 3], leader: usize) -> Outcome<Vec<St
          &do=2000.put.x.1.c1.n1_4000.put.x.2.c2.n1_6000.put.x.3.c3.n1",
         links.join("_")
     );
-    let trace = RaftRun::new(&parse(&address).scenario, None)?.trace;
+    let trace = ConsensusRun::new(&parse(&address).scenario, None)?.trace;
     let times = trace.operations.iter().filter_map(|write| Some(write.end_ns? - write.start_ns));
     Ok(times.map(|ns| format!("{}\u{a0}ms", ns / 1_000_000)).collect())
 }

@@ -14,7 +14,7 @@ use quorate_model::{
     pbs::{Leg, Legs, Model, Sampling, TrialSettings},
     ranges::RangeRun,
     resharding::{self, MoveRun},
-    results::{FailureSets, RaftRun, Run, Simulation},
+    results::{ConsensusRun, FailureSets, Run, Simulation},
     scenario::{ClockStory, Keys, Pane, PlacementKind, Scenario, latency, parse, preset},
     sim::Route,
     transactions::PaymentRun,
@@ -254,7 +254,7 @@ const SINCE_1_1: [&str; 7] =
     ["paxos", "zab", "zookeeper-read", "some-keys", "more-leaders", "repair-load", "directory"];
 
 fn examples_of_1_0() -> impl Iterator<Item = Scenario> {
-    preset::all().filter(|it| !SINCE_1_1.contains(&it.id)).map(preset::Preset::scenario)
+    preset::all().filter(|it| !SINCE_1_1.contains(&it.id)).map(preset::Example::scenario)
 }
 
 fn paxos_zab_and_replicated_load_are_the_same_everywhere() {
@@ -263,7 +263,7 @@ fn paxos_zab_and_replicated_load_are_the_same_everywhere() {
         if scenario.shows(Pane::Load) {
             digest(&LoadRun::new(&scenario, &scenario.experiment().cases()[0]))
         } else {
-            digest(&RaftRun::new(&scenario, None).expect("an example runs").trace)
+            digest(&ConsensusRun::new(&scenario, None).expect("an example runs").trace)
         }
     }));
     assert_eq!(digest(&digests), 0xd9b7_2673_81a7_2043, "{:#018x}", digest(&digests));
@@ -286,7 +286,7 @@ fn hot_spots_and_ranges_are_the_same_everywhere() {
 fn elections_are_the_same_everywhere() {
     let examples = examples_of_1_0().filter(|it| it.shows(Pane::Raft));
     let traces: Vec<_> =
-        examples.filter_map(|it| RaftRun::new(&it, None).ok()).map(|run| digest(&run.trace)).collect();
+        examples.filter_map(|it| ConsensusRun::new(&it, None).ok()).map(|run| digest(&run.trace)).collect();
     assert_eq!(digest(&traces), 0x14b3_3dd0_1919_2f8a, "{:#018x}", digest(&traces));
 }
 
@@ -305,7 +305,7 @@ fn many_groups_are_the_same_everywhere() {
 
 fn clocks_give_the_same_timestamps_everywhere() {
     let mut digests = Vec::new();
-    for scenario in preset::all().map(preset::Preset::scenario).filter(|it| it.shows(Pane::Clocks)) {
+    for scenario in preset::all().map(preset::Example::scenario).filter(|it| it.shows(Pane::Clocks)) {
         digests.extend([false, true].map(|is_guarded| match scenario.clocks().story {
             ClockStory::Follower => digest(&FollowerRun::new(scenario.clocks(), is_guarded)),
             _ => digest(&ClusterRun::new(scenario.clocks(), is_guarded)),
@@ -316,7 +316,7 @@ fn clocks_give_the_same_timestamps_everywhere() {
 
 fn payments_are_the_same_everywhere() {
     let mut digests = Vec::new();
-    for scenario in preset::all().map(preset::Preset::scenario).filter(|it| it.shows(Pane::Commit)) {
+    for scenario in preset::all().map(preset::Example::scenario).filter(|it| it.shows(Pane::Commit)) {
         let methods = scenario.commit().story.methods().iter();
         digests.extend(methods.map(|method| digest(&PaymentRun::new(&scenario.payment(*method)))));
     }

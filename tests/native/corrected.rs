@@ -9,7 +9,7 @@ use quorate_lab::Story;
 use quorate_model::{
     consistency::{self, Guarantee},
     protocol::Behaviour,
-    real_systems::{Chosen, all},
+    real_systems::{SystemConfig, all},
     results::{Run, Simulation},
     scenario::{Edit, Scenario, parse},
     search::{Bounds, Question, search},
@@ -61,7 +61,7 @@ fn a_system_that_is_chosen_on_the_page_gets_version_5() {
     {
         let start = parse(&format!("v=1&{start}")).scenario;
         for system in all() {
-            let chosen = start.edited(&Edit::set("sys1", &Chosen::new(system).address()[0])).unwrap();
+            let chosen = start.edited(&Edit::set("sys1", &SystemConfig::new(system).address()[0])).unwrap();
             assert_eq!(chosen.experiment().behaviour(), Behaviour::V5, "{}", chosen.params());
             assert_eq!(chosen.probed(Vec::new(), 1, 1).experiment().behaviour(), Behaviour::V5);
         }

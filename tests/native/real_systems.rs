@@ -3,7 +3,7 @@
 use quorate_forecast::forecast::Forecast;
 use quorate_model::{
     consistency,
-    real_systems::{Chosen, SYSTEMS, find},
+    real_systems::{SYSTEMS, SystemConfig, find},
     results::Simulation,
     scenario::parse,
     trace::{EventKind, Outcome},
@@ -29,14 +29,14 @@ fn an_idempotent_producer_keeps_its_order_through_a_failover() {
 
 #[test]
 fn a_minimum_that_acks_1_ignores_gets_a_warning() {
-    let kafka = Chosen::new(find("kafka").unwrap());
+    let kafka = SystemConfig::new(find("kafka").unwrap());
     let warns = |settings| kafka.with_settings(settings).caveat(3).is_some_and(|it| it.contains("acks=1"));
     assert_eq!(["acks.1_mir.2", "acks.1", "mir.2"].map(warns), [true, false, false]);
 }
 
 #[test]
 fn only_strict_patroni_is_said_to_hang_without_its_last_standby() {
-    let postgresql = Chosen::new(find("postgresql").unwrap());
+    let postgresql = SystemConfig::new(find("postgresql").unwrap());
     let caveat = |settings| postgresql.with_settings(settings).caveat(2).unwrap();
     assert!(caveat("sm.quorum").contains("go on alone"));
     assert!(caveat("sm.quorum_strict.on").contains("they hang"));

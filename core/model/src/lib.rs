@@ -7,8 +7,8 @@
 
 extern crate alloc;
 
-pub mod fates;
 pub mod key_moves;
+pub mod partition_health;
 pub mod results;
 pub mod search;
 

@@ -1,9 +1,9 @@
 //! Real databases by name: their versions, their own settings, and how Quorate simulates them.
 
 pub use quorate_model::real_systems::{
-    CASSANDRA_IN_TWO_DCS, Chosen, ConfigFile, ConfigLine, DIFFERENCES, Difference, ELECTED, Incident,
-    LineEffect, MULTI_LEADER, Manual, Protocol, SYSTEMS, Source, System, SystemSetting, UnnamedSetting,
-    Values, Words, alike, all, find, multi_leader_manual,
+    CASSANDRA_IN_TWO_DCS, ConfigFile, ConfigLine, DIFFERENCES, Difference, ELECTED, Incident, LineEffect,
+    MULTI_LEADER, Manual, Protocol, SYSTEMS, Source, System, SystemConfig as Chosen, SystemSetting,
+    UnnamedSetting, Values, Words, alike, all, find, multi_leader_manual,
 };
 
 /// How real systems elect leaders.

@@ -2,18 +2,18 @@
 
 pub use quorate_model::scenario::{
     Alternative, Attachment, Backoff, Case, ClockOptions, ClockStory, Cluster, Code, Colour, CommitOptions,
-    CommitStory, Control, Cure, DataKind, Departure, Domain, Edit, Expectation, Expected, Experiment,
-    FailureRate, FailureRates, Family, Focus, ForecastOptions, Generated, GroupOptions, IndexKind, KeyLayout,
-    Keys, LatencySource, LinkRule, Load, LoadOptions, MemberChange, MemberPlan, MergeMethod, MergingOptions,
-    Method, Mode, MoveOptions, Nameable, Naming, Narration, Node, OfflineChange, OfflineEdit, OldTable,
-    OrderKey, Pane, Parsed, PlacementKind, Preset, Problem, QueryOptions, QueryPanel, RackLayout,
-    RaftOptions, RangeChange, RangeOptions, Replicas, Replication, ReplicationTraits, RequestOptions, Rule,
-    RuleId, RuleTopic, SETTINGS, Safeguard, Scenario, SchemeKind, ScriptLine, ServiceTime, Setting, Show,
-    StalenessOptions, Text, TextError, TextSize, Theme, TokenRule, TokenSpec, Topic, Trouble, Verb,
-    Verification, Vocabulary, latency, parse, parse_and_check_events,
+    CommitStory, Control, Cure, DataKind, Departure, Domain, Edit, Example as Preset, Expectation, Expected,
+    Experiment, FailureRate, FailureRates, Family, Focus, ForecastOptions, Generated, GroupOptions,
+    IndexKind, KeyLayout, Keys, LatencySource, LinkRule, Load, LoadOptions, MemberChange, MemberPlan,
+    MergeMethod, MergingOptions, Method, Mode, MoveOptions, Nameable, Naming, Narration, Node, OfflineChange,
+    OfflineEdit, OldTable, OrderKey, Pane, Parsed, PlacementKind, Problem, QueryOptions, QueryPanel,
+    RackLayout, RaftOptions, RangeChange, RangeOptions, Replicas, Replication, ReplicationTraits,
+    RequestOptions, Rule, RuleId, RuleTopic, SETTINGS, Safeguard, Scenario, SchemeKind, ScriptLine,
+    ServiceTime, Setting, Show, StalenessOptions, Text, TextError, TextSize, Theme, TokenRule, TokenSpec,
+    Topic, Trouble, Verb, Verification, Vocabulary, latency, parse, parse_and_check_events,
 };
 
 /// The ready-made examples.
 pub mod preset {
-    pub use quorate_model::scenario::preset::{Focus, Preset, Topic, all, blanks, find, first};
+    pub use quorate_model::scenario::preset::{Example as Preset, Focus, Topic, all, blanks, find, first};
 }

@@ -4,8 +4,8 @@ use crate::{Beat, BeatKind, Point, Story, Weight, facts::end_of, holdings::Chang
 use alloc::{vec, vec::Vec};
 use quorate_model::{
     trace::{
-        Actor, ActorAt, Arrival, EventKind, Keeps, Message, MessageAt, OpAt, OpKind, Operation, Outcome,
-        Topic, Trace,
+        Actor, ActorAt, Arrival, EventKind, Message, MessageAt, OpAt, OpKind, Operation, Outcome,
+        StorageKind, Topic, Trace,
     },
     util::{OrderBy, distinct},
 };
@@ -168,7 +168,7 @@ fn sending(trace: &Trace, op: OpAt) -> Vec<Beat> {
 
 /// The answers that a read without a leader counted.
 fn consulting(trace: &Trace, read: OpAt) -> Option<Beat> {
-    let served = trace.events_until_served(read).filter(|_| trace.keeps == Keeps::Versions)?;
+    let served = trace.events_until_served(read).filter(|_| trace.keeps == StorageKind::Versions)?;
     let (event, client) = (trace.events[served], trace.operation(read).client);
     let counted: Vec<&Message> = trace.answers(read, served).collect();
     let remote = messages(trace, read)
@@ -350,7 +350,7 @@ fn dropping(story: &Story, write: OpAt, changes: &[Change]) -> Vec<Beat> {
     };
     let drops: Vec<&Change> = changes
         .iter()
-        .filter(|it| !it.has_it && trace.keeps == Keeps::Log && !is_switch(it) && !is_back(it))
+        .filter(|it| !it.has_it && trace.keeps == StorageKind::Log && !is_switch(it) && !is_back(it))
         .collect();
     let Some(first) = drops.first() else { return Vec::new() };
     let next_ns = story.script.iter().map(|line| line.at_ns).find(|ns| *ns > first.at_ns).unwrap_or(u64::MAX);

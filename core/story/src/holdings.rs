@@ -4,8 +4,8 @@ use crate::{Story, facts::operations};
 use alloc::vec::Vec;
 use quorate_model::{
     protocol::consensus::{self, Payload},
-    results::{RaftRun, ServerState},
-    trace::{Actor, ActorAt, EventKind, Keeps, Moment, OpAt, Role, Running, Standing},
+    results::{ConsensusRun, ServerState},
+    trace::{Actor, ActorAt, EventKind, Moment, OpAt, Role, Running, Standing, StorageKind},
     util::OrderBy,
 };
 
@@ -49,7 +49,7 @@ impl Story {
     pub(crate) fn state(&self, moment: &Moment, node: ActorAt) -> NodeState {
         let replica = moment.replica(node, self.partition);
         let mut writes = self.writes(moment, node);
-        if self.trace().keeps == Keeps::Log {
+        if self.trace().keeps == StorageKind::Log {
             writes.drain(..writes.len().saturating_sub(1));
         }
         writes.order();
@@ -74,7 +74,7 @@ impl Story {
                 .map_or_else(Vec::new, |id| self.writes_of_server(run, run.state(id, moment.at_ns())));
         }
         let Some(actor) = moment.actor(node) else { return Vec::new() };
-        if trace.keeps != Keeps::Log {
+        if trace.keeps != StorageKind::Log {
             let versions = actor.versions.iter().map(|version| trace.versions.get(*version));
             return versions
                 .filter(|version| Some(version.key) == self.key)
@@ -109,7 +109,7 @@ impl Story {
         op.kind.is_write() && op.matched && Some(op.key) == self.key
     }
 
-    fn writes_of_server(&self, run: &RaftRun, state: &ServerState) -> Vec<OpAt> {
+    fn writes_of_server(&self, run: &ConsensusRun, state: &ServerState) -> Vec<OpAt> {
         let command = |entry: &consensus::Entry| {
             if let Payload::Command(command) = entry.payload { Some(command.op) } else { None }
         };

@@ -5,7 +5,7 @@ use alloc::{string::String, vec::Vec};
 use quorate_model::{
     consistency::{Guarantee, Merge, Merges, Verdict},
     protocol::multi_leader::Clock,
-    real_systems::{Chosen, Manual, multi_leader_manual},
+    real_systems::{Manual, SystemConfig, multi_leader_manual},
     results::Simulation,
     scenario::Scenario,
     storage::conflict::Conflict,
@@ -96,7 +96,7 @@ impl Leaders {
     }
 
     /// The selected real system and its manual. `None` unless the reader chose a multi-leader system.
-    pub fn system(&self) -> Option<(&Chosen, &'static Manual)> {
+    pub fn system(&self) -> Option<(&SystemConfig, &'static Manual)> {
         let chosen = self.simulation.mode().system.as_ref()?;
         Some((chosen, multi_leader_manual(chosen.system())?))
     }

@@ -5,7 +5,7 @@ use alloc::{vec, vec::Vec};
 use quorate_causes::causes::{Suspect, SuspectKind};
 use quorate_model::{
     protocol::consensus::{Event, ServerId},
-    results::{Candidacy, RaftRun},
+    results::{Candidacy, ConsensusRun},
     scenario::Verb,
     trace::{Actor, ActorAt, EventKind, OpAt, Operation, Outcome},
 };
@@ -113,7 +113,7 @@ fn lines(story: &Story, switches: &[Beat]) -> Vec<Beat> {
 }
 
 /// In Zab, a server that hears of the leader much later still counts as its voter. It didn't help to elect it.
-fn voters(run: &RaftRun, candidacy: &Candidacy) -> Vec<ActorAt> {
+fn voters(run: &ConsensusRun, candidacy: &Candidacy) -> Vec<ActorAt> {
     let period = candidacy.at_ns..=candidacy.won_ns.unwrap_or(u64::MAX);
     let is_in_time = |id: &ServerId| {
         let mut own = run.events.iter().filter(|(at_ns, server, _)| server == id && period.contains(at_ns));
@@ -126,7 +126,7 @@ fn leaders(story: &Story) -> Vec<Beat> {
     let (trace, run) =
         (story.trace(), story.elections().map(|it| &it.run).filter(|_| story.knows_holdings()));
     let (candidacies, mut beats, mut is_led) =
-        (run.map(RaftRun::candidacies).unwrap_or_default(), Vec::<Beat>::new(), false);
+        (run.map(ConsensusRun::candidacies).unwrap_or_default(), Vec::<Beat>::new(), false);
     let first_ns = story.script.first().map_or(u64::MAX, |line| line.at_ns);
     let own =
         trace.events.iter().enumerate().filter(|(_, event)| event.what.partition() == Some(story.partition));

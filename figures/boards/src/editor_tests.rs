@@ -11,7 +11,7 @@ use crate::{
     view::{Choice, Results},
 };
 use quorate_model::{
-    real_systems::{self, Chosen, Protocol},
+    real_systems::{self, Protocol, SystemConfig},
     results::Run,
     scenario::{Edit, Scenario, parse},
     trace::{EventKind, Standing, Trace},
@@ -153,7 +153,7 @@ fn a_real_system_runs_until_its_failover_whether_it_is_chosen_before_or_after_th
             Protocol::Elected(..) => "blank-raft",
             Protocol::MultiLeader(_) | Protocol::Leaderless(_) => continue,
         };
-        let [id, _] = Chosen::new(system).address();
+        let [id, _] = SystemConfig::new(system).address();
         let after = finished(&built(start, &WRITE_AND_CRASH), &[Edit::set("sys1", &id)]);
         let before = built(&format!("{start}&model={}&sys={id}", after.setting("model")), &WRITE_AND_CRASH);
         for run in [after, before] {

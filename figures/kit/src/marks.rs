@@ -1,7 +1,7 @@
 //! The marks that diagrams share: roles, acknowledgements, crashes, restarts.
 
 use crate::picture::{Element, Paint, Path, px};
-use quorate_model::trace::{Actor, Keeps};
+use quorate_model::trace::{Actor, StorageKind};
 
 type Point = (f64, f64);
 
@@ -60,14 +60,14 @@ pub fn wall((x, y): Point, (width, height): Point) -> Element {
 
 /// Draws the role badge at the top of a lifeline, dashed if the actor is down. Leaderless nodes get no letter: they are all
 /// alike, and "R" for replica could be mistaken for the read quorum.
-pub fn role(actor: Actor, keeps: Keeps, leads: bool, is_off: bool, (x, y): Point) -> Element {
+pub fn role(actor: Actor, keeps: StorageKind, leads: bool, is_off: bool, (x, y): Point) -> Element {
     if leads && !is_off {
         return leader((x, y), 24.0);
     }
     let (shape, symbol, paint, down) = match actor {
         Actor::Client(_) => (house((x, y)), "C", Paint::Ink, 6.5),
         Actor::Node(_) => {
-            let symbol = if keeps == Keeps::Log { "F" } else { "" };
+            let symbol = if keeps == StorageKind::Log { "F" } else { "" };
             (Element::disc((x, y), 12.0), symbol, Paint::Lead, 4.8)
         }
         Actor::Monitor => {

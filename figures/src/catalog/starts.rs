@@ -6,14 +6,14 @@ use crate::{
     picture::{Element, Paint, Path},
 };
 use quorate_model::{
-    real_systems::{self, Chosen, Protocol, System},
-    scenario::{Preset, Vocabulary, default_behaviour},
-    trace::{Actor, Keeps},
+    real_systems::{self, Protocol, System, SystemConfig},
+    scenario::{Example, Vocabulary, default_behaviour},
+    trace::{Actor, StorageKind},
     util::{ClientId, Named, NodeId, OrderBy},
 };
 
 pub struct Start {
-    pub preset: &'static Preset,
+    pub preset: &'static Example,
     pub sketch: Element,
     pub systems: &'static str,
 }
@@ -85,7 +85,7 @@ pub fn system_starts() -> Vec<(&'static str, String)> {
             Protocol::Leader(_) | Protocol::Leaderless(_) => ("blank", "&show=time&do=1s.put.x.1&until=120s"),
         };
         let timeout =
-            Chosen::new(system).client_timeout().map(|it| format!("&timeout={it}")).unwrap_or_default();
+            SystemConfig::new(system).client_timeout().map(|it| format!("&timeout={it}")).unwrap_or_default();
         (
             system.name,
             format!(
@@ -105,10 +105,10 @@ fn star(all: &[(Mark, f64, f64)]) -> Element {
     let wires =
         all[1..].iter().map(|(_, x, y)| Element::line((all[0].1, all[0].2), (*x, *y), Paint::Edge, 1.5));
     let mark = |&(mark, x, y): &(Mark, f64, f64)| match mark {
-        Mark::Client => marks::role(Actor::Client(ClientId(1)), Keeps::Log, false, false, (x, y)),
+        Mark::Client => marks::role(Actor::Client(ClientId(1)), StorageKind::Log, false, false, (x, y)),
         Mark::Leader => marks::leader((x, y), 24.0),
-        Mark::Follower => marks::role(Actor::Node(NodeId(1)), Keeps::Log, false, false, (x, y)),
-        Mark::Replica => marks::role(Actor::Node(NodeId(1)), Keeps::Versions, false, false, (x, y)),
+        Mark::Follower => marks::role(Actor::Node(NodeId(1)), StorageKind::Log, false, false, (x, y)),
+        Mark::Replica => marks::role(Actor::Node(NodeId(1)), StorageKind::Versions, false, false, (x, y)),
         Mark::Candidate => marks::candidate((x, y), false),
     };
     Element::group().children(wires).children(all.iter().map(mark))

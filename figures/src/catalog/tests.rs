@@ -1,10 +1,10 @@
 use super::*;
 use crate::view::{Choice, settings};
-use quorate_model::scenario::{Edit, Preset, Setting, parse, preset};
+use quorate_model::scenario::{Edit, Example, Setting, parse, preset};
 use std::collections::BTreeSet;
 
 /// Every view of every example.
-fn examples() -> impl Iterator<Item = (&'static Preset, &'static View, Results)> {
+fn examples() -> impl Iterator<Item = (&'static Example, &'static View, Results)> {
     preset::all().flat_map(|preset| {
         let results = results_for(Shared::new(Run::new(preset.scenario())));
         let views: Vec<_> = shown_views(results.run.scenario()).collect();

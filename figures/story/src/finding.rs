@@ -4,7 +4,7 @@ use crate::names::Names;
 use quorate_kit::text::{instant, lower, several, span};
 use quorate_model::{
     consistency::{Guarantee, LossReason},
-    trace::{ActorAt, EventKind, Keeps, OpAt, Standing, StoreReason},
+    trace::{ActorAt, EventKind, OpAt, Standing, StorageKind, StoreReason},
 };
 use quorate_story::{Point, elections::Ending};
 
@@ -30,7 +30,8 @@ pub(crate) fn words(names: Names<'_>, plain: Option<String>) -> String {
             format!("{} can’t apply {}, and stops replicating", names.actor(node), names.request(write))
         }
         Point::Conflict { writes: [one, other], node } => {
-            let verb = if trace.keeps == Keeps::Changes { "combines them" } else { "answers with both" };
+            let verb =
+                if trace.keeps == StorageKind::Changes { "combines them" } else { "answers with both" };
             format!(
                 "{} and {} conflict. {} {verb}",
                 names.subject(other),

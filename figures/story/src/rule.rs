@@ -9,7 +9,7 @@ use quorate_model::{
     quorum::Level,
     scenario::Mode,
     storage::conflict::Conflict,
-    trace::{EventKind, Keeps, OpAt},
+    trace::{EventKind, OpAt, StorageKind},
 };
 use quorate_story::{Point, Story};
 
@@ -40,7 +40,7 @@ pub(crate) const fn is_async(mode: &Mode) -> bool {
 impl Rule {
     /// The rule behind a story's fact. `None` if there is none, or the protocol has no choice.
     pub(crate) fn of(story: &Story) -> Option<Rule> {
-        let has_log = story.trace().keeps == Keeps::Log;
+        let has_log = story.trace().keeps == StorageKind::Log;
         Some(match story.fact.point {
             _ if story.elections().is_some() || story.leaders().is_some() => return None,
             Point::Lost { why: LossReason::Replaced { .. }, .. }
@@ -89,7 +89,7 @@ impl Rule {
     /// The words after "with": "acks = 1", or "asynchronous replication".
     pub(crate) fn phrase(self, story: &Story) -> Option<String> {
         let mode = &story.scenario.modes()[0];
-        let has_log = story.trace().keeps == Keeps::Log;
+        let has_log = story.trace().keeps == StorageKind::Log;
         if self == Rule::Quorums {
             return Some(joined(&[Rule::Waiting.phrase(story)?, Rule::Reading.phrase(story)?]));
         }

@@ -1,7 +1,7 @@
 use super::names::{ActorName, Digits, Nanoseconds};
 use quorate_model::{
     protocol::raft::{Campaign, Entry, Payload, Role, ServerId, Servers},
-    results::{Candidacy, RaftRun},
+    results::{Candidacy, ConsensusRun},
 };
 use serde::Serialize;
 use tsify::Tsify;
@@ -126,7 +126,7 @@ pub struct RaftMembers {
 }
 
 impl RunRaft {
-    pub(super) fn new(run: &RaftRun) -> Self {
+    pub(super) fn new(run: &ConsensusRun) -> Self {
         let state = |id| run.state(id, run.trace.end_ns);
         let leaders = run.servers().iter().filter(|id| state(*id).role == Some(Role::Leader));
         let followed = run.trace.groups.first().map(|_| run.group());
@@ -146,7 +146,7 @@ impl RunRaft {
 }
 
 impl RaftElection {
-    fn new(run: &RaftRun, candidacy: &Candidacy) -> Self {
+    fn new(run: &ConsensusRun, candidacy: &Candidacy) -> Self {
         RaftElection {
             at: candidacy.at_ns.into(),
             kind: match candidacy.campaign {
@@ -163,7 +163,7 @@ impl RaftElection {
 }
 
 impl RaftServer {
-    fn new(run: &RaftRun, id: ServerId) -> Self {
+    fn new(run: &ConsensusRun, id: ServerId) -> Self {
         let state = run.state(id, run.trace.end_ns);
         RaftServer {
             id: actor(run, id),
@@ -184,7 +184,7 @@ impl RaftServer {
 }
 
 impl RaftEntry {
-    fn new(run: &RaftRun, &Entry { position, payload }: &Entry) -> Self {
+    fn new(run: &ConsensusRun, &Entry { position, payload }: &Entry) -> Self {
         let (kind, operation, members) = match payload {
             Payload::Empty => (RaftEntryKind::Empty, None, None),
             Payload::Command(command) => (RaftEntryKind::Write, Some(command.op.0), None),
@@ -211,10 +211,10 @@ impl RaftEntry {
     }
 }
 
-fn actor(run: &RaftRun, id: ServerId) -> ActorName {
+fn actor(run: &ConsensusRun, id: ServerId) -> ActorName {
     run.trace.actor(run.actor(id)).into()
 }
 
-fn actors(run: &RaftRun, servers: Servers) -> Vec<ActorName> {
+fn actors(run: &ConsensusRun, servers: Servers) -> Vec<ActorName> {
     servers.iter().map(|id| actor(run, id)).collect()
 }

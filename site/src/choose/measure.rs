@@ -3,7 +3,7 @@
 use quorate_model::{
     consistency::{self, Guarantee},
     metrics::{Failover, Latencies, Leadership, Operations},
-    results::Play,
+    results::Runner,
     trace::{self, Trace},
     util::PartitionId,
 };
@@ -34,7 +34,7 @@ impl Measurements {
 
     fn with(address: &'static str, settings: &str) -> Outcome<Self> {
         let scenario = scenario(&format!("{address}{settings}"))?;
-        let simulate = |setup| Ok(Play::new(&scenario, setup)?.run()?.trace().clone());
+        let simulate = |setup| Ok(Runner::new(&scenario, setup)?.run()?.trace().clone());
         let traces: Result<_, String> = (0..scenario.modes().len()).map(simulate).collect();
         Ok(Measurements { address, traces: traces.map_err(|problem| format!("{address}: {problem}"))? })
     }

@@ -5,7 +5,7 @@ use super::{Subject, list, on_the_site, read};
 use quorate_cases::{Case, folder, listed, under};
 use quorate_model::{
     real_systems::all,
-    results::Play,
+    results::Runner,
     scenario::{Scenario, Text, preset},
     trace::describe,
     util::{Named, NodeId, distinct},
@@ -102,7 +102,7 @@ fn example(case: &Case) -> String {
     let (id, title, about, lesson) =
         (case.id(), title(case), required(case, "about"), required(case, "lesson"));
     format!(
-        "    Preset {{ id: {id:?}, title: {title:?}, about: {about:?}, views: &[{views}], focus: Focus::{focus}, \
+        "    Example {{ id: {id:?}, title: {title:?}, about: {about:?}, views: &[{views}], focus: Focus::{focus}, \
          lesson: {lesson:?}, naming: Naming::{naming:?}, params: {:?} }},\n",
         example_params(case, naming)
     )
@@ -126,11 +126,11 @@ fn the_examples_are_those_of_their_files() {
         "cases/examples/order.md must list each example once"
     );
     let mut rust =
-        format!("{HEAD}\nuse super::{{Focus, Naming, Pane, Preset}};\nuse crate::consistency::Guarantee;\n");
+        format!("{HEAD}\nuse super::{{Focus, Naming, Pane, Example}};\nuse crate::consistency::Guarantee;\n");
     for topic in distinct(ordered.iter().map(|case| case.group())) {
         let rows: String =
             ordered.iter().filter(|case| case.group() == topic).map(|case| example(case)).collect();
-        write!(rust, "\npub(in crate::scenario) static {}: &[Preset] = &[\n{rows}];\n", constant(topic))
+        write!(rust, "\npub(in crate::scenario) static {}: &[Example] = &[\n{rows}];\n", constant(topic))
             .unwrap();
     }
     golden("../../core/scenario/src/scenario/preset/catalogue.rs", &rust);
@@ -258,8 +258,8 @@ fn every_case_on_the_site_declares_the_questions_that_it_answers() {
 fn each_text_runs_as_the_site_runs_its_case() {
     let traces = |scenario: &Scenario| -> Vec<Result<String, String>> {
         let setups =
-            0..if scenario.experiment().traits().is_simulated() { Play::setups(scenario) } else { 0 };
-        setups.map(|at| Ok(describe(&Play::new(scenario, at)?.trace()?))).collect()
+            0..if scenario.experiment().traits().is_simulated() { Runner::setups(scenario) } else { 0 };
+        setups.map(|at| Ok(describe(&Runner::new(scenario, at)?.trace()?))).collect()
     };
     let mut differing = Vec::new();
     for case in cases("") {

@@ -12,7 +12,7 @@ use quorate_causes::causes::{observer_of, review};
 use quorate_figures::{Shared, catalog, view::Results};
 use quorate_model::{
     real_systems::{SYSTEMS, find},
-    results::{Play, Played, Run},
+    results::{Played, Run, Runner},
     scenario::{Scenario, parse},
 };
 use quorate_notation::notation::from_text;
@@ -57,8 +57,8 @@ impl<'a> Subject<'a> {
         Subject { case, scenario, setup, max_steps, runs, results }
     }
 
-    fn play(&self) -> Play<'_> {
-        let play = Play::new(&self.scenario, self.setup.get()).expect("the setup exists");
+    fn play(&self) -> Runner<'_> {
+        let play = Runner::new(&self.scenario, self.setup.get()).expect("the setup exists");
         if let Some(steps) = self.max_steps.get() { play.at_most(steps) } else { play }
     }
 

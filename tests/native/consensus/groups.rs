@@ -2,7 +2,7 @@
 
 use super::{answers, scenario, simulate, took_ms};
 use quorate_model::{
-    results::{RaftRun, Simulation},
+    results::{ConsensusRun, Simulation},
     trace::Trace,
 };
 use quorate_tests::swarm::raft::address_with;
@@ -53,9 +53,10 @@ fn random_clusters_with_a_group_per_key_lose_nothing() {
     let mut with_several = 0;
     for (seed, algorithm) in (0..200).zip([Paxos, Zab].into_iter().cycle()) {
         let address = address_with(algorithm, seed);
-        let Ok(run) =
-            RaftRun::new(&scenario(&format!("{}&sharded=on&scheme=range&splits=y_z", &address[4..])), None)
-        else {
+        let Ok(run) = ConsensusRun::new(
+            &scenario(&format!("{}&sharded=on&scheme=range&splits=y_z", &address[4..])),
+            None,
+        ) else {
             continue;
         };
         assert_eq!((run.breach, run.fates().lost.len()), (None, 0), "{address}");

@@ -9,7 +9,7 @@ mod systems;
 mod zab;
 
 use quorate_model::{
-    results::RaftRun,
+    results::ConsensusRun,
     scenario::Scenario,
     trace::{EventKind, Trace},
 };
@@ -20,8 +20,8 @@ fn scenario(fields: &str) -> Scenario {
     crate::scenario_at(&format!("v=1&{fields}"))
 }
 
-fn simulate(fields: &str) -> RaftRun {
-    let run = RaftRun::new(&scenario(fields), None).unwrap();
+fn simulate(fields: &str) -> ConsensusRun {
+    let run = ConsensusRun::new(&scenario(fields), None).unwrap();
     assert_eq!(run.breach, None, "{fields}");
     run
 }

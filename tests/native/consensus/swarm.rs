@@ -6,14 +6,14 @@ use quorate_model::{
         consensus::{Algorithm, Payload, PlantedBug},
         paxos, zab,
     },
-    results::{RaftRun, Run},
+    results::{ConsensusRun, Run},
     scenario::parse,
     trace::Topic,
     util::Named,
 };
 use quorate_tests::swarm::raft::{Check, address_with, try_seed_with};
 
-fn count_runs(algorithm: Algorithm, features: [fn(&RaftRun) -> bool; 2]) -> [u32; 2] {
+fn count_runs(algorithm: Algorithm, features: [fn(&ConsensusRun) -> bool; 2]) -> [u32; 2] {
     (0..1_000).fold([0; 2], |counts, seed| {
         let run =
             try_seed_with(algorithm, seed, None).unwrap_or_else(|failure| panic!("seed {seed}: {failure}"));
@@ -23,19 +23,19 @@ fn count_runs(algorithm: Algorithm, features: [fn(&RaftRun) -> bool; 2]) -> [u32
 
 #[test]
 fn random_paxos_clusters_are_safe_and_recover() {
-    let has_gaps = |run: &RaftRun| {
+    let has_gaps = |run: &ConsensusRun| {
         let mut states = run.servers().iter().flat_map(|id| run.history(id));
         states.any(|(_, state)| state.log.entries.iter().any(|entry| entry.payload == Payload::Gap))
     };
     let refuses_for_a_lease =
-        |run: &RaftRun| run.trace.messages.iter().any(|message| message.topic == Topic::Leased);
+        |run: &ConsensusRun| run.trace.messages.iter().any(|message| message.topic == Topic::Leased);
     assert!(count_runs(Algorithm::Paxos, [has_gaps, refuses_for_a_lease]).iter().all(|count| *count >= 30));
 }
 
 #[test]
 fn random_zab_clusters_are_safe_and_recover() {
-    let drops_writes = |run: &RaftRun| !run.fates().dropped.is_empty();
-    let syncs = |run: &RaftRun| run.trace.messages.iter().any(|message| message.topic == Topic::Synced);
+    let drops_writes = |run: &ConsensusRun| !run.fates().dropped.is_empty();
+    let syncs = |run: &ConsensusRun| run.trace.messages.iter().any(|message| message.topic == Topic::Synced);
     assert!(count_runs(Algorithm::Zab, [drops_writes, syncs]).iter().all(|count| *count >= 30));
 }
 

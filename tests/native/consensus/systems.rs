@@ -4,7 +4,7 @@ use super::{answers, scenario};
 use quorate_model::{
     hash::HashFn,
     real_systems::{ELECTED, find},
-    results::{RaftRun, Run, Simulation},
+    results::{ConsensusRun, Run, Simulation},
     scenario::{Edit, parse},
     trace::{Trace, mermaid_of_consensus},
 };
@@ -84,7 +84,7 @@ fn a_system_does_not_inherit_the_retries_of_the_one_before() {
 
 #[test]
 fn mermaid_keeps_the_epochs_of_zab() {
-    let run = RaftRun::new(&scenario("s=zab"), None).unwrap();
+    let run = ConsensusRun::new(&scenario("s=zab"), None).unwrap();
     let text = mermaid_of_consensus(&run.trace, run.algorithm.term());
     assert!(text.contains("new epoch") && !text.contains("term"), "{text}");
 }

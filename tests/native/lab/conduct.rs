@@ -2,7 +2,7 @@
 
 use quorate_model::{
     consistency,
-    real_systems::{Chosen, SYSTEMS, Values},
+    real_systems::{SYSTEMS, SystemConfig, Values},
     results::Simulation,
     scenario::{Edit, parse},
     trace::{EventKind, Outcome, Trace},
@@ -27,14 +27,14 @@ fn leaders(trace: &Trace) -> Vec<(String, u64)> {
 fn no_end_of_a_range_causes_a_failover_without_a_fault() {
     let mut unsteady = Vec::new();
     for system in SYSTEMS.iter().filter(|system| system.has_leader()) {
-        for setting in Chosen::new(system).settings() {
+        for setting in SystemConfig::new(system).settings() {
             let ends = match &setting.values {
                 Values::Number { range, .. } => [range.start(), range.end()].map(u64::to_string),
                 Values::Time(_) => ["1ms", "1d"].map(String::from),
                 Values::Words(_) | Values::Standbys => continue,
             };
             for end in ends {
-                let mut chosen = Chosen::new(system);
+                let mut chosen = SystemConfig::new(system);
                 chosen.set(setting.key, &end).unwrap();
                 let [sys, set] = chosen.address();
                 let trace = run(&format!("sys={sys}&set={set}&until=70s&do=1s.put.x.1_33s.put.x.2"));

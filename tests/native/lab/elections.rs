@@ -2,7 +2,7 @@
 
 use quorate_model::{
     consistency,
-    results::Play,
+    results::Runner,
     trace::{EventKind, Outcome, Trace},
     util::Random,
 };
@@ -44,7 +44,7 @@ fn story(seed: u64, system: &str) -> String {
 
 /// Also checks every node after each step.
 fn run(address: &str) -> Trace {
-    let played = Play::new(&crate::scenario_at(address), 0).and_then(|play| play.run_checked());
+    let played = Runner::new(&crate::scenario_at(address), 0).and_then(|play| play.run_checked());
     played.unwrap_or_else(|why| panic!("{why}: {address}")).trace().clone()
 }
 

@@ -166,7 +166,7 @@ fn each_recorded_system_opens_with_an_incident_whose_recording_shows_what_the_he
     for system in SYSTEMS.iter().filter(|system| !stories_of(Some(system)).is_empty()) {
         let trial = Trial::read(&format!("sys={}&model=5", system.id));
         let recording = Recording::of(system, trial.incident).unwrap_or_else(|| panic!("{system:?}"));
-        let trace = quorate_model::results::Play::new(&trial.scenario(), 0).unwrap().trace().unwrap();
+        let trace = quorate_model::results::Runner::new(&trial.scenario(), 0).unwrap().trace().unwrap();
         let has_real_loss = recording.take.seen.requests.iter().any(|request| request.is_lost);
         assert_eq!(has_real_loss, !quorate_model::consistency::lost(&trace).is_empty(), "{system:?}");
     }

@@ -65,7 +65,7 @@ fn shown(scenario: &Scenario) -> String {
 
 #[test]
 fn a_setting_is_read_by_the_simulation_or_gets_a_warning_and_then_changes_nothing() {
-    let examples: Vec<Scenario> = preset::all().map(preset::Preset::scenario).collect();
+    let examples: Vec<Scenario> = preset::all().map(preset::Example::scenario).collect();
     let settings = SETTINGS.iter().filter(|setting| !ANYWHERE.contains(&setting.group));
     let lines: Vec<_> = settings.filter_map(|it| Some((it, other_value(it, &examples)?))).collect();
     assert!(lines.len() > 150, "{}", lines.len());

@@ -3,7 +3,7 @@
 use super::scenario;
 use quorate_figures::{catalog, explain};
 use quorate_model::{
-    results::{RaftRun, Simulation},
+    results::{ConsensusRun, Simulation},
     scenario::{Scenario, ScriptLine},
     trace::Trace,
 };
@@ -40,7 +40,7 @@ fn raft_roles_follow_the_elections_of_each_seed() {
         let scenario = scenario(&format!(
             "replication: raft\nnodes: 5\nseed: {seed}\nat 1 s a follower crashes\nat 1 s a follower crashes\nat 2 s the leader crashes"
         ));
-        let run = RaftRun::new(&scenario, None).unwrap();
+        let run = ConsensusRun::new(&scenario, None).unwrap();
         let nodes: Vec<String> =
             played(&scenario, &run.trace).iter().map(|line| line[line.len() - 2..].to_owned()).collect();
         let winner = run.candidacies().into_iter().find(|it| it.won_ns.is_some()).unwrap().server;

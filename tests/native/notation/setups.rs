@@ -10,8 +10,8 @@ use quorate_figures::{
 };
 use quorate_model::{
     load::LoadRun,
-    real_systems::{Chosen, all},
-    results::{RaftRun, Run, Simulation},
+    real_systems::{SystemConfig, all},
+    results::{ConsensusRun, Run, Simulation},
     scenario::{Edit, Pane, Scenario, parse},
     util::{Digest, Named, at_once},
 };
@@ -41,7 +41,8 @@ const EVENTS: &str = "run for: 6 s\nat 1 s Ann writes x = 1\nat 1500 ms the link
 /// The lines of a real system with some of its settings.
 fn system_lines(system: usize, (version, settings): &(Index, Vec<(Index, Index)>)) -> String {
     let system = all().nth(system).expect("a system");
-    let mut chosen = Chosen::new(system).in_version(version.get::<&str>(system.versions)).expect("a version");
+    let mut chosen =
+        SystemConfig::new(system).in_version(version.get::<&str>(system.versions)).expect("a version");
     let offered: Vec<_> = chosen.settings().collect();
     for (setting, value) in settings.iter().filter(|_| !offered.is_empty()) {
         let (setting, before) = (setting.get(&offered), chosen.clone());
@@ -88,7 +89,7 @@ fn together(shared: &str, setups: &[String]) -> String {
 fn digest(scenario: &Scenario) -> Result<u64, String> {
     let traits = scenario.experiment().traits();
     let trace = if traits.has_elections {
-        RaftRun::new(scenario, None)?.trace
+        ConsensusRun::new(scenario, None)?.trace
     } else if traits.has_leader_per_dc {
         Simulation::with_several_leaders(scenario, scenario.modes()[0].clone(), None)?.trace().clone()
     } else {

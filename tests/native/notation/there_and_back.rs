@@ -3,7 +3,7 @@ use crate::experiment::any;
 use proptest::{collection::vec, prelude::*, sample::select};
 use quorate_figures::{Shared, catalog};
 use quorate_model::{
-    real_systems::{Chosen, all},
+    real_systems::{SystemConfig, all},
     results::Run,
     scenario::{Control, Edit, SETTINGS, Scenario, Setting, Text, parse, preset},
 };
@@ -110,7 +110,7 @@ fn every_setting_and_incident_of_every_system_survives() {
     let mut addresses = Vec::new();
     for system in all() {
         for version in system.versions {
-            let usual = Chosen::new(system).in_version(version).expect("a version");
+            let usual = SystemConfig::new(system).in_version(version).expect("a version");
             for (setting, value) in
                 usual.settings().flat_map(|it| it.offered().into_iter().map(move |value| (it, value)))
             {
@@ -119,7 +119,7 @@ fn every_setting_and_incident_of_every_system_survives() {
                 let [sys, set] = chosen.address();
                 addresses.push(format!("v=1&s=blank&sys={sys}&set={set}"));
                 addresses.extend(
-                    (*version == Chosen::new(system).version())
+                    (*version == SystemConfig::new(system).version())
                         .then(|| format!("v=1&s=blank&sys={sys}&set2={set}")),
                 );
             }

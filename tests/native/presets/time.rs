@@ -3,7 +3,7 @@
 use super::{headline, run, the_document_says, the_page_says};
 use quorate_model::{
     metrics::{LAG_CRITICAL_NS, LAG_WARNING_NS, Lag},
-    results::{Play, Run, Simulation, Theory},
+    results::{Run, Runner, Simulation, Theory},
     scenario::{Edit, Pane, preset},
     trace::{Actor, Outcome, Trace},
     util::{NodeId, PartitionId},
@@ -89,9 +89,9 @@ fn examples_give_the_same_answers_in_both_versions_of_behaviour() {
         let newer = scenario
             .edited(&Edit::set("model", scenario.setting("model").max("3".into())))
             .expect("a version");
-        for mode in 0..Play::setups(&scenario) {
+        for mode in 0..Runner::setups(&scenario) {
             let [one, other] = [&scenario, &newer].map(|scenario| {
-                let play = Play::new(scenario, mode).expect("a setup");
+                let play = Runner::new(scenario, mode).expect("a setup");
                 let played = play.run().expect("a run");
                 let trace = played.trace();
                 let answers = trace

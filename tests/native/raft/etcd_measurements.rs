@@ -1,7 +1,7 @@
 //! Compares simulated clusters with measurements of a real etcd. `vectors/etcd-raft/README.md` says how they were taken.
 
 use super::{MS, is_answered, result, simulate, winners};
-use quorate_model::{protocol::raft::Event, results::RaftRun};
+use quorate_model::{protocol::raft::Event, results::ConsensusRun};
 use serde_json::Value;
 
 fn rows(name: &str) -> Vec<Value> {
@@ -9,7 +9,7 @@ fn rows(name: &str) -> Vec<Value> {
 }
 
 /// Simulates a cluster with etcd's default settings on one machine. n1 is the first leader.
-fn like_etcd(pre_vote: bool, seed: u64, fields: &str) -> RaftRun {
+fn like_etcd(pre_vote: bool, seed: u64, fields: &str) -> ConsensusRun {
     let pre_vote = if pre_vote { "on" } else { "off" };
     let settings = "timer=1s.2s&beat=100ms&check-quorum=on&link=all.const.200us&first=n1";
     simulate(&format!("{settings}&prevote={pre_vote}&seed={seed}&{fields}"))

@@ -16,21 +16,21 @@ mod verdicts;
 
 use quorate_model::{
     protocol::raft::{Event, ServerId},
-    results::RaftRun,
+    results::ConsensusRun,
 };
 use serde_json::Value;
 
 const MS: u64 = 1_000_000;
 
 /// Simulates an address. `fields` omits the version and the protocol.
-fn simulate(fields: &str) -> RaftRun {
-    let run = RaftRun::new(&crate::scenario_at(&format!("v=1&repl=raft&{fields}")), None).unwrap();
+fn simulate(fields: &str) -> ConsensusRun {
+    let run = ConsensusRun::new(&crate::scenario_at(&format!("v=1&repl=raft&{fields}")), None).unwrap();
     assert_eq!(run.breach, None, "{fields}");
     run
 }
 
 /// The time and the winner of each election.
-fn winners(run: &RaftRun) -> impl Iterator<Item = (u64, ServerId)> {
+fn winners(run: &ConsensusRun) -> impl Iterator<Item = (u64, ServerId)> {
     run.events
         .iter()
         .filter(|(.., event)| matches!(event, Event::Leads(_)))
@@ -38,11 +38,11 @@ fn winners(run: &RaftRun) -> impl Iterator<Item = (u64, ServerId)> {
 }
 
 /// The value that an operation returned.
-fn result(run: &RaftRun, op: usize) -> Option<&str> {
+fn result(run: &ConsensusRun, op: usize) -> Option<&str> {
     run.trace.operations[op].result.map(|text| run.trace.texts.get(text))
 }
 
-fn is_answered(run: &RaftRun, op: usize) -> bool {
+fn is_answered(run: &ConsensusRun, op: usize) -> bool {
     run.trace.operations[op].done_ns().is_some()
 }
 

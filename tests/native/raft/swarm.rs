@@ -2,7 +2,7 @@
 
 use quorate_model::{
     protocol::raft::{Bug, Event, Payload, Property, StepDown},
-    results::RaftRun,
+    results::ConsensusRun,
     trace::Topic,
     util::Named,
 };
@@ -10,8 +10,8 @@ use quorate_tests::swarm::raft::{Check, try_seed};
 
 #[test]
 fn random_clusters_are_safe_and_recover() {
-    type Feature = (&'static str, fn(&RaftRun) -> bool);
-    fn sends(run: &RaftRun, topic: Topic) -> bool {
+    type Feature = (&'static str, fn(&ConsensusRun) -> bool);
+    fn sends(run: &ConsensusRun, topic: Topic) -> bool {
         run.trace.messages.iter().any(|message| message.topic == topic)
     }
     let features: [Feature; 6] = [

@@ -9,23 +9,23 @@ use quorate_figures::{
 use quorate_model::{
     consistency::{Guarantee, Untested, Verdict},
     protocol::raft::{Bug, Payload},
-    results::{RaftRun, Run},
+    results::{ConsensusRun, Run},
     scenario::{Scenario, parse, preset},
     trace::{OpAt, Outcome},
 };
 use quorate_tests::swarm::raft::address;
 
-fn example(id: &str) -> RaftRun {
-    RaftRun::new(&parse(&format!("v=1&s={id}")).scenario, None).unwrap()
+fn example(id: &str) -> ConsensusRun {
+    ConsensusRun::new(&parse(&format!("v=1&s={id}")).scenario, None).unwrap()
 }
 
-fn verdict(run: &RaftRun, rule: Guarantee) -> Verdict {
+fn verdict(run: &ConsensusRun, rule: Guarantee) -> Verdict {
     run.verdicts().into_iter().find(|verdict| verdict.rule == rule).unwrap()
 }
 
 /// All examples with Raft, and random clusters with failures.
 fn scenarios() -> impl Iterator<Item = Scenario> {
-    let examples = preset::all().map(preset::Preset::scenario);
+    let examples = preset::all().map(preset::Example::scenario);
     let examples = examples.filter(|scenario| scenario.experiment().traits().has_elections);
     examples.chain((0..40).map(|seed| parse(&address(seed)).scenario))
 }
@@ -33,7 +33,7 @@ fn scenarios() -> impl Iterator<Item = Scenario> {
 #[test]
 fn no_acknowledged_write_is_lost_and_no_dropped_write_is_committed() {
     for scenario in scenarios() {
-        let (run, address) = (RaftRun::new(&scenario, None).unwrap(), scenario.address());
+        let (run, address) = (ConsensusRun::new(&scenario, None).unwrap(), scenario.address());
         let fates = run.fates();
         assert_eq!(fates.lost, [], "{address}");
         for dropped in &fates.dropped {
@@ -58,7 +58,7 @@ fn no_acknowledged_write_is_lost_and_no_dropped_write_is_committed() {
 #[test]
 fn the_view_of_elections_has_the_same_verdict_and_the_same_elections() {
     for scenario in scenarios() {
-        let (run, address) = (RaftRun::new(&scenario, None).unwrap(), scenario.address());
+        let (run, address) = (ConsensusRun::new(&scenario, None).unwrap(), scenario.address());
         let results = (VIEW.add_results)(Results::new(Shared::new(Run::new(scenario))));
         let sections = (VIEW.sections)(&results, 800.0);
         let checks = sections.iter().find(|section| section.name == "findings").unwrap();
@@ -91,7 +91,7 @@ fn a_write_is_only_dropped_once_a_later_leader_has_committed() {
 #[test]
 fn a_planted_bug_that_loses_a_write_is_reported() {
     let loses = |seed: &u64| {
-        let run = RaftRun::new(&parse(&address(*seed)).scenario, Some(Bug::ComparesLengthOnly)).unwrap();
+        let run = ConsensusRun::new(&parse(&address(*seed)).scenario, Some(Bug::ComparesLengthOnly)).unwrap();
         assert!(run.breach.is_none() || run.verdicts().iter().all(|verdict| verdict.is_ok() != Some(true)));
         verdict(&run, Guarantee::AcknowledgedKept).is_ok() == Some(false) && !run.fates().lost.is_empty()
     };

@@ -3,7 +3,7 @@
 use super::{MS, question, run};
 use quorate_model::{
     consistency::{self, Guarantee, history::History},
-    results::{RaftRun, Simulation},
+    results::{ConsensusRun, Simulation},
     scenario::{Edit, Replication, Scenario},
     search::{Ending, FailureKind, Property, Question, Tally},
     trace::Trace,
@@ -84,7 +84,7 @@ pub(super) fn endings(scenario: &Scenario) -> Vec<(Guarantee, Ending)> {
 
 fn judged(scenario: &Scenario) -> (Trace, Vec<(Guarantee, Ending)>) {
     let (verdicts, trace) = if scenario.experiment().replication() == Replication::Raft {
-        let trace = RaftRun::new(scenario, None).expect("a run").trace;
+        let trace = ConsensusRun::new(scenario, None).expect("a run").trace;
         (consistency::of_history(&History::of_trace(&trace)), trace)
     } else {
         let trace = Simulation::checked(scenario, 0, None).expect("a run");

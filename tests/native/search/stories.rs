@@ -3,7 +3,7 @@
 use super::{MS, brute_force::endings, question, run, story};
 use quorate_model::{
     consistency::Guarantee,
-    results::{RaftRun, Simulation},
+    results::{ConsensusRun, Simulation},
     scenario::{Edit, Replication, Scenario, parse},
     search::{
         EXAMPLES, Ending, FailureKind, Phase, Price, Property, Question, Remedy, Report, remedies,
@@ -44,7 +44,7 @@ fn links_replay_their_stories_and_have_no_needless_line() {
         assert_eq!(link.problems, []);
         let trace = match link.scenario.experiment().replication() {
             Replication::Raft | Replication::Paxos | Replication::Zab => {
-                RaftRun::new(&link.scenario, None).unwrap().trace
+                ConsensusRun::new(&link.scenario, None).unwrap().trace
             }
             _ => Simulation::checked(&link.scenario, 0, None).unwrap(),
         };

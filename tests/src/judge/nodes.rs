@@ -4,8 +4,8 @@ use super::{
 };
 use quorate_model::{
     trace::{
-        ActorAt, Arrival, Event, EventKind, Keeps, OpAt, Operation, Outcome, TextAt, Topic, Trace, Version,
-        VersionAt,
+        ActorAt, Arrival, Event, EventKind, OpAt, Operation, Outcome, StorageKind, TextAt, Topic, Trace,
+        Version, VersionAt,
     },
     util::PartitionId,
 };
@@ -45,7 +45,7 @@ impl<'a> Nodes<'a> {
             repeated: None,
             different: None,
         };
-        if trace.keeps == Keeps::Log {
+        if trace.keeps == StorageKind::Log {
             nodes.replay();
         }
         nodes
@@ -125,7 +125,7 @@ impl<'a> Nodes<'a> {
     }
 
     pub(super) fn acknowledged_kept(&self) -> Opinion {
-        if self.trace.keeps == Keeps::Versions {
+        if self.trace.keeps == StorageKind::Versions {
             return self.versions_kept();
         }
         match self.loss {
@@ -227,7 +227,7 @@ impl<'a> Nodes<'a> {
     }
 
     pub(super) fn converged(&self) -> Opinion {
-        if self.trace.keeps == Keeps::Versions {
+        if self.trace.keeps == StorageKind::Versions {
             return self.versions_converged();
         }
         let mut leaders = BTreeMap::new();

@@ -14,7 +14,7 @@ use quorate_model::{
         consensus::{Algorithm, PlantedBug},
         raft::Bug,
     },
-    results::RaftRun,
+    results::ConsensusRun,
     scenario::parse,
 };
 
@@ -45,15 +45,19 @@ pub fn address_with(algorithm: Algorithm, seed: u64) -> String {
 
 /// Runs and checks a seed. Elections can fail many times in a row by chance, so a cluster that hasn't recovered is rerun with a
 /// longer quiet period.
-pub fn try_seed(seed: u64, bug: Option<Bug>) -> Result<RaftRun, Failure> {
+pub fn try_seed(seed: u64, bug: Option<Bug>) -> Result<ConsensusRun, Failure> {
     try_seed_with(Algorithm::Raft, seed, bug.map(PlantedBug::Raft))
 }
 
 /// Like [`try_seed`], for any algorithm.
-pub fn try_seed_with(algorithm: Algorithm, seed: u64, bug: Option<PlantedBug>) -> Result<RaftRun, Failure> {
+pub fn try_seed_with(
+    algorithm: Algorithm,
+    seed: u64,
+    bug: Option<PlantedBug>,
+) -> Result<ConsensusRun, Failure> {
     let plan = Plan::new(algorithm, seed, bug);
     let attempt = |factor| try_address(plan.address(factor * QUIET_MS), bug, plan.must_recover);
-    let is_slow = |result: &Result<RaftRun, Failure>| {
+    let is_slow = |result: &Result<ConsensusRun, Failure>| {
         result.as_ref().is_err_and(|failure| failure.checks[0].0 == Check::Recovers)
     };
     [3, 20]
@@ -61,11 +65,15 @@ pub fn try_seed_with(algorithm: Algorithm, seed: u64, bug: Option<PlantedBug>) -
         .fold(attempt(1), |result, factor| if is_slow(&result) { attempt(factor) } else { result })
 }
 
-fn try_address(address: String, bug: Option<PlantedBug>, must_recover: bool) -> Result<RaftRun, Failure> {
+fn try_address(
+    address: String,
+    bug: Option<PlantedBug>,
+    must_recover: bool,
+) -> Result<ConsensusRun, Failure> {
     let parsed = parse(&address);
     assert!(parsed.problems.is_empty(), "{:?}: {address}", parsed.problems);
-    let run =
-        RaftRun::with_bug(&parsed.scenario, bug).unwrap_or_else(|problem| panic!("{problem}: {address}"));
+    let run = ConsensusRun::with_bug(&parsed.scenario, bug)
+        .unwrap_or_else(|problem| panic!("{problem}: {address}"));
     let checks = judge(&parsed.scenario, &run, must_recover);
     if checks.is_empty() { Ok(run) } else { Err(Failure { checks, address }) }
 }

@@ -7,7 +7,7 @@
 use super::{Failure, draw::Dice, judge};
 use quorate_model::{
     consistency::{self, Guarantee},
-    real_systems::{Chosen, Protocol, System},
+    real_systems::{Protocol, System, SystemConfig},
     results::Simulation,
     scenario::parse,
 };
@@ -15,12 +15,12 @@ use quorate_model::{
 /// A guarantee that a system makes with certain settings, no matter what fails.
 pub struct Promise {
     pub system: &'static str,
-    pub with: fn(&Chosen) -> bool,
+    pub with: fn(&SystemConfig) -> bool,
     pub guarantee: Guarantee,
 }
 
 /// Declares that `system` loses no acknowledged writes if its settings satisfy `with`.
-const fn keeps_writes(system: &'static str, with: fn(&Chosen) -> bool) -> Promise {
+const fn keeps_writes(system: &'static str, with: fn(&SystemConfig) -> bool) -> Promise {
     Promise { system, with, guarantee: Guarantee::AcknowledgedKept }
 }
 
@@ -54,12 +54,12 @@ pub const PROMISES: &[Promise] = &[
 
 /// Declares that `system` has no stale reads if its settings satisfy `with`: a read returns the last write acknowledged before it
 /// began, or a newer one.
-const fn reads_last_write(system: &'static str, with: fn(&Chosen) -> bool) -> Promise {
+const fn reads_last_write(system: &'static str, with: fn(&SystemConfig) -> bool) -> Promise {
     Promise { system, with, guarantee: Guarantee::FreshReads }
 }
 
 /// True if the write and read quorums overlap, given three replicas.
-fn quorums_overlap(chosen: &Chosen, keys: [&str; 2]) -> bool {
+fn quorums_overlap(chosen: &SystemConfig, keys: [&str; 2]) -> bool {
     let count = |key| match chosen.get(key).trim_start_matches("LOCAL_") {
         "ANY" => 0,
         "ONE" => 1,
@@ -91,10 +91,10 @@ pub fn address(system: &'static System, seed: u64) -> String {
 }
 
 /// Picks a random version of the system, and changes some settings to values that the page offers.
-fn random_settings(system: &'static System, dice: &mut Dice) -> Chosen {
+fn random_settings(system: &'static System, dice: &mut Dice) -> SystemConfig {
     let version = dice.one_of::<&str>(system.versions).replace('.', "-");
     let scenario = parse(&format!("v=1&sys={}.{version}", system.id)).scenario;
-    let mut chosen = scenario.modes()[0].system.clone().unwrap_or_else(|| Chosen::new(system));
+    let mut chosen = scenario.modes()[0].system.clone().unwrap_or_else(|| SystemConfig::new(system));
     for setting in system.settings {
         if dice.chance(60) {
             // Ignore errors: this version of the system may not support the value.

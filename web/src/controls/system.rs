@@ -7,7 +7,7 @@ use crate::{
 };
 use quorate_figures::text::system_settings::{Row, rows};
 use quorate_model::{
-    real_systems::{Chosen, SYSTEMS, System},
+    real_systems::{SYSTEMS, System, SystemConfig},
     scenario::Edit,
     scenario::default_behaviour,
     util::Named,
@@ -21,11 +21,11 @@ pub(super) fn system(panel: &Panel<'_>, mode: usize, offered: &[&'static System]
     let [system_key, _] = KEYS[mode];
     let chosen = panel.scenario().modes().get(mode).and_then(|mode| mode.system.clone());
     let systems = offered.iter().flat_map(|system| {
-        let of_version = |version: &&'static str| Chosen::new(system).in_version(version).ok();
+        let of_version = |version: &&'static str| SystemConfig::new(system).in_version(version).ok();
         system.versions.iter().rev().filter_map(of_version)
     });
     let now = chosen.as_ref().map_or_else(|| "none".into(), |chosen| chosen.address()[0].clone());
-    let option = |chosen: Chosen| {
+    let option = |chosen: SystemConfig| {
         let [value, _] = chosen.address();
         html! { <option value={value.clone()} selected={value == now}>{ chosen.title() }</option> }
     };
@@ -51,7 +51,7 @@ pub(super) fn system(panel: &Panel<'_>, mode: usize, offered: &[&'static System]
     }
 }
 
-fn setting(panel: &Panel<'_>, mode: usize, chosen: &Chosen, row: &Row) -> Html {
+fn setting(panel: &Panel<'_>, mode: usize, chosen: &SystemConfig, row: &Row) -> Html {
     let onchange = {
         let (chosen, key, [_, set]) = (chosen.clone(), row.key, KEYS[mode]);
         forward(panel.dispatch, move |event: Event| {
@@ -80,6 +80,6 @@ fn setting(panel: &Panel<'_>, mode: usize, chosen: &Chosen, row: &Row) -> Html {
 }
 
 /// The names of a system's settings. [`rows`] has them too, but would bring the whole vocabulary into the first download.
-pub(super) fn names(chosen: &Chosen) -> impl Iterator<Item = &'static str> {
+pub(super) fn names(chosen: &SystemConfig) -> impl Iterator<Item = &'static str> {
     chosen.settings().map(|setting| chosen.name(setting))
 }

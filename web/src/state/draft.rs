@@ -2,7 +2,7 @@
 
 use super::Action;
 use quorate_figures::{Shared, challenge::start_of};
-use quorate_model::scenario::{Edit, Preset, Scenario, Vocabulary};
+use quorate_model::scenario::{Edit, Example, Scenario, Vocabulary};
 use quorate_notation::notation::{self, Reading, Remark};
 use std::rc::Rc;
 
@@ -27,7 +27,7 @@ pub struct Draft {
     /// A text for the scenario on the page.
     good: String,
     /// The example that `good` writes out, with or without changes.
-    example: Option<&'static Preset>,
+    example: Option<&'static Example>,
 }
 
 fn with_look(scenario: &Scenario, from: Option<&Scenario>) -> Scenario {

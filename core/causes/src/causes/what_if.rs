@@ -11,7 +11,7 @@ use alloc::{format, rc::Rc, string::String, vec::Vec};
 use quorate_model::{
     consistency::{Guarantee, Untested},
     metrics::{Latencies, Operations},
-    real_systems::Chosen,
+    real_systems::SystemConfig,
     scenario::{Edit, Scenario, ScriptLine},
     search::{
         self, Property, Worth,
@@ -132,7 +132,7 @@ fn own_settings(here: &Replay) -> Vec<(&'static str, String)> {
         };
         (values().count(), values().any(|[new, _]| new.parse::<u32>().is_ok()))
     });
-    all.iter().map(Chosen::address).map(|[_, settings]| ("set", settings)).collect()
+    all.iter().map(SystemConfig::address).map(|[_, settings]| ("set", settings)).collect()
 }
 
 async fn cures(

@@ -1,6 +1,6 @@
 //! The vitals of a cluster with partitions: what its layout shows, and the signs next to it.
 
-use super::{Evidence, Fault, Vitals};
+use super::{Evidence, Fault, HealthChecks};
 use crate::{
     own_cluster::{Alarm, Cluster, Database, Domain, Failures, Node, Omission, Outlook, Rules, Scope, Signs},
     quorum::Level,
@@ -13,7 +13,7 @@ const MAX_FACTORS: usize = 64;
 pub struct Examination {
     pub signs: Signs,
     /// The evidence before any further failure.
-    pub now: Vitals,
+    pub now: HealthChecks,
     pub without_data: Vec<usize>,
     is_running: Vec<bool>,
     /// The nodes whose clients never read from those without data, grouped by data centre.
@@ -40,14 +40,14 @@ impl Examination {
     }
 
     /// The evidence apart from the layout, after this failure or, without one, after that of any one node.
-    pub fn health(&self, failure: Option<&Domain>) -> Vitals {
+    pub fn health(&self, failure: Option<&Domain>) -> HealthChecks {
         let is_harmless = |failure: &Domain| {
             let are_among = |all: &[usize]| failure.nodes.iter().all(|node| all.binary_search(node).is_ok());
             let is_part_of = |it: &Domain| failure.nodes.len() < it.nodes.len() && are_among(&it.nodes);
             are_among(&self.without_data) || self.unaffected.iter().any(is_part_of)
         };
         let lacks_data = !self.without_data.is_empty() && !failure.is_some_and(is_harmless);
-        Vitals {
+        HealthChecks {
             voters: self.now.voters.or_broken(self.of_voters(failure, usize::from(failure.is_none()))),
             copies: self.now.copies.or_broken(lacks_data.then_some(Fault::MissingData)),
             ..self.now
@@ -55,14 +55,14 @@ impl Examination {
     }
 
     /// All evidence. `layout` is what the replicas alone say about the failure.
-    pub fn vitals(&self, cluster: &Cluster, failure: Option<&Domain>, layout: Outlook) -> Vitals {
+    pub fn vitals(&self, cluster: &Cluster, failure: Option<&Domain>, layout: Outlook) -> HealthChecks {
         let health = self.health(failure);
         let fault = self.doubt(cluster, failure, layout == Outlook::Stops).or_else(|| match layout {
             Outlook::Stops => Some(Fault::Stops),
             Outlook::Works if !self.leaves_open(cluster, failure) => None,
             Outlook::Works | Outlook::Unknown => Some(Fault::MayStop),
         });
-        Vitals { copies: health.copies.or_broken(fault), ..health }
+        HealthChecks { copies: health.copies.or_broken(fault), ..health }
     }
 
     /// The fault if `lost` more voters fail after the failure.
@@ -137,7 +137,7 @@ pub fn may_lose_voters(cluster: &Cluster, failed: usize) -> bool {
         && 2 * missing >= cluster.nodes.len()
 }
 
-fn now(cluster: &Cluster, signs: &Signs) -> Vitals {
+fn now(cluster: &Cluster, signs: &Signs) -> HealthChecks {
     use Evidence::{NotNeeded, Seen};
     let shown =
         |is_shown, subject, command| if is_shown { Seen } else { Evidence::not_shown(subject, command) };
@@ -174,7 +174,7 @@ fn now(cluster: &Cluster, signs: &Signs) -> Vitals {
     };
     let is_about_leader = matches!(signs.alarm, Some(Alarm::NoPrimary | Alarm::SeveralPrimaries));
     let fault = |is_its: bool| signs.alarm.filter(|_| is_its).map(Fault::Alarm);
-    Vitals {
+    HealthChecks {
         leader: leader.or_broken(fault(is_about_leader)),
         copies,
         voters,

@@ -1,6 +1,6 @@
 //! Members that all hold the same data, or only vote: etcd, Patroni, a Redis master with its replicas, or a list of voters.
 
-use super::{Evidence, Fault, Unseen, Verdict, Vitals};
+use super::{Evidence, Fault, HealthChecks, Unseen, Verdict};
 use alloc::{boxed::Box, string::String, vec::Vec};
 
 /// It only matters if no standby is left.
@@ -18,7 +18,7 @@ pub struct Group {
     pub system: System,
     pub members: Vec<Member>,
     /// The group's health as pasted, before any further failure.
-    pub now: Vitals,
+    pub now: HealthChecks,
     /// The name of the alarm, or the text of the error.
     pub message: String,
     /// The etcd that Patroni keeps its leader lock in, if it was pasted too.
@@ -86,7 +86,7 @@ impl Member {
 
 impl Group {
     /// The evidence after these members fail, and the failover has ended.
-    pub fn vitals(&self, off: &[usize]) -> Vitals {
+    pub fn vitals(&self, off: &[usize]) -> HealthChecks {
         let is_left = |(at, member): &(usize, &Member)| member.state != State::Down && !off.contains(at);
         let left: Vec<&Member> = self.members.iter().enumerate().filter(is_left).map(|it| it.1).collect();
         let after = match self.system {
@@ -98,7 +98,7 @@ impl Group {
         if is_partial {
             self.now
         } else {
-            Vitals { voters: after.voters.or_broken(self.of_store(off)), ..after }
+            HealthChecks { voters: after.voters.or_broken(self.of_store(off)), ..after }
         }
     }
 
@@ -123,7 +123,7 @@ impl Group {
         Verdict::worst([now].into_iter().chain(self.running().map(|at| self.vitals(&[at]).verdict())))
     }
 
-    fn election(&self, left: &[&Member]) -> Vitals {
+    fn election(&self, left: &[&Member]) -> HealthChecks {
         let votes = |member: &&Member| member.role != Role::Learner;
         let majority = self.members.iter().filter(votes).count() / 2 + 1;
         let voters = || left.iter().copied().filter(votes);
@@ -132,14 +132,14 @@ impl Group {
         // Each partition of Redpanda has a majority of its own, usually of three.
         let may_stop = self.system == System::Redpanda && left.len() + 1 < self.members.len();
         let copies = self.now.copies.or_broken(may_stop.then_some(Fault::Lacks(TOPICS)));
-        Vitals {
+        HealthChecks {
             voters: self.now.voters.or_broken(is_lost.then_some(Fault::TooFewVoters)),
             copies: copies.or_broken(lags.then_some(Fault::LaggingVoters)),
             ..self.now
         }
     }
 
-    fn promotion(&self, left: &[&Member]) -> Vitals {
+    fn promotion(&self, left: &[&Member]) -> HealthChecks {
         let keeps_leader = left.iter().any(|member| member.role == Role::Leader);
         // In synchronous mode, Patroni promotes no other replica.
         let is_synchronous = matches!(self.system, System::Patroni { is_synchronous: true, .. });
@@ -168,6 +168,6 @@ impl Group {
             }
             _ => self.now.copies,
         };
-        Vitals { leader: self.now.leader.or_broken(fault), copies, ..self.now }
+        HealthChecks { leader: self.now.leader.or_broken(fault), copies, ..self.now }
     }
 }

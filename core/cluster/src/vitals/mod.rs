@@ -1,6 +1,6 @@
 //! The evidence that a "yes" needs, and the one judge that weighs it.
 //!
-//! Each kind of paste reports its [`Vitals`], now or after a failure: an [`Examination`] for a cluster with partitions, and a
+//! Each kind of paste reports its [`HealthChecks`], now or after a failure: an [`Examination`] for a cluster with partitions, and a
 //! [`Group`] for members that all hold the same data. The pages only word the [`Verdict`].
 
 mod examination;
@@ -16,7 +16,7 @@ use crate::own_cluster::Alarm;
 
 /// It has no default, so that a new reader must say what it knows about each.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Vitals {
+pub struct HealthChecks {
     pub leader: Evidence,
     /// Enough current copies.
     pub copies: Evidence,
@@ -120,7 +120,7 @@ impl Evidence {
     }
 }
 
-impl Vitals {
+impl HealthChecks {
     const fn all(&self) -> [Evidence; 4] {
         [self.alarm, self.leader, self.voters, self.copies]
     }

@@ -8,7 +8,7 @@ use super::{
 use crate::{
     storage::version::VersionVector,
     trace::{
-        EventKind, Keeps, OpAt, OpKind, Outcome, StoreReason, Style, Topic, Version,
+        EventKind, OpAt, OpKind, Outcome, StorageKind, StoreReason, Style, Topic, Version,
         stage::{P1, Stage},
     },
     util::PartitionId,
@@ -588,7 +588,7 @@ mod versions {
     /// c1 and c2 write x at the same time. Both writes are acknowledged, and only the second one survives.
     fn concurrent_writes(count: u32) -> Stage {
         let mut stage = Stage::new(2, 1);
-        stage.keep(Keeps::Versions);
+        stage.keep(StorageKind::Versions);
         let mut last = None;
         for number in 0..count {
             let op = stage.at(1).by(number % 2 + 1).put("x", &alloc::format!("{number}"));

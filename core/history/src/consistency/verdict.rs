@@ -4,7 +4,7 @@ use super::{
     history::History,
 };
 use crate::{
-    trace::{Keeps, OpAt, Trace},
+    trace::{OpAt, StorageKind, Trace},
     util::{OrderBy, opening},
 };
 use alloc::{format, string::String, vec::Vec};
@@ -190,7 +190,7 @@ impl Verdict {
 
 /// Checks every guarantee that applies to a simulated run.
 pub fn all(trace: &Trace) -> Vec<Verdict> {
-    let verdicts = if trace.keeps == Keeps::Changes {
+    let verdicts = if trace.keeps == StorageKind::Changes {
         Merges::new(trace).verdicts(trace)
     } else {
         let of_clients = judge_clients(&History::of_trace(trace), Some(trace));
@@ -201,7 +201,7 @@ pub fn all(trace: &Trace) -> Vec<Verdict> {
 
 /// Checks one guarantee, with less work than [`all`]. `None` if it doesn't apply to this kind of replication.
 pub fn one(trace: &Trace, guarantee: Guarantee) -> Option<Verdict> {
-    if trace.keeps == Keeps::Changes {
+    if trace.keeps == StorageKind::Changes {
         return all(trace).into_iter().find(|verdict| verdict.rule == guarantee);
     }
     let judgement = super::guarantees::judge_one(trace, guarantee)?;

@@ -1,5 +1,5 @@
 use super::Operations;
-use crate::trace::{Keeps, Message, Operation, Outcome, Topic, Trace};
+use crate::trace::{Message, Operation, Outcome, StorageKind, Topic, Trace};
 use alloc::{vec, vec::Vec};
 
 /// The messages sent for operations: client traffic, plus replication between nodes, even if it happens after the response.
@@ -80,7 +80,7 @@ fn is_write(trace: &Trace, message: &Message) -> Option<bool> {
         Topic::Read | Topic::DigestRead | Topic::Found | Topic::Repair => of_operation().or(Some(false)),
         Topic::Request | Topic::Done | Topic::Refused | Topic::Locations => of_operation(),
         Topic::Propose | Topic::Vote => Some(true),
-        Topic::Exchange if trace.keeps == Keeps::Changes => Some(true),
+        Topic::Exchange if trace.keeps == StorageKind::Changes => Some(true),
         _ => None,
     }
 }

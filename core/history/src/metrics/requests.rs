@@ -1,6 +1,6 @@
 use crate::{
     consistency::stale_reads,
-    trace::{ActorAt, Event, EventKind, Keeps, MessageAt, OpAt, Topic, Trace, VersionAt},
+    trace::{ActorAt, Event, EventKind, MessageAt, OpAt, StorageKind, Topic, Trace, VersionAt},
 };
 use alloc::vec::Vec;
 
@@ -33,7 +33,7 @@ pub struct Request {
 
 impl Requests {
     pub fn of(trace: &Trace) -> Self {
-        if trace.keeps == Keeps::Log {
+        if trace.keeps == StorageKind::Log {
             return Requests::default();
         }
         let mut requests = Requests(trace.operations.iter().map(|_| Request::default()).collect());

@@ -5,7 +5,7 @@ use super::timeline::{Span, Timeline};
 use crate::{
     consistency,
     metrics::{Requests, Write, Writes},
-    trace::{Actor, ActorAt, Arrival, Event, EventKind, Keeps, MessageAt, OpAt, Outcome, Trace},
+    trace::{Actor, ActorAt, Arrival, Event, EventKind, MessageAt, OpAt, Outcome, StorageKind, Trace},
     util::{OrderBy, PartitionId},
 };
 use alloc::{format, string::String, vec::Vec};
@@ -159,7 +159,7 @@ impl Spans {
                 reads.stale += u32::from(request.missed.is_some());
             }
         }
-        (trace.keeps == Keeps::Versions).then_some(reads)
+        (trace.keeps == StorageKind::Versions).then_some(reads)
     }
 
     /// Statistics for the run up to `until_ns`.

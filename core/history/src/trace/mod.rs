@@ -32,7 +32,7 @@ pub use message::{Arrival, Loss, Message, MessageAt, Style, Topic};
 pub use moment::{ActorState, LatestLeader, Moment, Running};
 pub use names::{Names, op_name, time_text};
 pub use operation::{OpAt, OpKind, Operation, Outcome};
-pub use record::{Ended, Keeps, Location, NetworkSplit, Trace};
+pub use record::{Ended, Location, NetworkSplit, StorageKind, Trace};
 pub use replica::{Replica, Role, StoredValue};
 pub use texts::{TextAt, Texts};
 pub use version::{Version, VersionAt, Versions};

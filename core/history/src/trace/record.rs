@@ -24,7 +24,7 @@ pub struct Trace {
     pub locations: Vec<Location>,
     /// All keys and values.
     pub texts: Texts,
-    pub keeps: Keeps,
+    pub keeps: StorageKind,
     /// True if writes travel through a pipeline, as in HDFS. This affects only descriptions.
     pub has_pipeline: bool,
     /// If each partition has a group of its own: the groups that were simulated, each with its nodes. The first is the one that
@@ -94,7 +94,7 @@ impl NetworkSplit {
 
 /// The data that replicas keep.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Keeps {
+pub enum StorageKind {
     /// A log, ordered by a leader.
     #[default]
     Log,
@@ -122,7 +122,7 @@ impl Trace {
     /// True for an arbiter, and for a node without a copy of any partition that the run uses.
     #[doc(hidden)]
     pub fn holds_nothing(&self, node: ActorAt) -> bool {
-        self.keeps == Keeps::Log
+        self.keeps == StorageKind::Log
             && matches!(self.actor(node), Actor::Node(_))
             && !self.replicas.is_empty()
             && self.replicas.iter().all(|(_, nodes)| !nodes.contains(&node))
@@ -136,7 +136,7 @@ impl Trace {
             words: Words::OURS,
             locations: Vec::new(),
             texts: Texts::default(),
-            keeps: Keeps::Log,
+            keeps: StorageKind::Log,
             has_pipeline: false,
             groups: Vec::new(),
             has_vectors: false,

@@ -2,7 +2,7 @@
 //! runs it and keeps the trace.
 
 use super::{
-    Play,
+    Runner,
     worlds::{leader_world, leaderless_world, multi_leader_world},
 };
 use crate::{
@@ -91,7 +91,7 @@ impl Simulation {
         pace: &'a Pace,
     ) -> Task<'a, Result<Trace, String>> {
         Box::pin(async move {
-            let scenario = &Play::new(scenario, mode)?.scenario;
+            let scenario = &Runner::new(scenario, mode)?.scenario;
             let until_ns = scenario.experiment().until_ns();
             Self::refuse_other_kinds(scenario)?;
             Ok(if scenario.experiment().traits().has_leader {
@@ -119,7 +119,7 @@ impl Simulation {
         mode: usize,
         bug: Option<Bug>,
     ) -> Result<World<LeaderFollower>, String> {
-        let scenario = &Play::new(scenario, mode)?.scenario;
+        let scenario = &Runner::new(scenario, mode)?.scenario;
         leader_world(scenario, &scenario.modes()[0], bug)
     }
 
@@ -129,7 +129,7 @@ impl Simulation {
         mode: usize,
         bug: Option<leaderless::Bug>,
     ) -> Result<World<Leaderless>, String> {
-        let scenario = &Play::new(scenario, mode)?.scenario;
+        let scenario = &Runner::new(scenario, mode)?.scenario;
         let rules = &scenario.modes()[0].quorum;
         if rules.conflict.needs_leaders() {
             return Err("this rule for conflicts needs several leaders: choose another one".into());
@@ -140,7 +140,7 @@ impl Simulation {
     /// Runs a mode and checks every node's invariants after each step. The error identifies the violated invariant and the step.
     /// `bug` applies only to modes with leaders.
     pub fn checked(scenario: &Scenario, mode: usize, bug: Option<Bug>) -> Result<Trace, String> {
-        Play::new(scenario, mode)?.with_bug(bug.map(PlantedBug::Leader)).checked()?.into_trace()
+        Runner::new(scenario, mode)?.with_bug(bug.map(PlantedBug::Leader)).checked()?.into_trace()
     }
 
     fn named(mut self, cluster: &Cluster) -> Self {
@@ -229,7 +229,7 @@ impl Simulations {
     async fn simulate(scenario: &Scenario, pace: &Pace) -> Result<Vec<Simulation>, String> {
         let mut all = Vec::new();
         for mode in 0..scenario.alike_modes() {
-            let scenario = Play::new(scenario, mode)?.scenario;
+            let scenario = Runner::new(scenario, mode)?.scenario;
             all.push(Simulation::run(&scenario, 0, pace).await?.named(scenario.now()));
         }
         Ok(all)

@@ -4,7 +4,7 @@
 use super::{Property, Question, trial::Trial};
 use crate::{
     consistency::{self, Finding, Guarantee, Violation, history::History},
-    results::{Play, RaftRun, Simulation},
+    results::{ConsensusRun, Runner, Simulation},
     scenario::{Scenario, Verb},
     sim::Peer,
     trace::{Actor, Arrival, Ended, EventKind, Message, OpAt, Trace, time_text},
@@ -16,10 +16,10 @@ use alloc::{format, string::String, vec::Vec};
 pub(super) fn trial(
     question: &Question,
     scenario: &Scenario,
-    play: Play<'_>,
+    play: Runner<'_>,
 ) -> Result<Option<Trial>, String> {
     let max_steps = question.bounds.max_steps.min(limit::RAFT_STEPS);
-    let of_states = |judge: fn(&RaftRun) -> (Finding, String)| {
+    let of_states = |judge: fn(&ConsensusRun) -> (Finding, String)| {
         let mut run = play.with_elections()?;
         if run.trace.steps > max_steps {
             run.trace.ended = Ended::Steps;
@@ -51,7 +51,7 @@ const fn violated(at_ns: u64, op: Option<OpAt>, sentence: String) -> (Finding, S
     (Finding::Violated(Violation { at_ns, event: None, op }), sentence)
 }
 
-fn invariants(run: &RaftRun) -> (Finding, String) {
+fn invariants(run: &ConsensusRun) -> (Finding, String) {
     let Some((at_ns, breach)) = run.breach else {
         return (Finding::Held, format!("{} kept its own rules.", run.algorithm.name()));
     };
@@ -67,7 +67,7 @@ fn invariants(run: &RaftRun) -> (Finding, String) {
     )
 }
 
-fn acknowledged_kept(run: &RaftRun) -> (Finding, String) {
+fn acknowledged_kept(run: &ConsensusRun) -> (Finding, String) {
     let verdict = run.acknowledged_kept();
     (verdict.finding, verdict.sentence)
 }

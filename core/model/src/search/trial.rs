@@ -3,7 +3,7 @@
 use super::{Property, Question, TimedFailure, failure::with_failures, raft};
 use crate::{
     consistency::{self, Finding, Untested, Violation},
-    results::{Checked, Play, Simulation},
+    results::{Checked, Runner, Simulation},
     scenario::Scenario,
     trace::{Ended, Trace},
     util::{Pace, limit},
@@ -88,7 +88,7 @@ impl Trial {
 
 /// `None` if the property is not checked for the scenario's protocol.
 fn simulate(question: &Question, scenario: &Scenario) -> Result<Option<Trial>, String> {
-    let play = Play::new(scenario, 0)?.with_bug(question.bug);
+    let play = Runner::new(scenario, 0)?.with_bug(question.bug);
     if scenario.experiment().traits().has_elections {
         return raft::trial(question, scenario, play);
     }

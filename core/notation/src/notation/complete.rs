@@ -16,7 +16,7 @@ use super::{
 };
 use alloc::{format, string::String, vec::Vec};
 use quorate_model::{
-    real_systems::Chosen,
+    real_systems::SystemConfig,
     scenario::{Control, SETTINGS, Setting, preset},
     sim::Role,
 };
@@ -59,7 +59,7 @@ pub fn completions(text: &str, start: &str) -> Completions {
     }
 }
 
-fn line_starts(systems: &[Chosen]) -> impl Iterator<Item = (String, &'static str)> {
+fn line_starts(systems: &[SystemConfig]) -> impl Iterator<Item = (String, &'static str)> {
     let keywords = [
         ("at ", "an event"),
         ("every 1 s from 1 s to 60 s ", "a repeated event"),
@@ -80,7 +80,7 @@ fn line_starts(systems: &[Chosen]) -> impl Iterator<Item = (String, &'static str
     keywords.into_iter().map(|(text, about)| (text.into(), about)).chain(settings)
 }
 
-fn values(name: &str, systems: &[Chosen], cast: &Cast) -> Vec<(String, &'static str)> {
+fn values(name: &str, systems: &[SystemConfig], cast: &Cast) -> Vec<(String, &'static str)> {
     let own = systems
         .iter()
         .find_map(|it| it.settings().find(|setting| plain(own_name(it.name(setting))) == plain(name)));

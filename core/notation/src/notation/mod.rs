@@ -39,10 +39,10 @@ pub use write::{revised, to_text};
 
 use alloc::{format, string::String, vec::Vec};
 use quorate_model::{
-    results::Play,
+    results::Runner,
     scenario::{
         Fields, Load, Pane, Scenario, SchemeKind, default_behaviour,
-        preset::{self, Preset},
+        preset::{self, Example},
     },
     trace::{Ended, Trace},
     util::{Named, SECOND_NS, limit},
@@ -103,7 +103,7 @@ pub fn written_out(scenario: &Scenario) -> Scenario {
 }
 
 /// The inverse of [`written_out`]: the same scenario as changes to an example. `None` if an address can't say that.
-pub fn as_changes_to(example: &'static Preset, scenario: &Scenario) -> Option<Scenario> {
+pub fn as_changes_to(example: &'static Example, scenario: &Scenario) -> Option<Scenario> {
     let (mut fields, meant) = (Fields::of(&scenario.starting_from(example)), written_out(scenario));
     let is_same = |fields: &Fields| written_out(&fields.parse().scenario) == meant;
     for key in ["model", "until"] {
@@ -175,7 +175,7 @@ fn settled(fields: &Fields, length: String, play: Player<'_>) -> String {
     {
         return length;
     }
-    let setups = (0..Play::setups(&scenario)).filter_map(|at| scenario.only_mode(at).unfinished(play));
+    let setups = (0..Runner::setups(&scenario)).filter_map(|at| scenario.only_mode(at).unfinished(play));
     setups.map(|it| it.until_ns).max().map_or(length, |ns| quantity::time_atom(ns.into()))
 }
 
@@ -184,7 +184,7 @@ type Player<'a> = &'a dyn Fn(&Scenario) -> Option<Trace>;
 
 /// The trace of a run that reaches its end. This links every simulator.
 pub fn play(scenario: &Scenario) -> Option<Trace> {
-    Play::new(scenario, 0).ok()?.trace().ok().filter(|it| it.ended == Ended::Until)
+    Runner::new(scenario, 0).ok()?.trace().ok().filter(|it| it.ended == Ended::Until)
 }
 
 fn has_events(scenario: &Scenario) -> bool {

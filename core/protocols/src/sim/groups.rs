@@ -2,7 +2,7 @@
 
 use super::{ClientRequest, Effect, Effects, Label, Labelled, Machine, Order};
 use crate::{
-    trace::{ActorAt, Keeps, OpAt, Texts},
+    trace::{ActorAt, OpAt, StorageKind, Texts},
     util::PartitionId,
 };
 use alloc::{string::String, vec::Vec};
@@ -99,7 +99,7 @@ const fn swap_tables<A, B>(one: &mut Effects<A>, other: &mut Effects<B>) {
 impl<M: Machine> Machine for Groups<M> {
     type Message = Grouped<M::Message>;
 
-    const KEEPS: Keeps = M::KEEPS;
+    const KEEPS: StorageKind = M::KEEPS;
 
     fn on_start(&mut self, effects: &mut Outer<M>) {
         (0..self.machines.len()).for_each(|group| self.run(group, effects, M::on_start));

@@ -3,8 +3,8 @@ use crate::{
     protocol::leader_follower::Dependencies,
     quorum::Level,
     trace::{
-        ActorAt, EventKind, Keeps, OpAt, OpKind, Outcome, Standing, Style, TextAt, Texts, Topic, VersionAt,
-        Versions,
+        ActorAt, EventKind, OpAt, OpKind, Outcome, Standing, StorageKind, Style, TextAt, Texts, Topic,
+        VersionAt, Versions,
     },
     util::PartitionId,
 };
@@ -25,7 +25,7 @@ pub trait Machine {
     type Message: Clone + Labelled;
 
     /// The kind of data that replicas store: a log or versions.
-    const KEEPS: Keeps = Keeps::Log;
+    const KEEPS: StorageKind = StorageKind::Log;
 
     /// Called at startup and after every restart. Only what is on disk survives a restart.
     fn on_start(&mut self, effects: &mut Effects<Self::Message>);

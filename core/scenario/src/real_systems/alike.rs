@@ -1,6 +1,6 @@
 //! Finds real systems, and settings for them, that match the user's rules.
 
-use super::{Chosen, Protocol, SYSTEMS, System};
+use super::{Protocol, SYSTEMS, System, SystemConfig};
 use crate::{
     protocol::{
         leader_follower::{self, Ack, LogKind, Store},
@@ -39,7 +39,7 @@ enum Wait {
 }
 
 /// The real systems that handle requests as this mode does, in page order. Each has as few changed settings as possible.
-pub fn alike<'a>(scenario: &'a Scenario, mode: &'a Mode) -> impl Iterator<Item = Chosen> + 'a {
+pub fn alike<'a>(scenario: &'a Scenario, mode: &'a Mode) -> impl Iterator<Item = SystemConfig> + 'a {
     let wanted = if scenario.experiment().traits().has_leader {
         of_leader(&mode.leader, scenario)
     } else {
@@ -50,9 +50,9 @@ pub fn alike<'a>(scenario: &'a Scenario, mode: &'a Mode) -> impl Iterator<Item =
 
 /// Searches for settings that give `system` the `wanted` traits, by trying combinations of offered values. Irrelevant settings
 /// keep their defaults.
-fn settings_like(system: &'static System, wanted: &Traits, scenario: &Scenario) -> Option<Chosen> {
-    let plain = Chosen::new(system);
-    let traits = |chosen: &Chosen| match system.protocol {
+fn settings_like(system: &'static System, wanted: &Traits, scenario: &Scenario) -> Option<SystemConfig> {
+    let plain = SystemConfig::new(system);
+    let traits = |chosen: &SystemConfig| match system.protocol {
         Protocol::Leader(behave) => {
             let mut rules = leader_follower::Rules::DEFAULT;
             behave(chosen, &mut rules);
@@ -71,14 +71,14 @@ fn settings_like(system: &'static System, wanted: &Traits, scenario: &Scenario) 
     }
     let mut tried = vec![plain.clone()];
     for setting in plain.settings() {
-        let with = |chosen: &Chosen, value: &str| {
+        let with = |chosen: &SystemConfig, value: &str| {
             let mut chosen = chosen.clone();
             chosen.set(setting.key, value).is_ok().then_some(chosen)
         };
         let values = setting.offered();
         let matters = |value: &String| with(&plain, value).is_some_and(|chosen| traits(&chosen) != start);
         if values.iter().any(matters) {
-            let more: Vec<Chosen> = tried
+            let more: Vec<SystemConfig> = tried
                 .iter()
                 .flat_map(|chosen| values.iter().filter_map(|value| with(chosen, value)))
                 .collect();

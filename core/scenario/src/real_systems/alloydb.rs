@@ -1,7 +1,7 @@
 //! Google's `AlloyDB` for PostgreSQL, with a standby node in another zone.
 
 use super::{
-    Chosen, Protocol, System, Words, catalogue,
+    Protocol, System, SystemConfig, Words, catalogue,
     config_file::ConfigFiles,
     record::{self, Layout, Record},
 };
@@ -49,7 +49,7 @@ static ALLOYDB: System = System {
     cluster: |_| Vec::new(),
 };
 
-fn behave(chosen: &Chosen, rules: &mut Rules) {
+fn behave(chosen: &SystemConfig, rules: &mut Rules) {
     rules.log = LogKind::Wal;
     rules.ack = Ack { waits: Waits::Majority, stage: Stage::Durable };
     // Detecting the failure takes up to 30 seconds, and starting the database another 30. From version 18 on, the standby's

@@ -1,7 +1,7 @@
 //! Apache Cassandra.
 
 use super::{
-    Chosen, Protocol, System, SystemSetting, Values, Words, catalogue,
+    Protocol, System, SystemConfig, SystemSetting, Values, Words, catalogue,
     config_file::{ConfigFile, ConfigFiles, Fixed, Home, LineEffect},
     cql,
     record::{self, Layout, Record},
@@ -191,7 +191,7 @@ fn settle(file: &mut ConfigFile) {
     }
 }
 
-pub(super) fn caveat(chosen: &Chosen, _servers: usize) -> Option<&'static str> {
+pub(super) fn caveat(chosen: &SystemConfig, _servers: usize) -> Option<&'static str> {
     (chosen.get("cs") == "periodic").then_some(
         "With commitlog_sync: periodic, a power failure of all replicas can lose the last 10 s of writes, even at ALL.",
     )

@@ -1,6 +1,6 @@
 //! Settings and rules that Cassandra and `ScyllaDB` share. Both systems use the same keys for these settings.
 
-use super::{Chosen, SystemSetting, Values};
+use super::{SystemConfig, SystemSetting, Values};
 use crate::{
     protocol::leaderless::{Ask, Coordinate, Gossip, Hints, ReadRepair, Repair, Rules, Speculate, Stamp},
     quorum::Level,
@@ -130,7 +130,7 @@ pub(super) const fn words(
     SystemSetting { key, names, defaults, values: Values::Words(words), help: "" }
 }
 
-pub(super) fn behave(chosen: &Chosen, rules: &mut Rules) {
+pub(super) fn behave(chosen: &SystemConfig, rules: &mut Rules) {
     rules.write_level = level(chosen.get("w"));
     rules.read_level = level(chosen.get("r"));
     rules.coordinate = Coordinate::Driver;

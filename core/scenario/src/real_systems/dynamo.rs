@@ -1,7 +1,7 @@
 //! Dynamo, as Amazon described it in 2007. Cassandra, Riak and Voldemort are based on it. `DynamoDB` is a different system.
 
 use super::{
-    Chosen, Protocol, System, SystemSetting, Values, Words, catalogue,
+    Protocol, System, SystemConfig, SystemSetting, Values, Words, catalogue,
     config_file::ConfigFiles,
     record::{self, Layout, Record},
 };
@@ -86,7 +86,7 @@ const fn number(
     SystemSetting { key, names, defaults, values, help }
 }
 
-fn behave(chosen: &Chosen, rules: &mut Rules) {
+fn behave(chosen: &SystemConfig, rules: &mut Rules) {
     rules.w = chosen.number("w") as u32;
     rules.r = chosen.number("r") as u32;
     rules.is_sloppy = true;

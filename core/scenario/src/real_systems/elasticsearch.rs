@@ -1,7 +1,7 @@
 //! Elasticsearch: one shard of an index, with a copy on each node.
 
 use super::{
-    Chosen, Protocol, System, SystemSetting, Values, Words, catalogue,
+    Protocol, System, SystemConfig, SystemSetting, Values, Words, catalogue,
     config_file::{ConfigFiles, Fixed, Home},
     record::{Layout, Record},
 };
@@ -92,13 +92,13 @@ static FILES: ConfigFiles = ConfigFiles {
     settle: |_| {},
 };
 
-fn caveat(chosen: &Chosen, _servers: usize) -> Option<&'static str> {
+fn caveat(chosen: &SystemConfig, _servers: usize) -> Option<&'static str> {
     (chosen.get("td") == "async").then_some(
         "With an async translog, the last 5 s of writes can be lost if all copies crash or lose power.",
     )
 }
 
-fn behave(chosen: &Chosen, rules: &mut Rules) {
+fn behave(chosen: &SystemConfig, rules: &mut Rules) {
     rules.log = LogKind::Row;
     rules.ack = Ack { waits: Waits::InSync, stage: Stage::Durable };
     let silence_ns = CHECKS * chosen.number("fct") * S;
@@ -112,7 +112,7 @@ fn behave(chosen: &Chosen, rules: &mut Rules) {
     rules.keep = 10_000;
 }
 
-fn quirks(_: &Chosen, rules: &mut Rules) -> Quirks {
+fn quirks(_: &SystemConfig, rules: &mut Rules) -> Quirks {
     if let Detector::Timeout(ns) = &mut rules.detect {
         // The master waits for `follower_check.interval` before each check. The silence begins within the first of those.
         *ns += CHECKS * S;

@@ -1,6 +1,6 @@
 //! Who decides on a failover in each real system, and what else its servers and clients do by habit.
 
-use super::Chosen;
+use super::SystemConfig;
 use crate::{
     failure_detector::Detector,
     protocol::{
@@ -10,7 +10,7 @@ use crate::{
     scenario::{Mode, Scenario, Verb},
 };
 
-impl Chosen {
+impl SystemConfig {
     /// The real name of what replaces a leader, as it stands in a sentence: "the controller".
     #[doc(hidden)]
     pub fn decider(&self) -> Option<&'static str> {
@@ -69,7 +69,7 @@ impl Scenario {
     /// The name of `w1` in a sentence.
     #[doc(hidden)]
     pub fn decider(&self) -> &'static str {
-        let mut all = self.modes().iter().map(|mode| mode.system.as_ref().and_then(Chosen::decider));
+        let mut all = self.modes().iter().map(|mode| mode.system.as_ref().and_then(SystemConfig::decider));
         let first = all.next().flatten();
         first.filter(|_| all.all(|other| other == first)).unwrap_or("the monitor")
     }

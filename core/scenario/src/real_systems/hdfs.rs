@@ -1,7 +1,7 @@
 //! HDFS: the last block of a file that one client keeps open and appends to, such as a log.
 
 use super::{
-    Chosen, Protocol, System, SystemSetting, Values, Words, catalogue,
+    Protocol, System, SystemConfig, SystemSetting, Values, Words, catalogue,
     config_file::ConfigFiles,
     record::{self, Layout, Record},
 };
@@ -100,7 +100,7 @@ static HDFS: System = System {
     cluster: |_| Vec::new(),
 };
 
-fn behave(chosen: &Chosen, rules: &mut Rules) {
+fn behave(chosen: &SystemConfig, rules: &mut Rules) {
     let replication = chosen.number("r") as u32;
     rules.pipeline = Some(replication);
     rules.ack.waits = Waits::All;

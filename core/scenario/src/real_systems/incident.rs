@@ -1,7 +1,7 @@
 //! Incidents: scripts of requests and failures that users can run against a simulated real system. They are written in
 //! `cases/systems`.
 
-use super::{Chosen, Source, System};
+use super::{Source, System, SystemConfig};
 use crate::{scenario::default_behaviour, util::Named};
 use alloc::{format, string::String};
 
@@ -26,7 +26,7 @@ impl Incident {
     #[doc(hidden)]
     pub fn address(&self, system: &'static System) -> String {
         let (example, model) = (system.example().unwrap_or("blank"), default_behaviour(true).id());
-        let [system, set] = Chosen::new(system).with_settings(self.set).address();
+        let [system, set] = SystemConfig::new(system).with_settings(self.set).address();
         format!("v=1&s={example}&sys={system}&set={set}&model={model}&{}", self.params)
     }
 }

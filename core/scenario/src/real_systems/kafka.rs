@@ -1,7 +1,7 @@
 //! Apache Kafka: one partition of a topic, with a replica on each broker.
 
 use super::{
-    Chosen, Protocol, System, SystemSetting, Values, Words, catalogue,
+    Protocol, System, SystemConfig, SystemSetting, Values, Words, catalogue,
     config_file::{ConfigFile, ConfigFiles, ConfigLine, Fixed, Home, LineEffect, Nearest},
     record::{Fields, Layout, Record},
 };
@@ -114,7 +114,7 @@ static KAFKA: System = System {
     },
 };
 
-fn layout(chosen: &Chosen, _: &Cluster) -> Fields {
+fn layout(chosen: &SystemConfig, _: &Cluster) -> Fields {
     let place = if chosen.version() == "2.8" { "kafka" } else { "kraft" };
     let level = if chosen.get("acks") == "all" { "acks-all" } else { "one" };
     vec![("hash", "murmur2"), ("place", place), ("level", level)]
@@ -170,7 +170,7 @@ fn settle(file: &mut ConfigFile) {
     }
 }
 
-fn caveat(chosen: &Chosen, servers: usize) -> Option<&'static str> {
+fn caveat(chosen: &SystemConfig, servers: usize) -> Option<&'static str> {
     Some(match chosen.number("mir") as usize {
         _ if chosen.number("session") * MS <= HEARTBEAT_NS => {
             "This session ends before a broker’s next heartbeat, which comes every 2 s. So healthy brokers count as dead again and again, in a real cluster too."
@@ -192,7 +192,7 @@ fn caveat(chosen: &Chosen, servers: usize) -> Option<&'static str> {
     })
 }
 
-fn behave(chosen: &Chosen, rules: &mut Rules) {
+fn behave(chosen: &SystemConfig, rules: &mut Rules) {
     rules.log = LogKind::Row;
     rules.ack = match chosen.get("acks") {
         "1" => Ack { waits: Waits::Nothing, stage: Stage::Durable },
@@ -210,7 +210,7 @@ fn behave(chosen: &Chosen, rules: &mut Rules) {
     rules.keep = 10_000;
 }
 
-fn quirks(_: &Chosen, _: &mut Rules) -> Quirks {
+fn quirks(_: &SystemConfig, _: &mut Rules) -> Quirks {
     Quirks {
         driver: Driver::Producer { deadline_ns: 120_000 * MS },
         // Followers just stop fetching from an old leader. Only the controller's metadata tells it why.

@@ -3,7 +3,7 @@
 //! A replicated run usually shows one partition, with a copy on every node and n1 as its leader. Links rely on that, so these fields
 //! aren't part of [`System::cluster`](super::System::cluster). A text gets them where placement matters, and so does a change of view.
 
-use super::{Chosen, Protocol, record::Layout};
+use super::{Protocol, SystemConfig, record::Layout};
 use crate::{
     protocol::{consensus::Algorithm, leader_follower::Waits},
     scenario::{Load, Mode, Pane, Scenario, SchemeKind},
@@ -15,7 +15,7 @@ use alloc::{
 };
 
 /// The copies that must be running in a system where every node has all data.
-fn level(chosen: &Chosen, mode: &Mode) -> &'static str {
+fn level(chosen: &SystemConfig, mode: &Mode) -> &'static str {
     match (chosen.system().protocol, mode.leader.ack.waits) {
         (Protocol::Elected(Algorithm::Raft, _), _) => "raft",
         (Protocol::Elected(..), _) => "quorum",
@@ -42,8 +42,10 @@ impl Scenario {
             return Vec::new();
         };
         let has_events = !experiment.script().is_empty() || experiment.load() != Load::None;
-        let is_one_system =
-            self.modes().iter().all(|it| it.system.as_ref().map(Chosen::system) == Some(chosen.system()));
+        let is_one_system = self
+            .modes()
+            .iter()
+            .all(|it| it.system.as_ref().map(SystemConfig::system) == Some(chosen.system()));
         let is_about_cluster = is_one_system
             && (self.shows(Pane::Racks)
                 || self.shows(Pane::Load)

@@ -1,6 +1,6 @@
 //! What a run of a real system touches of the things that its manual leaves out.
 
-use super::Chosen;
+use super::SystemConfig;
 use crate::{
     protocol::Behaviour,
     scenario::{Scenario, Verb},
@@ -11,7 +11,7 @@ use alloc::vec::Vec;
 
 struct Run<'a> {
     scenario: &'a Scenario,
-    chosen: &'a Chosen,
+    chosen: &'a SystemConfig,
     trace: &'a Trace,
     /// Each time that a node was down, as (node, from, to).
     outages: Vec<(ActorAt, u64, u64)>,

@@ -2,7 +2,7 @@
 //! defaults.
 
 use super::{
-    Chosen, Protocol, System, SystemSetting, Values, Words, catalogue,
+    Protocol, System, SystemConfig, SystemSetting, Values, Words, catalogue,
     config_file::{ConfigFiles, Fixed},
     mysql::{self, BINLOG_FORMAT, fail_over, replicate},
     record::{self, Layout, Record},
@@ -133,7 +133,7 @@ static FILES: ConfigFiles = ConfigFiles {
     settle: |_| {},
 };
 
-fn behave(chosen: &Chosen, rules: &mut Rules) {
+fn behave(chosen: &SystemConfig, rules: &mut Rules) {
     replicate(chosen, rules);
     rules.rejoin = Rejoin::Out;
     fail_over(chosen.get("fo") != "none", rules);

@@ -1,7 +1,7 @@
 //! Real databases by name: their versions, their own settings, and how Quorate simulates them.
 //!
 //! A [`System`] is a table of settings with their real names and defaults, and a function that turns them into the rules of a
-//! simulated cluster. A [`Chosen`] system is what a user picks: "PostgreSQL 17 with `synchronous_commit = remote_apply`".
+//! simulated cluster. A [`SystemConfig`] is what a user picks: "PostgreSQL 17 with `synchronous_commit = remote_apply`".
 //! In an address, that is `sys=postgresql.17&set=sc.remote-apply`.
 //!
 //! To add a system, copy the file of a similar one and add its record to `RECORDS`. Its manual and its incidents are in
@@ -14,7 +14,6 @@ mod alloydb;
 mod cassandra;
 #[rustfmt::skip]
 mod catalogue;
-mod chosen;
 mod config_file;
 pub mod consensus;
 mod cql;
@@ -43,17 +42,18 @@ mod redis;
 mod riak;
 mod scylladb;
 mod system;
+mod system_config;
 mod vitess;
 mod voldemort;
 
 pub use crate::trace::Words;
 pub use alike::{alike, replicas_in_one_dc};
-pub use chosen::Chosen;
 pub use config_file::{ConfigFile, ConfigLine, LineEffect, UnnamedSetting};
 pub use differences::{DIFFERENCES, Difference};
 pub use incident::Incident;
 pub use multi_leader::{CASSANDRA_IN_TWO_DCS, MULTI_LEADER, multi_leader_manual};
 pub use system::{Manual, Protocol, Source, System, SystemSetting, Values};
+pub use system_config::SystemConfig;
 
 use crate::{
     metrics::Gauge,
@@ -157,7 +157,7 @@ impl System {
         self.entry(column!(RECORDS.has_status_check)) == Some(true)
     }
 
-    /// True if the top of this system's page already explains what its [caveats](Chosen::caveat) are about.
+    /// True if the top of this system's page already explains what its [caveats](SystemConfig::caveat) are about.
     pub fn is_caveat_known(&self) -> bool {
         self.entry(column!(RECORDS.is_caveat_known)) == Some(true)
     }
@@ -200,11 +200,11 @@ impl System {
     }
 
     fn has_one_follower(&'static self) -> bool {
-        (self.cluster)(&Chosen::new(self)).contains(&("nodes", "2".into()))
+        (self.cluster)(&SystemConfig::new(self)).contains(&("nodes", "2".into()))
     }
 }
 
-impl Chosen {
+impl SystemConfig {
     /// The quirks of this system's servers and drivers. Before version 4, only `failsafe_mode` and subscriptions have an effect.
     pub(crate) fn quirks(&self, behaviour: Behaviour, rules: &mut Rules) -> Quirks {
         match self.system().entry(column!(RECORDS.quirks)) {

@@ -1,7 +1,7 @@
 //! `MongoDB` replica sets.
 
 use super::{
-    Chosen, Protocol, System, SystemSetting, Values, Words, catalogue,
+    Protocol, System, SystemConfig, SystemSetting, Values, Words, catalogue,
     config_file::{ConfigFile, ConfigFiles, Fixed, LineEffect},
     record::{Layout, Record},
 };
@@ -225,13 +225,13 @@ const fn priority(member: usize, names: &'static [(&'static str, &'static str)])
     }
 }
 
-fn caveat(chosen: &Chosen, _servers: usize) -> Option<&'static str> {
+fn caveat(chosen: &SystemConfig, _servers: usize) -> Option<&'static str> {
     (chosen.get("j") == "false" && (chosen.get("w") != "majority" || chosen.get("wmj") == "false")).then_some(
         "With j: false, real members confirm from memory. If all lose power, the last 100 ms of writes can be lost.",
     )
 }
 
-fn behave(chosen: &Chosen, rules: &mut Rules) {
+fn behave(chosen: &SystemConfig, rules: &mut Rules) {
     let is_journaled = chosen.get("j") == "true";
     let stage = if is_journaled { Stage::Durable } else { Stage::Written };
     // Before 8.0, members apply a write before they confirm it.
@@ -277,7 +277,7 @@ fn behave(chosen: &Chosen, rules: &mut Rules) {
 }
 
 /// From `topology_coordinator.cpp` and `oplog_fetcher.cpp`.
-fn quirks(_: &Chosen, rules: &mut Rules) -> Quirks {
+fn quirks(_: &SystemConfig, rules: &mut Rules) -> Quirks {
     let Detector::Timeout(timeout_ns) = rules.detect else { return Quirks::REAL };
     // A request for more of the oplog returns after half the election timeout, and counts as a sign of life.
     rules.beat_ns = rules.beat_ns().min(timeout_ns.div_ceil(2));

@@ -1,7 +1,7 @@
 //! `MySQL` with its classic replication, and Orchestrator for the failover.
 
 use super::{
-    Chosen, Protocol, System, SystemSetting, Values, Words, catalogue,
+    Protocol, System, SystemConfig, SystemSetting, Values, Words, catalogue,
     config_file::{ConfigFiles, Fixed, Home},
     record::{self, Layout, Record},
 };
@@ -181,19 +181,19 @@ static FILES: ConfigFiles = ConfigFiles {
     settle: |_| {},
 };
 
-pub(super) fn caveat(chosen: &Chosen, _servers: usize) -> Option<&'static str> {
+pub(super) fn caveat(chosen: &SystemConfig, _servers: usize) -> Option<&'static str> {
     (chosen.confirming_nodes() >= 2).then_some(
         "Each replica must turn on semi-synchronous replication too, before it connects. If no replica answers in time, replication falls back to asynchronous.",
     )
 }
 
-fn behave(chosen: &Chosen, rules: &mut Rules) {
+fn behave(chosen: &SystemConfig, rules: &mut Rules) {
     replicate(chosen, rules);
     fail_over(chosen.get("fo") != "none", rules);
 }
 
 /// Applies the replication settings to `rules`. Also used for MariaDB, whose settings have the same keys.
-pub(super) fn replicate(chosen: &Chosen, rules: &mut Rules) {
+pub(super) fn replicate(chosen: &SystemConfig, rules: &mut Rules) {
     rules.log = if chosen.get("format") == "STATEMENT" { LogKind::StatementAndTime } else { LogKind::Row };
     rules.is_idempotent = false;
     rules.rejoin = Rejoin::Keep;
@@ -223,6 +223,6 @@ pub(super) fn fail_over(is_automatic: bool, rules: &mut Rules) {
 }
 
 /// A replica gives up on a silent connection after `replica_net_timeout`.
-pub(super) fn quirks(_: &Chosen, _: &mut Rules) -> Quirks {
+pub(super) fn quirks(_: &SystemConfig, _: &mut Rules) -> Quirks {
     Quirks { connection_ns: Some(60_000 * MS), ..Quirks::REAL }
 }

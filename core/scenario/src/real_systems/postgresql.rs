@@ -1,7 +1,7 @@
 //! PostgreSQL with streaming replication, and Patroni for the failover.
 
 use super::{
-    Chosen, Protocol, System, SystemSetting, Values, Words, catalogue,
+    Protocol, System, SystemConfig, SystemSetting, Values, Words, catalogue,
     config_file::{ConfigFile, ConfigFiles, Fixed, Home, LineEffect},
     record::{self, Layout, Record},
 };
@@ -239,7 +239,7 @@ fn settle(file: &mut ConfigFile) {
     }
 }
 
-fn caveat(chosen: &Chosen, servers: usize) -> Option<&'static str> {
+fn caveat(chosen: &SystemConfig, servers: usize) -> Option<&'static str> {
     let has_patroni = chosen.get("fo") == "Patroni";
     Some(match chosen.confirming_nodes() {
         0 | 1 => return None,
@@ -255,7 +255,7 @@ fn caveat(chosen: &Chosen, servers: usize) -> Option<&'static str> {
     })
 }
 
-fn behave(chosen: &Chosen, rules: &mut Rules) {
+fn behave(chosen: &SystemConfig, rules: &mut Rules) {
     let has_patroni = chosen.get("fo") == "Patroni";
     let is_managed = has_patroni && chosen.get("sm") != "off";
     // In its synchronous mode, Patroni sets synchronous_standby_names itself.
@@ -306,7 +306,7 @@ fn behave(chosen: &Chosen, rules: &mut Rules) {
 }
 
 /// From Patroni's `ha.py` and `config.py`.
-fn quirks(chosen: &Chosen, rules: &mut Rules) -> Quirks {
+fn quirks(chosen: &SystemConfig, rules: &mut Rules) -> Quirks {
     // A standby gives up on a silent connection after `wal_receiver_timeout`.
     let database = Quirks {
         connection_ns: Some(rules.silence_ns.min(60_000 * MS)),

@@ -1,7 +1,7 @@
 //! PostgreSQL with a physical standby and a logical subscriber. The subscriber's slot only survives a failover since version 17.
 
 use super::{
-    Chosen, Protocol, System, SystemSetting, Values, Words, catalogue,
+    Protocol, System, SystemConfig, SystemSetting, Values, Words, catalogue,
     config_file::ConfigFiles,
     record::{self, Layout, Record},
 };
@@ -85,7 +85,7 @@ static LOGICAL: System = System {
     cluster: |_| Vec::new(),
 };
 
-fn behave(_: &Chosen, rules: &mut Rules) {
+fn behave(_: &SystemConfig, rules: &mut Rules) {
     rules.log = LogKind::Row;
     rules.ack = Ack { waits: Waits::Leader, stage: Stage::Durable };
     rules.is_idempotent = false;
@@ -97,7 +97,7 @@ fn behave(_: &Chosen, rules: &mut Rules) {
 }
 
 /// `None` for all other systems.
-pub(super) fn subscription(chosen: &Chosen) -> Option<Subscription> {
+pub(super) fn subscription(chosen: &SystemConfig) -> Option<Subscription> {
     (chosen.get("logical") == "subscriber").then(|| Subscription {
         has_failover_slot: chosen.get("slot") == "true",
         waits_for_standbys: chosen.get("wait") == "standby" && chosen.get("slot") == "true",

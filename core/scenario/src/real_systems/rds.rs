@@ -1,7 +1,7 @@
 //! Amazon RDS with one standby in another availability zone.
 
 use super::{
-    Chosen, Protocol, System, SystemSetting, Values, Words, catalogue,
+    Protocol, System, SystemConfig, SystemSetting, Values, Words, catalogue,
     config_file::ConfigFiles,
     record::{self, Layout, Record},
 };
@@ -50,7 +50,7 @@ static RDS: System = System {
     cluster: |_| vec![("nodes", "2".into())],
 };
 
-fn behave(chosen: &Chosen, rules: &mut Rules) {
+fn behave(chosen: &SystemConfig, rules: &mut Rules) {
     // RDS replicates disk blocks, so the primary and the standby have the same bytes.
     rules.log = LogKind::Wal;
     rules.ack = Ack { waits: Waits::Any(1), stage: Stage::Durable };

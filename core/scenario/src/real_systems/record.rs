@@ -1,6 +1,6 @@
 //! One record for each real system, with everything that sets it apart. It is in the system's own file.
 
-use super::{Chosen, Manual, System, config_file::ConfigFiles};
+use super::{Manual, System, SystemConfig, config_file::ConfigFiles};
 use crate::{
     failure_detector::Detector,
     metrics::Gauge,
@@ -22,13 +22,13 @@ pub(super) struct Record {
     /// True if a separate program demotes an old leader, and only when it next looks. Patroni and Sentinel do that.
     pub(super) demotes_late: bool,
     /// Returns the quirks of its servers and drivers, used since version 4. It may also adjust the timers in the rules.
-    pub(super) quirks: fn(&Chosen, &mut Rules) -> Quirks,
+    pub(super) quirks: fn(&SystemConfig, &mut Rules) -> Quirks,
     /// True if writes travel along a chain of nodes.
     pub(super) has_pipeline: bool,
     /// True if [`primary_status`](super::primary_status) can judge a real server.
     pub(super) has_status_check: bool,
-    /// See [`Chosen::caveat`].
-    pub(super) caveat: fn(&Chosen, usize) -> Option<&'static str>,
+    /// See [`SystemConfig::caveat`].
+    pub(super) caveat: fn(&SystemConfig, usize) -> Option<&'static str>,
     /// True if the top of its page already explains what its caveats are about, so that they can be folded.
     pub(super) is_caveat_known: bool,
     /// Assumptions of runs that differ from the real defaults. Each entry is (incident, sentence).
@@ -37,9 +37,9 @@ pub(super) struct Record {
     /// The real name of what replaces a leader, as it stands in a sentence: "the controller".
     pub(super) decider: Option<&'static str>,
     /// How long its usual driver waits for an answer, if [`System::cluster`] doesn't say so.
-    pub(super) client_timeout: fn(&Chosen) -> Option<&'static str>,
+    pub(super) client_timeout: fn(&SystemConfig) -> Option<&'static str>,
     /// The servers that elect its leader instead of the monitor.
-    pub(super) voters: fn(&Chosen) -> Option<Voters>,
+    pub(super) voters: fn(&SystemConfig) -> Option<Voters>,
     /// True if the masters of all shards decide together.
     pub(super) has_masters: bool,
     pub(super) layout: Layout,
@@ -53,7 +53,7 @@ pub(super) struct Consensus {
     /// It gets the client's timeout in ns.
     pub(super) habits: fn(u64) -> Habits,
     /// Says why the real system wouldn't start with this combination of settings.
-    pub(super) refusal: fn(&Chosen) -> Option<&'static str>,
+    pub(super) refusal: fn(&SystemConfig) -> Option<&'static str>,
 }
 
 impl Consensus {
@@ -70,7 +70,7 @@ pub(super) enum Layout {
     /// Every node has all data.
     Whole,
     /// Its fields of an address, and the least number of nodes with which a run is spread over its racks.
-    Partitioned(fn(&Chosen, &Cluster) -> Fields, Option<usize>),
+    Partitioned(fn(&SystemConfig, &Cluster) -> Fields, Option<usize>),
 }
 
 impl Record {
@@ -105,12 +105,12 @@ impl Record {
 
 /// The drivers of SQL databases wait for as long as TCP does, and a minute outlasts a failover.
 #[expect(clippy::unnecessary_wraps, reason = "it is a `Record::client_timeout`")]
-pub(super) const fn sql_timeout(_: &Chosen) -> Option<&'static str> {
+pub(super) const fn sql_timeout(_: &SystemConfig) -> Option<&'static str> {
     Some("60s")
 }
 
 /// The quirks of a system that the lab has no servers for, or that has no leader. Only its heartbeats follow its timeout.
-pub(super) fn plain(_: &Chosen, rules: &mut Rules) -> Quirks {
+pub(super) fn plain(_: &SystemConfig, rules: &mut Rules) -> Quirks {
     if let Detector::Timeout(ns) = rules.detect {
         rules.beat_ns = rules.beat_ns().min(ns.div_ceil(2));
     }

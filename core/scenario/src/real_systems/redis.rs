@@ -1,7 +1,7 @@
 //! Redis with Sentinel, Redis Cluster, and Valkey.
 
 use super::{
-    Chosen, Protocol, System, SystemSetting, Values, Words, catalogue,
+    Protocol, System, SystemConfig, SystemSetting, Values, Words, catalogue,
     config_file::{ConfigFile, ConfigFiles, Home, LineEffect},
     record::{Fields, Layout, Record},
 };
@@ -165,12 +165,12 @@ pub(super) const VALKEY_RECORD: Record = Record {
 };
 
 /// A client that sends WAIT is more patient than WAIT itself.
-fn client_timeout(chosen: &Chosen) -> Option<&'static str> {
+fn client_timeout(chosen: &SystemConfig) -> Option<&'static str> {
     (chosen.number("wait") > 0).then_some("2s")
 }
 
 /// A cluster that spells out its 16,384 slots is about moving them, and keeps them as they are.
-fn layout(_: &Chosen, cluster: &Cluster) -> Fields {
+fn layout(_: &SystemConfig, cluster: &Cluster) -> Fields {
     let copies = if cluster.nodes().len() < 6 { "1" } else { "2" };
     let fields = [("hash", "crc16"), ("place", "redis"), ("rf", copies), ("level", "one")];
     fields.into_iter().filter(|_| cluster.parts() != 16_384).collect()
@@ -243,13 +243,13 @@ fn settle(file: &mut ConfigFile) {
     }
 }
 
-fn caveat(chosen: &Chosen, _servers: usize) -> Option<&'static str> {
+fn caveat(chosen: &SystemConfig, _servers: usize) -> Option<&'static str> {
     (chosen.number("wait") > 0).then_some(
         "WAIT makes a loss less likely, but a failover can still promote a replica that lacks the write.",
     )
 }
 
-fn behave(chosen: &Chosen, rules: &mut Rules) {
+fn behave(chosen: &SystemConfig, rules: &mut Rules) {
     share(chosen, rules);
     rules.detect = Detector::Timeout(chosen.number("daf") * MS);
     rules.fence = Fence::Epoch;
@@ -259,7 +259,7 @@ fn behave(chosen: &Chosen, rules: &mut Rules) {
 }
 
 /// From `sentinel.c`: `sentinelSendPeriodicCommands`, `sentinelSelectSlave` and `sentinelRefreshInstanceInfo`.
-fn quirks(_: &Chosen, rules: &mut Rules) -> Quirks {
+fn quirks(_: &SystemConfig, rules: &mut Rules) -> Quirks {
     let Detector::Timeout(down_ns) = rules.detect else { return Quirks::REAL };
     // Sentinel pings more often if its timeout is short, and counts the timeout from the first ping without an answer.
     rules.beat_ns = rules.beat_ns().min(down_ns);
@@ -276,7 +276,7 @@ fn quirks(_: &Chosen, rules: &mut Rules) -> Quirks {
 }
 
 /// From `cluster_legacy.c`: `clusterCron` and `clusterHandleSlaveFailover`.
-fn quirks_in_cluster(_: &Chosen, rules: &mut Rules) -> Quirks {
+fn quirks_in_cluster(_: &SystemConfig, rules: &mut Rules) -> Quirks {
     let (Detector::Timeout(detect_ns), Fence::Lease(timeout_ns)) = (rules.detect, rules.fence) else {
         return Quirks::REAL;
     };
@@ -291,7 +291,7 @@ fn quirks_in_cluster(_: &Chosen, rules: &mut Rules) -> Quirks {
     Quirks { round_ns, stale_ns, connection_ns: Some(LINK_TIMEOUT_NS), ..Quirks::REAL }
 }
 
-fn behave_in_cluster(chosen: &Chosen, rules: &mut Rules) {
+fn behave_in_cluster(chosen: &SystemConfig, rules: &mut Rules) {
     share(chosen, rules);
     let timeout_ns = chosen.number("cnt") * MS;
     rules.fence = Fence::Lease(timeout_ns);
@@ -299,7 +299,7 @@ fn behave_in_cluster(chosen: &Chosen, rules: &mut Rules) {
     rules.detect = Detector::Timeout(timeout_ns + 1_000 * MS);
 }
 
-fn share(chosen: &Chosen, rules: &mut Rules) {
+fn share(chosen: &SystemConfig, rules: &mut Rules) {
     rules.log = LogKind::Row;
     rules.ack = Ack { waits: Waits::Nothing, stage: Stage::Durable };
     match (chosen.get("ao"), chosen.get("fs")) {

@@ -1,7 +1,7 @@
 //! Riak KV: sloppy quorums, and siblings for concurrent writes.
 
 use super::{
-    Chosen, Protocol, System, SystemSetting, Values, Words, catalogue,
+    Protocol, System, SystemConfig, SystemSetting, Values, Words, catalogue,
     config_file::ConfigFiles,
     record::{self, Layout, Record},
 };
@@ -142,7 +142,7 @@ const fn primaries(
     SystemSetting { key, names, defaults: &[("", "0")], values: Values::Words(COUNTS), help }
 }
 
-fn behave(chosen: &Chosen, rules: &mut Rules) {
+fn behave(chosen: &SystemConfig, rules: &mut Rules) {
     let copies = chosen.number("n") as u32;
     let count = |key| match chosen.get(key) {
         "quorum" => copies / 2 + 1,

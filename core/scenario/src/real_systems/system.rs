@@ -1,4 +1,4 @@
-use super::{Chosen, Incident};
+use super::{Incident, SystemConfig};
 use crate::{
     protocol::{consensus::Algorithm, leader_follower, leaderless, multi_leader},
     storage::conflict::Conflict,
@@ -25,7 +25,7 @@ pub struct System {
     pub settings: &'static [SystemSetting],
     pub protocol: Protocol,
     /// Returns the cluster settings that this system needs, as address fields such as `("vnodes", "16")`.
-    pub cluster: fn(&Chosen) -> Vec<(&'static str, String)>,
+    pub cluster: fn(&SystemConfig) -> Vec<(&'static str, String)>,
 }
 
 /// A system's documentation. It is separate from `System`, so that pages that don't show it needn't download it.
@@ -43,12 +43,12 @@ pub struct Manual {
 /// Translates the chosen settings into rules, starting from the default rules for that kind of replication.
 #[derive(Clone, Copy)]
 pub enum Protocol {
-    Leader(fn(&Chosen, &mut leader_follower::Rules)),
-    Leaderless(fn(&Chosen, &mut leaderless::Rules)),
-    MultiLeader(fn(&Chosen) -> (Conflict, multi_leader::Rules)),
+    Leader(fn(&SystemConfig, &mut leader_follower::Rules)),
+    Leaderless(fn(&SystemConfig, &mut leaderless::Rules)),
+    MultiLeader(fn(&SystemConfig) -> (Conflict, multi_leader::Rules)),
     /// The function returns the time between heartbeats in ns, and whether a retried write takes effect only once. The other rules
     /// of consensus belong to the whole scenario, so [`System::cluster`] sets them.
-    Elected(Algorithm, fn(&Chosen) -> (u64, bool)),
+    Elected(Algorithm, fn(&SystemConfig) -> (u64, bool)),
 }
 
 /// A page of a manual, a paper, or a file of the system's source code.

@@ -26,7 +26,7 @@ fn every_table_is_complete() {
         assert!(!system.manual().sources.is_empty(), "{}", system.id);
         for version in system.versions {
             let chosen =
-                Chosen::read(&alloc::format!("{}.{}", system.id, version.replace('.', "-"))).unwrap();
+                SystemConfig::read(&alloc::format!("{}.{}", system.id, version.replace('.', "-"))).unwrap();
             assert_eq!(chosen.version(), *version);
             for setting in chosen.settings() {
                 let mut same = chosen.clone();
@@ -45,7 +45,7 @@ fn every_setting_survives_the_address() {
     for system in all() {
         for setting in system.settings {
             for value in setting.offered() {
-                let mut chosen = Chosen::new(system);
+                let mut chosen = SystemConfig::new(system);
                 if chosen.set(setting.key, &value).is_err() {
                     continue;
                 }
@@ -85,7 +85,7 @@ fn a_new_system_keeps_requests_and_faults() {
 
 #[test]
 fn standbys_are_read_in_every_spelling() {
-    let mut postgres = Chosen::new(find("postgresql").unwrap());
+    let mut postgres = SystemConfig::new(find("postgresql").unwrap());
     for (written, read) in [
         ("ANY 1 (n2, n3)", "ANY 1 (n2, n3)"),
         ("any-2-n2-n3", "ANY 2 (n2, n3)"),
@@ -128,7 +128,7 @@ fn no_system_has_two_incidents_with_the_same_id() {
 
 #[test]
 fn a_setting_keeps_its_meaning_under_another_name_or_spelling() {
-    let pasted = |system, text| ConfigFile::read(text, &Chosen::read(system).unwrap(), &[]).chosen;
+    let pasted = |system, text| ConfigFile::read(text, &SystemConfig::read(system).unwrap(), &[]).chosen;
     assert_eq!(pasted("kafka.2-8", "acks=-1").get("acks"), "all");
     let new = pasted("cassandra", "num_tokens: 16\nmax_hint_window_in_ms: 10000");
     let old = new.in_version("4.0").unwrap();

@@ -1,7 +1,7 @@
 //! Vitess: shards of `MySQL` servers behind the proxy vtgate. `VTOrc` replaces a primary that fails.
 
 use super::{
-    Chosen, Protocol, System, SystemSetting, Values, Words, catalogue,
+    Protocol, System, SystemConfig, SystemSetting, Values, Words, catalogue,
     config_file::ConfigFiles,
     record::{self, Layout, Record},
 };
@@ -71,7 +71,7 @@ static VITESS: System = System {
     cluster: |_| Vec::new(),
 };
 
-fn behave(chosen: &Chosen, rules: &mut Rules) {
+fn behave(chosen: &SystemConfig, rules: &mut Rules) {
     let is_semi_sync = chosen.get("policy") == "semi_sync";
     rules.log = LogKind::Row;
     rules.ack =

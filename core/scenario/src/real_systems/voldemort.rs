@@ -1,7 +1,7 @@
 //! Project Voldemort, `LinkedIn`'s open-source version of Dynamo. Its clients talk directly to the replicas.
 
 use super::{
-    Chosen, Protocol, System, SystemSetting, Values, Words, catalogue,
+    Protocol, System, SystemConfig, SystemSetting, Values, Words, catalogue,
     config_file::ConfigFiles,
     record::{self, Layout, Record},
 };
@@ -91,7 +91,7 @@ const fn number(
     SystemSetting { key, names, defaults, values, help }
 }
 
-fn behave(chosen: &Chosen, rules: &mut Rules) {
+fn behave(chosen: &SystemConfig, rules: &mut Rules) {
     rules.coordinate = Coordinate::Client;
     rules.w = chosen.number("rw") as u32;
     rules.r = chosen.number("rr") as u32;

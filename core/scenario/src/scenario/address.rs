@@ -20,7 +20,7 @@
 //! - `load2` and `load3` belong to the second and third hot spot of a comparison.
 
 use super::{
-    Code, Preset, Problem, Scenario, Vocabulary, compressed,
+    Code, Example, Problem, Scenario, Vocabulary, compressed,
     grammar::{RESERVED, value::one_of},
     preset,
     settings::Setting,
@@ -209,7 +209,7 @@ impl Reader {
         });
     }
 
-    fn preset(&mut self, fields: &[Field<'_>]) -> &'static Preset {
+    fn preset(&mut self, fields: &[Field<'_>]) -> &'static Example {
         match value_of(fields, "v") {
             Some("1") => {}
             None if fields.is_empty() => {}

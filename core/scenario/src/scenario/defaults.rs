@@ -3,8 +3,8 @@
 //! Simulations start from `Experiment::start`, and each protocol from its `Rules::DEFAULT`.
 
 use super::{
-    ClockOptions, Cluster, CommitOptions, Experiment, ForecastOptions, Generated, GroupOptions, Keys,
-    LoadOptions, MergingOptions, MoveOptions, PlacementKind, Preset, QueryOptions, RackLayout, RaftOptions,
+    ClockOptions, Cluster, CommitOptions, Example, Experiment, ForecastOptions, Generated, GroupOptions,
+    Keys, LoadOptions, MergingOptions, MoveOptions, PlacementKind, QueryOptions, RackLayout, RaftOptions,
     RangeOptions, Replicas, Scenario, SchemeKind, Show, StalenessOptions, Text, TextSize, Theme, TokenRule,
     Vocabulary,
 };
@@ -17,7 +17,7 @@ use alloc::vec::Vec;
 
 use super::preset::DEFAULT_KEY;
 
-impl Preset {
+impl Example {
     /// The base scenario, before a preset's params are applied.
     pub(super) fn start(&'static self, vocabulary: &'static Vocabulary) -> Scenario {
         let cluster = Cluster {
@@ -44,7 +44,7 @@ impl Preset {
         };
         let text = |text| Text::new(text).expect("a preset's texts are short and plain");
         Scenario {
-            example: super::example::Example::default(),
+            example: super::example::ExampleScenario::default(),
             vocabulary,
             preset: self,
             before: cluster.clone(),

@@ -2,7 +2,7 @@
 //! [`Scenario::edited`], so limits and error messages are the same everywhere. Edits of the script are in `script_edit`.
 
 use super::{
-    Cluster, Code, Departure, Generated, Keys, Nameable, Node, PlacementKind, Preset, Problem, Replicas,
+    Cluster, Code, Departure, Example, Generated, Keys, Nameable, Node, PlacementKind, Problem, Replicas,
     Scenario, SchemeKind, ScriptLine, Text, TokenRule, Vocabulary, grammar::tokens::within_token_limit,
     system,
 };
@@ -21,7 +21,7 @@ use alloc::{
 #[derive(Clone, Debug, PartialEq)]
 pub enum Edit {
     /// Starts over from a preset. Keeps the theme and the text size.
-    Preset(&'static Preset),
+    Preset(&'static Example),
     /// Changes a setting. Key and value are written as in an address: `vnodes` and `32`. `ack1` applies to the first mode only,
     /// and `ack` to all modes.
     Set(String, String),

@@ -6,17 +6,17 @@ use core::fmt;
 
 /// It follows from the scenario's preset, so it makes no two scenarios differ.
 #[derive(Clone, Default)]
-pub(super) struct Example(Option<Arc<Scenario>>);
+pub(super) struct ExampleScenario(Option<Arc<Scenario>>);
 
-impl PartialEq for Example {
+impl PartialEq for ExampleScenario {
     fn eq(&self, _: &Self) -> bool {
         true
     }
 }
 
-impl Eq for Example {}
+impl Eq for ExampleScenario {}
 
-impl fmt::Debug for Example {
+impl fmt::Debug for ExampleScenario {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("..")
     }
@@ -33,6 +33,6 @@ impl Scenario {
     }
 
     pub(super) fn into_example(self) -> Scenario {
-        Scenario { example: Example(Some(Arc::new(self.clone()))), ..self }
+        Scenario { example: ExampleScenario(Some(Arc::new(self.clone()))), ..self }
     }
 }

@@ -88,7 +88,7 @@ pub use model::{Scenario, TextSize, Theme};
 pub use move_options::{Method, MoveOptions, OldTable, Verification};
 pub use naming::{Nameable, Naming};
 pub use narration::{Expectation, Expected, Narration, Trouble};
-pub use preset::{Focus, Preset, Topic};
+pub use preset::{Example, Focus, Topic};
 pub use problem::{Code, Problem};
 pub use query_options::{Colour, IndexKind, OrderKey, QueryOptions, QueryPanel};
 pub use rack_layout::RackLayout;

@@ -8,7 +8,7 @@ use crate::{
         leaderless, multi_leader,
     },
     quorum::Level,
-    real_systems::{Chosen, Protocol, SystemSetting},
+    real_systems::{Protocol, SystemConfig, SystemSetting},
     util::NodeId,
 };
 
@@ -16,7 +16,7 @@ use crate::{
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Mode {
     /// The real system that the rules came from. The user may have edited the rules since.
-    pub system: Option<Chosen>,
+    pub system: Option<SystemConfig>,
     /// The rules for leader-based replication.
     pub leader: leader_follower::Rules,
     /// The rules for leaderless replication.
@@ -35,7 +35,7 @@ impl Mode {
     };
 
     /// Replaces the rules with those of a real system.
-    pub(super) fn choose(&mut self, chosen: Chosen) {
+    pub(super) fn choose(&mut self, chosen: SystemConfig) {
         match chosen.system().protocol {
             Protocol::Leader(behave) => {
                 self.leader = leader_follower::Rules::DEFAULT;
@@ -60,7 +60,7 @@ impl Mode {
     #[doc(hidden)]
     pub fn deciding_setting(&self, differs: fn(&Mode, &Mode) -> bool) -> Option<&'static SystemSetting> {
         let chosen = self.system.as_ref()?;
-        let with = |chosen: Chosen| {
+        let with = |chosen: SystemConfig| {
             let mut mode = Mode::START;
             mode.choose(chosen);
             mode

@@ -1,8 +1,8 @@
 //! [`Scenario`], the state of the page, and its getters.
 
 use super::{
-    Case, ClockOptions, Cluster, CommitOptions, Experiment, Focus, ForecastOptions, GroupOptions, Keys,
-    LoadOptions, MergingOptions, Mode, MoveOptions, Pane, Preset, QueryOptions, RaftOptions, RangeOptions,
+    Case, ClockOptions, Cluster, CommitOptions, Example, Experiment, Focus, ForecastOptions, GroupOptions,
+    Keys, LoadOptions, MergingOptions, Mode, MoveOptions, Pane, QueryOptions, RaftOptions, RangeOptions,
     SchemeKind, ScriptLine, Show, StalenessOptions, Text, Vocabulary, preset,
 };
 use crate::{
@@ -17,8 +17,8 @@ use strum::{IntoStaticStr, VariantArray};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Scenario {
     pub(super) vocabulary: &'static Vocabulary,
-    pub(super) preset: &'static Preset,
-    pub(super) example: super::example::Example,
+    pub(super) preset: &'static Example,
+    pub(super) example: super::example::ExampleScenario,
     pub(super) now: Cluster,
     pub(super) before: Cluster,
     /// The cluster that `now` is compared with.
@@ -88,7 +88,7 @@ impl Scenario {
     /// The same scenario as changes to another example. Its nodes keep their names, and so their tokens.
     #[doc(hidden)]
     #[must_use]
-    pub fn starting_from(&self, preset: &'static Preset) -> Scenario {
+    pub fn starting_from(&self, preset: &'static Example) -> Scenario {
         let mut own = Scenario { vocabulary: Vocabulary::FULL, preset, ..self.clone() };
         for cluster in [&mut own.now, &mut own.before].into_iter().chain(&mut own.other) {
             cluster.set_naming(preset.naming);
@@ -97,7 +97,7 @@ impl Scenario {
     }
 
     /// The preset that the address starts from.
-    pub const fn preset(&self) -> &'static Preset {
+    pub const fn preset(&self) -> &'static Example {
         self.preset
     }
 

@@ -8,7 +8,7 @@
 
 use super::{Code, Mode, Problem, Scenario, Setting, grammar::NONE, system::settings_of};
 use crate::{
-    real_systems::{Chosen, all},
+    real_systems::{SystemConfig, all},
     util::limit,
 };
 use alloc::{format, string::String, vec::Vec};
@@ -123,7 +123,7 @@ impl Scenario {
     /// The settings that all modes share, but that a setup can have its own value for: the cluster, and what systems choose.
     #[doc(hidden)]
     pub fn shared_settings(&self) -> impl Iterator<Item = &'static Setting> + use<> {
-        let chosen: Vec<_> = all().flat_map(|system| settings_of(&Chosen::new(system))).collect();
+        let chosen: Vec<_> = all().flat_map(|system| settings_of(&SystemConfig::new(system))).collect();
         let is_chosen = move |key| key != "show" && chosen.iter().any(|(known, _)| *known == key);
         let settings = self.vocabulary.settings().iter().filter(|setting| !setting.is_of_mode());
         settings.filter(move |setting| setting.is_of_cluster() || is_chosen(setting.key))

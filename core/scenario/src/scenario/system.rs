@@ -1,7 +1,7 @@
 use super::{SETTINGS, Scenario, Vocabulary, preset, settings::Setting};
 use crate::{
     protocol::consensus::Algorithm,
-    real_systems::{Chosen, Protocol, SystemSetting},
+    real_systems::{Protocol, SystemConfig, SystemSetting},
 };
 use alloc::{string::String, vec::Vec};
 
@@ -29,7 +29,7 @@ impl Scenario {
     }
 }
 
-pub(super) fn settings_of(chosen: &Chosen) -> Vec<(&'static str, String)> {
+pub(super) fn settings_of(chosen: &SystemConfig) -> Vec<(&'static str, String)> {
     let system = chosen.system();
     let replication = match system.protocol {
         Protocol::Leader(_) => "leader",
@@ -44,7 +44,7 @@ pub(super) fn settings_of(chosen: &Chosen) -> Vec<(&'static str, String)> {
     settings
 }
 
-impl Chosen {
+impl SystemConfig {
     /// The Quorate settings, such as `ack`, that this system setting affects when changed on its own. Empty if it has no effect.
     pub fn effects(&self, setting: &SystemSetting) -> Vec<&'static str> {
         let start = simulated(self);
@@ -62,7 +62,7 @@ impl Chosen {
 }
 
 /// Builds a scenario that runs the chosen system on a small cluster.
-fn simulated(chosen: &Chosen) -> Scenario {
+fn simulated(chosen: &SystemConfig) -> Scenario {
     let mut scenario = preset::first().start(Vocabulary::FULL);
     scenario.experiment.modes[0].choose(chosen.clone());
     scenario.adopt_system();

@@ -4,7 +4,7 @@
 //! that people who only look at a ring don't download the settings of Raft. Lessons have small ones too.
 
 use super::{
-    Preset, Problem, SETTINGS, Scenario, ScriptLine, Setting, Topic,
+    Example, Problem, SETTINGS, Scenario, ScriptLine, Setting, Topic,
     compressed::{self, LongError},
     preset::{self, catalogue},
     settings::selection::{LOAD_SETTINGS, PLACEMENT_SETTINGS, RING_SETTINGS, TRANSACTION_SETTINGS},
@@ -17,8 +17,8 @@ pub struct Vocabulary {
     is_full: bool,
     /// In the order of [`SETTINGS`]. This points to a static, because the compiler would otherwise copy the table.
     settings: &'static &'static [Setting],
-    presets: fn(Topic) -> &'static [Preset],
-    blanks: fn() -> &'static [Preset],
+    presets: fn(Topic) -> &'static [Example],
+    blanks: fn() -> &'static [Example],
     /// Decompresses the field `z` of a long address.
     pub(super) unpack: Option<Unpack>,
     /// Checks a line of the script, and returns it as an address would have it.
@@ -104,11 +104,11 @@ impl Vocabulary {
         })
     }
 
-    pub fn preset(&self, id: &str) -> Option<&'static Preset> {
+    pub fn preset(&self, id: &str) -> Option<&'static Example> {
         self.presets().chain((self.blanks)()).find(|preset| preset.id == id)
     }
 
-    pub(super) fn presets(&self) -> impl Iterator<Item = &'static Preset> + Clone + use<> {
+    pub(super) fn presets(&self) -> impl Iterator<Item = &'static Example> + Clone + use<> {
         Topic::ALL.iter().copied().flat_map(self.presets)
     }
 

@@ -12,7 +12,7 @@ use quorate_model::{
     protocol::consensus::{
         Algorithm, Campaign, Membership, Payload, Position, Role, Rules, ServerId, Servers,
     },
-    results::{RaftGroup, RaftRun, overturned},
+    results::{ConsensusRun, RaftGroup, overturned},
     scenario::Scenario,
     trace::{Actor, ActorAt, EventKind, OpAt, Trace},
     util::{NodeId, distinct},
@@ -21,7 +21,7 @@ use quorate_model::{
 pub struct Elections {
     pub scenario: Scenario,
     /// Its trace has the leaders and logs of the followed group only.
-    pub run: RaftRun,
+    pub run: ConsensusRun,
     pub candidacies: Vec<Candidacy>,
     pub writes: Vec<Write>,
     /// The periods after the first election in which no leader could commit.
@@ -44,10 +44,10 @@ pub struct Write {
 
 impl Elections {
     pub fn new(scenario: &Scenario) -> Result<Self, String> {
-        let mut run = RaftRun::new(scenario, None)?;
+        let mut run = ConsensusRun::new(scenario, None)?;
         run.forget_other_groups();
-        let of_clients = |run: &RaftRun| consistency::of_history(&History::of_trace(&run.trace));
-        let judge = |corrected: &Scenario| Some(of_clients(&RaftRun::new(corrected, None).ok()?));
+        let of_clients = |run: &ConsensusRun| consistency::of_history(&History::of_trace(&run.trace));
+        let judge = |corrected: &Scenario| Some(of_clients(&ConsensusRun::new(corrected, None).ok()?));
         let verdicts = overturned(of_clients(&run), (scenario, 0), &judge);
         let is_violated =
             verdicts.iter().any(|it| it.rule == Guarantee::Linearizable && it.violation().is_some());
@@ -226,7 +226,7 @@ pub fn server(trace: &Trace, actor: ActorAt) -> Option<ServerId> {
     trace.actors.iter().filter(is_node).position(|node| *node == trace.actor(actor))
 }
 
-fn pauses(run: &RaftRun) -> Vec<(ServerId, Range<u64>)> {
+fn pauses(run: &ConsensusRun) -> Vec<(ServerId, Range<u64>)> {
     let events = &run.trace.events;
     let pause = |(at, event): (usize, &quorate_model::trace::Event)| {
         let own = events[at..].iter().filter(|other| other.actor == event.actor);
@@ -238,7 +238,7 @@ fn pauses(run: &RaftRun) -> Vec<(ServerId, Range<u64>)> {
     events.iter().enumerate().filter(|(_, event)| event.what == EventKind::Paused).filter_map(pause).collect()
 }
 
-fn writes(run: &RaftRun) -> Vec<Write> {
+fn writes(run: &ConsensusRun) -> Vec<Write> {
     let write = |event: &quorate_model::trace::Event| {
         let EventKind::Accepted { position: index, epoch: term, op, .. } = event.what else { return None };
         let position = Position { term, index };

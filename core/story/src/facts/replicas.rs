@@ -8,8 +8,8 @@ use quorate_model::{
     consistency::{self, Verdict},
     metrics::Lag,
     trace::{
-        Event, EventKind, Keeps, Moment, OpKind, Operation, Outcome, Role, Running, Standing, StoreReason,
-        Trace,
+        Event, EventKind, Moment, OpKind, Operation, Outcome, Role, Running, Standing, StorageKind,
+        StoreReason, Trace,
     },
     util::OrderBy,
 };
@@ -19,8 +19,10 @@ pub(crate) fn all(trace: &Trace, verdicts: &[Verdict]) -> Vec<Fact> {
     checks::add(&mut facts, trace, verdicts);
     facts.extend(members(trace));
     match trace.keeps {
-        Keeps::Log if trace.has_pipeline => facts.extend(bypassed(trace)),
-        Keeps::Log => facts.extend([no_leader(trace), failover(trace), resumed(trace)].into_iter().flatten()),
+        StorageKind::Log if trace.has_pipeline => facts.extend(bypassed(trace)),
+        StorageKind::Log => {
+            facts.extend([no_leader(trace), failover(trace), resumed(trace)].into_iter().flatten());
+        }
         _ => facts.extend(repaired(trace)),
     }
     facts.order_by_key(Fact::rank);

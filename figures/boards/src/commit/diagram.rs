@@ -16,7 +16,7 @@ use crate::{
 };
 use quorate_model::{
     scenario::Scenario,
-    trace::{Actor, Keeps},
+    trace::{Actor, StorageKind},
     transactions::{AMOUNT, ANN, BEN, Delivery, Ending, Event, MS, Message, Method, Order, Party, Record},
     util::ClientId,
 };
@@ -136,7 +136,7 @@ impl Diagram<'_> {
         if self.has_client() {
             let x = self.x(Party::Client);
             self.board.add(line(x, y, bottom));
-            self.board.add(marks::role(Actor::Client(ClientId(1)), Keeps::Log, false, false, (x, y)));
+            self.board.add(marks::role(Actor::Client(ClientId(1)), StorageKind::Log, false, false, (x, y)));
             self.board.add(Ink::LABEL.centred((x, y - 18.0), "client"));
         }
         let servers = if self.is_local() { 0 } else { payment.setup.servers() };

@@ -13,7 +13,7 @@ use crate::{
 use quorate_model::{
     protocol::consensus::{Algorithm, Entry, Membership, Payload, Position, Role, ServerId},
     results::ServerState,
-    trace::{Actor, Keeps},
+    trace::{Actor, StorageKind},
 };
 
 /// The maximum number of rows. Longer logs show only their last entries.
@@ -36,7 +36,7 @@ pub(super) const fn hue(term: u64) -> Paint {
 
 /// A server's role as a small shape with a letter.
 fn badge(story: &Story, id: ServerId, at_ns: u64, point: (f64, f64)) -> Element {
-    let follower = |is_off| marks::role(Actor::Node(story.node(id)), Keeps::Log, false, is_off, point);
+    let follower = |is_off| marks::role(Actor::Node(story.node(id)), StorageKind::Log, false, is_off, point);
     match story.run.state(id, at_ns).role {
         None => marks::death(point),
         Some(Role::Leader) => marks::leader(point, 22.0),

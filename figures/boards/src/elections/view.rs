@@ -18,7 +18,7 @@ use crate::{
 use quorate_model::{
     consistency,
     protocol::consensus::Algorithm,
-    results::{RaftRun, Run},
+    results::{ConsensusRun, Run},
     scenario::{Edit, Family, Pane, RuleTopic, Scenario, ScriptLine, Verb},
     trace::OpAt,
 };
@@ -48,7 +48,7 @@ pub static VIEW: View = View {
     },
     finish: |run, next| {
         editor::finished(run, next, |scenario| {
-            RaftRun::new(scenario, None).into_iter().map(|run| run.trace).collect()
+            ConsensusRun::new(scenario, None).into_iter().map(|run| run.trace).collect()
         })
     },
     controls,

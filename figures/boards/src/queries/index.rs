@@ -12,7 +12,7 @@ use crate::{
 use quorate_model::{
     queries::index::{INDEX_PARTITIONS, NEW_ROW, PARTITIONS, Row, Search},
     scenario::{Colour, Edit, IndexKind, QueryOptions},
-    trace::{Actor, Keeps},
+    trace::{Actor, StorageKind},
     util::{ClientId, Named},
 };
 
@@ -153,7 +153,7 @@ impl Diagram<'_> {
     /// Draws a client, with its request on the left and a menu for choosing the colour in the request.
     fn client(&mut self, (x, y): (f64, f64), verb: &str, object: &str, key: &str) {
         let text = format!("{verb} {object}");
-        self.board.add(marks::role(Actor::Client(ClientId(1)), Keeps::Log, false, false, (x, y)));
+        self.board.add(marks::role(Actor::Client(ClientId(1)), StorageKind::Log, false, false, (x, y)));
         self.board.add(Ink::BOLD.ending((x - 18.0, y + 5.0), &text));
         let choice =
             |(word, _): (&str, Colour)| Choice::new(format!("{verb} {word}"), [Edit::set(key, word)]);

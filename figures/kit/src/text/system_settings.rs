@@ -1,6 +1,6 @@
 //! A system's settings, as listed on the page.
 
-use quorate_model::real_systems::{Chosen, SystemSetting, Values};
+use quorate_model::real_systems::{SystemConfig, SystemSetting, Values};
 
 /// One row of the settings list. It uses the setting's name in the real system.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -23,7 +23,7 @@ pub struct Row {
 }
 
 /// The settings of the chosen version. `other` is the system that the reader compares with.
-pub fn rows(chosen: &Chosen, other: Option<&Chosen>) -> Vec<Row> {
+pub fn rows(chosen: &SystemConfig, other: Option<&SystemConfig>) -> Vec<Row> {
     let mut theirs: Vec<(&SystemSetting, Vec<&str>)> = other.map_or_else(Vec::new, |other| {
         other.settings().map(|setting| (setting, other.effects(setting))).collect()
     });

@@ -9,8 +9,8 @@ use quorate_kit::copy_rows::{
     ClusterNeed, Copy, Fate, Leaders, Mark, Member, Panel, Place, Placement, Server, Servers, Severity, Words,
 };
 use quorate_model::{
-    fates::{self, Fates, Outcome},
     fault_tolerance::Outage,
+    partition_health::{self, Fates, Outcome},
     quorum::Level,
     results::{Health, Racks, Run},
     util::{Count, Share, Unit, distinct},
@@ -151,7 +151,7 @@ fn servers(racks: &Racks, featured: &[Unit]) -> Servers {
     }
 }
 
-fn fate(&fates::Fate { outcome, margin, is_local }: &fates::Fate) -> Fate {
+fn fate(&partition_health::Fate { outcome, margin, is_local }: &partition_health::Fate) -> Fate {
     let (severity, verdict, cause) = match outcome {
         Outcome::Offline => (Severity::Offline, "Offline", None),
         Outcome::Stops => (Severity::Stops, "Stops", None),

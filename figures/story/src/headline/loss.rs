@@ -10,7 +10,7 @@ use quorate_kit::text::capital;
 use quorate_model::{
     consistency::LossReason,
     protocol::leader_follower::Waits,
-    trace::{ActorAt, DropReason, EventKind, Keeps, OpAt, OpKind},
+    trace::{ActorAt, DropReason, EventKind, OpAt, OpKind, StorageKind},
     util::distinct,
 };
 use quorate_story::{Point, Story};
@@ -19,7 +19,7 @@ use quorate_story::{Point, Story};
 fn loser(story: &Story) -> Option<&'static str> {
     let mode = &story.scenario.modes()[0];
     let is_plain =
-        story.trace().keeps == Keeps::Log && story.elections().is_none() && Names(story).replicas() > 1;
+        story.trace().keeps == StorageKind::Log && story.elections().is_none() && Names(story).replicas() > 1;
     let kind = match mode.leader.ack.waits {
         _ if !is_plain || story.trace().has_pipeline => None,
         _ if is_async(mode) => Some("Asynchronous replication"),
@@ -81,7 +81,7 @@ pub(super) fn lost(
             format!("{} kept {} instead.", names.actor(node), names.request(winner))
         }
         (_, Some(winner)) => older_value_returned(names, write, winner),
-        _ if story.trace().keeps == Keeps::Log => {
+        _ if story.trace().keeps == StorageKind::Log => {
             reused_id(names, write).unwrap_or_else(|| of_log(names, write, node, why))
         }
         _ => of_last_copy(names, write, node),

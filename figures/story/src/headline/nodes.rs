@@ -11,7 +11,7 @@ use quorate_model::{
     failure_detector::Detector,
     metrics::{LAG_CRITICAL_NS, LAG_WARNING_NS, LeaderSpan, Span},
     scenario::{Scenario, ScriptLine, Verb},
-    trace::{Actor, ActorAt, EventKind, Keeps, OpAt, Standing, StoreReason, Topic, Trace},
+    trace::{Actor, ActorAt, EventKind, OpAt, Standing, StorageKind, StoreReason, Topic, Trace},
     util::{OrderBy, distinct},
 };
 use quorate_story::{Point, Story, evidence::is_fenced};
@@ -202,7 +202,7 @@ pub(super) fn members(names: Names<'_>, node: ActorAt) -> Words {
         past().rfind(|(other, earlier, _)| *other == node && *earlier != standing).map(|(.., ns)| ns);
     let took =
         since_ns.filter(|ns| *ns < at_ns).map_or_else(String::new, |ns| format!(" in {}", span(at_ns - ns)));
-    let is_leaderless = trace.keeps == Keeps::Versions;
+    let is_leaderless = trace.keeps == StorageKind::Versions;
     let joining = if is_leaderless {
         "Until it has the data, writes wait for one more replica and reads don’t ask it."
     } else {

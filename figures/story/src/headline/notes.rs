@@ -7,7 +7,7 @@ use quorate_model::{
     consistency::Untested,
     protocol::leaderless::Ask,
     quorum::Level,
-    trace::{Keeps, Outcome},
+    trace::{Outcome, StorageKind},
 };
 use quorate_story::{Fact, Point, Story, failed};
 
@@ -96,7 +96,7 @@ fn local_level(story: &Story, is_good_news: bool) -> Option<String> {
     let stale = "With a LOCAL level, a read in another data centre can be stale.".into();
     let asks = "Here every read asks all reachable replicas. Cassandra asks fewer, and at a LOCAL level only local ones.".into();
     let notes = [(is_good_news, stale), (mode.quorum.ask == Ask::All, asks)];
-    (is_local && story.trace().keeps == Keeps::Versions)
+    (is_local && story.trace().keeps == StorageKind::Versions)
         .then(|| super::sentences(notes.map(|(applies, note)| if applies { note } else { String::new() })))
 }
 

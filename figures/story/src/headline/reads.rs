@@ -9,7 +9,7 @@ use crate::{
 use quorate_kit::{causes::FactKind, text::capital};
 use quorate_model::{
     consistency::Guarantee,
-    trace::{ActorAt, EventKind, Keeps, OpAt, OpKind, Outcome, Trace, VersionAt},
+    trace::{ActorAt, EventKind, OpAt, OpKind, Outcome, StorageKind, Trace, VersionAt},
 };
 use quorate_story::evidence::{Overruled, StaleCopy};
 
@@ -54,7 +54,7 @@ pub(super) fn stale(names: Names<'_>, read: OpAt, missed: OpAt, earlier: Option<
         _ => format!("A read found {found}, although {} already had its “ok”.", names.request(missed)),
     };
     let second = match op.answered_by {
-        _ if trace.keeps == Keeps::Versions => of_quorums(names, read, missed),
+        _ if trace.keeps == StorageKind::Versions => of_quorums(names, read, missed),
         Some(node) => of_one_node(names, read, missed, node),
         None => String::new(),
     };
@@ -156,7 +156,7 @@ fn overruled(trace: &Trace, write: OpAt, reason: Overruled) -> String {
 }
 
 pub(super) fn conflict(names: Names<'_>, [one, other]: [OpAt; 2]) -> Words {
-    if names.0.trace().keeps != Keeps::Versions {
+    if names.0.trace().keeps != StorageKind::Versions {
         return (
             format!("{} and {} conflicted.", names.subject(other), names.request(one)),
             "Neither leader had seen the other write.".into(),

@@ -9,7 +9,7 @@ use crate::{
 use quorate_kit::text::{several, short_instant, span};
 use quorate_model::{
     protocol::leader_follower::{Stage, Store},
-    trace::{Actor, ActorAt, Arrival, EventKind, Keeps, Loss, OpAt, OpKind, Outcome, Topic, Trace},
+    trace::{Actor, ActorAt, Arrival, EventKind, Loss, OpAt, OpKind, Outcome, StorageKind, Topic, Trace},
 };
 use quorate_story::{Reason, Story, evidence::is_timeout};
 
@@ -27,7 +27,7 @@ pub(super) fn unanswered(names: Names<'_>, at: OpAt) -> Words {
     let others =
         || trace.operations.iter().filter(|other| other.partition != op.partition && other.end_ns.is_some());
     let is_partial = others().next().is_some() && others().all(|other| other.outcome == Outcome::Ok);
-    let spared = if is_partial && trace.keeps == Keeps::Log {
+    let spared = if is_partial && trace.keeps == StorageKind::Log {
         "Only one partition was affected. The others kept working."
     } else {
         ""
@@ -61,7 +61,7 @@ fn obstacle(names: Names<'_>, at: OpAt) -> Option<String> {
         let fate = if matches!(answer.arrival, Arrival::Lost(..)) { "got lost" } else { "came too late" };
         return Some(format!("{} had answered, but the answer {fate}.", names.actor(answer.from)));
     }
-    if let Some(node) = spans.accepted_by(at).filter(|_| trace.keeps == Keeps::Log) {
+    if let Some(node) = spans.accepted_by(at).filter(|_| trace.keeps == StorageKind::Log) {
         let took = format!("{} took the write", names.actor(node));
         let off = spans
             .off
@@ -98,7 +98,7 @@ fn obstacle(names: Names<'_>, at: OpAt) -> Option<String> {
         Arrival::At(_) if lacks_followers && op.kind.is_write() && op.outcome == Outcome::Fail => {
             Some(with(story, Some(Rule::Minimum), format!("{node} had too few {}", trace.words.followers)))
         }
-        Arrival::At(_) if trace.keeps == Keeps::Versions && op.outcome == Outcome::Unknown => {
+        Arrival::At(_) if trace.keeps == StorageKind::Versions && op.outcome == Outcome::Unknown => {
             Some(with(story, Rule::of(story), format!("{node} was waiting for replicas")))
         }
         Arrival::At(_) | Arrival::InTransit(_) => None,

@@ -7,7 +7,7 @@ use quorate_kit::{
     text::{several, span},
     view::{SetupRow, SetupTable},
 };
-use quorate_model::{consistency::Guarantee, trace::Keeps};
+use quorate_model::{consistency::Guarantee, trace::StorageKind};
 use quorate_story::{Point, Story, failed};
 
 pub(super) fn table(stories: &Stories) -> SetupTable {
@@ -81,7 +81,7 @@ fn outcome(story: &Story, main: &Story) -> (String, bool) {
                 .any(|it| it.rule == rule && it.is_ok() == Some(true) && it.untested.is_some());
             passed.unwrap_or(if is_untested { "not tested" } else { "can’t tell" }).into()
         }
-        None if main.fact.kind == Some(FactKind::Failover) && story.trace().keeps == Keeps::Log => {
+        None if main.fact.kind == Some(FactKind::Failover) && story.trace().keeps == StorageKind::Log => {
             several(nodes::replacements(story) as u32, "failover", "failovers")
         }
         None => String::new(),

@@ -9,7 +9,7 @@ use crate::{
 use quorate_model::{
     metrics::{LAG_CRITICAL_NS, LAG_WARNING_NS, Lag},
     results::Theory,
-    trace::{ActorAt, Arrival, Event, EventKind, Keeps, Loss, Message, Topic, Trace},
+    trace::{ActorAt, Arrival, Event, EventKind, Loss, Message, StorageKind, Topic, Trace},
     util::OrderBy,
 };
 use std::cmp::Reverse;
@@ -26,7 +26,7 @@ pub(super) fn latency_chart(playback: &Playback, width: f64) -> Section {
 /// Read latency for leaderless runs. With a leader, the writes at risk and the replication lag.
 pub(super) fn other_charts(playback: &Playback, width: f64) -> Vec<Section> {
     let mut charts = Vec::new();
-    if playback.trace(0).is_some_and(|trace| trace.keeps == Keeps::Versions) {
+    if playback.trace(0).is_some_and(|trace| trace.keeps == StorageKind::Versions) {
         let reads = latency_curves(playback, false);
         if reads.iter().any(|curve| !curve.points.is_empty()) {
             charts.push(chart(text::READ_LATENCY, latency(&reads, &[], width)));

@@ -11,7 +11,7 @@ use super::{
 };
 use crate::picture::text_width;
 use quorate_model::{
-    trace::{Actor, ActorAt, Keeps, Message, MessageAt, Topic},
+    trace::{Actor, ActorAt, Message, MessageAt, StorageKind, Topic},
     util::OrderBy,
 };
 
@@ -194,8 +194,8 @@ fn gutter(to_ns: u64, width: f64) -> f64 {
 }
 
 /// The kind of data that replicas store. It is the same in all lanes.
-pub(super) fn keeps(lanes: &[Lane<'_>]) -> Keeps {
-    lanes.first().map_or(Keeps::Log, |lane| lane.trace.keeps)
+pub(super) fn keeps(lanes: &[Lane<'_>]) -> StorageKind {
+    lanes.first().map_or(StorageKind::Log, |lane| lane.trace.keeps)
 }
 
 /// The actors that get a lifeline, from left to right. A client that sends nothing gets one only if it is the first, or that of a

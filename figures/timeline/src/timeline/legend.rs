@@ -12,7 +12,7 @@ use crate::{
 };
 use quorate_model::{
     real_systems::Words,
-    trace::{Actor, ActorAt, Arrival, Keeps, Message, Operation, Outcome, Style},
+    trace::{Actor, ActorAt, Arrival, Message, Operation, Outcome, StorageKind, Style},
     util::{ClientId, NodeId},
 };
 
@@ -63,8 +63,8 @@ fn entries(lanes: &[Lane<'_>]) -> impl Iterator<Item = (Mark, f64, String)> {
         .filter(|first| lanes.iter().all(|lane| lane.trace.words.leader == first.leader))
         .unwrap_or(Words::OURS);
     let entries = match keeps(lanes) {
-        Keeps::Log => &OF_LOGS,
-        Keeps::Versions | Keeps::Changes => &OF_VERSIONS,
+        StorageKind::Log => &OF_LOGS,
+        StorageKind::Versions | StorageKind::Changes => &OF_VERSIONS,
     };
     entries.iter().map(move |(mark, width, label)| (*mark, *width, in_words_of(words, label)))
 }
@@ -146,7 +146,7 @@ impl Mark {
     fn is_in(self, lanes: &[Lane<'_>], layout: &DiagramLayout) -> bool {
         lanes.iter().zip(&layout.lanes).any(|(lane, place)| {
             let (trace, spans) = (lane.trace, lane.spans);
-            let has_log = trace.keeps == Keeps::Log;
+            let has_log = trace.keeps == StorageKind::Log;
             let has_heartbeat = |is_heartbeat: bool, is_it: fn(&Message) -> bool| {
                 let mut messages = place.messages.iter().map(|at| trace.message(*at));
                 messages.any(|message| message.topic.is_heartbeat() == is_heartbeat && is_it(message))
@@ -186,10 +186,10 @@ fn draw(mark: Mark) -> Element {
     let line = |to: f64| Element::line((0.0, 0.0), (to, 0.0), Paint::Ink, 1.6);
     let head = || Element::path("M32 0L23 3.6L23 -3.6Z".into(), Paint::Ink);
     match mark {
-        Mark::Client => marks::role(Actor::Client(ClientId(1)), Keeps::Log, false, false, (14.0, 0.0)),
+        Mark::Client => marks::role(Actor::Client(ClientId(1)), StorageKind::Log, false, false, (14.0, 0.0)),
         Mark::Leader => marks::leader((12.0, 0.0), 22.0),
-        Mark::Follower => marks::role(Actor::Node(NodeId(2)), Keeps::Log, false, false, (13.0, 0.0)),
-        Mark::Monitor => marks::role(Actor::Monitor, Keeps::Log, false, false, (13.0, 0.0)),
+        Mark::Follower => marks::role(Actor::Node(NodeId(2)), StorageKind::Log, false, false, (13.0, 0.0)),
+        Mark::Monitor => marks::role(Actor::Monitor, StorageKind::Log, false, false, (13.0, 0.0)),
         Mark::Heartbeat => Element::line((0.0, 0.0), (26.0, 0.0), Paint::Edge, 1.0),
         Mark::Call => Element::group().child(line(26.0)).child(head()),
         Mark::OneWay => Element::group().child(line(32.0)).child(

@@ -12,7 +12,7 @@ use crate::picture::{Element, Paint, Path};
 use quorate_model::{
     consistency::{self, LossReason},
     metrics::Request,
-    trace::{Actor, ActorAt, Event, EventKind, Keeps, MessageAt, OpKind, Operation, Topic, Trace},
+    trace::{Actor, ActorAt, Event, EventKind, MessageAt, OpKind, Operation, StorageKind, Topic, Trace},
     util::OrderBy,
 };
 
@@ -99,8 +99,11 @@ fn coordinated<'a>(
     place: &'a LaneLayout,
 ) -> impl Iterator<Item = (f64, u64, &'a Request)> {
     let view = &layout.axis;
-    let requests =
-        lane.spans.requests.iter().filter(|_| layout.is_detailed && lane.trace.keeps == Keeps::Versions);
+    let requests = lane
+        .spans
+        .requests
+        .iter()
+        .filter(|_| layout.is_detailed && lane.trace.keeps == StorageKind::Versions);
     requests.filter_map(move |(_, request)| {
         let (who, from_ns) = request.coordinator?;
         let is_seen = view.shows(from_ns.max(view.from_ns))
@@ -214,7 +217,8 @@ fn own_result(trace: &Trace, read: &Operation, request: &Request) -> Option<Stri
 /// nanoseconds, text, whether it reports a problem).
 fn losses(lane: &Lane<'_>) -> Vec<(ActorAt, u64, String, bool)> {
     let (trace, mut labels) = (lane.trace, Vec::new());
-    if let Some((op, lost_ns)) = lane.spans.lost(u64::MAX).next().filter(|_| trace.keeps == Keeps::Versions)
+    if let Some((op, lost_ns)) =
+        lane.spans.lost(u64::MAX).next().filter(|_| trace.keeps == StorageKind::Versions)
         && let Some(Request { coordinator: Some((node, _)), made: Some(made), .. }) =
             lane.spans.requests.get(op)
     {

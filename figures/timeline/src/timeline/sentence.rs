@@ -6,7 +6,7 @@ use crate::{
     view::{BarItem, Choice},
 };
 use quorate_model::{
-    real_systems::{Chosen, SystemSetting},
+    real_systems::{SystemConfig, SystemSetting},
     scenario::{Control, Edit, Replication, Scenario, Setting},
     util::{NodeId, OrderBy, distinct, limit},
 };
@@ -67,14 +67,14 @@ pub(super) fn sentence(scenario: &Scenario) -> Vec<BarItem> {
 
 /// " of PostgreSQL 18, one leader, with `synchronous_commit` = on". `None` unless all modes run the same real system.
 pub fn of_system(scenario: &Scenario) -> Option<Vec<BarItem>> {
-    let all: Vec<&Chosen> =
+    let all: Vec<&SystemConfig> =
         scenario.modes().iter().map(|mode| mode.system.as_ref()).collect::<Option<_>>()?;
     let first = Some(all[0]).filter(|first| all.iter().all(|it| it.title() == first.title()))?;
     let mut settings: Vec<&SystemSetting> = first.settings().collect();
     settings.order_by_key(|setting| all.iter().all(|it| it.get(setting.key) == it.default(setting)));
     let list = |setting: &SystemSetting| {
         let choice = |value: String| {
-            let edit = |(number, chosen): (u32, &&Chosen)| {
+            let edit = |(number, chosen): (u32, &&SystemConfig)| {
                 let mut next = (*chosen).clone();
                 next.set(setting.key, &value).ok()?;
                 Some(Edit::set(&format!("set{number}"), &next.address()[1]))

@@ -7,9 +7,9 @@ use quorate_model::{
     load::LoadRun,
     metrics::Lag,
     resharding::{self, Audit, MoveRun},
-    results::{Health, RaftRun, Run, Simulation},
+    results::{ConsensusRun, Health, Run, Simulation},
     scenario::{Pane, Scenario, Verb},
-    trace::{Actor, EventKind, Keeps, OpAt, OpKind, Outcome, Trace},
+    trace::{Actor, EventKind, OpAt, OpKind, Outcome, StorageKind, Trace},
     transactions::{Ending, PaymentRun},
     util::ClientId,
 };
@@ -52,7 +52,7 @@ impl Witness {
                 messages(trace, consistency::all(trace), lost)
             }
             Pane::Raft => {
-                let run = RaftRun::new(scenario, None)?;
+                let run = ConsensusRun::new(scenario, None)?;
                 messages(&run.trace, run.verdicts(), run.fates().lost.iter().map(|it| it.op).collect())
             }
             _ => Witness::Amounts(amounts(pane, scenario, lane)?),
@@ -80,7 +80,7 @@ impl Witness {
             }
             (FactKind::Broken(rule), _) => {
                 // `opinion_on` knows neither several leaders, Raft, nor nodes that join or leave.
-                let is_known = trace.keeps != Keeps::Changes && !is_raft && trace.standings.is_empty();
+                let is_known = trace.keeps != StorageKind::Changes && !is_raft && trace.standings.is_empty();
                 let is_small = trace.operations.len() <= 12 && is_known;
                 let is_decided = verdicts.iter().any(|it| it.rule == rule && it.is_ok().is_some());
                 match (is_small && is_decided).then(|| opinion_on(trace, rule)) {

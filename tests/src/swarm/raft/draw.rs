@@ -4,7 +4,7 @@
 use crate::swarm::draw::Dice;
 use quorate_model::{
     protocol::consensus::{Algorithm, Event, PlantedBug},
-    results::RaftRun,
+    results::ConsensusRun,
     scenario::parse,
 };
 
@@ -215,7 +215,7 @@ impl Generator {
         for round in 0..4 {
             let until_us = (after_us + 70_000).min(u64::from(BUSY_MS - 30) * 1_000);
             let address = format!("{settings}&until={until_us}us&do={}", self.script.join("_"));
-            let run = RaftRun::with_bug(&parse(&address).scenario, bug).expect("the settings are valid");
+            let run = ConsensusRun::with_bug(&parse(&address).scenario, bug).expect("the settings are valid");
             let is_next = |(at_ns, _, event): &&(u64, _, Event)| {
                 matches!(event, Event::Leads(_)) && at_ns / 1_000 > after_us
             };

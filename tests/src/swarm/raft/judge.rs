@@ -5,7 +5,7 @@ use crate::swarm::require;
 use quorate_model::{
     consistency::linearizability::{History, Proof, linearizable},
     protocol::consensus::{Algorithm, Entry, Membership, Payload, Property, ReadMethod, Role},
-    results::{RaftRun, ServerState},
+    results::{ConsensusRun, ServerState},
     scenario::{Scenario, Verb},
     trace::{Ended, EventKind, OpAt, Outcome},
 };
@@ -36,7 +36,7 @@ const BRUTE_FORCE_OPERATIONS: usize = 7;
 const SEARCH_NS: u64 = 150_000_000;
 
 /// The checks that failed, each with its reason. Recovery is only judged if all others passed.
-pub fn judge(scenario: &Scenario, run: &RaftRun, must_recover: bool) -> Vec<(Check, String)> {
+pub fn judge(scenario: &Scenario, run: &ConsensusRun, must_recover: bool) -> Vec<(Check, String)> {
     let commits = commits(run);
     let results = [
         (Check::OneLeaderPerTerm, one_leader_per_term(run)),
@@ -65,7 +65,7 @@ pub fn judge(scenario: &Scenario, run: &RaftRun, must_recover: bool) -> Vec<(Che
 }
 
 /// Every state of every running server, with its time and the server's number in the address.
-fn states(run: &RaftRun) -> impl Iterator<Item = (u64, usize, &ServerState)> {
+fn states(run: &ConsensusRun) -> impl Iterator<Item = (u64, usize, &ServerState)> {
     let all = run
         .servers()
         .iter()
@@ -73,7 +73,7 @@ fn states(run: &RaftRun) -> impl Iterator<Item = (u64, usize, &ServerState)> {
     all.filter(|(.., state)| state.role.is_some())
 }
 
-fn one_leader_per_term(run: &RaftRun) -> Result<(), String> {
+fn one_leader_per_term(run: &ConsensusRun) -> Result<(), String> {
     let mut leaders = BTreeMap::new();
     states(run).filter(|(.., state)| state.role == Some(Role::Leader)).try_for_each(|(_, node, state)| {
         let first = *leaders.entry(state.term).or_insert(node);
@@ -88,7 +88,7 @@ struct Commit {
     entry: Entry,
 }
 
-fn commits(run: &RaftRun) -> BTreeMap<u64, Commit> {
+fn commits(run: &ConsensusRun) -> BTreeMap<u64, Commit> {
     let mut commits: BTreeMap<u64, Commit> = BTreeMap::new();
     for (at_ns, _, state) in states(run) {
         let committed =
@@ -102,7 +102,7 @@ fn commits(run: &RaftRun) -> BTreeMap<u64, Commit> {
     commits
 }
 
-fn committed_kept(run: &RaftRun, commits: &BTreeMap<u64, Commit>) -> Result<(), String> {
+fn committed_kept(run: &ConsensusRun, commits: &BTreeMap<u64, Commit>) -> Result<(), String> {
     for (at_ns, node, state) in states(run) {
         let (snapshot, entries) = (state.log.snapshot.last, &state.log.entries);
         require(state.commit_index <= commits.len() as u64, || {
@@ -125,7 +125,7 @@ fn committed_kept(run: &RaftRun, commits: &BTreeMap<u64, Commit>) -> Result<(), 
     Ok(())
 }
 
-fn acknowledged_kept(run: &RaftRun, commits: &BTreeMap<u64, Commit>) -> Result<(), String> {
+fn acknowledged_kept(run: &ConsensusRun, commits: &BTreeMap<u64, Commit>) -> Result<(), String> {
     let writes =
         (0..).map(OpAt).zip(&run.trace.operations).filter(|(_, operation)| operation.kind.is_write());
     writes.filter_map(|(op, write)| Some((op, write.done_ns()?))).try_for_each(|(op, done_ns)| {
@@ -137,7 +137,7 @@ fn acknowledged_kept(run: &RaftRun, commits: &BTreeMap<u64, Commit>) -> Result<(
 }
 
 /// Core's checker finds a valid order, and a second judge verifies it. For short histories, that judge also does its own search.
-fn is_linearizable(scenario: &Scenario, run: &RaftRun) -> Result<(), String> {
+fn is_linearizable(scenario: &Scenario, run: &ConsensusRun) -> Result<(), String> {
     let mut history = History::of_trace(&run.trace);
     let part = |history: &History, keeps: &dyn Fn(usize) -> bool| {
         let places: Vec<u32> =
@@ -162,7 +162,7 @@ fn is_linearizable(scenario: &Scenario, run: &RaftRun) -> Result<(), String> {
     })
 }
 
-fn never_goes_back(run: &RaftRun) -> Result<(), String> {
+fn never_goes_back(run: &ConsensusRun) -> Result<(), String> {
     let trace = &run.trace;
     // For each operation, the first and last state of its server when that answered it. The network can duplicate a request.
     let (mut applied, mut states) = (BTreeMap::new(), BTreeMap::new());
@@ -193,7 +193,7 @@ fn never_goes_back(run: &RaftRun) -> Result<(), String> {
     })
 }
 
-fn has_repeated_write(run: &RaftRun) -> bool {
+fn has_repeated_write(run: &ConsensusRun) -> bool {
     let mut seen = std::collections::BTreeSet::new();
     run.committed
         .iter()
@@ -211,7 +211,7 @@ fn wanted_membership(scenario: &Scenario) -> Membership {
     })
 }
 
-fn recovers(scenario: &Scenario, run: &RaftRun, last_index: u64) -> Result<(), String> {
+fn recovers(scenario: &Scenario, run: &ConsensusRun, last_index: u64) -> Result<(), String> {
     let wanted = wanted_membership(scenario);
     let members = || {
         wanted

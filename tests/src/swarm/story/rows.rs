@@ -3,7 +3,7 @@
 use super::require;
 use quorate_figures::story::{BeatKind, Diagram, NodeState, Point, Row, Story, Weight};
 use quorate_model::trace::{
-    ActorAt, Arrival, EventKind, Keeps, OpAt, OpKind, Outcome, Running, Topic, Trace,
+    ActorAt, Arrival, EventKind, OpAt, OpKind, Outcome, Running, StorageKind, Topic, Trace,
 };
 
 pub(super) fn judge(story: &Story, diagram: &Diagram) -> Result<(), String> {
@@ -108,7 +108,10 @@ fn agrees(story: &Story, node: ActorAt, state: &NodeState, at_ns: u64) -> bool {
             && write.start_ns <= at_ns
             && (story.elections().is_some() || logged.contains(op))
     };
-    let has_writes =
-        if trace.keeps == Keeps::Log { state.writes.iter().all(is_possible) } else { state.writes == stored };
+    let has_writes = if trace.keeps == StorageKind::Log {
+        state.writes.iter().all(is_possible)
+    } else {
+        state.writes == stored
+    };
     has_writes && (state.running == running || !state.is_member)
 }

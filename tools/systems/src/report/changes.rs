@@ -4,7 +4,7 @@ use super::{
     design::{Design, MOST_SERVERS, Site, required_servers},
     words,
 };
-use quorate_model::{real_systems::Chosen, scenario::Rule};
+use quorate_model::{real_systems::SystemConfig, scenario::Rule};
 
 /// A variant of the design with a single change.
 #[derive(Clone, Debug)]
@@ -57,7 +57,7 @@ impl Design {
         changes
     }
 
-    fn with(&self, chosen: Chosen) -> Design {
+    fn with(&self, chosen: SystemConfig) -> Design {
         Design { chosen, ..self.clone() }
     }
 

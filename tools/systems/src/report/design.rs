@@ -7,7 +7,7 @@ use crate::systems::{
 };
 use quorate_forecast::forecast::{Forecast, review::Rates};
 use quorate_model::{
-    real_systems::Chosen,
+    real_systems::SystemConfig,
     scenario::{Domain, FailureRate, Scenario, Text, parse},
     util::NodeId,
 };
@@ -17,7 +17,7 @@ use quorate_model::{
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Design {
     pub(super) title: String,
-    pub(super) chosen: Chosen,
+    pub(super) chosen: SystemConfig,
     /// The forecast inputs. The rack failure rate is used for sites.
     pub(super) numbers: Numbers,
     /// The first server of the first site is the leader.
@@ -202,7 +202,7 @@ impl Design {
 }
 
 /// The number of servers, if the system or its settings require a specific number.
-pub(super) fn required_servers(chosen: &Chosen) -> Option<usize> {
+pub(super) fn required_servers(chosen: &SystemConfig) -> Option<usize> {
     let cluster = (chosen.system().cluster)(chosen);
     cluster.iter().find(|(key, _)| ["nodes", "rf"].contains(key))?.1.parse().ok()
 }

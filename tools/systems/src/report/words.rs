@@ -8,7 +8,7 @@ use quorate_forecast::forecast::{
 };
 use quorate_model::{
     protocol::leader_follower::{Rules, Waits},
-    real_systems::{Chosen, Protocol, Words},
+    real_systems::{Protocol, SystemConfig, Words},
     scenario::Domain,
 };
 
@@ -45,7 +45,7 @@ pub(super) fn waiting_rule(design: &Design) -> String {
 }
 
 /// The settings in which a design differs from `other`, as code.
-pub(super) fn differences(design: &Design, other: &Chosen) -> String {
+pub(super) fn differences(design: &Design, other: &SystemConfig) -> String {
     let chosen = &design.chosen;
     let changed = chosen.settings().filter(|setting| chosen.get(setting.key) != other.get(setting.key));
     let line =

@@ -15,11 +15,11 @@ use crate::{
 use quorate_model::{
     consistency::{self, Guarantee, LossReason},
     metrics::Spans,
-    real_systems::Chosen,
+    real_systems::SystemConfig,
     results::{Simulation, overturned},
     scenario::{Edit, Scenario},
     search::cure::{Bench, Search},
-    trace::{self, Actor, Keeps, Trace},
+    trace::{self, Actor, StorageKind, Trace},
     util::at_once,
 };
 use std::convert::Infallible;
@@ -35,7 +35,7 @@ pub struct Outcome {
 
 /// The run of one system.
 pub(super) struct SystemRun {
-    pub(super) system: Chosen,
+    pub(super) system: SystemConfig,
     pub(super) requests: Vec<Request>,
     pub(super) stories: Stories,
     pub(super) lag: Option<WorstLag>,
@@ -107,7 +107,7 @@ impl Outcome {
 
     /// Suggests settings that make writes wait for a follower. `None` unless this run lost writes and those settings would have
     /// prevented the loss.
-    pub(super) fn remedy(&self) -> Option<Chosen> {
+    pub(super) fn remedy(&self) -> Option<SystemConfig> {
         let story = &self.runs.first().filter(|run| run.count(Fate::Lost) > 0)?.stories.main().scenario;
         let chosen = self.trial.chosen.waiting_for_a_follower()?;
         let [_, settings] = chosen.address();
@@ -147,7 +147,7 @@ impl SystemRun {
         let story = self.stories.main();
         self.has(|point| {
             let Point::Lost { write, why, .. } = point else { return false };
-            story.trace().keeps != Keeps::Log
+            story.trace().keeps != StorageKind::Log
                 || why == LossReason::NobodyHas && story.evidence().spans.replicated_ns(write).is_some()
         })
     }

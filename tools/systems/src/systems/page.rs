@@ -23,7 +23,7 @@ use crate::{
 };
 use quorate_forecast::forecast::Forecast;
 use quorate_model::{
-    real_systems::{Chosen, ConfigFile, Incident, SYSTEMS, System, Words, find},
+    real_systems::{ConfigFile, Incident, SYSTEMS, System, SystemConfig, Words, find},
     util::Pace,
 };
 
@@ -31,7 +31,7 @@ pub struct Page {
     trial: Trial,
     outcome: Result<Outcome, String>,
     /// Settings that would have prevented this run's lost writes.
-    remedy: Option<Chosen>,
+    remedy: Option<SystemConfig>,
     /// The name of the control whose value was rejected, and the error message.
     refusal: Option<(String, String)>,
     /// Why the page doesn't show what its link asked for.
@@ -203,7 +203,9 @@ impl Page {
             ("what", _) => Ok(trial.with_incident(value).corrected()),
             ("current", _) => Ok(trial.clone().corrected()),
             ("recorded", _) => with(real::recorded_settings(trial).ok_or("This incident has no recording.")?),
-            ("defaults", _) => with(Chosen::new(trial.chosen.system()).in_version(trial.chosen.version())?),
+            ("defaults", _) => {
+                with(SystemConfig::new(trial.chosen.system()).in_version(trial.chosen.version())?)
+            }
             ("remedy", _) => with(self.remedy.as_ref().unwrap_or(&trial.chosen).clone()),
             ("alone", _) => Ok(Trial { other: None, ..trial.clone() }),
             ("set", key) => {

@@ -15,7 +15,7 @@ use quorate_lab::{
 };
 use quorate_model::{
     consistency,
-    real_systems::{Chosen, DIFFERENCES},
+    real_systems::{DIFFERENCES, SystemConfig},
     trace::{Outcome, Trace},
 };
 
@@ -33,12 +33,12 @@ pub(super) struct Real {
     numbers: [Summary; 2],
 }
 
-pub(super) fn recorded_settings(trial: &Trial) -> Option<Chosen> {
+pub(super) fn recorded_settings(trial: &Trial) -> Option<SystemConfig> {
     Recording::of(trial.chosen.system(), trial.incident).map(|recording| recording.chosen)
 }
 
 /// Another version counts too, if its settings have the same values and lead to the same rules.
-fn is_as_recorded(trial: &Trial, recorded: &Chosen) -> bool {
+fn is_as_recorded(trial: &Trial, recorded: &SystemConfig) -> bool {
     let [ours, theirs] = [trial.scenario(), Trial { chosen: recorded.clone(), ..trial.clone() }.scenario()];
     let [ours, theirs] =
         [&ours, &theirs].map(|scenario| scenario.modes().first().map(|mode| (&mode.leader, &mode.quorum)));

@@ -1,6 +1,6 @@
 use super::*;
 use crate::tool::Tool;
-use quorate_model::real_systems::{Chosen, SYSTEMS};
+use quorate_model::real_systems::{SYSTEMS, SystemConfig};
 
 #[test]
 fn an_address_keeps_the_trial() {
@@ -37,7 +37,8 @@ fn a_comparison_changes_neither_the_settings_nor_the_results_of_its_systems() {
     let with_leader = SYSTEMS.iter().filter(|system| system.has_leader());
     for both in with_leader.map(|system| first.switched(system)).filter(|trial| trial.other.is_some()) {
         assert_eq!(Trial::read(&both.address()), both);
-        let alone = |chosen: &Chosen| fates(Trial { chosen: chosen.clone(), other: None, ..both.clone() });
+        let alone =
+            |chosen: &SystemConfig| fates(Trial { chosen: chosen.clone(), other: None, ..both.clone() });
         assert_eq!(
             fates(both.clone()),
             [alone(&both.chosen), alone(&first.chosen)].concat(),

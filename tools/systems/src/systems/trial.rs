@@ -1,7 +1,7 @@
 use super::{Numbers, Outcome};
 use quorate_model::{
     protocol::Behaviour,
-    real_systems::{Chosen, Incident, SYSTEMS, System},
+    real_systems::{Incident, SYSTEMS, System, SystemConfig},
     scenario::{Parsed, Scenario, default_behaviour, parse},
     util::Named,
 };
@@ -9,9 +9,9 @@ use quorate_model::{
 /// The systems and incident that the reader chose, encoded in the address as `sys=mysql.8-4&what=crash`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Trial {
-    pub chosen: Chosen,
+    pub chosen: SystemConfig,
     /// The previously chosen system, kept for comparison.
-    pub other: Option<Chosen>,
+    pub other: Option<SystemConfig>,
     pub incident: &'static Incident,
     pub numbers: Numbers,
     /// A link keeps its run. One that names a system, but neither version 4 nor 5, has version 2.
@@ -36,7 +36,7 @@ impl Trial {
             .modes()
             .iter()
             .map(|mode| mode.system.clone().filter(|chosen| SYSTEMS.contains(&chosen.system())));
-        let chosen = systems.next().flatten().unwrap_or_else(|| Chosen::new(SYSTEMS[0]));
+        let chosen = systems.next().flatten().unwrap_or_else(|| SystemConfig::new(SYSTEMS[0]));
         let other = systems.next().flatten().filter(|other| *other != chosen);
         let opening =
             OPENINGS.iter().find(|(id, _)| *id == chosen.system().id).map(|(_, incident)| *incident);
@@ -63,7 +63,7 @@ impl Trial {
             Some(problem) if problem.field == "sys" => format!("“{}” {}", problem.value, problem.message),
             Some(problem) => problem.message.clone(),
             None => {
-                let system = asked.map(Chosen::system).filter(|system| !SYSTEMS.contains(system))?;
+                let system = asked.map(SystemConfig::system).filter(|system| !SYSTEMS.contains(system))?;
                 format!("only the playground can simulate {}", system.name)
             }
         };
@@ -101,7 +101,7 @@ impl Trial {
     /// The outcome reported in the source that documents the incident. `None` if the current settings differ from the documented
     /// ones.
     pub(super) fn documented_outcome(&self) -> Option<&'static str> {
-        let described = Chosen::new(self.chosen.system()).with_settings(self.incident.set);
+        let described = SystemConfig::new(self.chosen.system()).with_settings(self.incident.set);
         let is_same =
             self.chosen.settings().all(|setting| self.chosen.get(setting.key) == described.get(setting.key));
         (is_same && !self.incident.outcome.is_empty()).then_some(self.incident.outcome)
@@ -156,7 +156,8 @@ impl Trial {
     /// The same incident in all other systems of the same kind, with their defaults.
     pub(super) fn in_other_systems(&self) -> Vec<Outcome> {
         let others = SYSTEMS.iter().filter(|system| ***system != *self.chosen.system());
-        let trials = others.map(|system| Trial { chosen: Chosen::new(system), other: None, ..self.clone() });
+        let trials =
+            others.map(|system| Trial { chosen: SystemConfig::new(system), other: None, ..self.clone() });
         let is_possible =
             |trial: &Trial| incident(trial.chosen.system(), self.incident.id).id == self.incident.id;
         trials.filter(is_possible).filter_map(|trial| Outcome::new(trial).ok()).collect()

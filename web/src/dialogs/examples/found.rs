@@ -2,7 +2,7 @@
 
 use crate::browser::{announce, document};
 use js_sys::{Array, Promise};
-use quorate_model::scenario::{Preset, preset};
+use quorate_model::scenario::{Example, preset};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
 
@@ -18,7 +18,7 @@ pub(super) enum Fit {
 #[derive(Clone)]
 pub(super) struct Found {
     pub(super) typed: String,
-    pub(super) presets: Vec<&'static Preset>,
+    pub(super) presets: Vec<&'static Example>,
     pub(super) fit: Fit,
     /// The words of their texts that match, with spaces between them.
     matches: String,

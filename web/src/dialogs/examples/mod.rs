@@ -19,7 +19,7 @@ use choice::Choice;
 use found::{Fit, Found};
 use preview::{DrawExample, Preview};
 use quorate_figures::text;
-use quorate_model::scenario::{Edit, Preset, Topic, preset};
+use quorate_model::scenario::{Edit, Example, Topic, preset};
 use std::{cell::RefCell, rc::Rc};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
@@ -33,7 +33,7 @@ const GLASS: &str = "M8.5 3.5a5 5 0 1 0 0 10a5 5 0 1 0 0-10M12.5 12.5L17 17";
 const PREVIEW_PIXELS: f64 = 1_000.0;
 
 /// The button that opens the list of examples. `current` is the example on the page.
-pub(crate) fn examples_button(current: &'static Preset, dispatch: &Dispatch, draw: DrawExample) -> Html {
+pub(crate) fn examples_button(current: &'static Example, dispatch: &Dispatch, draw: DrawExample) -> Html {
     let dispatch = dispatch.clone();
     let content = Callback::from(move |on_close: Callback<Event>| {
         let props = ExamplesProps {
@@ -51,7 +51,7 @@ pub(crate) fn examples_button(current: &'static Preset, dispatch: &Dispatch, dra
 
 #[derive(Clone, Properties, PartialEq)]
 pub(super) struct ExamplesProps {
-    current: &'static Preset,
+    current: &'static Example,
     draw: DrawExample,
     dispatch: Dispatch,
     on_close: Callback<Event>,
@@ -74,7 +74,7 @@ pub(super) fn Examples(ExamplesProps { current, draw, dispatch, on_close }: &Exa
     use_effect_with((), move |()| move || closed.early_keys.borrow_mut().clear());
     let open = {
         let (close, dispatch) = (close.clone(), dispatch.clone());
-        Callback::from(move |preset: &'static Preset| {
+        Callback::from(move |preset: &'static Example| {
             close.emit(());
             dispatch.emit(Action::Edit(Edit::Preset(preset)));
         })
@@ -149,7 +149,7 @@ struct Latest {
 }
 
 impl Latest {
-    fn new(current: &'static Preset) -> Self {
+    fn new(current: &'static Example) -> Self {
         Latest {
             choice: Choice::new(current).into(),
             found: Found::all("").into(),
@@ -160,7 +160,7 @@ impl Latest {
     async fn search(
         self: Rc<Self>,
         typed: String,
-        open: Callback<&'static Preset>,
+        open: Callback<&'static Example>,
         render: UseForceUpdateHandle,
     ) {
         self.early_keys.borrow_mut().clear();
@@ -175,7 +175,7 @@ impl Latest {
     }
 
     /// Enter opens the selected example, and the arrow keys change the selection. False for any other key.
-    fn press(&self, key: String, open: &Callback<&'static Preset>) -> bool {
+    fn press(&self, key: String, open: &Callback<&'static Example>) -> bool {
         let choice = self.choice.borrow().clone();
         let listed = choice.listed(&self.found.borrow().presets);
         let next = choice.after_key(&key, &listed);
@@ -232,12 +232,12 @@ fn count(found: &Found, count: usize) -> Option<String> {
 /// An example in the list. A click selects it and shows its preview. If there is no space for a preview, a click opens the
 /// example.
 fn option(
-    preset: &'static Preset,
+    preset: &'static Example,
     found: &Found,
     is_chosen: bool,
     choice: &Choice,
     choose: &Callback<Choice>,
-    open: &Callback<&'static Preset>,
+    open: &Callback<&'static Example>,
 ) -> Html {
     let onclick = {
         let (next, choose, open) = (choice.with(preset), choose.clone(), open.clone());
@@ -264,7 +264,7 @@ fn option(
 }
 
 /// Renders the topics, each with its number of matching examples.
-fn topics(choice: &Choice, found: &[&'static Preset], choose: &Callback<Choice>) -> Html {
+fn topics(choice: &Choice, found: &[&'static Example], choose: &Callback<Choice>) -> Html {
     let topic = |topic: Option<Topic>| {
         let (id, title) = topic.map_or(("all", "All"), |topic| (topic.title(), topic.title()));
         let next = choice.in_topic(topic);
@@ -278,7 +278,7 @@ fn topics(choice: &Choice, found: &[&'static Preset], choose: &Callback<Choice>)
 }
 
 /// The way out of an empty list: to the topics that do have matches, or else to all examples.
-fn nothing_found(choice: &Choice, found: &[&'static Preset], choose: &Callback<Choice>) -> Html {
+fn nothing_found(choice: &Choice, found: &[&'static Example], choose: &Callback<Choice>) -> Html {
     let (next, label) = match found {
         [] => (Choice { typed: String::new(), ..choice.in_topic(None) }, "Show all examples"),
         _ => (choice.in_topic(None), "Search all topics"),

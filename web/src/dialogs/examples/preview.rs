@@ -2,7 +2,7 @@ use crate::components::{SharedElement, figure, form_elements::button};
 use gloo_timers::callback::Timeout;
 use quorate_figures::catalog;
 use quorate_figures::{Shared, picture::Element};
-use quorate_model::scenario::{Edit, Preset, Scenario};
+use quorate_model::scenario::{Edit, Example, Scenario};
 use std::{pin::Pin, rc::Rc};
 use yew::{platform::spawn_local, prelude::*};
 
@@ -15,15 +15,15 @@ pub(crate) type DrawExample = Callback<(Scenario, f64), Pin<Box<dyn Future<Outpu
 
 #[derive(Properties, PartialEq)]
 pub(super) struct PreviewProps {
-    pub(super) preset: &'static Preset,
+    pub(super) preset: &'static Example,
     pub(super) draw: DrawExample,
-    pub(super) on_open: Callback<&'static Preset>,
+    pub(super) on_open: Callback<&'static Example>,
 }
 
 /// Shows the selected example and its picture.
 #[component]
 pub(super) fn Preview(PreviewProps { preset, draw, on_open }: &PreviewProps) -> Html {
-    let drawn = use_state(|| None::<(&'static Preset, SharedElement)>);
+    let drawn = use_state(|| None::<(&'static Example, SharedElement)>);
     {
         let (drawn, draw) = (drawn.setter(), draw.clone());
         use_effect_with(*preset, move |preset| {
@@ -64,7 +64,7 @@ pub(super) fn Preview(PreviewProps { preset, draw, on_open }: &PreviewProps) -> 
 }
 
 /// Draws the picture that an example opens with.
-async fn picture_of(preset: &'static Preset, draw: &DrawExample) -> Option<Element> {
+async fn picture_of(preset: &'static Example, draw: &DrawExample) -> Option<Element> {
     let scenario = preset.scenario().edited(&Edit::Preset(preset)).ok()?;
     draw.emit((scenario, WIDTH)).await
 }

@@ -13,7 +13,7 @@ use quorate_model::{
     anti_entropy::{Comparison, PartitionVersions, Shape},
     hash::HashFn,
     protocol::leaderless::SWEEP_DEPTH,
-    trace::{ActorAt, EventKind, Keeps, Moment, TextAt, Trace},
+    trace::{ActorAt, EventKind, Moment, StorageKind, TextAt, Trace},
     util::{PartitionId, Point, distinct},
 };
 use wasm_bindgen::JsCast;
@@ -37,7 +37,7 @@ const SIDE_BY_SIDE: u32 = 900;
 #[component]
 pub(super) fn Versions(VersionsProps { playback, at_ns, width }: &VersionsProps) -> Html {
     let chosen = use_state_eq(|| None::<TextAt>);
-    let Some(first) = playback.trace(0).filter(|trace| trace.keeps == Keeps::Versions) else {
+    let Some(first) = playback.trace(0).filter(|trace| trace.keeps == StorageKind::Versions) else {
         return Html::default();
     };
     let keys = keys(first);

@@ -6,7 +6,7 @@ use alloc::vec::Vec;
 use quorate_model::{
     consistency::{Guarantee, Untested, Verdict},
     scenario::{Scenario, SchemeKind, Verb},
-    trace::{Actor, Ended, Event, EventKind, Keeps, OpAt, OpKind, Outcome, Trace},
+    trace::{Actor, Ended, Event, EventKind, OpAt, OpKind, Outcome, StorageKind, Trace},
     util::ClientId,
 };
 
@@ -68,7 +68,7 @@ impl<'a> Record<'a> {
                 && !trace.replicas.is_empty()
                 && trace.replicas.iter().all(|(_, nodes)| !nodes.contains(&event.actor))
         };
-        let has_leaders = trace.keeps == Keeps::Log && !trace.has_pipeline;
+        let has_leaders = trace.keeps == StorageKind::Log && !trace.has_pipeline;
         record
             .tested
             .extend((has_leaders && !trace.events.iter().any(is_unseen)).then_some(FactKind::Failover));

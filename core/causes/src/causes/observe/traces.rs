@@ -6,10 +6,10 @@ use alloc::{string::String, vec::Vec};
 use quorate_model::{
     consistency::{self, Fates, Guarantee, Merges},
     metrics::{LAG_WARNING_NS, Lag, Leadership},
-    results::Play,
+    results::Runner,
     scenario::Scenario,
     search,
-    trace::{Actor, Event, EventKind, Keeps, Trace},
+    trace::{Actor, Event, EventKind, StorageKind, Trace},
     util::distinct,
 };
 
@@ -34,11 +34,11 @@ fn rules(scenario: &Scenario) -> Vec<(&'static str, String)> {
 
 fn timeline(scenario: &Scenario, mode: usize) -> Option<Observation> {
     let scenario = &(mode < scenario.modes().len()).then(|| scenario.only_mode(mode))?;
-    let trace = Play::new(scenario, 0).ok()?.with_replicas().ok()?;
+    let trace = Runner::new(scenario, 0).ok()?.with_replicas().ok()?;
     let mut record = Record::new(scenario, &trace)?;
     add_fates(&mut record, &trace, &consistency::fates(&trace));
     record.add_verdicts(&consistency::all(&trace));
-    if trace.keeps == Keeps::Log && !trace.has_pipeline {
+    if trace.keeps == StorageKind::Log && !trace.has_pipeline {
         add_leadership(&mut record, &trace);
         add_lag(&mut record, &trace);
     }
@@ -96,7 +96,7 @@ fn add_lag(record: &mut Record<'_>, trace: &Trace) {
 }
 
 fn leaders(scenario: &Scenario, _: usize) -> Option<Observation> {
-    let trace = &Play::new(scenario, 0).ok()?.with_several_leaders().ok()?;
+    let trace = &Runner::new(scenario, 0).ok()?.with_several_leaders().ok()?;
     let (mut record, merges) = (Record::new(scenario, trace)?, Merges::new(trace));
     if let Some(halt) = trace.events.iter().find(|event| matches!(event.what, EventKind::Halted(_))) {
         record.add(Fact::of_run(FactKind::Halted, halt.at_ns, 1));
@@ -120,7 +120,7 @@ fn leaders(scenario: &Scenario, _: usize) -> Option<Observation> {
 }
 
 fn raft(scenario: &Scenario, _: usize) -> Option<Observation> {
-    let run = Play::new(scenario, 0).ok()?.with_elections().ok()?;
+    let run = Runner::new(scenario, 0).ok()?.with_elections().ok()?;
     let mut record = Record::new(scenario, &run.trace)?;
     add_fates(&mut record, &run.trace, &run.fates());
     record.add_verdicts(&run.verdicts());

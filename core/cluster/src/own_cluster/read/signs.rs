@@ -9,7 +9,7 @@ use super::{
 use crate::{
     own_cluster::{Alarm, Cluster, Database, Omission, Signs, Voter},
     util::{intake, limit, map_of},
-    vitals::{Evidence, Fault, Group, Member, Role, State, System, Unseen, Vitals},
+    vitals::{Evidence, Fault, Group, HealthChecks, Member, Role, State, System, Unseen},
 };
 use alloc::{collections::BTreeMap, string::String, vec::Vec};
 
@@ -60,8 +60,12 @@ pub fn voters(text: &str, cluster: Option<&Cluster>) -> Option<Group> {
             _ => (System::MasterEligibleNodes, "_cat/shards?v"),
         };
         let copies = Evidence::Broken(Fault::Lacks(Unseen { subject: "where the data is", command }));
-        let now =
-            Vitals { leader: Evidence::Seen, copies, voters: Evidence::Seen, alarm: Evidence::NotNeeded };
+        let now = HealthChecks {
+            leader: Evidence::Seen,
+            copies,
+            voters: Evidence::Seen,
+            alarm: Evidence::NotNeeded,
+        };
         // Alone, a row without its header or its command could be anything.
         let members = cluster.map_or_else(|| found.voters.clone(), |cluster| found.voters_of(cluster));
         let is_clear = cluster.is_some() || database == Database::Kafka || found.has_list;

@@ -7,7 +7,7 @@ mod held_versions;
 mod of_log;
 mod of_versions;
 
-use crate::trace::{ActorAt, Keeps, Names, OpAt, Trace, VersionAt, time_text};
+use crate::trace::{ActorAt, Names, OpAt, StorageKind, Trace, VersionAt, time_text};
 use alloc::{format, string::String, vec::Vec};
 
 pub(super) use held_versions::HeldVersions;
@@ -91,8 +91,8 @@ pub fn lost(trace: &Trace) -> Vec<Lost> {
 /// Finds the writes that a run has lost or dropped.
 pub fn fates(trace: &Trace) -> Fates {
     match trace.keeps {
-        Keeps::Log => of_log::fates(trace),
-        Keeps::Changes => super::Merges::new(trace).fates(trace),
-        Keeps::Versions => of_versions::fates(trace),
+        StorageKind::Log => of_log::fates(trace),
+        StorageKind::Changes => super::Merges::new(trace).fates(trace),
+        StorageKind::Versions => of_versions::fates(trace),
     }
 }

@@ -4,14 +4,14 @@
 use super::{Counterexample, Judgement, Nodes, Undecided};
 use crate::{
     consistency::Violation,
-    trace::{Arrival, Event, EventKind, Keeps, Moment, OpAt, Topic},
+    trace::{Arrival, Event, EventKind, Moment, OpAt, StorageKind, Topic},
 };
 use alloc::{format, vec, vec::Vec};
 
 pub(super) fn judge(nodes: &Nodes<'_>) -> Judgement {
     let repeated = match nodes.trace.keeps {
-        Keeps::Log => repeated_entry(nodes),
-        Keeps::Versions | Keeps::Changes => repeated_version(nodes),
+        StorageKind::Log => repeated_entry(nodes),
+        StorageKind::Versions | StorageKind::Changes => repeated_version(nodes),
     };
     if let Some((event, happened, op)) = repeated {
         let (node, write) = (nodes.names.actor(happened.actor), nodes.names.in_words(op));

@@ -8,8 +8,8 @@ use super::{Counterexample, Judgement, Nodes, Undecided};
 use crate::{
     consistency::Violation,
     trace::{
-        ActorAt, Arrival, EventKind, Keeps, Moment, Replica, Role, Running, Standing, StoredValue, TextAt,
-        Topic, Trace, VersionAt,
+        ActorAt, Arrival, EventKind, Moment, Replica, Role, Running, Standing, StorageKind, StoredValue,
+        TextAt, Topic, Trace, VersionAt,
     },
     util::{IdMap, OrderBy, PartitionId, distinct, joined},
 };
@@ -29,8 +29,8 @@ enum Difference {
 fn differences(nodes: &Nodes<'_>) -> Vec<Difference> {
     let moment = Moment::new(nodes.trace, u64::MAX);
     match nodes.trace.keeps {
-        Keeps::Log => of_logs(nodes, &moment),
-        Keeps::Versions | Keeps::Changes => of_versions(nodes, &moment),
+        StorageKind::Log => of_logs(nodes, &moment),
+        StorageKind::Versions | StorageKind::Changes => of_versions(nodes, &moment),
     }
 }
 
@@ -263,7 +263,7 @@ fn replicas(trace: &Trace) -> IdMap<Vec<ActorAt>, TextAt> {
         // Stand-ins and nodes that used to be replicas were also sent writes, but they don't have to converge.
         if !trace.standings.is_empty() {
             nodes.clear();
-        } else if trace.keeps == Keeps::Versions && own().next().is_some() {
+        } else if trace.keeps == StorageKind::Versions && own().next().is_some() {
             nodes.retain(|node| own().any(|replica| replica == node));
         }
         for node in own() {

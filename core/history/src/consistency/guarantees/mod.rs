@@ -53,7 +53,7 @@ use super::{
     history::{AnsweredRead, Cell, History, HistoryNames, HistoryOp, Model, Versions},
     linearizability::{Linear, first_violation, linearizable},
 };
-use crate::trace::{EventKind, Keeps, Names, OpAt, Trace, time_text};
+use crate::trace::{EventKind, Names, OpAt, StorageKind, Trace, time_text};
 use alloc::{format, string::String, vec, vec::Vec};
 
 /// The result of a check: the first violation, if there is one, or why the check can't decide.
@@ -125,13 +125,13 @@ const REPEATED: &str = "Not decided: a key had the same value twice, or was miss
 
 /// The guarantees that are checked against events on the nodes. Some apply only to replicas that keep a log, or only to those
 /// that keep versions.
-const OF_NODES: [(Guarantee, Option<Keeps>, JudgeNodes); 6] = [
+const OF_NODES: [(Guarantee, Option<StorageKind>, JudgeNodes); 6] = [
     (Guarantee::AcknowledgedKept, None, acknowledged_writes::judge),
     (Guarantee::AppliedOnce, None, applied_once::judge),
-    (Guarantee::OneWriter, Some(Keeps::Log), one_writer::judge),
-    (Guarantee::SameData, Some(Keeps::Log), same_data::judge),
+    (Guarantee::OneWriter, Some(StorageKind::Log), one_writer::judge),
+    (Guarantee::SameData, Some(StorageKind::Log), same_data::judge),
     (Guarantee::Converged, None, converged::judge),
-    (Guarantee::SeenFirst, Some(Keeps::Versions), seen_first::judge),
+    (Guarantee::SeenFirst, Some(StorageKind::Versions), seen_first::judge),
 ];
 
 /// The reason why a history in which an id was given out twice doesn't pass as linearizable.
@@ -186,7 +186,7 @@ fn judge_history(history: &History, trace: Option<&Trace>) -> Vec<(Guarantee, Ju
 
 pub(super) fn judge_nodes(trace: &Trace) -> Vec<(Guarantee, Judgement)> {
     let nodes = Nodes::new(trace);
-    let applies = |keeps: &Option<Keeps>| keeps.is_none_or(|keeps| keeps == trace.keeps);
+    let applies = |keeps: &Option<StorageKind>| keeps.is_none_or(|keeps| keeps == trace.keeps);
     let judges = OF_NODES.iter().filter(|(_, keeps, _)| applies(keeps));
     judges.map(|(guarantee, _, judge)| (*guarantee, judge(&nodes))).collect()
 }

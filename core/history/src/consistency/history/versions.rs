@@ -1,6 +1,6 @@
 use super::{Cell, History, HistoryOp, Instant, Kind};
 use crate::{
-    trace::{EventKind, Keeps, Moment, OpAt, Outcome, TextAt, Trace},
+    trace::{EventKind, Moment, OpAt, Outcome, StorageKind, TextAt, Trace},
     util::OrderBy,
 };
 use alloc::{vec, vec::Vec};
@@ -191,7 +191,7 @@ fn logged(trace: &Trace) -> Vec<Option<(u32, u32)>> {
 
 /// Pairs each of `reads` with the writes whose versions it returned. The result may include other reads too.
 fn returned(trace: &Trace, reads: impl Iterator<Item = OpAt>) -> Vec<(OpAt, OpAt)> {
-    if trace.keeps == Keeps::Versions {
+    if trace.keeps == StorageKind::Versions {
         let chosen = trace.events.iter().filter_map(|event| match event.what {
             EventKind::Chosen { op, version } => Some((op, trace.versions.get(version).op)),
             _ => None,

@@ -7,8 +7,8 @@ pub(crate) use naive::state;
 pub(crate) use random::{commands, play};
 
 use super::{
-    Actor, ActorAt, Arrival, Event, EventKind, Keeps, Loss, Message, MessageAt, OpAt, OpKind, Operation,
-    Outcome, Style, TextAt, Topic, Trace, Version, VersionAt,
+    Actor, ActorAt, Arrival, Event, EventKind, Loss, Message, MessageAt, OpAt, OpKind, Operation, Outcome,
+    StorageKind, Style, TextAt, Topic, Trace, Version, VersionAt,
 };
 use crate::util::{ClientId, NodeId, PartitionId};
 
@@ -105,7 +105,7 @@ impl Stage {
     }
 
     /// Sets whether replicas keep a log or versions.
-    pub(crate) fn keep(&mut self, keeps: Keeps) {
+    pub(crate) fn keep(&mut self, keeps: StorageKind) {
         self.trace.keeps = keeps;
     }
 

@@ -1,6 +1,6 @@
 //! Collects each candidate's votes from the decisions of all servers.
 
-use super::RaftRun;
+use super::ConsensusRun;
 use crate::protocol::raft::{Campaign, Event, Refusal, ServerId, Servers};
 use alloc::vec::Vec;
 
@@ -18,7 +18,7 @@ pub struct Candidacy {
     pub won_ns: Option<u64>,
 }
 
-impl RaftRun {
+impl ConsensusRun {
     /// All elections and pre-votes, in the order in which they began.
     pub fn candidacies(&self) -> Vec<Candidacy> {
         let mut all: Vec<Candidacy> = Vec::new();

@@ -1,6 +1,6 @@
 //! The results of each group, in runs with one group per partition.
 
-use super::{RaftOutage, RaftRun};
+use super::{ConsensusRun, RaftOutage};
 use crate::{
     consistency::{Fates, Verdict},
     protocol::consensus::{ServerId, Servers},
@@ -20,7 +20,7 @@ pub struct RaftGroup {
     pub(super) verdicts: [Verdict; 4],
 }
 
-impl RaftRun {
+impl ConsensusRun {
     /// The followed group, in the same terms as [`others`](Self::others).
     pub fn group(&self) -> RaftGroup {
         RaftGroup {

@@ -28,7 +28,7 @@ use alloc::{rc::Rc, string::String, vec::Vec};
 
 /// With one group per partition, the trace, the fates and the verdicts are about all groups. The rest is about the followed one.
 #[derive(Clone, Debug)]
-pub struct RaftRun {
+pub struct ConsensusRun {
     pub algorithm: Algorithm,
     pub trace: Trace,
     pub partition: PartitionId,
@@ -58,7 +58,7 @@ pub struct ServerState {
     pub lease_until_ns: u64,
 }
 
-impl RaftRun {
+impl ConsensusRun {
     /// Runs the scenario. The error is a sentence for the user. Tests can pass `bug` to inject a protocol bug.
     pub fn new(scenario: &Scenario, bug: Option<Bug>) -> Result<Self, String> {
         Self::with_bug(scenario, bug.map(PlantedBug::Raft))
@@ -93,7 +93,7 @@ impl RaftRun {
             groups.push(run.group());
             trace = run.trace;
         }
-        Ok(RaftRun { others: groups, ..followed.finish(scenario, trace, breach) })
+        Ok(ConsensusRun { others: groups, ..followed.finish(scenario, trace, breach) })
     }
 
     /// The events of this run's group and of its hosts, each with its index in the trace.
@@ -166,11 +166,11 @@ impl Recorder {
         }
     }
 
-    fn finish(self, scenario: &Scenario, trace: Trace, breach: Option<(u64, Breach)>) -> RaftRun {
+    fn finish(self, scenario: &Scenario, trace: Trace, breach: Option<(u64, Breach)>) -> ConsensusRun {
         let Recorder { partition, states, events, commit_times, safety, witnesses, .. } = self;
         let committed = commit_times.into_iter().zip(safety.committed().copied()).collect();
         let (algorithm, has_sessions) = (scenario.algorithm(), scenario.modes()[0].leader.is_idempotent);
-        RaftRun {
+        ConsensusRun {
             algorithm,
             trace,
             partition,

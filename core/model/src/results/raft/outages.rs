@@ -1,7 +1,7 @@
 //! Finds the periods in which no leader could commit. Counting leaders isn't enough for that, because a leader without a majority
 //! keeps its role until it hears of a later term.
 
-use super::{RaftRun, ServerState};
+use super::{ConsensusRun, ServerState};
 use crate::{
     protocol::raft::{Role, ServerId},
     trace::{Event, EventKind},
@@ -24,7 +24,7 @@ pub struct RaftOutage {
 /// A leader and its term.
 pub(super) type Reign = (ServerId, u64);
 
-impl RaftRun {
+impl ConsensusRun {
     /// The outages in order. If a leader takes over from one that could still commit, the outage has no length.
     pub fn outages(&self) -> Vec<RaftOutage> {
         let (mut outages, mut before) = (Vec::<RaftOutage>::new(), None);

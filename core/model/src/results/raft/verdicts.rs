@@ -1,7 +1,7 @@
 //! Checks the guarantees of a Raft run. [`consistency`] judges what clients saw. The other checks read the servers' states,
 //! because the trace doesn't show the logs of followers.
 
-use super::{RaftRun, writes::operation};
+use super::{ConsensusRun, writes::operation};
 use crate::{
     consistency::{self, Finding, Guarantee, Untested, Verdict, Violation, history::History},
     protocol::raft::{Payload, Property, ServerId},
@@ -10,7 +10,7 @@ use crate::{
 };
 use alloc::{format, string::String, vec::Vec};
 
-impl RaftRun {
+impl ConsensusRun {
     /// Checks every guarantee that applies to Raft.
     ///
     /// [`Guarantee::OneWriter`] doesn't apply. A deposed leader may go on accepting writes, because it can't commit them.

@@ -2,7 +2,7 @@
 //! [`fates`](crate::consistency::fates) and [`Risk`](crate::metrics::Risk) would take every write for a single copy. This module
 //! reads the servers' states instead.
 
-use super::RaftRun;
+use super::ConsensusRun;
 use crate::{
     consistency::{Fates, LossReason, Lost},
     metrics::{MessageCost, StepFunction},
@@ -31,7 +31,7 @@ pub(super) struct Attempt {
     position: Position,
 }
 
-impl RaftRun {
+impl ConsensusRun {
     /// The log index at which an operation was first committed.
     pub fn commit_index(&self, op: OpAt) -> Option<u64> {
         let entry = self.committed.iter().find(|(_, entry)| operation(entry) == Some(op));

@@ -5,7 +5,7 @@ use crate::{
     failure_detector::Detector,
     protocol::Behaviour,
     protocol::leader_follower::{Bug, InSyncRules, LeaderFollower, Members, Quirks, Rules, Setup, Waits},
-    real_systems::Chosen,
+    real_systems::SystemConfig,
     scenario::{Mode, Scenario, SchemeKind, Verb},
     sim::{Fault, Network, Peer, Step, World},
     trace::{Actor, ActorAt},
@@ -34,7 +34,7 @@ pub(crate) fn leader_world(
     }
     let Schedule { mut script, workload } = builder.schedule()?;
     let network = builder.network()?;
-    let quirks = in_this_cluster(of_system, &builder, mode);
+    let quirks = in_this_cluster(&of_system, &builder, mode);
     side_with_masters(&builder, &quirks.shards, &mut script);
     let mut setup = Setup { bug, ..setup(&builder, rules, quirks, &network) };
     for group in &mut setup.groups {
@@ -64,7 +64,7 @@ pub(crate) fn leader_world(
 }
 
 /// Adds the quirks that depend on the cluster or on the run.
-fn in_this_cluster(of_system: Quirks, builder: &WorldBuilder<'_>, mode: &Mode) -> Quirks {
+fn in_this_cluster(of_system: &Quirks, builder: &WorldBuilder<'_>, mode: &Mode) -> Quirks {
     let (experiment, chosen) = (builder.scenario.experiment(), mode.system.as_ref());
     let nodes: Vec<ActorAt> =
         builder.scenario.now().nodes().iter().filter_map(|node| builder.node(node.id)).collect();
@@ -76,18 +76,18 @@ fn in_this_cluster(of_system: Quirks, builder: &WorldBuilder<'_>, mode: &Mode) -
         arbiter: nodes
             .last()
             .copied()
-            .filter(|_| has_votes && nodes.len() > 2 && chosen.is_some_and(Chosen::has_arbiter)),
+            .filter(|_| has_votes && nodes.len() > 2 && chosen.is_some_and(SystemConfig::has_arbiter)),
         priorities: priorities.filter(|(_, priority)| has_votes && *priority != 1).collect(),
         picks_standby: chosen.is_some_and(|it| it.picks_standby(&mode.leader)),
         trusts_reports: experiment.behaviour() >= Behaviour::V4
             && chosen.is_some_and(|it| it.get("sen") == "apart"),
         shards: shards(builder, mode),
-        ..of_system
+        ..*of_system
     }
 }
 
 fn shards(builder: &WorldBuilder<'_>, mode: &Mode) -> Vec<Members> {
-    let is_cluster = mode.system.as_ref().is_some_and(Chosen::has_masters)
+    let is_cluster = mode.system.as_ref().is_some_and(SystemConfig::has_masters)
         && builder.scenario.experiment().behaviour() >= Behaviour::V4;
     let count = builder.placement.as_ref().map_or(0, |it| it.layout.masters().len());
     (0..count).filter(|_| is_cluster && count > 1).map(|partition| members(builder, partition)).collect()

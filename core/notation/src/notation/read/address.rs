@@ -23,7 +23,7 @@ use alloc::{
     vec::Vec,
 };
 use quorate_model::{
-    real_systems::{Chosen, Values},
+    real_systems::{SystemConfig, Values},
     scenario::{Cluster, Code, Pane, Problem, SETTINGS, Scenario, SchemeKind, ScriptLine, Text, parse},
     util::{Named, limit},
 };
@@ -33,7 +33,7 @@ pub(super) struct Source<'a> {
     pub(super) entries: &'a [Entry<'a>],
     pub(super) names: &'a Names,
     /// The system of each setup.
-    pub(super) systems: &'a [Option<Chosen>],
+    pub(super) systems: &'a [Option<SystemConfig>],
     pub(super) script: &'a [(&'a EventLine<'a>, Vec<ScriptLine>)],
     pub(super) cast: &'a Cast,
     pub(super) has_example: bool,
@@ -240,7 +240,7 @@ impl Source<'_> {
     }
 
     /// Returns false if the setting belongs to the system of another setup.
-    fn set_own(&self, chosen: &mut Chosen, name: &str, entry: &Entry<'_>) -> Result<bool, Remark> {
+    fn set_own(&self, chosen: &mut SystemConfig, name: &str, entry: &Entry<'_>) -> Result<bool, Remark> {
         let Some(setting) = chosen.settings().find(|it| plain(own_name(chosen.name(it))) == name) else {
             return Ok(false);
         };

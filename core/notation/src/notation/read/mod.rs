@@ -28,7 +28,7 @@ use event::Match;
 use lines::{Lines, SettingLine};
 use names::Names;
 use quorate_model::{
-    real_systems::Chosen,
+    real_systems::SystemConfig,
     scenario::{Scenario, ScriptLine, Text},
     util::{OrderBy, limit},
 };
@@ -182,7 +182,7 @@ pub(super) struct Analysis {
     pub(super) meanings: Vec<(usize, Meaning)>,
     /// The names and the systems, as far as they could be read.
     pub(super) cast: Option<Cast>,
-    pub(super) systems: Vec<Chosen>,
+    pub(super) systems: Vec<SystemConfig>,
     /// True if `partitions:` gave the number of nodes.
     counts_nodes: bool,
 }
@@ -243,7 +243,7 @@ fn analyse(
         let scenario = fields.parse().scenario;
         scenario.modes().get(setup - 1).unwrap_or(&scenario.modes()[0]).system.clone()
     };
-    let systems: Vec<Option<Chosen>> = (1..=lines.setups.len().max(1)).map(system).collect();
+    let systems: Vec<Option<SystemConfig>> = (1..=lines.setups.len().max(1)).map(system).collect();
     let mut entries = entries(lines, &systems, remarks);
     let counts_nodes =
         may_count_nodes && modulo::count_nodes(&mut entries, &start, systems.len(), example.is_some());
@@ -311,11 +311,15 @@ fn analyse(
     }
 }
 
-fn entries<'a>(lines: &'a Lines<'a>, systems: &[Option<Chosen>], remarks: &mut Remarks) -> Vec<Entry<'a>> {
+fn entries<'a>(
+    lines: &'a Lines<'a>,
+    systems: &[Option<SystemConfig>],
+    remarks: &mut Remarks,
+) -> Vec<Entry<'a>> {
     let (mut entries, mut seen) = (Vec::new(), Vec::<(usize, String, usize)>::new());
     for line in &lines.settings {
         let meant = (1..).zip(systems).filter(|(setup, _)| line.setup == 0 || line.setup == *setup);
-        let meant: Vec<&Chosen> = meant.filter_map(|(_, system)| system.as_ref()).collect();
+        let meant: Vec<&SystemConfig> = meant.filter_map(|(_, system)| system.as_ref()).collect();
         if remarks.errors.len() >= 4 * MAX_REMARKS {
             break;
         }

@@ -9,7 +9,7 @@ use crate::notation::{
     value::{self, NONE},
 };
 use alloc::{format, string::String, vec::Vec};
-use quorate_model::real_systems::Chosen;
+use quorate_model::real_systems::SystemConfig;
 
 /// Each name, the setting whose list it changes, and its item in that list.
 const SWITCHES: [(&str, &str, &str); 5] = [
@@ -28,10 +28,13 @@ pub(super) enum Phrase<'a> {
 }
 
 /// `Ok(None)` if the line is no such phrase.
-pub(super) fn read<'a>(line: &SettingLine<'a>, systems: &[&Chosen]) -> Result<Option<Phrase<'a>>, Remark> {
+pub(super) fn read<'a>(
+    line: &SettingLine<'a>,
+    systems: &[&SystemConfig],
+) -> Result<Option<Phrase<'a>>, Remark> {
     let (name, raw) = (plain(line.name), unquoted(line.raw));
     let wrong = |message: String, allowed| Remark::new(line.column, message, allowed);
-    let is_redis = |chosen: &&Chosen| chosen.settings().any(|setting| setting.key == "ao");
+    let is_redis = |chosen: &&SystemConfig| chosen.settings().any(|setting| setting.key == "ao");
     let switch = SWITCHES.iter().find(|(own, ..)| *own == name);
     Ok(Some(match (name.as_str(), switch) {
         (_, Some(&(_, key, item))) => {

@@ -14,7 +14,7 @@ use crate::notation::{
 };
 use alloc::{format, string::String, vec::Vec};
 use quorate_model::{
-    real_systems::{Chosen, System, all, find},
+    real_systems::{System, SystemConfig, all, find},
     scenario::{SETTINGS, Setting},
 };
 
@@ -99,7 +99,7 @@ pub(in crate::notation) fn own_name(name: &str) -> &str {
     name.split(" (").next().unwrap_or(name)
 }
 
-fn own_names(chosen: &Chosen) -> impl Iterator<Item = &'static str> {
+fn own_names(chosen: &SystemConfig) -> impl Iterator<Item = &'static str> {
     chosen.settings().map(|setting| own_name(chosen.name(setting)))
 }
 
@@ -136,7 +136,7 @@ fn by_menu(line: &SettingLine<'_>) -> Option<(&'static str, &'static str)> {
 /// The target of a line, and its value if the name decides that. `None` if it sets nothing. `systems` are those that it may be about.
 pub(super) fn meaning<'a>(
     line: &SettingLine<'a>,
-    systems: &[&Chosen],
+    systems: &[&SystemConfig],
 ) -> Result<Option<(Target<'a>, Option<String>)>, Remark> {
     let name = plain(line.name);
     if systems.iter().flat_map(|chosen| own_names(chosen)).any(|own| plain(own) == name) {
@@ -156,7 +156,7 @@ pub(super) fn meaning<'a>(
 fn target<'a>(
     line: &SettingLine<'a>,
     listed: Option<&'static str>,
-    systems: &[&Chosen],
+    systems: &[&SystemConfig],
 ) -> Result<Target<'a>, Remark> {
     let mut words = tokens(line.name, line.name_column)?;
     let before = words.pop_if(|last| last.word == "before");
@@ -212,11 +212,11 @@ fn site<'a>(line: &SettingLine<'_>, words: &[Token<'_>]) -> Option<Target<'a>> {
     Some(Target::Site(letter, unquoted(&name)))
 }
 
-fn unknown(line: &SettingLine<'_>, systems: &[&Chosen]) -> Remark {
-    let has_it = |chosen: &Chosen| {
+fn unknown(line: &SettingLine<'_>, systems: &[&SystemConfig]) -> Remark {
+    let has_it = |chosen: &SystemConfig| {
         chosen.system().settings.iter().flat_map(|it| it.names).any(|(_, name)| own_name(name) == line.name)
     };
-    if let Some(chosen) = all().map(Chosen::new).find(has_it).filter(|_| systems.is_empty()) {
+    if let Some(chosen) = all().map(SystemConfig::new).find(has_it).filter(|_| systems.is_empty()) {
         return Remark::new(
             line.name_column,
             format!("{} is a setting of a real system.", line.name),

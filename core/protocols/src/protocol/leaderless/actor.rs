@@ -2,7 +2,7 @@ use super::{Setup, client::Client, members::Monitor, message::Message, node::Nod
 use crate::{
     protocol::Workload,
     sim::{ClientRequest, Machine, Order},
-    trace::{ActorAt, Keeps, OpAt},
+    trace::{ActorAt, OpAt, StorageKind},
 };
 use alloc::{boxed::Box, rc::Rc, string::String};
 
@@ -34,7 +34,7 @@ impl Leaderless {
 impl Machine for Leaderless {
     type Message = Message;
 
-    const KEEPS: Keeps = Keeps::Versions;
+    const KEEPS: StorageKind = StorageKind::Versions;
 
     fn on_start(&mut self, effects: &mut Effects) {
         match &mut self.0 {

@@ -9,7 +9,7 @@ use super::{
 };
 use crate::{
     sim::{ClientRequest, Machine, Order},
-    trace::{Actor, ActorAt, Keeps, OpAt, Standing},
+    trace::{Actor, ActorAt, OpAt, Standing, StorageKind},
 };
 use alloc::{boxed::Box, rc::Rc, string::String};
 
@@ -33,7 +33,7 @@ impl MultiLeader {
 impl Machine for MultiLeader {
     type Message = Message;
 
-    const KEEPS: Keeps = Keeps::Changes;
+    const KEEPS: StorageKind = StorageKind::Changes;
 
     fn on_start(&mut self, effects: &mut Effects) {
         if let Self::Node(node) = self

@@ -11,7 +11,7 @@ mod tests;
 mod text;
 mod yaml;
 
-use super::{Chosen, SYSTEMS, System, SystemSetting, Values};
+use super::{SYSTEMS, System, SystemConfig, SystemSetting, Values};
 use crate::util::{NodeId, OrderBy, distinct, edit_distance, intake};
 use alloc::{format, string::String, vec::Vec};
 pub(super) use home::Home;
@@ -19,7 +19,7 @@ pub(super) use home::Home;
 /// A parsed configuration file: the resulting settings, and the effect of each line.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ConfigFile {
-    pub chosen: Chosen,
+    pub chosen: SystemConfig,
     /// The lines that contain a setting.
     pub lines: Vec<ConfigLine>,
     /// The settings that had been changed before, and that this file doesn't name. The reader must learn what became of them.
@@ -71,7 +71,7 @@ impl ConfigFile {
     /// from `before` if that is the same system.
     ///
     /// `nodes` are the servers of the cluster with their names, the leader first.
-    pub fn read(text: &str, before: &Chosen, nodes: &[(NodeId, &str)]) -> ConfigFile {
+    pub fn read(text: &str, before: &SystemConfig, nodes: &[(NodeId, &str)]) -> ConfigFile {
         Self::read_after(&[], text, before, nodes)
     }
 
@@ -79,7 +79,7 @@ impl ConfigFile {
     pub fn read_after(
         earlier: &[ConfigFile],
         text: &str,
-        before: &Chosen,
+        before: &SystemConfig,
         nodes: &[(NodeId, &str)],
     ) -> ConfigFile {
         Self::read_with(earlier, text, before, Some(nodes))
@@ -87,7 +87,7 @@ impl ConfigFile {
 
     /// Like [`read_after`](Self::read_after) for a cluster of three, whose standbys may have any names.
     #[doc(hidden)]
-    pub fn read_paste(earlier: &[ConfigFile], text: &str, before: &Chosen) -> ConfigFile {
+    pub fn read_paste(earlier: &[ConfigFile], text: &str, before: &SystemConfig) -> ConfigFile {
         Self::read_with(earlier, text, before, None)
     }
 
@@ -102,13 +102,13 @@ impl ConfigFile {
     fn read_with(
         earlier: &[ConfigFile],
         text: &str,
-        before: &Chosen,
+        before: &SystemConfig,
         nodes: Option<&[(NodeId, &str)]>,
     ) -> ConfigFile {
         let text = &intake::plain(text);
         let all = text::entries(text);
         let system = guess_system(&all, before.system());
-        let mut chosen = if *system == *before.system() { before.clone() } else { Chosen::new(system) };
+        let mut chosen = if *system == *before.system() { before.clone() } else { SystemConfig::new(system) };
         let home = Home::of(text, &all, system);
         let names = distinct(all.iter().map(|entry| entry.name.as_str()));
         let (is_local, has_sections) =
@@ -399,7 +399,11 @@ fn replace(lines: &mut [ConfigLine], entry: &Assignment, system: &System) {
 }
 
 /// Applies one setting. Returns its effect and a sentence that explains it.
-fn apply(entry: &Assignment, chosen: &mut Chosen, nodes: Option<&[(NodeId, &str)]>) -> (LineEffect, String) {
+fn apply(
+    entry: &Assignment,
+    chosen: &mut SystemConfig,
+    nodes: Option<&[(NodeId, &str)]>,
+) -> (LineEffect, String) {
     if entry.name.starts_with("include") {
         return (LineEffect::NotSimulated, "Paste that file, too, if it has settings of replication.".into());
     }
@@ -451,7 +455,7 @@ fn apply(entry: &Assignment, chosen: &mut Chosen, nodes: Option<&[(NodeId, &str)
 }
 
 /// Classifies an unrecognized name as either a typo or a setting that we don't simulate.
-fn without_setting(entry: &Assignment, chosen: &Chosen) -> (LineEffect, String) {
+fn without_setting(entry: &Assignment, chosen: &SystemConfig) -> (LineEffect, String) {
     let path = format!("{}.{}", entry.section, entry.name);
     let fixed =
         chosen.system().config().fixed.iter().find(|fixed| fixed.name == entry.name || fixed.name == path);

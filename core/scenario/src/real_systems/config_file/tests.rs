@@ -10,7 +10,7 @@ use crate::real_systems::find;
 const NODES: &[(NodeId, &str)] = &[(NodeId(1), "db"), (NodeId(2), "s1"), (NodeId(3), "s2")];
 
 fn read(system: &str, text: &str) -> ConfigFile {
-    ConfigFile::read(text, &Chosen::new(find(system).expect("a known system")), NODES)
+    ConfigFile::read(text, &SystemConfig::new(find(system).expect("a known system")), NODES)
 }
 
 fn effects(file: &ConfigFile) -> Vec<(usize, LineEffect)> {
@@ -137,7 +137,7 @@ fn patroni_reads_its_shared_settings_and_bootstrap_counts_only_once() {
 
 #[test]
 fn what_a_file_cannot_say_stays() {
-    let mut before = Chosen::read("postgresql.14").unwrap();
+    let mut before = SystemConfig::read("postgresql.14").unwrap();
     before.set("fo", "none").unwrap();
     before.set("sc", "off").unwrap();
     let file = ConfigFile::read("wal_level = replica", &before, NODES);
@@ -147,7 +147,7 @@ fn what_a_file_cannot_say_stays() {
 #[test]
 fn the_files_of_servers_and_clients_leave_each_other_alone() {
     let after = |system, settings, text| {
-        let before = Chosen::read(system).unwrap().with_settings(settings);
+        let before = SystemConfig::read(system).unwrap().with_settings(settings);
         ConfigFile::read(text, &before, NODES).chosen.write_settings()
     };
     assert_eq!(after("kafka", "acks.1_ule.true", "min.insync.replicas=2"), "acks.1_mir.2");
@@ -160,7 +160,7 @@ fn the_files_of_servers_and_clients_leave_each_other_alone() {
 #[test]
 fn kafka_4_1_warns_that_the_cluster_can_override_a_brokers_minimum() {
     let warns = |version| {
-        let file = ConfigFile::read("min.insync.replicas=2", &Chosen::read(version).unwrap(), NODES);
+        let file = ConfigFile::read("min.insync.replicas=2", &SystemConfig::read(version).unwrap(), NODES);
         file.lines[0].note.contains("overrides")
     };
     assert_eq!(["kafka.4-0", "kafka.4-1"].map(warns), [false, true]);
@@ -240,7 +240,7 @@ fn a_file_resets_only_the_settings_that_live_in_it() {
         ("mysql", "relay.0", "[client]\nport=3306", "relay.0"),
         ("cassandra", "hhe.false", "dc=north\nrack=r1", "hhe.false"),
     ] {
-        let chosen = Chosen::read(system).unwrap().with_settings(before);
+        let chosen = SystemConfig::read(system).unwrap().with_settings(before);
         assert_eq!(chosen.write_settings(), before);
         assert_eq!(ConfigFile::read(text, &chosen, NODES).chosen.write_settings(), after, "{text}");
     }
@@ -260,8 +260,8 @@ fn no_paste_changes_a_setting_of_any_system_without_saying_so() {
         "[mysqld]\ndatadir=/a",
     ];
     for system in SYSTEMS.iter().filter(|system| !system.file.is_empty()) {
-        let mut before = Chosen::new(system);
-        for setting in Chosen::new(system).settings() {
+        let mut before = SystemConfig::new(system);
+        for setting in SystemConfig::new(system).settings() {
             let other = setting.offered().into_iter().find(|value| value != before.default(setting));
             before.set(setting.key, &other.unwrap()).unwrap();
         }
@@ -297,7 +297,7 @@ fn a_second_file_adds_to_the_first_but_a_new_version_replaces_it() {
 
 /// The system and its settings after a paste, and the names of the lines with a warning.
 fn pasted(system: &str, text: &str) -> String {
-    let file = ConfigFile::read_paste(&[], text, &Chosen::read(system).expect("a known system"));
+    let file = ConfigFile::read_paste(&[], text, &SystemConfig::read(system).expect("a known system"));
     let warned =
         file.lines.iter().filter(|it| matches!(it.effect, LineEffect::Wrong | LineEffect::Unsupported));
     // Most of these files have one service. The next test is about that.
@@ -314,7 +314,7 @@ fn a_compose_file_with_fewer_than_three_servers_gets_a_warning() {
         let services: Vec<String> =
             (0..count).map(|at| format!("  k{at}: {{image: apache/kafka}}")).collect();
         let text = format!("services:\n{}\n  db: {{image: postgres}}", services.join("\n"));
-        let file = ConfigFile::read_paste(&[], &text, &Chosen::read("kafka").unwrap());
+        let file = ConfigFile::read_paste(&[], &text, &SystemConfig::read("kafka").unwrap());
         assert_eq!(file.lines.iter().filter(|it| it.note.contains(TOO_FEW)).count(), warnings, "{text}");
     }
 }

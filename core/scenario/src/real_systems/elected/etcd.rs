@@ -4,7 +4,7 @@ use super::fields;
 use crate::{
     protocol::consensus::{Algorithm, Habits},
     real_systems::{
-        Chosen, Protocol, System, SystemSetting, Values, Words, catalogue,
+        Protocol, System, SystemConfig, SystemSetting, Values, Words, catalogue,
         record::{Consensus, Layout, Record},
     },
     util::SECOND_NS,
@@ -81,7 +81,7 @@ static SYSTEM: System = System {
     },
 };
 
-fn refusal(chosen: &Chosen) -> Option<&'static str> {
+fn refusal(chosen: &SystemConfig) -> Option<&'static str> {
     (chosen.number("et") < 5 * chosen.number("hb"))
         .then_some("etcd only starts if election-timeout is at least five times heartbeat-interval")
 }

@@ -7,7 +7,7 @@ pub(super) mod spanner;
 pub(super) mod tidb;
 pub(super) mod zookeeper;
 
-use super::{Chosen, SystemSetting, Values};
+use super::{SystemConfig, SystemSetting, Values};
 use alloc::{
     string::{String, ToString},
     vec::Vec,
@@ -25,7 +25,7 @@ fn fields(fixed: &'static str, chosen: impl IntoIterator<Item = (&'static str, S
 /// A table of three ranges, each with a group of its own.
 fn ranges(
     fixed: &'static str,
-    chosen: &Chosen,
+    chosen: &SystemConfig,
     more: impl IntoIterator<Item = (&'static str, String)>,
 ) -> Fields {
     let replicas = chosen.number("replicas").max(3);

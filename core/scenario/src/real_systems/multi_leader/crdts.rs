@@ -3,13 +3,13 @@
 use super::{CAUSAL, STREAMING};
 use crate::{
     protocol::multi_leader::{Clock, Deletes, Rules},
-    real_systems::{Chosen, Protocol, System, SystemSetting, Values, Words},
+    real_systems::{Protocol, System, SystemConfig, SystemSetting, Values, Words},
     storage::conflict::Conflict,
 };
 use alloc::vec::Vec;
 
 /// The conflict rule for the chosen data type. `plain` is the rule for single values.
-fn by_type(chosen: &Chosen, plain: Conflict) -> Conflict {
+fn by_type(chosen: &SystemConfig, plain: Conflict) -> Conflict {
     match chosen.get("type") {
         "counter" => Conflict::CrdtCounter,
         "set" => Conflict::CrdtSet,

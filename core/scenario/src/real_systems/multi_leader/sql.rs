@@ -3,7 +3,7 @@
 use super::STREAMING;
 use crate::{
     protocol::multi_leader::{Deletes, Overwrite, Rules, Topology},
-    real_systems::{Chosen, Protocol, System, SystemSetting, Values, Words},
+    real_systems::{Protocol, System, SystemConfig, SystemSetting, Values, Words},
     storage::conflict::Conflict,
 };
 use alloc::vec::Vec;
@@ -22,7 +22,7 @@ const OFFSET: SystemSetting = SystemSetting {
     help: "",
 };
 
-fn binary_log(chosen: &Chosen) -> (Conflict, Rules) {
+fn binary_log(chosen: &SystemConfig) -> (Conflict, Rules) {
     let (is_strict, interleaves_ids) = (chosen.get("mode") == "STRICT", chosen.get("offset") == "different");
     (
         Conflict::None,
@@ -30,7 +30,7 @@ fn binary_log(chosen: &Chosen) -> (Conflict, Rules) {
     )
 }
 
-fn logical_replication(chosen: &Chosen) -> (Conflict, Rules) {
+fn logical_replication(chosen: &SystemConfig) -> (Conflict, Rules) {
     let conflict = if matches!(chosen.get("resolve"), "apply_remote" | "update") {
         Conflict::None
     } else {

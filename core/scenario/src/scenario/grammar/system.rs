@@ -2,7 +2,7 @@
 
 use super::{NONE, Strictness};
 use crate::{
-    real_systems::{Chosen, all},
+    real_systems::{SystemConfig, all},
     scenario::{Code, Mode, Problem},
     util::closest_word,
 };
@@ -14,7 +14,7 @@ pub(in crate::scenario) fn read_system(mode: &mut Mode, value: &str, _: Strictne
         mode.system = None;
         return Ok(());
     }
-    let chosen = Chosen::read(value).map_err(|message| {
+    let chosen = SystemConfig::read(value).map_err(|message| {
         let problem = Problem::new(Code::Word, value, message);
         match closest_word(value, all().map(|system| system.id)) {
             Some(id) => problem.suggest(id),
@@ -26,7 +26,7 @@ pub(in crate::scenario) fn read_system(mode: &mut Mode, value: &str, _: Strictne
 }
 
 pub(in crate::scenario) fn write_system(mode: &Mode) -> String {
-    mode.system.as_ref().map_or_else(|| NONE.into(), Chosen::write)
+    mode.system.as_ref().map_or_else(|| NONE.into(), SystemConfig::write)
 }
 
 /// Reads the system's settings. Omitted settings are reset to their defaults.
@@ -54,5 +54,5 @@ fn change_settings(mode: &mut Mode, value: &str) -> Result<(), Problem> {
 }
 
 pub(in crate::scenario) fn write_settings(mode: &Mode) -> String {
-    mode.system.as_ref().map_or_else(|| NONE.into(), Chosen::write_settings)
+    mode.system.as_ref().map_or_else(|| NONE.into(), SystemConfig::write_settings)
 }

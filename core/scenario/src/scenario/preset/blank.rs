@@ -1,6 +1,6 @@
 //! The empty starts that "New" offers. They are in no topic, so no list of examples has them.
 
-use super::{Focus, Naming, Pane, Preset};
+use super::{Example, Focus, Naming, Pane};
 
 const fn blank(
     id: &'static str,
@@ -8,8 +8,8 @@ const fn blank(
     about: &'static str,
     views: &'static [Pane],
     params: &'static str,
-) -> Preset {
-    Preset {
+) -> Example {
+    Example {
         id,
         title,
         about,
@@ -21,7 +21,7 @@ const fn blank(
     }
 }
 
-pub(in crate::scenario) static ALL: &[Preset] = &[
+pub(in crate::scenario) static ALL: &[Example] = &[
     // A scenario text starts from this one. "New" doesn't offer it.
     blank("blank", "Your scenario", "It has nothing but the defaults.", &[Pane::Ring, Pane::Racks], ""),
     blank(
@@ -45,7 +45,7 @@ pub(in crate::scenario) static ALL: &[Preset] = &[
         &[Pane::Time, Pane::Quorum],
         "nodes=3&repl=leaderless&show=time&model=3&coord=client&repair=read&wait=20ms&link=all.const.4ms&disk=all.1ms&until=200ms",
     ),
-    Preset {
+    Example {
         naming: Naming::Numbers("S"),
         ..blank(
             "blank-raft",
@@ -55,7 +55,7 @@ pub(in crate::scenario) static ALL: &[Preset] = &[
             "nodes=3&repl=raft&show=raft&first=n1&link=all.uniform.8ms.12ms&timeout=500ms&until=1s",
         )
     },
-    Preset {
+    Example {
         naming: Naming::Letters(""),
         ..blank(
             "blank-ring",

@@ -10,9 +10,9 @@ use super::{Naming, Pane, Scenario, Vocabulary, address};
 use crate::consistency::Guarantee;
 use strum::VariantArray;
 
-/// A ready-made example. Every address describes its scenario as changes to a preset.
+/// A ready-made example. Every address describes its scenario as changes to one of them, its preset.
 #[derive(Debug, PartialEq, Eq)]
-pub struct Preset {
+pub struct Example {
     /// The name in an address: `s=ring`.
     pub id: &'static str,
     /// The title in the list of examples.
@@ -82,7 +82,7 @@ impl Topic {
     pub const ALL: &'static [Topic] = Topic::VARIANTS;
 
     /// The topic's examples, in display order.
-    pub const fn presets(self) -> &'static [Preset] {
+    pub const fn presets(self) -> &'static [Example] {
         match self {
             Topic::SpreadingData => catalogue::SPREADING_DATA,
             Topic::Racks => catalogue::RACKS,
@@ -130,25 +130,25 @@ impl Topic {
 }
 
 /// All presets, in display order.
-pub fn all() -> impl Iterator<Item = &'static Preset> + Clone {
+pub fn all() -> impl Iterator<Item = &'static Example> + Clone {
     Vocabulary::FULL.presets()
 }
 
 /// The preset that an empty address is parsed as. The playground opens with another one.
-pub const fn first() -> &'static Preset {
+pub const fn first() -> &'static Example {
     &catalogue::SPREADING_DATA[0]
 }
 
 /// The empty starts, which are in no list of examples.
-pub fn blanks() -> &'static [Preset] {
+pub fn blanks() -> &'static [Example] {
     &blank::ALL[1..]
 }
 
-pub fn find(id: &str) -> Option<&'static Preset> {
+pub fn find(id: &str) -> Option<&'static Example> {
     Vocabulary::FULL.preset(id)
 }
 
-impl Preset {
+impl Example {
     /// True for an empty start, whose title names a kind of cluster and no story.
     pub const fn is_blank(&self) -> bool {
         self.lesson.is_empty()

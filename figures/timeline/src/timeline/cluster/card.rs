@@ -8,7 +8,7 @@ use crate::{
     text::joined,
 };
 use quorate_model::{
-    trace::{Actor, Keeps},
+    trace::{Actor, StorageKind},
     util::{ClientId, NodeId},
 };
 
@@ -165,13 +165,13 @@ impl Card {
     fn mark(&self, (x, y): Point, scale: f64) -> Element {
         let (at, node) = ((0.0, 0.0), Actor::Node(NodeId(1)));
         let mark = match self.role {
-            Role::Client => marks::role(Actor::Client(ClientId(1)), Keeps::Log, false, false, at),
-            Role::Monitor => marks::role(Actor::Monitor, Keeps::Log, false, false, at),
+            Role::Client => marks::role(Actor::Client(ClientId(1)), StorageKind::Log, false, false, at),
+            Role::Monitor => marks::role(Actor::Monitor, StorageKind::Log, false, false, at),
             Role::Leader => marks::leader(at, 23.0),
-            Role::Follower => marks::role(node, Keeps::Log, false, false, at),
+            Role::Follower => marks::role(node, StorageKind::Log, false, false, at),
             Role::Candidate => marks::candidate(at, false),
-            Role::Replica => marks::role(node, Keeps::Versions, false, false, at),
-            Role::Paused | Role::Outside => marks::role(node, Keeps::Versions, false, true, at),
+            Role::Replica => marks::role(node, StorageKind::Versions, false, false, at),
+            Role::Paused | Role::Outside => marks::role(node, StorageKind::Versions, false, true, at),
             Role::Down => marks::death(at),
         };
         let scaled = Element::group().with("transform", format!("scale({})", px(scale.max(0.2)))).child(mark);

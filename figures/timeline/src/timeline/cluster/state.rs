@@ -6,7 +6,7 @@ use crate::{
     timeline::{Lane, text},
 };
 use quorate_model::{
-    trace::{self, ActorAt, ActorState, Keeps, Moment, OpAt, Running, Standing},
+    trace::{self, ActorAt, ActorState, Moment, OpAt, Running, Standing, StorageKind},
     util::{OrderBy, distinct},
 };
 
@@ -47,14 +47,14 @@ pub(in crate::timeline) fn of_trace(lane: &Lane<'_>, moment: &Moment, node: Acto
         (_, Running::Off) => (Role::Down, "down"),
         (_, Running::Paused) => (Role::Paused, "paused"),
         (Standing::Joining, _) => (Role::Outside, "joins"),
-        _ if lane.trace.keeps == Keeps::Versions => {
+        _ if lane.trace.keeps == StorageKind::Versions => {
             (Role::Replica, if state.hints.is_empty() { "" } else { "has a hint" })
         }
         _ if leads => (Role::Leader, ""),
         _ => (Role::Follower, ""),
     };
     let mut writes = writes(lane, state);
-    for (op, _) in lane.spans.lost(moment.at_ns()).filter(|_| lane.trace.keeps == Keeps::Log) {
+    for (op, _) in lane.spans.lost(moment.at_ns()).filter(|_| lane.trace.keeps == StorageKind::Log) {
         match writes.iter_mut().find(|(other, _)| *other == op) {
             Some((_, look)) => *look = Look::Stranded,
             None if role == Role::Leader => writes.push((op, Look::Missing)),

@@ -10,7 +10,7 @@ use crate::{
     view::{Choice, Results},
 };
 use quorate_model::{
-    real_systems::{self, Chosen, placement},
+    real_systems::{self, SystemConfig, placement},
     results::Run,
     scenario::{Control, Edit, KeyHash, SETTINGS, Scenario, parse},
     trace::ActorAt,
@@ -156,7 +156,7 @@ fn a_text_accepts_what_the_settings_show() {
     }
     lines.push(("Real system: None: our own rules".into(), "sys", "none".into()));
     for system in real_systems::all() {
-        let versions = system.versions.iter().filter_map(|it| Chosen::new(system).in_version(it).ok());
+        let versions = system.versions.iter().filter_map(|it| SystemConfig::new(system).in_version(it).ok());
         lines.extend(
             versions.map(|it| (format!("Real system: {}", it.title()), "sys", it.address()[0].clone())),
         );

@@ -5,8 +5,8 @@ use crate::text::{capital, counted, several, short, short_key};
 use quorate_model::{
     metrics::{Holdings, Spans},
     trace::{
-        Actor, ActorAt, Keeps, Location, Message, MessageAt, Moment, OpAt, OpKind, Operation, Outcome, Role,
-        Running, Standing, TextAt, Topic, Trace, VersionAt,
+        Actor, ActorAt, Location, Message, MessageAt, Moment, OpAt, OpKind, Operation, Outcome, Role,
+        Running, Standing, StorageKind, TextAt, Topic, Trace, VersionAt,
     },
     util::Unit,
 };
@@ -62,11 +62,11 @@ pub fn node_state(trace: &Trace, moment: &Moment, at: ActorAt) -> String {
     let role = match state.running {
         Running::Off => "is down",
         Running::Paused => "is paused",
-        Running::On if trace.keeps == Keeps::Versions => "is running",
+        Running::On if trace.keeps == StorageKind::Versions => "is running",
         Running::On if leads() => &format!("is the {}", trace.words.leader),
         Running::On => &format!("is a {}", trace.words.follower),
     };
-    if trace.keeps == Keeps::Versions {
+    if trace.keeps == StorageKind::Versions {
         return format!("{name} {role}");
     }
     let log = state.replicas.iter().map(|(_, replica)| replica.log.head()).max().unwrap_or(0);

@@ -5,7 +5,7 @@ use super::{
 };
 use crate::text::in_words_of;
 use quorate_model::metrics::Spans;
-use quorate_model::trace::{Arrival, Keeps, Loss, Message, MessageAt, Style, Topic, Trace};
+use quorate_model::trace::{Arrival, Loss, Message, MessageAt, StorageKind, Style, Topic, Trace};
 
 /// The tooltip of a message.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -106,7 +106,7 @@ fn row(topic: Topic) -> (&'static str, &'static str) {
 }
 
 fn row_of(trace: &Trace, message: &Message) -> (&'static str, &'static str) {
-    if (message.topic, trace.keeps) == (Topic::Refused, Keeps::Versions) {
+    if (message.topic, trace.keeps) == (Topic::Refused, StorageKind::Versions) {
         return if message.op.is_some_and(|op| is_timeout(trace, op, message.sent_ns)) {
             ("F tells T that W timed out", "Too few replicas answered. Those that saved a write keep it.")
         } else {
@@ -114,7 +114,8 @@ fn row_of(trace: &Trace, message: &Message) -> (&'static str, &'static str) {
         };
     }
     // Leaderless runs record a closed connection as a heartbeat, and their digests depend on that.
-    if (message.topic, message.style, trace.keeps) == (Topic::Heartbeat, Style::OneWay, Keeps::Versions) {
+    if (message.topic, message.style, trace.keeps) == (Topic::Heartbeat, Style::OneWay, StorageKind::Versions)
+    {
         return row(Topic::Closed);
     }
     if message.topic == Topic::Snapshot && !trace.standing(message.to, message.sent_ns).is_replica() {

@@ -4,7 +4,7 @@ use super::{actor, epoch, version};
 use crate::text::{Sheet, counted};
 use quorate_model::{
     real_systems::Words,
-    trace::{Actor, ActorAt, ActorState, Keeps, Moment, Replica, Role, Running, Trace},
+    trace::{Actor, ActorAt, ActorState, Moment, Replica, Role, Running, StorageKind, Trace},
     util::PartitionId,
 };
 
@@ -13,7 +13,7 @@ const LISTED: usize = 6;
 
 pub fn nodes(trace: &Trace, moment: &Moment) -> Sheet {
     let nodes = moment.actors().filter(|(at, _)| matches!(trace.actor(*at), Actor::Node(_)));
-    if trace.keeps == Keeps::Versions {
+    if trace.keeps == StorageKind::Versions {
         return Sheet {
             heads: &["Node", "State", "Has", "Hints for others"],
             rows: nodes.map(|(at, state)| versions(trace, at, state)).collect(),

@@ -5,7 +5,7 @@ use crate::{cluster::words::Words, text::joined};
 pub(in crate::cluster) use quorate_cluster::vitals::guesses_replication;
 use quorate_cluster::{
     own_cluster::{Cluster, Database, Dataset, Omission, Rules},
-    vitals::{Vitals, may_lose_voters},
+    vitals::{HealthChecks, may_lose_voters},
 };
 
 const LOSSY_FAILOVER: &str = "A failover can lose the last acknowledged writes.";
@@ -58,7 +58,7 @@ fn conditions(cluster: &Cluster, rules: &Rules, failed: Option<usize>) -> String
 }
 
 /// Names what a yes didn't check, and the commands that show it.
-pub(in crate::cluster) fn not_shown(vitals: &Vitals) -> String {
+pub(in crate::cluster) fn not_shown(vitals: &HealthChecks) -> String {
     let all: Vec<String> = vitals.unseen().map(|it| format!("{} (`{}`)", it.subject, it.command)).collect();
     if all.is_empty() { String::new() } else { format!("The output doesn't show {}.", joined(&all)) }
 }

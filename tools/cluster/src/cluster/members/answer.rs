@@ -4,7 +4,7 @@ use crate::cluster::analysis::{
     conditions::{not_shown, sentences},
     listed,
 };
-use quorate_cluster::vitals::{Fault, Group, PAUSE, Role, STRICT_MODE, State, System, Verdict, Vitals};
+use quorate_cluster::vitals::{Fault, Group, HealthChecks, PAUSE, Role, STRICT_MODE, State, System, Verdict};
 
 pub(in crate::cluster) struct Answer {
     pub(in crate::cluster) verdict: Verdict,
@@ -27,10 +27,10 @@ impl Answer {
         let names = |all: &[usize]| listed(all.iter().map(|at| name(group, *at)), all.len());
         let failures: Vec<Vec<usize>> =
             if off.is_empty() { group.running().map(|at| vec![at]).collect() } else { vec![off.into()] };
-        let all: Vec<Vitals> = failures.iter().map(|it| group.vitals(it)).collect();
+        let all: Vec<HealthChecks> = failures.iter().map(|it| group.vitals(it)).collect();
         let (now, verdict) =
             (group.vitals(&[]).verdict(), if off.is_empty() { group.verdict() } else { all[0].verdict() });
-        let is_alike = |it: &(&Vec<usize>, &Vitals)| it.1.verdict().ok() == verdict.ok();
+        let is_alike = |it: &(&Vec<usize>, &HealthChecks)| it.1.verdict().ok() == verdict.ok();
         let culprits: Vec<usize> =
             failures.iter().zip(&all).filter(is_alike).flat_map(|it| it.0.clone()).collect();
         let words =

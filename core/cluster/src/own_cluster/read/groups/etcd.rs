@@ -4,7 +4,7 @@ use super::{MAX_MEMBERS, Reader, Value, cells};
 use crate::{
     own_cluster::read::words::{clipped, host},
     util::{distinct, shortened},
-    vitals::{Evidence, Fault, Group, Member, Role, State, System, Unseen, Vitals},
+    vitals::{Evidence, Fault, Group, HealthChecks, Member, Role, State, System, Unseen},
 };
 use alloc::{format, string::String, vec::Vec};
 
@@ -182,7 +182,7 @@ impl<'a> Reader<'a> for Status<'a> {
             _ if has_status => (Evidence::Seen, ""),
             _ => (Evidence::not_shown("alarms", "etcdctl alarm list"), ""),
         };
-        let now = Vitals { leader, copies: Evidence::Seen, voters, alarm };
+        let now = HealthChecks { leader, copies: Evidence::Seen, voters, alarm };
         Some(Group { system: System::Etcd, members, now, message: shortened(message), store: None })
     }
 }

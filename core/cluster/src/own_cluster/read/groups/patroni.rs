@@ -3,7 +3,7 @@
 use super::{MAX_MEMBERS, Reader, Value, cells};
 use crate::{
     own_cluster::read::words::{clipped, host},
-    vitals::{Evidence, Fault, Group, Member, PAUSE, Role, State, System, Unseen, Vitals},
+    vitals::{Evidence, Fault, Group, HealthChecks, Member, PAUSE, Role, State, System, Unseen},
 };
 use alloc::{string::String, vec::Vec};
 
@@ -194,7 +194,7 @@ impl<'a> Reader<'a> for List<'a> {
             [_] => Some(Fault::Error),
             _ => Some(Fault::SeveralLeaders),
         };
-        let now = Vitals {
+        let now = HealthChecks {
             leader: Evidence::Seen.or_broken(fault),
             copies: Evidence::Seen,
             voters: Evidence::not_shown("Patroni's store, such as etcd", "etcdctl endpoint status --cluster"),

@@ -3,7 +3,7 @@
 use super::{MAX_MEMBERS, Reader};
 use crate::{
     own_cluster::read::words::clipped,
-    vitals::{Evidence, Fault, Group, Member, Role, State, System, Unseen, Vitals},
+    vitals::{Evidence, Fault, Group, HealthChecks, Member, Role, State, System, Unseen},
 };
 use alloc::{format, string::String, vec::Vec};
 
@@ -64,7 +64,7 @@ impl<'a> Reader<'a> for Replication<'a> {
             Some(_) => lacks("how many replicas a write needs", "redis-cli config get min-replicas-to-write"),
             None => Evidence::Seen,
         };
-        let now = Vitals { leader: Evidence::Seen, copies, voters, alarm };
+        let now = HealthChecks { leader: Evidence::Seen, copies, voters, alarm };
         Some(Group {
             system: System::Redis,
             members,

@@ -4,7 +4,7 @@ use super::{MAX_MEMBERS, Reader};
 use crate::{
     own_cluster::read::words::is_digits,
     util::shortened,
-    vitals::{Evidence, Fault, Group, Member, Role, State, System, Unseen, Vitals},
+    vitals::{Evidence, Fault, Group, HealthChecks, Member, Role, State, System, Unseen},
 };
 use alloc::vec::Vec;
 
@@ -43,7 +43,7 @@ impl<'a> Reader<'a> for Overview<'a> {
         let has = |key| get(key).is_some_and(|list| !list.is_empty());
         let lacks = Fault::Lacks(Unseen { subject: "which replicas lag", command: DESCRIBE });
         let copies = Evidence::not_shown("topics with a single replica", DESCRIBE);
-        let now = Vitals {
+        let now = HealthChecks {
             leader: Evidence::Seen.or_broken((!is_digits(controller)).then_some(Fault::NoLeader)),
             copies: copies
                 .or_broken(has("Leaderless").then_some(Fault::Stops).or(has("Under-rep").then_some(lacks))),

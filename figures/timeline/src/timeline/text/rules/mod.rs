@@ -7,7 +7,7 @@ pub use leader::mode;
 
 use crate::text::{in_words_of, lower, several, words};
 use quorate_model::{
-    real_systems::{Chosen, SystemSetting},
+    real_systems::{SystemConfig, SystemSetting},
     scenario::{Family, Mode, RuleId, Scenario},
 };
 
@@ -110,7 +110,7 @@ fn distinguished(mut rules: Vec<Vec<(String, String)>>, scenario: &Scenario) -> 
 }
 
 /// Lists the settings that the reader changed, such as `synchronous_commit = off`.
-fn changes(chosen: &Chosen) -> String {
+fn changes(chosen: &SystemConfig) -> String {
     let is_changed = |setting: &&SystemSetting| chosen.get(setting.key) != chosen.default(setting);
     let changed = chosen.settings().filter(is_changed);
     let texts = changed.map(|setting| format!("{} = {}", chosen.name(setting), chosen.get(setting.key)));

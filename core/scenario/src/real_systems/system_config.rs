@@ -15,17 +15,21 @@ use alloc::{
 
 /// A system that the user chose: its version, and the settings that differ from the defaults.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Chosen {
+pub struct SystemConfig {
     system: &'static System,
     version: &'static str,
     /// The non-default settings as (key, value) pairs, in the order of the system's settings table.
     changed: Vec<(&'static str, String)>,
 }
 
-impl Chosen {
+impl SystemConfig {
     /// Chooses the newest version of a system, with default settings.
-    pub fn new(system: &'static System) -> Chosen {
-        Chosen { system, version: system.versions.last().copied().unwrap_or_default(), changed: Vec::new() }
+    pub fn new(system: &'static System) -> SystemConfig {
+        SystemConfig {
+            system,
+            version: system.versions.last().copied().unwrap_or_default(),
+            changed: Vec::new(),
+        }
     }
 
     pub const fn system(&self) -> &'static System {
@@ -115,8 +119,8 @@ impl Chosen {
     /// Configures `system` to match this system's write acknowledgement as closely as possible. All other settings keep their
     /// defaults.
     #[must_use]
-    pub fn like(&self, system: &'static System) -> Chosen {
-        let plain = Chosen::new(system);
+    pub fn like(&self, system: &'static System) -> SystemConfig {
+        let plain = SystemConfig::new(system);
         if self.system.has_leader() != system.has_leader() {
             return plain;
         }
@@ -125,8 +129,8 @@ impl Chosen {
 
     /// The same system, changed as little as possible so that writes wait for a follower. `None` if they already wait, or if no
     /// setting can make them wait.
-    pub fn waiting_for_a_follower(&self) -> Option<Chosen> {
-        let waits = |chosen: &Chosen| chosen.ack().0 >= 2;
+    pub fn waiting_for_a_follower(&self) -> Option<SystemConfig> {
+        let waits = |chosen: &SystemConfig| chosen.ack().0 >= 2;
         if !self.system.has_leader() || waits(self) {
             return None;
         }
@@ -135,14 +139,14 @@ impl Chosen {
             [Stage::Durable, Stage::Applied].map(|stage| self.closest_to((2, stage as u32)));
         // One setting can disable another, as `synchronous_commit = local` does. In that case, a second change is needed.
         let durable = if waits(&durable) { durable } else { durable.closest_to((2, Stage::Durable as u32)) };
-        let changes = |other: &Chosen| {
+        let changes = |other: &SystemConfig| {
             self.settings().filter(|setting| other.get(setting.key) != self.get(setting.key)).count()
         };
         [durable, applied].into_iter().filter(waits).min_by_key(changes)
     }
 
     /// Variants of this system whose writes wait for different numbers of replicas. The list may contain duplicates.
-    pub fn waiting_rules(&self) -> Vec<Chosen> {
+    pub fn waiting_rules(&self) -> Vec<SystemConfig> {
         if self.system.has_leader() {
             return [1, 0, 2, 3].map(|nodes| self.closest_to((nodes, self.ack().1))).into();
         }
@@ -158,7 +162,7 @@ impl Chosen {
     }
 
     /// Changes as few settings as possible to bring [`ack`](Self::ack) close to `wanted`.
-    fn closest_to(&self, wanted: (u32, u32)) -> Chosen {
+    fn closest_to(&self, wanted: (u32, u32)) -> SystemConfig {
         let mut tried = Vec::from([self.clone()]);
         for setting in self.system.settings.iter().filter(|setting| self.changes_ack(setting)) {
             if tried.iter().any(|chosen| chosen.ack() == wanted) {
@@ -168,7 +172,7 @@ impl Chosen {
                 tried.extend(setting.offered().iter().filter_map(|value| chosen.with(setting.key, value)));
             }
         }
-        let distance = |chosen: &Chosen| {
+        let distance = |chosen: &SystemConfig| {
             let (nodes, stage) = chosen.ack();
             (nodes.abs_diff(wanted.0), stage.abs_diff(wanted.1), chosen.changed.len())
         };
@@ -176,8 +180,8 @@ impl Chosen {
     }
 
     /// The same settings in another version.
-    pub fn in_version(&self, version: &str) -> Result<Chosen, String> {
-        let mut other = Chosen::new(self.system);
+    pub fn in_version(&self, version: &str) -> Result<SystemConfig, String> {
+        let mut other = SystemConfig::new(self.system);
         let known = self.system.versions.iter().copied().find(|known| *known == version);
         other.version = known.ok_or_else(|| format!("{version} is not a version that we know"))?;
         for (key, value) in &self.changed {
@@ -189,8 +193,8 @@ impl Chosen {
 
     /// Resets all settings to their defaults, then applies `settings`, such as `sc.off_wwd.1000ms`.
     #[must_use]
-    pub fn with_settings(&self, settings: &str) -> Chosen {
-        let mut chosen = Chosen { changed: Vec::new(), ..self.clone() };
+    pub fn with_settings(&self, settings: &str) -> SystemConfig {
+        let mut chosen = SystemConfig { changed: Vec::new(), ..self.clone() };
         // Errors can be ignored: tests check the settings of every incident.
         let _ = chosen.read_settings(settings);
         chosen
@@ -201,7 +205,7 @@ impl Chosen {
         [self.write(), self.write_settings()]
     }
 
-    fn with(&self, key: &str, value: &str) -> Option<Chosen> {
+    fn with(&self, key: &str, value: &str) -> Option<SystemConfig> {
         let mut chosen = self.clone();
         chosen.set(key, value).is_ok().then_some(chosen)
     }
@@ -240,9 +244,9 @@ impl Chosen {
     }
 
     /// Reads a version as it is written in an address: `postgresql.17`, `mysql.8-4`, or only `mysql` for the newest.
-    pub(crate) fn read(text: &str) -> Result<Chosen, String> {
+    pub(crate) fn read(text: &str) -> Result<SystemConfig, String> {
         let (id, version) = text.split_once('.').unwrap_or((text, ""));
-        let mut chosen = Chosen::new(find(id).ok_or("is not a system that we can simulate")?);
+        let mut chosen = SystemConfig::new(find(id).ok_or("is not a system that we can simulate")?);
         if !version.is_empty() {
             let versions = chosen.system.versions;
             chosen.version =
@@ -263,7 +267,7 @@ impl Chosen {
 
     /// Reads the changed settings of an address: `sc.remote-apply_wwd.1000ms`. All others get their defaults.
     pub(crate) fn read_settings(&mut self, text: &str) -> Result<(), String> {
-        let mut next = Chosen { changed: Vec::new(), ..self.clone() };
+        let mut next = SystemConfig { changed: Vec::new(), ..self.clone() };
         for item in text.split('_').filter(|item| *item != "none") {
             let (key, value) = item.split_once('.').unwrap_or((item, ""));
             next.set(key, value)?;

@@ -1,10 +1,10 @@
 //! The one way to run a scenario, whatever its kind of replication.
 //!
-//! [`Play::run`] links every protocol. Code that a single view downloads calls the method for its own kinds instead, such as
-//! [`Play::with_elections`], which is what `run` does too.
+//! [`Runner::run`] links every protocol. Code that a single view downloads calls the method for its own kinds instead, such as
+//! [`Runner::with_elections`], which is what `run` does too.
 
 use super::{
-    RaftRun, Simulation, overturned,
+    ConsensusRun, Simulation, overturned,
     worlds::{multi_leader_world, raft_world},
 };
 use crate::{
@@ -18,7 +18,7 @@ use crate::{
 use alloc::{borrow::Cow, boxed::Box, format, string::String, vec::Vec};
 
 /// One setup of a scenario, ready to run. All errors are sentences for the user.
-pub struct Play<'a> {
+pub struct Runner<'a> {
     /// Its first mode is the one that runs.
     pub(super) scenario: Cow<'a, Scenario>,
     bug: Option<PlantedBug>,
@@ -29,7 +29,7 @@ pub struct Play<'a> {
 /// A finished run. The trace of an election lacks the logs of followers, so such a run has checks of its own.
 pub enum Played {
     Replicas(Box<Trace>),
-    Elections(Box<RaftRun>),
+    Elections(Box<ConsensusRun>),
 }
 
 /// A run that ends as soon as a node breaks a rule of its protocol.
@@ -45,7 +45,7 @@ macro_rules! bug {
     };
 }
 
-impl<'a> Play<'a> {
+impl<'a> Runner<'a> {
     /// `setup` counts from 0.
     pub fn new(scenario: &'a Scenario, setup: usize) -> Result<Self, String> {
         let scenario = match setup {
@@ -53,7 +53,7 @@ impl<'a> Play<'a> {
             _ if setup < scenario.modes().len() => Cow::Owned(scenario.only_mode(setup)),
             _ => return Err("there is no such setup: use a lower number".into()),
         };
-        Ok(Play { scenario, bug: None, max_steps: None })
+        Ok(Runner { scenario, bug: None, max_steps: None })
     }
 
     /// The number of setups that can run. Those of an example with one leader mean nothing to servers that elect theirs.
@@ -68,13 +68,13 @@ impl<'a> Play<'a> {
 
     #[must_use]
     pub fn with_bug(self, bug: Option<PlantedBug>) -> Self {
-        Play { bug, ..self }
+        Runner { bug, ..self }
     }
 
     /// Stops after this many steps. A run that records the states of elected servers keeps its own limit.
     #[must_use]
     pub fn at_most(self, steps: u64) -> Self {
-        Play { max_steps: Some(steps), ..self }
+        Runner { max_steps: Some(steps), ..self }
     }
 
     pub fn run(&self) -> Result<Played, String> {
@@ -112,7 +112,7 @@ impl<'a> Play<'a> {
 
     /// The verdicts of a run of this setup. An old link to a real system loses each pass that the corrected simulation contradicts.
     pub fn verdicts(&self, played: &Played) -> Vec<Verdict> {
-        let judge = |corrected: &Scenario| Some(Play::new(corrected, 0).ok()?.run().ok()?.verdicts());
+        let judge = |corrected: &Scenario| Some(Runner::new(corrected, 0).ok()?.run().ok()?.verdicts());
         overturned(played.verdicts(), (&self.scenario, 0), &judge)
     }
 
@@ -129,8 +129,8 @@ impl<'a> Play<'a> {
         Ok(trace)
     }
 
-    pub fn with_elections(&self) -> Result<RaftRun, String> {
-        RaftRun::new(&self.scenario, bug!(self, Raft))
+    pub fn with_elections(&self) -> Result<ConsensusRun, String> {
+        ConsensusRun::new(&self.scenario, bug!(self, Raft))
     }
 
     fn drive<const CHECKS: bool>(&self) -> Result<Checked, String> {
@@ -193,7 +193,7 @@ impl Played {
         }
     }
 
-    pub fn elections(&self) -> Option<&RaftRun> {
+    pub fn elections(&self) -> Option<&ConsensusRun> {
         match self {
             Played::Replicas(_) => None,
             Played::Elections(run) => Some(run),
@@ -202,7 +202,7 @@ impl Played {
 
     /// Makes sentences about the run use the names of the setup's nodes and clients, and the words of its system.
     #[must_use]
-    pub fn named(mut self, play: &Play<'_>) -> Self {
+    pub fn named(mut self, play: &Runner<'_>) -> Self {
         if let Played::Replicas(trace) = &mut self {
             Simulation::name(trace, &play.scenario.modes()[0], play.scenario.now());
         }
@@ -210,11 +210,11 @@ impl Played {
     }
 
     pub fn fates(&self) -> Fates {
-        self.elections().map_or_else(|| consistency::fates(self.trace()), RaftRun::fates)
+        self.elections().map_or_else(|| consistency::fates(self.trace()), ConsensusRun::fates)
     }
 
     fn verdicts(&self) -> Vec<Verdict> {
-        self.elections().map_or_else(|| consistency::all(self.trace()), RaftRun::verdicts)
+        self.elections().map_or_else(|| consistency::all(self.trace()), ConsensusRun::verdicts)
     }
 
     pub fn mermaid(&self) -> String {
