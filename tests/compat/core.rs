@@ -3,9 +3,9 @@
 //!
 //! If this fails, change core, and not the record, whatever the compiler suggests:
 //!
-//! - **A path is gone.** Re-export a moved item, and keep a renamed one as a deprecated alias.
-//! - **A field or a variant is new.** Take it out. "Add to core without breaking it" in CONTRIBUTING.md says where it can go.
-//! - **A signature has changed.** Keep the old function, and add one with another name.
+//! - **A path is gone.** Export the moved or renamed item under its old name, in `core/src/released/`.
+//! - **A field, a variant or a signature has changed.** Retire the released item. "Add to core without breaking it" in
+//!   CONTRIBUTING.md says how, and which types can't be retired.
 
 // The record only names things. Nothing in it runs.
 #![allow(warnings, clippy::all, clippy::pedantic)]

@@ -106,3 +106,22 @@ fn the_page_and_the_javascript_module_need_neither_each_other_nor_unused_tools()
     let tools: Vec<_> = web.iter().chain(&js).filter(|name| name.starts_with("quorate-tool")).collect();
     assert_eq!(tools, ["quorate-tool-cluster"], "`judgeCluster` answers in the words of that page");
 }
+
+/// It has retired items, and lacks all that came after a release.
+#[test]
+fn none_of_our_programs_uses_quorate_core() {
+    let programs = [
+        "web",
+        "js",
+        "js/keys",
+        "site",
+        "tools",
+        "tests",
+        "tests/everywhere",
+        "xtask/bench",
+        "xtask/bench/wasm",
+    ];
+    for folder in programs {
+        assert!(!dependencies(folder).contains("quorate-core"), "{folder} must name the inner crates");
+    }
+}

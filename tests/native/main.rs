@@ -31,6 +31,7 @@ mod presets;
 mod racks;
 mod raft;
 mod real_systems;
+mod released;
 mod ring;
 mod schemes;
 mod search;
