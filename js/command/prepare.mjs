@@ -6,7 +6,10 @@ import { SITE } from "./result.mjs";
 
 // `npm ci` only installs the tools of a checkout, and the build itself calls it.
 if (process.env.npm_command !== "ci" && !existsSync(join(SITE, "element.js"))) {
-  const { error, status } = spawnSync("cargo", ["xtask", "build"], { cwd: join(SITE, ".."), stdio: ["ignore", 2, 2] });
+  // Somebody is waiting for an install. A packed file is made once, so it gets the smallest programs.
+  const isPacking = ["pack", "publish"].includes(process.env.npm_command ?? "");
+  const words = ["xtask", "build", ...(isPacking ? [] : ["--skip-binaryen"])];
+  const { error, status } = spawnSync("cargo", words, { cwd: join(SITE, ".."), stdio: ["ignore", 2, 2] });
   if (error) console.error("Building Quorate from its source needs Rust: see https://rustup.rs. A packed package needs only Node.js.");
   process.exitCode = status ?? 1;
 }

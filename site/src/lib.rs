@@ -16,7 +16,6 @@ mod lesson;
 mod markdown;
 mod notation;
 mod path;
-#[cfg(any(test, feature = "previews"))]
 mod preview;
 mod search;
 mod sources;
@@ -57,9 +56,9 @@ impl Page {
 }
 
 /// A file of the site: its path, and its content.
-pub type File = (String, Vec<u8>);
+pub type File = (String, String);
 
-/// All pages and the search index. If the site's address is known, also a sitemap and a feed.
+/// All pages and the search index. If the site's address is known, also a sitemap, a feed and link previews.
 pub fn files(site: Option<&str>) -> Outcome<Vec<File>> {
     let templates = Templates::new();
     let mut pages = pages(&templates)?;
@@ -68,7 +67,7 @@ pub fn files(site: Option<&str>) -> Outcome<Vec<File>> {
     }
     let examples: Vec<ExamplePage> = ExamplePage::all().collect();
     let mut files = Vec::new();
-    let mut add = |path: &str, text: String| files.push((path.to_owned(), text.into_bytes()));
+    let mut add = |path: &str, text: String| files.push((path.to_owned(), text));
     for page in &pages {
         add(&format!("{}index.html", page.path), templates.framed(page, &pages)?);
     }
@@ -77,7 +76,7 @@ pub fn files(site: Option<&str>) -> Outcome<Vec<File>> {
     }
     // The playground explains terms from the glossary's source. Site generators would turn a `.md` file into a page.
     add("glossary.txt", glossary::text()?);
-    add("llms.txt", notation::for_models());
+    add("llms.txt", notation::for_models()?);
     add("quorate.tmLanguage.json", notation::grammar());
     let index = search::index(&pages, &path::lessons()?, &glossary::terms()?, &challenges::all()?);
     add("search.json", templates.fill("search.json", index)?);
@@ -88,7 +87,6 @@ pub fn files(site: Option<&str>) -> Outcome<Vec<File>> {
     add("sitemap.xml", templates.fill("sitemap.xml", context! { site, paths })?);
     let lessons = path::newest()?;
     add("feed.xml", templates.fill("feed.xml", context! { site, lessons })?);
-    #[cfg(feature = "previews")]
     files.extend(previews(&pages, &examples)?);
     Ok(files)
 }
@@ -100,20 +98,17 @@ fn published_at(html: &str, site: &str) -> String {
     html.split("https://example.org/quorate").map(with_origin).collect::<Vec<_>>().join(site)
 }
 
-#[cfg(feature = "previews")]
+/// The picture that a link to each page shows. The build turns these files into PNG.
 fn previews(pages: &[Page], examples: &[ExamplePage]) -> Outcome<Vec<File>> {
-    let painter = preview::Painter::new()?;
+    let file = |path: &str, svg: String| (format!("{path}preview.svg"), svg);
     let (playground, posters) = preview::PLAYGROUND;
-    let mut files = vec![(format!("{playground}preview.png"), painter.png(&preview::svg(&posters)?)?)];
+    let mut files = vec![file(playground, preview::svg(&posters)?)];
     for page in pages.iter().filter(|page| !page.posters.is_empty()) {
         let posters: Vec<&str> = page.posters.iter().map(String::as_str).collect();
-        files.push((format!("{}preview.png", page.path), painter.png(&preview::svg(&posters)?)?));
+        files.push(file(&page.path, preview::svg(&posters)?));
     }
     for example in examples {
-        files.push((
-            format!("{}preview.png", example.path()),
-            painter.png(&preview::of_example(&example.illustration()?))?,
-        ));
+        files.push(file(&example.path(), preview::of_example(&example.illustration()?)));
     }
     Ok(files)
 }

@@ -1,5 +1,7 @@
-//! `quorate-site <folder> [site]`: writes all pages into a folder. `cargo xtask build` runs it. If the site's address is given, it
-//! also writes a sitemap and a feed.
+//! The generator of the pages. `cargo xtask build` and `serve` run it as WebAssembly, with `xtask/node/site.mjs`, so that it
+//! shares its compiled crates with the playground.
+//!
+//! A panic has no message there. To see it, run `quorate-site <folder> [site]` natively, which writes the same files.
 
 use std::fs;
 use std::path::Path;
@@ -31,22 +33,33 @@ fn write(folder: &Path, site: Option<&str>) -> Outcome {
     })
 }
 
-/// The entry for `xtask/node/site.mjs`. `cargo xtask serve` runs this program as WebAssembly, so that it shares its compiled crates
-/// with the playground.
-///
-/// Returns the address of a text in the high half, and its length in the low half. The text has each file's path and content, all
-/// separated by zero bytes, or else only an error message.
+/// The exports for `xtask/node/site.mjs`.
 #[cfg(target_arch = "wasm32")]
 #[expect(unsafe_code, reason = "an export needs a plain name")]
-#[unsafe(no_mangle)]
-extern "C" fn files() -> u64 {
-    let fields = |files: Vec<quorate_site::File>| {
-        files
-            .into_iter()
-            .flat_map(|(path, content)| [path.into_bytes(), content])
-            .collect::<Vec<_>>()
-            .join(&0)
-    };
-    let text = quorate_site::files(None).map_or_else(String::into_bytes, fields).leak();
-    (text.as_ptr().addr() as u64) << 32 | text.len() as u64
+mod exports {
+    use std::cell::RefCell;
+
+    thread_local! {
+        /// The address at which the site will be published. Empty if it isn't known.
+        static SITE: RefCell<Vec<u8>> = const { RefCell::new(Vec::new()) };
+    }
+
+    /// An export takes only numbers, so the site's address arrives byte by byte.
+    #[unsafe(no_mangle)]
+    extern "C" fn add_to_site(byte: u8) {
+        SITE.with_borrow_mut(|site| site.push(byte));
+    }
+
+    /// Returns the address of a text in the high half, and its length in the low half. The text has each file's path and content,
+    /// all separated by zero bytes, or else only an error message.
+    #[unsafe(no_mangle)]
+    extern "C" fn files() -> u64 {
+        let site = String::from_utf8(SITE.take()).ok().filter(|site| !site.is_empty());
+        let text = match quorate_site::files(site.as_deref()) {
+            Ok(files) => files.into_iter().flat_map(<[String; 2]>::from).collect::<Vec<_>>().join("\0"),
+            Err(problem) => problem,
+        };
+        let text = text.leak();
+        (text.as_ptr().addr() as u64) << 32 | text.len() as u64
+    }
 }

@@ -9,7 +9,6 @@ use quorate_figures::picture::{Element, Paint, Palette, measure::wrapped, to_svg
 use crate::{Outcome, path};
 
 /// The playground's path and posters. They are listed here because it has no [`Page`](crate::Page).
-#[cfg(feature = "previews")]
 pub(crate) const PLAYGROUND: (&str, [&str; 4]) =
     ("play/", ["consistent-hashing", "racks", "synchronous-or-asynchronous", "staleness"]);
 
@@ -74,37 +73,6 @@ pub(crate) fn of_example(example: &Illustration) -> String {
         .with("fill", Paint::Ink)
         .child(Element::rect((0.0, 0.0), SIZE).with("fill", Paint::Paper));
     to_svg(&all.children(lines).child(name).child(picture), Palette::Light)
-}
-
-/// Turns SVG into PNG.
-#[cfg(feature = "previews")]
-pub(crate) struct Painter(resvg::usvg::FontdbResolver);
-
-#[cfg(feature = "previews")]
-impl Painter {
-    /// Fails if this machine has no font, because the pictures would silently lack their text.
-    pub(crate) fn new() -> Outcome<Self> {
-        let mut fonts = resvg::usvg::fontdb::Database::new();
-        fonts.load_system_fonts();
-        let families = fonts.faces().filter(|face| !face.monospaced).filter_map(|face| face.families.first());
-        let fallback =
-            families.map(|(name, _)| name).min_by_key(|name| (!name.contains("Sans"), name.len(), *name));
-        fonts.set_sans_serif_family(
-            fallback.ok_or("link previews need a font: install one, such as DejaVu Sans")?.clone(),
-        );
-        Ok(Painter(resvg::usvg::FontdbResolver::new(move || fonts)))
-    }
-
-    pub(crate) fn png(&self, svg: &str) -> Outcome<Vec<u8>> {
-        use resvg::{tiny_skia, usvg};
-        let resolvers = usvg::Resolvers { font: &self.0, ..usvg::Resolvers::default() };
-        let tree = usvg::Tree::from_str(svg, &usvg::Options::default(), &resolvers)
-            .map_err(|error| error.to_string())?;
-        let mut pixels =
-            tiny_skia::Pixmap::new(SIZE.0 as u32, SIZE.1 as u32).ok_or("a preview without a size")?;
-        resvg::render(&tree, tiny_skia::Transform::identity(), &mut pixels.as_mut());
-        pixels.encode_png().map_err(|error| error.to_string())
-    }
 }
 
 #[cfg(test)]

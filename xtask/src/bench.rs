@@ -27,8 +27,8 @@ pub fn earlier_site() -> Outcome<PathBuf> {
 
 /// Builds the site, then runs one benchmark, or all of them.
 pub fn run(names: &[String]) -> Outcome {
-    setup::run(For::Testing)?;
-    build::site_into_dist(None)?;
+    setup::run(For::Browsing)?;
+    build::site_into_dist(build::Request::default())?;
     timed("bench", "several minutes; leave the machine alone meanwhile", || {
         // Optimize everything for speed, as a typical native program would. Our release profile optimizes for size, because the
         // web page uses it.

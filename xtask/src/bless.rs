@@ -6,7 +6,7 @@ use crate::setup::{self, For};
 
 /// Updates the golden files, then lists those that changed.
 pub fn run() -> Outcome {
-    setup::run(For::Building)?;
+    setup::run(For::Testing)?;
     timed("bless", "the golden tests rewrite their files; several minutes", || {
         Run::cargo("test --no-fail-fast --features browser --lib --test native")
             .env("QUORATE_BLESS", "1")

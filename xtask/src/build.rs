@@ -1,8 +1,8 @@
-//! `cargo xtask build [--site URL]`: builds the site into `dist/`, ready for any static host under any sub-path.
+//! `cargo xtask build [--site URL] [--skip-binaryen]`: builds the site into `dist/`, ready for any static host under any sub-path.
 //!
-//! Cargo compiles the page, the tools and the JavaScript module to WebAssembly. Then `xtask/bundle` writes their loader scripts, `site`
-//! writes the static pages, and [`crate::page`] finishes the HTML. The site is staged under `target/`, and only replaces `dist/`
-//! once it is complete.
+//! Cargo compiles the page, the tools, the JavaScript module and the site's generator to WebAssembly. Then `xtask/bundle` writes
+//! their loader scripts, the generator writes the static pages, and [`crate::page`] finishes the HTML. The site is staged under
+//! `target/`, and only replaces `dist/` once it is complete.
 
 use std::cmp::Reverse;
 use std::fs;
@@ -24,38 +24,49 @@ fn small_core() -> impl Iterator<Item = String> {
     core_crates::opt_level("release", "'z'").chain(of_keys)
 }
 
-/// Cargo arguments to build the two native programs that generate the site.
-const WRITERS: &str = "build -q -p quorate-bundle -p quorate-site";
 pub(crate) const PAGE: &str = "quorate.wasm";
+pub(crate) const GENERATOR: &str = "quorate-site.wasm";
 pub(crate) const MODULE: &str = "quorate_js.wasm";
 pub(crate) const KEYS_MODULE: &str = "quorate-keys.wasm";
 /// The site's subfolder for the tools' wasm programs.
 pub(crate) const PROGRAMS: &str = "programs";
 pub(crate) const FIX: &str = "fix the errors above, then build again";
 
+/// What to build.
+#[derive(Clone, Copy, Default, Hash)]
+pub struct Request<'a> {
+    /// The address at which the site will be published.
+    pub site: Option<&'a str>,
+    /// Binaryen takes about a third of the time, and makes the programs 7% smaller.
+    pub skips_binaryen: bool,
+}
+
 /// Installs any missing tools, then builds the site.
-pub fn run(site: Option<&str>) -> Outcome {
+pub fn run(request: Request<'_>) -> Outcome {
     setup::run(For::Building)?;
-    timed("build", "the site for readers, in dist/; several minutes the first time", || site_into_dist(site))
+    timed("build", "the site for readers, in dist/; several minutes the first time", || {
+        site_into_dist(request)
+    })
 }
 
 /// Builds into `dist/`, unless it is up to date.
-pub fn site_into_dist(site: Option<&str>) -> Outcome {
-    match site {
+pub fn site_into_dist(request: Request<'_>) -> Outcome {
+    match request.site {
         Some(site) => page::check_site(site)?,
         None => println!("without --site, pages have no canonical link and no previews on social networks"),
     }
-    let writers = Run::cargo(WRITERS).args(site.map(|_| "--features=quorate-site/previews"));
-    all([writers].into_iter().chain(release_compilers(false))).map_err(|failure| failure.or_next(FIX))?;
-    write_dist(site)
+    let bundler = Run::cargo("build -q -p quorate-bundle").args(request.site.map(|_| "--features=previews"));
+    all([bundler].into_iter().chain(release_compilers(false))).map_err(|failure| failure.or_next(FIX))?;
+    write_dist(request)
 }
 
-/// The commands that compile the release builds of the page, the JavaScript module and the tools. With `has_checks`, they also
-/// compile the cross-platform checks in `tests/everywhere`.
+/// The commands that compile the page, the tools, the site's generator and the JavaScript module for the release. With
+/// `has_checks`, they also compile the cross-platform checks in `tests/everywhere`.
 pub fn release_compilers(has_checks: bool) -> [Run; 2] {
     let page = compiler("quorate-web", "release").args([
         "--package=quorate-tools",
         "--package=quorate-js-keys",
+        "--package=quorate-site",
         "--features=quorate-web/split",
     ]);
     let fast = compiler("quorate-js", "release");
@@ -77,9 +88,10 @@ pub fn publish_checks() -> Outcome {
 }
 
 /// Writes `dist/`, unless it is up to date. All programs must be compiled already.
-pub fn write_dist(site: Option<&str>) -> Outcome {
+pub fn write_dist(request: Request<'_>) -> Outcome {
+    let Request { site, skips_binaryen } = request;
     let mark = root().join("target/site.fingerprint");
-    let fingerprint = fingerprint(site)?;
+    let fingerprint = fingerprint(request)?;
     if read(&mark).is_ok_and(|built| built == fingerprint) && dist().join("playground_bg.wasm").is_file() {
         println!("dist/ is up to date");
         return Ok(());
@@ -89,12 +101,17 @@ pub fn write_dist(site: Option<&str>) -> Outcome {
     all([
         bundle("parts", &wasm("release", PAGE), &staged),
         bundle("module", &wasm("release", MODULE), &staged.join(module::FOLDER)),
-        Run::new(native("quorate-site"), [&staged]).args(site),
+        generator("release", &staged).args(site),
     ])?;
+    if site.is_some() {
+        Run::new(native("quorate-bundle"), ["previews"]).args([&staged]).go()?;
+    }
     let programs = staged.join(PROGRAMS);
     let keys = bundle("keys", &wasm("release", KEYS_MODULE), &staged.join(module::FOLDER));
     all(tools()?.iter().map(|tool| bundle("tool", &wasm("release", tool), &programs)).chain([keys]))?;
-    optimize(&staged)?;
+    if !skips_binaryen {
+        optimize(&staged)?;
+    }
     add_loader(&staged)?;
     for script in ["playground.js", "boot.js", "presses.js", "editor.js"] {
         minify(&staged.join(script))?;
@@ -125,6 +142,11 @@ pub(crate) fn compiler(package: &str, profile: &str) -> Run {
 
 pub(crate) fn bundle(kind: &str, wasm: &Path, folder: &Path) -> Run {
     Run::new(native("quorate-bundle"), [kind]).args([wasm, folder])
+}
+
+/// The command that writes the static pages into a folder. It may take the site's address as a further argument.
+pub(crate) fn generator(profile: &str, folder: &Path) -> Run {
+    Run::new("node", ["xtask/node/site.mjs"]).args([&wasm(profile, GENERATOR), folder])
 }
 
 pub(crate) fn target() -> PathBuf {
@@ -177,11 +199,12 @@ fn minify(script: &Path) -> Outcome {
 }
 
 /// A hash of everything that the site is built from.
-fn fingerprint(site: Option<&str>) -> Outcome<String> {
+fn fingerprint(request: Request<'_>) -> Outcome<String> {
     let mut hasher = DefaultHasher::new();
-    site.hash(&mut hasher);
+    request.hash(&mut hasher);
     let mut files = vec![
         wasm("release", PAGE),
+        wasm("release", GENERATOR),
         wasm("release", MODULE),
         wasm("release", KEYS_MODULE),
         native("quorate-bundle"),

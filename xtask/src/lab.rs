@@ -79,6 +79,6 @@ fn draw(words: [&str; 3]) -> Outcome {
 }
 
 fn survey(system: &str) -> Outcome {
-    crate::build::run(None)?;
+    crate::build::run(crate::build::Request::default())?;
     recorder(&install(system)?, "recorder.survey").args([system]).go()
 }

@@ -24,20 +24,23 @@ const COMMANDS: [Command; 10] = [
     Command {
         name: "test",
         arguments: "[step…]",
-        does: "check the site as `serve` builds it; `test release` runs the rest, `test quick` is for edits",
+        does: "run the native tests; `test lint` has the linters, and `test release` all other checks",
         run: check::run,
     },
     Command {
         name: "build",
-        arguments: "[--site URL]",
-        does: "build the site for readers in dist/; URL is where it will be published",
-        run: |words| build::run(option(words, "--site")?),
+        arguments: "[--site URL] [--skip-binaryen]",
+        does: "build the site for readers in dist/; URL is where it will be published; without Binaryen it is quicker, but larger",
+        run: |words| {
+            let (skips_binaryen, others) = flag(words, "--skip-binaryen");
+            build::run(build::Request { site: option(&others, "--site")?, skips_binaryen })
+        },
     },
     Command {
         name: "setup",
         arguments: "",
         does: "install the tools for the tests now: a browser, wasm-opt, cargo-deny and others",
-        run: |words| none(words).and_then(|()| setup::run(For::Testing)),
+        run: |words| none(words).and_then(|()| setup::run_for_all(&[For::Browsing, For::Linting])),
     },
     Command {
         name: "bless",
@@ -105,6 +108,12 @@ fn print_help() {
         }
     }
     println!("\nsteps of test: {}", check::list());
+}
+
+/// Returns whether the flag `name` is among the words, and the other words.
+fn flag(words: &[String], name: &str) -> (bool, Vec<String>) {
+    let others: Vec<String> = words.iter().filter(|word| *word != name).cloned().collect();
+    (others.len() < words.len(), others)
 }
 
 /// Parses the value of the option `name`, for commands that take no other option.

@@ -5,7 +5,7 @@ use crate::failure::Outcome;
 use crate::run::Run;
 
 pub fn run() -> Outcome {
-    build::run(None)?;
+    build::run(build::Request::default())?;
     Run::new(
         "node",
         [

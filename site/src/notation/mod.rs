@@ -6,9 +6,12 @@ use std::{cmp::Reverse, collections::BTreeSet};
 use quorate_model::scenario::{SETTINGS, Setting};
 use quorate_notation::notation::{EVENTS, Event, expected_results};
 
-const GUIDE: &str = include_str!("../../../docs/notation.md");
+use crate::Outcome;
 
-pub(crate) fn for_models() -> String {
+const GUIDE: &str = include_str!("../../../docs/notation.md");
+const SETTINGS_MANUAL: &str = include_str!("../../../docs/settings.md");
+
+pub(crate) fn for_models() -> Outcome<String> {
     let guide = GUIDE.split_once('\n').map_or(GUIDE, |(_, text)| text.trim());
     let guide = guide
         .replace("[Settings](settings.md)", "The last section")
@@ -16,11 +19,20 @@ pub(crate) fn for_models() -> String {
     let sections = include_str!("../../../docs/challenges.md").split("\n## ");
     let terms: String = sections.filter_map(|it| it.strip_prefix("Lines")).collect();
     let guide = format!("{guide}\n\n## Challenges{}", terms.trim_end());
-    let row = |it: &Setting| {
-        format!("| {} | {} | `{}` | {} | {} |", it.names.join(", "), it.values(), it.default, it.help, it.key)
-    };
-    let rows: Vec<String> = SETTINGS.iter().map(row).collect();
-    include_str!("llms.txt").replace("{settings}", &rows.join("\n")).replace("{guide}", &guide)
+    let rows: Vec<String> = SETTINGS.iter().map(row).collect::<Outcome<_>>()?;
+    Ok(include_str!("llms.txt").replace("{settings}", &rows.join("\n")).replace("{guide}", &guide))
+}
+
+/// A setting as a row of Markdown: its names, values, default, help and key.
+///
+/// This program runs as WebAssembly, where a setting lacks the three texts in the middle. So they come from the manual, which a
+/// test writes from the same table.
+fn row(setting: &Setting) -> Outcome<String> {
+    let (key, names, label) = (setting.key, setting.names.join(", "), setting.label);
+    let start = format!("| `{key}` | {names} | {label} | ");
+    let texts = SETTINGS_MANUAL.lines().find_map(|line| line.strip_prefix(&start));
+    let texts = texts.ok_or_else(|| format!("docs/settings.md lacks `{key}`: run `cargo xtask bless`"))?;
+    Ok(format!("| {names} | {texts} {key} |"))
 }
 
 pub(crate) fn grammar() -> String {
@@ -59,4 +71,21 @@ fn any_of<'a>(phrases: impl Iterator<Item = &'a str>) -> String {
     let mut phrases: Vec<&str> = phrases.collect::<BTreeSet<_>>().into_iter().collect();
     phrases.sort_by_key(|phrase| Reverse(phrase.len()));
     phrases.iter().map(|phrase| phrase.chars().map(pattern).collect()).collect::<Vec<String>>().join("|")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{SETTINGS, row};
+
+    #[test]
+    fn the_row_of_a_setting_has_the_texts_of_its_table() {
+        for setting in SETTINGS {
+            let (names, values) = (setting.names.join(", "), setting.values());
+            let expected = format!(
+                "| {names} | {values} | `{}` | {} | {} |",
+                setting.default, setting.help, setting.key
+            );
+            assert_eq!(row(setting), Ok(expected));
+        }
+    }
 }

@@ -1,5 +1,5 @@
 //! `quorate-bundle page|parts|module|keys|tool <program.wasm> <folder>`: writes the files that a browser needs to load the program. `cargo
-//! xtask build` and `serve` run it.
+//! xtask build` and `serve` run it. `quorate-bundle previews <site>` paints the pictures of link previews.
 //!
 //! This is separate from `xtask` because it takes half a minute to compile. That way other commands aren't delayed, and `serve`
 //! can compile it in parallel with the page.
@@ -9,6 +9,8 @@ mod merge;
 mod module;
 #[cfg(feature = "split")]
 mod parts;
+#[cfg(feature = "previews")]
+mod previews;
 
 use std::path::Path;
 use std::process::ExitCode;
@@ -31,7 +33,11 @@ fn main() -> ExitCode {
             let name = Path::new(wasm).file_stem().unwrap_or_default().to_string_lossy();
             generate(&mut Bindgen::new(), Path::new(wasm), Path::new(folder), &name)
         }
-        _ => Err(Failure::new("usage: quorate-bundle page|parts|module|keys|tool <program.wasm> <folder>")),
+        #[cfg(feature = "previews")]
+        ["previews", site] => previews::paint_all(Path::new(site)),
+        _ => Err(Failure::new(
+            "usage: quorate-bundle page|parts|module|keys|tool <program.wasm> <folder>, or previews <site>",
+        )),
     };
     match written {
         Ok(()) => ExitCode::SUCCESS,

@@ -6,8 +6,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use crate::build::{
-    FIX, KEYS_MODULE, MODULE, PAGE, PROGRAMS, bundle, compiler, copy_all, copy_static_files, files_under,
-    native, replace, target, tools, wasm,
+    FIX, GENERATOR, KEYS_MODULE, MODULE, PAGE, PROGRAMS, bundle, compiler, copy_all, copy_static_files,
+    files_under, generator, native, replace, target, tools, wasm,
 };
 use crate::failure::Outcome;
 use crate::module;
@@ -15,19 +15,14 @@ use crate::page::{self, Options};
 use crate::run::{Run, all};
 
 const PROFILE: &str = "quick";
-const GENERATOR: &str = "quorate-site";
 
 /// Replaces the folder with the pages, which lack their programs. A failed build leaves it unchanged.
 pub(super) fn pages(folder: &Path) -> Outcome {
-    shared_compiler().args(["--bin", GENERATOR]).go().map_err(|failure| failure.or_next(FIX))?;
-    let (generator, written) = (wasm(PROFILE, &format!("{GENERATOR}.wasm")), output(GENERATOR));
-    if is_stale(&written, &[&generator]) {
+    shared_compiler().args(["--bin", "quorate-site"]).go().map_err(|failure| failure.or_next(FIX))?;
+    let written = output(GENERATOR);
+    if is_stale(&written, &[&wasm(PROFILE, GENERATOR)]) {
         crate::build::clear(&written)?;
-        Run::new("node", ["xtask/node/site.mjs"]).args([&generator, &written]).go().map_err(|failure| {
-            failure.or_next(
-                "if no message is above, it panicked: `cargo run -p quorate-site target/pages` says where",
-            )
-        })?;
+        generator(PROFILE, &written).go()?;
     }
     let staged = target().join("site-quick");
     copy_static_files(&staged)?;
@@ -38,7 +33,10 @@ pub(super) fn pages(folder: &Path) -> Outcome {
 
 /// Like [`pages`], after an edit. Little has changed then, so the other core can compile the playground meanwhile.
 pub(super) fn pages_again(folder: &Path) -> Outcome {
-    shared_compiler().args(["--lib", "--bin", GENERATOR]).go().map_err(|failure| failure.or_next(FIX))?;
+    shared_compiler()
+        .args(["--lib", "--bin", "quorate-site"])
+        .go()
+        .map_err(|failure| failure.or_next(FIX))?;
     pages(folder)
 }
 

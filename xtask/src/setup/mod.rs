@@ -12,27 +12,44 @@ pub(crate) use python::linters;
 use crate::failure::Outcome;
 use crate::tools;
 
-/// The task to install tools for. Each variant also needs the tools of the earlier ones.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+/// A task to install tools for. Each needs the pinned Rust toolchain.
+#[derive(Clone, Copy, PartialEq, Eq)]
 pub enum For {
+    /// The native tests need nothing else.
+    Testing,
     /// `serve` and `build` need the WebAssembly compiler, Node.js and our npm packages.
     Building,
-    /// `test` also needs a browser, the linters for Python and the licence checker.
-    Testing,
+    /// Tests of the site need those, and a browser.
+    Browsing,
+    /// The lints need those of `Building`, the linters for Rust and Python, and the licence checker.
+    Linting,
+}
+
+/// Installs the missing tools for one task.
+pub fn run(task: For) -> Outcome {
+    run_for_all(&[task])
 }
 
 /// Installs any missing tools, and returns quickly if there are none. Tools that need manual installation are checked first,
 /// before any long download.
-pub fn run(aim: For) -> Outcome {
-    npm::node()?;
-    npm::packages()?;
-    if aim >= For::Testing {
+pub fn run_for_all(tasks: &[For]) -> Outcome {
+    let builds = tasks.iter().any(|task| *task != For::Testing);
+    let lints = tasks.contains(&For::Linting);
+    if builds {
+        npm::node()?;
+        npm::packages()?;
+    }
+    if tasks.contains(&For::Browsing) {
         browser::chrome_and_driver()?;
+    }
+    if lints {
         linters()?;
     }
     rust::toolchain()?;
-    rust::target("wasm32-unknown-unknown")?;
-    if aim >= For::Testing {
+    if builds {
+        rust::target("wasm32-unknown-unknown")?;
+    }
+    if lints {
         rust::components()?;
         // This target has no standard library, so building for it proves that core doesn't need one.
         rust::target("wasm32v1-none")?;

@@ -1,0 +1,131 @@
+//! `cargo xtask test release`: builds what we ship, and tests it in Node.js and Chromium and against earlier releases.
+
+use super::native::{FEATURES, SLOW_STEP};
+use super::{FIX, Step, cargo, served};
+use crate::failure::Outcome;
+use crate::run::{Run, all};
+use crate::setup::{self, For};
+use crate::{build, root, size};
+
+pub(super) const STEPS: &[Step] = &[
+    SLOW_STEP,
+    served::SERVE,
+    Step { name: "build", claim: "the release build", next: build::FIX, needs: For::Building, work: release },
+    Step {
+        name: "size",
+        claim: "the size of the download",
+        next: "see what grew",
+        needs: For::Building,
+        work: sizes,
+    },
+    Step {
+        name: "compat",
+        claim: "programs and links of earlier releases work",
+        next: COMPAT,
+        needs: For::Building,
+        work: compat,
+    },
+    Step {
+        name: "node",
+        claim: "the JavaScript module in Node.js",
+        next: FIX,
+        needs: For::Browsing,
+        work: node,
+    },
+    Step {
+        name: "browser",
+        claim: "the page in Chromium",
+        next: BROWSER,
+        needs: For::Browsing,
+        work: browser,
+    },
+];
+
+/// A full run skips this, because it needs two more browsers and the site generators.
+pub(super) const ECOSYSTEM: Step = Step {
+    name: "ecosystem",
+    claim: "Firefox, WebKit, Astro, VitePress, Hugo, MkDocs, reveal.js, Trunk and the workflow",
+    next: FIX,
+    needs: For::Browsing,
+    work: ecosystem,
+};
+
+const COMPAT: &str = "bring back what is gone; to accept a corrected result, see tests/README.md";
+const RELEASED_CORE: &str = "programs that use a released `quorate-core` would break. Don't edit released-core.rs. \
+    Take the new field or variant out, or retire the released item. \
+    \"Add to core without breaking it\" in CONTRIBUTING.md says how";
+pub(super) const BROWSER: &str = "`cargo xtask serve` and look; to run one test: \
+    cargo test --features browser --test browser <name>";
+
+/// Builds the release site.
+fn release() -> Outcome {
+    all([bundler()].into_iter().chain(build::release_compilers(true)))?;
+    build::publish_checks()?;
+    build::write_dist(build::Request::default())
+}
+
+/// Compiles `quorate-bundle`. The command includes a test target, so that it reuses the dependencies of the tests.
+fn bundler() -> Run {
+    cargo(&format!("build -q --profile test {FEATURES} --bin quorate-bundle --test browser"))
+}
+
+pub(super) fn release_quietly() -> Outcome {
+    build::release_compilers(true).into_iter().try_for_each(Run::quietly)?;
+    bundler().quietly()?;
+    release()
+}
+
+fn sizes() -> Outcome {
+    release()?;
+    size::report()
+}
+
+/// Compares the build with the records of earlier releases. Core comes first, because it needs no release build.
+fn compat() -> Outcome {
+    let program = cargo(&format!("build -q --profile test {FEATURES} --test compat"));
+    program.go().map_err(|failure| failure.or_next(RELEASED_CORE))?;
+    release()?;
+    all([
+        Run::new("node", ["--test", "tests/compat/core-paths/program.test.mjs"]),
+        Run::new("node", ["tests/compat/public.mjs"]),
+        Run::new("node", ["tests/compat/check.mjs", "--xtask"]).args([build::native("xtask")]),
+    ])
+}
+
+fn node() -> Outcome {
+    release()?;
+    node_tests(&[])?.go()
+}
+
+/// `except` has the names of files, without `.test.mjs`.
+pub(super) fn node_tests(except: &[&str]) -> Outcome<Run> {
+    let mut tests = build::files_under(&root().join("tests/node"))?;
+    tests.retain(|file| {
+        (file.to_string_lossy().ends_with(".test.mjs") || file.ends_with("module.mjs"))
+            && !except.iter().any(|it| file.ends_with(format!("{it}.test.mjs")))
+    });
+    // By default, Node.js leaves one core idle.
+    Ok(Run::new("node", ["--test".into(), format!("--test-concurrency={}", cores())]).args(tests))
+}
+
+fn ecosystem() -> Outcome {
+    let path = setup::ecosystem()?;
+    release()?;
+    let tests =
+        ["generators", "plugins", "engines", "trunk"].map(|name| format!("tests/ecosystem/{name}.test.mjs"));
+    Run::new("node", ["--test", "--test-concurrency=1"]).args(tests).env("PATH", &path).go()
+}
+
+fn browser() -> Outcome {
+    release()?;
+    browser_tests().go()
+}
+
+pub(super) fn browser_tests() -> Run {
+    // The tests often wait for the next frame, so one thread per core plus one extra keeps the machine busy.
+    cargo(&format!("test {FEATURES} --test browser -- --test-threads {}", cores() + 1))
+}
+
+fn cores() -> usize {
+    std::thread::available_parallelism().map_or(1, usize::from)
+}
