@@ -1,4 +1,4 @@
-//! Facts about a run and their causes. `quorate-core` passes this on.
+//! Facts about a run and their causes. Programs use them through `quorate-core`.
 #![no_std]
 #![forbid(unsafe_code)]
 

@@ -6,7 +6,7 @@
 //!
 //! An answer is never run as it is. [`Challenge::allowed`] reads the moves out of it and makes them again, from the author's start.
 //!
-//! `quorate-core` doesn't pass this crate on, so its types may change. The fields `challenge` and `start` of an address may not.
+//! Its types may change, because no release offers them. The fields `challenge` and `start` of an address may not.
 #![no_std]
 #![forbid(unsafe_code)]
 

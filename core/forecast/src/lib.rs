@@ -1,4 +1,4 @@
-//! Forecasts the effect of a year of failures on a cluster. Re-exported by `quorate-core`.
+//! Forecasts the effect of a year of failures on a cluster. Programs use it through `quorate-core`.
 #![no_std]
 #![forbid(unsafe_code)]
 

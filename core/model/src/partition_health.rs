@@ -1,5 +1,4 @@
 //! Why each partition of the rack view works or stops: the need of its consistency level that has the fewest copies to spare.
-//! `quorate-core` doesn't pass this module on.
 
 use crate::{
     fault_tolerance::Outage,

@@ -1,4 +1,4 @@
-//! Scenarios as text. `quorate-core` passes this on.
+//! Scenarios as text. Programs use them through `quorate-core`.
 #![no_std]
 #![forbid(unsafe_code)]
 

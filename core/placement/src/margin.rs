@@ -1,4 +1,4 @@
-//! How close a partition is to stopping. Pictures use it to say why. `quorate-core` doesn't pass this module on.
+//! How close a partition is to stopping. Pictures use it to say why.
 
 /// The replicas that count for one need of a consistency level.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

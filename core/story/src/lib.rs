@@ -2,7 +2,7 @@
 //!
 //! A run has one [`Point`]. Each step is a [`Beat`], and the beats that fit become [`Row`]s, which add the state of each node.
 //!
-//! It has no words and no layout. `quorate-core` doesn't pass this crate on, so its types may change.
+//! It has no words and no layout.
 #![no_std]
 #![forbid(unsafe_code)]
 

@@ -1,5 +1,5 @@
 //! Where single keys are before and after a change of the cluster, under its own partitioning scheme and under the others, and how
-//! much of all data moves. Every copy counts. `quorate-core` doesn't pass this module on.
+//! much of all data moves. Every copy counts.
 //!
 //! The other schemes get the cluster's nodes, hash function and number of copies, and ignore racks and weights.
 

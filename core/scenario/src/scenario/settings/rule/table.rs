@@ -1,7 +1,7 @@
 //! The table of rules: one row for each field of a protocol's `Rules`. [`Rule`] and [`Setting`] explain the columns.
 //!
-//! Rows are in the same order as the fields of an address. `Rules` and `RuleId` are released and can't grow, so a new rule is
-//! an ordinary setting.
+//! Rows are in the same order as the fields of an address. `Rules` and `RuleId` are released, so a new rule is an ordinary
+//! setting until they are retired.
 
 use super::{
     Family::{self, Leader, Leaderless, MultiLeader, Raft},
