@@ -268,12 +268,9 @@ fn redis_cluster_stops_without_most_of_its_masters() {
         let text = format!(
             "system: redis-cluster / nodes: {nodes} / partitions: 3 / {requests} / {faults} / {expected}"
         );
-        let report = quorate_core::front::run(&text.replace(" / ", "\n")).unwrap();
-        assert!(
-            report.expectations().iter().all(|it| it.passed() == Some(true)),
-            "{text}: {:?}",
-            report.expectations()
-        );
+        let scenario = quorate_notation::notation::from_text(&text.replace(" / ", "\n")).scenario.unwrap();
+        let review = quorate_causes::causes::review(&quorate_causes::causes::observer_of, &scenario);
+        assert!(review.are_met.iter().all(|is_met| *is_met == Some(true)), "{text}: {review:?}");
     };
     let (stops, works) = ("expect a failed request", "expect no failed request");
     for pair in ["n1 and n2", "n1 and n3", "n2 and n3"] {

@@ -11,7 +11,7 @@ use crate::{
 };
 
 impl SystemConfig {
-    /// The real name of what replaces a leader, as it stands in a sentence: "the controller".
+    /// The real name of what replaces a leader, as a sentence has it: "the controller".
     #[doc(hidden)]
     pub fn decider(&self) -> Option<&'static str> {
         self.system().decider()

@@ -23,11 +23,11 @@ pub struct PlacementModel {
 }
 
 /// The row of [`ALL`] for replicas on consecutive nodes in the list.
-const LIST: usize = PlacementKind::VARIANTS.len();
+const LIST: usize = 11;
 /// The row for tables that the user wrote.
-const TABLE: usize = LIST + 1;
+const TABLE: usize = 12;
 
-/// One row for each placement, and then those for lists and tables. A new one goes last, because `quorate-core` offers the first
+/// One row for each placement, one for lists and one for tables. A new one goes last, because `quorate-core` offers the first
 /// rows as an array.
 pub static ALL: &[PlacementModel] = &[
     PlacementModel {
@@ -149,18 +149,22 @@ pub static ALL: &[PlacementModel] = &[
     },
 ];
 
-const _: () = {
-    let mut at = 0;
-    while at < PlacementKind::VARIANTS.len() {
-        let has_entry = matches!(ALL[at].placement, Some(placement) if placement as usize == at);
-        assert!(has_entry, "`ALL` needs an entry for each placement, in the order of `PlacementKind`");
-        at += 1;
+/// The row of each placement, in the order of the enum. It doesn't compile if one has no row.
+const ROWS: [usize; PlacementKind::VARIANTS.len()] = {
+    let (mut rows, mut kind) = ([0; _], 0);
+    while kind < rows.len() {
+        while !matches!(ALL[rows[kind]].placement, Some(placement) if placement as usize == kind) {
+            rows[kind] += 1;
+            assert!(rows[kind] < ALL.len(), "`ALL` needs a row for each placement");
+        }
+        kind += 1;
     }
+    rows
 };
 
 /// The system that uses this placement. `None` means a table that the user wrote.
 pub fn by_placement(placement: Option<PlacementKind>) -> &'static PlacementModel {
-    &ALL[placement.map_or(TABLE, |placement| placement as usize)]
+    &ALL[placement.map_or(TABLE, |placement| ROWS[placement as usize])]
 }
 
 /// The entry for partitions that are copied to the next nodes in the list.

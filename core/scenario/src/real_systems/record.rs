@@ -1,4 +1,5 @@
-//! One record for each real system, with everything that sets it apart. It is in the system's own file.
+//! One record for each real system, with everything that sets it apart. It is in the system's own file. Those with several leaders
+//! need only a manual, and are listed in `multi_leader`.
 
 use super::{Manual, System, SystemConfig, config_file::ConfigFiles};
 use crate::{
@@ -34,7 +35,7 @@ pub(super) struct Record {
     /// Assumptions of runs that differ from the real defaults. Each entry is (incident, sentence).
     pub(super) assumptions: &'static [(&'static str, &'static str)],
     pub(super) config: &'static ConfigFiles,
-    /// The real name of what replaces a leader, as it stands in a sentence: "the controller".
+    /// The real name of what replaces a leader, as a sentence has it: "the controller".
     pub(super) decider: Option<&'static str>,
     /// How long its usual driver waits for an answer, if [`System::cluster`] doesn't say so.
     pub(super) client_timeout: fn(&SystemConfig) -> Option<&'static str>,

@@ -11,7 +11,8 @@ fn scenario(address: &str) -> Scenario {
 #[test]
 fn the_systems_that_elect_their_leaders_are_listed_apart() {
     let is_elected = |system: &&System| matches!(system.protocol, Protocol::Elected(..));
-    assert!(ELECTED.iter().all(is_elected) && !SYSTEMS.iter().any(is_elected));
+    assert!(ELECTED.iter().all(is_elected), "in `RECORDS`, other systems go before the elected ones");
+    assert!(!SYSTEMS.iter().any(is_elected), "the record of an elected system needs `consensus`");
 }
 
 #[test]
