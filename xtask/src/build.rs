@@ -30,6 +30,8 @@ pub(crate) const MODULE: &str = "quorate_js.wasm";
 pub(crate) const KEYS_MODULE: &str = "quorate-keys.wasm";
 /// The site's subfolder for the tools' wasm programs.
 pub(crate) const PROGRAMS: &str = "programs";
+/// Says what has optimized `dist/`, so that `js/command/prepare.mjs` packs no quick build.
+const OPTIMIZER_MARK: &str = "target/site.optimizer";
 pub(crate) const FIX: &str = "fix the errors above, then build again";
 
 /// What to build.
@@ -123,6 +125,7 @@ pub fn write_dist(request: Request<'_>) -> Outcome {
     page::finish(&staged, Options { site, reloads: false })?;
     Run::new("node", ["xtask/node/publish.mjs"]).args([&staged]).go()?;
     replace(&dist(), &staged)?;
+    write(&root().join(OPTIMIZER_MARK), if skips_binaryen { "none" } else { "binaryen" })?;
     write(&mark, fingerprint)
 }
 
