@@ -1,7 +1,10 @@
 //! `cargo xtask test`: the tests that need only Rust and a C compiler.
 
+use std::env;
+
 use super::{Step, cargo, lint};
 use crate::failure::Outcome;
+use crate::root;
 use crate::run::Run;
 use crate::setup::For;
 
@@ -27,7 +30,7 @@ pub(super) const QUICK: Step = Step {
 };
 
 /// The slow tests, which try every small case or draw millions of samples. They account for most of the test time.
-const SLOW: [&str; 15] = [
+const SLOW: [&str; 16] = [
     "_everywhere",
     "::small::",
     "experiment::random::",
@@ -40,6 +43,7 @@ const SLOW: [&str; 15] = [
     "search::bugs::",
     "slices::",
     "swarm::",
+    "every_prefix_and_suffix",
     "match_order_statistics",
     "valid_and_small",
     "reused_results",
@@ -53,7 +57,11 @@ const GOLDEN: &str =
     "fix the code; if a golden file should change, run `cargo xtask bless` and review the difference";
 
 fn native_tests() -> Run {
+    // A wrapper of your own, such as sccache, is kept.
+    let wrapper =
+        env::var_os("RUSTC_WRAPPER").unwrap_or_else(|| root().join("xtask/unoptimized-unit-tests.sh").into());
     cargo(&format!("test --no-fail-fast {FEATURES} --lib --bins --test native --"))
+        .env("RUSTC_WRAPPER", wrapper)
 }
 
 fn without_slow() -> impl Iterator<Item = &'static str> {

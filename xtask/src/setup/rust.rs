@@ -49,13 +49,13 @@ pub(super) fn tool(tool: &Tool) -> Outcome {
         home.display(),
         tool.takes
     );
-    // Override the tools' own release profiles, which take three times as long to compile for no benefit.
+    // Override the tools' own release profiles, because each tool compiles for much longer than it ever runs.
     Run::new("cargo", ["install", tool.package, "--version", &tool.version, "--force", "--root"])
         .args([&home])
         .args(tool.flags.split_whitespace())
         .env("CARGO_PROFILE_RELEASE_LTO", "off")
         .env("CARGO_PROFILE_RELEASE_CODEGEN_UNITS", "16")
-        .env("CARGO_PROFILE_RELEASE_OPT_LEVEL", "1")
+        .env("CARGO_PROFILE_RELEASE_OPT_LEVEL", "0")
         .go()
         .map_err(|failure| {
             failure.or_next(format!(
