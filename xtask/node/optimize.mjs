@@ -1,7 +1,6 @@
-// Does the work of `wasm-opt -O2` for each file, in place. Usage: node optimize.mjs <cache folder> <file.wasm>…
+// Makes each file smaller with Binaryen, in place. Usage: node optimize.mjs <cache folder> <file.wasm>…
 //
-// Binaryen needs two seconds to start, so one process does many files. `-Oz` makes smaller files,
-// but they compress worse.
+// Binaryen needs two seconds to start, so one process does many files.
 import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
@@ -16,10 +15,19 @@ binaryen.setShrinkLevel(0);
 // Inlining turns the copies of a generic function into code that is all different, and so compresses worse.
 binaryen.setOneCallerInlineMaxSize(0);
 
+// `wasm-opt -O2` first runs some thirty passes over every function, which LLVM has optimized already. These take half its time, and
+// the downloads are about 0.1% larger. `-Oz` makes smaller files, but they compress worse.
+const DROP_UNUSED = ["duplicate-function-elimination", "remove-unused-module-elements"];
+const ACROSS_CALLS = ["dae-optimizing", "inlining"];
+const IN_FUNCTIONS = [
+  "remove-unused-names", "remove-unused-brs", "merge-blocks", "optimize-instructions", "simplify-locals-nostructure", "vacuum",
+  "coalesce-locals", "reorder-locals", "rse", "vacuum",
+];
+
 /** @param {Uint8Array} program */
 function optimized(program) {
   const module = binaryen.readBinary(program);
-  module.optimize();
+  module.runPasses([...DROP_UNUSED, ...ACROSS_CALLS, ...DROP_UNUSED, ...IN_FUNCTIONS, "reorder-globals"]);
   // Copies of a generic function compress better next to each other.
   module.runPasses(["reorder-functions-by-name", "strip-producers", "strip-target-features"]);
   const result = module.emitBinary();
