@@ -2,7 +2,7 @@
 
 pub use quorate_protocols::protocol::{Behaviour, MemberChange, Roster, Workload};
 
-/// The shared parts of [Raft](super::raft), [Multi-Paxos](super::paxos) and [Zab](super::zab).
+/// The shared parts of Raft, Multi-Paxos and Zab.
 pub mod consensus {
     pub use quorate_protocols::protocol::consensus::{
         Algorithm, Breach, Campaign, ChangeMethod, Command, Consensus, Disk, Entry, Event, Log, Membership,
