@@ -18,7 +18,7 @@ pub enum SchemeKind {
     Tablets,
 }
 
-/// The rule that places replicas. [`placement`](crate::placement) implements them.
+/// The rule that places replicas. [`placement`](quorate_placement::placement) implements them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, VariantArray)]
 #[strum(serialize_all = "kebab-case")]
 pub enum PlacementKind {
