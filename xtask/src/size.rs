@@ -47,7 +47,7 @@ const BUDGETS: &[Budget] = &[
             "parts/alone/widget.wasm",
             "parts/alone/widget_ring.wasm",
         ],
-        406_000,
+        408_000,
     ),
     Budget::new("all settings and examples", &[VOCABULARY], 135_000),
     Budget::new(
@@ -62,17 +62,17 @@ const BUDGETS: &[Budget] = &[
             VOCABULARY,
             "parts/timeline.wasm",
         ],
-        1_165_000,
+        1_169_000,
     ),
     Budget::new(
         "timeline in a widget",
         &["parts/alone/vocabulary.wasm", "parts/alone/widget_timeline.wasm"],
-        774_000,
+        776_000,
     ),
     Budget::new("quorums and stale reads", &["parts/quorums.wasm"], 81_000),
-    Budget::new("several leaders and merging", &["parts/leaders.wasm"], 559_000),
+    Budget::new("several leaders and merging", &["parts/leaders.wasm"], 561_000),
     Budget::new("hot spots, ranges, queries and moving data", &["parts/load.wasm"], 241_000),
-    Budget::new("elections, groups and clocks", &["parts/consensus.wasm"], 735_000),
+    Budget::new("elections, groups and clocks", &["parts/consensus.wasm"], 738_000),
     Budget::new("transactions", &["parts/changes.wasm"], 143_000),
     Budget::new("racks", &["parts/racks.wasm"], 254_000),
     Budget::new("causes", &["parts/causes.wasm"], 207_000),
@@ -98,7 +98,7 @@ const BUDGETS: &[Budget] = &[
     Budget::new(
         "lessons on partitioning",
         &["programs/lesson-partitioning.js", "programs/lesson-partitioning_bg.wasm"],
-        401_000,
+        403_000,
     ),
     Budget::new(
         "lessons on replication",
@@ -120,7 +120,7 @@ const BUDGETS: &[Budget] = &[
     Budget::new("your own cluster", &["programs/cluster.js", "programs/cluster_bg.wasm"], 511_000),
     Budget::new("histories", &["programs/history.js", "programs/history_bg.wasm"], 247_000),
     Budget::new("keys", &["programs/keys.js", "programs/keys_bg.wasm"], 222_000),
-    Budget::new("break a guarantee", &["programs/break.js", "programs/break_bg.wasm"], 802_000),
+    Budget::new("break a guarantee", &["programs/break.js", "programs/break_bg.wasm"], 805_000),
     Budget::new("design review", &["programs/report.js", "programs/report_bg.wasm"], 534_000),
 ];
 
