@@ -34,12 +34,12 @@ pub(crate) const PROGRAMS: &str = "programs";
 const OPTIMIZER_MARK: &str = "target/site.optimizer";
 pub(crate) const FIX: &str = "fix the errors above, then build again";
 
-/// What to build.
+/// The options of a build.
 #[derive(Clone, Copy, Default, Hash)]
 pub struct Request<'a> {
     /// The address at which the site will be published.
     pub site: Option<&'a str>,
-    /// Binaryen takes about a third of the time, and makes the programs 7% smaller.
+    /// Binaryen takes minutes, and makes the programs about 7% smaller.
     pub skips_binaryen: bool,
 }
 
