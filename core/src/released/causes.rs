@@ -1,4 +1,4 @@
-//! What went wrong in a run, and why.
+//! The facts of a run, and their causes.
 //!
 //! ```
 //! use quorate_core::{causes::{self, FactKind}, scenario::parse, util::at_once};

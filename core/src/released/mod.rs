@@ -1,4 +1,4 @@
-//! What releases have promised, with one file for each top-level module. `tests/compat/released-core.rs` is the record of it.
+//! The released items, with one file for each top-level module. `tests/compat/released-core.rs` is their record.
 //!
 //! Every item is exported by name, and never through a whole module or a glob. So the inner crates can add, move and rename their
 //! items freely. If a released item had to change, its old form is here, written in terms of the working one.

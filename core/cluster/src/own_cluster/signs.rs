@@ -3,7 +3,7 @@
 use super::{Cluster, Database, Node, Strategy};
 use alloc::vec::Vec;
 
-/// All that is known about a real cluster. A saved file or a link holds exactly this.
+/// A real cluster with its signs, as a saved file or a link stores it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ClusterState {
     /// Its nodes, and where its replicas are.
