@@ -8,14 +8,14 @@ use alloc::{
     vec::Vec,
 };
 use core::{fmt, time::Duration};
-use quorate_causes::causes::{Review, observer_of, review};
+use quorate_causes::causes::{observer_of, review};
 use quorate_model::{
     consistency::Verdict,
     results::{Engines, Run, Runner},
     scenario::{Edit, Scenario},
-    trace::{Ended, Names, OpAt, OpKind, Outcome, Trace},
+    trace::{Ended, Names, OpAt, OpKind, Outcome, Trace, time_text},
 };
-use quorate_notation::notation::{Remark, expectation, from_text};
+use quorate_notation::notation::{Remark, answer, expectation, from_text};
 
 /// Runs every setup of a text, with any kind of replication. `docs/notation.md` describes the text.
 pub fn run(text: &str) -> Result<Report, Error> {
@@ -28,12 +28,11 @@ pub fn run(text: &str) -> Result<Report, Error> {
     let count = if is_played { Runner::setups(&scenario) } else { 0 };
     let setups = (0..count).map(|at| Setup::new(&scenario, at)).collect::<Result<_, _>>().map_err(Error)?;
     let narration = scenario.narration();
-    let Review { are_met, instead, .. } = review(&observer_of, &scenario);
-    let answers = narration.expectations.iter().zip(are_met).zip(instead);
-    let expectations = answers.map(|((expected, passed), instead)| {
-        let name = expectation(narration, expected);
-        let answer = passed.map_or("Can’t tell", |is_met| if is_met { "Met" } else { "Not met" });
-        Check { sentence: format!("{answer}: expect {name}.{instead}"), name, passed }
+    let answers = narration.expectations.iter().zip(review(&observer_of, &scenario).answers);
+    let expectations = answers.map(|(expected, found)| Check {
+        name: expectation(narration, expected),
+        passed: found.is_met(),
+        sentence: answer(&scenario, expected, &found, time_text),
     });
     let warnings = reading.warnings.iter().map(located).collect();
     Ok(Report { expectations: expectations.collect(), warnings, setups, scenario })

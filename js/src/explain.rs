@@ -5,10 +5,10 @@ use crate::{
     text::{CheckedExpectation, TextRemark},
 };
 use quorate_figures::{
-    Shared, catalog, explain,
+    Shared, catalog, explain, notation,
     story::{self, Pins, Row, Story, Weight},
     timeline,
-    view::{Results, SetupRow, SetupTable},
+    view::{self, Results, SetupRow, SetupTable},
 };
 use quorate_model::{
     results::Run,
@@ -37,7 +37,7 @@ pub struct Explanation {
     /// The changes to an example that aren't among the causes, each with its effect. The address has that change undone.
     changes: Vec<Proven>,
     /// At most two changes that help, each with its result and its price.
-    what_ifs: Vec<Proven>,
+    what_ifs: Vec<WhatIf>,
     /// Only if data comes to harm in a real system, and none of the usual values of its settings prevents that.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[tsify(optional)]
@@ -59,6 +59,43 @@ pub struct Explanation {
 pub struct Proven {
     sentence: String,
     address: String,
+}
+
+/// A change, and the run that has it.
+#[derive(Debug, Serialize, Tsify)]
+pub struct WhatIf {
+    sentence: String,
+    address: String,
+    /// They turn the scenario's text, as `toText` writes it, into that of `address`.
+    #[tsify(optional)]
+    lines: Vec<ChangedLine>,
+}
+
+#[derive(Debug, Serialize, Tsify)]
+#[serde(rename_all = "camelCase")]
+pub struct ChangedLine {
+    text: String,
+    /// Only if it goes under one setup: its number, from 1.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[tsify(optional)]
+    setup: Option<usize>,
+    /// If not, the line is added, and replaces one with the same name.
+    is_removed: bool,
+}
+
+impl WhatIf {
+    fn new(scenario: &Scenario, what_if: &view::WhatIf) -> Self {
+        let line = |notation::ChangedLine { text, setup, is_removed }| ChangedLine {
+            text,
+            setup: setup.map(|at| at + 1),
+            is_removed,
+        };
+        WhatIf {
+            sentence: format!("{}. {}", what_if.choice.label, what_if.result),
+            address: what_if.proof.address(),
+            lines: notation::changed_lines(scenario, &what_if.proof).into_iter().map(line).collect(),
+        }
+    }
 }
 
 #[derive(Debug, Serialize, Tsify)]
@@ -150,11 +187,7 @@ impl Explanation {
             second: headline.second.into(),
             facts: found.facts.into_iter().map(String::from).collect(),
             causes: found.causes.iter().map(|it| proven(it.sentence.to_string(), &it.proof)).collect(),
-            what_ifs: found
-                .what_ifs
-                .iter()
-                .map(|it| proven(format!("{}. {}", it.choice.label, it.result), &it.proof))
-                .collect(),
+            what_ifs: found.what_ifs.iter().map(|it| WhatIf::new(scenario, it)).collect(),
             ..Explanation::default()
         }
     }

@@ -24,7 +24,7 @@ const LAYERS: [(&str, &str); 26] = [
     ("core/causes", "model"),
     ("core/challenge", "model causes"),
     ("core/forecast", "model"),
-    ("core/notation", "model challenge"),
+    ("core/notation", "model causes challenge"),
     ("core/story", "model causes"),
     ("core", "placement history protocols model keys recorded cluster causes forecast notation"),
     ("figures/kit", "model causes challenge notation"),

@@ -5,6 +5,7 @@ mod behaviour;
 mod cases;
 mod causes;
 mod challenges;
+mod claims;
 mod clocks;
 mod cluster_failures;
 mod cluster_plans;

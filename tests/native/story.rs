@@ -62,7 +62,7 @@ fn a_lost_write_is_followed_from_its_request_to_the_leader_that_lacks_it() {
             "Billing gets “ok”. Only broker-101 has it.",
             "broker-101 crashes.",
             "! broker-102 becomes leader without invoice=18. It is lost.",
-            "Audit reads invoice and gets nothing.",
+            "Audit reads invoice and gets nothing after 2 ms.",
         ]
     );
 }
@@ -70,7 +70,7 @@ fn a_lost_write_is_followed_from_its_request_to_the_leader_that_lacks_it() {
 #[test]
 fn an_expectation_or_the_reader_chooses_another_fact() {
     assert_eq!(fact(&format!("{KAFKA}\nexpect a failover")), "broker-102 becomes leader.");
-    let stale = "Audit reads invoice and gets nothing, although invoice=18 already had its “ok”.";
+    let stale = "Audit reads invoice and gets nothing after 2 ms, although invoice=18 already had its “ok”.";
     assert_eq!(fact(&format!("{KAFKA}\nexpect no stale read")), stale);
     assert!(told(KAFKA, Some(4)).contains(&format!("! {stale}")));
 }
@@ -316,7 +316,7 @@ fn a_node_that_is_said_to_drop_a_write_no_longer_has_it_in_that_row() {
     for example in ["raft", "figure-8", "split-brain", "raft&nodes=7"] {
         let story = at(&format!("v=1&s={example}")).story;
         for row in story.rows(MAX_ROWS, &Pins::default()) {
-            let BeatKind::Drops { write, nodes } = &row.beat.kind else { continue };
+            let BeatKind::Drops { write, nodes, .. } = &row.beat.kind else { continue };
             let mut states = story.nodes().zip(&row.nodes).filter(|(node, _)| nodes.contains(node));
             assert!(states.all(|(_, state)| !state.writes.contains(write)), "{example}: {row:?}");
             rows += 1;
@@ -345,14 +345,14 @@ fn replicas_that_differ_are_drawn_with_the_key_that_differs() {
 fn a_slow_read_comes_after_the_copy_that_it_returns() {
     let text = "system: postgresql\nnodes: main, standby\nread from: any\nat 10 ms standby is 300 ms slower
         at 100 ms Maya writes avatar = cat\nat 200 ms Maya reads avatar via standby";
-    assert_order(text, &["reaches standby", "reads avatar and gets cat after"]);
+    assert_order(text, &["reaches standby", "reads avatar at 200 ms, and now gets cat"]);
 }
 
 #[test]
 fn a_copy_is_not_said_to_arrive_before_another_that_was_first() {
     let text = "replication: multi\ndata centre A: us\ndata centre B: eu\ndata centre C: ap\ndistance: 90 ms\nrun for: 1 s
         at 100 ms the link between us and ap fails\nat 200 ms Priya writes room = a via ap\nat 230 ms Tom writes room = b via us";
-    assert_order(text, &["room=b can’t reach ap", "room=a reaches eu", "eu keeps room=b"]);
+    assert_order(text, &["room=b can’t reach ap", "room=a is stored on eu", "eu keeps room=b"]);
 }
 
 #[test]
@@ -379,9 +379,12 @@ fn a_kafka_leader_that_is_alone_in_sync_names_the_minimum() {
 }
 
 #[test]
-fn a_write_that_a_retry_commits_is_not_called_never_committed() {
+fn only_the_first_try_of_a_write_that_a_retry_commits_is_called_never_committed() {
     let text = "replication: paxos\nnodes: Athens, Corinth, Delphi, Sparta, Thebes\nfirst leader: Athens\nretries: 2
         at 400 ms Ann writes law = 1\nat 600 ms the network splits into Athens, Corinth, Ann | Delphi, Sparta, Thebes, Ben, Cleo
         at 620 ms Ann writes law = 2\nat 1300 ms Ben writes law = 3 via Delphi\nat 1600 ms the network heals\nat 2200 ms Cleo reads law";
-    assert_order(text, &["which was not committed", "gets “ok”"]);
+    assert_order(
+        text,
+        &["the first try of law=2, which was never committed", "“ok” to Ann. All 5 nodes have the retry"],
+    );
 }

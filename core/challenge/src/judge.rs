@@ -7,7 +7,7 @@ use crate::{
 };
 use alloc::{string::String, vec::Vec};
 use core::cell::{Cell, OnceCell, RefCell};
-use quorate_causes::causes::{Observer, Review, observer_of, review};
+use quorate_causes::causes::{Answer, Observer, Review, observer_of, review_runs};
 use quorate_model::{
     scenario::{Fields, Pane, Scenario, ScriptLine},
     search::{Question, Report, TimedFailure},
@@ -237,13 +237,13 @@ impl Judge {
         let answers = self.review(&drilled);
         let is_new = |line: &&ScriptLine| !design.experiment().script().contains(line);
         let miss = unanswered(self.trace(&drilled).as_ref())
-            .or_else(|| (0..answers.instead.len()).find_map(|at| unmet(&answers, at)))
-            .or_else(|| answers.idle_lines.iter().find(is_new).cloned().map(Miss::Idle));
+            .or_else(|| (0..answers.answers.len()).find_map(|at| unmet(&answers, at)))
+            .or_else(|| answers.lines_without_role(&drilled).iter().find(is_new).cloned().map(Miss::Idle));
         miss.map_or(Ok(0), |miss| Err((miss, drilled).into()))
     }
 
     fn review(&self, scenario: &Scenario) -> Review {
-        review(&self.observer, scenario)
+        review_runs(&self.observer, scenario)
     }
 
     fn trace(&self, scenario: &Scenario) -> Option<Trace> {
@@ -257,7 +257,10 @@ fn unanswered(trace: Option<&Trace>) -> Option<Miss> {
     Some(Miss::Unanswered { is_write: op.kind.is_write(), at_ns: op.start_ns })
 }
 
-fn unmet(Review { are_met, instead, .. }: &Review, at: usize) -> Option<Miss> {
-    let is_met = are_met[at];
-    (is_met != Some(true)).then(|| Miss::Unmet(at, is_met.map(|_| instead[at].trim().into())))
+fn unmet(review: &Review, at: usize) -> Option<Miss> {
+    match &review.answers[at] {
+        Answer::Met(_) => None,
+        Answer::NotMet(instead) => Some(Miss::Unmet(at, Some(instead.clone()))),
+        Answer::CantTell(_) => Some(Miss::Unmet(at, None)),
+    }
 }

@@ -54,6 +54,6 @@ pub struct Review {
 
 /// Asks one observer about everything. Without one, it can't tell anything.
 pub fn review(observer: Option<&Observer>, scenario: &Scenario) -> Review {
-    let causes::Review { are_met, idle_lines, .. } = causes::review(&|_| observer, scenario);
-    Review { are_met, idle_lines }
+    let review = causes::review(&|_| observer, scenario);
+    Review { are_met: review.are_met(), idle_lines: review.lines_without_role(scenario) }
 }

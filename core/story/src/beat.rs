@@ -1,13 +1,17 @@
-//! One step of a story.
+//! One step of a story. It is a claim about the run: its kind names the nodes and the write, and its witnesses say when it came
+//! true for each of them.
 
 use alloc::vec::Vec;
 use quorate_causes::causes::SuspectKind;
-use quorate_model::trace::{ActorAt, MessageAt, OpAt};
+use quorate_model::trace::{ActorAt, MessageAt, OpAt, Trace};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Beat {
     pub kind: BeatKind,
+    /// When it begins to be true. Whoever prints it must also print the time of a witness that comes later.
     pub at_ns: u64,
+    /// In the order of time. Empty only for what no event shows: a caption, a given, or the state at the end.
+    pub witnesses: Vec<Witness>,
     /// When it has had its effect on the nodes.
     pub until_ns: u64,
     /// Its place among the events of the trace.
@@ -21,6 +25,24 @@ pub struct Beat {
     pub causes: Vec<u32>,
 }
 
+/// The event that makes a beat true for one actor.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Witness {
+    pub actor: ActorAt,
+    pub at_ns: u64,
+    /// Its place among the events of the trace.
+    pub event: usize,
+}
+
+impl Witness {
+    pub(crate) fn of(trace: &Trace, event: usize) -> Option<Witness> {
+        trace.events.get(event).map(|it| Witness { actor: it.actor, at_ns: it.at_ns, event })
+    }
+}
+
+/// Which copy of a write is meant, if nodes have accepted it more than once. The first is 0. `None` for the only one, or for any.
+pub type Attempt = Option<u32>;
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum BeatKind {
     /// Something that is there from the start, such as a wrong clock.
@@ -28,14 +50,20 @@ pub enum BeatKind {
     /// A request and its answer, in one step.
     Request(OpAt),
     Sends(OpAt),
-    /// The last of several attempts.
-    SendsAgain(OpAt),
+    /// The last of several attempts. Unless a node has refused the one before, the client has had no answer.
+    SendsAgain {
+        request: OpAt,
+        refused_by: Option<ActorAt>,
+    },
     /// A node passes a write on. `missed` are the nodes whose copy got lost on the way.
     Copies {
         write: OpAt,
+        attempt: Attempt,
         from: ActorAt,
         reached: Vec<ActorAt>,
         missed: Vec<ActorAt>,
+        /// True if a node stores the write only some time after its message has arrived. The beat is then about storing it.
+        is_delayed: bool,
     },
     /// The replicas whose answers count for a read. They may include the coordinator.
     Consults {
@@ -43,14 +71,17 @@ pub enum BeatKind {
         coordinator: ActorAt,
         replicas: Vec<ActorAt>,
     },
-    /// The client has its answer, or gives up, or still waits at the end. `holders` had the write when that was decided.
+    /// The client has its answer, or gives up, or still waits at the end. If anything happens while the answer travels, the beat
+    /// is where a node sends it. `holders` have the write at the time of the beat.
     Ends {
         request: OpAt,
+        attempt: Attempt,
         holders: Vec<ActorAt>,
     },
     /// Running nodes throw a write out of their logs.
     Drops {
         write: OpAt,
+        attempt: Attempt,
         nodes: Vec<ActorAt>,
     },
     /// `voters` is empty unless the nodes elect their leader.
@@ -101,9 +132,14 @@ pub enum Weight {
 }
 
 impl Beat {
-    pub(crate) fn new(kind: BeatKind, (at_ns, event): (u64, usize), weight: Weight) -> Self {
-        let (messages, lines, causes) = (Vec::new(), Vec::new(), Vec::new());
-        Beat { kind, at_ns, until_ns: at_ns, event, weight, messages, lines, causes }
+    pub fn new(kind: BeatKind, (at_ns, event): (u64, usize), weight: Weight) -> Self {
+        let (witnesses, messages, lines, causes) = (Vec::new(), Vec::new(), Vec::new(), Vec::new());
+        Beat { kind, at_ns, witnesses, until_ns: at_ns, event, weight, messages, lines, causes }
+    }
+
+    /// When it came true for an actor.
+    pub fn time_of(&self, actor: ActorAt) -> u64 {
+        self.witnesses.iter().find(|it| it.actor == actor).map_or(self.at_ns, |it| it.at_ns)
     }
 
     /// False if the nodes are the same just before it and at its start.

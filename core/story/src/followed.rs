@@ -1,13 +1,18 @@
-//! The beats of the requests that the fact is about: where they went, where their copies went or failed to go, and their answers.
+//! The beats of the requests that the fact is about: where they went, and their answers.
 
-use crate::{Beat, BeatKind, Point, Story, Weight, facts::end_of, holdings::Change};
+use crate::{
+    Beat, BeatKind, Point, Story, Weight, Witness,
+    copies::{copying, dropping},
+    facts::end_of,
+    holdings::{Change, has},
+};
 use alloc::{vec, vec::Vec};
 use quorate_model::{
     trace::{
-        Actor, ActorAt, Arrival, EventKind, Message, MessageAt, OpAt, OpKind, Operation, Outcome,
-        StorageKind, Topic, Trace,
+        Actor, Arrival, EventKind, Message, MessageAt, OpAt, OpKind, Operation, Outcome, StorageKind, Topic,
+        Trace,
     },
-    util::{OrderBy, distinct},
+    util::distinct,
 };
 
 /// More steps of copying than these are only shown if there is room.
@@ -67,7 +72,7 @@ fn attempts(trace: &Trace, op: OpAt) -> Vec<(MessageAt, &Message)> {
 }
 
 /// The answer that ended a request.
-fn answer(trace: &Trace, op: OpAt) -> Option<(MessageAt, &Message)> {
+pub(crate) fn answer(trace: &Trace, op: OpAt) -> Option<(MessageAt, &Message)> {
     let request = trace.operation(op);
     let is_last = |message: &Message| request.end_ns.is_some_and(|ns| message.arrival == Arrival::At(ns));
     let answers = messages(trace, op).filter(|(_, it)| it.to == request.client && is_last(it)).last();
@@ -142,6 +147,10 @@ pub(crate) fn request(trace: &Trace, op: OpAt, weight: Weight) -> Beat {
     Beat {
         until_ns: request.done_ns().or(last.map(|(_, it)| end_ns(it))).unwrap_or(request.start_ns),
         messages: last.copied().into_iter().chain(answer).map(|(at, _)| at).collect(),
+        witnesses: [start_of(trace, op).1, end_of(trace, op)]
+            .into_iter()
+            .filter_map(|at| Witness::of(trace, at))
+            .collect(),
         ..Beat::new(BeatKind::Request(op), place, weight)
     }
 }
@@ -152,12 +161,20 @@ fn sending(trace: &Trace, op: OpAt) -> Vec<Beat> {
     let mut first = Beat::new(BeatKind::Sends(op), start_of(trace, op), Weight::Needed);
     let [(at, message), later @ ..] = &attempts[..] else { return vec![first] };
     (first.messages, first.until_ns) = (vec![*at], end_ns(message));
+    let refuser = |retry: &Message| {
+        let before_ns = attempts.iter().map(|(_, it)| it.sent_ns).filter(|ns| *ns < retry.sent_ns).max()?;
+        let is_it =
+            |it: &Message| matches!(it.arrival, Arrival::At(ns) if before_ns < ns && ns <= retry.sent_ns);
+        let mut refusals =
+            messages(trace, op).filter(|(_, it)| (it.topic, it.to) == (Topic::Refused, retry.from));
+        refusals.find(|(_, it)| is_it(it)).map(|(_, it)| it.from)
+    };
     let last = later.iter().rfind(|(_, it)| matches!(it.arrival, Arrival::At(_))).or(later.last()).map(
         |(at, message)| Beat {
             messages: vec![*at],
             until_ns: end_ns(message),
             ..Beat::new(
-                BeatKind::SendsAgain(op),
+                BeatKind::SendsAgain { request: op, refused_by: refuser(message) },
                 place(trace, message.sent_ns, EventKind::Sent(*at)),
                 Weight::Needed,
             )
@@ -183,11 +200,6 @@ fn consulting(trace: &Trace, read: OpAt) -> Option<Beat> {
 fn ending(trace: &Trace, op: OpAt, changes: &[Change]) -> Beat {
     let (answer, event) = (answer(trace, op), end_of(trace, op));
     let at_ns = trace.operation(op).end_ns.unwrap_or(trace.end_ns);
-    let decided_ns = answer.map_or(at_ns, |(_, it)| it.sent_ns);
-    let has_it = |node: &ActorAt| {
-        changes.iter().rfind(|it| it.node == *node && it.at_ns <= decided_ns).is_some_and(|it| it.has_it)
-    };
-    let holders = distinct(changes.iter().map(|change| change.node)).into_iter().filter(has_it).collect();
     // The row is where the node answers, since a crash may come before the client hears it.
     // A client that counts the answers itself only knows the result once it has them.
     let counts_itself = trace.operation(op).kind == OpKind::Get
@@ -195,172 +207,45 @@ fn ending(trace: &Trace, op: OpAt, changes: &[Change]) -> Beat {
             .events_until_served(op)
             .is_some_and(|at| trace.events[at].actor == trace.operation(op).client);
     let place = answer
-        .filter(|_| decided_ns < at_ns && !counts_itself)
+        .filter(|(_, it)| it.sent_ns < at_ns && !counts_itself)
         .map_or((at_ns, event), |(at, it)| place(trace, it.sent_ns, EventKind::Sent(at)));
+    // An "ok" is for the last copy that its sender has, or else for the last that anybody has.
+    let is_ok = trace.operation(op).outcome == Outcome::Ok;
+    let held = || changes.iter().filter(|it| is_ok && has(changes, it.node, it.attempt, place.0));
+    let own = held().filter(|it| answer.is_some_and(|(_, answer)| answer.from == it.node));
+    let attempt = own.map(|it| it.attempt).max().or(held().map(|it| it.attempt).max()).flatten();
+    let mut holders = distinct(changes.iter().map(|change| change.node));
+    holders.retain(|node| has(changes, *node, attempt, place.0));
     Beat {
         messages: answer.map(|(at, _)| at).into_iter().collect(),
-        ..Beat::new(BeatKind::Ends { request: op, holders }, place, Weight::Needed)
+        witnesses: distinct([place.1, event]).into_iter().filter_map(|at| Witness::of(trace, at)).collect(),
+        ..Beat::new(BeatKind::Ends { request: op, attempt, holders }, place, Weight::Needed)
     }
 }
 
-/// One copy of a write on its way to a node.
-#[derive(Clone, Copy)]
-struct Delivery {
-    message: MessageAt,
-    at_ns: u64,
-    event: usize,
-}
-
-fn copying(story: &Story, write: OpAt, changes: &[Change], most_needed: usize) -> Vec<Beat> {
+/// Moves an answer from where it is sent to where its client gets it, if no other step and no change of the key lies between.
+/// `beats` are in order.
+pub(crate) fn move_to_clients(story: &Story, beats: &mut [Beat]) {
     let trace = story.trace();
-    let mut deliveries = arrivals(trace, changes);
-    deliveries.extend(losses(story, write, changes));
-    deliveries.order_by_key(|it| (it.at_ns, it.event));
-    // A step ends where anything else happens that the reader must see in between.
-    let lines = story.script.iter().map(|line| line.at_ns);
-    let answered_ns = answer(trace, write).map(|(_, message)| message.sent_ns + 1);
-    let others =
-        story.fact.point.requests().filter(|op| *op != write && trace.operation(*op).kind.is_write());
-    let copied = others.flat_map(|op| story.changes(op)).map(|change| change.at_ns);
-    let starts = story.fact.point.requests().map(|op| trace.operation(op).start_ns);
-    let borders =
-        distinct(lines.chain(answered_ns).chain(starts).chain(copied).chain([story.fact.at_ns + 1]));
-    let step =
-        |it: &Delivery| (borders.partition_point(|ns| *ns <= it.at_ns), trace.message(it.message).from);
-    let mut beats: Vec<Beat> = Vec::new();
-    for (period, from) in distinct(deliveries.iter().map(step)) {
-        let own: Vec<&Delivery> = deliveries.iter().filter(|it| step(it) == (period, from)).collect();
-        let nodes = |has_arrived: bool| {
-            let messages = own.iter().map(|it| trace.message(it.message));
-            distinct(
-                messages.filter(|it| matches!(it.arrival, Arrival::At(_)) == has_arrived).map(|it| it.to),
-            )
+    for at in 0..beats.len() {
+        let (beat, next) = (&beats[at], beats.get(at + 1));
+        let (BeatKind::Ends { request: op, .. } | BeatKind::Request(op)) = beat.kind else { continue };
+        let is_sent = |it: &MessageAt| {
+            trace.events.get(beat.event).is_some_and(|event| event.what == EventKind::Sent(*it))
         };
-        let (reached, mut missed) = (nodes(true), nodes(false));
-        missed.retain(|node| !reached.contains(node));
-        let is_told =
-            |message: &Message| matches!(message.arrival, Arrival::At(_)) || missed.contains(&message.to);
-        let messages = own.iter().map(|it| it.message).filter(|it| is_told(trace.message(*it))).collect();
-        let kind = BeatKind::Copies { write, from, reached, missed };
-        let until_ns = own[own.len() - 1].at_ns;
-        beats.push(Beat {
-            until_ns,
-            messages,
-            ..Beat::new(kind, (own[0].at_ns, own[0].event), Weight::Minor)
-        });
-    }
-    beats.order_by_key(|beat| beat.event);
-    let is_decisive = |beat: &Beat| match (story.fact.point, &beat.kind) {
-        (
-            Point::Lost { node, .. } | Point::Conflict { node, .. } | Point::Halted { node, .. },
-            BeatKind::Copies { reached, .. },
-        ) => reached.contains(&node),
-        _ => false,
-    };
-    let mut before: Vec<&mut Beat> = beats.iter_mut().filter(|beat| beat.event <= story.fact.event).collect();
-    before.order_by_key(|beat| !is_decisive(beat));
-    for (number, beat) in before.into_iter().enumerate() {
-        beat.weight = if number < most_needed { Weight::Needed } else { Weight::Major };
-    }
-    beats
-}
-
-pub(crate) fn brings_data(topic: Topic) -> bool {
-    use Topic::{
-        Entries, Exchange, Forward, Handoff, History, Promise, Repair, Request, Snapshot, Stream, Write,
-    };
-    [Request, Forward, Entries, Snapshot, Write, Repair, Handoff, Exchange, Stream, History, Promise]
-        .contains(&topic)
-}
-
-/// The message that brought the write to each node, unless that was the request itself.
-fn arrivals(trace: &Trace, changes: &[Change]) -> Vec<Delivery> {
-    let carrier = |change: &Change| {
-        let earlier = trace.events[..=change.event].iter().rev().filter(|event| event.actor == change.node);
-        let mut arrived =
-            earlier.filter_map(|event| if let EventKind::Arrived(at) = event.what { Some(at) } else { None });
-        let message = arrived.find(|at| brings_data(trace.message(*at).topic))?;
-        let Message { topic, from, to, .. } = *trace.message(message);
-        (topic != Topic::Request && from != to).then_some(Delivery {
-            message,
-            at_ns: change.at_ns,
-            event: change.event,
-        })
-    };
-    let is_first = |(at, change): &(usize, &Change)| {
-        change.has_it && changes[..*at].iter().all(|it| it.node != change.node)
-    };
-    changes.iter().enumerate().filter(is_first).filter_map(|(_, change)| carrier(change)).collect()
-}
-
-/// For each node that didn't have the write yet, the first message with it that got lost.
-fn losses(story: &Story, write: OpAt, changes: &[Change]) -> Vec<Delivery> {
-    let trace = story.trace();
-    let has_it = |node, at_ns| {
-        changes.iter().rfind(|it| it.node == node && it.at_ns <= at_ns).is_some_and(|it| it.has_it)
-    };
-    let accepted = trace.events.iter().filter_map(|event| match event.what {
-        EventKind::Accepted { op, position, .. } if op == write => Some(position),
-        _ => None,
-    });
-    let positions: Vec<u64> = accepted.collect();
-    let carries_it = |message: &Message| match message.topic {
-        Topic::Entries | Topic::Write | Topic::Exchange if let Some(version) = message.version => {
-            trace.versions.get(version).op == write
-        }
-        Topic::Forward => message.op == Some(write),
-        Topic::Entries => {
-            let covers = |position: &u64| (message.positions[0]..=message.positions[1]).contains(position);
-            message.partition == story.partition
-                && has_it(message.from, message.sent_ns)
-                && positions.iter().any(covers)
-        }
-        _ => false,
-    };
-    let mut lost: Vec<Delivery> = Vec::new();
-    for (event, it) in trace.events.iter().enumerate() {
-        let EventKind::Sent(at) = it.what else { continue };
-        let message = trace.message(at);
-        let is_new = || {
-            !has_it(message.to, message.sent_ns)
-                && lost.iter().all(|it| trace.message(it.message).to != message.to)
+        let arrives = |it: &&MessageAt| {
+            trace.operation(op).end_ns.is_some_and(|ns| trace.message(**it).arrival == Arrival::At(ns))
         };
-        if matches!(message.arrival, Arrival::Lost(..)) && carries_it(message) && is_new() {
-            lost.push(Delivery { message: at, at_ns: it.at_ns, event });
+        let Some(end) = Witness::of(trace, end_of(trace, op)) else { continue };
+        let is_answer = beat.messages.last().filter(arrives).is_some_and(is_sent);
+        let is_next = next.is_none_or(|next| (end.at_ns, end.event) <= (next.at_ns, next.event));
+        let is_quiet = || {
+            let is_changed = |change: &Change| (beat.at_ns + 1..=end.at_ns).contains(&change.at_ns);
+            story.nodes_before(beat.at_ns + 1) == story.nodes_before(end.at_ns + 1)
+                && !(trace.operation(op).kind.is_write() && story.changes(op).iter().any(is_changed))
+        };
+        if is_answer && is_next && is_quiet() {
+            (beats[at].at_ns, beats[at].until_ns, beats[at].event) = (end.at_ns, end.at_ns, end.event);
         }
     }
-    lost
-}
-
-/// A version that a newer one replaces isn't dropped. Neither is a write that a crash takes with it, or one that the node
-/// gets again from the client's next try.
-fn dropping(story: &Story, write: OpAt, changes: &[Change]) -> Vec<Beat> {
-    let trace = story.trace();
-    let is_switch = |change: &Change| {
-        let then = trace.events[..trace.events_until(change.at_ns)]
-            .iter()
-            .rev()
-            .take_while(|it| it.at_ns == change.at_ns);
-        then.filter(|it| it.actor == change.node)
-            .any(|it| matches!(it.what, EventKind::Killed | EventKind::Crashed | EventKind::Restarted))
-    };
-    let is_back = |drop: &Change| {
-        let ends_well = trace.operation(write).outcome == Outcome::Ok;
-        ends_well && changes.iter().any(|it| it.has_it && it.node == drop.node && it.at_ns >= drop.at_ns)
-    };
-    let drops: Vec<&Change> = changes
-        .iter()
-        .filter(|it| !it.has_it && trace.keeps == StorageKind::Log && !is_switch(it) && !is_back(it))
-        .collect();
-    let Some(first) = drops.first() else { return Vec::new() };
-    let next_ns = story.script.iter().map(|line| line.at_ns).find(|ns| *ns > first.at_ns).unwrap_or(u64::MAX);
-    // The row of the fact shows what the nodes hold, so a row above it can't name a node that drops the write later.
-    let (before, after): (Vec<&Change>, Vec<&Change>) =
-        drops.iter().filter(|it| it.at_ns < next_ns).partition(|it| it.at_ns <= story.fact.at_ns);
-    let beat = |together: Vec<&Change>| {
-        let (first, last) = (together.first()?, together.last()?);
-        let kind = BeatKind::Drops { write, nodes: distinct(together.iter().map(|it| it.node)) };
-        Some(Beat { until_ns: last.at_ns, ..Beat::new(kind, (first.at_ns, first.event), Weight::Major) })
-    };
-    [before, after].into_iter().filter_map(beat).collect()
 }

@@ -1,12 +1,13 @@
-//! The writes of the followed key that each node holds. A log holds a write as soon as it has the entry, even if reads don't see it yet.
+//! The writes of the followed key that each node holds. A log holds a write as soon as it has the entry, and reads see it once it is
+//! applied. A retry is an entry of its own.
 
-use crate::{Story, facts::operations};
+use crate::{Attempt, Story, Witness, facts::operations};
 use alloc::vec::Vec;
 use quorate_model::{
     protocol::consensus::{self, Payload},
     results::{ConsensusRun, ServerState},
-    trace::{Actor, ActorAt, EventKind, Moment, OpAt, Role, Running, Standing, StorageKind},
-    util::OrderBy,
+    trace::{Actor, ActorAt, Entry, EventKind, Moment, OpAt, Role, Running, Standing, StorageKind},
+    util::{OrderBy, distinct},
 };
 
 /// A node at one instant.
@@ -18,6 +19,18 @@ pub struct NodeState {
     pub leads: bool,
     /// Its newest write of the key, or all its siblings.
     pub writes: Vec<OpAt>,
+    /// The writes that a read would find there. They are older if the newest is only in the log.
+    pub applied: Vec<OpAt>,
+    /// True if its newest write was accepted again later, and the node lacks that copy.
+    pub lacks_retry: bool,
+}
+
+/// One entry or version of a write on a node.
+#[derive(Clone, Copy)]
+struct Held {
+    write: OpAt,
+    attempt: Attempt,
+    is_applied: bool,
 }
 
 /// A node gets a write, or no longer has it.
@@ -26,7 +39,22 @@ pub(crate) struct Change {
     pub(crate) at_ns: u64,
     pub(crate) event: usize,
     pub(crate) node: ActorAt,
+    pub(crate) attempt: Attempt,
     pub(crate) has_it: bool,
+}
+
+impl Change {
+    pub(crate) const fn witness(&self) -> Witness {
+        Witness { actor: self.node, at_ns: self.at_ns, event: self.event }
+    }
+}
+
+/// True if a node has an attempt at this time, by the changes of its write.
+pub(crate) fn has(changes: &[Change], node: ActorAt, attempt: Attempt, at_ns: u64) -> bool {
+    let own = || changes.iter().filter(|it| it.node == node && it.at_ns <= at_ns);
+    let has_that =
+        |change: &Change| own().rfind(|it| it.attempt == change.attempt).is_some_and(|it| it.has_it);
+    own().filter(|it| attempt.is_none() || it.attempt == attempt).any(has_that)
 }
 
 impl Story {
@@ -48,43 +76,87 @@ impl Story {
 
     pub(crate) fn state(&self, moment: &Moment, node: ActorAt) -> NodeState {
         let replica = moment.replica(node, self.partition);
-        let mut writes = self.writes(moment, node);
-        if self.trace().keeps == StorageKind::Log {
-            writes.drain(..writes.len().saturating_sub(1));
-        }
-        writes.order();
+        let (running, held) =
+            (moment.actor(node).map_or(Running::On, |actor| actor.running), self.held(moment, node));
+        let newest = |is_meant: &dyn Fn(&&Held) -> bool| {
+            let mut writes: Vec<OpAt> = held.iter().filter(is_meant).map(|it| it.write).collect();
+            if self.trace().keeps == StorageKind::Log {
+                writes.drain(..writes.len().saturating_sub(1));
+            }
+            distinct(writes)
+        };
+        let is_superseded =
+            |it: &Held| it.attempt.is_some_and(|at| at as usize + 1 < self.attempts(it.write).len());
         NodeState {
-            running: moment.actor(node).map_or(Running::On, |actor| actor.running),
+            running,
             is_member: self.trace().standing(node, moment.at_ns()) != Standing::Left
                 && self
                     .trace()
                     .absences(node)
                     .all(|(from_ns, to_ns)| !(from_ns..to_ns).contains(&moment.at_ns())),
             leads: replica.is_some_and(|replica| matches!(replica.role, Role::Leads { .. })),
-            writes,
+            writes: newest(&|_| true),
+            // A node that is off answers no reads.
+            applied: newest(&|it| it.is_applied || running == Running::Off),
+            lacks_retry: held.last().is_some_and(is_superseded),
         }
     }
 
+    /// The places at which leaders have accepted a write, in order: each a position and an epoch. A version has neither.
+    fn attempts(&self, write: OpAt) -> &[(OpAt, u64, u64)] {
+        let all = self.attempts.get_or_init(|| {
+            let trace = self.trace();
+            let accepted = trace.events.iter().filter_map(|event| match event.what {
+                EventKind::Accepted { op, position, epoch, .. } => Some((op, position, epoch)),
+                _ => None,
+            });
+            let mut all: Vec<_> = match trace.keeps {
+                StorageKind::Log => accepted.collect(),
+                _ => trace.versions.iter().map(|(at, version)| (version.op, at.at() as u64, 0)).collect(),
+            };
+            all.order_by_key(|(op, ..)| *op);
+            all.dedup();
+            all
+        });
+        &all[all.partition_point(|it| it.0 < write)..all.partition_point(|it| it.0 <= write)]
+    }
+
+    /// A new leader may propose an entry again, in the same position and its own epoch.
+    pub(crate) fn attempt_at(&self, write: OpAt, position: u64, epoch: u64) -> Attempt {
+        let all = Some(self.attempts(write)).filter(|all| all.len() > 1)?;
+        let found = all.iter().rposition(|it| it.1 == position && it.2 <= epoch);
+        found.or_else(|| all.iter().position(|it| it.1 == position)).map(|at| at as u32)
+    }
+
     /// A node's versions of the key, or the writes of the key in its log, the oldest first.
-    fn writes(&self, moment: &Moment, node: ActorAt) -> Vec<OpAt> {
+    fn held(&self, moment: &Moment, node: ActorAt) -> Vec<Held> {
         let trace = self.trace();
         if let Some(run) = self.elections().map(|it| &it.run) {
             let server = run.servers().iter().find(|id| run.actor(*id) == node);
             return server
-                .map_or_else(Vec::new, |id| self.writes_of_server(run, run.state(id, moment.at_ns())));
+                .map_or_else(Vec::new, |id| self.held_by_server(run, run.state(id, moment.at_ns())));
         }
         let Some(actor) = moment.actor(node) else { return Vec::new() };
         if trace.keeps != StorageKind::Log {
-            let versions = actor.versions.iter().map(|version| trace.versions.get(*version));
+            let versions = actor.versions.iter().map(|at| (at.at() as u64, trace.versions.get(*at)));
             return versions
-                .filter(|version| Some(version.key) == self.key)
-                .map(|version| version.op)
+                .filter(|(_, version)| Some(version.key) == self.key)
+                .map(|(at, version)| Held {
+                    write: version.op,
+                    attempt: self.attempt_at(version.op, at, 0),
+                    is_applied: true,
+                })
                 .collect();
         }
         let Some(replica) = moment.replica(node, self.partition) else { return Vec::new() };
         let entries: Vec<_> =
             replica.log.entries().iter().filter(|entry| self.is_write_of_key(entry.op)).collect();
-        let mut writes: Vec<OpAt> = entries.iter().map(|entry| entry.op).collect();
+        let of_entry = |entry: &&Entry| Held {
+            write: entry.op,
+            attempt: self.attempt_at(entry.op, entry.position, entry.epoch),
+            is_applied: entry.position <= replica.applied,
+        };
+        let mut held: Vec<Held> = entries.iter().map(of_entry).collect();
         // Some systems keep the data of entries that they remove from their log.
         let stored =
             self.key.and_then(|key| replica.stored_value(key)).filter(|_| actor.running != Running::Off);
@@ -95,13 +167,15 @@ impl Story {
                 trace.results(trace.operation(*op)).any(|(_, value)| Some(value) == stored.value)
                     || trace.stored_value(trace.operation(*op)) == stored.value
             };
-            if !writes.last().is_some_and(has_value) {
+            if !held.last().is_some_and(|it| has_value(&it.write)) {
                 let earlier =
                     operations(trace).filter(|(_, op)| op.start_ns <= moment.at_ns()).map(|(at, _)| at);
-                writes.extend(earlier.rev().find(|op| self.is_write_of_key(*op) && has_value(op)));
+                let write = earlier.rev().find(|op| self.is_write_of_key(*op) && has_value(op));
+                let attempt = |write| self.attempt_at(write, stored.position, 0);
+                held.extend(write.map(|write| Held { write, attempt: attempt(write), is_applied: true }));
             }
         }
-        writes
+        held
     }
 
     pub(crate) fn is_write_of_key(&self, op: OpAt) -> bool {
@@ -109,23 +183,26 @@ impl Story {
         op.kind.is_write() && op.matched && Some(op.key) == self.key
     }
 
-    fn writes_of_server(&self, run: &ConsensusRun, state: &ServerState) -> Vec<OpAt> {
-        let command = |entry: &consensus::Entry| {
-            if let Payload::Command(command) = entry.payload { Some(command.op) } else { None }
+    fn held_by_server(&self, run: &ConsensusRun, state: &ServerState) -> Vec<Held> {
+        let of_entry = |consensus::Entry { position, payload }: &consensus::Entry| match payload {
+            Payload::Command(command) if self.knows_holdings() && self.is_write_of_key(command.op) => {
+                Some(Held {
+                    write: command.op,
+                    attempt: self.attempt_at(command.op, position.index, position.term),
+                    is_applied: position.index <= state.commit_index,
+                })
+            }
+            _ => None,
         };
         let committed = run.committed.iter().map(|(_, entry)| entry);
         let compacted = committed.take_while(|entry| entry.position.index <= state.log.snapshot.last.index);
-        let writes = compacted.chain(&state.log.entries).filter_map(command);
-        writes.filter(|op| self.knows_holdings() && self.is_write_of_key(*op)).collect()
+        compacted.chain(&state.log.entries).filter_map(of_entry).collect()
     }
 
     /// The nodes that have a write of the followed key at this time.
     pub fn holders(&self, write: OpAt, at_ns: u64) -> Vec<ActorAt> {
         let changes = self.changes(write);
-        let has_it = |node: &ActorAt| {
-            changes.iter().rfind(|it| it.node == *node && it.at_ns <= at_ns).is_some_and(|it| it.has_it)
-        };
-        self.nodes().filter(has_it).collect()
+        self.nodes().filter(|node| has(&changes, *node, None, at_ns)).collect()
     }
 
     /// True if a node has a write of the followed key at some time before the fact.
@@ -136,10 +213,14 @@ impl Story {
     /// Each time that a node gets a write or loses it, in order.
     pub(crate) fn changes(&self, write: OpAt) -> Vec<Change> {
         let (trace, mut changes) = (self.trace(), Vec::<Change>::new());
-        let mut note = |change: Change| {
-            if changes.iter().rfind(|it| it.node == change.node).is_some_and(|it| it.has_it) != change.has_it
-            {
-                changes.push(change);
+        let mut note = |node: ActorAt, (at_ns, event): (u64, usize), held: Vec<Held>| {
+            let now: Vec<Attempt> = held.iter().filter(|it| it.write == write).map(|it| it.attempt).collect();
+            let earlier = changes.iter().filter(|it| it.node == node).map(|it| it.attempt);
+            for attempt in distinct(earlier.chain(now.iter().copied())) {
+                let last = changes.iter().rfind(|it| (it.node, it.attempt) == (node, attempt));
+                if last.is_some_and(|it| it.has_it) != now.contains(&attempt) {
+                    changes.push(Change { at_ns, event, node, attempt, has_it: now.contains(&attempt) });
+                }
             }
         };
         let start_ns = trace.operation(write).start_ns;
@@ -155,12 +236,7 @@ impl Story {
                     });
                     let event =
                         arrival.map_or_else(|| trace.events_until(*at_ns).saturating_sub(1), |(at, _)| at);
-                    note(Change {
-                        at_ns: *at_ns,
-                        event,
-                        node,
-                        has_it: self.writes_of_server(run, state).contains(&write),
-                    });
+                    note(node, (*at_ns, event), self.held_by_server(run, state));
                 }
             }
             changes.order_by_key(|change| (change.at_ns, change.event));
@@ -183,13 +259,7 @@ impl Story {
                 ),
             };
             if may_change && event.at_ns >= start_ns {
-                let has_it = self.writes(&moment, event.actor).contains(&write);
-                note(Change {
-                    at_ns: event.at_ns,
-                    event: moment.event_count() - 1,
-                    node: event.actor,
-                    has_it,
-                });
+                note(event.actor, (event.at_ns, moment.event_count() - 1), self.held(&moment, event.actor));
             }
         }
         changes

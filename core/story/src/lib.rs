@@ -9,6 +9,7 @@
 extern crate alloc;
 
 mod beat;
+mod copies;
 pub mod elections;
 pub mod evidence;
 mod facts;
@@ -19,7 +20,7 @@ mod marking;
 mod rows;
 mod surroundings;
 
-pub use beat::{Beat, BeatKind, Switch, Weight};
+pub use beat::{Attempt, Beat, BeatKind, Switch, Weight, Witness};
 pub use facts::{Fact, Point, Reason, failed};
 pub use holdings::NodeState;
 pub use rows::{Pins, Row};
@@ -57,6 +58,7 @@ pub struct Story {
     pub partition: PartitionId,
     /// A drag only changes the headline, so these wait until somebody asks.
     spans: OnceCell<Spans>,
+    attempts: OnceCell<Vec<(OpAt, u64, u64)>>,
     beats: OnceCell<Vec<Beat>>,
 }
 
@@ -132,6 +134,7 @@ impl Story {
             key: None,
             partition: PartitionId(1),
             spans: OnceCell::new(),
+            attempts: OnceCell::new(),
             beats: OnceCell::new(),
         };
         story.script = story.scenario.experiment().script_in(story.trace()).into_owned();
@@ -238,8 +241,13 @@ impl Story {
                 if let BeatKind::Request(op) | BeatKind::Sends(op) = beat.kind {
                     beat.lines.extend(self.line_of(op));
                 }
+                if beat.witnesses.is_empty() && !matches!(beat.kind, BeatKind::Given(_) | BeatKind::Says(_)) {
+                    beat.witnesses
+                        .extend(Witness::of(self.trace(), beat.event).filter(|it| it.at_ns == beat.at_ns));
+                }
             }
             beats.order_by_key(|beat| (!matches!(beat.kind, BeatKind::Given(_)), beat.at_ns, beat.event));
+            followed::move_to_clients(self, &mut beats);
             beats
         })
     }

@@ -1,6 +1,6 @@
 //! Gives the fact of a story its beat.
 
-use crate::{Beat, BeatKind, Fact, Point, Weight, followed::brings_data};
+use crate::{Beat, BeatKind, Fact, Point, Weight, copies::brings_data};
 use alloc::vec::Vec;
 use quorate_model::{
     consistency::LossReason,

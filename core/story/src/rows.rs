@@ -80,6 +80,7 @@ impl Story {
         });
         kept.truncate(most.max(beats.iter().filter(|beat| beat.weight >= Weight::Needed).count()));
         kept.order();
+        self.pair_heals(&beats, &mut kept);
         let (trace, mut moment) = (self.trace(), Moment::start(self.trace()));
         let row = |(number, at): (usize, &usize)| {
             let beat = beats[*at].clone();
@@ -93,6 +94,23 @@ impl Story {
             Row { beat, state_ns, nodes: self.nodes().map(|node| self.state(&moment, node)).collect() }
         };
         kept.iter().enumerate().map(row).collect()
+    }
+
+    /// A heal makes no sense without the cut that it ends. So a heal that is needed brings its cut, and any other goes.
+    fn pair_heals(&self, beats: &[Beat], kept: &mut Vec<usize>) {
+        let verb = |at: usize| {
+            if let BeatKind::Line(line) = beats[at].kind { Some(&self.script[line].verb) } else { None }
+        };
+        let is_cut = |at: &usize| matches!(verb(*at), Some(Verb::Cut(..) | Verb::Split(_)));
+        for heal in kept.clone().into_iter().filter(|at| matches!(verb(*at), Some(Verb::Heal(_)))) {
+            if kept.iter().take_while(|at| **at < heal).any(is_cut) {
+                continue;
+            }
+            match (0..heal).rfind(is_cut).filter(|_| beats[heal].weight >= Weight::Needed) {
+                Some(cut) => kept.insert(kept.partition_point(|at| *at < cut), cut),
+                None => kept.retain(|at| *at != heal),
+            }
+        }
     }
 
     /// When a beat has had its effect, at the latest at the limit. A write whose copies get no rows includes them.

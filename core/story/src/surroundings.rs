@@ -1,8 +1,10 @@
 //! The beats around the followed requests: faults, changes of leader, captions, and the other requests.
 
-use crate::{Beat, BeatKind, Point, Story, Switch, Weight, elections::Ending, facts::operations, followed};
+use crate::{
+    Beat, BeatKind, Point, Story, Switch, Weight, Witness, elections::Ending, facts::operations, followed,
+};
 use alloc::{vec, vec::Vec};
-use quorate_causes::causes::{Suspect, SuspectKind};
+use quorate_causes::causes::{Suspect, SuspectKind, idle_in};
 use quorate_model::{
     protocol::consensus::{Event, ServerId},
     results::{Candidacy, ConsensusRun},
@@ -75,14 +77,15 @@ fn switches(story: &Story) -> Vec<Beat> {
         }
         if let Some(beat) = beats.last_mut() {
             beat.lines.extend(lines.map(|(line, _)| line));
+            beat.witnesses.extend(Witness::of(trace, at));
         }
     }
     beats
 }
 
-/// The faults that no switch shows.
+/// The faults that no switch shows, unless they happen to nobody.
 fn lines(story: &Story, switches: &[Beat]) -> Vec<Beat> {
-    let (trace, ignored) = (story.trace(), story.scenario.experiment().ignored_lines(story.scenario.now()));
+    let (trace, ignored) = (story.trace(), idle_in(&story.scenario, story.trace()));
     let beat = |(at, line): (usize, &quorate_model::scenario::ScriptLine)| {
         let is_shown =
             line.verb.request_options().is_some() || switches.iter().any(|beat| beat.lines.contains(&at));

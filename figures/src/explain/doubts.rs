@@ -32,11 +32,7 @@ impl Words<'_> {
         }
     }
 
-    fn warn(
-        &self,
-        explanation: &mut Explanation,
-        BadLuck { lane, edits, chance, facts, has_other_loss }: BadLuck,
-    ) {
+    fn warn(&self, explanation: &mut Explanation, BadLuck { lane, edits, chance, facts, .. }: BadLuck) {
         let harm = match &facts[..] {
             [first, _, ..] if first.kind == FactKind::Lost => {
                 format!(
@@ -56,9 +52,8 @@ impl Words<'_> {
             self.in_lane(lane, format!("{}.", self.opening(&harm))).to_string(),
         );
         let Some(WhatIf { proof, .. }) = explanation.what_ifs.first() else { return };
-        let start = if has_other_loss { "It can be worse." } else { "This run was lucky." };
         let cause = Cause {
-            sentence: self.in_lane(lane, format!("{start} If {how}, {harm}.")),
+            sentence: self.in_lane(lane, format!("This run was lucky. If {how}, {harm}.")),
             proof: proof.clone(),
             comparison: None,
             lane,

@@ -2,7 +2,7 @@
 
 use super::Words;
 use crate::{
-    causes::{Fact, FactKind, Fate, Subject},
+    causes::{Fact, FactKind, Fate, StepKind, Subject},
     moving::text::many,
     racks::Terms,
     text::{duration, instant, span},
@@ -158,7 +158,11 @@ impl Words<'_> {
                 [format!("the busiest node’s load ends at {amount}"), "no node ends overloaded".into()]
             }
             FactKind::Unanswered if is_read(fact) => {
-                [format!("{it} gets no answer"), format!("{it} gets its answer")]
+                let has_ended = fact.witness.iter().any(|step| step.kind == StepKind::GivesUp);
+                [
+                    format!("{it} {}", if has_ended { "fails" } else { "is still waiting at the end" }),
+                    format!("{it} gets its answer"),
+                ]
             }
             FactKind::Unanswered if is_one => [format!("{it} gets no “ok”"), format!("{it} gets its “ok”")],
             FactKind::Unanswered if matches!(self.pane, Pane::Load | Pane::Moving) => {

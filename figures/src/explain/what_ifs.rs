@@ -23,7 +23,7 @@ fn other_cure(key: &str, value: &str) -> (String, &'static str) {
         "replay" => {
             (&*format!("Apply {} changes per second", setting_value(value)), "That needs a faster target.")
         }
-        _ => (&*format!("Set {key} to {value}"), ""),
+        _ => (&*format!("Set {key} = {value}"), ""),
     };
     (title.into(), price)
 }
@@ -89,7 +89,10 @@ impl Words<'_> {
         let alternative = match &what_if.proposal {
             Proposal::Cure("place", value) => return vec![Edit::Compare(None), Edit::set("place2", value)],
             Proposal::Cure("set", value) => {
-                return vec![Edit::set(&format!("set{}", what_if.lane + 1), value)];
+                let mut edits = self.scenario.retuning(what_if.lane, value);
+                let retuned = self.scenario.without_alternative().edited_together(&edits);
+                edits.extend(retuned.map(|it| it.edits_towards(&what_if.scenario)).unwrap_or_default());
+                return edits;
             }
             Proposal::Cure(key, value) if is_sequence => Alternative::With((*key).into(), value.clone()),
             Proposal::Cure(key, value) => return vec![Edit::set(key, value)],

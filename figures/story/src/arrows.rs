@@ -42,7 +42,7 @@ pub(crate) const fn request_of(beat: &Beat) -> Option<OpAt> {
     match beat.kind {
         BeatKind::Request(op)
         | BeatKind::Sends(op)
-        | BeatKind::SendsAgain(op)
+        | BeatKind::SendsAgain { request: op, .. }
         | BeatKind::Copies { write: op, .. }
         | BeatKind::Consults { read: op, .. }
         | BeatKind::Ends { request: op, .. } => Some(op),
@@ -135,10 +135,10 @@ impl Drawing<'_> {
             {
                 Paint::Edge
             }
-            (_, Some(op)) if trace.operation(op).kind.is_write() && !is_answer(message) => self.colour(op).0,
-            (BeatKind::Finding, _) if let Some(version) = message.version => {
+            (BeatKind::Finding | BeatKind::Copies { .. }, _) if let Some(version) = message.version => {
                 self.colour(trace.versions.get(version).op).0
             }
+            (_, Some(op)) if trace.operation(op).kind.is_write() && !is_answer(message) => self.colour(op).0,
             _ => Paint::Ink,
         }
     }

@@ -3,13 +3,14 @@
 use crate::{
     columns::Column,
     diagram::{Drawing, area},
+    layout::shown,
 };
 use quorate_kit::{
     marks,
     picture::{Element, Paint, Part},
 };
 use quorate_model::trace::{Arrival, Running};
-use quorate_story::{NodeState, Row};
+use quorate_story::{NodeState, Point, Row};
 
 const BAND: f64 = 9.0;
 
@@ -41,9 +42,16 @@ impl Drawing<'_> {
         )
     }
 
-    /// Siblings share the band. Several nodes are thin strands, and a node that is down is striped.
+    /// Siblings share the band, and so do the write that reads see and the one in the log. Several nodes are thin strands, and a node that is down is striped.
     fn band(&self, x: f64, (from, to): (f64, f64), state: &NodeState, nodes: usize) -> Vec<Element> {
-        let mut colours: Vec<(Paint, f64)> = state.writes.iter().map(|write| self.colour(*write)).collect();
+        let mut colours: Vec<(Paint, f64)> =
+            shown(self.story(), state).iter().map(|write| self.colour(*write)).collect();
+        if matches!(self.story().fact.point, Point::StaleRead { .. })
+            && state.applied.is_empty()
+            && !colours.is_empty()
+        {
+            colours.insert(0, (Paint::Edge, 0.3));
+        }
         let is_down = state.running != Running::On || !state.is_member;
         if colours.is_empty() && is_down {
             colours.push((Paint::Edge, 0.6));

@@ -1,10 +1,10 @@
 //! The sentence of the row that has the fact.
 
-use crate::names::Names;
+use crate::names::{Names, opening};
 use quorate_kit::text::{instant, lower, several, span};
 use quorate_model::{
     consistency::{Guarantee, LossReason},
-    trace::{ActorAt, EventKind, OpAt, Standing, StorageKind, StoreReason},
+    trace::{ActorAt, OpAt, Standing, StorageKind, StoreReason},
 };
 use quorate_story::{Point, elections::Ending};
 
@@ -63,19 +63,14 @@ pub(crate) fn words(names: Names<'_>, plain: Option<String>) -> String {
         Point::NoLeader(_) => format!("At the end, no {} can take writes{}", names.leader(), names.group()),
         Point::Fine(None) => "The run ends without a request, and no leader is replaced".into(),
         Point::Resumed(node, _) if is_own_row => format!("{} can commit again", names.actor(node)),
-        Point::Uncommitted { write, winner, is_overwritten } => {
-            // The client's next try may commit it later.
-            let never = if trace.operation(write).done_ns().is_some() { "not" } else { "never" };
+        Point::Uncommitted { write, attempt, winner, is_overwritten } => {
+            let write = names.attempt(write, attempt);
             match (winner, is_overwritten) {
                 (Some(winner), _) => {
-                    format!(
-                        "{} takes the place of {}, which was {never} committed",
-                        names.subject(winner),
-                        names.request(write)
-                    )
+                    format!("{} takes the place of {write}, which was never committed", names.subject(winner))
                 }
-                (None, true) => format!("{} is overwritten. It was {never} committed", names.subject(write)),
-                (None, false) => format!("{} is still not committed", names.subject(write)),
+                (None, true) => format!("{} is overwritten. It was never committed", opening(write)),
+                (None, false) => format!("{} is still not committed", opening(write)),
             }
         }
         Point::Retried(write) => {
@@ -180,13 +175,6 @@ fn loss(names: Names<'_>, write: OpAt, node: ActorAt, why: LossReason, winner: O
             timestamps(names, winner, write),
             names.subject(write)
         ),
-        (LossReason::LeaderLacks { .. }, _) if let Some(old) = late_leader(names, write) => {
-            format!(
-                "{} says “ok” to {lost}, but {node} is {} and lacks it. It is lost",
-                names.actor(old),
-                names.leader()
-            )
-        }
         (LossReason::LeaderLacks { .. }, _) => {
             format!("{node} is {}, and lacks {lost}. It is lost", names.leader())
         }
@@ -196,13 +184,6 @@ fn loss(names: Names<'_>, write: OpAt, node: ActorAt, why: LossReason, winner: O
             format!("{node} discards {lost}. It is lost")
         }
     }
-}
-
-/// The node that acknowledges a write after its client has given up. No other row shows that "ok".
-fn late_leader(names: Names<'_>, write: OpAt) -> Option<ActorAt> {
-    let trace = names.0.trace();
-    let event = trace.events.iter().find(|it| it.what == EventKind::Acknowledged(write))?;
-    trace.operation(write).end_ns.is_some_and(|ns| ns < event.at_ns).then_some(event.actor)
 }
 
 /// The timestamps of two writes, if they decided between them.

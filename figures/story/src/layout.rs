@@ -12,7 +12,7 @@ use quorate_kit::{
     text::{several, short_instant, span},
 };
 use quorate_model::trace::{ActorAt, OpAt};
-use quorate_story::{BeatKind, NodeState, Pins, Row, Story, Weight, failed};
+use quorate_story::{BeatKind, NodeState, Pins, Point, Row, Story, Weight, failed};
 
 pub const MAX_ROWS: usize = 12;
 pub(crate) const SMALL: f64 = 13.0;
@@ -153,6 +153,12 @@ impl<'a> Chapter<'a> {
     }
 }
 
+/// The writes in a node's band. Where a read is stale, it matters that a node still shows the write before its newest.
+pub(crate) fn shown(story: &Story, state: &NodeState) -> Vec<OpAt> {
+    let applied = state.applied.iter().filter(|_| matches!(story.fact.point, Point::StaleRead { .. }));
+    quorate_model::util::distinct(applied.chain(&state.writes).copied())
+}
+
 pub(crate) const fn is_given(row: &Row) -> bool {
     matches!(row.beat.kind, BeatKind::Given(_))
 }
@@ -222,7 +228,7 @@ impl<'a> Layout<'a> {
         };
         let states =
             chapters.iter().flat_map(|it| it.rows.iter().flat_map(|row| &row.nodes).chain(&it.start));
-        let writes = quorate_model::util::distinct(states.flat_map(|it| it.writes.clone()));
+        let writes = quorate_model::util::distinct(states.flat_map(|it| shown(scene.story, it)));
         let grip = if scene.is_editable { GRIP } else { 0.0 };
         let (font, words_x) = if is_narrow { (SMALL, MARGIN.max(grip + 2.0)) } else { (15.0, 112.0 + grip) };
         let mut layout = Layout {
@@ -312,13 +318,7 @@ impl<'a> Layout<'a> {
             let (padding, least) = if self.is_tight { (2.0, 21.0) } else { (6.0, 24.0) };
             let height = (leading * words.len() as f64 + padding).max(if has_values { 50.0 } else { least });
             let step_ns = (!is_given(row)).then(|| last_ns.replace(at_ns).map(|last_ns| at_ns - last_ns));
-            // A row stands where its answer is sent. Next to a duration, only the time of arrival adds up.
-            let arrival_ns = self.scene.timed(story, &row.beat).map(|(_, to_ns)| to_ns);
-            let is_overtaken = |ns| chapter.rows.iter().any(|it| (at_ns + 1..ns).contains(&it.beat.at_ns));
             let time = match step_ns {
-                _ if arrival_ns.is_some() => {
-                    arrival_ns.filter(|ns| !is_overtaken(*ns)).map(short_instant).unwrap_or_default()
-                }
                 None | Some(Some(0)) => String::new(),
                 Some(Some(step_ns)) if step_ns < at_ns / 100 => format!("+{}", span(step_ns)),
                 Some(_) => short_instant(at_ns),

@@ -6,7 +6,7 @@ use quorate_model::{
     trace::{Arrival, Message, MessageAt, Topic},
     util::distinct,
 };
-use quorate_story::{Beat, BeatKind, Row, Story, Weight};
+use quorate_story::{Beat, BeatKind, Row, Story, Weight, Witness};
 
 impl Scene<'_> {
     pub(crate) fn hides_leader(&self) -> bool {
@@ -18,17 +18,17 @@ impl Scene<'_> {
         self.lesson?.iter().position(|it| *it == name)
     }
 
-    /// The start and end of the write, if this is a lesson's main "ok".
-    pub(crate) fn timed(&self, story: &Story, beat: &Beat) -> Option<(u64, u64)> {
-        let BeatKind::Ends { request, .. } = beat.kind else { return None };
-        let op = story.trace().operation(request);
-        let is_main = self.lesson.is_some() && beat.weight == Weight::Fact && !story.fact.is_harm();
-        Some((op.start_ns, op.done_ns().filter(|_| is_main && op.kind.is_write())?))
-    }
-
     /// Narrow pictures have no times, so a lesson's sentence says how long the main write took.
     pub(crate) fn sentence(&self, story: &Story, beat: &Beat) -> String {
-        let took = self.timed(story, beat).map(|(from, to)| format!(" That took {}.", span(to - from)));
+        let is_main = self.lesson.is_some() && beat.weight == Weight::Fact && !story.fact.is_harm();
+        let took = match beat.kind {
+            BeatKind::Ends { request, .. } if is_main => {
+                Some(story.trace().operation(request)).filter(|op| op.kind.is_write())
+            }
+            _ => None,
+        };
+        let took =
+            took.and_then(|op| Some(format!(" The write takes {}.", span(op.done_ns()? - op.start_ns))));
         String::from(sentence(story, beat)) + &took.unwrap_or_default()
     }
 
@@ -58,21 +58,20 @@ const LATE_NS: u64 = 10_000_000;
 
 /// Splits a row of copies, so that a slow node doesn't look as quick as the others.
 fn apart(story: &Story, row: Row) -> Vec<Row> {
-    let BeatKind::Copies { write, from, ref missed, .. } = row.beat.kind else { return vec![row] };
-    let arrival_ns = |at: &MessageAt| match story.trace().message(*at).arrival {
-        Arrival::At(ns) => ns,
-        _ => 0,
-    };
-    let (late, early): (Vec<MessageAt>, Vec<MessageAt>) =
-        row.beat.messages.iter().partition(|at| arrival_ns(at) >= row.beat.at_ns + LATE_NS);
-    let Some(late_ns) = late.iter().map(arrival_ns).min().filter(|_| missed.is_empty() && !early.is_empty())
-    else {
+    let BeatKind::Copies { write, attempt, from, ref missed, is_delayed, .. } = row.beat.kind else {
         return vec![row];
     };
-    let beat = |messages: Vec<MessageAt>, at_ns| {
-        let reached = distinct(messages.iter().map(|at| story.trace().message(*at).to));
-        let kind = BeatKind::Copies { write, from, reached, missed: Vec::new() };
-        Beat { kind, at_ns, messages, ..row.beat.clone() }
+    let (late, early): (Vec<Witness>, Vec<Witness>) =
+        row.beat.witnesses.iter().partition(|it| it.at_ns >= row.beat.at_ns + LATE_NS);
+    let Some(late_ns) = late.first().map(|it| it.at_ns).filter(|_| missed.is_empty()) else {
+        return vec![row];
+    };
+    let beat = |witnesses: Vec<Witness>, at_ns| {
+        let reached = distinct(witnesses.iter().map(|it| it.actor));
+        let mut messages = row.beat.messages.clone();
+        messages.retain(|at| reached.contains(&story.trace().message(*at).to));
+        let kind = BeatKind::Copies { write, attempt, from, reached, missed: Vec::new(), is_delayed };
+        Beat { kind, at_ns, witnesses, messages, ..row.beat.clone() }
     };
     let (first, second) = (beat(early, row.beat.at_ns), beat(late, late_ns));
     vec![
@@ -94,9 +93,8 @@ fn failover(story: &Story) -> Vec<Beat> {
     let beat = |(topic, period): (Topic, Option<(u64, u64)>)| {
         let (at_ns, until_ns) = period?;
         let own = all().filter(|(_, it)| it.topic == topic && (at_ns..=until_ns).contains(&it.sent_ns));
-        let (messages, lines, causes) = (own.map(|(at, _)| at).collect(), Vec::new(), Vec::new());
-        let (kind, weight) = (BeatKind::Finding, Weight::Needed);
-        Some(Beat { kind, at_ns, until_ns, event: 0, weight, messages, lines, causes })
+        let messages = own.map(|(at, _)| at).collect();
+        Some(Beat { until_ns, messages, ..Beat::new(BeatKind::Finding, (at_ns, 0), Weight::Needed) })
     };
     let steps = [
         (Topic::Heartbeat, beat_ns.zip(beat_ns)),

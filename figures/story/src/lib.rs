@@ -22,7 +22,9 @@ pub use film::{Shot, Trip};
 pub use layout::MAX_ROWS;
 pub use mermaid::mermaid;
 pub use quorate_story::{
-    Beat, BeatKind, Fact, NodeState, Pins, Point, Reason, Row, Story, Weight, elections, evidence, leaders,
+    Attempt, Beat, BeatKind, Fact, NodeState, Pins, Point, Reason, Row, Story, Switch, Weight, Witness,
+    elections, evidence, leaders,
 };
+pub use rule::{Quote, quotes};
 pub use sentences::{given, line, sentence};
 pub use stories::{Setup, Stories, pins};

@@ -2,7 +2,7 @@
 
 use quorate_kit::text::joined;
 use quorate_model::trace::{Actor, ActorAt, OpAt, OpKind, TextAt, Trace};
-use quorate_story::Story;
+use quorate_story::{Attempt, Story};
 
 /// A list with more characters is counted instead.
 const LIST_CHARS: usize = 30;
@@ -72,6 +72,24 @@ impl Names<'_> {
     /// Like [`request`](Self::request), at the start of a sentence.
     pub(crate) fn subject(self, op: OpAt) -> String {
         opening(self.request(op))
+    }
+
+    /// One copy of a write that was accepted several times: "the first try of x=1".
+    pub(crate) fn attempt(self, write: OpAt, attempt: Attempt) -> String {
+        let which = self.which(write, attempt).map(|which| format!("{which} of "));
+        which.unwrap_or_default() + &self.request(write)
+    }
+
+    /// "the retry". Without a retry, the network has delivered the request twice.
+    pub(crate) fn which(self, write: OpAt, attempt: Attempt) -> Option<&'static str> {
+        Some(match (attempt?, self.0.trace().operation(write).retries) {
+            (0, 0) => "the first copy",
+            (_, 0) => "a duplicate",
+            (0, 1) => "the first try",
+            (0, _) => "an early try",
+            (_, 1) => "the retry",
+            _ => "a retry",
+        })
     }
 
     /// The answer to a read: "x=1", or "no x".

@@ -12,8 +12,8 @@ use quorate_kit::{
     picture::{Element, Paint, Part, text_width},
     text::instant,
 };
-use quorate_model::trace::{ActorAt, Outcome};
-use quorate_story::{Beat, BeatKind, Row, Switch, Weight};
+use quorate_model::trace::{ActorAt, OpAt, OpKind, Outcome};
+use quorate_story::{Beat, BeatKind, NodeState, Point, Row, Switch, Weight};
 
 impl Drawing<'_> {
     /// `arrows` has those of each row.
@@ -154,12 +154,14 @@ impl Drawing<'_> {
     fn values(&self, row: &Row, line: &Line, arrows: &[Vec<Arrow>]) -> Vec<Element> {
         let (names, y) = (Names(self.story()), line.y + 26.0);
         let value = |(at, column): (usize, &Column)| {
-            let writes = &row.nodes
-                [column.node.filter(|_| self.story().key.is_some() && self.story().knows_holdings())?]
-            .writes;
-            let words = writes.iter().map(|write| names.value(*write)).collect::<Vec<_>>().join(", ");
+            let state = &row.nodes
+                [column.node.filter(|_| self.story().key.is_some() && self.story().knows_holdings())?];
             let is_replica = column.actors.iter().all(|node| self.story().is_replica(*node));
-            let words = if words.is_empty() { is_replica.then(|| "nothing".into())? } else { words };
+            let fits = |words: &String| text_width(words, SMALL, false) + 6.0 <= self.layout.pitch;
+            let words = labels(names, state)
+                .into_iter()
+                .find(fits)
+                .filter(|_| is_replica || !state.writes.is_empty())?;
             let (x, width) = (self.layout.x(at), text_width(&words, SMALL, false) + 4.0);
             let cover = Element::rect((x - width / 2.0, y - 13.0), (width, 18.0))
                 .with("rx", 4.0)
@@ -169,9 +171,33 @@ impl Drawing<'_> {
                 .iter()
                 .flatten()
                 .any(|it| it.crosses([x - width / 2.0, y - 15.0, x + width / 2.0, y + 7.0]));
-            (width <= self.layout.pitch - 2.0 && !is_crossed).then_some([cover, words])
+            (!is_crossed).then_some([cover, words])
         };
         self.layout.columns.iter().enumerate().filter_map(value).flatten().collect()
+    }
+}
+
+/// Words for what a node holds, the most complete first.
+fn labels(names: Names<'_>, state: &NodeState) -> Vec<String> {
+    let is_applied = state.applied == state.writes;
+    // The result of an increment is that of its last try, once that is applied.
+    let value = |write: &OpAt| match names.0.trace().operation(*write).kind {
+        OpKind::Increment if state.writes.contains(write) && (state.lacks_retry || !is_applied) => {
+            "+1".into()
+        }
+        _ => names.value(*write),
+    };
+    let [held, applied] = [&state.writes, &state.applied].map(|writes| {
+        if writes.is_empty() {
+            "nothing".into()
+        } else {
+            writes.iter().map(value).collect::<Vec<_>>().join(", ")
+        }
+    });
+    match names.0.fact.point {
+        _ if is_applied => vec![held],
+        Point::StaleRead { .. } => vec![format!("{applied}, {held} in log"), applied],
+        _ => vec![format!("{held} in log")],
     }
 }
 

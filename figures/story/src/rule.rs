@@ -7,11 +7,13 @@ use quorate_model::{
     failure_detector::Detector,
     protocol::leader_follower::{Fence, Reads, Store, Waits},
     quorum::Level,
+    real_systems::SystemSetting,
     scenario::Mode,
     storage::conflict::Conflict,
     trace::{EventKind, OpAt, StorageKind},
 };
 use quorate_story::{Point, Story};
+use std::fmt;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Rule {
@@ -31,6 +33,42 @@ pub(crate) enum Rule {
     /// Whom writes and reads wait for.
     Quorums,
     Conflicts,
+}
+
+/// A setting that we say was in force.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Quote {
+    /// One of the real system, with its name and value in that system's spelling.
+    Own {
+        key: &'static str,
+        name: &'static str,
+        value: String,
+    },
+    Level {
+        of_writes: bool,
+        level: Level,
+    },
+    /// W or R as a number of replicas.
+    Count {
+        of_writes: bool,
+        count: u32,
+    },
+    /// The usual term for a rule of ours.
+    Term(String),
+}
+
+impl fmt::Display for Quote {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let letter = |of_writes: &bool| if *of_writes { 'W' } else { 'R' };
+        match self {
+            Quote::Own { name, value, .. } => {
+                write!(f, "{name} = {}", if value.is_empty() { "''" } else { value })
+            }
+            Quote::Level { of_writes, level } => write!(f, "{} = {}", letter(of_writes), level.label()),
+            Quote::Count { of_writes, count } => write!(f, "{} = {count}", letter(of_writes)),
+            Quote::Term(words) => f.write_str(words),
+        }
+    }
 }
 
 pub(crate) const fn is_async(mode: &Mode) -> bool {
@@ -88,49 +126,71 @@ impl Rule {
 
     /// The words after "with": "acks = 1", or "asynchronous replication".
     pub(crate) fn phrase(self, story: &Story) -> Option<String> {
+        Some(joined(&self.quotes(story)?.iter().map(Quote::to_string).collect::<Vec<_>>()))
+    }
+
+    fn quotes(self, story: &Story) -> Option<Vec<Quote>> {
         let mode = &story.scenario.modes()[0];
         let has_log = story.trace().keeps == StorageKind::Log;
         if self == Rule::Quorums {
-            return Some(joined(&[Rule::Waiting.phrase(story)?, Rule::Reading.phrase(story)?]));
+            return Some([Rule::Waiting.quotes(story)?, Rule::Reading.quotes(story)?].concat());
         }
         // A request's own level overrules the setting.
-        if let Some(level) = self.own_level(story) {
-            let letter = if self == Rule::Waiting { 'W' } else { 'R' };
-            return (!has_log).then(|| format!("{letter} = {}", level.label()));
+        match self.own_levels(story)[..] {
+            [] | [None] => {}
+            [Some(level)] if !has_log => {
+                return Some(vec![Quote::Level { of_writes: self == Rule::Waiting, level }]);
+            }
+            _ => return None,
         }
+        let own = |setting: &SystemSetting| {
+            let chosen = mode.system.as_ref()?;
+            Some(Quote::Own {
+                key: setting.key,
+                name: chosen.name(setting),
+                value: chosen.get(setting.key).into(),
+            })
+        };
         // Kafka's minimum belongs to the cluster, so no rule of the mode shows it.
         if self == Rule::Minimum
             && let Some(chosen) = &mode.system
             && let Some(minimum) = chosen.settings().find(|it| it.key == "mir")
+            && chosen.get(minimum.key) == story.scenario.setting("isr")
         {
-            return Some(format!(
-                "{} and {} = {}",
-                Rule::Waiting.phrase(story)?,
-                chosen.name(minimum),
-                chosen.get(minimum.key)
-            ));
+            return Some([Rule::Waiting.quotes(story)?, vec![own(minimum)?]].concat());
         }
-        let own = mode.system.as_ref().zip(mode.deciding_setting(self.difference(has_log)));
+        let is_overruled = mode.overrules(self.difference(has_log))
+            || has_log
+                && self == Rule::Waiting
+                && mode.overrules(|one, other| one.leader.ack != other.leader.ack);
         // "Consistency level of writes" is a description. Its users say W.
-        let own = own.filter(|(chosen, setting)| has_log || !chosen.name(setting).contains(' ')).map(
-            |(chosen, setting)| {
-                let value = Some(chosen.get(setting.key)).filter(|value| !value.is_empty());
-                format!("{} = {}", chosen.name(setting), value.unwrap_or("''"))
-            },
-        );
-        own.or_else(|| if has_log { self.with_leader(Names(story), mode) } else { self.without_leader(mode) })
+        let is_named =
+            |quote: &Quote| has_log || matches!(quote, Quote::Own { name, .. } if !name.contains(' '));
+        let own = mode.deciding_setting(self.difference(has_log)).filter(|_| !is_overruled).and_then(own);
+        let ours = || {
+            if has_log {
+                self.with_leader(Names(story), mode).map(Quote::Term)
+            } else {
+                self.without_leader(mode)
+            }
+        };
+        Some(vec![own.filter(is_named).or_else(ours)?])
     }
 
-    /// The level of the story's write or read, if its line has one.
-    fn own_level(self, story: &Story) -> Option<Level> {
-        let is_write =
-            Some(self == Rule::Waiting).filter(|_| matches!(self, Rule::Waiting | Rule::Reading))?;
-        let request = story
-            .fact
-            .point
-            .requests()
-            .find(|op| story.trace().operation(*op).kind.is_write() == is_write)?;
-        story.script[story.line_of(request)?].verb.request_options()?.level
+    /// The levels in the lines of the story's write or read. If it has none, those of all writes or reads.
+    fn own_levels(self, story: &Story) -> Vec<Option<Level>> {
+        let is_meant = |op: &OpAt| {
+            matches!(self, Rule::Waiting | Rule::Reading)
+                && story.trace().operation(*op).kind.is_write() == (self == Rule::Waiting)
+        };
+        let level = |op: OpAt| story.script[story.line_of(op)?].verb.request_options()?.level;
+        let all = (0..story.script.len()).filter_map(|line| story.request_of(line)).filter(is_meant);
+        let mut levels: Vec<_> = match story.fact.point.requests().find(is_meant) {
+            Some(op) => vec![level(op)],
+            None => all.map(level).collect(),
+        };
+        levels.dedup();
+        levels
     }
 
     /// True if the second mode has this rule another way.
@@ -201,17 +261,24 @@ impl Rule {
         })
     }
 
-    fn without_leader(self, Mode { quorum: rules, .. }: &Mode) -> Option<String> {
+    fn without_leader(self, Mode { quorum: rules, .. }: &Mode) -> Option<Quote> {
+        let of_writes = self == Rule::Waiting;
         let of = |level: Option<Level>, count: u32| {
-            level.map_or_else(|| count.to_string(), |it| it.label().to_string())
+            level.map_or(Quote::Count { of_writes, count }, |level| Quote::Level { of_writes, level })
         };
         match self {
-            Rule::Waiting => Some(format!("W = {}", of(rules.write_level, rules.w))),
-            Rule::Reading => Some(format!("R = {}", of(rules.read_level, rules.r))),
-            Rule::Conflicts if rules.conflict == Conflict::Lww => Some("last write wins".into()),
+            Rule::Waiting => Some(of(rules.write_level, rules.w)),
+            Rule::Reading => Some(of(rules.read_level, rules.r)),
+            Rule::Conflicts if rules.conflict == Conflict::Lww => Some(Quote::Term("last write wins".into())),
             _ => None,
         }
     }
+}
+
+/// The settings that a story's caption and headline may quote.
+pub fn quotes(story: &Story) -> Vec<Quote> {
+    let rules = Rule::of(story).into_iter().chain([Rule::Waiting]);
+    rules.filter(|_| Rule::of(story).is_some()).filter_map(|rule| rule.quotes(story)).flatten().collect()
 }
 
 /// The line above a picture: the system, and the rule behind the fact.

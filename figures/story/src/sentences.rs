@@ -7,7 +7,7 @@ use crate::{
 use quorate_kit::{
     causes::SuspectKind,
     notation,
-    text::{Sentence, span},
+    text::{Sentence, short_instant, span},
 };
 use quorate_model::{
     scenario::{Scenario, Verb},
@@ -89,24 +89,44 @@ fn plain(names: Names<'_>, beat: &Beat) -> String {
     let story = names.0;
     match &beat.kind {
         BeatKind::Given(kind) => given(&story.scenario, kind).unwrap_or_default(),
-        BeatKind::Request(op) => {
-            let request = story.trace().operation(*op);
-            let retried_ns = request.done_ns().filter(|_| beat.at_ns > request.start_ns);
-            let delay = retried_ns.map(|done_ns| format!(" after {}", span(done_ns - request.start_ns)));
-            format!("{} and {}{}", names.asks(*op), outcome(names, *op), delay.unwrap_or_default())
-        }
+        BeatKind::Request(op) => request(names, beat, *op),
         BeatKind::Sends(op) => format!("{}{}", names.asks(*op), mishap(names, beat)),
-        BeatKind::SendsAgain(op) => {
-            let is_write = story.trace().operation(*op).kind.is_write();
-            let reason = if is_write { " has no “ok” yet, and" } else { "" };
-            format!("{}{reason} tries again{}", names.client(*op), mishap(names, beat))
+        BeatKind::SendsAgain { request, refused_by: Some(node) } => {
+            let to = beat.messages.first().map(|at| story.trace().message(*at).to).filter(|to| to != node);
+            let (client, to) = (
+                actor(story.trace(), story.trace().operation(*request).client),
+                to.map(|to| names.actor(to)),
+            );
+            format!(
+                "{} has refused, so {client} tries {}{}",
+                names.actor(*node),
+                to.as_deref().unwrap_or("again"),
+                mishap(names, beat)
+            )
         }
-        BeatKind::Copies { write, reached, missed, .. } => {
-            let (write, others) = (names.subject(*write), names.others(missed));
+        BeatKind::SendsAgain { request, refused_by: None } => {
+            let is_write = story.trace().operation(*request).kind.is_write();
+            let reason = if is_write { " has no “ok” yet, and" } else { "" };
+            format!("{}{reason} tries again{}", names.client(*request), mishap(names, beat))
+        }
+        BeatKind::Copies { write, attempt, reached, missed, is_delayed, .. } => {
+            let write = opening(names.attempt(*write, *attempt));
+            let [reaches, misses] =
+                if *is_delayed { ["is stored on", "can’t reach"] } else { ["reaches", "not"] };
+            let (first, later) = staggered(beat, if reached.is_empty() { missed } else { reached });
+            let later = later
+                .map(|(nodes, time)| format!(", and {} {time}", names.others(&nodes)))
+                .unwrap_or_default();
             match (reached.is_empty(), missed.is_empty()) {
-                (true, _) => format!("{write} can’t reach {others}"),
-                (_, true) => format!("{write} reaches {}", names.nodes(reached)),
-                _ => format!("{write} reaches {}, but not {others}", names.nodes(reached)),
+                (true, _) => {
+                    format!("{write} can’t reach {}{}", names.others(&first), later.replacen("and", "nor", 1))
+                }
+                (_, true) => format!("{write} {reaches} {}{later}", names.nodes(&first)),
+                _ => format!(
+                    "{write} {reaches} {}{later}, but {misses} {}",
+                    names.nodes(&first),
+                    names.others(missed)
+                ),
             }
         }
         BeatKind::Consults { read, replicas, .. } => {
@@ -114,31 +134,32 @@ fn plain(names: Names<'_>, beat: &Beat) -> String {
             let is_sent = story.beats().iter().any(|other| other.kind == BeatKind::Sends(*read));
             if is_sent { answers } else { format!("{}. {answers}", names.asks(*read)) }
         }
-        BeatKind::Ends { request, holders } => {
-            let (client, answer) =
-                (names.client(*request), beat.messages.first().map(|at| story.trace().message(*at)));
-            let ending = match answer.filter(|answer| !matches!(answer.arrival, Arrival::At(_))) {
-                Some(lost) => format!("{client} never gets the answer of {}", names.actor(lost.from)),
-                None if is_overtaken(story, *request) => {
-                    format!(
-                        "For {}, {} {}",
-                        names.request(*request),
-                        actor(story.trace(), story.trace().operation(*request).client),
-                        outcome(names, *request)
-                    )
-                }
-                None => format!("{client} {}", outcome(names, *request)),
-            };
+        BeatKind::Ends { request, attempt, holders } => {
+            let (ending, it) =
+                (ending(names, beat, *request), names.which(*request, *attempt).unwrap_or("it"));
             let is_write = story.trace().operation(*request).kind.is_write() && story.knows_holdings();
             match holders.len() {
                 _ if !is_write => ending,
-                0 => format!("{ending}. No node has it"),
-                1 => format!("{ending}. Only {} has it", names.nodes(holders)),
-                _ => format!("{ending}. {} it", names.doing(holders, ["has", "have"])),
+                0 => format!("{ending}. No node has {it}"),
+                1 => format!("{ending}. Only {} has {it}", names.nodes(holders)),
+                _ => format!("{ending}. {} {it}", names.doing(holders, ["has", "have"])),
             }
         }
-        BeatKind::Drops { write, nodes } => {
-            format!("{} {}", names.doing(nodes, ["drops", "drop"]), names.request(*write))
+        BeatKind::Drops { write, attempt, nodes } => {
+            let (first, later) = staggered(beat, nodes);
+            let later = later.map(|(nodes, time)| {
+                format!(
+                    ", and {} {} {time}",
+                    names.others(&nodes),
+                    if nodes.len() == 1 { "does" } else { "do" }
+                )
+            });
+            format!(
+                "{} {}{}",
+                names.doing(&first, ["drops", "drop"]),
+                names.attempt(*write, *attempt),
+                later.unwrap_or_default()
+            )
         }
         BeatKind::Leads { node, voters, .. } if voters.is_empty() => {
             format!("{} becomes {}{}", names.actor(*node), names.leader(), names.group())
@@ -176,6 +197,55 @@ fn plain(names: Names<'_>, beat: &Beat) -> String {
         BeatKind::Line(line) => fault(names, &story.script[*line].verb, &beat.lines),
         BeatKind::Says(caption) => story.scenario.narration().captions[*caption].1.clone(),
         BeatKind::Finding => crate::lesson::upkeep(names, beat).unwrap_or_default(),
+    }
+}
+
+/// The time, unless it reads the same as that of the row.
+fn own_time(beat: &Beat, at_ns: u64) -> Option<String> {
+    Some(short_instant(at_ns)).filter(|time| *time != short_instant(beat.at_ns))
+}
+
+/// The nodes for which a beat is true at the time of its row. Then the others, with "at 325 ms", or "by" the last of their times.
+fn staggered(beat: &Beat, nodes: &[ActorAt]) -> (Vec<ActorAt>, Option<(Vec<ActorAt>, String)>) {
+    let time = |node: &ActorAt| own_time(beat, beat.time_of(*node));
+    let (first, later): (Vec<ActorAt>, Vec<ActorAt>) = nodes.iter().partition(|node| time(node).is_none());
+    let last = later.iter().max_by_key(|node| beat.time_of(**node)).and_then(time);
+    let word = if later.iter().all(|node| time(node) == last) { "at" } else { "by" };
+    (first, last.map(|last| (later, format!("{word} {last}"))))
+}
+
+/// A request and its end, each with its time unless that is the row's.
+fn request(names: Names<'_>, beat: &Beat, at: OpAt) -> String {
+    let (op, asks, outcome) = (names.0.trace().operation(at), names.asks(at), outcome(names, at));
+    // The other outcomes say how long the client waited.
+    let end_ns = op.end_ns.filter(|_| op.outcome != Outcome::Unknown);
+    match (own_time(beat, op.start_ns), end_ns.and_then(|ns| Some((ns, own_time(beat, ns)?)))) {
+        (None, None) => format!("{asks} and {outcome}"),
+        (None, Some((end_ns, _))) => format!("{asks} and {outcome} after {}", span(end_ns - op.start_ns)),
+        (Some(start), None) => format!("{asks} at {start}, and now {outcome}"),
+        (Some(start), Some((_, end))) => format!("{asks} at {start}, and {outcome} at {end}"),
+    }
+}
+
+/// What the client gets. A row that stands where the answer is sent says what the node does.
+fn ending(names: Names<'_>, beat: &Beat, at: OpAt) -> String {
+    let (trace, outcome) = (names.0.trace(), outcome(names, at));
+    let (op, answer) = (trace.operation(at), beat.messages.first().map(|at| trace.message(*at)));
+    let (client, end) = (actor(trace, op.client), op.end_ns.and_then(|ns| own_time(beat, ns)));
+    let about = is_overtaken(names.0, at).then(|| names.request(at));
+    match (answer, end, about) {
+        (Some(lost), ..) if !matches!(lost.arrival, Arrival::At(_)) => {
+            format!("{} never gets the answer of {}", names.client(at), names.actor(lost.from))
+        }
+        (Some(answer), Some(_), about) if op.kind.is_write() && op.matched && op.outcome == Outcome::Ok => {
+            format!("{} says “ok” to {}", names.actor(answer.from), about.unwrap_or(client))
+        }
+        (Some(answer), Some(end), about) => {
+            let about = about.map(|it| format!(" {it}")).unwrap_or_default();
+            format!("{} answers{about}, and at {end} {client} {outcome}", names.actor(answer.from))
+        }
+        (.., Some(about)) => format!("For {about}, {client} {outcome}"),
+        _ => format!("{} {outcome}", names.client(at)),
     }
 }
 
@@ -254,6 +324,7 @@ fn fault(names: Names<'_>, verb: &Verb, lines: &[usize]) -> String {
             let smaller = if other.len() < one.len() { other } else { one };
             format!("A split cuts {} off from the other nodes", names.nodes(&smaller))
         }
+        Verb::Slow(id, 0) => format!("{} is back to its usual speed", story.scenario.now().name(*id)),
         Verb::Cut(one, _, false) if are_nodes(one) && are_nodes(&far) && one.len() + far.len() > 2 => {
             format!("{} cut off from {}", names.doing(&nodes(one), ["is", "are"]), names.others(&nodes(&far)))
         }

@@ -270,7 +270,7 @@ fn redis_cluster_stops_without_most_of_its_masters() {
         );
         let scenario = from_text(&text.replace(" / ", "\n")).scenario.unwrap();
         let review = quorate_causes::causes::review(&quorate_causes::causes::observer_of, &scenario);
-        assert!(review.are_met.iter().all(|is_met| *is_met == Some(true)), "{text}: {review:?}");
+        assert!(review.are_met().iter().all(|is_met| *is_met == Some(true)), "{text}: {review:?}");
     };
     let (stops, works) = ("expect a failed request", "expect no failed request");
     for pair in ["n1 and n2", "n1 and n3", "n2 and n3"] {

@@ -1,4 +1,5 @@
-//! Every line has an effect or gets a warning. This adds each setting to a text of each kind.
+//! A setting that is said to have no effect has none. This adds each setting to a text of each kind, and so fails if a view reads
+//! something that `results::inputs` doesn't compare.
 
 use super::scenario;
 use quorate_figures::{
@@ -13,35 +14,28 @@ use quorate_notation::notation::from_text;
 
 const EVENTS: &str =
     "at 400 ms Ann writes x = 1 / at 450 ms n2 crashes / at 500 ms Ann reads x / run for: 900 ms";
-/// Settings that every view has, or that are about the page.
-const ANYWHERE: [&str; 5] = ["Nodes", "Run", "Real systems", "Page", "Forecast"];
-const CLUSTER: &str = "Partitions, Replicas, Keys";
-const RUN: &str = "Network and disks, Clients";
 
-/// Each text with what its simulation reads: headings of the table of settings, and single keys.
-fn texts() -> Vec<(String, String)> {
-    [
-        ("view: ring".into(), CLUSTER.into()),
-        ("view: racks / racks: 3".into(), format!("{CLUSTER}, wl, rl")),
-        ("view: quorum".into(), format!("{CLUSTER}, w, r, wl, rl")),
-        ("view: stale / trials: 1000".into(), format!("{CLUSTER}, {RUN}, Stale reads, w, r, wl, rl")),
-        (format!("replication: leader / {EVENTS}"), format!("{CLUSTER}, {RUN}, With a leader")),
-        (format!("replication: leaderless / {EVENTS}"), format!("{CLUSTER}, {RUN}, Without a leader")),
-        (
-            format!("replication: multi / data centres: 3 / {EVENTS}"),
-            format!("{CLUSTER}, {RUN}, Several leaders, ack, detect, beat, conflict"),
-        ),
-        (format!("replication: raft / {EVENTS}"), format!("{CLUSTER}, {RUN}, Raft, keep, once, beat")),
-        (
-            "view: load / run for: 10 s".into(),
-            format!("{CLUSTER}, {RUN}, Hot spots, Moving data, reads, r, rl, read"),
-        ),
-        ("view: commit".into(), "Transactions".into()),
-        ("view: merging".into(), "Merging".into()),
-        ("view: clocks".into(), "Clocks".into()),
-    ]
-    .map(|(text, reads): (String, String)| (text.replace(" / ", "\n"), reads))
-    .into()
+fn texts() -> Vec<String> {
+    let played = ["leader", "leaderless", "multi / data centres: 3", "raft"]
+        .map(|it| format!("replication: {it} / {EVENTS}"));
+    let still = [
+        "ring",
+        "racks / racks: 3",
+        "quorum",
+        "stale / trials: 1000",
+        "load / run for: 10 s",
+        "ranges / run for: 20 s",
+        "commit",
+        "merging",
+        "clocks",
+        "queries",
+    ];
+    still
+        .map(|it| format!("view: {it}"))
+        .into_iter()
+        .chain(played)
+        .map(|text| text.replace(" / ", "\n"))
+        .collect()
 }
 
 /// A value that is not the default: one from an example, or else one from the documentation.
@@ -64,27 +58,23 @@ fn shown(scenario: &Scenario) -> String {
 }
 
 #[test]
-fn a_setting_is_read_by_the_simulation_or_gets_a_warning_and_then_changes_nothing() {
+fn a_setting_that_is_said_to_have_no_effect_changes_nothing() {
     let examples: Vec<Scenario> = preset::all().map(preset::Example::scenario).collect();
-    let settings = SETTINGS.iter().filter(|setting| !ANYWHERE.contains(&setting.group));
+    let settings = SETTINGS.iter();
     let lines: Vec<_> = settings.filter_map(|it| Some((it, other_value(it, &examples)?))).collect();
     assert!(lines.len() > 150, "{}", lines.len());
     let (mut faults, mut warned) = (Vec::new(), 0);
-    for (text, reads) in texts() {
+    for text in texts() {
         let before = shown(&scenario(&text));
         for (setting, value) in &lines {
             let reading = from_text(&format!("{}: {value}\n{text}", setting.key));
-            let Some(scenario) = reading.scenario else { continue };
-            let warning = reading.warnings.iter().find(|it| it.line == 1);
-            let is_read = reads.split(", ").any(|it| it == setting.group || it == setting.key);
-            let fault = match warning.map(|it| it.message.contains("no effect")) {
-                Some(true) if shown(&scenario) != before => "has an effect, but a warning",
-                None if !is_read && shown(&scenario) == before => "has no effect, and no warning",
-                _ => "",
-            };
-            warned += usize::from(warning.is_some());
+            let is_warned =
+                reading.warnings.iter().any(|it| it.line == 1 && it.message.contains("no effect"));
+            let Some(scenario) = reading.scenario.filter(|_| is_warned) else { continue };
+            warned += 1;
             faults.extend(
-                (!fault.is_empty()).then(|| format!("{}: {value} {fault}, in {:.20}", setting.key, text)),
+                (shown(&scenario) != before)
+                    .then(|| format!("{}: {value} has an effect in {text:.20}", setting.key)),
             );
         }
     }

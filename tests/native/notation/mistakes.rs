@@ -111,7 +111,11 @@ fn a_warning_marks_what_is_probably_not_meant() {
             "{text}: {reading:?}"
         );
     }
-    assert_eq!(from_text(include_str!("../../texts/roles.quorate")).warnings, []);
+    let warnings = from_text(include_str!("../../texts/roles.quorate")).warnings;
+    assert!(
+        matches!(&warnings[..], [only] if only.suggestion.as_deref() == Some("read from: followers")),
+        "{warnings:?}"
+    );
 }
 
 #[test]

@@ -66,7 +66,7 @@ fn a_follower_holds_the_partition_of_the_key() {
 fn a_role_that_nobody_has_is_reported() {
     assert_eq!(
         checks("replication: raft\nat 1 ms the leader crashes"),
-        ["At 1 ms, no node has the role in “the leader crashes”."]
+        ["The line “at 1 ms the leader crashes” has no effect. No node has that role at this time."]
     );
 }
 
@@ -74,7 +74,7 @@ fn a_role_that_nobody_has_is_reported() {
 fn expectations_are_met_or_not() {
     let more = "expect no lost write\nexpect seat = 12A in setup 2\nexpect seat = 12A in \"Fast\"\nexpect no failover\nexpect no overloaded node";
     assert_eq!(
-        checks(&format!("{ROLES}{more}")),
+        checks(&format!("{}{more}", ROLES.replace(" from a follower", ""))),
         [
             "Met: expect a lost write in \"Fast\".",
             "Met: expect no lost write in \"Safe\".",
@@ -82,18 +82,28 @@ fn expectations_are_met_or_not() {
             "Met: expect seat = 12A in \"Safe\".",
             "Not met: expect seat = 12A in \"Fast\". Instead, the read of seat at 600 ms returned nothing.",
             "Not met: expect no failover. In setup 1, n2 became the leader at 78 ms.",
-            "Can’t tell: expect no overloaded node.",
+            "Can’t tell: expect no overloaded node. This scenario is beyond the limits of the simulation.",
         ]
     );
     assert_eq!(
         checks("nodes: 7\ndown: n1, n2\nexpect no stopped partition"),
         ["Not met: expect no stopped partition. Instead, 18 partitions have stopped."]
     );
-    assert_eq!(checks("expect no lost write"), ["Can’t tell: expect no lost write."]);
+    assert_eq!(
+        checks("expect no lost write"),
+        [
+            "Can’t tell: expect no lost write. Nothing is replicated, so nothing runs. Add “system:” or “replication:”."
+        ]
+    );
 }
 
 #[test]
 fn a_write_that_only_a_dead_node_has_is_not_called_safe() {
     let text = "replication: leader\nship interval: 1 s\nfailure detection: none\nat 2 ms Ann writes x = 1\nat 30 ms the leader crashes\nexpect no lost write";
-    assert_eq!(checks(text), ["Can’t tell: expect no lost write."]);
+    assert_eq!(
+        checks(text),
+        [
+            "Can’t tell: expect no lost write. Only nodes that are down have an acknowledged write. It is lost unless one returns."
+        ]
+    );
 }

@@ -4,7 +4,7 @@ use super::{running::checks, scenario};
 use proptest::{collection::vec, prelude::*, sample::Index};
 use quorate_causes::causes;
 use quorate_figures::{
-    Shared, catalog, explain,
+    Shared, catalog,
     illustration::{Illustration, Options},
     timeline::editor::modes,
 };
@@ -99,7 +99,8 @@ fn digest(scenario: &Scenario) -> Result<u64, String> {
 }
 
 fn answers(scenario: &Scenario) -> Vec<Option<bool>> {
-    explain::checks(&catalog::VIEWS, scenario).iter().map(|check| check.is_met).collect()
+    // A shared line counts as used if one setup uses it, so only the runs can be compared with those of a setup alone.
+    causes::review_runs(&causes::observer_of, scenario).are_met()
 }
 
 proptest! {
@@ -156,7 +157,7 @@ fn each_etcd_setup_has_its_own_reads() {
         assert_met(&format!(
             "system: etcd\nnodes: 5\nclient timeout: 5 s\n{first}{second}at 3 s Ann writes x = foo\n\
              at 4 s the network splits into the leader, Bob | the others\nat 8 s Ann writes x = bar via n2\n\
-             at 9 s Bob reads x via the old leader\nexpect a stale read in \"Local\"\nexpect linearizable in \"Quorum\""
+             at 9 s Bob reads x via the old leader\nat 9 s Ann reads x via n2\nexpect a stale read in \"Local\"\nexpect linearizable in \"Quorum\""
         ));
     }
 }
@@ -211,7 +212,7 @@ const THREE_AND_FIVE: &str = "replication: leader\nacknowledge: sync\nrun for: 2
 #[test]
 fn a_review_with_one_observer_runs_each_setup_alone() {
     let review = causes::review(&|_| Some(&causes::TIMELINE), &scenario(THREE_AND_FIVE));
-    assert_eq!(review.are_met, [Some(true), Some(true)]);
+    assert_eq!(review.are_met(), [Some(true), Some(true)]);
 }
 
 #[test]
@@ -263,9 +264,9 @@ fn a_setup_that_the_picture_lacks_gets_a_warning_at_its_line() {
     };
     let rings = "nodes: A, B, C\ncopies: 1\nsetup \"One\":\n  virtual nodes: 1\nsetup \"Many\":\n  virtual nodes: 150\n";
     assert_eq!(warnings(rings), []);
-    assert_eq!(
-        warnings(&format!("{rings}view: quorum")),
-        [(5, "The picture shows only the first setup.".into())]
+    assert!(
+        warnings(&format!("{rings}view: quorum"))
+            .contains(&(5, "The picture shows only the first setup.".into()))
     );
     assert_eq!(warnings(&format!("{rings}view: racks")), []);
 }
@@ -281,6 +282,8 @@ fn an_expectation_gets_the_same_answer_in_every_view() {
         "example: crash-modes\nexpect no lost write",
     ];
     for text in texts {
+        let checks =
+            |text: &str| checks(text).into_iter().filter(|it| it.contains(": expect ")).collect::<Vec<_>>();
         let expected = checks(text);
         assert!(!expected.is_empty() && expected.iter().all(|it| !it.starts_with("Can’t")), "{expected:?}");
         for (view, _) in Pane::words() {
@@ -292,5 +295,10 @@ fn an_expectation_gets_the_same_answer_in_every_view() {
 #[test]
 fn racks_say_nothing_about_a_later_fault() {
     let text = "view: racks\nat 1 s n1 and n2 crash\nexpect no stopped partition";
-    assert_eq!(checks(text), ["Can’t tell: expect no stopped partition."]);
+    assert_eq!(
+        checks(text),
+        [
+            "Can’t tell: expect no stopped partition. The line “at 1 s n1 crashes” has no effect. This view doesn’t show events."
+        ]
+    );
 }

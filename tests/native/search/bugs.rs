@@ -71,9 +71,11 @@ fn case(line: &str, shared: &str) -> Option<Case> {
 
 #[test]
 fn planted_bugs_are_found_and_shrunk_to_their_known_length() {
-    for Case { name, question, length } in cases(include_str!("bugs.txt")) {
-        assert_eq!(run(&question).story.map(|story| story.failures.len()), Some(length), "{name}");
-    }
+    let missed = |Case { name, question, length }| {
+        let found = run(&question).story.map(|story| story.failures.len());
+        (found != Some(length)).then(|| format!("{name}: {found:?}"))
+    };
+    assert_eq!(cases(include_str!("bugs.txt")).into_iter().filter_map(missed).collect::<Vec<_>>(), [""; 0]);
 }
 
 #[test]

@@ -25,7 +25,7 @@ impl Failures {
     }
 }
 
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq)]
 pub(super) struct Clients {
     step_s: f64,
     timeout_s: f64,

@@ -59,6 +59,7 @@ pub(super) struct Partition {
     pub(super) reads_from_followers: bool,
 }
 
+#[derive(Clone, PartialEq)]
 pub(super) struct Cluster {
     pub(super) servers: Vec<Server>,
     /// Sorted by start position.

@@ -23,6 +23,7 @@ mod mover;
 mod queue;
 mod repair;
 mod run;
+mod setup;
 mod step;
 mod traffic;
 mod work;
@@ -34,6 +35,7 @@ pub use limits::Limit;
 pub use queue::Queue;
 pub use repair::{RANGE_SECONDS, repair_seconds};
 pub use run::{LoadRun, NodeSample, SAMPLES, Sample};
+pub use setup::Setup;
 pub use traffic::{Cause, LETTERS, WEB_SERVERS, modulus};
 
 /// The transfer rate, in MB per second, at which moving data uses all of a node's capacity. A slower move uses proportionally

@@ -10,22 +10,38 @@ pub const RANGE_SECONDS: f64 = 0.1;
 /// The seconds that a node needs for its part of a repair, if it has `data_share` of all data. It has one range for each of
 /// its tokens and each replica.
 pub fn repair_seconds(scenario: &Scenario, data_share: f64) -> f64 {
-    let (options, cluster) = (scenario.load(), scenario.now());
-    let ranges = f64::from(cluster.vnodes()) * f64::from(cluster.replicas());
-    f64::from(options.size_mb) * data_share / rate_mb_per_s(scenario) + ranges * RANGE_SECONDS
+    Repair::new(scenario, 0).seconds(data_share)
 }
 
-fn rate_mb_per_s(scenario: &Scenario) -> f64 {
-    f64::from(scenario.load().move_mb_per_s).clamp(1.0, STREAM_MB_PER_S)
+#[derive(Clone, Copy, PartialEq)]
+pub(super) struct Repair {
+    from_ns: u64,
+    size_mb: f64,
+    mb_per_s: f64,
+    ranges_per_node: f64,
 }
 
-/// The share of a server's capacity that repair takes at `at_ns`.
-pub(super) fn repair_share(scenario: &Scenario, cluster: &Cluster, server: usize, at_ns: u64) -> f64 {
-    let Some(since_ns) = scenario.load().repair_ns.and_then(|from_ns| at_ns.checked_sub(from_ns)) else {
-        return 0.0;
-    };
-    let data_share = cluster.held_by(server).map(|partition| cluster.width(partition)).sum();
-    let is_busy = cluster.servers[server].status.is_serving()
-        && seconds(since_ns) < repair_seconds(scenario, data_share);
-    if is_busy { rate_mb_per_s(scenario) / STREAM_MB_PER_S } else { 0.0 }
+impl Repair {
+    pub(super) fn new(scenario: &Scenario, from_ns: u64) -> Self {
+        let (options, cluster) = (scenario.load(), scenario.now());
+        Repair {
+            from_ns,
+            size_mb: options.size_mb.into(),
+            mb_per_s: f64::from(options.move_mb_per_s).clamp(1.0, STREAM_MB_PER_S),
+            ranges_per_node: f64::from(cluster.vnodes()) * f64::from(cluster.replicas()),
+        }
+    }
+
+    fn seconds(self, data_share: f64) -> f64 {
+        self.size_mb * data_share / self.mb_per_s + self.ranges_per_node * RANGE_SECONDS
+    }
+
+    /// The share of a server's capacity that repair takes at `at_ns`.
+    pub(super) fn share(self, cluster: &Cluster, server: usize, at_ns: u64) -> f64 {
+        let Some(since_ns) = at_ns.checked_sub(self.from_ns) else { return 0.0 };
+        let data_share = cluster.held_by(server).map(|partition| cluster.width(partition)).sum();
+        let is_busy =
+            cluster.servers[server].status.is_serving() && seconds(since_ns) < self.seconds(data_share);
+        if is_busy { self.mb_per_s / STREAM_MB_PER_S } else { 0.0 }
+    }
 }

@@ -7,6 +7,7 @@ use super::{
     cures::CureEvent,
     queue::Queue,
     seconds,
+    setup::Setup,
     step::Simulation,
     traffic::Cause,
 };
@@ -198,6 +199,10 @@ fn steps_per_sample(scenario: &Scenario) -> usize {
     if has_feedback { FINE_STEPS } else { 1 }
 }
 
+pub(super) fn step_seconds(scenario: &Scenario) -> f64 {
+    seconds(scenario.experiment().until_ns()) / (SAMPLES * steps_per_sample(scenario)) as f64
+}
+
 fn cycle(scenario: &Scenario) -> usize {
     let sample_s = seconds(scenario.experiment().until_ns()) / SAMPLES as f64;
     match scenario.load().backoff {
@@ -240,13 +245,11 @@ impl LoadRun {
 
     /// Runs a case, and keeps the samples from index `first` on.
     fn keeping(scenario: &Scenario, case: &Case, first: usize) -> Self {
-        let (experiment, options) = (scenario.experiment(), scenario.load());
-        let per_sample = steps_per_sample(scenario);
-        let (until_ns, steps) = (experiment.until_ns(), SAMPLES * per_sample);
-        let step_s = seconds(until_ns) / steps as f64;
-        let mut simulation = Simulation::new(scenario, case, step_s);
+        let (setup, per_sample) = (Setup::new(scenario, case), steps_per_sample(scenario));
+        let Setup { options, until_ns, timeout_ns, step_s, .. } = setup;
+        let (steps, mut simulation) = (SAMPLES * per_sample, Simulation::new(&setup));
         let (mut samples, mut cures, mut failed, mut moved_mb) = (Vec::new(), Vec::new(), 0.0, 0.0);
-        let mut lines = experiment.script().iter().peekable();
+        let mut lines = scenario.experiment().script().iter().peekable();
         let mut planned = case.cures.iter().peekable();
         let (mut bulk, mut was_surge) = (options.bulk, None);
         for step in 0..steps {
@@ -279,10 +282,9 @@ impl LoadRun {
                 samples.push(simulation.sample());
             }
         }
-        let timeout_s = seconds(experiment.timeout_ns());
         LoadRun {
             until_ns,
-            timeout_s,
+            timeout_s: seconds(timeout_ns),
             cycle: cycle(scenario),
             servers: simulation.cluster.servers,
             samples,

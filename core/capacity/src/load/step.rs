@@ -7,14 +7,13 @@ use super::{
     follower::Backlog,
     mover::Mover,
     queue::{Queue, full_by_chance},
-    repair::repair_share,
     run::{NodeSample, Sample},
     seconds,
+    setup::Setup,
     traffic::{Cause, Traffic},
 };
 use crate::{
-    protocol::Behaviour,
-    scenario::{Case, Scenario, Verb},
+    scenario::Verb,
     util::{Unit, limit},
 };
 use alloc::vec::Vec;
@@ -56,9 +55,7 @@ struct Pending {
 }
 
 pub(super) struct Simulation<'a> {
-    scenario: &'a Scenario,
-    case: &'a Case,
-    step_s: f64,
+    setup: &'a Setup<'a>,
     pub(super) cluster: Cluster,
     pub(super) traffic: Traffic,
     pub(super) is_adaptive: bool,
@@ -74,16 +71,14 @@ pub(super) struct Simulation<'a> {
 }
 
 impl<'a> Simulation<'a> {
-    pub(super) fn new(scenario: &'a Scenario, case: &'a Case, step_s: f64) -> Self {
-        let cluster = Cluster::new(scenario);
+    pub(super) fn new(setup: &'a Setup<'a>) -> Self {
+        let cluster = setup.cluster.clone();
         Simulation {
-            scenario,
-            case,
-            step_s,
-            traffic: Traffic::new(case, scenario.load(), scenario.now()),
+            setup,
+            traffic: setup.traffic.clone(),
             is_adaptive: false,
             demand: Vec::new(),
-            clients: alloc::vec![Clients::new(scenario, step_s); cluster.partitions.len()],
+            clients: alloc::vec![setup.clients.clone(); cluster.partitions.len()],
             mover: Mover::default(),
             pending: Vec::new(),
             now: Sample::default(),
@@ -93,13 +88,16 @@ impl<'a> Simulation<'a> {
     }
 
     pub(super) fn new_clients(&self) -> Clients {
-        Clients::new(self.scenario, self.step_s)
+        self.setup.clients.clone()
     }
 
-    /// Executes a line of the script. Commands that act on individual messages or requests have no effect.
+    /// Executes a line of the script, if the model [obeys](Setup::obeys) it.
     pub(super) fn obey(&mut self, at_ns: u64, verb: &Verb) {
-        let (now, feels_pauses) =
-            (self.scenario.now(), self.scenario.experiment().behaviour() >= Behaviour::V5);
+        let nodes = self.setup.nodes;
+        (self.mover.has_news, self.is_settled) = (true, false);
+        if !self.setup.obeys(verb) {
+            return;
+        }
         if let Verb::Add(id) = *verb
             && self.cluster.find(id).is_none()
             && self.cluster.servers.len() < 2 * limit::SIM_NODES as usize
@@ -109,7 +107,7 @@ impl<'a> Simulation<'a> {
         for server in &mut self.cluster.servers {
             let id = server.id;
             let is_in = |unit: Unit| {
-                unit == Unit::Node(id) || now.nodes().iter().any(|node| node.id == id && node.is_in(unit))
+                unit == Unit::Node(id) || nodes.iter().any(|node| node.id == id && node.is_in(unit))
             };
             match (verb, server.status) {
                 (Verb::Remove(of), Status::Up) if *of == id => server.status = Status::Leaving,
@@ -117,11 +115,14 @@ impl<'a> Simulation<'a> {
                 (Verb::Kill(unit) | Verb::Crash(unit), Status::Up | Status::Leaving) if is_in(*unit) => {
                     server.status = Status::Down(at_ns);
                 }
+                (Verb::Stop(of), Status::Up | Status::Leaving) if *of == id => {
+                    server.status = Status::Down(at_ns);
+                }
                 (Verb::Up(unit), Status::Down(_) | Status::Evicted) if is_in(*unit) => {
                     server.status = Status::Up;
                 }
                 (Verb::Slow(of, ns), _) if *of == id => server.delay_s = seconds(*ns),
-                (Verb::Pause(of, ns), _) if *of == id && feels_pauses => {
+                (Verb::Pause(of, ns), _) if *of == id => {
                     server.paused_until_ns = ns.map_or(u64::MAX, |ns| at_ns + ns);
                 }
                 (Verb::Up(unit), _) if is_in(*unit) => {
@@ -130,7 +131,6 @@ impl<'a> Simulation<'a> {
                 _ => {}
             }
         }
-        (self.mover.has_news, self.is_settled) = (true, false);
     }
 
     /// Gives the followers of the first partition one large transaction to apply.
@@ -145,8 +145,8 @@ impl<'a> Simulation<'a> {
     /// Recomputes the requests for each partition. This visits every popular key, so call it only after a change.
     pub(super) fn update_demand(&mut self, at_ns: u64) {
         self.is_settled = false;
-        let options = self.scenario.load();
-        let surge = if options.is_surge(at_ns) { f64::from(self.case.surge) } else { 0.0 };
+        let options = self.setup.options;
+        let surge = if options.is_surge(at_ns) { f64::from(self.setup.case.surge) } else { 0.0 };
         let (normal, writes) = (f64::from(options.rate), f64::from(options.writes_ppm) / 1e6);
         let even = |partition| {
             let rate = (normal + surge * self.traffic.even) * self.cluster.width(partition);
@@ -201,8 +201,8 @@ impl<'a> Simulation<'a> {
 
     /// The requests per second that a server can serve if it does nothing else.
     fn capacity(&self, at: usize) -> f64 {
-        let (options, server) = (self.scenario.load(), &self.cluster.servers[at]);
-        let weight = f64::from(self.scenario.now().weight(server.id).max(1)) / 100.0;
+        let (options, server) = (self.setup.options, &self.cluster.servers[at]);
+        let weight = f64::from(self.setup.weight(server.id).max(1)) / 100.0;
         let normal = f64::from(options.capacity) * weight * f64::from(server.speed);
         normal / (1.0 + normal * server.delay_s / f64::from(options.workers))
     }
@@ -216,8 +216,9 @@ impl<'a> Simulation<'a> {
             .collect();
         self.move_data(at_ns, &mut nodes);
         for (at, (node, server)) in nodes.iter_mut().zip(&self.cluster.servers).enumerate() {
-            node.repairing = repair_share(self.scenario, &self.cluster, at, at_ns);
-            node.paused = (seconds(server.paused_until_ns.saturating_sub(at_ns)) / self.step_s).min(1.0);
+            node.repairing = self.setup.repair.map_or(0.0, |repair| repair.share(&self.cluster, at, at_ns));
+            node.paused =
+                (seconds(server.paused_until_ns.saturating_sub(at_ns)) / self.setup.step_s).min(1.0);
         }
         let sent: Vec<f64> = self
             .clients
@@ -259,7 +260,7 @@ impl<'a> Simulation<'a> {
 
     /// Declares nodes dead if they are down, or if a heartbeat would wait too long in their queue.
     fn evict(&mut self, at_ns: u64) {
-        let Some(evict_ns) = self.scenario.load().evict_ns else { return };
+        let Some(evict_ns) = self.setup.options.evict_ns else { return };
         for (server, last) in self.cluster.servers.iter_mut().zip(&self.now.nodes) {
             let is_silent = match server.status {
                 Status::Down(since_ns) => at_ns >= since_ns + evict_ns,
@@ -273,12 +274,12 @@ impl<'a> Simulation<'a> {
     }
 
     fn move_data(&mut self, at_ns: u64, nodes: &mut [NodeSample]) {
-        let options = self.scenario.load();
+        let options = self.setup.options;
         if options.approve_ns.is_none_or(|approve_ns| at_ns >= approve_ns) {
             let budget_mb =
-                f64::from(options.move_mb_per_s).min(STREAM_MB_PER_S * (1.0 - MIN_FREE)) * self.step_s;
+                f64::from(options.move_mb_per_s).min(STREAM_MB_PER_S * (1.0 - MIN_FREE)) * self.setup.step_s;
             let copied = self.mover.advance(&mut self.cluster, options.size_mb.into(), budget_mb);
-            nodes.iter_mut().zip(copied).for_each(|(node, mb)| node.moving_mb_per_s = mb / self.step_s);
+            nodes.iter_mut().zip(copied).for_each(|(node, mb)| node.moving_mb_per_s = mb / self.setup.step_s);
         }
     }
 
@@ -333,24 +334,25 @@ impl<'a> Simulation<'a> {
 
     /// Lets a follower apply its log. Applying an entry costs as much as serving a request, and takes priority.
     fn replicate(&mut self, at_ns: u64, at: usize, node: &mut NodeSample) {
-        let (experiment, from_s) = (self.scenario.experiment(), seconds(at_ns));
-        let apply_ns = experiment.apply_setting_ns(self.cluster.servers[at].id);
+        let (apply_ns, from_s) = (self.setup.apply_ns(self.cluster.servers[at].id), seconds(at_ns));
         let free = node.capacity * (1.0 - MIN_FREE - node.upkeep()).max(0.0) * (1.0 - node.paused);
         let log = &mut self.pending[at].log;
-        log.receive(from_s, from_s + self.step_s, node.replicated * self.step_s);
+        log.receive(from_s, from_s + self.setup.step_s, node.replicated * self.setup.step_s);
         if node.status.is_serving() {
-            node.applied = log.apply(free.min(1e9 / apply_ns.max(1) as f64) * self.step_s) / self.step_s;
-            node.lag_s = log.lag_s(from_s + self.step_s);
+            node.applied =
+                log.apply(free.min(1e9 / apply_ns.max(1) as f64) * self.setup.step_s) / self.setup.step_s;
+            node.lag_s = log.lag_s(from_s + self.setup.step_s);
         }
     }
 
     fn serve(&mut self, at: usize, node: &mut NodeSample) {
-        let (options, timeout_s) = (self.scenario.load(), seconds(self.scenario.experiment().timeout_ns()));
+        let (options, timeout_s) = (self.setup.options, seconds(self.setup.timeout_ns));
         let free = node.free_capacity();
         let limit = options.queue.map_or(free * timeout_s, f64::from);
         let before = if node.status.is_serving() { self.pending[at].requests.min(limit) } else { 0.0 };
-        let waiting = (before + (node.requests - free) * self.step_s).max(0.0);
-        let overflow = if waiting > limit { (waiting - limit) / (node.requests * self.step_s) } else { 0.0 };
+        let waiting = (before + (node.requests - free) * self.setup.step_s).max(0.0);
+        let overflow =
+            if waiting > limit { (waiting - limit) / (node.requests * self.setup.step_s) } else { 0.0 };
         node.backlog = waiting.min(limit);
         node.queue = Queue::new(node.requests, free, options.workers, options.service, node.backlog);
         if options.queue.is_some() {

@@ -31,7 +31,7 @@ pub enum Cause {
 }
 
 /// The part of a traffic surge that goes to one position in the key space.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq)]
 pub(super) struct Stream {
     pub(super) cause: Cause,
     pub(super) position: f64,
@@ -40,7 +40,7 @@ pub(super) struct Stream {
     pub(super) writes: f64,
 }
 
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq)]
 pub(super) struct Traffic {
     layout: KeyLayout,
     hash: KeyHash,

@@ -6,7 +6,7 @@ use crate::{
     scenario::{Replication, Scenario},
 };
 
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) struct Work {
     /// False if only the leader takes writes from clients.
     pub(super) writes_anywhere: bool,

@@ -1,7 +1,7 @@
 use crate::{
     protocol::raft::{Config, Rules, ServerId, Servers},
     scenario::{GroupOptions, Scenario, Verb},
-    util::{Digest, limit},
+    util::{Digest, Unit, limit},
 };
 use alloc::vec::Vec;
 
@@ -36,10 +36,11 @@ impl Setup {
         let within = |unit| (0..nodes.len()).filter(move |at| nodes[*at].is_in(unit));
         let mut script: Vec<_> = cluster.off().flat_map(within).map(|at| (0, Action::Crash(at))).collect();
         let lines = experiment.script().iter().take(limit::RAFT_LINES);
-        for line in lines.filter(|line| line.at_ns <= experiment.until_ns()) {
+        for line in lines.filter(|line| line.at_ns <= experiment.until_ns() && Setup::obeys(&line.verb)) {
             let mut add = |action| script.push((line.at_ns, action));
             match &line.verb {
                 Verb::Kill(unit) | Verb::Crash(unit) => within(*unit).map(Action::Crash).for_each(add),
+                Verb::Stop(id) => within(Unit::Node(*id)).map(Action::Crash).for_each(add),
                 Verb::Up(unit) => within(*unit).map(Action::Restart).for_each(add),
                 Verb::Put(key, ..) => add(Action::Write(Digest::of(key.as_str()).value() as u32)),
                 _ => {}
@@ -57,6 +58,13 @@ impl Setup {
             script,
             seed: cluster.seed(),
         }
+    }
+
+    /// False for events other than writes, crashes and restarts, and for roles: each group has another leader.
+    #[doc(hidden)]
+    pub fn obeys(verb: &Verb) -> bool {
+        matches!(verb, Verb::Kill(_) | Verb::Crash(_) | Verb::Stop(_) | Verb::Up(_) | Verb::Put(..))
+            && !verb.has_role()
     }
 
     #[must_use]

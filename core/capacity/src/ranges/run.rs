@@ -1,5 +1,6 @@
 //! Loads a table step by step, and records what happens to its ranges.
 
+use super::setup::Setup;
 use super::{
     KeySpace, WRITE_MB_PER_S, balancer,
     table::{Contents, Range, median, range_at},
@@ -66,7 +67,7 @@ pub struct RangeRun {
 }
 
 struct Simulation<'a> {
-    scenario: &'a Scenario,
+    setup: &'a Setup<'a>,
     run: RangeRun,
     now_ns: u64,
     ranges: Vec<Range>,
@@ -80,10 +81,11 @@ struct Simulation<'a> {
 impl RangeRun {
     /// Runs the scenario. `panel` is an index into its list of initial range counts (`presplit`).
     pub fn new(scenario: &Scenario, panel: usize) -> Self {
-        let (experiment, options) = (scenario.experiment(), scenario.ranges());
-        let mut simulation = Simulation::new(scenario, panel);
-        let mut lines = experiment.script().iter().peekable();
-        let mut changes = options.changes.iter().peekable();
+        let setup = Setup::new(scenario);
+        let mut simulation = Simulation::new(&setup, panel);
+        let mut lines =
+            scenario.experiment().script().iter().filter(|line| Setup::obeys(&line.verb)).peekable();
+        let mut changes = setup.options.changes.iter().peekable();
         for step in 0..STEPS {
             let now_ns = simulation.run.start_ns(step);
             simulation.now_ns = now_ns;
@@ -168,11 +170,10 @@ const fn block(range: &Range, to_ns: Option<u64>) -> Block {
 }
 
 impl<'a> Simulation<'a> {
-    fn new(scenario: &'a Scenario, panel: usize) -> Self {
-        let (counts, typed) = (&scenario.ranges().presplit, scenario.now().splits());
-        let space = KeySpace::new(scenario.experiment().load());
-        let nodes: Vec<NodeId> =
-            scenario.now().nodes().iter().take(limit::SIM_NODES as usize).map(|node| node.id).collect();
+    fn new(setup: &'a Setup<'a>, panel: usize) -> Self {
+        let (counts, typed) = (&setup.options.presplit, setup.splits);
+        let space = KeySpace::new(setup.load);
+        let nodes: Vec<NodeId> = setup.nodes.iter().map(|(id, _)| *id).collect();
         let cuts: Vec<f64> = if panel + 1 == counts.len() && !typed.is_empty() {
             typed
                 .iter()
@@ -194,7 +195,7 @@ impl<'a> Simulation<'a> {
         };
         let ranges = (0..starts.len()).map(range).collect();
         let run = RangeRun {
-            until_ns: scenario.experiment().until_ns(),
+            until_ns: setup.until_ns,
             space,
             presplit: starts.len() as u32,
             blocks: Vec::new(),
@@ -203,11 +204,11 @@ impl<'a> Simulation<'a> {
             loaded_ns: None,
             nodes,
             is_moving: false,
-            size_mb: scenario.load().size_mb.into(),
+            size_mb: setup.size_mb.into(),
             contents: Vec::new(),
         };
         Simulation {
-            scenario,
+            setup,
             run,
             now_ns: 0,
             ranges,
@@ -258,18 +259,13 @@ impl<'a> Simulation<'a> {
 
     /// The requests per second for `keys`.
     fn rate(&self, keys: (f64, f64)) -> f64 {
-        let surge = if self.scenario.load().is_surge(self.now_ns) {
-            self.scenario.experiment().cases()[0].surge
-        } else {
-            0
-        };
+        let surge = if self.setup.is_surge(self.now_ns) { self.setup.surge } else { 0 };
         f64::from(surge) * self.contents.requests(&self.run.space, keys)
     }
 
     fn step(&mut self) {
         let step_s = seconds(self.run.until_ns) / STEPS as f64;
-        let is_automatic =
-            !(self.scenario.ranges().is_frozen_in_surge && self.scenario.load().is_surge(self.now_ns));
+        let is_automatic = !(self.setup.options.is_frozen_in_surge && self.setup.is_surge(self.now_ns));
         if is_automatic {
             self.split_all();
             self.merge_one();
@@ -300,14 +296,13 @@ impl<'a> Simulation<'a> {
                 .iter()
                 .find(|(other, _)| other == node)
                 .map_or(0.0, |(_, speed)| speed / STREAM_MB_PER_S);
-            WRITE_MB_PER_S * f64::from(self.scenario.now().weight(*node).max(1)) / 100.0 * (1.0 - busy)
-                / share
+            WRITE_MB_PER_S * f64::from(self.setup.weight(*node).max(1)) / 100.0 * (1.0 - busy) / share
         };
-        shares.iter().map(limit).fold(self.scenario.ranges().ingest_mb_per_s.into(), f64::min)
+        shares.iter().map(limit).fold(self.setup.options.ingest_mb_per_s.into(), f64::min)
     }
 
     fn split_all(&mut self) {
-        let options = self.scenario.ranges();
+        let options = self.setup.options;
         let mut at = 0;
         while let Some(Range { keys, node, busy_since_ns, .. }) = self.ranges.get(at).copied()
             && self.ranges.len() < limit::RANGES as usize
@@ -343,7 +338,7 @@ impl<'a> Simulation<'a> {
     /// Merges one small range with its neighbour. While the table is loading, only dropped ranges merge, to preserve
     /// pre-splitting.
     fn merge_one(&mut self) {
-        let options = self.scenario.ranges();
+        let options = self.setup.options;
         let Some(merge_mb) = options.merge_mb else { return };
         let is_moving =
             |range: &Range| self.moves.iter().any(|(share, _)| (range.keys.0..range.keys.1).contains(share));
@@ -385,9 +380,10 @@ impl<'a> Simulation<'a> {
 
     /// Spends one step on moves. Returns the MB per second that each node has sent or received.
     fn move_ranges(&mut self, step_s: f64, is_automatic: bool) -> Vec<(NodeId, f64)> {
-        let options = self.scenario.load();
-        let may_plan = is_automatic && options.approve_ns.is_none_or(|approve_ns| self.now_ns >= approve_ns);
-        let mut budget_mb = f64::from(options.move_mb_per_s).min(STREAM_MB_PER_S * (1.0 - MIN_FREE)) * step_s;
+        let may_plan =
+            is_automatic && self.setup.approve_ns.is_none_or(|approve_ns| self.now_ns >= approve_ns);
+        let mut budget_mb =
+            f64::from(self.setup.move_mb_per_s).min(STREAM_MB_PER_S * (1.0 - MIN_FREE)) * step_s;
         let mut streaming = Vec::new();
         for _ in 0..self.ranges.len().min(MOVES_PER_STEP) {
             if self.moves.is_empty() && may_plan {
@@ -419,7 +415,7 @@ impl<'a> Simulation<'a> {
 
     /// Plans the next move. Balances requests if ranges split by load, and bytes otherwise.
     fn plan_move(&mut self) {
-        let is_by_load = self.scenario.ranges().split_rate.is_some() && self.rate((0.0, 1.0)) > 0.0;
+        let is_by_load = self.setup.options.split_rate.is_some() && self.rate((0.0, 1.0)) > 0.0;
         let weigh = |range: &Range| if is_by_load { self.rate(range.keys) } else { self.size_mb(range.keys) };
         let next = balancer::next_move(&self.ranges, &self.run.nodes, &weigh);
         self.moves.extend(next.map(|(at, to)| (self.ranges[at].keys.0, to)));

@@ -2,27 +2,47 @@
 //! whichever view is shown.
 
 use super::{
-    FactKind, HOT_SPOTS, LEADERS, MOVING, Observation, Observer, RACKS, RAFT, TIMELINE, instead::instead,
-    observe::Plays, outdated::corrected_harm,
+    Answer, Doubt, FactKind, HOT_SPOTS, Idle, IdleEvent, LEADERS, MOVING, Observation, Observer, RACKS, RAFT,
+    TIMELINE,
+    account::setups,
+    idle_events,
+    instead::{instead, request},
+    observe::Plays,
+    outdated::corrected_harm,
+    unused_settings,
 };
-use alloc::{format, string::String, vec::Vec};
+use alloc::{format, vec::Vec};
 use quorate_model::{
-    consistency::Guarantee,
+    consistency::{Guarantee, Untested},
     load, resharding,
     scenario::{Expectation, Expected, Pane, Scenario, ScriptLine, Text, Trouble, Unfinished},
-    trace::{OpKind, Outcome},
+    trace::{OpAt, OpKind, Operation, Outcome},
     util::OrderBy,
 };
 
 /// The comparison of a run with what its author wrote.
 #[derive(Clone, Debug, Default)]
 pub struct Review {
+    /// One for each expectation.
+    pub answers: Vec<Answer>,
+    pub idle_events: Vec<IdleEvent>,
+}
+
+impl Review {
     /// True for each expectation that is met. `None` if the run can't tell.
-    pub are_met: Vec<Option<bool>>,
-    /// For each expectation that isn't met, a space and a sentence that says what happened instead. Empty for the others.
-    pub instead: Vec<String>,
+    pub fn are_met(&self) -> Vec<Option<bool>> {
+        self.answers.iter().map(Answer::is_met).collect()
+    }
+
     /// The events that don't happen in some setup, because no node has their role at that time.
-    pub idle_lines: Vec<ScriptLine>,
+    pub fn lines_without_role(&self, scenario: &Scenario) -> Vec<ScriptLine> {
+        let lacks_role = |at: usize, line: &ScriptLine| {
+            let mut own = self.idle_events.iter().filter(|it| it.line == at && line.verb.has_role());
+            own.any(|it| matches!(it.why, Idle::NoRole | Idle::NothingToRepair | Idle::Skipped(_)))
+        };
+        let script = scenario.experiment().script().iter().enumerate();
+        script.filter(|(at, line)| lacks_role(*at, line)).map(|(_, line)| line.clone()).collect()
+    }
 }
 
 /// Finds any observer that an expectation may need, and so links every simulator.
@@ -44,9 +64,28 @@ pub fn judging_panes(scenario: &Scenario) -> Vec<Pane> {
 }
 
 /// Runs the setups, and compares them with the expectations. `observer` finds the observer of a view, as [`observer_of`] does.
-/// Where it finds none, the review can't tell.
+/// The review can't tell where it finds none, or if a line that could matter has no effect.
 pub fn review<'a>(observer: &dyn Fn(Pane) -> Option<&'a Observer>, scenario: &Scenario) -> Review {
-    let (expectations, script) = (&scenario.narration().expectations, scenario.experiment().script());
+    let (mut review, expectations) = (review_runs(observer, scenario), &scenario.narration().expectations);
+    let unused = if expectations.is_empty() { Vec::new() } else { unused_settings(scenario) };
+    for (answer, expectation) in review.answers.iter_mut().zip(expectations) {
+        let is_meant = |at: usize| expectation.setup.is_none_or(|number| number == at + 1);
+        let event =
+            review.idle_events.iter().find(|it| it.may_change(&expectation.subject) && is_meant(it.setup));
+        let setting = unused.iter().find(|it| it.setup.is_none_or(is_meant));
+        let doubt = event.cloned().map(Doubt::IdleEvent).or(setting.cloned().map(Doubt::UnusedSetting));
+        if let Some(doubt) =
+            doubt.filter(|_| !matches!(answer, Answer::CantTell(Doubt::NoRun | Doubt::NothingRuns)))
+        {
+            *answer = Answer::CantTell(doubt);
+        }
+    }
+    review
+}
+
+/// Like [`review`], but it judges the runs as they are, whatever lines they leave out. In a challenge, the player's choices make
+/// lines idle.
+pub fn review_runs<'a>(observer: &dyn Fn(Pane) -> Option<&'a Observer>, scenario: &Scenario) -> Review {
     let setups = setups(scenario);
     let mut runs: Vec<(usize, Pane, Option<Observation>)> = Vec::new();
     for (at, setup) in setups.iter().enumerate() {
@@ -56,29 +95,52 @@ pub fn review<'a>(observer: &dyn Fn(Pane) -> Option<&'a Observer>, scenario: &Sc
             runs.extend(seen.into_iter().map(|seen| (at, pane, seen)));
         }
     }
-    let is_met = |Expectation { subject, happens: is_wanted, setup: number }: &Expectation| {
-        let (mut each, mut why) = (Vec::new(), String::new());
-        for (at, setup) in setups.iter().enumerate().filter(|(at, _)| number.is_none_or(|it| it == at + 1)) {
-            let pane = judge(setup, subject);
+    let answer = |expectation: &Expectation| {
+        let mut each = Vec::new();
+        for (at, setup) in
+            setups.iter().enumerate().filter(|(at, _)| expectation.setup.is_none_or(|it| it == at + 1))
+        {
+            let pane = judge(setup, &expectation.subject);
             let meant = runs.iter().filter(|run| (run.0, Some(run.1)) == (at, pane));
-            for seen in meant.map(|(.., seen)| seen.as_ref()) {
-                let is_met = seen.and_then(|seen| Some(happens(subject, seen)? == *is_wanted));
-                if let Some(seen) = seen.filter(|_| is_met == Some(false) && why.is_empty()) {
-                    let is_unnamed = number.is_none() && setups.len() > 1;
-                    let start = if is_unnamed { format!("In setup {}", at + 1) } else { "Instead".into() };
-                    why = format!(" {start}, {}.", instead(subject, seen));
-                }
-                each.push(is_met);
-            }
-            each.extend(pane.is_none().then_some(None));
+            let named = (expectation.setup.is_none() && setups.len() > 1).then_some(at);
+            each.extend(meant.map(|(.., seen)| answer(expectation, seen.as_ref(), named)));
+            each.extend(pane.is_none().then_some(Answer::CantTell(Doubt::NothingRuns)));
         }
-        ([Some(false), None, Some(true)].into_iter().find(|answer| each.contains(answer)).flatten(), why)
+        let rank = |answer: &Answer| match answer {
+            Answer::NotMet(_) => 0,
+            Answer::CantTell(_) => 1,
+            Answer::Met(Some(_)) => 2,
+            Answer::Met(None) => 3,
+        };
+        each.into_iter().min_by_key(rank).unwrap_or(Answer::CantTell(Doubt::NothingRuns))
     };
-    let traces = runs.iter().filter_map(|(.., seen)| seen.as_ref()?.trace.as_ref());
-    let played: Vec<_> = traces.map(|trace| scenario.experiment().script_in(trace)).collect();
-    let idle = script.iter().enumerate().filter(|(at, _)| played.iter().any(|it| it[*at].verb.has_role()));
-    let (are_met, instead) = expectations.iter().map(is_met).unzip();
-    Review { are_met, instead, idle_lines: idle.map(|(_, line)| line.clone()).collect() }
+    let trace = |at, _: &Scenario| {
+        runs.iter().filter(|run| run.0 == at).find_map(|run| run.2.as_ref()?.trace.clone())
+    };
+    Review {
+        answers: scenario.narration().expectations.iter().map(answer).collect(),
+        idle_events: idle_events(scenario, &trace),
+    }
+}
+
+/// `named` is the index of the setup, if the answer has to say which one it is about.
+fn answer(
+    Expectation { subject, happens: is_wanted, .. }: &Expectation,
+    seen: Option<&Observation>,
+    named: Option<usize>,
+) -> Answer {
+    let Some(seen) = seen else { return Answer::CantTell(Doubt::NoRun) };
+    match happens(subject, seen) {
+        Err(doubt) => Answer::CantTell(doubt),
+        Ok(false) if !is_wanted && *subject == Expected::Incident(Trouble::OverloadedNode) => {
+            Answer::Met(seen.overload)
+        }
+        Ok(happens) if happens == *is_wanted => Answer::Met(None),
+        Ok(_) => {
+            let start = named.map_or_else(|| "Instead".into(), |at| format!("In setup {}", at + 1));
+            Answer::NotMet(format!("{start}, {}.", instead(subject, seen)))
+        }
+    }
 }
 
 /// The other observers refuse by themselves what they can't simulate.
@@ -87,15 +149,11 @@ fn is_within_limits(pane: Pane, setup: &Scenario) -> bool {
         && (pane != Pane::Moving || resharding::Limit::broken_by(setup).is_none())
 }
 
-fn setups(scenario: &Scenario) -> Vec<Scenario> {
-    (0..scenario.setup_count()).map(|at| scenario.only_setup(at)).collect()
-}
-
-/// The views that a setup needs for its expectations, and to find out who has the roles in its events.
+/// The views that a setup needs for its expectations, and to find out whom its events happen to.
 fn panes(setup: &Scenario) -> Vec<Pane> {
-    let has_roles = setup.experiment().script().iter().any(|line| line.verb.has_role());
+    let is_played = |pane: &Pane| setup.shows(*pane) && !setup.experiment().script().is_empty();
     let judges = setup.narration().expectations.iter().filter_map(|it| judge(setup, &it.subject));
-    once_each(judges.chain(setup.experiment().traits().pane.filter(|_| has_roles)))
+    once_each(judges.chain(setup.experiment().traits().pane.filter(is_played)))
 }
 
 fn once_each(panes: impl Iterator<Item = Pane>) -> Vec<Pane> {
@@ -106,7 +164,7 @@ fn once_each(panes: impl Iterator<Item = Pane>) -> Vec<Pane> {
 }
 
 /// The view whose simulation answers a question about a setup.
-fn judge(setup: &Scenario, subject: &Expected) -> Option<Pane> {
+pub(super) fn judge(setup: &Scenario, subject: &Expected) -> Option<Pane> {
     // Hot spots and moving data make their own requests. They only answer if the script has none.
     let own_traffic: &[Pane] = match subject {
         Expected::Incident(Trouble::StoppedPartition) => return Some(Pane::Racks),
@@ -145,29 +203,46 @@ fn observe(observer: &Observer, pane: Pane, setup: &Scenario) -> Vec<Option<Obse
     let has_faults = setup.experiment().script().iter().any(|line| line.verb.request_options().is_none());
     let of_lane = |lane| {
         let mut seen = (observer.observe)(setup, lane)?;
-        let harm = corrected_harm(observer, setup, lane);
-        seen.tested.retain(|kind| harm.iter().all(|fact| fact.kind != *kind));
+        if setup.narration().expectations.is_empty() {
+            return Some(seen);
+        }
+        let mut doubts = Vec::new();
+        let harm = corrected_harm(observer, setup, lane).into_iter();
+        doubts.extend(harm.map(|fact| (fact.kind, Doubt::Untested(Untested::OlderBehaviour))));
         if let Some(unfinished) = cut_short(observer, setup, lane) {
             let end_ns = setup.experiment().until_ns();
             seen.facts.retain(|fact| fact.kind != FactKind::Unanswered || fact.at_ns < end_ns);
-            seen.tested.retain(|kind| match kind {
-                FactKind::Unanswered => !unfinished.has_request,
-                _ => !unfinished.has_failover,
-            });
+            let is_open = |kind: &&FactKind| match kind {
+                FactKind::Unanswered => unfinished.has_request,
+                _ => unfinished.has_failover,
+            };
+            doubts.extend(
+                seen.tested.iter().filter(is_open).map(|kind| (*kind, Doubt::Unfinished(unfinished))),
+            );
         }
         // The racks show only the start, and a later fault can stop a partition.
         if pane == Pane::Racks && has_faults {
-            seen.tested.clear();
+            doubts.push((FactKind::Stopped, Doubt::LaterFaults));
         }
+        seen.doubts.splice(0..0, doubts);
         Some(seen)
     };
     (0..(observer.lanes)(setup)).map(of_lane).collect()
 }
 
-fn happens(subject: &Expected, seen: &Observation) -> Option<bool> {
+fn happens(subject: &Expected, seen: &Observation) -> Result<bool, Doubt> {
     let has = |kind| seen.facts.iter().any(|fact| fact.kind == kind);
-    let known = |kind| (has(kind) || seen.tested.contains(&kind)).then(|| has(kind));
-    let lost = || known(FactKind::Lost).filter(|is_lost| *is_lost || !has(FactKind::Stranded));
+    let doubt = |kind| seen.doubts.iter().find(|(other, _)| *other == kind).map(|(_, doubt)| doubt.clone());
+    let known = |kind| match doubt(kind) {
+        _ if has(kind) => Ok(true),
+        Some(doubt) => Err(doubt),
+        None if seen.tested.contains(&kind) => Ok(false),
+        None => Err(Doubt::NoCheck),
+    };
+    let lost = || match known(FactKind::Lost) {
+        Ok(false) if has(FactKind::Stranded) => Err(Doubt::Stranded),
+        answer => answer,
+    };
     match subject {
         Expected::Incident(Trouble::LostWrite) => lost(),
         Expected::Incident(Trouble::StaleRead) => known(FactKind::Broken(Guarantee::FreshReads)),
@@ -178,16 +253,17 @@ fn happens(subject: &Expected, seen: &Observation) -> Option<bool> {
         Expected::Holds(Guarantee::AcknowledgedKept) => lost().map(|is_lost| !is_lost),
         Expected::Holds(rule) => known(FactKind::Broken(*rule)).map(|is_broken| !is_broken),
         Expected::LastRead(key, value) => {
-            let trace = seen.trace.as_ref()?;
-            let read = trace
-                .operations
-                .iter()
-                .rfind(|op| op.kind == OpKind::Get && trace.texts.get(op.key) == key.as_str())
-                .filter(|op| op.end_ns.is_some() || seen.tested.contains(&FactKind::Unanswered))?;
-            Some(
-                read.outcome == Outcome::Ok
-                    && read.result.map(|it| trace.texts.get(it)) == value.as_ref().map(Text::as_str),
-            )
+            let trace = seen.trace.as_ref().ok_or(Doubt::NoCheck)?;
+            let is_it = |op: &Operation| op.kind == OpKind::Get && trace.texts.get(op.key) == key.as_str();
+            let at =
+                OpAt(trace.operations.iter().rposition(is_it).ok_or_else(|| Doubt::NoReadOf(key.clone()))?
+                    as u32);
+            let read = trace.operation(at);
+            if read.end_ns.is_none() {
+                return Err(doubt(FactKind::Unanswered).unwrap_or_else(|| Doubt::Waiting(request(trace, at))));
+            }
+            let found = read.result.map(|it| trace.texts.get(it));
+            Ok(read.outcome == Outcome::Ok && found == value.as_ref().map(Text::as_str))
         }
     }
 }

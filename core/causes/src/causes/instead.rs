@@ -93,7 +93,7 @@ fn last(trace: &Trace, is_meant: impl Fn(&Operation) -> bool) -> Option<String> 
     trace.operations.iter().rposition(is_meant).map(|at| ended(trace, OpAt(at as u32)))
 }
 
-fn request(trace: &Trace, op: OpAt) -> String {
+pub(super) fn request(trace: &Trace, op: OpAt) -> String {
     format!("{} at {}", Names::new(trace).in_words(op), time_text(trace.operation(op).start_ns))
 }
 

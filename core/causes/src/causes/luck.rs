@@ -1,7 +1,7 @@
 //! A real system leaves some things to chance: which of two equal followers it promotes, and where its timers stand when a fault
 //! comes. Our run is one of those that it may take, so this tries a few others.
 
-use super::{Fact, FactKind, Observation, Observer, Subject, observe::Plays};
+use super::{Fact, FactKind, Observer, observe::Plays};
 use alloc::{string::ToString, vec::Vec};
 use quorate_model::{
     scenario::{Edit, Scenario},
@@ -17,7 +17,7 @@ pub struct BadLuck {
     pub chance: Chance,
     /// All of one kind.
     pub facts: Vec<Fact>,
-    /// True if the reader's run loses writes too, but only those whose client had given up.
+    /// Always false: a write whose client had given up doesn't count as lost.
     pub has_other_loss: bool,
 }
 
@@ -47,16 +47,6 @@ fn alternatives(scenario: &Scenario) -> Vec<(Chance, Vec<Edit>)> {
     candidates.chain(phases).collect()
 }
 
-/// Leaves out the loss of a write whose client never got the "ok".
-fn noticed(mut seen: Observation) -> Observation {
-    let is_unnoticed = |fact: &Fact| {
-        fact.kind == FactKind::Lost
-            && matches!(&fact.subject, Subject::Request(it) if !seen.answered.contains(it))
-    };
-    seen.facts.retain(|fact| !is_unnoticed(fact));
-    seen
-}
-
 /// Looks at the lanes with a real system that lose no write. Without a fault, chance has nothing to decide.
 pub async fn bad_luck(observer: &Observer, scenario: &Scenario, pace: &Pace) -> Option<BadLuck> {
     let mut script = scenario.experiment().script().iter();
@@ -65,16 +55,13 @@ pub async fn bad_luck(observer: &Observer, scenario: &Scenario, pace: &Pace) -> 
     }
     for lane in (0..(observer.lanes)(scenario)).filter(|lane| scenario.modes()[*lane].system.is_some()) {
         let Some(shown) = (observer.observe)(scenario, lane) else { continue };
-        let (has_other_loss, shown) =
-            (shown.facts.iter().any(|fact| fact.kind == FactKind::Lost), noticed(shown));
         let is_shown = |kind| shown.facts.iter().any(|fact| fact.kind == kind);
         if is_shown(FactKind::Lost) {
             continue;
         }
         for (chance, edits) in alternatives(scenario) {
             let other = edits.iter().try_fold(scenario.clone(), |other, edit| other.edited(edit));
-            let Some(mut seen) = other.ok().and_then(|other| (observer.observe)(&other, lane)).map(noticed)
-            else {
+            let Some(mut seen) = other.ok().and_then(|other| (observer.observe)(&other, lane)) else {
                 continue;
             };
             pace.steps(seen.steps).await;
@@ -83,7 +70,7 @@ pub async fn bad_luck(observer: &Observer, scenario: &Scenario, pace: &Pace) -> 
                 kinds.find(|kind| matches!(kind, FactKind::Lost | FactKind::Broken(_)) && !is_shown(*kind))
             {
                 seen.facts.retain(|fact| fact.kind == kind);
-                return Some(BadLuck { lane, edits, chance, facts: seen.facts, has_other_loss });
+                return Some(BadLuck { lane, edits, chance, facts: seen.facts, has_other_loss: false });
             }
         }
     }

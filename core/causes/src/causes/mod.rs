@@ -17,9 +17,11 @@
 //! assert!(!findings.claims[0].scenario.address().contains("kill"));
 //! ```
 
+mod account;
 mod chance;
 mod change;
 mod claim;
+mod doubt;
 mod expect;
 mod fact;
 mod inquiry;
@@ -31,10 +33,12 @@ mod suspect;
 mod what_if;
 mod why;
 
+pub use account::{Idle, IdleEvent, Unused, idle_events, idle_in, is_left_out, unused, unused_settings};
 pub use chance::SEEDS;
 pub use change::{Change, ChangeKind, Detail, Effect};
 pub use claim::{Claim, ClaimKind, Fate, MissingMessage};
-pub use expect::{Review, cut_short, judging_panes, observer_of, review};
+pub use doubt::{Answer, Doubt, Overload};
+pub use expect::{Review, cut_short, judging_panes, observer_of, review, review_runs};
 pub use fact::{Fact, FactKind, Request, Step, StepKind, Subject};
 pub use luck::{BadLuck, Chance, bad_luck};
 pub use observe::{

@@ -93,17 +93,31 @@ const fn property(fact: &Fact, scenario: &Scenario) -> Option<Property> {
     }))
 }
 
-fn setting(scenario: &Scenario, lane: usize, key: &str, value: &str) -> Edit {
-    let is_of_mode = scenario.vocabulary().setting(key).is_some_and(|(setting, _)| setting.is_of_mode());
-    if is_of_mode { Edit::set(&format!("{key}{}", lane + 1), value) } else { Edit::set(key, value) }
+/// The edits that change one setting of a lane, and nothing else.
+fn change(scenario: &Scenario, lane: usize, key: &str, value: &str) -> Vec<Edit> {
+    match scenario.vocabulary().setting(key) {
+        _ if key == "set" => scenario.retuning(lane, value),
+        Some((setting, _)) if setting.is_of_mode() => {
+            [Edit::set(&format!("{key}{}", lane + 1), value)].into()
+        }
+        _ => [Edit::set(key, value)].into(),
+    }
 }
 
-/// True if theory says that a setting helps whatever the requests are. A real system keeps its own settings.
+/// True if theory says that a setting helps whatever the requests are. A real system keeps its rules, but for those that the reader
+/// has already replaced.
 fn is_sound(here: &Replay, fact: &Fact, (key, value): (&'static str, &str)) -> bool {
     let Some(property) = property(fact, &here.scenario) else { return false };
-    let changed = here.scenario.only_mode(here.lane).edited(&Edit::set(key, value));
-    here.scenario.modes()[here.lane].system.is_some() == (key == "set")
-        && changed.is_ok_and(|changed| search::worth_of(&changed, property, &[key]) != Worth::Luck)
+    let alone = here.scenario.only_mode(here.lane);
+    let is_readers = || {
+        let own = alone.retuning(0, &alone.setting("set"));
+        own.iter().any(|edit| matches!(edit, Edit::Set(own, _) if own.trim_end_matches('1') == key))
+    };
+    let is_allowed = if alone.has_system() { key == "set" || is_readers() } else { key != "set" };
+    is_allowed
+        && alone
+            .edited_together(&change(&alone, 0, key, value))
+            .is_ok_and(|changed| search::worth_of(&changed, property, &[key]) != Worth::Luck)
 }
 
 /// The settings of a real system with one other value. Then the same for settings with which its writes wait for a follower.
@@ -147,7 +161,7 @@ async fn cures(
     let calm = here.scenario.edited_together(&Suspect::removal(&faults, &here.scenario, here.lane));
     let calm = calm.as_ref().unwrap_or(&here.scenario);
     let search = Search { bench: &Against { inquiry, here, fact }, story: &here.scenario, calm };
-    let change = |key, value: &str| [setting(&here.scenario, here.lane, key, value)];
+    let change = |key, value: &str| change(&here.scenario, here.lane, key, value);
     let mut candidates = Vec::new();
     let own = if has_messages { own_settings(here) } else { Vec::new() };
     for (key, value) in (inquiry.observer.cures)(&here.scenario).into_iter().chain(own) {
@@ -159,19 +173,7 @@ async fn cures(
         if key == "set" && candidates.len() == MAX_OWN {
             break;
         }
-        let prices = [true, false].map(|of_writes| price([&here.seen, &there.seen], of_writes));
-        let [write_ns, read_ns] = prices.map(|price| price.filter(|_| has_messages));
-        let what_if = WhatIf {
-            proposal: Proposal::Cure(key, value),
-            lane: here.lane,
-            fact: fact.clone(),
-            fate: Fate::of(fact, &there.seen),
-            scenario: there.scenario.clone(),
-            refused: here.seen.successes().saturating_sub(there.seen.successes()),
-            refuses_subject: fact.request().is_some_and(|it| !there.seen.answered.contains(it)),
-            write_ns,
-            read_ns,
-        };
+        let what_if = report(inquiry, [here, &there], fact, Proposal::Cure(key, value));
         candidates.push((there, what_if));
     }
     candidates.order_by_key(|(there, it)| {
@@ -179,7 +181,7 @@ async fn cures(
         let is_own = matches!(it.proposal, Proposal::Cure("set", _));
         (it.fate != Fate::Gone, it.refused, mean_ns(&there.seen, Operations::Writes).filter(|_| !is_own))
     });
-    for (_, what_if) in candidates {
+    for (there, what_if) in candidates {
         let Proposal::Cure(key, value) = &what_if.proposal else { continue };
         let is_new =
             found.iter().all(|other| !matches!(other.proposal, Proposal::Cure(known, _) if known == *key));
@@ -188,10 +190,31 @@ async fn cures(
             && is_new
             && (!has_messages || search.holds(&change(key, value), shifts).await?.is_some())
         {
-            found.push(what_if);
+            let play =
+                |longer: &Scenario| (inquiry.observer.observe)(longer, 0)?.trace.filter(|_| has_messages);
+            let typed = Scenario::clone(&there.scenario).as_typed(&here.scenario, &play);
+            let there = search.bench.run(typed).await?.filter(|run| search.bench.is_cured(run));
+            found.extend(there.map(|there| report(inquiry, [here, &there], fact, what_if.proposal)));
         }
     }
     Ok(())
+}
+
+/// Everything that we say about a cure comes from its own run.
+fn report(inquiry: &Inquiry<'_>, [here, there]: [&Replay; 2], fact: &Fact, proposal: Proposal) -> WhatIf {
+    let prices = [true, false].map(|of_writes| price([&here.seen, &there.seen], of_writes));
+    let [write_ns, read_ns] = prices.map(|price| price.filter(|_| inquiry.observer.plays == Plays::Messages));
+    WhatIf {
+        proposal,
+        lane: here.lane,
+        fact: fact.clone(),
+        fate: Fate::of(fact, &there.seen),
+        scenario: there.scenario.clone(),
+        refused: here.seen.successes().saturating_sub(there.seen.successes()),
+        refuses_subject: fact.request().is_some_and(|it| !there.seen.answered.contains(it)),
+        write_ns,
+        read_ns,
+    }
 }
 
 /// Judges runs by a fact of another.

@@ -1,7 +1,7 @@
 //! Finds the causes of the worst fact, and what the reader's changes did. Then it picks the two claims that say the most.
 
 use super::{
-    Claim, ClaimKind, Fact, FactKind, Fate, Findings, Question, Suspect, SuspectKind, chance,
+    Claim, ClaimKind, Fact, FactKind, Fate, Findings, Question, Suspect, SuspectKind, chance, idle_in,
     inquiry::{Inquiry, Replay, Unknown},
 };
 use alloc::{vec, vec::Vec};
@@ -26,6 +26,16 @@ pub(super) async fn find(inquiry: &Inquiry<'_>) -> Findings {
         let mut suspects = Suspect::all(inquiry.observer, scenario, lane);
         // A story has the effects of the reader's changes by themselves.
         suspects.retain(|it| inquiry.question.is_none() || !matches!(it.kind, SuspectKind::Setting(..)));
+        // An event that happened to nobody is no cause.
+        let idle = here
+            .seen
+            .trace
+            .as_ref()
+            .map(|trace| idle_in(&scenario.only_mode(lane), trace))
+            .unwrap_or_default();
+        suspects.retain(
+            |it| !matches!(it.kind, SuspectKind::Line(at, _) if idle.iter().any(|(line, _)| *line == at)),
+        );
         lanes.push(Lane { here, suspects });
     }
     let facts: Vec<Vec<Fact>> = lanes.iter().map(|lane| lane.here.seen.facts.clone()).collect();

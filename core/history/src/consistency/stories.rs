@@ -134,6 +134,8 @@ mod acknowledged_writes {
         stage.take(1, 4, op);
         assert_eq!(fates(&stage.trace()).lost.len(), 1, "w3 alone");
         stage.at(36).ack(1, 4, op);
+        assert_eq!(fates(&stage.trace()).lost.len(), 1, "its client has no “ok” yet");
+        stage.at(37).done(op);
         let lost = fates(&stage.trace()).lost;
         assert_eq!((lost.len(), lost[1].op, lost[1].at_ns), (2, op, 36_000_000));
         assert_eq!(lost[1].node, stage.node(2));

@@ -270,6 +270,17 @@ impl Trace {
         self.events.partition_point(|event| event.at_ns <= at_ns)
     }
 
+    /// The index of the event at which a node gave the "ok" that a write's client received. An "ok" that no client gets
+    /// acknowledges nothing.
+    #[doc(hidden)]
+    pub fn acknowledgement(&self, write: OpAt) -> Option<usize> {
+        let op = self.operations.get(write.at())?;
+        let first = self.events.partition_point(|event| event.at_ns < op.start_ns);
+        let own = (first..self.events_until(op.done_ns()?))
+            .filter(|at| self.events[*at].what == EventKind::Acknowledged(write));
+        own.max_by_key(|at| Some(self.events[*at].actor) == op.answered_by)
+    }
+
     /// The number of events before a read was answered. An answer can arrive at that same instant, and still be too late.
     pub fn events_until_served(&self, read: OpAt) -> Option<usize> {
         self.events.iter().rposition(|event| matches!(event.what, EventKind::Served(op) if op == read))

@@ -8,6 +8,7 @@ mod engines;
 mod failure_sets;
 mod followed_key;
 mod home_regions;
+pub mod inputs;
 mod key_counts;
 mod merging;
 mod overturned;

@@ -135,6 +135,7 @@ impl<'a> Actor<'a> {
     }
 }
 
+#[derive(Clone)]
 pub(super) struct Cast {
     /// Each is an id, its name, and that in lower case.
     names: Vec<(String, String, String)>,

@@ -17,6 +17,7 @@
 //! assert_eq!(from_text("at 10 ms n1 dies").errors[0].suggestion.as_deref(), Some("n1 crashes"));
 //! ```
 
+mod answer;
 mod cast;
 mod complete;
 mod expectation;
@@ -30,12 +31,13 @@ mod value;
 mod verbs;
 mod write;
 
+pub use answer::{answer, idle_event, reason};
 pub use complete::{Completion, Completions, completions};
 pub use expectation::{expectation, expected_results};
 pub use read::{VERSIONS, from_text, from_text_without_warnings, keys_set_by};
 pub use remark::{Fix, Remark};
 pub use verbs::{EVENTS, Event, sentence, sentence_in};
-pub use write::{revised, to_text};
+pub use write::{ChangedLine, changed_lines, lines_of, revised, to_text};
 
 use alloc::{format, string::String, vec::Vec};
 use quorate_model::{
@@ -45,7 +47,7 @@ use quorate_model::{
         preset::{self, Example},
     },
     trace::{Ended, Trace},
-    util::{Named, SECOND_NS, limit},
+    util::Named,
 };
 
 pub const MAX_CHARS: usize = 262_144;
@@ -117,7 +119,6 @@ pub fn as_changes_to(example: &'static Example, scenario: &Scenario) -> Option<S
 
 /// The fields that follow from the rest of a text. An example brings its own, except for the behaviour of a real system.
 fn derived(scenario: &Scenario, has_example: bool) -> Vec<(&'static str, String)> {
-    const RUNS_ON_NS: u64 = 2 * SECOND_NS;
     let model = ("model", default_behaviour(scenario.has_system()).id().into());
     if has_example {
         // A system that elects its leaders asks for the view of elections, which must not replace hot spots.
@@ -127,8 +128,6 @@ fn derived(scenario: &Scenario, has_example: bool) -> Vec<(&'static str, String)
         return [model].into_iter().chain(view).filter(|_| scenario.has_system()).collect();
     }
     let (cluster, experiment, layout) = (scenario.now(), scenario.experiment(), scenario.system_layout());
-    let captions = scenario.narration().captions.iter().map(|(at_ns, _)| *at_ns);
-    let last_ns = experiment.script().iter().map(|line| line.at_ns).chain(captions).max().unwrap_or(0);
     let has_sites =
         cluster.sites().len() > 1 || cluster.off().next().is_some() || cluster.scheme() != SchemeKind::Ring;
     let view = match experiment.traits().pane {
@@ -139,30 +138,15 @@ fn derived(scenario: &Scenario, has_example: bool) -> Vec<(&'static str, String)
         _ if has_sites || !layout.is_empty() => "racks",
         _ => "ring",
     };
-    let until_ns = match (last_ns + RUNS_ON_NS).min(limit::SIM_NS) {
-        ns if experiment.script().iter().any(|line| line.verb.request_options().is_some()) => ns,
-        ns if scenario.shows(Pane::Load) && ns < 60 * SECOND_NS => 180 * SECOND_NS,
-        ns if scenario.shows(Pane::Ranges) && ns < 10 * SECOND_NS => 900 * SECOND_NS,
-        ns if scenario.shows(Pane::Commit) && !limit::PAYMENT_NS.contains(&ns) => 120_000_000,
-        ns => ns,
-    };
-    let own = [model, ("show", view.into()), ("until", quantity::time_atom(until_ns.into()))];
+    let own =
+        [model, ("show", view.into()), ("until", quantity::time_atom(scenario.usual_length_ns().into()))];
     // Two schemes that go through one change of nodes differ in which keys move.
     let is_about_moves = scenario.other().is_some_and(|other| other.scheme() != cluster.scheme())
         && scenario.before().nodes() != cluster.nodes()
         && cluster.sites().len() == 1
         && !has_events(scenario);
     let keys = is_about_moves.then(|| ("keyview", "on".into()));
-    layout.into_iter().chain(patience(scenario)).chain(own).chain(keys).collect()
-}
-
-/// The client's timeout in the first setup's system. Hot spots have clients of their own.
-fn patience(scenario: &Scenario) -> Option<(&'static str, String)> {
-    let chosen = scenario.modes()[0]
-        .system
-        .as_ref()
-        .filter(|_| has_events(scenario) && !scenario.shows(Pane::Load))?;
-    Some(("timeout", chosen.client_timeout()?.into()))
+    layout.into_iter().chain(scenario.patience()).chain(own).chain(keys).collect()
 }
 
 /// The length of a text without `run for`. `fields` must have all other derived fields. A real system goes on until its failovers and
@@ -170,13 +154,8 @@ fn patience(scenario: &Scenario) -> Option<(&'static str, String)> {
 fn settled(fields: &Fields, length: String, play: Player<'_>) -> String {
     let mut fields = fields.clone();
     fields.set("until", &length);
-    let scenario = fields.parse().scenario;
-    if !scenario.has_system() || scenario.experiment().traits().pane.is_none_or(|pane| !scenario.shows(pane))
-    {
-        return length;
-    }
-    let setups = (0..Runner::setups(&scenario)).filter_map(|at| scenario.only_mode(at).unfinished(play));
-    setups.map(|it| it.until_ns).max().map_or(length, |ns| quantity::time_atom(ns.into()))
+    let settled_ns = fields.parse().scenario.settled_length_ns(play);
+    settled_ns.map_or(length, |ns| quantity::time_atom(ns.into()))
 }
 
 /// Runs a scenario, as [`play`] does.

@@ -67,7 +67,7 @@ pub static EVENTS: &[Event] = &[
     event("rebuild.member", "{member} is rebuilt", "rebuild rebuilds wiped", "It discards its data, and copies the leader’s."),
     event("add.member", "{member} joins", "add added", ""),
     event("rm.member", "{member} leaves", "remove removed decommissioned", ""),
-    event("stop.node", "{node} shuts down", "shutdown terminates", "With in-sync replicas, in MongoDB, etcd and CockroachDB, a leader hands over first. Otherwise it is like a crash."),
+    event("stop.node", "{node} shuts down", "shutdown terminates", "With in-sync replicas, in MongoDB, etcd and CockroachDB, a leader hands over first. In Galera, the node stops counting for the majority. Otherwise it is like a crash."),
     event("cancel.client", "{client} cancels", "cancel aborts", "It gives up its open requests. A write that waits for a PostgreSQL standby then succeeds."),
     event("pin.client.member", "{client} connects only to {member}", "pinned fixed address", "from then on, whoever leads"),
 ];

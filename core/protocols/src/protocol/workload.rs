@@ -7,7 +7,7 @@ use crate::{
 use alloc::{format, vec::Vec};
 
 /// Operations that a client generates itself, in addition to the scenario's script.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Workload {
     pub skew: Skew,
     /// One read request per key. These also serve as templates for writes.

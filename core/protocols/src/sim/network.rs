@@ -4,7 +4,7 @@ use alloc::{vec, vec::Vec};
 
 /// The network: decides how long each message takes and which ones are lost or duplicated. Several faults can affect the same
 /// link at once.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Network {
     actors: usize,
     latencies: Vec<(Latency, Route)>,
@@ -17,7 +17,7 @@ pub struct Network {
 }
 
 /// The link from one actor to another, in this direction only.
-#[derive(Clone, Copy, Debug, Default)]
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
 struct Link {
     latency: u16,
     cuts: u16,
@@ -26,7 +26,7 @@ struct Link {
 }
 
 /// Drops or delays a single message on a link.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, PartialEq)]
 struct SingleFault {
     from: ActorAt,
     to: ActorAt,

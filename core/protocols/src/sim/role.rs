@@ -58,7 +58,7 @@ impl Role {
 }
 
 /// Follows who leads a partition, to say which node has a role.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Casting {
     /// `None` if there is only one.
     partition: Option<PartitionId>,

@@ -41,7 +41,7 @@ pub struct World<M: Machine> {
 }
 
 /// A step of the script.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq)]
 pub enum Step {
     Ask(ActorAt, ClientRequest),
     /// A fault starts or ends.
@@ -91,7 +91,7 @@ enum Due {
 }
 
 /// An actor and its host, before the run starts.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct ActorSpec<M> {
     pub actor: Actor,
     pub machine: M,

@@ -29,6 +29,7 @@ pub(super) const RECORD: Record = Record {
     client_timeout: |_| None,
     voters: |_| None,
     has_masters: false,
+    has_replication_factor: false,
     layout: Layout::Given,
     consensus: None,
 };

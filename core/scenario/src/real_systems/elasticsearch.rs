@@ -32,6 +32,7 @@ pub(super) const RECORD: Record = Record {
     client_timeout: |_| Some("30s"),
     voters: |_| None,
     has_masters: false,
+    has_replication_factor: false,
     layout: Layout::Partitioned(|_, _| vec![("place", "awareness"), ("rf", "2"), ("level", "one")], Some(4)),
     consensus: None,
 };

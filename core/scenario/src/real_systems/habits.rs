@@ -34,6 +34,10 @@ impl SystemConfig {
         self.get("sm") == "on" && rules.elect == Elect::Safe
     }
 
+    pub(crate) fn has_replication_factor(&self) -> bool {
+        self.system().has_replication_factor()
+    }
+
     #[doc(hidden)]
     pub fn has_masters(&self) -> bool {
         self.system().has_masters()

@@ -29,6 +29,7 @@ pub(super) const RECORD: Record = Record {
     client_timeout: |_| None,
     voters: |_| None,
     has_masters: false,
+    has_replication_factor: false,
     // A run follows a single block.
     layout: Layout::Partitioned(|_, _| [("place", "hdfs"), ("level", "one")].into(), None),
     consensus: None,

@@ -35,6 +35,7 @@ pub(super) const RECORD: Record = Record {
     client_timeout: |_| Some("30s"),
     voters: |_| None,
     has_masters: false,
+    has_replication_factor: true,
     layout: Layout::Partitioned(layout, Some(4)),
     consensus: None,
 };

@@ -172,6 +172,10 @@ impl System {
         self.entry(column!(RECORDS.decider))?
     }
 
+    fn has_replication_factor(&self) -> bool {
+        self.entry(column!(RECORDS.has_replication_factor)) == Some(true)
+    }
+
     fn has_masters(&self) -> bool {
         self.entry(column!(RECORDS.has_masters)) == Some(true)
     }

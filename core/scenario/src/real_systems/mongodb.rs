@@ -32,6 +32,7 @@ pub(super) const RECORD: Record = Record {
     client_timeout: |_| Some("20s"),
     voters: |_| Some(Voters::Members),
     has_masters: false,
+    has_replication_factor: false,
     layout: Layout::Whole,
     consensus: None,
 };

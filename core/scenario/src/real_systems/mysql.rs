@@ -51,6 +51,7 @@ pub(super) const RECORD: Record = Record {
     client_timeout: record::sql_timeout,
     voters: |_| None,
     has_masters: false,
+    has_replication_factor: false,
     layout: Layout::Whole,
     consensus: None,
 };

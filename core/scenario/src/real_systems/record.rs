@@ -43,6 +43,8 @@ pub(super) struct Record {
     pub(super) voters: fn(&SystemConfig) -> Option<Voters>,
     /// True if the masters of all shards decide together.
     pub(super) has_masters: bool,
+    /// True if a replication factor chooses how many of its nodes have the partition of a run. Otherwise all have it.
+    pub(super) has_replication_factor: bool,
     pub(super) layout: Layout,
     /// Set if its servers run Raft, Paxos or Zab.
     pub(super) consensus: Option<Consensus>,
@@ -98,6 +100,7 @@ impl Record {
             client_timeout: |_| None,
             voters: |_| None,
             has_masters: false,
+            has_replication_factor: false,
             layout,
             consensus: Some(consensus),
         }

@@ -120,6 +120,7 @@ pub(super) const RECORD: Record = Record {
     client_timeout,
     voters: |chosen| (chosen.get("sen") == "together").then_some(Voters::Sentinels),
     has_masters: false,
+    has_replication_factor: false,
     layout: Layout::Whole,
     consensus: None,
 };
@@ -140,6 +141,7 @@ pub(super) const CLUSTER_RECORD: Record = Record {
     client_timeout,
     voters: |_| None,
     has_masters: true,
+    has_replication_factor: false,
     layout: Layout::Partitioned(layout, Some(6)),
     consensus: None,
 };
@@ -160,6 +162,7 @@ pub(super) const VALKEY_RECORD: Record = Record {
     client_timeout,
     voters: |chosen| (chosen.get("sen") == "together").then_some(Voters::Sentinels),
     has_masters: false,
+    has_replication_factor: false,
     layout: Layout::Whole,
     consensus: None,
 };

@@ -48,7 +48,7 @@ impl ScriptLine {
         }
         match replication {
             Replication::Single | Replication::Leader => None,
-            _ if matches!(self.verb, Verb::Stop(_) | Verb::Cancel(_) | Verb::Pin(..)) => {
+            _ if matches!(self.verb, Verb::Cancel(_) | Verb::Pin(..)) => {
                 Some("needs one leader with followers".into())
             }
             Replication::Leaderless => Some(format!("needs a leader: {}", self.verb.needs_leader()?)),

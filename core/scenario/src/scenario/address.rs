@@ -268,8 +268,8 @@ impl Reader {
     }
 
     fn read(&mut self, fields: &[Field<'_>], scenario: &mut Scenario, setting: &Setting, variant: &str) {
-        let value = value_of(fields, &format!("{}{variant}", setting.key));
-        if let Some(Err(problem)) = value.map(|value| setting.read(scenario, variant, value)) {
+        let field = fields.iter().find(|(key, _)| key.strip_prefix(setting.key) == Some(variant));
+        if let Some(Err(problem)) = field.map(|(_, value)| setting.read(scenario, variant, value)) {
             self.report(problem);
         }
     }

@@ -59,6 +59,8 @@ pub struct Experiment {
     pub(crate) until_ns: u64,
     /// The simulated time shown on the page. `None` means the end of the run.
     pub(crate) at_ns: Option<u64>,
+    /// Settings that the author has written although they have their default.
+    pub(crate) stated: Vec<super::Mention>,
 }
 
 const MS: u64 = 1_000_000;
@@ -99,6 +101,7 @@ impl Experiment {
             script: Vec::new(),
             until_ns: 2_000 * MS,
             at_ns: None,
+            stated: Vec::new(),
         }
     }
 
@@ -296,14 +299,7 @@ impl Experiment {
     /// Why a line is ignored. Doesn't cover the reasons that [`member_plan`](Self::member_plan) reports.
     #[doc(hidden)]
     pub fn why_ignored(&self, line: &ScriptLine, cluster: &Cluster) -> Option<String> {
-        let is_real_stop = matches!(line.verb, Verb::Stop(_))
-            && self.traits().has_elections
-            && self.modes[0].system.is_some();
-        line.why_ignored(
-            cluster,
-            self.until_ns,
-            if is_real_stop { Replication::Leader } else { self.replication },
-        )
+        line.why_ignored(cluster, self.until_ns, self.replication)
     }
 
     /// Sets the number of modes. New modes are copies of the first.

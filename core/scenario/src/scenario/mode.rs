@@ -77,6 +77,16 @@ impl Mode {
         })
     }
 
+    /// True if the reader has replaced a rule of the real system: `differs` is true of the system's mode and this one.
+    #[doc(hidden)]
+    pub fn overrules(&self, differs: fn(&Mode, &Mode) -> bool) -> bool {
+        self.system.as_ref().is_some_and(|chosen| {
+            let mut mode = Mode::START;
+            mode.choose(chosen.clone());
+            differs(&mode, self)
+        })
+    }
+
     /// True if a leader that was replaced during a pause steps down only after a while in the real system. Before
     /// [`Behaviour::V4`], the simulated one does so at once.
     pub fn real_leader_steps_down_late(&self) -> bool {

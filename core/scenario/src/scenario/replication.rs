@@ -4,7 +4,7 @@
 //! can't fall into a branch that was meant for another.
 
 use super::{Family, Pane};
-use crate::protocol::consensus::Algorithm;
+use crate::{protocol::consensus::Algorithm, trace::OpKind};
 use strum::{IntoStaticStr, VariantArray};
 
 /// The method that keeps replicas in sync.
@@ -56,6 +56,17 @@ impl Replication {
             Replication::Raft => Some(Algorithm::Raft),
             Replication::Paxos => Some(Algorithm::Paxos),
             Replication::Zab => Some(Algorithm::Zab),
+        }
+    }
+
+    /// True if a request of this kind can have a consistency level of its own.
+    #[doc(hidden)]
+    pub const fn takes_level(self, kind: OpKind) -> bool {
+        match self {
+            Replication::Leaderless => true,
+            // A low level lets any server answer from its own data.
+            Replication::Paxos | Replication::Zab => !kind.is_write(),
+            Replication::Single | Replication::Leader | Replication::Multi | Replication::Raft => false,
         }
     }
 

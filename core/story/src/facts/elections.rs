@@ -131,5 +131,13 @@ fn uncommitted(elections: &Elections, write: &Write) -> Fact {
         (certain_ns.unwrap_or(trace.end_ns).max(write.at_ns), winner.filter(|_| is_overwritten));
     let has_failed = trace.operation(write.op).outcome != Outcome::Ok;
     let kind = if has_failed { FactKind::Unanswered } else { FactKind::Failover };
-    Fact::at_time(trace, at_ns, Point::Uncommitted { write: write.op, winner, is_overwritten }, Some(kind))
+    let attempts = || elections.writes.iter().filter(|it| it.op == write.op);
+    let attempt = attempts().position(|it| it.position == write.position).filter(|_| attempts().count() > 1);
+    let attempt = attempt.map(|at| at as u32);
+    Fact::at_time(
+        trace,
+        at_ns,
+        Point::Uncommitted { write: write.op, attempt, winner, is_overwritten },
+        Some(kind),
+    )
 }

@@ -1,5 +1,6 @@
 //! What a story can be about.
 
+use crate::Attempt;
 use quorate_causes::causes::FactKind;
 use quorate_model::{
     consistency::{Guarantee, LossReason},
@@ -78,6 +79,7 @@ pub enum Point {
     /// A leader takes a write that is never committed. `winner` gets its place in the log.
     Uncommitted {
         write: OpAt,
+        attempt: Attempt,
         winner: Option<OpAt>,
         is_overwritten: bool,
     },

@@ -126,7 +126,7 @@ fn reused_id(names: Names<'_>, lost: OpAt) -> Option<String> {
 
 /// The node that said "ok", and when.
 fn acknowledgement(story: &Story, write: OpAt) -> Option<(ActorAt, u64)> {
-    let event = story.trace().events.iter().find(|event| event.what == EventKind::Acknowledged(write))?;
+    let event = story.trace().events[story.trace().acknowledgement(write)?];
     Some((event.actor, event.at_ns))
 }
 
@@ -166,9 +166,7 @@ fn of_log(names: Names<'_>, write: OpAt, node: ActorAt, why: LossReason) -> Stri
             names.actor(node),
             names.leader()
         );
-        let is_late = story.trace().operation(write).end_ns.is_some_and(|ns| ns < ok_ns);
-        return with(story, first, clause)
-            + if is_late { " The client had given up before that." } else { "" };
+        return with(story, first, clause);
     }
     let stop =
         story.evidence().fatal_crash(write, story.fact.at_ns).filter(|(stopped, _)| *stopped == leader);

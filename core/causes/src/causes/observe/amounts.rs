@@ -1,7 +1,7 @@
 //! The observers of the views without messages. Their facts are amounts at the end of the run.
 
 use super::{Observation, Observer, Plays};
-use crate::causes::{Fact, FactKind};
+use crate::causes::{Fact, FactKind, Overload};
 use alloc::{
     string::{String, ToString},
     vec,
@@ -70,7 +70,24 @@ fn hot_spot(scenario: &Scenario, case: usize) -> Option<Observation> {
         (FactKind::Unanswered, run.failed as u64),
         (FactKind::Behind, if lag_s >= 1.0 { (lag_s * SECOND_NS) as u64 } else { 0 }),
     ];
-    Some(observation(amounts, run.until_ns, LoadRun::work(scenario) / 4))
+    Some(Observation {
+        overload: overload(&run),
+        ..observation(amounts, run.until_ns, LoadRun::work(scenario) / 4)
+    })
+}
+
+/// A load that is shown as more than 100%.
+const OVERLOAD: f64 = 1.005;
+
+/// The first period in which a node is overloaded.
+fn overload(run: &LoadRun) -> Option<Overload> {
+    let first = run.samples.iter().position(|sample| sample.peak_load() >= OVERLOAD)?;
+    let node = run.samples[first].busiest();
+    let length =
+        run.samples[first..].iter().take_while(|sample| sample.nodes[node].load() >= OVERLOAD).count();
+    let [from_ns, to_ns] =
+        [first, first + length].map(|at| run.until_ns * at as u64 / run.samples.len() as u64);
+    Some(Overload { node: run.servers[node].id, from_ns, to_ns })
 }
 
 fn payment(scenario: &Scenario, lane: usize) -> Option<Observation> {

@@ -9,7 +9,7 @@ pub use record::requests;
 pub(super) use record::{operation, stored};
 pub use traces::{LEADERS, RAFT, TIMELINE};
 
-use super::{Fact, Request};
+use super::{Doubt, Fact, Overload, Request};
 use crate::causes::FactKind;
 use alloc::{string::String, vec::Vec};
 use quorate_model::{
@@ -52,6 +52,10 @@ pub struct Observation {
     pub(super) answered: Vec<Request>,
     /// The kinds of facts that the run was sure to show, had they happened.
     pub(super) tested: Vec<FactKind>,
+    /// The kinds of facts that the run didn't put to the test, each with the reason.
+    pub(super) doubts: Vec<(FactKind, Doubt)>,
+    /// The first node that was overloaded at some time.
+    pub(super) overload: Option<Overload>,
     /// An amount that differs by at most this much counts as the same.
     pub(super) noise: u64,
     /// The work that this took, in steps of a [`Pace`](quorate_model::util::Pace).
@@ -61,7 +65,8 @@ pub struct Observation {
 impl Observation {
     fn new(mut facts: Vec<Fact>, steps: u64) -> Self {
         facts.order_by_key(|fact| (fact.kind.rank(), fact.at_ns));
-        Observation { facts, trace: None, answered: Vec::new(), tested: Vec::new(), noise: 0, steps }
+        let (answered, tested, doubts) = (Vec::new(), Vec::new(), Vec::new());
+        Observation { facts, trace: None, answered, tested, doubts, overload: None, noise: 0, steps }
     }
 
     /// The number of requests that get an "ok".

@@ -1,7 +1,7 @@
 //! Collects the facts of a trace that all protocols have, and the events that show them.
 
 use super::Observation;
-use crate::causes::{Fact, FactKind, Request, Step, StepKind, Subject};
+use crate::causes::{Doubt, Fact, FactKind, Request, Step, StepKind, Subject, instead::request};
 use alloc::vec::Vec;
 use quorate_model::{
     consistency::{Guarantee, Untested, Verdict},
@@ -53,14 +53,19 @@ pub(super) struct Record<'a> {
     requests: Vec<(OpAt, Request)>,
     facts: Vec<Fact>,
     tested: Vec<FactKind>,
+    doubts: Vec<(FactKind, Doubt)>,
 }
 
 impl<'a> Record<'a> {
     /// Starts with the requests that got no "ok". `None` if the run didn't reach its end.
     pub(super) fn new(scenario: &Scenario, trace: &'a Trace) -> Option<Self> {
         let requests = requests(scenario, trace).into_iter().map(|(op, _, request)| (op, request)).collect();
-        let mut record = Record { trace, requests, facts: Vec::new(), tested: [FactKind::Unanswered].into() };
+        let (facts, tested, doubts) = (Vec::new(), [FactKind::Unanswered].into(), Vec::new());
+        let mut record = Record { trace, requests, facts, tested, doubts };
         record.tested.extend(Untested::gap_in_model(trace).is_none().then_some(FactKind::Lost));
+        // A cluster that refuses all writes has been asked, and has lost none.
+        let unwritten = trace.operations.iter().all(|op| !op.kind.is_write()).then_some(Untested::NoWrites);
+        record.doubt(FactKind::Lost, unwritten.or(Untested::gap_in_model(trace)).map(Doubt::Untested));
         // Only the partitions that clients use are simulated, and a node outside them may have led another.
         let is_unseen = |event: &Event| {
             matches!(event.what, EventKind::Killed | EventKind::Crashed)
@@ -69,16 +74,30 @@ impl<'a> Record<'a> {
                 && trace.replicas.iter().all(|(_, nodes)| !nodes.contains(&event.actor))
         };
         let has_leaders = trace.keeps == StorageKind::Log && !trace.has_pipeline;
-        record
-            .tested
-            .extend((has_leaders && !trace.events.iter().any(is_unseen)).then_some(FactKind::Failover));
+        let has_unseen = has_leaders && trace.events.iter().any(is_unseen);
+        record.tested.extend((has_leaders && !has_unseen).then_some(FactKind::Failover));
+        record.doubt(FactKind::Failover, has_unseen.then_some(Doubt::OtherPartitions));
+        record.add_unanswered();
+        (trace.ended == Ended::Until).then_some(record)
+    }
+
+    fn doubt(&mut self, kind: FactKind, doubt: Option<Doubt>) {
+        self.doubts.extend(doubt.map(|doubt| (kind, doubt)));
+    }
+
+    /// A request that waits at the end has failed if it has waited for longer than any other took. Until then, it is open.
+    /// Generated requests never stop, so some of those are always open.
+    fn add_unanswered(&mut self) {
+        let trace = self.trace;
         let longest_ns = trace.operations.iter().filter_map(|op| Some(op.done_ns()? - op.start_ns)).max();
-        for (at, op) in (0..).zip(&trace.operations).filter(|(_, op)| op.outcome != Outcome::Ok) {
+        for (at, op) in (0..).map(OpAt).zip(&trace.operations).filter(|(_, op)| op.outcome != Outcome::Ok) {
             if op.end_ns.is_some() || op.start_ns + longest_ns.unwrap_or(0) < trace.end_ns {
-                record.add_request(FactKind::Unanswered, OpAt(at), op.end_ns.unwrap_or(trace.end_ns));
+                self.add_request(FactKind::Unanswered, at, op.end_ns.unwrap_or(trace.end_ns));
+            } else if self.requests.iter().any(|(other, _)| *other == at) {
+                self.doubt(FactKind::Unanswered, Some(Doubt::Waiting(request(trace, at))));
             }
         }
-        (trace.ended == Ended::Until).then_some(record)
+        self.doubt(FactKind::Unanswered, trace.operations.is_empty().then_some(Doubt::NoRequests));
     }
 
     pub(super) fn add(&mut self, fact: Fact) {
@@ -105,6 +124,17 @@ impl<'a> Record<'a> {
     pub(super) fn add_verdicts(&mut self, verdicts: &[Verdict]) {
         self.tested
             .extend(verdicts.iter().filter(|it| it.is_ok().is_some()).map(|it| FactKind::Broken(it.rule)));
+        for verdict in verdicts {
+            let undecided = verdict.is_ok().is_none().then(|| Doubt::Undecided(verdict.sentence.clone()));
+            let untested = verdict.untested.or_else(|| verdict.rule.untested_by(self.trace));
+            self.doubt(FactKind::Broken(verdict.rule), untested.map(Doubt::Untested).or(undecided));
+        }
+        for rule in Guarantee::all().filter(|rule| verdicts.iter().all(|it| it.rule != *rule)) {
+            let unsent = rule
+                .untested_by(self.trace)
+                .filter(|it| matches!(it, Untested::NoReads | Untested::NoWrites));
+            self.doubt(FactKind::Broken(rule), unsent.map(Doubt::Untested));
+        }
         let has_lost = self.facts.iter().any(|fact| fact.kind == FactKind::Lost);
         for verdict in verdicts.iter().filter(|it| !has_lost || it.rule != Guarantee::AcknowledgedKept) {
             let Some(violation) = verdict.violation() else { continue };
@@ -157,6 +187,7 @@ impl<'a> Record<'a> {
         Observation {
             answered,
             tested: self.tested,
+            doubts: self.doubts,
             ..Observation::new(self.facts, weight * self.trace.steps)
         }
     }

@@ -28,7 +28,7 @@ pub struct Fates {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Lost {
     pub op: OpAt,
-    /// Time of the first acknowledgement, if there was one.
+    /// When a node gave the "ok" that the client received, if it received one.
     pub acknowledged_ns: Option<u64>,
     /// Time of the loss.
     pub at_ns: u64,

@@ -66,7 +66,11 @@ impl Fold<'_> {
                     self.review_all(partition, event);
                 }
             }
-            EventKind::Acknowledged(op) => self.acknowledge(op, event),
+            EventKind::Acknowledged(op)
+                if self.trace.acknowledgement(op) == Some(self.moment.event_count() - 1) =>
+            {
+                self.acknowledge(op, event);
+            }
             EventKind::Returned(op) if self.trace.operation(op).outcome == Outcome::Ok => {
                 self.acknowledge(op, event);
             }

@@ -6,7 +6,7 @@
 
 use super::{Fates, HeldVersions, LossReason, Lost, held_versions::are_older};
 use crate::{
-    trace::{ActorAt, EventKind, OpAt, Operation, Trace, VersionAt},
+    trace::{ActorAt, OpAt, Operation, Trace, VersionAt},
     util::OrderBy,
 };
 use alloc::{vec, vec::Vec};
@@ -49,14 +49,11 @@ fn lost(trace: &Trace, held: &HeldVersions, version: VersionAt, acknowledged_ns:
     }
 }
 
-/// The acknowledged writes, each with the time of its first acknowledgement.
+/// The writes whose clients got an "ok", each with the time at which it was given.
 fn acknowledged(trace: &Trace) -> Vec<(OpAt, u64)> {
-    let mut first: Vec<Option<u64>> = trace.operations.iter().map(Operation::done_ns).collect();
-    for event in trace.events.iter().rev() {
-        if let EventKind::Acknowledged(op) = event.what {
-            first[op.at()] = Some(event.at_ns);
-        }
-    }
-    let writes = (0..).map(OpAt).zip(first).filter(|(op, _)| trace.operation(*op).kind.is_write());
-    writes.filter_map(|(op, first)| Some((op, first?))).collect()
+    let writes = (0..).map(OpAt).zip(&trace.operations).filter(|(_, op)| op.kind.is_write());
+    let given_ns = |at: OpAt, op: &Operation| {
+        trace.acknowledgement(at).map(|it| trace.events[it].at_ns).or(op.done_ns())
+    };
+    writes.filter_map(|(at, op)| Some((at, given_ns(at, op)?))).collect()
 }

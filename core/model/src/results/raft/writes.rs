@@ -12,7 +12,7 @@ use crate::{
 };
 use alloc::{rc::Rc, vec::Vec};
 
-/// The first acknowledgement of a write.
+/// The acknowledgement that the client of a write received.
 struct Acknowledgement {
     op: OpAt,
     at_ns: u64,
@@ -182,7 +182,7 @@ impl ConsensusRun {
             // A compare-and-set that didn't match has changed nothing that could be lost.
             if let EventKind::Acknowledged(op) = happened.what
                 && self.trace.operation(op).matched
-                && all.iter().all(|earlier| earlier.op != op)
+                && self.trace.acknowledgement(op) == Some(event as usize)
                 && let Some(server) = self.server(happened.actor)
             {
                 let (at_ns, index) = (happened.at_ns, self.commit_index(op));

@@ -1,15 +1,24 @@
 //! Gives each partition a group of its own, for the protocols that know only one partition.
 
-use super::{ReplicaPlacement, WorldBuilder, leader::members};
+use super::{Plan, ReplicaPlacement, WorldBuilder, leader::members};
 use crate::{
     protocol::leader_follower::Members,
     sim::{Groups, Machine, Network, Step, World},
     trace::{Actor, ActorAt},
+    util::PartitionId,
 };
 use alloc::{string::String, vec::Vec};
 
 /// Steps with their times, in nanoseconds.
 type Script = Vec<(u64, Step)>;
+
+#[derive(PartialEq)]
+pub(crate) struct Grouped<S> {
+    /// Each group's partition, and its nodes if a placement has chosen them.
+    partitions: Vec<(PartitionId, Option<Vec<ActorAt>>)>,
+    /// The protocol's setup for each group.
+    pub(super) setups: Vec<S>,
+}
 
 impl WorldBuilder<'_> {
     /// Reads the script, and returns it with the groups that its keys use. The followed key's group is the first.
@@ -22,24 +31,32 @@ impl WorldBuilder<'_> {
         Ok((script, self.used_partitions.iter().map(|partition| members(self, *partition)).collect()))
     }
 
-    /// Like [`world`](Self::world). `machine` creates an actor's machine for the group with this index, if it has a part in it.
-    pub(super) fn world_of_groups<M: Machine>(
+    /// `setups` has one for each group.
+    pub(super) fn plan_of_groups<S>(
         self,
-        network: Network,
-        script: Script,
+        (network, script): (Network, Script),
         groups: Vec<Members>,
-        machine: impl Fn(usize, ActorAt, Actor) -> Option<M>,
+        setups: Vec<S>,
+    ) -> Plan<Grouped<S>> {
+        let placed = |group: Members| (group.partition, self.placement.is_some().then_some(group.nodes));
+        let partitions = groups.into_iter().map(placed).collect();
+        self.plan(network, script, Grouped { partitions, setups })
+    }
+}
+
+impl<S> Plan<Grouped<S>> {
+    /// The simulated cluster at time 0. `machine` creates an actor's machine for a group, if it has a part in it.
+    pub(super) fn world<M: Machine>(
+        self,
+        machine: impl Fn(&S, ActorAt, Actor) -> Option<M>,
     ) -> World<Groups<M>> {
-        let is_sharded = self.placement.is_some();
-        let mut world = self.world(network, script, |me, actor| {
-            Groups::new(
-                groups.iter().enumerate().map(|(at, group)| (group.partition, machine(at, me, actor))),
-            )
+        let Plan { stage, protocol: Grouped { partitions, setups } } = self;
+        let mut world = stage.world(|me, actor| {
+            let groups = partitions.iter().zip(&setups);
+            Groups::new(groups.map(|((partition, _), setup)| (*partition, machine(setup, me, actor))))
         });
-        if is_sharded {
-            world.trace_mut().groups =
-                groups.into_iter().map(|group| (group.partition, group.nodes)).collect();
-        }
+        world.trace_mut().groups =
+            partitions.into_iter().filter_map(|(partition, nodes)| Some((partition, nodes?))).collect();
         world
     }
 }

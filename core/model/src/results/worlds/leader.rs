@@ -1,10 +1,10 @@
 //! Sets up a simulated cluster with leaders and followers.
 
-use super::{ReplicaPlacement, Schedule, WorldBuilder};
+use super::{Plan, ReplicaPlacement, Schedule, WorldBuilder};
 use crate::{
     failure_detector::Detector,
-    protocol::Behaviour,
     protocol::leader_follower::{Bug, InSyncRules, LeaderFollower, Members, Quirks, Rules, Setup, Waits},
+    protocol::{Behaviour, Workload},
     real_systems::SystemConfig,
     scenario::{Mode, Scenario, SchemeKind, Verb},
     sim::{Fault, Network, Peer, Step, World},
@@ -14,12 +14,14 @@ use crate::{
 use alloc::{rc::Rc, string::String, vec::Vec};
 use core::cmp::Reverse;
 
-/// Builds the simulated cluster at time 0. On failure, returns a message to show to the user.
-pub(crate) fn leader_world(
-    scenario: &Scenario,
-    mode: &Mode,
-    bug: Option<Bug>,
-) -> Result<World<LeaderFollower>, String> {
+#[derive(PartialEq)]
+pub(crate) struct Leader {
+    setup: Setup,
+    workload: Option<Rc<Workload>>,
+}
+
+/// On failure, returns a message to show to the user.
+pub(crate) fn leader_plan(scenario: &Scenario, mode: &Mode) -> Result<Plan<Leader>, String> {
     let (ref rules, of_system) = mode.quirks(scenario.experiment().behaviour());
     let script = scenario.experiment().script();
     let voters = scenario.voters(mode);
@@ -32,11 +34,12 @@ pub(crate) fn leader_world(
     if scenario.now().scheme() != SchemeKind::Ring || scenario.experiment().is_sharded() {
         builder.placement = Some(ReplicaPlacement::new(scenario, &[])?);
     }
+    builder.copies = scenario.unplaced_copies();
     let Schedule { mut script, workload } = builder.schedule()?;
     let network = builder.network()?;
     let quirks = in_this_cluster(&of_system, &builder, mode);
     side_with_masters(&builder, &quirks.shards, &mut script);
-    let mut setup = Setup { bug, ..setup(&builder, rules, quirks, &network) };
+    let mut setup = setup(&builder, rules, quirks, &network);
     for group in &mut setup.groups {
         // The highest priority leads first, unless the reader has chosen a member that can lead.
         let first = builder.scenario.experiment().first_leader().and_then(|id| builder.node(id));
@@ -45,14 +48,25 @@ pub(crate) fn leader_world(
             Reverse((priority > 0 && Some(*node) == first && !setup.quirks.priorities.is_empty(), priority))
         });
     }
-    let setup = Rc::new(setup);
+    Ok(builder.plan(network, script, Leader { setup, workload }))
+}
+
+/// Builds the simulated cluster at time 0. On failure, returns a message to show to the user.
+pub(crate) fn leader_world(
+    scenario: &Scenario,
+    mode: &Mode,
+    bug: Option<Bug>,
+) -> Result<World<LeaderFollower>, String> {
+    let Plan { stage, protocol: Leader { setup, workload } } = leader_plan(scenario, mode)?;
+    let setup = Rc::new(Setup { bug, ..setup });
     let quirks = &setup.quirks;
     let machine = |me: ActorAt, actor: Actor| LeaderFollower::of(actor, me, &setup, workload.clone());
-    let is_everywhere = builder.placement.is_none() && quirks.arbiter.is_none();
-    let mut world = builder.world(network, script, machine).with_connections(quirks.connection_ns);
+    let has_all_nodes = setup.groups[0].nodes.len() == scenario.now().nodes().len();
+    let is_everywhere = !stage.is_placed && has_all_nodes && quirks.arbiter.is_none();
+    let mut world = stage.world(machine).with_connections(quirks.connection_ns);
     world.trace_mut().real_leader_steps_down_late =
         mode.real_leader_steps_down_late() && quirks.demotion_ns.is_none();
-    world.trace_mut().has_pipeline = rules.pipeline.is_some();
+    world.trace_mut().has_pipeline = setup.rules.pipeline.is_some();
     if !is_everywhere {
         let with_data = |group: &Members| {
             group.nodes.iter().copied().filter(|node| Some(*node) != quirks.arbiter).collect()
@@ -161,7 +175,7 @@ pub(super) fn members(builder: &WorldBuilder<'_>, partition: usize) -> Members {
                 builder.scenario.now().nodes().iter().map(|node| node.id).filter(|id| Some(*id) != first);
             let mut ids: Vec<NodeId> = first.into_iter().chain(others).collect();
             ids.order_by_key(|id| builder.plan.starts_outside(*id));
-            ids.into_iter().filter_map(|id| builder.node(id)).collect()
+            ids.into_iter().take(builder.copies).filter_map(|id| builder.node(id)).collect()
         }
         Some(ReplicaPlacement { layout, .. }) => {
             let places = layout.table().replicas(partition).iter();

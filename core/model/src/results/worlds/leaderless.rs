@@ -1,8 +1,11 @@
 //! Sets up a simulated cluster with leaderless replication.
 
-use super::{ReplicaPlacement, Schedule, WorldBuilder};
+use super::{Plan, ReplicaPlacement, Schedule, WorldBuilder};
 use crate::{
-    protocol::leaderless::{Bug, Group, Leaderless, Rules, Setup, Speculate},
+    protocol::{
+        Workload,
+        leaderless::{Bug, Group, Leaderless, Rules, Setup, Speculate},
+    },
     quorum::Level,
     scenario::{Node, Scenario, SchemeKind, Verb},
     sim::{Fate, Network, World},
@@ -12,48 +15,50 @@ use crate::{
 };
 use alloc::{format, rc::Rc, string::String, vec::Vec};
 
+#[derive(PartialEq)]
+pub(crate) struct WithoutLeader {
+    setup: Setup,
+    workload: Option<Rc<Workload>>,
+}
+
+/// On failure, returns a message to show to the user.
+pub(crate) fn leaderless_plan(scenario: &Scenario, rules: &Rules) -> Result<Plan<WithoutLeader>, String> {
+    check_levels(scenario, rules)?;
+    let mut builder = WorldBuilder::new(scenario, None)?.with_monitor_for_changes();
+    // On a ring, a node that joins later splits existing ranges. So we derive the partitions from the tokens of all nodes,
+    // including those that haven't joined yet.
+    let absent = if scenario.now().scheme() == SchemeKind::Ring { Vec::new() } else { newcomers(&builder) };
+    builder.placement = Some(ReplicaPlacement::new(scenario, &absent)?);
+    let Schedule { script, workload } = builder.schedule()?;
+    let network = builder.network()?;
+    let mut setup = setup(&builder, rules, &network)?;
+    // A level takes the place of its count.
+    if rules.write_level.is_some() {
+        setup.rules.w = Rules::DEFAULT.w;
+    }
+    if rules.read_level.is_some() {
+        setup.rules.r = Rules::DEFAULT.r;
+    }
+    Ok(builder.plan(network, script, WithoutLeader { setup, workload }))
+}
+
 /// Builds the simulated cluster at time 0. On failure, returns a message to show to the user.
 pub(crate) fn leaderless_world(
     scenario: &Scenario,
     rules: &Rules,
     bug: Option<Bug>,
 ) -> Result<World<Leaderless>, String> {
-    let LeaderlessWorld { builder, schedule, network, setup } = LeaderlessWorld::new(scenario, rules)?;
+    let Plan { stage, protocol: WithoutLeader { setup, workload } } = leaderless_plan(scenario, rules)?;
     let setup = Rc::new(Setup { bug, ..setup });
-    let machine = |me: ActorAt, actor: Actor| match actor {
+    let mut world = stage.world(|me, actor| match actor {
         Actor::Node(_) => Leaderless::node(&setup, me),
-        Actor::Client(_) => Leaderless::client(&setup, me, schedule.workload.clone()),
+        Actor::Client(_) => Leaderless::client(&setup, me, workload.clone()),
         Actor::Monitor => Leaderless::monitor(&setup, me),
-    };
-    let mut world = builder.world(network, schedule.script, machine);
+    });
     world.trace_mut().replicas =
         setup.groups.iter().map(|group| (group.partition, group.nodes.clone())).collect();
-    world.trace_mut().has_vectors = rules.conflict == Conflict::Vectors;
+    world.trace_mut().has_vectors = setup.rules.conflict == Conflict::Vectors;
     Ok(world)
-}
-
-/// The parts of a simulated leaderless cluster, kept together so that tests can inspect the setup.
-struct LeaderlessWorld<'a> {
-    builder: WorldBuilder<'a>,
-    schedule: Schedule,
-    network: Network,
-    setup: Setup,
-}
-
-impl<'a> LeaderlessWorld<'a> {
-    fn new(scenario: &'a Scenario, rules: &Rules) -> Result<Self, String> {
-        check_levels(scenario, rules)?;
-        let mut builder = WorldBuilder::new(scenario, None)?.with_monitor_for_changes();
-        // On a ring, a node that joins later splits existing ranges. So we derive the partitions from the tokens of all nodes,
-        // including those that haven't joined yet.
-        let absent =
-            if scenario.now().scheme() == SchemeKind::Ring { Vec::new() } else { newcomers(&builder) };
-        builder.placement = Some(ReplicaPlacement::new(scenario, &absent)?);
-        let schedule = builder.schedule()?;
-        let network = builder.network()?;
-        let setup = setup(&builder, rules, &network)?;
-        Ok(LeaderlessWorld { builder, schedule, network, setup })
-    }
 }
 
 /// Refuses levels that make sense only with a leader, and `any` for reads.
@@ -278,7 +283,7 @@ mod tests {
         let parsed = parse(&format!("v=1&repl=leaderless&{fields}"));
         assert_eq!(parsed.problems, vec![], "{fields}");
         let rules = parsed.scenario.modes()[0].quorum.clone();
-        LeaderlessWorld::new(&parsed.scenario, &rules).map(|world| world.setup)
+        leaderless_plan(&parsed.scenario, &rules).map(|plan| plan.protocol.setup)
     }
 
     fn ids(actors: &[ActorAt]) -> Vec<u16> {

@@ -8,13 +8,14 @@ mod leaderless;
 mod multi_leader;
 mod raft;
 mod script;
+mod stage;
 
 use crate::results::{placement::PartitionLayout, ring_cache::ClusterRing};
 use crate::{
     protocol::{Behaviour, Roster, Workload},
     scenario::{Keys, Load, MemberChange, MemberPlan, RequestOptions, Scenario},
-    sim::{ActorSpec, ClientRequest, Latency, Machine, Network, Peer, Route, Step, World},
-    trace::{Actor, ActorAt, EventKind, OpKind, Standing, TextAt, Texts},
+    sim::{ActorSpec, ClientRequest, Latency, Network, Peer, Route, Step},
+    trace::{Actor, ActorAt, OpKind, TextAt, Texts},
     util::{ClientId, NodeId, PartitionId, Unit, limit},
     workload::{SALE_KEYS, Skew},
 };
@@ -26,10 +27,12 @@ use alloc::{
     vec::Vec,
 };
 
-pub(crate) use leader::leader_world;
-pub(crate) use leaderless::leaderless_world;
-pub(crate) use multi_leader::multi_leader_world;
-pub(crate) use raft::raft_world;
+pub(crate) use leader::{leader_plan, leader_world};
+pub(crate) use leaderless::{leaderless_plan, leaderless_world};
+pub(crate) use multi_leader::{multi_leader_plan, multi_leader_world};
+pub(crate) use raft::{raft_plan, raft_world};
+pub(crate) use stage::Plan;
+use stage::Stage;
 
 /// Collects the parts of a simulated cluster. Call [`schedule`](Self::schedule) before reading `used_partitions` or `texts`.
 struct WorldBuilder<'a> {
@@ -44,6 +47,8 @@ struct WorldBuilder<'a> {
     /// The first key that was used in each of these partitions.
     first_keys: Vec<String>,
     plan: MemberPlan,
+    /// The most nodes that hold the single partition, if there is no placement.
+    copies: usize,
 }
 
 /// The nodes that hold each partition, and the ring that this layout was derived from.
@@ -96,6 +101,7 @@ impl<'a> WorldBuilder<'a> {
             used_partitions: Vec::new(),
             first_keys: Vec::new(),
             plan: experiment.member_plan(cluster),
+            copies: cluster.nodes().len(),
         })
     }
 
@@ -154,41 +160,29 @@ impl<'a> WorldBuilder<'a> {
         Ok(Schedule { script, workload })
     }
 
-    /// Builds the simulated cluster at time 0. `machine` creates the state machine of each actor.
-    fn world<M: Machine>(
-        self,
-        network: Network,
-        script: Vec<(u64, Step)>,
-        mut machine: impl FnMut(ActorAt, Actor) -> M,
-    ) -> World<M> {
+    fn plan<P>(self, network: Network, script: Vec<(u64, Step)>, protocol: P) -> Plan<P> {
         let experiment = self.scenario.experiment();
-        let cast = self.actors.iter().enumerate().map(|(at, actor)| {
+        let host = |&actor: &Actor| {
             let (disk_ns, skew_ns, drift_ppm) = match actor {
                 Actor::Node(id) => {
-                    let skew_ns = experiment.skew_ns(Peer::Node(*id));
-                    (experiment.disk_ns(*id), skew_ns, experiment.drift_ppm(*id))
+                    (experiment.disk_ns(id), experiment.skew_ns(Peer::Node(id)), experiment.drift_ppm(id))
                 }
-                Actor::Client(id) => (0, experiment.skew_ns(Peer::Client(*id)), 0),
+                Actor::Client(id) => (0, experiment.skew_ns(Peer::Client(id)), 0),
                 Actor::Monitor => (0, 0, 0),
             };
-            ActorSpec {
-                actor: *actor,
-                machine: machine(ActorAt(at as u16), *actor),
-                disk_ns,
-                skew_ns,
-                drift_ppm,
-            }
-        });
-        let (roster, are_requests_last) = (self.roster(), experiment.behaviour() >= Behaviour::V2);
-        let (cast, casting) = (cast.collect(), self.casting());
-        let mut world = World::new(cast, network, script, self.texts, are_requests_last);
-        if let Some(casting) = casting {
-            world = world.with_casting(casting);
-        }
-        for node in roster.changes.iter().filter_map(|change| change.joins) {
-            world.note(node, EventKind::Becomes(Standing::Outside));
-        }
-        world
+            ActorSpec { actor, machine: (), disk_ns, skew_ns, drift_ppm }
+        };
+        let stage = Stage {
+            hosts: self.actors.iter().map(host).collect(),
+            network,
+            script,
+            casting: self.casting(),
+            newcomers: self.roster().changes.iter().filter_map(|change| change.joins).collect(),
+            are_requests_last: experiment.behaviour() >= Behaviour::V2,
+            is_placed: self.placement.is_some(),
+            texts: self.texts,
+        };
+        Plan { stage, protocol }
     }
 
     fn clients(&self) -> Vec<ActorAt> {
@@ -298,7 +292,7 @@ impl<'a> WorldBuilder<'a> {
             expected,
             partition,
             group,
-            level: options.level,
+            level: options.level.filter(|_| self.scenario.experiment().replication().takes_level(kind)),
             coordinator,
             is_from_workload: false,
         })

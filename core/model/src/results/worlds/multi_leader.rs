@@ -1,6 +1,6 @@
 //! Sets up a simulated cluster with one leader per data centre.
 
-use super::WorldBuilder;
+use super::{Plan, WorldBuilder, groups::Grouped};
 use crate::{
     protocol::{
         Behaviour,
@@ -31,6 +31,19 @@ pub(crate) fn multi_leader_world(
     mode: &Mode,
     bug: Option<Bug>,
 ) -> Result<World<Groups<MultiLeader>>, String> {
+    let machine = |setup: &Rc<Setup>, me, actor| {
+        let has_part = !matches!(actor, Actor::Node(_)) || setup.dcs.iter().any(|nodes| nodes.contains(&me));
+        has_part.then(|| MultiLeader::new(setup, me, actor))
+    };
+    Ok(multi_leader_plan(scenario, mode, bug)?.world(machine).at_most(limit::MULTI_STEPS))
+}
+
+/// On failure, returns a message to show to the user.
+pub(crate) fn multi_leader_plan(
+    scenario: &Scenario,
+    mode: &Mode,
+    bug: Option<Bug>,
+) -> Result<Plan<Grouped<Rc<Setup>>>, String> {
     scenario.check_several_leaders()?;
     let experiment = scenario.experiment();
     let mut builder = WorldBuilder::new(scenario, None)?;
@@ -88,12 +101,7 @@ pub(crate) fn multi_leader_world(
         })
     };
     let setups: Vec<Rc<Setup>> = groups.iter().map(setup).collect();
-    let machine = |group: usize, me, actor| {
-        let has_part =
-            !matches!(actor, Actor::Node(_)) || setups[group].dcs.iter().any(|nodes| nodes.contains(&me));
-        has_part.then(|| MultiLeader::new(&setups[group], me, actor))
-    };
-    Ok(builder.world_of_groups(network, script, groups, machine).at_most(limit::MULTI_STEPS))
+    Ok(builder.plan_of_groups((network, script), groups, setups))
 }
 
 /// Checks what a run with one group per partition needs.

@@ -1,6 +1,6 @@
 //! Sets up a simulated cluster whose servers elect their leaders.
 
-use super::WorldBuilder;
+use super::{Plan, WorldBuilder, groups::Grouped};
 use crate::{
     protocol::{
         Behaviour,
@@ -18,11 +18,11 @@ use alloc::{format, string::String, vec::Vec};
 /// The limit of steps grows with the number of groups, up to this many.
 const MAX_BUSY_GROUPS: usize = 8;
 
-/// Builds the simulated cluster at time 0. On failure, returns a message to show to the user.
-pub(crate) fn raft_world(
+/// On failure, returns a message to show to the user.
+pub(crate) fn raft_plan(
     scenario: &Scenario,
     bug: Option<PlantedBug>,
-) -> Result<World<Groups<Consensus>>, String> {
+) -> Result<Plan<Grouped<Setup>>, String> {
     scenario.check_raft()?;
     let mut builder = WorldBuilder::new(scenario, Some(Actor::Monitor))?;
     let ((script, groups), network) = (builder.script_and_groups()?, builder.network()?);
@@ -31,10 +31,17 @@ pub(crate) fn raft_world(
         if builder.placement.is_some() { narrowed(scenario, &whole, group, at == 0) } else { Ok(whole) }
     };
     let setups = groups.iter().enumerate().map(of_group).collect::<Result<Vec<_>, _>>()?;
-    let world = builder.world_of_groups(network, script, groups, |group, me, actor| {
-        Some(Consensus::new(&setups[group], me, actor))
-    });
-    Ok(world.at_most(limit::RAFT_STEPS * setups.len().min(MAX_BUSY_GROUPS) as u64))
+    Ok(builder.plan_of_groups((network, script), groups, setups))
+}
+
+/// Builds the simulated cluster at time 0. On failure, returns a message to show to the user.
+pub(crate) fn raft_world(
+    scenario: &Scenario,
+    bug: Option<PlantedBug>,
+) -> Result<World<Groups<Consensus>>, String> {
+    let plan = raft_plan(scenario, bug)?;
+    let steps = limit::RAFT_STEPS * plan.protocol.setups.len().min(MAX_BUSY_GROUPS) as u64;
+    Ok(plan.world(|setup, me, actor| Some(Consensus::new(setup, me, actor))).at_most(steps))
 }
 
 /// The setup of one group of all servers.

@@ -46,7 +46,14 @@ impl WorldBuilder<'_> {
                 let nodes = nodes.filter(|id| self.node(*id).is_some_and(|at| replicas.contains(&at)));
                 Casting::new(Some(PartitionId(*partition as u32 + 1)), nodes.collect())
             }
-            None => Casting::new(None, nodes.filter(|id| !self.plan.starts_outside(*id)).collect()),
+            None => {
+                let replicas = super::leader::members(self, 0).nodes;
+                let is_replica = |id: &NodeId| self.node(*id).is_some_and(|at| replicas.contains(&at));
+                Casting::new(
+                    None,
+                    nodes.filter(|id| !self.plan.starts_outside(*id)).filter(is_replica).collect(),
+                )
+            }
         })
     }
 

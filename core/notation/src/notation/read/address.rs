@@ -11,7 +11,7 @@ use super::{
 use crate::notation::{
     Fields, Fix, Player, Remark,
     cast::{Cast, kind},
-    derived, expectation, is_played, patience,
+    derived, expectation, is_played,
     remark::{alike, plain},
     settled, subject,
     token::unquoted,
@@ -24,7 +24,10 @@ use alloc::{
 };
 use quorate_model::{
     real_systems::{SystemConfig, Values},
-    scenario::{Cluster, Code, Pane, Problem, SETTINGS, Scenario, SchemeKind, ScriptLine, Text, parse},
+    scenario::{
+        Cluster, Code, Mention, Pane, Problem, SETTINGS, Scenario, SchemeKind, ScriptLine, Text,
+        default_behaviour, parse,
+    },
     util::{Named, limit},
 };
 
@@ -85,6 +88,7 @@ impl Source<'_> {
         {
             fields.set("show", pane.id());
         }
+        self.state_copies(&mut fields);
         for (key, value) in derived(&fields.parse().scenario, self.has_example) {
             if fields.get(key).is_none() {
                 let value = if key == "until" { settled(&fields, value, self.play) } else { value };
@@ -99,6 +103,23 @@ impl Source<'_> {
         // A text means what its link means, and that leaves out the fields that repeat a system's rules.
         let scenario = parse(&parsed.scenario.params()).scenario;
         if fields.get("own").is_some() { scenario } else { self.with_own_values(scenario, start, remarks) }
+    }
+
+    /// `replication factor: 3` repeats a default, so an address leaves it out. But without that line, all nodes have the data.
+    fn state_copies(&self, fields: &mut Fields) {
+        if fields.get("stated").is_some()
+            || !self.entries.iter().any(|it| (it.key(), it.digit()) == ("rf", ""))
+        {
+            return;
+        }
+        let mut staged = fields.clone();
+        staged.set("model", fields.get("model").unwrap_or(default_behaviour(true).id()));
+        let silent = staged.parse().scenario;
+        let stated = silent.clone().stating(Mention::shared("rf"));
+        let differs = |at| silent.only_setup(at).unplaced_copies() != stated.only_setup(at).unplaced_copies();
+        if (0..silent.setup_count()).any(differs) {
+            fields.set("stated", "rf");
+        }
     }
 
     /// The settings and names of one setup, as if the text had no other. The first also gets the names of the second cluster.
@@ -145,7 +166,7 @@ impl Source<'_> {
                 .system_layout()
                 .into_iter()
                 .filter(|_| !is_shared || !scenario.system_layout().is_empty());
-            for (key, value) in layout.chain(patience(&staged)) {
+            for (key, value) in layout.chain(staged.patience()) {
                 if fields.get(key).is_none() && !self.has_example {
                     fields.set(key, value);
                 }

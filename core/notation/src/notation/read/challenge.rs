@@ -169,7 +169,8 @@ impl<'a> Reader<'a, '_> {
         let remarks = &mut Remarks::default();
         let mut lines = Lines::of(self.text, remarks);
         change(&mut lines)?;
-        let analysis = analyse(&lines, self.analysis.counts_nodes, |_, _, _| (), &|_| None, remarks);
+        let analysis =
+            analyse(&lines, self.analysis.counts_nodes, |_, scenario, _| scenario, &|_| None, remarks);
         match remarks.errors.pop() {
             Some(error) if error.line == line => Err(Remark {
                 fix: if let Fix::From(_) = error.fix { Fix::ByHand } else { error.fix },

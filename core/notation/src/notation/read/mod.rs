@@ -5,12 +5,14 @@ mod challenge;
 mod event;
 mod every;
 mod guess;
+mod idle;
 mod lines;
 mod modulo;
 pub(super) mod names;
 mod phrases;
 mod problem;
 pub(super) mod setting;
+mod unused;
 mod warnings;
 
 pub(super) use lines::split;
@@ -53,6 +55,10 @@ impl Remarks {
         if self.warnings.iter().all(|known| (known.line, &known.message) != (line, &warning.message)) {
             self.warnings.push(Remark { line, ..warning });
         }
+    }
+
+    fn has_warning(&self, line: usize) -> bool {
+        self.warnings.iter().any(|known| known.line == line)
     }
 
     fn attempt<T>(&mut self, line: usize, result: Result<T, Remark>) -> Option<T> {
@@ -160,13 +166,18 @@ pub(super) enum Meaning {
 
 /// Reads a text. A text with an error has no scenario, because a writer can fix it, and half a story would mislead.
 pub fn from_text(text: &str) -> Reading {
-    read(text).reading
+    let finish: Finish = |source, scenario, remarks| {
+        let scenario = unused::stated(source, scenario);
+        warnings::add(source, &scenario, remarks);
+        scenario
+    };
+    read_with(text, finish, &super::play).reading
 }
 
-/// Like [`from_text`], without the code that looks for most warnings. A widget doesn't show them, and so downloads less. `play`
-/// is only called for a real system without `run for`.
+/// Like [`from_text`], without the code that accounts for each line, so that a widget can draw before it has downloaded that.
+/// `play` is only called for a real system without `run for`.
 pub fn from_text_without_warnings(text: &str, play: Player<'_>) -> Reading {
-    read_with(text, |_, _, _| (), play).reading
+    read_with(text, |_, scenario, _| scenario, play).reading
 }
 
 /// The keys that a text sets outside its setups, as an address spells them. A key counts even if it gets its default.
@@ -187,20 +198,22 @@ pub(super) struct Analysis {
     counts_nodes: bool,
 }
 
-type Warn = fn(&address::Source<'_>, &Scenario, &mut Remarks);
+/// The last step for a text without errors.
+type Finish = fn(&address::Source<'_>, Scenario, &mut Remarks) -> Scenario;
 
+/// Gives the scenario of [`from_text`], but doesn't look for warnings.
 pub(super) fn read(text: &str) -> Analysis {
-    read_with(text, warnings::add, &super::play)
+    read_with(text, |source, scenario, _| unused::stated(source, scenario), &super::play)
 }
 
-fn read_with(text: &str, warn: Warn, play: Player<'_>) -> Analysis {
+fn read_with(text: &str, finish: Finish, play: Player<'_>) -> Analysis {
     let text = &without_colours(text);
     if text.chars().count() > MAX_CHARS || split(text.trim_end()).len() > MAX_LINES {
         return Analysis { reading: Reading::too_long(), ..Analysis::default() };
     }
     let attempt = |may_count_nodes| {
         let mut remarks = Remarks::default();
-        (analyse(&Lines::of(text, &mut remarks), may_count_nodes, warn, play, &mut remarks), remarks)
+        (analyse(&Lines::of(text, &mut remarks), may_count_nodes, finish, play, &mut remarks), remarks)
     };
     let (mut analysis, mut remarks) = attempt(true);
     // If the partitions can't be the nodes, as when an event names one more, they are ignored with a warning.
@@ -225,7 +238,7 @@ fn read_with(text: &str, warn: Warn, play: Player<'_>) -> Analysis {
 fn analyse(
     lines: &Lines<'_>,
     may_count_nodes: bool,
-    warn: Warn,
+    finish: Finish,
     play: Player<'_>,
     remarks: &mut Remarks,
 ) -> Analysis {
@@ -250,7 +263,7 @@ fn analyse(
     if counts_nodes && example.is_none() {
         start.set("numbering", "partitions");
     }
-    let mut names = Names::of(&mut entries, remarks);
+    let mut names = Names::of(lines, &mut entries, remarks);
     let mut cast = cast(&start, &mut entries, &mut names, remarks);
     let events = lines.events.iter().take(limit::SCRIPT_LINES + 1);
     let matches: Vec<_> = events
@@ -286,9 +299,7 @@ fn analyse(
         play,
     };
     let scenario = source.scenario(&start, remarks);
-    if remarks.errors.is_empty() {
-        warn(&source, &scenario, remarks);
-    }
+    let scenario = if remarks.errors.is_empty() { finish(&source, scenario, remarks) } else { scenario };
     let field = |it: &Entry<'_>| {
         Meaning::Field(
             it.line.setup,

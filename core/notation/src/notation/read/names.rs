@@ -1,6 +1,11 @@
 //! Lines that list nodes or clients by name, and clients that are named by their first request.
 
-use super::{Entry, Remarks, event::Match, lines::EventLine, setting::Target};
+use super::{
+    Entry, Remarks,
+    event::Match,
+    lines::{EventLine, Lines},
+    setting::Target,
+};
 use crate::notation::{
     Fix, Remark,
     cast::{Cast, is_id, kind, write_name},
@@ -52,9 +57,24 @@ fn lists_names(raw: &str) -> bool {
             && !raw.split([' ', ',', '.', '_']).all(|it| it.is_empty() || is_id(it))
 }
 
+/// `three` is 3, unless another line uses the word as a name.
+fn count_in_words(raw: &str, lines: &Lines<'_>) -> Option<usize> {
+    const WORDS: &str = "one two three four five six seven eight nine ten eleven twelve";
+    let count = WORDS.split(' ').position(|word| word.eq_ignore_ascii_case(raw))? + 1;
+    let is_it = |word: &str| word.eq_ignore_ascii_case(raw);
+    // After "at", it is a consistency level.
+    let names_it = |line: &EventLine<'_>| {
+        (0..line.tokens.len())
+            .any(|at| is_it(line.tokens[at].raw) && (at == 0 || line.tokens[at - 1].word != "at"))
+    };
+    let is_named =
+        lines.events.iter().any(names_it) || lines.settings.iter().any(|it| it.name.split(' ').any(is_it));
+    (!is_named).then_some(count)
+}
+
 impl Names {
     /// Gives a value to each entry that lists names, and turns racks and data centres into one entry for `nodes`.
-    pub(super) fn of(entries: &mut [Entry<'_>], remarks: &mut Remarks) -> Self {
+    pub(super) fn of(lines: &Lines<'_>, entries: &mut [Entry<'_>], remarks: &mut Remarks) -> Self {
         let mut names = Names::default();
         // A node keeps the id that it had before the change.
         for is_before in [true, false] {
@@ -62,6 +82,10 @@ impl Names {
                 entries.iter_mut().filter(|it| (it.digit() == "0") == is_before && lists_names(it.line.raw))
             {
                 if let key @ ("nodes" | "clients") = entry.key() {
+                    if let Some(count) = count_in_words(entry.line.raw, lines) {
+                        entry.value = Some(format!("{count}"));
+                        continue;
+                    }
                     let ids = remarks.attempt(entry.line.line, names.declare(entry, kind(key)));
                     let is_counted = |ids: &[String]| {
                         (1..).zip(ids).all(|(number, id)| *id == format!("{}{number}", kind(key)))

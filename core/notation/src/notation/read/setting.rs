@@ -138,7 +138,7 @@ pub(super) fn meaning<'a>(
     line: &SettingLine<'a>,
     systems: &[&SystemConfig],
 ) -> Result<Option<(Target<'a>, Option<String>)>, Remark> {
-    let name = plain(line.name);
+    let name = plain(own_name(line.name));
     if systems.iter().flat_map(|chosen| own_names(chosen)).any(|own| plain(own) == name) {
         return Ok(Some((Target::Own(name), None)));
     }

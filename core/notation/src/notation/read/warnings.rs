@@ -1,24 +1,20 @@
 //! Finds what is valid, but unlikely to do what the writer means.
 
-use super::{
-    Remarks,
-    address::Source,
-    setting::{Owner, Target},
-};
-use crate::notation::{Fix, Remark, quantity::time_text, subject};
+use super::{Remarks, address::Source, idle, setting::Owner, unused};
+use crate::notation::{Fix, Remark};
 use alloc::{format, string::String, vec::Vec};
-use core::mem::discriminant;
 use quorate_model::{
-    scenario::{Pane, Scenario, SchemeKind, ScriptLine, Setting, Verb},
+    scenario::{Pane, Scenario, SchemeKind, ScriptLine, Verb},
     sim::{Ends, Peer},
-    util::{ClientId, NodeId, OrderBy},
+    util::{ClientId, OrderBy},
 };
 
 pub(super) fn add(source: &Source<'_>, scenario: &Scenario, remarks: &mut Remarks) {
     of_settings(source, scenario, remarks);
-    of_unused(source, scenario, remarks);
     of_setups(source, scenario, remarks);
     of_limits(source, scenario, remarks);
+    unused::warn(source, scenario, remarks);
+    idle::warn(source, scenario, remarks);
     let mut script: Vec<(usize, usize, &ScriptLine)> = source
         .script
         .iter()
@@ -27,39 +23,8 @@ pub(super) fn add(source: &Source<'_>, scenario: &Scenario, remarks: &mut Remark
     script.order_by_key(|(.., event)| event.at_ns);
     let is_played = [Pane::Time, Pane::Leaders, Pane::Raft].into_iter().any(|pane| scenario.shows(pane));
     if is_played && script.len() == scenario.experiment().script().len() {
-        of_events(source, scenario, &script, remarks);
+        of_splits(source, &script, remarks);
         of_clients(source, scenario, &script, remarks);
-    } else if let Some((line, ..)) = script
-        .first()
-        .filter(|_| scenario.show().has_time() && !scenario.experiment().traits().is_simulated())
-    {
-        let allowed = "“system:”, or “replication:” with leader, leaderless, multi, raft, paxos or zab";
-        remarks.warn(
-            *line,
-            Remark::new(1, "Nothing is replicated, so the events don’t run.", allowed)
-                .suggest(Fix::Add, String::from("replication: leader")),
-        );
-    } else if let Some(&(line, column, _)) = script.first()
-        && !subject::WITH_EVENTS.iter().any(|pane| scenario.shows(*pane))
-    {
-        remarks.warn(line, Remark::new(column, "This view doesn’t show events.", "events with “view: time”"));
-    }
-}
-
-/// Settings that no setup uses.
-fn of_unused(source: &Source<'_>, scenario: &Scenario, remarks: &mut Remarks) {
-    let setups: Vec<Scenario> = (0..scenario.setup_count()).map(|at| scenario.only_setup(at)).collect();
-    for entry in source.entries.iter().filter(|it| !matches!(it.target, Target::Own(_))) {
-        let Some((setting, _)) = Setting::find(entry.key()) else { continue };
-        let meant = entry.line.setup.checked_sub(1).and_then(|at| setups.get(at..=at)).unwrap_or(&setups);
-        let reasons: Option<Vec<_>> = meant.iter().map(|setup| subject::why_unused(setting, setup)).collect();
-        if let Some((why, line)) = reasons.into_iter().flatten().next() {
-            let message = format!("This has no effect {why}.");
-            remarks.warn(
-                entry.line.line,
-                Remark::new(entry.line.name_column, message, format!("it with “{line}”")),
-            );
-        }
     }
 }
 
@@ -82,8 +47,14 @@ fn of_setups(source: &Source<'_>, scenario: &Scenario, remarks: &mut Remarks) {
     let has = |owner| source.in_setups(owner).next().is_some();
     let are_rings =
         scenario.other().into_iter().chain([scenario.now()]).all(|it| it.scheme() == SchemeKind::Ring);
-    let has_two_clusters =
-        (scenario.shows(Pane::Racks) || scenario.shows(Pane::Ring) && are_rings) && has(Owner::Cluster);
+    // The picture of keys has one set of nodes, and a row for each scheme.
+    let has_room = match scenario.other() {
+        Some(other) if scenario.is_drawn_as_keys() => {
+            other.scheme() != scenario.now().scheme() && other.nodes() == scenario.now().nodes()
+        }
+        _ => scenario.shows(Pane::Racks) || scenario.shows(Pane::Ring) && are_rings,
+    };
+    let has_two_clusters = has_room && has(Owner::Cluster);
     let drawn = [
         (scenario.shows(Pane::Time), scenario.alike_modes()),
         (scenario.shows(Pane::Load), scenario.experiment().cases().len()),
@@ -134,6 +105,16 @@ fn of_settings(source: &Source<'_>, scenario: &Scenario, remarks: &mut Remarks) 
                 Remark::new(column, "A ring has no fixed number of partitions.", "it with fixed partitions")
                     .suggest(Fix::Add, String::from("partitioning: slots"))
             }
+            "crash"
+                if scenario.shows(Pane::Commit)
+                    && scenario.commit().crash_ns > Some(scenario.experiment().until_ns()) =>
+            {
+                Remark::new(
+                    column,
+                    "This has no effect after the end of the run.",
+                    "it with “coordinator crashes at: 15 ms”",
+                )
+            }
             "repl" | "sys" if traits.has_leader_per_dc && scenario.now().dcs().len() < 2 => Remark::new(
                 column,
                 "Each data centre has one leader, and there is only one.",
@@ -168,70 +149,12 @@ fn of_clients(
     }
 }
 
-fn of_events(
-    source: &Source<'_>,
-    scenario: &Scenario,
-    script: &[(usize, usize, &ScriptLine)],
-    remarks: &mut Remarks,
-) {
-    let (cluster, experiment) = (scenario.now(), scenario.experiment());
-    let setups = (0..scenario.modes().len()).map(|mode| scenario.only_mode(mode));
-    let ignored: Vec<_> = setups.map(|setup| setup.experiment().ignored_lines(setup.now())).collect();
-    for (number, (at, why)) in
-        (1..).zip(&ignored).flat_map(|(number, all)| all.iter().map(move |it| (number, it)))
-    {
-        let (line, column, event) = script[*at];
-        let is_shared = ignored.iter().all(|all| all.iter().any(|(other, _)| other == at));
-        let place = if is_shared { String::new() } else { format!(" in setup {number}") };
-        let subject = match script[..*at].iter().find(|it| it.0 == line && it.2.at_ns < event.at_ns) {
-            Some((.., first)) if discriminant(&first.verb) != discriminant(&event.verb) => "The end of this",
-            Some(_) => "A repeat of this",
-            None => "This",
-        };
-        let warning = Remark::new(
-            column,
-            format!("{subject} is ignored{place}. It {why}."),
-            "an event that can happen in this run",
-        );
-        let last_ns = script.iter().rfind(|it| it.0 == line).map_or(event.at_ns, |it| it.2.at_ns);
-        let longer = format!("run for: {}", time_text((last_ns + 2_000_000_000).into()));
-        remarks.warn(
-            line,
-            warning.suggest(Fix::ByHand, (event.at_ns > experiment.until_ns()).then_some(longer)),
-        );
-    }
-    let mut down: Vec<NodeId> =
-        cluster.nodes().iter().map(|node| node.id).filter(|id| cluster.is_down(*id)).collect();
-    let (mut groups, mut has_roles): (&[Ends], bool) = (&[], false);
+/// A client that isn't listed in a split is with the largest group.
+fn of_splits(source: &Source<'_>, script: &[(usize, usize, &ScriptLine)], remarks: &mut Remarks) {
+    let mut groups: &[Ends] = &[];
     for &(line, column, ScriptLine { verb, .. }) in script {
-        let units = verb.units();
-        let nodes = cluster
-            .nodes()
-            .iter()
-            .filter(|node| units.iter().any(|unit| node.is_in(*unit)))
-            .map(|node| node.id);
         let name = |peer: Peer| source.cast.text(&format!("{peer}"));
-        has_roles |= verb.has_role();
         match (verb, verb.request_options()) {
-            (Verb::Kill(_) | Verb::Crash(_) | Verb::Pause(..) | Verb::Stop(_), _) => down.extend(nodes),
-            (Verb::Up(unit), _) => {
-                let (before, nodes) = (down.len(), nodes.collect::<Vec<_>>());
-                down.retain(|id| !nodes.contains(id));
-                if down.len() == before
-                    && !has_roles
-                    && !nodes.is_empty()
-                    && !experiment
-                        .modes()
-                        .iter()
-                        .any(|it| it.leader.fence == quorate_model::protocol::leader_follower::Fence::Stonith)
-                {
-                    let message = format!("{} is not down.", source.cast.text(&format!("{unit}")));
-                    remarks.warn(
-                        line,
-                        Remark::new(column, message, "a node that has crashed, lost power or paused"),
-                    );
-                }
-            }
             (Verb::Split(new), _) => groups = if verb.has_role() { &[] } else { new },
             (Verb::Heal(_), _) => groups = &[],
             (_, Some(options)) if let Some(id) = options.coordinator.filter(|_| !verb.has_role()) => {

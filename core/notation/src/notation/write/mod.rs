@@ -2,25 +2,22 @@
 
 mod challenge;
 mod fold;
+mod line;
 mod names;
 mod revise;
 mod setups;
 
-pub use revise::revised;
+pub use line::lines_of;
+pub use revise::{ChangedLine, changed_lines, revised};
 
 use super::{
-    BASE, Fields,
-    cast::{Cast, is_id},
-    derived, expectation, from_text,
-    quantity::time_text,
-    read::setting::{OTHER_FIELDS, own_name},
-    token::{quoted, split_comment, unquoted},
-    value::{self, NONE, PER_ID},
+    BASE, Fields, cast::Cast, derived, expectation, quantity::time_text, read::read, token::quoted,
+    value::NONE,
 };
-use alloc::{format, string::String, vec, vec::Vec};
+use alloc::{format, string::String, vec::Vec};
 use quorate_challenge::Terms;
 use quorate_model::{
-    scenario::{Scenario, SchemeKind, Setting},
+    scenario::{Mention, Scenario, SchemeKind},
     util::OrderBy,
 };
 
@@ -34,6 +31,7 @@ pub fn to_text(scenario: &Scenario) -> String {
 }
 
 /// The lines of a text.
+#[derive(Clone)]
 struct Draft<'a> {
     scenario: &'a Scenario,
     cast: Cast,
@@ -46,27 +44,59 @@ struct Draft<'a> {
 }
 
 impl<'a> Draft<'a> {
+    /// What the author has stated is written as the lines that it came from, unless the text would then mean something else.
+    fn of(scenario: &'a Scenario) -> Self {
+        let mut draft = Draft::listing_stated(scenario);
+        let stated = scenario.experiment().stated();
+        if stated.is_empty() {
+            // A line that only spells out a default must not be taken for one of the author's.
+            let reads_more = || {
+                read(&draft.text()).reading.scenario.is_some_and(|it| !it.experiment().stated().is_empty())
+            };
+            if !scenario.narration().expectations.is_empty() && reads_more() {
+                let lines = lines_of(scenario, &Mention::shared("stated"));
+                draft.settings.extend(lines.into_iter().map(|line| (0, "stated".into(), line)));
+            }
+            return draft;
+        }
+        let mut plain = draft.clone();
+        plain.settings.retain(|(_, key, _)| key != "stated");
+        for setting in stated {
+            let setup = setting.setup.filter(|_| plain.setups > 0).map_or(0, |at| at + 1);
+            let is_written = |(at, key, line): &(usize, String, String), new: &String| {
+                *key == setting.key && (setup == 0 || *at == setup) && (setting.own.is_none() || line == new)
+            };
+            let mut lines = lines_of(scenario, setting);
+            lines.retain(|new| !plain.settings.iter().any(|it| is_written(it, new)));
+            plain.settings.extend(lines.into_iter().map(|line| (setup, setting.key.clone(), line)));
+        }
+        if plain.means_it() { plain } else { draft }
+    }
+
+    fn means_it(&self) -> bool {
+        read(&self.text()).reading.scenario.as_ref() == Some(self.scenario)
+    }
+
     /// Names go where they read best, and setups get their own values from their lines, unless the text would then mean something
     /// else.
-    fn of(scenario: &'a Scenario) -> Self {
-        let means_it = |draft: &Draft<'_>| from_text(&draft.text()).scenario.as_ref() == Some(scenario);
+    fn listing_stated(scenario: &'a Scenario) -> Self {
         // Choices and drills are read as changes to the text. Once a player has moved, it is no longer the start.
         let posed =
             Terms::of(scenario).into_iter().flat_map(|it| [true, false].map(|names| (names, it.clone())));
         if let Some(draft) =
-            posed.map(|(names, it)| Draft::new(scenario, names, false, Some(it))).find(means_it)
+            posed.map(|(names, it)| Draft::new(scenario, names, false, Some(it))).find(Draft::means_it)
         {
             return draft;
         }
         let may_have_own =
             scenario.modes().len() > 1 && (scenario.has_system() || scenario.setting("own") != NONE);
         let mut plain = Draft::new(scenario, false, false, None);
-        let lists_own = may_have_own && !means_it(&plain);
+        let lists_own = may_have_own && !plain.means_it();
         if lists_own {
             plain = Draft::new(scenario, false, true, None);
         }
         let pretty = Draft::new(scenario, true, lists_own, None);
-        if pretty.settings != plain.settings && means_it(&pretty) { pretty } else { plain }
+        if pretty.settings != plain.settings && pretty.means_it() { pretty } else { plain }
     }
 
     fn new(scenario: &'a Scenario, lists_names: bool, lists_own: bool, terms: Option<Terms>) -> Self {
@@ -119,7 +149,7 @@ impl<'a> Draft<'a> {
         draft.setups = setups.len();
         for (setup, fields) in [fields].into_iter().chain(setups).enumerate() {
             for (key, value) in &fields.0 {
-                let lines = draft.lines(setup, key, value);
+                let lines = line::lines(scenario, &draft.cast, setup, key, value);
                 draft.settings.extend(lines.into_iter().map(|line| (setup, key.clone(), line)));
             }
         }
@@ -127,66 +157,6 @@ impl<'a> Draft<'a> {
             (*setup, FIRST.iter().position(|it| it == key).unwrap_or(FIRST.len()))
         });
         draft
-    }
-
-    fn lines(&self, setup: usize, field: &str, value: &str) -> Vec<String> {
-        let Some((Setting { key, names, .. }, digit)) = Setting::find(field) else {
-            return OTHER_FIELDS
-                .iter()
-                .filter(|(key, _)| *key == field)
-                .map(|(_, name)| format!("{name}: {value}"))
-                .collect();
-        };
-        let line = |of: &str, text: String| match digit {
-            "" => format!("{}{of}: {text}", names[0]),
-            "0" => format!("{}{of} before: {text}", names[0]),
-            _ => format!("{field}{of}: {text}"),
-        };
-        let modes = self.scenario.modes();
-        let system =
-            modes.get(setup.max(1) - 1).unwrap_or(&modes[0]).system.as_ref().filter(|_| value != NONE);
-        let item = |item: &str| {
-            let atoms: Vec<&str> = item.splitn(if *key == "link" { 3 } else { 2 }, '.').collect();
-            let Some((rest, owners @ [_, ..])) = atoms.split_last().filter(|_| is_id(atoms[0])) else {
-                return line("", value::write(key, item, &self.cast, 0));
-            };
-            let names: Vec<String> = owners.iter().map(|id| self.cast.text(id)).collect();
-            let word = if *key == "link" {
-                "between"
-            } else if *key == "rf" {
-                "in"
-            } else {
-                "of"
-            };
-            line(
-                &format!(" {word} {}", names.join(" and ")),
-                value::write(key, rest, &self.cast, owners.len()),
-            )
-        };
-        let has_empty_partition = *key == "assign" && value.split('_').any(|it| !it.contains('.'));
-        match (*key, system, &self.scenario.narration().title) {
-            ("title", _, Some(title)) => {
-                let is_bare = split_comment(title).1.is_empty()
-                    && unquoted(title) == *title
-                    && title.trim_matches(|it: char| it.is_whitespace() || "\u{200b}\u{feff}".contains(it))
-                        == title;
-                vec![line("", if is_bare { title.clone() } else { quoted(title) })]
-            }
-            ("challenge" | "start", ..) => vec![line("", value.into())],
-            ("sys", Some(chosen), _) => {
-                vec![line("", format!("{} {}", chosen.system().id, chosen.version()).trim_end().into())]
-            }
-            ("set", Some(chosen), _) => chosen
-                .changes()
-                .map(|(name, value)| {
-                    format!("{}: {}", own_name(name), if value.is_empty() { "\"\"" } else { value })
-                })
-                .collect(),
-            _ if PER_ID.contains(key) && *key != "names" && !has_empty_partition => {
-                value.split('_').map(item).collect()
-            }
-            _ => vec![line("", value::write(key, value, &self.cast, 0))],
-        }
     }
 
     fn text(&self) -> String {

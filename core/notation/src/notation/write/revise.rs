@@ -2,7 +2,6 @@
 
 use super::{Draft, fold};
 use crate::notation::{
-    from_text,
     quantity::time_text,
     read::{Meaning, read, split},
     token::{split_comment, without_colours},
@@ -38,11 +37,51 @@ pub fn revised(text: &str, scenario: &Scenario) -> String {
         change_events(&mut lines, &after);
     }
     let text: String = lines.iter().flat_map(|line| [&line.text, "\n"]).collect();
-    if old.preset() == scenario.preset() && from_text(&text).scenario.as_ref() == Some(scenario) {
+    if old.preset() == scenario.preset() && read(&text).reading.scenario.as_ref() == Some(scenario) {
         text
     } else {
         rewritten()
     }
+}
+
+/// A line that turns the text of one scenario into that of another.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ChangedLine {
+    pub text: String,
+    /// The index of the setup that it goes under. `None` if all setups share it.
+    pub setup: Option<usize>,
+    /// If not, the line is added, and replaces any that has its name.
+    pub is_removed: bool,
+}
+
+/// The lines in which the texts of two scenarios differ: first those that go, and then those that come.
+pub fn changed_lines(before: &Scenario, after: &Scenario) -> Vec<ChangedLine> {
+    let [old, new] = [before, after].map(|scenario| {
+        let draft = Draft::of(scenario);
+        let script: Vec<_> = scenario.experiment().script().iter().filter(|_| draft.has_script).collect();
+        let events =
+            fold::fold(&script).into_iter().map(|events| (None, fold::line(&draft.cast, &events, 0)));
+        let settings = draft.settings.iter().map(|(setup, _, line)| (setup.checked_sub(1), line.clone()));
+        settings.chain(events).collect::<Vec<_>>()
+    });
+    let only_in = |own: &[(Option<usize>, String)], other: &[(Option<usize>, String)], is_removed: bool| {
+        let mut other = other.to_vec();
+        let is_own = |line: &&(Option<usize>, String)| {
+            other.iter().position(|it| it == *line).map(|at| other.remove(at)).is_none()
+        };
+        let line = |(setup, text): &(Option<usize>, String)| ChangedLine {
+            text: text.clone(),
+            setup: *setup,
+            is_removed,
+        };
+        own.iter().filter(is_own).map(line).collect::<Vec<_>>()
+    };
+    let (mut lines, added) = (only_in(&old, &new, true), only_in(&new, &old, false));
+    let name =
+        |line: &ChangedLine| line.text.split_once(": ").map(|(name, _)| (line.setup, String::from(name)));
+    lines.retain(|gone| name(gone).is_none() || added.iter().all(|it| name(it) != name(gone)));
+    lines.extend(added);
+    lines
 }
 
 /// Keeps the line's indentation and its comment.

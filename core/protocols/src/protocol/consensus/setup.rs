@@ -2,7 +2,7 @@ use super::{Algorithm, Membership, PlantedBug, ServerId, Servers};
 use crate::{protocol::raft::Config, trace::ActorAt, util::PartitionId};
 
 /// Everything about a consensus group that is known before it starts.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Setup {
     pub algorithm: Algorithm,
     pub partition: PartitionId,
@@ -27,7 +27,7 @@ pub struct Setup {
 }
 
 /// What a real system does beyond its algorithm.
-#[derive(Clone, Copy, Debug, Default)]
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Habits {
     /// A client pings its server at the first interval, and turns to another after the second without an answer. It also notices
     /// at once that a process has closed its port.

@@ -6,7 +6,7 @@ use crate::trace::ActorAt;
 use alloc::vec::Vec;
 
 /// The mechanisms of one real system.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq)]
 #[expect(clippy::struct_excessive_bools, reason = "each is a mechanism of its own")]
 pub struct Quirks {
     pub driver: Driver,

@@ -8,7 +8,7 @@ use crate::{
 use alloc::vec::Vec;
 
 /// The configuration of a simulation, known to all actors.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Setup {
     pub behaviour: Behaviour,
     pub rules: Rules,
@@ -46,7 +46,7 @@ pub struct Setup {
 }
 
 /// The replicas of one partition.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Members {
     pub partition: PartitionId,
     /// Nodes with a replica, starting with the initial leader. Includes those that join later.

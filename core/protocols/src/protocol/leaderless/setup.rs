@@ -10,7 +10,7 @@ use crate::{
 use alloc::vec::Vec;
 
 /// The configuration of a simulation, known to all actors.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Setup {
     pub behaviour: Behaviour,
     pub rules: Rules,
@@ -44,7 +44,7 @@ pub struct Setup {
 }
 
 /// A partition and its nodes.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Group {
     pub partition: PartitionId,
     /// Nodes with a replica, in order of preference.

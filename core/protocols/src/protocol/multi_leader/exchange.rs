@@ -24,6 +24,8 @@ pub(super) struct Link {
     pub(super) is_halted: bool,
     /// When the last message came from the other node.
     pub(super) heard_ns: u64,
+    /// True from the other node's farewell until its next heartbeat.
+    pub(super) has_shut_down: bool,
 }
 
 impl Link {

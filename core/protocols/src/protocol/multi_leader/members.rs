@@ -41,6 +41,7 @@ impl Node {
                 self.set_standing(node, Standing::Left, effects);
             }
             Order::Remove(node) => self.set_standing(node, Standing::Leaving, effects),
+            Order::Stop => return self.say_farewell(effects),
             _ => return,
         }
         effects.timer(0, if order == Order::Remove(self.me) { LEAVE } else { WELCOME });

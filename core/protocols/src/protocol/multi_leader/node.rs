@@ -40,6 +40,8 @@ pub struct Node {
     /// Each actor's membership status, as far as this node knows.
     pub(super) standings: Vec<Standing>,
     pub(super) is_up: bool,
+    /// True from a shutdown until another leader is heard again. See [`majority`](super::majority).
+    pub(super) has_shut_down: bool,
     /// See [`Rules::is_strict`](super::Rules::is_strict).
     pub(super) is_halted: bool,
     /// Writes that are waiting for followers.
@@ -70,6 +72,7 @@ impl Node {
         Node {
             standings: (0..setup.dc_of.len() as u16).map(standing).collect(),
             is_up: false,
+            has_shut_down: false,
             setup: Rc::clone(setup),
             me,
             dc: setup.dc(me),
@@ -103,7 +106,10 @@ impl Node {
         self.links[from.at()].heard_ns = effects.now_ns();
         match message {
             Message::Request(call) => self.on_request(call, effects),
-            Message::Heartbeat { epoch } => self.on_heartbeat(Leader { epoch, node: from }, effects),
+            Message::Heartbeat { epoch } => {
+                self.on_sign_of_life(from);
+                self.on_heartbeat(Leader { epoch, node: from }, effects);
+            }
             Message::Leads(leader) => {
                 self.leaders[self.setup.dc(from)].give_up_if(from);
                 self.on_heartbeat(leader, effects);
@@ -111,6 +117,7 @@ impl Node {
             _ if self.standing() == Standing::Left => {
                 effects.send(from, Message::Leads(self.leaders[self.dc]));
             }
+            Message::Leaving(_) if self.setup.dc(from) != self.dc => self.on_farewell(from, effects),
             Message::Leaving(leader) => self.on_leaving(from, leader, effects),
             Message::Released => self.on_released(from, effects),
             Message::Batch { changes, applied } => {

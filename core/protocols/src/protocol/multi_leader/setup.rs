@@ -9,7 +9,7 @@ use crate::{
 use alloc::vec::Vec;
 
 /// Everything that the actors know from the start. Data centres are numbered from 0.
-#[derive(Debug)]
+#[derive(Debug, PartialEq)]
 pub struct Setup {
     pub partition: PartitionId,
     pub rules: Rules,

@@ -160,6 +160,11 @@ impl Example {
         *Topic::ALL.iter().find(lists_it).unwrap_or(&Topic::ALL[0])
     }
 
+    /// The value that the example gives a key, as in an address.
+    pub(super) fn value_of(&self, key: &str) -> Option<&'static str> {
+        self.params.split('&').find_map(|field| field.strip_prefix(key)?.strip_prefix('='))
+    }
+
     pub fn scenario(&'static self) -> Scenario {
         self.scenario_in(Vocabulary::FULL)
     }

@@ -18,7 +18,7 @@ use crate::{
             unit, value, verb,
         },
         merging_options::FIRST_EDITS,
-        named_keys, setups,
+        named_keys, setups, stated,
     },
     util::{NodeId, limit},
 };
@@ -1588,6 +1588,15 @@ const VIEWS: &[Setting] = &[
             read: |scenario, value, _| setups::read_own_values(scenario, value),
             write: setups::write_own_values,
         },
+    },
+    Setting {
+        key: "stated",
+        names: &["stated settings"],
+        label: "Stated settings",
+        help: "Settings that the author wrote although they have their default, where that matters: `rf_2.w`. A text fills this in by itself.",
+        default: "none",
+        group: "Real systems",
+        field: plain!(Scenario.experiment.stated: Custom(stated::read, |all| stated::write(&all))),
     },
     Setting {
         key: "labels",

@@ -311,7 +311,23 @@ impl Client {
             self.known[group].producing_to.0 = leader;
             return self.send_request(at, effects);
         }
+        if may_follow && let Some(follower) = self.follower_instead(at, effects) {
+            self.pending[at].redirects += 1;
+            self.pending[at].target = follower;
+            return self.send_request(at, effects);
+        }
         self.on_no_leader(at, false, effects);
+    }
+
+    /// Where a read goes next, if the script has sent it to the leader although only followers answer reads.
+    fn follower_instead(&mut self, at: usize, effects: &Effects) -> Option<ActorAt> {
+        let Pending { request, target, redirects, .. } = self.pending[at];
+        let is_for_follower = self.setup.rules.reads == Reads::Followers && !request.kind.is_write();
+        if !is_for_follower || request.coordinator != Some(target) || redirects > 0 {
+            return None;
+        }
+        self.known[usize::from(request.group)].leader = target;
+        Some(self.choose_target(&request, effects)).filter(|follower| *follower != target)
     }
 
     /// Guesses that the next node in the list is the leader, because the presumed leader didn't answer.

@@ -4,7 +4,7 @@ use crate::text::{capital, setting_value, span};
 use quorate_model::{
     protocol::leaderless::{Ask, Conflict, Coordinate, ReadRepair, Rules, Speculate, Stamp},
     quorum::Level,
-    scenario::Scenario,
+    scenario::{Load, Scenario, Verb},
     util::Unit,
 };
 
@@ -14,8 +14,10 @@ pub(super) fn waits(rules: &Rules, scenario: &Scenario) -> (String, String) {
         Some(level) => (level.label().to_string(), needs(level, scenario)),
         None => (count.to_string(), format!("{count} of {}", scenario.now().total_copies())),
     };
-    let (write, read) = (of(rules.write_level, rules.w), of(rules.read_level, rules.r));
-    let title = match (rules.write_level, rules.read_level) {
+    let write_level = shared_level(scenario, true).or(rules.write_level);
+    let read_level = shared_level(scenario, false).or(rules.read_level);
+    let (write, read) = (of(write_level, rules.w), of(read_level, rules.r));
+    let title = match (write_level, read_level) {
         (Some(one), Some(other)) if one == other => write.0,
         _ => format!("W={}, R={}", write.0, read.0),
     };
@@ -23,6 +25,15 @@ pub(super) fn waits(rules: &Rules, scenario: &Scenario) -> (String, String) {
         return (title, format!("needs {}", write.1));
     }
     (title, format!("a write needs {}, a read {}", write.1, read.1))
+}
+
+/// The level that all writes, or all reads, have in their lines. It overrules the setting.
+fn shared_level(scenario: &Scenario, of_writes: bool) -> Option<Level> {
+    let script =
+        scenario.experiment().script().iter().filter(|line| matches!(line.verb, Verb::Get(..)) != of_writes);
+    let mut levels = script.filter_map(|line| line.verb.request_options()).map(|options| options.level);
+    let first = levels.next()??;
+    (scenario.experiment().load() == Load::None && levels.all(|level| level == Some(first))).then_some(first)
 }
 
 /// The replicas that a level waits for: "2 of 3 in Virginia".

@@ -1,0 +1,74 @@
+//! All the inputs of a run under load, apart from its script. The steps of a run see nothing else.
+
+use super::{clients::Clients, cluster::Cluster, repair::Repair, run::step_seconds, traffic::Traffic};
+use crate::{
+    protocol::Behaviour,
+    scenario::{Case, LoadOptions, Node, Scenario, Verb},
+    util::NodeId,
+};
+use alloc::vec::Vec;
+
+#[derive(PartialEq)]
+pub struct Setup<'a> {
+    pub(super) options: &'a LoadOptions,
+    pub(super) case: &'a Case,
+    pub(super) until_ns: u64,
+    pub(super) timeout_ns: u64,
+    pub(super) step_s: f64,
+    pub(super) cluster: Cluster,
+    pub(super) traffic: Traffic,
+    /// The clients of one partition, at the start.
+    pub(super) clients: Clients,
+    pub(super) repair: Option<Repair>,
+    pub(super) nodes: &'a [Node],
+    /// The capacity of each of these nodes in per cent, and its time to apply an entry.
+    hardware: Vec<(u32, u64)>,
+    /// The same for a node that joins.
+    new_hardware: (u32, u64),
+    feels_pauses: bool,
+}
+
+impl<'a> Setup<'a> {
+    pub fn new(scenario: &'a Scenario, case: &'a Case) -> Self {
+        let (now, experiment, step_s) = (scenario.now(), scenario.experiment(), step_seconds(scenario));
+        let hardware = |id| (now.weight(id), experiment.apply_setting_ns(id));
+        Setup {
+            options: scenario.load(),
+            case,
+            until_ns: experiment.until_ns(),
+            timeout_ns: experiment.timeout_ns(),
+            step_s,
+            cluster: Cluster::new(scenario),
+            traffic: Traffic::new(case, scenario.load(), now),
+            clients: Clients::new(scenario, step_s),
+            repair: scenario.load().repair_ns.map(|from_ns| Repair::new(scenario, from_ns)),
+            nodes: now.nodes(),
+            hardware: now.nodes().iter().map(|node| hardware(node.id)).collect(),
+            new_hardware: hardware(NodeId(0)),
+            feels_pauses: experiment.behaviour() >= Behaviour::V5,
+        }
+    }
+
+    /// False for an event about single messages, requests or roles. The model has only rates.
+    pub fn obeys(&self, verb: &Verb) -> bool {
+        match verb {
+            Verb::Add(_) | Verb::Remove(_) => true,
+            Verb::Kill(_) | Verb::Crash(_) | Verb::Stop(_) | Verb::Up(_) | Verb::Slow(..) => !verb.has_role(),
+            Verb::Pause(..) => self.feels_pauses && !verb.has_role(),
+            _ => false,
+        }
+    }
+
+    fn hardware(&self, id: NodeId) -> (u32, u64) {
+        self.nodes.iter().position(|node| node.id == id).map_or(self.new_hardware, |at| self.hardware[at])
+    }
+
+    /// A node's capacity, in per cent of a normal one.
+    pub(super) fn weight(&self, id: NodeId) -> u32 {
+        self.hardware(id).0
+    }
+
+    pub(super) fn apply_ns(&self, id: NodeId) -> u64 {
+        self.hardware(id).1
+    }
+}

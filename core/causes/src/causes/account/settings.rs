@@ -1,0 +1,112 @@
+//! Finds the settings that reach neither a simulation nor a view.
+
+use super::{panes, setups};
+use alloc::{string::String, vec::Vec};
+use quorate_model::{
+    results::inputs,
+    scenario::{Fields, Mention, Scenario, Setting},
+};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Unused {
+    /// It could only have changed the picture, so no answer depends on it.
+    OfPicture,
+    OfRun,
+}
+
+/// `None` if one of the line's setups uses it.
+pub fn unused(scenario: &Scenario, line: &Mention) -> Option<Unused> {
+    let all = setups(scenario);
+    unused_by(line.setup.and_then(|at| all.get(at..=at)).unwrap_or(&all), line)
+}
+
+fn unused_by(setups: &[Scenario], line: &Mention) -> Option<Unused> {
+    // A system's own setting means nothing to a setup with another system.
+    let has_it = |setup: &&Scenario| {
+        line.own.as_ref().is_none_or(|own| {
+            setup.modes()[0].system.as_ref().is_some_and(|chosen| chosen.settings().any(|it| it.key == own))
+        })
+    };
+    let first = setups.iter().find(has_it)?;
+    if setups.iter().filter(has_it).any(|setup| is_used(setup, line)) {
+        return None;
+    }
+    if line.own.is_some() {
+        return Some(Unused::OfRun);
+    }
+    let is_of_picture = first.depends_on(line, &|[one, other]| {
+        one.is_drawn_otherwise(other) && one.now().nodes() == other.now().nodes() && line.key != "sys"
+    });
+    Some(if is_of_picture == Some(true) { Unused::OfPicture } else { Unused::OfRun })
+}
+
+fn is_used(setup: &Scenario, line: &Mention) -> bool {
+    panes(setup).into_iter().any(|pane| {
+        // A run without a placement has a number of copies of its own. The line counts if it says the same.
+        if line.key == "rf"
+            && let Some(copies) = inputs::unplaced_copies(pane, setup)
+        {
+            return copies == setup.now().total_copies() as usize;
+        }
+        setup.depends_on(line, &|pair| inputs::tells_apart(pane, pair)) != Some(false)
+    })
+}
+
+/// The lines of a scenario's address that could have changed an answer, but aren't used.
+pub fn unused_settings(scenario: &Scenario) -> Vec<Mention> {
+    let is_unused = |line: &Mention| unused(scenario, line) == Some(Unused::OfRun);
+    let mut lines = written(scenario);
+    lines.extend(scenario.experiment().stated().iter().cloned());
+    lines.into_iter().filter(is_unused).collect()
+}
+
+/// True if a text has this line, but its address doesn't show it, as when it repeats a default.
+pub fn is_left_out(scenario: &Scenario, line: &Mention) -> bool {
+    let is_alone = scenario.setup_count() == 1;
+    !written(scenario)
+        .iter()
+        .any(|it| (&it.key, &it.own) == (&line.key, &line.own) && (is_alone || it.setup == line.setup))
+}
+
+/// The settings in which the setups differ from their example and their systems. A value that all setups have counts as shared.
+fn written(scenario: &Scenario) -> Vec<Mention> {
+    let (all, whole) = (setups(scenario), Fields::of(scenario));
+    let is_written = |key: &str| whole.0.iter().any(|(it, _)| it.trim_end_matches(['2', '3']) == key);
+    // A text gets the layout of its system by itself, and its events are accounted for one by one.
+    let is_derived = |key: &str| {
+        ["do", "own"].contains(&key) || all.iter().flat_map(Scenario::system_layout).any(|(it, _)| it == key)
+    };
+    let mut lines: Vec<Mention> = Vec::new();
+    for (at, setup) in all.iter().enumerate() {
+        for mut line in mentions(setup).into_iter().filter(|it| is_written(&it.key) && !is_derived(&it.key)) {
+            let is_shared =
+                |other: &Scenario| value(other, &line).is_none_or(|it| Some(it) == value(setup, &line));
+            // One that only some setups have may have come to the others with their system.
+            let is_inherited = all[..at].iter().any(|other| value(other, &line) == value(setup, &line));
+            line.setup = (!all.iter().all(is_shared)).then_some(at);
+            if !is_inherited && !lines.contains(&line) {
+                lines.push(line);
+            }
+        }
+    }
+    lines
+}
+
+fn mentions(setup: &Scenario) -> Vec<Mention> {
+    let of_field = |(key, _): (String, String)| match (Setting::find(&key), &setup.modes()[0].system) {
+        (Some(_), Some(chosen)) if key == "set" => {
+            let changed = chosen.settings().filter(|it| chosen.get(it.key) != chosen.default(it));
+            changed.map(|it| Mention { own: Some(it.key.into()), ..Mention::shared("set") }).collect()
+        }
+        (Some((_, "" | "0")), _) => [Mention::shared(&key)].into(),
+        _ => Vec::new(),
+    };
+    Fields::of(setup).0.into_iter().flat_map(of_field).collect()
+}
+
+/// `None` if the setup's system has no such setting.
+fn value(setup: &Scenario, line: &Mention) -> Option<String> {
+    let Some(own) = &line.own else { return Some(setup.setting(&line.key)) };
+    let chosen = setup.modes()[0].system.as_ref()?;
+    chosen.settings().find(|it| it.key == own).map(|it| chosen.get(it.key).into())
+}

@@ -1,0 +1,63 @@
+//! The answer to an expectation. "Can't tell" can't be made without its reason.
+
+use super::IdleEvent;
+use alloc::string::String;
+use quorate_model::{
+    consistency::Untested,
+    scenario::{Mention, Text, Unfinished},
+    util::NodeId,
+};
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Answer {
+    /// Load is judged at the end. It has the overload that was over by then, if there was one.
+    Met(Option<Overload>),
+    /// With a sentence that says what happened instead.
+    NotMet(String),
+    CantTell(Doubt),
+}
+
+impl Answer {
+    /// `None` if the run can't tell.
+    pub const fn is_met(&self) -> Option<bool> {
+        match self {
+            Answer::Met(_) => Some(true),
+            Answer::NotMet(_) => Some(false),
+            Answer::CantTell(_) => None,
+        }
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Overload {
+    pub node: NodeId,
+    pub from_ns: u64,
+    pub to_ns: u64,
+}
+
+/// Why a run can't answer an expectation.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Doubt {
+    UnusedSetting(Mention),
+    IdleEvent(IdleEvent),
+    /// No view simulates what it asks about.
+    NothingRuns,
+    /// The run doesn't start, or stops at a limit.
+    NoRun,
+    /// This kind of run has no check for it.
+    NoCheck,
+    Untested(Untested),
+    /// The check gave up. It has the check's own sentence.
+    Undecided(String),
+    NoRequests,
+    NoReadOf(Text),
+    /// A request has no answer yet when the run ends. It has that request in words.
+    Waiting(String),
+    Unfinished(Unfinished),
+    /// Only nodes that are down have an acknowledged write.
+    Stranded,
+    /// A node has stopped that may have led a partition which no client uses.
+    OtherPartitions,
+    /// The racks know only the start, and an event comes later.
+    LaterFaults,
+}

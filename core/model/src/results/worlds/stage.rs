@@ -1,0 +1,55 @@
+//! Everything that a simulated cluster is built from. A world gets nothing but its [`Plan`], so a setting that leaves the plan as it
+//! is can't change the run.
+
+use crate::{
+    sim::{ActorSpec, Casting, Machine, Network, Step, World},
+    trace::{Actor, ActorAt, EventKind, Standing, Texts},
+};
+use alloc::vec::Vec;
+
+#[derive(PartialEq)]
+pub(crate) struct Plan<P> {
+    pub(super) stage: Stage,
+    /// The part that only one protocol understands.
+    pub(super) protocol: P,
+}
+
+/// The hosts, the network and the script.
+#[derive(PartialEq)]
+pub(super) struct Stage {
+    pub(super) hosts: Vec<ActorSpec<()>>,
+    pub(super) network: Network,
+    pub(super) script: Vec<(u64, Step)>,
+    pub(super) texts: Texts,
+    pub(super) casting: Option<Casting>,
+    /// The nodes that join during the run.
+    pub(super) newcomers: Vec<ActorAt>,
+    pub(super) are_requests_last: bool,
+    /// False if the run has a single partition, which no placement has chosen nodes for.
+    pub(super) is_placed: bool,
+}
+
+impl<P> Plan<P> {
+    pub(crate) const fn is_placed(&self) -> bool {
+        self.stage.is_placed
+    }
+}
+
+impl Stage {
+    /// The simulated cluster at time 0. `machine` creates the state machine of each actor.
+    pub(super) fn world<M: Machine>(self, mut machine: impl FnMut(ActorAt, Actor) -> M) -> World<M> {
+        let with_machine = |(at, host): (u16, ActorSpec<()>)| {
+            let ActorSpec { actor, machine: (), disk_ns, skew_ns, drift_ppm } = host;
+            ActorSpec { actor, machine: machine(ActorAt(at), actor), disk_ns, skew_ns, drift_ppm }
+        };
+        let actors = (0..).zip(self.hosts).map(with_machine).collect();
+        let mut world = World::new(actors, self.network, self.script, self.texts, self.are_requests_last);
+        if let Some(casting) = self.casting {
+            world = world.with_casting(casting);
+        }
+        for node in self.newcomers {
+            world.note(node, EventKind::Becomes(Standing::Outside));
+        }
+        world
+    }
+}

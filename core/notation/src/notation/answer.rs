@@ -1,0 +1,87 @@
+//! Puts the answer to an expectation into words. A doubt about a line quotes that line, as one would type it.
+
+use super::{expectation, lines_of, sentence_in};
+use alloc::{format, string::String};
+use quorate_causes::causes::{Answer, Doubt, IdleEvent, Overload};
+use quorate_model::scenario::{Expectation, Scenario};
+
+/// Writes a time, given in ns.
+type Time = fn(u64) -> String;
+
+/// "Met: expect no lost write." Any other answer goes on with its reason.
+pub fn answer(scenario: &Scenario, expected: &Expectation, answer: &Answer, time: Time) -> String {
+    let expected = expectation(scenario.narration(), expected);
+    match answer {
+        Answer::Met(None) => format!("Met: expect {expected}."),
+        Answer::Met(Some(Overload { node, from_ns, to_ns })) => format!(
+            "Met at the end: expect {expected}. {} was overloaded from {} to {}.",
+            scenario.now().name(*node),
+            time(*from_ns),
+            time(*to_ns)
+        ),
+        Answer::NotMet(instead) => format!("Not met: expect {expected}. {instead}"),
+        Answer::CantTell(doubt) => {
+            format!("Can’t tell: expect {expected}. {}", reason(scenario, doubt, time))
+        }
+    }
+}
+
+/// "“at 2 s the leader crashes” has no effect. No node has that role at this time."
+pub fn idle_event(scenario: &Scenario, idle: &IdleEvent, time: Time) -> String {
+    let event = &scenario.experiment().script()[idle.line];
+    let what = if idle.why.is_partial() { "doesn’t happen as it is written" } else { "has no effect" };
+    let line = sentence_in(scenario, &event.verb, time);
+    format!(
+        "The line “at {} {line}” {what}{}. {}.",
+        time(event.at_ns),
+        place(scenario, Some(idle.setup)),
+        idle.why.reason()
+    )
+}
+
+fn place(scenario: &Scenario, setup: Option<usize>) -> String {
+    setup
+        .filter(|_| scenario.setup_count() > 1)
+        .map_or_else(String::new, |at| format!(" in setup {}", at + 1))
+}
+
+/// One or two sentences.
+pub fn reason(scenario: &Scenario, doubt: &Doubt, time: Time) -> String {
+    let end = time(scenario.experiment().until_ns());
+    match doubt {
+        Doubt::UnusedSetting(setting) => {
+            let line = lines_of(scenario, setting).into_iter().next().unwrap_or_else(|| setting.key.clone());
+            format!("The line “{line}” has no effect{}.", place(scenario, setting.setup))
+        }
+        Doubt::IdleEvent(idle) => idle_event(scenario, idle, time),
+        Doubt::NothingRuns => {
+            "Nothing is replicated, so nothing runs. Add “system:” or “replication:”.".into()
+        }
+        Doubt::NoRun => "This scenario is beyond the limits of the simulation.".into(),
+        Doubt::NoCheck if scenario.experiment().traits().has_leader_per_dc => {
+            "With several leaders, we only check what becomes of the writes.".into()
+        }
+        Doubt::NoCheck => "This kind of run has no check for it.".into(),
+        Doubt::Untested(why) => {
+            why.danger().map_or_else(|| format!("It isn’t tested: {}.", why.reason()), String::from)
+        }
+        Doubt::Undecided(sentence) => sentence.clone(),
+        Doubt::NoRequests => "It isn’t tested: no client sends a request.".into(),
+        Doubt::NoReadOf(key) => format!("It isn’t tested: nobody reads {}.", key.as_str()),
+        Doubt::Waiting(request) => {
+            format!("The run ends at {end}, and {request} still waits for its answer. Run it for longer.")
+        }
+        Doubt::Unfinished(unfinished) => format!(
+            "The run ends at {end}, in the middle of {}. Run it for {}.",
+            if unfinished.has_failover { "a failover" } else { "a request" },
+            time(unfinished.until_ns)
+        ),
+        Doubt::Stranded => {
+            "Only nodes that are down have an acknowledged write. It is lost unless one returns.".into()
+        }
+        Doubt::OtherPartitions => {
+            "A node has stopped, and may have led a partition that no client uses.".into()
+        }
+        Doubt::LaterFaults => "Partitions are only checked at the start, and an event comes later.".into(),
+    }
+}

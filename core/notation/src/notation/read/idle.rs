@@ -1,0 +1,65 @@
+//! Takes the events that happen to nobody back to their lines.
+
+use super::{Remarks, address::Source};
+use crate::notation::{Fix, Remark, quantity::time_text};
+use alloc::{format, string::String};
+use core::mem::discriminant;
+use quorate_causes::causes::{Idle, IdleEvent, idle_events};
+use quorate_model::{
+    scenario::{Scenario, Verb},
+    util::SECOND_NS,
+};
+
+pub(super) fn warn(source: &Source<'_>, scenario: &Scenario, remarks: &mut Remarks) {
+    let (script, all) =
+        (scenario.experiment().script(), idle_events(scenario, &|_, setup| (source.play)(setup)));
+    for IdleEvent { setup, line: at, why } in &all {
+        // Equal events keep their order, and those of an example come first.
+        let event = &script[*at];
+        let later = script[at + 1..].iter().filter(|it| *it == event).count();
+        let written = source.script.iter().flat_map(|(line, events)| events.iter().map(move |it| (line, it)));
+        let Some((line, _)) = written.rev().filter(|(_, it)| *it == event).nth(later) else {
+            continue;
+        };
+        let count = all.iter().filter(|it| it.line == *at).count();
+        let place =
+            if count == scenario.setup_count() { String::new() } else { format!(" in setup {}", setup + 1) };
+        let mut same_line = source.script.iter().filter(|it| it.0.line == line.line).flat_map(|it| &it.1);
+        let last_ns = same_line.clone().map(|it| it.at_ns).max().unwrap_or(event.at_ns);
+        let subject = match same_line.find(|it| it.at_ns < event.at_ns) {
+            Some(first) if discriminant(&first.verb) != discriminant(&event.verb) => "The end of this",
+            Some(_) => "A repeat of this",
+            None => "This",
+        };
+        let remark = |message: String, allowed: &str| Remark::new(line.tokens[0].column, message, allowed);
+        let ignored = format!("{subject} is ignored{place}. {}.", why.reason());
+        let changed = format!("{subject} doesn’t happen as it is written{place}. {}.", why.reason());
+        let traits = scenario.only_setup(*setup).experiment().traits();
+        let warning = match (why, &event.verb) {
+            (Idle::NotShown, _) if scenario.show().has_time() && !traits.is_simulated() => {
+                let allowed =
+                    "“system:”, or “replication:” with leader, leaderless, multi, raft, paxos or zab";
+                remark("Nothing is replicated, so the events don’t run.".into(), allowed)
+                    .suggest(Fix::Add, String::from("replication: leader"))
+            }
+            (Idle::NotShown, _) => {
+                remark(format!("This is ignored{place}. {}.", why.reason()), "events with “view: time”")
+            }
+            (Idle::NothingToRepair, verb @ Verb::Up(unit)) if !verb.has_role() => remark(
+                format!("{} is not down{place}.", source.cast.text(&format!("{unit}"))),
+                "a node that has crashed, lost power or paused",
+            ),
+            (Idle::LeaderAnswers, _) => {
+                let rule = if traits.has_elections { "raft reads: stale" } else { "read from: followers" };
+                remark(changed, "it where followers answer reads").suggest(Fix::Add, String::from(rule))
+            }
+            (Idle::Level, _) => remark(changed, "a request without “at”"),
+            _ => {
+                let longer = format!("run for: {}", time_text((last_ns + 2 * SECOND_NS).into()));
+                remark(ignored, "an event that can happen in this run")
+                    .suggest(Fix::ByHand, (event.at_ns > scenario.experiment().until_ns()).then_some(longer))
+            }
+        };
+        remarks.warn(line.line, warning);
+    }
+}

@@ -1,0 +1,81 @@
+//! Writes the lines of one setting.
+
+use crate::notation::{
+    cast::{Cast, is_id},
+    read::setting::{OTHER_FIELDS, own_name},
+    token::{quoted, split_comment, unquoted},
+    value::{self, NONE, PER_ID},
+};
+use alloc::{format, string::String, vec, vec::Vec};
+use quorate_model::scenario::{Mention, Scenario, Setting};
+
+/// A setting with the value that it has in a scenario, as one would type it: `read from: followers`. One with a value for each
+/// node takes several lines.
+pub fn lines_of(scenario: &Scenario, setting: &Mention) -> Vec<String> {
+    let setups = (0..scenario.setup_count()).filter(|at| setting.setup.is_none_or(|it| it == *at));
+    let of_setup = |setup: Scenario| match &setting.own {
+        None => Some(lines(&setup, &Cast::of(&setup), 0, &setting.key, &setup.setting(&setting.key))),
+        Some(key) => {
+            let chosen = setup.modes()[0].system.as_ref()?;
+            let own = chosen.settings().find(|it| it.key == key)?;
+            Some(vec![of_system(chosen.name(own), chosen.get(own.key))])
+        }
+    };
+    setups.map(|at| scenario.only_setup(at)).find_map(of_setup).unwrap_or_default()
+}
+
+fn of_system(name: &str, value: &str) -> String {
+    format!("{}: {}", own_name(name), if value.is_empty() { "\"\"" } else { value })
+}
+
+/// `setup` is the number of the setup that the field belongs to, or 0.
+pub(super) fn lines(scenario: &Scenario, cast: &Cast, setup: usize, field: &str, value: &str) -> Vec<String> {
+    let Some((Setting { key, names, .. }, digit)) = Setting::find(field) else {
+        return OTHER_FIELDS
+            .iter()
+            .filter(|(key, _)| *key == field)
+            .map(|(_, name)| format!("{name}: {value}"))
+            .collect();
+    };
+    let line = |of: &str, text: String| match digit {
+        "" => format!("{}{of}: {text}", names[0]),
+        "0" => format!("{}{of} before: {text}", names[0]),
+        _ => format!("{field}{of}: {text}"),
+    };
+    let modes = scenario.modes();
+    let system = modes.get(setup.max(1) - 1).unwrap_or(&modes[0]).system.as_ref().filter(|_| value != NONE);
+    let item = |item: &str| {
+        let atoms: Vec<&str> = item.splitn(if *key == "link" { 3 } else { 2 }, '.').collect();
+        let Some((rest, owners @ [_, ..])) = atoms.split_last().filter(|_| is_id(atoms[0])) else {
+            return line("", value::write(key, item, cast, 0));
+        };
+        let names: Vec<String> = owners.iter().map(|id| cast.text(id)).collect();
+        let word = if *key == "link" {
+            "between"
+        } else if *key == "rf" {
+            "in"
+        } else {
+            "of"
+        };
+        line(&format!(" {word} {}", names.join(" and ")), value::write(key, rest, cast, owners.len()))
+    };
+    let has_empty_partition = *key == "assign" && value.split('_').any(|it| !it.contains('.'));
+    match (*key, system, &scenario.narration().title) {
+        ("title", _, Some(title)) => {
+            let is_bare = split_comment(title).1.is_empty()
+                && unquoted(title) == *title
+                && title.trim_matches(|it: char| it.is_whitespace() || "\u{200b}\u{feff}".contains(it))
+                    == title;
+            vec![line("", if is_bare { title.clone() } else { quoted(title) })]
+        }
+        ("challenge" | "start", ..) => vec![line("", value.into())],
+        ("sys", Some(chosen), _) => {
+            vec![line("", format!("{} {}", chosen.system().id, chosen.version()).trim_end().into())]
+        }
+        ("set", Some(chosen), _) => chosen.changes().map(|(name, value)| of_system(name, value)).collect(),
+        _ if PER_ID.contains(key) && *key != "names" && !has_empty_partition => {
+            value.split('_').map(item).collect()
+        }
+        _ => vec![line("", value::write(key, value, cast, 0))],
+    }
+}

@@ -1,0 +1,110 @@
+//! The values that a text gets without a line for them: its length, and the layout and the timeout of its system. A change that
+//! we propose must give the run that the reader gets by typing it, so it derives them again.
+
+use super::{Edit, Load, Pane, Scenario};
+use crate::{
+    trace::Trace,
+    util::{SECOND_NS, limit},
+};
+use alloc::{format, string::String, vec::Vec};
+
+/// Runs a scenario to its end.
+type Player<'a> = &'a dyn Fn(&Scenario) -> Option<Trace>;
+
+impl Scenario {
+    /// The length of a text without `run for`, unless a real system needs longer.
+    #[doc(hidden)]
+    pub fn usual_length_ns(&self) -> u64 {
+        const RUNS_ON_NS: u64 = 2 * SECOND_NS;
+        let script = self.experiment.script();
+        let captions = self.narration.captions.iter().map(|(at_ns, _)| *at_ns);
+        let last_ns = script.iter().map(|line| line.at_ns).chain(captions).max().unwrap_or(0);
+        match (last_ns + RUNS_ON_NS).min(limit::SIM_NS) {
+            ns if script.iter().any(|line| line.verb.request_options().is_some()) => ns,
+            ns if self.shows(Pane::Load) && ns < 60 * SECOND_NS => 180 * SECOND_NS,
+            ns if self.shows(Pane::Ranges) && ns < 10 * SECOND_NS => 900 * SECOND_NS,
+            ns if self.shows(Pane::Commit) && !limit::PAYMENT_NS.contains(&ns) => 120_000_000,
+            ns => ns,
+        }
+    }
+
+    /// The length with which the failovers and requests of its real systems are over. `None` if it is long enough.
+    #[doc(hidden)]
+    pub fn settled_length_ns(&self, play: Player<'_>) -> Option<u64> {
+        self.experiment.traits().pane.filter(|pane| self.has_system() && self.shows(*pane))?;
+        let setups = (0..self.modes().len()).filter_map(|at| self.only_mode(at).unfinished(play));
+        setups.map(|it| it.until_ns).max()
+    }
+
+    /// The field with the client's timeout in the first setup's system. Hot spots have clients of their own.
+    #[doc(hidden)]
+    pub fn patience(&self) -> Option<(&'static str, String)> {
+        let has_events = !self.experiment.script.is_empty() || self.experiment.load() != Load::None;
+        let chosen = self.modes()[0].system.as_ref().filter(|_| has_events && !self.shows(Pane::Load))?;
+        Some(("timeout", chosen.client_timeout()?.into()))
+    }
+
+    /// The edits that give a setup's system other settings, written as in an address. Choosing them resets every rule, so the
+    /// edits also put back those that the reader has set.
+    #[doc(hidden)]
+    pub fn retuning(&self, mode: usize, settings: &str) -> Vec<Edit> {
+        let choice = |settings: &str| Edit::set(&format!("set{}", mode + 1), settings);
+        let reset = self.edited(&choice(&self.setting(&format!("set{}", mode + 1))));
+        [choice(settings)]
+            .into_iter()
+            .chain(reset.map(|it| it.edits_towards(self)).unwrap_or_default())
+            .collect()
+    }
+
+    /// An edit for each setting in which `goal` differs. Both have the same setups.
+    #[doc(hidden)]
+    pub fn edits_towards(&self, goal: &Scenario) -> Vec<Edit> {
+        let mut edits = Vec::new();
+        for setting in self.vocabulary.settings() {
+            let modes =
+                (1..=self.modes().len()).filter(|_| setting.is_of_mode()).map(|number| format!("{number}"));
+            for variant in modes.chain((!setting.is_of_mode()).then(String::new)) {
+                let value = setting.write(goal, &variant);
+                if value != setting.write(self, &variant) {
+                    edits.push(Edit::Set([setting.key, &variant].concat(), value));
+                }
+            }
+        }
+        edits
+    }
+
+    /// This edit of `original`, with the values that a text would derive for it. Those that the reader has chosen stay.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn as_typed(mut self, original: &Scenario, play: Player<'_>) -> Scenario {
+        let implied = |it: &Scenario| it.system_layout().into_iter().chain(it.patience()).collect::<Vec<_>>();
+        if original.preset().is_blank() && original.has_system() {
+            let (old, example) = (implied(original), original.example());
+            let value = |all: &[(&str, String)], key: &str| {
+                all.iter().find(|it| it.0 == key).map_or_else(|| example.setting(key), |it| it.1.clone())
+            };
+            let new = implied(&self);
+            for (key, _) in old.iter().chain(&new).filter(|(key, _)| value(&old, key) != value(&new, key)) {
+                let is_implied = original
+                    .edited(&Edit::set(key, value(&old, key)))
+                    .is_ok_and(|it| it.setting(key) == original.setting(key));
+                if is_implied && let Ok(edited) = self.edited(&Edit::set(key, value(&new, key))) {
+                    self = edited;
+                }
+            }
+            if original.experiment.until_ns == original.implied_length_ns(play) {
+                self.experiment.until_ns = self.implied_length_ns(play);
+            }
+        }
+        if original.before == original.now {
+            self.before = self.now.clone();
+        }
+        self
+    }
+
+    fn implied_length_ns(&self, play: Player<'_>) -> u64 {
+        let mut usual = self.clone();
+        usual.experiment.until_ns = self.usual_length_ns();
+        usual.settled_length_ns(play).unwrap_or(usual.experiment.until_ns)
+    }
+}

@@ -1,0 +1,95 @@
+//! An address leaves out a setting that has its default. The field `stated` lists those for which it matters that the author wrote
+//! them anyway: Kafka's replication factor, and a line that has no effect in a text with expectations.
+
+use super::{Code, Experiment, Problem, Scenario, grammar::NONE};
+use crate::{protocol::Behaviour, real_systems::SystemConfig, util::limit};
+use alloc::{format, string::String, vec::Vec};
+
+/// A text can't have more lines that matter here.
+const MAX_STATED: usize = 32;
+
+/// Names one line of settings.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Mention {
+    /// The index of its setup. `None` if all setups share it.
+    pub setup: Option<usize>,
+    /// As in an address, with the suffix `0` for the cluster before the change.
+    pub key: String,
+    /// If the key is `set`: the key of the real system's own setting.
+    pub own: Option<String>,
+}
+
+impl Mention {
+    pub fn shared(key: &str) -> Self {
+        Mention { setup: None, key: key.into(), own: None }
+    }
+
+    /// `w`, `2.w` or `set.acks`.
+    fn words(&self) -> String {
+        let setup = self.setup.map(|at| format!("{}.", at + 1));
+        let own = self.own.as_ref().map(|own| format!(".{own}"));
+        format!("{}{}{}", setup.unwrap_or_default(), self.key, own.unwrap_or_default())
+    }
+
+    fn read(item: &str) -> Option<Self> {
+        let mut atoms = item.split('.').peekable();
+        let number = atoms.peek()?.parse::<usize>().ok();
+        let key = atoms.nth(number.is_some().into()).filter(|key| !key.is_empty())?;
+        let own = atoms.next().filter(|own| !own.is_empty());
+        let is_valid = number.is_none_or(|number| (1..=limit::MODES as usize).contains(&number))
+            && own.is_some() == (key == "set")
+            && atoms.next().is_none();
+        is_valid.then(|| Mention {
+            setup: number.map(|it| it - 1),
+            key: key.into(),
+            own: own.map(String::from),
+        })
+    }
+}
+
+pub(super) fn read(field: &str) -> Result<Vec<Mention>, Problem> {
+    let items = field.split('_').filter(|_| field != NONE);
+    let all: Option<Vec<Mention>> = items.map(Mention::read).collect();
+    all.filter(|all| all.len() <= MAX_STATED).ok_or_else(|| {
+        Problem::new(Code::Word, field, format!("must be at most {MAX_STATED} keys of settings"))
+            .suggest("rf")
+    })
+}
+
+pub(super) fn write(all: &[Mention]) -> String {
+    all.iter().map(Mention::words).reduce(|all, item| all + "_" + &item).unwrap_or_else(|| NONE.into())
+}
+
+impl Experiment {
+    #[doc(hidden)]
+    pub fn stated(&self) -> &[Mention] {
+        &self.stated
+    }
+}
+
+impl Scenario {
+    /// The same scenario, where the author has also written this line.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn stating(mut self, line: Mention) -> Scenario {
+        let stated = &mut self.experiment.stated;
+        if stated.len() < MAX_STATED && !stated.contains(&line) {
+            stated.insert(stated.partition_point(|it| *it < line), line);
+        }
+        self
+    }
+
+    /// The number of nodes that have the data, in a run with one leader and no placement. That is all of them, unless the author
+    /// has chosen a replication factor for a system that has one.
+    #[doc(hidden)]
+    pub fn unplaced_copies(&self) -> usize {
+        let (nodes, copies) = (self.now.nodes().len(), self.now.total_copies());
+        let is_chosen = || {
+            copies != self.example().now.total_copies()
+                || self.experiment.stated.iter().any(|it| it.key == "rf")
+        };
+        let is_obeyed = self.modes()[0].system.as_ref().is_some_and(SystemConfig::has_replication_factor)
+            && self.experiment.behaviour >= Behaviour::V4;
+        if is_obeyed && is_chosen() { nodes.min(copies as usize) } else { nodes }
+    }
+}

@@ -1,0 +1,107 @@
+//! Scenarios that differ from another in one setting. If a view or a simulation can't tell any of them from the original, it
+//! doesn't use that setting.
+
+use super::{Control, Fields, Mention, Scenario, Setting, preset};
+use crate::real_systems::SystemConfig;
+use alloc::{
+    string::{String, ToString},
+    vec::Vec,
+};
+
+/// More values than these would rarely show anything new.
+const MAX_VALUES: usize = 12;
+
+impl Scenario {
+    /// True if `differ` holds for this setup and the same one with another value in a line. `None` if no other value is known.
+    #[doc(hidden)]
+    pub fn depends_on(&self, line: &Mention, differ: &dyn Fn([&Scenario; 2]) -> bool) -> Option<bool> {
+        let fields = Fields::of(self);
+        let Some(own) = &line.own else {
+            let values = other_values(Setting::find(&line.key)?.0, &self.setting(&line.key));
+            return any_differs(
+                &fields,
+                &line.key,
+                [None].into_iter().chain(values.into_iter().map(Some)),
+                differ,
+            );
+        };
+        // A system's setting may only count together with another, as in the real system.
+        let chosen = self.modes()[0].system.as_ref()?;
+        let others =
+            chosen.settings().filter(|it| it.key != own).flat_map(|it| with_other_values(chosen, it.key));
+        let is_used_with = |base: SystemConfig| {
+            let mut fields = fields.clone();
+            fields.set("set", settings_of(&base));
+            any_differs(
+                &fields,
+                "set",
+                with_other_values(&base, own).iter().map(settings_of).map(Some),
+                differ,
+            )
+        };
+        let mut answers = [chosen.clone()].into_iter().chain(others).filter_map(is_used_with).peekable();
+        answers.peek()?;
+        Some(answers.any(|is_used| is_used))
+    }
+}
+
+/// A value of `None` leaves the key out.
+fn any_differs(
+    fields: &Fields,
+    key: &str,
+    values: impl Iterator<Item = Option<String>>,
+    differ: &dyn Fn([&Scenario; 2]) -> bool,
+) -> Option<bool> {
+    let original = fields.parse().scenario;
+    let varied = |value: Option<String>| {
+        let mut fields = fields.clone();
+        match value {
+            Some(value) => fields.set(key, value),
+            None => _ = fields.take(key)?,
+        }
+        if key == "sys" {
+            fields.take("set");
+        }
+        let parsed = fields.parse();
+        (parsed.problems.iter().all(|it| it.field != key) && parsed.scenario != original)
+            .then_some(parsed.scenario)
+    };
+    let mut others = values.filter_map(varied).peekable();
+    others.peek()?;
+    Some(others.any(|other| differ([&original, &other])))
+}
+
+/// Those that its control offers, and those that examples have.
+fn other_values(setting: &Setting, current: &str) -> Vec<String> {
+    let offered: Vec<String> = match setting.control() {
+        Control::List(choices) => choices.iter().map(|(value, _)| (*value).into()).collect(),
+        Control::Slider(stops) => {
+            stops.iter().step_by(stops.len().div_ceil(4)).map(|it| (*it).into()).collect()
+        }
+        Control::Stepper { least, .. } => (least..least + 3).map(|it| it.to_string()).collect(),
+        Control::Replicas => (1..=2).map(|it| it.to_string()).collect(),
+        Control::Text => Vec::new(),
+    };
+    let of_examples = preset::all().filter_map(|example| example.value_of(setting.key)).map(String::from);
+    let mut values: Vec<String> = Vec::new();
+    for value in offered.into_iter().chain(of_examples).filter(|value| value != current) {
+        if values.len() < MAX_VALUES && !values.contains(&value) {
+            values.push(value);
+        }
+    }
+    values
+}
+
+fn with_other_values(chosen: &SystemConfig, key: &str) -> Vec<SystemConfig> {
+    let offered = chosen.settings().filter(|it| it.key == key).flat_map(|it| it.offered());
+    let changed = |value: String| {
+        let mut other = chosen.clone();
+        (other.set(key, &value).is_ok() && other != *chosen).then_some(other)
+    };
+    offered.filter_map(changed).collect()
+}
+
+fn settings_of(chosen: &SystemConfig) -> String {
+    let [_, settings] = chosen.address();
+    settings
+}

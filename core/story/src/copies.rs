@@ -1,0 +1,217 @@
+//! The beats of a write's copies: where they arrive, where they fail to, and who drops them again.
+
+use crate::{
+    Attempt, Beat, BeatKind, Point, Story, Weight, Witness,
+    followed::answer,
+    holdings::{Change, has},
+};
+use alloc::vec::Vec;
+use quorate_model::{
+    trace::{
+        ActorAt, Arrival, EventKind, Loss, Message, MessageAt, OpAt, Outcome, StorageKind, Topic, Trace,
+    },
+    util::{OrderBy, distinct},
+};
+
+/// One copy of a write on its way to a node.
+#[derive(Clone, Copy)]
+struct Delivery {
+    message: MessageAt,
+    attempt: Attempt,
+    /// The node gets the write, or the message can no longer arrive.
+    end: Witness,
+}
+
+pub(crate) fn copying(story: &Story, write: OpAt, changes: &[Change], most_needed: usize) -> Vec<Beat> {
+    let trace = story.trace();
+    let mut deliveries = arrivals(trace, write, changes);
+    deliveries.extend(losses(story, write, changes));
+    deliveries.order_by_key(|it| (it.end.at_ns, it.end.event));
+    // A step ends where anything else happens that the reader must see in between.
+    let lines = story.script.iter().map(|line| line.at_ns);
+    let answered_ns = answer(trace, write).map(|(_, message)| message.sent_ns + 1);
+    let others =
+        story.fact.point.requests().filter(|op| *op != write && trace.operation(*op).kind.is_write());
+    let copied = others.flat_map(|op| story.changes(op)).map(|change| change.at_ns);
+    let starts = story.fact.point.requests().map(|op| trace.operation(op).start_ns);
+    let borders =
+        distinct(lines.chain(answered_ns).chain(starts).chain(copied).chain([story.fact.at_ns + 1]));
+    let step = |it: &Delivery| {
+        (borders.partition_point(|ns| *ns <= it.end.at_ns), trace.message(it.message).from, it.attempt)
+    };
+    let of_step =
+        |own| joined(trace, write, changes, deliveries.iter().filter(|it| step(it) == own).collect());
+    let mut beats: Vec<Beat> =
+        distinct(deliveries.iter().map(step)).into_iter().filter_map(of_step).collect();
+    beats.order_by_key(|beat| beat.event);
+    let is_decisive = |beat: &Beat| match (story.fact.point, &beat.kind) {
+        (
+            Point::Lost { node, .. } | Point::Conflict { node, .. } | Point::Halted { node, .. },
+            BeatKind::Copies { reached, .. },
+        ) => reached.contains(&node),
+        _ => false,
+    };
+    let mut before: Vec<&mut Beat> = beats.iter_mut().filter(|beat| beat.event <= story.fact.event).collect();
+    before.order_by_key(|beat| !is_decisive(beat));
+    for (number, beat) in before.into_iter().enumerate() {
+        beat.weight = if number < most_needed { Weight::Needed } else { Weight::Major };
+    }
+    beats
+}
+
+/// One beat for copies from one node. It begins with the first that arrives, if any does.
+fn joined(trace: &Trace, write: OpAt, changes: &[Change], mut own: Vec<&Delivery>) -> Option<Beat> {
+    let arrives = |it: &Delivery| matches!(trace.message(it.message).arrival, Arrival::At(_));
+    let first = **own.iter().find(|it| arrives(it)).or(own.first())?;
+    let reached = distinct(own.iter().filter(|it| arrives(it)).map(|it| it.end.actor));
+    let has_it = |it: &Delivery| {
+        reached.contains(&it.end.actor)
+            || has(changes, it.end.actor, it.attempt, it.end.at_ns.max(first.end.at_ns))
+    };
+    own.retain(|it| arrives(it) || !has_it(it));
+    let first = if reached.is_empty() { **own.first()? } else { first };
+    let missed = distinct(own.iter().filter(|it| !arrives(it)).map(|it| it.end.actor));
+    let until_ns = own.iter().filter(|it| arrives(it) || reached.is_empty()).map(|it| it.end.at_ns).max()?;
+    let is_delayed =
+        own.iter().any(|it| arrives(it) && trace.message(it.message).arrival != Arrival::At(it.end.at_ns));
+    let kind = BeatKind::Copies {
+        write,
+        attempt: first.attempt,
+        from: trace.message(first.message).from,
+        reached,
+        missed,
+        is_delayed,
+    };
+    Some(Beat {
+        until_ns,
+        witnesses: own.iter().map(|it| it.end).collect(),
+        messages: own.iter().map(|it| it.message).collect(),
+        ..Beat::new(kind, (first.end.at_ns, first.end.event), Weight::Minor)
+    })
+}
+
+pub(crate) fn brings_data(topic: Topic) -> bool {
+    use Topic::{
+        Entries, Exchange, Forward, Handoff, History, Promise, Repair, Request, Snapshot, Stream, Write,
+    };
+    [Request, Forward, Entries, Snapshot, Write, Repair, Handoff, Exchange, Stream, History, Promise]
+        .contains(&topic)
+}
+
+/// The message that brought the write to each node, unless that was the request itself.
+fn arrivals(trace: &Trace, write: OpAt, changes: &[Change]) -> Vec<Delivery> {
+    let carrier = |change: &Change| {
+        let earlier = trace.events[..=change.event].iter().rev().filter(|event| event.actor == change.node);
+        let mut arrived =
+            earlier.filter_map(|event| if let EventKind::Arrived(at) = event.what { Some(at) } else { None });
+        let may_carry = |it: &Message| {
+            brings_data(it.topic) && it.version.is_none_or(|it| trace.versions.get(it).op == write)
+        };
+        let message = arrived.find(|at| may_carry(trace.message(*at)))?;
+        let Message { topic, from, to, .. } = *trace.message(message);
+        (topic != Topic::Request && from != to).then_some(Delivery {
+            message,
+            attempt: change.attempt,
+            end: change.witness(),
+        })
+    };
+    let is_first = |(at, change): &(usize, &Change)| {
+        change.has_it
+            && changes[..*at].iter().all(|it| (it.node, it.attempt) != (change.node, change.attempt))
+    };
+    changes.iter().enumerate().filter(is_first).filter_map(|(_, change)| carrier(change)).collect()
+}
+
+/// For each node that didn't have the write yet, the first message with it that got lost.
+fn losses(story: &Story, write: OpAt, changes: &[Change]) -> Vec<Delivery> {
+    let trace = story.trace();
+    let accepted = trace.events.iter().filter_map(|event| match event.what {
+        EventKind::Accepted { op, position, epoch, .. } if op == write => {
+            Some((position, story.attempt_at(op, position, epoch)))
+        }
+        _ => None,
+    });
+    let accepted: Vec<(u64, Attempt)> = accepted.collect();
+    let carried = |message: &Message| match message.topic {
+        Topic::Entries | Topic::Write | Topic::Exchange if let Some(version) = message.version => {
+            (trace.versions.get(version).op == write).then(|| story.attempt_at(write, version.at() as u64, 0))
+        }
+        Topic::Forward => (message.op == Some(write)).then_some(None),
+        Topic::Entries if message.partition == story.partition => {
+            let mut covered =
+                accepted.iter().filter(|it| (message.positions[0]..=message.positions[1]).contains(&it.0));
+            covered.rfind(|it| has(changes, message.from, it.1, message.sent_ns)).map(|it| it.1)
+        }
+        _ => None,
+    };
+    let mut lost: Vec<Delivery> = Vec::new();
+    for (event, it) in trace.events.iter().enumerate() {
+        let EventKind::Sent(at) = it.what else { continue };
+        let message = trace.message(at);
+        if let Arrival::Lost(due_ns, loss) = message.arrival
+            && let Some(attempt) = carried(message)
+            && !has(changes, message.to, attempt, message.sent_ns)
+            && lost.iter().all(|it| it.end.actor != message.to)
+        {
+            let (at_ns, event) = if is_doomed(story, message, loss) {
+                (it.at_ns, event)
+            } else {
+                (due_ns, trace.events_until(due_ns).saturating_sub(1))
+            };
+            lost.push(Delivery { message: at, attempt, end: Witness { actor: message.to, at_ns, event } });
+        }
+    }
+    lost
+}
+
+/// True if a message can't arrive from the moment it is sent. Otherwise its link or its node fails while it travels.
+fn is_doomed(story: &Story, message: &Message, loss: Loss) -> bool {
+    let mut cuts = story.trace().splits.iter().filter(|it| (it.from_ns..it.to_ns).contains(&message.sent_ns));
+    match loss {
+        Loss::Network | Loss::Dropped => true,
+        Loss::Cut => cuts.any(|it| it.separates(message.from, message.to)),
+        Loss::Off => story.evidence().spans.off.at(message.to, message.sent_ns).is_some(),
+    }
+}
+
+/// A version that a newer one replaces isn't dropped. Neither is a write that a crash takes with it, or one that the node
+/// gets again. That it drops the first try of a write that succeeds only matters if the story is about that try.
+pub(crate) fn dropping(story: &Story, write: OpAt, changes: &[Change]) -> Vec<Beat> {
+    let trace = story.trace();
+    let is_switch = |change: &Change| {
+        let then = trace.events[..trace.events_until(change.at_ns)]
+            .iter()
+            .rev()
+            .take_while(|it| it.at_ns == change.at_ns);
+        then.filter(|it| it.actor == change.node)
+            .any(|it| matches!(it.what, EventKind::Killed | EventKind::Crashed | EventKind::Restarted))
+    };
+    let is_back = |drop: &Change| {
+        let ends_well = trace.operation(write).outcome == Outcome::Ok;
+        let returns = |it: &Change| it.has_it && it.node == drop.node && it.at_ns >= drop.at_ns;
+        let is_subject =
+            matches!(story.fact.point, Point::Uncommitted { attempt, .. } if attempt == drop.attempt);
+        ends_well && changes.iter().any(|it| returns(it) && (it.attempt == drop.attempt || !is_subject))
+    };
+    let drops: Vec<&Change> = changes
+        .iter()
+        .filter(|it| !it.has_it && trace.keeps == StorageKind::Log && !is_switch(it) && !is_back(it))
+        .collect();
+    let Some(first) = drops.first() else { return Vec::new() };
+    let next_ns = story.script.iter().map(|line| line.at_ns).find(|ns| *ns > first.at_ns).unwrap_or(u64::MAX);
+    // The row of the fact shows what the nodes hold, so a row above it can't name a node that drops the write later.
+    let (before, after): (Vec<&Change>, Vec<&Change>) = drops
+        .iter()
+        .filter(|it| it.at_ns < next_ns && it.attempt == first.attempt)
+        .partition(|it| it.at_ns <= story.fact.at_ns);
+    let beat = |together: Vec<&Change>| {
+        let nodes: Vec<ActorAt> = distinct(together.iter().map(|it| it.node));
+        let witnesses = nodes.iter().filter_map(|node| together.iter().find(|it| it.node == *node));
+        let mut witnesses: Vec<Witness> = witnesses.map(|it| it.witness()).collect();
+        witnesses.order_by_key(|it| (it.at_ns, it.event));
+        let (start, until_ns) = (*witnesses.first()?, witnesses.last()?.at_ns);
+        let kind = BeatKind::Drops { write, attempt: first.attempt, nodes };
+        Some(Beat { until_ns, witnesses, ..Beat::new(kind, (start.at_ns, start.event), Weight::Major) })
+    };
+    [before, after].into_iter().filter_map(beat).collect()
+}

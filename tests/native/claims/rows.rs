@@ -1,0 +1,101 @@
+use super::{plain, scenario};
+use quorate_figures::{
+    picture::{Palette, to_svg},
+    story::{MAX_ROWS, sentence},
+    text::short_instant,
+};
+use quorate_tests::swarm::story::{ROOMS, Told};
+
+fn told(text: &str) -> Told {
+    let told = Told::new(&scenario(text)).expect("a story");
+    assert_eq!(told.judge(), Ok(()));
+    told
+}
+
+/// Each as "time: sentence".
+fn rows(text: &str) -> Vec<String> {
+    let Told { story, pins, .. } = told(text);
+    let rows = story.rows(MAX_ROWS, &pins);
+    rows.iter()
+        .map(|row| plain(&format!("{}: {}", short_instant(row.beat.at_ns), sentence(&story, &row.beat))))
+        .collect()
+}
+
+#[track_caller]
+fn assert_row(text: &str, row: &str) {
+    let rows = rows(text);
+    assert!(rows.iter().any(|it| it.ends_with(row)), "{rows:#?}");
+}
+
+fn picture(text: &str) -> String {
+    to_svg(&told(text).diagram(ROOMS[0]).picture(), Palette::Light)
+}
+
+#[test]
+fn a_joined_row_has_its_last_time_too() {
+    let text = "replication: leader / acknowledge: sync / latency between n1 and n2: 70 ms / at 100 ms Ann writes b = 1";
+    assert_row(text, "103 ms: b=1 reaches n3, and n2 at 172 ms.");
+}
+
+#[test]
+fn a_copy_is_told_when_it_arrives_even_if_another_is_lost() {
+    let text = "replication: leaderless / write quorum: 2 / latency: 5 ms / at 10 ms n3 crashes / at 100 ms Ann writes y = 2 via n1";
+    assert_row(text, "110 ms: y=2 reaches n2, but not n3.");
+}
+
+#[test]
+fn the_first_try_of_a_write_is_not_its_retry() {
+    let text = "replication: raft / first leader: n1 / retries: 3 / at 500 ms the network splits into n1, Ann | n2, n3 / \
+                at 510 ms Ann writes k = x / at 1600 ms the network heals";
+    assert_row(text, "The first try of k=x is overwritten. It was never committed.");
+    assert!(
+        rows(text)
+            .iter()
+            .any(|row| row.ends_with("n2 and n3 have the retry.")
+                || row.ends_with("n3 and n2 have the retry."))
+    );
+}
+
+const SLOW_REPLICA: &str = "system: postgresql / nodes: primary, replica / read from: followers / apply time of replica: 500 ms / \
+                            at 1 s Ann writes phone = old / at 3 s Ann writes phone = new / at 3.1 s Ann reads phone";
+
+#[test]
+fn a_write_that_is_only_received_is_not_drawn_as_applied() {
+    assert!(picture(SLOW_REPLICA).contains(">old, new in log<"));
+}
+
+#[test]
+fn a_node_with_the_first_of_two_increments_does_not_show_their_sum() {
+    let text = "replication: raft / retries: 3 / deduplicate retries: off / at 1 s Ann increments counter / \
+                at 1004 ms the leader crashes / at 4 s Ann reads counter";
+    assert!(picture(text).contains(">+1<"));
+}
+
+#[test]
+fn a_setting_that_is_overruled_is_not_quoted() {
+    assert!(plain(&told(SLOW_REPLICA).headline.second).starts_with("With reads from "));
+    let text = "system: cassandra / at 1 s Ann writes x = 1 at quorum / at 2 s Ann reads x at quorum";
+    assert!(picture(text).contains("W = QUORUM") && !picture(text).contains("LOCAL_ONE"));
+    assert!(!format!("{:?}", quorate_figures::timeline::text::titles(&scenario(text))).contains("LOCAL_ONE"));
+}
+
+#[test]
+fn a_redirect_is_not_told_as_silence() {
+    let rows = rows("replication: leader / retries: 1 / at 1 s Ann writes x = 1 via n2");
+    assert!(rows.iter().any(|row| row.ends_with("n2 has refused, so Ann tries n1.")), "{rows:#?}");
+}
+
+#[test]
+fn an_event_that_hits_nobody_has_no_row() {
+    let rows = rows(
+        "replication: leader / at 1 s n2 loses power / at 2 s n2 pauses for 1 s / at 3 s the network heals / at 4 s Ann writes x = 1",
+    );
+    assert!(rows.iter().all(|row| !row.contains("pauses") && !row.contains("heals")), "{rows:#?}");
+}
+
+#[test]
+fn the_cause_of_an_error_does_not_call_it_no_answer() {
+    let told =
+        told("replication: leaderless / read quorum: 3 / at 1 s n2 crashes / at 2 s Ann reads x via n1");
+    assert!(!told.words().contains("no answer") && told.words().contains("fails"), "{}", told.words());
+}
