@@ -1,26 +1,127 @@
 //! The stories of scenarios that nobody chose agree with their runs and can be read, and the judge notices those that don't.
 
-use quorate_figures::story::{Diagram, Weight};
-use quorate_model::trace::{MessageAt, Running};
-use quorate_tests::swarm::story::{ROOMS, Told, judge, text, try_seed};
+use quorate_figures::story::{Beat, BeatKind, Diagram, Quote, Weight};
+use quorate_model::trace::{MessageAt, OpAt, Running};
+use quorate_tests::swarm::{
+    headlines,
+    story::{ROOMS, Told, judge, quotes, try_seed},
+};
+
+/// x=2 reaches n2 at once and n3 late, and n3 is slow to apply it.
+const UNEVEN: &str = "system: postgresql
+nodes: 3
+read from: followers
+latency between n1 and n3: 70 ms
+apply time of n3: 500 ms
+at 1 s    Ann writes x = 1
+at 3 s    Ann writes x = 2
+at 3.2 s  Ann reads x via n3";
+
+const RETRIED: &str = "replication: raft
+first leader: n1
+retries: 3
+at 500 ms   the network splits into n1, Ann | n2, n3
+at 510 ms   Ann writes k = x
+at 1600 ms  the network heals";
+
+/// The problem that the judge finds once a claim has been made false. It must find none before.
+fn objection(text: &str, spoil: impl Fn(&mut Diagram)) -> String {
+    let told = Told::of_text(text).expect("a story");
+    let mut diagram = told.diagram(ROOMS[0]);
+    assert_eq!(judge(&told.story, &diagram, ROOMS[0]), Ok(()));
+    spoil(&mut diagram);
+    judge(&told.story, &diagram, ROOMS[0]).expect_err("the claim is false")
+}
+
+fn beats(diagram: &mut Diagram) -> impl Iterator<Item = &mut Beat> {
+    diagram.rows.iter_mut().map(|(row, _)| &mut row.beat)
+}
+
+#[test]
+fn the_judge_finds_an_arrival_that_is_told_too_early() {
+    let problem = objection(UNEVEN, |it| {
+        for beat in beats(it).filter(|beat| matches!(beat.kind, BeatKind::Copies { .. })) {
+            beat.witnesses.iter_mut().for_each(|witness| witness.at_ns = beat.at_ns);
+        }
+    });
+    assert!(problem.contains("and afterwards: Some(false)"), "{problem}");
+}
+
+#[test]
+fn the_judge_finds_a_node_that_is_said_to_have_a_write_that_it_lacks() {
+    let problem = objection(UNEVEN, |it| {
+        let last = it.columns.last().expect("a node").0[0];
+        for beat in beats(it) {
+            if let BeatKind::Ends { holders, .. } = &mut beat.kind {
+                holders.push(last);
+            }
+        }
+    });
+    assert!(problem.contains("has it: Some(false)"), "{problem}");
+}
+
+#[test]
+fn the_judge_finds_a_row_with_the_value_of_another_write() {
+    let problem = objection(UNEVEN, |it| {
+        for beat in beats(it) {
+            if let BeatKind::Copies { write, .. } = &mut beat.kind {
+                *write = OpAt(0);
+            }
+        }
+    });
+    assert!(problem.contains("has it before") && problem.contains("Some(true)"), "{problem}");
+}
+
+#[test]
+fn the_judge_finds_a_write_that_is_only_received_and_drawn_as_applied() {
+    let problem = objection(UNEVEN, |it| {
+        let states = it.rows.iter_mut().flat_map(|(row, _)| &mut row.nodes);
+        states.for_each(|state| state.applied.clone_from(&state.writes));
+    });
+    assert!(problem.contains("isn't NodeState"), "{problem}");
+}
+
+#[test]
+fn the_judge_finds_a_retry_that_is_taken_for_the_first_try() {
+    let problem = objection(RETRIED, |it| {
+        for beat in beats(it) {
+            if let BeatKind::Ends { attempt, .. } = &mut beat.kind {
+                *attempt = Some(0);
+            }
+        }
+    });
+    assert!(problem.contains("has it: Some("), "{problem}");
+}
+
+#[test]
+fn the_judge_finds_a_quoted_setting_that_the_reader_has_overruled() {
+    let story = Told::of_text(UNEVEN).expect("a story").story;
+    let chosen = story.scenario.modes()[0].system.as_ref().expect("a system");
+    let reads = chosen.settings().find(|it| chosen.effects(it) == ["reads"]).expect("a setting for reads");
+    let quote = Quote::Own { key: reads.key, name: chosen.name(reads), value: chosen.get(reads.key).into() };
+    assert!(quotes::judge(&story, &[quote]).is_err());
+    assert_eq!(quotes::judge(&story, &quorate_figures::story::quotes(&story)), Ok(()));
+}
 
 #[test]
 fn stories_agree_with_their_runs_and_fit_a_desktop_and_a_phone() {
-    // In seed 143, the "ok" of a lost write never reaches its client. In 3,437, a crashed node refuses a connection.
     let (mut failures, mut wordy) = (Vec::new(), Vec::new());
-    for seed in (0..100).chain([143, 3_437]) {
+    for seed in 0..150 {
         match try_seed(seed) {
             Ok(told) => wordy.extend((!told.is_brief()).then(|| told.words())),
             Err(failure) => failures.push(format!("seed {seed}: {failure}")),
         }
     }
     assert!(failures.is_empty(), "{}", failures.join("\n"));
-    assert!(wordy.len() <= 5, "{wordy:#?}");
+    assert!(wordy.len() <= 7, "{wordy:#?}");
 }
 
 #[test]
 fn the_judge_notices_a_wrong_or_oversized_diagram() {
-    let told = Told::of_text(&text(143)).expect("a story");
+    let told = Told::of_text(
+        "replication: leader\nat 2 ms Ann writes x = 1\nat 30 ms Ann writes x = 2\nat 31 ms n1 crashes",
+    )
+    .expect("a story");
     let story = &told.story;
     let spoilers: [fn(&mut Diagram); 6] = [
         |it| it.rows.retain(|(row, _)| row.beat.weight != Weight::Fact),
@@ -48,8 +149,8 @@ fn the_judge_notices_a_headline_about_another_fact_and_a_cause_without_a_row() {
     for spoil in spoilers {
         let mut told =
             Told::new(&quorate_model::scenario::parse("v=1&s=lww-skew").scenario).expect("a story");
-        assert_eq!(told.judge(), Ok(()));
+        assert_eq!(told.judge().and(headlines::agree(&told)), Ok(()));
         spoil(&mut told);
-        assert!(told.judge().is_err());
+        assert!(told.judge().and(headlines::agree(&told)).is_err());
     }
 }

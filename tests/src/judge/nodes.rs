@@ -79,8 +79,19 @@ impl<'a> Nodes<'a> {
                 }
                 EventKind::Acknowledged(op) | EventKind::Returned(op) => {
                     let operation = self.trace.operation(op);
-                    let is_told =
-                        operation.outcome == Outcome::Ok || matches!(event.what, EventKind::Acknowledged(_));
+                    // An "ok" counts if the client gets it: the last that its node sends.
+                    let is_last =
+                        |it: &&Event| it.what == event.what && Some(it.actor) == operation.answered_by;
+                    let sent = self
+                        .trace
+                        .events
+                        .iter()
+                        .take_while(|it| it.what != EventKind::Returned(op))
+                        .filter(is_last)
+                        .last();
+                    let is_told = operation.outcome == Outcome::Ok
+                        && (matches!(event.what, EventKind::Returned(_))
+                            || sent.is_some_and(|it| it.at_ns <= event.at_ns));
                     if operation.kind.is_write() && operation.matched && is_told {
                         acknowledged.insert(op);
                     }
@@ -345,17 +356,13 @@ impl Nodes<'_> {
 
     fn versions_kept(&self) -> Opinion {
         let trace = self.trace;
-        let is_acknowledged = |at: OpAt, op: &Operation| {
-            op.kind.is_write()
-                && (op.outcome == Outcome::Ok
-                    || trace.events.iter().any(|event| event.what == EventKind::Acknowledged(at)))
-        };
+        let is_acknowledged = |op: &Operation| op.kind.is_write() && op.outcome == Outcome::Ok;
         let held = self.held();
         let over = |old: OpAt, new: &Operation| {
             trace.operation(old).done_ns().is_some_and(|done_ns| done_ns < new.start_ns)
         };
         let (mut is_lost, mut is_unreachable) = (false, false);
-        for (at, op) in (0..).map(OpAt).zip(&trace.operations).filter(|(at, op)| is_acknowledged(*at, op)) {
+        for (at, op) in (0..).map(OpAt).zip(&trace.operations).filter(|(_, op)| is_acknowledged(op)) {
             if !trace.versions.iter().any(|(_, version)| version.op == at) {
                 continue;
             }

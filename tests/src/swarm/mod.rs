@@ -11,7 +11,9 @@
 pub mod claims;
 pub mod commit;
 pub mod crdts;
+pub mod cures;
 mod draw;
+pub mod headlines;
 mod judge;
 pub mod leaderless;
 mod long;

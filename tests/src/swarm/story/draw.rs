@@ -1,7 +1,9 @@
-//! Writes a scenario as a reader might: any system or protocol, long names, and a few faults among a few requests.
+//! Writes a scenario as a reader might: any system or protocol, long names, uneven links, rules of their own, and a few faults
+//! among a few requests.
 
 use crate::swarm::draw::Dice;
-use quorate_model::real_systems;
+use quorate_figures::notation::from_text_without_warnings;
+use quorate_model::{real_systems, scenario::Family};
 
 const PROTOCOLS: [&str; 10] = [
     "replication: leader",
@@ -29,6 +31,8 @@ pub fn text(seed: u64) -> String {
     } else {
         format!("system: {}", dice.one_of(&systems))
     };
+    let read = from_text_without_warnings(&rules, &|_| None).scenario.expect("the rules are valid");
+    let family = read.experiment().traits().family;
     let name = *dice.one_of(&NAMES);
     let nodes: Vec<String> = (1..=dice.between(3, 9)).map(|number| format!("{name}{number}")).collect();
     let nodes: Vec<&str> = nodes.iter().map(String::as_str).collect();
@@ -38,12 +42,25 @@ pub fn text(seed: u64) -> String {
     for number in 1..=dice.between(2, 7) {
         let (client, key) = (*dice.one_of(&clients), if dice.chance(20) { "label" } else { key });
         let request = if number == 1 || dice.chance(50) {
-            format!("writes {key} = {value}{number}")
+            if key == "label" && dice.chance(50) {
+                "increments count".into()
+            } else {
+                format!("writes {key} = {value}{number}")
+            }
         } else {
             format!("reads {key}")
         };
         let via = if dice.chance(25) { format!(" via {}", dice.one_of(&nodes)) } else { String::new() };
-        lines.push((dice.between(0, length_ms * 9 / 10), format!("{client} {request}{via}")));
+        let level = if family == Family::Leaderless && dice.chance(25) {
+            *dice.one_of(&[" at one", " at quorum", " at all"])
+        } else {
+            ""
+        };
+        // A request soon after another races its copies.
+        let soon_ms = lines.last().filter(|_| dice.chance(30)).map(|(at_ms, _)| at_ms + dice.between(1, 40));
+        let at_ms =
+            soon_ms.filter(|ms| *ms < length_ms).unwrap_or_else(|| dice.between(0, length_ms * 9 / 10));
+        lines.push((at_ms, format!("{client} {request}{level}{via}")));
     }
     for _ in 0..dice.between(1, 3) {
         // Faults matter most next to a request.
@@ -58,10 +75,57 @@ pub fn text(seed: u64) -> String {
         let repaired_ms = at_ms + dice.between(1, length_ms);
         lines.extend(repair.filter(|_| repaired_ms < length_ms).map(|repair| (repaired_ms, repair)));
     }
+    if matches!(family, Family::Leader | Family::Raft) && dice.chance(30) {
+        // The second fault comes while the nodes look for a new leader.
+        let first_ms = dice.one_of(&lines).0 + dice.between(0, 5);
+        let second = *dice.one_of(&[
+            "the leader crashes",
+            "a follower crashes",
+            "a follower pauses for 300 ms",
+            "a follower shuts down",
+        ]);
+        let faults = [(first_ms, "the leader crashes"), (first_ms + dice.between(20, 400), second)];
+        lines.extend(
+            faults
+                .into_iter()
+                .filter(|(at_ms, _)| *at_ms < length_ms)
+                .map(|(at_ms, line)| (at_ms, line.into())),
+        );
+    }
+    let rules = rules + &own_lines(dice, family, &nodes, read.has_system());
     lines.sort_by_key(|(at_ms, _)| *at_ms);
     let lines: Vec<String> = lines.iter().map(|(at_ms, line)| format!("at {at_ms} ms {line}")).collect();
     let (nodes, clients) = (nodes.join(", "), clients.join(", "));
     format!("{rules}\nnodes: {nodes}\nclients: {clients}\nrun for: {length_ms} ms\n{}\n", lines.join("\n"))
+}
+
+/// Lines that readers add, each after a line break.
+fn own_lines(dice: &mut Dice, family: Family, nodes: &[&str], has_system: bool) -> String {
+    let (first, other, last) = (nodes[0], nodes[1], nodes[nodes.len() - 1]);
+    let ours: &[&str] = match family {
+        Family::Leader => &[
+            "read from: followers",
+            "acknowledge: async",
+            "acknowledge: sync",
+            "next leader: first",
+            "fencing: none",
+        ],
+        Family::Leaderless => &["timestamps from: coordinator", "write level: one", "read level: quorum"],
+        Family::Raft => &["raft reads: stale", "deduplicate retries: off"],
+        _ => &["exchange interval: 200 ms"],
+    };
+    let lines = [
+        (50, format!("latency between {first} and {last}: {} ms", dice.between(2, 90))),
+        (15, "latency: 1 ms to 9 ms".into()),
+        (25, format!("apply time of {other}: {} ms", dice.between(5, 500))),
+        (if has_system { 10 } else { 40 }, format!("retries: {}", dice.between(1, 3))),
+        (if has_system { 40 } else { 0 }, (*dice.one_of(ours)).into()),
+        (if has_system || family != Family::Leader { 0 } else { 40 }, ours[0].into()),
+    ];
+    lines
+        .into_iter()
+        .filter(|(chance, _)| dice.chance(*chance))
+        .fold(String::new(), |all, (_, line)| all + "\n" + &line)
 }
 
 /// A fault, and the line that ends it.
@@ -76,7 +140,7 @@ fn fault(
     let at = if dice.chance(50) { 0 } else { dice.between(0, last) as usize };
     let (node, next, heal) = (nodes[at], nodes[(at + 1) % nodes.len()], Some("the network heals".into()));
     let (left, right) = nodes.split_at(dice.between(1, last) as usize);
-    match dice.between(0, 7) {
+    match dice.between(0, 8) {
         0 => (format!("{node} crashes"), Some(format!("{node} comes back"))),
         1 => (format!("{node} loses power"), Some(format!("{node} comes back"))),
         2 => (format!("{node} pauses for {} ms", length_ms / 2), None),
@@ -84,6 +148,7 @@ fn fault(
         4 => (format!("the link from {node} to {next} fails"), heal),
         5 => (format!("{node} is {} ms slower", length_ms / 10), None),
         6 => (format!("the clock of {node} is {} ms ahead", length_ms / 2), None),
+        7 => (format!("{node} shuts down"), Some(format!("{node} comes back"))),
         _ => (format!("the network splits into {}, {client} | {}", left.join(", "), right.join(", ")), heal),
     }
 }

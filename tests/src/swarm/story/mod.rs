@@ -1,17 +1,23 @@
-//! Tells the stories of scenarios that nobody chose, and checks each picture against its run.
+//! The second judge: it tells the stories of scenarios that nobody chose, and checks each claim against the trace. It reads no
+//! English, and shares no code with the product's story.
 
+mod claims;
 mod draw;
+mod ledger;
 mod picture;
+mod printed;
+pub mod quotes;
 mod rows;
-mod words;
 
 pub use draw::text;
 
-use super::require;
+use super::{cures, headlines, require};
 use quorate_figures::{
-    Shared, catalog, explain,
+    Shared, catalog,
+    causes::SuspectKind,
+    explain,
     notation::from_text,
-    story::{self, Diagram, Pins, Scene, Story, diagram},
+    story::{self, BeatKind, Diagram, Pins, Row, Scene, Story, Weight, diagram},
     timeline,
     view::{Explanation, Headline},
 };
@@ -64,22 +70,51 @@ impl Told {
     }
 
     pub fn judge(&self) -> Result<(), String> {
+        quotes::judge(&self.story, &story::quotes(&self.story))?;
+        // A picture leaves steps out, and shows them when the reader asks.
+        rows::judge(&self.story, &self.story.rows(usize::MAX, &self.pins))?;
         ROOMS.into_iter().try_for_each(|room| {
             let diagram = self.diagram(room);
-            words::judge(self, &diagram).and_then(|()| judge(&self.story, &diagram, room))
+            self.marks_causes(&diagram).and_then(|()| judge(&self.story, &diagram, room))
         })
+    }
+
+    fn marks_causes(&self, diagram: &Diagram) -> Result<(), String> {
+        for (number, blamed) in &self.pins.causes {
+            let is_its_row = |(row, _): &(Row, f64)| {
+                let shows = |suspect: &SuspectKind| match suspect {
+                    SuspectKind::Line(line, _) => row.beat.lines.contains(line),
+                    SuspectKind::Setting(..) => row.beat.weight == Weight::Fact,
+                    given => row.beat.kind == BeatKind::Given(given.clone()),
+                };
+                row.beat.causes.contains(number) && (blamed.is_empty() || blamed.iter().any(shows))
+            };
+            require(diagram.rows.iter().any(is_its_row), || {
+                format!("cause {number} has no row: {blamed:?}")
+            })?;
+        }
+        Ok(())
     }
 }
 
 /// An error says what is wrong, and ends with the scenario's text.
 pub fn try_seed(seed: u64) -> Result<Told, String> {
     let text = text(seed);
-    Told::of_text(&text)
-        .and_then(|told| told.judge().map(|()| told))
-        .map_err(|problem| format!("{problem}\n{text}"))
+    let checked = |told: Told| {
+        let scenario = from_text(&text).scenario.ok_or("no scenario")?;
+        told.judge().and_then(|()| headlines::agree(&told))?;
+        told.explanation.what_ifs.iter().try_for_each(|cure| cures::can_be_typed(&text, &scenario, cure))?;
+        Ok(told)
+    };
+    Told::of_text(&text).and_then(checked).map_err(|problem| {
+        format!(
+            "{problem}
+{text}"
+        )
+    })
 }
 
 pub fn judge(story: &Story, diagram: &Diagram, room: (f64, f64)) -> Result<(), String> {
-    rows::judge(story, diagram)?;
+    rows::judge(story, &diagram.rows.iter().map(|(row, _)| row.clone()).collect::<Vec<_>>())?;
     picture::judge(story, diagram, room).map_err(|problem| format!("in {room:?}, {problem}"))
 }

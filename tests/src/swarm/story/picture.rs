@@ -100,7 +100,7 @@ fn column(story: &Story, diagram: &Diagram, picture: &Element, actors: &[ActorAt
             bands.iter().filter(|band| (ends(band)[1]..ends(band)[3]).contains(&(y + 1.0))).collect();
         for state in places.iter().map(|at| &row.nodes[*at]) {
             let is_down = state.running != Running::On || !state.is_member;
-            let fits = here.is_empty() == (state.writes.is_empty() && !is_down)
+            let fits = here.is_empty() == (state.writes.is_empty() && state.applied.is_empty() && !is_down)
                 && here.iter().all(|band| band.attribute("stroke-dasharray").is_some() == is_down)
                 && *state == row.nodes[places[0]];
             require(fits, || format!("the band of {name} doesn't show {state:?}"))?;

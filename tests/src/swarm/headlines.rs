@@ -1,9 +1,8 @@
 //! Reads the headline and the marked row as a reader would, and checks that they tell the same fact.
 
-use super::{Told, require};
-use quorate_figures::{
-    causes::SuspectKind,
-    story::{BeatKind, Diagram, Weight},
+use super::{
+    require,
+    story::{ROOMS, Told},
 };
 
 /// If a headline has one of the first words, its row must have one of the second. The first match counts.
@@ -75,8 +74,8 @@ const SAME: [(&[&str], &[&str]); 25] = [
     ),
 ];
 
-pub(super) fn judge(told: &Told, diagram: &Diagram) -> Result<(), String> {
-    let (title, row) = (told.headline.title.to_string(), &diagram.title);
+pub fn agree(told: &Told) -> Result<(), String> {
+    let (title, row) = (told.headline.title.to_string(), &told.diagram(ROOMS[0]).title);
     let has = |text: &str, words: &[&str]| words.iter().any(|word| text.contains(word));
     // Other headlines must share a run of three words with their row.
     let words: Vec<&str> = title.trim_end_matches('.').split(' ').collect();
@@ -85,17 +84,5 @@ pub(super) fn judge(told: &Told, diagram: &Diagram) -> Result<(), String> {
         None => words.windows(3).any(|three| row.contains(&three.join(" "))),
     };
     require(is_same, || format!("the headline says “{title}”, and its row “{row}”"))?;
-    require(!told.words().contains('…'), || format!("a name is cut: {}", told.words()))?;
-    for (number, blamed) in &told.pins.causes {
-        let is_its_row = |(row, _): &(quorate_figures::story::Row, f64)| {
-            let shows = |suspect: &SuspectKind| match suspect {
-                SuspectKind::Line(line, _) => row.beat.lines.contains(line),
-                SuspectKind::Setting(..) => row.beat.weight == Weight::Fact,
-                given => row.beat.kind == BeatKind::Given(given.clone()),
-            };
-            row.beat.causes.contains(number) && (blamed.is_empty() || blamed.iter().any(shows))
-        };
-        require(diagram.rows.iter().any(is_its_row), || format!("cause {number} has no row: {blamed:?}"))?;
-    }
-    Ok(())
+    require(!told.words().contains('…'), || format!("a name is cut: {}", told.words()))
 }

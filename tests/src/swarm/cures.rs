@@ -1,0 +1,43 @@
+//! Types each cure into its text, as a reader would. That must give the very scenario that the cure links to.
+
+use super::require;
+use quorate_figures::{
+    notation::{ChangedLine, changed_lines, from_text, to_text},
+    view::WhatIf,
+};
+use quorate_model::scenario::Scenario;
+
+/// `text` is the reader's own, and has no setups.
+pub fn can_be_typed(text: &str, scenario: &Scenario, cure: &WhatIf) -> Result<(), String> {
+    let gives_it = |typed: String| {
+        let read = from_text(&typed);
+        require(read.scenario.as_ref() == Some(&cure.proof), || {
+            let found = read.scenario.as_ref().map(Scenario::address);
+            format!(
+                "“{}” links to {}, but this is {found:?}: {:?}\n{typed}",
+                cure.choice.label,
+                cure.proof.address(),
+                read.errors
+            )
+        })
+    };
+    let lines = changed_lines(scenario, &cure.proof);
+    require(!lines.is_empty(), || format!("“{}” has no lines", cure.choice.label))?;
+    gives_it(edited(&to_text(scenario), &lines))?;
+    let Some(printed) = cure.choice.label.strip_prefix("Set ") else { return Ok(()) };
+    let line = |text: &str| ChangedLine { text: text.into(), setup: None, is_removed: false };
+    gives_it(edited(text, &printed.split(" and ").map(line).collect::<Vec<_>>()))
+}
+
+fn edited(text: &str, changes: &[ChangedLine]) -> String {
+    let words = |line: &str| line.split_whitespace().collect::<Vec<_>>().join(" ");
+    let is_event = |line: &str| line.starts_with("at ") || line.starts_with("every ");
+    let name = |line: &str| line.split([':', '=']).next().filter(|_| !is_event(line)).map(words);
+    let mut lines: Vec<String> = text.lines().map(words).collect();
+    for change in changes.iter().filter(|change| change.is_removed) {
+        lines.iter().position(|line| *line == words(&change.text)).map(|at| lines.remove(at));
+    }
+    let added = || changes.iter().filter(|change| !change.is_removed).map(|change| change.text.clone());
+    lines.retain(|line| name(line).is_none() || added().all(|new| name(&new) != name(line)));
+    lines.into_iter().chain(added()).collect::<Vec<_>>().join("\n")
+}

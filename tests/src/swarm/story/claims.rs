@@ -1,0 +1,218 @@
+//! Checks what one row claims: that it is true of its nodes and its write, and came true at its time.
+
+use super::{ledger::Ledger, require};
+use quorate_figures::story::{Attempt, Beat, BeatKind, Switch};
+use quorate_model::{
+    scenario::Verb,
+    trace::{ActorAt, Arrival, EventKind, Loss, Message, OpAt, Running, Topic},
+};
+
+type Checked = Result<(), String>;
+
+pub(super) fn judge(ledger: Ledger<'_>, beat: &Beat) -> Checked {
+    let claim = Claim { ledger, beat };
+    let trace = ledger.0.trace();
+    match &beat.kind {
+        BeatKind::Request(op) => claim.request(*op),
+        BeatKind::Sends(op) => {
+            claim.happens(trace.operation(*op).client, |what| what == EventKind::Invoked(*op))
+        }
+        BeatKind::SendsAgain { request, refused_by } => claim.retry(*request, *refused_by),
+        BeatKind::Copies { write, attempt, reached, missed, is_delayed, .. } => {
+            claim.names_its_try(*write, *attempt, reached)?;
+            reached.iter().try_for_each(|node| claim.arrival(*node, (*write, *attempt), *is_delayed))?;
+            missed.iter().try_for_each(|node| claim.miss(*node, *write, *attempt, reached.is_empty()))?;
+            claim.begins_with(if reached.is_empty() { missed } else { reached })
+        }
+        BeatKind::Consults { read, coordinator, replicas } => {
+            let has_answered = |node: &ActorAt| {
+                let is_in_time = |it: &Message| matches!(it.arrival, Arrival::At(ns) if ns <= beat.at_ns);
+                trace.messages.iter().any(|it| {
+                    (it.from, it.op, it.topic) == (*node, Some(*read), Topic::Found) && is_in_time(it)
+                })
+            };
+            require(replicas.iter().all(has_answered), || "a replica has not answered".into())?;
+            claim.happens(*coordinator, |what| what == EventKind::Served(*read))
+        }
+        BeatKind::Ends { request, attempt, holders } => claim.end(*request, *attempt, holders),
+        BeatKind::Drops { write, attempt, nodes } => {
+            claim.names_its_try(*write, *attempt, nodes)?;
+            nodes.iter().try_for_each(|node| claim.turns(*node, (*write, *attempt), false))?;
+            claim.begins_with(nodes)
+        }
+        BeatKind::Leads { node, term, .. } => {
+            claim.happens(*node, |what| matches!(what, EventKind::Leads { epoch, .. } if epoch == *term))
+        }
+        BeatKind::StepsDown(node) => claim.happens(*node, |what| matches!(what, EventKind::StepsDown { .. })),
+        BeatKind::StopsWaiting(node, all) => {
+            let is_it = |whom: &ActorAt| {
+                claim.happens(
+                    *node,
+                    |what| matches!(what, EventKind::OutOfSync { whom: own, .. } if own == *whom),
+                )
+            };
+            all.iter().try_for_each(is_it)?;
+            claim.happens(*node, |what| !all.is_empty() || matches!(what, EventKind::StopsWaiting(_)))
+        }
+        BeatKind::Switches(switch, nodes) => nodes.iter().try_for_each(|node| claim.switch(*node, *switch)),
+        BeatKind::Line(line) => {
+            let line = &ledger.0.script[*line];
+            // These have a row of their own if they happen.
+            let is_switch = matches!(
+                line.verb,
+                Verb::Kill(_) | Verb::Crash(_) | Verb::Pause(..) | Verb::Up(_) | Verb::Stop(_)
+            );
+            require(line.at_ns == beat.at_ns && !is_switch, || format!("{line:?} doesn't happen then"))
+        }
+        BeatKind::LosesElection { node, .. } => {
+            require(ledger.running(*node, beat.at_ns.saturating_sub(1)) != Running::Off, || {
+                "a candidate is off".into()
+            })
+        }
+        BeatKind::Given(_) | BeatKind::Says(_) | BeatKind::Finding => Ok(()),
+    }
+}
+
+struct Claim<'a> {
+    ledger: Ledger<'a>,
+    beat: &'a Beat,
+}
+
+impl Claim<'_> {
+    fn messages(&self) -> impl Iterator<Item = &Message> {
+        self.beat.messages.iter().map(|at| self.ledger.0.trace().message(*at))
+    }
+
+    /// An actor has such an event at the time of the row.
+    fn happens(&self, actor: ActorAt, is_it: impl Fn(EventKind) -> bool) -> Checked {
+        let mut events = self.ledger.0.trace().events.iter();
+        require(events.any(|it| (it.actor, it.at_ns) == (actor, self.beat.at_ns) && is_it(it.what)), || {
+            format!("nothing like it happens to {actor:?} at that time")
+        })
+    }
+
+    fn begins_with(&self, nodes: &[ActorAt]) -> Checked {
+        let first_ns = nodes.iter().map(|node| self.beat.time_of(*node)).min();
+        require(first_ns == Some(self.beat.at_ns), || format!("it comes true at {first_ns:?}"))
+    }
+
+    fn names_its_try(&self, write: OpAt, attempt: Attempt, nodes: &[ActorAt]) -> Checked {
+        let tries = self.ledger.tries(write).len();
+        require(nodes.is_empty() || attempt.map_or(tries < 2, |at| (at as usize) < tries), || {
+            format!("the write has {tries} tries")
+        })
+    }
+
+    /// At its own time, a node begins to have a write, or no longer has it.
+    fn turns(&self, node: ActorAt, (write, attempt): (OpAt, Attempt), has_it: bool) -> Checked {
+        let at_ns = self.beat.time_of(node);
+        let [before, after] =
+            [at_ns.saturating_sub(1), at_ns].map(|ns| self.ledger.holds(node, write, attempt, ns));
+        // A node can get a write and replace it in the same instant.
+        let is_passing = has_it && self.is_stored(node, write, at_ns);
+        require(before != Some(has_it) && (after != Some(!has_it) || is_passing), || {
+            format!("{node:?} has it before {at_ns} ns: {before:?}, and afterwards: {after:?}")
+        })
+    }
+
+    fn is_stored(&self, node: ActorAt, write: OpAt, at_ns: u64) -> bool {
+        let trace = self.ledger.0.trace();
+        trace.events.iter().filter(|it| (it.actor, it.at_ns) == (node, at_ns)).any(|event| match event.what {
+            EventKind::Stored { version, .. } => trace.versions.get(version).op == write,
+            _ => false,
+        })
+    }
+
+    fn arrival(&self, node: ActorAt, copy: (OpAt, Attempt), is_delayed: bool) -> Checked {
+        self.turns(node, copy, true)?;
+        let at_ns = self.beat.time_of(node);
+        let is_in_time =
+            |it: &Message| matches!(it.arrival, Arrival::At(ns) if ns == at_ns || is_delayed && ns < at_ns);
+        require(self.messages().any(|it| it.to == node && is_in_time(it)), || {
+            format!("no message of the row reaches {node:?} at {at_ns} ns")
+        })
+    }
+
+    /// If nothing arrives, the row says that the write can't. So the node or its link must be down by then.
+    fn miss(&self, node: ActorAt, write: OpAt, attempt: Attempt, is_alone: bool) -> Checked {
+        let at_ns = if is_alone { self.beat.time_of(node) } else { self.beat.at_ns };
+        require(self.ledger.holds(node, write, attempt, at_ns) != Some(true), || format!("{node:?} has it"))?;
+        let is_stopped = |it: &Message| match it.arrival {
+            Arrival::Lost(..) if !is_alone => true,
+            Arrival::Lost(due_ns, _) if at_ns == due_ns => true,
+            Arrival::Lost(_, Loss::Off) => self.ledger.running(node, at_ns) == Running::Off,
+            Arrival::Lost(_, Loss::Cut) => {
+                let mut cuts = self.ledger.0.trace().splits.iter();
+                cuts.any(|cut| (cut.from_ns..=cut.to_ns).contains(&at_ns) && cut.separates(it.from, node))
+            }
+            Arrival::Lost(..) => it.sent_ns <= at_ns,
+            Arrival::At(_) | Arrival::InTransit(_) => false,
+        };
+        require(self.messages().any(|it| it.to == node && is_stopped(it)), || {
+            format!("nothing stops the copy for {node:?} then")
+        })
+    }
+
+    /// The row stands where the request begins, where it ends, or where one of its messages is sent.
+    fn request(&self, at: OpAt) -> Checked {
+        let op = self.ledger.0.trace().operation(at);
+        let times: Vec<u64> = self.beat.witnesses.iter().map(|it| it.at_ns).collect();
+        require(times == Vec::from_iter([op.start_ns].into_iter().chain(op.end_ns)), || {
+            "its times are wrong".into()
+        })?;
+        let is_sent = self.messages().any(|it| it.sent_ns == self.beat.at_ns);
+        require(times.contains(&self.beat.at_ns) || is_sent, || "nothing happens to the request then".into())
+    }
+
+    fn retry(&self, at: OpAt, refused_by: Option<ActorAt>) -> Checked {
+        let (trace, now_ns) = (self.ledger.0.trace(), self.beat.at_ns);
+        let own = || trace.messages.iter().filter(|it| it.op == Some(at));
+        let client = trace.operation(at).client;
+        let sent = own().filter(|it| (it.from, it.topic) == (client, Topic::Request)).map(|it| it.sent_ns);
+        let before_ns = sent.filter(|ns| *ns < now_ns).max().ok_or("it is the first try")?;
+        let is_since =
+            |it: &&Message| matches!(it.arrival, Arrival::At(ns) if (before_ns + 1..=now_ns).contains(&ns));
+        let refusers: Vec<ActorAt> = own()
+            .filter(|it| (it.to, it.topic) == (client, Topic::Refused))
+            .filter(is_since)
+            .map(|it| it.from)
+            .collect();
+        require(refused_by.map_or(refusers.is_empty(), |node| refusers.contains(&node)), || {
+            format!("{refusers:?} have refused")
+        })?;
+        require(self.messages().all(|it| it.sent_ns == now_ns), || "it isn't sent then".into())
+    }
+
+    fn end(&self, at: OpAt, attempt: Attempt, holders: &[ActorAt]) -> Checked {
+        let (story, now_ns) = (self.ledger.0, self.beat.at_ns);
+        let op = story.trace().operation(at);
+        let is_sent = self.messages().any(|it| it.sent_ns == now_ns && it.to == op.client);
+        require(is_sent || op.end_ns.unwrap_or(story.trace().end_ns) == now_ns, || {
+            "the request doesn't end then".into()
+        })?;
+        if op.done_ns().is_some() {
+            self.names_its_try(at, attempt, holders)?;
+        }
+        let is_told = op.kind.is_write() && op.matched && Some(op.key) == story.key;
+        story.nodes().filter(|_| is_told).try_for_each(|node| {
+            let has_it = self.ledger.holds(node, at, attempt, now_ns);
+            require(has_it != Some(!holders.contains(&node)), || format!("{node:?} has it: {has_it:?}"))
+        })
+    }
+
+    fn switch(&self, node: ActorAt, switch: Switch) -> Checked {
+        let kind = match switch {
+            Switch::Crash => EventKind::Killed,
+            Switch::PowerLoss => EventKind::Crashed,
+            Switch::Restart => EventKind::Restarted,
+            Switch::Pause => EventKind::Paused,
+            Switch::Resume => EventKind::Resumed,
+        };
+        self.happens(node, |what| what == kind)?;
+        let is_off = [self.beat.at_ns.saturating_sub(1), self.beat.at_ns]
+            .map(|ns| self.ledger.running(node, ns) == Running::Off);
+        require(is_off != [true; 2] || !matches!(switch, Switch::Pause | Switch::Resume), || {
+            format!("{node:?} is off")
+        })
+    }
+}

@@ -1,0 +1,169 @@
+//! What each node holds at an instant, counted anew from the events. Elected servers have their logs in the run's own record.
+
+use quorate_figures::story::{Attempt, NodeState, Story};
+use quorate_model::{
+    protocol::consensus::Payload,
+    trace::{ActorAt, Event, EventKind, OpAt, Running, StorageKind},
+};
+use std::collections::BTreeMap;
+
+#[derive(Clone, Copy)]
+pub(super) struct Ledger<'a>(pub(super) &'a Story);
+
+/// An entry or a version.
+#[derive(Clone, Copy)]
+struct Item {
+    op: OpAt,
+    /// Its position and its epoch, or the number of the version.
+    place: (u64, u64),
+    is_applied: bool,
+}
+
+impl<'a> Ledger<'a> {
+    fn events(self, node: ActorAt, at_ns: u64) -> impl Iterator<Item = &'a Event> {
+        self.0
+            .trace()
+            .events
+            .iter()
+            .take_while(move |it| it.at_ns <= at_ns)
+            .filter(move |it| it.actor == node)
+    }
+
+    pub(super) fn running(self, node: ActorAt, at_ns: u64) -> Running {
+        self.events(node, at_ns).fold(Running::On, |running, event| match event.what {
+            EventKind::Killed | EventKind::Crashed => Running::Off,
+            EventKind::Paused => Running::Paused,
+            EventKind::Restarted | EventKind::Resumed => Running::On,
+            _ => running,
+        })
+    }
+
+    /// The oldest first. `None` once a log has got a snapshot, or has kept data without its entries.
+    fn items(self, node: ActorAt, at_ns: u64) -> Option<Vec<Item>> {
+        let trace = self.0.trace();
+        if self.0.elections().is_some() {
+            return self.of_server(node, at_ns);
+        }
+        if trace.keeps == StorageKind::Log {
+            return self.of_log(node, at_ns);
+        }
+        let mut items = Vec::new();
+        for event in self.events(node, at_ns) {
+            let (EventKind::Stored { version, .. } | EventKind::Dropped { version, .. }) = event.what else {
+                continue;
+            };
+            let item = Item {
+                op: trace.versions.get(version).op,
+                place: (version.at() as u64, 0),
+                is_applied: true,
+            };
+            items.retain(|it: &Item| it.place != item.place);
+            items.extend(matches!(event.what, EventKind::Stored { .. }).then_some(item));
+        }
+        Some(items)
+    }
+
+    fn of_server(self, node: ActorAt, at_ns: u64) -> Option<Vec<Item>> {
+        let run = &self.0.elections().filter(|_| self.0.knows_holdings())?.run;
+        let Some(id) = run.servers().iter().find(|id| run.actor(*id) == node) else {
+            return Some(Vec::new());
+        };
+        let state = run.state(id, at_ns);
+        let items = state.log.entries.iter().filter_map(|entry| {
+            let Payload::Command(command) = entry.payload else { return None };
+            let is_applied = entry.position.index <= state.commit_index;
+            Some(Item { op: command.op, place: (entry.position.index, entry.position.term), is_applied })
+        });
+        (state.log.snapshot.last.index == 0).then(|| items.collect())
+    }
+
+    fn of_log(self, node: ActorAt, at_ns: u64) -> Option<Vec<Item>> {
+        let (mut log, mut flushing, mut persisted) = (BTreeMap::<u64, Item>::new(), 0, 0);
+        for event in
+            self.events(node, at_ns).filter(|it| it.what.partition().is_none_or(|it| it == self.0.partition))
+        {
+            match event.what {
+                EventKind::Accepted { op, position, epoch, .. }
+                | EventKind::Received { op, position, epoch, .. } => {
+                    log.insert(position, Item { op, place: (position, epoch), is_applied: false });
+                }
+                EventKind::Applied { position, .. } => {
+                    log.range_mut(..=position).for_each(|(_, item)| item.is_applied = true);
+                }
+                EventKind::Flushing { position, .. } => flushing = position,
+                EventKind::Persisted { position, .. } => persisted = position,
+                EventKind::Discarded { position, .. } => {
+                    log.retain(|at, _| *at < position);
+                    (flushing, persisted) = (flushing.min(position - 1), persisted.min(position - 1));
+                }
+                EventKind::Killed => log.retain(|at, _| *at <= flushing.max(persisted)),
+                EventKind::Crashed => {
+                    log.retain(|at, _| *at <= persisted);
+                    flushing = persisted;
+                }
+                EventKind::Restarted => log.values_mut().for_each(|item| item.is_applied = false),
+                EventKind::Installed { .. } | EventKind::Kept { .. } => return None,
+                _ => {}
+            }
+        }
+        Some(log.into_values().collect())
+    }
+
+    /// The places at which a write was accepted, in order.
+    pub(super) fn tries(self, write: OpAt) -> Vec<(u64, u64)> {
+        let trace = self.0.trace();
+        let versions =
+            trace.versions.iter().filter(|(_, it)| it.op == write).map(|(at, _)| (at.at() as u64, 0));
+        let entries = trace.events.iter().filter_map(|event| match event.what {
+            EventKind::Accepted { op, position, epoch, .. } if op == write => Some((position, epoch)),
+            _ => None,
+        });
+        let mut tries: Vec<_> =
+            if trace.keeps == StorageKind::Log { entries.collect() } else { versions.collect() };
+        tries.dedup();
+        tries
+    }
+
+    /// `None` if the events don't say.
+    pub(super) fn holds(self, node: ActorAt, write: OpAt, attempt: Attempt, at_ns: u64) -> Option<bool> {
+        let tries = self.tries(write);
+        // Paxos and Zab give an entry the epoch of each leader that proposes it.
+        let is_it = |(position, epoch): (u64, u64)| {
+            let exact = tries.iter().position(|it| *it == (position, epoch));
+            attempt.is_none_or(|at| {
+                exact.map_or_else(
+                    || tries.get(at as usize).is_some_and(|it| it.0 == position),
+                    |it| it == at as usize,
+                )
+            })
+        };
+        Some(self.items(node, at_ns)?.iter().any(|item| item.op == write && is_it(item.place)))
+    }
+
+    /// True unless the events contradict a node's state.
+    pub(super) fn agrees(self, node: ActorAt, state: &NodeState, at_ns: u64) -> bool {
+        let (trace, running) = (self.0.trace(), self.running(node, at_ns));
+        let is_of_key = |op: OpAt| {
+            let write = trace.operation(op);
+            Some(write.key) == self.0.key && write.start_ns <= at_ns && write.kind.is_write() && write.matched
+        };
+        let has_writes = self.items(node, at_ns).map_or_else(
+            || state.writes.iter().all(|op| is_of_key(*op)),
+            |items| {
+                let newest = |is_meant: &dyn Fn(&&Item) -> bool| {
+                    let mut ops: Vec<OpAt> =
+                        items.iter().filter(is_meant).map(|it| it.op).filter(|op| is_of_key(*op)).collect();
+                    ops.drain(
+                        ..if trace.keeps == StorageKind::Log { ops.len().saturating_sub(1) } else { 0 },
+                    );
+                    ops.sort();
+                    ops.dedup();
+                    ops
+                };
+                state.writes == newest(&|_| true)
+                    && (running == Running::Off || state.applied == newest(&|it| it.is_applied))
+            },
+        );
+        has_writes && (state.running == running || !state.is_member)
+    }
+}

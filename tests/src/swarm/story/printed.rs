@@ -1,0 +1,73 @@
+//! Checks that the sentence of a row has the times, names and values of its claim. It looks for those, and at no other word.
+
+use super::require;
+use quorate_figures::{
+    story::{Beat, BeatKind, Story, Weight, sentence},
+    text::{short_instant, span},
+};
+use quorate_model::trace::{ActorAt, Arrival, OpAt, OpKind, Outcome};
+
+pub(super) fn judge(story: &Story, beat: &Beat) -> Result<(), String> {
+    let (trace, said) = (story.trace(), sentence(story, beat).to_string());
+    let has = |part: &str| require(said.contains(part), || format!("“{said}” lacks “{part}”"));
+    let has_time = |ns: u64| {
+        if short_instant(ns) == short_instant(beat.at_ns) { Ok(()) } else { has(&short_instant(ns)) }
+    };
+    // A long list is counted, and one with several times may be counted in parts.
+    let has_nodes = |nodes: &[ActorAt]| {
+        let unnamed = nodes.iter().filter(|node| !said.contains(&trace.name(**node))).count();
+        let counts: Vec<usize> = said.split(' ').filter_map(|word| word.parse().ok()).collect();
+        let is_sum = counts
+            .iter()
+            .enumerate()
+            .any(|(at, one)| counts[..at].iter().any(|other| one + other == unnamed));
+        require(unnamed == 0 || counts.contains(&unnamed) || counts.contains(&nodes.len()) || is_sum, || {
+            format!("“{said}” lacks some of {nodes:?}")
+        })
+    };
+    let has_value = |op: OpAt| {
+        trace
+            .operation(op)
+            .value
+            .filter(|_| trace.operation(op).kind == OpKind::Put)
+            .map_or(Ok(()), |it| has(trace.texts.get(it)))
+    };
+    let has_result = |op: OpAt| {
+        let read = Some(trace.operation(op)).filter(|it| (it.kind, it.outcome) == (OpKind::Get, Outcome::Ok));
+        read.and_then(|it| it.result).map_or(Ok(()), |it| has(trace.texts.get(it)))
+    };
+    let last_ns =
+        |nodes: &[ActorAt]| nodes.iter().map(|node| beat.time_of(*node)).max().unwrap_or(beat.at_ns);
+    match &beat.kind {
+        BeatKind::Request(at) => {
+            let op = trace.operation(*at);
+            has_time(op.start_ns).and(has_value(*at)).and(has_result(*at))?;
+            op.end_ns.map_or(Ok(()), |ns| has_time(ns).or_else(|_| has(&span(ns - op.start_ns))))
+        }
+        BeatKind::Sends(op) => has_value(*op),
+        BeatKind::Copies { write, reached, missed, .. } => {
+            has_time(last_ns(if reached.is_empty() { missed } else { reached }))?;
+            has_value(*write).and(has_nodes(reached)).and(has_nodes(missed))
+        }
+        BeatKind::Drops { write, nodes, .. } => {
+            has_time(last_ns(nodes)).and(has_value(*write)).and(has_nodes(nodes))
+        }
+        BeatKind::Ends { request, holders, .. } => {
+            let (op, answer) =
+                (trace.operation(*request), beat.messages.first().map(|at| trace.message(*at)));
+            // Before the answer arrives, the row is about the node that sends it.
+            if let Some(answer) = answer
+                && let Arrival::At(ns) = answer.arrival
+            {
+                has_time(ns).or_else(|_| has(&trace.name(answer.from))).and(has_result(*request))?;
+            }
+            if op.kind.is_write() && story.knows_holdings() { has_nodes(holders) } else { Ok(()) }
+        }
+        BeatKind::Consults { replicas: nodes, .. } | BeatKind::Switches(_, nodes)
+            if beat.weight != Weight::Fact =>
+        {
+            has_nodes(nodes)
+        }
+        _ => has_nodes(beat.marked_nodes()),
+    }
+}
