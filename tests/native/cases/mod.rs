@@ -2,6 +2,7 @@
 
 mod catalogue;
 mod challenges;
+mod forbidden;
 mod page;
 mod placement;
 mod recorded;
@@ -148,7 +149,7 @@ fn on_the_site(case: &Case) -> Option<Scenario> {
 /// Returns the case with the current output of its recordings, and adds its failures.
 fn run(case: &Case, failures: &mut Vec<String>) -> Result<String, String> {
     let own = read(&case.text)?;
-    if review(&observer_of, &own).are_met.iter().any(|is_met| *is_met != Some(true)) {
+    if review(&observer_of, &own).are_met().iter().any(|is_met| *is_met != Some(true)) {
         return Err("an expectation is not met".into());
     }
     let start =
@@ -220,14 +221,17 @@ fn famous_failures_pass_their_checks() {
 
 #[test]
 fn each_cure_prevents_its_famous_failure() {
+    let mut uncured = Vec::new();
     for case in under(&folder().join("failures")).expect("the cases") {
         let damage: Vec<&str> = case.text.lines().filter(|line| line.starts_with("expect ")).collect();
         let cured = read(&(case.cure() + &damage.join("\n"))).expect("a valid cure");
-        let are_met = review(&observer_of, &cured).are_met;
+        let are_met = review(&observer_of, &cured).are_met();
         let (own, of_damage) = are_met.split_at(are_met.len() - damage.len());
-        assert!(!damage.is_empty() && of_damage.iter().all(|it| *it == Some(false)), "{}", case.id());
-        assert!(own.iter().all(|it| *it == Some(true)), "{}", case.id());
+        let is_cured =
+            of_damage.iter().all(|it| *it == Some(false)) && own.iter().all(|it| *it == Some(true));
+        uncured.extend((damage.is_empty() || !is_cured).then(|| format!("{}: {are_met:?}", case.id())));
     }
+    assert_eq!(uncured, [""; 0]);
 }
 
 #[test]
