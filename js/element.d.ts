@@ -13,6 +13,7 @@ export interface QuorateEvents {
   "quorate-seek": CustomEvent<{ at: number; until: number }>;
   "quorate-verdict": CustomEvent<{ rule: string; ok: false; at: number; mode: number; sentence: string }>;
   "quorate-error": CustomEvent<QuorateError>;
+  "quorate-warning": CustomEvent<QuorateError>;
 }
 
 /** The options of `render` in the module. */

@@ -138,6 +138,7 @@ class QuorateSim extends HTMLElement {
   static observedAttributes = ["scenario", "label", "controls", "data-controls", "headline", "picture", "playground"];
   #root = make("div");
   #slot = make("slot");
+  #notes = make("div"); // warnings about the text
   #mounted;
   #started;
   #now; // address shown
@@ -334,6 +335,7 @@ class QuorateSim extends HTMLElement {
     figures.delete(this);
     this.#root.replaceWith(this.#root = make("div"));
     this.#mounted = this.#press = null;
+    this.#notes.remove();
     this.#slot.hidden = false;
   }
 
@@ -342,6 +344,7 @@ class QuorateSim extends HTMLElement {
     this.#commands = [];
     if (this.matches(":focus-within") && !this.#root.contains(this.shadowRoot.activeElement)) this.#root.querySelector("[tabindex], button, input")?.focus();
     const early = !this.#slot.hidden && !this.#still && this.#press;
+    if (!this.#slot.hidden) this.#warn().catch(() => {}); // the figure works without them
     this.#slot.hidden = true;
     if (early) setTimeout(() => this.shadowRoot.elementFromPoint(early.x, early.y)?.dispatchEvent(new MouseEvent("click", early)));
   }
@@ -350,8 +353,23 @@ class QuorateSim extends HTMLElement {
     (await this.#mounted?.errors())?.forEach((error) => this.#tell(error));
   }
 
-  #tell(detail) {
-    this.dispatchEvent(new CustomEvent("quorate-error", { bubbles: true, composed: true, detail }));
+  /** Lists the lines of its text that have no effect. */
+  async #warn() {
+    const root = this.#root, now = this.#now;
+    if (this.hasAttribute("scenario") || !/\s/.test(this.#text) || navigator.connection?.saveData) return;
+    const [address, ...all] = await (await load()).warnings_of(this.#text);
+    if (root !== this.#root || !all.length) return;
+    this.#notes.replaceChildren(...all.map((it) => Object.assign(make("div"), { textContent: `${it.message} ${it.hint}` })));
+    root.after(Object.assign(this.#notes, { role: "note", className: "failed" }));
+    all.forEach((it) => this.#tell(it, "quorate-warning"));
+    // The link has to know of those lines too.
+    const isUntouched = address !== this.#ofText && now === this.#now;
+    this.#ofText = address;
+    if (isUntouched) this.reset();
+  }
+
+  #tell(detail, name = "quorate-error") {
+    this.dispatchEvent(new CustomEvent(name, { bubbles: true, composed: true, detail }));
   }
 }
 

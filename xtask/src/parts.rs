@@ -41,7 +41,7 @@ pub fn versions(part: &str) -> &'static [Version] {
         "challenge" | "opponent" => {
             &[("after-timeline/", &[PLAYGROUND, VOCABULARY, TIMELINE]), ON_PAGE, IN_WIDGETS]
         }
-        "notation" | "prose" | "simulators" | "widget_timeline" => &[IN_WIDGETS],
+        "notation" | "prose" | "simulators" | "warnings" | "widget_timeline" => &[IN_WIDGETS],
         _ => &[ON_PAGE, IN_WIDGETS],
     }
 }

@@ -84,6 +84,11 @@ const BUDGETS: &[Budget] = &[
     Budget::new("the tab “Text” in the timeline", &["parts/after-timeline/text.wasm", "editor.js"], 337_000),
     Budget::new("a widget's text with a real system, besides", &["parts/alone/simulators.wasm"], 240_000),
     Budget::new("a widget's text", &["parts/alone/notation.wasm"], 135_000),
+    Budget::new(
+        "the warnings about a widget's text, once it is drawn",
+        &["parts/alone/warnings.wasm"],
+        400_000,
+    ),
     Budget::new("a widget's chosen controls and numbers", &["parts/alone/prose.wasm", "prose.js"], 251_000),
     Budget::new("search", &["search.js", "search.json"], 133_000),
     Budget::new("dialogs", &["parts/dialogs.wasm"], 268_000),

@@ -17,4 +17,4 @@ mod widget;
 
 pub(crate) use frame::{Frame, Tab};
 pub use start::start;
-pub use widget::{Mounted, address_of, load_settings, load_widgets, mount};
+pub use widget::{Mounted, address_of, load_settings, load_widgets, mount, warnings_of};

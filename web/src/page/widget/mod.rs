@@ -21,7 +21,7 @@ use crate::{
     views::{Commands, Controls, ViewProps, Widget as WidgetOptions, are_loaded, heading, views},
     vocabulary::{self, Waiting},
 };
-pub use mounted::{Mounted, address_of, load_settings, load_widgets, mount};
+pub use mounted::{Mounted, address_of, load_settings, load_widgets, mount, warnings_of};
 
 use attributes::Attributes;
 use prose::{Composed, LoadingProse, Prose, Shown};

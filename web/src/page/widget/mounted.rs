@@ -31,6 +31,7 @@ type Render = fn(Element, WidgetProps) -> AppHandle<Widget>;
 
 part!(load_reader in notation: fn(&str, Player<'_>) -> Result<String, JsValue> = read);
 part!(load_player in simulators: fn(&Scenario) -> Option<Trace> = notation::play);
+part!(load_checker in warnings: fn(&str) -> Array = check);
 part!(first load_render in widget: Render = |root, props| yew::Renderer::with_root_and_props(root, props).render());
 
 /// The address of an element's content, which is a scenario text or an address. Rejects with the payload of a `quorate-error`.
@@ -49,16 +50,28 @@ fn read(content: &str, play: Player<'_>) -> Result<String, JsValue> {
         return Ok(content.trim().into());
     }
     let notation::Reading { scenario, errors, .. } = notation::from_text_without_warnings(content, play);
-    scenario.map(|scenario| scenario.address()).ok_or_else(|| {
-        errors.first().map_or(JsValue::NULL, |error| {
-            let hint = error
-                .suggestion
-                .as_ref()
-                .map_or_else(|| format!("Allowed: {}.", error.allowed), |it| format!("Try: {}", it.trim()));
-            Mistake::new("text", "content", format!("Line {}: {}", error.line, error.message), Some(hint))
-                .into()
-        })
-    })
+    scenario
+        .map(|scenario| scenario.address())
+        .ok_or_else(|| errors.first().map_or(JsValue::NULL, |error| mistake("text", error)))
+}
+
+/// Reads the content again, with the code that accounts for each line. That runs the text, so it is a large download, and waits until
+/// the figure is there. Resolves to the address, followed by the payload of a `quorate-warning` for each warning.
+#[wasm_bindgen]
+pub async fn warnings_of(content: String) -> Result<Array, JsValue> {
+    Ok(load_checker().await?(&content))
+}
+
+fn check(content: &str) -> Array {
+    let notation::Reading { scenario, warnings, .. } = notation::from_text(content);
+    let address = scenario.map(|scenario| scenario.address().into());
+    address.into_iter().chain(warnings.iter().map(|warning| mistake("warning", warning))).collect()
+}
+
+fn mistake(code: &'static str, remark: &notation::Remark) -> JsValue {
+    let suggested = remark.suggestion.as_ref().map(|it| format!("Try: {}", it.trim()));
+    let hint = suggested.unwrap_or_else(|| format!("Allowed: {}.", remark.allowed));
+    Mistake::new(code, "content", format!("Line {}: {}", remark.line, remark.message), Some(hint)).into()
 }
 
 /// Loads all settings, which [`Mounted::set`] needs.
