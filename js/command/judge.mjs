@@ -1,37 +1,26 @@
 // The command `judge`: verdicts on the answers to a challenge, or the answers that win it.
 import { load } from "./answers.mjs";
+import { answersInList, isList } from "./class-list.mjs";
 import { accepted, isLink, read, scenariosIn } from "./input.mjs";
 import { EXIT, Refusal, worst } from "./result.mjs";
 
 /** @typedef {import("./result.mjs").Result} Result */
-/** @typedef {{ name: string, answer: string }} Answer */
+/** @typedef {import("./class-list.mjs").Answer} Answer */
 /**
  * @typedef {object} Judge
  * @property {(challenge: string, answer: string) => { won: boolean, stage: string, why: string, show: string }} judge
  * @property {(challenge: string) => { tried: number, isComplete: boolean, winners: { moves: string, address: string }[] }} winners
  */
 
-/** A link anywhere in a line, as in a CSV file. It is a URL, or starts with its version. */
-const LINK = /https?:\/\/[^\s"',;<>]+|(?<![\w=&.-])#?v=1&[^\s"',;<>]+/;
-
 /**
- * A file with links has an answer on each line. A line without a link loses, so that nobody is left out unnoticed.
+ * A file has one answer as a text, or many as links.
  * @param {string} source
  * @returns {Promise<Answer[]>}
  */
 async function answersIn(source) {
   if (isLink(source)) return [{ name: source.length > 40 ? `${source.slice(0, 39)}…` : source, answer: source }];
-  const text = await read(source), lines = text.split(/\r\n?|\n/).map((line) => line.trim());
-  const isComment = (/** @type {string} */ line) => /^#(?!v=1&)/.test(line);
-  if (!lines.some((line) => !isComment(line) && /[#?]v=1&|(^|[\s,;"])v=1&/.test(line))) return [{ name: source, answer: text }];
-  // The first line of a table may name its columns.
-  const hasHeader = /\.[ct]sv$/i.test(source) && !LINK.test(lines[0]);
-  return lines.flatMap((line, at) => {
-    if (!line || isComment(line) || (at === 0 && hasHeader)) return [];
-    const answer = LINK.exec(line)?.[0] ?? "";
-    const name = line.replace(answer, "").replace(/["<>]/g, "").replace(/^[\s,;:]+|[\s,;:]+$/g, "");
-    return [{ name: name || `${source}:${at + 1}`, answer }];
-  });
+  const text = await read(source);
+  return isList(text) ? answersInList(text, source) : [{ name: source, answer: text }];
 }
 
 /**
