@@ -75,7 +75,7 @@ function nameColumns(header, linkColumn) {
 export function answersInList(content, source) {
   const text = content.replace(/^\uFEFF/, "").replace(/\r\n?/g, "\n"), isTable = /\.[ct]sv$/i.test(source);
   const all = isTable ? rowsOf(text, separatorOf(text)) : text.split("\n").map((line, at) => ({ line: at + 1, cells: [line.trim()] }));
-  const rows = all.filter(({ cells }) => cells.some(Boolean) && !/^sep=/i.test(cells[0]) && (isTable && linkIn(cells.slice(1)) || !isComment(cells[0])));
+  const rows = all.filter(({ cells }) => cells.some(Boolean) && !/^(sep=|```)/i.test(cells[0]) && (isTable && linkIn(cells.slice(1)) || !isComment(cells[0])));
   const first = rows.findIndex(({ cells }) => linkIn(cells)), linkColumn = rows[first].cells.findIndex((cell) => linkIn([cell]));
   // Above the first link, the last row that names the column of links is the header. What is above that is a title.
   const above = rows.slice(0, isTable ? first : 0), namesLinks = (/** @type {Row} */ { cells }) => Boolean(cells[linkColumn]);

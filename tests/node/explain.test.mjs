@@ -65,3 +65,10 @@ test("no example is explained or drawn with a placeholder for unfinished work", 
 test("anything but an address is refused", () => {
   assert.equal(thrown(() => explain(7)).field, "address");
 });
+
+test("a cure has the lines that turn the text into its run", () => {
+  const text = "system: kafka\nheartbeat: 300 ms\nat 900 ms the link between n1 and n2, n3 fails\nat 1 s Ann writes x = 1\nat 2 s n1 crashes\n";
+  const [cure] = explain(`acks: 1\n${text}`).whatIfs;
+  assert.deepEqual(cure.lines, [{ text: "acks: 1", isRemoved: true }]);
+  assert.equal(quorate.fromText(text).address, cure.address);
+});
