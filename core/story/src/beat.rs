@@ -1,6 +1,7 @@
 //! One step of a story. It is a claim about the run: its kind names the nodes and the write, and its witnesses say when it came
 //! true for each of them.
 
+use crate::Attempt;
 use alloc::vec::Vec;
 use quorate_causes::causes::SuspectKind;
 use quorate_model::trace::{ActorAt, MessageAt, OpAt, Trace};
@@ -39,9 +40,6 @@ impl Witness {
         trace.events.get(event).map(|it| Witness { actor: it.actor, at_ns: it.at_ns, event })
     }
 }
-
-/// Which copy of a write is meant, if nodes have accepted it more than once. The first is 0. `None` for the only one, or for any.
-pub type Attempt = Option<u32>;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum BeatKind {

@@ -7,9 +7,7 @@ use crate::{
 };
 use alloc::vec::Vec;
 use quorate_model::{
-    trace::{
-        ActorAt, Arrival, EventKind, Loss, Message, MessageAt, OpAt, Outcome, StorageKind, Topic, Trace,
-    },
+    trace::{ActorAt, Arrival, EventKind, Message, MessageAt, OpAt, Outcome, StorageKind, Topic, Trace},
     util::{OrderBy, distinct},
 };
 
@@ -127,14 +125,15 @@ fn losses(story: &Story, write: OpAt, changes: &[Change]) -> Vec<Delivery> {
     let trace = story.trace();
     let accepted = trace.events.iter().filter_map(|event| match event.what {
         EventKind::Accepted { op, position, epoch, .. } if op == write => {
-            Some((position, story.attempt_at(op, position, epoch)))
+            Some((position, story.attempts().at(op, position, epoch)))
         }
         _ => None,
     });
     let accepted: Vec<(u64, Attempt)> = accepted.collect();
     let carried = |message: &Message| match message.topic {
         Topic::Entries | Topic::Write | Topic::Exchange if let Some(version) = message.version => {
-            (trace.versions.get(version).op == write).then(|| story.attempt_at(write, version.at() as u64, 0))
+            (trace.versions.get(version).op == write)
+                .then(|| story.attempts().at(write, version.at() as u64, 0))
         }
         Topic::Forward => (message.op == Some(write)).then_some(None),
         Topic::Entries if message.partition == story.partition => {
@@ -148,12 +147,12 @@ fn losses(story: &Story, write: OpAt, changes: &[Change]) -> Vec<Delivery> {
     for (event, it) in trace.events.iter().enumerate() {
         let EventKind::Sent(at) = it.what else { continue };
         let message = trace.message(at);
-        if let Arrival::Lost(due_ns, loss) = message.arrival
+        if let Arrival::Lost(due_ns, _) = message.arrival
             && let Some(attempt) = carried(message)
             && !has(changes, message.to, attempt, message.sent_ns)
             && lost.iter().all(|it| it.end.actor != message.to)
         {
-            let (at_ns, event) = if is_doomed(story, message, loss) {
+            let (at_ns, event) = if story.evidence().is_doomed(message) {
                 (it.at_ns, event)
             } else {
                 (due_ns, trace.events_until(due_ns).saturating_sub(1))
@@ -162,16 +161,6 @@ fn losses(story: &Story, write: OpAt, changes: &[Change]) -> Vec<Delivery> {
         }
     }
     lost
-}
-
-/// True if a message can't arrive from the moment it is sent. Otherwise its link or its node fails while it travels.
-fn is_doomed(story: &Story, message: &Message, loss: Loss) -> bool {
-    let mut cuts = story.trace().splits.iter().filter(|it| (it.from_ns..it.to_ns).contains(&message.sent_ns));
-    match loss {
-        Loss::Network | Loss::Dropped => true,
-        Loss::Cut => cuts.any(|it| it.separates(message.from, message.to)),
-        Loss::Off => story.evidence().spans.off.at(message.to, message.sent_ns).is_some(),
-    }
 }
 
 /// A version that a newer one replaces isn't dropped. Neither is a write that a crash takes with it, or one that the node
@@ -211,7 +200,7 @@ pub(crate) fn dropping(story: &Story, write: OpAt, changes: &[Change]) -> Vec<Be
         witnesses.order_by_key(|it| (it.at_ns, it.event));
         let (start, until_ns) = (*witnesses.first()?, witnesses.last()?.at_ns);
         let kind = BeatKind::Drops { write, attempt: first.attempt, nodes };
-        Some(Beat { until_ns, witnesses, ..Beat::new(kind, (start.at_ns, start.event), Weight::Major) })
+        Some(Beat { witnesses, until_ns, ..Beat::new(kind, (start.at_ns, start.event), Weight::Major) })
     };
     [before, after].into_iter().filter_map(beat).collect()
 }

@@ -4,7 +4,8 @@ use alloc::vec::Vec;
 use quorate_model::{
     metrics::Spans,
     trace::{
-        Actor, ActorAt, Arrival, DropReason, Event, EventKind, OpAt, StoreReason, Topic, Trace, VersionAt,
+        Actor, ActorAt, Arrival, DropReason, Event, EventKind, Loss, Message, OpAt, StoreReason, Topic,
+        Trace, VersionAt,
     },
     util::PartitionId,
 };
@@ -70,6 +71,18 @@ impl Evidence<'_> {
             .filter(|span| span.value.partition == partition && span.contains(at_ns))
             .max_by_key(|span| span.value.epoch)
             .map(|span| (span.actor, span.from_ns))
+    }
+
+    /// True if a message is lost, and that is certain when it is sent. Otherwise its link or its node may fail while it travels.
+    pub fn is_doomed(self, message: &Message) -> bool {
+        let mut cuts =
+            self.trace.splits.iter().filter(|it| (it.from_ns..it.to_ns).contains(&message.sent_ns));
+        match message.arrival {
+            Arrival::Lost(_, Loss::Network | Loss::Dropped) => true,
+            Arrival::Lost(_, Loss::Cut) => cuts.any(|it| it.separates(message.from, message.to)),
+            Arrival::Lost(_, Loss::Off) => self.spans.off.at(message.to, message.sent_ns).is_some(),
+            Arrival::At(_) | Arrival::InTransit(_) => false,
+        }
     }
 
     /// The other node that leads at `at_ns`, and whether it has an older epoch than `node`.

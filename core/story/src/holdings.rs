@@ -1,7 +1,7 @@
 //! The writes of the followed key that each node holds. A log holds a write as soon as it has the entry, and reads see it once it is
 //! applied. A retry is an entry of its own.
 
-use crate::{Attempt, Story, Witness, facts::operations};
+use crate::{Attempt, Story, Witness, attempts::Attempts, facts::operations};
 use alloc::vec::Vec;
 use quorate_model::{
     protocol::consensus::{self, Payload},
@@ -86,7 +86,7 @@ impl Story {
             distinct(writes)
         };
         let is_superseded =
-            |it: &Held| it.attempt.is_some_and(|at| at as usize + 1 < self.attempts(it.write).len());
+            |it: &Held| it.attempt.is_some_and(|at| at as usize + 1 < self.attempts().count(it.write));
         NodeState {
             running,
             is_member: self.trace().standing(node, moment.at_ns()) != Standing::Left
@@ -102,30 +102,8 @@ impl Story {
         }
     }
 
-    /// The places at which leaders have accepted a write, in order: each a position and an epoch. A version has neither.
-    fn attempts(&self, write: OpAt) -> &[(OpAt, u64, u64)] {
-        let all = self.attempts.get_or_init(|| {
-            let trace = self.trace();
-            let accepted = trace.events.iter().filter_map(|event| match event.what {
-                EventKind::Accepted { op, position, epoch, .. } => Some((op, position, epoch)),
-                _ => None,
-            });
-            let mut all: Vec<_> = match trace.keeps {
-                StorageKind::Log => accepted.collect(),
-                _ => trace.versions.iter().map(|(at, version)| (version.op, at.at() as u64, 0)).collect(),
-            };
-            all.order_by_key(|(op, ..)| *op);
-            all.dedup();
-            all
-        });
-        &all[all.partition_point(|it| it.0 < write)..all.partition_point(|it| it.0 <= write)]
-    }
-
-    /// A new leader may propose an entry again, in the same position and its own epoch.
-    pub(crate) fn attempt_at(&self, write: OpAt, position: u64, epoch: u64) -> Attempt {
-        let all = Some(self.attempts(write)).filter(|all| all.len() > 1)?;
-        let found = all.iter().rposition(|it| it.1 == position && it.2 <= epoch);
-        found.or_else(|| all.iter().position(|it| it.1 == position)).map(|at| at as u32)
+    pub(crate) fn attempts(&self) -> &Attempts {
+        self.attempts.get_or_init(|| Attempts::new(self.trace()))
     }
 
     /// A node's versions of the key, or the writes of the key in its log, the oldest first.
@@ -143,7 +121,7 @@ impl Story {
                 .filter(|(_, version)| Some(version.key) == self.key)
                 .map(|(at, version)| Held {
                     write: version.op,
-                    attempt: self.attempt_at(version.op, at, 0),
+                    attempt: self.attempts().at(version.op, at, 0),
                     is_applied: true,
                 })
                 .collect();
@@ -153,7 +131,7 @@ impl Story {
             replica.log.entries().iter().filter(|entry| self.is_write_of_key(entry.op)).collect();
         let of_entry = |entry: &&Entry| Held {
             write: entry.op,
-            attempt: self.attempt_at(entry.op, entry.position, entry.epoch),
+            attempt: self.attempts().at(entry.op, entry.position, entry.epoch),
             is_applied: entry.position <= replica.applied,
         };
         let mut held: Vec<Held> = entries.iter().map(of_entry).collect();
@@ -171,7 +149,7 @@ impl Story {
                 let earlier =
                     operations(trace).filter(|(_, op)| op.start_ns <= moment.at_ns()).map(|(at, _)| at);
                 let write = earlier.rev().find(|op| self.is_write_of_key(*op) && has_value(op));
-                let attempt = |write| self.attempt_at(write, stored.position, 0);
+                let attempt = |write| self.attempts().at(write, stored.position, 0);
                 held.extend(write.map(|write| Held { write, attempt: attempt(write), is_applied: true }));
             }
         }
@@ -188,7 +166,7 @@ impl Story {
             Payload::Command(command) if self.knows_holdings() && self.is_write_of_key(command.op) => {
                 Some(Held {
                     write: command.op,
-                    attempt: self.attempt_at(command.op, position.index, position.term),
+                    attempt: self.attempts().at(command.op, position.index, position.term),
                     is_applied: position.index <= state.commit_index,
                 })
             }

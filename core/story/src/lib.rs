@@ -8,6 +8,7 @@
 
 extern crate alloc;
 
+mod attempts;
 mod beat;
 mod copies;
 pub mod elections;
@@ -20,7 +21,8 @@ mod marking;
 mod rows;
 mod surroundings;
 
-pub use beat::{Attempt, Beat, BeatKind, Switch, Weight, Witness};
+pub use attempts::Attempt;
+pub use beat::{Beat, BeatKind, Switch, Weight, Witness};
 pub use facts::{Fact, Point, Reason, failed};
 pub use holdings::NodeState;
 pub use rows::{Pins, Row};
@@ -58,7 +60,7 @@ pub struct Story {
     pub partition: PartitionId,
     /// A drag only changes the headline, so these wait until somebody asks.
     spans: OnceCell<Spans>,
-    attempts: OnceCell<Vec<(OpAt, u64, u64)>>,
+    attempts: OnceCell<attempts::Attempts>,
     beats: OnceCell<Vec<Beat>>,
 }
 

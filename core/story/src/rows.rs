@@ -66,7 +66,23 @@ impl Story {
 
     /// At most this many rows, unless more are needed. Among equals, faults stay, and then those nearest to the fact.
     pub fn rows(&self, most: usize, pins: &Pins) -> Vec<Row> {
-        let beats = self.pinned(pins);
+        self.rows_of(&self.pinned(pins), most)
+    }
+
+    /// Like [`rows`](Self::rows), for a very small picture: the ways of copies and retries only get a row if there is room.
+    pub fn fewer_rows(&self, most: usize, pins: &Pins) -> Vec<Row> {
+        let mut beats = self.pinned(pins);
+        for beat in &mut beats {
+            if matches!(beat.kind, BeatKind::Copies { .. } | BeatKind::SendsAgain { .. })
+                && beat.causes.is_empty()
+            {
+                beat.weight = beat.weight.min(Weight::Major);
+            }
+        }
+        self.rows_of(&beats, most)
+    }
+
+    fn rows_of(&self, beats: &[Beat], most: usize) -> Vec<Row> {
         let fact = beats.iter().position(|beat| beat.weight == Weight::Fact).unwrap_or(0);
         let is_fault = |beat: &Beat| match beat.kind {
             _ if beat.weight != Weight::Major => false,
@@ -80,7 +96,7 @@ impl Story {
         });
         kept.truncate(most.max(beats.iter().filter(|beat| beat.weight >= Weight::Needed).count()));
         kept.order();
-        self.pair_heals(&beats, &mut kept);
+        self.pair_heals(beats, &mut kept);
         let (trace, mut moment) = (self.trace(), Moment::start(self.trace()));
         let row = |(number, at): (usize, &usize)| {
             let beat = beats[*at].clone();

@@ -89,7 +89,11 @@ fn lines(story: &Story, switches: &[Beat]) -> Vec<Beat> {
     let beat = |(at, line): (usize, &quorate_model::scenario::ScriptLine)| {
         let is_shown =
             line.verb.request_options().is_some() || switches.iter().any(|beat| beat.lines.contains(&at));
-        if is_shown || line.verb.has_role() || ignored.iter().any(|(other, _)| *other == at) {
+        if is_shown
+            || line.at_ns > trace.end_ns
+            || line.verb.has_role()
+            || ignored.iter().any(|(other, _)| *other == at)
+        {
             return None;
         }
         let first = trace.events.partition_point(|event| event.at_ns < line.at_ns);

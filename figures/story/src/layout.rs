@@ -163,21 +163,27 @@ pub(crate) const fn is_given(row: &Row) -> bool {
     matches!(row.beat.kind, BeatKind::Given(_))
 }
 
+/// Chooses at most this many rows, unless more are needed.
+type Rows = fn(&Story, usize, &Pins) -> Vec<Row>;
+
 impl<'a> Layout<'a> {
-    /// A second setup is only drawn if the needed rows of both fit. If even those of one don't, the layout gets tight.
+    /// A second setup is only drawn if the needed rows of both fit. If even those of one don't, the layout gets tight. On a
+    /// phone, it then also leaves out how copies travel, if that makes it fit.
     pub(crate) fn new(scene: Scene<'a>, room: (f64, f64)) -> Self {
-        let usual = Layout::fitted(scene, room, false);
+        let usual = Layout::fitted(scene, room, false, Story::rows);
         if usual.size.1 <= room.1 || scene.shows_all {
-            usual
-        } else {
-            Layout::fitted(Scene { other: None, ..scene }, room, true)
+            return usual;
         }
+        let tight = |rows: Rows| Layout::fitted(Scene { other: None, ..scene }, room, true, rows);
+        let whole = tight(Story::rows);
+        let short = (whole.is_narrow && whole.size.1 > room.1).then(|| tight(Story::fewer_rows));
+        short.filter(|it| it.size.1 <= room.1).unwrap_or(whole)
     }
 
-    fn fitted(scene: Scene<'a>, (width, height): (f64, f64), is_tight: bool) -> Self {
+    fn fitted(scene: Scene<'a>, (width, height): (f64, f64), is_tight: bool, rows: Rows) -> Self {
         let mut most = if scene.shows_all { usize::MAX } else { MAX_ROWS };
         loop {
-            let mut first = Chapter::new(scene.story, scene.story.rows(most, scene.pins), Vec::new());
+            let mut first = Chapter::new(scene.story, rows(scene.story, most, scene.pins), Vec::new());
             for row in first.rows.iter_mut().filter(|_| !scene.has_numbers) {
                 row.beat.causes.clear();
             }
@@ -193,7 +199,7 @@ impl<'a> Layout<'a> {
                 Layout::of(scene, [first].into_iter().chain(other).collect(), (width, height), is_tight);
             match (layout.size.1 <= height || scene.shows_all, count > most || count <= 1) {
                 (false, true) if has_other => {
-                    return Layout::fitted(Scene { other: None, ..scene }, (width, height), is_tight);
+                    return Layout::fitted(Scene { other: None, ..scene }, (width, height), is_tight, rows);
                 }
                 (false, false) => most = count - 1,
                 _ => return layout,

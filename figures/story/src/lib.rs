@@ -12,6 +12,7 @@ mod lesson;
 mod mermaid;
 mod names;
 mod playing;
+mod requests;
 mod row;
 mod rule;
 mod sentences;

@@ -2,17 +2,18 @@
 
 use crate::{
     finding,
-    names::{Names, actor, opening},
+    names::{Names, opening},
+    requests::{ending, mishap, own_time, request, retry},
 };
 use quorate_kit::{
     causes::SuspectKind,
     notation,
-    text::{Sentence, short_instant, span},
+    text::{Sentence, span},
 };
 use quorate_model::{
     scenario::{Scenario, Verb},
     sim::{Latency, Peer},
-    trace::{Actor, ActorAt, Arrival, Loss, OpAt, OpKind, Outcome},
+    trace::{Actor, ActorAt},
 };
 use quorate_story::{Beat, BeatKind, Point, Story, Switch, Weight, evidence::is_fenced};
 
@@ -91,24 +92,7 @@ fn plain(names: Names<'_>, beat: &Beat) -> String {
         BeatKind::Given(kind) => given(&story.scenario, kind).unwrap_or_default(),
         BeatKind::Request(op) => request(names, beat, *op),
         BeatKind::Sends(op) => format!("{}{}", names.asks(*op), mishap(names, beat)),
-        BeatKind::SendsAgain { request, refused_by: Some(node) } => {
-            let to = beat.messages.first().map(|at| story.trace().message(*at).to).filter(|to| to != node);
-            let (client, to) = (
-                actor(story.trace(), story.trace().operation(*request).client),
-                to.map(|to| names.actor(to)),
-            );
-            format!(
-                "{} has refused, so {client} tries {}{}",
-                names.actor(*node),
-                to.as_deref().unwrap_or("again"),
-                mishap(names, beat)
-            )
-        }
-        BeatKind::SendsAgain { request, refused_by: None } => {
-            let is_write = story.trace().operation(*request).kind.is_write();
-            let reason = if is_write { " has no “ok” yet, and" } else { "" };
-            format!("{}{reason} tries again{}", names.client(*request), mishap(names, beat))
-        }
+        BeatKind::SendsAgain { request, refused_by } => retry(names, beat, *request, *refused_by),
         BeatKind::Copies { write, attempt, reached, missed, is_delayed, .. } => {
             let write = opening(names.attempt(*write, *attempt));
             let [reaches, misses] =
@@ -200,11 +184,6 @@ fn plain(names: Names<'_>, beat: &Beat) -> String {
     }
 }
 
-/// The time, unless it reads the same as that of the row.
-fn own_time(beat: &Beat, at_ns: u64) -> Option<String> {
-    Some(short_instant(at_ns)).filter(|time| *time != short_instant(beat.at_ns))
-}
-
 /// The nodes for which a beat is true at the time of its row. Then the others, with "at 325 ms", or "by" the last of their times.
 fn staggered(beat: &Beat, nodes: &[ActorAt]) -> (Vec<ActorAt>, Option<(Vec<ActorAt>, String)>) {
     let time = |node: &ActorAt| own_time(beat, beat.time_of(*node));
@@ -212,78 +191,6 @@ fn staggered(beat: &Beat, nodes: &[ActorAt]) -> (Vec<ActorAt>, Option<(Vec<Actor
     let last = later.iter().max_by_key(|node| beat.time_of(**node)).and_then(time);
     let word = if later.iter().all(|node| time(node) == last) { "at" } else { "by" };
     (first, last.map(|last| (later, format!("{word} {last}"))))
-}
-
-/// A request and its end, each with its time unless that is the row's.
-fn request(names: Names<'_>, beat: &Beat, at: OpAt) -> String {
-    let (op, asks, outcome) = (names.0.trace().operation(at), names.asks(at), outcome(names, at));
-    // The other outcomes say how long the client waited.
-    let end_ns = op.end_ns.filter(|_| op.outcome != Outcome::Unknown);
-    match (own_time(beat, op.start_ns), end_ns.and_then(|ns| Some((ns, own_time(beat, ns)?)))) {
-        (None, None) => format!("{asks} and {outcome}"),
-        (None, Some((end_ns, _))) => format!("{asks} and {outcome} after {}", span(end_ns - op.start_ns)),
-        (Some(start), None) => format!("{asks} at {start}, and now {outcome}"),
-        (Some(start), Some((_, end))) => format!("{asks} at {start}, and {outcome} at {end}"),
-    }
-}
-
-/// What the client gets. A row that stands where the answer is sent says what the node does.
-fn ending(names: Names<'_>, beat: &Beat, at: OpAt) -> String {
-    let (trace, outcome) = (names.0.trace(), outcome(names, at));
-    let (op, answer) = (trace.operation(at), beat.messages.first().map(|at| trace.message(*at)));
-    let (client, end) = (actor(trace, op.client), op.end_ns.and_then(|ns| own_time(beat, ns)));
-    let about = is_overtaken(names.0, at).then(|| names.request(at));
-    match (answer, end, about) {
-        (Some(lost), ..) if !matches!(lost.arrival, Arrival::At(_)) => {
-            format!("{} never gets the answer of {}", names.client(at), names.actor(lost.from))
-        }
-        (Some(answer), Some(_), about) if op.kind.is_write() && op.matched && op.outcome == Outcome::Ok => {
-            format!("{} says “ok” to {}", names.actor(answer.from), about.unwrap_or(client))
-        }
-        (Some(answer), Some(end), about) => {
-            let about = about.map(|it| format!(" {it}")).unwrap_or_default();
-            format!("{} answers{about}, and at {end} {client} {outcome}", names.actor(answer.from))
-        }
-        (.., Some(about)) => format!("For {about}, {client} {outcome}"),
-        _ => format!("{} {outcome}", names.client(at)),
-    }
-}
-
-/// True if the client sends another request before this one ends, so that "gets “ok”" could be about either.
-fn is_overtaken(story: &Story, at: OpAt) -> bool {
-    let (all, op) = (&story.trace().operations, story.trace().operation(at));
-    let mut later = all[at.at() + 1..].iter().take_while(|it| it.start_ns < op.end_ns.unwrap_or(u64::MAX));
-    later.any(|it| it.client == op.client)
-}
-
-fn outcome(names: Names<'_>, at: OpAt) -> String {
-    let op = names.0.trace().operation(at);
-    match (op.outcome, op.end_ns) {
-        (Outcome::Ok, _) if op.kind == OpKind::Get => format!("gets {}", names.text(op.result)),
-        (Outcome::Ok, _) if !op.matched => format!("finds {} instead", names.text(op.result)),
-        (Outcome::Ok, _) => "gets “ok”".into(),
-        (Outcome::Fail, _) => "gets an error".into(),
-        (Outcome::Unknown, Some(end_ns)) => {
-            format!(
-                "gets no {} in {}",
-                if op.kind.is_write() { "“ok”" } else { "answer" },
-                span(end_ns - op.start_ns)
-            )
-        }
-        (Outcome::Unknown, None) => "is still waiting at the end".into(),
-    }
-}
-
-/// Says why the request of a row doesn't arrive.
-fn mishap(names: Names<'_>, beat: &Beat) -> String {
-    let Some(message) = beat.messages.first().map(|at| names.0.trace().message(*at)) else {
-        return String::new();
-    };
-    match message.arrival {
-        Arrival::Lost(_, Loss::Off) => format!(", but {} is down", names.actor(message.to)),
-        Arrival::Lost(..) => format!(", but can’t reach {}", names.actor(message.to)),
-        Arrival::At(_) | Arrival::InTransit(_) => String::new(),
-    }
 }
 
 fn votes(story: &Story, voters: &[ActorAt]) -> String {

@@ -41,7 +41,7 @@ fn can_say(product: &str, phrase: &str) -> bool {
 #[test]
 fn no_check_forbids_words_that_the_product_no_longer_has() {
     let (product, mut dead, mut count) = (product(), Vec::new(), 0);
-    for case in under(&folder()).expect("the cases") {
+    for case in under(folder()).expect("the cases") {
         for (number, phrase) in
             (1..).zip(case.text.lines()).filter_map(|(at, line)| Some((at, forbidden(line)?)))
         {

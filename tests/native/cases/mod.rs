@@ -16,7 +16,7 @@ use quorate_model::{
     results::{Played, Run, Runner},
     scenario::{Scenario, parse},
 };
-use quorate_notation::notation::from_text;
+use quorate_notation::notation::{from_text, scenario_of};
 use quorate_tests::golden;
 use quorate_tool_systems::systems::Trial;
 use std::{
@@ -126,10 +126,9 @@ fn list<T: ToString>(items: impl IntoIterator<Item = T>) -> String {
 }
 
 fn read(text: &str) -> Result<Scenario, String> {
-    let reading = from_text(text);
-    reading
-        .scenario
-        .ok_or_else(|| list(reading.errors.iter().map(|it| format!("line {}: {}", it.line, it.message))))
+    scenario_of(text).ok_or_else(|| {
+        list(from_text(text).errors.iter().map(|it| format!("line {}: {}", it.line, it.message)))
+    })
 }
 
 /// The scenario that the site opens for an example or an incident.

@@ -39,3 +39,15 @@ fn the_cures_of_famous_failures_can_be_typed() {
     }
     assert!(count > 3, "{count}");
 }
+
+#[test]
+fn a_line_that_repeats_the_systems_value_still_overrules_a_cure() {
+    let text = |line: &str| {
+        format!(
+            "system: cockroachdb / nodes: 5 / {line} / at 5 s Ann writes x = 1 / at 6 s n1 and n2 crash / at 20 s Ben reads x"
+        )
+    };
+    let is_offered =
+        |line: &str| cures(&text(line)).iter().any(|cure| cure.choice.label.contains("num_replicas"));
+    assert!(is_offered("#") && !is_offered("replication factor: 3"));
+}

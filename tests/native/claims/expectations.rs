@@ -74,3 +74,33 @@ fn an_overload_that_is_over_by_the_end_is_still_told() {
     let words = |text: &str| said.contains(text);
     assert!(said.starts_with("Met at the end") && words("was overloaded from"), "{said}");
 }
+
+#[test]
+fn a_reason_has_the_readers_own_names_and_lines() {
+    let said = answer(
+        "system: cassandra / consistency level: quorum / at 1 s Ann writes x = 1 / expect no lost write",
+    );
+    assert!(said.ends_with("The line “consistency level: quorum” has no effect."), "{said}");
+    let said = answer(
+        "replication: leader / nodes: oslo, lima, pune / at 1 s the link between oslo and pune fails / at 2 s Ann writes x = 1 / expect converged",
+    );
+    assert!(said.starts_with("Can’t tell") && said.contains("pune is 1 entry behind"), "{said}");
+}
+
+#[test]
+fn a_write_that_is_on_its_way_when_its_leader_loses_power_is_not_lost() {
+    let text = "system: kafka / acks: 1 / latency between n1 and n2: 50 ms / latency between n1 and n3: 50 ms / \
+                at 100 ms Ann writes x = 1 / at 110 ms the leader loses power / expect no lost write";
+    assert_eq!(answer(text), "Met: expect no lost write.");
+}
+
+#[test]
+fn a_read_that_the_leader_answers_only_leaves_an_answer_open_if_it_was_meant_for_a_follower() {
+    let text = |node: &str| {
+        format!(
+            "replication: leader / at 1 s Ann writes x = 1 / at 2 s Ben reads x {node} / expect no stale read"
+        )
+    };
+    assert_eq!(answer(&text("via n2")), "Met: expect no stale read.");
+    assert!(answer(&text("from a follower")).starts_with("Can’t tell"));
+}

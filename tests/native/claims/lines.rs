@@ -34,7 +34,7 @@ fn a_setting_that_reaches_no_simulation_gets_a_warning() {
         warnings("replication: leaderless / write quorum: 3 / write level: one / at 1 s Ann writes x = 1"),
         ["2: This has no effect: line 3 overrules it."]
     );
-    let overruled = "system: kafka / acks: 1 / acknowledge: sync / at 1 s Ann writes x = 1";
+    let overruled = "system: cockroachdb / num_replicas: 5 / copies: 3 / nodes: 5 / at 1 s Ann writes x = 1";
     assert_eq!(warnings(overruled), ["2: This has no effect: line 3 overrules it."]);
 }
 
@@ -105,11 +105,12 @@ fn a_node_shuts_down_with_every_kind_of_replication() {
 fn in_galera_a_node_that_shuts_down_stops_counting_for_the_majority() {
     let after = |verb: &str| {
         outcomes(&format!(
-            "system: galera / data centres: 3 / at 1 s n2 {verb} / at 1.1 s n3 {verb} / at 20 s Ann writes x = 1 via n1"
+            "system: galera / nodes: 3 / at 1 s n2 {verb} / at 1.1 s n3 {verb} / at 20 s Ann writes x = 1 via n1"
         ))
     };
     assert_eq!(after("shuts down"), [Outcome::Ok]);
     assert_ne!(after("crashes"), [Outcome::Ok]);
+    assert_eq!(scenario("system: galera / nodes: 5").now().dcs().len(), 5);
 }
 
 #[test]
@@ -141,4 +142,14 @@ fn a_line_that_repeats_a_default_but_matters_survives_links_and_texts() {
 fn a_read_that_is_sent_to_the_leader_goes_on_to_a_follower() {
     let text = "replication: leader / read from: followers / at 20 ms Ann writes x = 1 / at 60 ms Ann reads x via n1";
     assert_eq!(outcomes(text), [Outcome::Ok; 2]);
+}
+
+#[test]
+fn a_hint_names_what_is_in_the_way() {
+    assert_eq!(warnings("transaction: two-phase / latency: 20 ms"), ["2: This has no effect in this view."]);
+    assert_eq!(
+        warnings("system: kafka / replication factor: 5 / at 1 s Ann writes x = 1"),
+        ["2: This has no effect with only 3 nodes."]
+    );
+    assert_eq!(warned_lines("partitions: 4 / writes per second: 2000 / hot key: 40%").last(), Some(&2));
 }

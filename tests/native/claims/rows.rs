@@ -99,3 +99,23 @@ fn the_cause_of_an_error_does_not_call_it_no_answer() {
         told("replication: leaderless / read quorum: 3 / at 1 s n2 crashes / at 2 s Ann reads x via n1");
     assert!(!told.words().contains("no answer") && told.words().contains("fails"), "{}", told.words());
 }
+
+#[test]
+fn a_node_is_not_said_to_be_down_before_it_is() {
+    let text = "replication: leader / at 10 ms Ann writes x = 1 / at 11 ms n1 crashes";
+    assert_row(text, "10 ms: Ann writes x=1, but n1 is down when that arrives at 11 ms.");
+}
+
+#[test]
+fn an_idle_fault_that_would_take_the_place_of_another_does_not_make_it_no_fault() {
+    let words = told("replication: leader / at 10 ms Ann writes x = 1 / at 11 ms n1 crashes / at 12 ms n1 loses power / disk latency: 10 ms").words();
+    assert!(!words.contains("power") && !words.contains("no fault"), "{words}");
+}
+
+#[test]
+fn a_request_that_is_cancelled_has_not_timed_out() {
+    let told = told(
+        "replication: leader / acknowledge: sync / at 5 ms n3 crashes / at 10 ms Ann writes x = 1 / at 100 ms Ann cancels",
+    );
+    assert_eq!(plain(&told.headline.title), "x=1 was cancelled at 100 ms.");
+}

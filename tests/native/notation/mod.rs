@@ -11,11 +11,10 @@ mod setups;
 mod there_and_back;
 
 use quorate_model::scenario::Scenario;
-use quorate_notation::notation::from_text;
+use quorate_notation::notation::{from_text, scenario_of};
 
 fn scenario(text: &str) -> Scenario {
-    let reading = from_text(text);
-    reading.scenario.unwrap_or_else(|| panic!("{text}\n{:#?}", reading.errors))
+    scenario_of(text).unwrap_or_else(|| panic!("{text}\n{:#?}", from_text(text).errors))
 }
 
 /// Compares a file of the repository with what it should hold, or writes it for `cargo xtask bless`.

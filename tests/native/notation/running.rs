@@ -81,7 +81,7 @@ fn expectations_are_met_or_not() {
             "Not met: expect no lost write. In setup 1, the write seat=12A at 2 ms was lost.",
             "Met: expect seat = 12A in \"Safe\".",
             "Not met: expect seat = 12A in \"Fast\". Instead, the read of seat at 600 ms returned nothing.",
-            "Not met: expect no failover. In setup 1, n2 became the leader at 78 ms.",
+            "Not met: expect no failover. In setup 1, B became the leader at 78 ms.",
             "Can’t tell: expect no overloaded node. This scenario is beyond the limits of the simulation.",
         ]
     );

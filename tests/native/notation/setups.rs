@@ -15,7 +15,7 @@ use quorate_model::{
     scenario::{Edit, Pane, Scenario, parse},
     util::{Digest, Named, at_once},
 };
-use quorate_notation::notation::{from_text, to_text};
+use quorate_notation::notation::{from_text, scenario_of, to_text};
 
 /// Some repeat what one system would choose anyway, so that only the text knows that they are meant for all.
 const SHARED: [&str; 8] = [
@@ -55,7 +55,7 @@ fn system_lines(system: usize, (version, settings): &(Index, Vec<(Index, Index)>
     let [sys, set] = chosen.address();
     to_text(&parse(&format!("v=1&s=blank&sys={sys}&set={set}&model=5&until=2s&show=time")).scenario)
         .lines()
-        .filter(|line| !line.starts_with("view"))
+        .filter(|line| !line.starts_with("view") && !line.starts_with("data centres"))
         .fold(String::new(), |all, line| all + line + "\n")
 }
 
@@ -109,7 +109,7 @@ proptest! {
     #[test]
     fn each_setup_runs_as_it_would_alone((shared, setups) in comparison(), view in any::<Index>()) {
         let text = together(&shared, &setups);
-        let alone = setups.iter().map(|lines| from_text(&format!("{shared}\n{lines}\n{EVENTS}")).scenario);
+        let alone = setups.iter().map(|lines| scenario_of(&format!("{shared}\n{lines}\n{EVENTS}")));
         // The events name nodes, which a cluster may lack.
         let alone = alone.collect::<Option<Vec<Scenario>>>();
         prop_assume!(alone.is_some());

@@ -7,19 +7,18 @@ use quorate_model::{
     results::Run,
     scenario::{Control, Edit, SETTINGS, Scenario, Setting, Text, parse, preset},
 };
-use quorate_notation::notation::{self, EVENTS, VERSIONS, from_text, is_text, to_text};
+use quorate_notation::notation::{self, EVENTS, VERSIONS, from_text, is_text, scenario_of, to_text};
 use std::{fs, path::Path};
 
 fn there_and_back(there: &Scenario) -> Result<(), String> {
     let text = to_text(there);
-    let reading = from_text(&text);
-    match &reading.scenario {
+    match &scenario_of(&text) {
         Some(back) if back == there && is_text(&text) => Ok(()),
         back => Err(format!(
             "{}\n{text}{:?}\n{:?}\n",
             there.params(),
             back.as_ref().map(Scenario::params),
-            reading.errors
+            from_text(&text).errors
         )),
     }
 }

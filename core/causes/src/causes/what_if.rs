@@ -192,7 +192,7 @@ async fn cures(
         {
             let play =
                 |longer: &Scenario| (inquiry.observer.observe)(longer, 0)?.trace.filter(|_| has_messages);
-            let typed = Scenario::clone(&there.scenario).as_typed(&here.scenario, &play);
+            let typed = Scenario::clone(&there.scenario).typed_into(&here.scenario, &play);
             let there = search.bench.run(typed).await?.filter(|run| search.bench.is_cured(run));
             found.extend(there.map(|there| report(inquiry, [here, &there], fact, what_if.proposal)));
         }

@@ -14,6 +14,8 @@ const MAX_CLAIMS: usize = 2;
 struct Lane {
     here: Replay,
     suspects: Vec<Suspect>,
+    /// The faults that happened to nobody. They are no cause, but a run without faults must lack them too.
+    idle: Vec<Suspect>,
 }
 
 pub(super) async fn find(inquiry: &Inquiry<'_>) -> Findings {
@@ -26,17 +28,17 @@ pub(super) async fn find(inquiry: &Inquiry<'_>) -> Findings {
         let mut suspects = Suspect::all(inquiry.observer, scenario, lane);
         // A story has the effects of the reader's changes by themselves.
         suspects.retain(|it| inquiry.question.is_none() || !matches!(it.kind, SuspectKind::Setting(..)));
-        // An event that happened to nobody is no cause.
         let idle = here
             .seen
             .trace
             .as_ref()
             .map(|trace| idle_in(&scenario.only_mode(lane), trace))
             .unwrap_or_default();
-        suspects.retain(
-            |it| !matches!(it.kind, SuspectKind::Line(at, _) if idle.iter().any(|(line, _)| *line == at)),
-        );
-        lanes.push(Lane { here, suspects });
+        let is_idle = |at: usize| idle.iter().any(|(line, why)| *line == at && !why.is_partial());
+        let (mut idle, suspects): (Vec<_>, _) =
+            suspects.into_iter().partition(|it| matches!(it.kind, SuspectKind::Line(at, _) if is_idle(at)));
+        idle.retain(Suspect::is_fault);
+        lanes.push(Lane { here, suspects, idle });
     }
     let facts: Vec<Vec<Fact>> = lanes.iter().map(|lane| lane.here.seen.facts.clone()).collect();
     let main = match worst(inquiry, &facts) {
@@ -73,7 +75,7 @@ pub(super) fn worst<'a>(inquiry: &Inquiry<'_>, facts: &'a [Vec<Fact>]) -> Option
 /// The smallest sets of suspects without which a fact goes away or shrinks. If it needs no fault, one claim says that.
 async fn causes(
     inquiry: &Inquiry<'_>,
-    Lane { here, suspects }: &Lane,
+    Lane { here, suspects, idle }: &Lane,
     fact: &Fact,
 ) -> Result<Vec<Claim>, Unknown> {
     let is_possible = |it: &&Suspect| it.can_be_blamed() && it.at_ns() <= fact.at_ns;
@@ -94,7 +96,7 @@ async fn causes(
             break;
         }
     }
-    let faults: Vec<Suspect> = suspects.iter().filter(|it| it.is_fault()).cloned().collect();
+    let faults: Vec<Suspect> = suspects.iter().filter(|it| it.is_fault()).chain(idle).cloned().collect();
     if claims.is_empty() && !fact.kind.is_news() && here.seen.trace.is_some() {
         let calm = inquiry.without(here, &faults).await?;
         let calm = calm.filter(|calm| calm.seen.twin(fact).is_some());
@@ -159,7 +161,7 @@ async fn of_own_requests(inquiry: &Inquiry<'_>, lanes: &[Lane]) -> Result<Vec<Cl
 async fn of_changes(inquiry: &Inquiry<'_>, lanes: &[Lane]) -> Result<Vec<Claim>, Unknown> {
     let mut claims: Vec<Claim> = Vec::new();
     for size in 1..=2 {
-        for Lane { here, suspects } in lanes {
+        for Lane { here, suspects, .. } in lanes {
             let changes: Vec<Suspect> = suspects.iter().filter(|it| it.is_readers).cloned().collect();
             for set in subsets(&changes, size) {
                 if let Some(there) = without_all(inquiry, here, &set).await? {

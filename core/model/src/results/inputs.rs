@@ -6,7 +6,9 @@
 
 use super::worlds::{Plan, leader_plan, leaderless_plan, multi_leader_plan, raft_plan};
 use crate::{
-    load, multi_raft, ranges, resharding,
+    load, multi_raft, ranges,
+    real_systems::SystemConfig,
+    resharding,
     scenario::{Cluster, LatencySource, Pane, Scenario, Verb},
 };
 use alloc::{string::String, vec::Vec};
@@ -65,12 +67,24 @@ pub fn unplaced_copies(pane: Pane, scenario: &Scenario) -> Option<usize> {
     }
 }
 
+/// False if the replicated run of a scenario can't even be built.
+pub fn can_start(scenario: &Scenario) -> bool {
+    let (traits, mode) = (scenario.experiment().traits(), &scenario.modes()[0]);
+    match traits.pane {
+        Some(Pane::Leaders) => multi_leader_plan(scenario, mode, None).is_ok(),
+        Some(Pane::Raft) => raft_plan(scenario, None).is_ok(),
+        Some(_) if traits.has_leader => leader_plan(scenario, mode).is_ok(),
+        Some(_) if traits.is_simulated() => leaderless_plan(scenario, &mode.quorum).is_ok(),
+        _ => true,
+    }
+}
+
 fn replicated(pane: Pane, pair @ [one, other]: Pair<'_>) -> bool {
     let with_leader = || plans(pair, |it| leader_plan(it, &it.modes()[0]));
     let is_drawn_otherwise = one.has_other_diagram(other) || has_other_nodes(pair);
     is_drawn_otherwise
         || differ(pair, |it| {
-            (it.experiment().replication(), it.modes()[0].system.as_ref().map(|it| it.system()))
+            (it.experiment().replication(), it.modes()[0].system.as_ref().map(SystemConfig::system))
         })
         || match pane {
             Pane::Leaders => plans(pair, |it| multi_leader_plan(it, &it.modes()[0], None)),

@@ -34,7 +34,7 @@ mod write;
 pub use answer::{answer, idle_event, reason};
 pub use complete::{Completion, Completions, completions};
 pub use expectation::{expectation, expected_results};
-pub use read::{VERSIONS, from_text, from_text_without_warnings, keys_set_by};
+pub use read::{VERSIONS, from_text, from_text_without_warnings, keys_set_by, scenario_of};
 pub use remark::{Fix, Remark};
 pub use verbs::{EVENTS, Event, sentence, sentence_in};
 pub use write::{ChangedLine, changed_lines, lines_of, revised, to_text};
@@ -46,8 +46,9 @@ use quorate_model::{
         Fields, Load, Pane, Scenario, SchemeKind, default_behaviour,
         preset::{self, Example},
     },
+    storage::conflict::Conflict,
     trace::{Ended, Trace},
-    util::Named,
+    util::{Named, limit},
 };
 
 pub const MAX_CHARS: usize = 262_144;
@@ -146,7 +147,15 @@ fn derived(scenario: &Scenario, has_example: bool) -> Vec<(&'static str, String)
         && cluster.sites().len() == 1
         && !has_events(scenario);
     let keys = is_about_moves.then(|| ("keyview", "on".into()));
-    layout.into_iter().chain(scenario.patience()).chain(own).chain(keys).collect()
+    layout.into_iter().chain(members(scenario)).chain(scenario.patience()).chain(own).chain(keys).collect()
+}
+
+/// In Galera, every node takes writes and counts for the majority. Here that takes a data centre for each.
+fn members(scenario: &Scenario) -> Option<(&'static str, String)> {
+    let (mode, nodes) = (&scenario.modes()[0], scenario.now().nodes().len());
+    let certifies = mode.system.is_some() && mode.quorum.conflict == Conflict::Certify;
+    let is_plain = scenario.setting("racks") == "1" && scenario.setting("nodes") == format!("{nodes}");
+    (certifies && is_plain && nodes <= limit::MULTI_DCS).then(|| ("dcs", format!("{nodes}")))
 }
 
 /// The length of a text without `run for`. `fields` must have all other derived fields. A real system goes on until its failovers and

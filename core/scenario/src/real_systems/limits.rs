@@ -144,8 +144,8 @@ const LIMITS: &[Limit] = &[
     ),
     (
         &["galera"],
-        |run| run.is_majority_down(),
-        "Here a majority of all nodes is needed. A real cluster only needs one of those that were left.",
+        |run| run.is_majority_down() && run.trace.operations.iter().any(|op| op.done_ns().is_none()),
+        "Here a majority of all nodes that haven’t shut down is needed. A real cluster only needs one of those that were left.",
     ),
 ];
 

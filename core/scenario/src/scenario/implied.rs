@@ -1,7 +1,7 @@
 //! The values that a text gets without a line for them: its length, and the layout and the timeout of its system. A change that
 //! we propose must give the run that the reader gets by typing it, so it derives them again.
 
-use super::{Edit, Load, Pane, Scenario};
+use super::{Edit, Fields, Load, Mention, Pane, Scenario, Setting};
 use crate::{
     trace::Trace,
     util::{SECOND_NS, limit},
@@ -50,10 +50,10 @@ impl Scenario {
     pub fn retuning(&self, mode: usize, settings: &str) -> Vec<Edit> {
         let choice = |settings: &str| Edit::set(&format!("set{}", mode + 1), settings);
         let reset = self.edited(&choice(&self.setting(&format!("set{}", mode + 1))));
-        [choice(settings)]
-            .into_iter()
-            .chain(reset.map(|it| it.edits_towards(self)).unwrap_or_default())
-            .collect()
+        let mut edits: Vec<Edit> = [choice(settings)].into();
+        edits.extend(self.pinned().map(|key| Edit::set(key, self.setting(key))));
+        edits.extend(reset.map(|it| it.edits_towards(self)).unwrap_or_default());
+        edits
     }
 
     /// An edit for each setting in which `goal` differs. Both have the same setups.
@@ -76,7 +76,7 @@ impl Scenario {
     /// This edit of `original`, with the values that a text would derive for it. Those that the reader has chosen stay.
     #[doc(hidden)]
     #[must_use]
-    pub fn as_typed(mut self, original: &Scenario, play: Player<'_>) -> Scenario {
+    pub fn typed_into(mut self, original: &Scenario, play: Player<'_>) -> Scenario {
         let implied = |it: &Scenario| it.system_layout().into_iter().chain(it.patience()).collect::<Vec<_>>();
         if original.preset().is_blank() && original.has_system() {
             let (old, example) = (implied(original), original.example());
@@ -98,6 +98,20 @@ impl Scenario {
         }
         if original.before == original.now {
             self.before = self.now.clone();
+        }
+        if original.has_system() {
+            // A line that was only stated may now be in the address, and the other way round.
+            let [old, new] = [original, &self].map(Fields::of);
+            self.experiment
+                .stated
+                .retain(|it| it.own.is_some() || new.get(&it.key).is_none() || old.get(&it.key).is_some());
+            let is_kept =
+                |key: &&String| Setting::find(key).is_some() && self.setting(key) == original.setting(key);
+            let hidden =
+                old.0.iter().map(|(key, _)| key).filter(|key| new.get(key).is_none()).filter(is_kept);
+            let hidden: Vec<Mention> =
+                hidden.filter(|key| self.would_overrule(key)).map(|key| Mention::shared(key)).collect();
+            self = hidden.into_iter().fold(self, Scenario::stating);
         }
         self
     }

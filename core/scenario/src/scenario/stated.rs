@@ -1,5 +1,6 @@
 //! An address leaves out a setting that has its default. The field `stated` lists those for which it matters that the author wrote
-//! them anyway: Kafka's replication factor, and a line that has no effect in a text with expectations.
+//! them anyway: Kafka's replication factor, a line that would overrule a change to the system's settings, and a line that has no
+//! effect in a text with expectations.
 
 use super::{Code, Experiment, Problem, Scenario, grammar::NONE};
 use crate::{protocol::Behaviour, real_systems::SystemConfig, util::limit};
@@ -77,6 +78,15 @@ impl Scenario {
             stated.insert(stated.partition_point(|it| *it < line), line);
         }
         self
+    }
+
+    /// The keys of our settings that the author has stated for all setups.
+    pub(super) fn pinned(&self) -> impl Iterator<Item = &str> {
+        self.experiment
+            .stated
+            .iter()
+            .filter(|it| it.setup.is_none() && it.own.is_none())
+            .map(|it| it.key.as_str())
     }
 
     /// The number of nodes that have the data, in a run with one leader and no placement. That is all of them, unless the author

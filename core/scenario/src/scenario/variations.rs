@@ -2,7 +2,7 @@
 //! doesn't use that setting.
 
 use super::{Control, Fields, Mention, Scenario, Setting, preset};
-use crate::real_systems::SystemConfig;
+use crate::real_systems::{SystemConfig, SystemSetting};
 use alloc::{
     string::{String, ToString},
     vec::Vec,
@@ -15,7 +15,8 @@ impl Scenario {
     /// True if `differ` holds for this setup and the same one with another value in a line. `None` if no other value is known.
     #[doc(hidden)]
     pub fn depends_on(&self, line: &Mention, differ: &dyn Fn([&Scenario; 2]) -> bool) -> Option<bool> {
-        let fields = Fields::of(self);
+        let mut fields = Fields::of(self);
+        self.pinned().for_each(|key| fields.set(key, self.setting(key)));
         let Some(own) = &line.own else {
             let values = other_values(Setting::find(&line.key)?.0, &self.setting(&line.key));
             return any_differs(
@@ -42,6 +43,24 @@ impl Scenario {
         let mut answers = [chosen.clone()].into_iter().chain(others).filter_map(is_used_with).peekable();
         answers.peek()?;
         Some(answers.any(|is_used| is_used))
+    }
+
+    /// True if a setting has the value that the system gives it, so that the address leaves it out, but another value of one of the
+    /// system's own settings would change it. A line for it then overrules that one.
+    #[doc(hidden)]
+    pub fn would_overrule(&self, key: &str) -> bool {
+        let Some(chosen) = self.modes()[0].system.as_ref().filter(|_| self.modes().len() == 1) else {
+            return false;
+        };
+        let fields = Fields::of(self);
+        let changes_it = |other: SystemConfig| {
+            let mut fields = fields.clone();
+            fields.set("set", settings_of(&other));
+            fields.parse().scenario.setting(key) != self.setting(key)
+        };
+        !["sys", "set"].contains(&key)
+            && fields.get(key).is_none()
+            && chosen.settings().flat_map(|it| with_other_values(chosen, it.key)).any(changes_it)
     }
 }
 
@@ -93,7 +112,7 @@ fn other_values(setting: &Setting, current: &str) -> Vec<String> {
 }
 
 fn with_other_values(chosen: &SystemConfig, key: &str) -> Vec<SystemConfig> {
-    let offered = chosen.settings().filter(|it| it.key == key).flat_map(|it| it.offered());
+    let offered = chosen.settings().filter(|it| it.key == key).flat_map(SystemSetting::offered);
     let changed = |value: String| {
         let mut other = chosen.clone();
         (other.set(key, &value).is_ok() && other != *chosen).then_some(other)

@@ -1,7 +1,10 @@
 //! The facts of a run with Raft, Paxos or Zab. Only wrong or lost data comes before its ending.
 
 use super::{Fact, Point, checks, end_of, operations, telling_request};
-use crate::elections::{Candidacy, Elections, Ending, Write};
+use crate::{
+    attempts::Attempts,
+    elections::{Candidacy, Elections, Ending, Write},
+};
 use alloc::vec::Vec;
 use quorate_causes::causes::FactKind;
 use quorate_model::{
@@ -131,9 +134,7 @@ fn uncommitted(elections: &Elections, write: &Write) -> Fact {
         (certain_ns.unwrap_or(trace.end_ns).max(write.at_ns), winner.filter(|_| is_overwritten));
     let has_failed = trace.operation(write.op).outcome != Outcome::Ok;
     let kind = if has_failed { FactKind::Unanswered } else { FactKind::Failover };
-    let attempts = || elections.writes.iter().filter(|it| it.op == write.op);
-    let attempt = attempts().position(|it| it.position == write.position).filter(|_| attempts().count() > 1);
-    let attempt = attempt.map(|at| at as u32);
+    let attempt = Attempts::new(trace).at(write.op, write.position.index, write.position.term);
     Fact::at_time(
         trace,
         at_ns,

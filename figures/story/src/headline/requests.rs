@@ -9,15 +9,22 @@ use crate::{
 use quorate_kit::text::{several, short_instant, span};
 use quorate_model::{
     protocol::leader_follower::{Stage, Store},
+    scenario::Verb,
     trace::{Actor, ActorAt, Arrival, EventKind, Loss, OpAt, OpKind, Outcome, StorageKind, Topic, Trace},
 };
 use quorate_story::{Reason, Story, evidence::is_timeout};
 
 pub(super) fn unanswered(names: Names<'_>, at: OpAt) -> Words {
     let (op, subject) = (names.0.trace().operation(at), names.subject(at));
+    let cancels = |verb: &Verb| matches!(verb, Verb::Cancel(id) if names.0.trace().actor(op.client) == Actor::Client(*id));
     let title = match (op.outcome, op.end_ns) {
         (_, None) => format!("{subject} was still waiting at the end."),
         (Outcome::Fail, Some(end_ns)) => format!("{subject} was refused at {}.", short_instant(end_ns)),
+        (_, Some(end_ns))
+            if names.0.script.iter().any(|line| line.at_ns == end_ns && cancels(&line.verb)) =>
+        {
+            format!("{subject} was cancelled at {}.", short_instant(end_ns))
+        }
         (_, Some(end_ns)) if op.kind.is_write() => {
             format!("{subject} timed out at {}, and got no “ok”.", short_instant(end_ns))
         }

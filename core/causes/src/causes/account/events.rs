@@ -34,6 +34,8 @@ pub enum Idle {
     Level,
     /// The read is meant for a follower, which sends it on to the leader.
     LeaderAnswers,
+    /// The same for a read that names its node. That only says where it goes first.
+    SentOn,
     NothingToRepair,
 }
 
@@ -51,7 +53,7 @@ impl Idle {
             Idle::NoSuchPartition => "No request uses that partition",
             Idle::AlreadyLeads => "The node already leads",
             Idle::Level => "With this replication, such a request has no level of its own",
-            Idle::LeaderAnswers => "Followers don’t answer reads here, so the leader does",
+            Idle::LeaderAnswers | Idle::SentOn => "Followers don’t answer reads here, so the leader does",
             Idle::NothingToRepair => "There is nothing to repair at this time",
         }
         .into()
@@ -59,7 +61,7 @@ impl Idle {
 
     /// True if the event does happen, but not as it is written.
     pub const fn is_partial(&self) -> bool {
-        matches!(self, Idle::Level | Idle::LeaderAnswers)
+        matches!(self, Idle::Level | Idle::LeaderAnswers | Idle::SentOn)
     }
 }
 
@@ -75,7 +77,7 @@ pub struct IdleEvent {
 impl IdleEvent {
     /// False if the run is as the author meant it, as with a repair that has nothing to repair.
     pub const fn may_change_answers(&self) -> bool {
-        !matches!(self.why, Idle::NothingToRepair | Idle::OfOtherSetup(_))
+        !matches!(self.why, Idle::NothingToRepair | Idle::OfOtherSetup(_) | Idle::SentOn)
     }
 
     /// A read that another node answers says nothing about reads, but changes no write.
@@ -123,7 +125,11 @@ pub fn idle_events(scenario: &Scenario, play: &dyn Fn(usize, &Scenario) -> Optio
             all.push(IdleEvent { setup: at, line, why });
         }
     }
-    all
+    // If a follower answers in another setup, that is what the setups compare.
+    let is_everywhere = |line: usize| all.iter().filter(|it| it.line == line).count() == setups.len();
+    let is_news =
+        |it: &&IdleEvent| !matches!(it.why, Idle::LeaderAnswers | Idle::SentOn) || is_everywhere(it.line);
+    all.iter().filter(is_news).cloned().collect()
 }
 
 fn skipped(setup: &Scenario) -> Vec<(usize, Idle)> {
@@ -304,6 +310,6 @@ impl Run<'_> {
             && only_leader_answers
             && op.done_ns().is_some()
             && op.answered_by != Some(asked))
-        .then_some(Idle::LeaderAnswers)
+        .then_some(if role.is_some() { Idle::LeaderAnswers } else { Idle::SentOn })
     }
 }

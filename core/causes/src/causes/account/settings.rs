@@ -48,6 +48,13 @@ fn is_used(setup: &Scenario, line: &Mention) -> bool {
         {
             return copies == setup.now().total_copies() as usize;
         }
+        // The clients of a script are those that it names.
+        if line.key == "clients"
+            && Some(pane) == setup.experiment().traits().pane
+            && !setup.experiment().script().is_empty()
+        {
+            return true;
+        }
         setup.depends_on(line, &|pair| inputs::tells_apart(pane, pair)) != Some(false)
     })
 }
@@ -74,7 +81,8 @@ fn written(scenario: &Scenario) -> Vec<Mention> {
     let is_written = |key: &str| whole.0.iter().any(|(it, _)| it.trim_end_matches(['2', '3']) == key);
     // A text gets the layout of its system by itself, and its events are accounted for one by one.
     let is_derived = |key: &str| {
-        ["do", "own"].contains(&key) || all.iter().flat_map(Scenario::system_layout).any(|(it, _)| it == key)
+        ["do", "own", "stated"].contains(&key)
+            || all.iter().flat_map(Scenario::system_layout).any(|(it, _)| it == key)
     };
     let mut lines: Vec<Mention> = Vec::new();
     for (at, setup) in all.iter().enumerate() {

@@ -34,7 +34,9 @@ fn rules(scenario: &Scenario) -> Vec<(&'static str, String)> {
 
 fn timeline(scenario: &Scenario, mode: usize) -> Option<Observation> {
     let scenario = &(mode < scenario.modes().len()).then(|| scenario.only_mode(mode))?;
-    let trace = Runner::new(scenario, 0).ok()?.with_replicas().ok()?;
+    let runner = Runner::new(scenario, 0).ok()?;
+    let mut trace = runner.with_replicas().ok()?;
+    runner.name(&mut trace);
     let mut record = Record::new(scenario, &trace)?;
     add_fates(&mut record, &trace, &consistency::fates(&trace));
     record.add_verdicts(&consistency::all(&trace));

@@ -2,7 +2,7 @@
 //!
 //! A write exists as long as the current leader has it in its log. The current leader is the one that started last in the highest
 //! epoch. If it has crashed or stepped down and nobody has replaced it yet, a write exists as long as any replica has it, even on
-//! the disk of a stopped node, because any replica might lead next. A lost write stays lost, even if an old leader brings it back
+//! the disk of a stopped node, or it is on its way to one, because any replica might lead next. A lost write stays lost, even if an old leader brings it back
 //! later.
 
 use super::{Fates, LossReason, Lost};
@@ -11,6 +11,7 @@ use crate::{
     util::{IdMap, OrderBy, PartitionId},
 };
 use alloc::{vec, vec::Vec};
+use core::ops::Range;
 
 pub(super) fn fates(trace: &Trace) -> Fates {
     let mut fold = Fold {
@@ -21,6 +22,14 @@ pub(super) fn fates(trace: &Trace) -> Fates {
         leaders: IdMap::default(),
         lost: Vec::new(),
     };
+    for (at, event) in trace.events.iter().enumerate() {
+        if let EventKind::Accepted { op, .. } | EventKind::Received { op, .. } = event.what
+            && let Some(write) = fold.writes.get_mut(op.at())
+        {
+            let is_accepted = matches!(event.what, EventKind::Accepted { .. });
+            write.copying = if is_accepted { at } else { write.copying.start }..at;
+        }
+    }
     while let Some(event) = fold.moment.step(trace) {
         fold.follow(event);
     }
@@ -32,6 +41,8 @@ struct Write {
     is_tracked: bool,
     /// The log positions at which leaders appended the write. There can be several if the client retried.
     positions: Vec<u64>,
+    /// The events from its last acceptance to its last arrival at a follower. If no log has it then, a message does.
+    copying: Range<usize>,
     acknowledged_ns: Option<u64>,
     /// The record of the loss. Set only while the write is missing from every relevant log.
     gone: Option<Lost>,
@@ -148,7 +159,10 @@ impl Fold<'_> {
         let partition = self.trace.operation(op).partition;
         match self.moment.latest_leader(partition).filter(|leader| leader.is_acting) {
             Some(leader) => self.has(leader.node, op),
-            None => self.moment.replicas(partition).any(|(node, _)| self.has(node, op)),
+            None => {
+                self.moment.replicas(partition).any(|(node, _)| self.has(node, op))
+                    || self.writes[op.at()].copying.contains(&self.moment.event_count().saturating_sub(1))
+            }
         }
     }
 

@@ -40,21 +40,11 @@ impl WorldBuilder<'_> {
     pub(super) fn casting(&self) -> Option<Casting> {
         self.scenario.experiment().script().iter().find(|line| line.verb.has_role())?;
         let nodes = self.scenario.now().nodes().iter().map(|node| node.id);
-        Some(match self.placement.as_ref().zip(self.used_partitions.first()) {
-            Some((_, partition)) => {
-                let replicas = super::leader::members(self, *partition).nodes;
-                let nodes = nodes.filter(|id| self.node(*id).is_some_and(|at| replicas.contains(&at)));
-                Casting::new(Some(PartitionId(*partition as u32 + 1)), nodes.collect())
-            }
-            None => {
-                let replicas = super::leader::members(self, 0).nodes;
-                let is_replica = |id: &NodeId| self.node(*id).is_some_and(|at| replicas.contains(&at));
-                Casting::new(
-                    None,
-                    nodes.filter(|id| !self.plan.starts_outside(*id)).filter(is_replica).collect(),
-                )
-            }
-        })
+        let placed = self.used_partitions.first().copied().filter(|_| self.placement.is_some());
+        let replicas = super::leader::members(self, placed.unwrap_or(0)).nodes;
+        let is_replica = |id: &NodeId| self.node(*id).is_some_and(|at| replicas.contains(&at));
+        let nodes = nodes.filter(is_replica).filter(|id| placed.is_some() || !self.plan.starts_outside(*id));
+        Some(Casting::new(placed.map(|partition| PartitionId(partition as u32 + 1)), nodes.collect()))
     }
 
     /// The actor whose timeline shows the marker for a script line. `None` if the line produces its own event, as a crash does.

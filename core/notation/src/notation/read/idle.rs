@@ -13,7 +13,9 @@ use quorate_model::{
 pub(super) fn warn(source: &Source<'_>, scenario: &Scenario, remarks: &mut Remarks) {
     let (script, all) =
         (scenario.experiment().script(), idle_events(scenario, &|_, setup| (source.play)(setup)));
-    for IdleEvent { setup, line: at, why } in &all {
+    // In a challenge, the player adds what there is to repair.
+    let is_news = |it: &&IdleEvent| it.why != Idle::NothingToRepair || source.lines.terms.is_empty();
+    for IdleEvent { setup, line: at, why } in all.iter().filter(is_news) {
         // Equal events keep their order, and those of an example come first.
         let event = &script[*at];
         let later = script[at + 1..].iter().filter(|it| *it == event).count();
@@ -32,7 +34,12 @@ pub(super) fn warn(source: &Source<'_>, scenario: &Scenario, remarks: &mut Remar
             None => "This",
         };
         let remark = |message: String, allowed: &str| Remark::new(line.tokens[0].column, message, allowed);
-        let ignored = format!("{subject} is ignored{place}. {}.", why.reason());
+        let is_left_out = matches!(why, Idle::Skipped(_) | Idle::OfOtherSetup(_));
+        let ignored = format!(
+            "{subject} {}{place}. {}.",
+            if is_left_out { "is ignored" } else { "has no effect" },
+            why.reason()
+        );
         let changed = format!("{subject} doesn’t happen as it is written{place}. {}.", why.reason());
         let traits = scenario.only_setup(*setup).experiment().traits();
         let warning = match (why, &event.verb) {
@@ -49,9 +56,10 @@ pub(super) fn warn(source: &Source<'_>, scenario: &Scenario, remarks: &mut Remar
                 format!("{} is not down{place}.", source.cast.text(&format!("{unit}"))),
                 "a node that has crashed, lost power or paused",
             ),
-            (Idle::LeaderAnswers, _) => {
+            (Idle::LeaderAnswers | Idle::SentOn, _) => {
                 let rule = if traits.has_elections { "raft reads: stale" } else { "read from: followers" };
-                remark(changed, "it where followers answer reads").suggest(Fix::Add, String::from(rule))
+                let message = if *why == Idle::SentOn { format!("{}.", why.reason()) } else { changed };
+                remark(message, "it where followers answer reads").suggest(Fix::Add, String::from(rule))
             }
             (Idle::Level, _) => remark(changed, "a request without “at”"),
             _ => {

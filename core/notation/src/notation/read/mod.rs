@@ -180,6 +180,11 @@ pub fn from_text_without_warnings(text: &str, play: Player<'_>) -> Reading {
     read_with(text, |_, scenario, _| scenario, play).reading
 }
 
+/// The scenario of [`from_text`], without the time that it takes to look for warnings.
+pub fn scenario_of(text: &str) -> Option<Scenario> {
+    read(text).reading.scenario
+}
+
 /// The keys that a text sets outside its setups, as an address spells them. A key counts even if it gets its default.
 pub fn keys_set_by(text: &str) -> Vec<String> {
     let key = |(_, meaning)| if let Meaning::Field(0, key) = meaning { Some(key) } else { None };

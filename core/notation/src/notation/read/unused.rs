@@ -9,6 +9,7 @@ use crate::notation::{Fields, Remark, lines_of, remark::plain, subject, value::N
 use alloc::{format, string::String, vec::Vec};
 use quorate_causes::causes::{Unused, is_left_out, unused};
 use quorate_model::{
+    results::inputs::can_start,
     scenario::{Mention, Scenario, Setting},
     util::Named,
 };
@@ -16,16 +17,16 @@ use quorate_model::{
 /// Changes that may bring a setting into play, each with the words for its absence. They only give the hint: whether a line has
 /// an effect is found by running the code that builds the run.
 const ENABLERS: [(&str, &str, &str); 10] = [
-    ("wl", NONE, "while writes have a level"),
-    ("rl", NONE, "while reads have a level"),
+    ("wl", NONE, "while writes have a level, from a line or from their system"),
+    ("rl", NONE, "while reads have a level, from a line or from their system"),
     ("ack", "in-sync", "without in-sync replicas"),
     ("commit", "write-skew", "on a payment"),
     ("commit", "compare", "in a story about isolation"),
+    ("load", "uniform", "without a load"),
     ("sharded", "on", "while every node has all keys"),
     ("scheme", "range", "without ranges"),
     ("scheme", "ring", "without a ring"),
     ("scheme", "slots", "without fixed partitions"),
-    ("load", "uniform", "without a load"),
 ];
 const REPLICATIONS: [&str; 4] = ["leader", "leaderless", "multi", "raft"];
 
@@ -51,15 +52,24 @@ impl Entry<'_> {
     }
 }
 
-/// An expectation has to know about an unused line, even if the line repeats a default and so isn't in the address.
+/// An address leaves out a line that repeats a default. But a cure has to know that the line would overrule it, and an expectation
+/// that it is unused.
 pub(super) fn stated(source: &Source<'_>, scenario: Scenario) -> Scenario {
     // A challenge is judged by its runs, because the player's choices decide which lines count.
-    let is_checked = !scenario.narration().expectations.is_empty() && source.lines.terms.is_empty();
-    let is_listed = source.entries.iter().any(|entry| entry.key() == "stated");
-    let entries = source.entries.iter().filter(|_| is_checked && !is_listed);
-    let is_hidden =
-        |line: &Mention| is_left_out(&scenario, line) && unused(&scenario, line) == Some(Unused::OfRun);
-    let hidden: Vec<Mention> = entries.filter_map(|entry| entry.mention(source)).filter(is_hidden).collect();
+    if source.entries.iter().any(|entry| entry.key() == "stated") || !source.lines.terms.is_empty() {
+        return scenario;
+    }
+    let lines = || source.entries.iter().filter_map(|entry| entry.mention(source));
+    let is_pinned =
+        |line: &Mention| line.setup.is_none() && line.own.is_none() && scenario.would_overrule(&line.key);
+    let pinned: Vec<Mention> = lines().filter(is_pinned).collect();
+    let scenario = pinned.into_iter().fold(scenario, Scenario::stating);
+    let is_hidden = |line: &Mention| {
+        !scenario.narration().expectations.is_empty()
+            && is_left_out(&scenario, line)
+            && unused(&scenario, line) == Some(Unused::OfRun)
+    };
+    let hidden: Vec<Mention> = lines().filter(is_hidden).collect();
     hidden.into_iter().fold(scenario, Scenario::stating)
 }
 
@@ -112,6 +122,7 @@ fn hint(
         change(&mut fields);
         let parsed = fields.parse();
         (parsed.problems.is_empty()
+            && can_start(&parsed.scenario)
             && parsed.scenario != *setup
             && unused(&parsed.scenario, mention).is_none())
         .then_some(parsed.scenario)
@@ -121,10 +132,11 @@ fn hint(
         Some((format!(" {why}"), format!("it with “{}”", lines_of(&other, &Mention::shared(key)).first()?)))
     };
     let overruled = |other: &Entry<'_>| {
-        let is_rule =
-            Setting::find(other.key())?.0.is_of_mode() && !["sys", "set", "repl"].contains(&other.key());
+        let is_rule = (Setting::find(other.key())?.0.is_of_mode() || mention.own.is_some())
+            && !["sys", "set", "repl", "show"].contains(&other.key());
         let is_near = [0, entry.line.setup].contains(&other.line.setup) && other.key() != entry.key();
-        used_with(&|fields| _ = fields.take(other.key())).filter(|_| is_rule && is_near)?;
+        let without = |fields: &mut Fields| fields.0.retain(|(key, _)| key != other.key() && key != "stated");
+        (is_rule && is_near).then(|| used_with(&without))??;
         Some((format!(": line {} overrules it", other.line.line), "one of the two lines".into()))
     };
     let enabled = |(key, value, why): (&str, &str, &str)| with(key, why, &|fields| fields.set(key, value));
@@ -136,9 +148,18 @@ fn hint(
             let pane = fields.parse().scenario.experiment().traits().pane;
             fields.set("show", pane.map_or("time", Named::id));
         };
-        with("repl", "with this replication", &change).filter(|_| setup.setting("repl") != name)
+        let why = match Setting::find(&mention.key) {
+            Some((setting, _)) if !setting.is_of_mode() => "in this view",
+            _ if setup.experiment().traits().is_simulated() => "with this replication",
+            _ => "without replication",
+        };
+        with("repl", why, &change).filter(|_| setup.setting("repl") != name)
     };
     let own_view = subject::home_of(&mention.key).or(setup.experiment().traits().pane);
+    let nodes = setup.now().nodes().len();
+    if mention.key == "rf" && setup.now().total_copies() as usize > nodes {
+        return Some((format!(" with only {nodes} nodes"), "at most as many copies as nodes".into()));
+    }
     (source.entries.iter().find_map(overruled))
         .or_else(|| own_view.and_then(|pane| in_view(pane.id())))
         .or_else(|| ENABLERS.into_iter().find_map(enabled))

@@ -11,7 +11,7 @@ pub use line::lines_of;
 pub use revise::{ChangedLine, changed_lines, revised};
 
 use super::{
-    BASE, Fields, cast::Cast, derived, expectation, quantity::time_text, read::read, token::quoted,
+    BASE, Fields, cast::Cast, derived, expectation, quantity::time_text, scenario_of, token::quoted,
     value::NONE,
 };
 use alloc::{format, string::String, vec::Vec};
@@ -50,9 +50,8 @@ impl<'a> Draft<'a> {
         let stated = scenario.experiment().stated();
         if stated.is_empty() {
             // A line that only spells out a default must not be taken for one of the author's.
-            let reads_more = || {
-                read(&draft.text()).reading.scenario.is_some_and(|it| !it.experiment().stated().is_empty())
-            };
+            let reads_more =
+                || scenario_of(&draft.text()).is_some_and(|it| !it.experiment().stated().is_empty());
             if !scenario.narration().expectations.is_empty() && reads_more() {
                 let lines = lines_of(scenario, &Mention::shared("stated"));
                 draft.settings.extend(lines.into_iter().map(|line| (0, "stated".into(), line)));
@@ -74,7 +73,7 @@ impl<'a> Draft<'a> {
     }
 
     fn means_it(&self) -> bool {
-        read(&self.text()).reading.scenario.as_ref() == Some(self.scenario)
+        scenario_of(&self.text()).as_ref() == Some(self.scenario)
     }
 
     /// Names go where they read best, and setups get their own values from their lines, unless the text would then mean something

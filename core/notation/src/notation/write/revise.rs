@@ -4,6 +4,7 @@ use super::{Draft, fold};
 use crate::notation::{
     quantity::time_text,
     read::{Meaning, read, split},
+    scenario_of,
     token::{split_comment, without_colours},
 };
 use alloc::{format, string::String, vec::Vec};
@@ -37,7 +38,7 @@ pub fn revised(text: &str, scenario: &Scenario) -> String {
         change_events(&mut lines, &after);
     }
     let text: String = lines.iter().flat_map(|line| [&line.text, "\n"]).collect();
-    if old.preset() == scenario.preset() && read(&text).reading.scenario.as_ref() == Some(scenario) {
+    if old.preset() == scenario.preset() && scenario_of(&text).as_ref() == Some(scenario) {
         text
     } else {
         rewritten()

@@ -1,0 +1,104 @@
+//! The sentences about a client's request: that it is sent, sent again, and how it ends.
+
+use crate::names::{Names, actor};
+use quorate_kit::text::{short_instant, span};
+use quorate_model::trace::{ActorAt, Arrival, Loss, OpAt, OpKind, Outcome};
+use quorate_story::{Beat, Story};
+
+/// The time, unless it reads the same as that of the row.
+pub(crate) fn own_time(beat: &Beat, at_ns: u64) -> Option<String> {
+    Some(short_instant(at_ns)).filter(|time| *time != short_instant(beat.at_ns))
+}
+
+pub(crate) fn retry(names: Names<'_>, beat: &Beat, at: OpAt, refused_by: Option<ActorAt>) -> String {
+    let (trace, mishap) = (names.0.trace(), mishap(names, beat));
+    let Some(node) = refused_by else {
+        let reason = if trace.operation(at).kind.is_write() { " has no “ok” yet, and" } else { "" };
+        return format!("{}{reason} tries again{mishap}", names.client(at));
+    };
+    let other = beat.messages.first().map(|at| trace.message(*at).to).filter(|to| *to != node);
+    let (client, whom) = (
+        actor(trace, trace.operation(at).client),
+        other.map_or_else(|| "again".into(), |it| names.actor(it)),
+    );
+    format!("{} has refused, so {client} tries {whom}{mishap}", names.actor(node))
+}
+
+/// A request and its end, each with its time unless that is the row's.
+pub(crate) fn request(names: Names<'_>, beat: &Beat, at: OpAt) -> String {
+    let (op, asks, outcome) = (names.0.trace().operation(at), names.asks(at), outcome(names, at));
+    // The other outcomes say how long the client waited.
+    let end_ns = op.end_ns.filter(|_| op.outcome != Outcome::Unknown);
+    match (own_time(beat, op.start_ns), end_ns.and_then(|ns| Some((ns, own_time(beat, ns)?)))) {
+        (None, None) => format!("{asks} and {outcome}"),
+        (None, Some((end_ns, _))) => format!("{asks} and {outcome} after {}", span(end_ns - op.start_ns)),
+        (Some(start), None) => format!("{asks} at {start}, and now {outcome}"),
+        (Some(start), Some((_, end))) => format!("{asks} at {start}, and {outcome} at {end}"),
+    }
+}
+
+/// What the client gets. A row that stands where the answer is sent says what the node does.
+pub(crate) fn ending(names: Names<'_>, beat: &Beat, at: OpAt) -> String {
+    let (trace, outcome) = (names.0.trace(), outcome(names, at));
+    let (op, answer) = (trace.operation(at), beat.messages.first().map(|at| trace.message(*at)));
+    let (client, end) = (actor(trace, op.client), op.end_ns.and_then(|ns| own_time(beat, ns)));
+    let about = is_overtaken(names.0, at).then(|| names.request(at));
+    match (answer, end, about) {
+        (Some(lost), ..) if !matches!(lost.arrival, Arrival::At(_)) => {
+            format!("{} never gets the answer of {}", names.client(at), names.actor(lost.from))
+        }
+        (Some(answer), Some(_), about) if op.kind.is_write() && op.matched && op.outcome == Outcome::Ok => {
+            format!("{} says “ok” to {}", names.actor(answer.from), about.unwrap_or(client))
+        }
+        (Some(answer), Some(end), about) => {
+            let about = about.map(|it| format!(" {it}")).unwrap_or_default();
+            format!("{} answers{about}, and at {end} {client} {outcome}", names.actor(answer.from))
+        }
+        (.., Some(about)) => format!("For {about}, {client} {outcome}"),
+        _ => format!("{} {outcome}", names.client(at)),
+    }
+}
+
+/// True if the client sends another request before this one ends, so that "gets “ok”" could be about either.
+fn is_overtaken(story: &Story, at: OpAt) -> bool {
+    let (all, op) = (&story.trace().operations, story.trace().operation(at));
+    let mut later = all[at.at() + 1..].iter().take_while(|it| it.start_ns < op.end_ns.unwrap_or(u64::MAX));
+    later.any(|it| it.client == op.client)
+}
+
+fn outcome(names: Names<'_>, at: OpAt) -> String {
+    let op = names.0.trace().operation(at);
+    match (op.outcome, op.end_ns) {
+        (Outcome::Ok, _) if op.kind == OpKind::Get => format!("gets {}", names.text(op.result)),
+        (Outcome::Ok, _) if !op.matched => format!("finds {} instead", names.text(op.result)),
+        (Outcome::Ok, _) => "gets “ok”".into(),
+        (Outcome::Fail, _) => "gets an error".into(),
+        (Outcome::Unknown, Some(end_ns)) => {
+            format!(
+                "gets no {} in {}",
+                if op.kind.is_write() { "“ok”" } else { "answer" },
+                span(end_ns - op.start_ns)
+            )
+        }
+        (Outcome::Unknown, None) => "is still waiting at the end".into(),
+    }
+}
+
+/// Says why the request of a row doesn't arrive.
+pub(crate) fn mishap(names: Names<'_>, beat: &Beat) -> String {
+    let Some(message) = beat.messages.first().map(|at| names.0.trace().message(*at)) else {
+        return String::new();
+    };
+    match message.arrival {
+        Arrival::Lost(due_ns, loss)
+            if (message.sent_ns > beat.at_ns || !names.0.evidence().is_doomed(message))
+                && let Some(time) = own_time(beat, due_ns) =>
+        {
+            let state = if loss == Loss::Off { "down" } else { "cut off" };
+            format!(", but {} is {state} when that arrives at {time}", names.actor(message.to))
+        }
+        Arrival::Lost(_, Loss::Off) => format!(", but {} is down", names.actor(message.to)),
+        Arrival::Lost(..) => format!(", but can’t reach {}", names.actor(message.to)),
+        Arrival::At(_) | Arrival::InTransit(_) => String::new(),
+    }
+}
