@@ -107,8 +107,13 @@ fn mistakes_of_the_author_are_shown_and_reported() -> Outcome {
 
 #[test]
 fn a_line_without_effect_is_listed_below_the_figure_and_reported() -> Outcome {
-    let listener = "<script>addEventListener('quorate-warning', (it) => (window.warned = it.detail.message))</script>";
-    let post = open("", "replication: raft\nsloppy quorum: off\nat 1 s Ann writes x = 1\nexpect no lost write", listener)?;
+    let listener =
+        "<script>addEventListener('quorate-warning', (it) => (window.warned = it.detail.message))</script>";
+    let post = open(
+        "",
+        "replication: raft\nsloppy quorum: off\nat 1 s Ann writes x = 1\nexpect no lost write",
+        listener,
+    )?;
     shows(&post, "[role=note]", "Line 2: This has no effect")?;
     post.page.wait("the event", "window.warned?.startsWith('Line 2')")?;
     post.page.wait("the link", "document.querySelector('#f0').scenario.includes('stated=sloppy')")?;

@@ -55,7 +55,7 @@ impl<'a> Nodes<'a> {
         let mut leaders: BTreeMap<PartitionId, Leader> = BTreeMap::new();
         let (mut acknowledged, mut lost) = (BTreeSet::new(), BTreeSet::new());
         let mut effects: BTreeMap<(PartitionId, u64, u64), (TextAt, Option<TextAt>)> = BTreeMap::new();
-        for event in &self.trace.events {
+        for (at, event) in self.trace.events.iter().enumerate() {
             self.replicas.follow(self.trace, event);
             lead(&mut leaders, event);
             match event.what {
@@ -105,7 +105,7 @@ impl<'a> Nodes<'a> {
                 _ => continue,
             }
             for op in acknowledged.difference(&lost.clone()) {
-                if !self.is_there(&leaders, *op) {
+                if !self.is_there(&leaders, *op) && !self.is_on_its_way(&leaders, *op, at) {
                     lost.insert(*op);
                     self.loss.get_or_insert(*op);
                 }
@@ -128,6 +128,14 @@ impl<'a> Nodes<'a> {
     }
 
     /// True if the leader has the write. Without a leader, true if any node has it.
+    /// While nobody leads, a copy that has yet to arrive can save a write.
+    fn is_on_its_way(&self, leaders: &BTreeMap<PartitionId, Leader>, write: OpAt, event: usize) -> bool {
+        let later = || self.trace.events[event + 1..].iter().map(|it| it.what);
+        leaders.get(&self.trace.operation(write).partition).is_none_or(|leader| !leader.acts)
+            && later().any(|what| matches!(what, EventKind::Received { op, .. } if op == write))
+            && !later().any(|what| matches!(what, EventKind::Accepted { op, .. } if op == write))
+    }
+
     fn is_there(&self, leaders: &BTreeMap<PartitionId, Leader>, op: OpAt) -> bool {
         let partition = self.trace.operation(op).partition;
         let leader = leaders.get(&partition).filter(|leader| leader.acts).map(|leader| leader.node);

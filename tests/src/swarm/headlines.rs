@@ -6,7 +6,7 @@ use super::{
 };
 
 /// If a headline has one of the first words, its row must have one of the second. The first match counts.
-const SAME: [(&[&str], &[&str]); 25] = [
+const SAME: [(&[&str], &[&str]); 26] = [
     (&["corrected simulation"], &["corrected simulation"]),
     (&["no running node", "only on nodes that are down"], &["no running node has"]),
     (
@@ -32,7 +32,8 @@ const SAME: [(&[&str], &[&str]); 25] = [
         &["never committed", "not committed"],
     ),
     (&["overwritten by"], &["had not seen"]),
-    (&["still accepted"], &[" accepts "]),
+    (&["still accepted", " at once."], &[" accepts "]),
+    (&["built a new pipeline"], &["gives up on"]),
     (&["had no leader, for up to"], &["is elected", "can commit again"]),
     (
         &[

@@ -65,7 +65,7 @@ pub(super) fn judge(ledger: Ledger<'_>, beat: &Beat) -> Checked {
             require(line.at_ns == beat.at_ns && !is_switch, || format!("{line:?} doesn't happen then"))
         }
         BeatKind::LosesElection { node, .. } => {
-            require(ledger.running(*node, beat.at_ns.saturating_sub(1)) != Running::Off, || {
+            require(beat.at_ns == 0 || ledger.running(*node, beat.at_ns - 1) != Running::Off, || {
                 "a candidate is off".into()
             })
         }
@@ -157,7 +157,7 @@ impl Claim<'_> {
     fn request(&self, at: OpAt) -> Checked {
         let op = self.ledger.0.trace().operation(at);
         let times: Vec<u64> = self.beat.witnesses.iter().map(|it| it.at_ns).collect();
-        require(times == Vec::from_iter([op.start_ns].into_iter().chain(op.end_ns)), || {
+        require(times.iter().copied().eq([op.start_ns].into_iter().chain(op.end_ns)), || {
             "its times are wrong".into()
         })?;
         let is_sent = self.messages().any(|it| it.sent_ns == self.beat.at_ns);

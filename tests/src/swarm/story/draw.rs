@@ -31,8 +31,8 @@ pub fn text(seed: u64) -> String {
     } else {
         format!("system: {}", dice.one_of(&systems))
     };
-    let read = from_text_without_warnings(&rules, &|_| None).scenario.expect("the rules are valid");
-    let family = read.experiment().traits().family;
+    let read = from_text_without_warnings(&rules, &|_| None).scenario;
+    let family = read.as_ref().map_or(Family::Leader, |it| it.experiment().traits().family);
     let name = *dice.one_of(&NAMES);
     let nodes: Vec<String> = (1..=dice.between(3, 9)).map(|number| format!("{name}{number}")).collect();
     let nodes: Vec<&str> = nodes.iter().map(String::as_str).collect();
@@ -92,7 +92,7 @@ pub fn text(seed: u64) -> String {
                 .map(|(at_ms, line)| (at_ms, line.into())),
         );
     }
-    let rules = rules + &own_lines(dice, family, &nodes, read.has_system());
+    let rules = rules + &own_lines(dice, family, &nodes, read.is_some_and(|it| it.has_system()));
     lines.sort_by_key(|(at_ms, _)| *at_ms);
     let lines: Vec<String> = lines.iter().map(|(at_ms, line)| format!("at {at_ms} ms {line}")).collect();
     let (nodes, clients) = (nodes.join(", "), clients.join(", "));
@@ -112,7 +112,7 @@ fn own_lines(dice: &mut Dice, family: Family, nodes: &[&str], has_system: bool) 
         ],
         Family::Leaderless => &["timestamps from: coordinator", "write level: one", "read level: quorum"],
         Family::Raft => &["raft reads: stale", "deduplicate retries: off"],
-        _ => &["exchange interval: 200 ms"],
+        Family::MultiLeader => &["exchange interval: 200 ms"],
     };
     let lines = [
         (50, format!("latency between {first} and {last}: {} ms", dice.between(2, 90))),

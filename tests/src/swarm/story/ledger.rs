@@ -3,7 +3,7 @@
 use quorate_figures::story::{Attempt, NodeState, Story};
 use quorate_model::{
     protocol::consensus::Payload,
-    trace::{ActorAt, Event, EventKind, OpAt, Running, StorageKind},
+    trace::{ActorAt, Event, EventKind, OpAt, Running, StorageKind, Topic},
 };
 use std::collections::BTreeMap;
 
@@ -109,15 +109,28 @@ impl<'a> Ledger<'a> {
         Some(log.into_values().collect())
     }
 
-    /// The places at which a write was accepted, in order.
+    /// The places at which a write was accepted, in the order in which its requests were sent.
     pub(super) fn tries(self, write: OpAt) -> Vec<(u64, u64)> {
         let trace = self.0.trace();
         let versions =
             trace.versions.iter().filter(|(_, it)| it.op == write).map(|(at, _)| (at.at() as u64, 0));
-        let entries = trace.events.iter().filter_map(|event| match event.what {
-            EventKind::Accepted { op, position, epoch, .. } if op == write => Some((position, epoch)),
-            _ => None,
-        });
+        let (mut sent, mut entries) = (BTreeMap::new(), Vec::new());
+        for event in &trace.events {
+            match event.what {
+                EventKind::Arrived(at)
+                    if trace.message(at).op == Some(write)
+                        && [Topic::Request, Topic::Forward].contains(&trace.message(at).topic) =>
+                {
+                    sent.insert(event.actor, trace.message(at).sent_ns);
+                }
+                EventKind::Accepted { op, position, epoch, .. } if op == write => {
+                    entries.push((sent.get(&event.actor).copied().unwrap_or(event.at_ns), (position, epoch)));
+                }
+                _ => {}
+            }
+        }
+        entries.sort_by_key(|(sent_ns, _)| *sent_ns);
+        let entries = entries.into_iter().map(|(_, place)| place);
         let mut tries: Vec<_> =
             if trace.keeps == StorageKind::Log { entries.collect() } else { versions.collect() };
         tries.dedup();

@@ -16,7 +16,7 @@ use quorate_figures::{
     Shared, catalog,
     causes::SuspectKind,
     explain,
-    notation::from_text,
+    notation::{from_text, scenario_of},
     story::{self, BeatKind, Diagram, Pins, Row, Scene, Story, Weight, diagram},
     timeline,
     view::{Explanation, Headline},
@@ -101,7 +101,7 @@ impl Told {
 pub fn try_seed(seed: u64) -> Result<Told, String> {
     let text = text(seed);
     let checked = |told: Told| {
-        let scenario = from_text(&text).scenario.ok_or("no scenario")?;
+        let scenario = scenario_of(&text).ok_or("no scenario")?;
         told.judge().and_then(|()| headlines::agree(&told))?;
         told.explanation.what_ifs.iter().try_for_each(|cure| cures::can_be_typed(&text, &scenario, cure))?;
         Ok(told)

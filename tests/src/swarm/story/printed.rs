@@ -1,11 +1,11 @@
 //! Checks that the sentence of a row has the times, names and values of its claim. It looks for those, and at no other word.
 
-use super::require;
+use super::{ledger::Ledger, require};
 use quorate_figures::{
     story::{Beat, BeatKind, Story, Weight, sentence},
     text::{short_instant, span},
 };
-use quorate_model::trace::{ActorAt, Arrival, OpAt, OpKind, Outcome};
+use quorate_model::trace::{ActorAt, Arrival, Loss, Message, OpAt, OpKind, Outcome, Running};
 
 pub(super) fn judge(story: &Story, beat: &Beat) -> Result<(), String> {
     let (trace, said) = (story.trace(), sentence(story, beat).to_string());
@@ -44,7 +44,16 @@ pub(super) fn judge(story: &Story, beat: &Beat) -> Result<(), String> {
             has_time(op.start_ns).and(has_value(*at)).and(has_result(*at))?;
             op.end_ns.map_or(Ok(()), |ns| has_time(ns).or_else(|_| has(&span(ns - op.start_ns))))
         }
-        BeatKind::Sends(op) => has_value(*op),
+        BeatKind::Sends(op) | BeatKind::SendsAgain { request: op, .. } => {
+            let message = beat.messages.first().map(|at| trace.message(*at));
+            // The node only goes down while the request travels.
+            if let Some(&Message { to, arrival: Arrival::Lost(due_ns, Loss::Off), .. }) = message
+                && Ledger(story).running(to, beat.at_ns) == Running::On
+            {
+                has_time(due_ns)?;
+            }
+            if matches!(beat.kind, BeatKind::Sends(_)) { has_value(*op) } else { Ok(()) }
+        }
         BeatKind::Copies { write, reached, missed, .. } => {
             has_time(last_ns(if reached.is_empty() { missed } else { reached }))?;
             has_value(*write).and(has_nodes(reached)).and(has_nodes(missed))
