@@ -179,7 +179,11 @@ impl<'a> Words<'a> {
     }
 
     fn cause(&self, claim: &Claim) -> Cause {
-        let place = match claim.suspects.first().filter(|_| claim.kind != ClaimKind::Rule).map(|it| &it.kind)
+        let place = match claim
+            .suspects
+            .first()
+            .filter(|_| !matches!(claim.kind, ClaimKind::Rule | ClaimKind::Chance(_)))
+            .map(|it| &it.kind)
         {
             Some(SuspectKind::Line(at, _)) => Some(CausePlace::Line(*at)),
             Some(&(SuspectKind::Drift(id) | SuspectKind::Disk(id))) => {
@@ -211,7 +215,7 @@ impl<'a> Words<'a> {
             blamed: claim
                 .suspects
                 .iter()
-                .filter(|_| claim.kind != ClaimKind::Rule)
+                .filter(|_| !matches!(claim.kind, ClaimKind::Rule | ClaimKind::Chance(_)))
                 .map(|it| it.kind.clone())
                 .collect(),
             place,

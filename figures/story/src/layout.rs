@@ -354,6 +354,13 @@ impl<'a> Layout<'a> {
             let is_new = self.writes[..at].iter().all(|other| self.shade(*other) != shade);
             items.extend(is_new.then_some((words, Note::Write(*op))));
         }
+        let mut states = rows.iter().flat_map(|row| &row.nodes);
+        if matches!(story.fact.point, Point::StaleRead { .. })
+            && !self.is_tight
+            && states.any(|it| it.applied != it.writes)
+        {
+            items.push(("half a band: not applied yet".into(), Note::Plain));
+        }
         items.extend(self.scene.lesson.is_none().then(|| left_out(story, rows, idle)).flatten());
         items.extend(self.scene.shows_all.then(|| ("Show only the steps that matter".into(), Note::Rows)));
         let (mut placed, mut x, mut y, right) = (Vec::new(), MARGIN, SMALL_LINE + 2.0, self.size.0 - MARGIN);

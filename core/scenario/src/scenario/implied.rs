@@ -53,6 +53,11 @@ impl Scenario {
         let mut edits: Vec<Edit> = [choice(settings)].into();
         edits.extend(self.pinned().map(|key| Edit::set(key, self.setting(key))));
         edits.extend(reset.map(|it| it.edits_towards(self)).unwrap_or_default());
+        // The new settings may also ask for another cluster than the reader has written.
+        let written = Fields::of(self);
+        let is_written = |edit: &Edit| matches!(edit, Edit::Set(key, _) if written.get(key).is_some());
+        let changed = self.edited_together(&edits).map(|it| it.edits_towards(self)).unwrap_or_default();
+        edits.extend(changed.into_iter().filter(is_written));
         edits
     }
 
