@@ -106,7 +106,8 @@ fn the_judge_finds_a_quoted_setting_that_the_reader_has_overruled() {
 #[test]
 fn stories_agree_with_their_runs_and_fit_a_desktop_and_a_phone() {
     let (mut failures, mut wordy) = (Vec::new(), Vec::new());
-    for seed in 0..150 {
+    // 156 is very tall on a phone, and the cure of 3,570 asks for more nodes than its text has.
+    for seed in (0..150).chain([156, 3_570]) {
         match try_seed(seed) {
             Ok(told) => wordy.extend((!told.is_brief()).then(|| told.words())),
             Err(failure) => failures.push(format!("seed {seed}: {failure}")),

@@ -64,11 +64,7 @@ pub(super) fn judge(ledger: Ledger<'_>, beat: &Beat) -> Checked {
             );
             require(line.at_ns == beat.at_ns && !is_switch, || format!("{line:?} doesn't happen then"))
         }
-        BeatKind::LosesElection { node, .. } => {
-            require(beat.at_ns == 0 || ledger.running(*node, beat.at_ns - 1) != Running::Off, || {
-                "a candidate is off".into()
-            })
-        }
+        BeatKind::LosesElection { node, .. } => claim.has_run(*node),
         BeatKind::Given(_) | BeatKind::Says(_) | BeatKind::Finding => Ok(()),
     }
 }
@@ -200,6 +196,14 @@ impl Claim<'_> {
         })
     }
 
+    /// A node isn't off for the whole instant of the row. Every node is on when the run begins.
+    fn has_run(&self, node: ActorAt) -> Checked {
+        let is_off = |ns| self.ledger.running(node, ns) == Running::Off;
+        require(self.beat.at_ns == 0 || !is_off(self.beat.at_ns - 1) || !is_off(self.beat.at_ns), || {
+            format!("{node:?} is off")
+        })
+    }
+
     fn switch(&self, node: ActorAt, switch: Switch) -> Checked {
         let kind = match switch {
             Switch::Crash => EventKind::Killed,
@@ -209,10 +213,6 @@ impl Claim<'_> {
             Switch::Resume => EventKind::Resumed,
         };
         self.happens(node, |what| what == kind)?;
-        let is_off = [self.beat.at_ns.saturating_sub(1), self.beat.at_ns]
-            .map(|ns| self.ledger.running(node, ns) == Running::Off);
-        require(is_off != [true; 2] || !matches!(switch, Switch::Pause | Switch::Resume), || {
-            format!("{node:?} is off")
-        })
+        if matches!(switch, Switch::Pause | Switch::Resume) { self.has_run(node) } else { Ok(()) }
     }
 }
