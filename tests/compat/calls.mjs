@@ -42,6 +42,11 @@ const ownCases = (quorate) => [
   ["readConfig", "KAFKA_MIN_INSYNC_REPLICAS=2\nacks=0", { system: "kafka" }],
   ["readKeys", "id,city\n1,Oslo\n2,Lima\n"],
   ["fromText", "replication: paxos\nat 500 ms Ann writes x = 1\nat 1 s Ann reads x"],
+  ...[
+    "system: kafka\nreplication factor: 1\nat 1 s the leader crashes\nat 20 s Ann writes x = 1\nexpect no failed request",
+    "system: galera\nat 1 s n2 shuts down\nat 2 s n3 shuts down\nat 20 s Ann writes x = 1 via n1\nexpect no failed request",
+    "replication: raft\nsloppy quorum: off\nat 1 s Ann writes x = 1\nexpect no lost write",
+  ].map((text) => ["explain", text]),
   ...["crash-modes", "zab"].flatMap((example) => [
     ["toText", `v=1&s=${example}`],
     ["fromText", quorate.toText(`v=1&s=${example}`)],

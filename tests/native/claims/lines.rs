@@ -40,6 +40,7 @@ fn a_setting_that_reaches_no_simulation_gets_a_warning() {
 
 #[test]
 fn a_setting_is_used_even_if_it_never_fires() {
+    assert_eq!(warned_lines("racks: 3 / nodes: 6 / partitions: 3 / placement: kafka / down: r1"), [0; 0]);
     assert_eq!(
         warned_lines("replication: leader / fencing: stonith / retries: 2 / at 1 s Ann writes x = 1"),
         [0; 0]

@@ -21,6 +21,9 @@ fn texts() -> Vec<String> {
     let still = [
         "ring",
         "racks / racks: 3",
+        "racks / racks: 3 / placement: kafka",
+        "racks / racks: 3 / partitioning: range",
+        "racks / racks: 3 / partitioning: tablets",
         "quorum",
         "stale / trials: 1000",
         "load / run for: 10 s",

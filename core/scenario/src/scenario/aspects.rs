@@ -7,7 +7,7 @@ impl Cluster {
     #[doc(hidden)]
     pub fn divides_otherwise(&self, other: &Cluster) -> bool {
         let is_numbered = self.assigned.is_empty();
-        let differs_in_scheme = match self.scheme {
+        let differs_in_scheme = match self.scheme() {
             SchemeKind::Ring => {
                 (self.hash, self.vnodes, &self.tokens, self.token_rule, &self.departures)
                     != (other.hash, other.vnodes, &other.tokens, other.token_rule, &other.departures)
@@ -18,7 +18,7 @@ impl Cluster {
             SchemeKind::Mod => self.hash != other.hash,
             SchemeKind::Range => self.splits != other.splits,
         };
-        let has_weights = self.scheme != SchemeKind::Mod;
+        let has_weights = self.scheme() != SchemeKind::Mod;
         self.scheme != other.scheme || differs_in_scheme || has_weights && self.weights != other.weights
     }
 
