@@ -9,10 +9,10 @@ const text = await readFile(new URL("../texts/roles.quorate", import.meta.url), 
 
 test("a text and its address give the same answers", () => {
   const { address, errors, warnings } = fromText(text);
-  assert.deepEqual([errors, warnings, parse(address).errors], [[], [], []]);
+  assert.deepEqual([errors, warnings.map((it) => it.suggestion), parse(address).errors], [[], ["read from: followers"], []]);
   assert.equal(fromText(toText(address)).address, address);
   assert.equal(run(text).digest, run(address).digest);
-  assert.deepEqual(explain(text), explain(address));
+  assert.deepEqual(explain(text), { ...explain(address), warnings });
   assert.equal(render(text), render(address, { picture: "auto" }));
   const short = "replication: leader\nat 2 ms Ann writes x = 1";
   assert.deepEqual(search(short, { maxRuns: 20 }), search(fromText(short).address, { maxRuns: 20 }));

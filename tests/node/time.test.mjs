@@ -17,7 +17,7 @@ function lostByRecount({ events, operations }) {
     logs.set(event.actor, log);
     if (event.kind === "accepted" || event.kind === "received") log.set(Number(event.position), event.operation);
     if (event.kind === "discarded") for (const at of [...log.keys()]) if (at >= Number(event.position)) log.delete(at);
-    if (event.kind === "acknowledged") {
+    if (event.kind === "acknowledged" && operations[event.operation].outcome === "ok") {
       acknowledged.set(event.operation, event.at);
       // If the current leader lacks a write when it is acknowledged, the write is already lost.
       if (![...logs.get(leader).values()].includes(event.operation)) lost.add(event.operation);

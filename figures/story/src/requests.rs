@@ -2,8 +2,8 @@
 
 use crate::names::{Names, actor};
 use quorate_kit::text::{short_instant, span};
-use quorate_model::trace::{ActorAt, Arrival, Loss, OpAt, OpKind, Outcome};
-use quorate_story::{Beat, Story};
+use quorate_model::trace::{ActorAt, Arrival, Loss, MessageAt, OpAt, OpKind, Outcome};
+use quorate_story::{Beat, BeatKind, Story};
 
 /// The time, unless it reads the same as that of the row.
 pub(crate) fn own_time(beat: &Beat, at_ns: u64) -> Option<String> {
@@ -35,6 +35,23 @@ pub(crate) fn request(names: Names<'_>, beat: &Beat, at: OpAt) -> String {
         (Some(start), None) => format!("{asks} at {start}, and now {outcome}"),
         (Some(start), Some((_, end))) => format!("{asks} at {start}, and {outcome} at {end}"),
     }
+}
+
+/// The row stands where the coordinator decides. The read began earlier, and a repair may have come after the answers.
+pub(crate) fn answers(names: Names<'_>, beat: &Beat, read: OpAt, replicas: &[ActorAt]) -> String {
+    let (story, trace) = (names.0, names.0.trace());
+    let is_earlier = |at: &MessageAt| matches!(trace.message(*at).arrival, Arrival::At(ns) if own_time(beat, ns).is_some());
+    let verb = if beat.messages.iter().any(is_earlier) {
+        ["has answered", "have answered"]
+    } else {
+        ["answers", "answer"]
+    };
+    let answers = names.doing(replicas, verb);
+    if story.beats().iter().any(|other| other.kind == BeatKind::Sends(read)) {
+        return answers;
+    }
+    let start = own_time(beat, trace.operation(read).start_ns).map(|time| format!(" at {time}"));
+    format!("{}{}. {answers}", names.asks(read), start.unwrap_or_default())
 }
 
 /// What the client gets. A row that stands where the answer is sent says what the node does.

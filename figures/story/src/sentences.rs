@@ -3,7 +3,7 @@
 use crate::{
     finding,
     names::{Names, opening},
-    requests::{ending, mishap, own_time, request, retry},
+    requests::{answers, ending, mishap, own_time, request, retry},
 };
 use quorate_kit::{
     causes::SuspectKind,
@@ -113,11 +113,7 @@ fn plain(names: Names<'_>, beat: &Beat) -> String {
                 ),
             }
         }
-        BeatKind::Consults { read, replicas, .. } => {
-            let answers = names.doing(replicas, ["answers", "answer"]);
-            let is_sent = story.beats().iter().any(|other| other.kind == BeatKind::Sends(*read));
-            if is_sent { answers } else { format!("{}. {answers}", names.asks(*read)) }
-        }
+        BeatKind::Consults { read, replicas, .. } => answers(names, beat, *read, replicas),
         BeatKind::Ends { request, attempt, holders } => {
             let (ending, it) =
                 (ending(names, beat, *request), names.which(*request, *attempt).unwrap_or("it"));

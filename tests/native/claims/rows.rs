@@ -119,3 +119,12 @@ fn a_request_that_is_cancelled_has_not_timed_out() {
     );
     assert_eq!(plain(&told.headline.title), "x=1 was cancelled at 100 ms.");
 }
+
+#[test]
+fn a_read_that_is_told_with_its_answers_has_its_own_time() {
+    let text = "system: cassandra / latency: 5 ms / at 5 ms n3 crashes / at 10 ms Ann writes k = v2 at quorum via n1 / \
+                at 50 ms n3 comes back / at 60 ms Ben reads k at all via n1";
+    assert_row(text, "95 ms: Ben reads k at 60 ms. n2 and n3 have answered.");
+    let bar = quorate_figures::timeline::sentence::of_system(&scenario(text)).expect("one system");
+    assert!(!format!("{bar:?}").contains("Consistency level"), "{bar:?}");
+}

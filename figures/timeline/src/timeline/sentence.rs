@@ -6,8 +6,9 @@ use crate::{
     view::{BarItem, Choice},
 };
 use quorate_model::{
+    quorum::Level,
     real_systems::{SystemConfig, SystemSetting},
-    scenario::{Control, Edit, Replication, Scenario, Setting},
+    scenario::{Control, Edit, Load, Mode, Replication, Scenario, Setting, Verb},
     util::{NodeId, OrderBy, distinct, limit},
 };
 
@@ -70,7 +71,9 @@ pub fn of_system(scenario: &Scenario) -> Option<Vec<BarItem>> {
     let all: Vec<&SystemConfig> =
         scenario.modes().iter().map(|mode| mode.system.as_ref()).collect::<Option<_>>()?;
     let first = Some(all[0]).filter(|first| all.iter().all(|it| it.title() == first.title()))?;
-    let mut settings: Vec<&SystemSetting> = first.settings().collect();
+    let overruled = if all.len() == 1 { overruled(scenario) } else { Vec::new() };
+    let mut settings: Vec<&SystemSetting> =
+        first.settings().filter(|it| !overruled.contains(&it.key)).collect();
     settings.order_by_key(|setting| all.iter().all(|it| it.get(setting.key) == it.default(setting)));
     let list = |setting: &SystemSetting| {
         let choice = |value: String| {
@@ -91,6 +94,35 @@ pub fn of_system(scenario: &Scenario) -> Option<Vec<BarItem>> {
         items.extend([BarItem::words(&format!("{before} {} = ", first.name(setting))), list(setting)]);
     }
     Some(items)
+}
+
+/// The level that all writes, or all reads, have in their lines. It overrules the setting.
+pub(super) fn shared_level(scenario: &Scenario, of_writes: bool) -> Option<Level> {
+    let script =
+        scenario.experiment().script().iter().filter(|line| matches!(line.verb, Verb::Get(..)) != of_writes);
+    let mut levels = script.filter_map(|line| line.verb.request_options()).map(|options| options.level);
+    let first = levels.next()??;
+    (scenario.experiment().load() == Load::None && levels.all(|level| level == Some(first))).then_some(first)
+}
+
+type Differs = fn(&Mode, &Mode) -> bool;
+
+/// The keys of the system's settings that the reader's requests or rules have replaced.
+fn overruled(scenario: &Scenario) -> Vec<&'static str> {
+    let mode = &scenario.modes()[0];
+    let rules: [(bool, Differs); 4] = [
+        (shared_level(scenario, true).is_some(), |one, other| {
+            one.quorum.write_level != other.quorum.write_level
+        }),
+        (shared_level(scenario, false).is_some(), |one, other| {
+            one.quorum.read_level != other.quorum.read_level
+        }),
+        (false, |one, other| one.leader.ack != other.leader.ack),
+        (false, |one, other| one.leader.reads != other.leader.reads),
+    ];
+    let replaced =
+        rules.into_iter().filter(|(by_requests, differs)| *by_requests || mode.overrules(*differs));
+    replaced.filter_map(|(_, differs)| Some(mode.deciding_setting(differs)?.key)).collect()
 }
 
 fn shown(value: &str) -> String {

@@ -1,10 +1,13 @@
 //! Names for modes of leaderless replication.
 
-use crate::text::{capital, setting_value, span};
+use crate::{
+    text::{capital, setting_value, span},
+    timeline::sentence::shared_level,
+};
 use quorate_model::{
     protocol::leaderless::{Ask, Conflict, Coordinate, ReadRepair, Rules, Speculate, Stamp},
     quorum::Level,
-    scenario::{Load, Scenario, Verb},
+    scenario::Scenario,
     util::Unit,
 };
 
@@ -25,15 +28,6 @@ pub(super) fn waits(rules: &Rules, scenario: &Scenario) -> (String, String) {
         return (title, format!("needs {}", write.1));
     }
     (title, format!("a write needs {}, a read {}", write.1, read.1))
-}
-
-/// The level that all writes, or all reads, have in their lines. It overrules the setting.
-fn shared_level(scenario: &Scenario, of_writes: bool) -> Option<Level> {
-    let script =
-        scenario.experiment().script().iter().filter(|line| matches!(line.verb, Verb::Get(..)) != of_writes);
-    let mut levels = script.filter_map(|line| line.verb.request_options()).map(|options| options.level);
-    let first = levels.next()??;
-    (scenario.experiment().load() == Load::None && levels.all(|level| level == Some(first))).then_some(first)
 }
 
 /// The replicas that a level waits for: "2 of 3 in Virginia".
