@@ -72,11 +72,15 @@ pub(super) fn judge(story: &Story, beat: &Beat) -> Result<(), String> {
             }
             if op.kind.is_write() && story.knows_holdings() { has_nodes(holders) } else { Ok(()) }
         }
-        BeatKind::Consults { replicas: nodes, .. } | BeatKind::Switches(_, nodes)
-            if beat.weight != Weight::Fact =>
-        {
-            has_nodes(nodes)
+        BeatKind::Consults { read, replicas, .. } => {
+            let has_own_row = story.beats().iter().any(|it| it.kind == BeatKind::Sends(*read));
+            has_nodes(replicas).and(if has_own_row {
+                Ok(())
+            } else {
+                has_time(trace.operation(*read).start_ns)
+            })
         }
+        BeatKind::Switches(_, nodes) if beat.weight != Weight::Fact => has_nodes(nodes),
         _ => has_nodes(beat.marked_nodes()),
     }
 }
