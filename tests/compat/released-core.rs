@@ -3828,12 +3828,14 @@ fn of_protocol__MemberChange() {
 
 fn of_protocol__Roster() {
     { trait Is: Clone + Default + Send + Sync + std::fmt::Debug {} impl Is for protocol::Roster {} }
+    { trait Is: Clone + Default + PartialEq + Send + Sync + std::fmt::Debug {} impl Is for protocol::Roster {} }
 }
 
 fn of_protocol__Workload() {
     let _ = |it: &protocol::Workload| { let protocol::Workload { skew: _, keys: _, think_ns: _, arrival: _ } = it; };
     let _: fn(workload::Skew, Vec<sim::ClientRequest>, u64, workload::Arrival) -> protocol::Workload = |skew, keys, think_ns, arrival| protocol::Workload { skew, keys, think_ns, arrival };
     { trait Is: Clone + Send + Sync + std::fmt::Debug {} impl Is for protocol::Workload {} }
+    { trait Is: Clone + PartialEq + Send + Sync + std::fmt::Debug {} impl Is for protocol::Workload {} }
 }
 
 fn of_protocol__consensus() {
@@ -4297,6 +4299,7 @@ fn of_protocol__leader_follower__Members() {
     let _ = |it: &protocol::leader_follower::Members| { let protocol::leader_follower::Members { partition: _, nodes: _ } = it; };
     let _: fn(util::PartitionId, Vec<trace::ActorAt>) -> protocol::leader_follower::Members = |partition, nodes| protocol::leader_follower::Members { partition, nodes };
     { trait Is: Clone + Send + Sync + std::fmt::Debug {} impl Is for protocol::leader_follower::Members {} }
+    { trait Is: Clone + PartialEq + Send + Sync + std::fmt::Debug {} impl Is for protocol::leader_follower::Members {} }
 }
 
 fn of_protocol__leader_follower__Message() {
@@ -4516,6 +4519,7 @@ fn of_protocol__leaderless__Group() {
     let _ = |it: &protocol::leaderless::Group| { let protocol::leaderless::Group { partition: _, nodes: _, others: _, replicas_per_dc: _ } = it; };
     let _: fn(util::PartitionId, Vec<trace::ActorAt>, Vec<trace::ActorAt>, Vec<(u32, u32)>) -> protocol::leaderless::Group = |partition, nodes, others, replicas_per_dc| protocol::leaderless::Group { partition, nodes, others, replicas_per_dc };
     { trait Is: Clone + Send + Sync + std::fmt::Debug {} impl Is for protocol::leaderless::Group {} }
+    { trait Is: Clone + PartialEq + Send + Sync + std::fmt::Debug {} impl Is for protocol::leaderless::Group {} }
 }
 
 fn of_protocol__leaderless__Hints() {
@@ -4572,6 +4576,7 @@ fn of_protocol__leaderless__Setup() {
     let _: fn(&protocol::leaderless::Setup, &protocol::leaderless::Group, quorum::Operation, Option<quorum::Level>, trace::ActorAt) -> Option<Vec<quorum::Need>> = protocol::leaderless::Setup::needs;
     let _: fn(&protocol::leaderless::Setup) -> anti_entropy::Shape = protocol::leaderless::Setup::tree_shape;
     { trait Is: Clone + Send + Sync + std::fmt::Debug {} impl Is for protocol::leaderless::Setup {} }
+    { trait Is: Clone + PartialEq + Send + Sync + std::fmt::Debug {} impl Is for protocol::leaderless::Setup {} }
 }
 
 fn of_protocol__leaderless__Speculate() {
@@ -8181,12 +8186,14 @@ fn of_sim__ActorSpec() {
     { trait Is<M>: Sync where M: Sync {} impl<M> Is<M> for sim::ActorSpec<M> where M: Sync {} }
     { trait Is<M: Clone>: Clone {} impl<M: Clone> Is<M> for sim::ActorSpec<M> {} }
     { trait Is<M: std::fmt::Debug>: std::fmt::Debug {} impl<M: std::fmt::Debug> Is<M> for sim::ActorSpec<M> {} }
+    { trait Is<M: PartialEq>: PartialEq {} impl<M: PartialEq> Is<M> for sim::ActorSpec<M> {} }
 }
 
 fn of_sim__Casting() {
     let _: fn(Option<util::PartitionId>, Vec<util::NodeId>) -> sim::Casting = sim::Casting::new;
     { const fn f(a0: Option<util::PartitionId>, a1: Vec<util::NodeId>) -> sim::Casting { sim::Casting::new(a0, a1) } }
     { trait Is: Clone + Send + Sync + std::fmt::Debug {} impl Is for sim::Casting {} }
+    { trait Is: Clone + PartialEq + Send + Sync + std::fmt::Debug {} impl Is for sim::Casting {} }
 }
 
 fn of_sim__ClientRequest() {
@@ -8382,6 +8389,7 @@ fn of_sim__Network() {
     let _: fn(&mut sim::Network, trace::ActorAt, trace::ActorAt, u32, Option<u64>) = sim::Network::affect_one;
     let _: fn(&mut sim::Network, trace::ActorAt, trace::ActorAt) -> sim::Fate = sim::Network::fate;
     { trait Is: Clone + Send + Sync + std::fmt::Debug {} impl Is for sim::Network {} }
+    { trait Is: Clone + PartialEq + Send + Sync + std::fmt::Debug {} impl Is for sim::Network {} }
 }
 
 fn of_sim__Order() {
@@ -8464,6 +8472,7 @@ fn of_sim__Step() {
     let _: fn(sim::Fault, u32) -> sim::Step = sim::Step::FaultOfRole;
     let _: fn(trace::ActorAt, sim::ClientRequest, sim::Role, u32) -> sim::Step = sim::Step::AskRole;
     { trait Is: Clone + Send + Sync + std::fmt::Debug {} impl Is for sim::Step {} }
+    { trait Is: Clone + PartialEq + Send + Sync + std::fmt::Debug {} impl Is for sim::Step {} }
 }
 
 fn of_sim__World() {
