@@ -7,7 +7,7 @@ use quorate_model::{
     util::OrderBy,
 };
 
-/// Which copy of a write is meant, if nodes have accepted it more than once. The first is 0. `None` for the only one, or for any.
+/// Numbers the tries of a write that was accepted more than once, from 0. `None` if there is only one, or if any will do.
 pub type Attempt = Option<u32>;
 
 /// Where a try was accepted: its position and its epoch in a log, or the number of its version.

@@ -54,7 +54,7 @@ pub(crate) fn answers(names: Names<'_>, beat: &Beat, read: OpAt, replicas: &[Act
     format!("{}{}. {answers}", names.asks(read), start.unwrap_or_default())
 }
 
-/// What the client gets. A row that stands where the answer is sent says what the node does.
+/// Says how a request ends. If the row has the time at which the answer is sent, its subject is the node.
 pub(crate) fn ending(names: Names<'_>, beat: &Beat, at: OpAt) -> String {
     let (trace, outcome) = (names.0.trace(), outcome(names, at));
     let (op, answer) = (trace.operation(at), beat.messages.first().map(|at| trace.message(*at)));

@@ -90,7 +90,7 @@ fn any_differs(
     Some(others.any(|other| differ([&original, &other])))
 }
 
-/// Those that its control offers, and those that examples have.
+/// Other values for a setting, taken from its control and from the examples.
 fn other_values(setting: &Setting, current: &str) -> Vec<String> {
     let offered: Vec<String> = match setting.control() {
         Control::List(choices) => choices.iter().map(|(value, _)| (*value).into()).collect(),

@@ -1,4 +1,4 @@
-//! What each node holds at an instant, counted anew from the events. Elected servers have their logs in the run's own record.
+//! Rebuilds what each node holds from the events of the trace. With elections, it reads the logs that the run has recorded.
 
 use quorate_figures::story::{Attempt, NodeState, Story};
 use quorate_model::{

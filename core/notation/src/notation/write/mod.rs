@@ -44,12 +44,12 @@ struct Draft<'a> {
 }
 
 impl<'a> Draft<'a> {
-    /// What the author has stated is written as the lines that it came from, unless the text would then mean something else.
+    /// Writes stated settings as ordinary lines. If that would change the meaning, they stay in the field `stated`.
     fn of(scenario: &'a Scenario) -> Self {
         let mut draft = Draft::listing_stated(scenario);
         let stated = scenario.experiment().stated();
         if stated.is_empty() {
-            // A line that only spells out a default must not be taken for one of the author's.
+            // If we write out a default, the reader must not mistake it for a line that the author stated.
             let reads_more =
                 || scenario_of(&draft.text()).is_some_and(|it| !it.experiment().stated().is_empty());
             if !scenario.narration().expectations.is_empty() && reads_more() {
