@@ -41,7 +41,7 @@ use evidence::Evidence;
 use leaders::Leaders;
 use quorate_causes::causes::{FactKind, Question, requests};
 use quorate_model::{
-    consistency::{self, Guarantee, Verdict},
+    consistency::{Guarantee, Judged, Verdict},
     metrics::Spans,
     results::Simulation,
     scenario::{Edit, Scenario, ScriptLine, Text},
@@ -84,31 +84,34 @@ enum Source {
 }
 
 fn facts_of(run: &Simulation) -> Vec<Fact> {
-    facts::replicas::all(run, &consistency::all(run.trace()))
+    facts::replicas::all(run, &Judged::of(run.trace()))
 }
 
 impl Story {
     /// The story of a setup with one leader, or with none.
-    pub fn of_replicas(scenario: &Scenario, setup: usize, run: Simulation, verdicts: Vec<Verdict>) -> Story {
+    pub fn of_replicas(scenario: &Scenario, setup: usize, run: Simulation, judged: Judged) -> Story {
         let rerun = |other: &Scenario| Some(facts_of(&Simulation::new(other, 0).ok()?));
-        Story::of_simulation((scenario, setup), run, verdicts, rerun)
+        Story::of_simulation((scenario, setup), run, judged, rerun)
     }
 
     /// Like [`of_replicas`](Self::of_replicas), for a run of [`Simulation::with_one_leader`].
     pub fn of_one_leader(scenario: &Scenario, run: Simulation) -> Story {
-        let verdicts = consistency::all(run.trace());
+        let judged = Judged::of(run.trace());
         let rerun = |other: &Scenario| Some(facts_of(&Simulation::with_one_leader(other).ok()?));
-        Story::of_simulation((scenario, 0), run, verdicts, rerun)
+        Story::of_simulation((scenario, 0), run, judged, rerun)
     }
 
     fn of_simulation(
         setup: (&Scenario, usize),
         run: Simulation,
-        verdicts: Vec<Verdict>,
+        judged: Judged,
         rerun: dependence::Rerun,
     ) -> Story {
-        let facts = facts::replicas::all(&run, &verdicts);
-        Story { rerun: Some(rerun), ..Story::new(setup, Source::Replicas(Rc::new(run)), verdicts, facts) }
+        let facts = facts::replicas::all(&run, &judged);
+        Story {
+            rerun: Some(rerun),
+            ..Story::new(setup, Source::Replicas(Rc::new(run)), judged.verdicts, facts)
+        }
     }
 
     pub fn of_leaders(run: &Rc<Leaders>) -> Story {

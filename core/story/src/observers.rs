@@ -16,7 +16,7 @@ use quorate_causes::causes::{
     FactKind, HOT_SPOTS, MOVING, Observation, Observer, PAYMENTS, RACKS, Record, Subject,
 };
 use quorate_model::{
-    consistency,
+    consistency::Judged,
     results::{ConsensusRun, Simulation},
     scenario::{Pane, Scenario},
     trace::{Actor, StorageKind, Trace},
@@ -44,9 +44,9 @@ pub fn observer_of(pane: Pane) -> Option<&'static Observer> {
 fn timeline(scenario: &Scenario, mode: usize) -> Option<Observation> {
     let scenario = &(mode < scenario.modes().len()).then(|| scenario.only_mode(mode))?;
     let run = Simulation::new(scenario, 0).ok()?.named(scenario.now());
-    let (trace, verdicts) = (run.trace(), consistency::all(run.trace()));
-    let mut record = Record::new(scenario, trace, &verdicts)?;
-    let found = facts::replicas::all(&run, &verdicts);
+    let (trace, judged) = (run.trace(), Judged::of(run.trace()));
+    let mut record = Record::new(scenario, trace, &judged.verdicts)?;
+    let found = facts::replicas::all(&run, &judged);
     add(&mut record, trace, &found, &|| facts::replicas::unled_ns(trace));
     let mut seen = record.finish(3);
     seen.trace = Some(run.into_trace());

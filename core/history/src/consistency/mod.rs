@@ -27,4 +27,4 @@ pub use guarantees::{Evidence, REPEATED_ID, WeakerChecks, diverged_key, stale_re
 pub use merges::{Merge, Merges};
 pub use report::report;
 pub use untested::Untested;
-pub use verdict::{Finding, Guarantee, Verdict, Violation, all, of_history, one};
+pub use verdict::{Finding, Guarantee, Judged, Verdict, Violation, all, of_history, one};

@@ -1,4 +1,4 @@
-use super::{Fates, Finding, Lost, Verdict, all, fates};
+use super::{Fates, Finding, Judged, Lost, Verdict};
 use crate::trace::{Names, Trace, describe, time_text};
 use alloc::{
     format,
@@ -11,11 +11,11 @@ use core::fmt::Write;
 pub fn report(trace: &Trace) -> String {
     let names = Names::new(trace);
     let mut text = describe(trace);
+    let Judged { verdicts, fates: Fates { lost, dropped, .. } } = Judged::of(trace);
     text += "verdicts\n";
-    for verdict in all(trace) {
+    for verdict in verdicts {
         let _ = writeln!(text, "  {}", line(&verdict));
     }
-    let Fates { lost, dropped, .. } = fates(trace);
     text += &list(&names, "lost", &lost);
     text += &list(&names, "dropped", &dropped);
     text

@@ -1,5 +1,5 @@
 use super::{
-    Merges, Untested,
+    Fates, Merges, Untested, fates,
     guarantees::{Counterexample, Judgement, Undecided, judge_clients, judge_nodes},
     history::History,
 };
@@ -190,13 +190,29 @@ impl Verdict {
 
 /// Checks every guarantee that applies to a simulated run.
 pub fn all(trace: &Trace) -> Vec<Verdict> {
-    let verdicts = if trace.keeps == StorageKind::Changes {
-        Merges::new(trace).verdicts(trace)
-    } else {
-        let of_clients = judge_clients(&History::of_trace(trace), Some(trace));
-        sorted(of_clients.into_iter().chain(judge_nodes(trace)))
-    };
-    verdicts.into_iter().map(|verdict| verdict.in_run(trace)).collect()
+    Judged::of(trace).verdicts
+}
+
+/// The verdicts on a simulated run, and the fates of its writes. The checks need those, and so do stories and pictures. Finding them
+/// takes a pass over the whole trace, so it is done once.
+#[derive(Clone, Debug)]
+pub struct Judged {
+    pub verdicts: Vec<Verdict>,
+    pub fates: Fates,
+}
+
+impl Judged {
+    pub fn of(trace: &Trace) -> Self {
+        let (verdicts, fates) = if trace.keeps == StorageKind::Changes {
+            let merges = Merges::new(trace);
+            (merges.verdicts(trace), merges.fates(trace))
+        } else {
+            let fates = fates(trace);
+            let of_clients = judge_clients(&History::of_trace(trace), Some((trace, &fates)));
+            (sorted(of_clients.into_iter().chain(judge_nodes((trace, &fates)))), fates)
+        };
+        Judged { verdicts: verdicts.into_iter().map(|verdict| verdict.in_run(trace)).collect(), fates }
+    }
 }
 
 /// Checks one guarantee, with less work than [`all`]. `None` if it doesn't apply to this kind of replication.

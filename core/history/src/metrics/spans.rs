@@ -69,13 +69,18 @@ impl Spans {
     }
 
     pub fn new(trace: &Trace) -> Self {
+        Spans::with_lost(trace, &consistency::lost(trace))
+    }
+
+    /// Like [`new`](Self::new), if the lost writes are known already.
+    #[doc(hidden)]
+    pub fn with_lost(trace: &Trace, lost: &[consistency::Lost]) -> Self {
         let mut open = Open::default();
         for event in &trace.events {
             open.step(event);
         }
         let writes = Writes::of(trace);
-        let mut lost: Vec<(OpAt, u64)> =
-            consistency::lost(trace).iter().map(|lost| (lost.op, lost.at_ns)).collect();
+        let mut lost: Vec<(OpAt, u64)> = lost.iter().map(|lost| (lost.op, lost.at_ns)).collect();
         lost.order_by_key(|(op, _)| *op);
         let messages = (0..).zip(&trace.messages).map(|(at, message)| Span {
             actor: message.from,

@@ -5,7 +5,7 @@ use alloc::vec::Vec;
 use core::cmp::Reverse;
 use quorate_causes::causes::FactKind;
 use quorate_model::{
-    consistency::{self, Verdict},
+    consistency::Judged,
     metrics::{LAG_WARNING_NS, Lag, Leadership},
     results::Simulation,
     trace::{
@@ -15,9 +15,9 @@ use quorate_model::{
     util::{OrderBy, distinct},
 };
 
-pub(crate) fn all(run: &Simulation, verdicts: &[Verdict]) -> Vec<Fact> {
+pub(crate) fn all(run: &Simulation, Judged { verdicts, fates }: &Judged) -> Vec<Fact> {
     let trace = run.trace();
-    let mut facts = checks::of_fates(trace, &consistency::fates(trace));
+    let mut facts = checks::of_fates(trace, fates);
     checks::add(&mut facts, trace, verdicts);
     facts.extend(members(trace));
     match trace.keeps {

@@ -43,8 +43,8 @@ impl Replay {
             Stories::alone(story.asked(&kinds), headline::leaders::words)
         } else {
             let run = Simulation::new(&scenario, 0)?.named(scenario.now());
-            let verdicts = consistency::all(run.trace());
-            let story = Story::of_replicas(&scenario, 0, run, verdicts);
+            let judged = consistency::Judged::of(run.trace());
+            let story = Story::of_replicas(&scenario, 0, run, judged);
             Stories::alone(story.asked(&kinds), |_| None)
         };
         Ok(Replay { scenario, trace, property, finding, verdict, stories })

@@ -48,8 +48,9 @@ pub(super) struct SystemRun {
 fn story(scenario: &Scenario) -> Result<Story, String> {
     let run = Simulation::new(scenario, 0)?;
     let judge = |scenario: &Scenario| Some(consistency::all(Simulation::new(scenario, 0).ok()?.trace()));
-    let verdicts = overturned(consistency::all(run.trace()), (scenario, 0), &judge);
-    Ok(Story::of_replicas(scenario, 0, run, verdicts))
+    let mut judged = consistency::Judged::of(run.trace());
+    judged.verdicts = overturned(judged.verdicts, (scenario, 0), &judge);
+    Ok(Story::of_replicas(scenario, 0, run, judged))
 }
 
 /// Judges runs by whether they keep every acknowledged write within reach.

@@ -36,7 +36,7 @@ fn differences(nodes: &Nodes<'_>) -> Vec<Difference> {
 
 /// The key that the verdict on convergence names.
 pub fn diverged_key(trace: &Trace) -> Option<TextAt> {
-    let mut all = differences(&Nodes::new(trace)).into_iter();
+    let mut all = differences(&Nodes::new((trace, &super::fates(trace)))).into_iter();
     all.find_map(|it| if let Difference::Conflict(key, _) = it { Some(key) } else { None })?
 }
 

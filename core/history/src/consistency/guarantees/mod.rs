@@ -85,16 +85,19 @@ struct Clients<'a> {
     returned: Vec<Option<u32>>,
 }
 
+/// A simulated run, and what became of its writes.
+type Simulated<'a> = (&'a Trace, &'a Fates);
+
 /// The events on all nodes, prepared for the checks.
 struct Nodes<'a> {
     trace: &'a Trace,
     names: Names<'a>,
-    fates: Fates,
+    fates: &'a Fates,
 }
 
 impl<'a> Nodes<'a> {
-    fn new(trace: &'a Trace) -> Self {
-        Nodes { trace, names: Names::new(trace), fates: fates(trace) }
+    fn new((trace, fates): Simulated<'a>) -> Self {
+        Nodes { trace, names: Names::new(trace), fates }
     }
 }
 
@@ -138,11 +141,11 @@ const OF_NODES: [(Guarantee, Option<StorageKind>, JudgeNodes); 6] = [
 pub const REPEATED_ID: &str =
     "Not decided: two inserts got the same id, and this check ignores how ids are chosen.";
 
-/// Checks what clients saw. If the history comes from a simulation, `trace` is the trace of that run.
-pub(super) fn judge_clients(history: &History, trace: Option<&Trace>) -> Vec<(Guarantee, Judgement)> {
-    let mut judged = judge_history(history, trace);
+/// Checks what clients saw. If the history comes from a simulation, `run` is that simulation.
+pub(super) fn judge_clients(history: &History, run: Option<Simulated<'_>>) -> Vec<(Guarantee, Judgement)> {
+    let mut judged = judge_history(history, run);
     // A history has an insert as a plain write to its id, so it can't show that an id was given out twice.
-    if trace.is_some_and(Trace::has_repeated_id) {
+    if run.is_some_and(|(trace, _)| trace.has_repeated_id()) {
         for (guarantee, judgement) in &mut judged {
             if matches!(guarantee, Guarantee::Linearizable | Guarantee::Sequential) && *judgement == Ok(None)
             {
@@ -153,7 +156,7 @@ pub(super) fn judge_clients(history: &History, trace: Option<&Trace>) -> Vec<(Gu
     judged
 }
 
-fn judge_history(history: &History, trace: Option<&Trace>) -> Vec<(Guarantee, Judgement)> {
+fn judge_history(history: &History, run: Option<Simulated<'_>>) -> Vec<(Guarantee, Judgement)> {
     let linear = linearizable(history);
     if linear.is_ok() == Some(true) {
         return OF_CLIENTS.iter().map(|(guarantee, _)| (*guarantee, Ok(None))).collect();
@@ -163,7 +166,7 @@ fn judge_history(history: &History, trace: Option<&Trace>) -> Vec<(Guarantee, Ju
     let end = violation.and_then(|op| history.operations().get(op as usize)?.succeeded());
     let first = end.map(|end| linearizable(&history.until(end)));
     let linear = first.filter(|first| first.is_ok() == Some(false)).unwrap_or(linear);
-    let clients = Clients::new(history, (linear, violation), trace);
+    let clients = Clients::new(history, (linear, violation), run);
     let latest = clients.versions.assuming_latest().map(|versions| Clients { versions, ..clients.clone() });
     let judged = OF_CLIENTS.iter().map(|(guarantee, judge)| {
         let is_about_orders = matches!(guarantee, Guarantee::Linearizable | Guarantee::Sequential);
@@ -184,8 +187,8 @@ fn judge_history(history: &History, trace: Option<&Trace>) -> Vec<(Guarantee, Ju
     judged.collect()
 }
 
-pub(super) fn judge_nodes(trace: &Trace) -> Vec<(Guarantee, Judgement)> {
-    let nodes = Nodes::new(trace);
+pub(super) fn judge_nodes(run @ (trace, _): Simulated<'_>) -> Vec<(Guarantee, Judgement)> {
+    let nodes = Nodes::new(run);
     let applies = |keeps: &Option<StorageKind>| keeps.is_none_or(|keeps| keeps == trace.keeps);
     let judges = OF_NODES.iter().filter(|(_, keeps, _)| applies(keeps));
     judges.map(|(guarantee, _, judge)| (*guarantee, judge(&nodes))).collect()
@@ -193,30 +196,31 @@ pub(super) fn judge_nodes(trace: &Trace) -> Vec<(Guarantee, Judgement)> {
 
 pub(super) fn judge_one(trace: &Trace, wanted: Guarantee) -> Option<Judgement> {
     let Some((_, keeps, judge)) = OF_NODES.iter().find(|(guarantee, ..)| *guarantee == wanted) else {
-        let judged = judge_clients(&History::of_trace(trace), Some(trace));
+        let judged = judge_clients(&History::of_trace(trace), Some((trace, &fates(trace))));
         return judged
             .into_iter()
             .find(|(guarantee, _)| *guarantee == wanted)
             .map(|(_, judgement)| judgement);
     };
     let applies = keeps.is_none_or(|keeps| keeps == trace.keeps);
-    applies.then(|| judge(&Nodes::new(trace)))
+    applies.then(|| judge(&Nodes::new((trace, &fates(trace)))))
 }
 
 impl<'a> Clients<'a> {
     fn new(
         history: &'a History,
         (linear, unexplained): (Linear, Option<u32>),
-        trace: Option<&Trace>,
+        run: Option<Simulated<'_>>,
     ) -> Self {
-        let lost = trace.map_or_else(Vec::new, |trace| fates(trace).lost);
+        let (trace, fates) = run.unzip();
+        let lost = fates.into_iter().flat_map(|fates| &fates.lost);
         Clients {
             history,
             linear,
             unexplained,
             names: HistoryNames::new(history),
             versions: Versions::new(history, trace),
-            lost: lost.into_iter().map(|lost| (lost.op.0, lost.at_ns)).collect(),
+            lost: lost.map(|lost| (lost.op.0, lost.at_ns)).collect(),
             returned: trace.map_or_else(Vec::new, returned),
         }
     }

@@ -6,7 +6,7 @@ use crate::{
 };
 use core::ops::Deref;
 use quorate_model::{
-    consistency::{self, Guarantee, Untested, Verdict},
+    consistency::{self, Guarantee, Judged, Untested, Verdict},
     metrics::Spans,
     results::{Run, Simulation, overturned},
     scenario::{Focus, Scenario},
@@ -30,7 +30,7 @@ struct ModeInfo {
     title: String,
     subtitle: String,
     spans: Spans,
-    verdicts: Vec<Verdict>,
+    judged: Judged,
 }
 
 impl Playback {
@@ -42,15 +42,16 @@ impl Playback {
         };
         let titles = crate::timeline::text::titles(run.scenario());
         let judge = |scenario: &Scenario| Some(consistency::all(Simulation::new(scenario, 0).ok()?.trace()));
-        let info = |(mode, (simulation, (title, subtitle))): (usize, (&Simulation, _))| ModeInfo {
-            title,
-            subtitle,
-            spans: Spans::new(simulation.trace()),
-            verdicts: overturned(consistency::all(simulation.trace()), (run.scenario(), mode), &judge),
+        let info = |(mode, (simulation, (title, subtitle))): (usize, (&Simulation, _))| {
+            let Judged { verdicts, fates } = Judged::of(simulation.trace());
+            let spans = Spans::with_lost(simulation.trace(), &fates.lost);
+            let verdicts = overturned(verdicts, (run.scenario(), mode), &judge);
+            ModeInfo { title, subtitle, spans, judged: Judged { verdicts, fates } }
         };
         let infos: Vec<ModeInfo> = simulations.iter().zip(titles).enumerate().map(info).collect();
         let each = || simulations.iter().map(Simulation::trace).zip(&infos);
-        let marks = each().flat_map(|(trace, info)| marks::of_mode(trace, run.scenario(), &info.verdicts));
+        let marks =
+            each().flat_map(|(trace, info)| marks::of_mode(trace, run.scenario(), &info.judged.verdicts));
         Some(Ok(Playback {
             track: Shared::new(Track::new(run.scenario(), steps(simulations), marks.collect())),
             focus: run.scenario().example_focus(),
@@ -87,7 +88,7 @@ impl Playback {
     }
 
     pub fn verdicts(&self, mode: usize) -> &[Verdict] {
-        self.infos.get(mode).map_or(&[], |info| &info.verdicts)
+        self.infos.get(mode).map_or(&[], |info| &info.judged.verdicts)
     }
 
     /// Why a mode's run didn't test a guarantee, such as "no reads". Such a guarantee must not be shown as passed.
@@ -111,7 +112,7 @@ impl Playback {
         pairs
             .map(|(simulation, info)| Lane {
                 script: self.run.scenario().experiment().script_in(simulation.trace()),
-                verdicts: &info.verdicts,
+                verdicts: &info.judged.verdicts,
                 ..Lane::new((info.title.clone(), info.subtitle.clone()), simulation.trace(), &info.spans)
             })
             .collect()
@@ -121,7 +122,7 @@ impl Playback {
     pub fn stories(&self) -> Option<Stories> {
         let setup = |(mode, (simulation, info)): (usize, (&Simulation, &ModeInfo))| Setup {
             title: info.title.clone(),
-            story: Story::of_replicas(self.run.scenario(), mode, simulation.clone(), info.verdicts.clone()),
+            story: Story::of_replicas(self.run.scenario(), mode, simulation.clone(), info.judged.clone()),
         };
         Stories::new(self.simulations().iter().zip(&self.infos).enumerate().map(setup).collect(), |_| None)
     }
@@ -139,7 +140,7 @@ impl Playback {
     /// The guarantees that have failed by `until_ns`, each with the index of its mode.
     pub fn violations_until(&self, until_ns: u64) -> impl Iterator<Item = (usize, &Verdict)> {
         let each = self.infos.iter().enumerate();
-        each.flat_map(|(mode, info)| info.verdicts.iter().map(move |verdict| (mode, verdict))).filter(
+        each.flat_map(|(mode, info)| info.judged.verdicts.iter().map(move |verdict| (mode, verdict))).filter(
             move |(_, verdict)| verdict.violation().is_some_and(|violation| violation.at_ns <= until_ns),
         )
     }
