@@ -223,7 +223,7 @@ mod tests {
         for page in super::pages(&Templates::new(), &lessons, &[]).expect("all lessons are valid") {
             let headlines: Vec<&str> = page
                 .html
-                .split("<p role=\"status\">")
+                .split("<figcaption><p>")
                 .skip(1)
                 .filter_map(|rest| rest.split('<').next())
                 .collect();

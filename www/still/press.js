@@ -48,7 +48,8 @@ export async function repeat(press, root) {
   const texts = all("text"), rows = all("[aria-label]");
   const twinOf = (/** @type {Label} */ label) => {
     const { row, words } = label;
-    if (row) return rows.find((it) => it.getAttribute("aria-label")?.startsWith(row));
+    // A row that can be moved is a slider, whose value is its time.
+    if (row) return rows.find(({ ariaValueText, ariaLabel }) => `${ariaValueText ? `${ariaValueText}: ` : ""}${ariaLabel}`.startsWith(row));
     // The same words can stand in several places, which both pictures list in reading order.
     const earlier = press.labels.filter((it) => it.words === words && (it.y - label.y || it.x - label.x) < 0).length;
     const inOrder = (/** @type {Element} */ one, /** @type {Element} */ other) => centreOf(one).y - centreOf(other).y || centreOf(one).x - centreOf(other).x;

@@ -62,15 +62,21 @@ pub fn how_to(challenge: &Challenge, design: &Scenario) -> String {
     let of_faults = terms.budget.as_ref().map(|budget| {
         let next = match challenge.spent(design) {
             0 => "Press a node to add a fault.",
-            spent if spent < budget.count => "Drag a fault to move it, or press a node to add another.",
-            _ => "Drag a fault to move it, or press it for its menu.",
+            spent if spent < budget.count => {
+                "Drag a fault, or use the arrow keys on it. Press a node to add another."
+            }
+            _ => "Drag a fault, or use the arrow keys on it. Press it for its menu.",
         };
         format!("You have {}, {}. {next}", faults(budget), time(budget))
     });
     let others = [
         (terms.stops > 0).then(|| "Press a node to stop it, or to bring it back.".into()),
-        (!terms.tokens.is_empty())
-            .then(|| format!("Drag {} along the ring, or use the arrow keys on it.", movable(challenge))),
+        (!terms.tokens.is_empty()).then(|| {
+            format!(
+                "Drag {} along the ring, or use the arrow keys on it. Shift takes larger steps.",
+                movable(challenge)
+            )
+        }),
         terms.moves_copies.then(|| "Drag a copy along its row, or press it for its menu.".into()),
     ];
     of_faults.into_iter().chain(others.into_iter().flatten()).collect::<Vec<_>>().join(" ")

@@ -51,7 +51,11 @@ pub use live::LiveFigure;
 pub use question::Question;
 pub use scene::Scene;
 
-use crate::picture::{Element, to_html};
+use crate::{
+    catalog,
+    picture::{Element, to_html},
+    view::Entry,
+};
 use controls::{Look, Moment, Used, Widget};
 use picture::{NAMED, STORY, Wish};
 use quorate_model::{
@@ -132,6 +136,9 @@ impl Figure {
     pub fn html(&self) -> String {
         let figure = Element::new("figure").with("class", "live").with("data-figure", self.fields.text());
         let figure = figure.with("data-scope", format!("{:?}", Scope::of(self.start.scenario())));
+        // `www/lesson.js` fetches what the playground needs for these.
+        let views: Vec<&str> = catalog::shown_entries(self.start.scenario()).map(Entry::id).collect();
+        let figure = figure.with("data-views", views.join("_"));
         to_html(&figure.children(self.elements(&self.start, None)))
     }
 
@@ -145,7 +152,7 @@ impl Figure {
             has_key: self.controls.iter().any(|used| used.name == "key"),
             colours: self.fields.get("colours").unwrap_or_default().split(',').map(str::trim).collect(),
         };
-        let headline = Element::new("p").with("role", "status").with_text(self.headline_of(now));
+        let headline = Element::new("p").with_text(self.headline_of(now));
         let pictures = Element::new("div").with("class", "pictures").children(picture::pictures(now, &wish));
         let moment = Moment { now, start: self.start.scenario() };
         let widget = |used: &Used| Some(control(&used.name, used.widget(&moment)?));
@@ -226,8 +233,10 @@ fn control(name: &str, widget: Widget) -> Element {
                 .with("min", "0")
                 .with("max", (choices.len().max(1) - 1).to_string())
                 .with("value", chosen.to_string())
-                .with("aria-valuetext", text.clone());
-            let slider = Element::new("label").with("class", "slider").child(words(text)).child(input);
+                .with("aria-label", label)
+                .with("aria-valuetext", value);
+            let shown = words(text).with("aria-hidden", "true");
+            let slider = Element::new("label").with("class", "slider").child(shown).child(input);
             let play = Element::new("button").with("type", "button").with("data-play", "").with_text("Play");
             match look {
                 Look::Player => Element::new("div").with("class", "group").child(play).child(slider),

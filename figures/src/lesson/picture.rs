@@ -8,7 +8,7 @@ use super::{
     ranges::ranges,
 };
 use crate::{
-    picture::{Element, Paint, measure::wrapped},
+    picture::{Element, Node, Paint, measure::wrapped},
     quorums::sets,
     ring::{self, Size},
     story::{self, Pins},
@@ -78,8 +78,10 @@ pub(super) struct Wish<'a> {
 pub(super) fn pictures(scene: &Scene, wish: &Wish<'_>) -> Vec<Element> {
     let both = [(WIDE, "wide"), (NARROW, "narrow")].into_iter();
     if wish.picture == Some(STORY) {
-        let draw =
-            |(width, class)| Some(labelled((scene.toolkit.story)(scene, width, &wish.colours)?, class));
+        let draw = |(width, class)| {
+            let story = (scene.toolkit.story)(scene, width, &wish.colours)?;
+            Some(with_label(rows_of(&story).join(" "), story, class))
+        };
         return both.filter_map(draw).collect();
     }
     if let Some((_, draw)) = scene.toolkit.tables.iter().find(|(name, _)| Some(*name) == wish.picture) {
@@ -142,7 +144,22 @@ pub(super) fn sequence_legend(scene: &Scene) -> Option<Element> {
 
 /// A picture for the page, with its description as a label.
 fn labelled(picture: Element, class: &'static str) -> Element {
-    let label = picture.description().unwrap_or_default().to_owned();
+    with_label(picture.description().unwrap_or_default().to_owned(), picture, class)
+}
+
+/// The labels of a story's rows. Unlike its description, they have the times that the figure's sliders ask for.
+fn rows_of(story: &Element) -> Vec<&str> {
+    let rows = story.nodes().iter().flat_map(|node| match node {
+        Node::Element(row) if row.attribute("role") == Some("img") => {
+            row.attribute("aria-label").into_iter().collect()
+        }
+        Node::Element(group) => rows_of(group),
+        Node::Text(_) => Vec::new(),
+    });
+    rows.collect()
+}
+
+fn with_label(label: String, picture: Element, class: &'static str) -> Element {
     picture
         .without_buttons()
         .without_hints()

@@ -70,7 +70,7 @@ impl Question {
                 .child(
                     Element::new("div")
                         .with("class", "replies")
-                        .with("role", "status")
+                        .with("aria-live", "polite")
                         .children(self.replies.iter().map(reply)),
                 ),
         )

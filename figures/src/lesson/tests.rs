@@ -12,7 +12,7 @@ controls: key, remove D";
 #[test]
 fn a_figure_is_complete_without_a_script() {
     let html = figure(JOIN).unwrap().html();
-    assert!(html.contains("<p role=\"status\">D joined, and 250 keys moved to it.</p>"), "{html}");
+    assert!(html.contains("<figcaption><p>D joined, and 250 keys moved to it.</p>"), "{html}");
     assert!(html.contains("Keys per server: A 326, B 76, C 348, D 250"), "{html}");
     assert!(html.contains("data-control=\"remove D\" type=\"button\">Remove D</button>"), "{html}");
     assert!(html.contains("href=\"../../play/#v=1&amp;s=quarter"), "{html}");

@@ -28,15 +28,18 @@ impl Drawing<'_> {
         let time = if is_given(row) { String::new() } else { format!("{}: ", instant(row.beat.at_ns)) };
         let causes =
             row.beat.causes.iter().fold(String::new(), |all, number| format!("{all} Cause {number}."));
-        let label =
-            format!("{time}{}{causes}", layout.scene.sentence(self.story(), &row.beat, layout.density));
+        let sentence = format!("{}{causes}", layout.scene.sentence(self.story(), &row.beat, layout.density));
+        let label = format!("{time}{sentence}");
         let (button, hit) = (Element::group(), area((0.0, line.top), (layout.x(0) - 14.0, line.height)));
         let words = Element::group().children(self.words(&row.beat, line));
         // The words of a button differ from its label, which always has the whole time. So they lie on top of it.
         let on_top = || words.clone().with("aria-hidden", "true").with("pointer-events", "none");
         let words = match (event, self.is_editable() && !is_given(row)) {
             (Some(part), true) => {
-                vec![button.pressable(part, "handle", label, true).child(hit).child(grip(line)), on_top()]
+                let (at_ns, end_ns) = (row.beat.at_ns, self.story().trace().end_ns);
+                let slider =
+                    button.pressable(part, "handle", sentence, true).sliding((at_ns, end_ns), instant(at_ns));
+                vec![slider.child(hit).child(grip(line)), on_top()]
             }
             (None, true) => {
                 vec![

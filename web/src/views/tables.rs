@@ -65,8 +65,13 @@ fn save_picture(view: &'static View, results: &Results) -> Html {
     button("save", "", "Download the picture (SVG)".into(), false, onclick)
 }
 
-/// Renders a table. `all` is the total row count. If `sheet` is truncated, the caption says how many rows are shown.
+/// A table that scrolls if it is too wide.
 pub(super) fn table(title: &str, sheet: &Sheet, all: usize) -> Html {
+    html! { <div class="table" role="region" aria-label={title.to_owned()} tabindex="0">{ plain_table(title, sheet, all) }</div> }
+}
+
+/// `all` is the total row count. If `sheet` is truncated, the caption says how many rows are shown.
+pub(super) fn plain_table(title: &str, sheet: &Sheet, all: usize) -> Html {
     let heads = sheet.heads.iter().map(|head| html! { <th scope="col">{ *head }</th> });
     let rows = sheet.rows.iter().map(|row| {
         let fields = row.iter().enumerate().map(|(at, field)| match at {
@@ -76,10 +81,10 @@ pub(super) fn table(title: &str, sheet: &Sheet, all: usize) -> Html {
         html! { <tr>{ for fields }</tr> }
     });
     html! {
-        <div class="table" role="region" aria-label={title.to_owned()} tabindex="0">
-            <table><caption>{ text::shown_of(title, sheet.rows.len(), all) }</caption>
-                <thead><tr>{ for heads }</tr></thead>
-                <tbody>{ for rows }</tbody></table>
-        </div>
+        <table>
+            <caption>{ text::shown_of(title, sheet.rows.len(), all) }</caption>
+            <thead><tr>{ for heads }</tr></thead>
+            <tbody>{ for rows }</tbody>
+        </table>
     }
 }

@@ -18,6 +18,8 @@
 //! - `ack` is a rule of all modes that run side by side. `ack2` and `ack3` override it for one mode, and add that mode if it
 //!   does not exist yet.
 //! - `load2` and `load3` belong to the second and third hot spot of a comparison.
+//!
+//! A shared link can also have the field `sent`: a headline for the page to show while it loads. Anyone can write it, so it is never read.
 
 use super::{
     Code, Example, Problem, Scenario, Vocabulary, compressed,
@@ -36,6 +38,8 @@ use alloc::{
 
 /// The key that switches the comparison cluster on or off. Omitted if a key such as `rf2` already implies a comparison.
 const COMPARE: &str = "compare";
+/// The key of the sender's headline.
+const SENT: &str = "sent";
 
 /// The result of reading an address. It always includes a scenario, even if parts of the address are invalid.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -175,6 +179,9 @@ impl Reader {
         let mut fields = Vec::new();
         for field in params.split('&').filter(|field| !field.is_empty()) {
             let (key, value) = field.split_once('=').unwrap_or((field, ""));
+            if key == SENT {
+                continue;
+            }
             if !is_known(self.vocabulary, key) {
                 self.report_unknown(key, value);
             } else if seen.contains(&key) {

@@ -146,10 +146,24 @@ impl Element {
             .with_part(part)
     }
 
+    /// Turns a [button](Self::pressable) into a slider from 0 to `max`. Screen readers keep the arrow keys for themselves on a button.
+    /// On a slider they pass them on, and say the new `text`.
+    #[must_use]
+    pub fn sliding(mut self, (now, max): (u64, u64), text: String) -> Self {
+        self.attributes.retain(|(name, _)| *name != "role");
+        self.with("role", "slider")
+            .with("aria-valuemin", "0")
+            .with("aria-valuemax", max.max(now).to_string())
+            .with("aria-valuenow", now.to_string())
+            .with("aria-valuetext", text)
+    }
+
     /// Removes the picture's buttons, for pages that aren't interactive.
     #[must_use]
     pub fn without_buttons(mut self) -> Self {
-        self.attributes.retain(|(name, _)| !["role", "tabindex", "aria-label"].contains(name));
+        let is_of_control =
+            |name: &str| ["role", "tabindex", "aria-label"].contains(&name) || name.starts_with("aria-value");
+        self.attributes.retain(|(name, _)| !is_of_control(name));
         let still = |node| match node {
             Node::Element(child) => Node::Element(child.without_buttons()),
             text @ Node::Text(_) => text,

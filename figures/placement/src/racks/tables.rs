@@ -5,34 +5,48 @@ use super::{
     terms::{self, Terms},
     text::{health_words, level},
 };
-use crate::text::{counted, share, sheet::Sheet};
+use crate::text::{capital, counted, share, sheet::Sheet};
 use quorate_model::{
     fault_tolerance::LevelAvailability,
     quorum::Level,
-    results::{PartitionLayout, Racks},
+    results::{Health, PartitionLayout, Racks},
     util::{Count, NodeId, Share, Unit},
 };
 
 /// A table of the first `most` partitions.
 pub fn partitions(racks: &Racks, most: usize) -> Sheet {
-    let all = all_weight(racks);
+    of_partitions(racks, (0..racks.len()).take(most))
+}
+
+/// The picture as a table, for screen readers. Like the picture, it starts with the partitions that are worst off.
+pub fn worst_partitions(racks: &Racks, most: usize) -> Sheet {
+    let with_health = |health| (0..racks.len()).filter(move |at| racks.health(*at) == health);
+    of_partitions(racks, Health::ALL.into_iter().rev().flat_map(with_health).take(most))
+}
+
+fn of_partitions(racks: &Racks, partitions: impl Iterator<Item = usize>) -> Sheet {
+    let (all, cluster) = (all_weight(racks), racks.cluster());
     let row = |at: usize| {
         let copies = racks.table().replicas(at).iter().map(|place| {
-            let name = racks.cluster().name(racks.node(*place));
+            let node = &cluster.nodes()[*place as usize];
+            let mut name = cluster.name(node.id);
+            if cluster.sites().len() > 1 {
+                name = format!("{name} in {}", cluster.name_of(Unit::Rack(node.site.rack)));
+            }
             if racks.is_on(*place) { name } else { format!("{name} (down)") }
         });
         let data = Share { num: racks.layout().weights()[at], den: all };
-        let mut row =
-            vec![partition(at), share(data), joined(copies, ", "), health_words(racks.health(at)).into()];
+        let name = capital(&super::text::partition(racks, at));
+        let mut row = vec![name, share(data), joined(copies, ", "), health_words(racks.health(at)).into()];
         if has_leaders(racks) {
             let leader = racks.leader(at).map(|place| racks.cluster().name(racks.node(place)));
             row.push(leader.unwrap_or_else(|| "–".into()));
         }
         row
     };
-    let heads = &["Number", "Share of the data", "Copies", "State", "Leader"];
+    let heads = &["Name", "Share of the data", "Copies", "State", "Leader"];
     let columns = if has_leaders(racks) { 5 } else { 4 };
-    Sheet { heads: &heads[..columns], rows: (0..racks.len().min(most)).map(row).collect() }
+    Sheet { heads: &heads[..columns], rows: partitions.map(row).collect() }
 }
 
 pub fn partitions_exact(racks: &Racks) -> Sheet {
@@ -243,6 +257,17 @@ mod tests {
         let row = &levels_exact(racks).rows[3];
         assert_eq!(row[2..4], [quorum.writable.to_string(), "24".to_string()]);
         assert_eq!(row[5..], [quorum.writable_share.num.to_string(), quorum.writable_share.den.to_string()]);
+    }
+
+    #[test]
+    fn the_table_for_screen_readers_starts_with_what_is_worst_off() {
+        let run = run("v=1&s=cassandra-racks&show=racks&place=walk&down=r2&down0=none");
+        let racks = run.racks().expect("racks");
+        let rows = worst_partitions(racks, 3).rows;
+        let worst = (0..racks.len()).map(|at| racks.health(at)).max().expect("partitions");
+        assert!(worst > racks.health(0), "the plain order would start with another row");
+        assert_eq!((rows.len(), rows[0][3].as_str()), (3, health_words(worst)));
+        assert!(rows[0][0].starts_with("Token range ") && rows[0][2].contains(" in "), "{rows:?}");
     }
 
     #[test]

@@ -65,19 +65,18 @@ pub fn handles(run: &Run, geometry: &Geometry, allows: &dyn Fn(Part) -> bool) ->
             } else {
                 ring.with("fill", Paint::Paper)
             };
-            let label = format!(
-                "Token of {} at {}. Arrow keys move it.",
-                now.name(id),
-                text::degrees(point.degrees())
-            );
+            let (label, angle) = (format!("Token of {}", now.name(id)), text::degrees(point.degrees()));
             let reach = Element::disc(centre, if geometry.has_discs { 22.0 } else { 9.0 })
                 .with("fill", "transparent");
             let (drawn, is_stop) =
                 (Element::group().keyed(part.name()).child(reach), at == 0 || run.ring().len() <= MAX_STOPS);
             if !allows(part) {
-                return drawn.pressable(part, "press", format!("Token of {}", now.name(id)), is_stop);
+                return drawn.pressable(part, "press", format!("{label} at {angle}"), is_stop);
             }
-            drawn.child(ring.with("stroke-width", "1.5")).pressable(part, "handle token", label, is_stop)
+            drawn
+                .child(ring.with("stroke-width", "1.5"))
+                .pressable(part, "handle token", label, is_stop)
+                .sliding((libm::round(point.degrees()) as u64, 360), angle)
         })
     };
     let nodes = now.live().filter(|_| run.ring().len() <= MAX_TOKENS);

@@ -16,7 +16,7 @@ use crate::{
 use quorate_model::{
     metrics::Span,
     scenario::Verb,
-    trace::{MessageAt, OpAt, Style},
+    trace::{Arrival, MessageAt, OpAt, Style},
 };
 
 /// The width of the area along a message that can be pressed.
@@ -89,6 +89,7 @@ pub fn knobs(lanes: &[Lane<'_>], layout: &DiagramLayout) -> Element {
             let (right, radius) = if it.is_on_stripe { (STRIPE_X + 7.0, 7.0) } else { (0.0, 16.0) };
             let at = (place.x(it.actor) + right, layout.y(it.at_ns));
             knob(at, radius, Part::Knob(place.number, number), &it.label, count < 3)
+                .sliding((it.at_ns, lane.trace.end_ns), text::instant(it.at_ns))
         });
         Element::group()
             .children(arrowheads(lane, layout, place))
@@ -107,7 +108,7 @@ fn knob(at: Point, radius: f64, part: Part, label: &str, is_stop: bool) -> Eleme
         .keyed(part.name())
         .child(Element::disc(at, radius.max(12.0)).with("fill", "transparent"))
         .child(ring);
-    drawn.pressable(part, "handle knob", format!("{label}. Arrow keys change it."), is_stop)
+    drawn.pressable(part, "handle knob", label.into(), is_stop)
 }
 
 /// Only the first arrowhead on each link is a tab stop, because all of them change the same latency.
@@ -126,13 +127,11 @@ fn arrowheads(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout) -> Ve
             text::actor(lane.trace, message.to)
         );
         let centre = (line.to.0 - 5.0 * (line.to.0 - line.from.0).signum(), line.to.1 - 1.0);
-        Some(knob(
-            centre,
-            8.0,
-            Part::Arrowhead(place.number, *at),
-            &label,
-            is_first && place.number == layout.options.first_lane,
-        ))
+        let (Arrival::At(end_ns) | Arrival::InTransit(end_ns) | Arrival::Lost(end_ns, _)) = message.arrival;
+        let (latency_ns, is_stop) =
+            (end_ns - message.sent_ns, is_first && place.number == layout.options.first_lane);
+        let drawn = knob(centre, 8.0, Part::Arrowhead(place.number, *at), &label, is_stop);
+        Some(drawn.sliding((latency_ns, lane.trace.end_ns), text::instant(latency_ns)))
     };
     place.messages.iter().filter_map(arrowhead).take(MAX).collect()
 }
@@ -171,7 +170,9 @@ fn repairs(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout) -> Vec<E
             .child(Element::disc((x, y), 15.0).with("fill", "transparent"))
             .child(ring)
             .child(up);
-        (y - layout.y(pill.at_ns) > 24.0).then(|| drawn.pressable(part, "handle", label, true))
+        let end_ns = lane.trace.end_ns;
+        (y - layout.y(pill.at_ns) > 24.0)
+            .then(|| drawn.pressable(part, "handle", label, true).sliding((end_ns, end_ns), "never".into()))
     };
     place.pills.iter().filter_map(repair).collect()
 }

@@ -331,7 +331,6 @@ pub(super) fn draw(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout) 
         let full = wordings(lane.trace, verb).swap_remove(0);
         let name =
             if pill.text.is_empty() || pill.text == full { full } else { format!("{}: {full}", pill.text) };
-        let label = format!("{name} at {}. Arrow keys move it.", text::instant(pill.at_ns));
         // A finger needs more room than the pill takes.
         let reach =
             Element::rect((left - 3.0, y - 16.0), (right - left + 6.0, 32.0)).with("fill", "transparent");
@@ -341,7 +340,9 @@ pub(super) fn draw(lane: &Lane<'_>, layout: &DiagramLayout, place: &LaneLayout) 
             .children(has_dots.then(|| dots((start + 1.5, y))))
             .children(text)
             .children(mark);
-        drawn.pressable(Part::Event(place.number, pill.line as u32), "handle", label, true)
+        drawn
+            .pressable(Part::Event(place.number, pill.line as u32), "handle", name, true)
+            .sliding((pill.at_ns, lane.trace.end_ns), text::instant(pill.at_ns))
     };
     Element::group().children(place.pills.iter().filter(|pill| pill.at_ns <= layout.now_ns).map(pill))
 }

@@ -10,6 +10,7 @@ use crate::{
         ViewProps,
         section::{Parts, section, unscaled, use_stage},
         surface::Handlers,
+        tables::plain_table,
         widget_control,
     },
 };
@@ -66,11 +67,12 @@ pub(super) fn RowsFigure(props: &ViewProps) -> Html {
     let layers = use_memo(Shared(Rc::clone(&rows)), |rows| {
         rows.as_ref().map(|rows| {
             (
-                Shared::new(rows.drawing.layer.clone()),
+                Shared::new(rows.drawing.layer.clone().with("aria-hidden", "true")),
                 has_controls.then(|| Shared::new(rows.buttons(&settled))),
             )
         })
     });
+    let table = use_memo(settled.clone(), |run| run.racks().map(as_table));
     let (Some(racks), Some(drawn), Some((still, buttons))) = (run.racks(), &*rows, &*layers) else {
         return Html::default();
     };
@@ -85,11 +87,14 @@ pub(super) fn RowsFigure(props: &ViewProps) -> Html {
     };
     let forget = picks.setter();
     let figure = html! {
+        <>
+        { for (*table).clone() }
         <div class="stage" ref={stage}>
             { unscaled(picture, size.1, room) }
             if *picks != Picks::default() { { button("fold-again", "", "Fold again".into(), false, Callback::from(move |_| forget.set(Picks::default()))) } }
             <p class="visually-hidden" role="status">{ if is_carrying { "Picked up. Move it with the arrow keys, and put it down with Space." } else { "" } }</p>
         </div>
+        </>
     };
     let target = {
         let (run, rows) = (settled.clone(), Rc::clone(&rows));
@@ -128,6 +133,14 @@ pub(super) fn RowsFigure(props: &ViewProps) -> Html {
     };
     let dock = widget_control(props, &props.results, |panel| first_control(&VIEW, panel)).unwrap_or_default();
     section(&VIEW, props, &props.results, Parts { figure, handlers, dock, drawer, ..Parts::default() })
+}
+
+/// The rows for screen readers, which would read the picture as loose words.
+fn as_table(racks: &Racks) -> Html {
+    const MAX_ROWS: usize = 24;
+    let title = format!("{}, the worst first", text::partitions(racks, racks.len() as u32));
+    let sheet = racks::tables::worst_partitions(racks, MAX_ROWS);
+    html! { <div class="visually-hidden">{ plain_table(&title, &sheet, racks.len()) }</div> }
 }
 
 /// Takes a unit out of its stack, or a partition out of its row.

@@ -76,9 +76,10 @@ fn on_part(hands: &Hands, event: &KeyboardEvent, part: Part, element: &Element) 
     Some(())
 }
 
-/// Moves the focus to the next or previous button within the closest element that matches a selector.
+/// Moves the focus to the next or previous mark within the closest element that matches a selector.
 fn walk(element: &Element, is_forward: bool, within: &str) -> Option<()> {
-    let all = element.closest(within).ok()??.query_selector_all("[data-part][role=button]").ok()?;
+    const MARKS: &str = "[data-part]:is([role=button], .handle[role=slider]:not(.clock))";
+    let all = element.closest(within).ok()??.query_selector_all(MARKS).ok()?;
     let at = (0..all.length()).position(|at| all.get(at).as_ref() == Some(element.as_ref()))? as u32;
     focus(&all.get(if is_forward { at + 1 } else { at.checked_sub(1)? })?.dyn_into().ok()?);
     Some(())
