@@ -13,13 +13,15 @@ let engine, parts, blocked, losses = 0, starts = 0;
 waiting.replaceSync(`:host { display: block; min-width: min(100%, 320px); }
 :host([hidden]), [hidden] { display: none; }
 :host > div { display: grid; grid-template-columns: minmax(0, 1fr); min-height: var(--quorate-room, clamp(410px, 99 * (600px - 100vw), 580px)); }
-:host([loading=interaction]) { --quorate-room: 0px; slot::before { display: none; } }
+:host([loading=interaction]) { --quorate-room: 0px; }
+:host([loading=interaction]) slot::before { display: none; }
 :host(:not([scenario])) { margin-block: 1em; }
 :host([picture]) > div:not(.fit) { min-height: var(--quorate-room, 300px); }
 :host > .fit { grid-template-rows: minmax(0, 1fr); min-height: 0; }
 :host > div > *, ::slotted(*) { grid-area: 1 / 1; }
 :host > :has(> [role=alert]) { align-content: start; }
-:host > div > .failed { display: block; grid-row: 2; padding-block: 8px; button { font: inherit; margin-left: .5em; } }
+:host > div > .failed { display: block; grid-row: 2; padding-block: 8px; }
+:host > div > .failed button { font: inherit; margin-left: .5em; }
 .widget [name=load] { flex: none !important; place-self: center start; margin: 0 18px 14px; }
 ::slotted(*) { align-self: start; }
 ::slotted(img) { max-width: 100%; max-height: 100%; height: auto; margin-inline: auto; object-fit: contain; }`);

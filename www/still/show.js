@@ -10,21 +10,24 @@ const SPARE = 2 * (MARGIN - 3);
 
 const style = new CSSStyleSheet();
 // The transition tells us when the page changes its theme.
-style.replaceSync(`.still { --paper: light-dark(#fff, #11141b); --line: light-dark(#d8dbe2, #333947);
-  margin: 0; align-self: start; color: light-dark(#14171f, #eceef3); background: var(--paper); direction: ltr; text-align: left;
+style.replaceSync(`.still { --paper: #fff; --ink: #14171f; --soft: #525966; --edge: #7b8290; --line: #d8dbe2; --accent: #1d44c4; --probe: #fff;
+  margin: 0; align-self: start; color: var(--ink); background: var(--paper); direction: ltr; text-align: left;
   font: 15px/1.2 var(--quorate-font, system-ui, sans-serif); letter-spacing: normal; border-radius: 8px; overflow: clip; position: relative; }
+@supports (color: light-dark(#000, #fff)) { .still { --paper: light-dark(#fff, #11141b); --ink: light-dark(#14171f, #eceef3);
+  --soft: light-dark(#525966, #a9b0bf); --edge: light-dark(#7b8290, #7f8797); --line: light-dark(#d8dbe2, #333947);
+  --accent: light-dark(#1d44c4, #9db4ff); --probe: light-dark(#fff, #000); } }
 .still::after { content: ""; position: absolute; inset: 0; border: 1px solid var(--line); border-radius: inherit; pointer-events: none; }
 .still:not(:has(img)) { grid-row: 3; }
 .fit > .still { max-height: 100%; overflow-y: auto; }
 slot[hidden] ~ .still { display: none; }
-.still-picture { display: flex; justify-content: center; align-items: start; cursor: pointer; color: light-dark(#fff, #000); transition: color 1ms; }
+.still-picture { display: flex; justify-content: center; align-items: start; cursor: pointer; color: var(--probe); transition: color 1ms; }
 .still img { flex: none; height: auto; width: clamp(min(var(--width), 100% + ${SPARE}px), 100%, 1.3 * var(--width)); }
 .still-bar { display: flex; flex-wrap: wrap; align-items: center; gap: 6px; padding: 7px 10px 8px; border-top: 1px solid var(--line); background: var(--paper); }
 .still-bar.stepping { position: sticky; bottom: 0; }
 .still button { box-sizing: border-box; min-height: 44px; padding: 0 12px; font: inherit; color: inherit; background: none; cursor: pointer;
-  border: 1px solid light-dark(#7b8290, #7f8797); border-radius: 6px; touch-action: manipulation; }
-.still button[aria-disabled=true] { color: light-dark(#525966, #a9b0bf); border-color: var(--line); cursor: default; }
-.still :focus-visible { outline: 3px solid var(--quorate-accent, light-dark(#1d44c4, #9db4ff)); outline-offset: 1px; }
+  border: 1px solid var(--edge); border-radius: 6px; touch-action: manipulation; }
+.still button[aria-disabled=true] { color: var(--soft); border-color: var(--line); cursor: default; }
+.still :focus-visible { outline: 3px solid var(--quorate-accent, var(--accent)); outline-offset: 1px; }
 .still [name=start] { margin-left: auto; }
 .still [role=status] { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%); }
 @media print { .still-bar { display: none; } }`);

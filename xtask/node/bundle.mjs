@@ -1,8 +1,10 @@
-// Bundles the scripts of www/ that import libraries, and collects the libraries' licences. Usage: node bundle.mjs SITE_FOLDER
+// Bundles the scripts of www/ that import libraries, collects the libraries' licences, and compiles the style sheets.
+// Usage: node bundle.mjs SITE_FOLDER
 import { readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { build } from "esbuild";
 import { ROOT } from "./scope.mjs";
+import { OLDEST_SAFARI, compiled } from "./styles.mjs";
 
 const site = resolve(process.argv[2]);
 const { metafile } = await build({
@@ -12,11 +14,15 @@ const { metafile } = await build({
   bundle: true,
   minify: true,
   format: "esm",
-  target: "es2022",
+  target: ["es2022", `ios${OLDEST_SAFARI}`],
   banner: { js: "/*! Includes libraries under the licences in licenses.txt. */" },
   metafile: true,
 });
 rmSync(join(site, "search"), { recursive: true, force: true });
+
+for (const sheet of readdirSync(site).filter((file) => file.endsWith(".css"))) {
+  writeFileSync(join(site, sheet), await compiled(readFileSync(join(site, sheet), "utf8")));
+}
 
 /** @param {string} folder */
 function licence(folder) {
