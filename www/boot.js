@@ -1,4 +1,6 @@
 // Starts the page. If the wasm instance panics, starts a new one with the last scenario that worked.
+import { partsOfAddress } from "./needs.js";
+
 const root = document.getElementById("app");
 const address = () => (location.hash.length > 1 ? location.hash : location.search);
 let module, generation = 0, good = null, losses = 0;
@@ -81,10 +83,14 @@ async function begin(from) {
 /** The program removes the page's own drawing first. It stays on top until the new one is there, which may need random trials. */
 function keepDrawing() {
   const drawing = root.firstElementChild;
+  // If the page became shorter for a moment, it would scroll.
+  root.style.minHeight = `${root.offsetHeight}px`;
+  const isWhole = () => root.querySelector("main") && !root.querySelector(":is(.stage, .task)[aria-busy=true], .challenge:not(:has(.brief, .task[role=alert]))");
   const watcher = new MutationObserver(() => {
     if (drawing.parentNode === root) return;
-    if (root.querySelector("main") && !root.querySelector(".stage[aria-busy=true]")) {
+    if (isWhole()) {
       watcher.disconnect();
+      root.style.minHeight = "";
       drawing.remove();
     } else if (!drawing.isConnected) {
       drawing.inert = true;
@@ -119,14 +125,24 @@ function tell(text, what, lost, reload) {
   const note = document.createElement("section");
   note.className = "lost";
   note.setAttribute("role", "alert");
-  const line = (tag, words) => { const element = document.createElement(tag); element.textContent = words; note.append(element); return element; };
+  const line = (tag, words, parent = note) => { const element = document.createElement(tag); element.textContent = words; parent.append(element); return element; };
   line("p", text);
-  line("p", "If you report this, include the error and the link:");
-  line("code", what);
-  line("code", lost);
+  // A link can be longer than the screen.
+  const report = line("details", "");
+  line("summary", "If you report this, include the error and the link", report);
+  line("code", what, report);
+  line("code", lost, report);
   if (reload) line("button", reload).addEventListener("click", () => location.reload());
   line("button", "Close").addEventListener("click", () => note.remove());
   document.body.prepend(note);
+}
+
+// A page that is drawn for its address has these links in its HTML.
+if (document.documentElement.classList.contains("other")) {
+  const known = [...document.querySelectorAll("link[rel=preload]")].map((link) => link.href);
+  for (const href of partsOfAddress(address()).filter((url) => !known.includes(url))) {
+    document.head.append(Object.assign(document.createElement("link"), { rel: "preload", as: "fetch", crossOrigin: "", href }));
+  }
 }
 
 // An example's own page turns into the playground. Its links are relative, so they are fixed before the URL changes.

@@ -1,5 +1,32 @@
 // Runs before the first paint, and decides whether the picture that came with the page is the right one for its address.
 
+/**
+ * Shows the headline that a shared link brings, until the program has its own. Anyone can write it, so it is only a quotation.
+ * @param {string} field As in web/src/dialogs/share/link.rs.
+ */
+function showSent(field) {
+  const MAX_CHARS = 160, app = document.getElementById("app");
+  const text = new URLSearchParams(field.replaceAll("-", "%")).get("sent")?.replace(/[\p{Cc}\p{Cf}]/gu, "") ?? "";
+  if (!text || [...text].length > MAX_CHARS || !document.documentElement.classList.contains("other")) return;
+  const make = (tag, textContent) => Object.assign(document.createElement(tag), { textContent });
+  const note = Object.assign(make("aside"), { className: "sent", ariaLabel: "From the link" });
+  note.append(make("small", "The sender’s words, not checked yet"), make("q", text));
+  app.after(note);
+  const watcher = new MutationObserver(() => {
+    if (app.ariaBusy || !app.querySelector("h1, [role=alert]")) return;
+    watcher.disconnect();
+    note.remove();
+  });
+  watcher.observe(app, { childList: true, subtree: true, attributeFilter: ["aria-busy"] });
+}
+
+// The field leaves the address, so that it isn't passed on with the reader's own changes.
+const sent = /&sent=[^&]*/.exec(location.hash)?.[0];
+if (sent) {
+  history.replaceState(history.state, "", location.hash.replace(sent, ""));
+  document.addEventListener("readystatechange", () => showSent(sent), { once: true });
+}
+
 // `present` can be anywhere in a link. The program finds it in the query, and the scenario in the fragment.
 const words = (location.hash || location.search).slice(1).split("&"), others = words.filter((word) => word !== "present");
 if (others.length < words.length) history.replaceState(null, "", `?present${others.length ? "#" : ""}${others.join("&")}`);

@@ -1,9 +1,14 @@
-// Makes a lesson's figures interactive. They also work as static pictures without this script. The wasm loads when the reader
-// hovers over, focuses or touches a figure. Any input before then is applied once it has loaded.
+// Makes a lesson's figures interactive. They also work as static pictures without this script. The wasm loads while the reader
+// reads, as soon as a figure comes near. Any input before then is applied once it has loaded.
+import { filesOfViews, savesData } from "./needs.js";
 import { patch } from "./patch.js";
 
 const figures = new Map(), programs = new Map();
 let losses = 0;
+
+// Screen readers hear each new headline from here. If the headlines were live regions themselves, they would all speak while the page opens.
+const announcer = Object.assign(document.createElement("p"), { className: "visually-hidden", role: "status" });
+document.querySelector("main").append(announcer);
 
 // Calls `make` once for each key. A failure isn't remembered, so the next call tries again.
 function once(results, key, make) {
@@ -31,7 +36,7 @@ const open = (figure) => once(figures, figure, async ({ dataset }) => {
 });
 
 async function use(figure, control) {
-  const name = control.dataset.control, { value } = control;
+  const name = control.dataset.control, { value } = control, headline = figure.querySelector("figcaption p"), before = headline.textContent;
   figure.ariaBusy = "true";
   try {
     const live = await open(figure);
@@ -40,14 +45,30 @@ async function use(figure, control) {
     labelPlayer(figure);
   } catch (error) {
     if (error instanceof WebAssembly.RuntimeError) restart();
-    const status = figure.querySelector("[role=status]");
-    status.textContent = "This could not be loaded. Try again, or check that your browser allows WebAssembly.";
-    status.scrollIntoView({ block: "nearest" });
+    headline.textContent = "This could not be loaded. Try again, or check that your browser allows WebAssembly.";
+    headline.scrollIntoView({ block: "nearest" });
     throw error;
   } finally {
     figure.ariaBusy = null;
+    if (headline.textContent !== before) announcer.textContent = headline.textContent;
   }
   light(figure.closest("section"));
+  fetchPlayground();
+}
+
+// A reader who uses a figure may follow its link. The files wait in the browser's cache.
+let isFetched = false;
+function fetchPlayground() {
+  if (isFetched || savesData()) return;
+  isFetched = true;
+  const views = [...document.querySelectorAll("figure.live")].flatMap(({ dataset }) => dataset.views.split("_"));
+  for (const url of filesOfViews(views)) fetch(url, { priority: "low" }).then((answer) => answer.blob()).catch(() => {});
+}
+
+/** Calls `work` when an element comes within a screen of the window. */
+function whenNear(element, work) {
+  const watcher = new IntersectionObserver((entries) => entries.some((it) => it.isIntersecting) && work(), { rootMargin: "100%" });
+  watcher.observe(element);
 }
 
 // A wasm instance is unusable after a panic. The next interaction starts a new one, and its figure starts over.
@@ -98,6 +119,7 @@ for (const figure of document.querySelectorAll("figure.live")) {
   // If preloading fails, the next interaction retries and reports any error.
   const prepare = () => open(figure).catch(() => {});
   for (const name of ["pointerenter", "focusin"]) figure.addEventListener(name, prepare);
+  if (!savesData()) whenNear(figure, prepare);
   figure.addEventListener("input", ({ target }) => use(figure, target));
   figure.addEventListener("click", ({ target }) => {
     if (target.matches("button[data-control]")) use(figure, target);

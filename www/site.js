@@ -80,7 +80,7 @@ if (navigator.serviceWorker?.controller) addEventListener("DOMContentLoaded", ()
 document.addEventListener("click", (event) => {
   if (!event.target.matches(".skip")) return;
   event.preventDefault();
-  const main = Object.assign(document.getElementById("main"), { tabIndex: -1 });
+  const main = Object.assign(document.querySelector("#main > .brief") ?? document.getElementById("main"), { tabIndex: -1 });
   main.focus();
   main.addEventListener("blur", () => main.removeAttribute("tabindex"), { once: true });
 });
@@ -112,6 +112,9 @@ document.addEventListener("DOMContentLoaded", () => {
     if (isIntersecting) saved.set("lessons", [...finished.add(end.dataset.finishes)].join(" "));
   }).observe(end);
 });
+
+// Safari before 17 doesn't know `@media (scripting)`.
+root.classList.add("scripted");
 
 // A tool is prerendered for an empty address. This hides its answer to another question until tool.js takes over.
 root.classList.toggle("has-address", location.hash.includes("="));

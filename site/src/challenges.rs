@@ -1,4 +1,4 @@
-//! The list of challenges. Each is a file in `cases/challenges`, whose answers are comments and so stay out of its link.
+//! The list of challenges, and a page for each. A challenge is a file in `cases/challenges`, whose answers are comments and so stay out of its link.
 
 use minijinja::{Value, context};
 use quorate_cases::Case;
@@ -8,6 +8,7 @@ use quorate_figures::{Shared, catalog, picture::to_html, text::anchor};
 use quorate_model::{results::Run, scenario::Scenario};
 use quorate_notation::notation::from_text;
 
+use crate::drawn::DrawnPage;
 use crate::frame::Templates;
 use crate::{Outcome, Page, path, sources};
 
@@ -36,7 +37,11 @@ pub(crate) fn all() -> Outcome<Vec<Posed>> {
 impl Posed {
     /// From the root of the site.
     pub(crate) fn address(&self) -> String {
-        format!("play/#{}", self.scenario.address())
+        format!("{PATH}{}/", anchor(&self.title))
+    }
+
+    pub(crate) fn own_page(&self) -> Outcome<DrawnPage> {
+        DrawnPage::new(self.address(), [&self.title, &self.terms.goal], self.scenario.clone())
     }
 
     pub(crate) fn lessons(&self) -> impl Iterator<Item = &str> {

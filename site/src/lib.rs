@@ -6,6 +6,7 @@
 
 mod challenges;
 mod choose;
+mod drawn;
 mod examples;
 mod failures;
 mod frame;
@@ -22,7 +23,8 @@ mod sources;
 mod systems;
 mod tools;
 
-use examples::ExamplePage;
+use challenges::Posed;
+use drawn::DrawnPage;
 use frame::Templates;
 use markdown::Document;
 use minijinja::{Value, context};
@@ -65,29 +67,31 @@ pub fn files(site: Option<&str>) -> Outcome<Vec<File>> {
     if let (Some(site), Some(guide)) = (site, pages.iter_mut().find(|page| page.path == "embedding/")) {
         guide.html = published_at(&guide.html, site.trim_end_matches('/'));
     }
-    let examples: Vec<ExamplePage> = ExamplePage::all().collect();
+    let challenges = challenges::all()?;
+    let drawn: Vec<DrawnPage> =
+        examples::own_pages().chain(challenges.iter().map(Posed::own_page)).collect::<Outcome<_>>()?;
     let mut files = Vec::new();
     let mut add = |path: &str, text: String| files.push((path.to_owned(), text));
     for page in &pages {
         add(&format!("{}index.html", page.path), templates.framed(page, &pages)?);
     }
-    for example in &examples {
-        add(&format!("{}index.html", example.path()), example.html(&templates)?);
+    for page in &drawn {
+        add(&format!("{}index.html", page.path), page.html(&templates)?);
     }
     // The playground explains terms from the glossary's source. Site generators would turn a `.md` file into a page.
     add("glossary.txt", glossary::text()?);
     add("llms.txt", notation::for_models()?);
     add("quorate.tmLanguage.json", notation::grammar());
-    let index = search::index(&pages, &path::lessons()?, &glossary::terms()?, &challenges::all()?);
+    let index = search::index(&pages, &path::lessons()?, &glossary::terms()?, &challenges);
     add("search.json", templates.fill("search.json", index)?);
     let Some(site) = site else { return Ok(files) };
     let site = site.trim_end_matches('/');
     let paths: Vec<String> =
-        pages.iter().map(|page| page.path.clone()).chain(examples.iter().map(ExamplePage::path)).collect();
+        pages.iter().map(|page| &page.path).chain(drawn.iter().map(|page| &page.path)).cloned().collect();
     add("sitemap.xml", templates.fill("sitemap.xml", context! { site, paths })?);
     let lessons = path::newest()?;
     add("feed.xml", templates.fill("feed.xml", context! { site, lessons })?);
-    files.extend(previews(&pages, &examples)?);
+    files.extend(previews(&pages, &drawn)?);
     Ok(files)
 }
 
@@ -99,7 +103,7 @@ fn published_at(html: &str, site: &str) -> String {
 }
 
 /// The picture that a link to each page shows. The build turns these files into PNG.
-fn previews(pages: &[Page], examples: &[ExamplePage]) -> Outcome<Vec<File>> {
+fn previews(pages: &[Page], drawn: &[DrawnPage]) -> Outcome<Vec<File>> {
     let file = |path: &str, svg: String| (format!("{path}preview.svg"), svg);
     let (playground, posters) = preview::PLAYGROUND;
     let mut files = vec![file(playground, preview::svg(&posters)?)];
@@ -107,8 +111,8 @@ fn previews(pages: &[Page], examples: &[ExamplePage]) -> Outcome<Vec<File>> {
         let posters: Vec<&str> = page.posters.iter().map(String::as_str).collect();
         files.push(file(&page.path, preview::svg(&posters)?));
     }
-    for example in examples {
-        files.push(file(&example.path(), preview::of_example(&example.illustration()?)));
+    for page in drawn {
+        files.push(file(&page.path, preview::of_example(&page.illustration()?)));
     }
     Ok(files)
 }
@@ -251,6 +255,8 @@ mod tests {
             pages.iter().map(|page| page.path.trim_end_matches('/').to_owned()).collect();
         known.extend(["", "play"].map(str::to_owned));
         known.extend(preset::all().map(|example| format!("examples/{}", example.id)));
+        let challenges = super::challenges::all().expect("valid challenges");
+        known.extend(challenges.iter().map(|it| it.address().trim_end_matches('/').to_owned()));
         for page in &pages {
             let html = templates.framed(page, &pages).expect("the frame is valid");
             for link in links(&html) {

@@ -15,7 +15,7 @@ fn text(name: &str) -> String {
     case.text.lines().filter(|line| !line.starts_with('#')).flat_map(|line| [line, "\n"]).collect()
 }
 
-fn address(name: &str) -> String {
+pub(crate) fn address(name: &str) -> String {
     from_text(&text(name)).scenario.expect("a valid challenge").address()
 }
 
@@ -39,7 +39,8 @@ fn the_first_is_one_press_from_home_is_solved_by_mouse_and_is_remembered() -> Ou
     reader.go(&site()?.url())?;
     reader.js("localStorage.removeItem('challenges')")?;
     assert_eq!(reader.js("return document.querySelectorAll('.tasks li > div > svg').length")?, 3);
-    reader.find(".doors a[href^='play/']")?.click()?;
+    reader.find(".doors a[href^='challenges/']")?.click()?;
+    reader.wait_for("#app:not([aria-busy]) .conditions")?;
     reader.says(".conditions .unmet", "Now: 50%")?;
     assert_eq!(
         reader.js("return document.querySelectorAll('.stage .handle').length")?,
@@ -145,7 +146,8 @@ fn nothing_gives_the_answer_away_and_other_edits_are_refused() -> Outcome {
     reader.says(".how", "Stopped nodes: 3 of 3")?;
     reader.says(".refusal", "you may only stop 3 nodes")?;
     reader.press("share")?;
-    assert!(reader.text(".copy-line code")?.ends_with(&address("03-three-of-nine")), "the link has no moves");
+    let link = reader.text(".copy-line code")?;
+    assert!(link.contains(&format!("#{}&sent=", address("03-three-of-nine"))), "the link has no moves");
     reader.keys("{Escape}")?;
     reader.press("start-again")?;
     assert_eq!(reader.address()?, address("03-three-of-nine"));

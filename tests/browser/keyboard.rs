@@ -198,3 +198,31 @@ fn a_link_in_the_help_closes_it() -> Outcome {
     reader.shows_example("one-each")?;
     reader.wait("the help to close", "!document.querySelector('dialog[open]')")
 }
+
+#[test]
+fn a_handle_is_a_slider_that_says_its_value() -> Outcome {
+    for (address, label, key) in [
+        ("v=1&s=quarter", "Token of D", "{ArrowRight}"),
+        ("v=1&s=crash-modes&modes=1&picture=scale", "crashes", "{ArrowDown}"),
+        ("v=1&s=crash-modes&modes=1&picture=scale", "Latency from", "{ArrowDown}"),
+        ("v=1&s=crash-modes&modes=1&picture=story", "n1 crashes", "{ArrowDown}"),
+    ] {
+        let reader = Reader::open(address)?;
+        assert_eq!(reader.text(".headline [role=status]")?, "", "it opens in silence");
+        reader.focus_on(&format!(".stage [role=slider][aria-label*='{label}']"))?;
+        let before = reader.js("return document.activeElement.ariaValueText")?;
+        reader.keys(key)?;
+        reader.wait(label, &format!("/\\d/.test(document.activeElement.ariaValueText) && document.activeElement.ariaValueText !== {before}"))?;
+    }
+    Ok(())
+}
+
+#[test]
+fn a_menu_closes_when_the_focus_leaves_it() -> Outcome {
+    let reader = Reader::open("v=1&s=quarter")?;
+    reader.focus_on("[data-part=token-4-0]")?;
+    reader.keys("{Enter}")?;
+    reader.wait_for(".menu")?;
+    reader.keys("{Shift+Tab}")?;
+    reader.wait("the menu to close", "!document.querySelector('.menu')")
+}

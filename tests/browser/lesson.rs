@@ -7,7 +7,10 @@ use serde_json::json;
 const JOIN: &str = "document.querySelectorAll('figure.live')[1]";
 
 fn open(lesson: &str) -> Outcome<Page> {
-    let page = Page::blank()?;
+    open_in(Page::blank()?, lesson)
+}
+
+fn open_in(page: Page, lesson: &str) -> Outcome<Page> {
     // Records all layout shifts from the start.
     let watch = "window.moved = []; new PerformanceObserver(list => moved.push(...list.getEntries().map(({ value }) => value)))\
                  .observe({ type: 'layout-shift', buffered: true })";
@@ -17,7 +20,7 @@ fn open(lesson: &str) -> Outcome<Page> {
 }
 
 fn headline(page: &Page, figure: &str) -> Outcome<String> {
-    let text = page.js(&format!("return {figure}.querySelector('[role=status]').textContent"))?;
+    let text = page.js(&format!("return {figure}.querySelector('figcaption p').textContent"))?;
     Ok(text.as_str().unwrap_or_default().to_owned())
 }
 
@@ -29,38 +32,65 @@ fn a_press_before_the_program_is_there_is_not_lost() -> Outcome {
     page.js(&format!("{JOIN}.querySelector('[data-control=\"remove D\"]').click()"))?;
     page.wait(
         "the change",
-        &format!("{JOIN}.querySelector('[role=status]').textContent === 'D left, and 250 keys moved.'"),
+        &format!("{JOIN}.querySelector('figcaption p').textContent === 'D left, and 250 keys moved.'"),
     )?;
     page.js(&format!("{JOIN}.querySelector('[data-control=\"remove D\"]').click()"))?;
     page.wait(
         "the way back",
-        &format!("{JOIN}.querySelector('[role=status]').textContent.startsWith('D joined')"),
+        &format!("{JOIN}.querySelector('figcaption p').textContent.startsWith('D joined')"),
     )?;
     assert_eq!(page.js("return moved")?, json!([]));
     page.check()
 }
 
+/// An expression that is true once the page has fetched a file with these words in its name.
+fn has_fetched(name: &str) -> String {
+    format!("performance.getEntriesByType('resource').some(({{ name }}) => name.includes('{name}'))")
+}
+
 #[test]
-fn someone_who_only_reads_does_not_load_the_program() -> Outcome {
+fn the_program_loads_while_one_reads_and_the_playground_after_the_first_press() -> Outcome {
     let page = open("consistent-hashing")?;
-    let programs = "return performance.getEntriesByType('resource').filter(({ name }) => /playground|programs/.test(name)).length";
+    page.wait("the program", &has_fetched("lesson-partitioning_bg"))?;
+    assert_eq!(page.js(&format!("return {}", has_fetched("playground")))?, false);
+    assert_eq!(
+        page.js("return document.querySelector('[role=status]').textContent")?,
+        "",
+        "it opens in silence"
+    );
+    page.js(&format!("{JOIN}.querySelector('[data-control=\"remove D\"]').click()"))?;
+    page.wait("the ring of the playground", &has_fetched("parts/ring.wasm"))?;
+    assert_eq!(
+        page.js("return document.querySelector('[role=status]').textContent")?,
+        headline(&page, JOIN)?
+    );
+    page.check()
+}
+
+#[test]
+fn someone_who_saves_data_only_loads_what_they_use() -> Outcome {
+    let page = Page::blank()?;
+    let source = "Object.defineProperty(navigator.connection, 'saveData', { value: true })";
+    page.cdp("Page.addScriptToEvaluateOnNewDocument", &json!({ "source": source }))?;
+    let page = open_in(page, "consistent-hashing")?;
     page.js("scrollTo(0, document.body.scrollHeight / 2)")?;
     page.settle()?;
-    assert_eq!(page.js(programs)?, 0);
-    page.js(&format!("{JOIN}.dispatchEvent(new PointerEvent('pointerenter'))"))?;
-    page.wait(
-        "the program",
-        "performance.getEntriesByType('resource').some(({ name }) => name.includes('lesson-partitioning_bg'))",
-    )
+    assert_eq!(page.js(&format!("return {}", has_fetched("programs")))?, false);
+    page.js(&format!("{JOIN}.querySelector('[data-control=\"remove D\"]').click()"))?;
+    page.wait("the change", &format!("{JOIN}.textContent.includes('D left')"))?;
+    page.settle()?;
+    assert_eq!(page.js(&format!("return {}", has_fetched("playground")))?, false);
+    Ok(())
 }
 
 #[test]
 fn a_figure_that_cannot_be_fetched_can_be_tried_again() -> Outcome {
-    let page = open("consistent-hashing")?;
-    let press = format!("{JOIN}.querySelector('[data-control=\"remove D\"]').click()");
-    let says = |words| format!("{JOIN}.querySelector('[role=status]').textContent.includes('{words}')");
+    let page = Page::blank()?;
     page.cdp("Network.enable", &json!({}))?;
     page.cdp("Network.setBlockedURLs", &json!({ "urls": ["*/programs/*"] }))?;
+    let page = open_in(page, "consistent-hashing")?;
+    let press = format!("{JOIN}.querySelector('[data-control=\"remove D\"]').click()");
+    let says = |words| format!("{JOIN}.querySelector('figcaption p').textContent.includes('{words}')");
     page.js(&press)?;
     page.wait("the message", &says("could not be loaded"))?;
     page.cdp("Network.setBlockedURLs", &json!({ "urls": [] }))?;

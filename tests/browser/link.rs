@@ -49,7 +49,8 @@ fn sharing_copies_the_full_link_to_the_clipboard() -> Outcome {
     let link = link(&edited(&State::open("v=1&s=quarter"), Edit::AddNode).scenario().address())?;
     reader.press("share")?;
     reader.press_for_notice("copy", "Copied")?;
-    assert_eq!(reader.evaluate("navigator.clipboard.readText()")?, json!(link));
+    let headline = quorate_model::scenario::Text::escape(&reader.text("h1")?);
+    assert_eq!(reader.evaluate("navigator.clipboard.readText()")?, json!(format!("{link}&sent={headline}")));
     reader.check()
 }
 

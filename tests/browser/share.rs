@@ -13,7 +13,7 @@ use crate::{
 const PREVIEW: &str = "document.querySelector('.preview quorate-sim')?.shadowRoot?.querySelector('svg')";
 
 /// Presses a copy button and returns the copied text.
-fn copied(reader: &Reader, name: &str) -> Outcome<String> {
+pub(crate) fn copied(reader: &Reader, name: &str) -> Outcome<String> {
     reader.press_for_notice(name, "Copied")?;
     let text = reader.evaluate("navigator.clipboard.readText()")?;
     Ok(text.as_str().unwrap_or_default().to_owned())
@@ -27,6 +27,7 @@ fn the_code_works_as_pasted_and_has_the_height_of_the_figure() -> Outcome {
     reader.wait("the preview", PREVIEW)?;
     reader.find("[name=title]")?.type_keys("A <lost> write")?;
     reader.choose("host-theme", "dark")?;
+    reader.find("[name=starts-itself]")?.click()?;
     reader.settle()?;
     reader.check_access()?;
     let element = copied(&reader, "copy-code")?;
@@ -58,7 +59,7 @@ fn a_link_to_a_timeline_can_start_at_this_moment() -> Outcome {
     allow_clipboard(&reader)?;
     reader.keys("s")?;
     reader.wait("the dialog", "document.querySelector('dialog[open]')")?;
-    assert_eq!(copied(&reader, "copy")?, link("v=1&s=crash-modes&at=30ms")?);
+    assert!(copied(&reader, "copy")?.starts_with(&link("v=1&s=crash-modes&at=30ms&sent=")?));
     reader.find("[name=moment]")?.click()?;
     reader.settle()?;
     assert!(!copied(&reader, "copy")?.contains("at=30ms"));
@@ -73,14 +74,14 @@ fn a_link_to_a_timeline_can_start_at_this_moment() -> Outcome {
 fn a_local_site_says_so_and_asks_where_it_will_be_published() -> Outcome {
     let reader = Reader::open("v=1&s=quarter")?;
     let picture = "return decodeURIComponent(document.querySelector('.illustration').src)";
-    // For the link, the code, the HTML with the picture and the Markdown: whether it names this computer, the published site, and has a warning.
+    // For the link, the code and the Markdown: whether it names this computer, the published site, and has a warning.
     let lines = "return [...document.querySelectorAll('.copy-line')].map(line => \
         [line.textContent.includes(location.host), line.textContent.includes('https://example.org/q/'), \
         !!line.nextElementSibling?.matches('.local')])";
     let check_all = |expected: [bool; 3]| {
         for kind in ["element", "mdx", "frame"] {
             reader.press(kind)?;
-            assert_eq!(reader.js(lines)?, json!([expected, expected, expected, expected]), "{kind}");
+            assert_eq!(reader.js(lines)?, json!([expected, expected, expected]), "{kind}");
         }
         reader.js(picture).map(|svg| svg.to_string())
     };

@@ -141,7 +141,7 @@ fn one_theme_is_for_all_pages() -> Outcome {
     Ok(())
 }
 
-/// All pages except the playground, the examples' pages that turn into it, and the iframe page for embedded figures.
+/// All pages except the playground, the pages of examples and challenges that turn into it, and the iframe page for embedded figures.
 fn pages() -> Outcome<Vec<String>> {
     let files = xtask::build::files_under(&xtask::tested_site())?;
     let pages = files.iter().filter(|file| file.ends_with("index.html")).filter_map(|file| file.parent());
@@ -149,7 +149,8 @@ fn pages() -> Outcome<Vec<String>> {
         .filter_map(|page| page.strip_prefix(xtask::tested_site()).ok())
         .map(|path| path.display().to_string());
     Ok(paths
-        .filter(|path| path != "play" && path != "embed" && !path.starts_with("examples/"))
+        .filter(|path| path != "play" && path != "embed")
+        .filter(|path| !path.starts_with("examples/") && !path.starts_with("challenges/"))
         .map(|path| format!("{path}/"))
         .collect())
 }
@@ -257,4 +258,16 @@ fn the_search_recovers_after_a_loss_of_connection() -> Outcome {
         "its answer",
         "document.querySelector('#app:not([aria-busy]) h1')?.textContent.includes('n1 and n2')",
     )
+}
+
+#[test]
+fn links_and_controls_are_large_enough_for_a_finger() -> Outcome {
+    let small = "axe.run({ runOnly: ['target-size'] }).then(it => it.violations.flatMap(rule => rule.nodes.map(node => node.html)))";
+    for path in ["", "systems/", "challenges/", "cluster/", "learn/single-server/"] {
+        let page = Page::at(path)?;
+        page.width(390)?;
+        page.check_access()?;
+        assert_eq!(page.evaluate(small)?, json!([]), "{path}");
+    }
+    Ok(())
 }

@@ -52,6 +52,14 @@ fn hostile_addresses_are_parsed_safely_and_become_canonical() {
 }
 
 #[test]
+fn the_senders_headline_changes_nothing() {
+    let plain = parse("v=1&s=crash-modes&nodes=5");
+    for link in ["#v=1&s=crash-modes&nodes=5&sent=All-20is-20well", "#v=1&s=crash-modes&sent=<b>&nodes=5"] {
+        assert_eq!(read(link), plain);
+    }
+}
+
+#[test]
 fn long_hostile_addresses_are_parsed_or_rejected_quickly() {
     let many = |item: &str, count: usize, join: &str| vec![item; count].join(join);
     let numbered = |count: u32, write: fn(u32) -> String| -> String {

@@ -1,5 +1,5 @@
-// Gives each example's page what the playground first draws for it, so that readers see the finished picture long before the program
-// arrives, and nothing moves when it does. Usage: node prerender.mjs SITE_FOLDER SHARE SHARES
+// Gives the page of each example and challenge what the playground first draws for it, so that readers see the picture long before the
+// program arrives, and nothing moves when it does. Usage: node prerender.mjs SITE_FOLDER SHARE SHARES
 //
 // The real program runs here, in a document without layout. It therefore draws for the room that it expects in a window of a given
 // size, and the browser scales that picture to the true room.
@@ -46,12 +46,13 @@ async function drawn(address, views) {
   return [...parts.map(preload), page.outerHTML].join("\n");
 }
 
-const folders = readdirSync(join(site, "examples"), { withFileTypes: true }).filter((it) => it.isDirectory());
+const folders = ["examples", "challenges"].flatMap((list) =>
+  readdirSync(join(site, list), { withFileTypes: true }).filter((it) => it.isDirectory()).map((it) => join(site, list, it.name)));
 // Each of several processes draws its share.
 const [share, shares] = process.argv.slice(3).map(Number);
 for (const folder of folders.filter((_, at) => at % shares === share)) {
   // site/templates/example.html describes this file.
-  const file = join(site, "examples", folder.name, "index.html"), plain = readFileSync(file, "utf8");
+  const file = join(folder, "index.html"), plain = readFileSync(file, "utf8");
   const data = (/** @type {string} */ name) => new RegExp(`data-${name}="([^"]*)"`).exec(plain)?.[1].replaceAll("&amp;", "&") ?? "";
   writeFileSync(file, plain.slice(0, plain.indexOf("<div")) + await drawn(data("address"), data("views")));
 }

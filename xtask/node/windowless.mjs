@@ -8,12 +8,12 @@ import { GlobalRegistrator } from "@happy-dom/global-registrator";
 /** @typedef {import("happy-dom").Element} Element */
 
 /** A page fetches these after its first picture, so they never arrive here. */
-const LATER = /causes\.wasm$|glossary\.txt$/;
+const LATER = /(causes|opponent)\.wasm$|glossary\.txt$/;
 /** A page is at rest once it has stayed the same for so many turns of its timers. */
 const QUIET_TURNS = 3;
 /** Only a page that is stuck takes this many. */
 const MAX_TURNS = 10_000;
-const BUSY = ".loading, .working, .stage[aria-busy=true]";
+const BUSY = ".loading, .working, .stage[aria-busy=true], .task[aria-busy=true]";
 
 /** @param {string} site */
 export async function openPlayground(site) {

@@ -115,7 +115,7 @@ pub fn write_dist(request: Request<'_>) -> Outcome {
         optimize(&staged)?;
     }
     add_loader(&staged)?;
-    for script in ["playground.js", "boot.js", "presses.js", "editor.js"] {
+    for script in ["playground.js", "boot.js", "needs.js", "presses.js", "editor.js"] {
         minify(&staged.join(script))?;
     }
     minify(&staged.join(module::FOLDER).join("quorate-keys.js"))?;
@@ -164,8 +164,8 @@ pub(crate) fn native(program: &str) -> PathBuf {
     target().join("debug").join(program).with_extension(std::env::consts::EXE_EXTENSION)
 }
 
-/// Copies `www/` and the playground's HTML into an empty folder, and bundles the scripts that import libraries. This is the first
-/// step of a site build.
+/// Copies `www/` and the playground's HTML into an empty folder, bundles the scripts that import libraries, and compiles the style
+/// sheets. This is the first step of a site build.
 pub(crate) fn copy_static_files(folder: &Path) -> Outcome {
     replace(folder, &root().join("www"))?;
     let bundler = Run::new("node", ["xtask/node/bundle.mjs"]).args([folder]);

@@ -1,7 +1,7 @@
 //! Finishes the pages of the site: adds the playground's initial content, adds absolute URLs if the site's address is known, and
 //! checks every page against the content security policy.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use crate::build::files_under;
 use crate::failure::{Failure, Outcome, read, write};
@@ -11,8 +11,8 @@ use crate::{root, security_policy};
 pub const PLAYGROUND: &str = "play/index.html";
 /// The folder for the parts of the program that load on demand.
 pub const PARTS: &str = "parts";
-/// The folder with the list of examples, and a folder for each.
-const EXAMPLES: &str = "examples";
+/// Each of these folders has a list, and a folder for each entry, whose page is the playground.
+const DRAWN: [&str; 2] = ["examples", "challenges"];
 /// A placeholder for the HTML that readers see while the program loads. A browser test checks that this HTML matches the
 /// program's first render.
 const START: &str = "<!-- start -->";
@@ -39,13 +39,12 @@ pub fn finish(folder: &Path, options: Options<'_>) -> Outcome {
     let first_part = if folder.join(PARTS).is_dir() { FETCH_FIRST_PART } else { "" };
     let html = one_folder_down(&without_trunk_tags(&read(&playground)?).replace(FIRST_PART, first_part));
     write(&playground, html.replace(START, &read(&root().join(START_FILE))?))?;
-    let examples = folder.join(EXAMPLES);
     let deeper = one_folder_down(&html);
-    for file in files_under(&examples)?
-        .iter()
-        .filter(|file| file.ends_with("index.html") && file.parent() != Some(&examples))
-    {
-        write(file, with_example(&deeper, &read(file)?))?;
+    for list in DRAWN.map(|name| folder.join(name)) {
+        let is_entry = |file: &&PathBuf| file.ends_with("index.html") && file.parent() != Some(&list);
+        for file in files_under(&list)?.iter().filter(is_entry) {
+            write(file, with_example(&deeper, &read(file)?))?;
+        }
     }
     for file in files_under(folder)?.iter().filter(|file| file.extension().is_some_and(|e| e == "html")) {
         let path = file.parent().and_then(|page| page.strip_prefix(folder).ok()).unwrap_or(Path::new(""));

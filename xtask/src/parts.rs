@@ -75,8 +75,9 @@ pub fn add_loader(folder: &Path) -> Outcome {
     for (file, program) in files.iter().zip(programs) {
         write(file, [program, section.clone()].concat())?;
     }
-    let embed = folder.join("embed.js");
-    write(&embed, read(&embed)?.replace("HAS_PARTS = false", "HAS_PARTS = true"))?;
+    for script in ["embed.js", "needs.js"].map(|name| folder.join(name)) {
+        write(&script, read(&script)?.replace("HAS_PARTS = false", "HAS_PARTS = true"))?;
+    }
     let path = folder.join("playground.js");
     let script = read(&path)?;
     if !script.contains(STARTING) {

@@ -30,6 +30,7 @@ const BUDGETS: &[Budget] = &[
         &[
             "boot.js",
             "early.js",
+            "needs.js",
             "presses.js",
             "playground.js",
             "playground_bg.wasm",
@@ -55,6 +56,7 @@ const BUDGETS: &[Budget] = &[
         &[
             "boot.js",
             "early.js",
+            "needs.js",
             "presses.js",
             "playground.js",
             "playground_bg.wasm",

@@ -46,6 +46,22 @@ pub(crate) fn fresh_seed() -> u64 {
     getrandom::u32().map_or(1, |number| u64::from(number) % 999_999 + 1)
 }
 
+/// A flag of an object in `navigator`. False if the browser lacks that object.
+fn navigator_says(object: &str, flag: &str) -> bool {
+    let get = |of, name: &str| js_sys::Reflect::get(&of, &name.into());
+    get(window().navigator().into(), object).and_then(|it| get(it, flag)).is_ok_and(|it| it.is_truthy())
+}
+
+/// True if the reader has asked the browser to save data. Nothing loads ahead then.
+pub(crate) fn saves_data() -> bool {
+    navigator_says("connection", "saveData")
+}
+
+/// True once the reader has pressed or typed anything in the page.
+pub(crate) fn has_reader_acted() -> bool {
+    navigator_says("userActivation", "hasBeenActive")
+}
+
 /// The width and height of the window without its scrollbars, in pixels.
 pub(crate) fn window_size() -> (f64, f64) {
     let root = document().document_element();

@@ -77,10 +77,16 @@ pub(crate) fn TargetMenu(
         event.stop_propagation();
         (event.key() == "Escape").then_some(())
     });
+    // Outside the menu, Escape would not reach it.
+    let menu = root.clone();
+    let onfocusout = forward(on_close, move |event: FocusEvent| {
+        let next = event.related_target()?.dyn_into::<web_sys::Node>().ok()?;
+        (!menu.get()?.contains(Some(&next))).then_some(())
+    });
     html! {
         <>
             <div class="veil" onclick={forward_click(on_close)} />
-            <div ref={root} class="menu" role="dialog" aria-label={format!("{}: menu", target.title)} {onkeydown}>
+            <div ref={root} class="menu" role="dialog" aria-label={format!("{}: menu", target.title)} {onkeydown} {onfocusout}>
                 <h2>{ &target.title }</h2>
                 if !target.fact.is_empty() { <p class="fact">{ &target.fact }</p> }
                 if !target.moves.is_empty() { <div class="row">{ for target.moves.iter().cloned().map(step) }</div> }

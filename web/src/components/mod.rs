@@ -1,6 +1,7 @@
 //! Components shared by several views, controls and pages.
 
 use crate::state::Action;
+use quorate_figures::{Shared, stale_reads::TrialResults};
 use yew::Callback;
 mod dialog;
 mod figure;
@@ -27,9 +28,14 @@ pub(crate) type Dispatch = Callback<Action>;
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) struct Instant(pub(crate) u64);
 
-/// The setup whose story is on the screen. The view notes it here for the share dialog, so nothing is drawn again when it changes.
-#[derive(Clone, Default, PartialEq)]
-pub(crate) struct ShownSetup(pub(crate) std::rc::Rc<std::cell::Cell<Option<usize>>>);
+/// What is on the screen, beyond the scenario. Views note it here for the share dialog, so nothing is drawn again when it changes.
+#[derive(Default)]
+pub(crate) struct Shown {
+    /// The setup whose story is told.
+    pub(crate) setup: std::cell::Cell<Option<usize>>,
+    /// The finished trials of stale reads. Without them, a picture would make its own rough estimate.
+    pub(crate) trials: std::cell::RefCell<Option<Shared<TrialResults>>>,
+}
 
 /// Translates events with `read` and sends the result to `to`. Ignores events for which `read` returns `None`.
 pub(crate) fn forward<E: 'static, T: 'static>(

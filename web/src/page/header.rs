@@ -43,7 +43,7 @@ pub(super) fn header(
     };
     html! {
         <header class="top">
-            <a class="skip" href="#main">{ "Skip to the picture" }</a>
+            <a class="skip" href="#main">{ if state.scenario().is_challenge() { "Skip to the task" } else { "Skip to the picture" } }</a>
             <div class="site">
                 <a class="mark" href="../" aria-label="Quorate">{ logo() }<span>{ "Quorate" }</span></a>
                 <nav aria-label="Site">

@@ -12,7 +12,7 @@ use super::{
 use crate::{
     browser::{self, entry},
     components::{
-        Dispatch, Glossary, Instant, ShownSetup,
+        Dispatch, Glossary, Instant, Shown,
         form_elements::{button, icon, on_click},
         use_choice, use_glossary,
     },
@@ -51,7 +51,7 @@ pub(crate) fn Playground(
     // Playback changes the instant on every frame. Ignore those changes here, so that most components don't re-render.
     let state = use_without_instant(&present);
     let results = use_results(&state);
-    let shown_setup = use_memo((), |()| ShownSetup::default());
+    let shown = Shared(use_memo((), |()| Shown::default()));
     let instant = Instant(present.scenario().experiment().moment_ns());
     let (highlighted, on_highlight) = use_highlight(&state);
     use_prefetch(state.scenario());
@@ -98,11 +98,12 @@ pub(crate) fn Playground(
     let open = |name, tab, label| opener(name, label, (tab, frame.tab), &on_tab);
     html! {
         <div class={classes!("quorate", "page", "fit", is_presenting.then_some("present"), is_challenge.then_some("challenge"))}>
-            <ContextProvider<Instant> context={instant}><ContextProvider<Glossary> context={glossary}><ContextProvider<Explained> context={explained}><ContextProvider<ShownSetup> context={(*shown_setup).clone()}>
+            <ContextProvider<Instant> context={instant}><ContextProvider<Glossary> context={glossary}><ContextProvider<Explained> context={explained}><ContextProvider<Shared<Shown>> context={shown}>
                 { (*top).clone() }
                 <MissingKeys state={state.clone()} dispatch={dispatch.clone()} />
                 { progress.unwrap_or_default() }
                 <main id="main" class={classes!(is_side_by_side.then_some("two-columns"), frame.tab.map(|_| "with-drawer"), (frame.tab == Some(Tab::Text)).then_some("with-text"))}>
+                    if is_challenge && !state.is_waiting() { <Challenge state={state.clone()} dispatch={dispatch.clone()} place={Place::Brief} /> }
                     <div class="setup">
                         <Sentence controls={controls.clone()} on_explain={on_tab.reform(|()| Some(Tab::Why))} />
                         { open("settings", Tab::Settings, html! { <>{ icon(SLIDERS, "none") }<span>{ "Settings" }</span></> }) }
@@ -117,7 +118,7 @@ pub(crate) fn Playground(
                     </div>
                     <Drawer frame={frame.clone()} {controls} on_tab={on_tab.clone()} {on_load} />
                 </main>
-            </ContextProvider<ShownSetup>></ContextProvider<Explained>></ContextProvider<Glossary>></ContextProvider<Instant>>
+            </ContextProvider<Shared<Shown>>></ContextProvider<Explained>></ContextProvider<Glossary>></ContextProvider<Instant>>
         </div>
     }
 }

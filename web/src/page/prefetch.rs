@@ -10,7 +10,7 @@ use quorate_model::scenario::{Pane, Scenario};
 use yew::{platform::spawn_local, prelude::*};
 
 /// When the page is idle, prefetches the code for anything that is one click away. Nothing is prefetched until the reader
-/// interacts with the page.
+/// interacts with the page, and nothing at all if they save data.
 #[hook]
 pub(super) fn use_prefetch(scenario: &Scenario) {
     /// The delay before prefetching, so that whatever the reader just requested loads first.
@@ -30,7 +30,7 @@ pub(super) fn use_prefetch(scenario: &Scenario) {
     let panes: Vec<Pane> = catalog::at_hand(scenario).into_iter().map(|entry| entry.pane).collect();
     use_effect_with((panes, scenario.shows(Pane::Time), *is_used), |(panes, has_timeline, is_used)| {
         let (panes, has_timeline) = (panes.clone(), *has_timeline);
-        let timer = is_used.then(|| {
+        let timer = (*is_used && !browser::saves_data()).then(|| {
             Timeout::new(PAUSE_MS, move || {
                 spawn_local(async move {
                     drop(load_drawer(has_timeline).await);

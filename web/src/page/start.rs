@@ -50,6 +50,9 @@ pub async fn start(
         // After a failure, the page says so in the view's place, and offers another try.
         drop(bundles::load_with_stage(entry.pane, scenario.diagram(true) == DiagramKind::Stage).await);
     }
+    if is_drawn && scenario.is_challenge() {
+        super::challenge::prepare().await;
+    }
     let spawn_worker: Option<SpawnWorker> = spawn_worker.map(Shared::new);
     start(root, PlaygroundProps { address, is_drawn, is_first, spawn_worker });
     Ok(())

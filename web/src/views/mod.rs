@@ -117,7 +117,8 @@ impl ViewProps {
             let (width, height) = if width < 800.0 {
                 (width - 16.0, height - 360.0)
             } else {
-                (width - (0.28 * width).clamp(320.0, 400.0) - 32.0, height - 168.0)
+                let columns = catalog::shown_entries(self.state.scenario()).count().clamp(1, 2) as f64;
+                ((width - (0.28 * width).clamp(320.0, 400.0)) / columns - 32.0, height - 168.0)
             };
             return Room { width: width.round().max(120.0), height: Some(height.max(200.0)) };
         };

@@ -70,7 +70,7 @@ pub(super) fn Words(
     };
     // A drag would have screen readers start over with every step.
     let announced = Results { at_ns: announced_ns.unwrap_or(results.at_ns), ..results.clone() };
-    let status = if state.is_dragging() { String::new() } else { (view.announcement)(&announced) };
+    let status = use_news((!state.is_dragging()).then(|| (view.announcement)(&announced)), state);
     html! {
         <>
             <div class={classes!("headline", length_class(&first))}>
@@ -84,6 +84,24 @@ pub(super) fn Words(
             </div>
             { refusal(state.refusal().map(|text| format!("That doesn’t work: {text}."))) }
         </>
+    }
+}
+
+/// The text for a live region. It stays empty until the reader has acted and it has changed. Otherwise a screen reader would say it
+/// while the page opens, or plays its example.
+#[hook]
+fn use_news(text: Option<String>, state: &State) -> String {
+    let old = use_mut_ref(|| Some(text.clone()));
+    let old = &mut *old.borrow_mut();
+    if state.can_undo() || (old.as_ref() != Some(&text) && browser::has_reader_acted()) {
+        *old = None;
+    }
+    match old {
+        Some(old) => {
+            *old = text;
+            String::new()
+        }
+        None => text.unwrap_or_default(),
     }
 }
 

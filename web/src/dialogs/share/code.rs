@@ -1,10 +1,10 @@
 //! The dialog's section with code for a live figure.
 
-use super::copy_line::CopyLine;
+use super::{copy_line::CopyLine, drawings::Drawings};
 use crate::{
     components::{
-        form_elements::{button, forward_click},
-        forward,
+        form_elements::{button, check, forward_click},
+        forward, use_choice,
     },
     parts::{NOT_LOADED, part, use_loading},
 };
@@ -42,6 +42,8 @@ const KINDS: [(Kind, &str, &str, &str); 4] = [
 pub(super) struct CodeProps {
     pub(super) embedding: Embedding,
     pub(super) scenario: Shared<Scenario>,
+    /// `None` if the view has no picture.
+    pub(super) drawings: Option<Shared<Drawings>>,
     pub(super) is_local: bool,
     pub(super) on_title: Callback<String>,
     /// The settings of the host page.
@@ -49,8 +51,11 @@ pub(super) struct CodeProps {
 }
 
 #[component]
-pub(super) fn Code(CodeProps { embedding, scenario, is_local, on_title, children }: &CodeProps) -> Html {
+pub(super) fn Code(
+    CodeProps { embedding, scenario, drawings, is_local, on_title, children }: &CodeProps,
+) -> Html {
     let chosen = use_state_eq(|| 0);
+    let (starts_itself, on_starts_itself) = use_choice::<bool>();
     let (kind, .., about) = KINDS[*chosen];
     let oninput = forward(on_title, |event: InputEvent| Some(super::input(event.target())?.value()));
     let choice = |(at, (_, name, label, _)): (usize, (Kind, &'static str, &'static str, &str))| {
@@ -64,8 +69,15 @@ pub(super) fn Code(CodeProps { embedding, scenario, is_local, on_title, children
             <label class="own-title">{ "Title" }<input type="text" name="title" value={embedding.title.clone()} placeholder="Optional" maxlength="100" autocomplete="off" {oninput} /></label>
             <div class="switch" role="group" aria-label="Kind of code">{ for KINDS.into_iter().enumerate().map(choice) }</div>
             <p>{ about }{ " " }<a href="../embedding/" target="_blank">{ "Read the guide" }</a></p>
+            if kind == Kind::Element && drawings.is_some() {
+                <p>{ if starts_itself { "Readers see a link until the simulator has loaded." } else { "Readers see the picture at once, and a press loads the simulator." } }</p>
+                { check("starts-itself", "Load the simulator without a press", starts_itself, &on_starts_itself) }
+            }
             { match kind {
-                Kind::Element => line(embedding.element(), *is_local),
+                Kind::Element => {
+                    let drawn = drawings.as_ref().filter(|_| !starts_itself).map(|it| it.html(embedding));
+                    line(drawn.unwrap_or_else(|| embedding.element()), *is_local)
+                }
                 Kind::Block => html! { <Block title={embedding.title.clone()} scenario={scenario.clone()} /> },
                 Kind::Mdx => line(embedding.mdx(), *is_local),
                 Kind::Frame => line(embedding.frame(), *is_local),

@@ -2,6 +2,8 @@
 
 mod code;
 mod copy_line;
+mod drawings;
+mod link;
 mod pictures;
 mod preview;
 mod site;
@@ -10,7 +12,7 @@ use super::{Dialogs, LazyDialog};
 use crate::{
     browser,
     components::{
-        DialogButton, Instant,
+        DialogButton, Instant, Shown,
         form_elements::{CROSS, button, forward_click, icon, icon_button},
         use_modal,
     },
@@ -18,18 +20,21 @@ use crate::{
 };
 use code::Code;
 use copy_line::CopyLine;
+use drawings::{Drawings, results_of, use_options};
+use link::{link_to, with_headline};
 use pictures::Pictures;
 use preview::{Host, Preview, host_settings};
 use quorate_figures::{
     Shared, catalog,
-    challenge::start_of,
+    challenge::{Terms, start_of},
     embedding::Embedding,
     explain::has_story,
+    illustration::Options,
     text::instant,
-    view::{Results, View},
+    view::View,
 };
 use quorate_model::{
-    scenario::{DiagramKind, Edit, Scenario, Theme},
+    scenario::{DiagramKind, Edit, Scenario, Text, Theme},
     util::Named,
 };
 use site::Site;
@@ -83,13 +88,28 @@ pub(super) fn Share(ShareProps { state, views, name, on_close }: &ShareProps) ->
         let start = start.map(|it| state.after(&Action::Move(it)));
         start.as_ref().unwrap_or(state).after(&Action::Seek(at_ns.filter(|_| start.is_none())))
     });
+    let on_screen = use_context::<Shared<Shown>>();
     let results = use_memo((shown.run().clone(), views.clone()), |(run, views)| {
-        Results::for_views(run.clone(), views.iter().copied())
+        results_of(run, views, on_screen.as_deref())
     });
     let scenario = shown.scenario();
     let site = use_state_eq(Site::remembered);
     let (root, is_local) = (site.url(), site.is_local());
-    let link = link_to(&root, scenario);
+    let plain_link = link_to(&root, scenario);
+    // A picture travels without the dialog's warning, so it names no local site.
+    let options =
+        use_options(&results, *host, if is_local { scenario.address() } else { plain_link.clone() });
+    // A challenge's headline is about its start, and its goal says more.
+    let of_post = Options { headline: Terms::of(scenario).map(|terms| terms.goal), ..options.clone() };
+    let drawings = use_memo(((*results).clone(), (*title).clone(), of_post), |(results, title, options)| {
+        let titled =
+            scenario.edited(&Edit::set("title", Text::escape(title))).ok().filter(|_| !title.is_empty());
+        let titled = titled.map(|it| shown.after(&Action::Move(Shared::new(it))));
+        let titled = titled.map(|state| results_of(state.run(), views, on_screen.as_deref()));
+        Drawings::new(views.first()?, titled.as_ref().unwrap_or(results), options).map(Shared::new)
+    });
+    let headline = (*drawings).as_ref().map(|it| it.headline.as_str());
+    let link = with_headline(&plain_link, scenario, headline);
     let themed =
         Shared(use_memo((shown.run().clone(), host.theme), |(run, theme)| for_posts(run.scenario(), *theme)));
     let embedding = Embedding {
@@ -130,20 +150,12 @@ pub(super) fn Share(ShareProps { state, views, name, on_close }: &ShareProps) ->
                     { for moment }
                     if scenario.is_challenge() { <p class="note">{ "The link opens the challenge at its start, without your moves." }</p> }
                 </section>
-                <Code embedding={embedding.clone()} scenario={themed} {is_local} on_title={Callback::from(move |text| set_title.set(text))}>{ host_settings(*host, &on_host) }</Code>
-                if let Some(&view) = views.first() { <Pictures {view} embedding={embedding.clone()} results={(*results).clone()} {link} {is_local} host={*host} /> }
+                <Code embedding={embedding.clone()} scenario={themed} drawings={(*drawings).clone()} {is_local} on_title={Callback::from(move |text| set_title.set(text))}>{ host_settings(*host, &on_host) }</Code>
+                if let Some(&view) = views.first() { <Pictures {view} results={(*results).clone()} {options} link={plain_link} {is_local} /> }
             </div>
             <Preview address={embedding.address} title={(*title).clone()} host={*host} {on_host} />
         </dialog>
     }
-}
-
-/// A link to the example's own page, so that chats show its title and picture. The fragment is the whole address, so that programs
-/// can read the link without knowing that page.
-fn link_to(site: &str, scenario: &Scenario) -> String {
-    let example = scenario.preset();
-    let page = if example.is_blank() { "play".into() } else { format!("examples/{}", example.id) };
-    format!("{site}{page}/#{}", scenario.address())
 }
 
 fn input(target: Option<EventTarget>) -> Option<HtmlInputElement> {

@@ -1,7 +1,7 @@
-//! The card of a challenge: its goal, the choices, a row for each condition, and the attack.
+//! The card of a challenge: the choices, a row for each condition, and the attack. In a widget, it starts with the task.
 
 use super::{
-    ChallengeProps, Place,
+    ChallengeProps, Place, brief,
     judging::{judge_for, use_work},
     solved,
 };
@@ -62,7 +62,7 @@ fn showing(challenge: &Challenge, scenario: Scenario, now: &Scenario, at: &str) 
 }
 
 /// The player's design, and false if the page shows something else, such as the story of an attack.
-fn design_in(challenge: &Challenge, scenario: &Scenario) -> (Scenario, bool) {
+pub(super) fn design_in(challenge: &Challenge, scenario: &Scenario) -> (Scenario, bool) {
     challenge.allowed(scenario).map_or_else(
         |_| {
             let own = challenge
@@ -72,6 +72,14 @@ fn design_in(challenge: &Challenge, scenario: &Scenario) -> (Scenario, bool) {
         },
         |design| (design, true),
     )
+}
+
+fn is_attacked(Challenge { terms, .. }: &Challenge) -> bool {
+    !terms.drills.is_empty() || !terms.attacks.is_empty()
+}
+
+fn must_search(challenge: &Challenge) -> bool {
+    challenge.terms.attacks.iter().any(|it| matches!(it, Attack::Search { .. }))
 }
 
 /// The drills and attacks on one design.
@@ -94,10 +102,16 @@ fn use_siege(challenge: &Rc<Challenge>, design: &Scenario, page: &ChallengeProps
     let question = (*asked).clone().filter(|(_, it)| is_it(it));
     let (own, report, dispatch, shown) =
         (Rc::clone(challenge), siege.setter(), page.dispatch.clone(), page.state.clone());
+    // The opponent loads while the player thinks.
+    let is_due = is_attacked(challenge) && are_loaded(page.state.run()) && !browser::saves_data();
+    use_work(is_due.then(|| Rc::clone(challenge)), async |challenge, _| {
+        drop(judge_for(&challenge.start, must_search(&challenge)).await);
+    });
     let is_open = matches!(*siege, Siege::Running(..));
     use_work(question.clone().filter(|_| is_open), async move |(_, design), slices| {
-        let must_search = own.terms.attacks.iter().any(|it| matches!(it, Attack::Search { .. }));
-        let Ok(judge) = judge_for(&design, must_search).await else { return report.set(Siege::NotLoaded) };
+        let Ok(judge) = judge_for(&design, must_search(&own)).await else {
+            return report.set(Siege::NotLoaded);
+        };
         let progress = Progress::default();
         let work = Box::pin(judge.under_attack(&own, &design, &progress, &slices.pace));
         let tell =
@@ -184,7 +198,7 @@ fn Play(PlayProps { challenge, page: page @ ChallengeProps { state, dispatch, pl
         let (challenge, to, now) = (Rc::clone(challenge), to.clone(), state.clone());
         dispatch.reform(move |_| showing(&challenge, to.clone(), now.scenario(), "end"))
     };
-    let is_attacked = !terms.drills.is_empty() || !terms.attacks.is_empty();
+    let (is_attacked, has_acted) = (is_attacked(challenge), state.can_undo() || siege != Siege::NotStarted);
     // It is one button throughout, so that it keeps the focus.
     let main = match &siege {
         _ if !is_shown => Some(("back-to-design", "Back to my design", go(design))),
@@ -209,7 +223,6 @@ fn Play(PlayProps { challenge, page: page @ ChallengeProps { state, dispatch, pl
             .unwrap_or_default(),
         _ => String::new(),
     };
-    let how_to = Some(challenge::how_to(challenge, design)).filter(|it| !it.is_empty() && !is_won);
     let rule = |(label, value): (String, String)| html! { <><dt>{ label }</dt><dd>{ value }</dd></> };
     let rules: Vec<Html> =
         (*use_memo(Rc::clone(challenge), |it| challenge::rules(it))).clone().into_iter().map(rule).collect();
@@ -220,11 +233,11 @@ fn Play(PlayProps { challenge, page: page @ ChallengeProps { state, dispatch, pl
     };
     html! {
         <section class={classes!("task", is_won.then_some("won"))} aria-label="The challenge">
-            <p class="goal"><b>{ if terms.allows_faults() { "Break it. " } else { "Defend it. " } }</b>{ &terms.goal }</p>
+            if *place == Place::Widget { { brief::goal(challenge, design) } }
             <div class="victory" role="status">if is_won { <Victory challenge={Rc::clone(challenge)} page={page.clone()} {id} checks={checks.clone()} /> }</div>
             { choices(challenge, design, page) }
-            if let Some(how_to) = how_to { <p class="how">if let Some(spent) = challenge::allowance(challenge, design) { <b>{ spent }{ ". " }</b> }{ how_to }</p> }
-            <div class="tests" aria-live="polite" aria-busy={state.is_dragging().to_string()}>
+            if let Some(spent) = challenge::allowance(challenge, design).filter(|_| !is_won) { <p class="how"><b>{ spent }</b></p> }
+            <div class="tests" aria-live={if has_acted { "polite" } else { "off" }} aria-busy={state.is_dragging().to_string()}>
                 // The first list is about another run than a defeat in the picture.
                 if is_shown { { list(if is_attacked { "To win, in a normal run" } else { "To win" }, false) } }
                 { list(if conditions.iter().all(is_fought) || !is_shown { "To win, under attack" } else { "And under attack" }, true) }
@@ -264,7 +277,7 @@ fn choices(
                 Err(foul) => Action::Refuse(challenge::foul(&challenge, &foul)),
             })
         });
-        let option = |(number, label): (usize, String)| html! { <option value={number.to_string()}>{ label }</option> };
+        let option = |(number, label): (usize, String)| html! { <option value={number.to_string()} selected={chosen[at] == Some(number)}>{ label }</option> };
         html! {
             <label>
                 <span>{ &choice.name }</span>

@@ -22,6 +22,9 @@ use yew::{platform::spawn_local, prelude::*};
 
 part!(load_opponent in opponent: Judge = Judge::FULL);
 
+/// A search also checks each story that it simulates, so its steps take about five times as long as those of a run.
+const ATTACK_SLICE: u64 = SLICE / 5;
+
 fn observer(pane: Pane) -> Option<&'static Observer> {
     if pane == Pane::Racks { Some(&RACKS) } else { bundles::find(pane)?.observer }
 }
@@ -71,7 +74,7 @@ pub(super) fn use_work<Q: Clone + PartialEq + 'static>(
     use_effect_with(question, move |question| {
         let is_wanted = Rc::new(Cell::new(true));
         if let Some(question) = question.clone() {
-            let slices = Slices { is_wanted: Rc::clone(&is_wanted), pace: Pace::new(SLICE) };
+            let slices = Slices { is_wanted: Rc::clone(&is_wanted), pace: Pace::new(ATTACK_SLICE) };
             spawn_local(async move { work(question, slices).await });
         }
         move || is_wanted.set(false)

@@ -1,5 +1,6 @@
 //! Plays a challenge, in the playground and in widgets. Its code loads when a scenario has a goal.
 
+mod brief;
 mod card;
 mod judging;
 mod solved;
@@ -26,6 +27,8 @@ pub(super) struct ChallengeProps {
 
 #[derive(Clone, Copy, PartialEq)]
 pub(super) enum Place {
+    /// The top of the playground, which has the task.
+    Brief,
     Playground,
     Widget,
     /// The tab "Text", where an author sees which answers win.
@@ -39,8 +42,17 @@ struct Game {
 
 part!(load_game in challenge: Game = Game {
     referee: &REFEREE,
-    draw: |props| if props.place == Place::Text { html! { <winners::Winners ..props /> } } else { html! { <card::Card ..props /> } },
+    draw: |props| match props.place {
+        Place::Brief => html! { <brief::Brief ..props /> },
+        Place::Playground | Place::Widget => html! { <card::Card ..props /> },
+        Place::Text => html! { <winners::Winners ..props /> },
+    },
 });
+
+/// Loads the code ahead. After a failure, the card says so and offers another try.
+pub(super) async fn prepare() {
+    drop(load_game().await);
+}
 
 #[component]
 pub(super) fn Challenge(props: &ChallengeProps) -> Html {
@@ -51,5 +63,9 @@ pub(super) fn Challenge(props: &ChallengeProps) -> Html {
         Action::AddReferee(game.referee)
     });
     let retry = use_loading(load_game, on_load);
-    game.map_or_else(|| placeholder(classes!("task"), retry), |game| (game.draw)(props.clone()))
+    match *game {
+        Some(game) => (game.draw)(props.clone()),
+        None if props.place == Place::Brief => Html::default(),
+        None => placeholder(classes!("task"), retry),
+    }
 }

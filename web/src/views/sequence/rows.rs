@@ -2,7 +2,7 @@
 
 use super::diagram::{Sight, TABS, Targets};
 use crate::{
-    components::{Dispatch, Layer, ShownSetup},
+    components::{Dispatch, Layer, Shown},
     state::Action,
     views::{causes::use_known, player::Pace},
 };
@@ -95,9 +95,9 @@ pub(super) fn use_told(
             budget: budget.clone(),
         })
     });
-    let shown_setup = use_context();
-    if let Some(ShownSetup(shown)) = shown_setup {
-        shown.set((*told).as_ref().map(|told| told.lane));
+    let shown_setup = use_context::<Shared<Shown>>();
+    if let Some(shown) = shown_setup {
+        shown.setup.set((*told).as_ref().map(|told| told.lane));
     }
     (*told).clone()
 }

@@ -10,7 +10,7 @@ use super::{
 };
 use crate::{
     components::{
-        figure,
+        Shown, figure,
         form_elements::{button, forward_click},
         forward,
     },
@@ -47,6 +47,10 @@ pub(crate) fn StaleReadsView(props: &ViewProps) -> Html {
     let chart = use_memo((trials.done.clone(), at_ns, room), |(done, at_ns, room)| {
         done.as_ref().map(|done| chart(done, *at_ns, *room))
     });
+    let shown = use_context::<Shared<Shown>>();
+    if let Some(shown) = shown {
+        shown.trials.replace(trials.done.clone().filter(|done| Some(&done.question) == question.as_ref()));
+    }
     let Some(question) = question else { return Html::default() };
     let oninput = {
         let after = after.setter();

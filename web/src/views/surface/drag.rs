@@ -14,6 +14,8 @@ use yew::prelude::*;
 
 /// The distance in pixels that the pointer must move before a press becomes a drag.
 const SLACK: f64 = 6.0;
+/// The click that belongs to a release follows within this time.
+const CLICK_MS: f64 = 100.0;
 
 /// Converts positions in the window to pixels of a picture, wherever that is and however it is scaled.
 #[derive(Clone, Copy)]
@@ -52,6 +54,8 @@ pub(super) struct Drag {
     pub(super) start: Callback<PointerEvent>,
     pub(super) follow: Callback<PointerEvent>,
     pub(super) finish: Callback<PointerEvent>,
+    /// True for the click that ends a drag. Safari sends it to the mark, although the picture has captured the pointer.
+    pub(super) is_its_end: Callback<MouseEvent, bool>,
     /// The word that follows the pointer, and its position in the window.
     pub(super) ghost: Option<(String, Point)>,
 }
@@ -60,6 +64,8 @@ pub(super) struct Drag {
 struct Dragger {
     hands: Hands,
     hold: Rc<RefCell<Option<Hold>>>,
+    /// The time stamp of the release, if the last press was a drag.
+    dropped_ms: Rc<RefCell<Option<f64>>>,
     set_ghost: UseStateSetter<Option<(String, Point)>>,
 }
 
@@ -69,6 +75,7 @@ fn position(event: &PointerEvent) -> Point {
 
 impl Dragger {
     fn start(&self, event: &PointerEvent) -> Option<()> {
+        self.dropped_ms.take();
         let (part, element) = part_of(event).filter(|_| event.button() == 0 && event.is_primary())?;
         let (projection, from) = (Projection::of(&element)?, position(event));
         let grip = self.hands.handlers.target.emit((part, Some(projection.apply(from))))?.grip?;
@@ -108,7 +115,6 @@ impl Dragger {
         if is_first && (to.0 - from.0).abs().max((to.1 - from.1).abs()) < SLACK {
             return None;
         }
-        // The capture also keeps the click at the end of the drag from opening the mark's menu.
         _ = picture.set_pointer_capture(event.pointer_id());
         let (moved, hint) = (grip.drag(projection.apply(*from), projection.apply(to)), grip.hint());
         let is_new = last.replace(moved.clone()).as_ref() != Some(&moved);
@@ -139,7 +145,12 @@ impl Dragger {
 #[hook]
 pub(super) fn use_drag(hands: &Hands) -> Drag {
     let ghost = use_state_eq(|| None);
-    let dragger = Dragger { hands: hands.clone(), hold: use_mut_ref(|| None), set_ghost: ghost.setter() };
+    let dragger = Dragger {
+        hands: hands.clone(),
+        hold: use_mut_ref(|| None),
+        dropped_ms: use_mut_ref(|| None),
+        set_ghost: ghost.setter(),
+    };
     let handler = |handle: fn(&Dragger, &PointerEvent)| {
         let dragger = dragger.clone();
         Callback::from(move |event| handle(&dragger, &event))
@@ -149,7 +160,13 @@ pub(super) fn use_drag(hands: &Hands) -> Drag {
         follow: handler(|dragger, event| _ = dragger.follow(event)),
         // The browser cancels a pointer when it takes the gesture for scrolling.
         finish: handler(|dragger, event| {
+            let was_dragged = dragger.hold.borrow().as_ref().is_some_and(|hold| hold.last.is_some());
+            dragger.dropped_ms.replace(was_dragged.then(|| event.time_stamp()));
             dragger.end(if event.type_() == "pointerup" { Action::Drop } else { Action::Cancel });
+        }),
+        is_its_end: Callback::from(move |click: MouseEvent| {
+            let dropped_ms = dragger.dropped_ms.take();
+            click.is_trusted() && dropped_ms.is_some_and(|it| click.time_stamp() - it < CLICK_MS)
         }),
         ghost: (*ghost).clone(),
     }

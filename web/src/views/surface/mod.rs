@@ -132,8 +132,11 @@ pub(crate) fn Surface(SurfaceProps { class, handlers, state, dispatch, children 
     let drag = use_drag(&hands);
     let was_held = use_mut_ref(|| false);
     let onclick = {
-        let hands = hands.clone();
+        let (hands, ends_drag) = (hands.clone(), drag.is_its_end.clone());
         move |event: MouseEvent| {
+            if ends_drag.emit(event.clone()) {
+                return;
+            }
             let Some((part, element)) = part_of(&event) else { return };
             let at = (f64::from(event.client_x()), f64::from(event.client_y()));
             let in_picture = in_picture(&element, &event);

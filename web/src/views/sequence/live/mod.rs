@@ -12,7 +12,7 @@ use super::{
 };
 use crate::{
     browser,
-    components::{Instant, ShownSetup, forward, use_choice},
+    components::{Instant, Shown, forward, use_choice},
     state::Action,
     views::{
         ViewProps,
@@ -103,8 +103,8 @@ fn Playing(PlayingProps { common, results, reel, lane, on_lane }: &PlayingProps)
     let (sequence, (root, room), slider) = (edition.sequence, use_stage(props, false), use_node_ref());
     // An instant from the address moves the reel, so this must be drawn again.
     let _: Option<Instant> = use_context();
-    if let Some(ShownSetup(shown)) = use_context() {
-        shown.set(Some(lane));
+    if let Some(shown) = use_context::<Shared<Shown>>() {
+        shown.setup.set(Some(lane));
     }
     let (update, speed) = (use_force_update(), use_state_eq(|| FIRST_SPEED));
     let on_change = use_callback((reel.clone(), props.dispatch.clone()), move |(), (reel, dispatch)| {

@@ -1,0 +1,66 @@
+//! How the dialog draws the picture that it offers, as a file and inside the code for a post.
+
+use super::preview::Host;
+use crate::{
+    components::Shown,
+    views::{loaded_stage, use_known},
+};
+use quorate_figures::{
+    Shared,
+    embedding::Embedding,
+    illustration::{Form, Illustration, Options},
+    story, timeline,
+    view::{Results, View},
+};
+use quorate_model::results::Run;
+use yew::prelude::*;
+
+/// The results of a run, with the trials that the page shows.
+pub(super) fn results_of(run: &Shared<Run>, views: &[&'static View], shown: Option<&Shown>) -> Results {
+    let results = Results::for_views(run.clone(), views.iter().copied());
+    match shown.and_then(|shown| shown.trials.borrow().clone()) {
+        Some(trials) => results.with(Some(trials)),
+        None => results,
+    }
+}
+
+/// The options for a still of what is on the screen. `link` is printed on it.
+#[hook]
+pub(super) fn use_options(results: &Results, host: Host, link: String) -> Options {
+    let (scenario, known) = (results.run.scenario(), use_known());
+    let stage = loaded_stage().filter(|_| super::is_on_stage(scenario));
+    let usual = Options::in_form(
+        scenario,
+        stage.map_or_else(|| Form::without_stage(scenario), |it| Form::Stage(it.camera)),
+    );
+    // Setups stay side by side, and a story keeps its sentences, even if the text is narrower.
+    let width =
+        if usual.width > Options::WIDTH { usual.width.max(host.width.into()) } else { host.width.into() };
+    let lane = use_context::<Shared<Shown>>().and_then(|shown| shown.setup.get());
+    let main = lane.or_else(|| timeline::stories(results).map(|stories| stories.main));
+    let pins = known.zip(main).map(|(known, main)| story::pins(&known, main)).unwrap_or_default();
+    Options { width, theme: host.theme, link, lane, pins, ..usual }
+}
+
+/// The picture for a phone and for a column of text.
+#[derive(PartialEq)]
+pub(super) struct Drawings {
+    pub(super) headline: String,
+    documents: [(String, (f64, f64)); 2],
+}
+
+impl Drawings {
+    pub(super) fn new(view: &View, results: &Results, options: &Options) -> Option<Self> {
+        let draw = |width| Illustration::new(view, results, &Options { width, ..options.clone() });
+        let [phone, column] = Embedding::DRAWN_WIDTHS.map(draw);
+        let (phone, column) = (phone?, column?);
+        Some(Drawings {
+            documents: [&phone, &column].map(|it| (it.svg(), it.size)),
+            headline: column.headline,
+        })
+    }
+
+    pub(super) fn html(&self, embedding: &Embedding) -> String {
+        embedding.drawn(&self.headline, self.documents.clone())
+    }
+}

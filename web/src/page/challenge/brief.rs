@@ -1,0 +1,32 @@
+//! The task of a challenge: its goal, and how to make a move. In the playground it comes before the picture, for the eye and for a
+//! screen reader.
+
+use super::{ChallengeProps, card::design_in};
+use quorate_figures::challenge::{self, Challenge};
+use quorate_model::scenario::Scenario;
+use yew::prelude::*;
+
+#[component]
+pub(super) fn Brief(ChallengeProps { state, .. }: &ChallengeProps) -> Html {
+    let task = use_memo(state.scenario().clone(), |scenario| {
+        let challenge = Challenge::of(scenario)?;
+        let title = challenge.start.narration().title.as_deref().unwrap_or("Challenge");
+        Some(html! {
+            <section class="task brief" aria-label="Your task" aria-describedby="task-words" tabindex="-1">
+                <h2>{ title }</h2>
+                <div id="task-words">{ goal(&challenge, &design_in(&challenge, scenario).0) }</div>
+            </section>
+        })
+    });
+    (*task).clone().unwrap_or_default()
+}
+
+pub(super) fn goal(challenge: &Challenge, design: &Scenario) -> Html {
+    let (terms, how_to) = (&challenge.terms, challenge::how_to(challenge, design));
+    html! {
+        <>
+            <p class="goal"><b>{ if terms.allows_faults() { "Break it. " } else { "Defend it. " } }</b>{ &terms.goal }</p>
+            if !how_to.is_empty() { <p class="how-to">{ how_to }</p> }
+        </>
+    }
+}

@@ -1,0 +1,61 @@
+// The files that the playground needs for a view. The program only asks for each once the one before it has arrived, so pages that
+// know the view ask ahead.
+
+/** The release build sets this. Other builds have the program in one piece. */
+const HAS_PARTS = false;
+
+/** The views in each part, as in figures/src/catalog/views.rs. */
+const VIEWS = {
+  ring: ["ring"],
+  timeline: ["time"],
+  leaders: ["leaders", "merging"],
+  consensus: ["raft", "groups", "clocks"],
+  changes: ["commit"],
+  load: ["load", "ranges", "queries", "moving"],
+  quorums: ["quorum", "stale"],
+  racks: ["racks"],
+};
+const WITH_STAGE = ["time", "leaders", "raft"];
+
+/** What every address needs. index.html loads the same. */
+const FIRST = ["frame.css", "style.css", "presses.js", "early.js", "boot.js", "playground.js", "playground_bg.wasm"];
+
+/** @param {string[]} views */
+export const partsWith = (views) => Object.entries(VIEWS).filter(([, own]) => own.some((it) => views.includes(it))).map(([part]) => part);
+
+/** Only Chromium tells us. */
+export const savesData = () => Boolean(/** @type {any} */ (globalThis).navigator?.connection?.saveData);
+
+/**
+ * The URLs of the parts for some views. xtask/src/parts.rs names their folders.
+ * @param {string[]} views
+ * @param {boolean} mayBeOnStage
+ */
+function partsFor(views, mayBeOnStage) {
+  const own = partsWith(views), [staged] = partsWith(views.filter((it) => mayBeOnStage && WITH_STAGE.includes(it)));
+  const all = [...own.some((it) => it !== "ring") ? ["vocabulary"] : [], ...own, ...staged ? [`after-${staged}/stage`] : []];
+  return HAS_PARTS ? all.map((part) => `parts/${part}.wasm`) : [];
+}
+
+/** @param {string} file */
+const urlOf = (file) => String(new URL(file, import.meta.url));
+
+/**
+ * The URLs of the parts that an address is about to load, if it names its views.
+ * @param {string} address
+ */
+export function partsOfAddress(address) {
+  const fields = new URLSearchParams(address.replace(/^[#?]/, "")), picture = fields.get("picture");
+  // Without a picture, most runs open on the stage. Challenges don't.
+  const mayBeOnStage = picture ? picture === "stage" : !fields.has("challenge") && !savesData();
+  return partsFor(fields.get("show")?.split("_") ?? [], mayBeOnStage).map(urlOf);
+}
+
+/**
+ * The URLs of everything that the playground needs to draw these views.
+ * @param {string[]} views
+ */
+export function filesOfViews(views) {
+  const parts = HAS_PARTS ? ["parts/playground.wasm", ...views.flatMap((view) => partsFor([view], true))] : [];
+  return [...new Set([...FIRST, ...parts])].map(urlOf);
+}
