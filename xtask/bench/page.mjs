@@ -1,68 +1,106 @@
-// Compares the page with an earlier release, and a widget with Mermaid. Usage: node page.mjs SITE_FOLDER EARLIER_FOLDER CHROME
-// Prints one line per figure, with tabs between its name, its unit, the earlier value, ours, and the most that we want, if there is a goal.
-// The earlier value is NaN if that release lacks the feature.
+// Measures what people wait for in the page, and compares a widget with Mermaid. Usage: node page.mjs SITE_FOLDER CHROME [WORD…]
+// It rewrites the tables in docs/benchmarks.md. With words, it only prints the rows that have one. VERBOSE=1 lists the files of each wait.
+import { readFileSync, writeFileSync } from "node:fs";
+import { cpus } from "node:os";
+import { resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { chromium } from "playwright-core";
-import { download, firstDrag } from "./page/arrival.mjs";
 import { dragStep } from "./page/drag.mjs";
 import { stageFrame } from "./page/frame.mjs";
 import { median } from "./page/measure.mjs";
-import { serveCompressed } from "./page/server.mjs";
+import { Files, serve } from "./page/server.mjs";
+import { loopMs, tasks } from "./page/tasks.mjs";
+import { Visit } from "./page/visit.mjs";
+import { waits } from "./page/waits.mjs";
 import { EDITS, EXAMPLE, mermaidUpdate, widgetUpdate } from "./page/widget.mjs";
 
 const DRAGGED = ["quarter", "crash-modes", "read-flips", "slowest-of-three", "cassandra-racks", "kafka-racks"];
-
 /** Three servers with a monitor, and five with logs and elections. */
 const PLAYED = ["split-brain", "figure-8"];
+/** The goals, in loops. */
+const LONGEST_TASK = 10, MEAN_DRAG_STEP = 3.84;
+const SLOW_PHONE = { kbPerS: 200, tripS: 0.15, slowdown: 4 };
+const PHONE = { width: 390, height: 844 }, DESK = { width: 1280, height: 800 };
 
-const [folder, earlier, executablePath] = process.argv.slice(2);
-const sites = await Promise.all([earlier, folder].map(serveCompressed)), browser = await chromium.launch({ executablePath });
+const [folder, executablePath, ...words] = process.argv.slice(2);
+const quorate = await import(pathToFileURL(resolve(folder, "module/node.js")).href);
+const addressOf = (/** @type {string} */ text) => quorate.fromText(text).address;
+const files = new Files(folder), browser = await chromium.launch({ executablePath, args: ["--disable-gpu"] });
+const isChosen = (/** @type {string} */ name) => !words.length || words.some((word) => name.includes(word));
+const newContext = (/** @type {typeof DESK} */ viewport) => browser.newContext({ viewport, reducedMotion: "reduce" });
 
-/**
- * The median for the earlier site and for ours. They take turns, and each visit has an empty cache.
- * @param {number} rounds
- * @param {(page: import("playwright-core").Page, site: import("./page/server.mjs").Site) => Promise<number>} measure
- */
-async function both(rounds, measure) {
-  /** @type {number[][]} */
-  const values = [[], []];
-  for (let visit = 0; visit < 2 * rounds; visit += 1) {
-    const context = await browser.newContext({ viewport: { width: 1280, height: 800 }, reducedMotion: "reduce" });
-    values[visit % 2].push(await measure(await context.newPage(), sites[visit % 2]));
-    await context.close();
+/** @type {string[]} */
+const lines = [];
+function row(/** @type {string[]} */ ...cells) {
+  lines.push(`| ${cells.join(" | ")} |`);
+  console.log(lines.at(-1));
+}
+function table(/** @type {string[]} */ ...heads) {
+  lines.push("");
+  row(...heads);
+  row(...heads.map((_, at) => at && at < heads.length - 1 ? "--:" : "---"));
+}
+/** @type {(value: number, most: number | undefined, unit: string) => string} */
+const verdict = (value, most, unit) => most === undefined ? "" : `≤ ${Number(most.toFixed(2))} ${unit} ${value <= most ? "met" : "**missed**"}`;
+
+async function reportWaits() {
+  table("wait", "KB", "round trips", "slow phone", "goal");
+  for (const { name, wait, ...goal } of waits(files, addressOf).filter((it) => isChosen(it.name))) {
+    const { kb, trips, ms } = await Visit.during(files, await newContext(PHONE), wait);
+    const seconds = kb / SLOW_PHONE.kbPerS + trips * SLOW_PHONE.tripS + SLOW_PHONE.slowdown * ms / 1000;
+    row(name, kb.toFixed(0), String(trips), `${seconds.toFixed(1)} s`, verdict(kb, goal.kb, "KB") + verdict(trips, goal.trips, "trips"));
   }
-  return values.map(median);
 }
 
-/** @type {(name: string, unit: string, values: number[], goal?: number) => void} */
-const print = (name, unit, values, goal) => console.log([name, unit, ...values, goal ?? ""].join("\t"));
-
-for (const [example, mark, goal] of /** @type {const} */ ([["crash-modes", "crash", 880], ["quarter", "token", 400]])) {
-  print(`\`${example}\`: fetched before the first press`, "KB", await both(1, (page, site) => download(page, site, example)), goal);
-  const waits = await both(3, (page, site) => firstDrag(page, site, example, mark));
-  print(`\`${example}\`: first drag answered`, "s", waits, 0.8 * waits[0]);
+async function reportTasks() {
+  table("action", "processor time", "longest task", "goal");
+  for (const [place, actions] of Object.entries(tasks(files, addressOf)).filter(([it]) => isChosen(it))) {
+    await Visit.during(files, await newContext(DESK), async (visit) => {
+      for await (const [name, { ms, longestMs }] of actions(visit)) {
+        const loops = longestMs / await loopMs(visit);
+        row(`${place}: ${name}`, `${ms.toFixed(0)} ms`, `${loops.toFixed(1)} loops`, verdict(loops, LONGEST_TASK, "loops"));
+      }
+    });
+  }
 }
 
-const means = [1, 1];
-let crashStep = NaN;
-for (const example of DRAGGED) {
-  const steps = await both(1, (page, site) => dragStep(page, site, example));
-  print(`\`${example}\`: step of a drag`, "loops", steps);
-  if (example === "crash-modes") crashStep = steps[1];
-  steps.forEach((step, at) => (means[at] *= step ** (1 / DRAGGED.length)));
+async function reportDrawing() {
+  const site = await serve(files);
+  /** @param {(page: import("playwright-core").Page) => Promise<number>} measure */
+  const inNewPage = async (measure) => {
+    const context = await newContext(DESK);
+    return measure(await context.newPage()).finally(() => context.close());
+  };
+  table("drawing", "cost", "goal");
+  const steps = new Map();
+  for (const example of DRAGGED) {
+    steps.set(example, await inNewPage((page) => dragStep(page, site, example)));
+    row(`${example}: step of a drag`, `${steps.get(example).toFixed(2)} loops`, "");
+  }
+  const mean = [...steps.values()].reduce((product, step) => product * step) ** (1 / steps.size);
+  row("step of a drag, geometric mean", `${mean.toFixed(2)} loops`, verdict(mean, MEAN_DRAG_STEP, "loops"));
+  for (const example of PLAYED) {
+    const loops = await inNewPage((page) => stageFrame(page, site, example));
+    row(`${example}: frame of the stage`, `${loops.toFixed(2)} loops`, verdict(loops, steps.get("crash-modes") / 2, "loops"));
+  }
+  const diagrams = EDITS.map((edit) => quorate.mermaid(`${EXAMPLE}&${edit}`, { picture: "story" })), ratios = [];
+  for (let round = 0; round < 3; round += 1) {
+    ratios.push(await inNewPage((page) => mermaidUpdate(page, site, diagrams)) / await inNewPage((page) => widgetUpdate(page, site)));
+  }
+  row("update of a widget, against Mermaid", `${median(ratios).toFixed(2)}×`, median(ratios) < 1 ? "**we are slower**" : "");
+  site.close();
 }
-print("step of a drag, geometric mean", "loops", means, 0.75 * means[0]);
 
-for (const example of PLAYED) {
-  const page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
-  print(`\`${example}\`: frame of the stage`, "loops", [NaN, await stageFrame(page, sites[1], example)], crashStep / 2);
-  await page.close();
+function save() {
+  const manual = new URL("../../docs/benchmarks.md", import.meta.url);
+  const { mermaid } = JSON.parse(readFileSync(new URL("package.json", import.meta.url), "utf8")).devDependencies;
+  const machine = `${new Date().toISOString().slice(0, 10)}, ${cpus().length} cores of ${cpus()[0].model}, ${process.platform}`;
+  const text = [`*${machine}; Chromium ${browser.version()}, Mermaid ${mermaid}.*`, ...lines].join("\n");
+  writeFileSync(manual, readFileSync(manual, "utf8").replace(/(?<=<!-- measured: page -->\n)[^]*(?=\n<!-- end of measured: page)/, () => text));
 }
 
-const { mermaid } = await import(pathToFileURL(`${folder}/module/node.js`).href);
-const diagrams = EDITS.map((edit) => mermaid(`${EXAMPLE}&${edit}`, { picture: "story" }));
-const [peer] = await both(3, (page, site) => mermaidUpdate(page, site, diagrams));
-print("update of a widget, against Mermaid", "×", (await both(3, widgetUpdate)).map((time) => time / peer), 1);
-
+await reportWaits();
+await reportTasks();
+if (isChosen("drawing")) await reportDrawing();
+if (!words.length) save();
 await browser.close();
-sites.forEach((site) => site.close());

@@ -26,17 +26,22 @@ export async function until(page, expression) {
 export const settled = (page) => until(page, "!!document.querySelector('.stage svg') && !document.querySelector('[aria-busy=true], .working')");
 
 /**
+ * The main thread's processor time so far, in ms.
+ * @param {import("playwright-core").CDPSession} session
+ */
+export const threadTime = async (session) => 1000 * ((await session.send("Performance.getMetrics")).metrics.find((it) => it.name === "ThreadTime")?.value ?? NaN);
+
+/**
  * Returns a function that gives the main thread's processor time for some work, in ms: script, style, layout and paint.
  * @param {Page} page
  */
 export async function stopwatch(page) {
   const session = await page.context().newCDPSession(page);
   await session.send("Performance.enable");
-  const now = async () => 1000 * ((await session.send("Performance.getMetrics")).metrics.find((it) => it.name === "ThreadTime")?.value ?? NaN);
   return async (/** @type {() => Promise<unknown>} */ work) => {
-    const before = await now();
+    const before = await threadTime(session);
     await work();
-    return await now() - before;
+    return await threadTime(session) - before;
   };
 }
 

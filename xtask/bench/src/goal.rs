@@ -24,7 +24,6 @@ impl fmt::Display for Goal {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         match *self {
             Goal::Times(times) => write!(out, "≥ {}×", (times * 100.0).round() / 100.0),
-            Goal::Within(nanoseconds) if nanoseconds < 1e6 => write!(out, "≤ {nanoseconds} ns"),
             Goal::Within(nanoseconds) => write!(out, "≤ {} ms", nanoseconds / 1e6),
         }
     }

@@ -1,5 +1,5 @@
 //! Compares Quorate with other software: hash rings, placement, simulators, staleness trials and linearizability checkers.
-//! `cargo xtask bench` starts this program.
+//! `cargo xtask bench` starts this program. The page has a script of its own, `page.mjs`.
 //!
 //! ```text
 //! native ─┐                                        ┌→ the terminal: all figures
@@ -10,6 +10,7 @@
 //! Absolute times are never tested, because only ratios within one run are meaningful. [`rounds`] alternates between the
 //! implementations, so that background load affects them all equally.
 
+mod browser;
 mod case;
 mod causes;
 mod figure;
@@ -18,7 +19,6 @@ mod growth;
 mod linear;
 mod native;
 mod node;
-mod page;
 mod racks;
 mod report;
 mod rounds;
@@ -42,8 +42,7 @@ struct Bench {
     versions: fn() -> Outcome<String>,
 }
 
-const BENCHES: [Bench; 8] = [
-    Bench { name: "page", parts: &[("page-chromium", page::report)], versions: versions::page },
+const BENCHES: [Bench; 7] = [
     Bench {
         name: "ring",
         parts: &[("ring-native", native::report), ("ring-node", node::ring)],
@@ -119,5 +118,5 @@ fn unknown(name: &str) -> Failure {
     let (benches, parts) =
         (names(|bench| vec![bench.name]), names(|bench| bench.parts.iter().map(|(part, _)| *part).collect()));
     Failure::new(format!("no benchmark is called {name}"))
-        .or_next(format!("name none, or some of {benches}; or parts, which are only printed: {parts}"))
+        .or_next(format!("name none, or some of page, {benches}; or parts, which are only printed: {parts}"))
 }

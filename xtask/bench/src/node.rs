@@ -1,9 +1,9 @@
 //! Benchmarks our JavaScript module against npm packages and plain JavaScript in Node.js. `ring.mjs` and `racks.mjs` take the
 //! measurements, and this file parses their output.
 
-use xtask::failure::{Failure, Outcome, read, write};
+use xtask::failure::{Failure, Outcome};
 use xtask::run::Run;
-use xtask::{dist, root};
+use xtask::{bench, dist, root};
 
 use crate::case::{Case, Samples};
 use crate::figure::Figure;
@@ -21,26 +21,9 @@ pub(crate) fn racks() -> Outcome<String> {
 
 /// Runs a script and reports its measurements.
 pub(crate) fn table(script: &str) -> Outcome<String> {
-    packages()?;
+    bench::peers()?;
     let printed = Run::new("node", [folder().join(script), dist()]).output()?;
     Ok(report::publish(&Figure::of_cases(goal::NODE, &cases(&printed)?)))
-}
-
-/// Installs the npm packages for the benchmarks, but only if package-lock.json has changed.
-pub(crate) fn packages() -> Outcome {
-    let lock = read(&folder().join("package-lock.json"))?;
-    let mark = folder().join("node_modules/.installed-lock");
-    if read(&mark).is_ok_and(|installed| installed == lock) {
-        return Ok(());
-    }
-    println!("npm ci, for the packages that we compare with (a few seconds, once)");
-    Run::new("npm", ["ci", "--ignore-scripts", "--no-audit", "--no-fund", "--loglevel=error", "--prefix"])
-        .args([folder()])
-        .go()
-        .map_err(|failure| {
-            failure.or_next("check the network and npm's registry, then run the same command again")
-        })?;
-    write(&mark, lock)
 }
 
 fn folder() -> std::path::PathBuf {

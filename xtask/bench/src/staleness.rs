@@ -3,8 +3,8 @@
 use quorate_tests::webdriver::{self, Page};
 use xtask::failure::Outcome;
 
+use crate::browser::no_browser;
 use crate::figure::Figure;
-use crate::page::no_browser;
 use crate::{goal, node, report};
 
 const PLAIN: &str = include_str!("../plain_staleness.mjs");

@@ -9,7 +9,7 @@ use xtask::{
     run::Run,
 };
 
-use crate::page::{browser, no_browser};
+use crate::browser::{browser, no_browser};
 
 pub(crate) fn ring() -> Outcome<String> {
     with_peers(
@@ -36,11 +36,6 @@ pub(crate) fn machine_only() -> Outcome<String> {
 
 pub(crate) fn with_browser() -> Outcome<String> {
     paragraph(vec![chromium()?])
-}
-
-pub(crate) fn page() -> Outcome<String> {
-    let npm = read(&root().join("xtask/bench/package-lock.json"))?;
-    paragraph(vec![chromium()?, format!("Mermaid {}", locked_by_npm(&npm, "mermaid").unwrap_or("?"))])
 }
 
 fn chromium() -> Outcome<String> {

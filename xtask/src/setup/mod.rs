@@ -7,10 +7,11 @@ mod python;
 mod rust;
 
 pub(crate) use ecosystem::ecosystem;
+pub(crate) use npm::packages as npm_packages;
 pub(crate) use python::linters;
 
 use crate::failure::Outcome;
-use crate::tools;
+use crate::{root, tools};
 
 /// A task to install tools for. Each needs the pinned Rust toolchain.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -37,7 +38,7 @@ pub fn run_for_all(tasks: &[For]) -> Outcome {
     let lints = tasks.contains(&For::Linting);
     if builds {
         npm::node()?;
-        npm::packages()?;
+        npm_packages(&root(), &[])?;
     }
     if tasks.contains(&For::Browsing) {
         browser::chrome_and_driver()?;

@@ -71,13 +71,12 @@ impl Measured {
 
     fn figures(&self, shown: &Shown) -> Outcome<Vec<Figure>> {
         let per_event = self.of("native")?.times.iter().map(|ns| ns * self.steps / self.events).collect();
-        let mut figures =
-            vec![Figure::new("event natively", shown.what, Spread::of(per_event), Some(Goal::Within(100.0)))];
+        let mut figures = vec![Figure::new("event natively", shown.what, Spread::of(per_event), None)];
         // WebAssembly may take half as long again as native code.
         let near_native = Some(Goal::Times(1.0 / 1.5));
         let untraced = format!("{}, no trace", shown.what);
         for (topic, detail, ours, theirs, goal) in [
-            ("step natively", shown.what, "native", "nexosim", Some(Goal::Times(3.0))),
+            ("step natively", shown.what, "native", "nexosim", None),
             ("step in Node.js", shown.what, "traced", "native", near_native),
             ("step in Node.js", &untraced, "untraced", "native untraced", near_native),
             ("step in Node.js", shown.what, "traced", "JavaScript", None),

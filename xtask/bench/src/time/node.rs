@@ -17,7 +17,7 @@ pub(super) struct Rounds {
 
 /// Compiles the simulation to WebAssembly in the same way as the JavaScript module, and returns the output folder.
 pub(super) fn build() -> Outcome<PathBuf> {
-    crate::node::packages()?;
+    xtask::bench::peers()?;
     // Generic functions are compiled in the crate that calls them, so this crate must be optimized for speed, like the core.
     Run::cargo("build --package quorate-bench-wasm --target wasm32-unknown-unknown --release")
         .args(["--config", "profile.release.package.quorate-bench-wasm.opt-level=3"])
