@@ -1,10 +1,10 @@
-// A plugin for markdown-it and VitePress that turns fenced `quorate` blocks into figures, each with its finished picture.
+// A plugin for markdown-it, VitePress and Eleventy that turns fenced `quorate` blocks into figures, each with its finished picture.
 // See docs/embedding.md.
 import { readAttributes } from "./plugins/attributes.mjs";
 import { figureOf, scriptOf } from "./plugins/figure.mjs";
 
 /** The parts of markdown-it that this uses. @typedef {{ type: string, info: string, content: string, map: number[] | null, attrs: [string, string][] | null }} Token */
-/** VitePress names the file in `relativePath`. @typedef {{ tokens: Token[], env?: { relativePath?: string } }} State */
+/** VitePress and Eleventy name the file. @typedef {{ tokens: Token[], env?: { relativePath?: string, page?: { inputPath?: string } } }} State */
 /** @typedef {{ core: { ruler: { push(name: string, rule: (state: State) => void): void } }, utils: { escapeHtml(text: string): string } }} MarkdownIt */
 
 /**
@@ -21,7 +21,7 @@ export default function markdownItQuorate(md, options = {}) {
 
   // The block stops being a fence before anything renders it, so no theme puts its box for code around it.
   md.core.ruler.push("quorate", ({ tokens, env }) => {
-    const isVue = env?.relativePath !== undefined, file = env?.relativePath ?? "Markdown";
+    const isVue = env?.relativePath !== undefined, file = env?.relativePath ?? env?.page?.inputPath ?? "Markdown";
     /** @type {import("./plugins/figure.mjs").Reporter} */
     const reporter = {
       fail(reason, { line, column }) {

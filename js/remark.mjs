@@ -14,9 +14,10 @@ import { figureOf, scriptOf } from "./plugins/figure.mjs";
  * @property {{ start: { line: number } }} [position]
  * @property {object} [data]
  */
-/** @typedef {{ attachers?: [{ name: string }, ({ sanitize?: unknown } | false)?][] }} Processor */
+/** What a sanitizer lets through. @typedef {{ tagNames?: string[] | null, attributes?: Record<string, unknown[]> | null, protocols?: Record<string, string[] | null> | null }} Schema */
+/** @typedef {{ attachers?: [{ name: string }, ({ sanitize?: boolean | Schema | null } | false)?][] }} Processor */
 
-const SANITIZED = "remark-html would remove this figure, so it stays a block of code. Give remark-html the option { sanitize: false }.";
+const SANITIZED = "remark-html would remove this figure or its picture, so it stays a block of code. Give remark-html the option { sanitize: false }.";
 
 /**
  * @param {import("./plugins/figure.mjs").Element} element
@@ -25,11 +26,20 @@ const SANITIZED = "remark-html would remove this figure, so it stays a block of 
 const nodeOf = ({ tagName, properties, children }) => ({ type: "quorate", data: { hName: tagName, hProperties: properties, hChildren: children } });
 
 /**
- * True if remark-html follows with its default, which allows only the HTML that GitHub allows.
+ * True if a figure survives. Whatever a schema leaves out follows GitHub's rules, which allow neither our element nor its picture.
+ * @param {Schema} schema
+ */
+const keepsFigures = ({ tagNames, attributes, protocols }) =>
+  tagNames?.includes("quorate-sim") && attributes?.["quorate-sim"]?.includes("scenario") && protocols && (!protocols.src?.length || protocols.src.includes("data"));
+
+/**
+ * True if remark-html follows, and would remove a figure or its picture.
  * @param {Processor | void} processor
  */
-const isSanitized = (processor) =>
-  processor?.attachers?.some(([plugin, options]) => plugin.name === "remarkHtml" && options !== false && (options?.sanitize ?? true) === true);
+const isSanitized = (processor) => processor?.attachers?.some(([plugin, options]) => {
+  const sanitize = plugin.name === "remarkHtml" && options !== false && (options?.sanitize ?? true);
+  return sanitize === true || sanitize && !keepsFigures(sanitize);
+});
 
 /**
  * @this {Processor | void}

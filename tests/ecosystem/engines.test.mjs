@@ -5,6 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
 import { browser, inside, says } from "./browser.mjs";
+import { tour } from "./tour.mjs";
 import { ROOT, serve } from "./project.mjs";
 
 const site = await serve(join(ROOT, "dist")), folder = mkdtempSync(join(tmpdir(), "quorate-")), blog = await serve(folder);
@@ -58,3 +59,7 @@ for (const engine of ["firefox", "webkit"]) {
     });
   });
 }
+
+test("a reader's tour of the site in WebKit", async (t) => {
+  for (const [name, step] of Object.entries(tour(await browser(t, "webkit"), site))) await t.test(name, step);
+});

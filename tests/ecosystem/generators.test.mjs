@@ -18,7 +18,7 @@ test("Hugo: the lesson hash-mod-n works as a post without a script of its own", 
   const page = await browser(t), value = (name) => `document.querySelector("[name='${name}']").textContent`;
   await page.go(`${url}hash-mod-n/`);
   const lesson = readFileSync(join(ROOT, "dist/learn/hash-mod-n/index.html"), "utf8");
-  const headlines = [...lesson.matchAll(/<figcaption><p role="status">([^<]+)/g)].map(([, headline]) => headline);
+  const headlines = [...lesson.matchAll(/<figcaption><p>([^<]+)/g)].map(([, headline]) => headline);
   assert.equal(headlines.length, 6);
   for (const [at, id] of ["key", "join", "why", "grow", "kafka", "redis"].entries()) {
     await says(page, `#${id}`, new RegExp(headlines[at]));

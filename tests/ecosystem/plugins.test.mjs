@@ -1,11 +1,11 @@
 // The plugins in real site generators, each in a fresh project with the packed package.
 import assert from "node:assert/strict";
-import { spawn } from "node:child_process";
-import { writeFileSync } from "node:fs";
+import { spawn, spawnSync } from "node:child_process";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { browser, freePort, inside, says, until } from "./browser.mjs";
-import { project, serve } from "./project.mjs";
+import { ROOT, project, serve } from "./project.mjs";
 
 process.env.ASTRO_TELEMETRY_DISABLED = "1";
 const astro = project("astro"), vitepress = project("vitepress");
@@ -50,6 +50,24 @@ test("VitePress: the development server needs no configuration", async (t) => {
   await read(t, await develop(t, vitepress, "vitepress"));
 });
 
+test("Eleventy: a built post is read without WebAssembly, our files are only copied, and a warning names its file", async (t) => {
+  const { cwd, bin } = project("eleventy"), text = (file) => readFileSync(join(cwd, file), "utf8");
+  bin("quorate", "copy", "quorate");
+  writeFileSync(join(cwd, "wrong.md"), "```quorate {lodaing=eager}\nexample: quarter\n```\n");
+  const { status, stderr } = spawnSync(join(cwd, "node_modules/.bin/eleventy"), ["--quiet"], { cwd, encoding: "utf8" });
+  assert.equal(status, 0, stderr);
+  assert.match(stderr, /wrong\.md:1: warning/);
+  assert.equal(text("_site/quorate/embed/index.html"), text("quorate/embed/index.html"));
+  await read(t, await serve(join(cwd, "_site")));
+});
+
+test("the guide has the configurations that these tests use", () => {
+  const words = (text) => text.replace(/\s+/g, " ").trim(), guide = words(readFileSync(join(ROOT, "docs/embedding.md"), "utf8"));
+  for (const file of ["astro/astro.config.mjs", "eleventy/eleventy.config.mjs"]) {
+    assert.ok(guide.includes(words(readFileSync(join(ROOT, "tests/ecosystem", file), "utf8").replace('base: "/blog", ', ""))), file);
+  }
+});
+
 /** Runs a script that has a post in `text`, and returns what it prints. */
 function printed(script) {
   const text = "> ```quorate #a label='A <b>'\n> example: quarter\n> ```\n\n```js\n1\n```";
@@ -68,5 +86,7 @@ test("remark-html: processSync works, and a figure that would be removed stays a
   const html = (options) => printed(`import { remark } from "remark"; import html from "remark-html"; import quorate from "quorate/remark";
     console.log(String(remark().use(quorate).use(html, ${JSON.stringify(options)}).processSync(text)));`);
   assert.match(html({ sanitize: false }), /^<blockquote>\s*<quorate-sim id="a".*><img src="data:image\/svg/);
-  assert.match(html({}), /^Markdown:1: warning: .*sanitize: false[^]*<code class="language-quorate">example: quarter/);
+  const own = { tagNames: ["quorate-sim", "img", "pre", "code"], attributes: { "quorate-sim": ["scenario"], img: ["src"] } };
+  for (const options of [{}, { sanitize: {} }, { sanitize: own }]) assert.match(html(options), /^Markdown:1: warning: .*sanitize: false[^]*>example: quarter/);
+  assert.match(html({ sanitize: { ...own, protocols: { src: ["https", "data"] } } }), /^\s*<quorate-sim scenario=.*><img src="data:image\/svg/);
 });

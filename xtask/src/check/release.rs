@@ -43,10 +43,10 @@ pub(super) const STEPS: &[Step] = &[
     },
 ];
 
-/// A full run skips this, because it needs two more browsers and the site generators.
+/// A full run skips this, because it needs two more browsers, a screen reader and the site generators.
 pub(super) const ECOSYSTEM: Step = Step {
     name: "ecosystem",
-    claim: "Firefox, WebKit, Astro, VitePress, Hugo, MkDocs, reveal.js, Trunk and the workflow",
+    claim: "Firefox, WebKit, Orca, Astro, Eleventy, VitePress, Hugo, MkDocs, reveal.js, Trunk and the workflow",
     next: FIX,
     needs: For::Browsing,
     work: ecosystem,
@@ -134,8 +134,8 @@ pub(super) fn node_tests(except: &[&str]) -> Outcome<Run> {
 fn ecosystem() -> Outcome {
     let path = setup::ecosystem()?;
     release()?;
-    let tests =
-        ["generators", "plugins", "engines", "trunk"].map(|name| format!("tests/ecosystem/{name}.test.mjs"));
+    let tests = ["generators", "plugins", "engines", "reader", "trunk"]
+        .map(|name| format!("tests/ecosystem/{name}.test.mjs"));
     Run::new("node", ["--test", "--test-concurrency=1"]).args(tests).env("PATH", &path).go()
 }
 

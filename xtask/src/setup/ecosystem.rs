@@ -1,4 +1,4 @@
-//! Installs the browsers, site generators, linter and Trunk that `cargo xtask test ecosystem` needs.
+//! Installs the browsers, the screen reader, site generators, linter and Trunk that `cargo xtask test ecosystem` needs.
 
 use std::env;
 use std::ffi::OsString;
@@ -10,32 +10,42 @@ use crate::failure::{Failure, Outcome};
 use crate::run::Run;
 use crate::tools;
 
-/// Each program, and its package in Debian.
-const FROM_DEBIAN: [(&str, &str); 6] = [
+/// Each program, and its packages in Debian.
+const FROM_DEBIAN: [(&str, &str); 10] = [
     ("firefox", "firefox-esr"),
     ("WebKitWebDriver", "webkit2gtk-driver"),
     ("xvfb-run", "xvfb"),
     ("xauth", "xauth"),
+    ("orca", "orca at-spi2-core"),
+    ("dbus-launch", "dbus dbus-x11"),
+    ("openbox", "openbox"),
+    ("xdotool", "xdotool"),
     ("hugo", "hugo"),
     ("mkdocs", "mkdocs"),
 ];
 /// Debian doesn't have these.
 const FROM_CONDA_FORGE: [&str; 3] = ["geckodriver", "actionlint", "trunk"];
+/// Astro needs a newer Node.js than we do. If ours is older than this one, it comes from conda-forge too.
+const NODE: u32 = 24;
 
 /// Installs what is missing, and returns a `PATH` that has everything.
 pub(crate) fn ecosystem() -> Outcome<OsString> {
     let own = target().join("ecosystem");
-    let folders: Vec<PathBuf> = env::split_paths(&tools::path()).chain([own.join("bin")]).collect();
+    let folders: Vec<PathBuf> =
+        [own.join("bin")].into_iter().chain(env::split_paths(&tools::path())).collect();
     let lacks = |program: &str| !folders.iter().any(|folder| folder.join(program).is_file());
     let packages: Vec<&str> =
         FROM_DEBIAN.iter().filter(|(program, _)| lacks(program)).map(|(_, package)| *package).collect();
     if !packages.is_empty() && can_install() {
         apt(&format!("apt-get install -y --no-install-recommends {}", packages.join(" ")))?;
     }
-    if FROM_CONDA_FORGE.into_iter().any(lacks) && !lacks("micromamba") {
+    let is_node_old = super::npm::node_version() < Some(NODE);
+    let lacks_node = is_node_old && !own.join("bin/node").is_file();
+    if (lacks_node || FROM_CONDA_FORGE.into_iter().any(lacks)) && !lacks("micromamba") {
         Run::new("micromamba", ["create", "-q", "-y", "-c", "conda-forge", "-p"])
             .args([&own])
             .args(FROM_CONDA_FORGE)
+            .args(is_node_old.then(|| format!("nodejs={NODE}")))
             .go()?;
     }
     let missing: Vec<&str> = FROM_DEBIAN

@@ -1,0 +1,71 @@
+// A student who can't see the screen uses the site with Orca. The tests only press keys, and only know what Orca says.
+import assert from "node:assert/strict";
+import { join } from "node:path";
+import { test } from "node:test";
+import { orca } from "./orca.mjs";
+import { ROOT, serve } from "./project.mjs";
+
+const site = await serve(join(ROOT, "dist")), STARTED = "#app:not([aria-busy]) .stage svg";
+
+/** Opens a challenge, and returns its task. */
+async function task({ open, pressUntil }, id) {
+  assert.doesNotMatch(await open(`${site}challenges/${id}/`, "#app:not([aria-busy]) .brief"), /Not met/);
+  await pressUntil("ctrl+Home", /Skip to the task/, 1);
+  return pressUntil("Return", /Your task/, 1);
+}
+
+test("lesson 1 opens in silence, and all its steps can be done", async (t) => {
+  const { open, pressUntil } = await orca(t);
+  assert.doesNotMatch(await open(`${site}learn/single-server/`, "html.listening"), /Ann|server is off/);
+  await pressUntil("2", /Save an order/, 1);
+  assert.match(await pressUntil("g", /image/, 1), /2\sms: Ann writes order=tea/);
+  await pressUntil("2", /Cut the power/, 1);
+  assert.match(await pressUntil("Down", /image/, 12), /The server is off, and Ann gets no answer.*20\sms: Server loses power/);
+  await pressUntil("Down", /slider 20\sms/, 2);
+  // As on every slider that Orca's own cursor has reached.
+  await pressUntil("Insert+a", /Focus mode/, 1);
+  assert.match(await pressUntil("Right", /Orders that got an “ok”/, 2), /\d\sms/);
+  await pressUntil("Tab", /Your guess.*Tea/, 4);
+  await pressUntil("space", /Correct! She finds Tea/, 1);
+  await pressUntil("Tab", /push button/, 6);
+  await pressUntil("Return", /Ann ordered only once/, 1);
+});
+
+test("a story is read row by row, and its crash can be moved", async (t) => {
+  const { open, pressUntil } = await orca(t);
+  await open(`${site}play/#v=1&s=crash-modes&modes=1&picture=story`, STARTED);
+  await pressUntil("1", /lost an acknowledged write/, 1);
+  assert.match(await pressUntil("Tab", /crashes.*slider \d+\sms/, 12), /writes x=1.*writes x=2.*writes x=3/);
+  await pressUntil("Down", /\d\sms/, 1);
+});
+
+test("the stage names its servers, says what a press has done, and has its story as a list", async (t) => {
+  const { open, pressUntil, hear } = await orca(t);
+  await open(`${site}play/#v=1&s=split-brain&modes=1`, "#app:not([aria-busy]) .on-stage");
+  await pressUntil("1", /heading level 1/, 1);
+  await pressUntil("Tab", /Crash/, 12);
+  await pressUntil("Return", /^/, 1);
+  await hear(/n1.*down|n1 crashes/);
+  await pressUntil("Tab", /writes x.*\d\sms|\d\sms.*writes x/, 24);
+});
+
+test("the racks are a table", async (t) => {
+  const { open, pressUntil } = await orca(t);
+  await open(`${site}play/#v=1&s=cassandra-racks&show=racks&place=walk&down=r2&down0=none`, STARTED);
+  await pressUntil("t", /the worst first/, 1);
+  assert.match(await pressUntil("Down", /\(down\)/, 2), /Token range \d+.* in r2 .*offline/);
+});
+
+test("the first challenge is solved by its instructions", async (t) => {
+  const reader = await orca(t);
+  assert.match(await task(reader, "make-room"), /Drag D so that.*arrow keys/);
+  await reader.pressUntil("Tab", /Token of D.*slider 135°/, 8);
+  assert.match(await reader.pressUntil("shift+Right", /Solved/, 14), /145°.*Now: \d+/);
+});
+
+test("the second challenge is solved by its instructions", async (t) => {
+  const reader = await orca(t);
+  assert.match(await task(reader, "ok-and-gone"), /Ann has her ok.*arrow keys/);
+  await reader.pressUntil("Tab", /A crashes.*slider 100\sms/, 10);
+  await reader.pressUntil("Up", /Solved/, 40);
+});
