@@ -1,6 +1,4 @@
 // Starts the page. If the wasm instance panics, starts a new one with the last scenario that worked.
-import { partsOfAddress } from "./needs.js";
-
 const root = document.getElementById("app");
 const address = () => (location.hash.length > 1 ? location.hash : location.search);
 let module, generation = 0, good = null, losses = 0;
@@ -137,12 +135,10 @@ function tell(text, what, lost, reload) {
   document.body.prepend(note);
 }
 
-// A page that is drawn for its address has these links in its HTML.
+// A page that is drawn for its address names its parts in its HTML. For other addresses, they all start to download now.
 if (document.documentElement.classList.contains("other")) {
   const known = [...document.querySelectorAll("link[rel=preload]")].map((link) => link.href);
-  for (const href of partsOfAddress(address()).filter((url) => !known.includes(url))) {
-    document.head.append(Object.assign(document.createElement("link"), { rel: "preload", as: "fetch", crossOrigin: "", href }));
-  }
+  load("needs").then((needs) => needs?.preload(address(), known));
 }
 
 // An example's own page turns into the playground. Its links are relative, so they are fixed before the URL changes.

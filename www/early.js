@@ -21,10 +21,9 @@ function showSent(field) {
 }
 
 // The field leaves the address, so that it isn't passed on with the reader's own changes.
-const sent = /&sent=[^&]*/.exec(location.hash)?.[0];
-if (sent) {
-  history.replaceState(history.state, "", location.hash.replace(sent, ""));
-  document.addEventListener("readystatechange", () => showSent(sent), { once: true });
+for (const field of location.hash.match(/&sent=[^&]*/) ?? []) {
+  history.replaceState(history.state, "", location.hash.replace(field, ""));
+  document.addEventListener("readystatechange", () => showSent(field), { once: true });
 }
 
 // `present` can be anywhere in a link. The program finds it in the query, and the scenario in the fragment.

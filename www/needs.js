@@ -18,7 +18,7 @@ const VIEWS = {
 const WITH_STAGE = ["time", "leaders", "raft"];
 
 /** What every address needs. index.html loads the same. */
-const FIRST = ["frame.css", "style.css", "presses.js", "early.js", "boot.js", "playground.js", "playground_bg.wasm"];
+const FIRST = ["playground.css", "presses.js", "early.js", "boot.js", "playground.js", "playground_bg.wasm"];
 
 /** @param {string[]} views */
 export const partsWith = (views) => Object.entries(VIEWS).filter(([, own]) => own.some((it) => views.includes(it))).map(([part]) => part);
@@ -41,14 +41,18 @@ function partsFor(views, mayBeOnStage) {
 const urlOf = (file) => String(new URL(file, import.meta.url));
 
 /**
- * The URLs of the parts that an address is about to load, if it names its views.
+ * Starts to download the parts that an address is about to load, if it names its views.
  * @param {string} address
+ * @param {string[]} known The URLs that the page has asked for already.
  */
-export function partsOfAddress(address) {
+export function preload(address, known) {
   const fields = new URLSearchParams(address.replace(/^[#?]/, "")), picture = fields.get("picture");
   // Without a picture, most runs open on the stage. Challenges don't.
   const mayBeOnStage = picture ? picture === "stage" : !fields.has("challenge") && !savesData();
-  return partsFor(fields.get("show")?.split("_") ?? [], mayBeOnStage).map(urlOf);
+  const urls = partsFor(fields.get("show")?.split("_") ?? [], mayBeOnStage).map(urlOf);
+  for (const href of urls.filter((url) => !known.includes(url))) {
+    document.head.append(Object.assign(document.createElement("link"), { rel: "preload", as: "fetch", crossOrigin: "", href }));
+  }
 }
 
 /**

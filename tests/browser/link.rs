@@ -10,11 +10,13 @@ use crate::reader::{Reader, edited, link};
 /// Selectors for every part of the page that depends on the address.
 const SHOWN: [&str; 7] = [".headline", ".ring", ".walk", ".bars", ".shares", ".why", ".sentence"];
 
-/// The markup of the elements that match some selectors. Attributes are sorted, because their order has no meaning.
+/// The markup of the elements that match some selectors. Attributes are sorted, because their order has no meaning. A
+/// live region is left out, because it tells what the reader has just changed.
 pub(crate) fn shown(reader: &Reader, selectors: &[&str]) -> Outcome<Value> {
     reader.js(&format!(
         "return {}.map(selector => {{ \
            const copy = document.querySelector(selector)?.cloneNode(true); \
+           copy?.querySelector('[role=status]')?.remove(); \
            for (const one of copy ? [copy, ...copy.querySelectorAll('*')] : []) {{ \
              const said = [...one.attributes].map(({{ name, value }}) => [name, value]).sort(); \
              for (const [name] of said) one.removeAttribute(name); \

@@ -1,4 +1,4 @@
-//! Small screens, fingers, paper and an old Safari. Chromium stands in for them.
+//! Small screens, fingers, paper and an old Safari. All are simulated in Chromium.
 
 use quorate_tests::webdriver::{Outcome, Theme, site};
 use serde_json::json;

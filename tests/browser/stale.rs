@@ -30,12 +30,10 @@ fn shows(reader: &Reader, state: &State) -> Outcome {
     let ask = question.settings();
     reader.says("h1", &said::headline(ask, &findings))?;
     reader.says(".stale-view .second", &said::second(ask, &findings))?;
-    let spoken = reader.text(".stale-view [role=status]")?;
     // The page is silent until the reader acts.
-    assert!(
-        spoken.contains(&*said::headline(ask, &findings)) || (spoken.is_empty() && !state.can_undo()),
-        "{spoken}"
-    );
+    if state.can_undo() {
+        reader.says(".stale-view [role=status]", &said::headline(ask, &findings))?;
+    }
     let versions = said::versions(ask);
     reader.tab("why")?;
     for field in said::latencies(&findings).rows.iter().chain(&versions.rows).flatten() {

@@ -12,8 +12,7 @@ use crate::{
 const KAFKA: &str = "v=1&s=blank&sys=kafka.4-1&set=acks.1&nodes=5&model=5&timeout=30s\
     &do=1s.put.x.17_4s.cut.leader.others_5s.put.x.18_6s.kill.leader_50s.get.x&until=60s&show=time&picture=story";
 const CUT: &str = "event-0-1";
-const ROWS: &str =
-    "[...document.querySelectorAll('.told [role=listitem] > :first-child')].map(it => it.ariaLabel)";
+const ROWS: &str = "[...document.querySelectorAll('.told [role=listitem] > :first-child')].map(it => (it.ariaValueText ? `${it.ariaValueText}: ` : '') + it.ariaLabel)";
 
 fn rows(reader: &Reader) -> Outcome<String> {
     Ok(reader

@@ -1,6 +1,7 @@
-//! What readers see before any WebAssembly has arrived, and what pages fetch ahead. `cargo xtask bench page` counts the bytes.
+//! Pages show something before any WebAssembly has arrived, and fetch files ahead. `cargo xtask bench page` counts the bytes.
 
-use quorate_model::scenario::Text;
+use quorate_figures::{catalog, explain};
+use quorate_model::scenario::{Text, parse};
 use quorate_notation::notation::from_text;
 use quorate_tests::webdriver::{Outcome, site};
 use serde_json::json;
@@ -136,15 +137,12 @@ fn a_link_asks_at_once_for_exactly_the_parts_that_its_view_loads() -> Outcome {
     let note = "{ const get = fetch; window.asked = []; fetch = (url, ...rest) => (asked.push(String(url)), get(url, ...rest)); }";
     let parts = "const only = (urls) => urls.filter(it => /parts\\/(?!playground|.*causes)/.test(it)).sort();
         return [only([...document.querySelectorAll('link[rel=preload]')].map(it => it.href)), only(asked)]";
-    let others = [
-        "repl=raft&show=raft",
-        "repl=multi&show=leaders",
-        "show=racks",
-        "show=load",
-        "show=commit",
-        "show=quorum",
-    ];
-    for fragment in others.map(|fields| format!("v=1&s=blank&{fields}")).into_iter().chain([address(KAFKA)]) {
+    for entry in catalog::ENTRIES {
+        let example = parse(entry.example).scenario;
+        let fields = entry.example.split('&').filter(|field| !field.starts_with("show="));
+        let picture = if explain::has_story(entry.pane) { "&picture=stage" } else { "" };
+        let fragment =
+            format!("{}&show={}{picture}", fields.collect::<Vec<_>>().join("&"), example.setting("show"));
         let reader = Reader::blank()?;
         reader.cdp("Page.addScriptToEvaluateOnNewDocument", &json!({ "source": note }))?;
         reader.follow(&fragment)?;

@@ -7,14 +7,16 @@ import { ROOT, serve } from "./project.mjs";
 
 const site = await serve(join(ROOT, "dist")), STARTED = "#app:not([aria-busy]) .stage svg";
 
-/** Opens a challenge, and returns its task. */
-async function task({ open, pressUntil }, id) {
+/** Opens a challenge, hears its task, and goes to its handle. */
+async function begin({ open, pressUntil }, id, task, handle) {
   assert.doesNotMatch(await open(`${site}challenges/${id}/`, "#app:not([aria-busy]) .brief"), /Not met/);
   await pressUntil("ctrl+Home", /Skip to the task/, 1);
-  return pressUntil("Return", /Your task/, 1);
+  await pressUntil("Return", task, 1);
+  await pressUntil("Tab", /Go to your move/, 1);
+  await pressUntil("Return", handle, 1);
 }
 
-test("lesson 1 opens in silence, and all its steps can be done", async (t) => {
+test("lesson 1 opens in silence, and its stories, slider, question and button can be used", async (t) => {
   const { open, pressUntil } = await orca(t);
   assert.doesNotMatch(await open(`${site}learn/single-server/`, "html.listening"), /Ann|server is off/);
   await pressUntil("2", /Save an order/, 1);
@@ -58,14 +60,12 @@ test("the racks are a table", async (t) => {
 
 test("the first challenge is solved by its instructions", async (t) => {
   const reader = await orca(t);
-  assert.match(await task(reader, "make-room"), /Drag D so that.*arrow keys/);
-  await reader.pressUntil("Tab", /Token of D.*slider 135°/, 8);
-  assert.match(await reader.pressUntil("shift+Right", /Solved/, 14), /145°.*Now: \d+/);
+  await begin(reader, "make-room", /Drag D so that.*arrow keys/, /Token of D.*slider 135°/);
+  assert.match(await reader.pressUntil("shift+Right", /Solved/, 14), /145° A owns 50%/);
 });
 
 test("the second challenge is solved by its instructions", async (t) => {
   const reader = await orca(t);
-  assert.match(await task(reader, "ok-and-gone"), /Ann has her ok.*arrow keys/);
-  await reader.pressUntil("Tab", /A crashes.*slider 100\sms/, 10);
+  await begin(reader, "ok-and-gone", /Ann has her ok.*arrow keys/, /A crashes.*slider 100\sms/);
   await reader.pressUntil("Up", /Solved/, 40);
 });

@@ -48,7 +48,7 @@ async function reportWaits() {
   for (const { name, wait, ...goal } of waits(files, addressOf).filter((it) => isChosen(it.name))) {
     const { kb, trips, ms } = await Visit.during(files, await newContext(PHONE), wait);
     const seconds = kb / SLOW_PHONE.kbPerS + trips * SLOW_PHONE.tripS + SLOW_PHONE.slowdown * ms / 1000;
-    row(name, kb.toFixed(0), String(trips), `${seconds.toFixed(1)} s`, verdict(kb, goal.kb, "KB") + verdict(trips, goal.trips, "trips"));
+    row(name, kb.toFixed(kb ? 1 : 0), String(trips), `${seconds.toFixed(1)} s`, verdict(kb, goal.kb, "KB") + verdict(trips, goal.trips, "trips"));
   }
 }
 

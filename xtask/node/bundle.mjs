@@ -20,9 +20,9 @@ const { metafile } = await build({
 });
 rmSync(join(site, "search"), { recursive: true, force: true });
 
-for (const sheet of readdirSync(site).filter((file) => file.endsWith(".css"))) {
-  writeFileSync(join(site, sheet), await compiled(readFileSync(join(site, sheet), "utf8")));
-}
+const sheets = readdirSync(join(ROOT, "www")).filter((file) => file.endsWith(".css"));
+const joined = await build({ absWorkingDir: join(ROOT, "www"), entryPoints: sheets, outdir: site, bundle: true, write: false });
+for (const { path, text } of joined.outputFiles) writeFileSync(path, await compiled(text));
 
 /** @param {string} folder */
 function licence(folder) {

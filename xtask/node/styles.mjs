@@ -28,6 +28,6 @@ export function withLightFallback(css) {
 
 /** @param {string} css */
 export async function compiled(css) {
-  const { code } = await transform(withLightFallback(css), { loader: "css", target: `ios${OLDEST_SAFARI}`, minifyWhitespace: true });
+  const { code } = await transform(withLightFallback(css), { loader: "css", target: `ios${OLDEST_SAFARI}`, minifyWhitespace: true, minifySyntax: true });
   return code;
 }

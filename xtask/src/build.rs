@@ -116,9 +116,12 @@ pub fn write_dist(request: Request<'_>) -> Outcome {
     }
     add_loader(&staged)?;
     for script in ["playground.js", "boot.js", "needs.js", "presses.js", "editor.js"] {
-        minify(&staged.join(script))?;
+        minify(&staged.join(script), true)?;
     }
-    minify(&staged.join(module::FOLDER).join("quorate-keys.js"))?;
+    for script in ["site.js", "early.js"] {
+        minify(&staged.join(script), false)?;
+    }
+    minify(&staged.join(module::FOLDER).join("quorate-keys.js"), true)?;
     module::publish(&staged)?;
     all(["0", "1"]
         .map(|share| Run::new("node", ["xtask/node/prerender.mjs"]).args([&staged]).args([share, "2"])))?;
@@ -193,11 +196,10 @@ fn optimize(folder: &Path) -> Outcome {
 }
 
 /// Minifies a script in place. Hand-written scripts stay readable, unless they are part of the first download or have libraries.
-fn minify(script: &Path) -> Outcome {
-    let terser = Run::new(
-        "node",
-        ["node_modules/terser/bin/terser", "--module", "--compress", "--mangle", "--output"],
-    );
+/// Other scripts can use the top-level names of one that isn't a module, so those stay.
+fn minify(script: &Path, is_module: bool) -> Outcome {
+    let terser = Run::new("node", ["node_modules/terser/bin/terser", "--compress", "--mangle"]);
+    let terser = terser.args(is_module.then_some("--module")).args(["--output"]);
     terser.args([script, script]).go().map_err(|failure| failure.or_next("run `npm ci`, which brings terser"))
 }
 

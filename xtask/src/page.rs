@@ -58,7 +58,9 @@ pub fn finish(folder: &Path, options: Options<'_>) -> Outcome {
 fn with_example(playground: &str, example: &str) -> String {
     let (head, body) = example.split_at(example.find("<div").unwrap_or_default());
     let is_replaced = |line: &&str| {
-        ["<title>", "<meta name=\"description\"", "<noscript>"].iter().any(|tag| line.contains(tag))
+        ["<title>", "<meta name=\"description\"", "<noscript>", "needs.js"]
+            .iter()
+            .any(|tag| line.contains(tag))
     };
     let html: String = playground.split_inclusive('\n').filter(|line| !is_replaced(line)).collect();
     let address = between(body, "data-address=\"", "\"").unwrap_or_default();

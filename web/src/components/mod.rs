@@ -28,7 +28,7 @@ pub(crate) type Dispatch = Callback<Action>;
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) struct Instant(pub(crate) u64);
 
-/// What is on the screen, beyond the scenario. Views note it here for the share dialog, so nothing is drawn again when it changes.
+/// Facts about the screen that the scenario doesn't have. Views note them here for the share dialog, so nothing is drawn again when they change.
 #[derive(Default)]
 pub(crate) struct Shown {
     /// The setup whose story is told.

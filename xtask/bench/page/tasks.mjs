@@ -1,4 +1,4 @@
-// What an action costs once the program is there. A reader notices its longest task, because the page can't answer meanwhile.
+// The cost of an action once the program is there. A reader notices its longest task, because the page can't answer meanwhile.
 import { LOOP, median } from "./measure.mjs";
 import { KAFKA } from "./waits.mjs";
 

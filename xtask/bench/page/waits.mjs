@@ -1,4 +1,4 @@
-// What a first visit waits for, on a phone.
+// The waits of a first visit, on a phone.
 
 /** @typedef {import("./visit.mjs").Visit} Visit */
 /** @typedef {(visit: Visit) => Promise<import("./visit.mjs").Cost>} Wait */

@@ -1,4 +1,4 @@
-//! What the benchmarks that run in Chromium share.
+//! Helpers for the benchmarks that run in Chromium.
 
 use quorate_tests::webdriver::{self, Page};
 use xtask::failure::Failure;

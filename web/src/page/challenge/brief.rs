@@ -2,6 +2,7 @@
 //! screen reader.
 
 use super::{ChallengeProps, card::design_in};
+use crate::{browser, components::focus};
 use quorate_figures::challenge::{self, Challenge};
 use quorate_model::scenario::Scenario;
 use yew::prelude::*;
@@ -15,10 +16,22 @@ pub(super) fn Brief(ChallengeProps { state, .. }: &ChallengeProps) -> Html {
             <section class="task brief" aria-label="Your task" aria-describedby="task-words" tabindex="-1">
                 <h2>{ title }</h2>
                 <div id="task-words">{ goal(&challenge, &design_in(&challenge, scenario).0) }</div>
+                <button type="button" name="to-move" onclick={|_| focus_first_move()}>{ "Go to your move" }</button>
             </section>
         })
     });
     (*task).clone().unwrap_or_default()
+}
+
+/// Saves the keyboard a dozen stops on marks that only tell something.
+fn focus_first_move() {
+    const MOVES: [&str; 3] = [
+        ".task select",
+        ".stage .handle[tabindex='0']:not(.clock, .knob)",
+        ".stage [data-part][tabindex='0']",
+    ];
+    let find = |selector: &&str| browser::document().query_selector(selector).ok()?;
+    MOVES.iter().find_map(find).iter().for_each(focus);
 }
 
 pub(super) fn goal(challenge: &Challenge, design: &Scenario) -> Html {

@@ -132,7 +132,8 @@ fn use_siege(challenge: &Rc<Challenge>, design: &Scenario, page: &ChallengeProps
     let (round, design, set_asked, set_siege) =
         (asked.as_ref().map_or(0, |it| it.0 + 1), design.clone(), asked.setter(), siege.setter());
     let on_attack = Callback::from(move |is_wanted: bool| {
-        set_asked.set(Some((round, design.clone())));
+        // Without a question, progress that is reported after a cancel changes nothing.
+        set_asked.set(is_wanted.then(|| (round, design.clone())));
         set_siege.set(if is_wanted { Siege::Running(None, 0) } else { Siege::NotStarted });
     });
     (question.map(|_| (*siege).clone()).unwrap_or_default(), on_attack)
