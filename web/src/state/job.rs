@@ -16,6 +16,8 @@ pub struct Job {
 
 /// Steps per slice. A slice takes about 10 ms in a browser.
 pub const SLICE: u64 = 50_000;
+/// The same for attacks and causes. They also check each run that they simulate, so a step takes about five times as long.
+pub const CHECKED_SLICE: u64 = SLICE / 5;
 
 impl Job {
     /// Creates a job that applies `action` to `before`, which may be the planned state of an unfinished job.

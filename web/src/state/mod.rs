@@ -6,6 +6,6 @@ mod job;
 mod page;
 
 pub use draft::Typed;
-pub use job::{Job, SLICE};
+pub use job::{CHECKED_SLICE, Job, SLICE};
 pub use page::{Action, State};
 pub use quorate_figures::stale_reads::StalenessQuestion;

@@ -5,7 +5,7 @@ use super::bundles;
 use crate::{
     components::{Dispatch, form_elements::on_click},
     parts::part,
-    state::{Action, SLICE, State},
+    state::{Action, CHECKED_SLICE, State},
 };
 use gloo_timers::future::TimeoutFuture;
 use quorate_causes::causes::judging_panes;
@@ -107,7 +107,7 @@ async fn in_slices(
     before: Option<Scenario>,
     is_wanted: &Cell<bool>,
 ) -> Option<Explanation> {
-    let (explainer, pace) = (load_causes().await.ok()?, Pace::new(SLICE));
+    let (explainer, pace) = (load_causes().await.ok()?, Pace::new(CHECKED_SLICE));
     let mut judges = Vec::new();
     for pane in (explainer.judging_panes)(scenario) {
         // Without its view, an expectation gets "can't tell".

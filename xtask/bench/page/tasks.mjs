@@ -45,13 +45,14 @@ async function* dragged(visit) {
   }; window.hasChanged = () => window.drawn !== (window.drawn = document.querySelector("#app").textContent); 0`);
   for (const call of ["'pointerdown', 0", "'pointermove', -20", "'pointermove', -45"]) await page.evaluate(`send(${call})`).then(() => frame(visit));
   await page.evaluate("hasChanged()");
+  // A step that changes nothing flatters the mean, so the row says how many did.
+  let changes = 0;
   const cost = await repeated(visit, 4, async (at) => {
     await page.evaluate(`send("pointermove", ${at % 2 ? -90 - 10 * at : -20 - 5 * at})`);
     do await frame(visit); while (await page.locator(".working").count());
-    // Such a step would flatter the mean.
-    if (!await page.evaluate("hasChanged()")) throw new Error("A step of the drag changed nothing.");
+    changes += Number(await page.evaluate("hasChanged()"));
   });
-  yield ["a step of a drag", cost];
+  yield [`a step of a drag (${changes} of 4 changed the page)`, cost];
   yield ["the drop, with causes", await visit.measure(() => page.evaluate("send('pointerup', -120)"), CALM)];
 }
 

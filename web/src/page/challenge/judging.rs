@@ -3,7 +3,7 @@
 use crate::{
     browser,
     parts::{NotLoaded, part},
-    state::SLICE,
+    state::CHECKED_SLICE,
     views::bundles,
 };
 use gloo_timers::future::TimeoutFuture;
@@ -21,9 +21,6 @@ use std::{
 use yew::{platform::spawn_local, prelude::*};
 
 part!(load_opponent in opponent: Judge = Judge::FULL);
-
-/// A search also checks each story that it simulates, so its steps take about five times as long as those of a run.
-const ATTACK_SLICE: u64 = SLICE / 5;
 
 fn observer(pane: Pane) -> Option<&'static Observer> {
     if pane == Pane::Racks { Some(&RACKS) } else { bundles::find(pane)?.observer }
@@ -74,7 +71,7 @@ pub(super) fn use_work<Q: Clone + PartialEq + 'static>(
     use_effect_with(question, move |question| {
         let is_wanted = Rc::new(Cell::new(true));
         if let Some(question) = question.clone() {
-            let slices = Slices { is_wanted: Rc::clone(&is_wanted), pace: Pace::new(ATTACK_SLICE) };
+            let slices = Slices { is_wanted: Rc::clone(&is_wanted), pace: Pace::new(CHECKED_SLICE) };
             spawn_local(async move { work(question, slices).await });
         }
         move || is_wanted.set(false)
