@@ -27,7 +27,7 @@ pub(super) fn Brief(ChallengeProps { state, .. }: &ChallengeProps) -> Html {
 fn focus_first_move() {
     const MOVES: [&str; 3] = [
         ".task select",
-        ".stage .handle[tabindex='0']:not(.clock, .knob)",
+        ".stage .handle[role='slider']:not(.clock,.knob)",
         ".stage [data-part][tabindex='0']",
     ];
     let find = |selector: &&str| browser::document().query_selector(selector).ok()?;
