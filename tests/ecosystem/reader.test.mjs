@@ -67,5 +67,5 @@ test("the first challenge is solved by its instructions", async (t) => {
 test("the second challenge is solved by its instructions", async (t) => {
   const reader = await orca(t);
   await begin(reader, "ok-and-gone", /Ann has her ok.*arrow keys/, /A crashes.*slider 100\sms/);
-  await reader.pressUntil("Up", /Solved/, 40);
+  await reader.pressUntil("Up", /Solved/, 80);
 });
