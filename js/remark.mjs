@@ -14,10 +14,11 @@ import { figureOf, scriptOf } from "./plugins/figure.mjs";
  * @property {{ start: { line: number } }} [position]
  * @property {object} [data]
  */
-/** What a sanitizer lets through. @typedef {{ tagNames?: string[] | null, attributes?: Record<string, unknown[]> | null, protocols?: Record<string, string[] | null> | null }} Schema */
+/** The HTML that a sanitizer allows. @typedef {{ tagNames?: string[] | null, protocols?: Record<string, string[] | null> | null }} Schema */
 /** @typedef {{ attachers?: [{ name: string }, ({ sanitize?: boolean | Schema | null } | false)?][] }} Processor */
 
-const SANITIZED = "remark-html would remove this figure or its picture, so it stays a block of code. Give remark-html the option { sanitize: false }.";
+const NO_FIGURE = "remark-html would remove this figure, so it stays a block of code. Give remark-html the option { sanitize: false }.";
+const NO_PICTURE = "remark-html will remove this figure's picture. Add \"data\" to protocols.src in its schema, or give it { sanitize: false }.";
 
 /**
  * @param {import("./plugins/figure.mjs").Element} element
@@ -26,20 +27,18 @@ const SANITIZED = "remark-html would remove this figure or its picture, so it st
 const nodeOf = ({ tagName, properties, children }) => ({ type: "quorate", data: { hName: tagName, hProperties: properties, hChildren: children } });
 
 /**
- * True if a figure survives. Whatever a schema leaves out follows GitHub's rules, which allow neither our element nor its picture.
- * @param {Schema} schema
- */
-const keepsFigures = ({ tagNames, attributes, protocols }) =>
-  tagNames?.includes("quorate-sim") && attributes?.["quorate-sim"]?.includes("scenario") && protocols && (!protocols.src?.length || protocols.src.includes("data"));
-
-/**
- * True if remark-html follows, and would remove a figure or its picture.
+ * The warning for what remark-html would remove, if it follows. Where its schema is silent, GitHub's rules apply, and they allow neither
+ * our element nor its picture.
  * @param {Processor | void} processor
  */
-const isSanitized = (processor) => processor?.attachers?.some(([plugin, options]) => {
-  const sanitize = plugin.name === "remarkHtml" && options !== false && (options?.sanitize ?? true);
-  return sanitize === true || sanitize && !keepsFigures(sanitize);
-});
+function sanitizerWarning(processor) {
+  const [plugin, options] = processor?.attachers?.find(([{ name }]) => name === "remarkHtml") ?? [];
+  if (!plugin || options === false || options?.sanitize === false) return undefined;
+  const { tagNames, protocols } = options?.sanitize === true ? {} : options?.sanitize ?? {};
+  if (!tagNames?.includes("quorate-sim")) return NO_FIGURE;
+  const allowsData = protocols && (!protocols.src?.length || protocols.src.includes("data"));
+  return allowsData ? undefined : NO_PICTURE;
+}
 
 /**
  * @this {Processor | void}
@@ -65,8 +64,9 @@ export default function remarkQuorate(options = {}) {
         }
         const line = child.position?.start.line ?? 0;
         const figure = figureOf({ text: child.value ?? "", line, attributes: readAttributes(child.meta ?? "") }, options, reporter);
-        if (isSanitized(this)) reporter[options.strict ? "fail" : "warn"](SANITIZED, { line, column: 1 });
-        else [children[at], hasFigure] = [nodeOf(figure), true];
+        const warning = sanitizerWarning(this);
+        if (warning) reporter[options.strict ? "fail" : "warn"](warning, { line, column: 1 });
+        if (warning !== NO_FIGURE) [children[at], hasFigure] = [nodeOf(figure), true];
       }
     };
     visit(tree);

@@ -61,7 +61,7 @@ test("Eleventy: a built post is read without WebAssembly, our files are only cop
   await read(t, await serve(join(cwd, "_site")));
 });
 
-test("these tests use the guide's configurations", () => {
+test("the guide shows each sample's configuration", () => {
   const words = (text) => text.replace(/\s+/g, " ").trim(), guide = words(readFileSync(join(ROOT, "docs/embedding.md"), "utf8"));
   for (const file of ["astro/astro.config.mjs", "eleventy/eleventy.config.mjs"]) {
     assert.ok(guide.includes(words(readFileSync(join(ROOT, "tests/ecosystem", file), "utf8").replace('base: "/blog", ', ""))), file);
@@ -87,6 +87,7 @@ test("remark-html: processSync works, and a figure that would be removed stays a
     console.log(String(remark().use(quorate).use(html, ${JSON.stringify(options)}).processSync(text)));`);
   assert.match(html({ sanitize: false }), /^<blockquote>\s*<quorate-sim id="a".*><img src="data:image\/svg/);
   const own = { tagNames: ["quorate-sim", "img", "pre", "code"], attributes: { "quorate-sim": ["scenario"], img: ["src"] } };
-  for (const options of [{}, { sanitize: {} }, { sanitize: own }]) assert.match(html(options), /^Markdown:1: warning: .*sanitize: false[^]*>example: quarter/);
+  for (const options of [{}, { sanitize: {} }]) assert.match(html(options), /^Markdown:1: warning: .*sanitize: false[^]*>example: quarter/);
+  assert.match(html({ sanitize: own }), /^Markdown:1: warning: .*protocols\.src[^]*<quorate-sim scenario=/);
   assert.match(html({ sanitize: { ...own, protocols: { src: ["https", "data"] } } }), /^\s*<quorate-sim scenario=.*><img src="data:image\/svg/);
 });
