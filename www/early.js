@@ -21,9 +21,10 @@ function showSent(field) {
 }
 
 // The field leaves the address, so that it isn't passed on with the reader's own changes.
-for (const field of location.hash.match(/&sent=[^&]*/) ?? []) {
-  history.replaceState(history.state, "", location.hash.replace(field, ""));
-  document.addEventListener("readystatechange", () => showSent(field), { once: true });
+const sentField = /&sent=[^&]*/.exec(location.hash)?.[0];
+if (sentField) {
+  history.replaceState(history.state, "", location.hash.replace(sentField, ""));
+  document.addEventListener("readystatechange", () => showSent(sentField), { once: true });
 }
 
 // `present` can be anywhere in a link. The program finds it in the query, and the scenario in the fragment.

@@ -32,9 +32,14 @@ export const savesData = () => Boolean(/** @type {any} */ (globalThis).navigator
  * @param {boolean} mayBeOnStage
  */
 function partsFor(views, mayBeOnStage) {
-  const own = partsWith(views), [staged] = partsWith(views.filter((it) => mayBeOnStage && WITH_STAGE.includes(it)));
-  const all = [...own.some((it) => it !== "ring") ? ["vocabulary"] : [], ...own, ...staged ? [`after-${staged}/stage`] : []];
-  return HAS_PARTS ? all.map((part) => `parts/${part}.wasm`) : [];
+  if (!HAS_PARTS) return [];
+  const parts = partsWith(views);
+  // Only the ring works without the other settings and examples.
+  if (parts.some((it) => it !== "ring")) parts.unshift("vocabulary");
+  // The stage has a file for each part that it can follow.
+  const [beforeStage] = partsWith(views.filter((it) => WITH_STAGE.includes(it)));
+  if (mayBeOnStage && beforeStage) parts.push(`after-${beforeStage}/stage`);
+  return parts.map((part) => `parts/${part}.wasm`);
 }
 
 /** @param {string} file */
