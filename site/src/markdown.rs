@@ -4,6 +4,7 @@ use std::fmt::Write;
 
 use pulldown_cmark::{CowStr, Event, Options, Parser, Tag, TagEnd, TextMergeStream, html};
 use pulldown_cmark_escape::escape_html;
+use quorate_figures::text::anchor;
 
 use crate::Outcome;
 
@@ -89,6 +90,9 @@ pub(crate) fn to_html(markdown: &str, value: impl Fn(&str) -> Outcome<String>) -
             }
             event => event,
         };
+        if let Event::End(TagEnd::Heading(_)) = event {
+            name_heading(&mut events, markdown);
+        }
         let ends_claim = is_claim && event == Event::End(TagEnd::Strong);
         events.push(event);
         if ends_claim {
@@ -100,6 +104,22 @@ pub(crate) fn to_html(markdown: &str, value: impl Fn(&str) -> Outcome<String>) -
     html::push_html(&mut out, events.into_iter());
     // Remove empty header rows. Markdown requires a header even for tables that don't need one.
     Ok(out.replace("<thead><tr><th></th><th></th></tr></thead>", ""))
+}
+
+/// Gives the last heading an id, if its text links to it.
+fn name_heading(events: &mut [Event<'_>], markdown: &str) {
+    let mut title = String::new();
+    for event in events.iter_mut().rev() {
+        match event {
+            Event::Text(text) | Event::Code(text) => title.insert_str(0, text),
+            Event::Start(Tag::Heading { id, .. }) => {
+                let name = anchor(&title);
+                *id = markdown.contains(&format!("](#{name})")).then(|| name.into());
+                return;
+            }
+            _ => {}
+        }
+    }
 }
 
 /// Markdown as plain text, without its code blocks.
@@ -149,6 +169,13 @@ mod tests {
         assert_eq!((document.field("title"), document.body.as_str()), (Ok("A: b"), "Text\n"));
         assert!(document.field("next").is_err());
         assert!(Document::new("No fields").is_err());
+    }
+
+    #[test]
+    fn a_text_can_link_to_its_own_heading() {
+        let html =
+            to_html("[Below](#read-it-all)\n\n## Read `it` all", |name| Err(name.into())).expect("valid");
+        assert!(html.contains("<h2 id=\"read-it-all\">"), "{html}");
     }
 
     #[test]
