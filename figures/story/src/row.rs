@@ -66,8 +66,12 @@ impl Drawing<'_> {
             self.story().fact.point.is_about_nodes() && row.nodes.iter().all(|it| it.writes.is_empty());
         let has_values =
             row.beat.weight == Weight::Fact && !layout.is_narrow && !layout.writes.is_empty() && !is_aside;
-        Element::group()
-            .with("role", "listitem")
+        // The causes can add rows while a handle has the focus.
+        let item = match event.filter(|_| self.is_editable()) {
+            Some(part) => Element::group().keyed(part.name()),
+            None => Element::group(),
+        };
+        item.with("role", "listitem")
             .children(words)
             .children(self.starting_in(at, arrows).map(|arrow| self.arrow(arrow)))
             .child(
