@@ -31,6 +31,8 @@ use quorate_model::{
 
 /// A view lists at most this many facts.
 const MAX_FACTS: usize = 24;
+/// Counts for work that doesn't report its own steps, so that a page can answer its reader after it.
+const STAGE_STEPS: u64 = 50_000;
 const LUCK: &str = " That is luck: with other random delays, it makes no difference.";
 
 /// Like [`explain_run`], with every simulator.
@@ -54,6 +56,7 @@ pub fn explain_run<'a>(
         if let Some(told) = Told::of(&results) {
             return Explanation { what_ifs: told.cure.iter().cloned().collect(), ..Explanation::default() };
         }
+        pace.steps(STAGE_STEPS).await;
         let scenario = results.run.scenario();
         let mut words = Words::new(view.pane, observer, scenario);
         let mut explanation = match timeline::stories(&results) {
@@ -67,7 +70,9 @@ pub fn explain_run<'a>(
             }
             None => words.explanation(&causes::investigate(observer, scenario, None, pace).await),
         };
+        pace.steps(STAGE_STEPS).await;
         words.add_doubts(&mut explanation, observer, pace).await;
+        pace.steps(STAGE_STEPS).await;
         if let Some((lane, fact)) = causes::hidden_harm(observer, scenario) {
             explanation.what_ifs.truncate(1);
             explanation.what_ifs.insert(0, words.correction(lane, &fact));

@@ -116,16 +116,23 @@ async fn in_slices(
         }
         judges.extend(bundles::find(pane));
     }
-    let mut work = (explainer.explain)(view, run.next(scenario.clone()), before, &pace);
-    loop {
+    // Each stage gets a task of its own: the page has just drawn the run, and it draws again when the answer comes.
+    let pause = async || {
         TimeoutFuture::new(0).await;
-        if !is_wanted.get() {
-            return None;
-        }
+        is_wanted.get().then_some(())
+    };
+    pause().await?;
+    let mut work = (explainer.explain)(view, run.next(scenario.clone()), before, &pace);
+    let explanation = loop {
+        pause().await?;
         if let Poll::Ready(explanation) = work.as_mut().poll(&mut task::Context::from_waker(Waker::noop())) {
-            return Some(Explanation { checks: (explainer.checks)(&judges, scenario), ..explanation });
+            break explanation;
         }
-    }
+    };
+    pause().await?;
+    let checks = (explainer.checks)(&judges, scenario);
+    pause().await?;
+    Some(Explanation { checks, ..explanation })
 }
 
 fn proof(scenario: &Scenario) -> String {
