@@ -64,7 +64,7 @@ pub struct ClusterJudgement {
     problems: Vec<OutputProblem>,
 }
 
-/// Whether the cluster survives the loss of one of its parts.
+/// The verdict on the loss of one part of the cluster.
 #[derive(Serialize, Tsify)]
 pub struct ClusterVerdict {
     #[tsify(type = "\"node\" | \"server\" | \"rack\" | \"dc\"")]

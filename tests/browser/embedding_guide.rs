@@ -7,7 +7,7 @@ use serde_json::json;
 
 use crate::post::Post;
 
-/// The guide's code blocks in this language, rewritten to point at the site under test.
+/// The code blocks of `docs/embedding.md` in this language, rewritten to point at the site under test.
 fn snippets(language: &str) -> Outcome<Vec<String>> {
     let ours = site()?;
     let guide = std::fs::read_to_string(xtask::root().join("docs/embedding.md"))?;

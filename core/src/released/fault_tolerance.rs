@@ -1,4 +1,4 @@
-//! What still works when nodes, racks or data centres fail, and which failures are too many.
+//! Availability when nodes, racks or data centres fail, and the smallest failures that stop a partition.
 
 pub use quorate_placement::fault_tolerance::{
     Breaking, BreakingSets, Counted, ExpectedAvailability, FailureChances, Grain, LevelAvailability, Loads,

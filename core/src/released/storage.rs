@@ -1,6 +1,6 @@
 //! The data of a replica: its [`log`], its [`store`], [`version`] vectors and [`conflict`] rules.
 
-/// Which versions of a key a replica keeps, and what a client reads if there are several.
+/// The rule for the versions of a key that a replica keeps, and for reading one that has several.
 pub mod conflict {
     pub use quorate_history::storage::conflict::{Conflict, Resolution, VersionSet};
 }

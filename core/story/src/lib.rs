@@ -235,7 +235,7 @@ impl Story {
         }
     }
 
-    /// What becomes of another setup's main request in this one. It is this story, if that has no such request.
+    /// The story of another setup's main request in this setup. It is this story, if that has no such request.
     #[must_use]
     pub fn next_to(&self, other: &Story) -> Story {
         let request = match other.fact.point {

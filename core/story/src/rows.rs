@@ -18,7 +18,7 @@ pub struct Row {
     pub nodes: Vec<NodeState>,
 }
 
-/// What must have a row, however little it matters.
+/// The events that must have a row, however little they matter.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Pins {
     /// The number of each cause, and what it blames. One that no beat shows is in the row of the fact.

@@ -1,4 +1,4 @@
-//! What dragging a mark does. A [`Grip`] turns the way of a pointer, or an arrow key, into edits of the scenario.
+//! The effect of dragging a mark. A [`Grip`] turns the way of a pointer, or an arrow key, into edits of the scenario.
 //!
 //! A grip is made when the drag begins, and keeps the picture's measures from that moment. Each of its moves starts from the
 //! scenario as it was then, so the whole drag is one edit.

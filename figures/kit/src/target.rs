@@ -1,4 +1,4 @@
-//! What a mark offers when the reader presses or drags it.
+//! The choices that a mark offers when the reader presses or drags it.
 
 use crate::{
     grip::{Direction, Grip, Move},
@@ -18,7 +18,7 @@ pub struct Target {
     /// Short choices that complete a phrase, such as "Cut the link to".
     pub groups: Vec<(String, Vec<Choice>)>,
     pub fields: Vec<Field>,
-    /// What the Delete key does.
+    /// The choice that the Delete key takes.
     pub removal: Option<Choice>,
     /// True if a press applies the first choice, without a menu.
     pub is_direct: bool,

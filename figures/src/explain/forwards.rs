@@ -92,7 +92,7 @@ impl Words<'_> {
         Cause { sentence: self.unless_main(stories.main, claim.lane, text), ..cause }
     }
 
-    /// What happens in this run. If the proof has less or more of it, that follows.
+    /// Describes the fact in this run. If the proof has less or more of it, that follows.
     pub(super) fn follows(&self, fact: &Fact, fate: Fate) -> String {
         match fate {
             Fate::Amount(amount) if amount > 0 && fact.amount > 0 => {

@@ -34,7 +34,7 @@ const CAPTION: Ink = Ink { size: 15.0, ..Ink::PLAIN };
 /// The numbers of frames to try, until the file is small enough for a README. The author's captions always get one.
 const FRAMES: [usize; 3] = [14, 11, 8];
 const SMALL_BYTES: usize = 100_000;
-/// How long a frame is shown, and how much longer for each character of a new caption.
+/// The duration of a frame, and the extra time for each character of a new caption.
 const FRAME_MS: u32 = 700;
 const CHARACTER_MS: u32 = 45;
 /// The last frame has the result, so it stays longest.
@@ -60,7 +60,7 @@ struct Frame {
     trips: Vec<Trip>,
 }
 
-/// Which picture a replicated run gets.
+/// The kind of picture for a replicated run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Form {
     /// The view's picture, with what it has below the diagram.

@@ -6,7 +6,7 @@ use quorate_kit::{
     player::Trip,
 };
 
-/// How long a message travels, and how long each character of a row is shown after that.
+/// The travel time of a message, and then the reading time for each character of its row.
 const TRIP_MS: u32 = 600;
 const CHARACTER_MS: u32 = 22;
 

@@ -150,7 +150,7 @@ fn voters(names: Names<'_>) -> String {
     format!("{state} is committed. The voters are {}", names.nodes(&voters))
 }
 
-/// What the corrected simulation does that an old link doesn't show.
+/// Describes harm that only the corrected simulation has, and that an old link hides.
 pub(crate) fn harm(rule: Guarantee) -> String {
     match rule {
         Guarantee::AcknowledgedKept => "loses an acknowledged write".into(),

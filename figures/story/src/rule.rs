@@ -25,16 +25,16 @@ pub(crate) enum Rule {
     Waiting,
     /// How far a follower must get with a write: received, stored or applied.
     Stage,
-    /// How long it waits for them.
+    /// The time limit of that wait.
     Patience,
     /// How few of them are enough.
     Minimum,
     Disk,
-    /// Who may become the leader.
+    /// The rule for choosing the next leader.
     Promotion,
     Detection,
     Fencing,
-    /// Who answers a read.
+    /// The rule for choosing the node that answers a read.
     Reading,
     /// Whom writes and reads wait for.
     Quorums,

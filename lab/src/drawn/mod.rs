@@ -72,7 +72,7 @@ pub fn draw(system: &str, seed: u64) -> Result<Story, String> {
     Story::find(&file.to_string_lossy())
 }
 
-/// What two runs must have in common.
+/// The results that two runs must have in common.
 #[derive(Clone, Copy, Debug)]
 pub enum Measure {
     Outcome,
@@ -118,7 +118,7 @@ impl Drawn {
         seeds.into_iter().map(drawn).collect()
     }
 
-    /// Whether the simulation agrees with one of the takes. `None` unless one take would pass as a simulation of the other.
+    /// True if the simulation agrees with one of the takes. `None` unless one take would pass as a simulation of the other.
     pub fn agrees(&self, measure: Measure) -> Option<bool> {
         let [one, other] = &self.comparison.real[..] else { return None };
         let ours = &self.comparison.simulated;

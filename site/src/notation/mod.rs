@@ -42,7 +42,7 @@ pub(crate) fn grammar() -> String {
         .copied()
         .chain(["example", "goal", "allow", "drill", "attack", "clue", "moral"]);
     let results = expected_results();
-    // The guide adds roles, and the optional parts of sentences.
+    // The manual adds roles, and the optional parts of sentences.
     let section = GUIDE.split("\n## ").find(|section| section.starts_with("Events")).unwrap_or_default();
     let prose = section.split("```").step_by(2);
     let phrases = prose.flat_map(|text| text.split('`').skip(1).step_by(2)).filter(|it| !it.contains(':'));

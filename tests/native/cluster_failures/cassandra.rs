@@ -1,4 +1,4 @@
-//! What the pages say about a pasted Cassandra cluster, without its keyspaces.
+//! Checks the pages' answers about a pasted Cassandra cluster, without its keyspaces.
 
 use super::cluster_in;
 use super::{

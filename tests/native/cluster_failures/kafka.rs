@@ -1,4 +1,4 @@
-//! What the pages say about a pasted Kafka cluster.
+//! Checks the pages' answers about a pasted Kafka cluster.
 
 use super::pages::{assert_says, report, today, today_after};
 use super::{cluster_in, reopened};

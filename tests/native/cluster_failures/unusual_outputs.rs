@@ -19,7 +19,7 @@ fn with_observers(in_sync: &str) -> String {
     )
 }
 
-/// `nodetool status` for three nodes, of which the first has this state.
+/// `nodetool status` for three nodes. The first has this state.
 fn status(state: &str) -> String {
     let row = |(state, node)| {
         format!("{state} 10.0.0.{node} 1 GiB 16 100.0% aaaaaaaa-bbbb-cccc-dddd-{node:012} rack{node}\n")

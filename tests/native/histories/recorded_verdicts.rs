@@ -12,7 +12,7 @@ pub(super) fn signs(text: &str) -> String {
     judged(text).1.verdicts.iter().map(sign).collect()
 }
 
-/// Each entry is (history, expected signs). The history is CSV in which a space ends a row and an underscore stands for a space.
+/// Each entry is (history, expected signs). The history is CSV in which a space ends a row and an underscore is a space.
 const KNOWN: &[(&str, &str)] = &[
     // Client 2's write is later in real time, but may come first in the system's order.
     ("1,write,a,0,1 2,write,b,2,3 2,read,a,4,5", "-++-++++"),

@@ -1,4 +1,4 @@
-//! What the playground offers the views in it.
+//! The parts of the playground's frame that its views can use.
 
 use crate::views::DrawerContents;
 use quorate_figures::Shared;

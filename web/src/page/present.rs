@@ -13,7 +13,7 @@ use yew::prelude::*;
 /// The query of a page that presents. `www/early.js` brings other spellings into this form.
 pub(super) const QUERY: &str = "?present";
 
-/// Whether the page presents, and the callback that changes that. A link that asks for large text presents too.
+/// True while the page presents, and the callback that changes that. A link that asks for large text presents too.
 #[hook]
 pub(super) fn use_present(state: &State, dispatch: &Dispatch) -> (bool, Callback<bool>) {
     let is_chosen = use_state_eq(|| browser::query() == QUERY);

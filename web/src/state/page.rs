@@ -379,7 +379,7 @@ impl State {
         }
     }
 
-    /// What the first view adds to an edit of a run.
+    /// The first view's additions to an edit of a run.
     fn finished(&self, run: &Run, next: &Scenario) -> Option<Scenario> {
         let view = (self.views)(shown_entries(next).next().filter(|_| !next.is_challenge())?.pane)?;
         (view.finish)(run, next)

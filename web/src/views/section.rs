@@ -18,13 +18,13 @@ pub(super) struct Parts {
     /// An element with the class `stage`.
     pub(super) figure: Html,
     pub(super) handlers: Handlers,
-    /// What is below the figure: the player, and in a widget the single control.
+    /// The controls below the figure: the player, and in a widget the single control.
     pub(super) dock: Html,
     /// A chart below the headline, if the view has no key figure.
     pub(super) rail: Html,
     /// The rows of a story that is on the stage. They take the place of the suggestions and the chart.
     pub(super) rows: Option<Html>,
-    /// What the view adds to the open tab of the drawer.
+    /// The view's additions to the open tab of the drawer.
     pub(super) drawer: Html,
     /// The instant that screen readers hear about, if it isn't that of the results.
     pub(super) announced_ns: Option<u64>,

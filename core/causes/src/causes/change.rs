@@ -1,4 +1,4 @@
-//! What the reader has changed in an example, and the effect of each change. A change is undone as it was made: a moved event goes
+//! Finds the reader's changes to an example, and the effect of each. A change is undone as it was made: a moved event goes
 //! back, and settings that one choice sets go back together. A scenario without an example only has the
 //! reader's last change, if the question names it.
 

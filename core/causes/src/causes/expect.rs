@@ -194,7 +194,7 @@ pub(super) fn judge(setup: &Scenario, expect: &Expect) -> Option<Pane> {
         .or(replicated)
 }
 
-/// What is still under way when the run of a real system ends.
+/// The failover or request that is still under way when the run of a real system ends.
 pub fn cut_short(observer: &Observer, scenario: &Scenario, lane: usize) -> Option<Unfinished> {
     scenario.modes().get(lane)?.system.as_ref().filter(|_| observer.plays == Plays::Messages)?;
     scenario

@@ -75,7 +75,7 @@ pub enum Fault {
     DoubtfulSuccessor,
     /// Patroni's strict mode waits for a synchronous standby, and none is left.
     NoStandby,
-    /// Those that are left may not be current.
+    /// The remaining replicas may not be current.
     DoubtfulStandby,
     /// In Patroni's quorum mode, the standbys that are left may all lack a commit.
     TooFewStandbys,

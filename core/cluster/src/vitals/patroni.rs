@@ -76,7 +76,7 @@ impl Patroni {
         }
     }
 
-    /// Whether enough standbys are left to confirm a commit.
+    /// Checks that enough standbys are left to confirm a commit.
     fn confirmations(&self, members: &[Member], left: &Survivors) -> Evidence {
         let is_standby = |it: &Member| !matches!(it.role, Role::Leader | Role::Learner);
         let is_current = |it: &Member| is_standby(it) && it.state == State::Current;

@@ -19,7 +19,7 @@ pub enum Unseen {
     NodeCount,
     StandbyNames,
     Store,
-    /// Like `Store`, if so many servers fail that a store on the same servers would lose its majority.
+    /// Like `Store`, for failures that would cost a store on the same servers its majority.
     SharedStore,
     RedisMaster,
     Sentinel,

@@ -31,7 +31,7 @@ impl Gauge {
     }
 }
 
-/// How long both systems wait before they drop a silent connection: one minute (`wal_sender_timeout` and `replica_net_timeout`).
+/// Both systems drop a silent connection after this time: one minute (`wal_sender_timeout` and `replica_net_timeout`).
 const SILENCE_NS: u64 = 60_000_000_000;
 
 /// The reported lag of a follower over time.

@@ -204,7 +204,7 @@ impl<'a> Sides<'a> {
         self.sampled(Scheme::Rendezvous, keys, (MAX_SAMPLE.min(MAX_SCORES / all.len()), None), &place)
     }
 
-    /// Fixed partitions that move as little as possible. There are at least as many as nodes.
+    /// Fixed partitions that move as little as possible. Each node has at least one.
     fn partitions(&self, keys: &[String]) -> Band {
         let most = self.nodes.iter().map(Vec::len).max().unwrap_or(0) as u32;
         let count = self.clusters[1].parts().clamp(most, most.max(MAX_TOKENS));

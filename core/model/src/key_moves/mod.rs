@@ -44,7 +44,7 @@ pub enum Reason {
     Score,
 }
 
-/// What a node owns.
+/// The part of the keys that a node owns.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Holding {
     Degrees(f64),

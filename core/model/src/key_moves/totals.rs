@@ -155,7 +155,7 @@ pub(super) fn of_remainders([before, now]: [&Modulo; 2], copies: [u32; 2]) -> Op
     })
 }
 
-/// What the change of a ring, or of hash mod N, does to all copies. `None` if the two clusters can't be compared.
+/// The effect on all copies when a ring or hash mod N changes. `None` if the two clusters can't be compared.
 pub fn copies_moved(run: &Run) -> Option<Totals> {
     let clusters @ [before, now] = [run.scenario().before(), run.scenario().now()];
     match (run.modulo_before(), run.modulo()) {

@@ -139,7 +139,7 @@ pub(super) struct Cast {
     /// Each is an id, its name, and that in lower case.
     names: Vec<(String, String, String)>,
     nodes: Vec<Node>,
-    /// What the system calls the monitor.
+    /// The system's own name for the monitor.
     decider: &'static str,
 }
 

@@ -1,4 +1,4 @@
-//! Who decides on a failover in each real system, and what else its servers and clients do by habit.
+//! The usual behaviour of each real system's servers and clients, such as who decides on a failover.
 
 use super::SystemConfig;
 use crate::{
@@ -52,7 +52,7 @@ impl SystemConfig {
 }
 
 impl Scenario {
-    /// The servers that elect the leader of a mode. While members join or leave, the monitor stands in for them.
+    /// The servers that elect the leader of a mode. While members join or leave, the monitor decides instead.
     #[doc(hidden)]
     pub fn voters(&self, mode: &Mode) -> Option<Voters> {
         let (chosen, experiment) = (mode.system.as_ref()?, self.experiment());

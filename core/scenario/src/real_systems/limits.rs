@@ -1,4 +1,4 @@
-//! What a run of a real system touches of the things that its manual leaves out.
+//! Finds out if a run of a real system depends on something that we don't simulate.
 
 use super::SystemConfig;
 use crate::{

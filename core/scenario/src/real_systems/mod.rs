@@ -230,7 +230,7 @@ impl SystemConfig {
         }
     }
 
-    /// How long its usual driver waits for an answer, if [`System::cluster`] doesn't say so.
+    /// The timeout of its usual driver, if [`System::cluster`] doesn't say so.
     #[doc(hidden)]
     pub fn client_timeout(&self) -> Option<&'static str> {
         self.system().entry(column!(RECORDS.client_timeout))?(self)

@@ -37,7 +37,7 @@ pub(super) struct Record {
     pub(super) config: &'static ConfigFiles,
     /// The real name of what replaces a leader, as a sentence has it: "the controller".
     pub(super) decider: Option<&'static str>,
-    /// How long its usual driver waits for an answer, if [`System::cluster`] doesn't say so.
+    /// The timeout of its usual driver, if [`System::cluster`] doesn't say so.
     pub(super) client_timeout: fn(&SystemConfig) -> Option<&'static str>,
     /// The servers that elect its leader instead of the monitor.
     pub(super) voters: fn(&SystemConfig) -> Option<Voters>,

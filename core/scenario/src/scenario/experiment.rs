@@ -48,7 +48,7 @@ pub struct Experiment {
     pub(crate) clients: u32,
     /// The pause between a response and the client's next operation.
     pub(crate) think_ns: u64,
-    /// Which of several equal candidates is promoted, from 1.
+    /// The number of the candidate that is promoted in a tie, from 1.
     pub(crate) tie: u32,
     /// The share of a real system's round that is still to come when the run starts, in percent.
     pub(crate) phase: u32,
@@ -170,7 +170,7 @@ impl Experiment {
         self.drift_ppm.iter().map(|(id, ppm)| (id, *ppm))
     }
 
-    /// Which of several equal candidates is promoted, from 1.
+    /// The number of the candidate that is promoted in a tie, from 1.
     #[doc(hidden)]
     pub const fn tie(&self) -> u32 {
         self.tie

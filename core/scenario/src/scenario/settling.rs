@@ -14,7 +14,7 @@ const SECOND_TRY_NS: u64 = 360 * SECOND_NS;
 /// A longer run goes on for at least this long afterwards.
 const MARGIN_NS: u64 = 2 * SECOND_NS;
 
-/// What is still under way at the end of a run. If it is neither, the servers are still tidying up, or a failover is due later
+/// The work that is unfinished at the end of a run. If it is neither, the servers are still tidying up, or a failover is due later
 /// but will never come.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Unfinished {

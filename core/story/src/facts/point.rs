@@ -1,4 +1,4 @@
-//! What a story can be about.
+//! The possible subjects of a story.
 
 use crate::Attempt;
 use quorate_causes::causes::FactKind;

@@ -1,4 +1,4 @@
-//! What Raft adds to the sequence diagram: terms and logs on the cards, and handles for the first leader and for timeouts.
+//! Raft's additions to the sequence diagram: terms and logs on the cards, and handles for the first leader and for timeouts.
 
 use super::{
     choices, logs,

@@ -1,4 +1,4 @@
-//! What several leaders add to the sequence diagram: the value of each node on its card and along its lifeline, and data centres.
+//! The sequence diagram's additions for several leaders: the value of each node on its card and along its lifeline, and data centres.
 
 use super::{RuleRun, choices, comparison::Comparison};
 use crate::{

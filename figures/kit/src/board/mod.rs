@@ -21,7 +21,7 @@ pub struct BoardView {
     pub hint: &'static str,
 }
 
-/// What a board is drawn for.
+/// The room and the kind of page that a board is drawn for.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Format {
     pub width: f64,
@@ -45,7 +45,7 @@ impl Format {
         Format { is_export: true, ..width.into() }
     }
 
-    /// A length between its usual and its least value.
+    /// A length between its usual value and its minimum.
     pub fn flex(self, usual: f64, least: f64) -> f64 {
         libm::round(usual - (usual - least) * self.squeeze)
     }

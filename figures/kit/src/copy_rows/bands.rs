@@ -54,7 +54,7 @@ pub(super) struct Bands {
     names: Names,
 }
 
-/// What it takes to word a band.
+/// The facts that a band's label needs.
 struct Names {
     dcs: Vec<String>,
     words: super::Words,

@@ -1,4 +1,4 @@
-//! What the picture is drawn from. Nodes, racks, data centres and partitions are indexes.
+//! The input of the picture. Nodes, racks, data centres and partitions are indexes.
 
 use crate::text::Noun;
 use quorate_model::util::Count;
@@ -99,7 +99,7 @@ pub enum Severity {
     Works,
 }
 
-/// What happens to a partition, and why.
+/// The state of a partition, and its reason.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Fate {
     pub severity: Severity,

@@ -43,7 +43,7 @@ pub struct Cause {
     /// The reader's scenario with the proof next to it, if the view can show that.
     pub comparison: Option<Scenario>,
     pub lane: usize,
-    /// What it blames. A story puts its number there.
+    /// The events and settings that it blames. A story puts its number there.
     pub blamed: Vec<SuspectKind>,
     /// Where its number goes in a sequence diagram.
     pub place: Option<CausePlace>,

@@ -66,7 +66,7 @@ pub enum BarItem {
     Button(Choice),
 }
 
-/// What the button "Compare" does.
+/// The action of the button "Compare".
 #[derive(Clone, Debug, PartialEq)]
 pub enum Comparing {
     Start(Vec<Edit>),

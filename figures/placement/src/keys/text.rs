@@ -96,7 +96,7 @@ fn angle(degrees: f64) -> String {
     format!("{}°", libm::round(degrees) as u32 % 360)
 }
 
-/// What each of these nodes owns. `None` if there is nothing to say, or if it is wider than `width`.
+/// Says which keys each of these nodes owns. `None` if there is nothing to say, or if it is wider than `width`.
 pub(super) fn holdings(band: &Band, ids: &[NodeId], width: f64) -> Option<Vec<(NodeId, String)>> {
     let text = |holding: &Holding| match holding {
         Holding::Degrees(degrees) => angle(*degrees),
@@ -259,7 +259,7 @@ fn moved(run: &Run, comparison: &Comparison) -> String {
     format!("{}.", joined(&moves.chain(stays).take(count).collect::<Vec<_>>()))
 }
 
-/// What the scheme does well, or badly, in this change.
+/// The scheme's strength or weakness in this change.
 fn lesson(run: &Run, own: &Band, joined: &[NodeId], left: &[NodeId]) -> Option<String> {
     if own.scheme == Scheme::Ranges {
         return (own.moved_parts?.0 == 0 && !joined.is_empty())

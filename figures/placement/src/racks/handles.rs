@@ -1,4 +1,4 @@
-//! What the marks of the racks offer: switches, lists of what is folded, and moves of a node to another rack or of a copy to
+//! The actions in the picture of the racks: switches, lists of what is folded, and moves of a node to another rack or of a copy to
 //! another node.
 
 use super::{
@@ -95,7 +95,7 @@ pub(super) fn listed(nodes: impl Iterator<Item = Node>) -> String {
         .join("_")
 }
 
-/// What a part of the racks offers. [`Move::Open`] asks for a unit's own column, or a partition's own row.
+/// The menu and the drag of a part of the racks. [`Move::Open`] asks for a unit's own column, or a partition's own row.
 pub fn target(run: &Run, rows: &Rows, part: Part) -> Option<Target> {
     let cluster =
         |at: usize| clusters(run).nth(at).zip(rows.drawing.panels.get(at).map(|panel| &panel.columns));

@@ -16,7 +16,7 @@ use quorate_model::{
     util::{Count, Share, Unit, distinct},
 };
 
-/// What the reader has taken out of a stack or a dotted row.
+/// The nodes and partitions that the reader has taken out of a stack or a dotted row.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Picks {
     pub units: Vec<Unit>,

@@ -152,7 +152,7 @@ impl Rows {
             .children((0..).zip(self.spots()).filter_map(button).map(keyed))
     }
 
-    /// The partition that a part stands for: the first of its row.
+    /// The first partition in a part's row.
     pub fn partition_at(&self, part: Part) -> Option<usize> {
         match part {
             Part::Partition(id) | Part::Copy(id, _) => Some(id.0 as usize - 1),

@@ -67,7 +67,7 @@ impl Stories {
         self.words(self.main()).0
     }
 
-    /// What happened in each setup of a comparison. Empty if there is only one, which has the headline.
+    /// The result of each setup in a comparison. Empty if there is only one, which has the headline.
     pub fn accounts(&self) -> Vec<String> {
         let account = |setup: &crate::Setup| {
             let (title, second) = self.words(&setup.story);

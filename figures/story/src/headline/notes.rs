@@ -1,4 +1,4 @@
-//! What a reader must know besides the fact, so that good news never hides bad news.
+//! Notes on the rest of the run, so that good news never hides bad news.
 
 use super::words;
 use crate::{Stories, names::Names};
@@ -121,7 +121,7 @@ fn local_level(story: &Story, is_good_news: bool) -> Vec<Caveat> {
     all.into_iter().filter(|(applies, _)| is_local && *applies).map(|(_, caveat)| caveat).collect()
 }
 
-/// What the table of several setups can't say, or what must be said in words because the headline is good news.
+/// Notes that don't fit the table of several setups, or that qualify a headline with good news.
 pub(super) fn of_others(stories: &Stories) -> Sentence {
     let (mut notes, main) = (Sentence::default(), stories.main());
     let failing = stories.setups.iter().filter(|it| failed(it.story.trace()).next().is_some());

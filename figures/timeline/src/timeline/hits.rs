@@ -1,4 +1,4 @@
-//! What readers can press or drag in the diagram besides cards and pills: lifelines, messages, arrowheads and the ends of failures.
+//! The marks that readers can press or drag, apart from cards and pills: lifelines, messages, arrowheads and the ends of failures.
 
 use super::{
     Lane,

@@ -78,7 +78,7 @@ pub enum Height {
     Whole(f64),
 }
 
-/// What is written above a lane.
+/// The heading of a lane.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Heading {
     None,

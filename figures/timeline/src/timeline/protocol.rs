@@ -1,4 +1,4 @@
-//! What a protocol adds to the sequence diagram. Everything that a trace records is drawn without it. Raft's terms and the
+//! A protocol's additions to the sequence diagram. Everything that a trace records is drawn without it. Raft's terms and the
 //! conflicts of several leaders are not in a trace, so their views implement [`Protocol`].
 
 use super::{
@@ -56,7 +56,7 @@ pub trait Protocol {
         Target::default()
     }
 
-    /// What one of the overlay's knobs does.
+    /// The menu and the drag of one of the overlay's knobs.
     fn knob(&self, _index: usize, _ruler: Ruler) -> Option<Target> {
         None
     }

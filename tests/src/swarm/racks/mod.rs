@@ -133,7 +133,7 @@ fn judge_names(run: &Run, shown: &str) -> Result<(), String> {
     let (headline, sites) = (text::headline(run), cluster.sites());
     let is_named = |name: &String| headline.split([' ', ',', '.']).any(|word| word == name);
     let nodes = cluster.nodes().iter().map(|node| cluster.name(node.id)).filter(is_named);
-    // A data centre that is down stands for its racks.
+    // A data centre that is down takes all its racks along.
     let failed = sites.iter().filter(|site| sites.len() > 1 && !racks.has_power(Unit::Rack(site.rack)));
     let failed = failed.filter(|_| racks.survival().nodes_on() > 0).map(|site| {
         cluster.name_of(if racks.has_power(Unit::Dc(site.dc)) {

@@ -56,7 +56,7 @@ struct Generator {
     dice: Dice,
     nodes: u32,
     script: Vec<String>,
-    /// Whether each node is a voter after the membership changes so far. `None` until a change mentions the node.
+    /// True for each node that is a voter after the membership changes so far. `None` until a change mentions the node.
     is_voter: Vec<Option<bool>>,
     /// A node that is never removed and is never a learner or witness, so that some node can always become leader.
     anchor: u32,

@@ -10,7 +10,7 @@ pub(super) const fn is_adjustable(system: &System) -> bool {
     !system.file.is_empty()
 }
 
-/// True if the incident and its title make sense with so many servers. One that a source documents keeps its own cluster.
+/// True if the incident and its title make sense with this number of servers. One that a source documents keeps its own cluster.
 pub(super) fn fits(incident: &Incident, servers: usize) -> bool {
     let general: &[&str] = match servers {
         1 => &["crash", "return", "power", "blackout"],

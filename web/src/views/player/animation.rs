@@ -10,7 +10,7 @@ use yew::Callback;
 /// The time in nanoseconds that comes after a time, when a share of the whole playback has passed.
 pub(crate) type Pace = Callback<(u64, f64), u64>;
 
-/// How long playback rests at a fault, in milliseconds at normal speed.
+/// The pause of playback at a fault, in milliseconds at normal speed.
 const REST_MS: f64 = 700.0;
 /// At a caption, it rests this much longer for each character.
 const READING_MS: f64 = 50.0;

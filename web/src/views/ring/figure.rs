@@ -8,7 +8,7 @@ use quorate_model::results::Run;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// What doesn't change when the reader points at the ring.
+/// The parts of the picture that stay the same when the reader points at the ring.
 pub(super) struct Drawn {
     pub(super) geometry: ring::Geometry,
     pub(super) layers: SharedElement,

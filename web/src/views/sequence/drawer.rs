@@ -1,4 +1,4 @@
-//! What the sequence views have in the drawer.
+//! The drawer's contents for the sequence views.
 
 use super::diagram::{Scene, Sight};
 use crate::{

@@ -23,7 +23,7 @@ use yew::prelude::*;
 /// How a view takes part in editing.
 #[derive(Clone, PartialEq)]
 pub(crate) struct Handlers {
-    /// What a part offers. The point is in the picture's pixels, and `None` for the keyboard.
+    /// The menu and the drag of a part. The point is in the picture's pixels, and `None` for the keyboard.
     pub(crate) target: Callback<(Part, Option<Point>), Option<Target>>,
     /// Sees each press first. True means that it is dealt with.
     pub(crate) on_press: Callback<Part, bool>,
@@ -93,7 +93,7 @@ impl Hands {
         }
     }
 
-    /// Keeps the focus on a mark, although the edit draws it anew.
+    /// Keeps the focus on a mark, although the edit draws it again.
     fn follow(&self, part: Part) {
         self.next_focus.replace(Some((part, self.state.clone())));
     }

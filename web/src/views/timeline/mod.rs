@@ -1,4 +1,4 @@
-//! What only the timeline has in the tab "Why": each mode's statistics, the guarantees, and the state of all nodes at the instant
+//! The timeline's own sections in the tab "Why": each mode's statistics, the guarantees, and the state of all nodes at the instant
 //! shown.
 
 mod verdicts;

@@ -90,7 +90,7 @@ impl<'a> Disks<'a> {
 /// The replicas that masters list in `info replication`.
 #[derive(Default)]
 pub(super) struct Links<'a> {
-    /// Whether each is current, by its address as the master prints it: `ip=10.0.0.2,port=6379`.
+    /// True for each current replica, by its address as the master prints it: `ip=10.0.0.2,port=6379`.
     replicas: BTreeMap<&'a str, bool>,
     fields: BTreeSet<&'a str>,
 }

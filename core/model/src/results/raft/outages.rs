@@ -67,7 +67,7 @@ impl ConsensusRun {
         times.into_iter().map(|at_ns| (at_ns, self.working_leader(at_ns, &pauses))).collect()
     }
 
-    /// The leader that reaches a majority, of which nobody has moved on to a later term.
+    /// The leader that reaches a majority, if none of these servers has moved on to a later term.
     fn working_leader(&self, at_ns: u64, pauses: &[(ServerId, Range<u64>)]) -> Option<Reign> {
         let state = |id| self.state(id, at_ns);
         let is_paused = |id| pauses.iter().any(|(paused, pause)| *paused == id && pause.contains(&at_ns));

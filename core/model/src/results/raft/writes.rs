@@ -1,4 +1,4 @@
-//! What became of the writes of a Raft run, and what they cost. The trace doesn't show the logs of followers, so
+//! The outcome and the cost of each write in a Raft run. The trace doesn't show the logs of followers, so
 //! [`fates`](crate::consistency::fates) and [`Risk`](crate::metrics::Risk) would take every write for a single copy. This module
 //! reads the servers' states instead.
 

@@ -26,7 +26,7 @@ pub struct Setup {
     pub habits: Habits,
 }
 
-/// What a real system does beyond its algorithm.
+/// A real system's additions to its algorithm.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Habits {
     /// A client pings its server at the first interval, and turns to another after the second without an answer. It also notices

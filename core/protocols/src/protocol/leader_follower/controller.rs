@@ -429,7 +429,7 @@ impl Controller {
 /// Methods for a controller that the nodes elect.
 impl Controller {
     /// Goes on from the record of an earlier controller. The nodes that are gone are fenced together, and the others get a new session.
-    /// Of the copies that are in sync, Elasticsearch's `PrimaryShardAllocator` prefers the former primary.
+    /// Elasticsearch's `PrimaryShardAllocator` prefers the former primary, if its copy is in sync.
     pub(super) fn take_office(&mut self, is_gone: impl Fn(ActorAt) -> bool, effects: &mut Effects) {
         for group in 0..self.partitions.len() {
             let until_ns = effects.now_ns() + self.setup.rules.beat_ns;

@@ -1,6 +1,6 @@
 //! The members of a MongoDB replica set send each other heartbeats, apart from the log. Three things depend on them:
 //!
-//! - A member stands for election only while it sees a majority.
+//! - A member calls an election only while it sees a majority.
 //! - The winner takes no writes until every other member has answered, or its heartbeat has timed out. So a member that is frozen or cut
 //!   off delays a failover by up to one election timeout, and one whose process has ended doesn't.
 //! - A follower without a source [copies from another](super::relay) that has a leader.

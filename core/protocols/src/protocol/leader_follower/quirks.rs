@@ -57,7 +57,7 @@ pub struct Quirks {
 /// The servers that elect a leader among themselves, instead of a monitor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Voters {
-    /// The members of a MongoDB replica set. Each stands for itself, and gets no vote from one with a newer log.
+    /// The members of a MongoDB replica set. Each asks for votes itself, and a member with a newer log refuses.
     Members,
     /// A Sentinel on each server. The one that wins the vote promotes the best replica that it reaches.
     Sentinels,
@@ -112,7 +112,7 @@ impl Quirks {
     }
 }
 
-/// What a node does when it is told to shut down.
+/// A node's behaviour when it is told to shut down.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Shutdown {
     Plain,

@@ -32,7 +32,7 @@ pub struct Rules {
     pub hints: Hints,
     /// With [`Coordinate::Client`], a client asks another node to keep a hint. The hint doesn't count as a confirmation.
     pub clients_leave_hints: bool,
-    /// How long replicas keep a tombstone. After that, a replica that missed the deletion can bring the value back.
+    /// Replicas keep a tombstone for this time. After that, a replica that missed the deletion can bring the value back.
     pub grace_ns: u64,
     /// The interval between anti-entropy sweeps, in which a node compares Merkle trees with another replica.
     pub sweep_ns: u64,

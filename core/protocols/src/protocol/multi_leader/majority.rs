@@ -53,7 +53,7 @@ pub struct Presence {
     component: Component,
     /// The nodes that it hears itself. The others reach them through it.
     neighbours: Vec<ActorAt>,
-    /// Those and their neighbours. A new component needs all its members to agree on this.
+    /// These members and their neighbours. A new component needs all its members to agree on this.
     present: Vec<ActorAt>,
 }
 

@@ -14,7 +14,7 @@ use alloc::{
 /// The standbys of a run.
 #[derive(Clone, Copy)]
 pub(super) enum Standbys<'a> {
-    /// So many, which get the names in the order of the list.
+    /// This number of standbys. They get their names in the order of the list.
     Unnamed(usize),
     /// The servers with their names, the leader first.
     Named(&'a [(NodeId, &'a str)]),

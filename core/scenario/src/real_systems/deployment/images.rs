@@ -104,7 +104,7 @@ fn has(name: &str, list: fn(&(&str, &'static str, &'static str)) -> &'static str
     IMAGES.iter().find(|row| list(row).split(' ').any(|known| known == name)).map(|row| system(row.0))
 }
 
-/// The system of which this program is a server.
+/// The system that this server program belongs to.
 pub(super) fn system_of_program(path: &str) -> Option<&'static System> {
     has(base_name(path), |it| it.2)
 }

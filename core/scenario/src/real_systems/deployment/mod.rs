@@ -195,7 +195,7 @@ impl Server {
         }
     }
 
-    /// Servers that a chart or an operator connects, as many as the node at `path` says.
+    /// Servers that a chart or an operator connects. The node at `path` has their number.
     fn pool(system: &'static System, parent: &Node, path: &str, default: usize) -> Self {
         let node = parent.get(path);
         let name = Some(parent.text_at("name")).filter(|it| !it.is_empty()).unwrap_or(path);

@@ -14,7 +14,7 @@ use alloc::format;
 pub(in crate::real_systems) const RECORD: Record =
     Record::elected(&SYSTEM, &catalogue::ZOOKEEPER, Layout::Whole, CONSENSUS);
 
-/// The client's timeout stands for that of its session.
+/// The client's timeout also serves as the session timeout.
 const CONSENSUS: Consensus = Consensus {
     habits: |_, timeout_ns| {
         let third_ns = (timeout_ns / 3).max(SECOND_NS);

@@ -1,4 +1,4 @@
-//! What pressing and dragging in the diagram do. [`Editor::target`] answers that for one part at a time, so a picture with hundreds
+//! The effects of presses and drags in the diagram. [`Editor::target`] finds them for one part at a time, so a picture with hundreds
 //! of handles costs nothing until one is touched.
 
 mod additions;
@@ -227,7 +227,7 @@ impl Editor<'_> {
         Some((lane, Ruler { scale, columns: places.into_iter().map(column).collect(), lane: number }))
     }
 
-    /// What a part offers. `point` is where it was pressed, or `None` for the keyboard.
+    /// The menu and the drag of a part. `point` is where it was pressed, or `None` for the keyboard.
     pub fn target(&self, part: Part, point: Option<Point>) -> Option<Target> {
         let number = match part {
             Part::Message(lane, _)

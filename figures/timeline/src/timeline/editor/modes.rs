@@ -84,7 +84,7 @@ pub fn remove(scenario: &Scenario, mode: usize) -> Vec<Edit> {
     only(scenario, if others.is_empty() { &[0] } else { &others })
 }
 
-/// What the button "Compare" does. It brings back the example's other modes, if it has some.
+/// The action of the button "Compare". It brings back the example's other modes, if it has some.
 pub(in crate::timeline) fn comparing(scenario: &Scenario) -> Comparing {
     if let Some(alternative) = scenario.alternative() {
         return Comparing::Stop(settle(alternative, false));

@@ -1,4 +1,4 @@
-//! What the timeline suggests to try next.
+//! The timeline's suggestions for the next change.
 
 use super::{Playback, scrub_step_ns};
 use crate::{

@@ -10,7 +10,7 @@ use quorate_model::trace::{Arrival, Loss, Message, MessageAt, StorageKind, Style
 /// The tooltip of a message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Note {
-    /// Who sends what to whom, such as "n1 sends x=1 to n2".
+    /// Describes a message, such as "n1 sends x=1 to n2".
     pub title: String,
     pub sent: String,
     /// The time of arrival, or "never".

@@ -20,7 +20,7 @@ const HEIGHT: f64 = 560.0;
 
 struct Partitions<'a> {
     picture: &'a Picture<'a>,
-    /// Those that have data, each with its index among all, and that of its fate.
+    /// The partitions that have data, each with its index among all, and that of its fate.
     all: Vec<(usize, &'a Dataset, &'a Partition, usize)>,
 }
 

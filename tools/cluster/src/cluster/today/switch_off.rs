@@ -93,7 +93,7 @@ fn why_safe(analysis: &Analysis, cluster: &Cluster, domain: &Domain) -> String {
     }
 }
 
-/// What a "yes" costs, followed by any conditions that the pasted output can't confirm.
+/// The cost of a "yes", followed by any conditions that the pasted output can't confirm.
 pub(super) fn checklist(analysis: &Analysis, names: &Names, domain: &Domain) -> Element {
     let level = analysis.rules.level;
     let cluster = names.cluster;

@@ -1,4 +1,4 @@
-//! The resources of operators. Each stands for a whole cluster, whose servers the operator connects.
+//! The resources of operators. Each describes a whole cluster, and the operator connects its servers.
 
 mod kafka;
 mod others;
