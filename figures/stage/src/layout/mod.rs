@@ -106,19 +106,20 @@ impl Layout {
         let smallest =
             radius_for_values(stage).max(if is_narrow || room.height.is_some() { 22.0 } else { 28.0 });
         let lowest = room.height.unwrap_or(top + FOOTER + if servers < 3 { 260.0 } else { 400.0 });
-        let attempt =
-            |is_stacked, height, radius| Plan::new(stage, frame(height), radius, is_stacked).finish();
-        // A wide stage only stacks its groups if they don't fit side by side.
-        let mut tries =
-            (0..32).map(|step| (false, step)).filter(|_| !is_narrow).chain((0..90).map(|step| (true, step)));
-        let height_of = |step: u32| libm::floor(lowest) + 16.0 * f64::from(step);
-        let (is_stacked, step) = tries
-            .find(|(is_stacked, step)| attempt(*is_stacked, height_of(*step), smallest).1)
-            .unwrap_or((true, 90));
+        let attempt = |(is_stacked, has_short_rows), step: u32, radius| {
+            let frame = frame(libm::floor(lowest) + 16.0 * f64::from(step));
+            Plan::new(stage, frame, radius, is_stacked).with_short_rows(has_short_rows).finish()
+        };
+        // A wide stage only stacks its groups if they don't fit side by side, and rows only get short if no height helps.
+        let side_by_side = (0..32).map(|step| ((false, false), step)).filter(|_| !is_narrow);
+        let stacked =
+            [false, true].into_iter().flat_map(|is_short| (0..90).map(move |step| ((true, is_short), step)));
+        let mut tries = side_by_side.chain(stacked);
+        let (form, step) =
+            tries.find(|(form, step)| attempt(*form, *step, smallest).1).unwrap_or(((true, false), 90));
         let radii = (0..14).map(|less| largest - 2.0 * f64::from(less)).filter(|radius| *radius > smallest);
-        let mut all = radii.map(|radius| attempt(is_stacked, height_of(step), radius));
-        let (layout, _) =
-            all.find(|(_, fits)| *fits).unwrap_or_else(|| attempt(is_stacked, height_of(step), smallest));
+        let mut all = radii.map(|radius| attempt(form, step, radius));
+        let (layout, _) = all.find(|(_, fits)| *fits).unwrap_or_else(|| attempt(form, step, smallest));
         Layout { routes: vec![OnceCell::new(); layout.spots.len().pow(2)], ..layout }
     }
 }
@@ -126,10 +127,13 @@ impl Layout {
 /// The radius at which the values of the story fit into a disc.
 fn radius_for_values(stage: &Stage) -> f64 {
     const LARGEST: f64 = 36.0;
-    let writes = stage.cues.iter().flat_map(|cue| &cue.row.nodes).flat_map(|node| &node.writes);
-    let radius = |write| {
-        let lines = wrap(&value(stage.trace(), write), SMALL, 2.0 * LARGEST - 6.0);
+    let (trace, nodes) = (stage.trace(), stage.cues.iter().flat_map(|cue| &cue.row.nodes));
+    let written = nodes.flat_map(|node| &node.writes).map(|write| value(trace, *write));
+    let merged = stage.servers.iter().filter_map(|states| states.last()?.1.own_value);
+    let radius = |value: String| {
+        let lines = wrap(&value, SMALL, 2.0 * LARGEST - 6.0);
         (widest(&lines, SMALL) / 2.0 + 3.0).max(8.0 * lines.len() as f64 + 10.0)
     };
-    libm::ceil(writes.copied().map(radius).fold(0.0, f64::max)).min(LARGEST)
+    libm::ceil(written.chain(merged.map(|it| trace.texts.get(it).into())).map(radius).fold(0.0, f64::max))
+        .min(LARGEST)
 }

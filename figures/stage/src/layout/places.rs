@@ -24,6 +24,8 @@ pub(super) struct Plan<'a> {
     radius: f64,
     /// True if groups lie below each other, with the clients above and below them.
     is_stacked: bool,
+    /// True if a stacked group has at most two servers in a row.
+    has_short_rows: bool,
     fits: bool,
 }
 
@@ -82,7 +84,11 @@ fn ring(rows: &[usize]) -> Vec<Point> {
 impl<'a> Plan<'a> {
     pub(super) fn new(stage: &'a Stage, mut layout: Layout, radius: f64, is_stacked: bool) -> Self {
         layout.spots = vec![Spot::default(); stage.cast.members.len()];
-        Plan { cast: &stage.cast, layout, radius, is_stacked, fits: true }
+        Plan { cast: &stage.cast, layout, radius, is_stacked, has_short_rows: false, fits: true }
+    }
+
+    pub(super) fn with_short_rows(self, has_short_rows: bool) -> Self {
+        Plan { has_short_rows, ..self }
     }
 
     /// The layout, and whether everything has its room.
@@ -200,9 +206,10 @@ impl<'a> Plan<'a> {
         let (cast, count) = (self.cast, self.cast.groups.len());
         let members =
             |group| (0..cast.servers()).filter(|at| cast.members[*at].group == group).collect::<Vec<usize>>();
-        let is_stacked = self.is_stacked;
+        // A group that is alone has short rows too.
+        let (is_stacked, is_alone) = (self.is_stacked, count == 1 || self.has_short_rows);
         let share = |group| {
-            let rows = rows(members(group).len(), count == 1, is_stacked);
+            let rows = rows(members(group).len(), is_alone, is_stacked);
             match rows {
                 _ if is_stacked => rows.len() as f64 + 0.15,
                 [1, 1, 1] => 1.7,
@@ -234,7 +241,7 @@ impl<'a> Plan<'a> {
 
     fn place_ring(&mut self, members: &[usize], area: Area, is_mirrored: bool) {
         let (radius, cast) = (self.radius, self.cast);
-        let rows = rows(members.len(), cast.groups.len() == 1, self.is_stacked);
+        let rows = rows(members.len(), cast.groups.len() == 1 || self.has_short_rows, self.is_stacked);
         let name_size = if radius >= 34.0 && !self.layout.is_narrow { 15.0 } else { SMALL };
         let longest =
             members.iter().map(|at| text_width(&cast.members[*at].name, name_size, true)).fold(0.0, f64::max);
