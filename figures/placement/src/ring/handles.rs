@@ -1,4 +1,4 @@
-//! What readers drag on the ring: tokens along it or off it, and a new node onto it.
+//! The drags on the ring: tokens along it or off it, and a new node onto it.
 
 use super::Geometry;
 use crate::{
@@ -71,7 +71,8 @@ pub fn handles(run: &Run, geometry: &Geometry, allows: &dyn Fn(Part) -> bool) ->
             let (drawn, is_stop) =
                 (Element::group().keyed(part.name()).child(reach), at == 0 || run.ring().len() <= MAX_STOPS);
             if !allows(part) {
-                return drawn.pressable(part, "press", format!("{label} at {angle}"), is_stop);
+                let state = if now.is_down(id) { ", down" } else { "" };
+                return drawn.pressable(part, "press", format!("{label} at {angle}{state}"), is_stop);
             }
             drawn
                 .child(ring.with("stroke-width", "1.5"))
@@ -165,7 +166,7 @@ impl Grip for NewNodeGrip {
     }
 }
 
-/// What a part of the ring offers. `point` is where it was pressed.
+/// The menu and the drag of a part of the ring. `point` is where it was pressed.
 pub fn target(run: &Run, geometry: &Geometry, part: Part, point: Option<Point>) -> Option<Target> {
     let (now, geometry) = (run.scenario().now(), *geometry);
     let new = NewNodeGrip { geometry, id: now.next_id(), name: short(&now.name(now.next_id())) };

@@ -26,6 +26,23 @@ pub(super) fn discs(run: &Run, geometry: &Geometry) -> Element {
             return dot.with("stroke-width", "2").with_part(Part::node(id));
         }
         marked.push((x, y));
+        // Next to the racks, a node that is down keeps its place on the ring.
+        let is_down = run.scenario().now().is_down(id);
+        let cross = is_down.then(|| {
+            let outline =
+                circle(RADIUS - 1.0, Paint::Paper).with("stroke", Paint::Bad).with("stroke-width", "2.5");
+            Element::group().child(outline.with("stroke-dasharray", "5 3")).child(Element::line(
+                (x - 11.0, y + 11.0),
+                (x + 11.0, y - 11.0),
+                Paint::Bad,
+                2.0,
+            ))
+        });
+        let ink = match hue {
+            _ if is_down => Paint::Ink,
+            Some(_) => Paint::on_node(id),
+            None => Paint::Paper,
+        };
         let slit = hues.is_for_all() && has_slit(id);
         let ring_of_paper =
             slit.then(|| circle(13.5, Paint::None).with("stroke", Paint::Paper).with("stroke-width", "1.5"));
@@ -33,7 +50,7 @@ pub(super) fn discs(run: &Run, geometry: &Geometry) -> Element {
             .with("font-size", "15")
             .with("font-weight", "700")
             .with("text-anchor", "middle")
-            .with("fill", if hue.is_some() { Paint::on_node(id) } else { Paint::Paper });
+            .with("fill", ink);
         Element::group()
             .with_part(Part::node(id))
             .child(
@@ -42,6 +59,7 @@ pub(super) fn discs(run: &Run, geometry: &Geometry) -> Element {
                     .with("stroke-width", "3"),
             )
             .children(ring_of_paper)
+            .children(cross)
             .child(letter)
     };
     Element::group().with("aria-hidden", "true").children((0..ring.len()).map(disc))
