@@ -2,6 +2,7 @@
 // reads, as soon as a figure comes near. Any input before then is applied once it has loaded.
 import { filesOfViews, savesData } from "./needs.js";
 import { patch } from "./patch.js";
+import { listenToStage, runStage } from "./theatre.js";
 
 const figures = new Map(), programs = new Map();
 let losses = 0;
@@ -35,14 +36,15 @@ const open = (figure) => once(figures, figure, async ({ dataset }) => {
   return live;
 });
 
-async function use(figure, control) {
-  const name = control.dataset.control, { value } = control, headline = figure.querySelector("figcaption p"), before = headline.textContent;
+async function use(figure, { dataset: { control: name }, value }) {
+  const headline = figure.querySelector("figcaption p"), before = headline.textContent;
   figure.ariaBusy = "true";
   try {
     const live = await open(figure);
     live.use_control(name, value);
     patch(figure, live.elements());
     labelPlayer(figure);
+    runStage(figure, live, restart);
   } catch (error) {
     if (error instanceof WebAssembly.RuntimeError) restart();
     headline.textContent = "This could not be loaded. Try again, or check that your browser allows WebAssembly.";
@@ -120,6 +122,7 @@ for (const figure of document.querySelectorAll("figure.live")) {
   const prepare = () => open(figure).catch(() => {});
   for (const name of ["pointerenter", "focusin"]) figure.addEventListener(name, prepare);
   if (!savesData()) whenNear(figure, prepare);
+  listenToStage(figure, (control, value) => use(figure, { dataset: { control }, value }));
   figure.addEventListener("input", ({ target }) => use(figure, target));
   figure.addEventListener("click", ({ target }) => {
     if (target.matches("button[data-control]")) use(figure, target);

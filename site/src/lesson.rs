@@ -27,7 +27,10 @@ pub(crate) fn pages(templates: &Templates, lessons: &[Lesson], challenges: &[Pos
             .map(Into::into)
             .into(),
         files: &[],
-        html: templates.fill("learn.html", context! { path => path::levels(lessons, "../")? })?,
+        html: templates.fill(
+            "learn.html",
+            context! { path => path::levels(lessons, "../")?, lesson_count => lessons.len() },
+        )?,
     };
     let page = |(at, lesson): (usize, &Lesson)| {
         let own = challenges.iter().filter(|it| it.lessons().any(|slug| slug == lesson.slug));

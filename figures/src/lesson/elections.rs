@@ -10,16 +10,7 @@ use crate::{
     picture::Element,
     text::{duration, list},
 };
-use quorate_model::{
-    protocol::{
-        consensus::{Entry, Payload, Refusal, Role, ServerId, Servers},
-        raft::Event,
-    },
-    util::distinct,
-};
-
-/// The number of terms that fit a screen.
-const MAX_TERMS: usize = 5;
+use quorate_model::protocol::consensus::{Entry, Payload, Role, ServerId, Servers};
 
 pub(super) static NUMBERS: &[Number] = &[
     Number {
@@ -102,48 +93,6 @@ pub(super) static NUMBERS: &[Number] = &[
         },
     },
 ];
-
-/// Each server's first timeout, and its vote in each of the last terms.
-pub(super) fn votes(scene: &Scene, width: f64) -> Option<Element> {
-    let story = story(scene)?;
-    let wait = |id| {
-        let first = story.run.events.iter().find_map(|(_, server, event)| match event {
-            Event::Waits(ns) if *server == id => Some(duration::nearest_ms(*ns)),
-            _ => None,
-        });
-        (first.unwrap_or_default(), Look::Bare)
-    };
-    let ballot = |term: &u64| {
-        let candidates = || story.elections().filter(|one| one.term == *term);
-        let refusals = candidates().flat_map(|one| &one.refusals).filter(|it| it.2 == Refusal::LogBehind);
-        let refusers = distinct(refusals.map(|it| it.1));
-        let best = candidates().max_by_key(|one| one.votes.len())?;
-        let (name, votes, all) = (story.name(best.server), best.votes.len(), story.voters(best).len());
-        let mut sentence = match (best.won_ns, candidates().count()) {
-            (Some(_), _) => format!("Term {term}: {name} wins with {votes} of {all} votes."),
-            (None, 1) => format!("Term {term}: {name} has only {votes} of {all} votes."),
-            (None, count) => format!("Term {term}: {count} candidates, and no winner."),
-        };
-        if !refusers.is_empty() {
-            sentence += " Its log is out of date.";
-        }
-        let vote = |id| match candidates().find(|one| one.votes.has(id)) {
-            Some(one) => {
-                let look = if one.won_ns.is_some() { Look::Filled } else { Look::Outlined };
-                (format!("for {}", story.name(one.server)), look)
-            }
-            None if refusers.contains(&id) => ("refuses".into(), Look::Bare),
-            None if story.run.state(id, best.at_ns).role.is_none() => ("down".into(), Look::Bare),
-            None => ("–".into(), Look::Bare),
-        };
-        Some(row(story, sentence, vote))
-    };
-    let terms = distinct(story.elections().map(|one| one.term));
-    let ballots = terms[terms.len().saturating_sub(MAX_TERMS)..].iter().filter_map(ballot);
-    let rows =
-        [row(story, "At first, each waits this long for a leader:".into(), wait)].into_iter().chain(ballots);
-    Some(draw(scene, story, "Who votes for whom", &rows.collect::<Vec<_>>(), width))
-}
 
 /// Each server's log at the player's instant. The table keeps its height throughout the run.
 pub(super) fn logs(scene: &Scene, width: f64) -> Option<Element> {

@@ -1,4 +1,8 @@
-use super::{Fields, Figure, Scene, toolkit::Toolkit};
+use super::{
+    Fields, Figure, START_AGAIN, Scene, State,
+    theatre::{Input, Theatre},
+    toolkit::Toolkit,
+};
 use crate::{
     picture::Element,
     tool::{Command, Tool},
@@ -14,6 +18,11 @@ pub struct LiveFigure {
 struct Shown {
     figure: Figure,
     scene: Scene,
+    theatre: Option<Box<dyn Theatre>>,
+    /// True once the reader has added an event on the stage.
+    is_pressed: bool,
+    /// True if the last input was the clock's. Only the theatre is drawn then.
+    is_ticking: bool,
     /// Why the last input was rejected.
     refusal: Option<String>,
 }
@@ -24,10 +33,36 @@ impl LiveFigure {
     }
 }
 
+impl Shown {
+    fn new(figure: Figure) -> Self {
+        let (scene, theatre) = (figure.start.clone(), figure.theatre(&figure.start));
+        Shown { figure, scene, theatre, is_pressed: false, is_ticking: false, refusal: None }
+    }
+
+    /// The error is a message for the reader.
+    fn take(&mut self, control: &str, value: &str) -> Result<(), String> {
+        let input = Input::read(control, value);
+        self.is_ticking = matches!(input, Some(Input::Tick { .. } | Input::Jump));
+        if control == START_AGAIN {
+            *self = Shown::new(self.figure.clone());
+        } else if let Some((input, theatre)) = input.zip(self.theatre.as_mut()) {
+            let Some(edits) = theatre.take(input, self.scene.scenario()) else { return Ok(()) };
+            let next = self.scene.next(self.scene.scenario().edited_together(&edits)?);
+            let resumed = theatre.resumed(&self.scene, &next, &self.figure.colours());
+            *theatre = resumed.ok_or("This run is too long. Start again.")?;
+            (self.scene, self.is_pressed) = (next, true);
+        } else {
+            self.scene = self.figure.after(&self.scene, control, value)?;
+            self.theatre = self.figure.theatre(&self.scene);
+        }
+        Ok(())
+    }
+}
+
 impl Tool for LiveFigure {
     fn go_to(&mut self, fields: &str) {
-        let figure = Fields::read(fields).and_then(|fields| Figure::with(self.toolkit, &fields)).ok();
-        self.shown = figure.map(|figure| Shown { scene: figure.start.clone(), figure, refusal: None });
+        let figure = Fields::read(fields).and_then(|fields| Figure::with(self.toolkit, &fields));
+        self.shown = figure.ok().map(Shown::new);
     }
 
     fn address(&self) -> String {
@@ -36,15 +71,18 @@ impl Tool for LiveFigure {
 
     fn use_control(&mut self, name: &str, value: &str) -> Option<Command> {
         let shown = self.shown.as_mut()?;
-        match shown.figure.after(&shown.scene, name, value) {
-            Ok(scene) => (shown.scene, shown.refusal) = (scene, None),
-            Err(refusal) => shown.refusal = Some(refusal),
-        }
+        shown.refusal = shown.take(name, value).err();
         None
     }
 
     fn elements(&self) -> Vec<Element> {
-        let Some(Shown { figure, scene, refusal }) = &self.shown else { return Vec::new() };
-        figure.elements(scene, refusal.as_deref())
+        let Some(shown) = &self.shown else { return Vec::new() };
+        let (theatre, refusal) = (shown.theatre.as_deref(), shown.refusal.as_deref());
+        match theatre {
+            Some(theatre) if shown.is_ticking => theatre.elements(),
+            _ => shown
+                .figure
+                .elements_in(&shown.scene, &State { theatre, is_pressed: shown.is_pressed, refusal }),
+        }
     }
 }

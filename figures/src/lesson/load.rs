@@ -103,7 +103,7 @@ pub(super) static NUMBERS: &[Number] = &[
     },
 ];
 
-fn story(scene: &Scene) -> Option<&Story> {
+pub(super) fn story(scene: &Scene) -> Option<&Story> {
     scene.results.get::<Vec<Story>>()?.first()
 }
 

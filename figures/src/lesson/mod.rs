@@ -10,16 +10,15 @@
 //! ````
 //!
 //! [`numbers`] and [`controls`] list the names that a block can use. The optional field `after` replaces the headline once the
-//! reader changes something. It defaults to the view's headline. `picture: story` tells a replicated run row by row, and
-//! `colours: tea, cake` gives values the same colour in each story. `heartbeats` in that list adds rows for them and for
-//! the election.
+//! reader changes something. It defaults to the view's headline. `picture: stage` plays a replicated run, and readers can press it.
+//! It opens on the main fact of the run, or on the still that `step: 3` names.
+//! `picture: story` tells it row by row. `colours: tea, cake` gives values the same colour in each of them.
 //!
 //! [`Figure::html`] writes the figure into the page when the site is built, so it shows without JavaScript. `www/lesson.js` then
 //! loads a [`LiveFigure`], which updates the figure when the reader uses a control. A page with figures needs `www/lesson.css` and
 //! `www/lesson.js`. Words in the text can highlight part of a figure, as in `<button data-part="n2">`, if both are in the same
 //! `<section>`.
 
-mod answers;
 mod bars;
 mod clocks;
 mod commit;
@@ -37,11 +36,13 @@ pub mod numbers;
 mod orders;
 mod picture;
 mod question;
+mod queues;
 mod ranges;
 mod scene;
 mod table;
 #[cfg(test)]
 mod tests;
+mod theatre;
 pub mod toolkit;
 mod words;
 
@@ -54,7 +55,7 @@ pub use scene::Scene;
 use crate::{
     catalog,
     picture::{Element, to_html},
-    view::Entry,
+    view::{Choice, Entry},
 };
 use controls::{Look, Moment, Used, Widget};
 use picture::{NAMED, STORY, Wish};
@@ -62,10 +63,23 @@ use quorate_model::{
     results::Run,
     scenario::{Edit, Pane, Scenario, parse},
 };
+use theatre::{STAGE, Theatre};
 use toolkit::Scope;
 
 /// The relative path from a lesson to the playground.
 const PLAYGROUND: &str = "../../play/";
+/// The control that takes back the reader's presses on the stage.
+const START_AGAIN: &str = "start again";
+
+/// The state of a figure that its scene doesn't have.
+#[derive(Default)]
+struct State<'a> {
+    theatre: Option<&'a dyn Theatre>,
+    /// True if the reader has added events, so that the lesson's headlines no longer apply.
+    is_pressed: bool,
+    /// Why the last edit was rejected.
+    refusal: Option<&'a str>,
+}
 
 /// A figure as a lesson describes it.
 #[derive(Clone)]
@@ -93,7 +107,8 @@ impl Figure {
     }
 
     fn with(toolkit: &'static toolkit::Toolkit, fields: &Fields) -> Result<Self, String> {
-        fields.only(&["scenario", "picture", "colours", "headline", "after", "centre", "controls"])?;
+        fields
+            .only(&["scenario", "picture", "step", "colours", "headline", "after", "centre", "controls"])?;
         let parsed = toolkit.vocabulary.parse(fields.needed("scenario")?);
         if let Some(problem) = parsed.problems.first() {
             let [field, value, message] = [&problem.field, &problem.value, &problem.message];
@@ -121,9 +136,15 @@ impl Figure {
             numbers::fill(text, &self.start).map_err(|error| format!("{name}: {error}"))?;
         }
         let tables = self.start.toolkit.tables.iter().map(|(known, _)| *known);
-        let known: Vec<&str> = NAMED.iter().map(|(known, _)| *known).chain(tables).collect();
-        if let Some(name) = self.fields.get("picture").filter(|it| *it != STORY && !known.contains(it)) {
-            return Err(format!("picture: there is no “{name}”. There are {STORY}, {}", known.join(", ")));
+        let named = NAMED.iter().map(|(known, _)| *known).chain(tables);
+        let known: Vec<&str> = [STAGE, STORY].into_iter().chain(named).collect();
+        if let Some(name) = self.fields.get("picture").filter(|it| !known.contains(it)) {
+            return Err(format!("picture: there is no “{name}”. There are {}", known.join(", ")));
+        }
+        if self.fields.get("picture") == Some(STAGE) && self.theatre(&self.start).is_none() {
+            return Err(
+                "picture: the stage needs a replicated run, and `step` must be one of its steps".into()
+            );
         }
         let moment = Moment { now: &self.start, start: self.start.scenario() };
         match self.controls.iter().find(|used| used.widget(&moment).is_none()) {
@@ -144,27 +165,53 @@ impl Figure {
 
     /// The figure's child elements for the current scene, `now`. `refusal` says why the last edit was rejected.
     pub fn elements(&self, now: &Scene, refusal: Option<&str>) -> Vec<Element> {
+        self.elements_in(now, &State { theatre: self.theatre(now).as_deref(), refusal, ..State::default() })
+    }
+
+    fn elements_in(&self, now: &Scene, state: &State<'_>) -> Vec<Element> {
+        let headline = if state.is_pressed { view_headline(now) } else { self.headline_of(now) };
+        let caption = Element::new("figcaption").child(Element::new("p").with_text(headline));
+        let pictures = match state.theatre {
+            Some(theatre) => vec![Element::new("div").with("class", "theatre").children(theatre.elements())],
+            None => self.pictures(now),
+        };
+        let moment = Moment { now, start: self.start.scenario() };
+        let widget = |used: &Used| Some(control(&used.name, used.widget(&moment)?));
+        let again =
+            state.is_pressed.then(|| control(START_AGAIN, Widget::Button(Choice::new("Start again", []))));
+        let refusal = state
+            .refusal
+            .map(|text| Element::new("p").with("class", "refused").with("role", "alert").with_text(text));
+        let controls =
+            self.controls.iter().filter_map(widget).chain(again).chain([links(now)]).chain(refusal);
+        let bar = Element::new("div").with("class", "controls").children(controls);
+        [caption].into_iter().chain(pictures).chain([bar]).collect()
+    }
+
+    /// The pictures of a figure that is not on the stage, and their legend.
+    fn pictures(&self, now: &Scene) -> Vec<Element> {
         let centre = self.centre.as_ref().filter(|_| self.is_start(now));
         let centre = centre.and_then(|centre| numbers::fill(centre, now).ok());
         let wish = Wish {
             picture: self.fields.get("picture"),
             centre: centre.unwrap_or_else(|| words::centre(now)),
             has_key: self.controls.iter().any(|used| used.name == "key"),
-            colours: self.fields.get("colours").unwrap_or_default().split(',').map(str::trim).collect(),
+            colours: self.colours(),
         };
-        let headline = Element::new("p").with_text(self.headline_of(now));
         let pictures = Element::new("div").with("class", "pictures").children(picture::pictures(now, &wish));
-        let moment = Moment { now, start: self.start.scenario() };
-        let widget = |used: &Used| Some(control(&used.name, used.widget(&moment)?));
-        let refusal = refusal
-            .map(|text| Element::new("p").with("class", "refused").with("role", "alert").with_text(text));
-        let controls = self.controls.iter().filter_map(widget).chain([links(now)]).chain(refusal);
-        let bar = Element::new("div").with("class", "controls").children(controls);
-        [Element::new("figcaption").child(headline), pictures]
-            .into_iter()
-            .chain(picture::legend(now, &wish))
-            .chain([bar])
-            .collect()
+        [pictures].into_iter().chain(picture::legend(now, &wish)).collect()
+    }
+
+    fn colours(&self) -> Vec<&str> {
+        self.fields.get("colours").unwrap_or_default().split(',').map(str::trim).collect()
+    }
+
+    /// `None` unless the figure is on the stage.
+    fn theatre(&self, now: &Scene) -> Option<Box<dyn Theatre>> {
+        self.fields.get("picture").filter(|it| *it == STAGE)?;
+        let step =
+            self.fields.get("step").filter(|_| self.is_start(now)).and_then(|it| it.parse::<usize>().ok());
+        (now.toolkit.theatre)(now, &self.colours(), step.map(|it| it.wrapping_sub(1)))
     }
 
     /// Applies a control's new value and returns the resulting scene, or an error message for the reader.
@@ -188,23 +235,24 @@ impl Figure {
             return headline;
         }
         let after = self.fields.get("after").map(words::curly);
-        if let Some(headline) = after.and_then(|after| numbers::fill(&after, now).ok()) {
-            return headline;
-        }
-        match now.view() {
-            Some(view) if view.pane == Pane::Ring || now.run().modulo().is_some() => words::headline(now),
-            Some(view) if crate::timeline::stories(&now.results).is_some() => {
-                (view.headline)(&now.results).title.into()
-            }
-            view => view.map_or_else(String::new, |view| {
-                (view.headline)(&now.results).title.in_terms(words::TERMS).into()
-            }),
-        }
+        after.and_then(|after| numbers::fill(&after, now).ok()).unwrap_or_else(|| view_headline(now))
     }
 
     /// True if the reader has changed nothing, apart from which key to follow.
     fn is_start(&self, now: &Scene) -> bool {
         is_same_but_key(now.scenario(), self.start.scenario())
+    }
+}
+
+fn view_headline(now: &Scene) -> String {
+    match now.view() {
+        Some(view) if view.pane == Pane::Ring || now.run().modulo().is_some() => words::headline(now),
+        Some(view) if crate::timeline::stories(&now.results).is_some() => {
+            (view.headline)(&now.results).title.into()
+        }
+        view => view.map_or_else(String::new, |view| {
+            (view.headline)(&now.results).title.in_terms(words::TERMS).into()
+        }),
     }
 }
 
@@ -244,7 +292,7 @@ fn control(name: &str, widget: Widget) -> Element {
             }
         }
         Widget::Choices { look: Look::Buttons, label, chosen, choices } => {
-            let choice = |(at, choice): (usize, crate::view::Choice)| {
+            let choice = |(at, choice): (usize, Choice)| {
                 let is_chosen = if at == chosen { "true" } else { "false" };
                 button(choice.label).with("value", at.to_string()).with("aria-pressed", is_chosen)
             };
@@ -255,7 +303,7 @@ fn control(name: &str, widget: Widget) -> Element {
             group.child(words(label)).children(choices.into_iter().enumerate().map(choice))
         }
         Widget::Choices { look: Look::List, label, chosen, choices } => {
-            let option = |(at, choice): (usize, crate::view::Choice)| {
+            let option = |(at, choice): (usize, Choice)| {
                 let option = Element::new("option").with("value", at.to_string()).with_text(choice.label);
                 if at == chosen { option.with("selected", "") } else { option }
             };

@@ -194,7 +194,7 @@ pub(super) static REPLICATION: &[Number] = &[
         about: "how many writes a server saved",
         value: |scene, name| {
             let id = scene.node(name)?;
-            Some(count(scene.saved_writes().into_iter().find(|(of, _)| *of == id)?.1))
+            Some(count(scene.saved_writes(u64::MAX).into_iter().find(|(of, _)| *of == id)?.1))
         },
     },
     Number {
@@ -202,7 +202,7 @@ pub(super) static REPLICATION: &[Number] = &[
         about: "how many reads a server answered",
         value: |scene, name| {
             let id = scene.node(name)?;
-            Some(count(scene.answered_reads().into_iter().find(|(of, _)| *of == id)?.1))
+            Some(count(scene.answered_reads(u64::MAX).into_iter().find(|(of, _)| *of == id)?.1))
         },
     },
     Number {

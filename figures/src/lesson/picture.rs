@@ -2,7 +2,6 @@
 
 use super::{
     Scene,
-    answers::answers,
     bars::{Bars, Row},
     legend, modulo,
     ranges::ranges,
@@ -18,8 +17,8 @@ use crate::{
 use quorate_model::{scenario::Pane, util::NodeId};
 
 /// The widths of a picture's wide and narrow versions in pixels, excluding margins.
-const WIDE: f64 = 600.0;
-const NARROW: f64 = 296.0;
+pub(super) const WIDE: f64 = 600.0;
+pub(super) const NARROW: f64 = 296.0;
 const RING: f64 = 360.0;
 /// The sizes of a ring that shows a key's name, which needs extra width.
 pub(super) const RINGS_WITH_KEY: [(&str, Size); 2] = [
@@ -43,7 +42,6 @@ type Draw = fn(&Scene, f64) -> Vec<Element>;
 
 /// The pictures that a figure can ask for by name. The default is the picture of the figure's view.
 pub(super) static NAMED: &[(&str, Draw)] = &[
-    ("answers", |scene, width| answers(scene, width).into_iter().collect()),
     ("heartbeats", |scene, width| (scene.toolkit.sequences)(scene, width, true)),
     // Without a legend, for a text that explains the marks.
     ("messages", |scene, width| (scene.toolkit.sequences)(scene, width, false)),
@@ -52,10 +50,10 @@ pub(super) static NAMED: &[(&str, Draw)] = &[
     ("remainders", |scene, width| ring::remainders(scene.run(), width).into_iter().collect()),
     ("ranges", |scene, width| ranges(scene, width).into_iter().collect()),
     ("reads", |scene, width| {
-        vec![per_server(scene, "Reads answered", &scene.answered_reads(), false).draw(width)]
+        vec![per_server(scene, "Reads answered", &scene.answered_reads(u64::MAX), false).draw(width)]
     }),
     ("writes", |scene, width| {
-        vec![per_server(scene, "Writes saved", &scene.saved_writes(), true).draw(width)]
+        vec![per_server(scene, "Writes saved", &scene.saved_writes(u64::MAX), true).draw(width)]
     }),
     ("sets", |scene, width| {
         scene.scenario().quorum().map(|quorum| sets::picture(quorum, width)).into_iter().collect()
@@ -124,9 +122,12 @@ pub(super) fn legend(scene: &Scene, wish: &Wish<'_>) -> Option<Element> {
 }
 
 /// Every line of the script has a row, because a lesson's script has nothing that doesn't matter.
+pub(super) fn script_pins(scene: &Scene) -> Pins {
+    Pins { lines: (0..scene.scenario().experiment().script().len()).collect(), ..Pins::default() }
+}
+
 pub(super) fn story(scene: &Scene, width: f64, colours: &[&str]) -> Option<Element> {
-    let (results, experiment) = (&scene.results, scene.scenario().experiment());
-    let pins = Pins { lines: (0..experiment.script().len()).collect(), ..Pins::default() };
+    let (results, experiment, pins) = (&scene.results, scene.scenario().experiment(), script_pins(scene));
     let telling = timeline::Telling::new(results, None)?;
     let title = &telling.title;
     let told = story::Scene { title, has_numbers: false, lesson: Some(colours), ..telling.scene(&pins) };

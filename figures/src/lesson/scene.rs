@@ -70,11 +70,11 @@ impl Scene {
         self.results.keys.as_ref().and_then(|keys| self.run().keys_moved(keys)).unwrap_or(0)
     }
 
-    /// The number of writes that each server has on disk. If the run compares several rules, this uses the first.
-    pub(super) fn saved_writes(&self) -> Vec<(NodeId, u32)> {
+    /// The number of writes that each server has on disk by this time. If the run compares several rules, this uses the first.
+    pub(super) fn saved_writes(&self, by_ns: u64) -> Vec<(NodeId, u32)> {
         // Each partition's log is saved in order, so only the highest position matters.
         let mut saved: BTreeMap<_, u64> = BTreeMap::new();
-        for (id, event) in self.events() {
+        for (id, event) in self.events(by_ns) {
             if let EventKind::Persisted { partition, position } = event.what {
                 let highest = saved.entry((id, partition)).or_default();
                 *highest = position.max(*highest);
@@ -85,23 +85,25 @@ impl Scene {
         self.nodes().map(|id| (id, of(id))).collect()
     }
 
-    /// The number of reads that each server has answered. If the run compares several rules, this uses the first.
-    pub(super) fn answered_reads(&self) -> Vec<(NodeId, u32)> {
+    /// The number of reads that each server has answered by this time. If the run compares several rules, this uses the first.
+    pub(super) fn answered_reads(&self, by_ns: u64) -> Vec<(NodeId, u32)> {
         let of = |id: NodeId| {
-            self.events()
+            self.events(by_ns)
                 .filter(|(of, event)| *of == id && matches!(event.what, EventKind::Served(_)))
                 .count() as u32
         };
         self.nodes().map(|id| (id, of(id))).collect()
     }
 
-    /// The first mode's server events, each with its server's id.
-    fn events(&self) -> impl Iterator<Item = (NodeId, &Event)> {
+    /// The first mode's server events up to a time, each with its server's id.
+    fn events(&self, by_ns: u64) -> impl Iterator<Item = (NodeId, &Event)> {
         let trace = self.results.get::<Playback>().and_then(|playback| playback.trace(0));
-        trace.into_iter().flat_map(|trace| {
-            trace.events.iter().filter_map(|event| match trace.actor(event.actor) {
-                Actor::Node(id) => Some((id, event)),
-                _ => None,
+        trace.into_iter().flat_map(move |trace| {
+            trace.events.iter().filter(move |event| event.at_ns <= by_ns).filter_map(|event| {
+                match trace.actor(event.actor) {
+                    Actor::Node(id) => Some((id, event)),
+                    _ => None,
+                }
             })
         })
     }

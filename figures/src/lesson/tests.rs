@@ -1,4 +1,5 @@
 use super::*;
+use crate::tool::Tool;
 
 fn figure(text: &str) -> Result<Figure, String> {
     Figure::new(&Fields::read(text)?)
@@ -164,28 +165,6 @@ fn a_legend_explains_only_what_the_picture_has() {
 }
 
 #[test]
-fn a_read_that_goes_back_in_time_is_called_old() {
-    let address = "v=1&s=read-flips&modes=1&names=c2.Ben_c3.Cara";
-    let answers = |address: &str| {
-        figure(&format!("scenario: {address}\npicture: answers\nheadline: A")).unwrap().html()
-    };
-    assert!(answers(address).contains("Ben gets 2. Cara gets 1, old."), "{}", answers(address));
-    let repaired = answers(&format!("{address}&repair=block"));
-    assert!(repaired.contains("Ben gets 2. Cara gets 2."), "{repaired}");
-}
-
-#[test]
-fn a_read_that_misses_an_acknowledged_write_is_called_old() {
-    let address = "v=1&s=quorum-repair&names=c1.Ann&repair=none&link=all.const.4ms_n3.c1.const.2ms\
-                   &do=2.put.price.10_20.kill.n3_22.put.price.12_40.up.n3_44.get.price&until=60ms";
-    for (r, result) in [(1, "Ann gets 10, old."), (2, "Ann gets 12.")] {
-        let html =
-            figure(&format!("scenario: {address}&r={r}\npicture: answers\nheadline: A")).unwrap().html();
-        assert!(html.contains(result), "{html}");
-    }
-}
-
-#[test]
 fn a_reply_says_whether_the_guess_was_right() {
     let block = "options: 250, 500, 750\nanswer: moved\nreply: It is {answer}.\n750: Far fewer.";
     let html = Question::new(&Fields::read(block).unwrap(), &figure(JOIN).unwrap().start).unwrap().html();
@@ -261,31 +240,102 @@ fn the_tables_say_who_leads_and_why_edits_conflict() {
         .iter()
         .flat_map(|(_, text)| blocks(text, "figure"))
         .filter(|block| {
-            ["leaders", "vectors", "answers"].iter().any(|name| block.contains(&format!("picture: {name}\n")))
+            ["leaders", "vectors"].iter().any(|name| block.contains(&format!("picture: {name}\n")))
         })
         .map(|block| figure(block).unwrap().html())
         .collect();
-    for words in [
-        "Paris: leads louvre",
-        "New York: leads subway",
-        "It conflicts with Bar: each is ahead",
-        "12, is still on its way",
-    ] {
+    for words in ["Paris: leads louvre", "New York: leads subway", "It conflicts with Bar: each is ahead"] {
         assert!(all.contains(words), "{words}");
     }
 }
 
 #[test]
-fn a_story_tells_of_leaders_and_heartbeats_only_where_they_matter() {
-    let html = |scenario: &str, colours: &str| {
-        let text = format!("scenario: v=1&s={scenario}\npicture: story\ncolours: {colours}\nheadline: A");
-        figure(&text).unwrap().html()
+fn a_single_server_is_not_called_a_leader() {
+    for picture in ["story", "stage"] {
+        let text = format!("scenario: v=1&s=single-node\npicture: {picture}\nheadline: A");
+        let html = figure(&text).unwrap().html();
+        assert!(!html.contains("becomes leader") && !html.contains(">leader<"), "{picture}");
+    }
+}
+
+fn live(block: &str) -> LiveFigure {
+    let mut live = LiveFigure::new(figure(block).unwrap().start.toolkit);
+    live.go_to(block);
+    live
+}
+
+fn html_after(live: &mut LiveFigure, control: &str, value: &str) -> String {
+    live.use_control(control, value);
+    live.elements().iter().map(to_html).collect()
+}
+
+/// The name of the mark whose label starts with these words.
+fn mark(html: &str, label: &str) -> String {
+    let (_, rest) = html.split_once(&format!("aria-label=\"{label}")).unwrap();
+    rest.split("data-part=\"").nth(1).unwrap().split('"').next().unwrap().into()
+}
+
+const STAGED: &str =
+    "scenario: v=1&s=leader-follower&nodes=3&names=c1.Ann&reads=leader&do=2.put.x.1&until=40ms
+picture: stage
+headline: All is well.";
+
+#[test]
+fn a_press_on_the_stage_has_its_consequences_and_can_be_taken_back() {
+    let mut live = live(STAGED);
+    let start: String = live.elements().iter().map(to_html).collect();
+    let crashed = html_after(&mut live, "stage press", &mark(&start, "Crash n1"));
+    assert!(!crashed.contains("All is well") && crashed.contains(" running\""), "{crashed}");
+    assert!(
+        crashed.contains("n1 crashes.") && crashed.contains("becomes leader"),
+        "the run grows: {crashed}"
+    );
+    assert_eq!(html_after(&mut live, START_AGAIN, ""), start);
+}
+
+#[test]
+fn a_client_offers_a_write_and_a_read() {
+    let mut live = live(STAGED);
+    let start = html_after(&mut live, "stage step", "99");
+    let offers = html_after(&mut live, "stage press", &mark(&start, "Let Ann"));
+    assert!(offers.contains(">Write x = 2<") && offers.contains(">Read x<"), "{offers}");
+    assert!(html_after(&mut live, "stage choose", "1").contains("Ann reads x and gets 1"));
+}
+
+#[test]
+fn the_play_ends_and_then_has_both_pictures_again() {
+    let mut live = live(STAGED);
+    html_after(&mut live, "stage play", "");
+    let frames: Vec<String> = (0..120).map(|_| html_after(&mut live, "stage tick", "narrow 250")).collect();
+    let pictures = |html: &String| html.matches("aria-label=\"The stage\"").count();
+    assert_eq!((pictures(&frames[0]), frames[0].contains(">Pause<")), (1, true));
+    assert_eq!((pictures(&frames[119]), frames[119].contains(">Play<")), (2, true));
+}
+
+#[test]
+fn a_value_has_the_colour_of_its_place_in_the_lesson() {
+    let has_third_colour = |colours: &str| {
+        let html = figure(&format!("{STAGED}\ncolours: {colours}")).unwrap().html();
+        html.contains(crate::story::named_colour(2).variable())
     };
-    assert!(!html("single-node", "1").contains("becomes leader"));
-    let [plain, full] = ["1", "heartbeats"]
-        .map(|colours| html("leader-follower&nodes=3&names=c1.Ann&do=2.put.x.1_31.kill.n1", colours));
-    for words in ["n1 sends heartbeats.", "without a heartbeat.", "The monitor holds an election."] {
-        assert!(full.contains(words) && !plain.contains(words), "{words}");
+    assert_eq!([has_third_colour("a, b, 1"), has_third_colour("1")], [true, false]);
+}
+
+#[test]
+fn a_hot_key_fills_its_queue_only_after_the_surge() {
+    let mut live = live("scenario: v=1&s=celebrity\npicture: queues\nheadline: A\ncontrols: play");
+    assert!(!html_after(&mut live, "play", "10").contains("are waiting"));
+    assert!(html_after(&mut live, "play", "50").contains("because of “swift”. 4,000 are waiting."));
+}
+
+#[test]
+fn orders_are_saved_one_by_one() {
+    let address =
+        "v=1&s=whose-write&show=time&scheme=range&rf=1&assign=p1.n1&do=2.put.a.tea_50.put.b.tea&until=100ms";
+    let mut live = live(&format!("scenario: {address}\npicture: orders\nheadline: A\ncontrols: play"));
+    for (step, saved) in [("0", 0), ("40", 1), ("100", 2)] {
+        let html = html_after(&mut live, "play", step);
+        assert!(html.contains(&format!("has a, b. It saves {saved} of 2")), "{html}");
     }
 }
 

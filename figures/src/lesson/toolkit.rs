@@ -4,6 +4,7 @@ use super::{
     Scene,
     numbers::{self, Number},
     picture,
+    theatre::{self, Theatre},
 };
 use crate::{
     catalog::{self, Download},
@@ -19,6 +20,8 @@ use quorate_model::{
 
 /// Draws a table at a width in pixels.
 type DrawTable = fn(&Scene, f64) -> Option<Element>;
+/// Puts a run on the stage, with fixed colours for these values. It can open on a certain row.
+type OpenTheatre = fn(&Scene, &[&str], Option<usize>) -> Option<Box<dyn Theatre>>;
 
 pub struct Toolkit {
     /// The toolkit's views, in page order.
@@ -32,6 +35,7 @@ pub struct Toolkit {
     pub(super) sequences: fn(&Scene, f64, bool) -> Vec<Element>,
     /// Tells the run at a width in pixels, with fixed colours for these values.
     pub(super) story: fn(&Scene, f64, &[&str]) -> Option<Element>,
+    pub(super) theatre: OpenTheatre,
     /// The tables that a figure can ask for by name.
     pub(super) tables: &'static [(&'static str, DrawTable)],
     pub(super) legend: fn(&Scene) -> Option<Element>,
@@ -90,6 +94,7 @@ const EMPTY: Toolkit = Toolkit {
     numbers: &[],
     sequences: |_, _, _| Vec::new(),
     story: |_, _, _| None,
+    theatre: |_, _, _| None,
     tables: &[],
     legend: |_| None,
 };
@@ -108,6 +113,7 @@ pub static REPLICATION: Toolkit = Toolkit {
     numbers: &[numbers::REPLICATION],
     sequences: picture::sequences,
     story: picture::story,
+    theatre: theatre::open,
     tables: &[("leaders", lesson::conflicts::leaders)],
     legend: picture::sequence_legend,
 };
@@ -117,6 +123,7 @@ pub static CONFLICTS: Toolkit = Toolkit {
     tables: &[("copies", lesson::conflicts::copies), ("vectors", lesson::conflicts::vectors)],
     numbers: &[numbers::REPLICATION],
     story: picture::story,
+    theatre: theatre::open,
     ..EMPTY
 };
 
@@ -124,14 +131,16 @@ pub static LOAD: Toolkit = Toolkit {
     views: downloaded!(VIEWS: Load),
     vocabulary: Vocabulary::LOAD,
     numbers: &[lesson::load::NUMBERS, lesson::moving::NUMBERS],
+    tables: &[("queues", lesson::queues::queues)],
     ..EMPTY
 };
 
 pub static CONSENSUS: Toolkit = Toolkit {
     views: downloaded!(VIEWS: Consensus),
-    tables: &[("votes", lesson::elections::votes), ("logs", lesson::elections::logs)],
+    tables: &[("logs", lesson::elections::logs)],
     numbers: &[lesson::elections::NUMBERS, lesson::clocks::NUMBERS],
     story: picture::story,
+    theatre: theatre::open,
     ..EMPTY
 };
 

@@ -1,9 +1,6 @@
 //! The arrows of a row. They are level, unless something else happens while they travel. So a slant always means a race.
 
-use crate::{
-    diagram::{Drawing, Shade, named},
-    lesson::HEARTBEATS,
-};
+use crate::diagram::{Drawing, Shade};
 use quorate_kit::{
     marks,
     picture::{Element, Paint, Part},
@@ -125,11 +122,6 @@ impl Drawing<'_> {
         let (story, trace) = (self.story(), self.story().trace());
         let is_named = |op| !is_answer(message) && matches!(self.layout.shade(op), Shade::Named(_));
         match (&beat.kind, beat.request()) {
-            _ if message.topic == Topic::Heartbeat
-                && let Some(at) = self.layout.scene.named(HEARTBEATS) =>
-            {
-                named(at).edge()
-            }
             _ if matches!(message.topic, Topic::Refused | Topic::Closed) => Paint::Bad,
             (_, Some(op))
                 if self.chapter.second_key.as_ref().is_some_and(|it| it.write == op)

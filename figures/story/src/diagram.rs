@@ -22,7 +22,7 @@ use quorate_story::{Pins, Row, Story, Weight};
 const MOST_OTHERS: usize = 3;
 
 /// The colour of the value at this place in [`Scene::lesson`].
-pub(crate) const fn named(at: usize) -> Paint {
+pub const fn named(at: usize) -> Paint {
     Paint::Value((at % 6) as u8 + 1)
 }
 
@@ -68,7 +68,7 @@ impl Layout<'_> {
     }
 }
 
-/// What to draw.
+/// The input of a diagram.
 #[derive(Clone, Copy)]
 pub struct Scene<'a> {
     pub story: &'a Story,

@@ -23,7 +23,7 @@ mod second_key;
 mod sentences;
 mod stories;
 
-pub use diagram::{Diagram, Scene, diagram};
+pub use diagram::{Diagram, Scene, diagram, named as named_colour};
 pub use film::Shot;
 pub use layout::MAX_ROWS;
 pub use mermaid::mermaid;

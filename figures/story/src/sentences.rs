@@ -37,7 +37,7 @@ pub(crate) fn brief(story: &Story, beat: &Beat) -> Sentence {
     if matches!(beat.kind, BeatKind::Says(_)) { words } else { format!("{words}.") }.into()
 }
 
-/// What a line of the script does, as a clause with the story's own names.
+/// Describes a line of the script, as a clause with the story's own names.
 pub fn line(story: &Story, at: usize) -> String {
     let own = story.beats().iter().find(|beat| beat.lines.contains(&at));
     match (own, story.request_of(at), story.script.get(at)) {
@@ -48,7 +48,7 @@ pub fn line(story: &Story, at: usize) -> String {
     }
 }
 
-/// What is there from the start, as a clause.
+/// Describes a fault that is there from the start, as a clause.
 pub fn given(scenario: &Scenario, kind: &SuspectKind) -> Option<String> {
     let (cluster, experiment) = (scenario.now(), scenario.experiment());
     let name = |peer: Peer| match peer {
@@ -175,7 +175,7 @@ fn plain(names: Names<'_>, beat: &Beat) -> String {
         BeatKind::Switches(switch, nodes) => names.doing(nodes, verb(*switch, beat.lines.is_empty())),
         BeatKind::Line(line) => fault(names, &story.script[*line].verb, &beat.lines),
         BeatKind::Says(caption) => story.scenario.narration().captions[*caption].1.clone(),
-        BeatKind::Finding => crate::lesson::upkeep(names, beat).unwrap_or_default(),
+        BeatKind::Finding => String::new(),
     }
 }
 

@@ -28,7 +28,7 @@ pub struct Story {
     /// The last instant of the surge.
     pub(super) surge_end_ns: u64,
     /// The name of each node's row.
-    pub(super) labels: Vec<String>,
+    pub labels: Vec<String>,
 }
 
 /// A cure's effect on the busiest node.

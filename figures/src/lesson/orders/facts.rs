@@ -37,7 +37,7 @@ pub(super) struct Server<'a> {
     pub(super) state: ServerState<'a>,
     /// Sorted by key.
     pub(super) cards: Vec<Card<'a>>,
-    /// How many writes it saved, or how many reads it answered, depending on the kind of [`Work`].
+    /// The number of writes that it saved, or of reads that it answered, depending on the kind of [`Work`].
     pub(super) handled_requests: u32,
 }
 
@@ -99,6 +99,8 @@ struct Request<'a> {
     key: &'a str,
     kind: WorkKind,
     answered_by: Option<Actor>,
+    /// False until the player has reached its end.
+    is_done: bool,
 }
 
 fn read_requests(scene: &Scene) -> Vec<Request<'_>> {
@@ -108,6 +110,7 @@ fn read_requests(scene: &Scene) -> Vec<Request<'_>> {
         key: trace.texts.get(operation.key),
         kind: if operation.kind.is_write() { WorkKind::Writes } else { WorkKind::Reads },
         answered_by: operation.answered_by.map(|actor| trace.actor(actor)),
+        is_done: operation.end_ns.is_some_and(|ns| ns <= scene.results.at_ns),
     });
     requests.collect()
 }
@@ -140,7 +143,10 @@ impl<'a> Focus<'a> {
         if self.requests.is_empty() && self.chosen_key.is_none() {
             return true;
         }
-        let is_work = self.requests.iter().any(|request| request.key == key && request.involves(server));
+        let is_work = self
+            .requests
+            .iter()
+            .any(|request| request.is_done && request.key == key && request.involves(server));
         is_work || self.chosen_key == Some(key)
     }
 }
@@ -176,8 +182,8 @@ fn place_orders<'a>(keys: &BTreeSet<&'a str>, cluster: &'a Cluster) -> Option<Ve
 fn read_servers<'a>(scene: &'a Scene, orders: &[Order<'a>], focus: &Focus) -> Vec<Server<'a>> {
     let cluster = scene.scenario().now();
     let requests_per_server = match focus.kind {
-        WorkKind::Writes => scene.saved_writes(),
-        WorkKind::Reads => scene.answered_reads(),
+        WorkKind::Writes => scene.saved_writes(scene.results.at_ns),
+        WorkKind::Reads => scene.answered_reads(scene.results.at_ns),
     };
     let mut servers = Vec::new();
     for (id, handled_requests) in requests_per_server {

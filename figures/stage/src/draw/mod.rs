@@ -20,7 +20,11 @@ use quorate_kit::{
     grip::Point,
     picture::{Element, Paint, Part, Path},
 };
-use quorate_model::trace::OpAt;
+use quorate_model::{
+    trace::{Actor, OpAt},
+    util::Unit,
+};
+use quorate_story_figure::{named_colour, value};
 use shapes::{bold, ease, faded, line, outlined, ring, slab, text_from};
 
 /// Longer than any movement.
@@ -74,6 +78,19 @@ impl Stage {
         Element::group()
             .child(canvas.finish(has_play).with("pointer-events", "none").with("aria-hidden", "true"))
             .child(marks)
+    }
+
+    /// An invisible ring around each server and client, with its id. A lesson's text lights them up.
+    pub fn halos(&self, layout: &Layout) -> Element {
+        let halos = self.cast.members.iter().zip(&layout.spots).filter_map(|(member, spot)| {
+            let part = match self.trace().actor(member.actor) {
+                Actor::Node(id) => Part::Unit(Unit::Node(id)),
+                Actor::Client(id) => Part::Client(id),
+                Actor::Monitor => return None,
+            };
+            Some(Element::disc(spot.centre, spot.radius + 9.0).with("fill", Paint::None).with_part(part))
+        });
+        Element::group().children(halos)
     }
 }
 
@@ -191,7 +208,9 @@ impl<'a> Canvas<'a> {
     }
 
     fn colour(&self, write: OpAt) -> Paint {
-        Paint::of_write(self.stage.trace(), write)
+        let trace = self.stage.trace();
+        let place = self.stage.colours.iter().position(|it| *it == value(trace, write));
+        place.map_or_else(|| Paint::of_write(trace, write), named_colour)
     }
 
     /// The colour behind the servers.

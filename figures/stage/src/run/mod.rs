@@ -54,6 +54,8 @@ pub struct Stage {
     /// The acknowledged writes that are lost, and since when.
     pub(crate) lost: Vec<(OpAt, u64)>,
     pub(crate) past: Option<Rc<Past>>,
+    /// These values get their colour from their place in the list, and not from the order of the writes.
+    pub(crate) colours: Vec<String>,
 }
 
 /// The index of the last item that has begun by this time, or 0.
@@ -64,8 +66,22 @@ pub(crate) fn index_at<T>(all: &[(u64, T)], at_ns: u64) -> usize {
 impl Stage {
     /// With a `past`, the run continues one that the reader has pressed. Its places, its key and its rows so far stay.
     pub fn new(story: Story, pins: &Pins, past: Option<Rc<Past>>) -> Self {
+        Stage::with(story, pins, past, false)
+    }
+
+    /// Like the stories of a lesson, it gives these values fixed colours, and doesn't call a single server a leader.
+    pub fn in_lesson(story: Story, pins: &Pins, past: Option<Rc<Past>>, colours: &[&str]) -> Self {
+        let (hides_leader, colours) =
+            (story.nodes().count() == 1, colours.iter().map(|it| (*it).into()).collect());
+        Stage { colours, ..Stage::with(story, pins, past, hides_leader) }
+    }
+
+    fn with(story: Story, pins: &Pins, past: Option<Rc<Past>>, hides_leader: bool) -> Self {
         let kept = past.as_deref().filter(|past| past.fits(&story));
-        let cues = cues::of(&story, pins, kept, past.as_deref());
+        let mut cues = cues::of(&story, pins, kept, past.as_deref());
+        if hides_leader && !cues.iter().all(Cue::is_election) {
+            cues.retain(|cue| !cue.is_election());
+        }
         let cast = kept.map_or_else(|| Cast::new(&story, &cues), |past| past.cast.clone());
         let other = kept.and_then(|past| past.request_in(&story)).map(|op| story.following(op));
         let followed = other.as_ref().unwrap_or(&story);
@@ -73,9 +89,13 @@ impl Stage {
         let mut flights = flights::of(&story, &cast, &cues);
         let pace =
             Pace::new(&story, &cues, &mut flights, &notes.deadlines_ns, past.as_ref().map(|it| it.since_ns));
+        let mut servers = servers::of(followed, &cast, &cues, &pace);
+        for (_, server) in servers.iter_mut().flatten().filter(|_| hides_leader) {
+            server.office = Office::None;
+        }
         Stage {
             key: followed.key,
-            servers: servers::of(followed, &cast, &cues, &pace),
+            servers,
             networks: Networks::new(&story, &cast),
             lost: losses(&story),
             story,
@@ -85,6 +105,7 @@ impl Stage {
             flights,
             notes,
             past,
+            colours: Vec::new(),
         }
     }
 

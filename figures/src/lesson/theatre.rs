@@ -1,0 +1,250 @@
+//! A lesson's figure on the stage: the picture, its player, and the reader's presses. `www/lesson.js` supplies the clock.
+//!
+//! Figures know it only as a [`Theatre`], so lessons without a stage don't download one.
+
+use super::{
+    Scene,
+    picture::{NARROW, WIDE, script_pins},
+};
+use crate::{
+    picture::{Element, FONT, Part, Room, px, view_box},
+    stage::{Layout, Past, Playhead, Stage},
+    target::Target,
+    text::instant,
+    timeline::Telling,
+    view::Choice,
+};
+use quorate_model::scenario::{Edit, Scenario};
+use std::rc::Rc;
+
+/// The name of this picture in a figure's block.
+pub(super) const STAGE: &str = "stage";
+/// The class and the width of each version. A stage needs no margins, so the narrow one is wider than other pictures.
+const VERSIONS: [(&str, f64); 2] = [("wide", WIDE), ("narrow", NARROW + 36.0)];
+/// With its headline and its controls, a figure must fit a screen. The stage only grows if its servers need that.
+const HEIGHT: f64 = 404.0;
+const FEW_SERVERS_HEIGHT: f64 = 300.0;
+/// After a press, the run goes on for this long. That is enough for a failover or an election in every lesson.
+const AFTER_PRESS_NS: u64 = 1_000_000_000;
+
+/// A press, or a tick of the clock.
+pub(super) enum Input<'a> {
+    PlayOrPause,
+    /// Shows the still of a row.
+    Step(usize),
+    /// Plays on for some seconds. Until the play stops, only this version is drawn.
+    Tick {
+        version: &'a str,
+        seconds: f64,
+    },
+    /// Plays on to the next still, for readers who don't want motion.
+    Jump,
+    Press(Part),
+    /// Takes an offer from the last press.
+    Choose(usize),
+    Cancel,
+}
+
+impl<'a> Input<'a> {
+    /// `None` for any other control.
+    pub(super) fn read(control: &str, value: &'a str) -> Option<Self> {
+        Some(match control.strip_prefix("stage ")? {
+            "play" => Input::PlayOrPause,
+            "step" => Input::Step(value.parse().ok()?),
+            "tick" => {
+                let (version, ms) = value.split_once(' ')?;
+                Input::Tick { version, seconds: f64::from(ms.parse::<u16>().ok()?) / 1_000.0 }
+            }
+            "jump" => Input::Jump,
+            "cancel" => Input::Cancel,
+            "press" => Input::Press(Part::parse(value)?),
+            "choose" => Input::Choose(value.parse().ok()?),
+            _ => return None,
+        })
+    }
+}
+
+pub(super) trait Theatre {
+    /// The pictures, the player, and the offers of the last press.
+    fn elements(&self) -> Vec<Element>;
+
+    /// Returns the edits of a press, if the input completes one.
+    fn take(&mut self, input: Input<'_>, scenario: &Scenario) -> Option<Vec<Edit>>;
+
+    /// Plays on from the last press, in the scene that it has led to.
+    fn resumed(&self, last: &Scene, next: &Scene, colours: &[&str]) -> Option<Box<dyn Theatre>>;
+}
+
+/// Opens on the still of a row, or else on that of the fact. `None` unless the scene has a replicated run with that row.
+pub(super) fn open(scene: &Scene, colours: &[&str], row: Option<usize>) -> Option<Box<dyn Theatre>> {
+    let mut show = Show::new(scene, colours, None)?;
+    if let Some(row) = row {
+        show.playhead = (row <= show.last_row()).then_some(Playhead::Still(row))?;
+    }
+    Some(Box::new(show))
+}
+
+struct Show {
+    stage: Stage,
+    layouts: [Layout; 2],
+    playhead: Playhead,
+    /// True until the reader has chosen an instant. "Play" then starts from the beginning.
+    is_opening: bool,
+    is_playing: bool,
+    /// The version that the last tick was for.
+    playing_in: Option<usize>,
+    /// A mark that was pressed, and has several choices.
+    offer: Option<Target>,
+}
+
+impl Show {
+    fn new(scene: &Scene, colours: &[&str], past: Option<Rc<Past>>) -> Option<Self> {
+        let story = Telling::new(&scene.results, None)?.story;
+        let stage = Stage::in_lesson(story, &script_pins(scene), past, colours);
+        let height = Some(if stage.story().nodes().count() < 3 { FEW_SERVERS_HEIGHT } else { HEIGHT });
+        Some(Show {
+            layouts: VERSIONS.map(|(_, width)| Layout::new(&stage, Room { width, height })),
+            playhead: stage.fact(),
+            stage,
+            is_opening: true,
+            is_playing: false,
+            playing_in: None,
+            offer: None,
+        })
+    }
+
+    fn last_row(&self) -> usize {
+        self.stage.cues().len() - 1
+    }
+
+    fn is_over(&self) -> bool {
+        self.playhead == Playhead::Still(self.last_row())
+            || self.stage.seconds(self.playhead) >= self.stage.length_s()
+    }
+
+    fn go_to(&mut self, playhead: Playhead, is_playing: bool) {
+        (self.playhead, self.is_opening, self.offer) = (playhead, false, None);
+        self.is_playing = is_playing && !self.is_over();
+        // The last instant of the play can be in the middle of a movement.
+        if self.is_over() {
+            self.playhead = Playhead::Still(self.last_row());
+        }
+    }
+
+    /// "20 ms: n1 crashes."
+    fn label(&self, row: usize) -> String {
+        let cue = &self.stage.cues()[row];
+        cue.time_ns.map_or_else(String::new, |ns| format!("{}: ", instant(ns))) + &cue.sentence
+    }
+
+    fn picture(&self, version: usize) -> Element {
+        let layout = &self.layouts[version];
+        let svg = Element::new("svg")
+            .with("class", format!("on-stage {}", VERSIONS[version].0))
+            .with("viewBox", view_box(layout.size))
+            .with("width", px(layout.size.0))
+            .with("height", px(layout.size.1));
+        if self.is_playing && self.playing_in.is_some_and(|shown| shown != version) {
+            return svg;
+        }
+        let story: Vec<String> = (0..=self.last_row()).map(|row| self.label(row)).collect();
+        svg.with("role", "group")
+            .with("aria-label", "The stage")
+            .with("font-family", FONT)
+            .child(layout.ground().with("role", "img").with("aria-label", story.join(" ")))
+            .child(self.stage.halos(layout))
+            .child(self.stage.frame(layout, self.playhead, Some(0), false).without_hints())
+    }
+
+    fn player(&self) -> Element {
+        let (row, count) = (self.stage.row(self.playhead).unwrap_or(0), self.stage.cues().len());
+        let play = button("stage play", if self.is_playing { "Pause" } else { "Play" }.into());
+        let slider = Element::new("input")
+            .with("type", "range")
+            .with("data-control", "stage step")
+            .with("min", "0")
+            .with("max", self.last_row().to_string())
+            .with("value", row.to_string())
+            .with("aria-label", "Step")
+            .with("aria-valuetext", self.label(row));
+        let place = Element::new("span")
+            .with("aria-hidden", "true")
+            .with_text(format!("Step {} of {count}", row + 1));
+        let class = if self.is_playing { "controls transport running" } else { "controls transport" };
+        Element::new("div").with("class", class).child(play).child(slider).child(place)
+    }
+
+    /// The hint and the offers share a line, so that a press moves nothing.
+    fn offers(&self) -> Element {
+        let line = Element::new("div").with("class", "controls offers").with("role", "group");
+        let Some(Target { title, choices, .. }) = &self.offer else {
+            let hint =
+                "Press a server to crash or restart it, a link to cut it, or a person to write or read.";
+            return line.child(Element::new("span").with_text(hint));
+        };
+        let offer = |(at, choice): (usize, &Choice)| {
+            button("stage choose", choice.label.clone()).with("value", at.to_string())
+        };
+        line.with("aria-label", title.clone())
+            .child(Element::new("span").with_text(format!("{title}:")))
+            .children(choices.iter().enumerate().map(offer))
+            .child(button("stage cancel", "×".into()).with("aria-label", "Cancel"))
+    }
+
+    /// The edits of a choice, in a run that is long enough to show what follows.
+    fn edits(&self, choice: &Choice, scenario: &Scenario) -> Vec<Edit> {
+        let end_ns =
+            (self.stage.press_ns(self.playhead) + AFTER_PRESS_NS).next_multiple_of(AFTER_PRESS_NS / 10);
+        let longer =
+            (end_ns > scenario.experiment().until_ns()).then(|| Edit::set("until", format!("{end_ns}ns")));
+        longer.into_iter().chain([Edit::set("at", "end")]).chain(choice.edits.iter().cloned()).collect()
+    }
+}
+
+fn button(control: &'static str, label: String) -> Element {
+    Element::new("button").with("type", "button").with("data-control", control).with_text(label)
+}
+
+impl Theatre for Show {
+    fn elements(&self) -> Vec<Element> {
+        let pictures =
+            Element::new("div").with("class", "pictures").children([0, 1].map(|at| self.picture(at)));
+        vec![pictures, self.player(), self.offers()]
+    }
+
+    fn take(&mut self, input: Input<'_>, scenario: &Scenario) -> Option<Vec<Edit>> {
+        let now_s = self.stage.seconds(self.playhead);
+        match input {
+            Input::PlayOrPause if self.is_playing => self.is_playing = false,
+            Input::PlayOrPause => {
+                self.go_to(Playhead::At(if self.is_opening || self.is_over() { 0.0 } else { now_s }), true);
+            }
+            Input::Step(row) => self.go_to(Playhead::Still(row.min(self.last_row())), false),
+            Input::Tick { version, seconds } if self.is_playing => {
+                self.playing_in = VERSIONS.iter().position(|(class, _)| *class == version);
+                self.go_to(Playhead::At(now_s + seconds), true);
+            }
+            Input::Jump if self.is_playing => self.go_to(self.stage.step(self.playhead, true), true),
+            Input::Tick { .. } | Input::Jump => {}
+            Input::Press(part) => {
+                let target = self.stage.target(part, self.playhead)?;
+                self.is_playing = false;
+                if target.is_direct {
+                    return Some(self.edits(target.choices.first()?, scenario));
+                }
+                self.offer = Some(target);
+            }
+            Input::Cancel => self.offer = None,
+            Input::Choose(at) => return Some(self.edits(self.offer.as_ref()?.choices.get(at)?, scenario)),
+        }
+        None
+    }
+
+    fn resumed(&self, last: &Scene, next: &Scene, colours: &[&str]) -> Option<Box<dyn Theatre>> {
+        let press_ns = self.stage.press_ns(self.playhead);
+        let past = self.stage.past_of([last.scenario(), next.scenario()], press_ns);
+        let mut show = Show::new(next, colours, past)?;
+        show.go_to(show.stage.resuming(press_ns), true);
+        Some(Box::new(show))
+    }
+}
