@@ -83,7 +83,8 @@ fn run(text: &str, is_shown: bool) -> Outcome<Value> {
     let errors: Vec<String> = reading.errors.iter().map(|error| error.message.clone()).collect();
     let scenario = reading.scenario.ok_or_else(|| errors.join(" "))?;
     let view = catalog::shown_views(&scenario).next().ok_or("it shows no view")?;
-    let (address, mut options) = (scenario.address(), Options::in_form(&scenario, Form::Story));
+    let form = if Form::shown(&scenario) == Form::STAGE { Form::STAGE } else { Form::Story };
+    let (address, mut options) = (scenario.address(), Options::in_form(&scenario, form));
     let results = catalog::results_for(Shared::new(Run::new(scenario)));
     if is_shown {
         options.pins = pins(view, &results);
