@@ -12,8 +12,8 @@ const PASSING: [&str; 3] = ["at", "theme", "text"];
 /// These only choose what the picture shows.
 const SIGHT: [&str; 4] = ["picture", "follow", "pick", "then"];
 /// An answer may differ in these, but the author's count. So does the author's cluster before the change.
-const AUTHORS: [&str; 10] =
-    ["show", "until", "whatif", "keyview", "named", "title", "say", "labels", "challenge", "start"];
+const AUTHORS: [&str; 11] =
+    ["show", "until", "whatif", "keyview", "named", "title", "say", "labels", "challenge", "start", "stated"];
 
 /// Why an answer isn't allowed.
 #[derive(Clone, Debug, PartialEq, Eq)]

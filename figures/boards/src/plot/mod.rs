@@ -12,3 +12,8 @@ pub(crate) mod traffic;
 pub(crate) mod view;
 
 pub use told::{Chapter, Row, RowKind, Told};
+
+/// Setups are their own comparison, and in a challenge the cure is the player's to find.
+fn offers_cure(scenario: &quorate_model::scenario::Scenario) -> bool {
+    scenario.setup_count() == 1 && !scenario.is_challenge()
+}

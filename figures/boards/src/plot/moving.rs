@@ -88,7 +88,7 @@ fn narrate(setup: Scenario, whole: &Scenario) -> Option<Telling> {
         ..Chapter::default()
     };
     chapter.add_captions(whole);
-    let cure = (whole.setup_count() == 1).then(|| story.cure()).flatten().map(|cure| {
+    let cure = super::offers_cure(whole).then(|| story.cure()).flatten().map(|cure| {
         let (at_ns, step) = cure.story.rows[cure.story.fact_row];
         let row = picture(&cure.story, at_ns, step, Row::new(0, words.cure(&cure)));
         chapter.add_cure(&cure, [whole, &cure.story.scenario], row)

@@ -94,6 +94,10 @@ fn pieces(mut rest: &str, mut column: usize, sign: char) -> Vec<(&str, usize)> {
     }
 }
 
+fn is_event(words: &str) -> bool {
+    words.get(..3).is_some_and(|start| start.eq_ignore_ascii_case("at "))
+}
+
 fn prose(line: &SettingLine<'_>) -> Result<String, Remark> {
     let text = unquoted(line.raw).replace(char::is_control, " ");
     let error = || {
@@ -254,20 +258,28 @@ impl<'a> Reader<'a, '_> {
             return Err(Remark::new(line.column, "This offers no choice.", allowed));
         }
         let mut options: Vec<Change> = Vec::new();
+        let has_sentences = all.iter().any(|(raw, _)| is_event(raw));
         for (raw, column) in all {
-            let changed = self.varied(line.line, |lines| {
-                lines.settings.retain(|it| !is_same_setting(it.name, name));
-                lines.settings.push(SettingLine {
-                    line: line.line,
-                    setup: 0,
-                    name,
-                    name_column: line.column,
-                    raw,
-                    column,
-                });
-                Ok(())
-            })?;
-            let patch = Patch::between(&self.base, &changed);
+            let patch = match (has_sentences, raw) {
+                (true, "nothing") => Patch::default(),
+                (true, _) => self.plot_patch(line.line, raw, column)?,
+                (false, _) => {
+                    let setting = SettingLine {
+                        line: line.line,
+                        setup: 0,
+                        name,
+                        name_column: line.column,
+                        raw,
+                        column,
+                    };
+                    let changed = self.varied(line.line, |lines| {
+                        lines.settings.retain(|it| !is_same_setting(it.name, name));
+                        lines.settings.push(setting);
+                        Ok(())
+                    })?;
+                    Patch::between(&self.base, &changed)
+                }
+            };
             if let Some(same) = options.iter().find(|it| it.patch == patch) {
                 return Err(Remark::new(
                     column,
@@ -287,22 +299,39 @@ impl<'a> Reader<'a, '_> {
         Ok(Choice { name: name.replace(char::is_control, " "), options })
     }
 
-    fn drill(&self, line: &SettingLine<'a>) -> Result<Change, Remark> {
-        let changed = self.varied(line.line, |lines| {
-            pieces(line.raw, line.column, ';').into_iter().try_for_each(|(event, column)| {
+    /// The scenario with more events, which have ";" between them.
+    fn with_events(&self, line: usize, events: &'a str, column: usize) -> Result<Scenario, Remark> {
+        self.varied(line, |lines| {
+            pieces(events, column, ';').into_iter().try_for_each(|(event, column)| {
                 let error = Remark::new(
                     column,
-                    "A drill is a list of events.",
+                    "This is not an event.",
                     "“at TIME sentence”, with “;” between events",
                 );
-                let is_event = event.get(..3).is_some_and(|start| start.eq_ignore_ascii_case("at "));
-                if is_event { lines.add_event(line.line, event, column - 1) } else { Err(error) }
-            })
-        })?;
+                if is_event(event) { lines.add_event(line, event, column - 1) } else { Err(error) }
+            })?;
+            lines.find_timed_sentences();
+            Ok(())
+        })
+    }
+
+    /// An offered sentence may only add to the reader's own traffic, move or payment. Other events are faults, and have a budget.
+    fn plot_patch(&self, line: usize, events: &'a str, column: usize) -> Result<Patch, Remark> {
+        let patch = Patch::between(&self.base, &self.with_events(line, events, column)?);
+        if patch.value("plot").is_none() || patch.value("do").is_some() {
+            let allowed = "“nothing”, or a sentence about traffic, such as “at 30 s diva is cached”";
+            return Err(Remark::new(column, "A player can’t choose this event.", allowed));
+        }
+        Ok(patch)
+    }
+
+    fn drill(&self, line: &SettingLine<'a>) -> Result<Change, Remark> {
+        let changed = self.with_events(line.line, line.raw, line.column)?;
         let (patch, old) = (Patch::between(&self.base, &changed), self.base.experiment().script());
         let new = changed.experiment().script().iter().filter(|it| !old.contains(it));
         match new.map(|it| it.at_ns).max() {
             Some(last_ns) => self.within_run(last_ns, line.column)?,
+            None if patch.value("plot").is_some() => {}
             None => {
                 return Err(Remark::new(
                     line.column,

@@ -69,7 +69,7 @@ fn narrate(setup: Scenario, whole: &Scenario) -> Option<Telling> {
         limit: None,
     };
     chapter.add_captions(whole);
-    let cure = (whole.setup_count() == 1).then(|| story.cure()).flatten();
+    let cure = crate::plot::offers_cure(whole).then(|| story.cure()).flatten();
     let cure =
         cure.map(|it| chapter.add_cure(&it, [whole, &it.story.scenario], Row::new(0, words::cure(&it))));
     let (title, rule) = words.headline();

@@ -64,7 +64,7 @@ fn narrate(setup: Scenario, whole: &Scenario) -> Option<Telling> {
         ..Chapter::default()
     };
     chapter.add_captions(whole);
-    let cure = (whole.setup_count() == 1).then(|| story.cure()).flatten().map(|cure| {
+    let cure = crate::plot::offers_cure(whole).then(|| story.cure()).flatten().map(|cure| {
         let stretch = cure.story.run.index_at(story.run.stretches[story.fact.stretch].from_ns);
         let has_same_nodes = cure.story.run.nodes == story.run.nodes;
         let cells = if has_same_nodes { layout.cells(&cure.story, stretch, None) } else { Vec::new() };
@@ -147,8 +147,9 @@ impl Layout {
             }
         };
         let mut cells: Vec<Cell> = shown.iter().copied().map(cell).collect();
-        if let Some((column, handle)) =
-            editable.and_then(|(whole, row)| choices::handle(story, whole, row, &shown))
+        if let Some((column, handle)) = editable
+            .filter(|(whole, _)| !whole.is_challenge())
+            .and_then(|(whole, row)| choices::handle(story, whole, row, &shown))
             && let Some(bar) = &mut cells[column].bar
         {
             bar.handle = Some(handle);
