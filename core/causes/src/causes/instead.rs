@@ -67,8 +67,12 @@ fn happened(fact: &Fact, trace: Option<&Trace>) -> String {
 
 fn missing(kind: FactKind, seen: &Observation, trace: &Trace) -> String {
     let unconfirmed = || last(trace, |op| op.kind.is_write() && op.outcome != Outcome::Ok);
+    let kept = || {
+        let at = trace.operations.iter().rposition(|op| op.kind.is_write())?;
+        Some(format!("{} got its “ok” and was not lost", request(trace, OpAt(at as u32))))
+    };
     match kind {
-        FactKind::Lost => unconfirmed().unwrap_or_else(|| "no acknowledged write was lost".into()),
+        FactKind::Lost => unconfirmed().or_else(kept).unwrap_or_else(|| "nothing was written".into()),
         FactKind::Unanswered => "every request succeeded".into(),
         FactKind::Failover if seen.facts.iter().any(|fact| fact.kind == FactKind::NoLeader) => {
             "nobody leads at the end".into()
