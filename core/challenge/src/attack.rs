@@ -2,14 +2,14 @@
 
 use crate::{Budget, Miss, price};
 use alloc::{boxed::Box, string::String, vec::Vec};
-use core::cell::RefCell;
+use core::{cell::RefCell, mem::discriminant};
 use quorate_model::{
     consistency::Finding,
     fault_tolerance::Grain,
     quorum::Operation,
     results::{Health, Racks},
     scenario::{Fields, Node, Scenario},
-    search::{Bounds, Property, Question, Report, search},
+    search::{Bounds, Failure, Property, Question, Report, TimedFailure, search},
     util::{Pace, Task, Unit, distinct, limit},
 };
 use strum::{IntoStaticStr, VariantArray};
@@ -45,8 +45,27 @@ pub enum Doubt {
     Undecided(u64),
 }
 
-/// The number of stories that a design has withstood, or how it lost and the scenario that shows it.
-pub(crate) type Outcome = Result<u64, Box<(Miss, Scenario)>>;
+/// A win shows at most this many stories of one attack.
+const MOST_BOUTS: usize = 3;
+
+/// An event that a design has survived.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Blow {
+    /// The index of a drill.
+    Drill(usize),
+    Fault(TimedFailure),
+    Stop(Vec<Unit>),
+}
+
+/// One of the stories that a design has withstood.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Bout {
+    pub blow: Blow,
+    pub run: Scenario,
+}
+
+/// The number of stories that a design has withstood with some examples, or how it lost and the scenario that shows it.
+pub(crate) type Outcome = Result<(u64, Vec<Bout>), Box<(Miss, Scenario)>>;
 
 fn doubt(doubt: Doubt, show: &Scenario) -> Box<(Miss, Scenario)> {
     Box::new((Miss::Doubt(doubt), show.clone()))
@@ -76,7 +95,22 @@ pub(crate) fn any(design: &Scenario, count: u32, domain: Domain) -> Outcome {
     let breaking = layout.breaking(grain, &asked[..=usize::from(racks.is_split())], &layout.down(cluster));
     let stopped = |racks: &Racks| racks.count(Health::Unavailable) + racks.count(Health::Offline);
     let smallest = if stopped(racks) > 0 { Some(&[][..]) } else { breaking.smallest() };
-    let Some(set) = smallest.filter(|set| set.len() <= count as usize) else { return Ok(0) };
+    if let Some(set) = smallest.filter(|set| set.len() <= count as usize) {
+        let (units, run) = without(design, racks, domain, set);
+        let off: Vec<Unit> = cluster.off().chain(units.iter().copied()).collect();
+        let partitions = stopped(&racks.with_only_off(&off));
+        return Err(Box::new((Miss::Stopped { units, partitions, of: racks.len() as u32 }, run)));
+    }
+    let bout = |first: u32| {
+        let (units, run) = without(design, racks, domain, &(first..first + count).collect::<Vec<_>>());
+        (!units.is_empty()).then_some(Bout { blow: Blow::Stop(units), run })
+    };
+    Ok((0, (0..MOST_BOUTS as u32).filter_map(|at| bout(at * count)).collect()))
+}
+
+/// The units with these numbers in the topology, and the design in which they are down.
+fn without(design: &Scenario, racks: &Racks, domain: Domain, set: &[u32]) -> (Vec<Unit>, Scenario) {
+    let cluster = racks.cluster();
     let nodes: Vec<Node> = set.iter().flat_map(|unit| members(racks, domain, *unit)).collect();
     let unit = |node: &Node| {
         let whole = if domain == Domain::Dc { Unit::Dc(node.site.dc) } else { Unit::Rack(node.site.rack) };
@@ -85,13 +119,11 @@ pub(crate) fn any(design: &Scenario, count: u32, domain: Domain) -> Outcome {
         if is_whole { whole } else { Unit::Node(node.id) }
     };
     let (units, mut fields) = (distinct(nodes.iter().map(unit)), Fields::of(design));
-    let off: Vec<Unit> = cluster.off().chain(units.iter().copied()).collect();
     if !units.is_empty() {
-        fields.set("down", off.iter().map(|unit| alloc::format!("{unit}")).collect::<Vec<_>>().join("-"));
+        let off = cluster.off().chain(units.iter().copied());
+        fields.set("down", off.map(|unit| alloc::format!("{unit}")).collect::<Vec<_>>().join("-"));
     }
-    let miss =
-        Miss::Stopped { units, partitions: stopped(&racks.with_only_off(&off)), of: racks.len() as u32 };
-    Err(Box::new((miss, fields.parse().scenario)))
+    (units, fields.parse().scenario)
 }
 
 pub(crate) fn question(design: &Scenario, property: Property, step_ns: u64, budget: &Budget) -> Question {
@@ -139,7 +171,25 @@ pub(crate) fn searched<'a>(
         } else if report.levels[0].tally.held == 0 {
             Err(doubt(Doubt::Untested, design))
         } else {
-            Ok(tally.total())
+            Ok((tally.total(), examples(question, &report.failures, pace).await))
         }
     })
+}
+
+/// A story for each kind of failure, which the design has passed. It starts just after the first "ok", when a write is most at risk.
+async fn examples(question: &Question, failures: &[Failure], pace: &Pace) -> Vec<Bout> {
+    let calm = question.judge(&question.base).ok();
+    let ok_ns = calm.and_then(|(trace, ..)| trace.operations.first()?.done_ns()).unwrap_or(0);
+    let instants = question.bounds.instants();
+    let Some(&at_ns) = instants.iter().find(|ns| **ns > ok_ns).or(instants.last()) else { return Vec::new() };
+    let mut bouts = Vec::new();
+    for kind in failures.chunk_by(|one, other| discriminant(one) == discriminant(other)).take(MOST_BOUTS) {
+        pace.steps(limit::RAFT_STEPS).await;
+        let fault = TimedFailure { at_ns, failure: kind[0].clone() };
+        let run = question.with_failures(core::slice::from_ref(&fault));
+        if matches!(question.judge(&run), Ok((_, Finding::Held, _))) {
+            bouts.push(Bout { blow: Blow::Fault(fault), run });
+        }
+    }
+    bouts
 }

@@ -1,7 +1,7 @@
 //! Decides whether a design wins. "Can't tell" never does.
 
 use crate::{
-    Attack, Challenge, Doubt, Foul, Price,
+    Attack, Blow, Bout, Challenge, Doubt, Foul, Price,
     attack::{self, Outcome},
     price, rules,
 };
@@ -77,11 +77,13 @@ pub struct Check {
     pub amount: Option<u64>,
     /// The run that shows the miss, if that isn't the design's own.
     pub show: Option<Scenario>,
+    /// The drill, or some stories of the attack, if the design has passed.
+    pub bouts: Vec<Bout>,
 }
 
 impl Check {
     const fn new(condition: Condition, miss: Option<Miss>) -> Self {
-        Check { condition, miss, amount: None, show: None }
+        Check { condition, miss, amount: None, show: None, bouts: Vec::new() }
     }
 }
 
@@ -218,7 +220,9 @@ impl Judge {
                 Condition::Answered | Condition::Expected(_) | Condition::Price(_) => continue,
             };
             match outcome.map_err(|lost| *lost) {
-                Ok(stories) => checks.push(Check { amount: Some(stories), ..Check::new(condition, None) }),
+                Ok((stories, bouts)) => {
+                    checks.push(Check { amount: Some(stories), bouts, ..Check::new(condition, None) })
+                }
                 Err((miss, show)) => {
                     checks.push(Check {
                         show: Some(show).filter(|it| it != design),
@@ -237,10 +241,14 @@ impl Judge {
         let drilled = rules::valid(&fields).map_err(|_| (Miss::CantRun, design.clone()))?;
         let answers = self.review(&drilled);
         let is_new = |line: &&ScriptLine| !design.experiment().script().contains(line);
-        let miss = unanswered(self.trace(&drilled).as_ref())
+        // Traffic, moves and payments have no single requests.
+        let miss = (if drilled.shows_plot() { None } else { unanswered(self.trace(&drilled).as_ref()) })
             .or_else(|| (0..answers.answers.len()).find_map(|at| unmet(&answers, at)))
             .or_else(|| answers.lines_without_role(&drilled).iter().find(is_new).cloned().map(Miss::Idle));
-        miss.map_or(Ok(0), |miss| Err((miss, drilled).into()))
+        match miss {
+            Some(miss) => Err((miss, drilled).into()),
+            None => Ok((0, [Bout { blow: Blow::Drill(at), run: drilled }].into())),
+        }
     }
 
     fn review(&self, scenario: &Scenario) -> Review {

@@ -4,7 +4,7 @@
 //! answer ─rules─▶ the start with the player's moves ─goal─▶ price ─▶ drills ─▶ attacks ─▶ won
 //! ```
 //!
-//! An answer is never run as it is. [`Challenge::allowed`] reads the moves out of it and makes them again, from the author's start.
+//! [`Challenge::allowed`] reads the player's moves out of an answer, and makes them again from the author's start. Only that is judged.
 //!
 //! Its types may change, because no release offers them. The fields `challenge` and `start` of an address may not.
 #![no_std]
@@ -21,7 +21,7 @@ mod rules;
 mod sample;
 mod terms;
 
-pub use attack::{Attack, Domain, Doubt, MAX_RUNS};
+pub use attack::{Attack, Blow, Bout, Domain, Doubt, MAX_RUNS};
 pub use budget::Budget;
 pub use judge::{Check, Condition, Judge, Miss, Progress, Stage, Verdict};
 pub use patch::Patch;

@@ -8,7 +8,7 @@ use crate::{
 };
 use quorate_model::{
     real_systems::SystemConfig,
-    scenario::{Control, Fields, PlacementKind, Scenario, Setting},
+    scenario::{Control, DiagramKind, Fields, PlacementKind, Scenario, Setting},
     search::FailureKind,
     util::{Named, Unit, distinct},
 };
@@ -61,11 +61,14 @@ pub fn how_to(challenge: &Challenge, design: &Scenario) -> String {
     let terms = &challenge.terms;
     let of_faults = terms.budget.as_ref().map(|budget| {
         let next = match challenge.spent(design) {
+            _ if design.diagram(false) == DiagramKind::Stage => {
+                "Play the run or step through it, and press a server or a link at the right moment. Undo takes a fault back."
+            }
             0 => "Press a node to add a fault.",
             spent if spent < budget.count => {
                 "Drag a fault, or use the arrow keys on it. Press a node to add another."
             }
-            _ => "Drag a fault, or use the arrow keys on it. Press it for its menu.",
+            _ => "Drag a fault, or use the arrow keys on it, with Shift for larger steps. Press it for its menu.",
         };
         format!("You have {}, {}. {next}", faults(budget), time(budget))
     });

@@ -1,7 +1,8 @@
 //! Says what a win takes, and how a design did.
 
 use super::{
-    Attack, Challenge, Check, Condition, Domain, Doubt, MAX_RUNS, Measure, Miss, Price, Verdict, brief,
+    Attack, Blow, Bout, Challenge, Check, Condition, Domain, Doubt, MAX_RUNS, Measure, Miss, Price, Verdict,
+    brief,
 };
 use crate::{
     notation::expect_line,
@@ -11,7 +12,7 @@ use crate::{
 };
 use quorate_model::{
     consistency::Guarantee,
-    scenario::{Expect, Expectation, Expected, Scenario, Trouble},
+    scenario::{Expect, Expectation, Expected, Measurement, Pane, Scenario, Threshold, Trouble},
     search::Property,
     util::Share,
 };
@@ -19,8 +20,31 @@ use quorate_model::{
 fn expected_at(start: &Scenario, at: usize) -> String {
     match &start.expected()[at] {
         Expect::Result(it) => expected(it),
-        number @ Expect::Number(_) => capital(&expect_line(start.narration(), number)),
+        number @ Expect::Number(it) => {
+            threshold(start, it).unwrap_or_else(|| capital(&expect_line(start.narration(), number)))
+        }
     }
+}
+
+/// `None` for an unusual threshold, which keeps the author's words.
+fn threshold(start: &Scenario, Threshold { measurement, is_reached, .. }: &Threshold) -> Option<String> {
+    let since = match measurement.after_ns() {
+        0 => String::new(),
+        ns => format!(" after {}", span(ns)),
+    };
+    Some(match (measurement, is_reached) {
+        (Measurement::Load { ppm: ppm @ ..=1_000_000, .. }, false) => {
+            format!("No node’s load passes {}{since}", share(Share::of(*ppm, 1_000_000)))
+        }
+        (Measurement::Overload { .. }, false) => format!("No node is overloaded{since}"),
+        (Measurement::Wait { ns }, false) if start.shows(Pane::Commit) => {
+            format!("No account stays locked for more than {}", span(*ns))
+        }
+        (Measurement::Wait { ns }, false) => format!("Writes pause for at most {}", span(*ns)),
+        (Measurement::Moved, true) => "The move finishes".into(),
+        (Measurement::AllOrNothing, true) => "Both balances change, or neither".into(),
+        _ => return None,
+    })
 }
 
 fn expected(Expectation { subject, happens, .. }: &Expectation) -> String {
@@ -180,6 +204,15 @@ pub fn withstood(checks: &[Check]) -> Option<String> {
     let of_attacks = checks.iter().filter(|it| matches!(it.condition, Condition::Attack(_)));
     let count = of_attacks.filter_map(|it| it.amount).fold(0, u64::saturating_add);
     (count > 0).then(|| format!("It held in {}. That is not a proof.", stories(count)))
+}
+
+/// Describes a story that a design has withstood.
+pub fn blow(Challenge { terms, .. }: &Challenge, Bout { blow, run }: &Bout) -> String {
+    match blow {
+        Blow::Drill(at) => capital(&terms.drills[*at].words.replace("; ", ", and ")),
+        Blow::Fault(fault) => format!("At {} {}", instant(fault.at_ns), fault.failure.text(run.now())),
+        Blow::Stop(off) => format!("Without {}", units(run.now(), off)),
+    }
 }
 
 /// The reason for a verdict.

@@ -6,6 +6,6 @@ mod faults;
 mod referee;
 
 pub use brief::{allowance, foul, how_to, moves, option, rules};
-pub use checks::{demand, result, why, withstood};
+pub use checks::{blow, demand, result, why, withstood};
 pub use quorate_kit::challenge::*;
 pub use referee::{REFEREE, Referee};

@@ -3,7 +3,7 @@
 use super::{Budget, Challenge, Foul, Terms, brief, faults};
 use crate::{grip::Move, picture::Part, target::Target, view::Choice};
 use quorate_model::{
-    scenario::{Edit, Scenario},
+    scenario::{DiagramKind, Edit, Scenario},
     search::FailureKind,
     util::Unit,
 };
@@ -80,8 +80,12 @@ fn narrow(scenario: &Scenario, part: Part, mut target: Target) -> Target {
         matches!(ruling, Ok(Ok(_)))
     };
     // A press on a node that can't be stopped any more says why.
-    let is_switch =
-        target.is_direct && matches!(part, Part::Unit(Unit::Node(_))) && challenge.terms.stops > 0;
+    let is_node =
+        matches!(part, Part::Token(..)) || target.is_direct && matches!(part, Part::Unit(Unit::Node(_)));
+    let is_switch = is_node
+        && challenge.terms.stops > 0
+        && !matches!(part, Part::Token(id, _) if challenge.terms.tokens.contains(&id));
+    target.is_direct |= is_switch;
     let switch = target.choices.first().filter(|_| is_switch).cloned();
     target.choices.retain(|choice| Some(choice) == switch.as_ref() || is_allowed(&choice.edits));
     target.groups.retain_mut(|(_, choices)| {
@@ -96,6 +100,9 @@ fn narrow(scenario: &Scenario, part: Part, mut target: Target) -> Target {
     target.fields.retain(|_| is_movable && matches!(part, Part::Event(..)));
     if had_offers && target.choices.is_empty() && target.groups.is_empty() {
         target.fact = match brief::allowance(&challenge, scenario).filter(|_| is_spent) {
+            Some(spent) if scenario.diagram(false) == DiagramKind::Stage => {
+                format!("{spent}. Undo one first.")
+            }
             Some(spent) => format!("{spent}. Move one, or press it to remove it."),
             None => "This challenge has no move here.".into(),
         };

@@ -41,20 +41,24 @@ pub(super) fn header(
         let (state, dispatch) = (state.clone(), dispatch.clone());
         Callback::from(move |close| menu(&state, &dispatch, &close))
     };
+    let is_challenge = state.scenario().is_challenge();
     html! {
         <header class="top">
-            <a class="skip" href="#main">{ if state.scenario().is_challenge() { "Skip to the task" } else { "Skip to the picture" } }</a>
+            <a class="skip" href="#main">{ if is_challenge { "Skip to the task" } else { "Skip to the picture" } }</a>
             <div class="site">
                 <a class="mark" href="../" aria-label="Quorate">{ logo() }<span>{ "Quorate" }</span></a>
                 <nav aria-label="Site">
                     <a href="../learn/">{ "Learn" }</a>
+                    <a href="../challenges/" aria-current={is_challenge.then_some("true")}>{ "Challenges" }</a>
                     <a href="../examples/">{ "Examples" }</a>
-                    <a aria-current="page">{ "Playground" }</a>
+                    if is_challenge { <a href="../play/">{ "Playground" }</a> } else { <a aria-current="page">{ "Playground" }</a> }
                     <a href="../tools/">{ "Tools" }</a>
                 </nav>
                 <div class="acts">
-                    { new_button(dispatch) }
-                    { examples_button(state.scenario().preset(), dispatch, draw) }
+                    if !is_challenge {
+                        { new_button(dispatch) }
+                        { examples_button(state.scenario().preset(), dispatch, draw) }
+                    }
                     { icon_button("undo", "Undo (Ctrl+Z)", icon(UNDO, "none"), !state.can_undo(), on_click(dispatch, Action::Undo)) }
                     { icon_button("redo", "Redo (Ctrl+Shift+Z)", icon(REDO, "none"), !state.can_redo(), on_click(dispatch, Action::Redo)) }
                     { icon_button("search", "Search, or ask a question", icon(SEARCH, "none"), false, Callback::noop()) }
@@ -88,14 +92,19 @@ fn menu(state: &State, dispatch: &Dispatch, close: &Callback<()>) -> Html {
             Callback::from(move |()| browser::click(&format!(".acts > [name={name}]"))),
         )
     };
+    let is_challenge = state.scenario().is_challenge();
     html! {
         <>
-            { narrow("Open an example", "examples", false) }
+            if is_challenge {
+                { item("show-text", "", "Show as text", false, Callback::from(|()| browser::click(".more [name=as-text]"))) }
+            } else {
+                { narrow("Open an example", "examples", false) }
+            }
             { narrow("Search", "search", false) }
             { narrow("Redo", "redo", !state.can_redo()) }
             { narrow("Present", "present", false) }
             { narrow(THEME.0, "theme", false) }
-            { item("reset", "", "Start this example again", !state.is_changed() || state.scenario().is_challenge(), dispatch.reform(|()| Action::Reset)) }
+            if !is_challenge { { item("reset", "", "Start this example again", !state.is_changed(), dispatch.reform(|()| Action::Reset)) } }
             { item("help", "", "Help", false, Callback::from(|()| browser::open_dialog("help"))) }
         </>
     }

@@ -94,10 +94,11 @@ pub(crate) fn Playground(
         widget: None,
     };
     let is_challenge = state.scenario().is_challenge();
+    let is_authors = is_challenge && state.typed().is_some();
     let is_side_by_side = catalog::shown_entries(state.scenario()).count() > 1;
     let open = |name, tab, label| opener(name, label, (tab, frame.tab), &on_tab);
     html! {
-        <div class={classes!("quorate", "page", "fit", is_presenting.then_some("present"), is_challenge.then_some("challenge"))}>
+        <div class={classes!("quorate", "page", "fit", is_presenting.then_some("present"), is_challenge.then_some("challenge"), is_authors.then_some("authored"))}>
             <ContextProvider<Instant> context={instant}><ContextProvider<Glossary> context={glossary}><ContextProvider<Explained> context={explained}><ContextProvider<Shared<Shown>> context={shown}>
                 { (*top).clone() }
                 <MissingKeys state={state.clone()} dispatch={dispatch.clone()} />
@@ -106,7 +107,7 @@ pub(crate) fn Playground(
                     if is_challenge && !state.is_waiting() { <Challenge state={state.clone()} dispatch={dispatch.clone()} place={Place::Brief} /> }
                     <div class="setup">
                         <Sentence controls={controls.clone()} on_explain={on_tab.reform(|()| Some(Tab::Why))} />
-                        { open("settings", Tab::Settings, html! { <>{ icon(SLIDERS, "none") }<span>{ "Settings" }</span></> }) }
+                        if !is_challenge { { open("settings", Tab::Settings, html! { <>{ icon(SLIDERS, "none") }<span>{ "Settings" }</span></> }) } }
                     </div>
                     { views(&props) }
                     if is_challenge { <Challenge {state} {dispatch} place={Place::Playground} /> }

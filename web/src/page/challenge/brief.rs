@@ -13,8 +13,8 @@ pub(super) fn Brief(ChallengeProps { state, .. }: &ChallengeProps) -> Html {
         let challenge = Challenge::of(scenario)?;
         let title = challenge.start.narration().title.as_deref().unwrap_or("Challenge");
         Some(html! {
-            <section class="task brief" aria-label="Your task" aria-describedby="task-words" tabindex="-1">
-                <h2>{ title }</h2>
+            <section class={classes!("task", "brief", (challenge.terms.stops > 0).then_some("stops"))} aria-label="Your task" aria-describedby="task-words" tabindex="-1">
+                <h2><a href="../challenges/">{ "Challenges" }</a>{ " / " }{ title }</h2>
                 <div id="task-words">{ goal(&challenge, &design_in(&challenge, scenario).0) }</div>
                 <button type="button" name="to-move" onclick={|_| focus_first_move()}>{ "Go to your move" }</button>
             </section>
@@ -25,8 +25,9 @@ pub(super) fn Brief(ChallengeProps { state, .. }: &ChallengeProps) -> Html {
 
 /// Saves the keyboard a dozen stops on marks that only tell something.
 fn focus_first_move() {
-    const MOVES: [&str; 3] = [
+    const MOVES: [&str; 4] = [
         ".task select",
+        ".stops ~ .ring-view .press[tabindex='0']",
         ".stage .handle[role='slider']:not(.clock,.knob)",
         ".stage [data-part][tabindex='0']",
     ];

@@ -4,6 +4,7 @@ use super::{
     ChallengeProps, Place, brief,
     judging::{judge_for, use_work},
     solved,
+    victory::{Victory, replayed},
 };
 use crate::{
     browser,
@@ -24,7 +25,7 @@ use quorate_figures::{
 use quorate_model::scenario::{Edit, Scenario};
 use std::rc::Rc;
 use web_sys::HtmlSelectElement;
-use yew::{platform::spawn_local, prelude::*};
+use yew::prelude::*;
 
 #[component]
 pub(super) fn Card(props @ ChallengeProps { state, dispatch, .. }: &ChallengeProps) -> Html {
@@ -56,7 +57,7 @@ struct PlayProps {
 }
 
 /// The action that shows a scenario during the challenge, from an instant on.
-fn showing(challenge: &Challenge, scenario: Scenario, now: &Scenario, at: &str) -> Action {
+pub(super) fn showing(challenge: &Challenge, scenario: Scenario, now: &Scenario, at: &str) -> Action {
     let look = now.edited_together(&[Edit::set("at", at), Edit::set("follow", "none")]);
     Action::Move(Shared::new(challenge.posed(scenario, look.as_ref().unwrap_or(now))))
 }
@@ -158,6 +159,24 @@ fn use_checks(
     use_memo((design.clone(), judge.map(|it| it.is_ok())), judged)
 }
 
+/// The link of an answer opens with its moves made. Once it has passed the normal run, the attack follows without a press.
+#[hook]
+fn use_attack_on_answer(
+    challenge: &Challenge,
+    design: Option<&Scenario>,
+    is_calm_met: Option<bool>,
+    on_attack: &Callback<bool>,
+) {
+    let has_moves = |design| Challenge::differences(&challenge.start, design).next().is_some();
+    let is_answer = use_mut_ref(|| is_attacked(challenge) && design.is_some_and(has_moves));
+    let on_attack = on_attack.clone();
+    use_effect_with(is_calm_met, move |is_met| {
+        if is_met.is_some_and(|is_met| is_answer.replace(false) && is_met) {
+            on_attack.emit(true);
+        }
+    });
+}
+
 #[component]
 fn Play(PlayProps { challenge, page: page @ ChallengeProps { state, dispatch, place } }: &PlayProps) -> Html {
     let (terms, scenario) = (&challenge.terms, state.scenario());
@@ -168,9 +187,12 @@ fn Play(PlayProps { challenge, page: page @ ChallengeProps { state, dispatch, pl
     let (clues, on_clues) = use_choice::<usize>();
     let fought = if let Siege::Over(checks) = &siege { &checks[..] } else { &[] };
     let checks: Vec<Check> = calm.iter().flatten().flatten().chain(fought).cloned().collect();
-    let conditions = challenge.conditions();
+    let is_calm_met =
+        calm.as_ref().as_ref().map(|it| it.as_ref().is_ok_and(|all| all.iter().all(|it| it.miss.is_none())));
+    use_attack_on_answer(challenge, is_shown.then_some(design), is_calm_met, &on_attack);
+    let (conditions, is_replay) = (challenge.conditions(), replayed(fought, scenario).is_some());
     let is_met = checks.len() == conditions.len() && checks.iter().all(|it| it.miss.is_none());
-    let is_won = is_met && is_shown && !state.is_dragging();
+    let is_won = is_met && (is_shown || is_replay) && !state.is_dragging();
     let id = anchor(challenge.start.narration().title.as_deref().unwrap_or_default());
     use_effect_with((is_won && *place == Place::Playground && !id.is_empty()).then(|| id.clone()), |id| {
         id.as_deref().and_then(solved::remember);
@@ -202,9 +224,10 @@ fn Play(PlayProps { challenge, page: page @ ChallengeProps { state, dispatch, pl
     let (is_attacked, has_acted) = (is_attacked(challenge), state.can_undo() || siege != Siege::NotStarted);
     // It is one button throughout, so that it keeps the focus.
     let main = match &siege {
+        _ if is_won => None,
         _ if !is_shown => Some(("back-to-design", "Back to my design", go(design))),
         Siege::Running(..) => Some(("cancel-attack", "Cancel", on_attack.reform(|_| false))),
-        _ => (is_attacked && !is_won).then(|| ("attack", "Attack my design", on_attack.reform(|_| true))),
+        _ => is_attacked.then(|| ("attack", "Attack my design", on_attack.reform(|_| true))),
     };
     let status = match &siege {
         Siege::Running(Some(Condition::Attack(_)), stories @ 1..) => {
@@ -217,7 +240,7 @@ fn Play(PlayProps { challenge, page: page @ ChallengeProps { state, dispatch, pl
         Siege::NotLoaded => NOT_LOADED.into(),
         Siege::Over(checks) if checks.iter().any(|it| it.miss.is_some()) => "Your design lost.".into(),
         _ if matches!(*calm, Some(Err(()))) => NOT_LOADED.into(),
-        _ if !is_shown => challenge
+        _ if !is_shown && !is_won => challenge
             .allowed(scenario)
             .err()
             .map(|it| capital(&challenge::foul(challenge, &it)) + ".")
@@ -235,7 +258,7 @@ fn Play(PlayProps { challenge, page: page @ ChallengeProps { state, dispatch, pl
     html! {
         <section class={classes!("task", is_won.then_some("won"))} aria-label="The challenge">
             if *place == Place::Widget { { brief::goal(challenge, design) } }
-            <div class="victory" role="status">if is_won { <Victory challenge={Rc::clone(challenge)} page={page.clone()} {id} checks={checks.clone()} /> }</div>
+            <div class="victory" role="status">if is_won { <Victory challenge={Rc::clone(challenge)} page={page.clone()} {id} design={design.clone()} checks={checks.clone()} /> }</div>
             { choices(challenge, design, page) }
             if let Some(spent) = challenge::allowance(challenge, design).filter(|_| !is_won) { <p class="how"><b>{ spent }</b></p> }
             <div class="tests" aria-live={if has_acted { "polite" } else { "off" }} aria-busy={state.is_dragging().to_string()}>
@@ -290,39 +313,4 @@ fn choices(
         }
     };
     html! { if !chosen.is_empty() { <div class="options">{ for challenge.terms.choices.iter().enumerate().map(list) }</div> } }
-}
-
-#[derive(Properties, PartialEq)]
-struct VictoryProps {
-    challenge: Rc<Challenge>,
-    page: ChallengeProps,
-    id: String,
-    checks: Vec<Check>,
-}
-
-#[component]
-fn Victory(VictoryProps { challenge, page, id, checks }: &VictoryProps) -> Html {
-    let (is_copied, on_copied) = use_choice::<Option<bool>>();
-    let link = format!("{}play/#{}", browser::site(), page.state.scenario().address());
-    let copy = Callback::from(move |_| {
-        let (link, on_copied) = (link.clone(), on_copied.clone());
-        spawn_local(async move { on_copied.emit(Some(browser::copy(&link).await)) });
-    });
-    let label = is_copied
-        .map_or("Copy your answer’s link", |it| if it { "✓ Copied" } else { "Copy it from the address bar" });
-    let is_on_page = page.place == Place::Playground;
-    use_effect_with((), move |()| {
-        if is_on_page {
-            browser::scroll_to(".victory");
-        }
-    });
-    html! {
-        <>
-            <p><b>{ "Solved. " }</b>{ &challenge.terms.moral }</p>
-            { for challenge::withstood(checks).map(|it| html! { <p class="how">{ it }</p> }) }
-            if is_on_page {
-                <div class="row"><a class="onward" href={format!("../challenges/?after={id}")}>{ "Next challenge" }</a>{ button("copy-answer", "", label.into(), false, copy) }</div>
-            }
-        </>
-    }
 }

@@ -4,6 +4,7 @@ mod brief;
 mod card;
 mod judging;
 mod solved;
+mod victory;
 mod winners;
 
 use crate::{

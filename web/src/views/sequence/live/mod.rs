@@ -167,7 +167,7 @@ fn Playing(PlayingProps { common, results, reel, lane, on_lane }: &PlayingProps)
     let dock = html! {
         <>
             <Player {track} playing={playing.clone()} is_brief=false has_slider=true is_presenting={props.is_presenting()} {own_slider} />
-            if editable.is_some() && props.widget.is_none() { <p class="poke-hint">{ "Press a server, a link or a client." }</p> }
+            if editable.is_some() && props.widget.is_none() && !props.state.scenario().is_challenge() { <p class="poke-hint">{ "Press a server, a link or a client." }</p> }
             { choice.clone() }
         </>
     };

@@ -66,7 +66,13 @@ impl Reel {
             Some((last.stage.past_of([&last.subject.0, order.scenario], last.press_ns?)?, last.press_ns?))
         });
         let mut pasts = last.map(|last| last.pasts.clone()).unwrap_or_default();
-        pasts.extend(press.iter().map(|(past, _)| (Shared::new(subject.clone()), past.clone())));
+        // A challenge's few faults are its whole subject, so the servers take the places that show them best.
+        pasts.extend(
+            press
+                .iter()
+                .filter(|_| !subject.0.is_challenge())
+                .map(|(past, _)| (Shared::new(subject.clone()), past.clone())),
+        );
         pasts.drain(..pasts.len().saturating_sub(MOST_PASTS));
         let past = pasts.iter().rfind(|(known, _)| **known == subject).map(|(_, past)| past.clone());
         let stage = Shared::new(Stage::new(order.story, order.pins, past));
@@ -85,8 +91,9 @@ impl Reel {
         };
         match (press, same) {
             (Some((_, press_ns)), _) => {
-                (reel.playhead, reel.is_playing, reel.is_opening) =
-                    (reel.stage.resuming(press_ns), true, false);
+                reel.stop_at(reel.stage.resuming(press_ns));
+                // A player may have a second move for the same moment.
+                reel.is_playing = !reel.subject.0.is_challenge();
             }
             (None, Some(same)) => reel.take_over(same),
             (None, None) => reel.open(order.at_ns),
@@ -110,8 +117,15 @@ impl Reel {
         let scenario = &self.subject.0;
         self.is_opening = at_ns >= scenario.experiment().until_ns()
             || Some(at_ns) == scenario.example().experiment().at_ns();
-        self.playhead = if self.is_opening { self.stage.fact() } else { self.stage.playhead(at_ns) };
-        self.is_playing = false;
+        // A challenge without a move yet has no fact to show, and its player needs a moment at which a fault still matters.
+        let is_unplayed = scenario.is_challenge() && scenario.setting("start") == "none";
+        self.playhead = match (self.is_opening, is_unplayed) {
+            (true, true) => Playhead::Still(0),
+            (true, false) => self.stage.fact(),
+            (false, _) => self.stage.playhead(at_ns),
+        };
+        // A challenge replays its attacks from the start.
+        self.is_playing = at_ns == 0 && scenario.is_challenge();
     }
 
     /// Follows the address, unless its instant came from us.

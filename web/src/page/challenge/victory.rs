@@ -1,0 +1,116 @@
+//! A won challenge: its moral, the way to the next one, and a replay of the attacks that the design has survived.
+
+use super::{ChallengeProps, Place, card::showing};
+use crate::{
+    browser,
+    components::{Instant, form_elements::button, use_choice},
+};
+use gloo_timers::callback::Timeout;
+use quorate_figures::challenge::{self, Bout, Challenge, Check};
+use quorate_model::scenario::{Edit, Scenario};
+use std::rc::Rc;
+use yew::{platform::spawn_local, prelude::*};
+
+/// The time to take in the win, or the end of a replay, before the next one begins.
+const PAUSE_MS: u32 = 2_000;
+
+#[derive(Properties, PartialEq)]
+pub(super) struct VictoryProps {
+    pub(super) challenge: Rc<Challenge>,
+    pub(super) page: ChallengeProps,
+    pub(super) id: String,
+    pub(super) design: Scenario,
+    pub(super) checks: Vec<Check>,
+}
+
+fn bouts(checks: &[Check]) -> impl Iterator<Item = &Bout> {
+    checks.iter().flat_map(|check| &check.bouts)
+}
+
+/// The index of the survived attack that a scenario shows.
+pub(super) fn replayed(checks: &[Check], shown: &Scenario) -> Option<usize> {
+    bouts(checks).position(|bout| Challenge::differences(&bout.run, shown).next().is_none())
+}
+
+#[component]
+pub(super) fn Victory(props @ VictoryProps { challenge, page, id, design, checks }: &VictoryProps) -> Html {
+    let (is_copied, on_copied) = use_choice::<Option<bool>>();
+    let link =
+        format!("{}play/#{}", browser::site(), challenge.posed(design.clone(), &challenge.start).address());
+    let copy = Callback::from(move |_| {
+        let (link, on_copied) = (link.clone(), on_copied.clone());
+        spawn_local(async move { on_copied.emit(Some(browser::copy(&link).await)) });
+    });
+    let label = is_copied
+        .map_or("Copy your answer’s link", |it| if it { "✓ Copied" } else { "Copy it from the address bar" });
+    let is_on_page = page.place == Place::Playground;
+    use_effect_with((), move |()| {
+        if is_on_page {
+            browser::scroll_to(".victory");
+        }
+    });
+    let replays = use_replays(props);
+    html! {
+        <>
+            <p><b class="solved">{ "Solved. " }</b>{ &challenge.terms.moral }</p>
+            if is_on_page {
+                <div class="row"><a class="onward" href={format!("../challenges/?after={id}")}>{ "Next challenge" }</a>{ button("copy-answer", "", label.into(), false, copy) }</div>
+            }
+            { replays }
+            { for challenge::withstood(checks).map(|it| html! { <p class="how">{ it }</p> }) }
+        </>
+    }
+}
+
+/// A button for each survived attack. In the playground they play one after the other, until the reader presses one.
+#[hook]
+fn use_replays(props: &VictoryProps) -> Html {
+    let VictoryProps { challenge, page, design, checks, .. } = props;
+    let (scenario, count) = (page.state.scenario(), bouts(checks).count());
+    let (shown, is_moving) =
+        (replayed(checks, scenario), page.place == Place::Playground && !browser::prefers_reduced_motion());
+    let next = use_state_eq(|| (is_moving && count > 0).then_some(0));
+    let show = {
+        let (challenge, design, checks, now) =
+            (Rc::clone(challenge), design.clone(), checks.clone(), scenario.clone());
+        page.dispatch.reform(move |at: usize| {
+            let bout = bouts(&checks).nth(at).map(|it| it.run.clone());
+            let plays = is_moving && bout.as_ref().is_some_and(|run| !run.experiment().script().is_empty());
+            let picture = if plays { "stage".into() } else { challenge.start.setting("picture") };
+            let look = now.edited(&Edit::set("picture", picture));
+            let run = bout.unwrap_or_else(|| design.clone());
+            showing(&challenge, run, look.as_ref().unwrap_or(&now), if plays { "0" } else { "end" })
+        })
+    };
+    let at_ns = use_context::<Instant>().map_or(u64::MAX, |Instant(ns)| ns);
+    let is_over = shown.is_none() || at_ns >= scenario.experiment().until_ns();
+    let (on_due, set_next) = (show.clone(), next.setter());
+    use_effect_with(next.filter(|_| is_over), move |due| {
+        let timer = due.map(|at| {
+            Timeout::new(PAUSE_MS, move || {
+                set_next.set((at < count).then_some(at + 1));
+                on_due.emit(at);
+            })
+        });
+        move || drop(timer)
+    });
+    // The index after the last attack shows the design itself.
+    let choice = |at: usize, label: String| {
+        let (show, set_next) = (show.clone(), next.setter());
+        let onclick = Callback::from(move |_| {
+            set_next.set(None);
+            show.emit(at);
+            browser::scroll_to(".quorate.challenge .story");
+        });
+        html! { <li><button type="button" name="replay" aria-pressed={(shown.unwrap_or(count) == at).to_string()} {onclick}>{ label }</button></li> }
+    };
+    html! {
+        if count > 0 {
+            <h2>{ "Watch what it survived" }</h2>
+            <ul class="replays">
+                { for bouts(checks).enumerate().map(|(at, bout)| choice(at, challenge::blow(challenge, bout))) }
+                { choice(count, "A normal run".into()) }
+            </ul>
+        }
+    }
+}
