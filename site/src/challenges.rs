@@ -1,4 +1,4 @@
-//! The list of challenges, and a page for each. A challenge is a file in `cases/challenges`, whose answers are comments and so stay out of its link.
+//! The map of the challenges, and a page for each. A challenge is a file in `cases/challenges`, whose answers are comments and so stay out of its link.
 
 use minijinja::{Value, context};
 use quorate_cases::Case;
@@ -14,11 +14,26 @@ use crate::{Outcome, Page, path, sources};
 
 pub(crate) const PATH: &str = "challenges/";
 
+/// The rows of the map: the value of the note `subject`, a title, and the lesson whose poster it has.
+const SUBJECTS: [(&str, &str, &str); 9] = [
+    ("start", "Start here", "single-server"),
+    ("placement", "Rings and racks", "racks"),
+    ("leaders", "Leaders and failover", "leader-and-followers"),
+    ("quorums", "Quorums and conflicts", "quorums"),
+    ("consensus", "Elections", "raft"),
+    ("load", "Hot keys and ranges", "hot-keys"),
+    ("changes", "Moves and payments", "transactions"),
+    ("systems", "Real systems", "lost-writes"),
+    ("on-call", "On call: famous failures", "split-brain"),
+];
+
 pub(crate) struct Posed {
     pub(crate) case: Case,
     pub(crate) title: String,
     pub(crate) terms: Terms,
     scenario: Scenario,
+    /// An index into [`SUBJECTS`].
+    subject: usize,
 }
 
 /// In the order in which readers should take them.
@@ -29,9 +44,14 @@ pub(crate) fn all() -> Outcome<Vec<Posed>> {
         let scenario = reading.scenario.ok_or_else(|| format!("{file}: {error}"))?;
         let both = scenario.narration().title.clone().zip(Terms::of(&scenario));
         let (title, terms) = both.ok_or_else(|| format!("{file}: it needs a title and a goal"))?;
-        Ok(Posed { case, title, terms, scenario })
+        let subject = SUBJECTS.iter().position(|(id, ..)| Some(*id) == case.note("subject"));
+        let subject =
+            subject.ok_or_else(|| format!("{file}: its note `subject` must name a row of the map"))?;
+        Ok(Posed { case, title, terms, scenario, subject })
     };
-    sources::cases("challenges").into_iter().map(posed).collect()
+    let mut all = sources::cases("challenges").into_iter().map(posed).collect::<Outcome<Vec<_>>>()?;
+    all.sort_by_key(|it| it.subject);
+    Ok(all)
 }
 
 impl Posed {
@@ -73,24 +93,21 @@ impl Posed {
 }
 
 pub(crate) fn page(templates: &Templates, all: &[Posed]) -> Outcome<Page> {
-    let rows = |is_real: bool| {
-        all.iter()
-            .filter(|it| it.scenario.has_system() == is_real)
-            .map(|it| it.row("../"))
-            .collect::<Outcome<Vec<_>>>()
+    let subject = |(at, (_, title, lesson)): (usize, (&str, &str, &str))| {
+        let own = all.iter().filter(|it| it.subject == at).map(|it| it.row("../"));
+        Ok(
+            context! { title, poster => path::poster(lesson)?, challenges => own.collect::<Outcome<Vec<_>>>()? },
+        )
     };
-    let groups = [
-        context! { title => "The ideas", about => "From easy to hard", challenges => rows(false)? },
-        context! { title => "Real systems", about => "With their own settings", challenges => rows(true)? },
-    ];
+    let subjects = SUBJECTS.into_iter().enumerate().map(subject).collect::<Outcome<Vec<_>>>()?;
     Ok(Page {
         path: PATH.into(),
         title: "Challenges".into(),
         description: "Break a cluster with a crash or a split, then defend one against an opponent that looks for its weak spot."
             .into(),
         posters: ["consistent-hashing", "lost-writes", "racks", "raft"].map(Into::into).into(),
-        files: &["challenges.js"],
-        html: templates.fill("challenges.html", context! { groups, count => all.len() })?,
+        files: &["challenges.css", "challenges.js"],
+        html: templates.fill("challenges.html", context! { subjects, count => all.len() })?,
     })
 }
 
@@ -103,7 +120,7 @@ mod tests {
         let (all, lessons) =
             (super::all().expect("valid challenges"), path::lessons().expect("valid lessons"));
         let pages = lesson::pages(&Templates::new(), &lessons, &all).expect("all lessons are valid");
-        assert!(all.len() >= 20);
+        assert!(all.len() >= 30);
         for posed in &all {
             assert_eq!(all.iter().filter(|it| it.title == posed.title).count(), 1);
             assert!(posed.lessons().next().is_some(), "{}", posed.title);

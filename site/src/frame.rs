@@ -6,13 +6,17 @@ use pulldown_cmark_escape::{FmtWriter, escape_html};
 use crate::{Outcome, Page, sources};
 
 /// The links in the header. A link is left out if its page doesn't exist.
-const HEADER: [(&str, &str); 4] =
-    [("learn/", "Learn"), ("examples/", "Examples"), (PLAYGROUND, "Playground"), ("tools/", "Tools")];
-const FOOTER: [(&str, &str); 7] = [
+const HEADER: [(&str, &str); 5] = [
+    ("learn/", "Learn"),
+    ("challenges/", "Challenges"),
+    ("examples/", "Examples"),
+    (PLAYGROUND, "Playground"),
+    ("tools/", "Tools"),
+];
+const FOOTER: [(&str, &str); 6] = [
     ("accuracy/", "How we check the numbers"),
     ("glossary/", "Glossary"),
     ("runbooks/", "Runbooks"),
-    ("challenges/", "Challenges"),
     ("failures/", "Famous failures"),
     ("companies/", "What companies report"),
     ("security/", "Security"),

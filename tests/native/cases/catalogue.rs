@@ -16,9 +16,9 @@ use std::{fmt::Write, fs};
 
 const HEAD: &str =
     "//! Written by `cargo xtask bless` from the files in `cases/`. Change those, and not this.\n";
-const NOTES: [&str; 14] = [
-    "about", "views", "focus", "lesson", "naming", "shows", "result", "outcome", "source", "lab", "story",
-    "cure", "differs", "asks",
+const NOTES: [&str; 15] = [
+    "about", "views", "focus", "lesson", "subject", "naming", "shows", "result", "outcome", "source", "lab",
+    "story", "cure", "differs", "asks",
 ];
 
 fn file(path: &str) -> String {
