@@ -23,7 +23,15 @@ addEventListener("hashchange", redirect);
 document.addEventListener("click", ({ target }) => {
   const button = target.closest("button");
   if (button?.name === "next") showNext(button);
+  if (button?.name === "pause") pauseOrPlay(button);
 });
+
+/** A film in an image can't be stopped, so a still takes its place. */
+function pauseOrPlay(button) {
+  const isPlaying = button.textContent === "Pause";
+  document.querySelector(".film img").src = isPlaying ? "stage-paused.svg" : "stage.svg";
+  button.textContent = isPlaying ? "Play" : "Pause";
+}
 
 /** Shows the next picture of the ring with its text. Both are in the page already. */
 function showNext(button) {

@@ -84,6 +84,9 @@ pub fn files(site: Option<&str>) -> Outcome<Vec<File>> {
     add("quorate.tmLanguage.json", notation::grammar());
     let index = search::index(&pages, &path::lessons()?, &glossary::terms()?, &challenges);
     add("search.json", templates.fill("search.json", index)?);
+    for (path, svg) in home::films()? {
+        add(&path, svg);
+    }
     let Some(site) = site else { return Ok(files) };
     let site = site.trim_end_matches('/');
     let paths: Vec<String> =
@@ -95,7 +98,7 @@ pub fn files(site: Option<&str>) -> Outcome<Vec<File>> {
     Ok(files)
 }
 
-/// Puts the site's own address into the guide's code, so that it works as pasted.
+/// Puts the site's own address into the manual's code samples, so that it works as pasted.
 fn published_at(html: &str, site: &str) -> String {
     let origin: Vec<&str> = site.splitn(4, '/').take(3).collect();
     let with_origin = |piece: &str| piece.replace("https://example.org", &origin.join("/"));
@@ -254,6 +257,7 @@ mod tests {
         let mut known: BTreeSet<String> =
             pages.iter().map(|page| page.path.trim_end_matches('/').to_owned()).collect();
         known.extend(["", "play"].map(str::to_owned));
+        known.extend(super::home::FILMS.map(|(file, _)| file.to_owned()));
         known.extend(preset::all().map(|example| format!("examples/{}", example.id)));
         let challenges = super::challenges::all().expect("valid challenges");
         known.extend(challenges.iter().map(|it| it.address().trim_end_matches('/').to_owned()));
