@@ -14,7 +14,8 @@ use yew::prelude::*;
 
 /// Returns `address`, or a simple starter example if it is empty.
 pub(super) fn or_start(address: &str) -> &str {
-    const START: &str = "v=1&s=quarter";
+    // With one copy of each key, the ring has one arc that moves, and one number to understand.
+    const START: &str = "v=1&s=quarter&rf=1";
     if address.trim_start_matches(['#', '?']).is_empty() || address == super::present::QUERY {
         START
     } else {
