@@ -61,7 +61,7 @@ test("Eleventy: a built post is read without WebAssembly, our files are only cop
   await read(t, await serve(join(cwd, "_site")));
 });
 
-test("the guide shows each sample's configuration", () => {
+test("docs/embedding.md has each sample's configuration", () => {
   const words = (text) => text.replace(/\s+/g, " ").trim(), guide = words(readFileSync(join(ROOT, "docs/embedding.md"), "utf8"));
   for (const file of ["astro/astro.config.mjs", "eleventy/eleventy.config.mjs"]) {
     assert.ok(guide.includes(words(readFileSync(join(ROOT, "tests/ecosystem", file), "utf8").replace('base: "/blog", ', ""))), file);

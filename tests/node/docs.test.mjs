@@ -17,7 +17,7 @@ for (const [, title, example] of guide.matchAll(/^## ([^\n]+)\n(?:(?!^## ).)*?^`
   });
 }
 
-test("the guide and the types name every function", () => {
+test("docs/javascript.md and the types name every function", () => {
   assert.ok(functions.length > 15);
   for (const name of functions.filter((name) => name !== "version")) {
     assert.match(types, new RegExp(`^export function ${name}\\(`, "m"));

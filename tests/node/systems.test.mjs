@@ -310,7 +310,7 @@ test("Pinterest: the Pin of the article is in shard 3429, on the seventh of eigh
   same([row.partition, row.owner], [3429, 7]);
 });
 
-test("every system accepts the options that it lists, and is in the guide", () => {
+test("every system accepts the options that it lists, and is in the docs", () => {
   const guide = readFileSync(new URL("../../docs/javascript.md", import.meta.url), "utf8");
   for (const { id, options } of systems()) {
     const parse = { number: Number, string: String, boolean: (word) => word === "true" };
