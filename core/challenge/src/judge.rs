@@ -221,7 +221,7 @@ impl Judge {
             };
             match outcome.map_err(|lost| *lost) {
                 Ok((stories, bouts)) => {
-                    checks.push(Check { amount: Some(stories), bouts, ..Check::new(condition, None) })
+                    checks.push(Check { amount: Some(stories), bouts, ..Check::new(condition, None) });
                 }
                 Err((miss, show)) => {
                     checks.push(Check {

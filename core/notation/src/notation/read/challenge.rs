@@ -305,7 +305,7 @@ impl<'a> Reader<'a, '_> {
             pieces(events, column, ';').into_iter().try_for_each(|(event, column)| {
                 let error = Remark::new(
                     column,
-                    "This is not an event.",
+                    "A drill or a cure is a list of events.",
                     "“at TIME sentence”, with “;” between events",
                 );
                 if is_event(event) { lines.add_event(line, event, column - 1) } else { Err(error) }
