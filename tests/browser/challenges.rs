@@ -2,7 +2,7 @@
 
 use quorate_cases::{Case, folder};
 use quorate_notation::notation::from_text;
-use quorate_tests::webdriver::{Outcome, site};
+use quorate_tests::webdriver::{Outcome, Theme, site};
 use serde_json::json;
 
 use crate::drags::grip;
@@ -39,7 +39,7 @@ fn the_first_is_one_press_from_home_is_solved_by_mouse_and_is_remembered() -> Ou
     reader.go(&site()?.url())?;
     reader.js("localStorage.removeItem('challenges')")?;
     assert_eq!(reader.js("return document.querySelectorAll('.tasks li > div > svg').length")?, 3);
-    reader.find(".doors a[href^='challenges/']")?.click()?;
+    reader.find(".tasks a")?.click()?;
     reader.wait_for("#app:not([aria-busy]) .conditions")?;
     reader.says(".conditions .unmet", "Now: 50%")?;
     assert_eq!(
@@ -59,6 +59,8 @@ fn the_first_is_one_press_from_home_is_solved_by_mouse_and_is_remembered() -> Ou
     reader.go(&format!("{}challenges/", site()?.url()))?;
     assert_eq!(reader.js("return [...document.querySelectorAll('challenge-note:not(:empty)')].map(it => it.closest('a').dataset.challenge)")?, json!(["make-room"]));
     assert_eq!(reader.js("return localStorage.challenges")?, "make-room");
+    reader.says(".score", "Play “Ok, and gone”")?;
+    reader.says(".score", "1 of 30 solved")?;
     reader.check()
 }
 
@@ -139,8 +141,9 @@ fn nothing_gives_the_answer_away_and_other_edits_are_refused() -> Outcome {
     )?);
     reader.press("clue")?;
     assert_eq!(reader.text(".clues")?, "Follow one key. Where are its second and third copies?");
-    for node in ["n1", "n2", "n3", "n4"] {
-        reader.focus_on(&format!(".racks-view {}", mark(node)))?;
+    assert!(!is_shown(&reader, "svg.racks")?, "its rows have the nodes that win");
+    for node in 1..=4 {
+        reader.focus_on(&format!(".ring-view {}", mark(&format!("token-{node}-0"))))?;
         reader.keys("{Enter}")?;
     }
     reader.says(".how", "Stopped nodes: 3 of 3")?;
@@ -191,10 +194,52 @@ fn an_attack_shows_its_progress_and_can_be_cancelled() -> Outcome {
 fn an_author_sees_which_designs_win() -> Outcome {
     let reader = open("05-lose-a-rack", (1280, 800))?;
     reader.find(".options option[value='2']")?.click()?;
-    reader.press("as-text")?;
+    reader.press("menu")?;
+    reader.press("show-text")?;
     reader.wait("the text", &format!("{CONTENT}?.textContent.includes('racks: 2')"))?;
     reader.wait_for("[name=winners]")?;
     reader.press("winners")?;
     reader.says(".winners", "Of 18 designs, 1 wins.racks: 3; copies: 3; placement: nts")?;
+    reader.check()
+}
+
+#[test]
+fn a_press_on_the_stage_is_a_move() -> Outcome {
+    let reader = open("12-the-leader-who-didnt-know", (390, 844))?;
+    reader.wait_for(".on-stage .poke")?;
+    assert!(!is_shown(&reader, "[name=new], [name=examples], [name=settings], [name=as-text]")?);
+    reader.find(".poke[aria-label*=' A (leader']")?.click()?;
+    reader.press_words(".menu", "with Ann")?;
+    reader.says(".victory", "Raft can have two leaders")?;
+    reader.check()
+}
+
+#[test]
+fn the_link_of_an_answer_is_attacked_at_once_and_its_win_replays_the_attacks() -> Outcome {
+    let reader = open("06-keep-the-seat", (1280, 800))?;
+    for list in [1, 2] {
+        reader.find(&format!(".options label:nth-child({list}) option[value='1']"))?.click()?;
+        reader.rest()?;
+    }
+    reader.wait("the address", "location.hash.includes('start=')")?;
+    let answer = reader.url()?;
+    reader.go("about:blank")?;
+    reader.prefers(Theme::Light, false)?;
+    reader.go(&answer)?;
+    reader.says(".replays", "At 80 ms the leader crashes")?;
+    reader.says(".replays [aria-pressed=true]", "the leader crashes")?;
+    reader.wait("the replay", "document.querySelector('.on-stage')?.textContent.includes('A crashes')")?;
+    reader.press_words(".replays", "A normal run")?;
+    reader
+        .wait("the design", "!document.querySelector('.on-stage') && document.querySelector('.task.won')")?;
+    reader.check()
+}
+
+#[test]
+fn a_sentence_about_traffic_is_a_move() -> Outcome {
+    let reader = open("21-a-star-posts", (1280, 800))?;
+    assert!(!reader.text(".stage")?.contains("cached"), "the picture keeps the cure to itself");
+    reader.find(".options label:nth-child(2) option[value='4']")?.click()?;
+    reader.says(".victory", "Cache a key")?;
     reader.check()
 }

@@ -1,7 +1,7 @@
 //! The home page and the page for choosing a design. Both respond before any WebAssembly has loaded.
 
 use quorate_model::{results::ConsensusRun, scenario::parse};
-use quorate_tests::webdriver::{Outcome, Page, site};
+use quorate_tests::webdriver::{Outcome, Page, Theme, site};
 use serde_json::json;
 
 #[test]
@@ -237,4 +237,20 @@ fn a_design_runs_in_place_of_its_picture() -> Outcome {
         "document.querySelector('.suggested quorate-sim')?.shadowRoot?.querySelector('svg')",
     )?;
     page.wait("the picture to go", "!document.querySelector('.suggested .run').checkVisibility()")
+}
+
+#[test]
+fn the_stage_is_alive_without_webassembly_and_can_be_paused() -> Outcome {
+    let page = Page::blank()?;
+    page.prefers(Theme::Light, false)?;
+    page.cdp("Network.enable", &json!({}))?;
+    page.cdp("Network.setBlockedURLs", &json!({ "urls": ["*.wasm"] }))?;
+    page.go(&site()?.url())?;
+    let moves =
+        "return (await (await fetch(document.querySelector('.film img').src)).text()).includes('@keyframes')";
+    page.wait("the film", "document.querySelector('.film img').naturalHeight > 300")?;
+    assert_eq!(page.js_async(moves)?, true);
+    page.find("[name=pause]")?.click()?;
+    assert_eq!(page.js_async(moves)?, false);
+    Ok(())
 }

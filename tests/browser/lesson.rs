@@ -150,7 +150,7 @@ fn every_lesson_can_redraw_its_figures() -> Outcome {
 
 #[test]
 fn the_first_press_on_play_keeps_playing() -> Outcome {
-    let page = open("leader-and-followers")?;
+    let page = open("reads-and-writes")?;
     page.js("window.play = document.querySelector('[data-play]'); window.slider = play.parentElement.querySelector('input'); play.click()")?;
     page.wait("the start", "slider.getAttribute('value') !== slider.max")?;
     page.wait("the end", "slider.getAttribute('value') === slider.max && !play.hasAttribute('data-playing')")
@@ -203,4 +203,28 @@ fn a_guess_shows_its_reply_and_the_figure() -> Outcome {
         "return getComputedStyle(document.querySelector('.guess label:has(:checked)'), '::before').content";
     assert_eq!(page.js(mark)?, "\"✗\"");
     page.check_access()
+}
+
+#[test]
+fn a_reader_crashes_the_leader_on_the_stage_and_starts_again() -> Outcome {
+    const FIRST: &str = "document.querySelector('figure.live')";
+    let page = open("raft")?;
+    let before = headline(&page, FIRST)?;
+    page.find("figure.live .wide .poke[aria-label^='Crash S2']")?.click()?;
+    page.wait(
+        "the crash",
+        &format!("{FIRST}.querySelector('figcaption').textContent.includes('S2 crashed')"),
+    )?;
+    page.wait(
+        "the next leader",
+        &format!("/S[1345] is elected/.test({FIRST}.querySelector('.wide').textContent)"),
+    )?;
+    page.wait("the end", &format!("!{FIRST}.querySelector('.running')"))?;
+    page.js(&format!("{FIRST}.querySelector('.wide .poke[aria-label^=\"Let Ann\"]').focus()"))?;
+    page.keys("{Enter}")?;
+    page.wait("the offers", "document.activeElement.textContent === 'Write x = 1'")?;
+    page.check_access()?;
+    page.find("[data-control='start again']")?.click()?;
+    page.wait("the start", &format!("{FIRST}.querySelector('figcaption').textContent === {before:?}"))?;
+    page.check()
 }

@@ -37,7 +37,7 @@ fn every_challenge_shows_its_task_and_then_its_picture_without_webassembly() -> 
         "return [...document.querySelectorAll('a[data-challenge]')].map(it => [it.href, it.textContent])",
     )?;
     let links: Vec<(String, String)> = serde_json::from_value(links)?;
-    assert!(links.len() >= 20);
+    assert!(links.len() >= 30);
     let seen = "const box = (selector) => [...document.querySelectorAll(selector)].find(it => it.checkVisibility()).getBoundingClientRect();
         const [task, picture] = [box('.brief'), box('.stage svg')];
         return [task.bottom <= picture.top, picture.top < innerHeight - 100, picture.height > 100]";

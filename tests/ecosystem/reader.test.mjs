@@ -16,21 +16,24 @@ async function begin({ open, pressUntil }, id, task, handle) {
   await pressUntil("Return", handle, 1);
 }
 
-test("lesson 1 opens in silence, and its stories, slider, question and button can be used", async (t) => {
+test("lesson 1 opens in silence, and its stage, sliders, question and button can be used", async (t) => {
   const { open, pressUntil } = await orca(t);
   assert.doesNotMatch(await open(`${site}learn/single-server/`, "html.listening"), /Ann|server is off/);
   await pressUntil("2", /Save an order/, 1);
   assert.match(await pressUntil("g", /image/, 1), /2\sms: Ann writes order=tea/);
   await pressUntil("2", /Cut the power/, 1);
-  assert.match(await pressUntil("Down", /image/, 12), /The server is off, and Ann gets no answer.*20\sms: Server loses power/);
-  await pressUntil("Down", /slider 20\sms/, 2);
-  // As on every slider that Orca's own cursor has reached.
-  await pressUntil("Insert+a", /Focus mode/, 1);
+  assert.match(await pressUntil("Down", /image/, 14), /The server is off, and Ann gets no answer.*20\sms: Server loses power/);
+  await pressUntil("Tab", /Restart Server/, 2);
+  await pressUntil("Tab", /Step.*slider.*Ann writes order=cake/, 6);
+  await pressUntil("Tab", /slider 20\sms/, 1);
   assert.match(await pressUntil("Right", /Orders that got an “ok”/, 2), /\d\sms/);
   await pressUntil("Tab", /Your guess.*Tea/, 4);
   await pressUntil("space", /Correct! She finds Tea/, 1);
-  await pressUntil("Tab", /push button/, 6);
+  await pressUntil("Tab", /Deliver the message.*push button/, 14);
   await pressUntil("Return", /Ann ordered only once/, 1);
+  await pressUntil("Tab", /Crash Spare/, 10);
+  await pressUntil("Return", /\w/, 1);
+  await pressUntil("Tab", /Step.*slider.*Spare/, 8);
 });
 
 test("a story is read row by row, and its crash can be moved", async (t) => {

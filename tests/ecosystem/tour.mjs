@@ -42,7 +42,7 @@ export function tour(page, site) {
       await open("learn/single-server/");
       assert.ok(await page.js(`${find(".guess legend")}.getBoundingClientRect().top - ${find(".guess")}.getBoundingClientRect().top > 10`));
       await page.press(find(".guess label"));
-      await changes(`${find("section:has(.guess) figure")}.textContent`, () => page.press(find("section:has(.guess) [type=range]"), 40));
+      await changes(`${find("section:has(.guess) figure")}.textContent`, () => page.press(find("section:has(.guess) .slider [type=range]"), 40));
     },
     async "no drag of a token opens its menu, but a press does"() {
       await open("play/#v=1&s=quarter");

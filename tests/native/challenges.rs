@@ -1,8 +1,10 @@
 //! The lines, the rules and the links of challenges. `cases/challenges.rs` plays those that the site has.
 
 use quorate::state::{Action, State};
-use quorate_figures::challenge::{Challenge, Judge, REFEREE, start_of, why};
+use quorate_figures::challenge::{Challenge, Judge, REFEREE, Verdict, blow, start_of, why};
+use quorate_figures::{Shared, catalog, picture::to_html};
 use quorate_model::{
+    results::Run,
     scenario::{Edit, Scenario, ScriptLine, parse},
     util::{Named, at_once},
 };
@@ -157,4 +159,50 @@ fn the_fields_of_a_link_keep_their_meaning() {
         let damaged = parse(&format!("{}.x-", &link[..cut])).scenario;
         assert!(Challenge::of(&damaged).is_none(), "{}", &link[..cut]);
     }
+}
+
+const TRAFFIC: &str = "goal: Try.\nnodes: 4\nat 30 s diva gets 2000 reads/s\nexpect load under 80%\n";
+
+#[test]
+fn a_player_may_choose_a_sentence_about_traffic_but_no_fault() {
+    let text = [TRAFFIC, "allow: cure = nothing | at 30 s diva is cached | at 30 s diva is salted 2 ways\n"]
+        .concat();
+    assert!(judged(&text, "at 30 s diva is cached").starts_with("won"));
+    assert!(judged(&text, "at 30 s diva is salted 2 ways").starts_with("goal"));
+    assert!(judged(&text, "at 20 s diva is cached").starts_with("rules"));
+    let errors = from_text(&[TRAFFIC, "allow: cure = nothing | at 30 s n1 crashes"].concat()).errors;
+    assert_eq!(errors[0].message, "A player can’t choose this event.");
+}
+
+#[test]
+fn a_challenge_does_not_draw_its_own_cure() {
+    let picture = |text: &str| {
+        let scenario = read(text);
+        let view = catalog::shown_views(&scenario).next().expect("a view");
+        let results = catalog::results_for(Shared::new(Run::new(scenario)));
+        to_html(&(view.picture)(&results, 700.0).expect("a picture"))
+    };
+    assert!(picture(TRAFFIC.trim_start_matches("goal: Try.\n")).contains("is cached"));
+    assert!(!picture(&[TRAFFIC, "allow: nodes = 4 | 8"].concat()).contains("is cached"));
+}
+
+#[test]
+fn an_answer_may_state_a_default() {
+    let text = "goal: Try.\ndata size: 1 GB\norders is copied from Old to New\nallow: replay rate = 5000/s | 8000/s\nexpect moved\n";
+    assert!(judged(text, "replay rate: 8000/s\ncopy speed: 100 MB/s").starts_with("won"));
+}
+
+#[test]
+fn a_win_has_runs_of_what_the_design_survived() {
+    let text = [RUN, DEFEND, "drill: at 200 ms C crashes\nacknowledge: sync\n"].concat();
+    let challenge = Challenge::of(&read(&text)).expect("a challenge");
+    let verdict = at_once(async |pace| Judge::FULL.verdict(&challenge, &challenge.start, pace).await);
+    let Verdict::Played(_, checks) = &verdict else { panic!("{verdict:?}") };
+    let bouts: Vec<_> = checks.iter().flat_map(|it| &it.bouts).collect();
+    let words: Vec<String> = bouts.iter().map(|it| blow(&challenge, it)).collect();
+    assert!(
+        matches!(&words[..], [drill, attack] if drill.ends_with("C crashes") && attack.ends_with("A crashes")),
+        "{words:?}"
+    );
+    assert!(bouts.iter().all(|it| it.run.experiment().script().len() == 2), "the write and one fault");
 }

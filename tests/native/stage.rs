@@ -221,3 +221,10 @@ fn a_film_uses_keyframes_and_stays_below_300_kb() {
         assert_eq!(film.stills().last().map(|it| &it.0), still.stills().last().map(|it| &it.0));
     }
 }
+
+#[test]
+fn three_servers_of_a_data_centre_fit_the_narrowest_stage() {
+    let text = "replication: leader\ndata centre East: e1, e2\ndata centre West: w1, w2, w3\nat 1 s Ann writes issue = closed\n";
+    let height = Layout::new(&staged(text).stage, 300.0.into()).size.1;
+    assert!(height < 800.0, "{height}");
+}

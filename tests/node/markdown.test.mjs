@@ -107,9 +107,9 @@ async function messagesOf(value, options) {
 test("the plugin warns of an expect that is not met or can't be checked, and strict fails the build", async (context) => {
   const printed = context.mock.method(console, "warn", () => {});
   assert.deepEqual(await messagesOf(MET, { strict: true }), []);
-  assert.deepEqual(await messagesOf(`${MET}\nexpect a lost write\nexpect y = 1`), ["14: Not met: expect a lost write. Instead, no acknowledged write was lost.", "15: Can’t tell: expect y = 1. It isn’t tested: nobody reads y."]);
-  assert.equal(printed.mock.calls[0].arguments[0], "post.md:14: warning: Not met: expect a lost write. Instead, no acknowledged write was lost.");
-  assert.deepEqual(await messagesOf(quorate.fromText(UNMET).address), ["10: Not met: expect a lost write. Instead, no acknowledged write was lost."]);
+  assert.deepEqual(await messagesOf(`${MET}\nexpect a lost write\nexpect y = 1`), ["14: Not met: expect a lost write. Instead, the write x=1 at 1 ms got its “ok” and was not lost.", "15: Can’t tell: expect y = 1. It isn’t tested: nobody reads y."]);
+  assert.equal(printed.mock.calls[0].arguments[0], "post.md:14: warning: Not met: expect a lost write. Instead, the write x=1 at 1 ms got its “ok” and was not lost.");
+  assert.deepEqual(await messagesOf(quorate.fromText(UNMET).address), ["10: Not met: expect a lost write. Instead, the write x=1 at 1 ms got its “ok” and was not lost."]);
   await assert.rejects(messagesOf(UNMET, { strict: true }), /13: Not met/);
   await assert.rejects(messagesOf(UNDECIDED, { strict: true }), /13: Can’t tell/);
   await assert.rejects(messagesOf(WRONG), /11: .*Try: at 10 ms n1 crashes/);

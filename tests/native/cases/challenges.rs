@@ -111,7 +111,7 @@ fn check(case: &Case, must: &mut impl FnMut(bool, String)) {
 fn check_all(is_meant: fn(usize) -> bool) {
     let (cases, wanted) =
         (under(&folder().join("challenges")).expect("the cases"), std::env::var("CASE").unwrap_or_default());
-    assert!(cases.len() >= 20, "the cases were not found");
+    assert!(cases.len() >= 30, "the cases were not found");
     let mut failures = Vec::new();
     for (_, case) in
         cases.iter().enumerate().filter(|(at, case)| is_meant(*at) && case.id().contains(&wanted))
