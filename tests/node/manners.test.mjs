@@ -28,11 +28,16 @@ test("the types suggest every system, and need no DOM", () => {
   assert.deepEqual(ts.getPreEmitDiagnostics(program).map(({ messageText }) => messageText), []);
 });
 
-test("the README's picture is what the module draws, in less than 100 KB", () => {
-  const picture = readFileSync(new URL("../../docs/story.svg", import.meta.url), "utf8");
-  const readme = readFileSync(new URL("../../README.md", import.meta.url), "utf8");
-  const { svg, headline } = quorate.illustrate(quorate.fromText(readme).address, { animate: true, picture: "story" });
-  assert.ok(readme.includes(`![${headline} `));
-  assert.ok(picture.length < 100_000);
-  assert.ok(picture === svg, "run `cargo xtask picture`");
+test("the README's pictures are what the module draws, each in less than 300 KB", () => {
+  const read = (path) => readFileSync(new URL(`../../${path}`, import.meta.url), "utf8");
+  for (const [source, file, options] of [
+    ["README.md", "stage", { animate: true, picture: "stage" }],
+    ["cases/examples/spreading-data/quarter.quorate", "ring", { width: 420 }],
+    ["cases/examples/racks/rack-loss.quorate", "racks", { width: 420 }],
+  ]) {
+    const picture = read(`docs/${file}.svg`), { svg, headline } = quorate.illustrate(quorate.fromText(read(source)).address, options);
+    assert.ok(read("README.md").includes(`![${headline}`), headline);
+    assert.ok(picture.length < 300_000);
+    assert.ok(picture === svg, "run `cargo xtask picture`");
+  }
 });

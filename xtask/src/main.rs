@@ -51,7 +51,7 @@ const COMMANDS: [Command; 10] = [
     Command {
         name: "picture",
         arguments: "",
-        does: "draw the README's picture, docs/story.svg",
+        does: "draw the README's pictures, in docs/",
         run: |words| none(words).and_then(|()| picture::run()),
     },
     Command { name: "bench", arguments: "[name…]", does: "compare with other libraries", run: bench::run },
