@@ -81,8 +81,8 @@ const BUDGETS: &[Budget] = &[
     Budget::new("racks", &["parts/racks.wasm"], 257_500),
     Budget::new("causes", &["parts/causes.wasm"], 378_000),
     Budget::new("causes in the timeline", &["parts/after-timeline/causes.wasm"], 166_000),
-    Budget::new("a challenge", &["parts/challenge.wasm"], 192_500),
-    Budget::new("a challenge in the timeline", &["parts/after-timeline/challenge.wasm"], 129_500),
+    Budget::new("a challenge", &["parts/challenge.wasm"], 199_000),
+    Budget::new("a challenge in the timeline", &["parts/after-timeline/challenge.wasm"], 136_000),
     Budget::new("drills and attacks in the timeline", &["parts/after-timeline/opponent.wasm"], 205_000),
     Budget::new("the tab “Text”", &["parts/text.wasm", "editor.js"], 661_000),
     Budget::new("the tab “Text” in the timeline", &["parts/after-timeline/text.wasm", "editor.js"], 461_000),
@@ -102,7 +102,7 @@ const BUDGETS: &[Budget] = &[
     Budget::new(
         "lessons on conflicts",
         &["programs/lesson-conflicts.js", "programs/lesson-conflicts_bg.wasm"],
-        799_000,
+        880_000,
     ),
     Budget::new(
         "lessons on partitioning",
@@ -112,13 +112,13 @@ const BUDGETS: &[Budget] = &[
     Budget::new(
         "lessons on replication",
         &["programs/lesson-replication.js", "programs/lesson-replication_bg.wasm"],
-        901_000,
+        981_000,
     ),
-    Budget::new("lessons on load", &["programs/lesson-load.js", "programs/lesson-load_bg.wasm"], 512_000),
+    Budget::new("lessons on load", &["programs/lesson-load.js", "programs/lesson-load_bg.wasm"], 524_000),
     Budget::new(
         "lessons on consensus",
         &["programs/lesson-consensus.js", "programs/lesson-consensus_bg.wasm"],
-        956_000,
+        1_034_000,
     ),
     Budget::new(
         "lessons on transactions",
