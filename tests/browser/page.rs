@@ -58,12 +58,13 @@ fn the_site_works_under_any_path_and_host() -> Outcome {
 #[test]
 fn without_an_address_the_page_opens_an_example_that_is_easy_to_read() -> Outcome {
     let reader = Reader::open("")?;
-    reader.shows_example("quarter")?;
+    reader.says("h1", "D joined and took 25%")?;
+    reader.says(".sentence", "1 copy")?;
     assert_eq!(reader.address()?, "", "an empty address stays empty until something changes");
     reader.view("racks")?;
     reader.wait("the racks", "document.querySelector('svg.racks')")?;
     reader.js("history.back()")?;
-    reader.shows_example("quarter")?;
+    reader.says("h1", "D joined and took 25%")?;
     assert_eq!(reader.address()?, "");
     Ok(())
 }
