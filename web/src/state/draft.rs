@@ -4,7 +4,7 @@ use super::Action;
 use quorate_figures::{Shared, challenge::start_of};
 use quorate_model::scenario::{Edit, Example, Scenario, Vocabulary};
 use quorate_notation::notation::{self, Reading, Remark};
-use std::rc::Rc;
+use std::{cell::RefCell, rc::Rc};
 
 /// The page sets these while the reader only watches, so they don't change the text.
 const LOOK: [(&str, &str); 3] = [("at", "end"), ("theme", "auto"), ("text", "normal")];
@@ -23,11 +23,22 @@ pub struct Typed {
 /// The text in the editor: the typed one, with the changes that were made on the page since.
 pub struct Draft {
     pub text: String,
-    pub reading: Reading,
+    pub reading: Rc<Reading>,
     /// A text for the scenario on the page.
     good: String,
     /// The example that `good` writes out, with or without changes.
     example: Option<&'static Example>,
+}
+
+/// Reads a text, unless it was the last one. A key needs the same reading three times, and each takes tens of milliseconds.
+fn read(text: &str) -> Rc<Reading> {
+    thread_local! {
+        static LAST: RefCell<Option<(String, Rc<Reading>)>> = const { RefCell::new(None) };
+    }
+    let known = LAST.take().filter(|(last, _)| last == text);
+    let (text, reading) = known.unwrap_or_else(|| (text.into(), Rc::new(notation::from_text(text))));
+    LAST.set(Some((text, Rc::clone(&reading))));
+    reading
 }
 
 fn with_look(scenario: &Scenario, from: Option<&Scenario>) -> Scenario {
@@ -54,7 +65,7 @@ impl Draft {
         let scenario = &start_of(scenario);
         let ran = typed.and_then(|typed| {
             let good = typed.good.as_ref()?;
-            Some((&typed.text, good, notation::from_text(good).scenario?))
+            Some((&typed.text, good, read(good).scenario.clone()?))
         });
         // A text that names no example describes the page without its example.
         let is_own = ran.as_ref().is_none_or(|(.., old)| old.preset() != scenario.preset());
@@ -83,13 +94,13 @@ impl Draft {
                 (typed.map_or(&good, |typed| &typed.text).clone(), good)
             }
         };
-        Draft { reading: notation::from_text(&text), text, good, example }
+        Draft { reading: read(&text), text, good, example }
     }
 
     /// The action for a text that the reader has made of this one.
     pub fn write(&self, text: String) -> Action {
-        let read = notation::from_text(&text).scenario;
-        let scenario = read.map(|own| Shared::new(self.in_example(&text, &own).unwrap_or(own)));
+        let own = read(&text).scenario.clone();
+        let scenario = own.map(|own| Shared::new(self.in_example(&text, &own).unwrap_or(own)));
         Action::Write(Rc::new(Typed { text, good: Some(self.good.clone()) }), scenario)
     }
 
