@@ -48,6 +48,6 @@ addEventListener("DOMContentLoaded", () => {
   showScore();
   const last = new URLSearchParams(location.search).get("after");
   const at = levels().findIndex(({ dataset }) => dataset.challenge === last);
-  const next = levels().slice(at + 1).find(isUnsolved);
+  const next = [...levels().slice(at + 1), ...levels().slice(0, at)].find(isUnsolved);
   if (at >= 0 && next) location.replace(next.href);
 });

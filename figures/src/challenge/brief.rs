@@ -130,7 +130,11 @@ pub fn option(challenge: &Challenge, choice: &Choice, option: &Change) -> String
         let Control::List(all) = Setting::find(key)?.0.control() else { return None };
         Some(choice_label(key, &value, all))
     });
-    label.filter(|it| it != words).map_or_else(|| words.into(), |label| format!("{words}: {label}"))
+    match label {
+        Some(label) if label.starts_with(words) => label,
+        Some(label) => format!("{words}: {label}"),
+        None => words.into(),
+    }
 }
 
 /// A design as what its player has chosen and done.

@@ -169,7 +169,11 @@ impl Figure {
     }
 
     fn elements_in(&self, now: &Scene, state: &State<'_>) -> Vec<Element> {
-        let headline = if state.is_pressed { view_headline(now) } else { self.headline_of(now) };
+        let headline = match state.theatre.and_then(Theatre::answer) {
+            Some(answer) => answer.into(),
+            None if state.is_pressed => view_headline(now),
+            None => self.headline_of(now),
+        };
         let caption = Element::new("figcaption").child(Element::new("p").with_text(headline));
         let pictures = match state.theatre {
             Some(theatre) => vec![Element::new("div").with("class", "theatre").children(theatre.elements())],

@@ -303,6 +303,17 @@ fn a_client_offers_a_write_and_a_read() {
 }
 
 #[test]
+fn the_play_stops_at_the_answer_to_the_readers_request() {
+    let mut live = live(&STAGED.replace("x.1&until=40ms", "x.1_60.kill.n1&until=200ms"));
+    let start = html_after(&mut live, "stage step", "0");
+    html_after(&mut live, "stage press", &mark(&start, "Let Ann"));
+    assert!(html_after(&mut live, "stage choose", "1").starts_with("<figcaption><p>Ann reads x and gets 1"));
+    let frames: Vec<String> = (0..120).map(|_| html_after(&mut live, "stage tick", "wide 250")).collect();
+    let (_, step) = frames[119].split_once("aria-valuetext=").unwrap();
+    assert!(step.split('>').next().unwrap().contains("Ann reads x"), "{step}");
+}
+
+#[test]
 fn the_play_ends_and_then_has_both_pictures_again() {
     let mut live = live(STAGED);
     html_after(&mut live, "stage play", "");

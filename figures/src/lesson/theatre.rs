@@ -8,7 +8,7 @@ use super::{
 };
 use crate::{
     picture::{Element, FONT, Part, Room, px, view_box},
-    stage::{Layout, Past, Playhead, Stage},
+    stage::{Cue, Layout, Past, Playhead, Stage},
     target::Target,
     text::instant,
     timeline::Telling,
@@ -68,6 +68,9 @@ pub(super) trait Theatre {
     /// The pictures, the player, and the offers of the last press.
     fn elements(&self) -> Vec<Element>;
 
+    /// The outcome of the request that the reader has made last, unless they have pressed something else since.
+    fn answer(&self) -> Option<&str>;
+
     /// Returns the edits of a press, if the input completes one.
     fn take(&mut self, input: Input<'_>, scenario: &Scenario) -> Option<Vec<Edit>>;
 
@@ -95,6 +98,8 @@ struct Show {
     playing_in: Option<usize>,
     /// A mark that was pressed, and has several choices.
     offer: Option<Target>,
+    /// The last row about the reader's own request. The play stops there.
+    answer_row: Option<usize>,
 }
 
 impl Show {
@@ -110,6 +115,7 @@ impl Show {
             is_playing: false,
             playing_in: None,
             offer: None,
+            answer_row: None,
         })
     }
 
@@ -123,6 +129,12 @@ impl Show {
     }
 
     fn go_to(&mut self, playhead: Playhead, is_playing: bool) {
+        let seconds = |playhead| self.stage.seconds(playhead);
+        let is_passed = |still: &Playhead| {
+            seconds(self.playhead) < seconds(*still) && seconds(*still) <= seconds(playhead)
+        };
+        let answer = self.answer_row.map(Playhead::Still).filter(|still| is_playing && is_passed(still));
+        let (playhead, is_playing) = answer.map_or((playhead, is_playing), |still| (still, false));
         (self.playhead, self.is_opening, self.offer) = (playhead, false, None);
         self.is_playing = is_playing && !self.is_over();
         // The last instant of the play can be in the middle of a movement.
@@ -212,6 +224,10 @@ impl Theatre for Show {
         vec![pictures, self.player(), self.offers()]
     }
 
+    fn answer(&self) -> Option<&str> {
+        Some(&self.stage.cues()[self.answer_row?].sentence)
+    }
+
     fn take(&mut self, input: Input<'_>, scenario: &Scenario) -> Option<Vec<Edit>> {
         let now_s = self.stage.seconds(self.playhead);
         match input {
@@ -245,6 +261,10 @@ impl Theatre for Show {
         let past = self.stage.past_of([last.scenario(), next.scenario()], press_ns);
         let mut show = Show::new(next, colours, past)?;
         show.go_to(show.stage.resuming(press_ns), true);
+        let trace = show.stage.story().trace();
+        let is_own =
+            |cue: &Cue| cue.row.beat.request().is_some_and(|op| trace.operation(op).start_ns == press_ns);
+        show.answer_row = show.stage.cues().iter().rposition(is_own);
         Some(Box::new(show))
     }
 }

@@ -69,13 +69,16 @@ fn use_replays(props: &VictoryProps) -> Html {
     let (scenario, count) = (page.state.scenario(), bouts(checks).count());
     let (shown, is_moving) =
         (replayed(checks, scenario), page.place == Place::Playground && !browser::prefers_reduced_motion());
-    let next = use_state_eq(|| (is_moving && count > 0).then_some(0));
+    // A player who has broken a cluster on the stage watches their own attack.
+    let is_own_attack = challenge.terms.allows_faults() && challenge.start.setting("picture") == "stage";
+    let next = use_state_eq(|| (is_moving && (count > 0 || is_own_attack)).then_some(0));
     let show = {
         let (challenge, design, checks, now) =
             (Rc::clone(challenge), design.clone(), checks.clone(), scenario.clone());
         page.dispatch.reform(move |at: usize| {
             let bout = bouts(&checks).nth(at).map(|it| it.run.clone());
-            let plays = is_moving && bout.as_ref().is_some_and(|run| !run.experiment().script().is_empty());
+            let has_events = |run: &Scenario| !run.experiment().script().is_empty();
+            let plays = is_moving && bout.as_ref().map_or(is_own_attack, has_events);
             let picture = if plays { "stage".into() } else { challenge.start.setting("picture") };
             let look = now.edited(&Edit::set("picture", picture));
             let run = bout.unwrap_or_else(|| design.clone());
