@@ -32,8 +32,8 @@ test("lesson 1 opens in silence, and its stage, sliders, question and button can
   await pressUntil("Tab", /Deliver the message.*push button/, 14);
   await pressUntil("Return", /Ann ordered only once/, 1);
   await pressUntil("Tab", /Crash Spare/, 10);
-  await pressUntil("Return", /\w/, 1);
-  await pressUntil("Tab", /Step.*slider.*Spare/, 8);
+  await pressUntil("Return", /no running node has it/, 1);
+  await pressUntil("Tab", /Start again/, 8);
 });
 
 test("a story is read row by row, and its crash can be moved", async (t) => {

@@ -14,9 +14,10 @@ pub(super) fn Brief(ChallengeProps { state, .. }: &ChallengeProps) -> Html {
         let title = challenge.start.narration().title.as_deref().unwrap_or("Challenge");
         Some(html! {
             <section class={classes!("task", "brief", (challenge.terms.stops > 0).then_some("stops"))} aria-label="Your task" aria-describedby="task-words" tabindex="-1">
-                <h2><a href="../challenges/">{ "Challenges" }</a>{ " / " }{ title }</h2>
+                <h2>{ title }</h2>
                 <div id="task-words">{ goal(&challenge, &design_in(&challenge, scenario).0) }</div>
                 <button type="button" name="to-move" onclick={|_| focus_first_move()}>{ "Go to your move" }</button>
+                <a href="../challenges/">{ "All challenges" }</a>
             </section>
         })
     });
