@@ -47,7 +47,7 @@ const pressAfterReading = (lesson) => async (visit) => {
   await visit.open(`learn/${lesson}/`);
   await visit.until(shown("figure.live svg"));
   await visit.page.evaluate(`{
-    window.figure = document.querySelector("figure.live:has([type=range])");
+    window.figure = document.querySelector("figure.live:has([type=range]:not([max='0']))");
     window.slider = figure.querySelector("[type=range]");
     figure.closest("section").querySelector(".guess input")?.click();
     figure.scrollIntoView();
