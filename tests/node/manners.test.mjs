@@ -28,7 +28,7 @@ test("the types suggest every system, and need no DOM", () => {
   assert.deepEqual(ts.getPreEmitDiagnostics(program).map(({ messageText }) => messageText), []);
 });
 
-test("the README's pictures are what the module draws, each in less than 300 KB", () => {
+test("the README's pictures are what the module draws, each in less than 100 KB", () => {
   const read = (path) => readFileSync(new URL(`../../${path}`, import.meta.url), "utf8");
   for (const [source, file, options] of [
     ["README.md", "stage", { animate: true, picture: "stage" }],
@@ -37,7 +37,7 @@ test("the README's pictures are what the module draws, each in less than 300 KB"
   ]) {
     const picture = read(`docs/${file}.svg`), { svg, headline } = quorate.illustrate(quorate.fromText(read(source)).address, options);
     assert.ok(read("README.md").includes(`![${headline}`), headline);
-    assert.ok(picture.length < 300_000);
+    assert.ok(picture.length < 100_000);
     assert.ok(picture === svg, "run `cargo xtask picture`");
   }
 });
