@@ -1,5 +1,6 @@
 // The pictures that the plugins draw in the build, and the attributes that they obey.
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { fixedThemeOf, shownOf, stepsOf, svgOf } from "../../www/still/drawing.js";
 import { htmlOf } from "./plugin.mjs";
@@ -18,6 +19,17 @@ test("the rows of a story are found in its drawings, one below the other", () =>
     for (const [at, { top, bottom }] of steps.entries()) assert.ok(bottom - top > 20 && (!at || top === steps[at - 1].bottom), `${top} to ${bottom}`);
   }
   assert.deepEqual(drawings(RING, "").map(stepsOf), [[], []]);
+});
+
+test("every picture that the widget's types name can be drawn", () => {
+  const types = readFileSync(new URL("../../js/element.d.ts", import.meta.url), "utf8");
+  const names = /picture\?: ("stage" .*);/.exec(types)[1].split(" | ").map((it) => JSON.parse(it));
+  const addresses = [RING, "v=1&s=read-flips", "v=1&s=crash-modes", "v=1&s=quarter&scheme=range&splits=m"];
+  const draws = (name, address) => {
+    try { return drawings(address, `picture=${name}`).length > 0; } catch { return false; }
+  };
+  assert.ok(names.length >= 9, names.join());
+  assert.deepEqual(names.filter((name) => !addresses.some((address) => draws(name, address))), []);
 });
 
 test("the drawings obey theme, at and label", () => {

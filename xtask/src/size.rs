@@ -93,7 +93,7 @@ const BUDGETS: &[Budget] = &[
         &["parts/alone/warnings.wasm"],
         523_000,
     ),
-    Budget::new("a widget's chosen controls and numbers", &["parts/alone/prose.wasm", "prose.js"], 296_000),
+    Budget::new("a widget's chosen controls and numbers", &["parts/alone/prose.wasm", "prose.js"], 298_000),
     Budget::new("search", &["search.js", "search.json"], 135_000),
     Budget::new("dialogs", &["parts/dialogs.wasm"], 313_500),
     Budget::new("the drawer", &["parts/drawer.wasm"], 75_000),

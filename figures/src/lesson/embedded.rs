@@ -65,10 +65,10 @@ impl Embedded {
     /// The pictures with this name. Most come in a wide and a narrow version, and `figure.css` shows the one that fits.
     pub fn pictures(&self, name: &str, has_key: bool) -> Result<Vec<Element>, String> {
         let named = || {
-            NAMED
-                .iter()
-                .map(|(known, _)| *known)
+            let drawings = NAMED.iter().map(|(known, _)| *known);
+            drawings
                 .filter(|known| !matches!(*known, "heartbeats" | "messages" | "orders"))
+                .chain(EMBEDDED.tables.iter().map(|(known, _)| *known))
         };
         if name != KEYS && named().all(|known| known != name) {
             return Err(format!(
@@ -126,6 +126,29 @@ mod tests {
             assert!(now.setting("do").contains("_15.get.x_"), "{}", now.setting("do"));
         }
         assert_eq!(now, parse(start).scenario);
+    }
+
+    fn answers(address: &str) -> String {
+        let pictures = embedded(address, address).pictures("answers", false).expect("reads have answers");
+        crate::picture::to_html(&pictures[0])
+    }
+
+    #[test]
+    fn a_read_that_goes_back_in_time_is_called_old() {
+        let address = "v=1&s=read-flips&modes=1&names=c2.Ben_c3.Cara";
+        assert!(answers(address).contains("Ben gets 2. Cara gets 1, old."), "{}", answers(address));
+        let repaired = answers(&format!("{address}&repair=block"));
+        assert!(repaired.contains("Ben gets 2. Cara gets 2."), "{repaired}");
+    }
+
+    #[test]
+    fn a_read_that_misses_an_acknowledged_write_is_called_old() {
+        let address = "v=1&s=quorum-repair&names=c1.Ann&repair=none&link=all.const.4ms_n3.c1.const.2ms\
+                       &do=2.put.price.10_20.kill.n3_22.put.price.12_40.up.n3_44.get.price&until=60ms";
+        for (r, result) in [(1, "Ann gets 10, old."), (2, "Ann gets 12.")] {
+            let html = answers(&format!("{address}&r={r}"));
+            assert!(html.contains(result), "{html}");
+        }
     }
 
     #[test]

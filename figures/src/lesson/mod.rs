@@ -19,6 +19,7 @@
 //! `www/lesson.js`. Words in the text can highlight part of a figure, as in `<button data-part="n2">`, if both are in the same
 //! `<section>`.
 
+mod answers;
 mod bars;
 mod clocks;
 mod commit;

@@ -162,6 +162,7 @@ pub(super) static EMBEDDED: Toolkit = Toolkit {
         lesson::clocks::NUMBERS,
         lesson::commit::NUMBERS,
     ],
+    tables: &[("answers", lesson::answers::answers)],
     ..EMPTY
 };
 
