@@ -2,7 +2,7 @@
 
 use quorate_figures::{Shared, catalog};
 use quorate_model::{results::Run, scenario::parse};
-use quorate_tests::webdriver::{Failure, Outcome};
+use quorate_tests::webdriver::{Failure, Outcome, Page};
 use serde_json::json;
 
 use crate::reader::Reader;
@@ -106,4 +106,21 @@ fn a_clicker_steps_through_a_presentation_wherever_the_focus_is() -> Outcome {
     reader.press("present")?;
     assert!(reader.url()?.contains("?present#v=1&s=crash-modes"), "{}", reader.url()?);
     reader.check()
+}
+
+#[test]
+fn the_header_fits_at_every_width() -> Outcome {
+    let fits = |page: &Page| {
+        // Each layout is tightest where it begins.
+        (600..=1320).step_by(20).chain([601, 1024]).try_for_each(|width| {
+            page.width(width)?;
+            let over = page
+                .js("const it = document.querySelector('.site'); return it.scrollWidth - it.clientWidth")?;
+            assert_eq!(over, json!(0), "at {width} pixels");
+            Ok(())
+        })
+    };
+    let (playground, lessons) = (Reader::open("v=1&s=ring")?, Page::at("learn/")?);
+    fits(&playground)?;
+    fits(&lessons)
 }
