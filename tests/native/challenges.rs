@@ -129,6 +129,14 @@ fn a_page_keeps_to_the_rules_and_knows_the_way_back() {
     assert_eq!((start_of(&reopened), read(&to_text(&reopened))), (posed, reopened));
 }
 
+#[test]
+fn an_option_that_is_the_default_comes_back_as_text() {
+    let allow = "allow: copy speed = 40 MB/s | 100 MB/s\n";
+    let start = "goal: Try.\nnodes: 4\nnode capacity: 1000/s\ncopy speed: 200 MB/s\nall keys get 2800 reads/s\nat 30 s n5 joins\n";
+    let text = to_text(&read(&[start, allow, "expect no overloaded node"].concat()));
+    assert!(text.contains(allow), "{text}");
+}
+
 /// Links store the terms, and the way back to the start.
 #[test]
 fn the_fields_of_a_link_keep_their_meaning() {

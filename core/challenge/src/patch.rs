@@ -29,10 +29,10 @@ pub(crate) fn differing<'a>(one: &'a Fields, other: &'a Fields) -> impl Iterator
 }
 
 impl Patch {
-    /// It leaves the view and the length of the run as they are.
+    /// It leaves out the view, the length of the run, and the note of which defaults the text states.
     pub fn between(start: &Scenario, changed: &Scenario) -> Self {
         let (old, new) = (Fields::of(start), Fields::of(changed));
-        let keys = differing(&old, &new).filter(|key| !["show", "until", "keyview"].contains(key));
+        let keys = differing(&old, &new).filter(|key| !["show", "until", "keyview", "stated"].contains(key));
         let fields = keys.map(|key| (key.into(), changed.setting(key)));
         Patch(Fields(fields.filter(|(_, value): &(String, String)| !value.is_empty()).collect()))
     }
