@@ -66,6 +66,11 @@ impl<'a> Inquiry<'a> {
         Ok(replay)
     }
 
+    /// Allows a pause before a variation that is only checked in theory. It doesn't count towards the limit of work.
+    pub(super) async fn pause(&self) {
+        self.pace.steps(SETUP_STEPS).await;
+    }
+
     pub(super) fn is_spent(&self) -> bool {
         self.spent.get() >= STEPS
     }

@@ -110,7 +110,8 @@ pub(super) async fn find_more(inquiry: &Inquiry<'_>, findings: &Findings) -> Vec
     let Ok(here) = inquiry.run(inquiry.scenario.clone(), lane).await else { return Vec::new() };
     let mut found = Vec::new();
     if fact.kind.is_harm() && here.seen.trace.is_some() {
-        _ = Box::pin(cures(inquiry, &here, fact, pairs(inquiry, &here, fact), &mut found)).await;
+        let pairs = pairs(inquiry, &here, fact).await;
+        _ = Box::pin(cures(inquiry, &here, fact, pairs, &mut found)).await;
         found.truncate(1);
     }
     if found.is_empty() {
@@ -196,7 +197,7 @@ fn single_changes(inquiry: &Inquiry<'_>, here: &Replay) -> Vec<Change> {
 }
 
 /// Two changes that only protect together. For a real system, both are in one value of `set`.
-fn pairs(inquiry: &Inquiry<'_>, here: &Replay, fact: &Fact) -> Vec<Vec<Change>> {
+async fn pairs(inquiry: &Inquiry<'_>, here: &Replay, fact: &Fact) -> Vec<Vec<Change>> {
     let alone = here.scenario.only_mode(here.lane);
     let promises = |changes: &[Change]| {
         let edits: Vec<Edit> = changes.iter().map(|(key, value)| Edit::set(key, value)).collect();
@@ -219,7 +220,17 @@ fn pairs(inquiry: &Inquiry<'_>, here: &Replay, fact: &Fact) -> Vec<Vec<Change>> 
         (0..singles.len()).flat_map(with).collect()
     };
     let needs_both = |pair: &[Change]| pair.len() == 1 || pair.chunks(1).all(|one| !promises(one));
-    pairs.into_iter().filter(|pair| promises(pair) && needs_both(pair)).take(MAX_PAIRS).collect()
+    let mut found = Vec::new();
+    for pair in pairs {
+        inquiry.pause().await;
+        if promises(&pair) && needs_both(&pair) {
+            found.push(pair);
+        }
+        if found.len() == MAX_PAIRS {
+            break;
+        }
+    }
+    found
 }
 
 /// The same system with another usual value for one setting.
@@ -271,7 +282,11 @@ async fn cures(
     let calm = calm.as_ref().unwrap_or(&here.scenario);
     let search = Search { bench: &Against { inquiry, here, fact }, story: &here.scenario, calm };
     let (alone, mut candidates, mut own) = (here.scenario.only_mode(here.lane), Vec::new(), 0);
-    for changes in changes.iter().filter(|it| !has_messages || is_sound(here, &alone, fact, it)) {
+    for changes in &changes {
+        inquiry.pause().await;
+        if has_messages && !is_sound(here, &alone, fact, changes) {
+            continue;
+        }
         let edits = edits(&here.scenario, here.lane, changes);
         let Some(there) = search.helps(&edits).await? else { continue };
         // Runs of real systems are long, and only one of their cures is offered.
