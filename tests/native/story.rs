@@ -389,3 +389,9 @@ fn only_the_first_try_of_a_write_that_a_retry_commits_is_called_never_committed(
         &["the first try of law=2, which was never committed", "“ok” to Ann. All 5 nodes have the retry"],
     );
 }
+
+#[test]
+fn a_pre_vote_is_not_told_as_an_election() {
+    let text = "replication: raft\nnodes: 3\nfirst leader: n1\npre-vote: on\nat 300 ms the link between n1 and n3 fails";
+    assert!(fact(text).ends_with("n3 would get 1 of 3 votes, and starts no election."), "{}", fact(text));
+}

@@ -12,6 +12,7 @@ use quorate_kit::{
     text::{Sentence, span},
 };
 use quorate_model::{
+    protocol::raft::Campaign,
     scenario::{Scenario, Verb},
     sim::{Latency, Peer},
     trace::{Actor, ActorAt, EventKind, StoreReason, Topic},
@@ -155,11 +156,12 @@ fn plain(names: Names<'_>, beat: &Beat) -> String {
         BeatKind::LosesLease(node) => format!("{} stops taking writes", names.actor(*node)),
         BeatKind::StepsDown(node) => format!("{} steps down", names.actor(*node)),
         BeatKind::LosesElection { node, voters } => {
-            format!(
-                "{} gets {}, and doesn’t win",
-                names.actor(*node),
-                votes(story, *node, voters, beat.at_ns)
-            )
+            let (name, votes) = (names.actor(*node), votes(story, *node, voters, beat.at_ns));
+            if is_pre_vote(story, *node, beat.at_ns) {
+                format!("{name} would get {votes}, and starts no election")
+            } else {
+                format!("{name} gets {votes}, and doesn’t win")
+            }
         }
         BeatKind::Switches(Switch::Crash, nodes)
             if beat.lines.is_empty() && is_fenced(story.trace(), nodes[0], beat.at_ns) =>
@@ -231,6 +233,14 @@ fn means(story: &Story, beat: &Beat) -> &'static str {
     all.into_iter()
         .find(|(how, _)| !beat.witnesses.is_empty() && are_all(*how))
         .map_or("", |(_, words)| words)
+}
+
+/// True if a server only asks whether it could win.
+fn is_pre_vote(story: &Story, candidate: ActorAt, at_ns: u64) -> bool {
+    story.elections().is_some_and(|all| {
+        let lost = all.candidacies.iter().filter(|it| it.at_ns == at_ns && it.won_ns.is_none());
+        lost.filter(|it| all.run.actor(it.server) == candidate).any(|it| it.campaign == Campaign::PreVote)
+    })
 }
 
 /// Servers can join and leave, so the voters are those in the candidate's log.
