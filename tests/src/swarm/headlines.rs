@@ -8,7 +8,7 @@ use quorate_figures::{causes::FactKind, story::Point};
 use quorate_model::consistency::Guarantee;
 
 /// If a headline has one of the first words, its row must have one of the second. The first match counts.
-const SAME: [(&[&str], &[&str]); 27] = [
+const SAME: [(&[&str], &[&str]); 28] = [
     (&["but it was saved"], &["saved"]),
     (&["corrected simulation"], &["corrected simulation"]),
     (&["no running node", "only on nodes that are down"], &["no running node has"]),
@@ -66,7 +66,8 @@ const SAME: [(&[&str], &[&str]); 27] = [
         ],
         &["is elected", "becomes", "can commit again"],
     ),
-    (&["lacked entries", "whether it could win"], &["doesn’t win"]),
+    (&["lacked entries"], &["doesn’t win"]),
+    (&["whether it could win"], &["starts no election"]),
     (&["twice", "more than once"], &["twice"]),
     (&["only once"], &["only once"]),
     (&["conflicted", "several values", "is back", "came back with an edit"], &["conflict"]),
