@@ -35,6 +35,15 @@ at 10 ms Ann writes x = 1
 allow: acknowledge = async | sync
 attack: 1 of crash from 1 ms to ${instants} ms every 1 ms against no lost write`;
 
+/**
+ * A challenge that allows `count` designs: its two ways to acknowledge, with half as many timeouts.
+ * @param {number} count
+ */
+function designs(count) {
+  const timeouts = list(count / 2, (at) => `${500 + 10 * at} ms`);
+  return `${challenge(15)}\n${timeouts.length > 1 ? "allow: timeout =" : "timeout:"} ${timeouts.join(" | ")}`;
+}
+
 /** @type {import("./case.mjs").Case} */
 const FAILING_HISTORY = {
   ...call("check: a failing history", 0, "", (size) =>
@@ -81,7 +90,7 @@ export const FUNCTIONS = [
   call("illustrate", 20, "writes", (n) => [writes(n), { animate: true }]),
   call("search", 100, "runs", (maxRuns) => ["v=1&s=false-detection&ack=sync&do=2.put.x.1", { maxRuns, randomRuns: 0 }]),
   call("judge", 15, "instants", (n) => [challenge(n), challenge(n).replace("acknowledge: async", "acknowledge: sync")]),
-  call("winners", 15, "instants", (n) => [challenge(n)]),
+  call("winners", 2, "designs", (n) => [designs(n)]),
   call("load", 6, "nodes", (n) => [`v=1&s=likes&nodes=${n}`]),
   call("ranges", 100, "GB", (n) => [`v=1&s=pre-split&size=${1_024 * n}`]),
   call("queries", 100, "partitions", (n) => [`v=1&s=scatter&fanout=${n}`]),
