@@ -147,7 +147,10 @@ fn judge(
             Outlook::Stops
         };
         let whole = now.examination.vitals(cluster, None, layout).verdict();
-        let nodes = now.cases_of(Scope::Node).filter(|_| now.doubt(cluster, None).is_none());
+        if now.doubt(cluster, None).is_some() {
+            return whole;
+        }
+        let nodes = now.cases_of(Scope::Node);
         Verdict::worst(nodes.map(|case| of(&now, case)).chain([whole]))
     };
     let judgement = Judgement {
