@@ -3,8 +3,8 @@
 const locate = (name) => new URL(name, import.meta.url);
 const PLAYGROUND = locate("play/").href;
 const { origin } = locate("playground.js");
-// The release build sets this. Other builds have the whole program in one file.
-const HAS_PARTS = false;
+// The numbers of each part's files. The release build fills this in. Other builds have the whole program in one file.
+const PARTS = {};
 const figures = new Set();
 const waiting = new CSSStyleSheet(), style = new CSSStyleSheet();
 const asked = new Set(), preloaded = new Set(), diagnosed = new WeakSet();
@@ -47,10 +47,13 @@ async function begin() {
 /** @type {(name: string, query?: string) => Promise<any>} */
 const script = (name, query = "") => import(/* @vite-ignore */ /* webpackIgnore: true */ new URL(query, locate(name)).href);
 
-/** Starts the download of a part. The program would only ask for it after the file before it has arrived. */
-function preload(part) {
-  const name = `parts/${part}.wasm`, href = locate(name);
-  if (!HAS_PARTS || !href || asked.has(name) || preloaded.has(name)) return;
+/**
+ * Starts the download of a file. The program would only ask for it after the part before it has arrived.
+ * @param {number} number
+ */
+function preload(number) {
+  const name = `parts/${number}.wasm`, href = locate(name);
+  if (asked.has(name) || preloaded.has(name)) return;
   preloaded.add(name);
   document.head.append(Object.assign(make("link"), { rel: "preload", as: "fetch", crossOrigin: "", href }));
 }
@@ -277,7 +280,7 @@ class QuorateSim extends HTMLElement {
     const root = this.#root;
     try {
       const loading = load();
-      this.#parts().forEach(preload);
+      this.#parts().flatMap((part) => PARTS[part] ?? []).forEach(preload);
       const { mount, address_of } = await loading;
       if (this.#isTextNew()) {
         const text = textOf(this), address = text && await address_of(text);
@@ -295,12 +298,13 @@ class QuorateSim extends HTMLElement {
 
   /** The parts of the program that this figure is known to need. The plugins list those of its views. */
   #parts() {
-    const names = [...this.dataset.parts?.match(/[\w/]+/g) ?? []];
-    if (this.#isTextNew() && textOf(this)) names.push("alone/notation");
-    if (this.getAttribute("headline") || (this.getAttribute("picture") || "stage") !== "stage") names.push("alone/prose");
+    // Published posts also have names such as `alone/prose`, and may name a part that is gone.
+    const names = (this.dataset.parts?.match(/\w+(?=\s|$)/g) ?? []).filter((name) => Object.hasOwn(PARTS, name));
+    if (this.#isTextNew() && textOf(this)) names.push("notation");
+    if (this.getAttribute("headline") || (this.getAttribute("picture") || "stage") !== "stage") names.push("prose");
     // Only the examples of a ring open without all settings.
-    const needsAll = names.some((name) => name !== "alone/widget_ring") || /\bs=blank\b/.test(this.scenario);
-    return ["alone/widget", ...needsAll ? ["alone/vocabulary"] : [], ...names];
+    const needsAll = names.some((name) => name !== "widget_ring") || /\bs=blank\b/.test(this.scenario);
+    return ["widget", ...needsAll ? ["vocabulary"] : [], ...names];
   }
 
   async #fail(error, root) {

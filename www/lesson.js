@@ -4,8 +4,8 @@ import { filesOfViews, savesData } from "./needs.js";
 import { patch } from "./patch.js";
 import { listenToStage, runStage } from "./theatre.js";
 
-const figures = new Map(), programs = new Map();
-let losses = 0;
+const figures = new Map();
+let engine, losses = 0;
 
 // Screen readers hear each new headline from here. If the headlines were live regions themselves, they would all speak while the page opens.
 const announcer = Object.assign(document.createElement("p"), { className: "visually-hidden", role: "status" });
@@ -17,20 +17,33 @@ function once(results, key, make) {
   return results.get(key);
 }
 
-async function load(scope) {
+async function load() {
+  const script = import(`./playground.js${losses ? `?g=${losses}` : ""}`), program = fetch(new URL("playground_bg.wasm", import.meta.url));
+  const [glue, module_or_path] = await Promise.all([script, program]);
+  await glue.default({ module_or_path });
+  return glue;
+}
+
+/** @param {string} scope */
+async function blankFigure(scope) {
+  const loading = (engine ??= load());
   try {
-    const glue = await import(`./programs/lesson-${scope}.js${losses ? `?g=${losses}` : ""}`);
-    await glue.default();
-    return glue;
+    return await (await loading).open_lesson_figure(scope);
   } catch (error) {
-    // Browsers remember a failed import, so the next one needs another URL.
-    losses += 1;
+    // The site may have been updated, and this instance can't load the new parts.
+    if (engine === loading) dropEngine();
     throw error;
   }
 }
 
+// Browsers keep a script, and also its failure, so the next instance needs another URL.
+function dropEngine() {
+  engine = undefined;
+  losses += 1;
+}
+
 const open = (figure) => once(figures, figure, async ({ dataset }) => {
-  const live = (await once(programs, dataset.scope.toLowerCase(), load)).open();
+  const live = await blankFigure(dataset.scope);
   live.go_to(dataset.figure);
   if (!live.address()) throw new Error("The site was updated, and doesn't know this figure any more");
   return live;
@@ -75,8 +88,7 @@ function whenNear(element, work) {
 
 // A wasm instance is unusable after a panic. The next interaction starts a new one, and its figure starts over.
 function restart() {
-  losses += 1;
-  programs.clear();
+  dropEngine();
   figures.clear();
 }
 

@@ -1,8 +1,11 @@
 // The files that the playground needs for a view. The program only asks for each once the one before it has arrived, so pages that
 // know the view ask ahead.
 
-/** The release build sets this. Other builds have the program in one piece. */
-const HAS_PARTS = false;
+/**
+ * The numbers of each part's files. The release build fills this in. Other builds have the program in one piece.
+ * @type {Record<string, number[] | undefined>}
+ */
+const PARTS = {};
 
 /** The views in each part, as in figures/src/catalog/views.rs. */
 const VIEWS = {
@@ -27,20 +30,20 @@ export const partsWith = (views) => Object.entries(VIEWS).filter(([, own]) => ow
 export const savesData = () => Boolean(/** @type {any} */ (globalThis).navigator?.connection?.saveData);
 
 /**
- * The URLs of the parts for some views. xtask/src/parts.rs names their folders.
+ * The parts that the playground loads for some views.
  * @param {string[]} views
  * @param {boolean} mayBeOnStage
  */
 function partsFor(views, mayBeOnStage) {
-  if (!HAS_PARTS) return [];
   const parts = partsWith(views);
   // Only the ring works without the other settings and examples.
-  if (parts.some((it) => it !== "ring")) parts.unshift("vocabulary");
-  // The stage has a file for each part that it can follow.
-  const [beforeStage] = partsWith(views.filter((it) => WITH_STAGE.includes(it)));
-  if (mayBeOnStage && beforeStage) parts.push(`after-${beforeStage}/stage`);
-  return parts.map((part) => `parts/${part}.wasm`);
+  if (parts.some((part) => part !== "ring")) parts.unshift("vocabulary");
+  if (mayBeOnStage && views.some((view) => WITH_STAGE.includes(view))) parts.push("stage");
+  return parts;
 }
+
+/** @param {string[]} parts */
+const filesOf = (parts) => [...new Set(parts.flatMap((part) => PARTS[part] ?? []))].map((number) => `parts/${number}.wasm`);
 
 /** @param {string} file */
 const urlOf = (file) => String(new URL(file, import.meta.url));
@@ -54,7 +57,7 @@ export function preload(address, known) {
   const fields = new URLSearchParams(address.replace(/^[#?]/, "")), picture = fields.get("picture");
   // Without a picture, most runs open on the stage. Challenges don't.
   const mayBeOnStage = picture ? picture === "stage" : !fields.has("challenge") && !savesData();
-  const urls = partsFor(fields.get("show")?.split("_") ?? [], mayBeOnStage).map(urlOf);
+  const urls = filesOf(partsFor(fields.get("show")?.split("_") ?? [], mayBeOnStage)).map(urlOf);
   for (const href of urls.filter((url) => !known.includes(url))) {
     document.head.append(Object.assign(document.createElement("link"), { rel: "preload", as: "fetch", crossOrigin: "", href }));
   }
@@ -65,6 +68,5 @@ export function preload(address, known) {
  * @param {string[]} views
  */
 export function filesOfViews(views) {
-  const parts = HAS_PARTS ? ["parts/playground.wasm", ...views.flatMap((view) => partsFor([view], true))] : [];
-  return [...new Set([...FIRST, ...parts])].map(urlOf);
+  return [...FIRST, ...filesOf(["playground", ...partsFor(views, true)])].map(urlOf);
 }

@@ -3,7 +3,7 @@ import { copyFileSync, mkdirSync, readFileSync, statSync, writeFileSync } from "
 import { dirname, join, relative, resolve, sep } from "node:path";
 import { writing } from "./output.mjs";
 import { Refusal, SITE } from "./result.mjs";
-import { filesOf, isForWidgets, withoutPlayground } from "./widget-files.mjs";
+import { filesForWidgets, filesOf, withoutPlayground } from "./widget-files.mjs";
 
 /**
  * Replaces files of the same name, and leaves all others in the folder alone.
@@ -14,7 +14,7 @@ import { filesOf, isForWidgets, withoutPlayground } from "./widget-files.mjs";
 export function copy(folder, isWhole) {
   if (relative(SITE, resolve(folder)).split(sep)[0] !== "..") throw new Refusal(`${folder} is inside Quorate's own site.`);
   // Site generators would turn a Markdown file into a page.
-  const files = filesOf(SITE).filter((file) => isWhole ? !file.endsWith(".md") : isForWidgets(file));
+  const files = isWhole ? filesOf(SITE).filter((file) => !file.endsWith(".md")) : filesForWidgets(SITE);
   let bytes = 0;
   for (const file of files) {
     const target = join(folder, isWhole ? file : file.replace("module/", ""));

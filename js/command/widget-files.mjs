@@ -1,15 +1,23 @@
 // The files of the site that widgets need. `quorate copy` writes them, and the build lists them in `quorate/element`.
-import { readdirSync, statSync } from "node:fs";
+import { readFileSync, readdirSync, statSync } from "node:fs";
 import { join, sep } from "node:path";
 
 /** Files, and folders with a slash. */
 const FOR_WIDGETS = [
   "embed.js", "blocks.js", "prose.js", "still/", "embed/", "playground.js", "playground_bg.wasm", "figure.css", "icon.svg",
-  "parts/alone/", "module/LICENSE-",
+  "module/LICENSE-",
 ];
 
-/** @param {string} file */
-export const isForWidgets = (file) => FOR_WIDGETS.some((start) => file.startsWith(start));
+/**
+ * The main program, the files of all parts that a widget can load, and their scripts and styles.
+ * @param {string} site
+ */
+export function filesForWidgets(site) {
+  /** @type {Record<string, number[]>} */
+  const table = JSON.parse(readFileSync(join(site, "parts/widgets.json"), "utf8"));
+  const ofParts = Object.values(table).flat().map((number) => `parts/${number}.wasm`);
+  return filesOf(site).filter((file) => ofParts.includes(file) || FOR_WIDGETS.some((start) => file.startsWith(start)));
+}
 
 /**
  * All files below a folder, sorted, with forward slashes.
@@ -35,4 +43,4 @@ export function replaced(script, line, replacement) {
  * embed.js for a site without the playground. Its figures only link to one if they have the attribute `playground`.
  * @param {string} script
  */
-export const withoutPlayground = (script) => replaced(script, /^const PLAYGROUND = .*$/m, "const PLAYGROUND = undefined;");
+export const withoutPlayground = (script) => replaced(script, /^const PLAYGROUND ?=.*$/m, "const PLAYGROUND = undefined;");

@@ -12,5 +12,5 @@ const OWN = ["ring", "timeline"];
 export function partsOf(show, controls) {
   const parts = partsWith(show.split("_")).map((part) => OWN.includes(part) ? `widget_${part}` : part);
   if (!["", "basic", "play", "none"].includes(controls.trim())) parts.push("prose");
-  return parts.map((part) => `alone/${part}`).join(" ") || undefined;
+  return parts.join(" ") || undefined;
 }

@@ -9,6 +9,7 @@ use quorate_tests::webdriver::{Outcome, Page, Theme, site};
 use serde_json::json;
 use xtask::serve::server::Site;
 
+use crate::parts::{RING_WIDGET, block_part, files_of};
 use crate::{post::Post, recovery::click_and_panic};
 
 const SCENARIOS: [&str; 3] = ["v=1&s=quarter", "v=1&s=three-each", "v=1&s=ring"];
@@ -210,7 +211,11 @@ fn ten_figures_load_the_program_once_and_scrolling_leaves_nothing_behind() -> Ou
     }
     let programs =
         "return performance.getEntriesByType('resource').filter(({ name }) => name.endsWith('.wasm')).length";
-    assert_eq!(post.page.js(programs)?, 3, "the program, the widget and the ring");
+    assert_eq!(
+        post.page.js(programs)?,
+        1 + files_of(RING_WIDGET)?.len(),
+        "the program, the widget and the ring"
+    );
     let left = || -> Outcome<Vec<serde_json::Value>> {
         post.page.settle()?;
         post.page.cdp("HeapProfiler.collectGarbage", &json!({}))?;
@@ -370,8 +375,7 @@ fn a_ring_can_turn_into_a_timeline() -> Outcome {
 #[test]
 fn a_figure_whose_settings_cannot_be_fetched_offers_to_try_again() -> Outcome {
     let post = Post::open(&figure(0, SCENARIOS[0], "loading=eager")?)?;
-    post.page.cdp("Network.enable", &json!({}))?;
-    post.page.cdp("Network.setBlockedURLs", &json!({ "urls": ["*/vocabulary.wasm"] }))?;
+    block_part(&post.page, "vocabulary", RING_WIDGET)?;
     post.page.js("document.body.insertAdjacentHTML('beforeend', '<quorate-sim id=f1 loading=eager scenario=v=1&s=raft>')")?;
     post.page
         .wait("the message", "document.querySelector('#f1').shadowRoot?.querySelector('.failed button')")?;
@@ -476,8 +480,7 @@ fn a_sandboxed_frame_renders_and_reports_its_height() -> Outcome {
 #[test]
 fn a_frame_whose_settings_cannot_be_fetched_shows_its_message() -> Outcome {
     let page = Page::blank()?;
-    page.cdp("Network.enable", &json!({}))?;
-    page.cdp("Network.setBlockedURLs", &json!({ "urls": ["*/vocabulary.wasm"] }))?;
+    block_part(&page, "vocabulary", RING_WIDGET)?;
     page.go(&format!("{}embed/#v=1&s=raft", site()?.url()))?;
     let message = "document.querySelector('quorate-sim')?.shadowRoot?.querySelector('.failed[role=alert]')";
     page.wait("the message", message)?;

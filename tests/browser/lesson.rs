@@ -3,6 +3,8 @@
 use quorate_tests::webdriver::{Outcome, Page, site};
 use serde_json::json;
 
+use crate::parts::{FETCHED, block, files_of, has_fetched};
+
 /// Selects the lesson's second figure, in which node D has joined A, B and C.
 const JOIN: &str = "document.querySelectorAll('figure.live')[1]";
 
@@ -43,23 +45,19 @@ fn a_press_before_the_program_is_there_is_not_lost() -> Outcome {
     page.check()
 }
 
-/// An expression that is true once the page has fetched a file with these words in its name.
-fn has_fetched(name: &str) -> String {
-    format!("performance.getEntriesByType('resource').some(({{ name }}) => name.includes('{name}'))")
-}
-
 #[test]
 fn the_program_loads_while_one_reads_and_the_playground_after_the_first_press() -> Outcome {
     let page = open("consistent-hashing")?;
-    page.wait("the program", &has_fetched("lesson-partitioning_bg"))?;
-    assert_eq!(page.js(&format!("return {}", has_fetched("playground")))?, false);
+    page.wait("the program", &has_fetched("lesson_partitioning")?)?;
+    assert_eq!(page.js(&format!("return {FETCHED}"))?, json!(files_of(&["lesson_partitioning"])?));
+    assert_eq!(page.js(&format!("return {}", has_fetched("playground")?))?, false);
     assert_eq!(
         page.js("return document.querySelector('[role=status]').textContent")?,
         "",
         "it opens in silence"
     );
     page.js(&format!("{JOIN}.querySelector('[data-control=\"remove D\"]').click()"))?;
-    page.wait("the ring of the playground", &has_fetched("parts/ring.wasm"))?;
+    page.wait("the ring of the playground", &has_fetched("ring")?)?;
     assert_eq!(
         page.js("return document.querySelector('[role=status]').textContent")?,
         headline(&page, JOIN)?
@@ -75,27 +73,31 @@ fn someone_who_saves_data_only_loads_what_they_use() -> Outcome {
     let page = open_in(page, "consistent-hashing")?;
     page.js("scrollTo(0, document.body.scrollHeight / 2)")?;
     page.settle()?;
-    assert_eq!(page.js(&format!("return {}", has_fetched("programs")))?, false);
+    let has_program =
+        "return performance.getEntriesByType('resource').some(({ name }) => /playground|wasm/.test(name))";
+    assert_eq!(page.js(has_program)?, false);
     page.js(&format!("{JOIN}.querySelector('[data-control=\"remove D\"]').click()"))?;
     page.wait("the change", &format!("{JOIN}.textContent.includes('D left')"))?;
     page.settle()?;
-    assert_eq!(page.js(&format!("return {}", has_fetched("playground")))?, false);
+    assert_eq!(page.js(&format!("return {FETCHED}"))?, json!(files_of(&["lesson_partitioning"])?));
     Ok(())
 }
 
 #[test]
 fn a_figure_that_cannot_be_fetched_can_be_tried_again() -> Outcome {
-    let page = Page::blank()?;
-    page.cdp("Network.enable", &json!({}))?;
-    page.cdp("Network.setBlockedURLs", &json!({ "urls": ["*/programs/*"] }))?;
-    let page = open_in(page, "consistent-hashing")?;
     let press = format!("{JOIN}.querySelector('[data-control=\"remove D\"]').click()");
     let says = |words| format!("{JOIN}.querySelector('figcaption p').textContent.includes('{words}')");
-    page.js(&press)?;
-    page.wait("the message", &says("could not be loaded"))?;
-    page.cdp("Network.setBlockedURLs", &json!({ "urls": [] }))?;
-    page.js(&press)?;
-    page.wait("the change", &says("D left"))
+    for file in ["playground.js*", "playground_bg.wasm", &files_of(&["lesson_partitioning"])?[0]] {
+        let page = Page::blank()?;
+        block(&page, &[file])?;
+        let page = open_in(page, "consistent-hashing")?;
+        page.js(&press)?;
+        page.wait("the message", &says("could not be loaded"))?;
+        block(&page, &[])?;
+        page.js(&press)?;
+        page.wait("the change", &says("D left"))?;
+    }
+    Ok(())
 }
 
 /// The addresses of the lessons that the page "Learn" lists.

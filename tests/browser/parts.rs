@@ -1,36 +1,72 @@
 //! Lazy loading: some views only fetch their code when they are first shown.
 
-use quorate_tests::webdriver::Outcome;
+use quorate_tests::webdriver::{Outcome, Page};
 use serde_json::json;
+use xtask::parts::Table;
 
 use crate::reader::Reader;
 
-/// Each view that loads on demand, and the file that contains its code.
+/// Each view that loads on demand, and the part that contains its code.
 const VIEWS: [(&str, &str); 10] = [
-    ("raft", "parts/consensus.wasm"),
-    ("groups", "parts/consensus.wasm"),
-    ("clocks", "parts/consensus.wasm"),
-    ("commit", "parts/changes.wasm"),
-    ("load", "parts/load.wasm"),
-    ("leaders", "parts/leaders.wasm"),
-    ("time", "parts/timeline.wasm"),
-    ("quorum", "parts/quorums.wasm"),
-    ("stale", "parts/quorums.wasm"),
-    ("racks", "parts/racks.wasm"),
+    ("raft", "consensus"),
+    ("groups", "consensus"),
+    ("clocks", "consensus"),
+    ("commit", "changes"),
+    ("load", "load"),
+    ("leaders", "leaders"),
+    ("time", "timeline"),
+    ("quorum", "quorums"),
+    ("stale", "quorums"),
+    ("racks", "racks"),
 ];
 
+/// What the playground has loaded when it shows a ring.
+const RING_PAGE: &[&str] = &["playground", "ring"];
+/// The same, once it has all settings and examples.
+pub(crate) const ANY_PAGE: &[&str] = &["playground", "ring", "vocabulary"];
+pub(crate) const RING_WIDGET: &[&str] = &["widget", "widget_ring"];
+const TIMELINE_PAGE: &[&str] = &["playground", "vocabulary", "timeline", "stage"];
+
+/// The files of these parts, in alphabetical order.
+pub(crate) fn files_of(parts: &[&str]) -> Outcome<Vec<String>> {
+    let mut files = Table::of_site(&xtask::tested_site())?.files(parts.iter().copied());
+    files.sort();
+    Ok(files)
+}
+
+/// The files that a part still lacks when the `earlier` ones have loaded. There must be some.
+pub(crate) fn new_files_of(part: &str, earlier: &[&str]) -> Outcome<Vec<String>> {
+    let (mut files, loaded) = (files_of(&[part])?, files_of(earlier)?);
+    files.retain(|file| !loaded.contains(file));
+    assert!(!files.is_empty(), "{part} has no files beyond those of {earlier:?}");
+    Ok(files)
+}
+
+/// An expression for the files of parts that the page has fetched, in alphabetical order.
+pub(crate) const FETCHED: &str = r"performance.getEntriesByType('resource').flatMap(({ name }) => /parts\/\d+\.wasm$/.exec(name) ?? []).sort()";
+
+/// An expression that is true once the page has fetched all files of a part.
+pub(crate) fn has_fetched(part: &str) -> Outcome<String> {
+    Ok(format!("{}.every((file) => {FETCHED}.includes(file))", json!(files_of(&[part])?)))
+}
+
 /// Makes the browser block requests for these files.
-pub(crate) fn block(reader: &Reader, files: &[&str]) -> Outcome {
+pub(crate) fn block(page: &Page, files: &[&str]) -> Outcome {
     let urls: Vec<String> = files.iter().map(|file| format!("*/{file}")).collect();
-    reader.cdp("Network.enable", &json!({}))?;
-    reader.cdp("Network.setBlockedURLs", &json!({ "urls": urls })).map(drop)
+    page.cdp("Network.enable", &json!({}))?;
+    page.cdp("Network.setBlockedURLs", &json!({ "urls": urls })).map(drop)
+}
+
+/// Blocks one file of a part, and none of those that load `earlier`.
+pub(crate) fn block_part(page: &Page, part: &str, earlier: &[&str]) -> Outcome {
+    block(page, &[&new_files_of(part, earlier)?[0]])
 }
 
 #[test]
 fn a_view_that_cannot_be_fetched_can_be_tried_again() -> Outcome {
-    for (view, file) in VIEWS {
+    for (view, part) in VIEWS {
         let reader = Reader::blank()?;
-        block(&reader, &[file])?;
+        block_part(&reader, part, ANY_PAGE)?;
         reader.follow("v=1&s=quarter")?;
         reader.view(match view {
             "time" => "leader",
@@ -66,7 +102,7 @@ fn update(reader: &Reader, file: &str) -> Outcome {
 #[test]
 fn a_view_from_another_build_is_refused() -> Outcome {
     let reader = Reader::blank()?;
-    update(&reader, "parts/racks.wasm")?;
+    update(&reader, &new_files_of("racks", ANY_PAGE)?[0])?;
     reader.follow("v=1&s=quarter")?;
     reader.view("racks")?;
     reader.says(".loading", "the site may have been updated")
@@ -82,7 +118,7 @@ fn a_program_from_another_build_is_refused() -> Outcome {
 
 #[test]
 fn a_page_that_cannot_start_can_be_tried_again() -> Outcome {
-    for file in ["playground_bg.wasm", "parts/playground.wasm"] {
+    for file in ["playground_bg.wasm", &files_of(&["playground"])?[0]] {
         let reader = Reader::blank()?;
         block(&reader, &[file])?;
         reader.show("v=1&s=twelve")?;
@@ -98,7 +134,7 @@ fn a_page_that_cannot_start_can_be_tried_again() -> Outcome {
 #[test]
 fn dialogs_that_cannot_be_fetched_can_be_tried_again() -> Outcome {
     let reader = Reader::blank()?;
-    block(&reader, &["parts/dialogs.wasm"])?;
+    block_part(&reader, "dialogs", ANY_PAGE)?;
     reader.follow("v=1&s=quarter")?;
     reader.press("share")?;
     reader.says("dialog[open]", "could not be loaded")?;
@@ -110,23 +146,18 @@ fn dialogs_that_cannot_be_fetched_can_be_tried_again() -> Outcome {
     reader.says("dialog[open]", "Embed")
 }
 
-/// The wasm files that the page has fetched, in alphabetical order.
-fn fetched(reader: &Reader) -> Outcome<serde_json::Value> {
-    reader.js("return performance.getEntriesByType('resource').map(({ name }) => name.split('/').pop()) \
-         .filter((name) => name.endsWith('.wasm')).sort()")
-}
-
 #[test]
 fn a_ring_needs_no_other_settings_or_examples() -> Outcome {
     let reader = Reader::open("v=1&s=ring&vnodes=8&theme=dark")?;
-    assert_eq!(fetched(&reader)?, json!(["playground.wasm", "playground_bg.wasm", "ring.wasm"]));
+    assert_eq!(reader.js(&format!("return {FETCHED}"))?, json!(files_of(RING_PAGE)?));
+    assert_eq!(reader.js(&format!("return {}", has_fetched("vocabulary")?))?, false);
     Ok(())
 }
 
 #[test]
 fn going_back_cancels_a_link_that_is_waiting_but_an_edit_does_not() -> Outcome {
     let reader = Reader::blank()?;
-    block(&reader, &["parts/vocabulary.wasm"])?;
+    block_part(&reader, "vocabulary", RING_PAGE)?;
     reader.follow("v=1&s=quarter")?;
     reader.js("location.hash = 'v=1&s=raft'")?;
     reader.says(".working", "could not be loaded")?;
@@ -141,7 +172,7 @@ fn going_back_cancels_a_link_that_is_waiting_but_an_edit_does_not() -> Outcome {
 fn a_view_or_link_waits_for_the_other_settings() -> Outcome {
     for is_link in [false, true] {
         let reader = Reader::blank()?;
-        block(&reader, &["parts/vocabulary.wasm"])?;
+        block_part(&reader, "vocabulary", RING_PAGE)?;
         reader.follow("v=1&s=quarter")?;
         if is_link {
             reader.js("location.hash = 'v=1&s=crash-modes'")?;
@@ -161,9 +192,11 @@ fn a_view_or_link_waits_for_the_other_settings() -> Outcome {
 
 #[test]
 fn the_drawer_loads_when_it_opens_and_can_be_tried_again() -> Outcome {
-    for (example, file) in [("quarter", "parts/drawer.wasm"), ("crash-modes", "parts/timeline_drawer.wasm")] {
+    for (example, part, earlier) in
+        [("quarter", "drawer", RING_PAGE), ("crash-modes", "timeline_drawer", TIMELINE_PAGE)]
+    {
         let reader = Reader::blank()?;
-        block(&reader, &[file])?;
+        block_part(&reader, part, earlier)?;
         reader.follow(&format!("v=1&s={example}"))?;
         reader.press("settings")?;
         reader.says(".drawer .loading", "could not be loaded")?;
@@ -173,4 +206,18 @@ fn the_drawer_loads_when_it_opens_and_can_be_tried_again() -> Outcome {
         reader.wait("the settings", "document.querySelector('.drawer .setting')")?;
     }
     Ok(())
+}
+
+/// A second start would reset the statics in a file, such as the list of loaded views.
+#[test]
+fn no_file_loads_twice_however_many_parts_need_it() -> Outcome {
+    let reader = Reader::open("v=1&s=crash-modes")?;
+    for example in ["raft", "discord", "quarter", "crash-modes"] {
+        reader.follow_here(&format!("v=1&s={example}"))?;
+        reader.shows_example(example)?;
+    }
+    let fetched: Vec<String> = serde_json::from_value(reader.js(&format!("return {FETCHED}"))?)?;
+    assert!(files_of(&["timeline", "consensus", "ring"])?.iter().all(|file| fetched.contains(file)));
+    assert!(fetched.windows(2).all(|pair| pair[0] != pair[1]), "{fetched:?}");
+    reader.check()
 }

@@ -124,10 +124,10 @@ fn a_line_without_effect_is_listed_below_the_figure_and_reported() -> Outcome {
 
 #[test]
 fn a_missing_part_is_reported() -> Outcome {
-    for (part, attributes) in [("vocabulary", ""), ("widget_timeline", ""), ("prose", "controls=seed")] {
-        let post = Post::open("")?;
-        post.page.cdp("Network.enable", &json!({}))?;
-        post.page.cdp("Network.setBlockedURLs", &json!({ "urls": [format!("*/{part}.wasm")] }))?;
+    let in_order = ["widget", "vocabulary", "widget_timeline", "prose"];
+    for (at, attributes) in [(1, ""), (2, ""), (3, "controls=seed")] {
+        let (post, part) = (Post::open("")?, in_order[at]);
+        crate::parts::block_part(&post.page, part, &in_order[..at])?;
         post.page.js(&format!(
             "document.body.innerHTML = '<quorate-sim id=f0 scenario=v=1&s=crash-modes {attributes}>'"
         ))?;

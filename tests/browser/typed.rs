@@ -256,9 +256,9 @@ fn the_text_stays_while_its_run_is_computed_and_when_that_is_cancelled() -> Outc
     assert_eq!((reader.text("h1")?, reader.address()?), (headline, quick.into()));
     // If the page reads the text before its view has arrived, the run can only be stopped.
     let late_view = "{ const get = fetch; fetch = async (url, ...rest) => {
-        while (/racks.wasm/.test(url) && !/nodes=1000/.test(location.hash)) await new Promise(go => setTimeout(go, 20));
+        while (String(url).endsWith('RACKS') && !/nodes=1000/.test(location.hash)) await new Promise(go => setTimeout(go, 20));
         return get(url, ...rest);
-    } }";
+    } }".replace("RACKS", &crate::parts::new_files_of("racks", &[crate::parts::ANY_PAGE, &["text"]].concat())?[0]);
     reader.cdp("Page.addScriptToEvaluateOnNewDocument", &json!({ "source": late_view }))?;
     reader.reload()?;
     reader.says(".working", "Stopped")?;

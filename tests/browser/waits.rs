@@ -6,7 +6,13 @@ use quorate_notation::notation::from_text;
 use quorate_tests::webdriver::{Outcome, site};
 use serde_json::json;
 
-use crate::{link::allow_clipboard, parts::block, post::Post, reader::Reader, share::copied};
+use crate::{
+    link::allow_clipboard,
+    parts::{block, files_of, has_fetched},
+    post::Post,
+    reader::Reader,
+    share::copied,
+};
 
 const KAFKA: &str = "system: kafka\nacks = 1\nrun for: 30 s\nat 4 s the link between the leader and the others fails\n\
     at 5 s Billing writes invoice = 18\nat 6 s the leader crashes\nat 20 s Audit reads invoice";
@@ -135,8 +141,13 @@ fn a_forged_headline_stays_text_and_gives_way_to_the_true_one() -> Outcome {
 #[test]
 fn a_link_asks_at_once_for_exactly_the_parts_that_its_view_loads() -> Outcome {
     let note = "{ const get = fetch; window.asked = []; fetch = (url, ...rest) => (asked.push(String(url)), get(url, ...rest)); }";
-    let parts = "const only = (urls) => urls.filter(it => /parts\\/(?!playground|.*causes)/.test(it)).sort();
-        return [only([...document.querySelectorAll('link[rel=preload]')].map(it => it.href)), only(asked)]";
+    // The causes load after the picture.
+    let parts = format!(
+        r"const [causes, files] = [{}, (urls) => urls.flatMap((url) => /parts\/\d+\.wasm$/.exec(url) ?? []).sort()];
+        const early = files([...document.querySelectorAll('link[rel=preload]')].map((link) => link.href));
+        return [early, files(asked).filter((file) => early.includes(file) || !causes.includes(file))]",
+        json!(files_of(&["causes"])?)
+    );
     for entry in catalog::ENTRIES {
         let example = parse(entry.example).scenario;
         let fields = entry.example.split('&').filter(|field| !field.starts_with("show="));
@@ -146,8 +157,8 @@ fn a_link_asks_at_once_for_exactly_the_parts_that_its_view_loads() -> Outcome {
         let reader = Reader::blank()?;
         reader.cdp("Page.addScriptToEvaluateOnNewDocument", &json!({ "source": note }))?;
         reader.follow(&fragment)?;
-        let found = reader.js(parts)?;
-        assert_ne!(found[0], json!([]), "{fragment}");
+        let found = reader.js(&parts)?;
+        assert_ne!(found[0], json!(files_of(&["playground"])?), "{fragment}");
         assert_eq!(found[0], found[1], "{fragment}");
     }
     Ok(())
@@ -156,8 +167,5 @@ fn a_link_asks_at_once_for_exactly_the_parts_that_its_view_loads() -> Outcome {
 #[test]
 fn the_opponent_loads_before_the_attack() -> Outcome {
     let reader = Reader::open(&crate::challenges::address("06-keep-the-seat"))?;
-    reader.wait(
-        "the opponent",
-        "performance.getEntriesByType('resource').some(it => it.name.endsWith('opponent.wasm'))",
-    )
+    reader.wait("the opponent", &has_fetched("opponent")?)
 }

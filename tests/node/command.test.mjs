@@ -7,6 +7,7 @@ import { dirname, join } from "node:path";
 import { test } from "node:test";
 import sharp from "sharp";
 import { ROOT, project } from "../ecosystem/project.mjs";
+import { filesOfParts } from "./dist.mjs";
 
 const { cwd, run } = project();
 const program = join(cwd, "node_modules/.bin/quorate");
@@ -263,11 +264,13 @@ test("a wrong command or input ends with code 2 and says what is wrong", () => {
   assert.deepEqual([status, stdout], [0, quorate(["--help"]).stdout]);
 });
 
-test("copy writes what widgets need in 16.2 MB, or the whole site", () => {
+test("copy writes what widgets need in 8.2 MB, or the whole site", () => {
   const has = (file) => existsSync(join(cwd, "static", file));
-  assert.ok(JSON.parse(quorate(["copy", "static", "--json"]).stdout).bytes <= 16.2e6);
-  const files = ["embed.js", "parts/alone/widget_timeline.wasm", "LICENSE-MIT", "play/index.html"];
-  assert.deepEqual(files.map(has), [true, true, true, false]);
+  assert.ok(JSON.parse(quorate(["copy", "static", "--json"]).stdout).bytes <= 8.2e6);
+  const ofWidgets = ["embed.js", "LICENSE-MIT", ...filesOfParts("widget", "widget_timeline", "stage", "warnings")];
+  const files = [...ofWidgets, "play/index.html", ...filesOfParts("playground")];
+  assert.deepEqual(ofWidgets.filter((file) => !has(file)), []);
+  assert.deepEqual([has("play/index.html"), filesOfParts("playground").every(has)], [false, false]);
   quorate(["copy", "static", "--site"]);
   assert.ok(files.every(has));
 });

@@ -10,7 +10,7 @@ import { fileURLToPath } from "node:url";
 import { gzipSync } from "node:zlib";
 import { chromium } from "playwright-core";
 import { serverOf } from "../../js/command/serve.mjs";
-import { DIST } from "./dist.mjs";
+import { DIST, filesOfParts } from "./dist.mjs";
 import { htmlOf } from "./plugin.mjs";
 
 const STORY = `replication: leader
@@ -22,6 +22,9 @@ at 2 ms   Ann writes seat = 12A
 at 20 ms  say "Ann has her ok."
 at 30 ms  the leader crashes
 at 100 ms say "The new leader has no seat for her."`;
+/** A file of a part that none of the earlier parts has. */
+const fileOf = (part, ...earlier) => filesOfParts(part).find((file) => !filesOfParts(...earlier).includes(file));
+const TIMELINE_FILE = fileOf("widget_timeline", "widget", "widget_ring", "vocabulary");
 const STILL = "id=f loading=interaction";
 
 const installed = ["chromium", "chromium-browser", "google-chrome"].flatMap((name) => process.env.PATH.split(delimiter).map((folder) => join(folder, name)));
@@ -172,8 +175,16 @@ test("the parts of each view are asked for before the program has arrived, and o
   }
 });
 
+test("a published post may name its parts with folders, and parts that are gone", async (t) => {
+  const figure = '<quorate-sim id="f" loading="eager" scenario="v=1&s=crash-modes" data-parts="alone/gone alone/widget_timeline constructor"></quorate-sim>';
+  const { page, live } = await open(t, figure);
+  await live();
+  const early = await page.evaluate("[...document.querySelectorAll('[rel=preload]')].map((link) => new URL(link.href).pathname.slice(1))");
+  assert.deepEqual(early.sort(), filesOfParts("widget", "vocabulary", "widget_timeline").sort());
+});
+
 test("a live figure whose next view can't be downloaded has a small button", async (t) => {
-  const file = "parts/alone/widget_timeline.wasm", faults = { [file]: (response) => response.destroy() };
+  const file = TIMELINE_FILE, faults = { [file]: (response) => response.destroy() };
   const { page, button, live } = await open(t, htmlOf("example: quarter", "id=f"), { faults });
   await live();
   await page.evaluate("f.scenario = 'v=1&s=crash-modes'");
@@ -190,9 +201,9 @@ test("a failed download names its cause below the picture, and recovers", async 
   const cases = [
     ["playground_bg.wasm", drop, "network", /Check your connection/],
     ["playground.js", drop, "network", /Check your connection/],
-    ["parts/alone/widget_timeline.wasm", drop, "network", /Check your connection/],
-    ["parts/alone/widget_timeline.wasm", status(404), "not-found", /widget_timeline.wasm is missing/],
-    ["parts/alone/vocabulary.wasm", status(503), "network", /error 503/],
+    [TIMELINE_FILE, drop, "network", /Check your connection/],
+    [TIMELINE_FILE, status(404), "not-found", new RegExp(`${TIMELINE_FILE} is missing`)],
+    [fileOf("vocabulary", "widget"), status(503), "network", /error 503/],
   ];
   for (const [at, [file, fault, code, message]] of cases.entries()) {
     const faults = { [file]: fault }, { page, button, image, live } = await open(t, htmlOf(STORY, STILL), { faults });

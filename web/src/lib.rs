@@ -1,4 +1,4 @@
-//! The web side of Quorate: the playground page and the embeddable widget.
+//! The web side of Quorate: the playground page, the embeddable widget and the live figures of lessons.
 //!
 //! [`state`] is pure and tested natively. Everything else needs a browser.
 
@@ -10,6 +10,8 @@ mod components;
 mod controls;
 #[cfg(target_arch = "wasm32")]
 mod dialogs;
+#[cfg(target_arch = "wasm32")]
+pub mod lessons;
 #[cfg(target_arch = "wasm32")]
 pub mod page;
 #[cfg(target_arch = "wasm32")]

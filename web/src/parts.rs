@@ -1,6 +1,6 @@
 //! Code splitting: the program is divided into parts that load on demand. `git grep 'part!'` lists them.
 //!
-//! `cargo xtask` compiles with the `split` feature and puts each part in a separate file. Without that feature, all parts are in
+//! `cargo xtask` compiles with the `split` feature and moves the parts into separate files. Without that feature, all parts are in
 //! one file, and loading is instant.
 
 use std::future::Future;
@@ -21,10 +21,10 @@ impl From<wasm_split_helpers::SplitLoaderError> for NotLoaded {
 }
 
 /// Defines `async fn $name()`, which loads a value on demand. The build moves the value out of the main program, along with any
-/// code that only it uses. With `in $file`, the value goes into another part's file.
+/// code that only it uses. With `in $file`, that is the name of the part, which several values can share.
 ///
-/// A part loads after [`vocabulary`](crate::vocabulary), and leaves out what that has (see `xtask/src/parts.rs`). Parts marked
-/// `first` don't wait for it.
+/// A part loads after [`vocabulary`](crate::vocabulary), unless it is marked `first`. Add a new part to a visit in
+/// `xtask/src/visits.rs`.
 macro_rules! part {
     ($name:ident: $Type:ty = $part:expr) => {
         part!($name in $name: $Type = $part);

@@ -40,10 +40,10 @@ async function drawn(address, views) {
   narrowStage.classList.add("for-narrow");
   wideStage.after(narrowStage);
   page.setAttribute("data-address", address);
+  // xtask/src/page.rs turns these into tags that preload their files.
+  page.setAttribute("data-parts", parts.join(" "));
   freeze(page);
-  const preload = (/** @type {string} */ part) => `<link rel="preload" href="${UP}${UP}${part}" as="fetch" type="application/wasm" crossorigin>`;
-  // The tags go into the head, so that the parts are asked for before the picture has arrived.
-  return [...parts.map(preload), page.outerHTML].join("\n");
+  return page.outerHTML;
 }
 
 const folders = ["examples", "challenges"].flatMap((list) =>

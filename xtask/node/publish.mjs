@@ -2,17 +2,17 @@
 import { createHash } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { filesOf, isForWidgets, replaced, withoutPlayground } from "../../js/command/widget-files.mjs";
+import { filesForWidgets, filesOf, replaced, withoutPlayground } from "../../js/command/widget-files.mjs";
 
 const site = process.argv[2], files = filesOf(site);
 const read = (/** @type {string} */ file) => readFileSync(join(site, file));
 
 /** `quorate/element` is embed.js with a literal URL for each file, because bundlers only follow those. */
 function element() {
-  const needed = files.filter((file) => isForWidgets(file) && /\.wasm$|^playground\.js$|^figure\.css$/.test(file));
+  const needed = filesForWidgets(site).filter((file) => /\.wasm$|^playground\.js$|^figure\.css$/.test(file));
   const rows = [...needed, "quorate.js", "quorate_bg.wasm"].map((file) => `  "${file}": new URL("./${file}", import.meta.url),\n`);
   const locate = `const FILES = {\n${rows.join("")}};\nconst locate = (name) => FILES[name];`;
-  return replaced(withoutPlayground(read("embed.js").toString()), /^const locate = .*$/m, locate);
+  return replaced(withoutPlayground(read("embed.js").toString()), /^const locate ?=.*$/m, locate);
 }
 
 /** The worker gets the hash of each file, so its own text changes with every build. */

@@ -8,7 +8,8 @@ import { GlobalRegistrator } from "@happy-dom/global-registrator";
 /** @typedef {import("happy-dom").Element} Element */
 
 /** A page fetches these after its first picture, so they never arrive here. */
-const LATER = /(causes|opponent)\.wasm$|glossary\.txt$/;
+const LATER_PARTS = ["causes", "opponent"], LATER_FILES = /glossary\.txt$/;
+const NEVER = new Promise(() => {});
 /** A page is at rest once it has stayed the same for so many turns of its timers. */
 const QUIET_TURNS = 3;
 /** Only a page that is stuck takes this many. */
@@ -26,7 +27,7 @@ export async function openPlayground(site) {
   document.addEventListener("quorate-panic", (/** @type {any} */ event) => { panic = event.detail; });
   Object.assign(window, {
     Window: { [Symbol.hasInstance]: (/** @type {unknown} */ it) => it === window },
-    fetch: async (/** @type {URL} */ url) => LATER.test(String(url)) ? new Promise(() => {}) : { arrayBuffer: () => readFileSync(url) },
+    fetch: async (/** @type {URL} */ url) => LATER_FILES.test(String(url)) ? NEVER : { arrayBuffer: () => readFileSync(url) },
   });
   Object.assign(window.history, { pushState() {}, replaceState() {} });
   const module = await window.WebAssembly.compile(readFileSync(join(site, "playground_bg.wasm")));
@@ -47,10 +48,8 @@ export async function openPlayground(site) {
    */
   async function instanceFor(views) {
     const glue = await import(`${pathToFileURL(join(site, "playground.js"))}?${views}`), parts = new Set();
-    glue.locateParts((/** @type {string} */ file) => {
-      if (!LATER.test(file) && file !== "parts/playground.wasm") parts.add(file);
-      return pathToFileURL(join(site, file));
-    });
+    const locate = (/** @type {string} */ file) => pathToFileURL(join(site, file));
+    glue.locateParts(locate, (/** @type {string} */ part) => LATER_PARTS.includes(part) ? NEVER : parts.add(part));
     await glue.default({ module_or_path: module });
     return { glue, parts };
   }
@@ -60,7 +59,7 @@ export async function openPlayground(site) {
      * @param {string} address
      * @param {{ width: number, height: number }} size Of the window.
      * @param {string} views
-     * @returns {Promise<{ page: Element, parts: string[] }>} A copy of the page, and the files that it has loaded.
+     * @returns {Promise<{ page: Element, parts: string[] }>} A copy of the page, and the parts that it has loaded.
      */
     async draw(address, { width, height }, views) {
       if (!instances.has(views)) instances.set(views, await instanceFor(views));

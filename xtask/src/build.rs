@@ -121,6 +121,7 @@ pub fn write_dist(request: Request<'_>) -> Outcome {
     for script in ["site.js", "early.js"] {
         minify(&staged.join(script), false)?;
     }
+    minify_embed(&staged.join("embed.js"))?;
     minify(&staged.join(module::FOLDER).join("quorate-keys.js"), true)?;
     module::publish(&staged)?;
     all(["0", "1"]
@@ -198,9 +199,18 @@ fn optimize(folder: &Path) -> Outcome {
 /// Minifies a script in place. Hand-written scripts stay readable, unless they are part of the first download or have libraries.
 /// Other scripts can use the top-level names of one that isn't a module, so those stay.
 fn minify(script: &Path, is_module: bool) -> Outcome {
-    let terser = Run::new("node", ["node_modules/terser/bin/terser", "--compress", "--mangle"]);
-    let terser = terser.args(is_module.then_some("--module")).args(["--output"]);
-    terser.args([script, script]).go().map_err(|failure| failure.or_next("run `npm ci`, which brings terser"))
+    terser(script, ["--compress"].into_iter().chain(is_module.then_some("--module")))
+}
+
+/// Each statement keeps a line of its own, because copies of the script replace two of them. Comments for bundlers stay too.
+fn minify_embed(script: &Path) -> Outcome {
+    terser(script, ["--format", "semicolons=false", "--comments", "/@vite-ignore|webpackIgnore/"])
+}
+
+fn terser<'a>(script: &Path, options: impl IntoIterator<Item = &'a str>) -> Outcome {
+    let terser = Run::new("node", [Path::new("node_modules/terser/bin/terser"), script]);
+    let terser = terser.args(options).args(["--mangle", "--output"]).args([script]);
+    terser.go().map_err(|failure| failure.or_next("run `npm ci`, which brings terser"))
 }
 
 /// A hash of everything that the site is built from.

@@ -21,6 +21,7 @@ pub mod setup;
 pub mod size;
 pub mod swarm;
 pub mod tools;
+pub mod visits;
 
 use std::path::{Path, PathBuf};
 

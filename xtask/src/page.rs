@@ -5,22 +5,20 @@ use std::path::{Path, PathBuf};
 
 use crate::build::files_under;
 use crate::failure::{Failure, Outcome, read, write};
+use crate::parts::Table;
 use crate::{root, security_policy};
 
 /// The playground's path in the built site. Trunk, by contrast, serves `index.html` unchanged at the root.
 pub const PLAYGROUND: &str = "play/index.html";
-/// The folder for the parts of the program that load on demand.
-pub const PARTS: &str = "parts";
 /// Each of these folders has a list, and a folder for each entry, whose page is the playground.
 const DRAWN: [&str; 2] = ["examples", "challenges"];
 /// A placeholder for the HTML that readers see while the program loads. A browser test checks that this HTML matches the
 /// program's first render.
 const START: &str = "<!-- start -->";
 const START_FILE: &str = "site/templates/playground.html";
-/// A placeholder for the tag that preloads the program's first part. Only release builds are split into parts.
-const FIRST_PART: &str = "<!-- first part -->";
-const FETCH_FIRST_PART: &str =
-    r#"<link rel="preload" href="parts/playground.wasm" as="fetch" type="application/wasm" crossorigin>"#;
+/// A placeholder for the tags that preload parts of the program. Only release builds are split into parts. It comes after all styles and
+/// scripts: over HTTP/1.1 a browser has only six connections, and the first picture must not wait for one.
+const FIRST_PARTS: &str = "<!-- first parts -->";
 /// A placeholder in every page, for the live-reload script and for tags that need an absolute URL.
 const SITE: &str = "<!-- site -->";
 
@@ -36,14 +34,17 @@ pub struct Options<'a> {
 /// Post-processes all pages in a folder. The module and the files from `www/` must already be there.
 pub fn finish(folder: &Path, options: Options<'_>) -> Outcome {
     let playground = folder.join(PLAYGROUND);
-    let first_part = if folder.join(PARTS).is_dir() { FETCH_FIRST_PART } else { "" };
-    let html = one_folder_down(&without_trunk_tags(&read(&playground)?).replace(FIRST_PART, first_part));
+    let table = Table::of_site(folder)?;
+    let template = without_trunk_tags(&read(&playground)?);
+    let with_parts = |parts: &str| template.replace(FIRST_PARTS, &preloads(&table, parts));
+    let html = one_folder_down(&with_parts("playground"));
     write(&playground, html.replace(START, &read(&root().join(START_FILE))?))?;
-    let deeper = one_folder_down(&html);
     for list in DRAWN.map(|name| folder.join(name)) {
         let is_entry = |file: &&PathBuf| file.ends_with("index.html") && file.parent() != Some(&list);
         for file in files_under(&list)?.iter().filter(is_entry) {
-            write(file, with_example(&deeper, &read(file)?))?;
+            let example = read(file)?;
+            let parts = between(&example, "data-parts=\"", "\"").unwrap_or_default();
+            write(file, with_example(&one_folder_down(&one_folder_down(&with_parts(parts))), &example))?;
         }
     }
     for file in files_under(folder)?.iter().filter(|file| file.extension().is_some_and(|e| e == "html")) {
@@ -52,6 +53,14 @@ pub fn finish(folder: &Path, options: Options<'_>) -> Outcome {
         write(file, security_policy::apply(&file.display().to_string(), &html)?)?;
     }
     Ok(())
+}
+
+/// The tags that ask for the files of some parts, whose names are separated by spaces.
+fn preloads(table: &Table, parts: &str) -> String {
+    let tag = |file| {
+        format!(r#"<link rel="preload" href="{file}" as="fetch" type="application/wasm" crossorigin>"#)
+    };
+    table.files(parts.split(' ')).into_iter().map(tag).collect::<Vec<_>>().join("\n    ")
 }
 
 /// The playground with an example's title, description and picture. See `site/templates/example.html`.

@@ -1,34 +1,57 @@
 // Loads the parts of the program. `parts.rs` appends this to wasm-bindgen's script, which defines `wasm`, and adds `BUILD` and
 // `PARTS`. So when the page imports that script again after a panic, the new instance gets a new loader too.
 
-const loaded = new Set();
+/** @type {Map<number, Promise<void>>} */
+const startedFiles = new Map();
 
 function ofThisBuild(module) {
   if (WebAssembly.Module.customSections(module, BUILD).length) return module;
   throw Object.assign(new Error("The site was updated. Reload the page"), { isStale: true });
 }
 
-let locatePart = (file) => new URL(file, import.meta.url);
+let locatePart = (file) => new URL(file, import.meta.url), beforePart;
 
 /**
- * For bundlers, which give files other names.
+ * For bundlers, which give files other names, and for the build, which draws pages.
  * @param {(file: string) => URL} locate
+ * @param {(part: string) => unknown} [before] Hears of each part before it loads, and holds it back if it returns a promise.
  */
-export function locateParts(locate) {
-  locatePart = locate;
+export function locateParts(locate, before) {
+  [locatePart, beforePart] = [locate, before];
 }
 
-/** @param {string} name */
-async function loadPart(name) {
-  const [folder, earlier] = PARTS[name].find(([, parts]) => parts.every((part) => loaded.has(part))) ?? PARTS[name][0];
-  // The worker has no page, but the page's files are in the browser's cache.
-  for (const part of earlier) if (!loaded.has(part)) await loadPart(part);
-  const answer = await fetch(locatePart(`parts/${folder}${name}.wasm`));
+/** @param {number} number */
+async function startFile(number) {
+  const answer = await fetch(locatePart(`parts/${number}.wasm`));
   // Streaming compiles while the file arrives, but needs the right content type.
   const isWasm = answer.headers?.get("Content-Type") === "application/wasm";
-  const part = await (isWasm ? WebAssembly.compileStreaming(answer) : WebAssembly.compile(await answer.arrayBuffer()));
-  await WebAssembly.instantiate(ofThisBuild(part), { __wasm_split: wasm });
-  loaded.add(name);
+  const module = await (isWasm ? WebAssembly.compileStreaming(answer) : WebAssembly.compile(await answer.arrayBuffer()));
+  await WebAssembly.instantiate(ofThisBuild(module), { __wasm_split: wasm });
+}
+
+/**
+ * Starting a file again would reset its statics, so that only happens after a failure.
+ * @param {number} number
+ */
+function loadFile(number) {
+  const forget = (error) => {
+    startedFiles.delete(number);
+    throw error;
+  };
+  if (!startedFiles.has(number)) startedFiles.set(number, startFile(number).catch(forget));
+  return startedFiles.get(number);
+}
+
+/**
+ * Files only call each other through the function table, so they can arrive in any order.
+ * @param {string} name
+ */
+async function loadPart(name) {
+  await beforePart?.(name);
+  // A failure waits for the other files. Otherwise the next try could wait for one that is about to fail too.
+  const results = await Promise.allSettled(PARTS[name].map(loadFile));
+  const failed = results.find(({ status }) => status === "rejected");
+  if (failed) throw failed.reason;
 }
 
 // The functions that `wasm_split_helpers` imports, one for each part. Each tells a Rust callback whether the part has loaded.

@@ -166,7 +166,7 @@ pub(super) static EMBEDDED: Toolkit = Toolkit {
     ..EMPTY
 };
 
-/// Identifies a toolkit without linking in its code. Each has a program in `tools/src/bin`, such as `lesson-load.rs`.
+/// Identifies a toolkit without linking in its code. Each is a part in `web/src/lessons.rs`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Scope {
     Partitioning,

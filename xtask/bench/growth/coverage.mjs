@@ -10,11 +10,10 @@ const WITHOUT_SIZE = [
   { names: /^picture (auto|shown)$/, reason: "It chooses one of the other pictures." },
   { names: /^picture clocks$/, reason: "Each story has a fixed number of steps, and the settings only move them." },
   { names: /^tool report$/, reason: "A design has at most seven servers, and its other numbers don't change the work." },
-  { names: /^tool lesson-/, reason: "A lesson fixes the scenarios of its figures, and they are the same views as the pictures." },
 ];
 
 /**
- * Every view has a picture, so the pictures cover the views.
+ * Every view has a picture, so the pictures cover the views, and with them the figures of lessons.
  * @param {string} dist
  * @param {import("./case.mjs").Case[]} cases
  */

@@ -9,6 +9,8 @@ mod merge;
 mod module;
 #[cfg(feature = "split")]
 mod parts;
+#[cfg(feature = "split")]
+mod plan;
 #[cfg(feature = "previews")]
 mod previews;
 

@@ -4,19 +4,18 @@
 use std::collections::BTreeMap;
 use std::convert::Infallible;
 
-use wasm_encoder::reencode::{self, Reencode, RoundtripReencoder, utils};
+use wasm_encoder::reencode::{self, Reencode};
 use wasm_encoder::{
     CodeSection, ConstExpr, DataSection, ElementSection, Elements, FunctionSection, Module, NameMap,
     NameSection, RawSection, SectionId,
 };
 use wasmparser::{
-    DataKind, DataSectionReader, ElementItems, ElementKind, FunctionBody, KnownCustom, Name, Operator,
-    Parser, Payload,
+    DataKind, ElementItems, ElementKind, FunctionBody, KnownCustom, Name, Operator, Parser, Payload,
 };
 
 type Result<T> = std::result::Result<T, reencode::Error>;
 /// Bytes with their address in memory.
-pub(crate) type Segment<'a> = (i32, &'a [u8]);
+type Segment<'a> = (i32, &'a [u8]);
 
 /// The end of a stub's name.
 const STUB: &str = " indirect_call_shim";
@@ -45,7 +44,7 @@ pub(crate) struct Piece<'a> {
     functions: Vec<Function<'a>>,
     /// Places in the table, each with the index of its function.
     table: Vec<(i32, u32)>,
-    pub(crate) data: Vec<Segment<'a>>,
+    data: Vec<Segment<'a>>,
 }
 
 fn constant(expression: &wasmparser::ConstExpr<'_>) -> Result<i32> {
@@ -94,6 +93,13 @@ impl<'a> Piece<'a> {
             }
         }
         Ok(piece)
+    }
+
+    /// The bytes of code and data that it adds to a file. Most stubs disappear there.
+    pub(crate) fn size(&self) -> usize {
+        let own = self.functions.iter().filter(|function| function.target().is_none());
+        let code: usize = own.map(|function| function.body.as_bytes().len()).sum();
+        code + self.data.iter().map(|(_, bytes)| bytes.len()).sum::<usize>()
     }
 
     fn name_functions(&mut self, names: wasmparser::NameSectionReader<'a>) {
@@ -189,31 +195,6 @@ fn data(mut segments: Vec<Segment<'_>>) -> DataSection {
         section.active(0, &ConstExpr::i32_const(run[0].0), bytes);
     }
     section
-}
-
-struct MoreData<'a>(&'a [Segment<'a>]);
-
-impl Reencode for MoreData<'_> {
-    type Error = Infallible;
-
-    fn data_count(&mut self, count: u32) -> Result<u32> {
-        Ok(count + self.0.len() as u32)
-    }
-
-    fn parse_data_section(&mut self, section: &mut DataSection, old: DataSectionReader<'_>) -> Result<()> {
-        utils::parse_data_section(&mut RoundtripReencoder, section, old)?;
-        for (address, bytes) in self.0 {
-            section.active(0, &ConstExpr::i32_const(*address), bytes.iter().copied());
-        }
-        Ok(())
-    }
-}
-
-/// The main program with more data.
-pub(crate) fn with_data(program: &[u8], segments: &[Segment<'_>]) -> Result<Vec<u8>> {
-    let mut module = Module::new();
-    MoreData(segments).parse_core_module(&mut module, Parser::new(0), program)?;
-    Ok(module.finish())
 }
 
 #[cfg(test)]

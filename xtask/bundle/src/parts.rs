@@ -1,25 +1,40 @@
 //! Splits the page's program into parts that load on demand, at the points marked with `part!` in `web/src`. Every page needs
-//! `playground_bg.wasm`. The splitter makes a module for each combination of parts that share code, and each file in the `parts`
-//! folder merges those that its part needs. So two files may have the same code.
+//! `playground_bg.wasm`. The splitter makes a module for each combination of parts that share code, and each of those goes into
+//! exactly one file in the `parts` folder.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
 
 use wasm_bindgen_cli_support::Bindgen;
 use wasm_split_cli_support::{Options, transform};
 use xtask::failure::{Failure, Outcome, write};
-use xtask::page::PARTS;
-use xtask::parts::{SPLITTER_SCRIPT, versions};
+use xtask::parts::{self, SPLITTER_SCRIPT, Table};
+use xtask::visits::VISITS;
 
-use crate::merge::{Piece, merged, with_data};
+use crate::merge::{Piece, merged};
+use crate::plan::{self, Need};
 use crate::{PAGE, generate};
+
+/// More files would waste fewer bytes, but each takes a request, and compresses worse.
+const FILES: usize = 54;
 
 const AFTER_UPDATE: &str =
     "after an update of Rust or wasm-bindgen, look for a new version of wasm_split_cli_support";
 
+/// One of the splitter's modules.
+struct Module {
+    bytes: Vec<u8>,
+    /// The parts that need it.
+    parts: BTreeSet<String>,
+}
+
 fn cannot(what: &str, path: &Path, error: &dyn std::fmt::Display) -> Failure {
     Failure::new(format!("cannot {what} {}: {error:#}", path.display()))
+}
+
+fn cannot_split(wasm: &Path, error: &dyn std::fmt::Display) -> Failure {
+    cannot("split", wasm, error).or_next(AFTER_UPDATE)
 }
 
 /// Reads a file that the site doesn't keep.
@@ -29,46 +44,68 @@ fn take(file: &Path) -> Outcome<Vec<u8>> {
         .map_err(|error| cannot("read", file, &error))
 }
 
-/// Writes the main program with its script, and the parts. `xtask/src/parts.rs` adds the code that loads them.
-pub(crate) fn write_parts(wasm: &Path, folder: &Path) -> Outcome {
-    let unsplit = |error: &dyn std::fmt::Display| cannot("split", wasm, error).or_next(AFTER_UPDATE);
+/// Writes the main program with its script, the files of the parts, and their table. `xtask/src/parts.rs` adds the code that loads them.
+pub(crate) fn write_parts(wasm: &Path, site: &Path) -> Outcome {
+    let modules = split(wasm, site)?;
+    let pieces = modules.iter().map(|module| Piece::read(&module.bytes)).collect::<Result<Vec<_>, _>>();
+    let pieces = pieces.map_err(|error| cannot_split(wasm, &error))?;
+    let needs: Vec<Need> = modules
+        .iter()
+        .zip(&pieces)
+        .map(|(module, piece)| Need { bytes: piece.size(), visits: visits_with(&module.parts) })
+        .collect();
+    let weights: Vec<f64> = VISITS.iter().map(|visit| visit.weight).collect();
+
+    let folder = site.join(parts::FOLDER);
+    fs::create_dir_all(&folder).map_err(|error| cannot("create", &folder, &error))?;
+    let mut table = Table::default();
+    for (number, members) in plan::files(&needs, &weights, FILES).iter().enumerate() {
+        let file = merged(&members.iter().map(|&at| &pieces[at]).collect::<Vec<_>>());
+        let file = file.map_err(|error| cannot_split(wasm, &error))?;
+        write(
+            &site.join(parts::file(number)),
+            file.ok_or_else(|| cannot_split(wasm, &"its modules differ"))?,
+        )?;
+        let users: BTreeSet<&String> = members.iter().flat_map(|&at| &modules[at].parts).collect();
+        for part in users {
+            table.0.entry(part.clone()).or_default().push(number);
+        }
+    }
+    check_visits(&table)?;
+    table.save(site)
+}
+
+/// Writes the main program with its script, and returns all other modules, in the order of their names.
+fn split(wasm: &Path, site: &Path) -> Outcome<Vec<Module>> {
     let program = fs::read(wasm).map_err(|error| cannot("read", wasm, &error))?;
-    let first = folder.join("first.wasm");
+    let main_program = site.join("first.wasm");
     let mut options = Options::new(&program);
-    options.output_dir = folder;
-    options.main_out_path = &first;
-    let needed: BTreeMap<_, _> =
-        transform(options).map_err(|error| unsplit(&error))?.prefetch_map.into_iter().collect();
-    let mut modules = BTreeMap::new();
-    for name in needed.values().flatten() {
-        if !modules.contains_key(name) {
-            modules.insert(name, take(&folder.join(format!("{name}.wasm")))?);
+    options.output_dir = site;
+    options.main_out_path = &main_program;
+    let mut users = BTreeMap::<String, BTreeSet<String>>::new();
+    for (part, modules) in transform(options).map_err(|error| cannot_split(wasm, &error))?.prefetch_map {
+        for module in modules {
+            users.entry(module).or_default().insert(part.clone());
         }
     }
-    // The linker puts constants first. A part that loads again would reset what follows them, so the main program gets that.
-    let whole = Piece::read(&program).map_err(|error| unsplit(&error))?;
-    let (statics_start, _) = *whole.data.get(1).ok_or_else(|| unsplit(&"it has no statics"))?;
-    let (mut pieces, mut statics) = (BTreeMap::new(), Vec::new());
-    for (name, module) in &modules {
-        let mut piece = Piece::read(module).map_err(|error| unsplit(&error))?;
-        statics.extend(piece.data.extract_if(.., |(address, _)| *address >= statics_start));
-        pieces.insert(*name, piece);
-    }
-    for (part, own) in &needed {
-        for (subfolder, earlier) in versions(part) {
-            let is_new = |name: &&String| earlier.iter().all(|it| !needed[*it].contains(name));
-            let mut new: Vec<&String> = own.iter().filter(is_new).collect();
-            new.sort();
-            let module = merged(&new.into_iter().map(|name| &pieces[name]).collect::<Vec<_>>());
-            let module =
-                module.map_err(|error| unsplit(&error))?.ok_or_else(|| unsplit(&"its modules differ"))?;
-            let parts = folder.join(PARTS).join(subfolder);
-            fs::create_dir_all(&parts).map_err(|error| cannot("create", &parts, &error))?;
-            write(&parts.join(format!("{part}.wasm")), module)?;
-        }
-    }
-    write(&first, with_data(&take(&first)?, &statics).map_err(|error| unsplit(&error))?)?;
-    // Keep the linker's (lld) exports, because the other parts import them.
-    generate(Bindgen::new().keep_lld_exports(true), &first, folder, PAGE)?;
-    [first, folder.join(SPLITTER_SCRIPT)].iter().try_for_each(|file| take(file).map(drop))
+    // Keep the linker's (lld) exports, because the other files import them.
+    generate(Bindgen::new().keep_lld_exports(true), &main_program, site, PAGE)?;
+    take(&main_program)?;
+    take(&site.join(SPLITTER_SCRIPT))?;
+    let module = |(name, parts)| Ok(Module { bytes: take(&site.join(format!("{name}.wasm")))?, parts });
+    users.into_iter().map(module).collect()
+}
+
+/// The visits that load one of these parts.
+fn visits_with(parts: &BTreeSet<String>) -> plan::Visits {
+    (0..VISITS.len()).filter(|&at| VISITS[at].parts().any(|part| parts.contains(part))).collect()
+}
+
+/// A part in no visit would have no limit, and a visit with a misspelt part would count too little.
+fn check_visits(table: &Table) -> Outcome {
+    let built: BTreeSet<&str> = table.0.keys().map(String::as_str).collect();
+    let visited: BTreeSet<&str> = VISITS.iter().flat_map(|visit| visit.parts()).collect();
+    let Some(part) = built.symmetric_difference(&visited).next() else { return Ok(()) };
+    let fault = if built.contains(part) { "is in no visit" } else { "is in a visit, but not in the program" };
+    Err(Failure::new(format!("the part `{part}` {fault}")).or_next("correct xtask/src/visits.rs"))
 }

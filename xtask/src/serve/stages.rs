@@ -45,12 +45,10 @@ pub(super) fn playground(folder: &Path) -> Outcome {
     add(all([shared_compiler().args(["--lib"]), bundler]), "page", &[PAGE.into()], folder)
 }
 
-pub(super) fn lessons(folder: &Path) -> Outcome {
-    programs(folder, true)
-}
-
 pub(super) fn tool_pages(folder: &Path) -> Outcome {
-    programs(folder, false)
+    let files = tools()?;
+    let names = files.iter().map(|file| format!("--bin={}", file.trim_end_matches(".wasm")));
+    add(shared_compiler().args(names).quietly(), "tool", &files, &folder.join(PROGRAMS))
 }
 
 pub(super) fn javascript_module(folder: &Path) -> Outcome {
@@ -58,13 +56,6 @@ pub(super) fn javascript_module(folder: &Path) -> Outcome {
     let package = folder.join(module::FOLDER);
     let added = add(compiled, "module", &[MODULE.into()], &package);
     added.and(add(Ok(()), "keys", &[KEYS_MODULE.into()], &package)).and(module::publish(folder))
-}
-
-fn programs(folder: &Path, of_lessons: bool) -> Outcome {
-    let mut files = tools()?;
-    files.retain(|file| file.starts_with("lesson-") == of_lessons);
-    let names = files.iter().map(|file| format!("--bin={}", file.trim_end_matches(".wasm")));
-    add(shared_compiler().args(names).quietly(), "tool", &files, &folder.join(PROGRAMS))
 }
 
 /// Every stage names the same packages, so that Cargo picks the same features and reuses what the earlier ones compiled.

@@ -2,13 +2,13 @@
 //! `Piece::read`, so that a mistake in reading can't hide one in writing.
 
 use wasm_encoder::{
-    CodeSection, ConstExpr, CustomSection, DataCountSection, DataSection, ElementSection, Elements,
-    FunctionSection, GlobalType, ImportSection, Instruction, MemoryType, Module, NameMap, NameSection,
-    RefType, TableType, TypeSection, ValType, reencode,
+    CodeSection, ConstExpr, CustomSection, DataSection, ElementSection, Elements, FunctionSection,
+    GlobalType, ImportSection, Instruction, MemoryType, Module, NameMap, NameSection, RefType, TableType,
+    TypeSection, ValType, reencode,
 };
 use wasmparser::{DataKind, ElementItems, ElementKind, KnownCustom, Name, Operator, Parser, Payload};
 
-use super::{Piece, merged, with_data};
+use super::{Piece, merged};
 
 /// The indices of the two function types that every module has.
 const TAKES_NOTHING: u32 = 0;
@@ -30,7 +30,6 @@ struct TestModule {
     has_extra_type: bool,
     lacks_stack_pointer: bool,
     memory_name: Option<&'static str>,
-    has_data_count: bool,
     functions: Vec<TestFunction>,
     elements: ElementSection,
     data: DataSection,
@@ -90,9 +89,6 @@ impl TestModule {
 
         let mut module = Module::new();
         module.section(&self.types()).section(&self.imports()).section(&signatures).section(&self.elements);
-        if self.has_data_count {
-            module.section(&DataCountSection { count: self.data.len() });
-        }
         module.section(&code).section(&self.data).section(&names);
         for section in &self.custom_sections {
             module.section(section);
@@ -159,7 +155,6 @@ struct Decoded {
     callees: Vec<Vec<u32>>,
     elements: Vec<ElementSegment>,
     data: Vec<DataSegment>,
-    data_count: Option<u32>,
     /// All but the names.
     custom_sections: Vec<CustomSection<'static>>,
 }
@@ -204,7 +199,6 @@ fn decode(bytes: &[u8]) -> Decoded {
             Payload::ElementSection(section) => {
                 decoded.elements = items(section).map(decode_element).collect();
             }
-            Payload::DataCountSection { count, .. } => decoded.data_count = Some(count),
             Payload::CodeSectionEntry(body) => decoded.callees.push(decode_callees(&body)),
             Payload::DataSection(section) => decoded.data = items(section).map(decode_data).collect(),
             Payload::CustomSection(section) => match section.as_known() {
@@ -413,7 +407,6 @@ fn a_truncated_module_is_an_error() {
     let mut bytes = module().function("a").encode();
     bytes.pop();
     assert!(matches!(Piece::read(&bytes), Err(reencode::Error::ParseError(_))));
-    assert!(matches!(with_data(&bytes, &[]), Err(reencode::Error::ParseError(_))));
 }
 
 #[test]
@@ -429,21 +422,9 @@ fn an_address_or_a_slot_that_is_not_a_constant_is_an_error() {
 }
 
 #[test]
-fn added_data_comes_last_so_that_the_programs_segments_keep_their_indices() {
-    let program = module().data(200, "own").encode();
-    let result = decode(&with_data(&program, &[(100, b"low"), (300, b"high")]).unwrap());
-    assert_eq!(result.data, [segment(200, "own"), segment(100, "low"), segment(300, "high")]);
-}
-
-#[test]
-fn added_data_raises_the_data_count() {
-    let program = TestModule { has_data_count: true, ..module() }.data(200, "own").encode();
-    let result = decode(&with_data(&program, &[(100, b"low"), (300, b"high")]).unwrap());
-    assert_eq!(result.data_count, Some(3));
-}
-
-#[test]
-fn adding_no_data_leaves_the_program_unchanged() {
-    let program = module().caller("a", &[1]).stub("b", 20).table(10, &[0]).data(200, "own").encode();
-    assert_eq!(with_data(&program, &[]).unwrap(), program);
+fn the_size_of_a_piece_counts_its_code_and_data_but_no_stubs() {
+    let size = |module: TestModule| Piece::read(&module.encode()).unwrap().size();
+    let one_function = size(module().function("a"));
+    assert!(one_function > 0);
+    assert_eq!(size(module().function("a").stub("b", 20).data(200, "own")), one_function + "own".len());
 }

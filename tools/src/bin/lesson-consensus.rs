@@ -1,3 +1,0 @@
-use quorate_figures::lesson::{LiveFigure, toolkit};
-
-quorate_tools::program!(LiveFigure::new(&toolkit::CONSENSUS));

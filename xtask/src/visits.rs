@@ -1,0 +1,118 @@
+//! What readers download together. The bundler packs the program into files so that these visits load little that they don't need,
+//! and the step `size` holds each of them to its limit. Every `part!` in `web/src` must be in a visit.
+
+/// The parts that a reader loads for one purpose, with the main program and its scripts.
+pub struct Visit {
+    pub name: &'static str,
+    /// How much its bytes matter, compared with those of the other visits.
+    pub weight: f64,
+    parts: &'static [&'static [&'static str]],
+    scripts: &'static [&'static [&'static str]],
+    /// In KB with gzip. It leaves about 4%, because any change of the code gives a new plan, which can move a visit by 3%.
+    pub limit_kb: usize,
+}
+
+impl Visit {
+    pub fn parts(&self) -> impl Iterator<Item = &'static str> {
+        self.parts.iter().copied().flatten().copied()
+    }
+
+    pub fn scripts(&self) -> impl Iterator<Item = &'static str> {
+        self.scripts.iter().copied().flatten().copied()
+    }
+}
+
+/// Every part that a widget can load. `quorate copy` and bundlers take the files of these.
+pub const WIDGET_PARTS: &[&str] = &[
+    "widget",
+    "widget_ring",
+    "vocabulary",
+    "widget_timeline",
+    "consensus",
+    "leaders",
+    "load",
+    "quorums",
+    "racks",
+    "changes",
+    "stage",
+    "notation",
+    "prose",
+    "simulators",
+    "warnings",
+    "challenge",
+    "opponent",
+];
+
+/// All views but the ring need the other settings and examples.
+const PAGE: &[&str] = &["playground", "vocabulary"];
+const WIDGET: &[&str] = &["widget", "vocabulary"];
+const TIMELINE: &[&str] = &["playground", "vocabulary", "timeline", "stage"];
+
+const PAGE_SCRIPTS: &[&str] = &["boot.js", "early.js", "presses.js", "playground.js"];
+const WIDGET_SCRIPTS: &[&str] = &["embed.js", "playground.js"];
+const LESSON_SCRIPTS: &[&str] = &["playground.js"];
+
+/// A visit to the playground.
+const fn page(name: &'static str, parts: &'static [&[&str]], weight: f64, limit_kb: usize) -> Visit {
+    Visit { name, weight, parts, scripts: &[PAGE_SCRIPTS], limit_kb }
+}
+
+/// A visit to a post with a live figure.
+const fn widget(name: &'static str, parts: &'static [&[&str]], weight: f64, limit_kb: usize) -> Visit {
+    Visit { name, weight, parts, scripts: &[WIDGET_SCRIPTS], limit_kb }
+}
+
+const fn lesson(name: &'static str, parts: &'static [&[&str]], weight: f64, limit_kb: usize) -> Visit {
+    Visit { name, weight, parts, scripts: &[LESSON_SCRIPTS], limit_kb }
+}
+
+/// Each has its name, its parts, its weight and its limit.
+pub const VISITS: &[Visit] = &[
+    page("ring page", &[&["playground", "ring"]], 6.0, 560),
+    page("ring page with its drawer", &[&["playground", "ring", "drawer"]], 1.0, 750),
+    page("ring page with dialogs", &[PAGE, &["ring", "drawer", "dialogs"]], 0.5, 1_500),
+    page("timeline link", &[TIMELINE], 16.0, 1_545),
+    page("timeline page without the stage", &[PAGE, &["timeline"]], 3.0, 1_455),
+    page("Raft link", &[PAGE, &["consensus", "stage"]], 6.0, 1_755),
+    page("several leaders page", &[PAGE, &["leaders", "stage"]], 1.0, 1_630),
+    page("hot spots page", &[PAGE, &["load"]], 1.0, 1_085),
+    page("quorums page", &[PAGE, &["quorums"]], 1.0, 800),
+    page("racks page", &[PAGE, &["racks"]], 1.0, 1_065),
+    page("racks with a challenge", &[PAGE, &["racks", "challenge"]], 0.3, 1_300),
+    page("transactions page", &[PAGE, &["changes"]], 1.0, 930),
+    page("timeline with causes", &[TIMELINE, &["causes"]], 1.0, 1_795),
+    page("timeline with a challenge", &[TIMELINE, &["challenge"]], 1.0, 1_760),
+    page("timeline with an opponent", &[TIMELINE, &["opponent"]], 1.0, 2_110),
+    Visit {
+        scripts: &[PAGE_SCRIPTS, &["editor.js"]],
+        ..page("timeline with its text", &[TIMELINE, &["text"]], 1.0, 2_265)
+    },
+    page(
+        "timeline with drawers and dialogs",
+        &[TIMELINE, &["causes", "ring", "drawer", "timeline_drawer", "dialogs"]],
+        2.0,
+        2_165,
+    ),
+    widget("ring widget", &[&["widget", "widget_ring"]], 4.0, 465),
+    widget("ring widget from a text", &[WIDGET, &["widget_ring", "notation"]], 0.5, 980),
+    widget("timeline widget with chosen controls", &[WIDGET, &["widget_timeline", "prose"]], 0.5, 1_885),
+    widget("timeline widget", &[WIDGET, &["widget_timeline"]], 6.0, 1_305),
+    widget("timeline widget from a text", &[WIDGET, &["widget_timeline", "notation"]], 3.0, 1_545),
+    widget("Raft widget", &[WIDGET, &["consensus"]], 1.0, 1_585),
+    widget("several leaders widget", &[WIDGET, &["leaders"]], 0.3, 1_465),
+    widget("hot spots widget", &[WIDGET, &["load"]], 0.3, 1_010),
+    widget("quorums widget", &[WIDGET, &["quorums"]], 0.3, 725),
+    widget("racks widget", &[WIDGET, &["racks"]], 0.3, 1_005),
+    widget("transactions widget", &[WIDGET, &["changes"]], 0.3, 855),
+    Visit {
+        scripts: &[WIDGET_SCRIPTS, &["prose.js"]],
+        ..widget("all that widgets can load", &[WIDGET_PARTS], 2.0, 3_080)
+    },
+    lesson("lesson on replication", &[&["lesson_replication"]], 3.0, 1_320),
+    lesson("lesson on consensus", &[&["lesson_consensus"]], 3.0, 1_395),
+    lesson("lesson on partitioning", &[&["lesson_partitioning"]], 3.0, 640),
+    lesson("lesson on conflicts", &[&["lesson_conflicts"]], 1.0, 1_280),
+    lesson("lesson on load", &[&["lesson_load"]], 1.0, 860),
+    lesson("lesson on transactions", &[&["lesson_changes"]], 1.0, 630),
+    page("lesson, then its link", &[&["lesson_replication"], TIMELINE], 2.0, 1_680),
+];
