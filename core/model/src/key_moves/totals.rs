@@ -105,7 +105,9 @@ impl<'a> PlacedRing<'a> {
                 fill(&mut |at, places| walk.replicas_from(at, places));
             }
         } else {
-            fill(&mut |at, places| ring.replicas_from(at, cluster.replicas() as usize, places));
+            // Counting them visits every node, so it must not happen once per token.
+            let replicas = cluster.replicas() as usize;
+            fill(&mut |at, places| ring.replicas_from(at, replicas, places));
         }
         Some(PlacedRing { ring, table })
     }
