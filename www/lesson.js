@@ -27,11 +27,13 @@ async function load() {
 /** @param {string} scope */
 async function blankFigure(scope) {
   const loading = (engine ??= load());
+  let glue;
   try {
-    return await (await loading).open_lesson_figure(scope);
+    glue = await loading;
+    return await glue.open_lesson_figure(scope);
   } catch (error) {
-    // The site may have been updated, and this instance can't load the new parts.
-    if (engine === loading) dropEngine();
+    // If only one toolkit didn't arrive, the instance still serves the others, and can try again.
+    if (engine === loading && (!glue || glue.isOutdated?.())) dropEngine();
     throw error;
   }
 }

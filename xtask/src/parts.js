@@ -1,11 +1,22 @@
 // Loads the parts of the program. `parts.rs` appends this to wasm-bindgen's script, which defines `wasm`, and adds `BUILD` and
 // `PARTS`. So when the page imports that script again after a panic, the new instance gets a new loader too.
 
+const PAST_THE_CACHE = { cache: "reload" };
 /** @type {Map<number, Promise<void>>} */
 const startedFiles = new Map();
 
+let hasMetAnotherBuild = false;
+/** True once the server has sent a file of another build. This instance can't load more parts then. */
+export const isOutdated = () => hasMetAnotherBuild;
+
+/** @param {WebAssembly.Module} module */
+const isOfThisBuild = (module) => WebAssembly.Module.customSections(module, BUILD).length > 0;
+
 function ofThisBuild(module) {
-  if (WebAssembly.Module.customSections(module, BUILD).length) return module;
+  if (isOfThisBuild(module)) return module;
+  hasMetAnotherBuild = true;
+  // Otherwise the next start could find the same old program in the browser's cache.
+  for (const file of ["playground.js", "playground_bg.wasm"]) fetch(locatePart(file), PAST_THE_CACHE).then((answer) => answer.blob()).catch(() => {});
   throw Object.assign(new Error("The site was updated. Reload the page"), { isStale: true });
 }
 
@@ -20,13 +31,23 @@ export function locateParts(locate, before) {
   [locatePart, beforePart] = [locate, before];
 }
 
-/** @param {number} number */
-async function startFile(number) {
-  const answer = await fetch(locatePart(`parts/${number}.wasm`));
+/**
+ * @param {URL} url
+ * @param {RequestInit} [options]
+ */
+async function compileFile(url, options) {
+  const answer = await fetch(url, options);
   // Streaming compiles while the file arrives, but needs the right content type.
   const isWasm = answer.headers?.get("Content-Type") === "application/wasm";
-  const module = await (isWasm ? WebAssembly.compileStreaming(answer) : WebAssembly.compile(await answer.arrayBuffer()));
-  await WebAssembly.instantiate(ofThisBuild(module), { __wasm_split: wasm });
+  return isWasm ? WebAssembly.compileStreaming(answer) : WebAssembly.compile(await answer.arrayBuffer());
+}
+
+/** @param {number} number */
+async function startFile(number) {
+  const url = locatePart(`parts/${number}.wasm`), cached = await compileFile(url);
+  // After an update of the site, the browser's cache may still have the file of the build before.
+  const module = isOfThisBuild(cached) ? cached : ofThisBuild(await compileFile(url, PAST_THE_CACHE));
+  await WebAssembly.instantiate(module, { __wasm_split: wasm });
 }
 
 /**

@@ -10,7 +10,7 @@ use wasm_bindgen_cli_support::Bindgen;
 use wasm_split_cli_support::{Options, transform};
 use xtask::failure::{Failure, Outcome, write};
 use xtask::parts::{self, SPLITTER_SCRIPT, Table};
-use xtask::visits::VISITS;
+use xtask::visits::{VISITS, Visit};
 
 use crate::merge::{Piece, merged};
 use crate::plan::{self, Need};
@@ -104,7 +104,7 @@ fn visits_with(parts: &BTreeSet<String>) -> plan::Visits {
 /// A part in no visit would have no limit, and a visit with a misspelt part would count too little.
 fn check_visits(table: &Table) -> Outcome {
     let built: BTreeSet<&str> = table.0.keys().map(String::as_str).collect();
-    let visited: BTreeSet<&str> = VISITS.iter().flat_map(|visit| visit.parts()).collect();
+    let visited: BTreeSet<&str> = VISITS.iter().flat_map(Visit::parts).collect();
     let Some(part) = built.symmetric_difference(&visited).next() else { return Ok(()) };
     let fault = if built.contains(part) { "is in no visit" } else { "is in a visit, but not in the program" };
     Err(Failure::new(format!("the part `{part}` {fault}")).or_next("correct xtask/src/visits.rs"))
