@@ -10,15 +10,24 @@ export function missingNames(release, names) {
   });
 }
 
+/** Most calls and links are in the records of several releases. Each is asked once, and its answer is compared with all of them. */
+const answers = new Map();
+function once(question, ask) {
+  const key = JSON.stringify(question);
+  if (!answers.has(key)) answers.set(key, ask());
+  return answers.get(key);
+}
+
 /** A line for each recorded fact that `site` doesn't repeat. */
 export async function changedFacts(release, site) {
   const quorate = await site.package();
-  const valuesOf = (call, facts) => valuesByPath(answer(quorate, call), facts);
+  const valuesOf = (call, facts) => valuesByPath(once([site.path(""), call], () => answer(quorate, call)), facts);
   const inBrief = (call) => factsInBrief(valuesOf(call), release.fields[call[0]]);
+  const stateOf = (link) => once([site.path(""), { ...link, facts: undefined }], () => restoredState(site, link));
   const cases = [
     ...release.calls.map(({ call, facts }) => [callLabel(call), facts, () => factsInFull(valuesOf(call, facts))]),
     ...release.addresses.map(({ call, facts }) => [callLabel(call), facts, () => inBrief(call)]),
-    ...release.links.map((link) => [`${link.route}#${abridged(link.address)}`, link.facts, () => restoredState(site, link)]),
+    ...release.links.map((link) => [`${link.route}#${abridged(link.address)}`, link.facts, () => stateOf(link)]),
   ];
   const lines = [];
   for (const [label, recorded, observe] of cases) {
