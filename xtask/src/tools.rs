@@ -10,7 +10,7 @@ use crate::failure::{Failure, Outcome, read};
 use crate::root;
 use crate::run::Run;
 
-/// A program that we install with `cargo install`.
+/// A program from crates.io.
 pub struct Tool {
     /// The package on crates.io.
     pub package: &'static str,
@@ -20,7 +20,9 @@ pub struct Tool {
     pub version: String,
     /// Additional options for `cargo install`.
     pub flags: &'static str,
-    /// The time to install it on two cores.
+    /// True if conda-forge has a build of this version, under the same name.
+    pub is_in_conda_forge: bool,
+    /// The time to compile it on two cores.
     pub takes: &'static str,
 }
 
@@ -43,8 +45,9 @@ pub fn cargo_deny() -> Tool {
     Tool {
         package: "cargo-deny",
         program: "cargo-deny",
-        version: "0.20.2".into(),
+        version: "0.19.0".into(),
         flags: "--locked",
+        is_in_conda_forge: true,
         takes: "about 1 minute",
     }
 }
@@ -60,6 +63,7 @@ pub fn wasm_bindgen() -> Outcome<Tool> {
         version: version.ok_or_else(|| Failure::new("Cargo.toml pins no version of wasm-bindgen"))?.into(),
         // It runs once per test, so optimizing it would cost more time than it saves.
         flags: "--bin wasm-bindgen --debug --config profile.dev.debug=false",
+        is_in_conda_forge: false,
         takes: "about 2 minutes",
     })
 }

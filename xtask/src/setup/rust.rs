@@ -36,12 +36,15 @@ pub(super) fn components() -> Outcome {
     rustup(&["component", "add", "rustfmt", "clippy"])
 }
 
-/// Installs a program from crates.io, unless the right version is already on PATH or in our cache.
+/// Installs a program, unless the right version is already on PATH or in our cache.
 pub(super) fn tool(tool: &Tool) -> Outcome {
     if tool.is_installed() {
         return Ok(());
     }
     let home = tool.home();
+    if tool.is_in_conda_forge && download(tool) {
+        return Ok(());
+    }
     println!(
         "setup: installing {} {} into {} ({}, once)",
         tool.package,
@@ -63,6 +66,13 @@ pub(super) fn tool(tool: &Tool) -> Outcome {
                 tool.package, tool.version
             ))
         })
+}
+
+/// Takes a finished build from conda-forge, which saves compiling. False without micromamba, or if that fails.
+fn download(tool: &Tool) -> bool {
+    let create =
+        Run::new("micromamba", ["create", "-q", "-y", "-c", "conda-forge", "-p"]).args([tool.home()]);
+    create.args([format!("{}={}", tool.package, tool.version)]).answer().is_some() && tool.is_installed()
 }
 
 fn has_target(target: &str) -> bool {
