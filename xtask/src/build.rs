@@ -124,8 +124,9 @@ pub fn write_dist(request: Request<'_>) -> Outcome {
     minify_embed(&staged.join("embed.js"))?;
     minify(&staged.join(module::FOLDER).join("quorate-keys.js"), true)?;
     module::publish(&staged)?;
-    all(["0", "1"]
-        .map(|share| Run::new("node", ["xtask/node/prerender.mjs"]).args([&staged]).args([share, "2"])))?;
+    // With the usual options, collecting garbage takes almost half of the time.
+    let prerender = ["--max-semi-space-size=128", "--single-threaded-gc", "xtask/node/prerender.mjs"];
+    all(["0", "1"].map(|share| Run::new("node", prerender).args([&staged]).args([share, "2"])))?;
     page::finish(&staged, Options { site, reloads: false })?;
     Run::new("node", ["xtask/node/publish.mjs"]).args([&staged]).go()?;
     replace(&dist(), &staged)?;
