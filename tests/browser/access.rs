@@ -1,5 +1,6 @@
 //! Accessibility: axe-core finds no problems at any width or in any colour scheme, and all text fits.
 
+use quorate_test_kit::bulk;
 use std::collections::BTreeSet;
 
 use quorate_figures::{
@@ -30,22 +31,26 @@ fn of_racks() -> impl Iterator<Item = &'static Example> {
     preset::all().filter(|preset| preset.scenario().shows_racks())
 }
 
-/// Checks every example in one theme and at one width. A run of axe takes a second, so examples with the same views are checked
-/// only once.
+/// Checks the examples in one theme and at one width. The sample is the first example of each kind. A run of axe takes a second, so
+/// it only checks those, and in a sample each of them in only one of the two tests.
 fn faultless((width, height): (u32, u32), least_share: f64, theme: Theme) -> Outcome {
     let reader = Reader::open("v=1")?;
     reader.size(width, height)?;
     reader.prefers(theme, true)?;
     let mut seen = BTreeSet::new();
     for Example { id, .. } in preset::all() {
+        let scenario = parse(&format!("v=1&s={id}")).scenario;
+        let replication = format!("{:?}", scenario.experiment().replication());
+        let is_new_kind = seen.insert((scenario.show().words(), replication, scenario.modes().len()));
+        if !is_new_kind && !bulk::is_long() {
+            continue;
+        }
         reader.follow_here(&format!("v=1&s={id}"))?;
         let what = |failure| Failure::new(format!("{id} at {width}, {}: {failure:?}", theme.name()));
         reader.check().map_err(what)?;
         assert_eq!(reader.js(ILLEGIBLE)?, json!([]), "{id} at {width}");
         crate::frame::check_picture(&reader, id, least_share).map_err(what)?;
-        let scenario = parse(&format!("v=1&s={id}")).scenario;
-        let replication = format!("{:?}", scenario.experiment().replication());
-        if seen.insert((scenario.show().words(), replication, scenario.modes().len())) {
+        if is_new_kind && bulk::is_sampled(seen.len() + usize::from(theme == Theme::Dark), 2) {
             reader.check_access().map_err(what)?;
         }
     }
@@ -108,9 +113,11 @@ fn nothing_scrolls_sideways_at_320_pixels() -> Outcome {
 #[test]
 fn racks_never_scroll_sideways_at_any_width_or_text_size() -> Outcome {
     let reader = Reader::open("v=1")?;
-    for (width, text) in [(320, "normal"), (320, "large"), (768, "large"), (1280, "large")] {
+    for (turn, (width, text)) in
+        [(320, "normal"), (320, "large"), (768, "large"), (1280, "large")].into_iter().enumerate()
+    {
         reader.width(width)?;
-        for preset in of_racks() {
+        for (_, preset) in (turn..).zip(of_racks()).filter(|(at, _)| bulk::is_sampled(*at, 4)) {
             reader.follow_here(&format!("v=1&s={}&text={text}", preset.id))?;
             reader.check().map_err(|failure| {
                 Failure::new(format!("{} at {width}, {text} text: {failure:?}", preset.id))

@@ -1,6 +1,7 @@
 //! Invalid and malicious addresses: the page shows whatever it can parse, with no side effects.
 
 use quorate::state::State;
+use quorate_test_kit::bulk;
 use quorate_tests::webdriver::{Failure, Outcome};
 use serde_json::{Value, json};
 
@@ -29,8 +30,17 @@ const VISIT: &str = "const all = []; for (const fragment of fragments) { \
 /// The maximum number of elements that any address may produce, so that the page stays usable.
 const MAX_ELEMENTS: u64 = 15_000;
 
+/// Each address follows a line with its category. Only the numbers at the edges of each setting's range are bulk.
 fn hostile() -> Vec<&'static str> {
-    include_str!("../addresses/hostile.txt").lines().filter(|line| !line.starts_with("# ")).collect()
+    let (mut category, mut addresses) = ("", Vec::new());
+    for (number, line) in include_str!("../addresses/hostile.txt").lines().enumerate() {
+        match line.strip_prefix("# ") {
+            Some(name) => category = name,
+            None if category.starts_with("number edge") && !bulk::is_sampled(number, 7) => {}
+            None => addresses.push(line),
+        }
+    }
+    addresses
 }
 
 fn watched() -> Outcome<Reader> {

@@ -52,7 +52,11 @@ fn three_figures_load_the_wasm_module_once() -> Outcome {
         let fetched = post.page.js(
             "return performance.getEntriesByType('resource').filter(entry => /wasm|playground\\.js/.test(entry.name)).length",
         )?;
-        assert_eq!(fetched, 4, "one script, the program, the widget and the ring");
+        assert_eq!(
+            fetched,
+            2 + files_of(RING_WIDGET)?.len(),
+            "one script, the program, the widget and the ring"
+        );
         post.page.check()?;
         post.page.check_access()?;
     }

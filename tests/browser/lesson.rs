@@ -1,5 +1,6 @@
 //! Figures in lessons: fully rendered in the HTML, and interactive on first use.
 
+use quorate_test_kit::bulk;
 use quorate_tests::webdriver::{Outcome, Page, site};
 use serde_json::json;
 
@@ -100,6 +101,28 @@ fn a_figure_that_cannot_be_fetched_can_be_tried_again() -> Outcome {
     Ok(())
 }
 
+#[test]
+fn a_toolkit_that_cannot_be_fetched_leaves_the_other_figures_working() -> Outcome {
+    let page = Page::blank()?;
+    let source = "Object.defineProperty(navigator.connection, 'saveData', { value: true })";
+    page.cdp("Page.addScriptToEvaluateOnNewDocument", &json!({ "source": source }))?;
+    let page = open_in(page, "reads-and-writes")?;
+    let has_failed_after_use = |scope: &str, at: i32| {
+        page.js(&format!(
+            "window.figure = [...document.querySelectorAll('figure[data-scope={scope}]:has([data-control])')].at({at});
+             const control = figure.querySelector('[data-control]');
+             control.dispatchEvent(new Event(control.matches('button') ? 'click' : 'input', {{ bubbles: true }}))"
+        ))?;
+        page.wait("the figure", "!figure.ariaBusy")?;
+        page.js("return figure.textContent.includes('could not be loaded')")
+    };
+    assert_eq!(has_failed_after_use("Replication", 0)?, false);
+    block(&page, &["*"])?;
+    assert_eq!(has_failed_after_use("Partitioning", 0)?, true);
+    assert_eq!(has_failed_after_use("Replication", -1)?, false);
+    Ok(())
+}
+
 /// The addresses of the lessons that the page "Learn" lists.
 fn lessons(index: &Page) -> Outcome<Vec<String>> {
     let urls = index.js("return [...new Set([...document.links].map((link) => link.href))].filter((url) => /learn\\/[^#]+\\/$/.test(url))")?;
@@ -120,7 +143,7 @@ fn every_figure_fits_the_screen_and_differs_from_the_others_of_its_lesson() -> O
             return figures.findIndex((it) => drawing(it) === drawing(figure)) < at ? [...tall, `${name} repeats a figure`] : tall;
         })";
     let (page, mut all) = (Page::at("learn/")?, Vec::new());
-    for url in &lessons(&page)? {
+    for url in bulk::sample(&lessons(&page)?, 5) {
         page.go(url)?;
         for (width, height) in [(1280, 800), (390, 844)] {
             page.size(width, height)?;

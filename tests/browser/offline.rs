@@ -49,6 +49,8 @@ fn publish(folder: &Path, build: &str) -> Outcome {
         format!("<title>{build}</title><script src=site.js></script><button name=offline>Keep</button>"),
     )?;
     fs::write(folder.join("part.txt"), build)?;
+    fs::create_dir_all(folder.join(xtask::parts::FOLDER))?;
+    xtask::parts::Table::default().save(folder)?;
     assert!(
         Command::new("node")
             .arg(xtask::root().join("xtask/node/publish.mjs"))

@@ -88,10 +88,17 @@ fn a_view_that_cannot_be_fetched_can_be_tried_again() -> Outcome {
 
 /// Alters the build id in a fetched file, as if the site had been updated since the page was opened.
 fn update(reader: &Reader, file: &str) -> Outcome {
+    change_build(reader, file, "true")
+}
+
+/// Alters the build id in a fetched file if a condition holds, which may use the `options` of the request. All requests that bypass
+/// the cache are listed in `renewed`.
+fn change_build(reader: &Reader, file: &str, condition: &str) -> Outcome {
     let source = format!(
-        "const get = fetch; fetch = async (url, ...rest) => {{ \
-           const answer = await get(url, ...rest); \
-           if (!String(url).endsWith('{file}')) return answer; \
+        "const get = fetch; window.renewed = []; fetch = async (url, options) => {{ \
+           if (options?.cache === 'reload') renewed.push(String(url).split('/').pop()); \
+           const answer = await get(url, options); \
+           if (!String(url).endsWith('{file}') || !({condition})) return answer; \
            const bytes = new Uint8Array(await answer.arrayBuffer()); \
            bytes[bytes.length - 2] ^= 1; \
            return new Response(bytes); }}"
@@ -105,7 +112,21 @@ fn a_view_from_another_build_is_refused() -> Outcome {
     update(&reader, &new_files_of("racks", ANY_PAGE)?[0])?;
     reader.follow("v=1&s=quarter")?;
     reader.view("racks")?;
-    reader.says(".loading", "the site may have been updated")
+    reader.says(".loading", "the site may have been updated")?;
+    reader.wait(
+        "a new program for the next start",
+        "renewed.includes('playground.js') && renewed.includes('playground_bg.wasm')",
+    )
+}
+
+#[test]
+fn a_file_of_an_earlier_build_in_the_cache_is_fetched_again() -> Outcome {
+    let reader = Reader::blank()?;
+    change_build(&reader, &files_of(&["playground"])?[0], "options?.cache !== 'reload'")?;
+    reader.show("v=1&s=twelve")?;
+    reader.wait_for(".lost, #app:not([aria-busy])")?;
+    assert_eq!(reader.js("return [!!document.querySelector('.lost'), renewed.length]")?, json!([false, 1]));
+    reader.shows_example("twelve")
 }
 
 #[test]

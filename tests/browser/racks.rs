@@ -7,6 +7,7 @@ use quorate_model::{
     scenario::{Edit, PlacementKind},
     util::{DcId, NodeId, RackId, Unit},
 };
+use quorate_test_kit::bulk;
 use quorate_tests::webdriver::{Failure, Outcome};
 use serde_json::{Value, json};
 
@@ -87,7 +88,7 @@ fn open(id: &str) -> Outcome<(Reader, State)> {
 #[test]
 fn rack_examples_match_native_code() -> Outcome {
     let reader = Reader::open("v=1")?;
-    for preset in quorate_model::scenario::preset::all() {
+    for preset in bulk::sample(quorate_model::scenario::preset::all(), 4) {
         let address = format!("v=1&s={}", preset.id);
         let state = State::open(&address);
         // If the time view is open as well, the headline describes the simulation instead of the racks.

@@ -1,5 +1,6 @@
 //! The pages around the playground: search, lessons and accessibility.
 
+use quorate_test_kit::bulk;
 use quorate_tests::webdriver::{Failure, Outcome, Page, Theme, site};
 use serde_json::json;
 
@@ -164,13 +165,21 @@ const SCROLL: &str = "for (let y = 0; y < document.body.scrollHeight; y += inner
 
 const SMALLEST_PHONE: u32 = 320;
 
-/// Checks every page at one width: no layout shifts, no horizontal scrolling, no console messages, and no axe findings.
-fn all_pages_are_fine(width: u32, theme: Theme) -> Outcome {
+/// Checks every page at one width: no layout shifts, no horizontal scrolling, no console messages, and no axe findings. Each
+/// `turn` has another sample.
+fn all_pages_are_fine(width: u32, theme: Theme, turn: usize) -> Outcome {
     let page = Page::blank()?;
     page.cdp("Page.addScriptToEvaluateOnNewDocument", &json!({ "source": WATCH }))?;
     page.width(width)?;
     page.prefers(theme, true)?;
+    let mut lists = std::collections::BTreeSet::new();
     for (number, path) in pages()?.iter().enumerate() {
+        // The pages below one list, such as the lessons, share their template.
+        let list = path.trim_end_matches('/').split_once('/').map(|(list, _)| list.to_owned());
+        let is_new_kind = list.is_none_or(|list| lists.insert(list));
+        if !is_new_kind && !bulk::is_sampled(number + turn, 12) {
+            continue;
+        }
         page.go(&format!("{}{}", site()?.url(), path.trim_start_matches('/')))?;
         let check = || -> Outcome {
             page.js_async(SCROLL)?;
@@ -182,8 +191,9 @@ fn all_pages_are_fine(width: u32, theme: Theme) -> Outcome {
             assert_eq!(page.js(dead)?, json!([]), "{path} has links to missing headings");
             page.check()?;
             // Axe is slow, so skip the smallest phone, which shows the same elements as larger ones. Lessons share one template,
-            // so alternate them between the other two widths.
-            let is_turn = !path.starts_with("learn/") || (number % 2 == 0) == (theme == Theme::Light);
+            // so alternate them between the other two widths. A sample does that with all pages.
+            let alternates = path.starts_with("learn/") || !bulk::is_long();
+            let is_turn = !alternates || (number % 2 == 0) == (theme == Theme::Light);
             if width != SMALLEST_PHONE && is_turn { page.check_access() } else { Ok(()) }
         };
         check().map_err(|failure| Failure::new(format!("{path} at {width} pixels: {failure:?}")))?;
@@ -193,17 +203,17 @@ fn all_pages_are_fine(width: u32, theme: Theme) -> Outcome {
 
 #[test]
 fn every_page_is_fine_on_wide_screens() -> Outcome {
-    all_pages_are_fine(1280, Theme::Light)
+    all_pages_are_fine(1280, Theme::Light, 0)
 }
 
 #[test]
 fn every_page_is_fine_on_phones() -> Outcome {
-    all_pages_are_fine(390, Theme::Dark)
+    all_pages_are_fine(390, Theme::Dark, 1)
 }
 
 #[test]
 fn every_page_is_fine_on_the_smallest_phones() -> Outcome {
-    all_pages_are_fine(SMALLEST_PHONE, Theme::Light)
+    all_pages_are_fine(SMALLEST_PHONE, Theme::Light, 2)
 }
 
 #[test]

@@ -7,6 +7,7 @@ use quorate_model::{
     pbs::Findings,
     scenario::{Edit, Show},
 };
+use quorate_test_kit::bulk;
 use quorate_tests::webdriver::{Failure, Outcome, Page, Theme};
 
 use crate::reader::{Reader, edited};
@@ -181,11 +182,13 @@ fn the_stale_reads_page_fits_and_is_accessible() -> Outcome {
     reader.wait("the tables", "document.querySelector('.tables table')")?;
     for theme in [Theme::Light, Theme::Dark] {
         reader.prefers(theme, true)?;
-        for width in [320, 360, 768, 1024, 1280] {
+        for (at, width) in [320, 360, 768, 1024, 1280].into_iter().enumerate() {
             reader.width(width)?;
             reader.rest()?;
             reader.check().map_err(|failure| Failure::new(format!("{width}: {failure:?}")))?;
-            reader.check_access().map_err(|failure| Failure::new(format!("{width}: {failure:?}")))?;
+            if bulk::is_sampled(at, 4) {
+                reader.check_access().map_err(|failure| Failure::new(format!("{width}: {failure:?}")))?;
+            }
         }
     }
     reader.prefers(Theme::Light, true)?;

@@ -1,6 +1,7 @@
 //! Tests the playground before its WebAssembly has loaded.
 
-use quorate_tests::{golden, webdriver::Outcome};
+use quorate_test_kit::golden;
+use quorate_tests::webdriver::Outcome;
 use serde_json::json;
 
 use crate::reader::Reader;

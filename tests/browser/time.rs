@@ -3,6 +3,7 @@
 use quorate::state::{Action, State};
 use quorate_figures::timeline::player::Playback;
 use quorate_model::scenario::{Pane, Show, Verb};
+use quorate_test_kit::bulk;
 use quorate_tests::webdriver::{Failure, Outcome, Theme};
 
 use crate::reader::Reader;
@@ -51,7 +52,7 @@ fn shows(reader: &Reader, state: &State) -> Outcome {
 #[test]
 fn time_examples_match_native_code() -> Outcome {
     let reader = Reader::open("v=1")?;
-    for preset in quorate_model::scenario::preset::all() {
+    for preset in bulk::sample(quorate_model::scenario::preset::all(), 6) {
         let state = State::open(&format!("v=1&s={}", preset.id));
         if state.scenario().show() != Show::TIME {
             continue;
@@ -186,11 +187,13 @@ fn violated_guarantees_link_to_the_violation() -> Outcome {
 #[test]
 fn the_time_page_fits_and_is_accessible() -> Outcome {
     let (reader, _) = open(CRASH)?;
-    for width in [320, 360, 768, 1024, 1280] {
+    for (at, width) in [320, 360, 768, 1024, 1280].into_iter().enumerate() {
         reader.width(width)?;
         reader.rest()?;
         reader.check().map_err(|failure| Failure::new(format!("{width}: {failure:?}")))?;
-        reader.check_access().map_err(|failure| Failure::new(format!("{width}: {failure:?}")))?;
+        if bulk::is_sampled(at, 4) {
+            reader.check_access().map_err(|failure| Failure::new(format!("{width}: {failure:?}")))?;
+        }
     }
     reader.width(360)?;
     reader.rest()?;

@@ -24,8 +24,7 @@ use quorate_model::{
 use std::collections::BTreeMap;
 
 #[cfg(target_arch = "wasm32")]
-#[path = "../src/pictures.rs"]
-#[expect(unreachable_pub, reason = "native tests use more of it")]
+#[path = "../first/golden/pictures.rs"]
 mod pictures;
 
 /// Makes each check a native test, and an export of the WebAssembly module.
@@ -499,7 +498,7 @@ const STALENESS: [u64; 7] = [
     0xf34d_ac07_a633_9c99,
 ];
 
-/// `native/golden` tests the same pictures natively, and can update the expected files.
+/// `first/golden` tests the same pictures natively, and can update the expected files.
 #[cfg(target_arch = "wasm32")]
 fn pictures_are_byte_identical_everywhere() {
     for picture in pictures::GOLDEN {

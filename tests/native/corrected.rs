@@ -16,6 +16,7 @@ use quorate_model::{
     util::at_once,
 };
 use quorate_notation::notation::{from_text, to_text};
+use quorate_test_kit::bulk;
 use std::cell::RefCell;
 
 const KAFKA: &str = include_str!("../texts/kafka-controller-cut.quorate");
@@ -78,7 +79,7 @@ fn other_edits_keep_the_behaviour_of_a_link() {
 
 #[test]
 fn no_lab_story_needs_its_line_behaviour() {
-    for story in Story::all().unwrap() {
+    for story in bulk::sample(Story::all().unwrap(), 8) {
         let lines: Vec<&str> = story.text.lines().filter(|line| !line.starts_with("behaviour")).collect();
         let mut plain = story.clone();
         plain.scenario = read(&lines.join("\n"));

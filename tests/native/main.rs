@@ -2,7 +2,6 @@
 
 mod addresses;
 mod behaviour;
-mod cases;
 mod causes;
 mod challenges;
 mod claims;
@@ -16,7 +15,6 @@ mod dumps;
 mod errors;
 mod experiment;
 mod front;
-mod golden;
 mod histories;
 mod history_page;
 mod lab;
@@ -47,7 +45,6 @@ mod story;
 mod survival;
 mod swarm;
 mod texts;
-mod vectors;
 mod verdicts;
 
 /// The scenario at an address, which must have no problems.

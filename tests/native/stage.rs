@@ -12,6 +12,7 @@ use quorate_model::{
     trace::{Actor, ActorAt},
     util::{NodeId, limit},
 };
+use quorate_test_kit::bulk;
 use quorate_tests::swarm::story::stage::{Staged, WIDTHS, press_at_random, try_seed};
 
 const RAFT: &str = "replication: raft\nnodes: 3\nrun for: 1 s\nat 500 ms Ann writes x = 1\n";
@@ -59,7 +60,7 @@ macro_rules! drawn_runs {
     ($($name:ident: $seeds:expr,)+) => {$(
         #[test]
         fn $name() {
-            for seed in $seeds {
+            for seed in bulk::sample($seeds, 11) {
                 try_seed(seed).unwrap_or_else(|problem| panic!("seed {seed}: {problem}"));
             }
         }
@@ -78,7 +79,7 @@ fn examples_have_true_stills_and_keep_their_past() {
         .filter(|(_, it)| it.diagram(true) == DiagramKind::Stage);
     let staged: Vec<_> = scenarios.filter_map(|(id, it)| Some((id, Staged::new(it).ok()?))).collect();
     assert!(staged.len() > 50, "{}", staged.len());
-    for (id, staged) in staged {
+    for (id, staged) in bulk::sample(staged, 4) {
         assert_eq!(staged.judge().and_then(|()| press_at_random(&staged, 0).map(drop)), Ok(()), "{id}");
         assert!((9.99..=25.01).contains(&staged.stage.length_s()), "{id}");
     }

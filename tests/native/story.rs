@@ -11,6 +11,7 @@ use quorate_model::{
     scenario::{self, Edit, Scenario},
     util::at_once,
 };
+use quorate_test_kit::bulk;
 use quorate_tests::swarm::story::{ROOMS, Told, judge};
 
 const KAFKA: &str = "system: kafka\nbrokers: broker-101, broker-102, broker-103\nacks = 1\nclient timeout: 30 s\nrun for: 40 s
@@ -121,7 +122,7 @@ fn each_cause_keeps_its_row_however_little_room_there_is() {
 #[test]
 fn every_setup_of_every_replicated_example_has_a_true_and_legible_story() {
     let mut failures = Vec::new();
-    for preset in scenario::preset::all() {
+    for preset in bulk::sample(scenario::preset::all(), 5) {
         let scenario = scenario::parse(&format!("v=1&s={}", preset.id)).scenario;
         let results = results(&scenario);
         let Some(stories) = timeline::stories(&results) else { continue };

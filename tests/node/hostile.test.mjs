@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
+import { share } from "./bulk.mjs";
 import { memoryTaken, named, quorate, seeded, thrown } from "./quorate.mjs";
 
 const { assign, breakers, hash, levels, load, movement, owners, ownership, parse, place } = quorate;
@@ -248,7 +249,7 @@ test("calls with random values in place of options return an answer or throw our
   ];
   const is = version();
   const seen = { answers: 0 };
-  for (let round = 0; round < 24000; round++) {
+  for (let round = 0; round < share(24000, 4); round++) {
     const [call, names] = calls[random(calls.length)];
     const options = Object.fromEntries(names.map((name) => [name, right[name]()]));
     for (let wrong = random(3); wrong > 0; wrong--) options[names[random(names.length)]] = anything(random);
@@ -263,14 +264,14 @@ test("calls with random values in place of options return an answer or throw our
     }
     assert.equal(version(), is, "the instance lives");
   }
-  assert.ok(seen.answers > 2000, JSON.stringify(seen));
-  for (const code of ["type", "number", "range", "word", "missing"]) assert.ok(seen[code] > 50, code);
+  assert.ok(seen.answers > share(2000, 4), JSON.stringify(seen));
+  for (const code of ["type", "number", "range", "word", "missing"]) assert.ok(seen[code] > share(50, 4), code);
 });
 
 test("random values in place of the options object do no harm", () => {
   const random = seeded(7);
   const address = "v=1&s=ring&nodes=5&racks=2&rf=3";
-  for (let round = 0; round < 3000; round++) {
+  for (let round = 0; round < share(3000, 4); round++) {
     const [value, other] = [anything(random), anything(random)];
     for (const call of [
       () => assign(value),
@@ -409,7 +410,7 @@ test("no string makes parse throw", async () => {
   const addresses = (await readFile(file, "utf8")).split("\n").filter((line) => line && !line.startsWith("# "));
   const random = seeded(3);
   const letters = "v=1&s=ring&nodes=3_n1.90deg-HH.z#?%/:\ud800😀\0\u202e\n0123456789";
-  for (let i = 0; i < 3000; i++) {
+  for (let i = 0; i < share(3000, 20); i++) {
     addresses.push(Array.from({ length: random(60) }, () => letters[random(letters.length)]).join(""));
   }
   const briefSearch = (address) => search(address, { failures: 1, toMs: 0, maxRuns: 3 });

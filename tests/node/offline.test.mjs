@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { once } from "node:events";
-import { appendFileSync, cpSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { appendFileSync, cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import { join, sep } from "node:path";
@@ -20,6 +20,8 @@ async function kept(t) {
     cpSync(join(ROOT, "www"), folder, { recursive: true });
     writeFileSync(join(folder, "index.html"), "<title>Quorate</title><link rel=icon href=data:,><script src=site.js></script><button name=offline>Keep</button>");
     writeFileSync(join(folder, "part.txt"), part);
+    mkdirSync(join(folder, "parts"), { recursive: true });
+    writeFileSync(join(folder, "parts/widgets.json"), "{}");
     rmSync(join(folder, "element.js"), { force: true });
     execFileSync("node", [join(ROOT, "xtask/node/publish.mjs"), folder]);
   };

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
+import { share } from "./bulk.mjs";
 import { quorate, seeded, thrown } from "./quorate.mjs";
 
 const { explain, fromText, parse, render, run, search, toText } = quorate;
@@ -33,7 +34,7 @@ test("an error has a place and a suggestion, and other functions throw it", () =
 
 test("a damaged text does no harm", () => {
   const random = seeded(64);
-  for (let round = 0; round < 300; round++) {
+  for (let round = 0; round < share(300, 6); round++) {
     const at = random(text.length);
     const { address, errors } = fromText(text.slice(0, at) + String.fromCodePoint(random(0x2100)) + text.slice(at + random(9)));
     assert.equal(address === null, errors.length > 0);

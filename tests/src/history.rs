@@ -91,7 +91,7 @@ fn is_right(history: &History, order: &[HistoryOp]) -> bool {
                 }
             }
         }
-        debug_assert!(is_kv || op.kind != Kind::Append);
+        assert!(is_kv || op.kind != Kind::Append);
         true
     })
 }

@@ -8,7 +8,7 @@ use crate::setup::{self, For};
 pub fn run() -> Outcome {
     setup::run(For::Testing)?;
     timed("bless", "the golden tests rewrite their files; several minutes", || {
-        Run::cargo("test --no-fail-fast --features browser --lib --test native")
+        Run::cargo("test --no-fail-fast --features browser --lib --test first --test native")
             .env("QUORATE_BLESS", "1")
             .go()
             .map_err(|failure| failure.or_next("another test failed: fix it first"))

@@ -24,7 +24,7 @@ const COMMANDS: [Command; 10] = [
     Command {
         name: "test",
         arguments: "[step…]",
-        does: "run the native tests; `test lint` has the linters, and `test release` all other checks",
+        does: "run the first tests; `test rest` has all other checks of CI, and `test long` all seeds, examples and pages",
         run: check::run,
     },
     Command {

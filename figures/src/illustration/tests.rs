@@ -3,6 +3,7 @@ use quorate_model::{
     results::Run,
     scenario::{parse, preset},
 };
+use quorate_test_kit::bulk;
 
 fn illustration(scenario: &Scenario, is_moving: bool) -> Illustration {
     let view = catalog::shown_views(scenario).next().expect("a view");
@@ -23,7 +24,7 @@ fn views_with_a_player_move_in_a_file_much_smaller_than_their_frames() {
 
 #[test]
 fn every_example_has_its_address_and_a_dark_theme_and_no_advice_on_pressing() {
-    for example in preset::all() {
+    for example in bulk::sample(preset::all(), 6) {
         let svg = illustration(&example.scenario(), false).svg();
         assert!(svg.contains(&format!("<metadata>v=1&amp;s={}<", example.id)), "{}", example.id);
         assert!(

@@ -226,7 +226,8 @@ pub(super) fn text(kind: &Kind, seed: u64) -> String {
 mod tests {
     use super::*;
     use quorate_model::{results::Runner, scenario::Verb};
-    use quorate_notation::notation::from_text;
+    use quorate_notation::notation::{from_text, scenario_of};
+    use quorate_test_kit::bulk;
     use std::collections::BTreeSet;
 
     #[test]
@@ -234,14 +235,17 @@ mod tests {
         for kind in &KINDS {
             let (mut sizes, mut stops_all, mut hands_over) = (BTreeSet::new(), false, false);
             for seed in 0..40 {
-                let reading = from_text(&text(kind, seed));
-                let scenario = reading.scenario.unwrap_or_else(|| panic!("{:?}", reading.errors));
+                let story = text(kind, seed);
+                let scenario =
+                    scenario_of(&story).unwrap_or_else(|| panic!("{:?}", from_text(&story).errors));
                 let count = |is_it: fn(&Verb) -> bool| {
                     scenario.experiment().script().iter().filter(|line| is_it(&line.verb)).count()
                 };
-                Runner::new(&scenario, 0)
-                    .and_then(|runner| runner.run_checked())
-                    .expect("it keeps its invariants");
+                if bulk::is_sampled(seed as usize, 8) {
+                    Runner::new(&scenario, 0)
+                        .and_then(|runner| runner.run_checked())
+                        .expect("it keeps its invariants");
+                }
                 let nodes = scenario.now().nodes().len();
                 sizes.insert(nodes);
                 stops_all |= count(|verb| matches!(verb, Verb::Kill(_) | Verb::Stop(_))) == nodes;

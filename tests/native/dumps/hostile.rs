@@ -4,6 +4,7 @@ use super::{
     neighbours,
 };
 use quorate_cluster::own_cluster::{ClusterState, read::read};
+use quorate_test_kit::bulk;
 use quorate_tool_cluster::cluster::judgement::{group, judge_group};
 use std::collections::BTreeSet;
 
@@ -82,7 +83,7 @@ fn the_outputs_of_neighbouring_commands_survive_cuts_and_mutations() {
         .chain(patroni(&[LEADER, REPLICA]))
         .chain([INFO, RPK_HEALTH].map(String::from));
     for text in neighbours::all().into_iter().chain(groups) {
-        for at in 0..text.len() {
+        for at in bulk::sample(0..text.len(), 11) {
             check(&text[..at]);
             check(&text[at..]);
             check(&mutated(&text, "> a | 2030-01-02 INFO\r```\n", &mut state));
@@ -93,7 +94,7 @@ fn the_outputs_of_neighbouring_commands_survive_cuts_and_mutations() {
 #[test]
 fn every_prefix_and_suffix_is_read() {
     for text in forms() {
-        for at in 0..text.len() {
+        for at in bulk::sample(0..text.len(), 11) {
             check(&text[..at]);
             check(&text[at..]);
         }
@@ -115,7 +116,7 @@ fn a_cut_invents_no_node_and_no_token_without_a_warning() {
         // the parser can't tell it from a complete name.
         let is_start_of_a_name =
             |fact: &String| fact.starts_with(['e', 'o']) && all.iter().any(|name| name.starts_with(fact));
-        for at in 0..text.len() {
+        for at in bulk::sample(0..text.len(), 11) {
             assert!(facts(&text[..at]).difference(&all).all(is_start_of_a_name), "{}", &text[..at]);
         }
     }
@@ -126,7 +127,7 @@ fn mutated_dumps_and_files_do_no_harm() {
     let (forms, mut state) = (forms(), 1);
     for text in &forms {
         let file = ClusterState::without_signs(read(text).clusters.remove(0).cluster).to_file();
-        for _ in 0..500 {
+        for _ in 0..bulk::share(500, 10) {
             let other = &forms[below(&mut state, forms.len())];
             check(&mutated(text, other, &mut state));
             if let Ok(opened) = ClusterState::from_file(&mutated(&file, &file, &mut state)) {

@@ -6,6 +6,7 @@ use quorate_model::{
     trace::{EventKind, Outcome, Trace},
     util::Random,
 };
+use quorate_test_kit::bulk;
 
 const SEEDS: u64 = 150;
 
@@ -62,7 +63,7 @@ fn stories_with_losses(system: &str) -> usize {
         assert_eq!(trace.operations.last().map(|op| op.outcome), Some(Outcome::Ok), "{address}");
         !consistency::lost(&trace).is_empty()
     };
-    (0..SEEDS).filter(has_loss).count()
+    (0..bulk::share(SEEDS, 3)).filter(has_loss).count()
 }
 
 #[test]

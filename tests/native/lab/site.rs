@@ -11,7 +11,7 @@ use quorate_model::{
     util::{Pace, at_once},
 };
 use quorate_recorded::recorded;
-use quorate_tests::golden;
+use quorate_test_kit::golden;
 use quorate_tool_systems::systems::Trial;
 use std::{collections::BTreeSet, fmt::Write};
 

@@ -11,6 +11,7 @@ use quorate_model::{
     scenario::{SETTINGS, Scenario, Setting, preset},
 };
 use quorate_notation::notation::from_text;
+use quorate_test_kit::bulk;
 
 const EVENTS: &str =
     "at 400 ms Ann writes x = 1 / at 450 ms n2 crashes / at 500 ms Ann reads x / run for: 900 ms";
@@ -67,9 +68,10 @@ fn a_setting_that_is_said_to_have_no_effect_changes_nothing() {
     let lines: Vec<_> = settings.filter_map(|it| Some((it, other_value(it, &examples)?))).collect();
     assert!(lines.len() > 150, "{}", lines.len());
     let (mut faults, mut warned) = (Vec::new(), 0);
-    for text in texts() {
+    // In a sample, each setting still meets two of the texts.
+    for (turn, text) in texts().into_iter().enumerate() {
         let before = shown(&scenario(&text));
-        for (setting, value) in &lines {
+        for (_, (setting, value)) in (turn..).zip(&lines).filter(|(at, _)| bulk::is_sampled(*at, 8)) {
             let reading = from_text(&format!("{}: {value}\n{text}", setting.key));
             let is_warned =
                 reading.warnings.iter().any(|it| it.line == 1 && it.message.contains("no effect"));
@@ -82,5 +84,5 @@ fn a_setting_that_is_said_to_have_no_effect_changes_nothing() {
         }
     }
     assert!(faults.is_empty(), "{}", faults.join("\n"));
-    assert!(warned > 1_000, "{warned}");
+    assert!(warned > bulk::share(1_000, 8), "{warned}");
 }

@@ -16,6 +16,7 @@ use quorate_model::{
     util::{Digest, Named, at_once},
 };
 use quorate_notation::notation::{from_text, scenario_of, to_text};
+use quorate_test_kit::bulk;
 
 /// Some repeat what one system would choose anyway, so that only the text knows that they are meant for all.
 const SHARED: [&str; 8] = [
@@ -104,7 +105,7 @@ fn answers(scenario: &Scenario) -> Vec<Option<bool>> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(std::env::var("PROPTEST_CASES").map_or(120, |it| it.parse().unwrap())))]
+    #![proptest_config(quorate_tests::tries(bulk::share(120, 6)))]
 
     #[test]
     fn each_setup_runs_as_it_would_alone((shared, setups) in comparison(), view in any::<Index>()) {

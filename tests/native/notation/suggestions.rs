@@ -2,6 +2,7 @@
 
 use proptest::{prelude::*, sample::Index};
 use quorate_notation::notation::{Remark, from_text, from_text_without_warnings};
+use quorate_test_kit::bulk;
 use std::sync::LazyLock;
 
 /// The lines of each short case, without its notes.
@@ -38,7 +39,7 @@ fn damaged(line: &str, place: Index, kind: usize, other: char) -> String {
 }
 
 proptest! {
-    #![proptest_config(quorate_tests::tries(600))]
+    #![proptest_config(quorate_tests::tries(bulk::share(600, 6)))]
 
     #[test]
     fn the_suggestion_for_a_typo_restores_its_case(

@@ -8,6 +8,7 @@ use quorate_model::{
     scenario::{Control, Edit, SETTINGS, Scenario, Setting, Text, parse, preset},
 };
 use quorate_notation::notation::{self, EVENTS, VERSIONS, from_text, is_text, scenario_of, to_text};
+use quorate_test_kit::bulk;
 use std::{fs, path::Path};
 
 fn there_and_back(there: &Scenario) -> Result<(), String> {
@@ -67,7 +68,7 @@ fn every_example_is_written_out_with_its_names_and_its_results() {
         let tables = tables.filter(|table| table.title != "Comparison");
         (names, tables.map(|table| (table.csv)()).collect::<Vec<_>>())
     };
-    for example in preset::all().chain(preset::blanks()) {
+    for example in bulk::sample(preset::all(), 6).chain(preset::blanks()) {
         let opened = example.scenario().opened();
         let text = to_text(&notation::written_out(&opened));
         assert!(
@@ -124,7 +125,7 @@ fn every_setting_and_incident_of_every_system_survives() {
             }
         }
     }
-    assert_all(addresses, 800);
+    assert_all(bulk::sample(addresses, 7), bulk::share(800, 7));
 }
 
 #[test]
@@ -299,7 +300,7 @@ fn pieces() -> impl Strategy<Value = String> {
 }
 
 proptest! {
-    #![proptest_config(quorate_tests::tries(1_500))]
+    #![proptest_config(quorate_tests::tries(bulk::share(1_500, 10)))]
 
     #[test]
     fn any_edited_scenario_survives(

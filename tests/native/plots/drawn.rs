@@ -9,6 +9,7 @@ use quorate_figures::{
 };
 use quorate_model::{scenario::Scenario, util::Random};
 use quorate_notation::notation::scenario_of;
+use quorate_test_kit::bulk;
 use std::{collections::BTreeMap, fmt::Write};
 
 const TEXTS: u64 = 500;
@@ -239,7 +240,7 @@ fn no_payment_with_two_phase_commit_ends_half_paid() {
 
 #[test]
 fn the_headline_of_a_payment_agrees_with_its_rows_and_its_answers() {
-    for seed in 0..TEXTS {
+    for seed in 0..bulk::share(TEXTS, 5) {
         let random = &mut Random::new(seed, "payment");
         let method = pick(random, &["two-phase", "saga", "steps"]);
         let (text, [mia, raj, _]) = payment(random, method);

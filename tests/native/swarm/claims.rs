@@ -1,13 +1,14 @@
 //! Every fact and cause about edited examples passes a second judge, and that judge notices wrong ones.
 
 use quorate_causes::causes::{ClaimKind, FactKind, Fate, Findings};
+use quorate_test_kit::bulk;
 use quorate_tests::swarm::claims::{draw, judge, try_seed};
 
 #[test]
 fn facts_and_causes_of_edited_examples_are_true() {
     // In seed 843, a request that is still waiting must not count as new trouble. In 11,730 a stand-in never gets its write, and
     // in 16,426 a replica never hears of the key.
-    let results = (0..500)
+    let results = (0..bulk::share(500, 4))
         .chain([843, 11_730, 16_426])
         .map(|seed| try_seed(seed).map_err(|failure| format!("seed {seed}: {failure}")));
     let (passed, failed): (Vec<_>, Vec<_>) = results.partition(Result::is_ok);

@@ -1,4 +1,5 @@
 use quorate_model::protocol::leaderless::{BUGS, Bug};
+use quorate_test_kit::bulk;
 use quorate_tests::swarm::{
     leaderless::{Property, draw, expected_properties, try_seed},
     members, run_long,
@@ -24,7 +25,8 @@ const FOUND: [(Bug, u64, &str); 11] = [
 
 #[test]
 fn every_leaderless_run_keeps_its_guarantees() {
-    let (failures, counts) = run_long(0, SEEDS, |seed| try_seed(seed, None), |failure| failure.property);
+    let (failures, counts) =
+        run_long(0, bulk::share(SEEDS, 4), |seed| try_seed(seed, None), |failure| failure.property);
     let shown: Vec<String> = failures.iter().map(|(_, failure)| failure.to_string()).collect();
     assert!(counts.is_empty(), "{}", shown.join("\n"));
 }

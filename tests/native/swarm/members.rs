@@ -1,11 +1,12 @@
 //! Checks that no acknowledged write is lost when nodes join, leave or are replaced under random faults.
 
+use quorate_test_kit::bulk;
 use quorate_tests::swarm::members::{BUGS, try_seed};
 
 #[test]
 fn changes_of_membership_keep_every_promise() {
     // In the last seed, the leader hands over to a node that leaves before it learns of the handover.
-    for seed in (0..1_500).chain([25_130]) {
+    for seed in (0..bulk::share(1_500, 4)).chain([25_130]) {
         assert_eq!(try_seed(seed, None), Ok(()), "seed {seed}");
     }
 }

@@ -5,12 +5,14 @@ use quorate_figures::{
     racks::{Picks, Rows},
 };
 use quorate_model::{results::Run, scenario::parse};
+use quorate_test_kit::bulk;
 use quorate_tests::swarm::racks::{judge, try_seed};
 
 #[test]
 fn rows_agree_with_what_survives_and_fit_a_desktop_and_a_phone() {
-    let failures: Vec<String> =
-        (0..120).filter_map(|seed| Some(format!("seed {seed}: {}", try_seed(seed).err()?))).collect();
+    let failures: Vec<String> = (0..bulk::share(120, 6))
+        .filter_map(|seed| Some(format!("seed {seed}: {}", try_seed(seed).err()?)))
+        .collect();
     assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
 

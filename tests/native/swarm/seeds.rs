@@ -1,4 +1,5 @@
 use quorate_model::scenario::parse;
+use quorate_test_kit::bulk;
 use quorate_tests::swarm::{Property, address, expected_properties, run_long, try_seed};
 
 /// The number of seeds to run. They take about ten seconds, mostly in the second judge (our naive reference checker).
@@ -6,7 +7,8 @@ const SEEDS: u64 = 400;
 
 #[test]
 fn every_run_keeps_its_guarantees() {
-    let (failures, counts) = run_long(0, SEEDS, |seed| try_seed(seed, None), |failure| failure.property);
+    let (failures, counts) =
+        run_long(0, bulk::share(SEEDS, 4), |seed| try_seed(seed, None), |failure| failure.property);
     let shown: Vec<String> =
         failures.iter().map(|(seed, failure)| format!("seed {seed}: {failure}")).collect();
     assert!(counts.is_empty(), "{}", shown.join("\n"));

@@ -2,6 +2,7 @@
 
 use quorate_figures::story::{Beat, BeatKind, Diagram, Quote, Weight};
 use quorate_model::trace::{MessageAt, OpAt, Running};
+use quorate_test_kit::bulk;
 use quorate_tests::swarm::{
     headlines,
     story::{ROOMS, Told, judge, quotes, try_seed},
@@ -107,14 +108,14 @@ fn the_judge_finds_a_quoted_setting_that_the_reader_has_overruled() {
 fn stories_agree_with_their_runs_and_fit_a_desktop_and_a_phone() {
     let (mut failures, mut wordy) = (Vec::new(), Vec::new());
     // 156 is very tall on a phone, and the cure of 3,570 asks for more nodes than its text has.
-    for seed in (0..150).chain([156, 3_570]) {
+    for seed in (0..bulk::share(150, 3)).chain([156, 3_570]) {
         match try_seed(seed) {
             Ok(told) => wordy.extend((!told.is_brief()).then(|| told.words())),
             Err(failure) => failures.push(format!("seed {seed}: {failure}")),
         }
     }
     assert!(failures.is_empty(), "{}", failures.join("\n"));
-    assert!(wordy.len() <= 7, "{wordy:#?}");
+    assert!(wordy.len() <= bulk::share(7, 3), "{wordy:#?}");
 }
 
 #[test]

@@ -1,4 +1,5 @@
 use quorate_model::real_systems::SYSTEMS;
+use quorate_test_kit::bulk;
 use quorate_tests::swarm::{
     judge, pipeline,
     systems::{PROMISES, try_seed},
@@ -23,7 +24,7 @@ fn every_system_keeps_its_promises() {
 
 #[test]
 fn pipelines_keep_their_guarantees_on_a_bad_network() {
-    for seed in 0..40 {
+    for seed in 0..bulk::share(40, 4) {
         if let Err(failure) = judge(&pipeline::address(seed), None, seed % 8 == 0) {
             panic!("seed {seed}: {failure}");
         }

@@ -89,6 +89,7 @@ impl Page {
         let line =
             json!({ "offline": false, "latency": 200, "downloadThroughput": -1, "uploadThroughput": -1 });
         self.cdp("Network.enable", &json!({}))?;
+        self.cdp("Network.setCacheDisabled", &json!({ "cacheDisabled": true }))?;
         self.cdp("Network.emulateNetworkConditions", &line)?;
         let timers = "{ const set = setTimeout; setTimeout = (call, ms = 0, ...rest) => set(call, ms + 50, ...rest); }";
         self.cdp("Page.addScriptToEvaluateOnNewDocument", &json!({ "source": timers })).map(drop)
@@ -183,7 +184,7 @@ impl Page {
 pub fn site() -> Outcome<&'static Server> {
     static SERVER: OnceLock<Result<Server, String>> = OnceLock::new();
     // Only the pages of `cargo xtask serve` ask for reloads.
-    let site = || Site::new(xtask::tested_site()).reloading(xtask::serve::Reloads::default());
+    let site = || Site::new(xtask::tested_site()).cached().reloading(xtask::serve::Reloads::default());
     let served = SERVER.get_or_init(|| site().serve(0).map_err(|failure| failure.to_string()));
     served.as_ref().map_err(Failure::new)
 }

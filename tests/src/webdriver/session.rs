@@ -17,8 +17,8 @@ const ELEMENT: &str = "element-6066-11e4-a52e-4f735466cecf";
 /// The timeout of [`Session::wait`]. Nothing takes this long, even on a busy machine.
 const TIMEOUT: Duration = Duration::from_secs(90);
 /// Chromium flags for running unattended in a container. `--disable-ipc-flooding-protection` stops it from throttling our
-/// frequent URL changes.
-const FLAGS: [&str; 10] = [
+/// frequent URL changes. With lazy validation, a page load doesn't check the megabytes of code that it never calls.
+const FLAGS: [&str; 11] = [
     "--headless=new",
     "--no-sandbox",
     "--disable-gpu",
@@ -29,6 +29,7 @@ const FLAGS: [&str; 10] = [
     "--disable-sync",
     "--disable-ipc-flooding-protection",
     "--force-color-profile=srgb",
+    "--js-flags=--wasm-lazy-validation",
 ];
 
 /// A pool of idle browsers. We reuse them because starting one takes longer than most tests.

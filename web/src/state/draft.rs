@@ -133,6 +133,7 @@ impl Draft {
 mod tests {
     use super::*;
     use crate::state::State;
+    use quorate_test_kit::bulk;
 
     const GOOD: &str = "# mine\nreplication: leader\nrun for: 1 s\n";
     const BROKEN: &str = "# mine\nreplication: leader\nrun for: 1 s\nat 1 ms Ben reads x\nat 2 ms n2 crahses";
@@ -178,7 +179,7 @@ mod tests {
 
     #[test]
     fn an_edit_of_a_written_out_example_is_a_change_to_it_but_a_new_text_is_not() {
-        for example in quorate_model::scenario::preset::all() {
+        for example in bulk::sample(quorate_model::scenario::preset::all(), 6) {
             let opened = example.scenario().opened();
             let draft = Draft::new(None, &opened);
             let Action::Write(_, Some(read)) = draft.write(format!("# mine\n{}", draft.text)) else {

@@ -1,6 +1,6 @@
 //! `cargo xtask test lint`: the formatters, linters and type checkers.
 
-use super::{FIX, Step, cargo, native::FEATURES};
+use super::{FIX, Step, cargo};
 use crate::build;
 use crate::failure::Outcome;
 use crate::run::{Run, all};
@@ -42,6 +42,9 @@ pub(super) const STEPS: &[Step] = &[
     },
 ];
 
+/// Lints and documentation use the same features, so that Cargo checks other people's crates once.
+const ALL_FEATURES: &str = "--features quorate-tests/browser,quorate-bundle/previews";
+
 const DENY: &str = "remove the dependency, or add a line with the reason to deny.toml";
 
 pub(super) fn fmt() -> Outcome {
@@ -71,7 +74,7 @@ fn deny() -> Outcome {
 }
 
 fn clippy() -> Outcome {
-    cargo(&format!("clippy --all-targets {FEATURES} --features quorate-bundle/previews -- -D warnings")).go()
+    cargo(&format!("clippy --all-targets {ALL_FEATURES} -- -D warnings")).go()
 }
 
 /// Runs clippy on `web`. Most of its code only compiles for WebAssembly, so the native lints don't see it.
@@ -84,7 +87,7 @@ pub(super) fn clippy_wasm_quietly() -> Outcome {
 }
 
 fn doc() -> Outcome {
-    cargo("doc --no-deps").env("RUSTDOCFLAGS", "-D warnings").go()
+    cargo(&format!("doc --no-deps {ALL_FEATURES}")).env("RUSTDOCFLAGS", "-D warnings").go()
 }
 
 fn no_std() -> Outcome {

@@ -1,10 +1,12 @@
-//! `cargo xtask test [step…]`: chooses steps and runs them. Together, the three tiers have every check that `.ci/run` makes:
+//! `cargo xtask test [step…]`: chooses steps and runs them. `.ci/run` calls the first two of these:
 //!
-//! - `cargo xtask test` runs the native tests, and needs only Rust.
-//! - `cargo xtask test lint` has the formatters, linters and type checkers.
-//! - `cargo xtask test release` builds what we ship, and runs the rest.
+//! - `cargo xtask test` runs the first tests, and needs only Rust.
+//! - `cargo xtask test rest` is `lint` with the formatters, linters and type checkers, `native` with the other native tests, and
+//!   `release`, which builds what we ship and tests it.
+//! - `cargo xtask test long` runs the tests that have bulk again, with all of it.
 
 mod lint;
+mod long;
 mod native;
 mod release;
 mod served;
@@ -34,7 +36,10 @@ type Work = fn() -> Outcome;
 const FIX: &str = "fix what it names";
 
 /// The names that stand for several steps.
-const GROUPS: [&str; 3] = ["unit", "lint", "release"];
+const GROUPS: [&str; 4] = ["unit", "lint", "release", "rest"];
+
+const AFTER_FIRST: &str = "These were the first tests. `cargo xtask test native` runs more with Rust alone, and \
+    `cargo xtask test rest` runs all the rest.";
 
 /// These steps start at once, in the background. Much of their work can use only one core, and the steps before them use the other.
 const HEAD_STARTS: [(&str, Work); 4] = [
@@ -51,12 +56,12 @@ static IS_WHOLE_RUN: AtomicBool = AtomicBool::new(false);
 /// Every step, in the order in which they run.
 fn steps() -> impl Iterator<Item = &'static Step> {
     const TIERS: [&[Step]; 6] = [
-        &[native::QUICK],
+        &[native::QUICK, native::FIRST],
         lint::STEPS,
-        native::STEPS,
+        &[native::NATIVE],
         served::BY_NAME,
         release::STEPS,
-        &[release::ECOSYSTEM],
+        &[long::LONG, release::ECOSYSTEM],
     ];
     TIERS.into_iter().flatten()
 }
@@ -66,18 +71,20 @@ impl Step {
     fn is_meant_by(&self, name: &str) -> bool {
         let is_among = |steps: &[Step]| steps.iter().any(|step| step.name == self.name);
         match name {
-            "unit" => is_among(native::STEPS) || self.name == native::SLOW_STEP.name,
+            "unit" => is_among(&[native::FIRST, native::NATIVE, native::SLOW_STEP]),
             "lint" => is_among(lint::STEPS),
             "release" => is_among(release::STEPS),
+            "rest" => ["lint", "native", "release"].into_iter().any(|tier| self.is_meant_by(tier)),
             _ => self.name == name,
         }
     }
 }
 
-/// Installs the tools that the named steps lack, and runs them. Without names, it runs the native tests. Stops at the first failure.
+/// Installs the tools that the named steps lack, and runs them. Without names, it runs the first tests. Stops at the first failure.
 pub fn run(names: &[String]) -> Outcome {
     let chosen = chosen(names)?;
-    let has_whole_tier = names.is_empty() || names.iter().any(|name| name == "lint" || name == "release");
+    let has_whole_tier = names.is_empty()
+        || names.iter().any(|name| ["lint", "release", "rest", "long"].contains(&name.as_str()));
     IS_WHOLE_RUN.store(has_whole_tier, Ordering::Relaxed);
     let start = Instant::now();
     setup::run_for_all(&chosen.iter().map(|step| step.needs).collect::<Vec<_>>())?;
@@ -98,6 +105,9 @@ pub fn run(names: &[String]) -> Outcome {
     let (seconds, processor_s) =
         (start.elapsed().as_secs_f32(), meters.iter().map(Meter::seconds).sum::<f32>());
     println!("\n{passed} passed, 0 failed, in {seconds:.1} s, processor time {processor_s:.1} s");
+    if names.is_empty() {
+        println!("\n{AFTER_FIRST}");
+    }
     Ok(())
 }
 
@@ -110,7 +120,7 @@ fn head_start(step: &Step, meter: &Meter) -> Option<JoinHandle<Outcome>> {
 
 fn chosen(names: &[String]) -> Outcome<Vec<&'static Step>> {
     if names.is_empty() {
-        return Ok(native::STEPS.iter().collect());
+        return Ok(vec![&native::FIRST]);
     }
     if let Some(unknown) = names.iter().find(|name| !steps().any(|step| step.is_meant_by(name))) {
         return Err(
@@ -142,7 +152,7 @@ mod tests {
 
     #[test]
     fn the_plain_command_needs_only_rust() {
-        assert_eq!(names(&[]), ["native"]);
+        assert_eq!(names(&[]), ["first"]);
         assert!(chosen(&[]).unwrap().iter().all(|step| step.needs == For::Testing));
     }
 
@@ -152,7 +162,7 @@ mod tests {
         let calls = script.lines().filter_map(|line| line.strip_prefix("cargo xtask test"));
         let mut run: Vec<&str> =
             calls.flat_map(|words| names(&words.split_whitespace().collect::<Vec<_>>())).collect();
-        let skipped = ["quick", "module", "pages", "ecosystem"];
+        let skipped = ["quick", "module", "pages", "long", "ecosystem"];
         let mut expected: Vec<&str> =
             steps().map(|step| step.name).filter(|name| !skipped.contains(name)).collect();
         run.sort_unstable();
@@ -162,7 +172,7 @@ mod tests {
 
     #[test]
     fn steps_run_in_their_own_order_and_once() {
-        assert_eq!(names(&["pages", "unit", "native", "fmt"]), ["fmt", "native", "pages", "slow"]);
+        assert_eq!(names(&["pages", "unit", "native", "fmt"]), ["first", "fmt", "native", "pages", "slow"]);
         assert!(chosen(&["lnit".into()]).is_err_and(|failure| failure.to_string().contains(" lint ")));
     }
 }

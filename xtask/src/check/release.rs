@@ -1,5 +1,6 @@
 //! `cargo xtask test release`: builds what we ship, and tests it in Node.js and Chromium and against earlier releases.
 
+use std::path::PathBuf;
 use std::sync::{Mutex, PoisonError};
 
 use super::native::{FEATURES, SLOW_STEP};
@@ -75,7 +76,7 @@ fn release_with(compile: fn(Vec<Run>) -> Outcome) -> Outcome {
     Ok(())
 }
 
-fn release() -> Outcome {
+pub(super) fn release() -> Outcome {
     release_with(all)
 }
 
@@ -112,23 +113,23 @@ pub(super) fn compat_quietly() -> Outcome {
 
 fn node() -> Outcome {
     release()?;
-    node_tests(&[])?.go()
+    node_tests(node_test_files()?).go()
 }
 
 pub(super) fn node_quietly() -> Outcome {
     release_quietly()?;
-    node_tests(&[])?.quietly()
+    node_tests(node_test_files()?).quietly()
 }
 
-/// `except` has the names of files, without `.test.mjs`.
-pub(super) fn node_tests(except: &[&str]) -> Outcome<Run> {
-    let mut tests = build::files_under(&root().join("tests/node"))?;
-    tests.retain(|file| {
-        (file.to_string_lossy().ends_with(".test.mjs") || file.ends_with("module.mjs"))
-            && !except.iter().any(|it| file.ends_with(format!("{it}.test.mjs")))
-    });
+pub(super) fn node_test_files() -> Outcome<Vec<PathBuf>> {
+    let mut files = build::files_under(&root().join("tests/node"))?;
+    files.retain(|file| file.to_string_lossy().ends_with(".test.mjs") || file.ends_with("module.mjs"));
+    Ok(files)
+}
+
+pub(super) fn node_tests(files: Vec<PathBuf>) -> Run {
     // By default, Node.js leaves one core idle.
-    Ok(Run::new("node", ["--test".into(), format!("--test-concurrency={}", cores())]).args(tests))
+    Run::new("node", ["--test".into(), format!("--test-concurrency={}", cores())]).args(files)
 }
 
 fn ecosystem() -> Outcome {

@@ -6,7 +6,7 @@
 use std::path::{Path, PathBuf};
 use std::sync::{Mutex, PoisonError};
 
-use super::release::{BROWSER, browser_tests, node_tests};
+use super::release::{BROWSER, browser_tests, node_test_files, node_tests};
 use super::{FIX, Step};
 use crate::build;
 use crate::failure::Outcome;
@@ -95,7 +95,9 @@ fn whole_site() -> Outcome<PathBuf> {
 }
 
 fn module() -> Outcome {
-    node_tests(&NODE_OF_RELEASE)?.env("QUORATE_DIST", whole_site()?).go()
+    let mut files = node_test_files()?;
+    files.retain(|file| !NODE_OF_RELEASE.iter().any(|name| file.ends_with(format!("{name}.test.mjs"))));
+    node_tests(files).env("QUORATE_DIST", whole_site()?).go()
 }
 
 fn pages() -> Outcome {

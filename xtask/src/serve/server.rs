@@ -41,6 +41,7 @@ pub struct Site {
     policy: Option<String>,
     reloads: Option<Reloads>,
     compresses: bool,
+    is_cached: bool,
     requests: Arc<AtomicUsize>,
 }
 
@@ -54,6 +55,7 @@ impl Site {
             policy: Some(POLICY.into()),
             reloads: None,
             compresses: false,
+            is_cached: false,
             requests: Arc::default(),
         }
     }
@@ -83,6 +85,13 @@ impl Site {
     #[must_use]
     pub fn page(mut self, path: &str, html: impl Into<String>) -> Self {
         self.pages.insert(path.into(), html.into());
+        self
+    }
+
+    /// Lets browsers keep files for ten minutes, as GitHub Pages does.
+    #[must_use]
+    pub fn cached(mut self) -> Self {
+        self.is_cached = true;
         self
     }
 
@@ -220,7 +229,7 @@ fn answer(mut stream: TcpStream, site: &Site) -> std::io::Result<()> {
         ("Content-Security-Policy", site.policy.as_deref()),
         ("X-Content-Type-Options", Some("nosniff")),
         ("Access-Control-Allow-Origin", Some("*")),
-        ("Cache-Control", Some("no-cache")),
+        ("Cache-Control", Some(if site.is_cached { "max-age=600" } else { "no-cache" })),
         ("Connection", Some("close")),
         ("Location", location.as_deref()),
     ];

@@ -121,10 +121,12 @@ mod tests {
             let leg = Leg::new(&latency, route);
             let mut drawn = vec![0.0; 1_000_000];
             Source::new(&leg).fill(&mut drawn, &mut Random::new(7, "leg"), &mut Random::new(7, "tails"));
-            drawn.sort_by(f64::total_cmp);
-            for rank in [10, 1_000, 100_000, 500_000, 900_000, 999_000, 999_990] {
+            for rank in [999_990, 999_000, 900_000, 500_000, 100_000, 1_000, 10] {
+                // This is much quicker than sorting, and leaves the lower ranks in front.
+                let (_, &mut at_rank, _) = drawn.select_nth_unstable_by(rank as usize, f64::total_cmp);
+                drawn.truncate(rank as usize);
                 let expected = 1.0 - f64::from(rank) / 1e6;
-                let late = leg.late(drawn[rank as usize]);
+                let late = leg.late(at_rank);
                 // Allow a tolerance of five binomial standard deviations.
                 let strays = 5.0 * libm::sqrt(expected * (1.0 - expected) / 1e6);
                 assert!((late - expected).abs() < strays, "{latency}: {late}, not {expected}");

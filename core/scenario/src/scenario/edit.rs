@@ -429,6 +429,7 @@ fn within(what: &str, value: u32, least: u32, most: u32) -> Result<(), String> {
 mod tests {
     use super::*;
     use crate::scenario::{parse, preset};
+    use quorate_test_kit::bulk;
 
     #[test]
     fn every_edit_survives_a_round_trip_through_the_address() {
@@ -485,7 +486,7 @@ mod tests {
             Edit::set("p", "5pct"),
             Edit::set("show", "racks"),
         ];
-        for preset in preset::all() {
+        for preset in bulk::sample(preset::all(), 10).chain(preset::find("thousand")) {
             let mut scenario = preset.scenario();
             for edit in &edits {
                 // The preset with a thousand nodes rejects some edits, which leaves the scenario unchanged.

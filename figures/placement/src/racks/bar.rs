@@ -300,6 +300,7 @@ mod tests {
         results::Engines,
         scenario::{parse, preset},
     };
+    use quorate_test_kit::bulk;
 
     /// The bar as a sentence, with the chosen values in brackets.
     fn sentence(address: &str) -> String {
@@ -353,7 +354,7 @@ mod tests {
 
     #[test]
     fn every_choice_works_and_is_chosen_afterwards() {
-        for preset in preset::all().filter(|preset| preset.id != "thousand") {
+        for preset in bulk::sample(preset::all().filter(|preset| preset.id != "thousand"), 5) {
             let scenario = preset.scenario().edited(&Edit::set("show", "racks")).unwrap();
             for (at, item) in bar(&Run::with(Engines::NONE, scenario.clone())).into_iter().enumerate() {
                 let BarItem::List { label, choices, chosen } = item else { continue };

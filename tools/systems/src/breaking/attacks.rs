@@ -10,6 +10,7 @@ use quorate_model::{
     },
     util::{Random, at_once},
 };
+use quorate_test_kit::bulk;
 use std::cell::RefCell;
 
 const SCRIPTS: u64 = 60;
@@ -100,7 +101,7 @@ fn addresses() -> Vec<String> {
 #[test]
 fn what_we_recommend_survives_random_requests_everywhere() {
     let (mut broken, mut trusted, mut caught) = (Vec::new(), 0, 0);
-    for address in addresses() {
+    for address in bulk::sample(addresses(), 4) {
         for remedy in remedies_at(&address) {
             let worth = worth(&remedy);
             let story = attack(&remedy, if worth == Worth::Help { 1 } else { 3 });
@@ -114,5 +115,8 @@ fn what_we_recommend_survives_random_requests_everywhere() {
     }
     assert!(broken.is_empty(), "{}", broken.join("\n"));
     // If the attacks never broke anything, this test would prove nothing.
-    assert!(trusted > 60 && caught > 30, "{trusted} trusted, {caught} caught");
+    assert!(
+        trusted > bulk::share(60, 6) && caught > bulk::share(30, 6),
+        "{trusted} trusted, {caught} caught"
+    );
 }

@@ -14,6 +14,7 @@ use quorate_model::{
     sim::Peer,
     util::NodeId,
 };
+use quorate_test_kit::bulk;
 
 /// The example page after applying `controls`, with the design's own review already computed.
 fn page(controls: &[(&str, &str)]) -> Page {
@@ -82,7 +83,7 @@ fn applying_a_proposal_gives_the_promised_numbers() {
 
 #[test]
 fn every_link_to_a_run_shows_what_its_row_says() {
-    for system in SYSTEMS.iter().filter(|system| !system.has_pipeline()) {
+    for system in bulk::sample(SYSTEMS.iter().filter(|system| !system.has_pipeline()), 4) {
         let page = page(&[("system", system.id)]);
         let html = html(&page);
         let first = review(&page).cases[0].row.example.as_ref().map(|run| run.params().replace('&', "&amp;"));

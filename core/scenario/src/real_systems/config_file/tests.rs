@@ -6,6 +6,7 @@ use crate::real_systems::{
     deployment::{MAX_BYTES, MAX_DEPTH, MAX_NODES},
     find,
 };
+use quorate_test_kit::bulk;
 
 const NODES: &[(NodeId, &str)] = &[(NodeId(1), "db"), (NodeId(2), "s1"), (NodeId(3), "s2")];
 
@@ -361,7 +362,7 @@ fn a_caller_with_a_cluster_of_its_own_learns_that_the_size_differs() {
 fn no_part_of_a_known_text_makes_the_reader_panic() {
     for case in include_str!("pastes.txt").split("\n=== ").skip(1) {
         let text = case.split_once('\n').unwrap().1;
-        for (at, _) in text.char_indices().step_by(7) {
+        for (at, _) in bulk::sample(text.char_indices().step_by(7), 5) {
             for damaged in [text[..at].into(), text[at..].into(), format!("{}é{}", &text[..at], &text[at..])]
             {
                 assert!(

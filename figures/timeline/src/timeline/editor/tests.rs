@@ -1,7 +1,7 @@
 use crate::{
     Shared,
     grip::{Direction, Move},
-    notation::from_text,
+    notation::{from_text, scenario_of},
     picture::Part,
     story::headline::leaders::rules,
     target::Target,
@@ -138,7 +138,7 @@ fn a_text_accepts_what_the_settings_show() {
         for ((value, words), name) in
             shown.iter().flat_map(|it| [(it, setting.label), (it, setting.names[0])])
         {
-            let own = from_text(&format!("{}: {value}", setting.key)).scenario;
+            let own = scenario_of(&format!("{}: {value}", setting.key));
             lines.push((
                 format!("{name}: {words}"),
                 setting.key,
@@ -162,12 +162,11 @@ fn a_text_accepts_what_the_settings_show() {
         );
     }
     let misread = lines.iter().filter_map(|(line, key, value)| {
-        let reading = from_text(line);
-        let read = reading.scenario.map(|it| it.setting(key));
-        let error = reading.errors.first().map(|it| &it.message);
+        let read = scenario_of(line).map(|it| it.setting(key));
         // The menu for hints shows only their window, and also sets how often they are sent.
         let value = if *key == "hint" { value.split('.').next()? } else { value };
-        (read.as_deref() != Some(value)).then(|| format!("{line} is {read:?}, not {value}: {error:?}\n"))
+        (read.as_deref() != Some(value))
+            .then(|| format!("{line} is {read:?}, not {value}: {:?}\n", from_text(line).errors))
     });
     assert_eq!(misread.collect::<String>(), "");
 }

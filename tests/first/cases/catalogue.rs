@@ -11,7 +11,8 @@ use quorate_model::{
     util::{Named, NodeId, distinct},
 };
 use quorate_notation::notation::keys_set_by;
-use quorate_tests::golden;
+use quorate_test_kit::bulk;
+use quorate_test_kit::golden;
 use std::{fmt::Write, fs};
 
 const HEAD: &str =
@@ -263,7 +264,7 @@ fn each_text_runs_as_the_site_runs_its_case() {
         setups.map(|at| Ok(describe(&Runner::new(scenario, at)?.trace()?))).collect()
     };
     let mut differing = Vec::new();
-    for case in cases("") {
+    for case in bulk::sample(cases(""), 8) {
         let Some(site) = on_the_site(&case) else { continue };
         // Only an old link to an example has behaviour 1. `presets` checks that later ones give the same answers.
         let behaviour = site.experiment().behaviour();

@@ -13,28 +13,28 @@ use quorate_model::{
 };
 
 /// Draws a picture of the racks at a width in pixels.
-pub type DrawRacks = fn(&Run, &Racks, f64) -> Option<Element>;
+pub(crate) type DrawRacks = fn(&Run, &Racks, f64) -> Option<Element>;
 
-pub const RACK_PICTURES: [(&str, DrawRacks); 3] = [
+pub(crate) const RACK_PICTURES: [(&str, DrawRacks); 3] = [
     ("racks", |run, _, width| racks::racks(run, width)),
     ("loads", |_, racks, width| Some(racks::loads(racks, width))),
     ("replicas", |_, racks, width| Some(racks::replicas(racks, width))),
 ];
 
 /// A golden picture. `name` is its file name without `.svg`.
-pub struct GoldenPicture {
-    pub name: &'static str,
-    pub address: &'static str,
-    pub picture: Subject,
-    pub width: f64,
-    pub palette: Palette,
+pub(crate) struct GoldenPicture {
+    pub(crate) name: &'static str,
+    pub(crate) address: &'static str,
+    pub(crate) picture: Subject,
+    pub(crate) width: f64,
+    pub(crate) palette: Palette,
     /// The expected SVG. Native tests read the file instead, so that they can create new golden files.
     #[cfg(target_arch = "wasm32")]
-    pub svg: &'static str,
+    pub(crate) svg: &'static str,
 }
 
 #[derive(Clone, Copy)]
-pub enum Subject {
+pub(crate) enum Subject {
     Ring,
     Walk,
     Owned,
@@ -57,14 +57,14 @@ pub enum Subject {
 
 macro_rules! golden {
     ($($name:literal $address:literal $picture:ident$(($of:literal))? $width:literal $palette:ident,)*) => {
-        pub const GOLDEN: &[GoldenPicture] = &[$(GoldenPicture {
+        pub(crate) const GOLDEN: &[GoldenPicture] = &[$(GoldenPicture {
             name: $name,
             address: $address,
             picture: Subject::$picture$(($of))?,
             width: $width,
             palette: Palette::$palette,
             #[cfg(target_arch = "wasm32")]
-            svg: include_str!(concat!("../golden/", $name, ".svg")),
+            svg: include_str!(concat!("../../golden/", $name, ".svg")),
         }),*];
     };
 }
@@ -137,7 +137,7 @@ golden! {
 
 impl GoldenPicture {
     /// The picture as SVG with one element per line, so that changes are easy to review.
-    pub fn draw(&self) -> String {
+    pub(crate) fn draw(&self) -> String {
         let run = Run::new(parse(self.address).scenario);
         let size = Size { width: self.width, height: 4_000.0 };
         let of_ring = |picture| render(&run, picture, Drawing::new(size, self.palette));

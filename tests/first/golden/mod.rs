@@ -2,6 +2,7 @@
 
 mod history;
 mod merkle;
+mod pictures;
 mod quorum;
 mod sequence;
 
@@ -17,10 +18,9 @@ use quorate_model::{
     scenario::{Edit, Text, parse, preset},
     util::Unit,
 };
-use quorate_tests::{
-    golden,
-    pictures::{GOLDEN, RACK_PICTURES},
-};
+use quorate_test_kit::{bulk, golden};
+
+use pictures::{GOLDEN, RACK_PICTURES};
 
 /// The widths that pictures are tested at: a phone, a figure in an article, a column, and a wide screen.
 const WIDTHS: [f64; 5] = [288.0, 328.0, 416.0, 744.0, 1_000.0];
@@ -152,7 +152,13 @@ fn named_pictures() -> impl Iterator<Item = (&'static str, Picture)> {
 
 #[test]
 fn pictures_of_all_examples_are_valid_and_small() {
-    for preset in preset::all() {
+    let mut views = std::collections::BTreeSet::new();
+    for (at, preset) in preset::all().enumerate() {
+        // The sample has the first example of each view, and the largest ring.
+        let is_special = views.insert(preset.scenario().show().words()) || preset.id == "thousand";
+        if !is_special && !bulk::is_sampled(at, 20) {
+            continue;
+        }
         let run = Run::new(preset.scenario());
         let mut seen = std::collections::BTreeSet::new();
         // The pictures of load and of many groups can be drawn for any address, so only check them for their own examples.
@@ -225,7 +231,9 @@ fn markup_in_rack_and_data_centre_names_is_escaped() {
         let text = Text::new(text).expect("a text").escaped();
         let address =
             format!("v=1&s=two-dcs&names=r1.{text}_d2.{text}_n3.{text}&pick={text}&level=local-quorum.d2");
-        let run = Run::new(crate::scenario_at(&address));
+        let parsed = parse(&address);
+        assert_eq!(parsed.problems, [], "{address}");
+        let run = Run::new(parsed.scenario);
         let svg = RACK_PICTURES[0].1(&run, run.racks().expect("racks"), 744.0).expect("a picture");
         assert!(to_svg(&svg, Palette::Light).contains("&lt;") || !address.contains("-3C"), "{address}");
         for width in [328.0, 744.0] {

@@ -13,7 +13,7 @@ struct Table {
 
 impl Table {
     fn read(file: &'static str) -> Table {
-        let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("vectors").join(file);
+        let path = Path::new(env!("CARGO_MANIFEST_DIR")).with_file_name("vectors").join(file);
         let text = fs::read_to_string(&path).unwrap_or_else(|error| panic!("{}: {error}", path.display()));
         let mut lines = text.lines().map(|line| line.split(',').map(str::to_owned).collect::<Vec<_>>());
         let columns = lines.next().unwrap();

@@ -18,7 +18,7 @@ use quorate_model::{
 };
 use quorate_notation::notation::{from_text, scenario_of};
 use quorate_story::observer_of;
-use quorate_tests::golden;
+use quorate_test_kit::golden;
 use quorate_tool_systems::systems::Trial;
 use std::{
     cell::{Cell, OnceCell},

@@ -9,7 +9,7 @@ use std::path::Path;
 /// If the text differs from the file. The message shows the first line that differs.
 #[track_caller]
 pub fn golden(name: &str, actual: &str) {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("golden").join(name);
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).with_file_name("golden").join(name);
     if std::env::var_os("QUORATE_BLESS").is_some() {
         bless(&path, actual);
         return;
