@@ -105,7 +105,8 @@ fn first() -> Outcome {
 
 fn native() -> Outcome {
     later_tests().args(without(&SLOW)).go()?;
-    optimized_tests("--test first").args(NEED_OPTIMIZATION).go()?;
+    // No test of `native` has these names. Without that target, Cargo would build other macros, and so all of core once more.
+    optimized_tests("--test first --test native").args(NEED_OPTIMIZATION).go()?;
     cargo(&format!("test {FEATURES} --doc")).go()
 }
 
