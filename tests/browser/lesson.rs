@@ -13,6 +13,14 @@ fn open(lesson: &str) -> Outcome<Page> {
     open_in(Page::blank()?, lesson)
 }
 
+/// Opens a lesson for a reader who saves data, so that nothing loads ahead.
+fn open_saving_data(lesson: &str) -> Outcome<Page> {
+    let page = Page::blank()?;
+    let source = "Object.defineProperty(navigator.connection, 'saveData', { value: true })";
+    page.cdp("Page.addScriptToEvaluateOnNewDocument", &json!({ "source": source }))?;
+    open_in(page, lesson)
+}
+
 fn open_in(page: Page, lesson: &str) -> Outcome<Page> {
     // Records all layout shifts from the start.
     let watch = "window.moved = []; new PerformanceObserver(list => moved.push(...list.getEntries().map(({ value }) => value)))\
@@ -68,10 +76,7 @@ fn the_program_loads_while_one_reads_and_the_playground_after_the_first_press() 
 
 #[test]
 fn someone_who_saves_data_only_loads_what_they_use() -> Outcome {
-    let page = Page::blank()?;
-    let source = "Object.defineProperty(navigator.connection, 'saveData', { value: true })";
-    page.cdp("Page.addScriptToEvaluateOnNewDocument", &json!({ "source": source }))?;
-    let page = open_in(page, "consistent-hashing")?;
+    let page = open_saving_data("consistent-hashing")?;
     page.js("scrollTo(0, document.body.scrollHeight / 2)")?;
     page.settle()?;
     let has_program =
@@ -103,10 +108,7 @@ fn a_figure_that_cannot_be_fetched_can_be_tried_again() -> Outcome {
 
 #[test]
 fn a_toolkit_that_cannot_be_fetched_leaves_the_other_figures_working() -> Outcome {
-    let page = Page::blank()?;
-    let source = "Object.defineProperty(navigator.connection, 'saveData', { value: true })";
-    page.cdp("Page.addScriptToEvaluateOnNewDocument", &json!({ "source": source }))?;
-    let page = open_in(page, "reads-and-writes")?;
+    let page = open_saving_data("reads-and-writes")?;
     let has_failed_after_use = |scope: &str, at: i32| {
         page.js(&format!(
             "window.figure = [...document.querySelectorAll('figure[data-scope={scope}]:has([data-control])')].at({at});

@@ -20,7 +20,7 @@ const VIEWS: [(&str, &str); 10] = [
     ("racks", "racks"),
 ];
 
-/// What the playground has loaded when it shows a ring.
+/// The parts that the playground loads to show a ring.
 const RING_PAGE: &[&str] = &["playground", "ring"];
 /// The same, once it has all settings and examples.
 pub(crate) const ANY_PAGE: &[&str] = &["playground", "ring", "vocabulary"];

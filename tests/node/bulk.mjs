@@ -2,8 +2,8 @@
 // this one, with all of it.
 const IS_LONG = "QUORATE_LONG" in process.env;
 
-/** How many rounds to try: `all` in a long run, and else one in `oneIn`. */
+/** The number of rounds to try: `all` in a long run, otherwise `all / oneIn`. */
 export const share = (all, oneIn) => IS_LONG ? all : Math.floor(all / oneIn);
 
-/** All items in a long run, and else one in `oneIn`, starting with the first. */
+/** All items in a long run, otherwise one in `oneIn`, starting with the first. */
 export const sample = (items, oneIn) => items.filter((_, at) => IS_LONG || at % oneIn === 0);

@@ -1,4 +1,4 @@
-//! What readers download together. The bundler packs the program into files so that these visits load little that they don't need,
+//! A visit is a set of parts that a reader downloads together. The bundler packs the program into files so that visits waste few bytes,
 //! and the step `size` holds each of them to its limit. Every `part!` in `web/src` must be in a visit.
 
 /// The parts that a reader loads for one purpose, with the main program and its scripts.

@@ -25,7 +25,7 @@ pub fn is_long() -> bool {
     env::var_os(VARIABLE).is_some()
 }
 
-/// How many seeds or rounds to try: `all` in a long run, and else one in `one_in`.
+/// The number of seeds or rounds to try: `all` in a long run, otherwise `all / one_in`.
 pub fn share<N: From<u8> + std::ops::Div<Output = N>>(all: N, one_in: u8) -> N {
     if is_long() { all } else { all / N::from(one_in) }
 }
@@ -35,7 +35,7 @@ pub fn is_sampled(index: usize, one_in: usize) -> bool {
     is_long() || index.is_multiple_of(one_in)
 }
 
-/// All items in a long run, and else one in `one_in`, starting with the first.
+/// All items in a long run, otherwise one in `one_in`, starting with the first.
 pub fn sample<I: IntoIterator>(items: I, one_in: usize) -> impl Iterator<Item = I::Item> {
     items.into_iter().step_by(if is_long() { 1 } else { one_in })
 }

@@ -54,7 +54,7 @@ impl File {
     }
 }
 
-/// What one more byte costs each visit. It costs more in a small visit, or in one that matters more.
+/// The cost of one more byte, for each visit. It is higher in a small visit, or in one that matters more.
 struct Prices(Vec<f64>);
 
 impl Prices {

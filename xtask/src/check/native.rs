@@ -8,7 +8,7 @@ use crate::root;
 use crate::run::Run;
 use crate::setup::For;
 
-/// What the plain command runs. Optimizing would take longer than these tests do, so nothing is optimized.
+/// The step that a plain `cargo xtask test` runs. Optimizing would take longer than these tests do, so nothing is optimized.
 pub(super) const FIRST: Step = Step {
     name: "first",
     claim: "cases, golden pictures, vectors and the unit tests of core",
