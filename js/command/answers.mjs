@@ -15,7 +15,7 @@ import { remark } from "./scenarios.mjs";
  * @typedef {object} Answers
  * @property {(address: string, options?: { animate?: boolean, picture?: string, width?: number, theme?: string }) => { svg: string, headline: string, width: number, height: number, moves: boolean, expectations?: Expectation[] }} illustrate
  * @property {(address: string, options: { picture: string }) => string} mermaid
- * @property {(address: string) => { headline: string, second: string, obstacle?: string, noCure?: string, system?: Statement, setups: { title: string, results: string[], system?: Statement }[], story: Step[], changes: Statement[], causes: Statement[], whatIfs: Statement[], expectations: Expectation[] }} explain
+ * @property {(address: string) => { headline: string, second: string, more: string, obstacle?: string, noCure?: string, system?: Statement, setups: { title: string, results: string[], system?: Statement }[], story: Step[], changes: Statement[], causes: Statement[], whatIfs: Statement[], expectations: Expectation[] }} explain
  * @property {(text: string, options: object) => Judgement} judgeCluster
  * @property {(history: { text: string, guarantee?: string, initial?: string }) => Statement & { ok: boolean | null, report: Report }} check
  */
@@ -62,7 +62,7 @@ export async function run(source) {
     } catch (error) {
       if (!(error instanceof Refusal)) throw error;
       console.error(error.message);
-      return { place, lines: ["Not checked, because it has an error."], json: { error: error.message, errors: error.errors }, exit: EXIT.refused };
+      return { place, lines: ["Not checked, because it has an error."], afterwards: [], json: { error: error.message, errors: error.errors }, exit: EXIT.refused };
     }
   });
   const outcomes = /** @type {const} */ ([["passed", EXIT.passed], ["failed", EXIT.failed], ["undecided", EXIT.undecided], ["not checked", EXIT.refused]]);
@@ -75,6 +75,7 @@ export async function run(source) {
       ...blocks.flatMap(({ place, lines }) => [`Block ${place.block}, line ${place.line}`, ...lines.map((line) => line && `  ${line}`), ""]),
       `${blocks.length} blocks: ${counts.join(", ")}.`,
     ],
+    afterwards: blocks.flatMap(({ afterwards }) => afterwards),
     json: { blocks: blocks.map(({ place, exit, json }) => ({ ...place, exit, ...json })) },
     exit: worst(blocks.map(({ exit }) => exit)),
   };
@@ -86,19 +87,26 @@ export async function run(source) {
  * @param {string} source
  */
 function runOne(quorate, reading, source) {
-  const scenario = accepted(reading, source), answer = quorate.explain(scenario.address);
-  const { headline, second, obstacle, setups, story, causes, changes, whatIfs, noCure, expectations } = answer;
-  if (obstacle !== undefined) throw refusal(source, [remark(reading.line ?? 1, `${headline}. ${obstacle}`)]);
+  /** @type {string[]} */
+  const afterwards = [];
+  const scenario = accepted(reading, source, (line) => afterwards.push(line)), answer = quorate.explain(scenario.address);
+  const { headline, second, more, obstacle, setups, story, causes, changes, whatIfs, noCure, expectations } = answer;
+  if (obstacle !== undefined) {
+    for (const warning of afterwards) console.error(warning);
+    throw refusal(source, [remark(reading.line ?? 1, `${headline}. ${obstacle}`)]);
+  }
+  const { reworded = [] } = reading;
   const lines = [
     ...[headline, second].filter(Boolean),
     ...new Set(sentences([answer, ...setups].flatMap(({ system }) => system ?? []))),
+    ...reworded.map(({ line, text }) => `Line ${line}: Read as: ${text.replaceAll("\n", "; ")}`),
     ...section("Setups", setups.map(({ title, results }) => [title, ...results].join(" · "))),
     ...section("Story", steps(story)),
-    ...section("Why", sentences([...causes, ...changes])),
+    ...section("Why", [...sentences([...causes, ...changes]), more].filter(Boolean)),
     ...section("What if", noCure ? [noCure] : sentences(whatIfs)),
     ...section("Expectations", sentences(expectations)),
   ];
-  return { lines, json: { ...scenario, ...answer }, exit: exitFor(expectations.map(({ met }) => met)) };
+  return { lines, afterwards, json: { ...scenario, reworded, ...answer }, exit: exitFor(expectations.map(({ met }) => met)) };
 }
 
 const MAX_PROBLEMS = 5;

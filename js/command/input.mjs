@@ -54,9 +54,10 @@ export const refusal = (source, errors) => new Refusal(errors.map((error) => des
  * Prints the warnings about a scenario, and refuses it if it has a mistake.
  * @param {Scenario} scenario
  * @param {string} source
+ * @param {(line: string) => void} warn Takes the warnings about a scenario without a mistake.
  */
-export function accepted({ address, errors, warnings }, source) {
-  for (const warning of warnings) console.error(describe(source, "warning", warning));
+export function accepted({ address, errors, warnings }, source, warn = console.error) {
+  for (const warning of warnings) (address ? warn : console.error)(describe(source, "warning", warning));
   if (!address) throw refusal(source, errors);
   return { address, warnings };
 }

@@ -117,8 +117,9 @@ async function execute() {
 
 const asJson = process.argv.includes("--json");
 try {
-  const { lines, json, exit, bytes } = await execute();
+  const { lines, json, exit, bytes, afterwards = [] } = await execute();
   if (asJson || bytes || lines.length) await print(asJson ? JSON.stringify(json, null, 2) : bytes ?? lines.join("\n"));
+  for (const warning of afterwards) console.error(warning);
   process.exitCode = exit;
 } catch (error) {
   // Errors of the file system and of the module have a code. Anything else is a bug, and keeps its stack.

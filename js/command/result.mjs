@@ -2,7 +2,10 @@
 import { fileURLToPath } from "node:url";
 import { getSystemErrorMap } from "node:util";
 
-/** `bytes` are printed instead of the lines. @typedef {{ lines: string[], json: unknown, exit?: number, bytes?: Buffer }} Result */
+/**
+ * `bytes` are printed instead of the lines. `afterwards` has warnings, which follow the answer on standard error.
+ * @typedef {{ lines: string[], json: unknown, exit?: number, bytes?: Buffer, afterwards?: string[] }} Result
+ */
 
 export const EXIT = { passed: 0, failed: 1, refused: 2, undecided: 3 };
 export const SITE = fileURLToPath(new URL("../../dist/", import.meta.url));

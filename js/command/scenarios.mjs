@@ -2,7 +2,7 @@
 import { fencedBlocks } from "./markdown.mjs";
 
 /** @typedef {{ line: number, column: number, message: string, allowed?: string, suggestion: string | null }} Remark */
-/** The address is null if there is a mistake, because the rest would be another scenario. @typedef {{ address: string | null, errors: Remark[], warnings: Remark[] }} Reading */
+/** The address is null if there is a mistake, because the rest would be another scenario. @typedef {{ address: string | null, errors: Remark[], warnings: Remark[], reworded?: { line: number, text: string }[] }} Reading */
 /** `line` is that of a block's opening fence. All lines count from the start of the input. @typedef {Reading & { line?: number }} Scenario */
 /**
  * @typedef {object} Reader
@@ -44,11 +44,12 @@ function readScenario(quorate, text) {
 export function readBlock(quorate, { line, lines }) {
   // The module would read only one side of such a fence.
   const fence = lines.findIndex((it) => /^\s*(```|~~~)/.test(it));
-  const { address, errors, warnings } = fence >= 0 && lines.slice(fence + 1).some((it) => it.trim())
-    ? { address: null, errors: [remark(fence + 1, "This fence is inside a block. End the block with the fence that began it.")], warnings: [] }
+  const { address, errors, warnings, reworded = [] } = fence >= 0 && lines.slice(fence + 1).some((it) => it.trim())
+    ? { address: null, errors: [remark(fence + 1, "This fence is inside a block. End the block with the fence that began it.")], warnings: [], reworded: [] }
     : readScenario(quorate, lines.join("\n"));
-  const inFile = (/** @type {Remark} */ it) => ({ ...it, line: line + it.line });
-  return { line, address, errors: errors.map(inFile), warnings: warnings.map(inFile) };
+  /** @type {<T extends { line: number }>(item: T) => T} */
+  const inFile = (item) => ({ ...item, line: line + item.line });
+  return { line, address, errors: errors.map(inFile), warnings: warnings.map(inFile), reworded: reworded.map(inFile) };
 }
 
 /**

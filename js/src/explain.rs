@@ -27,8 +27,10 @@ use wasm_bindgen::prelude::*;
 #[serde(rename_all = "camelCase")]
 pub struct Explanation {
     headline: String,
-    /// The text below the headline. May be empty.
+    /// The rule and its numbers, in at most two short sentences. May be empty.
     second: String,
+    /// The rest of what there is to say about the run. May be empty.
+    more: String,
     /// Only with a real system. Of several setups, it is about the one with the weakest evidence.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[tsify(optional)]
@@ -211,6 +213,7 @@ impl Explanation {
             no_cure: (!found.no_cure.is_empty()).then(|| found.no_cure.to_string()),
             headline: headline.title.into(),
             second: headline.second.into(),
+            more: headline.more.into(),
             facts: found.facts.into_iter().map(String::from).collect(),
             causes: found.causes.iter().map(|it| proven(it.sentence.to_string(), &it.proof)).collect(),
             what_ifs: found.what_ifs.iter().map(|it| WhatIf::new(scenario, it)).collect(),

@@ -4,7 +4,7 @@ use crate::{
 };
 use quorate_figures::{catalog, explain};
 use quorate_model::scenario::Scenario;
-use quorate_notation::notation::{self, Reading, Remark};
+use quorate_notation::notation::{self, Reading, Remark, Reworded};
 use serde::Serialize;
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
@@ -22,6 +22,17 @@ pub struct ReadText {
     errors: Vec<TextRemark>,
     /// They mark what is valid, but probably not meant. At most 16.
     warnings: Vec<TextRemark>,
+    /// The lines that are in other words than ours.
+    reworded: Vec<RewordedLine>,
+}
+
+/// A line of a scenario text, as it is read.
+#[derive(Debug, Serialize, Tsify)]
+pub struct RewordedLine {
+    /// From 1.
+    line: u32,
+    /// In our own words. It can have several lines.
+    text: String,
 }
 
 /// An error or a warning about a scenario text.
@@ -80,15 +91,17 @@ pub fn to_text(address: Ts<Address>) -> Answer<ScenarioText> {
 #[wasm_bindgen(js_name = fromText)]
 pub fn from_text(#[wasm_bindgen(unchecked_param_type = "string")] text: Ts<Address>) -> Answer<ReadText> {
     answer(read_address(text).map(|text| match text {
-        Address::Text(text) => notation::from_text(&text).into(),
-        Address::TooLong(_) => Reading::too_long().into(),
+        Address::Text(text) => ReadText::new(notation::from_text_with_rewordings(&text)),
+        Address::TooLong(_) => ReadText::new((Reading::too_long(), Vec::new())),
     }))
 }
 
-impl From<Reading> for ReadText {
-    fn from(Reading { scenario, errors, warnings }: Reading) -> Self {
+impl ReadText {
+    fn new((Reading { scenario, errors, warnings }, reworded): (Reading, Vec<Reworded>)) -> Self {
+        let reworded =
+            reworded.into_iter().map(|Reworded { line, text }| RewordedLine { line: line as u32, text });
         let [errors, warnings] = [errors, warnings].map(TextRemark::all);
-        ReadText { address: scenario.map(|it| it.address()), errors, warnings }
+        ReadText { address: scenario.map(|it| it.address()), errors, warnings, reworded: reworded.collect() }
     }
 }
 

@@ -1,8 +1,8 @@
 //! Says whether a run is as its author wrote and expected it.
 
 use crate::{
-    causes::{Answer, Idle, IdleEvent, review},
-    notation::{answer, expect_line, idle_event},
+    causes::{Answer, Idle, IdleEvent, IdleLine, review},
+    notation::{answer, expect_line, idle_event, idle_line},
     text::instant,
     view::{Check, View},
 };
@@ -28,7 +28,12 @@ pub fn checks(views: &[&View], scenario: &Scenario) -> Vec<Check> {
         |it: &&IdleEvent| it.may_change_answers() && !matches!(it.why, Idle::Skipped(_) | Idle::NotShown);
     let expected = scenario.expected();
     let expectations = expected.iter().zip(&review.answers).map(of_expectation);
-    expectations.chain(review.idle_events.iter().filter(is_news).map(of_event)).collect()
+    let of_line =
+        |idle: &IdleLine| Check { sentence: idle_line(scenario, idle).into(), expected: None, is_met: None };
+    expectations
+        .chain(review.idle_events.iter().filter(is_news).map(of_event))
+        .chain(review.idle_lines.iter().map(of_line))
+        .collect()
 }
 
 pub(super) const fn under_way(unfinished: Unfinished) -> &'static str {

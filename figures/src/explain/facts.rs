@@ -154,6 +154,9 @@ impl Words<'_> {
             FactKind::NoLeader => {
                 both("no leader can take writes at the end", "a leader can take writes at the end")
             }
+            FactKind::Overloaded if self.scenario.shows_plot() => {
+                [format!("the busiest node’s load reaches {amount}"), "no node is overloaded".into()]
+            }
             FactKind::Overloaded => {
                 [format!("the busiest node’s load ends at {amount}"), "no node ends overloaded".into()]
             }

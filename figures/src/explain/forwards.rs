@@ -4,7 +4,7 @@ use super::{MAX_FACTS, Words};
 use crate::{
     causes::{Claim, ClaimKind, Detail, Effect, Fact, FactKind, Fate, Findings, SuspectKind},
     story::{self, MAX_ROWS, Point, Stories, Story},
-    text::{Sentence, either, instant},
+    text::{Sentence, instant, joined},
     view::{Cause, Explanation},
 };
 use quorate_model::{scenario::Alternative, util::OrderBy};
@@ -66,9 +66,10 @@ impl Words<'_> {
                         self.scenario.with_edits(&self.beside(&Alternative::Without(*at), claim.lane)).ok();
                 }
                 let instead = claim.instead.as_ref().filter(|other| other.kind != FactKind::Behind);
-                let otherwise = instead.map(|other| format!(" Otherwise, {}.", self.happens(other)));
+                let otherwise =
+                    instead.map(|other| format!(" Without that, {} instead.", self.happens(other)));
                 match claim.fate {
-                    Fate::Gone if is_second => format!("{clause}. That is needed too."),
+                    Fate::Gone if is_second => format!("{clause}. Without that, it wouldn’t happen either."),
                     fate => format!(
                         "{clause}, so {}.{}",
                         self.follows(&claim.fact, fate),
@@ -80,10 +81,18 @@ impl Words<'_> {
                 let mut suspects: Vec<_> = claim.suspects.iter().collect();
                 suspects.order_by_key(|suspect| suspect.at_ns());
                 let names: Vec<String> = suspects.into_iter().map(|it| self.suspect(it)).collect();
-                format!("With {}, {}.", either(&names), self.follows(&claim.fact, claim.fate))
+                let any = if names.len() == 2 { "Either of the two" } else { "Any of them" };
+                format!(
+                    "Because of {}, {}. {any} is enough.",
+                    joined(&names),
+                    self.follows(&claim.fact, claim.fate)
+                )
             }
             (ClaimKind::Rule, _) => {
-                format!("It takes no fault. By the rules alone, {}.", self.happens(&claim.fact))
+                format!(
+                    "Nothing has to fail for this. Even in a healthy cluster, {}.",
+                    self.happens(&claim.fact)
+                )
             }
             _ => self.claim(claim),
         };

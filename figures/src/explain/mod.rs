@@ -20,7 +20,7 @@ use crate::{
     commit,
     plot::Told,
     story,
-    text::{Sentence, capital, either, joined},
+    text::{Sentence, capital, joined},
     timeline,
     view::{Cause, CausePlace, Explanation, Results, View, WhatIf},
 };
@@ -59,11 +59,14 @@ pub fn explain_run<'a>(
         let is_told = has_story(view.pane) || results.run.scenario().plot_pane() == Some(view.pane);
         let results = if is_told { (view.add_results)(results) } else { results };
         if let Some(told) = Told::of(&results) {
-            return systems::amended(
-                Explanation { what_ifs: told.cure.iter().cloned().collect(), ..Explanation::default() },
-                view,
-                &results,
-            );
+            let scenario = results.run.scenario();
+            let mut explanation = Explanation::default();
+            if let Some(kind) = told.fact {
+                let findings = causes::blame(observer, scenario, kind, pace).await;
+                explanation = Words { scenario, pane: view.pane, lanes: Vec::new() }.explanation(&findings);
+            }
+            let what_ifs = told.cure.iter().cloned().collect();
+            return systems::amended(Explanation { what_ifs, ..explanation }, view, &results);
         }
         pace.steps(STAGE_STEPS).await;
         let scenario = results.run.scenario();
@@ -256,7 +259,9 @@ impl<'a> Words<'a> {
             Fate::Same | Fate::Gone => self.happens(fact),
         };
         let text = match (claim.kind, names.len()) {
-            (ClaimKind::Rule, 0) => format!("It takes no fault. By the rules alone, {there}."),
+            (ClaimKind::Rule, 0) => {
+                format!("Nothing has to fail for this. Even in a healthy cluster, {there}.")
+            }
             (ClaimKind::Rule, 1) => format!("Even without {all}, {there}. The rules allow it."),
             (ClaimKind::Rule, _) => format!("Even without any fault, {there}. The rules allow it."),
             (ClaimKind::Chance(count), _) => {
@@ -269,8 +274,8 @@ impl<'a> Words<'a> {
                 format!("With {all}, {}. Otherwise, {there}.", self.becomes(fact, Fate::Gone))
             }
             (ClaimKind::Cause, count @ 2..) if claim.fate == Fate::Gone => {
-                let any = if count == 2 { "Either" } else { "Any of them" };
-                format!("With {}, {}. {any} is enough.", either(&names), self.happens(fact))
+                let any = if count == 2 { "Either of the two" } else { "Any of them" };
+                format!("Because of {all}, {}. {any} is enough.", self.happens(fact))
             }
             (ClaimKind::Cause, _) => format!("Because of {all}, {}.", self.follows(fact, claim.fate)),
         };

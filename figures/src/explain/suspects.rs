@@ -3,7 +3,9 @@
 use super::Words;
 use crate::{
     causes::{Suspect, SuspectKind},
-    hot_spots, racks,
+    hot_spots,
+    notation::plot_line,
+    racks,
     text::{choice_label, instant, setting_value},
 };
 use quorate_model::{
@@ -29,6 +31,7 @@ impl Words<'_> {
             }
             SuspectKind::Fault(key, _) => fault(key).map_or_else(|| self.setting(key), String::from),
             SuspectKind::Setting(key, _) => self.setting(key),
+            SuspectKind::Plot(_, line) => format!("“{}”", plot_line(line, 0)),
             SuspectKind::Surge => "the surge".into(),
             SuspectKind::Retries => "retries".into(),
             SuspectKind::Cure(_, at_ns, cure) => {
@@ -77,7 +80,7 @@ impl Words<'_> {
             Verb::Stop(id) => own(id, "shutdown"),
             Verb::Cancel(id) => format!("{}’s cancellation", self.peer(Peer::Client(*id))),
             Verb::Pin(id, _) => format!("{}’s fixed address", self.peer(Peer::Client(*id))),
-            Verb::Add(id) => own(id, "arrival"),
+            Verb::Add(id) => format!("{}’s arrival", self.scenario.node_name(*id)),
             Verb::Remove(id) => own(id, "removal"),
             Verb::Get(..)
             | Verb::Put(..)

@@ -68,9 +68,9 @@ pub(crate) fn clause(names: Names<'_>, Ruling { actor, decision, reason, .. }: R
         Reason::Followers(Tally { got, need, .. }) => {
             let has_arbiter =
                 names.0.scenario.modes()[0].system.as_ref().is_some_and(SystemConfig::has_arbiter);
-            let arbiter = if has_arbiter { ", which the arbiter can’t" } else { "" };
+            let arbiter = if has_arbiter { ". An arbiter can’t, because it stores no data" } else { "" };
             format!(
-                "{it} waited for {} to confirm the write{arbiter}, and {} did",
+                "{it} waited for {} to confirm the write, and {} did{arbiter}",
                 followers(need),
                 only(got)
             )
@@ -109,7 +109,7 @@ pub(crate) fn clause(names: Names<'_>, Ruling { actor, decision, reason, .. }: R
         }
         Reason::Silence(ns) => {
             let whom = if let Decision::Suspects(whom) = decision { names.actor(whom) } else { "it".into() };
-            format!("{it} took {whom} for dead {} after its last message", span(ns))
+            format!("{it} declared {whom} dead after {} without a message from it", span(ns))
         }
         Reason::Lease(ns)
             if names.0.scenario.modes()[0].system.as_ref().is_some_and(SystemConfig::has_masters) =>

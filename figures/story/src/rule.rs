@@ -42,6 +42,8 @@ pub(crate) enum Rule {
     /// Whom writes and reads wait for.
     Quorums,
     Conflicts,
+    /// How long a replica remembers a deletion.
+    Tombstones,
     /// Whether a server asks for support before it starts an election.
     Candidacy,
 }
@@ -336,6 +338,7 @@ impl Rule {
                     )
             },
             Rule::Conflicts => |now, other| now.quorum.conflict != other.quorum.conflict,
+            Rule::Tombstones => |now, other| now.quorum.grace_ns != other.quorum.grace_ns,
             Rule::Candidacy => |_, _| false,
         }
     }
@@ -393,6 +396,7 @@ impl Rule {
         match self {
             Rule::Waiting => Some(of(rules.write_level, rules.w)),
             Rule::Reading => Some(of(rules.read_level, rules.r)),
+            Rule::Tombstones => Some(Quote::Term(format!("a grace period of {}", span(rules.grace_ns)))),
             Rule::Conflicts if rules.conflict == Conflict::Lww => Some(Quote::Term("last write wins".into())),
             _ => None,
         }

@@ -14,7 +14,8 @@ use quorate_kit::{
 use quorate_model::{
     scenario::{Scenario, Verb, key},
     sim::{Latency, Peer},
-    trace::{Actor, ActorAt, EventKind, StoreReason, Topic},
+    trace::{Actor, ActorAt, Event, EventKind, StoreReason, Topic},
+    util::{NodeId, PartitionId},
 };
 use quorate_story::{Beat, BeatKind, Point, Story, Switch, Weight, evidence::is_fenced};
 
@@ -45,6 +46,20 @@ pub fn line(story: &Story, at: usize) -> String {
         (Some(beat), ..) if beat.lines.len() == 1 => plain(Names(story), beat),
         (.., Some(line)) => fault(Names(story), &line.verb, &[at]),
         _ => String::new(),
+    }
+}
+
+/// True if a node is the next to lead after these lines of the script.
+fn takes_over(story: &Story, partition: PartitionId, node: NodeId, lines: &[usize]) -> bool {
+    let (trace, from_ns) = (story.trace(), lines.first().map_or(0, |line| story.script[*line].at_ns));
+    let mut later = trace.events.iter().filter(|event| event.at_ns >= from_ns.max(1));
+    let leads =
+        |event: &&Event| matches!(event.what, EventKind::Leads { partition: own, .. } if own == partition);
+    let is_node = |event: &Event| trace.actor(event.actor) == Actor::Node(node);
+    if story.played().has_one_leader() {
+        later.find(leads).is_some_and(is_node)
+    } else {
+        later.filter(leads).any(is_node)
     }
 }
 
@@ -276,6 +291,9 @@ fn fault(names: Names<'_>, verb: &Verb, lines: &[usize]) -> String {
             let [one, other] = [&groups[0], &groups[1]].map(|group| nodes(group));
             let smaller = if other.len() < one.len() { other } else { one };
             format!("A split cuts {} off from the other nodes", names.nodes(&smaller))
+        }
+        Verb::Transfer(partition, id) if !takes_over(story, *partition, *id, lines) => {
+            format!("The {} is asked to hand over to {}", names.leader(), story.scenario.now().name(*id))
         }
         Verb::Slow(id, 0) => format!("{} is back to its usual speed", story.scenario.now().name(*id)),
         Verb::Lag(id, 0) => format!("{} no longer lags", story.scenario.now().name(*id)),

@@ -3,7 +3,7 @@
 use super::Action;
 use quorate_figures::{Shared, challenge::start_of};
 use quorate_model::scenario::{Edit, Example, Scenario, Vocabulary};
-use quorate_notation::notation::{self, Reading, Remark};
+use quorate_notation::notation::{self, Reading, Remark, Reworded};
 use std::{cell::RefCell, rc::Rc};
 
 /// The page sets these while the reader only watches, so they don't change the text.
@@ -24,21 +24,27 @@ pub struct Typed {
 pub struct Draft {
     pub text: String,
     pub reading: Rc<Reading>,
+    pub reworded: Rc<[Reworded]>,
     /// A text for the scenario on the page.
     good: String,
     /// The example that `good` writes out, with or without changes.
     example: Option<&'static Example>,
 }
 
+/// A text as it is read, and its lines that are in other words than ours.
+type Read = (Rc<Reading>, Rc<[Reworded]>);
+
 /// Reads a text, unless it was the last one. A key needs the same reading three times, and each takes tens of milliseconds.
-fn read(text: &str) -> Rc<Reading> {
+fn read(text: &str) -> Read {
     thread_local! {
-        static LAST: RefCell<Option<(String, Rc<Reading>)>> = const { RefCell::new(None) };
+        static LAST: RefCell<Option<(String, Read)>> = const { RefCell::new(None) };
     }
-    let known = LAST.take().filter(|(last, _)| last == text);
-    let (text, reading) = known.unwrap_or_else(|| (text.into(), Rc::new(notation::from_text(text))));
-    LAST.set(Some((text, Rc::clone(&reading))));
-    reading
+    let (text, read) = LAST.take().filter(|(last, _)| last == text).unwrap_or_else(|| {
+        let (reading, reworded) = notation::from_text_with_rewordings(text);
+        (text.into(), (reading.into(), reworded.into()))
+    });
+    LAST.set(Some((text, read.clone())));
+    read
 }
 
 fn with_look(scenario: &Scenario, from: Option<&Scenario>) -> Scenario {
@@ -65,7 +71,7 @@ impl Draft {
         let scenario = &start_of(scenario);
         let ran = typed.and_then(|typed| {
             let good = typed.good.as_ref()?;
-            Some((&typed.text, good, read(good).scenario.clone()?))
+            Some((&typed.text, good, read(good).0.scenario.clone()?))
         });
         // A text that names no example describes the page without its example.
         let is_own = ran.as_ref().is_none_or(|(.., old)| old.preset() != scenario.preset());
@@ -94,12 +100,13 @@ impl Draft {
                 (typed.map_or(&good, |typed| &typed.text).clone(), good)
             }
         };
-        Draft { reading: read(&text), text, good, example }
+        let (reading, reworded) = read(&text);
+        Draft { reading, reworded, text, good, example }
     }
 
     /// The action for a text that the reader has made of this one.
     pub fn write(&self, text: String) -> Action {
-        let own = read(&text).scenario.clone();
+        let own = read(&text).0.scenario.clone();
         let scenario = own.map(|own| Shared::new(self.in_example(&text, &own).unwrap_or(own)));
         Action::Write(Rc::new(Typed { text, good: Some(self.good.clone()) }), scenario)
     }

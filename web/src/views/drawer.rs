@@ -14,7 +14,7 @@ use crate::{
     controls::{ControlsProps, Settings},
     page::Tab,
 };
-use quorate_figures::view::{Results, View};
+use quorate_figures::view::{Headline, Results, View};
 use yew::prelude::*;
 
 pub(crate) struct DrawerContents {
@@ -57,8 +57,9 @@ fn why(
     results: &Results,
     own: Html,
 ) -> Html {
-    let (example, second) = (state.scenario().preset(), (view.headline)(results).second.to_string());
-    let because: Vec<String> = (view.why)(results);
+    let (example, Headline { second, more, .. }) = (state.scenario().preset(), view.whole_headline(results));
+    let because: Vec<String> =
+        (!more.is_empty()).then(|| more.into()).into_iter().chain((view.why)(results)).collect();
     let about = (*level == 1 && !state.is_changed() && !example.is_blank()).then(|| {
         let lesson = html! { <a href={format!("../learn/{}/", example.lesson)}>{ "Read the lesson" }</a> };
         html! { <section class="about"><h2>{ example.title }</h2><Prose paragraphs={vec![example.about.to_owned()]} /><p>{ lesson }</p></section> }
@@ -67,7 +68,7 @@ fn why(
         <>
             if *level > 1 { <h2>{ view.title }</h2> }
             if *level == 1 { <Steps /> }
-            <section class="because"><p class="again">{ second }</p><Prose paragraphs={because} /></section>
+            <section class="because"><p class="again">{ second.to_string() }</p><Prose paragraphs={because} /></section>
             <div class="again">if *level == 1 { <WhatIfs dispatch={dispatch.clone()} /> }{ try_next((view.suggestions)(results), dispatch) }</div>
             { own }
             <KeyFigure<true> {view} results={results.clone()} />

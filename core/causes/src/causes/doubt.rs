@@ -1,6 +1,6 @@
 //! The answer to an expectation. "Can't tell" can't be made without its reason.
 
-use super::IdleEvent;
+use super::{IdleEvent, IdleLine};
 use alloc::string::String;
 use quorate_model::{
     consistency::Untested,
@@ -40,6 +40,9 @@ pub struct Overload {
 pub enum Doubt {
     UnusedSetting(Mention),
     IdleEvent(IdleEvent),
+    IdleLine(IdleLine),
+    /// A line of the text says more than the scenario that it became.
+    LooseLine,
     /// No view simulates what it asks about.
     NothingRuns,
     /// The run doesn't start, or stops at a limit.
@@ -47,7 +50,7 @@ pub enum Doubt {
     /// This kind of run has no check for it.
     NoCheck,
     Untested(Untested),
-    /// The check gave up. It has the check's own sentence.
+    /// It has its own sentence, such as that of a check which gave up.
     Undecided(String),
     NoRequests,
     NoReadOf(Text),

@@ -2,13 +2,14 @@
 //! whichever view is shown.
 
 use super::{
-    Answer, Doubt, FactKind, Idle, IdleEvent, Observation, Observer,
+    Answer, Doubt, FactKind, Idle, IdleEvent, IdleLine, Observation, Observer,
     account::setups,
-    idle_events,
+    idle_events, idle_lines,
     instead::{instead, request},
     observe::{Plays, lacks_plot},
     outdated::corrected_harm,
     unused_settings,
+    verdict::{Test, Verdict},
 };
 use alloc::{format, string::String, vec::Vec};
 use quorate_model::{
@@ -16,7 +17,9 @@ use quorate_model::{
     load,
     real_systems::Footing,
     resharding,
-    scenario::{Expect, Expectation, Expected, Pane, Scenario, ScriptLine, Text, Trouble, Unfinished},
+    scenario::{
+        Expect, Expectation, Expected, Pane, Scenario, ScriptLine, Text, Threshold, Trouble, Unfinished,
+    },
     trace::{OpAt, OpKind, Operation, Outcome},
     util::OrderBy,
 };
@@ -27,6 +30,7 @@ pub struct Review {
     /// One for each of the scenario's [`expected`](Scenario::expected) lines.
     pub answers: Vec<Answer>,
     pub idle_events: Vec<IdleEvent>,
+    pub idle_lines: Vec<IdleLine>,
 }
 
 impl Review {
@@ -39,7 +43,9 @@ impl Review {
     pub fn lines_without_role(&self, scenario: &Scenario) -> Vec<ScriptLine> {
         let lacks_role = |at: usize, line: &ScriptLine| {
             let mut own = self.idle_events.iter().filter(|it| it.line == at && line.verb.has_role());
-            own.any(|it| matches!(it.why, Idle::NoRole | Idle::NothingToRepair | Idle::Skipped(_)))
+            own.any(|it| {
+                matches!(it.why, Idle::NoRole | Idle::NothingToRepair | Idle::NotDown | Idle::Skipped(_))
+            })
         };
         let script = scenario.experiment().script_lines().iter().enumerate();
         script.filter(|(at, line)| lacks_role(*at, line)).map(|(_, line)| line.clone()).collect()
@@ -55,6 +61,7 @@ pub fn judging_panes(scenario: &Scenario) -> Vec<Pane> {
 /// The review can't tell where it finds none, or if a line that could matter has no effect.
 pub fn review<'a>(observer: &dyn Fn(Pane) -> Option<&'a Observer>, scenario: &Scenario) -> Review {
     let (mut review, expectations) = (judged(observer, scenario, true), scenario.expected());
+    review.idle_lines = idle_lines(observer, scenario);
     let unused = if expectations.is_empty() { Vec::new() } else { unused_settings(scenario) };
     for (answer, expectation) in review.answers.iter_mut().zip(expectations) {
         let is_meant = |at: usize| expectation.setup().is_none_or(|number| number == at + 1);
@@ -64,7 +71,11 @@ pub fn review<'a>(observer: &dyn Fn(Pane) -> Option<&'a Observer>, scenario: &Sc
         };
         let event = review.idle_events.iter().find(|it| may_change(it) && is_meant(it.setup));
         let setting = unused.iter().find(|it| it.setup.is_none_or(is_meant));
-        let doubt = event.cloned().map(Doubt::IdleEvent).or(setting.cloned().map(Doubt::UnusedSetting));
+        let line = review.idle_lines.iter().find(|idle| is_meant(idle.setup));
+        let doubt = (event.cloned().map(Doubt::IdleEvent))
+            .or(line.cloned().map(Doubt::IdleLine))
+            .or(setting.cloned().map(Doubt::UnusedSetting))
+            .or(scenario.added().is_read_loosely.then_some(Doubt::LooseLine));
         if let Some(doubt) = doubt.filter(|_| {
             !matches!(answer, Answer::CantTell(Doubt::NoRun | Doubt::NothingRuns | Doubt::Textbook(_)))
         }) {
@@ -146,32 +157,29 @@ fn judged<'a>(
     Review {
         answers: scenario.expected().iter().map(answer).collect(),
         idle_events: idle_events(scenario, &trace),
+        idle_lines: Vec::new(),
     }
 }
 
 /// `named` is the index of the setup, if the answer has to say which one it is about.
 fn answer(expect: &Expect, seen: Option<&Observation>, named: Option<usize>) -> Answer {
     let Some(seen) = seen else { return Answer::CantTell(Doubt::NoRun) };
-    let not_met = |clause: &str| {
+    let sentence = |clause: String| {
         let start = named.map_or_else(|| "Instead".into(), |at| format!("In setup {}", at + 1));
-        Answer::NotMet(format!("{start}, {clause}."))
+        format!("{start}, {clause}.")
     };
-    let Expectation { subject, happens: is_wanted, .. } = match (&seen.measures, expect) {
-        (Some(measures), _) => {
-            let verdict =
-                |(is_met, clause): (bool, String)| if is_met { Answer::Met(None) } else { not_met(&clause) };
-            return measures.judge(expect).map_or_else(Answer::CantTell, verdict);
+    match (&seen.measures, expect) {
+        (Some(measures), Expect::Result(Expectation { happens: is_expected, .. }))
+        | (Some(measures), Expect::Number(Threshold { is_reached: is_expected, .. })) => {
+            let (verdict, clause) = measures.judge(expect);
+            verdict.answer(*is_expected, None, || sentence(clause))
         }
-        (None, Expect::Number(it)) => return Answer::CantTell(lacks_plot(it.measurement)),
-        (None, Expect::Result(it)) => it,
-    };
-    match happens(subject, seen) {
-        Err(doubt) => Answer::CantTell(doubt),
-        Ok(false) if !is_wanted && *subject == Expected::Incident(Trouble::OverloadedNode) => {
-            Answer::Met(seen.overload)
+        (None, Expect::Number(threshold)) => Answer::CantTell(lacks_plot(threshold.measurement)),
+        (None, Expect::Result(Expectation { subject, happens, .. })) => {
+            let expects_calm = !happens && *subject == Expected::Incident(Trouble::OverloadedNode);
+            let earlier = seen.overload.filter(|_| expects_calm);
+            verdict(subject, seen).answer(*happens, earlier, || sentence(instead(subject, seen)))
         }
-        Ok(happens) if happens == *is_wanted => Answer::Met(None),
-        Ok(_) => not_met(&instead(subject, seen)),
     }
 }
 
@@ -270,40 +278,40 @@ fn observe(observer: &Observer, pane: Pane, setup: &Scenario) -> Vec<Option<Obse
     (0..(observer.lanes)(setup)).map(of_lane).collect()
 }
 
-fn happens(subject: &Expected, seen: &Observation) -> Result<bool, Doubt> {
+/// Judges by the facts of a run.
+fn verdict(subject: &Expected, seen: &Observation) -> Verdict {
     let has = |kind| seen.facts.iter().any(|fact| fact.kind == kind);
-    let doubt = |kind| seen.doubts.iter().find(|(other, _)| *other == kind).map(|(_, doubt)| doubt.clone());
-    let known = |kind| match doubt(kind) {
-        _ if has(kind) => Ok(true),
-        Some(doubt) => Err(doubt),
-        None if seen.tested.contains(&kind) => Ok(false),
-        None => Err(Doubt::NoCheck),
-    };
-    let lost = || match known(FactKind::Lost) {
-        Ok(false) if has(FactKind::Stranded) => Err(Doubt::Stranded),
-        answer => answer,
+    let incident = |kind| Verdict::of_incident(has(kind), seen.test(kind));
+    let lost = || {
+        let test = seen.test(FactKind::Lost);
+        let under_way = test.under_way.or(has(FactKind::Stranded).then_some(Doubt::Stranded));
+        Verdict::of_incident(has(FactKind::Lost) || has(FactKind::Undeleted), Test { under_way, ..test })
     };
     match subject {
         Expected::Incident(Trouble::LostWrite) => lost(),
-        Expected::Incident(Trouble::StaleRead) => known(FactKind::Broken(Guarantee::FreshReads)),
-        Expected::Incident(Trouble::FailedRequest) => known(FactKind::Unanswered),
-        Expected::Incident(Trouble::Failover) => known(FactKind::Failover),
-        Expected::Incident(Trouble::StoppedPartition) => known(FactKind::Stopped),
-        Expected::Incident(Trouble::OverloadedNode) => known(FactKind::Overloaded),
-        Expected::Holds(Guarantee::AcknowledgedKept) => lost().map(|is_lost| !is_lost),
-        Expected::Holds(rule) => known(FactKind::Broken(*rule)).map(|is_broken| !is_broken),
-        Expected::LastRead(key, value) => {
-            let trace = seen.trace.as_ref().ok_or(Doubt::NoCheck)?;
-            let is_it = |op: &Operation| op.kind == OpKind::Get && trace.texts.get(op.key) == key.as_str();
-            let at =
-                OpAt(trace.operations.iter().rposition(is_it).ok_or_else(|| Doubt::NoReadOf(key.clone()))?
-                    as u32);
-            let read = trace.operation(at);
-            if read.end_ns.is_none() {
-                return Err(doubt(FactKind::Unanswered).unwrap_or_else(|| Doubt::Waiting(request(trace, at))));
-            }
-            let found = read.result.map(|it| trace.texts.get(it));
-            Ok(read.outcome == Outcome::Ok && found == value.as_ref().map(Text::as_str))
-        }
+        Expected::Incident(Trouble::StaleRead) => incident(FactKind::Broken(Guarantee::FreshReads)),
+        Expected::Incident(Trouble::FailedRequest) => incident(FactKind::Unanswered),
+        Expected::Incident(Trouble::Failover) => incident(FactKind::Failover),
+        Expected::Incident(Trouble::StoppedPartition) => incident(FactKind::Stopped),
+        Expected::Incident(Trouble::OverloadedNode) => incident(FactKind::Overloaded),
+        Expected::Holds(Guarantee::AcknowledgedKept) => lost().negated(),
+        Expected::Holds(rule) => incident(FactKind::Broken(*rule)).negated(),
+        Expected::LastRead(key, value) => last_read(key, value.as_ref(), seen),
     }
+}
+
+fn last_read(key: &Text, value: Option<&Text>, seen: &Observation) -> Verdict {
+    let Some(trace) = &seen.trace else { return Verdict::open(Doubt::NoCheck) };
+    let reads_key = |op: &Operation| op.kind == OpKind::Get && trace.texts.get(op.key) == key.as_str();
+    let Some(at) = trace.operations.iter().rposition(reads_key).map(|at| OpAt(at as u32)) else {
+        return Verdict::open(Doubt::NoReadOf(key.clone()));
+    };
+    let read = trace.operation(at);
+    let waiting =
+        || seen.test(FactKind::Unanswered).under_way.unwrap_or_else(|| Doubt::Waiting(request(trace, at)));
+    let found = read.result.map(|text| trace.texts.get(text));
+    Verdict::of_ending(
+        read.outcome == Outcome::Ok && found == value.map(Text::as_str),
+        Test { missing: None, under_way: read.end_ns.is_none().then(waiting) },
+    )
 }

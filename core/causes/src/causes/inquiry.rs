@@ -96,6 +96,8 @@ impl<'a> Inquiry<'a> {
         suspects: &[Suspect],
     ) -> Result<Option<Replay>, Unknown> {
         let there = self.edited(from, &Suspect::removal(suspects, &from.scenario, from.lane)).await?;
+        // Without its last flow, traffic turns into one of the fixed scenes.
+        let there = there.filter(|there| there.scenario.plot_pane() == from.scenario.plot_pane());
         let skipped = |replay: &Replay| {
             let (experiment, cluster) = (replay.scenario.experiment(), replay.scenario.now());
             let ignored = experiment.ignored_lines(cluster);

@@ -28,7 +28,9 @@ pub(super) fn instead(subject: &Expected, seen: &Observation) -> String {
             return seen.trace.as_ref().and_then(read).unwrap_or_default();
         }
     };
-    match (seen.facts.iter().find(|fact| fact.kind == kind), &seen.trace) {
+    let shows_it =
+        |fact: &&Fact| fact.kind == kind || (kind, fact.kind) == (FactKind::Lost, FactKind::Undeleted);
+    match (seen.facts.iter().find(shows_it), &seen.trace) {
         (Some(fact), trace) => happened(fact, trace.as_ref()),
         (None, Some(trace)) => missing(kind, seen, trace),
         (None, None) => match kind {
@@ -55,6 +57,7 @@ fn happened(fact: &Fact, trace: Option<&Trace>) -> String {
         (_, Some((trace, op))) if trace.operation(op).kind == OpKind::Get => ended(trace, op),
         (_, Some((trace, op))) => format!("{} broke it", request(trace, op)),
         (FactKind::Lost, _) => several("write was lost", "writes were lost"),
+        (FactKind::Undeleted, _) => several("deleted row came back", "deleted rows came back"),
         (FactKind::Unanswered, _) => several("request failed", "requests failed"),
         (FactKind::Stopped, _) => several("partition has stopped", "partitions have stopped"),
         (FactKind::Overloaded, _) => format!("a node is at {}% load", fact.amount),

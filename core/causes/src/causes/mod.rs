@@ -21,11 +21,13 @@ mod observe;
 mod outdated;
 mod recovery;
 mod suspect;
+mod verdict;
 mod what_if;
 mod why;
 
 pub use account::{
-    Idle, IdleEvent, Unused, idle_events, idle_in, idle_in_plot, is_left_out, unused, unused_settings,
+    Idle, IdleEvent, IdleLine, Unused, idle_events, idle_in, idle_in_plot, idle_lines, is_left_out, unused,
+    unused_settings,
 };
 pub use chance::SEEDS;
 pub use change::{Change, ChangeKind, Detail, Effect};
@@ -34,7 +36,9 @@ pub use doubt::{Answer, Doubt, Overload};
 pub use expect::{Review, cut_short, judging_panes, review, review_runs};
 pub use fact::{Fact, FactKind, Request, Step, StepKind, Subject};
 pub use luck::{BadLuck, Chance, bad_luck};
-pub use observe::{HOT_SPOTS, MOVING, Observation, Observer, PAYMENTS, RACKS, Record, requests};
+pub use observe::{
+    HOT_SPOTS, MOVING, Observation, Observer, PAYMENTS, RACKS, Record, plot_observer, requests,
+};
 pub use outdated::hidden_harm;
 pub use suspect::{Suspect, SuspectKind};
 pub use what_if::{Nature, Proposal, WhatIf, change as setting_edits};
@@ -105,6 +109,17 @@ pub fn investigate<'a>(
         findings.is_incurable = has_question && !is_spent && is_incurable(&inquiry, scenario, &findings);
         findings
     })
+}
+
+/// Finds only the causes of one kind of fact. A plot has its own cures.
+pub fn blame<'a>(
+    observer: &'a Observer,
+    scenario: &'a Scenario,
+    kind: FactKind,
+    pace: &'a Pace,
+) -> Task<'a, Findings> {
+    let question = Question { lane: 0, kind: Some(kind), request: None, is_only: true, before: None };
+    Box::pin(async move { why::find(&Inquiry::new(observer, scenario, pace).about(Some(question))).await })
 }
 
 /// True if the worst fact is harm in a real system, and the search has found no cure.

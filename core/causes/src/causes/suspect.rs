@@ -7,7 +7,7 @@ use alloc::{
     vec::Vec,
 };
 use quorate_model::{
-    scenario::{Cure, Edit, LinkRule, Scenario, ScriptLine, Setting, key},
+    scenario::{Action, Cure, Edit, Keyspace, LinkRule, PlotLine, Scenario, ScriptLine, Setting, key},
     sim::{Latency, Peer},
     util::{NodeId, OrderBy, Unit},
 };
@@ -42,11 +42,13 @@ pub enum SuspectKind {
     Retries,
     /// A cure for a hot spot, with its index and its time.
     Cure(usize, u64, Cure),
+    /// A line of a reader's own traffic, move or payment, with its index.
+    Plot(usize, PlotLine),
 }
 
 /// Settings that say what is shown or which question is asked, and those whose parts are suspects of their own.
 const NO_SUSPECTS: &str = "show theme text at until then rival whatif picture follow seed modes cases repl model commit how sys set \
-    title say labels expect names left pick keys kpre kseed file do skew drift down cures";
+    title say labels loose expect names left pick keys kpre kseed file do skew drift down cures";
 
 /// The suffix that a key of a hot spot has in a lane.
 fn case_suffix(lane: usize) -> String {
@@ -88,11 +90,19 @@ impl Suspect {
         if has_messages {
             hardware(scenario, example, &mut add);
         }
-        if is_load {
-            traffic(scenario, example, lane, &mut add);
+        if scenario.plot_pane().is_some() {
+            plot(scenario, &mut add);
+        } else {
+            if is_load {
+                traffic(scenario, example, lane, &mut add);
+            }
+            for (key, value) in changed_settings(observer, scenario, example, lane) {
+                add(SuspectKind::Setting(key, value), true);
+            }
         }
-        for (key, value) in changed_settings(observer, scenario, example, lane) {
-            add(SuspectKind::Setting(key, value), true);
+        // All lines of a plot are its author's, so none comes first for that reason.
+        for suspect in &mut all {
+            suspect.is_readers &= scenario.plot_pane().is_none();
         }
         all.order_by_key(|suspect| !suspect.is_readers);
         all
@@ -124,6 +134,7 @@ impl Suspect {
     pub const fn at_ns(&self) -> u64 {
         match self.kind {
             SuspectKind::Line(_, ScriptLine { at_ns, .. }) | SuspectKind::Cure(_, at_ns, _) => at_ns,
+            SuspectKind::Plot(_, ref line) => line.at_ns(),
             _ => 0,
         }
     }
@@ -148,6 +159,7 @@ impl Suspect {
                 },
                 SuspectKind::Surge => Edit::set(&key::of(key::SURGE, case_suffix(lane)), 0),
                 SuspectKind::Retries => Edit::set(key::RETRY, "0.100ms"),
+                SuspectKind::Plot(..) => scenario.plot_edit(|lines| remove_from_plot(suspects, lines)),
                 SuspectKind::Cure(..) => {
                     let is_removed = |at| {
                         suspects
@@ -163,7 +175,54 @@ impl Suspect {
         }
         // Removing a line changes the indexes of those after it.
         edits.order_by_key(|edit| if let Edit::RemoveLine(at) = edit { usize::MAX - at } else { 0 });
+        // A plot's length follows its lines, and a shorter run would seem to have less trouble.
+        edits.extend(scenario.plot_pane().map(|_| Edit::set(key::UNTIL, scenario.setting(key::UNTIL))));
         edits
+    }
+}
+
+/// The lines without which a plot still runs.
+fn plot(scenario: &Scenario, add: &mut impl FnMut(SuspectKind, bool)) {
+    let flows = scenario.plot().iter().filter(|line| matches!(line.action, Action::Gets(_))).count();
+    for (at, line) in scenario.plot().iter().enumerate().rev() {
+        let is_optional = match line.action {
+            Action::Gets(_) => flows > 1,
+            Action::Splits
+            | Action::Cached(_)
+            | Action::Salted(..)
+            | Action::Switches
+            | Action::Refuses(_)
+            | Action::Crashes { .. } => true,
+            Action::Named(..) | Action::Copied { .. } | Action::Account { .. } | Action::Pays { .. } => false,
+        };
+        if is_optional {
+            add(SuspectKind::Plot(at, line.clone()), false);
+        }
+    }
+    if scenario.experiment().retries() > 0 {
+        add(SuspectKind::Retries, false);
+    }
+}
+
+/// A cache or a salt goes along with the last flow to its keys.
+fn remove_from_plot(suspects: &[Suspect], lines: &mut Vec<PlotLine>) {
+    let is_suspect = |at: usize| {
+        suspects.iter().any(|suspect| matches!(suspect.kind, SuspectKind::Plot(other, _) if other == at))
+    };
+    let left: Vec<PlotLine> =
+        (0..).zip(lines.drain(..)).filter(|(at, _)| !is_suspect(*at)).map(|(_, line)| line).collect();
+    let has_flow = |keys: Keyspace| {
+        left.iter().any(|line| matches!(&line.action, Action::Gets(flow) if flow.keys == keys))
+    };
+    lines.extend(left.iter().filter(|line| relieved_keys(&line.action).is_none_or(has_flow)).cloned());
+}
+
+/// The keys that a cache or a salt is for.
+pub(super) fn relieved_keys(action: &Action) -> Option<Keyspace> {
+    match action {
+        Action::Cached(key) => Some(Keyspace::One(key.clone())),
+        Action::Salted(keys, _) => Some(keys.clone()),
+        _ => None,
     }
 }
 

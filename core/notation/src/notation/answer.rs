@@ -1,9 +1,9 @@
 //! Puts the answer to an expectation into words. A doubt about a line quotes that line, as one would type it.
 
-use super::{expect_line, lines_of, sentence_in};
+use super::{expect_line, lines_of, plot_line, sentence_in};
 use alloc::{format, string::String};
-use quorate_causes::causes::{Answer, Doubt, IdleEvent, Overload};
-use quorate_model::scenario::{Expect, Scenario};
+use quorate_causes::causes::{Answer, Doubt, IdleEvent, IdleLine, Overload, SuspectKind};
+use quorate_model::scenario::{Expect, Mention, Scenario};
 
 /// Writes a time, given in ns.
 type Time = fn(u64) -> String;
@@ -39,6 +39,24 @@ pub fn idle_event(scenario: &Scenario, idle: &IdleEvent, time: Time) -> String {
     )
 }
 
+/// "The line “at 1 s Raj refuses” has no effect. The run is the same without it."
+pub fn idle_line(scenario: &Scenario, idle: &IdleLine) -> String {
+    let line = match &idle.line {
+        SuspectKind::Plot(_, line) => Some(plot_line(line, 0)),
+        SuspectKind::Fault(key, _) => {
+            lines_of(&scenario.only_setup(idle.setup), &Mention::shared(key)).into_iter().next()
+        }
+        _ => None,
+    };
+    format!(
+        "The line “{}” has no effect{}. {SAME_RUN}",
+        line.unwrap_or_default(),
+        place(scenario, Some(idle.setup))
+    )
+}
+
+pub(super) const SAME_RUN: &str = "The run is the same without it.";
+
 fn place(scenario: &Scenario, setup: Option<usize>) -> String {
     setup
         .filter(|_| scenario.setup_count() > 1)
@@ -54,6 +72,8 @@ pub fn reason(scenario: &Scenario, doubt: &Doubt, time: Time) -> String {
             format!("The line “{line}” has no effect{}.", place(scenario, setting.setup))
         }
         Doubt::IdleEvent(idle) => idle_event(scenario, idle, time),
+        Doubt::IdleLine(idle) => idle_line(scenario, idle),
+        Doubt::LooseLine => "A line of the text says more than we can run or check. See its warning.".into(),
         Doubt::NothingRuns => {
             "Nothing is replicated, so nothing runs. Add “system:” or “replication:”.".into()
         }

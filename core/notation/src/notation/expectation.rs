@@ -70,6 +70,16 @@ pub(super) const OTHER_RESULTS: &[&str] = &[
     "the? final? {key:known} =/is/to_be/equal/to_equal/should_be {value:plain} at_the_end/in_the_end? => {key} = {value}",
 ];
 
+/// True if these words name something that goes wrong, and not a guarantee.
+pub(super) fn is_trouble(words: &str) -> bool {
+    let said = plain(words);
+    let is_said = |name: &str| [&said, said.trim_end_matches('s')].contains(&plain(name).as_str());
+    let ids = || Trouble::words().into_iter().map(|(id, _)| id);
+    ids().any(is_said)
+        || SYNONYMS.iter().any(|(name, id)| is_said(name) && ids().any(|trouble| trouble == *id))
+        || OPPOSITES.iter().any(|(name, _)| is_said(name))
+}
+
 /// Everything that can follow `expect`, but for a value.
 pub fn expected_results() -> Vec<String> {
     let troubles = Trouble::words().into_iter().map(|(_, it)| Expected::Incident(it));

@@ -33,12 +33,15 @@ mod value;
 mod verbs;
 mod write;
 
-pub use answer::{answer, idle_event, reason};
+pub use answer::{answer, idle_event, idle_line, reason};
 pub use complete::{Completion, Completions, completions};
 pub use events::{EVENTS, Event};
 pub use expectation::{expect_line, expectation, expected_results};
 pub use plot::{PLOT_SENTENCES, plot_line, plot_setting};
-pub use read::{VERSIONS, from_text, from_text_without_warnings, keys_set_by, scenario_of};
+pub use read::{
+    Reworded, VERSIONS, from_text, from_text_with_rewordings, from_text_without_warnings, keys_set_by,
+    scenario_of,
+};
 pub use remark::{Fix, Remark};
 pub use verbs::{sentence, sentence_in};
 pub use write::{ChangedLine, changed_lines, lines_of, revised, to_text};

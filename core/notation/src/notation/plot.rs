@@ -37,6 +37,7 @@ pub const PLOT_SENTENCES: [(&str, &str); 15] = [
 #[rustfmt::skip]
 pub(super) const OTHER_SENTENCES: &[&str] = &[
     "all_keys/the_cluster GETS {count} {flow} => all keys get {count} {flow}",
+    "the database/db/system/service/app/application/site/table/store GETS {count} {flow} => all keys get {count} {flow}",
     "{name:table} GETS {count} {flow} => all keys get {count} {flow}",
     "clients_send/traffic/load? =/is/of? {count} {flow} => all keys get {count} {flow}",
     "new keys/rows GETS {count} {flow} => new keys get {count} {flow}",

@@ -54,6 +54,7 @@ struct Limit {
     is_touched: fn(&Scene<'_>) -> bool,
     /// The real system might answer these otherwise. Empty if the sentence only says which of several real setups the run has.
     overturns: &'static [Question],
+    /// One short sentence, if it overturns something: it then has to fit below a headline, next to the rule.
     sentence: &'static str,
 }
 
@@ -66,7 +67,7 @@ const LIMITS: &[Limit] = &[
         systems: REDIS,
         is_touched: |run| run.restarts_without_snapshot() && run.passes_save_point(),
         overturns: DATA,
-        sentence: "Snapshots are left out. A real server would come back with its last one.",
+        sentence: "Snapshots are left out, but a real server would come back with its last one.",
     },
     Limit {
         systems: REDIS,
@@ -86,7 +87,7 @@ const LIMITS: &[Limit] = &[
                 && run.has(|verb| matches!(verb, Verb::Cut(..) | Verb::Split(_) | Verb::Pause(..)))
         },
         overturns: &[Losses, Reads],
-        sentence: "A master shuts down at once here. Since Redis 7, a real one first waits up to 10 s for replicas that lag.",
+        sentence: "Since Redis 7, a real master waits up to 10 s for lagging replicas before it shuts down, but ours doesn’t.",
     },
     Limit {
         systems: &["redis-cluster"],
@@ -113,7 +114,7 @@ const LIMITS: &[Limit] = &[
                 && run.follows_write(EventKind::Crashed, TENTH_NS)
         },
         overturns: DATA,
-        sentence: "With WAIT, this master doesn’t wait for its own disk. A real one does.",
+        sentence: "With WAIT, this master doesn’t wait for its own disk, but a real one does.",
     },
     Limit {
         systems: &["redis", "valkey"],
@@ -125,7 +126,7 @@ const LIMITS: &[Limit] = &[
                 && run.outages.iter().any(|(_, from_ns, to_ns)| is_about_timeout(to_ns - from_ns))
         },
         overturns: &[Losses, Reads, Writers, Failovers],
-        sentence: "The master restarts just as Sentinel replaces it. A real one can then take writes that are lost.",
+        sentence: "A real master that restarts just as Sentinel replaces it can take writes that are then lost.",
     },
     Limit {
         systems: &["kafka"],
@@ -161,7 +162,7 @@ const LIMITS: &[Limit] = &[
                 && (fails_again || run.outages.len() > 1 && run.has_failed_request())
         },
         overturns: &[Losses, Reads, Requests],
-        sentence: "New copies are left out. A real cluster makes them on a spare node after a minute.",
+        sentence: "New copies are left out, but a real cluster makes them on a spare node after a minute.",
     },
     Limit {
         systems: &["elasticsearch"],
@@ -171,7 +172,7 @@ const LIMITS: &[Limit] = &[
                 && run.follows_write(EventKind::Crashed, TENTH_NS)
         },
         overturns: DATA,
-        sentence: "Here a copy confirms a write just before it is on disk. A real one waits for the disk.",
+        sentence: "Here a copy confirms a write just before it is on disk, but a real one waits for the disk.",
     },
     Limit {
         systems: &["postgresql"],
@@ -179,7 +180,7 @@ const LIMITS: &[Limit] = &[
             run.is_old() && run.chosen.get("fo") == "Patroni" && run.has_failover() && run.shuts_down()
         },
         overturns: &[Requests],
-        sentence: "A shutdown is like a crash here. A stopped Patroni gives up its key, so a real failover takes seconds.",
+        sentence: "A shutdown is like a crash here, but a stopped Patroni gives up its key, so a real failover takes seconds.",
     },
     Limit {
         systems: &["postgresql"],
@@ -203,7 +204,7 @@ const LIMITS: &[Limit] = &[
             run.chosen.get("sm") != "off" && run.chosen.number("count") > 1 && run.has_absent_node()
         },
         overturns: &[Losses, Reads, Requests],
-        sentence: "If standbys are missing, the real Patroni waits for as many as are left. Here it waits for all or for none.",
+        sentence: "If standbys are missing, the real Patroni waits for those that are left, but ours waits for all or none.",
     },
     Limit {
         systems: &[
@@ -219,7 +220,7 @@ const LIMITS: &[Limit] = &[
         ],
         is_touched: |run| run.has(|verb| matches!(verb, Verb::Lag(_, 1..))),
         overturns: &[Losses, Reads, Agreement, Requests],
-        sentence: "A real replica can’t lag like this, because it confirms only what it has stored. Try “is slower”.",
+        sentence: "A real replica can’t lag like this, because it confirms only what it has stored: try “is slower”.",
     },
     Limit {
         systems: &["etcd"],
@@ -228,31 +229,31 @@ const LIMITS: &[Limit] = &[
                 && run.directed_requests().any(|(op, node)| op.answered_by != Some(node))
         },
         overturns: &[Requests],
-        sentence: "A real member that lags answers only when it has caught up. Here the client asks the leader.",
+        sentence: "A real member that lags answers only when it has caught up, but here the client asks the leader.",
     },
     Limit {
         systems: &["etcd"],
         is_touched: |run| run.slows_disk_of_leader(),
         overturns: &[Requests, Failovers],
-        sentence: "A real leader waits for its own disk, so writes stall and it can be replaced. Here its followers’ copies are enough.",
+        sentence: "Unlike ours, a real leader waits for its own disk, so writes stall and it can be replaced.",
     },
     Limit {
         systems: &["postgresql-logical"],
         is_touched: |run| !run.trace.splits.is_empty() && run.has_failover(),
         overturns: &[Losses, Reads, Requests],
-        sentence: "Here a primary that is cut off takes writes for 30 s. Patroni stops it after 10 to 20 s.",
+        sentence: "Here a primary that is cut off takes writes for 30 s, but Patroni stops it after 10 to 20 s.",
     },
     Limit {
         systems: &["postgresql", "mysql", "mariadb", "postgresql-logical", "vitess"],
         is_touched: |run| run.has_request_after(run.handovers(), 0..5, |_| true),
         overturns: &[Requests],
-        sentence: "A handover takes milliseconds here. A real one takes seconds, in which requests fail.",
+        sentence: "A handover takes milliseconds here, but a real one takes seconds, in which requests fail.",
     },
     Limit {
         systems: &["mysql", "mariadb"],
         is_touched: |run| run.is_old() && run.has_failover() && run.of_leader(EventKind::Restarted),
         overturns: &[Losses, Reads, Writers],
-        sentence: "Here the old leader comes back as a replica. A real one can stay writable.",
+        sentence: "Here the old leader comes back as a replica, but a real one can stay writable.",
     },
     Limit {
         systems: &["mysql", "mariadb"],
@@ -265,13 +266,13 @@ const LIMITS: &[Limit] = &[
                     && run.follows_write(EventKind::Crashed, SECOND_NS))
         },
         overturns: DATA,
-        sentence: "Unless sync_binlog is 1, a power failure can cut off the end of the binary log. Here it stays whole.",
+        sentence: "Unless sync_binlog is 1, a power failure can cut off the end of the binary log, but here it stays whole.",
     },
     Limit {
         systems: &["mysql"],
         is_touched: |run| run.chosen.get("fo") != "none" && run.takeovers() > 1 + run.handovers().count(),
         overturns: &[Losses, Reads, Requests],
-        sentence: "After a failover, Orchestrator blocks the next one for an hour by default. Here it doesn’t.",
+        sentence: "After a failover, Orchestrator blocks the next one for an hour by default, but here it doesn’t.",
     },
     Limit {
         systems: &["rds"],
@@ -314,13 +315,13 @@ const LIMITS: &[Limit] = &[
                 && stops.into_iter().any(|stop| run.follows_write(stop, TENTH_NS))
         },
         overturns: DATA,
-        sentence: "The journal is saved at once here. A real crash can lose its last 100 ms.",
+        sentence: "The journal is saved at once here, but a real crash can lose its last 100 ms.",
     },
     Limit {
         systems: &["etcd"],
         is_touched: |run| !run.is_old() && run.adds_during_outage(),
         overturns: &[Requests],
-        sentence: "Here a new member starts as a learner, and the operator asks until etcd agrees. Without --learner, a real one counts for the majority at once.",
+        sentence: "Here the operator adds a learner once etcd agrees, but without --learner, a new member counts for the majority at once.",
     },
     Limit {
         systems: &["etcd"],
@@ -334,7 +335,7 @@ const LIMITS: &[Limit] = &[
             run.has(|verb| matches!(verb, Verb::Add(_))) && run.has_absent_node() && !run.adds_during_outage()
         },
         overturns: &[Requests],
-        sentence: "A new member starts as a learner here. Without --learner, a real one counts for the majority at once.",
+        sentence: "A new member starts as a learner here, but without --learner, a real one counts for the majority at once.",
     },
     Limit {
         systems: &["cockroachdb"],
@@ -358,7 +359,7 @@ const LIMITS: &[Limit] = &[
         systems: &["tidb", "spanner", "dynamodb-table"],
         is_touched: |run| run.shuts_down(),
         overturns: &[Requests],
-        sentence: "A shutdown is like a crash here. A planned one moves the leaders away first.",
+        sentence: "A shutdown is like a crash here, but a planned one moves the leaders away first.",
     },
     Limit {
         systems: &["dynamodb-table"],
@@ -366,13 +367,13 @@ const LIMITS: &[Limit] = &[
             run.outages.iter().any(|(_, from_ns, _)| *from_ns > run.outages[0].1) && run.is_majority_down()
         },
         overturns: &[Requests],
-        sentence: "A real leader adds a log replica as soon as one replica is silent. That is left out.",
+        sentence: "Unlike ours, a real leader adds a log replica as soon as one replica is silent.",
     },
     Limit {
         systems: &["cockroachdb", "tidb", "spanner"],
         is_touched: |run| run.pane == Pane::Load,
         overturns: &[Load],
-        sentence: "The real system also splits and moves busy ranges by itself. That doesn’t help a single hot key.",
+        sentence: "The real system also splits and moves busy ranges by itself, but that doesn’t help a single hot key.",
     },
     Limit {
         systems: &["hbase", "bigtable"],
@@ -389,7 +390,7 @@ const LIMITS: &[Limit] = &[
             }) && run.has_failed_request()
         },
         overturns: &[Reads],
-        sentence: "A real client’s session can expire while it is cut off. Here it goes on.",
+        sentence: "A real client’s session can expire while it is cut off, but here it goes on.",
     },
     Limit {
         systems: &["cassandra", "scylladb"],
@@ -415,7 +416,7 @@ const LIMITS: &[Limit] = &[
         systems: &["riak"],
         is_touched: |run| run.deletes_after_absence(),
         overturns: &[Reads],
-        sentence: "Riak drops a tombstone after 3 s, so a fallback node can bring the value back. Here tombstones stay.",
+        sentence: "Here tombstones stay, but Riak drops one after 3 s, so a fallback node can bring the value back.",
     },
     Limit {
         systems: &["voldemort"],
@@ -435,7 +436,7 @@ const LIMITS: &[Limit] = &[
         systems: &["galera"],
         is_touched: |run| !run.has_absent_node() && run.writes().any(|op| op.outcome == Outcome::Fail),
         overturns: &[Requests, Reads],
-        sentence: "This is a transaction’s error. Outside of one, Galera tries a statement once more (wsrep_retry_autocommit).",
+        sentence: "This is a transaction’s error: outside of one, Galera tries a statement once more (wsrep_retry_autocommit).",
     },
     Limit {
         systems: &["galera"],
@@ -479,7 +480,7 @@ const LIMITS: &[Limit] = &[
         systems: &["pglogical", "bdr", "dynamodb", "redis-active-active"],
         is_touched: |run| run.nodes() > 2 && run.has(|verb| matches!(verb, Verb::Cut(..))),
         overturns: &[Reads, Agreement],
-        sentence: "Here a third node passes changes on. A real one sends only its own.",
+        sentence: "Here a third node passes changes on, but a real one sends only its own.",
     },
     Limit {
         systems: &["pglogical", "bdr"],
@@ -491,7 +492,7 @@ const LIMITS: &[Limit] = &[
         systems: &["mysql-ring", "mariadb-ring", "pglogical", "couchdb"],
         is_touched: |run| run.has_request_after(run.reunions(), 0..180, |op| op.kind == OpKind::Get),
         overturns: &[Reads],
-        sentence: "Replication resumes at once here. A real server can wait for minutes before it connects again.",
+        sentence: "Replication resumes at once here, but a real server can wait for minutes before it connects again.",
     },
     Limit {
         systems: &["active-directory"],
@@ -499,7 +500,7 @@ const LIMITS: &[Limit] = &[
             run.scenario.modes()[0].multi.exchange_ns < 15 * SECOND_NS && run.changes_nodes_within(15)
         },
         overturns: &[Losses, Reads],
-        sentence: "A real controller waits 15 s before it passes a change on. Here it is quicker.",
+        sentence: "A real controller waits 15 s before it passes a change on, but ours is quicker.",
     },
 ];
 
@@ -513,6 +514,15 @@ pub struct Omission {
 impl Omission {
     pub fn can_overturn(&self, expectation: &Expect) -> bool {
         self.overturns.contains(&Question::of(expectation))
+    }
+
+    /// False if it only says which of several real setups the run has.
+    pub const fn can_overturn_anything(&self) -> bool {
+        !self.overturns.is_empty()
+    }
+
+    pub fn can_overturn_subject(&self, subject: &Expected) -> bool {
+        self.overturns.contains(&Question::about(subject))
     }
 
     pub(super) fn can_overturn_guarantee(&self, guarantee: Guarantee) -> bool {

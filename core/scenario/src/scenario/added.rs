@@ -27,11 +27,17 @@ pub struct Added {
     pub key_picture: KeyPicture,
     /// The kind of new keys in a plot, if the author has chosen one.
     pub new_keys: Option<NewKeys>,
+    /// True if a line of the text says more than this scenario, so that no expectation can be checked.
+    pub is_read_loosely: bool,
 }
 
 impl Added {
-    pub(super) const START: Self =
-        Added { named_keys: Vec::new(), key_picture: KeyPicture::Auto, new_keys: None };
+    pub(super) const START: Self = Added {
+        named_keys: Vec::new(),
+        key_picture: KeyPicture::Auto,
+        new_keys: None,
+        is_read_loosely: false,
+    };
 }
 
 impl Experiment {

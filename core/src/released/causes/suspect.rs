@@ -42,7 +42,7 @@ pub enum SuspectKind {
 }
 
 impl Suspect {
-    /// `None` for an event that the released script lacks.
+    /// `None` for an event that the released script lacks, and for a line of a plot.
     pub(super) fn of(suspect: causes::Suspect, scenario: &Scenario) -> Option<Self> {
         use causes::SuspectKind as Working;
         let kind = match suspect.kind {
@@ -59,6 +59,7 @@ impl Suspect {
             Working::Surge => SuspectKind::Surge,
             Working::Retries => SuspectKind::Retries,
             Working::Cure(at, at_ns, cure) => SuspectKind::Cure(at, at_ns, cure),
+            Working::Plot(..) => return None,
         };
         Some(Suspect { kind, is_readers: suspect.is_readers })
     }

@@ -141,12 +141,15 @@ fn ending(run: &Leaders, others: &[Fact]) -> Fact {
 fn no_conflict(run: &Leaders) -> Fact {
     let trace = run.trace();
     let looped = || {
-        trace.events.iter().enumerate().find_map(|(at, event)| match event.what {
-            EventKind::Duplicate(version) if trace.versions.get(version).dot.0 == event.actor => {
-                Some(Fact::at(trace, at, Point::Looped { write: op(run, version), node: event.actor }, None))
-            }
-            _ => None,
-        })
+        // That a change goes round a ring is the point of an example, and no news in a reader's own case.
+        trace.events.iter().enumerate().filter(|_| !run.scenario.preset().is_blank()).find_map(
+            |(at, event)| match event.what {
+                EventKind::Duplicate(version) if trace.versions.get(version).dot.0 == event.actor => Some(
+                    Fact::at(trace, at, Point::Looped { write: op(run, version), node: event.actor }, None),
+                ),
+                _ => None,
+            },
+        )
     };
     let news = (!run.avoids_conflicts()).then(|| takeover(run).or_else(looped)).flatten();
     news.unwrap_or_else(|| super::fine(trace, telling_request(&run.scenario, trace)))

@@ -207,8 +207,12 @@ impl Leaders {
         let (cluster, unit) = (self.scenario.now(), self.dc_unit(dc));
         let mut nodes = cluster.nodes().iter().filter(|node| node.is_in(unit));
         match (cluster.name_of(unit), nodes.next(), nodes.next()) {
-            // A real system's site is one node, and nobody has asked for a data centre.
-            (name, Some(only), None) if self.scenario.has_system() && name == alloc::format!("{unit}") => {
+            // The site is one node, of a real system or with a name of its own, and nobody has asked for a data centre.
+            (name, Some(only), None)
+                if name == alloc::format!("{unit}")
+                    && (self.scenario.has_system()
+                        || cluster.name(only.id) != alloc::format!("{}", only.id)) =>
+            {
                 cluster.name(only.id)
             }
             (name, ..) => name,

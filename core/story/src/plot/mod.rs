@@ -1,6 +1,8 @@
 //! The stories of a reader's own traffic, move or payment. Each has one fact, the rows that lead to it, and a cure.
 //!
 //! A cure is one line of the notation. It is put into the reader's scenario, and counts only if the run of that scenario is better.
+//! Causes and idle lines come from `quorate-causes`, as for any run. Its search for cures only changes settings, after the picture is
+//! drawn. A plot's cure adds or replaces lines, and is the last row of the picture, so plots have their own.
 
 pub mod moving;
 pub mod payment;

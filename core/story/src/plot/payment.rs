@@ -13,6 +13,8 @@ use quorate_model::{
 
 /// A payment without faults holds no lock for this long.
 const LONG_LOCK_NS: u64 = 100 * MS;
+/// Nor does one whose replicated coordinator has to elect a leader, however its timers stand.
+const LONG_ELECTION_NS: u64 = 300 * MS;
 
 #[derive(Clone, Debug)]
 pub struct Story {
@@ -39,7 +41,7 @@ pub enum Fact {
 pub enum Step {
     /// The coordinator sends one kind of order for the first time.
     Orders(Vec<Delivery>),
-    /// Votes, or the refusal of a step.
+    /// Votes, the refusal of a step, or a reply that the network drops.
     Replies(Vec<Delivery>),
     Balances(Vec<Change>),
     /// These accounts are free again, and unchanged.
@@ -59,10 +61,9 @@ impl Story {
         let (setup, terms) = scenario.own_payment().filter(|_| scenario.plot_flaw().is_none())?;
         let run = PaymentRun::on_terms(&setup, &terms);
         let length = |lock: &&Lock| lock.to_ns.unwrap_or(run.until_ns) - lock.from_ns;
-        let fact = match (
-            run.ending(),
-            run.locks.iter().max_by_key(length).filter(|it| length(it) > LONG_LOCK_NS),
-        ) {
+        let long_ns = if setup.servers() > 1 { LONG_ELECTION_NS } else { LONG_LOCK_NS };
+        let fact = match (run.ending(), run.locks.iter().max_by_key(length).filter(|it| length(it) > long_ns))
+        {
             (Ending::Halfway, _) => Fact::HalfPaid,
             (Ending::Blocked, _) => Fact::StillLocked,
             (_, Some(lock)) => Fact::LongLock(*lock),
@@ -133,6 +134,12 @@ impl Story {
                 }
                 Message::Reply(Order::Prepare, _) | Message::Reply(_, false) => {
                     steps.push((all[0].sent_ns, Step::Replies(all.into())));
+                }
+                Message::Reply(..) if all.iter().any(|reply| reply.is_lost) => {
+                    steps.push((
+                        all[0].arrives_ns,
+                        Step::Replies(all.iter().copied().filter(|reply| reply.is_lost).collect()),
+                    ));
                 }
                 _ => {}
             }

@@ -14,6 +14,10 @@ const USUAL_ROWS: usize = 7;
 const MAX_ROWS: usize = 16;
 /// A cure has to leave some room.
 const CURED_LOAD: f64 = 0.95;
+/// A load counts as the peak from this fraction of it on.
+const NEAR_PEAK: f64 = 0.9;
+/// Keys with a smaller fraction of a node's requests are only the last straw.
+const BLAMED_SHARE: f64 = 0.35;
 
 #[derive(Clone, Debug)]
 pub struct Story {
@@ -30,8 +34,16 @@ pub struct Fact {
     pub stretch: usize,
     pub node: usize,
     pub trouble: Trouble,
-    /// The line of the plot with a split, salt or cache that left this overload.
-    pub despite: Option<usize>,
+    pub remedy: Option<Remedied>,
+}
+
+/// A split, a salt or a cache that is part of the trouble. It has the index of its line in the plot.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Remedied {
+    /// The overload was there before, and stays.
+    InVain(usize),
+    /// No node was overloaded until it came.
+    Backfired(usize),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -73,11 +85,16 @@ impl Row {
     }
 }
 
+/// Retries grow by themselves, and say nothing about the line that began the trouble.
+fn peak_without_retries(stretch: &Stretch) -> f64 {
+    stretch.nodes.iter().map(|node| node.demand() / node.capacity + node.copying).fold(0.0, f64::max)
+}
+
 impl Story {
     /// `None` if the plot of this one setup can't run.
     pub fn new(scenario: Scenario) -> Option<Self> {
         let run = scenario.plot_flaw().is_none().then(|| TrafficRun::new(&scenario))?;
-        let fact = Fact { stretch: 0, node: 0, trouble: Trouble::None, despite: None };
+        let fact = Fact { stretch: 0, node: 0, trouble: Trouble::None, remedy: None };
         let mut story = Story { scenario, run, fact, rows: Vec::new(), left_out: 0 };
         story.fact = story.find_fact();
         story.choose_rows();
@@ -108,13 +125,14 @@ impl Story {
         let (keys, share) =
             part.map_or((Trouble::Uneven, 0.0), |it| (Trouble::Keys(it.0), it.1 / node.capacity));
         let is_query = part.is_some_and(|it| self.run.keys[it.0] == Keyspace::Partitions);
+        let is_large = part.is_some_and(|(_, per_s)| per_s >= BLAMED_SHARE * node.demand());
         match () {
             () if !node.is_overloaded() => Trouble::None,
             // No number of nodes helps against these.
-            () if share > 1.0 || is_query && 2.0 * share > node.load => keys,
+            () if share > 1.0 && is_large || is_query && 2.0 * share > node.load => keys,
             () if stretch.mean() > 1.0 => Trouble::TooFewNodes,
             () if node.copying > share && node.load - node.copying <= 1.0 => Trouble::Copy,
-            () if node.load - share <= 1.0 => keys,
+            () if node.load - share <= 1.0 && is_large => keys,
             () => Trouble::Uneven,
         }
     }
@@ -131,44 +149,92 @@ impl Story {
         (is_same && self.run.nodes.len() > at_start).then(|| self.run.nodes.len() - at_start)
     }
 
+    /// The worst overload, or else the worst outage, or else a pause.
     fn find_fact(&self) -> Fact {
         let (run, stretches) = (&self.run, &self.run.stretches);
-        let has_failed = |(_, line): &(usize, &PlotLine)| {
-            let stretch = run.index_at(line.at_ns());
-            let is_about =
-                |keys: &Keyspace| matches!(self.trouble(stretch), Trouble::Keys(at) if run.keys[at] == *keys);
-            match &line.action {
-                // A split that causes an overload hasn't failed to cure it.
-                Action::Splits => {
-                    stretches[stretch.saturating_sub(1)..=stretch].iter().all(Stretch::is_overloaded)
-                }
-                Action::Cached(key) => is_about(&Keyspace::One(key.clone())),
-                Action::Salted(keys, _) => is_about(keys),
-                _ => false,
-            }
-        };
-        let failed = self.scenario.plot().iter().enumerate().rfind(has_failed);
-        let overload = failed.map(|(_, line)| run.index_at(line.at_ns()));
-        let overload = overload.or_else(|| stretches.iter().position(Stretch::is_overloaded));
-        let first_with = |trouble, is_it: &dyn Fn(&Stretch, &NodeLoad) -> bool| {
-            stretches.iter().enumerate().find_map(|(stretch, it)| {
-                let node = it.nodes.iter().position(|node| is_it(it, node))?;
-                Some(Fact { stretch, node, trouble, despite: None })
-            })
-        };
-        let of_busiest = |stretch: usize| Fact {
+        let of_busiest = |stretch: usize, remedy| Fact {
             stretch,
             node: stretches[stretch].busiest(),
             trouble: self.trouble(stretch),
-            despite: failed.map(|(at, _)| at),
+            remedy,
         };
-        let is_missed = |it: &Stretch, node: &NodeLoad| {
-            it.stranded > 0.0 && !node.status.is_serving() && node.data_share > 0.0
+        let highest = stretches.iter().map(peak_without_retries).fold(0.0, f64::max);
+        let is_near_peak = |stretch: &Stretch| {
+            stretch.is_overloaded() && peak_without_retries(stretch) >= NEAR_PEAK * highest
         };
-        (overload.map(of_busiest))
-            .or_else(|| first_with(Trouble::Outage, &is_missed))
-            .or_else(|| first_with(Trouble::Pause, &|_, node| node.is_paused && node.requests > 0.0))
-            .unwrap_or_else(|| of_busiest(run.peak_from(0).unwrap_or(0)))
+        if let Some(worst) = stretches
+            .iter()
+            .position(is_near_peak)
+            .or_else(|| stretches.iter().position(Stretch::is_overloaded))
+        {
+            let mut lines = self.scenario.plot().iter().enumerate().rev();
+            let remedied =
+                lines.find_map(|(at, line)| Some((run.index_at(line.at_ns()), self.remedied(at, worst)?)));
+            return remedied.map_or_else(
+                || of_busiest(worst, None),
+                |(stretch, remedy)| of_busiest(stretch, Some(remedy)),
+            );
+        }
+        let of_node = |stretch: usize, trouble, node: Option<usize>| {
+            Some(Fact { stretch, node: node?, trouble, remedy: None })
+        };
+        let most_stranded = stretches.iter().map(|stretch| stretch.stranded).fold(0.0, f64::max);
+        let outage =
+            stretches.iter().position(|stretch| stretch.stranded > 0.0 && stretch.stranded >= most_stranded);
+        let is_stalled = |node: &NodeLoad| node.is_paused && node.requests > 0.0;
+        let pause = stretches.iter().position(|stretch| stretch.nodes.iter().any(is_stalled));
+        (outage.and_then(|stretch| of_node(stretch, Trouble::Outage, self.missed_nodes(stretch).pop())))
+            .or_else(|| {
+                pause.and_then(|stretch| {
+                    of_node(stretch, Trouble::Pause, stretches[stretch].nodes.iter().position(is_stalled))
+                })
+            })
+            .unwrap_or_else(|| of_busiest(run.peak_from(0).unwrap_or(0), None))
+    }
+
+    /// The part of a line of the plot in the worst overload, which is in the stretch `worst`.
+    fn remedied(&self, at: usize, worst: usize) -> Option<Remedied> {
+        let (line, stretches) = (&self.scenario.plot()[at], &self.run.stretches);
+        let after = self.run.index_at(line.at_ns());
+        let trouble = Some(self.trouble(after)).filter(|trouble| *trouble == self.trouble(worst))?;
+        let is_about = |keys: &Keyspace| matches!(trouble, Trouble::Keys(own) if self.run.keys[own] == *keys);
+        let is_meant = match &line.action {
+            Action::Splits => true,
+            Action::Cached(key) => is_about(&Keyspace::One(key.clone())),
+            Action::Salted(keys, _) => is_about(keys),
+            _ => false,
+        };
+        is_meant.then_some(())?;
+        let is_alone = self.scenario.plot().iter().filter(|other| other.at_ns() == line.at_ns()).count() == 1;
+        let was_overloaded = if is_alone && after > 0 {
+            stretches[after - 1].is_overloaded()
+        } else {
+            self.is_overloaded_without(at)?
+        };
+        if was_overloaded {
+            Some(Remedied::InVain(at))
+        } else {
+            (after == worst).then_some(Remedied::Backfired(at))
+        }
+    }
+
+    /// True if a node is overloaded at the time of a line of the plot, in a run without that line.
+    fn is_overloaded_without(&self, at: usize) -> Option<bool> {
+        let without =
+            self.scenario.with_edit(&self.scenario.plot_edit(|lines| drop(lines.remove(at)))).ok()?;
+        let run = TrafficRun::new(&without);
+        Some(run.stretches[run.index_at(self.scenario.plot()[at].at_ns())].is_overloaded())
+    }
+
+    /// The nodes that have data and don't run, in the order in which they went down.
+    pub fn missed_nodes(&self, stretch: usize) -> Vec<usize> {
+        let nodes = &self.run.stretches[stretch].nodes;
+        let mut missed: Vec<usize> = (0..nodes.len())
+            .filter(|node| !nodes[*node].status.is_serving() && nodes[*node].data_share > 0.0)
+            .collect();
+        missed
+            .order_by_key(|node| if let Status::Down(since_ns) = nodes[*node].status { since_ns } else { 0 });
+        missed
     }
 
     fn happenings(&self) -> Vec<(u64, Happening)> {

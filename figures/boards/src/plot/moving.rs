@@ -14,6 +14,7 @@ use crate::{
     },
     view::{BarItem, Choice, ControlGroup},
 };
+use quorate_kit::causes::FactKind;
 use quorate_model::{
     resharding::{Ending, Pause, Phase, ROUTING_NS, Side, TELLING_NS},
     scenario::{Action, Edit, Pane, Scenario, Text, key},
@@ -95,7 +96,22 @@ fn narrate(setup: Scenario, whole: &Scenario) -> Option<Telling> {
         chapter.add_cure(&cure, [whole, &cure.story.scenario], row)
     });
     let (title, rule) = words.headline();
-    Some(Telling { title, rule, outcome: words.outcome(), assumed: words.assumed(), chapter, cure })
+    let fact = match story.fact {
+        Fact::LostWrites => FactKind::Lost,
+        Fact::Undeleted => FactKind::Undeleted,
+        Fact::Unfinished(_) => FactKind::NotMoved,
+        Fact::Refused => FactKind::Unanswered,
+        Fact::Paused(_) => FactKind::Held,
+    };
+    Some(Telling {
+        title,
+        rule,
+        fact: is_bad.then_some(fact),
+        outcome: words.outcome(),
+        assumed: words.assumed(),
+        chapter,
+        cure,
+    })
 }
 
 /// Adds the cells and arrows of a step to a row.
@@ -248,7 +264,7 @@ impl Words<'_> {
             Fact::Unfinished(Ending::NeverCaughtUp) => (
                 format!("{new} never caught up, so {table} stayed on {old}."),
                 format!(
-                    "A backlog only shrinks if it is applied faster than it grows. {} writes/s arrive, and {new} applies {}.",
+                    "A backlog only shrinks if it is applied faster than it grows: {} writes/s arrive, and {new} applies {}.",
                     counted(setup.writes_per_s()),
                     self.replay()
                 ),
@@ -268,7 +284,7 @@ impl Words<'_> {
                     rounded(story.run.refused as f64)
                 ),
                 format!(
-                    "At {} MB/s, it can still serve {} requests/s. It gets {}.",
+                    "At {} MB/s, it can still serve {} requests/s, and gets {}.",
                     setup.mb_per_s,
                     counted(story.plan.served_per_s(true)),
                     counted(setup.rate.into())
@@ -285,27 +301,24 @@ impl Words<'_> {
             / u128::from(self.story.run.setup.options.replay_rate);
         let routers = duration_ns(ROUTING_NS + TELLING_NS);
         let rule = format!(
-            "No write is accepted until {new} has applied its backlog. {} writes at {}/s take {}",
+            "No write is accepted until {new} has applied its backlog: {} writes at {}/s take {}.",
             rounded(backlog as f64),
             self.replay(),
             duration_ns(needed_ns as u64)
         );
         match pause.switched_to {
-            None => (
-                format!("Writes stopped for {length}, and then the first switch was called off."),
-                rule + ".",
-            ),
+            None => (format!("Writes stopped for {length}, and then the first switch was called off."), rule),
             Some(_) if backlog == 0 => (
                 format!("Writes waited {length} at the switch, and none was lost."),
                 format!("{new} had no backlog, so they only waited for the routers."),
             ),
             Some(_) if pause.span.ns() < LONG_NS => (
                 format!("Writes waited {length} at the switch, and none was lost."),
-                format!("{rule}, and the routers take {routers}."),
+                format!("{rule} The routers take {routers} more."),
             ),
             Some(_) => (
                 format!("Writes stopped for {length}, because {new} was behind at the switch."),
-                format!("{rule}, and the routers take {routers}."),
+                format!("{rule} The routers take {routers} more."),
             ),
         }
     }
@@ -325,8 +338,6 @@ impl Words<'_> {
         let (has_writes, is_called_off) =
             (setup.writes_per_s() > 0, run.pauses.iter().any(|it| it.switched_to.is_none()));
         let all = [
-            ("size", true, format!("the data has {}", size(setup.size_mb.into()))),
-            ("move", true, format!("the copy runs at {} MB/s", setup.mb_per_s)),
             ("replay", has_writes, format!("{} applies {} writes/s", self.new, self.replay())),
             (
                 "cutover",
@@ -338,9 +349,15 @@ impl Words<'_> {
                 is_called_off,
                 format!("a switch is called off after {}", time(setup.options.hold_ns.unwrap_or(0))),
             ),
+            ("move", true, format!("the copy runs at {} MB/s", setup.mb_per_s)),
+            ("size", true, format!("the data has {}", size(setup.size_mb.into()))),
         ];
         let assumed = all.into_iter().filter(|(key, matters, _)| *matters && !scenario.is_given(key));
-        assumed.map(|(.., clause)| clause).chain((!has_writes).then(|| "nobody writes".into())).collect()
+        (!has_writes)
+            .then(|| "nobody writes".into())
+            .into_iter()
+            .chain(assumed.map(|(.., clause)| clause))
+            .collect()
     }
 
     fn cure(&self, Cure { remedy, replaced, story: cured }: &Cure<Story>) -> String {

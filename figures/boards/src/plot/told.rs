@@ -3,10 +3,13 @@
 use crate::{
     picture::Paint,
     target::Target,
-    text::{Unit, capital, duration::duration_ns, instant},
-    view::{Choice, Headline, Results, WhatIf},
+    text::{Sentence, Unit, capital, duration::duration_ns, instant},
+    view::{Choice, Headline, MAX_WORDS, Results, WhatIf},
 };
-use quorate_kit::notation::{plot_line, plot_setting};
+use quorate_kit::{
+    causes::FactKind,
+    notation::{plot_line, plot_setting},
+};
 use quorate_model::scenario::Scenario;
 use quorate_story_figure::plot::{Cure, Remedy};
 use std::rc::Rc;
@@ -21,6 +24,8 @@ pub struct Told {
     /// One for each setup. Empty if the plot can't run.
     pub chapters: Vec<Chapter>,
     pub cure: Option<WhatIf>,
+    /// The kind of the headline's fact, whose causes replays can find. `None` if all goes well, and for several setups.
+    pub fact: Option<FactKind>,
 }
 
 #[derive(Default)]
@@ -122,7 +127,8 @@ pub(super) struct Telling {
     pub(super) rule: String,
     /// A clause that can be compared with another setup's, such as "the busiest node reached 90%".
     pub(super) outcome: String,
-    /// The defaults that the result depends on, as clauses.
+    pub(super) fact: Option<FactKind>,
+    /// The defaults that the result depends on, as clauses. The one that matters most comes first.
     pub(super) assumed: Vec<String>,
     pub(super) chapter: Chapter,
     pub(super) cure: Option<WhatIf>,
@@ -150,15 +156,23 @@ impl Told {
         for clause in setups.iter().flat_map(|it| &it.assumed) {
             assumed.extend((!assumed.contains(clause)).then(|| clause.clone()));
         }
-        let assumed =
-            if assumed.is_empty() { String::new() } else { format!("Assumed: {}.", assumed.join("; ")) };
+        let listed = |start: &str, clauses: &[String]| {
+            Sentence::from(if clauses.is_empty() {
+                String::new()
+            } else {
+                format!("{start}: {}.", clauses.join("; "))
+            })
+        };
+        let fits = |count: &usize| listed("Assumed", &assumed[..*count]).count_words() <= MAX_WORDS;
+        let (first, others) = assumed.split_at((0..=assumed.len()).rfind(fits).unwrap_or(0));
         let headline = match &setups[..] {
             [only] => Headline::new(only.title.clone(), only.rule.clone()),
             _ => compare(scenario, &mut setups),
         };
         let cure = setups[0].cure.take();
         Told {
-            headline: headline.then(assumed),
+            headline: headline.stressing(listed("Assumed", first)).aside(listed("Also assumed", others)),
+            fact: setups[0].fact.filter(|_| setups.len() == 1),
             cure,
             chapters: setups.into_iter().map(|it| it.chapter).collect(),
         }

@@ -26,6 +26,25 @@ impl Sentence {
         }
     }
 
+    /// Each sentence by itself, to decide where it goes. A full stop inside a quoted name ends none.
+    pub(crate) fn split(&self) -> Vec<Sentence> {
+        let (mut all, mut start, mut is_quoted) = (Vec::new(), 0, false);
+        for (at, letter) in self.0.char_indices() {
+            is_quoted = letter == '“' || is_quoted && letter != '”';
+            if letter == ' ' && !is_quoted && self.0[..at].ends_with(['.', '?', '!']) {
+                all.push(self.0[start..at].into());
+                start = at + 1;
+            }
+        }
+        all.extend((start < self.0.len()).then(|| self.0[start..].into()));
+        all
+    }
+
+    /// A number and its unit are two words, and so are both sides of a sign and the sign itself.
+    pub fn count_words(&self) -> usize {
+        self.0.split_whitespace().count()
+    }
+
     /// The same statement for readers who use other terms: see [`in_terms`].
     #[must_use]
     pub fn in_terms(&self, terms: &[(&str, &str)]) -> Self {
@@ -66,6 +85,12 @@ impl PartialEq<&str> for Sentence {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_full_stop_in_a_number_or_a_quoted_name_ends_no_sentence() {
+        let text = Sentence::from("“St. Louis” took 1.5 s. n1 said “ok”. Why?");
+        assert_eq!(text.split(), ["“St. Louis” took 1.5 s.", "n1 said “ok”.", "Why?"]);
+    }
 
     #[test]
     fn empty_parts_leave_no_gap() {

@@ -4,14 +4,13 @@
 //! To add a view, write a `view.rs` in its folder, and add it to the catalog of `quorate-figures`.
 
 mod explanation;
+mod headline;
 mod parts;
 mod results;
 
 pub use explanation::{Cause, CausePlace, Check, Explanation, WhatIf};
-pub use parts::{
-    BarItem, Chart, Choice, Comparing, ControlGroup, DataTable, Headline, Model, Obstacle, Section, SetupRow,
-    SetupTable,
-};
+pub use headline::{Headline, MAX_SENTENCES, MAX_WORDS, SetupRow, SetupTable, Weight};
+pub use parts::{BarItem, Chart, Choice, Comparing, ControlGroup, DataTable, Model, Obstacle, Section};
 pub use results::Results;
 
 use crate::{
@@ -22,10 +21,10 @@ use crate::{
 };
 use core::ops::Deref;
 use quorate_model::{
-    real_systems::Footing,
+    real_systems::{Footing, Omission},
     results::Run,
     scenario::{Pane, Scenario},
-    util::{Named, distinct},
+    util::Named,
 };
 
 /// An entry in the menu of views.
@@ -118,19 +117,24 @@ impl View {
     /// The track of a view without a player.
     pub const NO_TRACK: fn(&Results) -> Shared<Track> = |_| Shared::new(Track::default());
 
-    /// The headline, with the footing of each setup. A replicated run has those already, since they depend on its trace.
+    /// The headline as readers get it: shortened, and with the footing of each setup. A replicated run has those already, since they depend on its trace.
     pub fn whole_headline(&self, results: &Results) -> Headline {
         let (headline, scenario) = ((self.headline)(results), results.run.scenario());
         if !scenario.has_system() || matches!(self.pane, Pane::Time | Pane::Leaders | Pane::Raft) {
-            return headline;
+            return headline.shortened();
         }
         let footings: Vec<_> = (0..scenario.setup_count())
             .map(|setup| Footing::of(&scenario.only_setup(setup), self.pane, None))
             .collect();
-        let notes = distinct(
-            footings.iter().flatten().flat_map(|footing| &footing.left_out).map(ToString::to_string),
-        );
-        notes.into_iter().fold(Headline { footings, ..headline }, Headline::then)
+        let mut omissions: Vec<Omission> = Vec::new();
+        for omission in footings.iter().flatten().flat_map(|footing| &footing.left_out) {
+            omissions.extend((!omissions.contains(omission)).then_some(*omission));
+        }
+        let add = |headline: Headline, omission: Omission| {
+            let weight = if omission.can_overturn_anything() { Weight::Crucial } else { Weight::Aside };
+            headline.noting((omission.to_string().into(), weight))
+        };
+        omissions.into_iter().fold(Headline { footings, ..headline }, add).shortened()
     }
 
     /// The view without what only the drawer shows. The page starts with it, and loads the rest when the drawer opens.

@@ -3,10 +3,9 @@
 use super::Results;
 use crate::{
     picture::Element,
-    text::{Sentence, Sheet, several},
+    text::{Sheet, several},
 };
 use quorate_model::{
-    real_systems::Footing,
     scenario::{Edit, key},
     util::distinct,
 };
@@ -115,67 +114,6 @@ impl BarItem {
             &text(now),
             values.into_iter().map(|value| Choice::new(text(value), edits(value))).collect(),
         )
-    }
-}
-
-/// The most important result of a run.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Headline {
-    pub title: Sentence,
-    /// The text below the headline. May be empty.
-    pub second: Sentence,
-    /// The first mode that the title names, if it is not about all of them.
-    pub about_mode: Option<usize>,
-    /// The time of the event that the title is about, in nanoseconds.
-    pub about_ns: Option<u64>,
-    /// Only if several setups run.
-    pub table: Option<SetupTable>,
-    /// One for each setup. `None` if it has no real system. Only [`View::whole_headline`](super::View::whole_headline) is sure to have them.
-    pub footings: Vec<Option<Footing>>,
-}
-
-/// Compares the setups of a run.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct SetupTable {
-    /// The columns after that of the titles.
-    pub heads: Vec<&'static str>,
-    pub rows: Vec<SetupRow>,
-}
-
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct SetupRow {
-    pub title: String,
-    pub cells: Vec<String>,
-    /// True if the first cell reports trouble.
-    pub is_bad: bool,
-}
-
-impl Headline {
-    pub fn new(title: String, second: String) -> Self {
-        Headline { title: title.into(), second: second.into(), ..Headline::default() }
-    }
-
-    /// The footings for the small lines below the headline. Setups of one system share the weakest, unless one is a textbook model.
-    pub fn evidence(&self) -> Vec<&Footing> {
-        let mut lines: Vec<&Footing> = Vec::new();
-        for footing in self.footings.iter().flatten() {
-            let is_shared = |line: &&mut &Footing| {
-                line.system.title() == footing.system.title() && !line.is_textbook() && !footing.is_textbook()
-                    || line.sentence() == footing.sentence()
-            };
-            match lines.iter_mut().find(is_shared) {
-                Some(line) if footing.evidence() < line.evidence() => *line = footing,
-                Some(_) => {}
-                None => lines.push(footing),
-            }
-        }
-        lines
-    }
-
-    /// Adds to the text below the headline.
-    #[must_use]
-    pub fn then(self, more: impl Into<Sentence>) -> Self {
-        Headline { second: self.second.then(more), ..self }
     }
 }
 

@@ -236,12 +236,14 @@ pub(super) fn headline(run: &Run, comparison: &Comparison) -> Headline {
     let rival = rival.map(|band| format!("{}: {}.", title(band), total(comparison, band)));
     let total = format!("{how}{change} moved {amount}.");
     // Whoever names keys asks about those. Two setups are compared by their totals.
-    let (title, first) = match rival {
-        None if !run.scenario().added().named_keys.is_empty() => (moved(run, comparison), total),
-        rival => (total, rival.unwrap_or(example)),
-    };
-    let reason = capitals(run, comparison).or_else(|| lesson(run, own, &joined_ids, &left));
-    Headline::new(title, first).then(reason.unwrap_or_default())
+    let reason =
+        capitals(run, comparison).or_else(|| lesson(run, own, &joined_ids, &left)).unwrap_or_default();
+    match rival {
+        // The reason is about the first setup, so it comes before the second.
+        Some(rival) => Headline::new(total, reason).stressing(rival),
+        None if run.scenario().added().named_keys.is_empty() => Headline::new(total, example).then(reason),
+        None => Headline::new(moved(run, comparison), total).then(reason),
+    }
 }
 
 /// "Carol moves from A to D, and Alice stays on A." The keys that move come first.
@@ -275,7 +277,7 @@ fn lesson(run: &Run, own: &Band, joined: &[NodeId], left: &[NodeId]) -> Option<S
         Share { num: ids.iter().map(|id| totals.stores(*id)[side].num).sum(), den: totals.moved.den };
     Some(match (needed.num < totals.moved.num, side) {
         (true, 1) => format!(
-            "Only {} went to {}. The rest moved between the other nodes.",
+            "Only {} went to {}, and the rest moved between the other nodes.",
             share(needed),
             names(run, ids)
         ),

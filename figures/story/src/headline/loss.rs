@@ -131,7 +131,10 @@ fn dropped(story: &Story, write: OpAt, reason: DropReason) -> Option<ActorAt> {
 fn older_value_returned(names: Names<'_>, write: OpAt, older: OpAt) -> String {
     let back = format!("the older value {} is there again", names.request(older));
     match dropped(names.0, write, DropReason::Purged) {
-        Some(node) => format!("{} had purged the tombstone, and {back}.", names.actor(node)),
+        Some(node) => {
+            let clause = format!("{} purged the tombstone before every replica had it", names.actor(node));
+            format!("{} So {back}.", with(names.0, Some(Rule::Tombstones), clause))
+        }
         None => format!("{} had got its “ok”, but {back}.", names.client(write)),
     }
 }
@@ -192,7 +195,7 @@ fn of_log(names: Names<'_>, write: OpAt, node: ActorAt, why: LossReason) -> Stri
         let (write_words, role) = (names.request(write), names.leader_for(node));
         let clause = match (nodes::replacements(story), story.holders(write, u64::MAX).is_empty()) {
             (0, true) => format!(
-                "{name} restarted without {write_words} before any failover and was the {role} again, so its {} dropped the write too",
+                "{name} restarted without {write_words} before any failover, and was the {role} again. So its {} dropped the write too",
                 story.trace().words.followers
             ),
             _ => format!("{name} lost {write_words} in a restart, and was the {role} again"),

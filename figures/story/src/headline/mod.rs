@@ -3,6 +3,7 @@
 //! The story has chosen the fact, so nothing here decides what matters. Nothing names a cause either: that takes a second run.
 
 pub mod elections;
+mod held;
 pub mod leaders;
 mod loss;
 mod nodes;
@@ -12,10 +13,7 @@ mod requests;
 mod table;
 
 use crate::{Setup, Stories, finding, names::Names, reasons, rule::Rule};
-use quorate_kit::{
-    text::{Sentence, joined},
-    view::Headline,
-};
+use quorate_kit::{text::joined, view::Headline};
 use quorate_model::{consistency::Guarantee, trace::journal::Ruling};
 use quorate_story::{Point, Story};
 
@@ -31,23 +29,16 @@ impl Stories {
     fn words(&self) -> Headline {
         let (story, is_alone) = (self.main(), self.setups.len() == 1);
         let (title, second) = self.setups[self.main].words();
-        let second = notes::all(story, is_alone)
-            .into_iter()
-            .fold(Sentence::from(second).then(notes::trouble(story).unwrap_or_default()), Sentence::then);
-        let headline = Headline {
-            title: title.as_str().into(),
-            second,
-            about_ns: Some(story.fact.at_ns),
-            ..Headline::default()
-        };
+        let headline = Headline { about_ns: Some(story.fact.at_ns), ..Headline::new(title.clone(), second) };
+        let headline = notes::all(story, is_alone).into_iter().fold(headline, Headline::noting);
         if is_alone {
             return headline;
         }
         let table = Some(table::table(self));
         if self.setups.iter().all(|it| matches!(it.story.fact.point, Point::Fine(_))) {
             let (title, second) = requests::compared(self);
-            return Headline { table, about_ns: headline.about_ns, ..Headline::new(title, second) }
-                .then(notes::of_others(self));
+            let headline = Headline { table, about_ns: headline.about_ns, ..Headline::new(title, second) };
+            return notes::of_others(self).into_iter().fold(headline, Headline::noting);
         }
         let alike: Vec<String> = self
             .setups
@@ -59,7 +50,8 @@ impl Stories {
         let is_named = alike.len() == 1 && loss::names_its_setup(self);
         let title = if is_about_all || is_named { title } else { format!("{}: {title}", joined(&alike)) };
         let about_mode = (!is_about_all).then_some(self.main);
-        Headline { title: title.into(), table, about_mode, ..headline }.then(notes::of_others(self))
+        let headline = Headline { title: title.into(), table, about_mode, ..headline };
+        notes::of_others(self).into_iter().fold(headline, Headline::noting)
     }
 
     /// The main setup's fact, without the name of that setup.
@@ -134,7 +126,7 @@ fn words(story: &Story) -> Words {
         Point::Unanswered(op) => requests::unanswered(names, op),
         Point::SavedAnyway { write, read } => requests::saved_anyway(names, write, read),
         Point::Fine(op) => requests::fine(names, op),
-        Point::Held(rule, _) => (verdict(story, rule), String::new()),
+        Point::Held(rule, _) => (verdict(story, rule), held::grounds(names, rule)),
         Point::Overturned(rule, _) => (
             format!("The corrected simulation {} here.", finding::harm(rule)),
             "This link keeps the run of an older one, which doesn’t show that.".into(),

@@ -32,7 +32,7 @@ pub(super) const fn stop_verb(stop: Stop) -> &'static str {
 }
 
 /// "n1 crashed", "n1 lost power", "n1 shut down" or "n1 was switched off".
-fn stopped(story: &Story, node: ActorAt, at_ns: u64) -> String {
+pub(super) fn stopped(story: &Story, node: ActorAt, at_ns: u64) -> String {
     format!("{} {}", actor(story.trace(), node), stop_verb(story.stop(node, at_ns)))
 }
 
@@ -187,8 +187,8 @@ pub(super) fn failover(names: Names<'_>, node: ActorAt) -> Words {
         title,
         sentences([
             promoted.or(delay).unwrap_or_else(|| ruled(story, rule)),
-            more.unwrap_or_default(),
             nothing_lost(story),
+            more.unwrap_or_default(),
         ]),
     )
 }
@@ -223,20 +223,19 @@ fn nothing_lost(story: &Story) -> String {
     let is_planned =
         story.evidence().spans.off.all().iter().all(|off| is_fenced(trace, off.actor, off.from_ns))
             && trace.messages.iter().any(|message| message.topic == Topic::HandOver);
-    let risk = if is_planned {
-        format!(
-            "In a planned handover, the next {} catches up first. A crash gives it no such chance.",
-            trace.words.leader
-        )
-    } else if is_async(&story.scenario.modes()[0])
+    let is_at_risk = is_async(&story.scenario.modes()[0])
         && !story.played().needs_majority()
-        && Names(story).replicas() > 1
-    {
-        with(story, Some(Rule::Waiting), "the last writes before a failover can be lost".into())
-    } else {
-        String::new()
+        && Names(story).replicas() > 1;
+    let risk = match Rule::Waiting.phrase(story) {
+        _ if is_planned => format!(
+            ", because in a planned handover, unlike a crash, the next {} catches up first",
+            trace.words.leader
+        ),
+        Some(rule) if is_at_risk => format!(" this time, but with {rule} a failover can lose some"),
+        None if is_at_risk => " this time, but a failover can lose some".into(),
+        _ => String::new(),
     };
-    sentences(["No acknowledged write was lost.".into(), risk])
+    format!("No acknowledged write was lost{risk}.")
 }
 
 pub(super) fn members(names: Names<'_>, node: ActorAt) -> Words {

@@ -1,33 +1,116 @@
 //! Notes on the rest of the run, so that good news never hides bad news.
 
-use super::words;
+use super::{nodes::stopped, words};
 use crate::{Stories, names::Names};
-use quorate_kit::text::{Sentence, joined, several};
+use quorate_kit::{
+    causes::FactKind,
+    text::{Sentence, instant, joined, several},
+    view::Weight,
+};
 use quorate_model::{
     consistency::Untested,
-    protocol::leaderless::Ask,
+    protocol::leaderless::{Ask, Stamp},
     quorum::Level,
+    real_systems::Omission,
+    scenario::{Expected, Trouble, Verb},
+    sim::Peer,
     trace::{Outcome, StorageKind},
 };
 use quorate_story::{Fact, Point, Story, failed};
 
+/// A sentence, and its claim to a place below the headline.
+type Note = (Sentence, Weight);
+
+fn note(words: Option<String>, weight: Weight) -> Option<Note> {
+    words.map(|words| (words.into(), weight))
+}
+
 /// With several setups, their table counts the failed requests.
-pub(super) fn all(story: &Story, is_alone: bool) -> Vec<String> {
-    let danger = Untested::gap_in_model(story.trace()).and_then(Untested::danger).map(String::from);
+pub(super) fn all(story: &Story, is_alone: bool) -> Vec<Note> {
+    let is_good_news = matches!(story.fact.point, Point::Fine(_) | Point::Held(..) | Point::Repaired { .. });
     let overturned =
         story.facts.iter().find(|it| matches!(it.point, Point::Overturned(..)) && **it != story.fact);
-    let notes = [is_alone.then(|| failures(story)).flatten(), still_down(story), danger];
-    notes
-        .into_iter()
-        .chain([overturned.map(|fact| title(story, *fact))])
-        .flatten()
-        .chain(
-            local_level(story, is_alone && matches!(story.fact.point, Point::Fine(_)))
-                .into_iter()
-                .map(Caveat::words),
-        )
-        .chain(story.played().left_out().iter().map(ToString::to_string))
-        .collect()
+    let notes = [
+        note(trouble(story), Weight::Crucial),
+        note(danger(story), Weight::Crucial),
+        note(overturned.map(|fact| title(story, *fact)), Weight::Crucial),
+        note(
+            is_alone.then(|| failures(story)).flatten(),
+            if is_good_news { Weight::Crucial } else { Weight::Plain },
+        ),
+        note(idle_clock(story).filter(|_| is_good_news), Weight::Crucial),
+        note(despite(story), Weight::Plain),
+        note(still_down(story).filter(|_| is_good_news), Weight::Plain),
+    ];
+    let caveats = local_level(story, is_alone && matches!(story.fact.point, Point::Fine(_)));
+    let omissions = story.played().left_out().iter().map(|omission| left_out(story, *omission));
+    notes.into_iter().flatten().chain(caveats.into_iter().map(Caveat::note)).chain(omissions).collect()
+}
+
+fn danger(story: &Story) -> Option<String> {
+    Untested::gap_in_model(story.trace()).and_then(Untested::danger).map(String::from)
+}
+
+/// Something that we leave out is crucial if it could overturn the headline, or an expectation.
+fn left_out(story: &Story, omission: Omission) -> Note {
+    let subject = match (story.fact.point, story.fact.kind) {
+        (Point::Held(rule, _), _) | (_, Some(FactKind::Broken(rule))) => Expected::Holds(rule),
+        (_, Some(FactKind::Lost | FactKind::Stranded)) => Expected::Incident(Trouble::LostWrite),
+        _ => Expected::Incident(Trouble::FailedRequest),
+    };
+    let weight = match () {
+        () if omission.can_overturn_subject(&subject) => Weight::Crucial,
+        () if story.scenario.expected().iter().any(|expected| omission.can_overturn(expected)) => {
+            Weight::Crucial
+        }
+        () if omission.can_overturn_anything() => Weight::Plain,
+        () => Weight::Aside,
+    };
+    (omission.to_string().into(), weight)
+}
+
+/// For a guarantee that has held: the first fault that the requests got through.
+fn despite(story: &Story) -> Option<String> {
+    let (trace, spans, names) = (story.trace(), story.evidence().spans, Names(story));
+    let has_only_successes = matches!(story.fact.point, Point::Held(..)) && failed(trace).next().is_none();
+    let last_ns = trace.operations.last().filter(|_| has_only_successes)?.start_ns;
+    let stops = spans.off.all().iter().map(|off| (off.from_ns, stopped(story, off.actor, off.from_ns)));
+    let pauses = spans
+        .pauses
+        .all()
+        .iter()
+        .map(|pause| (pause.from_ns, format!("{} paused", names.actor(pause.actor))));
+    let links = trace.splits.iter().map(|split| (split.from_ns, String::from("a link failed")));
+    let (at_ns, fault) = stops
+        .chain(pauses)
+        .chain(links)
+        .filter(|(at_ns, _)| (1..last_ns).contains(at_ns))
+        .min_by_key(|(at_ns, _)| *at_ns)?;
+    Some(format!("No request failed, although {fault} at {}.", instant(at_ns)))
+}
+
+/// Says why a wrong clock has done nothing, if it is the only fault.
+fn idle_clock(story: &Story) -> Option<String> {
+    let faults =
+        story.script.iter().filter(|line| line.verb.request_options().is_none()).map(|line| &line.verb);
+    let from_start = story.scenario.experiment().skews().map(|(peer, _)| Some(peer));
+    let clocks: Vec<Peer> = from_start
+        .chain(faults.map(|verb| if let Verb::Skew(peer, _) = verb { Some(*peer) } else { None }))
+        .collect::<Option<_>>()?;
+    let are_of_nodes = |is_wanted: bool| {
+        !clocks.is_empty() && clocks.iter().all(|peer| matches!(peer, Peer::Node(_)) == is_wanted)
+    };
+    let reason = match (story.trace().keeps, story.scenario.modes()[0].quorum.stamp) {
+        (StorageKind::Versions, Stamp::Client) if are_of_nodes(true) => {
+            "the client’s driver sets the timestamps"
+        }
+        (StorageKind::Versions, Stamp::Coordinator) if are_of_nodes(false) => {
+            "the coordinator sets the timestamps"
+        }
+        (StorageKind::Log, _) if !clocks.is_empty() => "writes are ordered by one log, and not by timestamps",
+        _ => return None,
+    };
+    Some(format!("The wrong clock reorders no write, because {reason}."))
 }
 
 fn title(story: &Story, fact: Fact) -> String {
@@ -35,7 +118,7 @@ fn title(story: &Story, fact: Fact) -> String {
 }
 
 /// Data that comes to harm, or a cluster that ends without a leader, if the story is about something that matters less.
-pub(super) fn trouble(story: &Story) -> Option<String> {
+fn trouble(story: &Story) -> Option<String> {
     let matters = |fact: &&Fact| match fact.point {
         // With several leaders, most runs fit no single order, and with elections a majority brings back every write.
         Point::Broken { .. } | Point::Overwritten { .. } if !story.played().has_one_leader() => false,
@@ -81,11 +164,7 @@ fn failures(story: &Story) -> Option<String> {
     })
 }
 
-/// The nodes that are down at the end of a run whose headline is good news.
 fn still_down(story: &Story) -> Option<String> {
-    if !matches!(story.fact.point, Point::Fine(_) | Point::Held(..) | Point::Repaired { .. }) {
-        return None;
-    }
     let (end_ns, off) = (story.trace().end_ns, &story.evidence().spans.off);
     let down: Vec<_> = story.nodes().filter(|node| off.at(*node, end_ns).is_some()).collect();
     (!down.is_empty()).then(|| format!("{} down at the end.", Names(story).doing(&down, ["was", "were"])))
@@ -101,12 +180,14 @@ enum Caveat {
 }
 
 impl Caveat {
-    fn words(self) -> String {
+    fn note(self) -> Note {
         match self {
-            Caveat::StaleElsewhere => "With a LOCAL level, a read in another data centre can be stale.",
-            Caveat::AsksAll => "Here every read asks all reachable replicas. Cassandra asks fewer, and at a LOCAL level only local ones.",
+            Caveat::StaleElsewhere => ("With a LOCAL level, a read in another data centre can be stale.".into(), Weight::Crucial),
+            Caveat::AsksAll => (
+                "Here every read asks all reachable replicas. Cassandra asks fewer, and at a LOCAL level only local ones.".into(),
+                Weight::Aside,
+            ),
         }
-        .into()
     }
 }
 
@@ -122,8 +203,8 @@ fn local_level(story: &Story, is_good_news: bool) -> Vec<Caveat> {
 }
 
 /// Notes that don't fit the table of several setups, or that qualify a headline with good news.
-pub(super) fn of_others(stories: &Stories) -> Sentence {
-    let (mut notes, main) = (Sentence::default(), stories.main());
+pub(super) fn of_others(stories: &Stories) -> Vec<Note> {
+    let (mut notes, main) = (Vec::new(), stories.main());
     let failing = stories.setups.iter().filter(|it| failed(it.story.trace()).next().is_some());
     let failing: Vec<String> = failing.map(|it| format!("“{}”", it.title)).collect();
     if !failing.is_empty() && !main.fact.is_harm() && !is_about_failure(main) {
@@ -132,7 +213,7 @@ pub(super) fn of_others(stories: &Stories) -> Sentence {
         } else {
             format!("With {}", joined(&failing))
         };
-        notes = notes.then(format!("{setups}, some requests got no answer or an error."));
+        notes.push((format!("{setups}, some requests got no answer or an error.").into(), Weight::Plain));
     }
     let are_all_fine = stories.setups.iter().all(|it| matches!(it.story.fact.point, Point::Fine(_)));
     let (mut limits, mut caveats) = (Vec::new(), Vec::new());
@@ -140,16 +221,15 @@ pub(super) fn of_others(stories: &Stories) -> Sentence {
         (limits, caveats) = (main.played().left_out().to_vec(), local_level(main, false));
     }
     for setup in stories.setups.iter().filter(|it| are_all_fine || !std::ptr::eq(&raw const it.story, main)) {
-        let danger = Untested::gap_in_model(setup.story.trace()).and_then(Untested::danger);
-        let own = [danger.map(String::from), are_all_fine.then(|| trouble(&setup.story)).flatten()];
+        let own = [danger(&setup.story), are_all_fine.then(|| trouble(&setup.story)).flatten()];
         for limit in untold(setup.story.played().left_out().to_vec(), &mut limits) {
-            notes = notes.then(limit.to_string());
+            notes.push(left_out(&setup.story, limit));
         }
         for note in own.into_iter().flatten() {
-            notes = notes.then(format!("“{}”: {note}", setup.title));
+            notes.push((format!("“{}”: {note}", setup.title).into(), Weight::Crucial));
         }
         for caveat in untold(local_level(&setup.story, are_all_fine), &mut caveats) {
-            notes = notes.then(caveat.words());
+            notes.push(caveat.note());
         }
     }
     notes

@@ -12,9 +12,12 @@ use quorate_kit::{
 };
 use quorate_model::{
     consistency::Guarantee,
-    trace::{ActorAt, EventKind, OpAt, OpKind, Outcome, StorageKind, Trace, VersionAt},
+    trace::{ActorAt, EventKind, OpAt, OpKind, Outcome, StorageKind, VersionAt},
 };
-use quorate_story::evidence::{Overruled, StaleCopy};
+use quorate_story::{
+    Story,
+    evidence::{Overruled, StaleCopy},
+};
 
 pub(super) fn stale(names: Names<'_>, read: OpAt, missed: OpAt, earlier: Option<OpAt>) -> Words {
     let (story, trace, found) = (names.0, names.0.trace(), names.found(read));
@@ -103,7 +106,7 @@ fn of_one_node(names: Names<'_>, read: OpAt, missed: OpAt, node: ActorAt) -> Str
     if has_it && has_confirmed && is_follower {
         let follower = story.trace().words.follower;
         let clause = format!(
-            "the “ok” only waits until a {follower} has a write in its log, and {name} answered before it had applied {write}"
+            "the “ok” only waits until a {follower} has a write in its log. {name} answered before it had applied {write}"
         );
         return with(story, Some(Rule::Stage), clause);
     }
@@ -129,8 +132,7 @@ fn answer_ns(names: Names<'_>, node: ActorAt, read: OpAt) -> u64 {
 }
 
 fn of_quorums(names: Names<'_>, read: OpAt, missed: OpAt) -> String {
-    let (story, trace, evidence, write) =
-        (names.0, names.0.trace(), names.0.evidence(), names.request(missed));
+    let (story, evidence, write) = (names.0, names.0.evidence(), names.request(missed));
     if let Some(StaleCopy { newcomer, source, .. }) = evidence.stale_copy(read) {
         let [source, newcomer] = [source, newcomer].map(|node| names.actor(node));
         return format!(
@@ -144,7 +146,7 @@ fn of_quorums(names: Names<'_>, read: OpAt, missed: OpAt) -> String {
         );
     }
     if let Some(reason) = evidence.overruled(read) {
-        return overruled(trace, missed, reason);
+        return overruled(story, missed, reason);
     }
     let asked = evidence.answering_replicas(read);
     let heard = format!(
@@ -160,7 +162,7 @@ fn of_quorums(names: Names<'_>, read: OpAt, missed: OpAt) -> String {
         Some((node, lag)) => format!("{heard}. {} had {write}, but lags by {lag}", names.actor(node)),
         None => format!("{heard}, which did not have {write}"),
     };
-    sentences([timed_out(names, missed), with(story, Some(Rule::Quorums), lacked)])
+    sentences([with(story, Some(Rule::Quorums), lacked), timed_out(names, missed)])
 }
 
 /// Empty unless the client of a write gave up on it.
@@ -180,12 +182,15 @@ fn timed_out(names: Names<'_>, write: OpAt) -> String {
 }
 
 /// Says why a write didn't count for a read.
-fn overruled(trace: &Trace, write: OpAt, reason: Overruled) -> String {
+fn overruled(story: &Story, write: OpAt, reason: Overruled) -> String {
+    let trace = story.trace();
     let (key, write) = (trace.texts.get(trace.operation(write).key), request(trace, write));
     match reason {
-        Overruled::Purged(node) => {
-            format!("{} had already purged the tombstone of {key}.", actor(trace, node))
-        }
+        Overruled::Purged(node) => with(
+            story,
+            Some(Rule::Tombstones),
+            format!("{} had already purged the tombstone of {key}", actor(trace, node)),
+        ),
         Overruled::Forgotten(node) => {
             format!("{} lost {write} in a crash, before it was on disk.", actor(trace, node))
         }

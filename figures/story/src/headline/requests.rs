@@ -1,7 +1,7 @@
 //! Words for requests that get no "ok", and for runs in which all goes well.
 
 use super::{Words, loss, nodes, ruled, sentences, with};
-use crate::{Stories, names::Names, reasons, rule::Rule};
+use crate::{Stories, names::Names, rule::Rule};
 use quorate_kit::text::{short_instant, span};
 use quorate_model::{
     protocol::leader_follower::{Stage, Store},
@@ -30,7 +30,7 @@ pub(super) fn unanswered(names: Names<'_>, at: OpAt) -> Words {
         || trace.operations.iter().filter(|other| other.partition != op.partition && other.end_ns.is_some());
     let is_partial = others().next().is_some() && others().all(|other| other.outcome == Outcome::Ok);
     let spared = if is_partial && trace.keeps == StorageKind::Log {
-        "Only one partition was affected. The others kept working."
+        "Only one partition was affected, and the others kept working."
     } else {
         ""
     };
@@ -62,14 +62,11 @@ pub(super) fn saved_anyway(names: Names<'_>, write: OpAt, read: Option<OpAt>) ->
     let title = format!("{} {end}, but it was saved{}.", names.subject(write), reader.unwrap_or_default());
     let second =
         match names.0.failure(write).filter(|it| it.reason.tally().is_some_and(|tally| !tally.is_met())) {
-            Some(ruling) => {
-                let clause = format!(
-                    "{}, but the write was already stored, and nothing undoes it",
-                    reasons::clause(names, ruling)
-                );
-                with(names.0, Rule::of_ruling(names.0, ruling), clause)
-            }
-            None => sentences([obstacle(names, write), "A write without an “ok” isn’t undone.".into()]),
+            Some(ruling) => sentences([
+                ruled(names.0, Some(ruling)),
+                "But the write was already stored, and nothing undoes it.".into(),
+            ]),
+            None => sentences([obstacle(names, write), "A missing “ok” doesn’t undo a write.".into()]),
         };
     (title, second)
 }
@@ -82,6 +79,11 @@ pub(super) fn obstacle(names: Names<'_>, at: OpAt) -> String {
     let taker = spans.accepted_by(at).filter(|_| trace.keeps == StorageKind::Log);
     let mut outages = spans.off.all().iter().filter(|off| (op.start_ns..=end_ns).contains(&off.from_ns));
     let is_decided = failure.is_some_and(|it| matches!(it.decision, Decision::Answers(_)));
+    let waits_for_no_disk = rules.store == Store::Memory && rules.ack.stage != Stage::Written;
+    if waits_for_no_disk && failure.is_some_and(|ruling| matches!(ruling.reason, Reason::Followers(_))) {
+        return "The “ok” waits until the write is on disk, but these nodes keep their data only in memory."
+            .into();
+    }
     if let Some(off) = outages.find(|off| Some(off.actor) == taker).filter(|_| !is_decided) {
         let verb = nodes::stop_verb(story.stop(off.actor, off.from_ns));
         let waited = failure
@@ -92,11 +94,6 @@ pub(super) fn obstacle(names: Names<'_>, at: OpAt) -> String {
         return format!("{} took the write, but {verb} before it said “ok”.", names.actor(off.actor));
     }
     match failure.map(|it| (it.decision, it.reason)) {
-        Some((_, Reason::Followers(_)))
-            if rules.store == Store::Memory && rules.ack.stage != Stage::Written =>
-        {
-            "It waits for disks, and these nodes use none.".into()
-        }
         Some((Decision::Misses(_), _) | (_, Reason::NotLeader(_) | Reason::Forwarded(_))) => {
             let vacancy = story.vacancy(op.partition, end_ns).filter(|_| story.played().has_one_leader());
             let resignation =
@@ -152,16 +149,18 @@ pub(super) fn fine(names: Names<'_>, followed: Option<OpAt>) -> Words {
         (_, Some(took)) => format!("{done} of {all} writes succeeded, in {took} on average."),
     };
     let write = followed.filter(|at| trace.operation(*at).kind.is_write() && trace.operation(*at).matched);
-    let said = write.and_then(|write| loss::said_ok(names, write)).filter(|_| names.replicas() > 1).map(
-        |(said, _)| {
-            if story.played().needs_majority() {
-                format!("A write needs a majority. {}", with(story, None, said))
-            } else {
-                with(story, Some(Rule::Waiting), said)
-            }
-        },
-    );
+    let said = write.and_then(|write| confirmation(names, write));
     (title, sentences([said.unwrap_or_default(), at_risk(story).unwrap_or_default().1]))
+}
+
+/// The rule for an "ok", and the copies that a write had when it got one.
+pub(super) fn confirmation(names: Names<'_>, write: OpAt) -> Option<String> {
+    let (said, _) = loss::said_ok(names, write).filter(|_| names.replicas() > 1)?;
+    Some(if names.0.played().needs_majority() {
+        format!("A write needs a majority, and {said}.")
+    } else {
+        with(names.0, Some(Rule::Waiting), said)
+    })
 }
 
 /// The longest time for which an acknowledged write was on only one node, and a sentence about it.

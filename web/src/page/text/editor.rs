@@ -8,7 +8,7 @@ use crate::{
     views::Checks,
 };
 use js_sys::Array;
-use quorate_notation::notation::{self, Remark};
+use quorate_notation::notation::{self, Remark, Reworded};
 use wasm_bindgen::prelude::*;
 use web_sys::Element;
 use yew::prelude::*;
@@ -84,11 +84,16 @@ pub(super) fn Editor(TextProps { state, dispatch }: &TextProps) -> Html {
         <section class="text">
             <div class="editor" ref={host} />
             if *has_failed { { not_loaded(&Callback::from(move |()| tries.set(*tries + 1))) } }
-            <ul class="remarks" aria-live="polite">{ errors }{ warnings }</ul>
+            <ul class="remarks" aria-live="polite">{ errors }{ warnings }{ for draft.reworded.iter().map(reading) }</ul>
             <Checks />
             <p class="note">{ "Type “at 10 ms” for an event. " }<a href="../notation/" target="_blank">{ "All words" }</a></p>
         </section>
     }
+}
+
+fn reading(Reworded { line, text }: &Reworded) -> Html {
+    let text = format!("Read as: {}", text.replace('\n', "; "));
+    html! { <li class="reading"><span><strong>{ format!("Line {line}: ") }</strong>{ text }</span></li> }
 }
 
 fn remark(remark: &Remark, class: &'static str, fixed: Option<String>, on_text: &Callback<String>) -> Html {

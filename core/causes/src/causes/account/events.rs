@@ -44,6 +44,8 @@ pub enum Idle {
     /// The same for a read that names its node. That only says where it goes first.
     SentOn,
     NothingToRepair,
+    /// A node that runs is meant to come back. Its author may have meant a restart.
+    NotDown,
 }
 
 impl Idle {
@@ -66,6 +68,7 @@ impl Idle {
             Idle::Level => "With this replication, such a request has no level of its own",
             Idle::LeaderAnswers | Idle::SentOn => "Followers don’t answer reads here, so the leader does",
             Idle::NothingToRepair => "There is nothing to repair at this time",
+            Idle::NotDown => "The node isn’t down at this time",
         }
         .into()
     }
@@ -182,7 +185,11 @@ impl Run<'_> {
         let unless = |has_effect: bool, why: Idle| (!has_effect).then_some(why);
 
         if verb.has_role() {
-            return Some(if verb.is_repair() { Idle::NothingToRepair } else { Idle::NoRole });
+            return Some(match verb {
+                Verb::Up(_) => Idle::NotDown,
+                _ if verb.is_repair() => Idle::NothingToRepair,
+                _ => Idle::NoRole,
+            });
         }
         match verb {
             Verb::Get(..)
@@ -195,9 +202,7 @@ impl Run<'_> {
             Verb::Crash(unit) => unless(self.switches(*unit, at_ns, &[Crashed]), Idle::NotRunning),
             Verb::Stop(id) => unless(self.switches(Unit::Node(*id), at_ns, &[Killed]), Idle::NotRunning),
             Verb::Pause(id, _) => unless(self.switches(Unit::Node(*id), at_ns, &[Paused]), Idle::NotRunning),
-            Verb::Up(unit) => {
-                unless(self.switches(*unit, at_ns, &[Restarted, Resumed]), Idle::NothingToRepair)
-            }
+            Verb::Up(unit) => unless(self.switches(*unit, at_ns, &[Restarted, Resumed]), Idle::NotDown),
             Verb::Cut(one, other, _) | Verb::Loss(one, other, _) | Verb::Duplicate(one, other, _) => {
                 unless(!self.links(one, other).is_empty(), Idle::NoLink)
             }

@@ -7,7 +7,7 @@ mod settings;
 mod takeover;
 
 pub use events::{Idle, IdleEvent, idle_events, idle_in};
-pub use plot::idle_in_plot;
+pub use plot::{IdleLine, idle_in_plot, idle_lines};
 pub use settings::{Unused, is_left_out, unused, unused_settings};
 
 use super::expect::judge;

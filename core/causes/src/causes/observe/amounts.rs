@@ -1,7 +1,7 @@
 //! The observers of the views without messages. Their facts are amounts at the end of the run.
 
 use super::{Observation, Observer, Plays, measures};
-use crate::causes::{Fact, FactKind, Overload};
+use crate::causes::{Doubt, Fact, FactKind, Overload};
 use alloc::{
     string::{String, ToString},
     vec,
@@ -13,7 +13,7 @@ use quorate_model::{
     resharding::{self, Audit, MoveRun},
     results::{Engines, Health, Run},
     scenario::{Edit, Pane, Scenario, SchemeKind, key},
-    transactions::{self, ANN, BEN, PaymentRun},
+    transactions::{ANN, BEN, Ending, PaymentRun},
 };
 
 pub static HOT_SPOTS: Observer = Observer {
@@ -39,7 +39,7 @@ pub static MOVING: Observer = Observer {
         if scenario.plot_pane() == Some(Pane::Moving) {
             measures::moving(scenario)
         } else {
-            Some(moving(scenario))
+            Some(of_move(&MoveRun::new(&resharding::Setup::new(scenario))))
         }
     },
     plays: Plays::Settings,
@@ -58,8 +58,28 @@ pub static MOVING: Observer = Observer {
 pub static RACKS: Observer =
     Observer { lanes: |_| 1, observe: racks, plays: Plays::Settings, faults: &[], cures: rack_cures };
 
+/// The observer of a view's plots. It links none of the fixed scenes.
+pub fn plot_observer(pane: Pane) -> Option<&'static Observer> {
+    const fn of_plot(view: &Observer, observe: fn(&Scenario, usize) -> Option<Observation>) -> Observer {
+        Observer { lanes: |_| 1, observe, plays: view.plays, faults: view.faults, cures: |_| Vec::new() }
+    }
+    static TRAFFIC: Observer = of_plot(&HOT_SPOTS, |scenario, _| measures::traffic(scenario));
+    static MOVE: Observer = of_plot(&MOVING, |scenario, _| measures::moving(scenario));
+    static PAYMENT: Observer = of_plot(&PAYMENTS, |scenario, _| measures::payment(scenario));
+    match pane {
+        Pane::Load => Some(&TRAFFIC),
+        Pane::Moving => Some(&MOVE),
+        Pane::Commit => Some(&PAYMENT),
+        _ => None,
+    }
+}
+
 /// Leaves out the kinds whose amount is 0.
-fn observation<const N: usize>(amounts: [(FactKind, u64); N], until_ns: u64, steps: u64) -> Observation {
+pub(super) fn observation<const N: usize>(
+    amounts: [(FactKind, u64); N],
+    until_ns: u64,
+    steps: u64,
+) -> Observation {
     let facts = amounts.into_iter().filter(|(_, amount)| *amount > 0);
     let facts = facts.map(|(kind, amount)| Fact::of_run(kind, until_ns, amount)).collect();
     Observation { tested: amounts.map(|(kind, _)| kind).into(), ..Observation::new(facts, steps) }
@@ -79,8 +99,11 @@ fn hot_spot(scenario: &Scenario, case: usize) -> Option<Observation> {
         (FactKind::Unanswered, run.failed as u64),
         (FactKind::Behind, if lag_s >= 1.0 { (lag_s * SECOND_NS) as u64 } else { 0 }),
     ];
+    let has_requests = run.samples.iter().any(|sample| sample.peak_load() > 0.0);
+    let untested = [FactKind::Overloaded, FactKind::Unanswered].into_iter().filter(|_| !has_requests);
     Some(Observation {
         overload: overload(&run),
+        doubts: untested.map(|kind| (kind, Doubt::NoRequests)).collect(),
         ..observation(amounts, run.until_ns, LoadRun::work(scenario) / 4)
     })
 }
@@ -100,11 +123,14 @@ fn overload(run: &LoadRun) -> Option<Overload> {
 }
 
 fn payment(scenario: &Scenario, lane: usize) -> Option<Observation> {
-    use transactions::Ending;
     if scenario.plot_pane() == Some(Pane::Commit) {
         return measures::payment(scenario);
     }
     let run = PaymentRun::new(&scenario.payment(*scenario.commit().story.methods().get(lane)?));
+    Some(of_payment(&run))
+}
+
+pub(super) fn of_payment(run: &PaymentRun) -> Observation {
     let ending = run.ending();
     let amounts = [
         (FactKind::HalfPaid, (ending == Ending::Halfway).into()),
@@ -112,11 +138,10 @@ fn payment(scenario: &Scenario, lane: usize) -> Option<Observation> {
         (FactKind::NotPaid, matches!(ending, Ending::NotPaid | Ending::Undone).into()),
         (FactKind::Held, run.locked_ns(ANN).max(run.locked_ns(BEN))),
     ];
-    Some(observation(amounts, run.until_ns, 1_000))
+    observation(amounts, run.until_ns, 1_000)
 }
 
-fn moving(scenario: &Scenario) -> Observation {
-    let run = MoveRun::new(&resharding::Setup::new(scenario));
+pub(super) fn of_move(run: &MoveRun) -> Observation {
     let audit = Audit::of(&run.history, run.setup.rows);
     let amounts = [
         (FactKind::Lost, audit.missing.into()),
@@ -126,8 +151,15 @@ fn moving(scenario: &Scenario) -> Observation {
         (FactKind::Unanswered, run.refused),
         (FactKind::Held, run.pauses.iter().map(|pause| pause.span.ns()).max().unwrap_or(0)),
     ];
+    let unsent = (run.setup.rate == 0).then_some((FactKind::Unanswered, Doubt::NoRequests));
+    let doubts =
+        measures::untested_switch(run).map(|doubt| (FactKind::Lost, doubt)).into_iter().chain(unsent);
     // Only a sample of the rows is followed, and any change draws another one.
-    Observation { noise: 4, ..observation(amounts, run.until_ns(), 10 * run.history.len() as u64) }
+    Observation {
+        noise: 4,
+        doubts: doubts.collect(),
+        ..observation(amounts, run.until_ns(), 10 * run.history.len() as u64)
+    }
 }
 
 fn racks(scenario: &Scenario, _: usize) -> Option<Observation> {

@@ -1,86 +1,100 @@
-//! The numbers of a reader's own traffic, move or payment, and the answers that they give to expectations.
+//! The runs of a reader's own traffic, move or payment, and the verdicts that they give on expectations.
 
-use super::Observation;
-use crate::causes::Doubt;
-use alloc::{format, string::String, vec::Vec};
+use super::{
+    Observation,
+    amounts::{observation, of_move, of_payment},
+};
+use crate::causes::{
+    Doubt, FactKind,
+    verdict::{Test, Verdict},
+};
+use alloc::{boxed::Box, format, string::String, vec::Vec};
 use quorate_model::{
-    consistency::Guarantee,
-    load::{NodeLoad, TrafficRun},
-    resharding::{self, Audit, Plan},
+    consistency::{Guarantee, Untested},
+    load::{NodeLoad, Stretch, TrafficRun},
+    resharding::{self, Audit, MoveRun, Plan, Side},
     scenario::{Action, Expect, Expected, Measurement, Pane, Scenario, Text, Trouble},
     trace::time_text,
-    transactions::{ANN, BEN, Ending, PaymentRun},
-    util::counted,
+    transactions::{ANN, BEN, Ending, Message, PaymentRun},
+    util::{SECOND_NS, counted},
 };
 
 #[derive(Debug)]
 pub(in crate::causes) enum Measures {
-    Traffic { peaks: Vec<Peak>, failed: u64 },
-    Move { pause_ns: u64, is_moved: bool, has_lost_write: bool, failed: u64 },
-    Payment { lock_ns: u64, ending: Ending, balances: Vec<(Text, i32)>, misses_crash: bool },
+    /// With the names of the run's nodes.
+    Traffic(TrafficRun, Vec<String>),
+    Move(Box<MoveRun>),
+    Payment(Box<Payment>),
 }
 
-/// The busiest node of a period.
 #[derive(Debug)]
-pub(in crate::causes) struct Peak {
-    from_ns: u64,
-    to_ns: u64,
-    node: String,
-    load: f64,
+pub(in crate::causes) struct Payment {
+    pub(in crate::causes) run: PaymentRun,
+    owners: [Text; 2],
+    /// True if a longer run has other balances.
+    is_cut_short: bool,
 }
 
-/// The answer, and a clause that says what happened.
-type Finding = Result<(bool, String), Doubt>;
+/// A verdict, and a clause that says what happened.
+type Finding = (Verdict, String);
+
+fn open(doubt: Doubt) -> Finding {
+    (Verdict::open(doubt), String::new())
+}
+
+fn doubt_if(applies: bool, sentence: &str) -> Option<Doubt> {
+    applies.then(|| Doubt::Undecided(sentence.into()))
+}
 
 /// `None` if the plot can't run.
-fn observed(scenario: &Scenario, measure: impl FnOnce() -> Option<Measures>) -> Option<Observation> {
-    let measures = scenario.plot_flaw().is_none().then(measure)??;
-    Some(Observation { measures: Some(measures), ..Observation::new(Vec::new(), 1_000) })
-}
-
 pub(super) fn traffic(scenario: &Scenario) -> Option<Observation> {
-    observed(scenario, || {
-        let run = TrafficRun::new(scenario);
-        let peaks = run.stretches.iter().map(|it| Peak {
-            from_ns: it.from_ns,
-            to_ns: it.to_ns,
-            node: scenario.node_name(run.nodes[it.busiest()]),
-            load: it.peak(),
-        });
-        Some(Measures::Traffic { peaks: peaks.collect(), failed: run.failed as u64 })
-    })
+    const STEPS_PER_STRETCH: u64 = 500;
+    let run = scenario.plot_flaw().is_none().then(|| TrafficRun::new(scenario))?;
+    let peak = run.stretches.iter().map(Stretch::peak).fold(0.0, f64::max);
+    let amounts = [
+        (FactKind::Overloaded, if peak >= NodeLoad::OVERLOAD { (100.0 * peak + 0.5) as u64 } else { 0 }),
+        (FactKind::Unanswered, run.failed as u64),
+    ];
+    let seen = observation(amounts, run.until_ns(), STEPS_PER_STRETCH * run.stretches.len() as u64);
+    let names = run.nodes.iter().map(|node| scenario.node_name(*node)).collect();
+    Some(Observation { measures: Some(Measures::Traffic(run, names)), ..seen })
 }
 
 pub(super) fn moving(scenario: &Scenario) -> Option<Observation> {
-    observed(scenario, || {
-        let run = Plan::of_plot(scenario).run();
-        Some(Measures::Move {
-            pause_ns: run.pauses.iter().map(|pause| pause.span.ns()).max().unwrap_or(0),
-            is_moved: run.ending == resharding::Ending::Moved,
-            has_lost_write: Audit::of(&run.history, run.setup.rows).missing > 0,
-            failed: run.refused,
-        })
-    })
+    let run = scenario.plot_flaw().is_none().then(|| Plan::of_plot(scenario).run())?;
+    let seen = of_move(&run);
+    Some(Observation { measures: Some(Measures::Move(run.into())), ..seen })
 }
 
 pub(super) fn payment(scenario: &Scenario) -> Option<Observation> {
-    observed(scenario, || {
-        let (setup, terms) = scenario.own_payment()?;
-        let run = PaymentRun::on_terms(&setup, &terms);
-        let balances = scenario.plot().iter().find_map(|line| match &line.action {
-            Action::Pays { payer, payee, .. } => {
-                Some([(payer.clone(), run.balance(ANN)), (payee.clone(), run.balance(BEN))].into())
-            }
-            _ => None,
-        })?;
-        let misses_crash = run.terms().crashes.iter().any(|crash| crash.from.is_ok());
-        Some(Measures::Payment {
-            lock_ns: run.longest_lock_ns(),
-            ending: run.ending(),
-            balances,
-            misses_crash,
-        })
+    /// Enough for an election, and for the orders that are repeated after it.
+    const SETTLING_NS: u64 = SECOND_NS;
+    /// A payment is simulated for at most 20 minutes.
+    const LONGEST_WAIT_NS: u64 = 1_200 * SECOND_NS;
+    let (mut setup, terms) = scenario.own_payment().filter(|_| scenario.plot_flaw().is_none())?;
+    let run = PaymentRun::on_terms(&setup, &terms);
+    let owners = scenario.plot().iter().find_map(|line| match &line.action {
+        Action::Pays { payer, payee, .. } => Some([payer.clone(), payee.clone()]),
+        _ => None,
+    })?;
+    // Without `run for`, a run already goes on until long after its last restart.
+    let is_cut_short = scenario.usual_length_ns() > setup.until_ns && {
+        let restarts = terms.crashes.iter().filter_map(|crash| crash.lasts_ns);
+        setup.until_ns += SETTLING_NS + restarts.sum::<u64>().min(LONGEST_WAIT_NS);
+        PaymentRun::on_terms(&setup, &terms).changes != run.changes
+    };
+    let seen = of_payment(&run);
+    Some(Observation {
+        measures: Some(Measures::Payment(Payment { run, owners, is_cut_short }.into())),
+        ..seen
     })
+}
+
+/// The reason why a move says nothing about its writes.
+pub(super) fn untested_switch(run: &MoveRun) -> Option<Doubt> {
+    let unwritten = (run.setup.writes_per_s() == 0).then_some(Doubt::Untested(Untested::NoWrites));
+    let has_switched = run.ending == resharding::Ending::Moved || run.switch_to(Side::New).is_some();
+    unwritten.or_else(|| doubt_if(!has_switched, "It isn’t tested: the traffic never switches."))
 }
 
 /// Says which lines a measurement needs.
@@ -100,93 +114,183 @@ pub(in crate::causes) fn lacks_plot(measurement: Measurement) -> Doubt {
 }
 
 impl Measures {
-    /// Checks an expectation. If it is unmet, the clause says what happened instead.
+    /// The verdict on the subject of an expectation, whether the author hopes for it or fears it.
     pub(in crate::causes) fn judge(&self, expect: &Expect) -> Finding {
-        if matches!(self, Measures::Payment { misses_crash: true, .. }) {
-            return Err(Doubt::Undecided("A crash never happens, because its moment never comes.".into()));
-        }
-        let (is_wanted, found) = match expect {
-            Expect::Result(it) => (it.happens, self.result(&it.subject)),
-            Expect::Number(it) => (it.is_reached, self.number(it.measurement, it.is_reached)),
+        let finding = match self {
+            Measures::Traffic(run, names) => judge_traffic(run, names, expect),
+            Measures::Move(run) => judge_move(run, expect),
+            Measures::Payment(payment) => payment.judge(expect),
         };
-        found.map(|(is_so, clause)| (is_so == is_wanted, clause))
+        finding.unwrap_or_else(|| match expect {
+            Expect::Result(_) => open(Doubt::NoCheck),
+            Expect::Number(threshold) => open(lacks_plot(threshold.measurement)),
+        })
     }
+}
 
-    fn result(&self, subject: &Expected) -> Finding {
-        let lost =
-            |is_lost| if is_lost { "acknowledged writes were lost" } else { "no write was lost" }.into();
-        match (subject, self) {
-            (Expected::Incident(Trouble::OverloadedNode), Measures::Traffic { .. }) => {
-                self.number(Measurement::Overload { after_ns: 0 }, true)
-            }
+/// What an expectation asks about.
+enum Subject<'a> {
+    Result(&'a Expected),
+    /// A value that equals its threshold is neither under nor over it. So the flag says whether the author asks for "over".
+    Number(Measurement, bool),
+}
+
+const fn subject(expect: &Expect) -> Subject<'_> {
+    match expect {
+        Expect::Result(result) => Subject::Result(&result.subject),
+        Expect::Number(threshold) => Subject::Number(threshold.measurement, threshold.is_reached),
+    }
+}
+
+const fn reaches(value: u64, threshold: u64, must_exceed: bool) -> bool {
+    if must_exceed { value > threshold } else { value >= threshold }
+}
+
+fn failures(count: u64, test: Test) -> Finding {
+    (Verdict::of_incident(count > 0, test), format!("{} of the requests failed", counted(count)))
+}
+
+/// `None` if traffic has no such thing.
+fn judge_traffic(run: &TrafficRun, names: &[String], expect: &Expect) -> Option<Finding> {
+    const PPM_PER_CENT: u64 = 10_000;
+    let unsent = |after_ns: u64| {
+        let mut later = run.stretches.iter().filter(|stretch| stretch.to_ns > after_ns);
+        let has_requests = later
+            .any(|stretch| stretch.stranded > 0.0 || stretch.nodes.iter().any(|node| node.requests > 0.0));
+        if after_ns == 0 {
+            (!has_requests).then_some(Doubt::NoRequests)
+        } else {
+            doubt_if(!has_requests, "It isn’t tested: no request comes after that time.")
+        }
+    };
+    let load = |after_ns: u64, is_reached: &dyn Fn(f64, u64) -> bool| {
+        let Some(peak) = run.peak_from(after_ns).map(|at| &run.stretches[at]) else {
+            return open(Doubt::Undecided("The run ends before that time.".into()));
+        };
+        let (ppm, node) = ((peak.peak() * 1e6 + 0.5) as u64, &names[peak.busiest()]);
+        let when = match peak.from_ns.max(after_ns) {
+            0 => "the start".into(),
+            ns => rounded(ns),
+        };
+        let test = Test { missing: unsent(after_ns), under_way: None };
+        let percent = counted((ppm + PPM_PER_CENT / 2) / PPM_PER_CENT);
+        (
+            Verdict::of_incident(is_reached(peak.peak(), ppm), test),
+            format!("the peak is {percent}%, on {node} at {when}"),
+        )
+    };
+    let overload = |after_ns| load(after_ns, &|load, _| load >= NodeLoad::OVERLOAD);
+    Some(match subject(expect) {
+        Subject::Result(Expected::Incident(Trouble::OverloadedNode)) => overload(0),
+        Subject::Number(Measurement::Overload { after_ns }, _) => overload(after_ns),
+        Subject::Number(Measurement::Load { ppm, after_ns }, must_exceed) => {
+            load(after_ns, &|_, own_ppm| reaches(own_ppm, ppm, must_exceed))
+        }
+        Subject::Result(Expected::Incident(Trouble::FailedRequest)) => {
+            let piles_up = |node: &NodeLoad| node.is_overloaded() || node.is_paused && node.requests > 0.0;
+            let has_queue = run.stretches.last().is_some_and(|last| last.nodes.iter().any(piles_up));
+            let under_way = doubt_if(has_queue, "Requests are still piling up when the run ends.");
+            failures(run.failed as u64, Test { missing: unsent(0), under_way })
+        }
+        _ => return None,
+    })
+}
+
+/// `None` if a move has no such thing. It always runs until it is done or stops.
+fn judge_move(run: &MoveRun, expect: &Expect) -> Option<Finding> {
+    let of_switch = || Test { missing: untested_switch(run), under_way: None };
+    let lost = || {
+        let Audit { missing, undeleted, .. } = Audit::of(&run.history, run.setup.rows);
+        let clause = match (missing, undeleted) {
+            (1.., _) => "acknowledged writes were lost",
+            (_, 1..) => "acknowledged deletes were lost",
+            _ => "no write was lost",
+        };
+        (Verdict::of_incident(missing + undeleted > 0, of_switch()), String::from(clause))
+    };
+    Some(match subject(expect) {
+        Subject::Result(Expected::Incident(Trouble::LostWrite)) => lost(),
+        Subject::Result(Expected::Holds(Guarantee::AcknowledgedKept)) => {
+            let (verdict, clause) = lost();
+            (verdict.negated(), clause)
+        }
+        Subject::Result(Expected::Incident(Trouble::FailedRequest)) => {
+            let missing = (run.setup.rate == 0).then_some(Doubt::NoRequests);
+            failures(run.refused, Test { missing, under_way: None })
+        }
+        Subject::Number(Measurement::Wait { ns }, must_exceed) => {
+            let pause_ns = run.pauses.iter().map(|pause| pause.span.ns()).max().unwrap_or(0);
+            let has_waited =
+                run.setup.writes_per_s() > 0 && !run.pauses.is_empty() && reaches(pause_ns, ns, must_exceed);
             (
-                Expected::Incident(Trouble::FailedRequest),
-                Measures::Traffic { failed, .. } | Measures::Move { failed, .. },
-            ) => Ok((*failed > 0, format!("{} of the requests failed", counted(*failed)))),
-            (Expected::Incident(Trouble::LostWrite), &Measures::Move { has_lost_write, .. }) => {
-                Ok((has_lost_write, lost(has_lost_write)))
-            }
-            (Expected::Holds(Guarantee::AcknowledgedKept), &Measures::Move { has_lost_write, .. }) => {
-                Ok((!has_lost_write, lost(has_lost_write)))
-            }
-            (Expected::LastRead(name, value), Measures::Payment { balances, .. }) => {
-                let unknown = || Doubt::Undecided(format!("{name} has no account."));
-                let (_, balance) = balances.iter().find(|(owner, _)| owner == name).ok_or_else(unknown)?;
-                let is_so = value.as_ref().and_then(|it| it.as_str().parse().ok()) == Some(*balance);
-                Ok((is_so, format!("{name} has {}", counted(balance.unsigned_abs().into()))))
-            }
-            _ => Err(Doubt::NoCheck),
+                Verdict::of_incident(has_waited, of_switch()),
+                format!("the longest pause of writes is {}", rounded(pause_ns)),
+            )
+        }
+        Subject::Number(Measurement::Moved, _) => {
+            let is_moved = run.ending == resharding::Ending::Moved;
+            let clause = if is_moved { "the move finishes" } else { "the move doesn’t finish" };
+            (Verdict::of_ending(is_moved, Test { missing: None, under_way: None }), clause.into())
+        }
+        _ => return None,
+    })
+}
+
+impl Payment {
+    fn test(&self) -> Test {
+        let run = &self.run;
+        let misses_crash = run.terms().crashes.iter().any(|crash| crash.from.is_ok());
+        let has_started = run.deliveries.iter().any(|delivery| matches!(delivery.message, Message::Order(_)));
+        let is_locked = run.is_locked(ANN) || run.is_locked(BEN);
+        Test {
+            missing: doubt_if(misses_crash, "A crash never happens, because its moment never comes.")
+                .or_else(|| {
+                    doubt_if(!has_started, "It isn’t tested: the payment never reaches a partition.")
+                }),
+            under_way: doubt_if(is_locked, "An account is still locked when the run ends.").or_else(|| {
+                doubt_if(self.is_cut_short, "The run ends before the payment does. Run it for longer.")
+            }),
         }
     }
 
-    /// A value that equals its threshold is neither under nor over it. So the answer depends on which of them `is_over` asks.
-    fn number(&self, measurement: Measurement, is_over: bool) -> Finding {
-        let is_above =
-            |value: u64, threshold: u64| if is_over { value > threshold } else { value >= threshold };
-        match (measurement, self) {
-            (
-                Measurement::Load { after_ns, .. } | Measurement::Overload { after_ns },
-                Measures::Traffic { peaks, .. },
-            ) => {
-                let later = peaks.iter().filter(|it| it.to_ns > after_ns);
-                let peak = later.reduce(|best, next| if next.load > best.load + 1e-9 { next } else { best });
-                let peak = peak.ok_or_else(|| Doubt::Undecided("The run ends before that time.".into()))?;
-                let own_ppm = (peak.load * 1e6 + 0.5) as u64;
-                let is_so = match measurement {
-                    Measurement::Load { ppm, .. } => is_above(own_ppm, ppm),
-                    _ => peak.load >= NodeLoad::OVERLOAD,
+    /// `None` if a payment has no such thing.
+    fn judge(&self, expect: &Expect) -> Option<Finding> {
+        let run = &self.run;
+        Some(match subject(expect) {
+            Subject::Result(Expected::LastRead(name, value)) => {
+                let Some(account) = self.owners.iter().position(|owner| owner == name) else {
+                    return Some(open(Doubt::Undecided(format!("{name} has no account."))));
                 };
-                let at = match peak.from_ns.max(after_ns) {
-                    0 => "the start".into(),
-                    ns => rounded(ns),
+                let balance = run.balance(account);
+                let is_so = value.as_ref().and_then(|text| text.as_str().parse().ok()) == Some(balance);
+                (
+                    Verdict::of_ending(is_so, self.test()),
+                    format!("{name} has {}", counted(balance.unsigned_abs().into())),
+                )
+            }
+            Subject::Number(Measurement::Wait { ns }, must_exceed) => {
+                let lock_ns = run.longest_lock_ns();
+                let is_open = run.is_locked(ANN) || run.is_locked(BEN);
+                let clause = if is_open { "an account is still locked after" } else { "the longest lock is" };
+                (
+                    Verdict::of_incident(reaches(lock_ns, ns, must_exceed), self.test()),
+                    format!("{clause} {}", rounded(lock_ns)),
+                )
+            }
+            Subject::Number(Measurement::AllOrNothing, _) => {
+                let clause = match run.ending() {
+                    Ending::Halfway => "only one balance has changed",
+                    Ending::Paid => "both balances have changed",
+                    Ending::NotPaid | Ending::Undone | Ending::Blocked => "both balances are as before",
                 };
-                Ok((
-                    is_so,
-                    format!("the peak is {}%, on {} at {at}", counted((own_ppm + 5_000) / 10_000), peak.node),
-                ))
+                (Verdict::of_ending(run.ending() != Ending::Halfway, self.test()), clause.into())
             }
-            (Measurement::Wait { ns }, &Measures::Move { pause_ns, .. }) => {
-                Ok((is_above(pause_ns, ns), format!("the longest pause of writes is {}", rounded(pause_ns))))
-            }
-            (Measurement::Wait { ns }, &Measures::Payment { lock_ns, .. }) => {
-                Ok((is_above(lock_ns, ns), format!("the longest lock is {}", rounded(lock_ns))))
-            }
-            (Measurement::Moved, &Measures::Move { is_moved, .. }) => {
-                Ok((is_moved, if is_moved { "the move finishes" } else { "the move doesn’t finish" }.into()))
-            }
-            (Measurement::AllOrNothing, Measures::Payment { ending, .. }) => match ending {
-                Ending::Blocked => {
-                    Err(Doubt::Undecided("An account is still locked, and may yet change.".into()))
-                }
-                Ending::Halfway => Ok((false, "only one balance has changed".into())),
-                Ending::Paid => Ok((true, "both balances have changed".into())),
-                Ending::NotPaid | Ending::Undone => Ok((true, "both balances are as before".into())),
-            },
-            _ => Err(lacks_plot(measurement)),
-        }
+            _ => return None,
+        })
     }
 }
 
 fn rounded(ns: u64) -> String {
-    time_text((ns + 500_000) / 1_000_000 * 1_000_000)
+    const MS_NS: u64 = 1_000_000;
+    time_text((ns + MS_NS / 2) / MS_NS * MS_NS)
 }

@@ -5,12 +5,12 @@ mod amounts;
 mod measures;
 mod record;
 
-pub use amounts::{HOT_SPOTS, MOVING, PAYMENTS, RACKS};
-pub(super) use measures::lacks_plot;
+pub use amounts::{HOT_SPOTS, MOVING, PAYMENTS, RACKS, plot_observer};
+pub(super) use measures::{Measures, lacks_plot};
 pub use record::{Record, requests};
 pub(super) use record::{operation, stored};
 
-use super::{Doubt, Fact, Overload, Request};
+use super::{Doubt, Fact, Overload, Request, verdict::Test};
 use crate::causes::FactKind;
 use alloc::{string::String, vec::Vec};
 use quorate_model::{
@@ -72,8 +72,8 @@ pub struct Observation {
     pub(super) doubts: Vec<(FactKind, Doubt)>,
     /// The first node that was overloaded at some time.
     pub(super) overload: Option<Overload>,
-    /// The run of a plot has these in place of facts.
-    pub(super) measures: Option<measures::Measures>,
+    /// The run of a plot answers expectations with these.
+    pub(super) measures: Option<Measures>,
     /// An amount that differs by at most this much counts as the same.
     pub(super) noise: u64,
     /// The work that this took, in steps of a [`Pace`](quorate_model::util::Pace).
@@ -94,6 +94,18 @@ impl Observation {
             measures: None,
             noise: 0,
             steps,
+        }
+    }
+
+    /// How far the run has tested a kind of fact.
+    pub(super) fn test(&self, kind: FactKind) -> Test {
+        let doubt = self.doubts.iter().find(|(other, _)| *other == kind).map(|(_, doubt)| doubt.clone());
+        match doubt {
+            Some(Doubt::Unfinished(_) | Doubt::Waiting(_)) => Test { missing: None, under_way: doubt },
+            _ => Test {
+                missing: doubt.or((!self.tested.contains(&kind)).then_some(Doubt::NoCheck)),
+                under_way: None,
+            },
         }
     }
 

@@ -10,14 +10,15 @@ use alloc::{
 use quorate_model::{
     scenario::{Load, Pane, Scenario, Verb, key},
     sim::Peer,
-    util::{ClientId, Unit},
+    trace::{Actor, EventKind},
+    util::{ClientId, NodeId, Unit},
 };
 
 pub(super) fn warn(source: &Source<'_>, scenario: &Scenario, remarks: &mut Remarks) {
     if source.has_example || !source.lines.terms.is_empty() || scenario.setup_count() > 1 {
         return;
     }
-    for check in [near_regions, coordinator_with_copies, outage_without_requests, client_in_a_split] {
+    for check in [near_regions, name_of_a_role, outage_without_requests, client_in_a_split] {
         if let Some((line, warning)) = check(source, scenario) {
             remarks.warn(line, warning);
         }
@@ -40,17 +41,60 @@ fn near_regions(source: &Source<'_>, scenario: &Scenario) -> Option<(usize, Rema
 }
 
 /// A name gives a node no role.
-fn coordinator_with_copies(source: &Source<'_>, scenario: &Scenario) -> Option<(usize, Remark)> {
-    let line = source.entries.iter().find(|it| it.key() == "nodes")?.line;
-    let names = scenario.now().nodes().iter().map(|node| source.cast.text(&node.id.to_string()));
-    let (named, others): (Vec<String>, Vec<String>) =
-        names.partition(|it| it.eq_ignore_ascii_case("coordinator"));
-    let replicas = others.get(..scenario.now().total_copies() as usize)?.join(" ");
-    let message = format!("{} is a node like the others, so it may hold a copy.", named.first()?);
-    let warning = Remark::new(line.column, message, "it with a custom placement");
-    (scenario.setting(key::REPL) == "leaderless"
-        && !has_any(source, &[key::ASSIGN, key::SCHEME, key::TOKENS]))
-    .then(|| (line.line, warning.suggest(Fix::Add, format!("custom placement of p1: {replicas}"))))
+fn name_of_a_role(source: &Source<'_>, scenario: &Scenario) -> Option<(usize, Remark)> {
+    const LEADERS: &str = "leader primary master";
+    const FOLLOWERS: &str = "follower standby secondary slave backup";
+    const WITHOUT_DATA: &str =
+        "coordinator proxy router gateway balancer lb arbiter witness sentinel monitor controller client app";
+    let line = source.entries.iter().find(|entry| entry.key() == key::NODES)?.line;
+    let cluster = scenario.now();
+    let called = |roles: &'static str| {
+        let has_role = move |node: &NodeId| {
+            let name = cluster.name(*node).to_lowercase();
+            name.split(|letter: char| !letter.is_alphabetic())
+                .any(|word| roles.split(' ').any(|role| role == word))
+        };
+        cluster.nodes().iter().map(|node| node.id).filter(has_role)
+    };
+    [LEADERS, FOLLOWERS, WITHOUT_DATA]
+        .into_iter()
+        .flat_map(called)
+        .next()
+        .filter(|_| scenario.experiment().traits().is_simulated())?;
+    let trace = (source.play)(scenario)?;
+    let warning = |message: String, allowed: &str| Remark::new(line.column, message, allowed);
+    let does = |node: NodeId, is_it: fn(EventKind) -> bool| {
+        trace.events.iter().any(|event| trace.actor(event.actor) == Actor::Node(node) && is_it(event.what))
+    };
+    if let Some(node) = called(WITHOUT_DATA).find(|node| {
+        does(*node, |what| {
+            matches!(what, EventKind::Stored { .. } | EventKind::Received { .. } | EventKind::Leads { .. })
+        })
+    }) {
+        let message =
+            format!("{} is a node like the others, and holds data in this run.", cluster.name(node));
+        let others =
+            cluster.nodes().iter().filter(|other| called(WITHOUT_DATA).all(|named| named != other.id));
+        let others: Vec<String> = others.map(|other| source.cast.text(&other.id.to_string())).collect();
+        let can_place = scenario.setting(key::REPL) == "leaderless"
+            && !has_any(source, &[key::ASSIGN, key::SCHEME, key::TOKENS]);
+        let remark = match others.get(..cluster.total_copies() as usize).filter(|_| can_place) {
+            Some(replicas) => warning(message, "it with a custom placement")
+                .suggest(Fix::Add, format!("custom placement of p1: {}", replicas.join(" "))),
+            None => warning(message, "only the nodes that hold data"),
+        };
+        return Some((line.line, remark));
+    }
+    let first = trace.events.iter().find(|event| matches!(event.what, EventKind::Leads { .. }));
+    let Actor::Node(leader) =
+        trace.actor(first.filter(|_| !scenario.experiment().traits().has_leader_per_dc)?.actor)
+    else {
+        return None;
+    };
+    let is_misnamed = called(LEADERS).all(|node| node != leader)
+        && (called(LEADERS).next().is_some() || called(FOLLOWERS).any(|node| node == leader));
+    let message = format!("A name gives a node no role. {} leads at the start.", cluster.name(leader));
+    is_misnamed.then(|| (line.line, warning(message, "it with “first leader:”, or “the leader” in events")))
 }
 
 /// Without requests, the question about a rack is which copies survive.

@@ -1,20 +1,57 @@
-//! Takes the events that happen to nobody back to their lines.
+//! Takes the events that happen to nobody back to their lines. So it does with the lines of a plot.
 
-use super::{Remarks, address::Source};
-use crate::notation::{Fix, Remark, quantity::time_text};
+use super::{Remarks, address::Source, plot::lines_in};
+use crate::notation::{Fix, Remark, answer::SAME_RUN, quantity::time_text};
 use alloc::{format, string::String};
 use core::mem::discriminant;
-use quorate_causes::causes::{Idle, IdleEvent, idle_events};
+use quorate_causes::causes::{
+    Idle, IdleEvent, IdleLine, SuspectKind, idle_events, idle_lines, plot_observer,
+};
 use quorate_model::{
     scenario::{Scenario, Verb},
     util::SECOND_NS,
 };
 
 pub(super) fn warn(source: &Source<'_>, scenario: &Scenario, remarks: &mut Remarks) {
+    of_events(source, scenario, remarks);
+    // In a challenge, the player's choices decide which lines count.
+    if source.lines.terms.is_empty() {
+        of_plot(source, scenario, remarks);
+    }
+}
+
+fn of_plot(source: &Source<'_>, scenario: &Scenario, remarks: &mut Remarks) {
+    let all = idle_lines(&plot_observer, scenario);
+    for IdleLine { setup, line: idle } in &all {
+        let number = match idle {
+            SuspectKind::Plot(at, line) => {
+                let equal_later = scenario.plot()[at + 1..].iter().filter(|other| *other == line).count();
+                let mut typed = source.plot.iter().rev().filter(|(_, item)| lines_in(item).contains(line));
+                typed.nth(equal_later).map(|(number, _)| *number)
+            }
+            SuspectKind::Fault(key, _) => {
+                let mut entries =
+                    source.entries.iter().filter(|entry| [0, setup + 1].contains(&entry.line.setup));
+                entries.rfind(|entry| entry.key() == *key).map(|entry| entry.line.line)
+            }
+            _ => None,
+        };
+        let is_everywhere = all.iter().filter(|other| other.line == *idle).count() == scenario.setup_count();
+        let place = if is_everywhere { String::new() } else { format!(" in setup {}", setup + 1) };
+        if let Some(number) = number {
+            let message = format!("This has no effect{place}. {SAME_RUN}");
+            remarks.warn(number, Remark::new(1, message, "a line that can happen in this run"));
+        }
+    }
+}
+
+fn of_events(source: &Source<'_>, scenario: &Scenario, remarks: &mut Remarks) {
     let (script, all) =
         (scenario.experiment().script_lines(), idle_events(scenario, &|_, setup| (source.play)(setup)));
     // In a challenge, the player adds what there is to repair.
-    let is_news = |it: &&IdleEvent| it.why != Idle::NothingToRepair || source.lines.terms.is_empty();
+    let is_news = |it: &&IdleEvent| {
+        !matches!(it.why, Idle::NothingToRepair | Idle::NotDown) || source.lines.terms.is_empty()
+    };
     for IdleEvent { setup, line: at, why } in all.iter().filter(is_news) {
         // Equal events keep their order, and those of an example come first.
         let event = &script[*at];
@@ -52,8 +89,12 @@ pub(super) fn warn(source: &Source<'_>, scenario: &Scenario, remarks: &mut Remar
             (Idle::NotShown, _) => {
                 remark(format!("This is ignored{place}. {}.", why.reason()), "events with “view: time”")
             }
-            (Idle::NothingToRepair, verb @ Verb::Up(unit)) if !verb.has_role() => remark(
-                format!("{} is not down{place}.", source.cast.text(&format!("{unit}"))),
+            (Idle::NotDown, verb @ Verb::Up(unit)) => remark(
+                if verb.has_role() {
+                    ignored
+                } else {
+                    format!("{} is not down{place}.", source.cast.text(&format!("{unit}")))
+                },
                 "a node that has crashed, lost power or paused. A restart is “n2 shuts down for 5 s”",
             ),
             (Idle::LeaderAnswers | Idle::SentOn, _) => {

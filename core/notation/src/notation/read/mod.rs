@@ -9,6 +9,7 @@ mod first_texts;
 mod idle;
 pub(super) mod intent;
 mod lines;
+mod loose;
 mod modulo;
 pub(super) mod names;
 mod phrases;
@@ -22,6 +23,7 @@ mod warnings;
 mod wording;
 
 pub(super) use lines::split;
+pub use rows::Reworded;
 pub use setting::VERSIONS;
 
 use super::{
@@ -44,6 +46,8 @@ use rows::Row;
 use setting::{Target, by_name};
 
 const MAX_REMARKS: usize = 16;
+/// Looking for what a wrong setting may mean is slow, so one reading stops after this many.
+const MAX_WRONG_SETTINGS: usize = 4 * MAX_REMARKS;
 
 #[derive(Default)]
 struct Remarks {
@@ -182,18 +186,26 @@ pub(super) enum Meaning {
 
 /// Reads a text. A text with an error has no scenario, because a writer can fix it, and half a story would mislead.
 pub fn from_text(text: &str) -> Reading {
+    from_text_with_rewordings(text).0
+}
+
+/// Like [`from_text`], and with each line that is read as other words than its writer's.
+pub fn from_text_with_rewordings(text: &str) -> (Reading, Vec<Reworded>) {
     let finish: Finish = |source, scenario, remarks| {
         let scenario = unused::stated(source, scenario);
         warnings::add(source, &scenario, remarks);
         scenario
     };
-    read_with(text, finish, &super::play, Some(repair::suggest)).reading
+    let steps = Steps { finish, doubt: Some(loose::mark), suggest: Some(repair::suggest) };
+    let Analysis { reading, reworded, .. } = read_with(text, steps, &super::play);
+    (reading, reworded)
 }
 
 /// Like [`from_text`], without the code that accounts for each line, so that a widget can draw before it has downloaded that.
 /// `play` is only called for a real system without `run for`.
 pub fn from_text_without_warnings(text: &str, play: Player<'_>) -> Reading {
-    read_with(text, |_, scenario, _| scenario, play, Some(repair::suggest)).reading
+    let steps = Steps { finish: |_, scenario, _| scenario, doubt: None, suggest: Some(repair::suggest) };
+    read_with(text, steps, play).reading
 }
 
 /// The scenario of [`from_text`], without the time that it takes to look for warnings.
@@ -217,6 +229,7 @@ pub(super) struct Analysis {
     pub(super) systems: Vec<SystemConfig>,
     /// True if `partitions:` gave the number of nodes.
     counts_nodes: bool,
+    reworded: Vec<Reworded>,
 }
 
 /// The last step for a text without errors.
@@ -224,7 +237,8 @@ type Finish = fn(&address::Source<'_>, Scenario, &mut Remarks) -> Scenario;
 
 /// Gives the scenario of [`from_text`], but doesn't look for warnings.
 pub(super) fn read(text: &str) -> Analysis {
-    read_with(text, |source, scenario, _| unused::stated(source, scenario), &super::play, None)
+    let finish: Finish = |source, scenario, _| unused::stated(source, scenario);
+    read_with(text, Steps { finish, doubt: Some(loose::mark), suggest: None }, &super::play)
 }
 
 /// One reading of all rows. It has a scenario even if some of them are wrong.
@@ -276,10 +290,17 @@ impl Trials {
     }
 }
 
-/// Gives the remarks their suggestions.
-type Suggest = fn(&mut [Row<'_>], &mut Attempt);
+/// The steps of reading that not every caller needs. A program links only those that it passes.
+#[derive(Clone, Copy)]
+struct Steps {
+    finish: Finish,
+    /// Finds the lines that say more than their reading.
+    doubt: Option<fn(&[Row<'_>], &mut Attempt)>,
+    /// Gives the remarks their suggestions.
+    suggest: Option<fn(&mut [Row<'_>], &mut Attempt)>,
+}
 
-fn read_with(text: &str, finish: Finish, play: Player<'_>, suggest: Option<Suggest>) -> Analysis {
+fn read_with(text: &str, Steps { finish, doubt, suggest }: Steps, play: Player<'_>) -> Analysis {
     let text = &without_colours(text);
     if text.chars().count() > MAX_CHARS || split(text.trim_end()).len() > MAX_LINES {
         return Analysis { reading: Reading::too_long(), ..Analysis::default() };
@@ -301,6 +322,11 @@ fn read_with(text: &str, finish: Finish, play: Player<'_>, suggest: Option<Sugge
             (rows, attempt) = (meant, better);
         }
     }
+    if let Some(doubt) = doubt.filter(|_| attempt.remarks.errors.is_empty()) {
+        doubt(&rows, &mut attempt);
+    }
+    let is_read = |row: &&Row<'_>| !attempt.fails(row.number);
+    attempt.analysis.reworded = rows.iter().filter(is_read).filter_map(Row::reworded).collect();
     for list in [&mut attempt.remarks.errors, &mut attempt.remarks.warnings] {
         list.order_by_key(|remark| remark.line);
         list.truncate(MAX_REMARKS);
@@ -409,6 +435,7 @@ fn analyse(
         cast: Some(cast),
         systems: systems.into_iter().flatten().collect(),
         counts_nodes,
+        reworded: Vec::new(),
     }
 }
 
@@ -423,7 +450,7 @@ fn entries<'a>(
     for line in &lines.settings {
         let meant = (1..).zip(systems).filter(|(setup, _)| line.setup == 0 || line.setup == *setup);
         let meant: Vec<&SystemConfig> = meant.filter_map(|(_, system)| system.as_ref()).collect();
-        if remarks.errors.len() >= known_errors + 4 * MAX_REMARKS {
+        if remarks.errors.len() >= known_errors + MAX_WRONG_SETTINGS {
             break;
         }
         let Some((target, value)) = remarks.attempt(line.line, setting::meaning(line, &meant, has_plot))

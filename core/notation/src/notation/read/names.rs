@@ -16,7 +16,7 @@ use crate::notation::{
 use alloc::{format, string::String, vec::Vec};
 use quorate_model::{
     scenario::Text,
-    util::{edit_distance, limit},
+    util::{OrderBy, edit_distance, limit},
 };
 
 /// The names that lists have given, each after its id.
@@ -278,6 +278,9 @@ impl Names {
         cast: &mut Cast,
         remarks: &mut Remarks,
     ) {
+        // A client's number can decide which node it asks, so it follows the times, and not the order of the lines.
+        let mut events: Vec<_> = events.iter().collect();
+        events.order_by_key(|(line, _)| line.at_ns);
         let senders = || events.iter().filter_map(|(line, event)| Some((line.line, event.client()?)));
         let mut taken: Vec<String> =
             senders().flat_map(|(_, actor)| cast.find(actor)).chain(cast.ids().map(String::from)).collect();

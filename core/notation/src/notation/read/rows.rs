@@ -1,6 +1,6 @@
 //! The lines of a text, each as it was typed and as it is read.
 
-use super::{Remarks, split};
+use super::{Remarks, split, wording::habits::unwrapped};
 use crate::notation::{Fix, Remark, token::split_any_comment};
 use alloc::{borrow::Cow, format, string::String, vec::Vec};
 
@@ -13,7 +13,31 @@ pub(super) struct Row<'a> {
     pub(super) read: Cow<'a, str>,
 }
 
+/// A line that is read as other words than its writer's.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Reworded {
+    /// From 1.
+    pub line: usize,
+    /// In our own words. It can have several lines.
+    pub text: String,
+}
+
 impl Row<'_> {
+    /// `None` if the row only loses a bullet, a comment or emphasis.
+    pub(super) fn reworded(&self) -> Option<Reworded> {
+        let lines: Vec<&str> = self.read.lines().map(str::trim).collect();
+        let text = lines.join("\n");
+        let is_news = self.read != self.typed && !text.is_empty() && text != unwrapped(&self.typed);
+        is_news.then_some(Reworded { line: self.number, text })
+    }
+
+    /// The typed words in lower case, with a space before and after each, and without punctuation or quoted names.
+    pub(super) fn words(&self) -> String {
+        let unquoted: String = unwrapped(&self.typed).split(['"', '“', '”']).step_by(2).collect();
+        let words = unquoted.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty());
+        words.fold(String::from(" "), |all, word| all + &word.to_lowercase() + " ")
+    }
+
     fn indent(&self) -> &str {
         &self.typed[..self.typed.len() - self.typed.trim_start().len()]
     }

@@ -32,7 +32,7 @@ keys! {
     INDEX_LAG = "index-lag", INGEST = "ingest", ISOLATION = "isolation", ISR = "isr", JOIN = "join",
     JUDGE = "judge", KEEP = "keep", KEYS = "keys", KEYVIEW = "keyview", KPRE = "kpre", KSEED = "kseed",
     LABELS = "labels", LAG = "lag", LASTS = "lasts", LAYOUT = "layout", LEARNERS = "learners",
-    LEASE = "lease", LEFT = "left", LEVEL = "level", LINK = "link", LOAD = "load", LOG = "log", LOSE = "lose",
+    LEASE = "lease", LEFT = "left", LEVEL = "level", LINK = "link", LOAD = "load", LOG = "log", LOOSE = "loose", LOSE = "lose",
     LOSS = "loss", MAP_DOWN = "map-down", MERGE = "merge", MINREP = "minrep", MISS = "miss", MIX = "mix",
     MODEL = "model", MODES = "modes", MOVE = "move", NAMED = "named", NAMES = "names", NEW_KEYS = "new-keys",
     NODES = "nodes", NUMBERING = "numbering", OFFSET = "offset", OLD_TABLE = "old-table", ONCE = "once",

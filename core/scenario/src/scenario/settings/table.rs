@@ -1628,6 +1628,15 @@ const VIEWS: &[Setting] = &[
         field: plain!(Scenario.experiment.stated: Custom(stated::read, |all| stated::write(&all))),
     },
     Setting {
+        key: key::LOOSE,
+        names: &["read loosely"],
+        label: "Read loosely",
+        help: "On if a line of the text says more than we can run. Expectations then get “can’t tell”. A text fills this in by itself.",
+        default: "off",
+        group: "Page",
+        field: plain!(Scenario.added.is_read_loosely: Switch),
+    },
+    Setting {
         key: key::LABELS,
         names: &["setup names"],
         label: "Names of the setups",

@@ -8,6 +8,7 @@ use super::{
     view::Narrator,
 };
 use crate::text::{counted, short_instant};
+use quorate_kit::causes::FactKind;
 use quorate_model::{
     scenario::{Pane, Scenario},
     transactions::{ANN, BEN, Delivery, Message, Method, Order, Party},
@@ -74,7 +75,14 @@ fn narrate(setup: Scenario, whole: &Scenario) -> Option<Telling> {
         cure.map(|it| chapter.add_cure(&it, [whole, &it.story.scenario], Row::new(0, words::cure(&it))));
     let (title, rule) = words.headline();
     let rule = [rule, chapter.note.clone()].join(" ").trim_end().into();
-    Some(Telling { title, rule, outcome: words.outcome(), assumed: Vec::new(), chapter, cure })
+    let fact = match story.fact {
+        Fact::HalfPaid => Some(FactKind::HalfPaid),
+        Fact::StillLocked => Some(FactKind::Blocked),
+        Fact::LongLock(_) => Some(FactKind::Held),
+        Fact::CalledOff => Some(FactKind::NotPaid),
+        Fact::Paid => None,
+    };
+    Some(Telling { title, rule, fact, outcome: words.outcome(), assumed: Vec::new(), chapter, cure })
 }
 
 const fn method(story: &Story) -> &'static str {

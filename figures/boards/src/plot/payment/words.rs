@@ -196,12 +196,23 @@ impl<'a> Words<'a> {
                     if order == Order::Prepare { "votes" } else { "says" }
                 )
             }
-            (party, _) => format!("{} locks its account, saves a promise, and votes yes.", self.name(party)),
+            (party, Message::Reply(Order::Prepare, _)) => {
+                format!("{} locks its account, saves a promise, and votes yes.", self.name(party))
+            }
+            (party, _) => format!("{} confirms that.", self.name(party)),
         };
-        if all.len() == 2 && all.iter().all(|it| matches!(it.message, Message::Reply(_, true))) {
-            return "Each locks its account, saves a promise, and votes yes.".into();
-        }
-        all.iter().map(reply).collect::<Vec<_>>().join(" ")
+        let mut each: Vec<String> =
+            if all.len() == 2 && all.iter().all(|it| it.message == Message::Reply(Order::Prepare, true)) {
+                vec!["Each locks its account, saves a promise, and votes yes.".into()]
+            } else {
+                all.iter().map(reply).collect()
+            };
+        each.extend(
+            all.iter()
+                .filter(|reply| reply.is_lost)
+                .map(|lost| format!("The reply of {} gets lost.", self.name(lost.from))),
+        );
+        each.join(" ")
     }
 
     fn restart(&self, party: Party, at_ns: u64) -> String {
@@ -259,11 +270,13 @@ impl<'a> Words<'a> {
             // With several crashes, the one that kept the lock may not be the one that decided the result.
             Fact::LongLock(lock) if story.power().filter(|(.., is_up)| !is_up).count() > 1 => (
                 format!(
-                    "{}’s account was locked for {longest}, and {}.",
+                    "{}’s account stayed locked through the crashes, and {}.",
                     self.owners[lock.account],
                     self.result()
                 ),
-                "A yes is a promise on disk, which holds until the decision arrives.".into(),
+                format!(
+                    "A yes is a promise on disk, which holds until the decision arrives. That took {longest}."
+                ),
             ),
             Fact::LongLock(lock) => (
                 self.absentee(&lock).map_or_else(

@@ -3,18 +3,18 @@
 use super::{has_line, has_reads, name, salt};
 use crate::text::{
     amount::{rounded, size, whole_percent},
-    counted, several,
+    counted, joined, several,
 };
 use quorate_model::{
     load::Stretch,
     real_systems::Joining,
     scenario::{Action, Keyspace, NewKeys, key},
 };
-use quorate_story_figure::plot::traffic::{Fact, Story, Trouble};
+use quorate_story_figure::plot::traffic::{Fact, Remedied, Story, Trouble};
 
 /// The title and the sentences below it.
 pub(super) fn of(story: &Story) -> (String, String) {
-    let Fact { stretch: at, node, trouble, despite } = story.fact;
+    let Fact { stretch: at, node, trouble, remedy } = story.fact;
     let (stretch, name) = (&story.run.stretches[at], name(story, node));
     let load = &stretch.nodes[node];
     let numbers = format!(
@@ -37,13 +37,18 @@ pub(super) fn of(story: &Story) -> (String, String) {
             };
             let part = load.part(keys);
             let share = format!(" {} of them are for {}.", rounded(part), noun(&story.run.keys[keys]));
-            let share = if part + 0.5 < load.requests { &share } else { "" };
-            (title, format!("{} {numbers}{share}", rule(story, &story.run.keys[keys])))
+            let retries = format!(" {} of them are retries.", rounded(load.requests - load.demand()));
+            let share = match () {
+                () if load.requests > load.demand() + 0.5 => &retries,
+                () if part + 0.5 < load.requests => &share,
+                () => "",
+            };
+            (title, format!("{}: {numbers}{share}", rule(story, &story.run.keys[keys])))
         }
         Trouble::Copy => (
             format!("Copying partitions overloaded {name}"),
             format!(
-                "A copy takes {} of the capacity of both its nodes. {name} needs {} for its requests.",
+                "A copy takes {} of the capacity of both its nodes, and {name} needs {} for its requests.",
                 whole_percent(load.copying),
                 whole_percent(load.load - load.copying)
             ),
@@ -57,7 +62,7 @@ pub(super) fn of(story: &Story) -> (String, String) {
         ),
         Trouble::TooFewNodes if has_copies && is_everywhere(story) => (
             "Every node was overloaded, because each stores every write".into(),
-            format!("More nodes wouldn’t help. {numbers}"),
+            format!("More nodes wouldn’t help: {numbers}"),
         ),
         Trouble::TooFewNodes => (
             format!(
@@ -75,10 +80,10 @@ pub(super) fn of(story: &Story) -> (String, String) {
                 "{name} was overloaded, while the whole cluster was at {}",
                 whole_percent(stretch.mean())
             ),
-            format!("A node has to serve its own partitions, however idle the others are. {numbers}"),
+            format!("A node has to serve its own partitions, however idle the others are: {numbers}"),
         ),
         Trouble::Outage => (
-            format!("{} requests/s failed while {name} was down", rounded(stretch.stranded)),
+            format!("{} requests/s failed while {}", rounded(stretch.stranded), down(story)),
             if story.scenario.now().replicas() == 1 {
                 "With one copy, a partition stops when its node does."
             } else {
@@ -87,7 +92,8 @@ pub(super) fn of(story: &Story) -> (String, String) {
             .into(),
         ),
         Trouble::None => {
-            let keys = story.largest_part(at, node).map(|(keys, _)| rule(story, &story.run.keys[keys]) + " ");
+            let keys =
+                story.largest_part(at, node).map(|(keys, _)| rule(story, &story.run.keys[keys]) + ": ");
             let title = format!("No node was overloaded. The busiest reached {}", whole_percent(load.load));
             let copy = if load.copying > 0.0 {
                 format!(" A copy takes {} more.", whole_percent(load.copying))
@@ -97,7 +103,15 @@ pub(super) fn of(story: &Story) -> (String, String) {
             (title, format!("{}{numbers}{copy}", keys.unwrap_or_default()))
         }
     };
-    let despite = match (despite.map(|line| &story.scenario.plot()[line].action), story.useless_joins()) {
+    let action = |line: usize| &story.scenario.plot()[line].action;
+    let in_vain = match remedy {
+        Some(Remedied::Backfired(line)) => {
+            return (format!("{} overloaded {name}.", deed(action(line))), rule);
+        }
+        Some(Remedied::InVain(line)) => Some(action(line)),
+        None => None,
+    };
+    let despite = match (in_vain, story.useless_joins()) {
         (Some(Action::Splits), _) => ", even after a split".into(),
         (Some(Action::Salted(_, ways)), _) => format!(", even salted {ways} ways"),
         (Some(_), _) => ", even with a cache".into(),
@@ -106,6 +120,28 @@ pub(super) fn of(story: &Story) -> (String, String) {
         (None, None) => String::new(),
     };
     (format!("{title}{despite}."), rule)
+}
+
+/// A split, a salt or a cache as the subject of a sentence.
+fn deed(action: &Action) -> String {
+    match action {
+        Action::Salted(Keyspace::One(key), ways) => format!("Salting “{key}” {ways} ways"),
+        Action::Salted(_, ways) => format!("Salting new keys {ways} ways"),
+        Action::Cached(key) => format!("Caching “{key}”"),
+        _ => "The split".into(),
+    }
+}
+
+/// "n1 and n2 were down"
+fn down(story: &Story) -> String {
+    const MAX_NAMES: usize = 3;
+    let names: Vec<String> =
+        story.missed_nodes(story.fact.stretch).into_iter().map(|node| name(story, node)).collect();
+    match names.len() {
+        1 => format!("{} was down", names[0]),
+        ..=MAX_NAMES => format!("{} were down", joined(&names)),
+        count => format!("{count} nodes were down"),
+    }
 }
 
 /// True for a real system in which every node has all data.
@@ -121,32 +157,32 @@ pub(super) fn noun(keys: &Keyspace) -> String {
     }
 }
 
-/// The reason why requests for these keys don't spread.
+/// The reason why requests for these keys don't spread, without a full stop.
 fn rule(story: &Story, keys: &Keyspace) -> String {
     let at = story.fact.stretch;
     let (partitions, nodes) = (story.scenario.plot_partitions(), story.scenario.now().nodes().len());
     match keys {
         Keyspace::Partitions if partitions as usize > nodes => {
-            return format!("A query that names no key asks all {partitions} partitions, so a node gets it once for each of its own.");
+            return format!("A query without a key asks all {partitions} partitions, several on each node");
         }
-        Keyspace::Partitions => {
-            "A query that names no key asks every partition, so more partitions don’t help."
-        }
+        Keyspace::Partitions => "A query without a key asks every partition, however many there are",
         _ if salt(story, at, keys).is_some() && has_reads(story, keys) => {
-            "A salt only spreads writes. Each read has to ask all salts."
+            "A salt only spreads writes, and each read has to ask all salts"
         }
         _ if salt(story, at, keys).is_some() => {
-            "Each salt takes its whole share to one node, and several can meet there."
+            "Each salt takes its share to one node, and several can meet there"
         }
         Keyspace::One(key) if has_line(story, at, |it| matches!(it, Action::Cached(own) if own == key)) => {
-            "A cache only takes reads."
+            "A cache only takes reads"
         }
-        Keyspace::One(_) if is_everywhere(story) => "Every node stores every write, however many nodes there are.",
-Keyspace::One(_) => "A key lives in one partition, however many nodes there are.",
+        Keyspace::One(_) if is_everywhere(story) => {
+            "Every node stores every write, however many nodes there are"
+        }
+        Keyspace::One(_) => "A key lives in one partition, however many nodes there are",
         _ if story.scenario.new_keys() == Some(NewKeys::Timestamp) => {
-            "A new timestamp is later than all before it, so it lands in the last range."
+            "Each new timestamp is the latest, so it lands in the last range"
         }
-        _ => "An auto-increment id is larger than all before it, so it lands in the last range.",
+        _ => "Each auto-increment id is the largest, so it lands in the last range",
     }
     .into()
 }

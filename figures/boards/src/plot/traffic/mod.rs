@@ -12,6 +12,7 @@ use crate::{
     picture::Paint,
     text::{amount::whole_percent, counted, several},
 };
+use quorate_kit::causes::FactKind;
 use quorate_model::{
     load::{NodeLoad, Status},
     scenario::{Action, Keyspace, Pane, Scenario},
@@ -74,7 +75,14 @@ fn narrate(setup: Scenario, whole: &Scenario) -> Option<Telling> {
     layout.explain(&story, &mut chapter);
     let (title, rule) = headline::of(&story);
     let outcome = headline::outcome(&story);
-    Some(Telling { title, rule, outcome, assumed: headline::assumed(&story), chapter, cure })
+    let fact = match story.fact.trouble {
+        Trouble::None => None,
+        Trouble::Outage | Trouble::Pause => Some(FactKind::Unanswered),
+        Trouble::Keys(_) | Trouble::Copy | Trouble::TooFewNodes | Trouble::Uneven => {
+            Some(FactKind::Overloaded)
+        }
+    };
+    Some(Telling { title, rule, fact, outcome, assumed: headline::assumed(&story), chapter, cure })
 }
 
 fn name(story: &Story, node: usize) -> String {

@@ -366,7 +366,7 @@ pub fn second(run: &Run) -> String {
         }
         (true, true) => {
             let earlier = always_failing(racks).or_else(|| harmless_alone(racks, before));
-            vec![cause(racks), offline(racks), hidden_records(racks), earlier]
+            vec![cause(racks).or_else(|| rule(racks)), offline(racks), hidden_records(racks), earlier]
         }
     };
     let voters = voters_at_risk(racks).filter(|_| !is_in_trouble(racks));
@@ -544,6 +544,33 @@ fn cause(racks: &Racks) -> Option<String> {
             Some(left + if is_covered { advice } else { "" })
         }
     }
+}
+
+/// The rule that stops a partition although some of its copies run.
+fn rule(racks: &Racks) -> Option<String> {
+    let [of_reads, of_writes] = racks.levels();
+    let stops_writes =
+        (racks.at(of_writes).writable as usize) < racks.len() - racks.count(Health::Offline) as usize;
+    let strictest = Some(if stops_writes { of_writes } else { of_reads })
+        .filter(|_| racks.count(Health::Offline) < stopped(racks))?;
+    let copies = racks.cluster().total_copies();
+    let needs = match strictest {
+        Level::One | Level::Any => return None,
+        Level::Two => "2 running copies".into(),
+        Level::Three => "3 running copies".into(),
+        Level::Quorum | Level::Raft => format!("a majority of its copies, {} of {copies}", copies / 2 + 1),
+        Level::All => "all its copies".into(),
+        Level::LocalOne(_) => "a running copy in the client’s data centre".into(),
+        Level::LocalQuorum(_) => "a majority of its copies in the client’s data centre".into(),
+        Level::EachQuorum => "a majority of its copies in each data centre".into(),
+        Level::AcksAll { min_insync } => format!("{min_insync} copies in sync"),
+    };
+    let partition = Terms::of(racks.cluster()).partition[0];
+    Some(if strictest == Level::Raft {
+        format!("Each {partition} needs {needs}.")
+    } else {
+        format!("At {}, each {partition} needs {needs}.", strictest.label())
+    })
 }
 
 /// "30% of the data is offline: all its copies are down, but still on disk."

@@ -176,7 +176,7 @@ fn stale_read(story: &Story, server: Option<&str>, reads: ReadMethod) -> Words {
         ),
         ReadMethod::Stale if is_zab => (OWN_DATA, "Only a sync before the read asks the leader."),
         ReadMethod::Lease => {
-            ("its own clock said that its lease was still valid after a new leader had taken over", "")
+            ("its own clock said that its lease was still valid", "But a new leader had taken over.")
         }
         ReadMethod::Leader => (
             "it believed that it still led, and didn’t check",

@@ -8,7 +8,6 @@ use super::{Words, requests::obstacle, sentences};
 use crate::{names::Names, rule::Rule};
 use core::cmp::Ordering;
 use quorate_kit::text::{several, span};
-use quorate_model::real_systems::SystemConfig;
 use quorate_model::{
     protocol::multi_leader::Clock,
     storage::conflict::Conflict,
@@ -24,8 +23,7 @@ const RETRY: &str = "A client got no answer and tried again. The usual cure is a
 /// `None` for a run with only one leader, and for a change of members.
 pub fn words(story: &Story) -> Option<Words> {
     let (run, news) = news(story)?;
-    let system = story.scenario.modes()[0].system.as_ref().map(SystemConfig::title);
-    let price = if system.is_some() {
+    let price = if story.scenario.modes()[0].system.is_some() {
         rules::price_in_any_system(run.rule())
     } else {
         rules::describe(run.rule()).price
@@ -43,11 +41,7 @@ pub fn words(story: &Story) -> Option<Words> {
     let (title, second) = of_news(news, run, price);
     let second = sentences([reason.unwrap_or_default(), second]);
     let setting = Rule::of(story).and_then(|rule| rule.own_phrase(story));
-    Some(match (system, setting) {
-        (Some(system), Some(setting)) => (title, format!("{system} with {setting}: {second}")),
-        (Some(system), None) => (title, format!("{system}: {second}")),
-        (None, _) => (title, second),
-    })
+    Some((title, setting.map_or_else(|| second.clone(), |setting| format!("With {setting}: {second}"))))
 }
 
 /// True if the headline says what the rule for conflicts costs.
@@ -175,7 +169,7 @@ fn of_news(news: News, run: &Leaders, price: &str) -> Words {
         }
         News::TookOver { node, place } => (
             format!("{node} took over in {place}."),
-            "A failover concerns only one data centre. The others go on writing. No write was lost here, but one that only the old leader had would be, unless that leader returns.".into(),
+            "A failover concerns only one data centre, and the others go on writing. No write was lost here, but one that only the old leader had would be, unless that leader returns.".into(),
         ),
         News::Looped { write, place } => (
             format!("{} came back to {place}, which ended the loop.", name(write)),

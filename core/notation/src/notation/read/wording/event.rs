@@ -236,7 +236,7 @@ fn clause<'a>(
         let leader = sentence
             .first_leader()
             .filter(|_| lasts && !["kill", "crash", "stop", "pause"].contains(&event.verb()));
-        let sentences = sentences(event, template(row), &parse, leader.as_deref(), sentence.context);
+        let sentences = sentences(event, template(row), &parse, leader.as_deref(), sentence);
         let subject = parse
             .capture("link")
             .or(parse.captures.first())
@@ -273,9 +273,9 @@ fn sentences(
     own: Option<&str>,
     parse: &Parse,
     leader: Option<&str>,
-    context: &Context<'_>,
+    sentence: Sentence<'_>,
 ) -> Vec<String> {
-    let mut parse = parse.clone();
+    let (mut parse, context) = (parse.clone(), sentence.context);
     let mut is_renamed = false;
     for item in parse.captures.iter_mut().flat_map(|it| &mut it.items).filter(|it| *it == "the leader") {
         if let Some(name) = leader {
@@ -286,8 +286,18 @@ fn sentences(
     for capture in parse.captures.iter_mut().filter(|it| it.items == ["the others"]) {
         capture.items.clone_from(&rest);
     }
+    // A node that is off the network has no clients either. One that is cut off from the cluster may still have them.
+    let has = |words: &[&str]| sentence.tokens.iter().any(|token| words.contains(&token.word.as_str()));
+    let clients = match event.verb() {
+        "cut" if has(&["network", "connectivity", "unreachable"]) && !has(&["cluster"]) => context.clients(),
+        "heal" if context.cuts_off_clients() => context.clients(),
+        _ => Vec::new(),
+    };
+    let named = parse.capture("a").map_or(&[][..], |capture| &capture.items);
+    let everybody =
+        rest.into_iter().chain(clients.into_iter().filter(|client| !named.contains(client))).collect();
     for (slot, usual) in
-        [("client", ["the client".into()].into()), ("b", rest), ("nth", ["next".into()].into())]
+        [("client", ["the client".into()].into()), ("b", everybody), ("nth", ["next".into()].into())]
     {
         if parse.capture(slot).is_none() {
             parse = parse.with(slot, usual, parse.end);

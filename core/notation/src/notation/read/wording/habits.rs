@@ -21,7 +21,7 @@ const HEADINGS: [&str; 8] =
     ["settings", "config", "cluster", "events", "timeline", "steps", "scenario", "expectations"];
 
 /// The line without its bullet, its marks for code or emphasis, and its comment. Empty if nothing else is there.
-pub(super) fn unwrapped(line: &str) -> String {
+pub(in crate::notation::read) fn unwrapped(line: &str) -> String {
     let mut text = split_any_comment(line).0.trim();
     let numbered = text.trim_start_matches(|it: char| it.is_ascii_digit());
     let bullets = ["- ", "* ", "+ ", "• ", "> "].iter().map(|it| text.strip_prefix(it));

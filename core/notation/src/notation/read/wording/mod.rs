@@ -9,10 +9,10 @@ pub(super) mod pattern;
 mod setting;
 pub(super) mod slots;
 
-use super::{Attempt, Meaning, Row, Trials};
+use super::{Attempt, MAX_WRONG_SETTINGS, Meaning, Row, Trials};
 use crate::notation::{
     cast::Cast,
-    expectation::OTHER_RESULTS,
+    expectation::{OTHER_RESULTS, is_trouble},
     plot::OTHER_SENTENCES,
     quantity::time_at,
     token::{Token, is_prose, split_any_comment, tokens, unquoted, word},
@@ -26,9 +26,10 @@ use event::{Events, Timing};
 use pattern::Parse;
 use quorate_model::{
     real_systems::SystemConfig,
-    scenario::{Pane, Scenario, Verb},
+    scenario::{Load, Pane, Scenario, Verb},
+    sim::Peer,
     transactions::Moment,
-    util::Named,
+    util::{ClientId, Named, distinct},
 };
 use slots::Sentence;
 
@@ -82,6 +83,21 @@ impl<'a> Context<'a> {
         self.scenario.now().nodes().iter().map(|node| self.cast.text(&node.id.to_string())).collect()
     }
 
+    /// The clients of the script, and those of its load.
+    fn clients(&self) -> Vec<String> {
+        let experiment = self.scenario.experiment();
+        let senders = experiment.script_lines().iter().filter_map(|line| line.verb.request_options());
+        let of_load = (1..=experiment.clients()).map(ClientId).filter(|_| experiment.load() != Load::None);
+        let all = distinct(senders.map(|options| options.client.unwrap_or(ClientId(1))).chain(of_load));
+        all.iter().map(|client| self.cast.text(&client.to_string())).collect()
+    }
+
+    fn cuts_off_clients(&self) -> bool {
+        let has_client = |ends: &[Peer]| ends.iter().any(|peer| matches!(peer, Peer::Client(_)));
+        let mut verbs = self.scenario.experiment().script_lines().iter().map(|line| &line.verb);
+        verbs.any(|verb| matches!(verb, Verb::Cut(_, others, _) if has_client(others)))
+    }
+
     /// "The others" is a role, and those need a leader. Without one, the nodes are named.
     fn others_than(&self, named: &[String], needs_names: bool) -> Vec<String> {
         let traits = self.scenario.experiment().traits();
@@ -125,7 +141,9 @@ pub(super) fn reword(
         attempt = without_brackets(rows, attempt, trials);
     }
     // A line can depend on a later one, which names its system or its client.
-    for _ in 0..if only.is_some() { 1 } else { 3 } {
+    // One reading reports only so many wrong settings, and `t=1ms: Ann writes x = 1` is one. So a long text needs more rounds.
+    let rounds = if only.is_some() { 1 } else { 3 + rows.len() / MAX_WRONG_SETTINGS };
+    for _ in 0..rounds {
         let (mut failures, mut is_stale, mut has_changed) = (0, false, false);
         for at in (0..rows.len()).filter(|at| only.is_none_or(|it| it == *at)) {
             // In `x = #fff`, the comment is the mistake.
@@ -293,8 +311,21 @@ fn result(all: &[Token<'_>], context: &Context<'_>) -> Option<Candidate> {
     } else {
         words
     };
+    // In "no lost writes and stale reads", the "no" holds for both.
+    let mut is_denied = false;
     let line = |part: &[Token<'_>]| {
-        Some(format!("expect {} {}", own_result(part, context)?, raw(place)).trim_end().into())
+        let own = own_result(part, context)?;
+        let has_article =
+            matches!(word(part, 0), "a" | "an" | "some" | "one" | "the" | "at" | "no" | "zero" | "0" | "not");
+        let noun = own.strip_prefix("a ").unwrap_or(&own);
+        let own = match noun {
+            _ if has_article || !is_denied => own,
+            "not one writer" => "one writer".into(),
+            _ if is_trouble(noun) => format!("no {noun}"),
+            _ => own,
+        };
+        is_denied = matches!(word(part, 0), "no" | "zero" | "0") || is_denied && !has_article;
+        Some(format!("expect {own} {}", raw(place)).trim_end().into())
     };
     let lines: Vec<String> = words
         .split(|it| it.word == "and" || it.word == ",")

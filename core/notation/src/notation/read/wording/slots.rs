@@ -7,7 +7,7 @@ use super::{
 use crate::notation::{
     cast::{Actor, kind, write_name},
     quantity::{Quantity, count_in_words, time_at, time_text},
-    read::{event::fill, setting::own_names},
+    read::{event::fill, loose::follower_word, setting::own_names},
     token::{Token, word},
     verbs::{Shape, Slot},
 };
@@ -19,14 +19,16 @@ use alloc::{
 use quorate_model::scenario::{Action, SchemeKind, key};
 
 /// Other words for a role or a group of nodes. Singular and plural differ here.
-pub(in crate::notation::read) const ROLES: [&str; 12] = [
+pub(in crate::notation::read) const ROLES: [&str; 14] = [
     "the? old/former/previous/original LEADER node? => the old leader",
     "the? new/current? LEADER node? => the leader",
     "one of the FOLLOWERS => a follower",
     "the other FOLLOWER => a follower",
     "the/that FOLLOWER => that follower",
     "a/one/another? FOLLOWER => a follower",
+    "both/the_two of_the/the? replicas => 2 replicas",
     "both/the_two/two of_the/the? FOLLOWERS => 2",
+    "the/all/all_the/all_of_the? replicas => replicas",
     "the/all/all_the/all_of_the/its? FOLLOWERS => followers",
     "the/all/all_the/both? other/remaining nodes/servers/brokers/members => the others",
     "everyone_else/everybody_else/all_others/all_the_others/the_rest_of_the_cluster => the others",
@@ -351,18 +353,31 @@ impl<'a> Sentence<'a> {
         nodes.into_iter().next().filter(|_| is_certain)
     }
 
+    /// True if "the replicas" surely includes the leader, as in Kafka. Redis and MySQL call only the followers so. Neither does a
+    /// link have the same node at both ends.
+    fn counts_leader_as_replica(&self) -> bool {
+        let scenario = self.context.scenario;
+        let says_all = self.tokens.iter().any(|token| matches!(token.word.as_str(), "all" | "both"));
+        let is_one_of_them = !scenario.experiment().traits().has_failover
+            || follower_word(scenario) == "follower" && (scenario.has_system() || says_all);
+        is_one_of_them && matches!(self.verb, "kill" | "crash" | "stop" | "pause" | "up")
+    }
+
     /// Turns a row of [`ROLES`] into nodes. It uses their names if the leader is certain, and roles otherwise.
     fn nodes_for(&self, role: &str, kinds: &str) -> Option<Vec<String>> {
         let nodes = self.context.nodes();
+        let names_leader =
+            || (0..self.tokens.len()).any(|at| self.role(at).is_some_and(|(it, _)| it == "the leader"));
+        let means_all = || self.counts_leader_as_replica() && !names_leader();
         let count = match role {
             _ if !kinds.contains(['n', '*']) => return None,
             "all" => return Some(nodes),
-            "2" => 2,
-            "followers" => nodes.len().checked_sub(1)?,
+            "replicas" if means_all() => return Some(nodes),
+            "2 replicas" if nodes.len() == 2 && means_all() => return Some(nodes),
+            "2" | "2 replicas" => 2,
+            "followers" | "replicas" => nodes.len().checked_sub(1)?,
             _ => return Some([role.into()].into()),
         };
-        let names_leader =
-            || (0..self.tokens.len()).any(|at| self.role(at).is_some_and(|(it, _)| it == "the leader"));
         match self.verb {
             "cut" | "cut1" | "heal" | "split" | "loss" | "dup"
                 if count + 1 == nodes.len() && names_leader() =>

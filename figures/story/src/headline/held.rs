@@ -1,0 +1,67 @@
+//! The sentence below a guarantee that has held: the request that put it to the test, and the rule that it went by.
+
+use super::{requests::confirmation, with};
+use crate::{names::Names, rule::Rule};
+use quorate_model::{
+    consistency::Guarantee,
+    trace::{OpAt, OpKind, Outcome, StorageKind},
+};
+
+/// Empty if no request shows it.
+pub(super) fn grounds(names: Names<'_>, rule: Guarantee) -> String {
+    let operations = &names.0.trace().operations;
+    let last = |is_it: fn(OpKind) -> bool| {
+        let at = operations.iter().rposition(|op| {
+            is_it(op.kind) && op.outcome == Outcome::Ok && (op.matched || !op.kind.is_write())
+        })?;
+        Some(OpAt(at as u32))
+    };
+    let (write, read) = (last(OpKind::is_write), last(|kind| kind == OpKind::Get));
+    let of_read = || read.and_then(|read| last_read(names, read));
+    match rule {
+        Guarantee::AcknowledgedKept | Guarantee::Converged | Guarantee::SameData => {
+            write.and_then(|write| copies(names, write)).or_else(of_read)
+        }
+        Guarantee::AppliedOnce | Guarantee::OneWriter | Guarantee::SeenFirst | Guarantee::CausalOrder => {
+            write.and_then(|write| confirmation(names, write))
+        }
+        _ => of_read(),
+    }
+    .unwrap_or_default()
+}
+
+fn copies(names: Names<'_>, write: OpAt) -> Option<String> {
+    let story = Some(names.0).filter(|story| story.knows_holdings())?;
+    let holders = story.holders(write, u64::MAX);
+    let nodes = match holders.len() {
+        0 => return None,
+        count @ 3.. if count == story.nodes().count() => format!("all {count} nodes"),
+        _ => names.nodes(&holders),
+    };
+    Some(format!("The last acknowledged write, {}, reached {nodes}.", names.request(write)))
+}
+
+fn last_read(names: Names<'_>, read: OpAt) -> Option<String> {
+    let (story, found) = (names.0, names.found(read));
+    let has_own_level = story
+        .script
+        .iter()
+        .filter_map(|line| line.verb.request_options())
+        .any(|options| options.level.is_some());
+    let (rule, asked) = if story.trace().keeps == StorageKind::Versions {
+        (Rule::Quorums, story.evidence().answering_replicas(read))
+    } else {
+        (Rule::Reading, vec![story.trace().operation(read).answered_by?])
+    };
+    let op = story.trace().operation(read);
+    let leader =
+        story.evidence().leader(op.partition, op.end_ns?).filter(|_| story.played().has_one_leader());
+    let source = match (&asked[..], leader) {
+        ([], _) => return None,
+        ([node], Some((leader, _))) if *node == leader => {
+            format!("the {}, {}", names.leader(), names.actor(leader))
+        }
+        _ => names.nodes(&asked),
+    };
+    Some(with(story, (!has_own_level).then_some(rule), format!("the last read found {found} on {source}")))
+}
