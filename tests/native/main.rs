@@ -2,6 +2,7 @@
 
 mod addresses;
 mod behaviour;
+mod brevity;
 mod causes;
 mod challenges;
 mod claims;

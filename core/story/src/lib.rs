@@ -213,7 +213,13 @@ impl Story {
     pub fn question(&self, lane: usize) -> Question {
         let line = self.fact.point.requests().next().and_then(|op| self.line_of(op));
         let request = line.and_then(|at| self.scenario.experiment().script_lines().get(at)).cloned();
-        Question { lane, kind: self.fact.kind, request, is_only: true, before: None }
+        Question {
+            lane, // Siblings are intended, although no single copy would return them.
+            kind: self.fact.kind.filter(|_| !matches!(self.fact.point, Point::Conflict { .. })),
+            request,
+            is_only: true,
+            before: None,
+        }
     }
 
     /// All beats, in order. Exactly one has the weight [`Weight::Fact`].

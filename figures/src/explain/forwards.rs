@@ -19,9 +19,10 @@ impl Words<'_> {
             Some(effect) => self.change(stories.main, effect),
             None => self.trigger(stories, claim, at > 0),
         };
-        let mut claims = findings.claims.iter().enumerate().map(of_claim);
-        let others =
-            effects.iter().filter(|effect| !findings.claims.iter().any(|claim| tells(effect, claim)));
+        let own: Vec<&Claim> =
+            findings.claims.iter().filter(|claim| is_about_headline(stories.main(), claim)).collect();
+        let mut claims = own.iter().copied().enumerate().map(of_claim);
+        let others = effects.iter().filter(|effect| !own.iter().any(|claim| tells(effect, claim)));
         let (felt, idle): (Vec<&Effect>, Vec<&Effect>) =
             others.partition(|it| !matches!(it.detail, Detail::Nothing));
         let [felt, idle] =
@@ -31,7 +32,7 @@ impl Words<'_> {
         match claims.next() {
             Some(second) if causes.len() < 2 => causes.push(second),
             second => {
-                changes.extend(second.filter(|_| effects.iter().any(|it| tells(it, &findings.claims[1]))));
+                changes.extend(second.filter(|_| effects.iter().any(|it| tells(it, own[1]))));
             }
         }
         changes.extend(idle);
@@ -124,6 +125,22 @@ impl Words<'_> {
     pub(super) fn unless_main(&self, main: usize, lane: usize, text: String) -> Sentence {
         if lane == main { text.into() } else { self.in_lane(lane, text) }
     }
+}
+
+/// The search for causes counts all failovers of a run as one fact. The headline is about one of them, so its cause comes after the
+/// takeover before it, and not after its own.
+fn is_about_headline(story: &Story, claim: &Claim) -> bool {
+    if claim.fact.kind != FactKind::Failover {
+        return true;
+    }
+    let leads =
+        story.evidence().spans.leads.all().iter().filter(|lead| lead.value.partition == story.partition);
+    let earlier = leads
+        .map(|lead| lead.from_ns)
+        .filter(|from_ns| *from_ns < story.fact.at_ns && story.played().has_one_leader());
+    let since_ns = earlier.clone().max().filter(|_| earlier.count() > 1).unwrap_or(0);
+    let is_in_time = |kind: &SuspectKind| !matches!(kind, SuspectKind::Line(_, line) if !(since_ns..=story.fact.at_ns).contains(&line.at_ns));
+    claim.suspects.iter().any(|suspect| is_in_time(&suspect.kind))
 }
 
 /// The words for the headline's fact, if the search for causes has no kind for it or lists too many others.

@@ -289,8 +289,16 @@ fn fault(names: Names<'_>, verb: &Verb, lines: &[usize]) -> String {
         Verb::Split(groups) if groups.len() > 2 => format!("The network splits into {} parts", groups.len()),
         Verb::Split(groups) if groups.len() == 2 && groups.iter().all(|group| !nodes(group).is_empty()) => {
             let [one, other] = [&groups[0], &groups[1]].map(|group| nodes(group));
-            let smaller = if other.len() < one.len() { other } else { one };
-            format!("A split cuts {} off from the other nodes", names.nodes(&smaller))
+            let (side, mut smaller) =
+                if other.len() < one.len() { (&groups[1], other) } else { (&groups[0], one) };
+            let clients = side
+                .iter()
+                .filter(|peer| matches!(peer, Peer::Client(_)))
+                .filter_map(|peer| trace.place(peer.actor()));
+            let count = smaller.len();
+            smaller.extend(clients);
+            let cut_off = names.list(&smaller).unwrap_or_else(|| names.nodes(&smaller[..count]));
+            format!("A split cuts {cut_off} off from the other nodes")
         }
         Verb::Transfer(partition, id) if !takes_over(story, *partition, *id, lines) => {
             format!("The {} is asked to hand over to {}", names.leader(), story.scenario.now().name(*id))

@@ -14,7 +14,10 @@ pub(crate) struct Answer {
     /// `None` if the text is refused. `second` has the reason then.
     pub(crate) scenario: Option<Scenario>,
     pub(crate) title: String,
+    /// The sentences below the headline, and then those that go to "Why".
     pub(crate) second: String,
+    /// Only those below the headline.
+    pub(crate) short: String,
     pub(crate) footing: Option<Footing>,
     pub(crate) warnings: Vec<String>,
     /// One sentence for each expectation.
@@ -47,7 +50,8 @@ impl Answer {
         Answer {
             footing: headline.footings.iter().flatten().min_by_key(|footing| footing.evidence()).cloned(),
             title: headline.title.into(),
-            second: headline.second.into(),
+            short: headline.second.to_string(),
+            second: headline.second.then(headline.more).into(),
             warnings,
             checks: checks
                 .into_iter()

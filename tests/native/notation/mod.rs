@@ -6,6 +6,7 @@ mod effects;
 mod every;
 mod first_drafts;
 mod first_texts;
+mod meaning;
 mod mistakes;
 mod other_words;
 mod running;

@@ -187,7 +187,7 @@ fn the_pause_of_a_move_is_its_backlog_divided_by_the_replay_rate() {
     }
 }
 
-fn payment(random: &mut Random, method: &str) -> (String, [u32; 3]) {
+pub(super) fn payment(random: &mut Random, method: &str) -> (String, [u32; 3]) {
     let amounts @ [mia, raj, amount] = [100 + random.below(900), random.below(900), 1 + random.below(300)];
     let mut text = format!(
         "transaction: {method}\naccount Mia: {mia} on East\naccount Raj: {raj} on West\nMia pays Raj {amount}\n"

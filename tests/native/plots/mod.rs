@@ -3,6 +3,7 @@
 mod drawn;
 mod editing;
 mod lines;
+mod verdicts;
 
 use quorate_figures::{
     Shared, catalog, explain,

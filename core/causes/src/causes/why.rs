@@ -2,6 +2,7 @@
 
 use super::{
     Claim, ClaimKind, Fact, FactKind, Fate, Findings, Question, Suspect, SuspectKind, chance, idle_in,
+    idle_in_plot,
     inquiry::{Inquiry, Replay, Unknown},
 };
 use alloc::{vec, vec::Vec};
@@ -30,12 +31,11 @@ pub(super) async fn find(inquiry: &Inquiry<'_>) -> Findings {
         // that the reader never saw.
         let has_changes = inquiry.question.is_none() && !scenario.preset().is_blank();
         suspects.retain(|it| has_changes || !matches!(it.kind, SuspectKind::Setting(..)));
-        let idle = here
-            .seen
-            .trace
-            .as_ref()
-            .map(|trace| idle_in(&scenario.only_mode(lane), trace))
-            .unwrap_or_default();
+        let idle = match &here.seen.trace {
+            Some(trace) => idle_in(&scenario.only_mode(lane), trace),
+            None if scenario.plot_pane().is_some() => idle_in_plot(scenario),
+            None => Vec::new(),
+        };
         let is_idle = |at: usize| idle.iter().any(|(line, why)| *line == at && !why.is_partial());
         let (mut idle, suspects): (Vec<_>, _) =
             suspects.into_iter().partition(|it| matches!(it.kind, SuspectKind::Line(at, _) if is_idle(at)));

@@ -5,7 +5,8 @@ use crate::evidence::Stop;
 use alloc::{string::String, vec::Vec};
 use quorate_model::{
     protocol::consensus::{Algorithm, ReadMethod, Refusal, Role, ServerId, Servers},
-    trace::{Arrival, Ended, Message, OpAt},
+    scenario::Verb,
+    trace::{Actor, Arrival, Ended, Message, OpAt},
 };
 
 pub struct Report {
@@ -413,6 +414,9 @@ fn recovered(elections: &Elections, outage: &Outage) -> News {
             from_ns,
         )),
         () if !elections.reaches_majority(leader, from_ns) => Fault::LostMajority,
+        () if is_ordered(elections, new, [from_ns, to_ns]) => {
+            return News::HandedOver { new: elections.name(new), took_ns: gap_ns };
+        }
         () => {
             let is_beat_too_slow = elections.scenario.raft_heartbeat_ns() >= rules.timeout_ns[0];
             return News::Deposed { leader: old, gap_ns, is_beat_too_slow };
@@ -448,4 +452,17 @@ fn elected(elections: &Elections, one: &Candidacy) -> Election {
         committed: elections.writes.iter().filter(|write| write.committed_ns.is_some()).count() as u32,
         is_calm: elections.candidacies.iter().all(|other| Some(other.at_ns) <= one.won_ns),
     }
+}
+
+/// True if an operator's order to hand over to a server has caused an outage. Only Raft has a kind of campaign for that.
+fn is_ordered(elections: &Elections, server: ServerId, [from_ns, to_ns]: [u64; 2]) -> bool {
+    let since_ns = from_ns.saturating_sub(elections.rules().timeout_ns[0]);
+    let mut lines = elections
+        .scenario
+        .experiment()
+        .script_lines()
+        .iter()
+        .filter(|line| (since_ns..=to_ns).contains(&line.at_ns));
+    let winner = elections.trace().actor(elections.run().actor(server));
+    lines.any(|line| matches!(line.verb, Verb::Transfer(_, node) | Verb::Promote(_, node) if Actor::Node(node) == winner))
 }

@@ -38,7 +38,7 @@ fn copies(names: Names<'_>, write: OpAt) -> Option<String> {
         count @ 3.. if count == story.nodes().count() => format!("all {count} nodes"),
         _ => names.nodes(&holders),
     };
-    Some(format!("The last acknowledged write, {}, reached {nodes}.", names.request(write)))
+    Some(format!("The last acknowledged write, {}, ended up on {nodes}.", names.request(write)))
 }
 
 fn last_read(names: Names<'_>, read: OpAt) -> Option<String> {
@@ -56,12 +56,16 @@ fn last_read(names: Names<'_>, read: OpAt) -> Option<String> {
     let op = story.trace().operation(read);
     let leader =
         story.evidence().leader(op.partition, op.end_ns?).filter(|_| story.played().has_one_leader());
-    let source = match (&asked[..], leader) {
-        ([], _) => return None,
-        ([node], Some((leader, _))) if *node == leader => {
-            format!("the {}, {}", names.leader(), names.actor(leader))
+    match (&asked[..], leader) {
+        ([], _) => None,
+        ([node], Some((leader, _))) if *node == leader => Some(format!(
+            "The last read went to the {}, {}, and found {found}.",
+            names.leader(),
+            names.actor(leader)
+        )),
+        _ => {
+            let clause = format!("the last read heard from {}, and found {found}", names.nodes(&asked));
+            Some(with(story, (!has_own_level).then_some(rule), clause))
         }
-        _ => names.nodes(&asked),
-    };
-    Some(with(story, (!has_own_level).then_some(rule), format!("the last read found {found} on {source}")))
+    }
 }

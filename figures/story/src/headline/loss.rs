@@ -15,7 +15,8 @@ use quorate_model::{
     consistency::LossReason,
     protocol::leader_follower::Waits,
     real_systems::SystemConfig,
-    trace::{ActorAt, DropReason, EventKind, OpAt, OpKind, StorageKind, journal::Reason},
+    scenario::Verb,
+    trace::{ActorAt, DropReason, Event, EventKind, OpAt, OpKind, StorageKind, journal::Reason},
     util::distinct,
 };
 use quorate_story::{Point, Story};
@@ -233,6 +234,11 @@ fn of_log(names: Names<'_>, write: OpAt, node: ActorAt, why: LossReason) -> Stri
     // A leader that comes back may still have the write, so its outage alone doesn't explain the loss.
     let mut outages = story.evidence().spans.off.all().iter().filter(|off| off.actor == leader);
     let has_returned = outages.any(|off| (story.fact.at_ns..story.trace().end_ns).contains(&off.to_ns));
+    let discards =
+        |event: &Event| matches!(event.what, EventKind::Discarded { .. } | EventKind::Installed { .. });
+    let has_discarded =
+        story.trace().events.iter().take_while(|event| event.at_ns <= story.fact.at_ns).any(discards)
+            || story.script.iter().any(|line| matches!(line.verb, Verb::Rebuild(_)));
     let then = match (stop, is_new_leader) {
         (_, true) if copies > 1 && story.holders(write, ok_ns).iter().all(is_down) => {
             format!("they all went down, and {takeover}")
@@ -243,6 +249,9 @@ fn of_log(names: Names<'_>, write: OpAt, node: ActorAt, why: LossReason) -> Stri
         (Some(stop), false) if is_only_copy => format!("{stop}, and the write was not on its disk yet"),
         (_, false) if matches!(why, LossReason::LeaderLacks { .. }) => {
             format!("{} lost the write in a restart, and led without it", names.actor(node))
+        }
+        (_, false) if why == LossReason::NobodyHas && !has_discarded => {
+            "they all went down before any had it on disk".into()
         }
         (_, false) if why == LossReason::NobodyHas => format!("they all lost it, {} last", names.actor(node)),
         (_, false) => format!("{} dropped it", names.actor(node)),
@@ -299,15 +308,20 @@ pub(super) fn overwritten(names: Names<'_>, write: OpAt, winner: Option<OpAt>) -
     let trace = names.0.trace();
     let is_own = winner.is_none_or(|winner| trace.operation(winner).client == trace.operation(write).client);
     let by = if is_own { "a write that wasn’t based on it" } else { "a client that had not seen it" };
+    let title = format!("{} was overwritten by {by}.", names.subject(write));
     let clock_us = |op| trace.versions.iter().find(|(_, it)| it.op == op).map(|(_, it)| it.clock_us);
     let how = match winner {
         Some(winner) if clock_us(winner) == clock_us(write) => "had the same timestamp",
         Some(winner) if winner < write && clock_us(winner) > clock_us(write) => {
             "got their timestamps in the wrong order"
         }
+        Some(winner) if clock_us(winner) > clock_us(write) => {
+            let clause = format!("{} replaced it, because its timestamp is later", names.request(winner));
+            return (title, with(names.0, Some(Rule::Conflicts), clause));
+        }
         _ => "were in conflict",
     };
     let second =
         with(names.0, Some(Rule::Conflicts), format!("the two writes {how}, and only one value was kept"));
-    (format!("{} was overwritten by {by}.", names.subject(write)), second)
+    (title, second)
 }

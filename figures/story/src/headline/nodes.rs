@@ -362,8 +362,8 @@ pub(super) fn repaired(names: Names<'_>, write: OpAt, node: ActorAt, how: StoreR
             (
                 title,
                 format!(
-                    "Another node had kept {}.{rest}",
-                    if writes == 1 { "it as a hint" } else { "them as hints" }
+                    "While {name} couldn’t be reached, another node had kept {} for it.{rest}",
+                    if writes == 1 { "the write as a hint" } else { "the writes as hints" }
                 ),
             )
         }

@@ -1,6 +1,6 @@
 //! Notes on the rest of the run, so that good news never hides bad news.
 
-use super::{nodes::stopped, words};
+use super::{nodes::stopped, requests::at_risk, words};
 use crate::{Stories, names::Names};
 use quorate_kit::{
     causes::FactKind,
@@ -15,6 +15,7 @@ use quorate_model::{
     scenario::{Expected, Trouble, Verb},
     sim::Peer,
     trace::{Outcome, StorageKind},
+    util::SECOND_NS,
 };
 use quorate_story::{Fact, Point, Story, failed};
 
@@ -30,6 +31,9 @@ pub(super) fn all(story: &Story, is_alone: bool) -> Vec<Note> {
     let is_good_news = matches!(story.fact.point, Point::Fine(_) | Point::Held(..) | Point::Repaired { .. });
     let overturned =
         story.facts.iter().find(|it| matches!(it.point, Point::Overturned(..)) && **it != story.fact);
+    // A write that stays on one node for this long is more important than the fault that the run got through.
+    let is_exposed =
+        at_risk(story).is_some_and(|(ns, _)| ns >= SECOND_NS) && matches!(story.fact.point, Point::Fine(_));
     let notes = [
         note(trouble(story), Weight::Crucial),
         note(danger(story), Weight::Crucial),
@@ -39,7 +43,7 @@ pub(super) fn all(story: &Story, is_alone: bool) -> Vec<Note> {
             if is_good_news { Weight::Crucial } else { Weight::Plain },
         ),
         note(idle_clock(story).filter(|_| is_good_news), Weight::Crucial),
-        note(despite(story), Weight::Plain),
+        note(despite(story), if is_exposed { Weight::Plain } else { Weight::Crucial }),
         note(still_down(story).filter(|_| is_good_news), Weight::Plain),
     ];
     let caveats = local_level(story, is_alone && matches!(story.fact.point, Point::Fine(_)));
@@ -69,10 +73,12 @@ fn left_out(story: &Story, omission: Omission) -> Note {
     (omission.to_string().into(), weight)
 }
 
-/// For a guarantee that has held: the first fault that the requests got through.
+/// For good news about a reader's own case: the first fault that the requests got through.
 fn despite(story: &Story) -> Option<String> {
     let (trace, spans, names) = (story.trace(), story.evidence().spans, Names(story));
-    let has_only_successes = matches!(story.fact.point, Point::Held(..)) && failed(trace).next().is_none();
+    let is_good_news =
+        matches!(story.fact.point, Point::Held(..) | Point::Fine(_)) && story.scenario.preset().is_blank();
+    let has_only_successes = is_good_news && failed(trace).next().is_none();
     let last_ns = trace.operations.last().filter(|_| has_only_successes)?.start_ns;
     let stops = spans.off.all().iter().map(|off| (off.from_ns, stopped(story, off.actor, off.from_ns)));
     let pauses = spans
@@ -81,9 +87,16 @@ fn despite(story: &Story) -> Option<String> {
         .iter()
         .map(|pause| (pause.from_ns, format!("{} paused", names.actor(pause.actor))));
     let links = trace.splits.iter().map(|split| (split.from_ns, String::from("a link failed")));
+    let slowed = story.script.iter().filter_map(|line| match line.verb {
+        Verb::Slow(node, 1..) => {
+            Some((line.at_ns, format!("{} became slower", story.scenario.now().name(node))))
+        }
+        _ => None,
+    });
     let (at_ns, fault) = stops
         .chain(pauses)
         .chain(links)
+        .chain(slowed)
         .filter(|(at_ns, _)| (1..last_ns).contains(at_ns))
         .min_by_key(|(at_ns, _)| *at_ns)?;
     Some(format!("No request failed, although {fault} at {}.", instant(at_ns)))

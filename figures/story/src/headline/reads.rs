@@ -217,7 +217,11 @@ pub(super) fn conflict(names: Names<'_>, [one, other]: [OpAt; 2]) -> Words {
         ),
         None => (
             "A read returned several values.".into(),
-            "The replicas keep conflicting writes, as intended, and the client has to merge them.".into(),
+            format!(
+                "Neither {} nor {} was based on the other, so the replicas keep both. The client has to merge them.",
+                names.request(one),
+                names.request(other)
+            ),
         ),
     }
 }

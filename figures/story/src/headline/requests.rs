@@ -2,12 +2,12 @@
 
 use super::{Words, loss, nodes, ruled, sentences, with};
 use crate::{Stories, names::Names, rule::Rule};
-use quorate_kit::text::{short_instant, span};
+use quorate_kit::text::{several, short_instant, span};
 use quorate_model::{
     protocol::leader_follower::{Stage, Store},
     trace::{
         ActorAt, EventKind, OpAt, OpKind, Outcome, StorageKind, Trace,
-        journal::{Decision, Reason},
+        journal::{Decision, Reason, Tally},
     },
 };
 use quorate_story::{Interest, Story};
@@ -155,16 +155,32 @@ pub(super) fn fine(names: Names<'_>, followed: Option<OpAt>) -> Words {
 
 /// The rule for an "ok", and the copies that a write had when it got one.
 pub(super) fn confirmation(names: Names<'_>, write: OpAt) -> Option<String> {
+    let (story, words) = (names.0, names.0.trace().words);
     let (said, _) = loss::said_ok(names, write).filter(|_| names.replicas() > 1)?;
-    Some(if names.0.played().needs_majority() {
-        format!("A write needs a majority, and {said}.")
-    } else {
-        with(names.0, Some(Rule::Waiting), said)
-    })
+    if story.played().needs_majority() {
+        let server = story
+            .played()
+            .server(story.trace().operation(write).answered_by?, story.trace().operation(write).done_ns()?);
+        let voters = server.map(|server| server.log.membership().voters.len());
+        let count = voters.map(|voters| format!(", {} of {voters},", voters / 2 + 1)).unwrap_or_default();
+        return Some(format!("A write gets its “ok” once a majority of the servers{count} has it."));
+    }
+    let confirmers = match story.acknowledgement(write).map(|ruling| ruling.reason) {
+        Some(Reason::Followers(Tally { need: need @ 1.., .. })) => {
+            several(need, words.follower, words.followers)
+        }
+        Some(Reason::Replies(Tally { need: need @ 2.., .. })) => several(need, "replica", "replicas"),
+        _ => return Some(with(story, Some(Rule::Waiting), said)),
+    };
+    Some(with(
+        story,
+        Some(Rule::Waiting),
+        format!("{} got its “ok” once {confirmers} had confirmed it", names.request(write)),
+    ))
 }
 
 /// The longest time for which an acknowledged write was on only one node, and a sentence about it.
-fn at_risk(story: &Story) -> Option<(u64, String)> {
+pub(super) fn at_risk(story: &Story) -> Option<(u64, String)> {
     let trace = Some(story.trace()).filter(|_| !story.played().needs_majority())?;
     let exposed = story.evidence().spans.exposed.all().iter();
     let ns = exposed

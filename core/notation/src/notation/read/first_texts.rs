@@ -66,10 +66,16 @@ fn name_of_a_role(source: &Source<'_>, scenario: &Scenario) -> Option<(usize, Re
     let does = |node: NodeId, is_it: fn(EventKind) -> bool| {
         trace.events.iter().any(|event| trace.actor(event.actor) == Actor::Node(node) && is_it(event.what))
     };
+    // The trace of elected servers lacks the logs of followers.
+    let all_have_data = scenario.experiment().traits().has_elections && !scenario.experiment().is_sharded();
     if let Some(node) = called(WITHOUT_DATA).find(|node| {
-        does(*node, |what| {
-            matches!(what, EventKind::Stored { .. } | EventKind::Received { .. } | EventKind::Leads { .. })
-        })
+        all_have_data
+            || does(*node, |what| {
+                matches!(
+                    what,
+                    EventKind::Stored { .. } | EventKind::Received { .. } | EventKind::Leads { .. }
+                )
+            })
     }) {
         let message =
             format!("{} is a node like the others, and holds data in this run.", cluster.name(node));

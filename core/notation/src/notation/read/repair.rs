@@ -34,9 +34,17 @@ pub(super) fn suggest(rows: &mut [Row<'_>], attempt: &mut Attempt) {
     let mut trials = Trials::for_text(rows);
     let place = |rows: &[Row<'_>], remark: &Remark| rows.iter().position(|row| row.number == remark.line);
     let mut errors = attempt.remarks.errors.clone();
+    let mut long_rows = 0;
     for error in &mut errors {
         let Some(at) = place(rows, error) else { continue };
-        *error = repaired(rows[at].relocated(error.clone()), rows, at, attempt, &mut trials);
+        let relocated = rows[at].relocated(error.clone());
+        long_rows += usize::from(rows[at].is_long());
+        // Only the first long line gets the search for a typo.
+        *error = if rows[at].is_long() && long_rows > 1 {
+            relocated.without_suggestion()
+        } else {
+            repaired(relocated, rows, at, attempt, &mut trials)
+        };
     }
     let mut warnings = literal_habits(rows, attempt, &mut trials);
     for warning in core::mem::take(&mut attempt.remarks.warnings) {

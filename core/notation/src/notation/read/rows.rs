@@ -31,6 +31,12 @@ impl Row<'_> {
         is_news.then_some(Reworded { line: self.number, text })
     }
 
+    /// The time to reword a line grows quickly with its clauses and lists, most of all if it fits no pattern.
+    pub(super) fn is_long(&self) -> bool {
+        const MAX_SHORT_WORDS: usize = 20;
+        self.typed.split_whitespace().nth(MAX_SHORT_WORDS).is_some()
+    }
+
     /// The typed words in lower case, with a space before and after each, and without punctuation or quoted names.
     pub(super) fn words(&self) -> String {
         let unquoted: String = unwrapped(&self.typed).split(['"', '“', '”']).step_by(2).collect();

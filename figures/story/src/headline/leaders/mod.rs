@@ -177,7 +177,10 @@ fn of_news(news: News, run: &Leaders, price: &str) -> Words {
         ),
         News::Agreed { slowest_ns } => (
             "There was no conflict, and all running replicas agree.".into(),
-            format!("No write waited for another {site}. The slowest took {}.", span(slowest_ns)),
+            format!(
+                "A conflict takes two leaders that change one key before either hears of the other. No write waited for another {site}, and the slowest took {}.",
+                span(slowest_ns)
+            ),
         ),
     }
 }

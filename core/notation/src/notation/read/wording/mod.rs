@@ -37,6 +37,8 @@ use slots::Sentence;
 const MAX_TOKENS: usize = 48;
 /// Rewording stops after this many unreadable lines, because the text is probably not a scenario.
 const MAX_FAILURES: usize = 32;
+/// After this many long ones, only short lines are tried.
+const MAX_LONG_FAILURES: usize = 2;
 
 /// The names, settings and times in the other lines of the text.
 struct Context<'a> {
@@ -144,11 +146,12 @@ pub(super) fn reword(
     // One reading reports only so many wrong settings, and `t=1ms: Ann writes x = 1` is one. So a long text needs more rounds.
     let rounds = if only.is_some() { 1 } else { 3 + rows.len() / MAX_WRONG_SETTINGS };
     for _ in 0..rounds {
-        let (mut failures, mut is_stale, mut has_changed) = (0, false, false);
+        let (mut failures, mut long_failures, mut is_stale, mut has_changed) = (0, 0, false, false);
         for at in (0..rows.len()).filter(|at| only.is_none_or(|it| it == *at)) {
             // In `x = #fff`, the comment is the mistake.
             let is_wrong =
                 attempt.fails(rows[at].number) && !split_any_comment(&rows[at].typed).0.ends_with('=');
+            let is_wrong = is_wrong && (long_failures < MAX_LONG_FAILURES || !rows[at].is_long());
             let Some(context) = is_wrong.then(|| Context::of(&attempt, rows, at)).flatten() else { continue };
             let (text, before) = (habits::unwrapped(&rows[at].typed), rows[at].read.clone());
             // Events are many, and need no trial.
@@ -160,6 +163,7 @@ pub(super) fn reword(
             }
             has_changed |= rows[at].read != before;
             failures += usize::from(rows[at].read == before);
+            long_failures += usize::from(rows[at].read == before && rows[at].is_long());
             if failures > MAX_FAILURES {
                 break;
             }
