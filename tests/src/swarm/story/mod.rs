@@ -2,7 +2,7 @@
 //! English, and shares no code with the product's story.
 
 mod claims;
-mod draw;
+pub mod draw;
 mod ledger;
 mod picture;
 mod printed;
