@@ -163,6 +163,20 @@ test("one guarantee can be chosen, also by its name in Jepsen", () => {
   }
 });
 
+test("snapshot isolation fails if no order of the writes that nobody read allows it", () => {
+  for (const [write, empty] of [["append", "[]"], ["w", "nil"]]) {
+    const line = (type, process, value) => `{:type :${type}, :process ${process}, :f :txn, :value ${value}}\n`;
+    const holds = (secondKey) => {
+      const transactions = [`[[:r :a ${empty}] [:${write} :b 5] [:${write} :c 8]]`,
+        `[[:r :c ${empty}] [:${write} :${secondKey} 6] [:${write} :a 7]]`];
+      const text = ["invoke", "ok"].flatMap((type) => transactions.map((value, process) => line(type, process, value))).join("");
+      return ["serializable", "snapshot-isolation", "read-committed"].map((guarantee) => check({ text, guarantee }).ok);
+    };
+    assert.deepEqual(holds("b"), [false, false, true], write);
+    assert.deepEqual(holds("d"), [false, true, true], write);
+  }
+});
+
 test("timeouts prove nothing, and a key that didn't exist doesn't start at 0", () => {
   const operation = (process, f, request, type, response = request) =>
     `{:type :invoke, :process ${process}, :f :${f}, :value ${request}}\n{:type :${type}, :process ${process}, :f :${f}, :value ${response}}\n`;

@@ -2,7 +2,8 @@
 
 use quorate_model::{
     consistency::isolation::{
-        Access, Anomaly, Interval, Object, Phenomenon, Status, Transaction, Witness, analyze, check,
+        Access, Anomaly, Interval, Object, Phenomenon, Status, Transaction, Witness, WriteOrder, analyze,
+        check, write_order,
     },
     transactions::interleaving::{Action, DIRTY_READ, Interleaving, Isolation, LOST_UPDATE, WRITE_SKEW},
     util::{Named, Random, at_once},
@@ -245,6 +246,51 @@ fn snapshot_isolation_allows_exactly_the_cycles_with_adjacent_anti_dependencies(
     assert!(skews > 10, "{skews}");
     let long_fork: Vec<_> = ["ax1", "ay1", "rx1ry", "rxry1"].map(short).into();
     assert_eq!(witnesses(&long_fork, Object::List, &[])[0].name(), "G-nonadjacent");
+}
+
+/// Transactions that read from a snapshot of the earlier ones, and append without looking for conflicts.
+fn history_with_unread_appends(random: &mut Random) -> Vec<Transaction> {
+    let (mut history, mut element) = (Vec::<Transaction>::new(), 0);
+    for _ in 0..2 + random.below(4) {
+        let snapshot = &history[..random.below(history.len() as u32 + 1) as usize];
+        let mut accesses = Vec::new();
+        for key in 0..2 {
+            let appended = snapshot.iter().flat_map(|it| &it.accesses).filter_map(|access| match access {
+                Access::Append(other, element) if *other == key => Some(*element),
+                _ => None,
+            });
+            accesses.extend((random.below(2) == 0).then(|| Access::Read(key, appended.collect())));
+            element += 1;
+            accesses.extend((random.below(2) == 0).then_some(Access::Append(key, element)));
+        }
+        history.push(Transaction { status: Status::Committed, accesses });
+    }
+    history
+}
+
+#[test]
+fn snapshot_isolation_holds_exactly_if_some_order_of_the_unread_appends_allows_it() {
+    let (mut random, mut found_and_impossible) = (Random::new(0, "unread appends"), [0; 2]);
+    for _ in 0..6_000 {
+        let mut history = history_with_unread_appends(&mut random);
+        let found = witnesses(&history, Object::List, &[]);
+        if found.iter().any(|witness| witness.phenomenon != Phenomenon::G2Item) {
+            continue;
+        }
+        let is_ordered = |history: &[Transaction], object| {
+            at_once(async |pace| write_order(history, object, pace).await) == WriteOrder::Found
+        };
+        let holds = has_snapshots(&history);
+        assert_eq!(is_ordered(&history, Object::List), holds, "{history:?}");
+        found_and_impossible[usize::from(!holds)] += usize::from(!found.is_empty());
+        for access in history.iter_mut().flat_map(|it| &mut it.accesses) {
+            if let Access::Read(_, list) = access {
+                list.drain(..list.len().saturating_sub(1));
+            }
+        }
+        assert!(!holds || is_ordered(&history, Object::Register), "{history:?}");
+    }
+    assert!(found_and_impossible.iter().all(|count| *count > 20), "{found_and_impossible:?}");
 }
 
 #[test]

@@ -55,6 +55,11 @@ pub(super) async fn find(graph: &Graph, found: &mut Witnesses, pace: &Pace) {
     }
 }
 
+/// The strongly connected component of each node, without real time.
+pub(super) fn components(graph: &Graph) -> Vec<usize> {
+    Walk { graph, shape: ANY, has_real_time: false }.components(ALL).into_iter().step_by(2).collect()
+}
+
 /// A view of the graph for finding cycles of one shape. A state is encoded as `2 * node`, plus 1 if the next edge must not be an
 /// anti-dependency.
 struct Walk<'a> {

@@ -15,8 +15,10 @@ mod graph;
 mod lists;
 mod registers;
 mod witness;
+mod write_order;
 
 pub use witness::{Dependency, DependencyKind, Phenomenon, Witness};
+pub use write_order::{WriteOrder, write_order};
 
 use crate::util::{OrderBy, Pace, at_once};
 use alloc::vec::Vec;
@@ -110,6 +112,20 @@ pub async fn analyze(
     intervals: &[Interval],
     pace: &Pace,
 ) -> Vec<Witness> {
+    let (graph, mut found) = dependencies(history, object, intervals, pace).await;
+    cycles::find(&graph, &mut found, pace).await;
+    let mut witnesses = found.0;
+    witnesses.order_by_key(|witness| witness.phenomenon);
+    witnesses
+}
+
+/// The graph of a history, and the anomalies that aren't cycles.
+async fn dependencies(
+    history: &[Transaction],
+    object: Object,
+    intervals: &[Interval],
+    pace: &Pace,
+) -> (Graph, Witnesses) {
     let (mut graph, mut found) = (Graph::new(history.len()), Witnesses::default());
     let keys = accesses::by_key(history);
     let is_committed = accesses::committed(history, &keys);
@@ -122,8 +138,5 @@ pub async fn analyze(
         pace.steps(4 * (key.reads.len() + key.writes.len()) as u64).await;
     }
     graph.add_real_time(intervals, &is_committed);
-    cycles::find(&graph, &mut found, pace).await;
-    let mut witnesses = found.0;
-    witnesses.order_by_key(|witness| witness.phenomenon);
-    witnesses
+    (graph, found)
 }

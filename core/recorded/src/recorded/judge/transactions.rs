@@ -4,7 +4,7 @@ use super::plural;
 use crate::{
     consistency::isolation::{
         Access, Dependency, DependencyKind, Interval, Object, Phenomenon, Status, Transaction, Witness,
-        analyze,
+        WriteOrder, analyze, write_order,
     },
     recorded::{
         Action, Contradiction, Edge, MicroOp, Operation, Recording, Report, Rule, Step, Value, Verdict,
@@ -40,10 +40,16 @@ pub(super) async fn judge(recording: &Recording, object: Object, pace: &Pace) ->
     // Drop interrupted updates, because the cycle that contains one already shows the same problem.
     witnesses.retain(|witness| witness.phenomenon != Phenomenon::InterruptedUpdate);
     let words = Words { recording, object };
+    // Without a cycle, a serial order explains the history, and so orders all writes.
+    let untimed = || witnesses.iter().filter(|witness| !witness.needs_real_time());
+    let has_only_skew =
+        untimed().next().is_some() && untimed().all(|witness| witness.phenomenon == Phenomenon::G2Item);
+    let order = if has_only_skew { write_order(&history, object, pace).await } else { WriteOrder::Found };
     let verdict = |(level, rule): (usize, Rule)| {
         let forbidden = witnesses.iter().filter(|witness| weakest_violated(witness) >= level);
         match forbidden.min_by_key(|witness| (witness.needs_real_time(), witness.transactions.len())) {
             Some(witness) => words.failed(rule, witness),
+            None if rule == Rule::SnapshotIsolation => words.snapshot_isolation(&order),
             None => words.passed(rule),
         }
     };
@@ -138,11 +144,45 @@ impl Words<'_> {
         Verdict::passed(rule, format!("We found no forbidden anomaly in {count}.{caveat}"))
     }
 
-    fn failed(&self, rule: Rule, witness: &Witness) -> Verdict {
+    /// The verdict on a history whose known dependencies allow snapshot isolation.
+    fn snapshot_isolation(&self, order: &WriteOrder) -> Verdict {
+        let rule = Rule::SnapshotIsolation;
+        let (transactions, keys) = match (order, self.object) {
+            (WriteOrder::Impossible { transactions, keys }, _) => (transactions, keys),
+            (WriteOrder::TooManyOrders, Object::List) => {
+                let reason = "Nobody read some appends, and they have too many orders to try. End the history with a read of every key.";
+                return Verdict::undecided(rule, reason);
+            }
+            (WriteOrder::Found, _) | (_, Object::Register) => return self.passed(rule),
+        };
+        let written = match keys[..] {
+            [key] => format!("key {}", self.text(Some(key))),
+            _ => "the same key".into(),
+        };
+        let contradiction = Contradiction {
+            title: "Concurrent transactions wrote the same key",
+            anomaly: None,
+            key: None,
+            steps: self.steps(transactions),
+            edges: Vec::new(),
+            is_shortest: transactions.len() == 2,
+        };
+        let sentence = format!(
+            "If two transactions write {written}, the later one must see all that the earlier one did. No order of these {} transactions allows that.",
+            transactions.len()
+        );
+        Verdict::failed(rule, contradiction, sentence)
+    }
+
+    fn steps(&self, transactions: &[usize]) -> Vec<Step> {
         let step = |(at, number): (&usize, usize)| {
             let operation = *at as u32;
             Step { operation, sentence: format!("T{number}: {}", self.recording.sentence(operation)) }
         };
+        transactions.iter().zip(1..).map(step).collect()
+    }
+
+    fn failed(&self, rule: Rule, witness: &Witness) -> Verdict {
         let edge = |(at, dependency): (usize, &Dependency)| Edge {
             from: dependency.from as u32,
             to: dependency.to as u32,
@@ -154,7 +194,7 @@ impl Words<'_> {
             title: textbook_title(witness).unwrap_or(title),
             anomaly: Some(witness.name()),
             key: None,
-            steps: witness.transactions.iter().zip(1..).map(step).collect(),
+            steps: self.steps(&witness.transactions),
             edges: witness.cycle.iter().enumerate().map(edge).collect(),
             is_shortest: witness.is_shortest,
         };
