@@ -25,7 +25,8 @@ pub struct ReadConfigOptions {
 #[derive(Serialize, Tsify)]
 pub struct ConfigReading {
     /// A crash of the system with this size, version, failover and these settings, for `run`, the playground and the page “Real systems”.
-    address: String,
+    /// Null if the text is about a system whose configuration we don't read. `problems` then says which.
+    address: Option<String>,
     /// The settings that the simulation follows, including those that have their default.
     used: Vec<ConfigSetting>,
     /// All other settings.
@@ -74,7 +75,7 @@ fn read(text: &str, options: &ReadConfigOptions) -> Result<ConfigReading, ApiErr
             ApiError::about(ErrorCode::Word, &Value::Text(id.into()), &format!("is not {}", either(&ids)));
         ApiError { hint: nearest(id, &ids).map(Into::into), ..error.at("system") }
     })?;
-    let ConfigReport { file, size, assumed } =
+    let ConfigReport { file, size, assumed, refusal } =
         ConfigReport::read(&[], text, &SystemConfig::new(system), None);
     let size = size
         .filter(|it| *it != ClusterSize::USUAL)
@@ -82,8 +83,12 @@ fn read(text: &str, options: &ReadConfigOptions) -> Result<ConfigReading, ApiErr
         .unwrap_or_default();
     let ([system, settings], model) = (file.chosen.address(), default_behaviour(true).id());
     let address = format!("v=1&s=crash-modes&modes=1&model={model}{size}&sys={system}&set={settings}");
+    let address = refusal.is_none().then_some(address);
     let (mut used, mut ignored, mut problems) = (Vec::new(), Vec::new(), Vec::new());
-    let nothing = file.nothing_recognised().map(|it| ConfigProblem { line: None, message: it.into() });
+    let nothing = file
+        .nothing_recognised()
+        .filter(|_| refusal.is_none())
+        .map(|it| ConfigProblem { line: None, message: it.into() });
     for line in file.lines {
         if matches!(line.effect, LineEffect::Unsupported | LineEffect::Wrong | LineEffect::Unknown) {
             problems.push(ConfigProblem {

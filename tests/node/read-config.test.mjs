@@ -30,6 +30,23 @@ test("the run has the deployment's size, version and failover", () => {
   for (const { address, problems } of [kafka, redis]) assert.deepEqual([parse(address).errors, problems], [[], []]);
 });
 
+test("a text that starts only a system that we don't read has no address", () => {
+  const { address, used, problems, assumed } = readConfig("services:\n  a: {image: cockroachdb/cockroach}");
+  assert.deepEqual([address, used, assumed, problems.map(({ line }) => line)], [null, [], [], [2]]);
+  assert.match(problems[0].message, /This is CockroachDB.*“system: cockroachdb”/);
+});
+
+test("servers get their system's default number of copies, and a fragment keeps three", () => {
+  for (const [image, copies] of [["apache/kafka", 1], ["elasticsearch", 2], ["cassandra", 1], ["scylladb/scylla", 1]]) {
+    const { address } = readConfig(`services: {a: {image: ${image}, scale: 5}}`);
+    assert.match(address, new RegExp(`&nodes=5&rf=${copies}&`), image);
+    assert.deepEqual(parse(address).errors, []);
+  }
+  const { address, assumed } = readConfig("min.insync.replicas=2");
+  assert.doesNotMatch(address, /nodes=|rf=/);
+  assert.match(assumed.join(" "), /has 3 copies, which this text doesn’t set/);
+});
+
 test("a text without a known setting is a problem", () => {
   assert.match(readConfig("colour: blue").problems[0].message, /recognised no setting/);
 });

@@ -140,7 +140,7 @@ static MARIADB: System = System {
 
 static FILES: ConfigFiles = ConfigFiles {
     product: Product::MariaDb,
-    fixed: &[mysql::SILENT_REPLICA, mysql::GALERA, mysql::NO_LOG, mysql::DELAY, mysql::NO_WAIT],
+    fixed: &[mysql::SILENT_REPLICA, mysql::NO_LOG, mysql::DELAY, mysql::NO_WAIT],
     ..mysql::FILES
 };
 

@@ -61,7 +61,9 @@ mod voldemort;
 pub use crate::trace::Words;
 pub use abilities::{Abilities, Ability, Claim, Evidence, Exception, Shape};
 pub use alike::{alike, replicas_in_one_dc};
-pub use config_file::{ClusterSize, ConfigFile, ConfigLine, ConfigReport, LineEffect, UnnamedSetting};
+pub use config_file::{
+    ClusterSize, ConfigFile, ConfigLine, ConfigReport, LineEffect, Refusal, UnnamedSetting,
+};
 pub use differences::{DIFFERENCES, Difference};
 pub use footing::{Footing, Use, Used};
 pub use habits::without_leader;

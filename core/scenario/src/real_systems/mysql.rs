@@ -186,11 +186,6 @@ pub(super) const SILENT_REPLICA: Fixed = Fixed {
     simulated: &["on", "true", "1", ""],
     difference: "The run assumes ON. A replica with OFF never confirms a write.",
 };
-pub(super) const GALERA: Fixed = Fixed {
-    name: "wsrep_on",
-    simulated: &["off", "false", "0"],
-    difference: "The run uses classic replication, not Galera.",
-};
 
 pub(super) const NO_LOG: Fixed = Fixed {
     name: "skip_log_bin",
@@ -215,16 +210,10 @@ pub(super) static FILES: ConfigFiles = ConfigFiles {
     fixed: &[
         SILENT_REPLICA,
         Fixed { name: "rpl_semi_sync_replica_enabled", ..SILENT_REPLICA },
-        GALERA,
         NO_LOG,
         DELAY,
         NO_WAIT,
         Fixed { name: "rpl_semi_sync_source_wait_no_replica", ..NO_WAIT },
-        Fixed {
-            name: "group_replication_group_name",
-            simulated: &[],
-            difference: "The run uses classic replication, not Group Replication.",
-        },
     ],
     sides: &[(Side::Leader, &["semi", "count", "timeout", "point", "format"]), (Side::Followers, &["relay"])],
     shape: shapes::mysql,

@@ -112,4 +112,4 @@ fn quirks(chosen: &SystemConfig, rules: &mut Rules) -> Quirks {
 }
 
 static FILES: ConfigFiles =
-    ConfigFiles { homes: cassandra::YAML, shape: shapes::keyspace, ..ConfigFiles::NONE };
+    ConfigFiles { homes: cassandra::YAML, shape: shapes::keyspace_by_racks, ..ConfigFiles::NONE };

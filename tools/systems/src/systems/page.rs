@@ -25,7 +25,7 @@ use quorate_forecast::forecast::Forecast;
 use quorate_model::{
     real_systems::Footing,
     real_systems::{
-        ClusterSize, ConfigFile, ConfigReport, Incident, SYSTEMS, System, SystemConfig, Words, find,
+        ClusterSize, ConfigFile, ConfigReport, Incident, Refusal, SYSTEMS, System, SystemConfig, Words, find,
     },
     util::Pace,
 };
@@ -44,6 +44,10 @@ pub struct Page {
     files: Vec<ConfigFile>,
     /// The facts that the last file's run needed, and that the file didn't give.
     assumed: Vec<String>,
+    /// The servers of the last paste. The trial has only those with a copy.
+    pasted_size: Option<ClusterSize>,
+    /// The report on the last paste, if that is about a system whose configuration we don't read. The page then shows no run.
+    refused_paste: Option<(ConfigFile, Refusal)>,
     /// The text of the last file, until something else changes.
     pasted: Option<String>,
     /// The one-year forecast from the reader's numbers. `None` until it is computed.
@@ -79,7 +83,14 @@ impl Tool for Page {
                 return Some(Command::Focus("h1"));
             }
             "output" => self.server_output = Some(value.into()),
-            "paste" => self.paste(value),
+            "paste" => {
+                self.paste(value);
+                return self.refused_paste.as_ref().map(|_| Command::Focus("h1"));
+            }
+            "back" => {
+                (self.refused_paste, self.pasted) = (None, None);
+                return Some(Command::Focus("h1"));
+            }
             _ => self.apply(name, value),
         }
         None
@@ -97,6 +108,9 @@ impl Tool for Page {
     fn elements(&self) -> Vec<Element> {
         if let Some(output) = &self.server_output {
             return own_server::screen(output);
+        }
+        if let Some((file, refusal)) = &self.refused_paste {
+            return paste::refused(file, refusal);
         }
         let (words, run) = match &self.outcome {
             Ok(outcome) => (outcome.headline(), self.run(outcome)),
@@ -155,6 +169,8 @@ impl Page {
             link_problem: None,
             files: Vec::new(),
             assumed: Vec::new(),
+            pasted_size: None,
+            refused_paste: None,
             pasted: None,
             year: None,
             others: Vec::new(),
@@ -172,7 +188,10 @@ impl Page {
                 files.retain(|file| name != "defaults" || file.chosen.system() != trial.chosen.system());
                 let is_same = (&trial.chosen, trial.servers) == (&self.trial.chosen, self.trial.servers);
                 let assumed = if is_same { std::mem::take(&mut self.assumed) } else { Vec::new() };
-                *self = Page { files, assumed, year, ..Page::of(trial) };
+                let pasted_size = self.pasted_size.filter(|_| {
+                    (trial.chosen.system(), trial.servers) == (self.trial.chosen.system(), self.trial.servers)
+                });
+                *self = Page { files, assumed, pasted_size, year, ..Page::of(trial) };
                 if has_others {
                     self.others = self.trial.in_other_systems();
                 }
@@ -186,17 +205,25 @@ impl Page {
         if self.pasted.as_deref() == Some(text) {
             return;
         }
-        let size = self.trial.servers.map(ClusterSize::whole);
-        let ConfigReport { file, size, assumed } =
+        let size = self.pasted_size.or(self.trial.servers.map(ClusterSize::whole));
+        let ConfigReport { file, size, mut assumed, refusal } =
             ConfigReport::read(&self.files, text, &self.trial.chosen, size);
+        if let Some(refusal) = refusal {
+            (self.refused_paste, self.pasted) = (Some((file, refusal)), Some(text.into()));
+            return;
+        }
         let trial = self.trial.with_pasted(file.chosen.clone()).with_servers(size.map(|size| size.copies));
+        if let Some(ClusterSize { copies, .. }) = size.filter(|size| size.copies != trial.server_count()) {
+            assumed.push(format!("This page shows only {} of the {copies} copies.", trial.server_count()));
+        }
         let mut files = std::mem::take(&mut self.files);
         files.retain_mut(|earlier| {
             earlier.drop_lines_replaced_by(&file);
             !earlier.lines.is_empty()
         });
         files.push(file);
-        *self = Page { files, assumed, pasted: Some(text.into()), ..Page::of(trial) };
+        let pasted_size = size.filter(|size| *size != ClusterSize::USUAL);
+        *self = Page { files, assumed, pasted_size, pasted: Some(text.into()), ..Page::of(trial) };
     }
 
     /// A warning for the headline if the simulation doesn't fully match the pasted files.

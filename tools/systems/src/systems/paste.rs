@@ -1,8 +1,9 @@
 //! A configuration file that the reader pasted.
 
+use super::Trial;
 use crate::picture::Element;
 use crate::tool::tags::{button, tag};
-use quorate_model::real_systems::{ConfigFile, ConfigLine, LineEffect, System};
+use quorate_model::real_systems::{ConfigFile, ConfigLine, LineEffect, Refusal, System};
 use std::collections::BTreeSet;
 
 /// A field to paste the file into, and a report on how each line was used.
@@ -29,6 +30,23 @@ pub(super) fn paste(system: &System, file: Option<&ConfigFile>) -> Element {
             .child(Element::new("ol").children(file.lines.iter().map(line)));
     }
     details
+}
+
+/// The whole page after a paste about a system whose configuration we don't read. The run from before would look like its answer.
+pub(super) fn refused(file: &ConfigFile, refusal: &Refusal) -> Vec<Element> {
+    let playground = refusal.simulated.and_then(|system| Trial::elsewhere(&format!("sys={}", system.id)));
+    let link = playground.map(|(name, href)| {
+        let link = Element::new("a").with("href", href);
+        Element::new("p").child(link.with_text(format!("Open {name} with its defaults in the playground")))
+    });
+    let answer = tag("div", "wrap answer")
+        .with("role", "status")
+        .child(Element::new("h1").with_text("We can’t simulate this configuration"))
+        .child(tag("p", "lede").with_text(refusal.reason.clone()))
+        .children(link)
+        .child(button("back", "", format!("Back to {}", file.chosen.system().name)));
+    let lines = Element::new("ol").children(file.lines.iter().filter(|it| differs(it)).map(line));
+    vec![answer, tag("div", "wrap").child(tag("div", "paste").child(lines))]
 }
 
 const MAY_NOT_HOLD: &str = "The result may not hold for your servers.";

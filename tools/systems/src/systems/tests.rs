@@ -125,10 +125,12 @@ fn differences(page: &Page) -> String {
 #[test]
 fn of_five_lines_that_the_run_cannot_follow_four_are_under_the_headline() {
     let mut page = Page::new("");
-    let lines = "skip_log_bin=1\nrpl_semi_sync_source_wait_no_replica=OFF\nwsrep_on=ON\nrpl_semi_sync_replica_enabled=OFF";
-    page.use_control("paste", &format!("[mysqld]\n{lines}\ngroup_replication_group_name=a"));
+    let lines = "skip_log_bin=1\nrpl_semi_sync_source_wait_no_replica=OFF\nmaster_delay=60\nrpl_semi_sync_replica_enabled=OFF";
+    page.use_control("paste", &format!("[mysqld]\n{lines}\nrpl_semi_sync_slave_enabled=OFF"));
     assert_eq!(differences(&page).split(" and ").count(), 4);
-    assert!(html_of(&page).contains("And 1 more") && html_of(&page).contains("not Group Replication"));
+    assert!(
+        html_of(&page).contains("And 1 more") && html_of(&page).contains("rpl_semi_sync_slave_enabled = OFF")
+    );
 }
 
 #[test]
@@ -148,6 +150,26 @@ fn a_pasted_deployment_gets_its_own_size_version_and_failover() {
     // The file of one server says nothing about the others.
     page.use_control("paste", "appendonly yes");
     assert!(page.address().starts_with("sys=redis.7-2&set=ao.yes_fo.none&nodes=2&"), "{}", page.address());
+}
+
+#[test]
+fn a_paste_about_a_system_that_we_do_not_read_shows_no_run() {
+    let mut page = Page::new("");
+    let before = html_of(&page);
+    page.use_control("paste", "services: {a: {image: bitnami/etcd}}");
+    let html = html_of(&page);
+    assert!(html.contains("This is etcd") && html.contains("sys=etcd") && !html.contains("<svg"), "{html}");
+    page.use_control("back", "");
+    assert_eq!(html_of(&page), before);
+}
+
+#[test]
+fn brokers_without_a_copy_still_count_for_the_next_paste() {
+    let mut page = Page::new("");
+    page.use_control("paste", "services: {a: {image: apache/kafka, scale: 3}}");
+    assert!(page.address().contains("&nodes=1&"), "{}", page.address());
+    page.use_control("paste", "default.replication.factor=2");
+    assert!(page.address().contains("&nodes=2&"), "{}", page.address());
 }
 
 #[test]

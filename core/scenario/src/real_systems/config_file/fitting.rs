@@ -163,10 +163,10 @@ impl<'a> Fitting<'a> {
             (Some((size, line)), _) => {
                 self.note(line, "servers", &format!("{}", size.servers), LineEffect::Used, "");
             }
-            (None, _) if self.size.is_none() => {
-                self.assume("The text doesn’t say how many servers there are. The run has three.");
+            (None, _) => {
+                let kept = self.size.map_or_else(|| "three".into(), |size| format!("{}", size.servers));
+                self.assume(format!("The text doesn’t say how many servers there are. The run has {kept}."));
             }
-            (None, _) => {}
         }
         for server in self.data() {
             if let Storage::Ephemeral(line) = server.storage {
@@ -208,6 +208,11 @@ impl<'a> Fitting<'a> {
                 None => lines.push(line),
             }
         }
-        ConfigReport { file: ConfigFile { lines, ..self.file }, size: self.size, assumed: self.assumed }
+        ConfigReport {
+            file: ConfigFile { lines, ..self.file },
+            size: self.size,
+            assumed: self.assumed,
+            refusal: None,
+        }
     }
 }

@@ -15,13 +15,19 @@ pub(super) fn is_kin(a: &System, b: &System) -> bool {
 
 /// The system that recognizes the most setting names. Among the databases of a Compose file, `before` comes first.
 pub(super) fn system(deployment: &Deployment, before: &'static System) -> &'static System {
-    let Deployment { servers, shared, members, .. } = deployment;
+    let Deployment { servers, shared, members, named, .. } = deployment;
     let shared = || {
         shared
             .iter()
             .filter(|it| !matches!(it.fate, Fate::Ignored(_)) || it.owner.is_some() && servers.is_empty())
     };
-    let owners = || servers.iter().map(|it| it.system).chain(shared().filter_map(|it| it.owner));
+    let owners = || {
+        servers
+            .iter()
+            .map(|it| it.system)
+            .chain(shared().filter_map(|it| it.owner))
+            .chain(named.iter().copied())
+    };
     let has_sections = servers.is_empty() && shared().any(|it| !it.section.is_empty());
     let is_present = |system| {
         owners().any(|owner| is_kin(owner, system))
@@ -38,7 +44,8 @@ pub(super) fn system(deployment: &Deployment, before: &'static System) -> &'stat
             |it: &Setting| system.config().switch == Some(&it.name) && it.value.eq_ignore_ascii_case("yes");
         let is_named =
             own().any(|it| it.section.starts_with(system.id) && servers().next().is_none() || switches(it));
-        let is_its_image = servers().any(|it| it.system == system && it.role.has_data());
+        let is_its_image =
+            servers().any(|it| it.system == system && it.role.has_data()) || named.contains(&system);
         let count: usize = servers().map(|it| it.count.unwrap_or(1)).sum();
         let known = own().filter(|it| system.settings.iter().any(|setting| is_name_of(setting, it)));
         let is_sign = |it: &&Setting| {

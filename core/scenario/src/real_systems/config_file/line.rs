@@ -28,7 +28,7 @@ impl Setting {
     }
 
     /// True if the setting is in a section that the server doesn't read, such as `[client]`.
-    pub(super) fn is_for_other_programs(&self) -> bool {
+    pub(in crate::real_systems) fn is_for_other_programs(&self) -> bool {
         let servers = ["", "server", "mysqld", "mariadb", "mariadbd", "galera"];
         !servers.contains(&self.section.split('-').next().unwrap_or_default())
     }

@@ -11,6 +11,7 @@ mod rules;
 mod settings;
 pub(super) mod shapes;
 mod standbys;
+mod strangers;
 #[cfg(test)]
 mod tests;
 mod version;
@@ -81,6 +82,17 @@ pub struct ConfigReport {
     pub size: Option<ClusterSize>,
     /// A sentence for each fact that the run needs, and that the text doesn't give.
     pub assumed: Vec<String>,
+    /// Set if the text is about a system whose configuration we don't read. The settings and the size are then those from before, and
+    /// their run says nothing about the text.
+    pub refusal: Option<Refusal>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Refusal {
+    /// A sentence that says what the text is about.
+    pub reason: String,
+    /// That system, if we can simulate it without its configuration.
+    pub simulated: Option<&'static System>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -105,6 +117,9 @@ impl ClusterSize {
                 format!("&nodes={}&rf={}", self.servers, self.copies)
             }
             // A ring chooses the replicas itself.
+            _ if !system.has_leader() && self.copies != self.servers.min(Self::USUAL.copies) => {
+                format!("&nodes={}&rf={}", self.servers, self.copies)
+            }
             _ if !system.has_leader() => format!("&nodes={}", self.servers),
             _ => format!("&nodes={}", self.copies),
         }
@@ -145,7 +160,13 @@ impl ConfigReport {
         (system.config().settle)(&mut fitting.file);
         (system.config().shape)(&mut fitting);
         fitting.describe_servers(nodes.map(<[_]>::len));
+        strangers::report_left_out(&mut fitting);
         let mut report = fitting.finish();
+        if strangers::are_the_subject(&deployment, &report.file)
+            && let Some(refusal) = strangers::refusal(&deployment, before, size)
+        {
+            return refusal;
+        }
         report.file.replaced_system =
             Some(before.system()).filter(|_| !is_same && before.changes().next().is_some());
         report.file.lines.order_by_key(|line| line.number);

@@ -5,10 +5,10 @@ use crate::scenario::key;
 use crate::{
     real_systems::{
         MemberConfig,
-        deployment::{Role, Server, Setting},
+        deployment::{Fate, Role, Server, Setting},
         mongodb::PRIORITIES,
     },
-    util::{OrderBy, distinct},
+    util::{OrderBy, distinct, limit},
 };
 use alloc::{
     format,
@@ -19,18 +19,29 @@ use alloc::{
 /// The usual replication factor.
 const COPIES: usize = 3;
 
-/// Every server has all data, if something connects them.
+/// Every server has all data, if something connects them. Otherwise each has the only copy of its own.
 pub(in crate::real_systems) fn whole(fitting: &mut Fitting) {
     let has_manager = fitting.file.chosen.get("fo") != "none" && !fitting.file.chosen.get("fo").is_empty();
     let is_linked =
         has_manager || !fitting.deployment.members.is_empty() || fitting.data().any(|it| it.is_linked);
-    if let Some(line) = fitting.size_line.filter(|_| !is_linked && fitting.count(|it| it.role.has_data()) > 1)
-    {
-        fitting.differs(
-            line,
-            "replication",
-            "Nothing in this text makes the servers copy each other. Here they do.",
-        );
+    let Some((size, line)) = fitting.size.zip(fitting.size_line) else { return };
+    if is_linked || fitting.count(|it| it.role.has_data()) < 2 {
+        return;
+    }
+    let expects_others = |setting: &Setting| {
+        let starts = ["synchronous_standby_names", "rpl_semi_sync", "min_replicas", "repl", "members"];
+        matches!(setting.fate, Fate::Differs(_)) || starts.iter().any(|start| setting.name.starts_with(start))
+    };
+    let may_be_linked = fitting.data().any(|server| server.unseen_scripts.is_some())
+        || fitting.settings().any(expects_others);
+    let run = if may_be_linked { "Here they do." } else { "The run has one of them." };
+    fitting.differs(
+        line,
+        "replication",
+        &format!("Nothing in this text makes the servers copy each other. {run}"),
+    );
+    if !may_be_linked {
+        fitting.size = Some(ClusterSize { copies: 1, ..size });
     }
 }
 
@@ -98,16 +109,19 @@ pub(in crate::real_systems) fn sentinels(fitting: &mut Fitting) {
 pub(in crate::real_systems) fn shard(fitting: &mut Fitting) {
     /// A failover needs a majority of at least this many masters.
     const MASTERS: usize = 3;
+    const ONE_SHARD: &str = "The run shows one master with its replicas.";
     let Some((ClusterSize { servers, .. }, line)) = fitting.size.zip(fitting.size_line) else { return };
     let stated = fitting.setting("cluster_replicas").and_then(|it| it.value.parse::<u8>().ok());
-    let copies =
-        stated.map_or((servers / MASTERS).clamp(1, 2), |replicas| usize::from(replicas) + 1).min(servers);
-    fitting.file.explain("cluster_replicas", LineEffect::Used, "The run shows one master with its replicas.");
+    let copies = (usize::from(stated.unwrap_or(0)) + 1).min(servers);
+    let note = match fitting.setting("cluster_replicas").map(|it| &it.fate) {
+        Some(Fate::Implied(default)) => format!("{ONE_SHARD} {default}"),
+        _ => ONE_SHARD.into(),
+    };
+    fitting.file.explain("cluster_replicas", LineEffect::Used, &note);
     if stated.is_none() {
-        fitting.assume(format!(
-            "The text doesn’t say how many replicas a master has. The run shows one master with {}.",
-            if copies == 1 { "none" } else { "one" }
-        ));
+        fitting.assume(
+            "The text doesn’t say how many replicas a master has. It has none, which is redis-cli’s default.",
+        );
     }
     if copies > 1 && servers / copies < MASTERS {
         fitting.differs(
@@ -166,18 +180,12 @@ pub(in crate::real_systems) fn topic(fitting: &mut Fitting) {
                     (effect, difference.clone())
                 };
             }
-            if brokers.is_none() {
-                fitting.assume(format!(
-                    "The text doesn’t say how many brokers there are. The run has {servers}."
-                ));
-            }
-            let servers = servers.min(crate::util::limit::SIM_NODES as usize);
+            let servers = servers.min(limit::SIM_NODES as usize);
             fitting.size = Some(ClusterSize { servers, copies: factor.min(servers) });
             fitting.size_line =
                 fitting.size_line.or(Some(stated.line).filter(|_| factor != COPIES && brokers.is_some()));
         }
-        None if fitting.size_line.is_none() && brokers.is_some() => {}
-        None => some_copies(fitting, "topic", "Kafka’s default is one"),
+        None => default_copies(fitting, "topic", 1, "Kafka’s default is one"),
     }
     let copies = fitting.size.map_or(COPIES, |size| size.copies);
     if fitting.setting("offsets.topic.replication.factor").is_some_and(|it| it.value == "1") && copies > 1 {
@@ -200,21 +208,66 @@ pub(in crate::real_systems) fn index(fitting: &mut Fitting) {
     if let Some(single) = single.filter(|_| fitting.size_line.is_none()) {
         fitting.resize(1, single.line);
     }
-    some_copies(fitting, "shard", "A new index has two");
+    if !stated_copies(fitting, "number_of_replicas", 1) {
+        default_copies(fitting, "shard", 2, "A new index has two");
+    }
     voters(fitting, "master-eligible nodes", voting_servers(fitting));
 }
 
-/// The replicas of a key in Cassandra or ScyllaDB.
+/// The replicas of a key in Cassandra. The default is `default_keyspace_rf` in `Config.java`.
 pub(in crate::real_systems) fn keyspace(fitting: &mut Fitting) {
-    some_copies(fitting, "keyspace", "Each keyspace has its own number");
+    if !stated_copies(fitting, "replication_factor", 0) && !stated_copies(fitting, "default_keyspace_rf", 0) {
+        default_copies(fitting, "keyspace", 1, "Cassandra’s default is one");
+    }
 }
 
-/// Gives the run the usual number of copies, which a server's configuration doesn't set.
-fn some_copies(fitting: &mut Fitting, subject: &str, default: &str) {
-    fitting.size = fitting.size.map(|size| ClusterSize { copies: size.servers.min(COPIES), ..size });
-    let copies = fitting.size.map_or(COPIES, |size| size.copies);
-    if copies > 1 {
-        fitting.assume(format!("The {subject} has {copies} copies, which this text doesn’t set. {default}."));
+/// The replicas of a key in ScyllaDB. The default is from "Data Definition" in its manual.
+pub(in crate::real_systems) fn keyspace_by_racks(fitting: &mut Fitting) {
+    if !stated_copies(fitting, "replication_factor", 0) {
+        let place =
+            |server: &'_ Server| ["dc", "rack"].map(|name| server.setting(name).map(|it| it.value.clone()));
+        let racks = distinct(fitting.data().map(place)).len();
+        default_copies(fitting, "keyspace", racks, "ScyllaDB’s default is one in each rack");
+    }
+}
+
+/// Gives the run the lowest number of copies that the settings with this name have, if there are any. `uncounted` is 1 if they leave
+/// out the primary.
+fn stated_copies(fitting: &mut Fitting, name: &str, uncounted: usize) -> bool {
+    let copies = |value: &str| Some((usize::from(value.parse::<u16>().ok()?) + uncounted).max(1));
+    let stated = fitting.settings().filter(|setting| setting.name == name && setting.fate.is_read());
+    let all = distinct(stated.filter_map(|setting| copies(&setting.value)));
+    let Some(lowest) = all.first().copied() else { return false };
+    let servers = fitting.size.map_or(lowest.clamp(COPIES, limit::SIM_NODES as usize), |size| size.servers);
+    let (effect, note) = match all[..] {
+        _ if lowest > servers => (
+            LineEffect::Unsupported,
+            format!("There are too few servers for {lowest} copies. The run has {servers}."),
+        ),
+        [_] => (LineEffect::Used, String::new()),
+        _ => (
+            LineEffect::Unsupported,
+            format!("The text has several numbers of copies. The run uses the lowest, {lowest}."),
+        ),
+    };
+    for line in fitting.file.lines.iter_mut().filter(|line| line.name == name) {
+        (line.effect, line.note) = (effect, note.clone());
+    }
+    fitting.size = Some(ClusterSize { servers, copies: lowest.min(servers) });
+    true
+}
+
+/// Servers that the text starts get their system's default number of copies. A text without servers keeps the copies of the run.
+fn default_copies(fitting: &mut Fitting, subject: &str, default: usize, source: &str) {
+    let size = fitting.size.unwrap_or(ClusterSize::USUAL);
+    let has_servers = fitting.data().next().is_some();
+    let copies = if has_servers { default.min(size.servers) } else { size.copies };
+    if has_servers {
+        fitting.size = Some(ClusterSize { copies, ..size });
+    }
+    if size.servers > 1 {
+        let count = if copies == 1 { "one copy".into() } else { format!("{copies} copies") };
+        fitting.assume(format!("The {subject} has {count}, which this text doesn’t set. {source}."));
     }
 }
 
@@ -242,6 +295,9 @@ fn voters(fitting: &mut Fitting, name: &str, stated: Option<(usize, usize)>) {
 /// The members of a replica set of MongoDB.
 pub(in crate::real_systems) fn replica_set(fitting: &mut Fitting) {
     whole(fitting);
+    if fitting.size_line.and(fitting.size).is_some_and(|size| size.copies < size.servers) {
+        return;
+    }
     let is_listed = !fitting.deployment.members.is_empty();
     let mut members = if is_listed { fitting.deployment.members.clone() } else { members_by_role(fitting) };
     let is_in_set = fitting.setting("replication.replsetname").or(fitting.setting("replset")).is_some();
@@ -306,7 +362,7 @@ pub(in crate::real_systems) fn replica_set(fitting: &mut Fitting) {
             "With an arbiter and so few members with data, this is MongoDB’s default.",
         );
     }
-    if is_listed {
+    if is_listed || fitting.data().any(|server| server.role == Role::Hidden) {
         priorities(fitting, &members[..with_data]);
     }
 }
@@ -315,7 +371,8 @@ fn members_by_role(fitting: &Fitting) -> Vec<(usize, MemberConfig)> {
     let members = |server: &&Server| {
         let config = MemberConfig {
             is_arbiter: server.role == Role::Arbiter,
-            has_vote: server.role != Role::Hidden,
+            has_vote: server.role != Role::NonVoting,
+            priority: if server.role == Role::Hidden { 0 } else { MemberConfig::DEFAULT.priority },
             ..MemberConfig::DEFAULT
         };
         let is_member = (server.role.has_data() || config.is_arbiter) && fitting.size_line.is_some();

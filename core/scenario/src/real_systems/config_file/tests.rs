@@ -178,8 +178,6 @@ fn a_value_that_matters_is_never_dropped_silently() {
         ("mysql", "sync_binlog=0", LineEffect::Used, "binlog.0"),
         ("mysql", "sync_binlog=1", LineEffect::Default, "none"),
         ("mysql", "innodb-flush-log-at-trx-commit=2", LineEffect::Used, "flush.2"),
-        ("mysql", "loose-group_replication_group_name=a", LineEffect::Unsupported, "none"),
-        ("mariadb", "wsrep_on=ON", LineEffect::Unsupported, "none"),
         ("kafka", "acks=0", LineEffect::Used, "acks.0"),
         ("kafka", "retries=0", LineEffect::Unsupported, "none"),
         ("kafka", "enable.idempotence=true\nacks=1", LineEffect::Wrong, "acks.1"),
@@ -309,9 +307,12 @@ fn report(system: &str, text: &str) -> ConfigReport {
     ConfigReport::read(&[], text, &SystemConfig::read(system).expect("a known system"), None)
 }
 
-/// The system, its settings and its size after a paste, and the names of the lines with a warning.
+/// The system, its settings and its size after a paste, and the names of the lines with a warning. Or else why it has no run.
 fn pasted(system: &str, text: &str) -> String {
-    let ConfigReport { file, size, .. } = report(system, text);
+    let ConfigReport { file, size, refusal, .. } = report(system, text);
+    if let Some(refusal) = refusal {
+        return refusal.reason;
+    }
     let is_warned = |it: &&ConfigLine| {
         matches!(it.effect, LineEffect::Wrong | LineEffect::Unsupported | LineEffect::Unknown)
     };
@@ -348,6 +349,59 @@ fn the_facts_that_a_text_lacks_are_assumed_aloud() {
         let all = report(system, text).assumed.join(" ");
         assert!(all.contains(assumed) && !all.contains(given), "{text}: {all}");
     }
+}
+
+#[test]
+fn no_system_before_the_paste_stands_in_for_one_that_we_do_not_read() {
+    let images = [
+        "quay.io/coreos/etcd:v3.5.9",
+        "cockroachdb/cockroach:v25.2.0",
+        "zookeeper:3.9",
+        "bitnami/mariadb-galera:11.4",
+        "percona/percona-xtradb-cluster:8.0",
+        "pingcap/tikv",
+        "vitess/lite",
+        "redpandadata/redpanda",
+        "eqalpha/keydb",
+        "example/store:1",
+    ];
+    for image in images {
+        for text in [
+            format!("services: {{a: {{image: '{image}', scale: 3}}}}"),
+            format!("docker run -d {image}"),
+            format!(
+                "kind: StatefulSet\nspec: {{template: {{spec: {{containers: [{{image: '{image}'}}]}}}}}}"
+            ),
+            format!("replicaCount: 3\nimage: {{repository: '{image}'}}"),
+        ] {
+            for system in SYSTEMS.iter().filter(|system| !system.file.is_empty()) {
+                let before = SystemConfig::new(system);
+                let ConfigReport { file, refusal, .. } = ConfigReport::read(&[], &text, &before, None);
+                assert!(refusal.is_some() && file.chosen == before, "{} after {text}", system.id);
+            }
+        }
+    }
+}
+
+#[test]
+fn from_version_7_on_the_image_of_mongodb_ignores_the_variable_for_the_journal() {
+    let effect = |version| {
+        let text = format!("docker run -e MONGODB_ENABLE_JOURNAL=no bitnami/mongodb:{version}");
+        read("mongodb", &text).lines.iter().find(|line| line.name.contains("journal")).unwrap().effect
+    };
+    assert_eq!(
+        ["6.0", "7.0", "latest"].map(effect),
+        [LineEffect::Unsupported, LineEffect::Wrong, LineEffect::Wrong]
+    );
+}
+
+#[test]
+fn a_fragment_keeps_the_cluster_from_before_and_says_so() {
+    let (kafka, size) = (SystemConfig::read("kafka").unwrap(), ClusterSize { servers: 5, copies: 2 });
+    let report = ConfigReport::read(&[], "min.insync.replicas=2", &kafka, Some(size));
+    let assumed = report.assumed.join(" ");
+    assert_eq!(report.size, Some(size));
+    assert!(assumed.contains("The run has 5.") && assumed.contains("has 2 copies"), "{assumed}");
 }
 
 #[test]

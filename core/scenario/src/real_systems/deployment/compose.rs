@@ -4,6 +4,7 @@ use super::{
     Storage,
     container::{Container, Mount},
     images, shell,
+    strangers::Foreign,
     text::{Reader, name_and_rest},
     variables::with_defaults,
     yaml::Node,
@@ -75,7 +76,7 @@ fn container<'a>(name: &'a str, service: &'a Node, root: &'a Node) -> Container<
 pub(super) fn is_command(line: &str) -> bool {
     name_and_rest(line).is_some_and(|(name, rest)| {
         matches!(name, "docker" | "podman") && rest.contains("run")
-            || images::system_of_program(name).is_some()
+            || (images::system_of_program(name).is_some() || Foreign::named(name).is_some())
                 && (rest.contains(" -") || rest.starts_with(['-', '\\']))
     })
 }
@@ -84,6 +85,9 @@ pub(super) fn is_command(line: &str) -> bool {
 pub(super) fn command(reader: &mut Reader, words: &[Node]) {
     if let Some(system) = words.first().and_then(|word| images::system_of_program(&word.text)) {
         return reader.share(system, shell::flags(words));
+    }
+    if let Some(stranger) = words.first().and_then(|word| Some(Foreign::named(&word.text)?.at(word.line))) {
+        return reader.found.strangers.push(stranger);
     }
     let mut words = words.iter().skip_while(|word| word.text != "run").skip(1);
     let mut options: Vec<Node> = Vec::new();

@@ -1,10 +1,11 @@
 //! Finds the server that a container starts, and the settings that it gets from its image, its files, its variables and its command.
 
 use super::{
-    Role, Server, Setting, Storage, System,
+    Role, Server, Setting, Storage, System, exports,
     images::{self, Image, Maker},
     patroni,
     shell::{self, Script, base_name},
+    strangers::{Foreign, Stranger, ZOOKEEPER},
     system,
     text::Reader,
     variables::{Variables, with_defaults},
@@ -15,10 +16,9 @@ use alloc::{format, string::String, vec::Vec};
 
 /// A container that runs only these helps the servers, and isn't one.
 const CLIENTS: &str = "redis-cli valkey-cli redis-benchmark mongo mongosh mongodump mongoimport mongorestore psql pgbench pg_dump \
-    mysql mariadb mysqlsh mysqldump cqlsh nodetool curl sleep tail haproxy etcd elasticsearch-certutil";
+    mysql mariadb mysqlsh mysqldump cqlsh nodetool curl sleep tail haproxy elasticsearch-certutil";
 const BITNAMI_DEFAULT: &str = "This is the default of Bitnami’s image.";
 const UNSEEN_FILE: &str = "The server’s settings may be in there, and it isn’t in this text. Paste it, too.";
-pub(super) const GALERA: &str = "Galera has several writers. The run uses classic replication instead.";
 pub(super) const REPMGR: &str =
     "repmgr does your failovers, and doesn’t stop an old primary by default. Here Patroni does them.";
 
@@ -140,23 +140,31 @@ impl<'a> Container<'a> {
         }
     }
 
-    pub(super) fn read(&self, reader: &mut Reader) {
+    pub(super) fn read(mut self, reader: &mut Reader) {
         let script = Script::of(self.command.clone(), &|path| self.mounted(path)?.content);
+        self.variables = exports::apply(&self.variables, &script.assignments);
         for text in script.written.iter().chain(script.commands.iter().flatten()) {
             reader.replica_set(text);
         }
         let whole = self.image.map(|image| with_defaults(&image.text)).unwrap_or_default();
         let image = Image::new(&whole);
         let started = script.commands.iter().find_map(|words| started_by(words));
+        let programs = || script.commands.iter().filter_map(|words| words.first());
+        let by_program =
+            || programs().find_map(|word| Foreign::named(&word.text)).filter(|_| started.is_none());
+        let by_name =
+            || Image::new(self.name).foreign().filter(|_| self.image.is_none() && started.is_none());
+        if let Some(foreign) = image.foreign().or_else(by_program).or_else(by_name) {
+            return self.read_foreign(reader, foreign);
+        }
         let Some(system) = image.system().or(started).or_else(|| self.system_by_other_signs()) else {
-            return self.read_stranger(reader, image.name);
+            return self.read_unknown(reader, image.name, &whole);
         };
-        let launch = Launch { container: self, script, image, system };
-        if started.is_none() && launch.is_helper() {
-            launch.read_helper(reader);
-        } else {
+        let launch = Launch { container: &self, script, image, system };
+        if started.is_some() || !launch.is_helper() {
             launch.read_server(reader);
         }
+        launch.read_creations(reader);
     }
 
     /// The system of an image that the user builds or keeps under another name.
@@ -174,16 +182,22 @@ impl<'a> Container<'a> {
         }
     }
 
+    fn read_foreign(&self, reader: &mut Reader, system: &'static Foreign) {
+        if *system == ZOOKEEPER {
+            reader.found.zookeepers.extend(self.count.map(|count| (self.line, count)));
+        }
+        reader.found.strangers.extend((self.count != Some(0)).then(|| system.at(self.line)));
+    }
+
     /// Any other program. It may be a failover manager, or have variables that were meant for a server.
-    fn read_stranger(&self, reader: &mut Reader, image: &str) {
-        match image {
+    fn read_unknown(&self, reader: &mut Reader, name: &str, image: &str) {
+        match name {
             "orchestrator" | "percona-orchestrator" => reader.manage(system("mysql"), self.line),
             "maxscale" => reader.manage(system("mariadb"), self.line),
-            "zookeeper" | "cp-zookeeper" => {
-                reader.found.zookeepers.extend(self.count.map(|count| (self.line, count)));
-            }
             _ => {}
         }
+        let (kind, name) = if image.is_empty() { ("service", self.name) } else { ("image", image) };
+        reader.found.strangers.push(Stranger::unknown(self.line, kind, name));
         let why = format!(
             "It is set for {}, which we don’t know as a database server.",
             crate::util::shortened(self.name)
@@ -226,8 +240,8 @@ impl Launch<'_> {
         !self.calls_image() && !is_standby && (runs_client || is_named && has_own_command)
     }
 
-    /// A helper may create topics, or a Redis Cluster.
-    fn read_helper(&self, reader: &mut Reader) {
+    /// The script of a server or a helper may create topics, or a Redis Cluster.
+    fn read_creations(&self, reader: &mut Reader) {
         for words in &self.script.commands {
             let flags = shell::flags(words).into_iter().map(|flag| self.container.with_variable(flag));
             let flags: Vec<Setting> = flags.collect();
@@ -296,12 +310,14 @@ impl Launch<'_> {
             reader.share(system, bitnami_replica_set(container.line));
         }
         if image.name == "opensearch" {
-            server.version = Some((container.line, "7".into()));
-            let image = Node::leaf(container.line, "image", image.name);
-            server.settings.push(Setting::differing(
-                &image,
-                "The run uses Elasticsearch 7, which OpenSearch was forked from.",
-            ));
+            server.replace_opensearch(&Node::leaf(container.line, "image", image.name));
+        }
+        if image.maker == Maker::Bitnami && image.name.ends_with("-cluster") {
+            // From `redis-cluster-env.sh`. It comes first, so that any line of the text overrides it.
+            let replicas = Setting::implied(container.line, "cluster_replicas", "1", BITNAMI_DEFAULT);
+            if reader.found.shared.first().is_none_or(|first| first.fate != replicas.fate) {
+                reader.found.shared.insert(0, replicas.of(system));
+            }
         }
         self.read_topics(reader);
         reader.add(server);
@@ -333,7 +349,6 @@ impl Launch<'_> {
                 reader.manage(system, line);
             }
             "postgresql-repmgr" => reader.manage_otherwise(system, line, REPMGR),
-            "mariadb-galera" | "percona-xtradb-cluster" => reader.manage_otherwise(system, line, GALERA),
             _ => return,
         }
         server.is_linked = true;
@@ -345,14 +360,21 @@ impl Launch<'_> {
         let is_redis = self.system.product() == Product::Redis;
         // Bitnami's `entrypoint.sh` runs the setup only if the command is `run.sh`.
         let starts_itself = is_bitnami && self.programs().next().is_some() && !self.calls_image();
-        // With its whole file mounted, the setup skips defaults and variables (`kafka_initialize`, `redis_configure_default`).
+        // With its whole file mounted, the setup skips defaults and variables (`kafka_initialize`, `redis_configure_default`,
+        // `elasticsearch_initialize`).
         let is_whole_file = |mount: &&Mount| {
             let path = mount.target.trim_end_matches('/');
             path.contains("bitnami/kafka/config")
                 && (path.ends_with("/server.properties") || path.ends_with("/config"))
-                || ["mounted-etc/redis.conf", "mounted-etc/valkey.conf", "conf/sentinel.conf"]
-                    .iter()
-                    .any(|it| path.ends_with(it))
+                || [
+                    "mounted-etc/redis.conf",
+                    "mounted-etc/valkey.conf",
+                    "conf/sentinel.conf",
+                    "config/elasticsearch.yml",
+                    "config/opensearch.yml",
+                ]
+                .iter()
+                .any(|it| path.ends_with(it))
         };
         let refusal = match self.container.mounts.iter().find(is_whole_file) {
             Some(_) if is_bitnami => {
@@ -367,7 +389,12 @@ impl Launch<'_> {
         };
         let defaults = if refusal.is_some() { Vec::new() } else { self.defaults(variables) };
         let from_variables = variables.settings().into_iter().map(refuse).collect();
-        let (files, extra) = (self.files(reader, is_sentinel), variables.extra_flags());
+        let (mut files, extra) = (self.files(reader, is_sentinel), variables.extra_flags());
+        // The setup writes its defaults and variables over a copy of `redis-default.conf`.
+        let is_stock = |mount: &&Mount| is_bitnami && mount.target.ends_with("-default.conf");
+        let stock = self.container.mounts.iter().find(is_stock).and_then(|mount| mount.content);
+        let stock_lines = stock.map_or(0..0, |file| file.line..file.line + file.text.lines().count());
+        let stock = files.extract_if(.., |setting| stock_lines.contains(&setting.line)).collect();
         let is_for_server = |words: &&Vec<Node>| {
             let first = &words[0].text;
             started_by(words).is_some()
@@ -381,8 +408,12 @@ impl Launch<'_> {
             flags.filter(|it| it.name != "include").map(|it| self.container.with_variable(it)).collect();
         let parts: [Vec<Setting>; 5] = match (is_bitnami, is_redis) {
             // Its `overrides.conf` is included last.
-            (true, true) if starts_itself => [defaults, from_variables, files, Vec::new(), flags],
-            (true, true) => [defaults, from_variables, files, extra, flags],
+            (true, true) if starts_itself => [stock, from_variables, files, Vec::new(), flags],
+            (true, true) => [[stock, defaults].concat(), from_variables, files, extra, flags],
+            // The setup leaves a mounted `mongodb.conf` alone, and merges `my_elasticsearch.yml` last.
+            (true, false) if matches!(self.system.product(), Product::MongoDb | Product::Elasticsearch) => {
+                [defaults, from_variables, files, extra, flags]
+            }
             (true, false) => [files, defaults, from_variables, extra, flags],
             (false, _) => [defaults, files, from_variables, flags, extra],
         };

@@ -1,6 +1,6 @@
 //! Tells from the name of an image which server it runs, in which version, and who made it.
 
-use super::{System, shell::base_name, system};
+use super::{System, shell::base_name, strangers::Foreign, system};
 use alloc::{format, string::String};
 
 /// Each system, the names of its images, and the programs that start a server.
@@ -21,11 +21,15 @@ const IMAGES: [(&str, &str, &str); 10] = [
         "redis-server redis-sentinel redis-stack-server",
     ),
     ("valkey", "valkey valkey-sentinel valkey-cluster", "valkey-server valkey-sentinel"),
-    ("mongodb", "mongo mongodb mongodb-community-server percona-server-mongodb", "mongod mongos"),
-    ("mysql", "mysql mysql-server percona percona-server percona-xtradb-cluster", "mysqld mysqld_safe"),
-    ("mariadb", "mariadb mariadb-galera", "mariadbd"),
+    (
+        "mongodb",
+        "mongo mongodb mongodb-community-server mongodb-enterprise-server mongodb-sharded percona-server-mongodb",
+        "mongod mongos",
+    ),
+    ("mysql", "mysql mysql-server percona percona-server", "mysqld mysqld_safe"),
+    ("mariadb", "mariadb", "mariadbd"),
     ("cassandra", "cassandra", "cassandra"),
-    ("scylladb", "scylla scylladb", "scylla"),
+    ("scylladb", "scylla scylladb scylla-enterprise", "scylla"),
     ("elasticsearch", "elasticsearch elasticsearch-oss opensearch", "elasticsearch opensearch"),
 ];
 
@@ -64,6 +68,17 @@ impl<'a> Image<'a> {
 
     pub(super) fn system(&self) -> Option<&'static System> {
         has(self.name, |it| it.1)
+    }
+
+    /// The system, if it is one whose configuration we don't read. Some makers put its name only before the slash.
+    pub(super) fn foreign(&self) -> Option<&'static Foreign> {
+        let maker = self.whole.rsplit('/').nth(1).filter(|maker| ["vitess", "couchbase"].contains(maker));
+        Foreign::named(self.name).or_else(|| Foreign::named(maker?))
+    }
+
+    /// The first number of the server's version.
+    pub(super) fn major(&self) -> Option<u32> {
+        self.version()?.split('.').next()?.parse().ok()
     }
 
     /// The server's version, such as `3.9.0`. `None` for a tag such as `latest`.

@@ -9,7 +9,11 @@ use super::{
     yaml::Node,
 };
 use crate::{real_systems::SYSTEMS, util::map_of};
-use alloc::{collections::BTreeMap, format, string::String};
+use alloc::{
+    collections::{BTreeMap, BTreeSet},
+    format,
+    string::String,
+};
 
 /// The most files that one container is given.
 const MAX_MOUNTS: usize = 200;
@@ -29,22 +33,35 @@ pub(super) fn read(reader: &mut Reader, resources: &[Node]) {
     let named = resources.iter().filter_map(|it| Some((it.text_at("metadata.name"), entries(it)?)));
     let maps: Maps = map_of(named.filter(|(_, entries)| !entries.is_empty()));
     let before = reader.found.servers.len();
+    let mut of_strangers = BTreeSet::new();
     for resource in resources {
         let spec = resource.get("spec").unwrap_or(resource);
         let pod = spec.get("template.spec").unwrap_or(spec);
         let is_job =
             resource.text_at("kind") == "Job" || resource.get("metadata.annotations.helm.sh/hook").is_some();
+        let strangers = reader.found.strangers.len();
         for container in pod.below("containers") {
             let mut container = self::container(resource, pod, container, &maps);
             // A job is no server, but may create topics or a replica set.
             container.name = if is_job { "setup" } else { container.name };
             container.read(reader);
         }
+        if reader.found.strangers.len() > strangers {
+            of_strangers.extend(maps_used_by(pod));
+        }
     }
     operators::read(reader, resources);
     if reader.found.servers.len() == before {
-        resources.iter().filter_map(entries).for_each(|entries| without_pod(reader, entries));
+        let unused = resources.iter().filter(|it| !of_strangers.contains(it.text_at("metadata.name")));
+        unused.filter_map(entries).for_each(|entries| without_pod(reader, entries));
     }
+}
+
+/// The names of the `ConfigMap`s that a pod mounts, or takes its variables from.
+fn maps_used_by(pod: &Node) -> impl Iterator<Item = &str> {
+    let sources = pod.below("containers").iter().flat_map(|container| container.below("envFrom"));
+    let mounted = pod.below("volumes").iter().filter_map(|volume| volume.get("configMap.name"));
+    mounted.chain(sources.filter_map(|source| source.get("configMapRef.name"))).map(|name| &*name.text)
 }
 
 /// A `ConfigMap` that was pasted alone counts for all servers.

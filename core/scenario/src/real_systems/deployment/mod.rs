@@ -6,16 +6,20 @@
 mod charts;
 mod compose;
 mod container;
+mod exports;
 mod images;
 mod kubernetes;
 mod operators;
 mod patroni;
 mod replica_set;
+mod schema;
 mod shell;
+mod strangers;
 mod text;
 mod variables;
 mod yaml;
 
+pub(super) use strangers::Stranger;
 #[cfg(test)]
 pub(super) use {
     text::MAX_BYTES,
@@ -37,6 +41,9 @@ pub(super) struct Deployment {
     pub(super) members: Vec<(usize, MemberConfig)>,
     /// The servers of ZooKeeper: the line and the number of those that are alike.
     pub(super) zookeepers: Vec<(usize, usize)>,
+    pub(super) strangers: Vec<Stranger>,
+    /// The systems that a chart or an operator is for, if we can't tell their servers.
+    pub(super) named: Vec<&'static System>,
 }
 
 /// One server, or several that are alike.
@@ -68,8 +75,10 @@ pub(super) enum Role {
     Data,
     Leader,
     Follower,
-    /// A member of a replica set that holds data, but neither votes nor leads.
+    /// A member of a replica set that holds data and votes, but never leads.
     Hidden,
+    /// A member of a replica set that holds data, but neither votes nor leads.
+    NonVoting,
     Arbiter,
     /// It only decides who leads: a Sentinel, a controller of Kafka, or a master of Elasticsearch.
     Controller,
@@ -83,7 +92,7 @@ pub(super) enum Role {
 
 impl Role {
     pub(super) const fn has_data(self) -> bool {
-        matches!(self, Role::Data | Role::Leader | Role::Follower | Role::Hidden)
+        matches!(self, Role::Data | Role::Leader | Role::Follower | Role::Hidden | Role::NonVoting)
     }
 }
 
@@ -211,6 +220,15 @@ impl Server {
         self.setting(name).map(|it| it.value.as_str())
     }
 
+    /// Gives a server of OpenSearch, by this line, the nearest version of Elasticsearch.
+    fn replace_opensearch(&mut self, node: &Node) {
+        self.version = Some((node.line, "7".into()));
+        self.settings.push(Setting::differing(
+            node,
+            "The run uses Elasticsearch 7, which OpenSearch was forked from.",
+        ));
+    }
+
     /// Finds the role in the server's own settings.
     fn take_role(&mut self) {
         let has = |name, word| self.value(name).map(|roles: &str| roles.contains(word));
@@ -256,6 +274,8 @@ fn system(id: &str) -> &'static System {
 impl Deployment {
     /// `hint` decides between systems that the text fits equally well.
     pub(super) fn read(text: &str, hint: &'static System) -> Deployment {
-        text::read(text, hint)
+        let mut deployment = text::read(text, hint);
+        deployment.find_strangers_by_settings();
+        deployment
     }
 }

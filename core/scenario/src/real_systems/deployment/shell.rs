@@ -1,7 +1,12 @@
 //! Splits the command of a container into the programs that it runs and the files that it writes. Conditions and loops are not
 //! followed: every branch counts.
 
-use super::{Setting, text, yaml::Node};
+use super::{
+    Setting,
+    exports::{Assignment, assigned},
+    text,
+    yaml::Node,
+};
 use alloc::{string::String, vec::Vec};
 
 /// A script in a `ConfigMap` that a command of `sh -c` runs is at level 2.
@@ -13,6 +18,9 @@ pub(super) struct Script {
     pub(super) commands: Vec<Vec<Node>>,
     /// The texts that it writes or feeds to a program. The key of each is the path, if it has one.
     pub(super) written: Vec<Node>,
+    pub(super) assignments: Vec<Assignment>,
+    /// The number of `if` and `case` that haven't ended.
+    open_conditions: usize,
 }
 
 /// The last part of a path.
@@ -53,8 +61,18 @@ impl Script {
                 "exec" | "then" | "else" | "do" | "if" | "until" | "while" | "!" | "{" | "nohup"
             )
         };
+        match words.iter().find(|word| !matches!(&*word.text, "then" | "else" | "do")).map(|word| &*word.text)
+        {
+            Some("if" | "case") => self.open_conditions += 1,
+            Some("fi" | "esac") => self.open_conditions = self.open_conditions.saturating_sub(1),
+            _ => {}
+        }
         words.drain(..words.iter().take_while(is_prefix).count());
+        self.take_assignments(&mut words);
         let Some(first) = words.first() else { return };
+        // Scripts keep commands in arrays, and run them later.
+        let is_quoted_command =
+            level > 0 && words.len() == 1 && first.text.starts_with('/') && first.text.contains(" --");
         let is_shell = matches!(base_name(&first.text), "sh" | "bash" | "ash");
         let argument = words.iter().skip(1).position(|word| !word.text.starts_with('-')).map(|at| at + 1);
         let inner = match argument.filter(|_| is_shell) {
@@ -70,6 +88,8 @@ impl Script {
             if inner.text.contains("$@") && !is_shell {
                 self.add(words.split_off(1), file, level + 1);
             }
+        } else if is_quoted_command && level < MAX_LEVEL {
+            self.add(self::words(first), file, level + 1);
         } else if matches!(&*first.text, "echo" | "printf") {
             let redirect = words.iter().position(|word| word.text.starts_with('>'));
             let said =
@@ -85,6 +105,34 @@ impl Script {
         } else {
             self.commands.push(words);
         }
+    }
+
+    /// Removes `export NAME=value`, or the assignments before a command.
+    fn take_assignments(&mut self, words: &mut Vec<Node>) {
+        let Some(line) = words.first().map(|word| word.line) else { return };
+        let is_after_test = self
+            .commands
+            .last()
+            .is_some_and(|last| last[0].line == line && matches!(&*last[0].text, "[" | "[[" | "test"));
+        let is_conditional = self.open_conditions > 0 || is_after_test;
+        // In a `case`, a pattern comes first.
+        let export = words.iter().take(2).position(|word| word.text == "export");
+        let (variables, is_exported): (Vec<Node>, bool) = if let Some(at) = export {
+            let any_value = |word: Node| {
+                word.text.split_once('=').map(|(name, value)| Node::leaf(word.line, name, value))
+            };
+            (words.drain(..).skip(at + 1).filter_map(any_value).collect(), true)
+        } else {
+            let start = usize::from(words[0].text == "env");
+            let variables: Vec<Node> = words[start..].iter().map_while(assigned).collect();
+            words.drain(start..start + variables.len());
+            (variables, !words.is_empty())
+        };
+        self.assignments.extend(variables.into_iter().map(|variable| Assignment {
+            variable,
+            is_exported,
+            is_conditional,
+        }));
     }
 
     /// Splits a script at `;`, `&`, `|` and line breaks, and keeps the texts that follow `<<`.

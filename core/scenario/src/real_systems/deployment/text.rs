@@ -1,8 +1,8 @@
 //! Finds out what kind of text was pasted, and reads a server's own files.
 
 use super::{
-    Deployment, Fate, Manager, Server, Setting, System, charts, compose, kubernetes, patroni, shell, system,
-    variables,
+    Deployment, Fate, Manager, Server, Setting, System, charts, compose, kubernetes, patroni, schema, shell,
+    system, variables,
     yaml::{self, Node},
 };
 use crate::util::intake;
@@ -24,6 +24,7 @@ pub(super) fn read(text: &str, hint: &'static System) -> Deployment {
         reader.refuse(1, "It is longer than 1 MiB. Paste only the database’s part.".into());
     } else {
         reader.paste(&Node::leaf(1, "", text));
+        schema::read(&mut reader, text);
     }
     reader.found
 }
@@ -208,6 +209,12 @@ impl Reader {
         let is_mongod = ["storage.dbPath", "replication.replSetName", "systemLog"]
             .iter()
             .any(|it| root.get(it).is_some());
+        // From `conf/scylla.yaml`. The rest of that file looks like Cassandra's.
+        let is_scylla =
+            ["api_address", "api_port", "developer_mode"].iter().any(|key| root.get(key).is_some());
+        let has_ring =
+            ["num_tokens", "seed_provider", "commitlog_sync"].iter().any(|key| root.get(key).is_some());
+        self.found.named.extend((is_scylla && has_ring).then(|| system("scylladb")));
         let setting = |(path, node): (String, Node)| {
             // Frameworks pass on what is below these keys to Kafka's producer.
             let name = path.rsplit("producer.").next().unwrap_or(&path).trim_start_matches("properties.");

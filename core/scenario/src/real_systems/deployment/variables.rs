@@ -11,6 +11,9 @@ use super::{
 use crate::real_systems::config_file::Product;
 use alloc::{format, string::String, vec::Vec};
 
+/// The value of a variable that comes from somewhere else.
+pub(super) const UNKNOWN: &str = "$";
+
 const PREFIXES: [(&str, &str); 8] = [
     ("KAFKA_", "kafka"),
     ("POSTGRES", "postgresql"),
@@ -56,8 +59,6 @@ pub(super) fn owner(name: &str) -> Option<&'static System> {
 
 /// Variables, from a mapping, a list of `NAME=value`, or a list of `name` and `value`.
 pub(super) fn pairs<'a>(items: impl IntoIterator<Item = &'a Node>) -> Vec<Node> {
-    // The value comes from somewhere else.
-    const UNKNOWN: &str = "$";
     let pair = |item: &Node| match item.text.split_once('=') {
         _ if !item.key.is_empty() => item.clone(),
         Some((name, value)) => Node::leaf(item.line, name.trim(), value),
@@ -112,6 +113,10 @@ impl Variables<'_> {
         self.own(rest).map(|it| with_defaults(&it.text)).unwrap_or_default()
     }
 
+    fn named(&self, name: &str) -> Option<&Node> {
+        self.all.iter().rfind(|variable| variable.key == name)
+    }
+
     fn may_be_bitnami(&self) -> bool {
         matches!(self.image.maker, Maker::Bitnami | Maker::Unknown)
     }
@@ -123,11 +128,18 @@ impl Variables<'_> {
             return (self.system.product() == Product::MariaDb && self.own("MASTER_HOST").is_some())
                 .then_some(Role::Follower);
         }
+        // A witness of repmgr has a database of its own (`librepmgr.sh`).
+        let is_witness = self.named("REPMGR_NODE_TYPE").is_some_and(|kind| kind.text == "witness");
+        if is_witness || matches!(&*self.value("SHARDING_MODE"), "mongos" | "configsvr") {
+            return Some(Role::Other);
+        }
         Some(match &*(self.value("REPLICATION_MODE") + &self.value("REPLICA_SET_MODE")) {
             "master" | "primary" => Role::Leader,
             "slave" | "replica" | "secondary" => Role::Follower,
             "arbiter" => Role::Arbiter,
-            "hidden" => Role::Hidden,
+            "hidden" => Role::NonVoting,
+            // A script chooses the role of each server.
+            chosen if chosen.starts_with('$') => Role::Data,
             _ => return None,
         })
     }
@@ -137,7 +149,32 @@ impl Variables<'_> {
         let is_alias =
             |it: &&Node| it.key.strip_prefix("KAFKA_").is_some_and(|it| KAFKA_ALIASES.contains(&it));
         let (aliases, others): (Vec<&Node>, Vec<&Node>) = self.all.iter().partition(is_alias);
-        others.into_iter().chain(aliases).filter_map(|variable| self.setting(variable)).collect()
+        let settings = others.into_iter().chain(aliases).filter_map(|variable| self.setting(variable));
+        settings.chain(self.node_roles()).collect()
+    }
+
+    /// From `elasticsearch_configure_node_roles` in `libelasticsearch.sh` and `libopensearch.sh`. Older images have one type for a node.
+    fn node_roles(&self) -> Option<Setting> {
+        let variable = |rest: &str| {
+            ["ELASTICSEARCH", "OPENSEARCH"].iter().find_map(|start| self.named(&format!("{start}_{rest}")))
+        };
+        let is_read = self.system.product() == Product::Elasticsearch && self.may_be_bitnami();
+        let dedicated =
+            variable("IS_DEDICATED_NODE").filter(|switch| is_read && is_yes(&with_defaults(&switch.text)))?;
+        Some(match variable("NODE_ROLES").or(variable("NODE_TYPE")) {
+            Some(roles) => Setting::new(roles.line, "node.roles", &with_defaults(&roles.text)),
+            None => Setting::new(dedicated.line, "node.roles", ""),
+        })
+    }
+
+    /// Whether MongoDB's image has this setting on, whatever its variable says. From `mongodb_set_journal_conf` and
+    /// `mongodb_set_replicasetmode_conf`.
+    fn is_always_on(&self, name: &str) -> bool {
+        match name {
+            "storage.journal.enabled" => self.image.major().is_none_or(|major| major >= 7),
+            "replication.enableMajorityReadConcern" => self.image.major() == Some(5),
+            _ => false,
+        }
     }
 
     fn setting(&self, variable: &Node) -> Option<Setting> {
@@ -158,6 +195,11 @@ impl Variables<'_> {
         let waits = || !matches!(&*self.value("NUM_SYNCHRONOUS_REPLICAS"), "" | "0");
         Some(match refusal {
             Some(why) => setting.ignored(&format!("{why} {key}.")),
+            None if self.image.maker == Maker::Bitnami && self.is_always_on(&name) && !is_yes(&text) => {
+                setting.ignored(&format!("In this version, the image ignores {key} and leaves it on."))
+            }
+            // A node without roles only coordinates.
+            None if text.is_empty() && setting.name == "node.roles" => setting,
             None if text.is_empty() || text.starts_with('$') => {
                 setting.ignored("Its value isn’t in this text.")
             }
@@ -234,6 +276,11 @@ impl Variables<'_> {
         );
         flags
     }
+}
+
+/// From `is_boolean_yes` in Bitnami's `libvalidations.sh`.
+fn is_yes(value: &str) -> bool {
+    ["yes", "true", "1"].iter().any(|yes| value.eq_ignore_ascii_case(yes))
 }
 
 fn dotted(name: &str) -> String {

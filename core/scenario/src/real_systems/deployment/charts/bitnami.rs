@@ -3,7 +3,7 @@
 use crate::real_systems::config_file::Product;
 use crate::real_systems::deployment::{
     Role, Server, Setting, Storage, System,
-    container::{GALERA, REPMGR, bitnami_replica_set},
+    container::{REPMGR, bitnami_replica_set},
     images::Image,
     shell, system,
     text::Reader,
@@ -26,7 +26,7 @@ pub(super) fn system_by_keys(values: &Node, hint: &'static System) -> Option<&'s
         _ if has(values, "cluster.nodes cluster.replicas redis.configmap redis.useAOFPersistence") => {
             system("redis-cluster")
         }
-        _ if has(values, "galera mariadbConfiguration tde auth.forcePassword") => system("mariadb"),
+        _ if has(values, "tde auth.forcePassword") => system("mariadb"),
         _ if has(
             values,
             "readReplicas pgpool postgresql.syncReplication postgresql.replicaCount primary.extendedConfiguration replication.synchronousCommit replication.numSynchronousReplicas auth.postgresPassword",
@@ -38,7 +38,7 @@ pub(super) fn system_by_keys(values: &Node, hint: &'static System) -> Option<&'s
             system("kafka")
         }
         "replicaset" => system("mongodb"),
-        _ if has(values, "arbiter replicaSetName") => system("mongodb"),
+        _ if has(values, "arbiter replicaSetName shardsvr") => system("mongodb"),
         _ if has(values, "data.replicaCount coordinating master.masterOnly") => system("elasticsearch"),
         _ if has(values, "primary") && has(values, "replica sentinel commonConfiguration") => {
             system("valkey")
@@ -69,14 +69,9 @@ pub(super) fn read(reader: &mut Reader, values: &Node, system: &'static System) 
         Product::RedisCluster => chart.redis_cluster(),
         Product::PostgreSql if has(values, "pgpool postgresql") => chart.postgresql_ha(),
         Product::PostgreSql => chart.postgresql(),
-        Product::MariaDb
-            if has(values, "galera mariadbConfiguration")
-                || values.text_at("image.repository").contains("galera") =>
-        {
-            chart.galera();
-        }
         Product::MySql | Product::MariaDb => chart.mysql(),
         Product::Kafka => chart.kafka(),
+        Product::MongoDb if has(values, "shardsvr") => chart.mongodb_shard(),
         Product::MongoDb => chart.mongodb(),
         Product::Elasticsearch => chart.elasticsearch(),
         Product::Other => return false,
@@ -118,7 +113,8 @@ impl Chart<'_> {
             settings.extend(match key {
                 "extraFlags" => shell::flags(&shell::words(node)),
                 "extraEnvVars" => {
-                    let (all, image) = (pairs(&node.children), Image::new("bitnami/"));
+                    let whole = format!("bitnami/:{}", self.values.text_at("image.tag"));
+                    let (all, image) = (pairs(&node.children), Image::new(&whole));
                     let variables = Variables { all: &all, system: self.system, image };
                     [variables.settings(), variables.extra_flags()].concat()
                 }
@@ -194,6 +190,7 @@ impl Chart<'_> {
             self.value_or_default("cluster.replicas", "cluster-replicas", "1"),
             self.implied("cluster-enabled", "yes"),
         ]);
+        server.settings.extend(self.settings(prefix, "extraEnvVars"));
         self.reader.add(server);
     }
 
@@ -252,11 +249,6 @@ impl Chart<'_> {
         }
     }
 
-    fn galera(&mut self) {
-        self.reader.manage_otherwise(self.system, self.values.line, GALERA);
-        self.add("", 3, Role::Data, "mariadbConfiguration extraEnvVars extraFlags");
-    }
-
     fn kafka(&mut self) {
         const KEYS: &str =
             "config extraConfig extraConfigYaml overrideConfiguration secretConfig extraEnvVars";
@@ -267,6 +259,7 @@ impl Chart<'_> {
                 .map(|it| Setting::at(it, "default.replication.factor")),
         );
         self.reader.share(self.system, shared);
+        self.provisioned_topics();
         // Before version 24, the chart had one kind of server.
         if has(self.values, "replicaCount defaultReplicationFactor") && !has(self.values, "controller broker")
         {
@@ -281,6 +274,18 @@ impl Chart<'_> {
         controllers.settings.push(self.implied("process.roles", roles));
         self.reader.add(controllers);
         self.add("broker.", 0, Role::Data, KEYS);
+    }
+
+    fn provisioned_topics(&mut self) {
+        let Some(job) = self.values.get("provisioning").filter(|job| job.is_on("enabled")) else { return };
+        for topic in job.below("topics") {
+            const FACTOR: &str = "default.replication.factor";
+            let stated = topic.get("replicationFactor").or(job.get("replicationFactor"));
+            let factor = stated.map_or_else(|| self.implied(FACTOR, "1"), |node| Setting::at(node, FACTOR));
+            let own = topic.below("config").iter().map(|node| Setting::at(node, &node.key));
+            let server = Server::new(self.system, topic.text_at("name"), topic.line, Role::Topic);
+            self.reader.add(Server { settings: own.chain([factor]).collect(), ..server });
+        }
     }
 
     fn mongodb(&mut self) {
@@ -299,7 +304,7 @@ impl Chart<'_> {
             self.add("arbiter.", 1, Role::Arbiter, "");
         }
         if values.is_on("hidden.enabled") {
-            self.add("hidden.", 1, Role::Hidden, "");
+            self.add("hidden.", 1, Role::NonVoting, "");
         }
         self.reader.share(self.system, bitnami_replica_set(values.line));
         let setting = |node: &Node| {
@@ -321,14 +326,28 @@ impl Chart<'_> {
         }
     }
 
+    fn mongodb_shard(&mut self) {
+        self.add("shardsvr.dataNode.", 1, Role::Data, "config extraEnvVars");
+        self.add("shardsvr.arbiter.", 0, Role::Arbiter, "");
+        self.reader.share(self.system, bitnami_replica_set(self.values.line));
+    }
+
     fn elasticsearch(&mut self) {
         let shared = self.settings("", "config extraConfig extraEnvVars");
         self.reader.share(self.system, shared);
         let masters =
             if self.values.text_at("master.masterOnly") == "false" { "master,data" } else { "master" };
-        for (prefix, roles) in [("master.", masters), ("data.", "data")] {
-            let settings =
-                [self.settings(prefix, "extraEnvVars"), [self.implied("node.roles", roles)].into()].concat();
+        for (prefix, roles) in
+            [("master.", masters), ("data.", "data"), ("coordinating.", ""), ("ingest.", "ingest")]
+        {
+            let extra = self.values.get(&format!("{prefix}extraRoles")).map(Node::list).unwrap_or_default();
+            if !matches!(prefix, "master." | "data.")
+                && (extra.is_empty() || self.values.text_at(&format!("{prefix}enabled")) == "false")
+            {
+                continue;
+            }
+            let roles = self.implied("node.roles", format!("{roles},{extra}").trim_matches(','));
+            let settings = [self.settings(prefix, "extraEnvVars"), [roles].into()].concat();
             self.reader.add(Server { settings, ..self.pool(prefix, 2, Role::Data) });
         }
     }

@@ -6,7 +6,9 @@ mod bitnami;
 use super::{
     Server, Setting, System,
     images::{self, Image},
-    operators, patroni, shell, system,
+    operators, patroni, shell,
+    strangers::{Foreign, GALERA, Stranger},
+    system,
     text::Reader,
     variables,
     yaml::Node,
@@ -16,11 +18,13 @@ use alloc::string::String;
 pub(super) const TEMPLATE: &str = "This is a chart’s template. Paste the output of helm template instead.";
 const VALUES: &str =
     "These are Helm values, which lack the chart’s defaults. Paste the output of helm template to be sure.";
+const UNNAMED: &str = "These Helm values name no system. Paste the output of helm template instead.";
 
 /// Keys at the top of values that no server's own file has.
 const SIGNS: &str = "architecture image imageTag replicaCount replicas persistence resources global fullnameOverride nameOverride \
     master primary replica secondary readReplicas sentinel controller broker arbiter pgpool galera esConfig nodeGroup extraFlags \
-    extraEnvVars extraEnvs usePassword mariadbConfiguration defaultReplicationFactor cluster.nodes cluster.instances \
+    extraEnvVars extraEnvs usePassword mariadbConfiguration defaultReplicationFactor cluster.nodes cluster.instances version.postgresql \
+    statefulset shardsvr \
     postgresql.replicaCount postgresql.syncReplication replication.synchronousCommit replication.numSynchronousReplicas";
 
 /// Keys under which charts take a server's settings, as a file or as a mapping.
@@ -38,20 +42,30 @@ fn is_among(list: &str, key: &str) -> bool {
 pub(super) fn read(reader: &mut Reader, root: &Node) -> bool {
     // A chart that depends on another has that one's values under its name.
     let inner = root.children.iter().find(|it| Image::new(&it.key).system().is_some() && has_signs(it));
+    let is_enabled = |chart: &&Node| has_signs(chart) && chart.text_at("enabled") != "false";
+    let dependencies = root.children.iter().filter(is_enabled);
+    reader
+        .found
+        .strangers
+        .extend(dependencies.filter_map(|chart| Some(Foreign::named(&chart.key)?.at(chart.line))));
     let is_own = has_signs(root) && (inner.is_none() || bitnami::system_by_keys(root, reader.hint).is_some());
     let Some(values) = inner.filter(|_| !is_own).or(is_own.then_some(root)) else { return false };
     let image = values.get("image.repository").or(values.get("image")).map_or("", |it| &it.text);
     let named = Image::new(image).system().or(Image::new(&values.key).system());
-    let is_bitnami = image.is_empty() || image.contains("bitnami");
+    if let Some(stranger) = foreign(values, image) {
+        reader.found.strangers.push(stranger);
+        return true;
+    }
+    let is_bitnami = image.is_empty() || image.contains("bitnami") && named.is_some();
     let by_keys = bitnami::system_by_keys(values, named.unwrap_or(reader.hint)).filter(|_| is_bitnami);
     let first = reader.found.servers.len();
     reader.found.shared.push(Setting::differing(&Node::leaf(values.line, "values", ""), VALUES));
     match by_keys.or(named.filter(|_| image.contains("bitnami"))) {
-        _ if values.get("cluster.instances").is_some() => {
-            operators::cloudnative_pg(reader, values.get("cluster").unwrap_or(values));
+        _ if values.get("cluster.instances").or(values.get("version.postgresql")).is_some() => {
+            operators::cloudnative_pg_chart(reader, values);
         }
         Some(system) if bitnami::read(reader, values, system) => {}
-        _ => other_chart(reader, values, named),
+        _ => other_chart(reader, values, image, named),
     }
     let tag = ["image.tag", "imageTag", "postgresql.image.tag"].iter().find_map(|path| values.get(path));
     let version: Option<(usize, String)> = tag.and_then(|tag| {
@@ -65,7 +79,24 @@ pub(super) fn read(reader: &mut Reader, root: &Node) -> bool {
         .iter_mut()
         .filter(|it| it.version.is_none())
         .for_each(|it| it.version.clone_from(&version));
+    if let Some(node) = values.get("image").filter(|_| Image::new(image).name == "opensearch") {
+        reader.found.servers[first..].iter_mut().for_each(|server| server.replace_opensearch(node));
+    }
     true
+}
+
+/// The system of a chart that we don't read.
+fn foreign(values: &Node, image: &str) -> Option<Stranger> {
+    let is_on = |galera: &&Node| galera.text_at("enabled") != "false";
+    let galera = values.get("galera").or(values.get("mariadbConfiguration")).filter(is_on);
+    let by_image = || Some(Image::new(image).foreign()?.at(values.get("image")?.line));
+    let by_key = |(path, node): &(String, Node)| {
+        Some(Foreign::with_setting(&Setting::at(node, path).name)?.at(node.line))
+    };
+    galera
+        .map(|node| GALERA.at(node.line))
+        .or_else(by_image)
+        .or_else(|| values.leaves().iter().find_map(by_key))
 }
 
 fn has_signs(root: &Node) -> bool {
@@ -74,25 +105,46 @@ fn has_signs(root: &Node) -> bool {
 }
 
 /// Any other chart, such as those in elastic/helm-charts and opensearch-project/helm-charts.
-fn other_chart(reader: &mut Reader, values: &Node, named: Option<&'static System>) {
+fn other_chart(reader: &mut Reader, values: &Node, image: &str, named: Option<&'static System>) {
     let is_elastic = ["esConfig", "nodeGroup"].iter().any(|key| values.get(key).is_some());
     let owner = named
         .or(is_elastic.then(|| system("elasticsearch")))
         .or(values.get("patroni").map(|_| system("postgresql")));
+    reader.found.named.extend(owner);
+    match values.get("image").filter(|_| !image.is_empty()) {
+        _ if owner.is_some() => {}
+        Some(node) => reader.found.strangers.push(Stranger::unknown(node.line, "image", image)),
+        None => reader.found.strangers.push(Stranger {
+            line: values.line,
+            system: None,
+            sentence: UNNAMED.into(),
+        }),
+    }
     embedded_files(reader, values, owner);
-    let count = ["replicaCount", "replicas"].into_iter().find(|key| values.get(key).is_some());
+    let count = if values.get("replicas").is_some() && values.get("replicaCount").is_none() {
+        "replicas"
+    } else {
+        "replicaCount"
+    };
     // Of these, only Elasticsearch's servers find each other without a manager that we could miss.
-    if let Some((system, count)) = owner.zip(count).filter(|(it, _)| {
-        matches!(it.id, "elasticsearch" | "kafka" | "cassandra") || values.get("patroni").is_some()
+    if let Some(system) = owner.filter(|it| {
+        matches!(it.id, "elasticsearch" | "kafka" | "cassandra" | "scylladb")
+            || values.get("patroni").is_some()
     }) {
         let mut server = Server::pool(system, values, count, 1);
-        server.count = if values.is_on("singleNode") { Some(1) } else { server.count };
+        server.count = if values.is_on("singleNode") { Some(1) } else { values.get(count).and(server.count) };
         server.storage = bitnami::storage(values, "persistence.enabled");
-        server
-            .settings
-            .extend(values.get("roles").map(|roles| Setting::new(roles.line, "node.roles", &roles.list())));
+        server.settings.extend(values.get("roles").map(node_roles));
         reader.add(server);
     }
+}
+
+/// A list of roles. Before version 8, Elastic's chart has a switch for each, which is on by default.
+fn node_roles(roles: &Node) -> Setting {
+    let has_switches = roles.children.iter().any(|role| !role.key.is_empty());
+    let switched = ["master", "data"].map(|role| if roles.text_at(role) == "false" { "" } else { role });
+    let list = if has_switches { switched.join(" ") } else { roles.list() };
+    Setting::new(roles.line, "node.roles", &list)
 }
 
 /// Reads the files, flags and variables anywhere below `parent`, for all servers.

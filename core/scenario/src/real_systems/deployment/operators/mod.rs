@@ -4,9 +4,16 @@ mod kafka;
 mod others;
 mod postgresql;
 
-pub(super) use postgresql::cloudnative_pg;
+pub(super) use postgresql::cloudnative_pg_chart;
 
-use super::{Server, Setting, charts, images::Image, text::Reader, yaml::Node};
+use super::{
+    Server, Setting, charts,
+    images::Image,
+    strangers::{Foreign, GALERA, Stranger},
+    system,
+    text::Reader,
+    yaml::Node,
+};
 
 pub(super) fn read(reader: &mut Reader, resources: &[Node]) {
     kafka::read(reader, resources);
@@ -15,7 +22,7 @@ pub(super) fn read(reader: &mut Reader, resources: &[Node]) {
         let (first, group) = (reader.found.servers.len(), resource.text_at("apiVersion"));
         match resource.text_at("kind") {
             "Cluster" if group.contains("cnpg.io") || group.contains("enterprisedb.io") => {
-                cloudnative_pg(reader, spec);
+                postgresql::cloudnative_pg(reader, spec, resource.text_at("metadata.name"));
             }
             "postgresql" => postgresql::zalando(reader, spec),
             "PostgresCluster" | "PerconaPGCluster" => postgresql::crunchy(reader, spec),
@@ -23,7 +30,6 @@ pub(super) fn read(reader: &mut Reader, resources: &[Node]) {
             "PerconaServerMongoDB" => others::percona_mongodb(reader, spec),
             "Elasticsearch" => others::elasticsearch(reader, spec),
             "RedisFailover" => others::redis_failover(reader, spec),
-            "InnoDBCluster" => others::innodb_cluster(reader, spec),
             kind if !group.contains("strimzi") => unknown(reader, resource, kind),
             _ => {}
         }
@@ -32,24 +38,38 @@ pub(super) fn read(reader: &mut Reader, resources: &[Node]) {
     }
 }
 
-/// The resource of a database whose operator we don't know. Its embedded files still count.
+/// The resource of an operator that we don't know. If it is for a system that we read, its embedded files still count.
 fn unknown(reader: &mut Reader, resource: &Node, kind: &str) {
-    const NAMES: [(&str, &str); 9] = [
+    const NAMES: [(&str, &str); 10] = [
+        ("rediscluster", "redis-cluster"),
+        ("valkeycluster", "redis-cluster"),
         ("redis", "redis"),
         ("valkey", "valkey"),
         ("maria", "mariadb"),
         ("mysql", "mysql"),
-        ("xtradb", "mysql"),
         ("ssandra", "cassandra"),
-        ("scylla", "scylla"),
-        ("mongo", "mongo"),
-        ("opensearch", "opensearch"),
+        ("scylla", "scylladb"),
+        ("mongo", "mongodb"),
+        ("opensearch", "elasticsearch"),
     ];
+    let Some(node) = resource.get("kind") else { return };
+    if let Some(foreign) = Foreign::named(kind).or(resource.is_on("spec.galera.enabled").then_some(&GALERA)) {
+        return reader.found.strangers.push(foreign.at(node.line));
+    }
     let lower = kind.to_ascii_lowercase();
-    let system = NAMES.iter().find(|(part, _)| lower.contains(part)).and_then(|it| Image::new(it.1).system());
-    let Some((system, kind)) = system.zip(resource.get("kind")) else { return };
+    let Some(system) = NAMES.iter().find(|(part, _)| lower.contains(part)).map(|(_, id)| system(id)) else {
+        // The groups of Kubernetes itself have no dot, or end with its domain.
+        let group = resource.text_at("apiVersion").split('/').next().unwrap_or_default();
+        let is_custom = group.contains('.') && !group.ends_with(".k8s.io");
+        return reader
+            .found
+            .strangers
+            .extend(is_custom.then(|| Stranger::unknown(node.line, "resource", kind)));
+    };
+    reader.found.named.push(system);
+    others::pools(reader, system, kind, resource.get("spec").unwrap_or(resource));
     let why = "We don’t know how this operator sets up its servers. Paste the StatefulSet and the ConfigMap that it made.";
-    reader.share(system, [Setting::differing(kind, why)]);
+    reader.share(system, [Setting::differing(node, why)]);
     charts::embedded_files(reader, resource.get("spec").unwrap_or(resource), Some(system));
 }
 

@@ -1,10 +1,10 @@
-//! The operators for MongoDB, Elasticsearch, Redis and MySQL.
+//! The operators for MongoDB, Elasticsearch, Redis and Cassandra.
 
 use super::version;
 use crate::real_systems::{
     MemberConfig,
     deployment::{
-        Role, Server, Setting, Storage, system,
+        Role, Server, Setting, Storage, System, system,
         text::{self, Reader},
         yaml::Node,
     },
@@ -52,19 +52,35 @@ pub(super) fn percona_mongodb(reader: &mut Reader, spec: &Node) {
         server.storage =
             set.get("volumeSpec.emptyDir").map_or(Storage::Persistent, |it| Storage::Ephemeral(it.line));
         server.settings = reader.file_at(set, "configuration");
-        reader.add(server);
-        for (key, role) in [("arbiter", Role::Arbiter), ("nonvoting", Role::Hidden), ("hidden", Role::Hidden)]
-        {
-            let Some(node) = set.get(key).filter(|it| it.is_on("enabled")) else { continue };
-            reader.add(pool(node, role));
+        let enabled =
+            |key, role| set.get(key).filter(|node| node.is_on("enabled")).map(|node| pool(node, role));
+        let arbiters = enabled("arbiter", Role::Arbiter);
+        if let Some(arbiters) = arbiters.as_ref().filter(|_| !spec.is_on("sharding.enabled")) {
             let concern =
-                Setting::implied(node.line, "w", "majority", "The operator makes this the default.");
-            reader.share(
-                mongodb,
-                (role == Role::Arbiter && !spec.is_on("sharding.enabled")).then_some(concern),
-            );
+                Setting::implied(arbiters.line, "w", "majority", "The operator makes this the default.");
+            reader.share(mongodb, [concern]);
         }
+        let others: usize = arbiters.iter().chain([&server]).filter_map(|pool| pool.count).sum();
+        reader.add(server);
+        for pool in arbiters.into_iter().chain(enabled("nonvoting", Role::NonVoting)) {
+            reader.add(pool);
+        }
+        let Some(hidden) = enabled("hidden", Role::Hidden) else { continue };
+        let voters = hidden.count.map(|count| hidden_voters(others, count));
+        let rest = hidden.count.zip(voters).map_or(0, |(count, voters)| count - voters);
+        reader.add(Server {
+            count: Some(rest),
+            ..Server::new(mongodb, &hidden.name, hidden.line, Role::NonVoting)
+        });
+        reader.add(Server { count: voters, ..hidden });
     }
+}
+
+/// Hidden members vote, but Percona's operator keeps the votes odd, and at most seven (`SetVotes` in `mongo.go`).
+fn hidden_voters(others: usize, hidden: usize) -> usize {
+    const MAX_VOTES: usize = 7;
+    let votes = (others + hidden).min(MAX_VOTES);
+    votes.saturating_sub(usize::from(votes.is_multiple_of(2))).saturating_sub(others)
 }
 
 /// From `pkg/apis/elasticsearch/v1` in elastic/cloud-on-k8s.
@@ -78,6 +94,30 @@ pub(super) fn elasticsearch(reader: &mut Reader, spec: &Node) {
         let volume = set.below("podTemplate.spec.volumes").iter().find(is_data);
         server.storage = volume.map_or(Storage::Persistent, |it| Storage::Ephemeral(it.line));
         server.settings = reader.file_at(set, "config");
+        reader.add(server);
+    }
+}
+
+/// The servers of the operators of ScyllaDB, K8ssandra and OpenSearch. We know only their number, their racks and their roles.
+pub(super) fn pools(reader: &mut Reader, system: &'static System, kind: &str, spec: &Node) {
+    let (pools, count, number) = match kind {
+        "ScyllaCluster" => (spec.below("datacenter.racks"), "members", "version"),
+        "CassandraDatacenter" => (core::slice::from_ref(spec), "size", "serverVersion"),
+        "K8ssandraCluster" => (spec.below("cassandra.datacenters"), "size", "cassandra.serverVersion"),
+        "OpenSearchCluster" => (spec.below("nodePools"), "replicas", ""),
+        _ => return,
+    };
+    for pool in pools {
+        let rack = pool.get("name").map(|name| Setting::at(name, "rack"));
+        let roles = pool.get("roles").map(|roles| Setting::new(roles.line, "node.roles", &roles.list()));
+        let mut server = Server {
+            version: version(spec, number, ""),
+            settings: rack.into_iter().chain(roles).collect(),
+            ..Server::pool(system, pool, count, 1)
+        };
+        if kind == "OpenSearchCluster" {
+            server.replace_opensearch(&Node::leaf(spec.line, "system", ""));
+        }
         reader.add(server);
     }
 }
@@ -114,19 +154,4 @@ pub(super) fn redis_failover(reader: &mut Reader, spec: &Node) {
     reader.manage(redis, sentinels.line);
     reader.add(server);
     reader.add(sentinels);
-}
-
-/// From `deploy-crds.yaml` in mysql/mysql-operator.
-pub(super) fn innodb_cluster(reader: &mut Reader, spec: &Node) {
-    let mut server = Server {
-        version: version(spec, "version", ""),
-        ..Server::pool(system("mysql"), spec, "instances", 1)
-    };
-    server.settings = reader.file_at(spec, "mycnf");
-    reader.manage_otherwise(
-        server.system,
-        server.line,
-        "Your servers use Group Replication. The run uses classic replication instead.",
-    );
-    reader.add(server);
 }

@@ -17,8 +17,39 @@ fn parameters<'a>(spec: &'a Node, path: &str, operator: &'a str) -> impl Iterato
     })
 }
 
+/// The remark on a line that makes a whole cluster a standby.
+fn follows_another(node: &Node) -> Setting {
+    Setting::differing(node, "This cluster only follows another. Here it takes writes.")
+}
+
+/// The line that makes a cluster with this name a replica cluster. From `IsReplica` in `api/v1/cluster_funcs.go`.
+fn replica_line<'a>(spec: &'a Node, name: &str) -> Option<&'a Node> {
+    let replica = spec.get("replica")?;
+    let own = Some(replica.text_at("self")).filter(|own| !own.is_empty()).unwrap_or(name);
+    match replica.get("enabled") {
+        Some(enabled) => Some(enabled).filter(|_| replica.is_on("enabled")),
+        None => Some(replica.get("primary").unwrap_or(replica)).filter(|_| replica.text_at("primary") != own),
+    }
+}
+
+/// From `values.yaml` and `templates` of `charts/cluster` in cloudnative-pg/charts.
+pub(in crate::real_systems::deployment) fn cloudnative_pg_chart(reader: &mut Reader, values: &Node) {
+    const INSTANCES: usize = 3;
+    const VERSION: &str = "16";
+    let cluster = values.get("cluster").unwrap_or(values);
+    cloudnative_pg(reader, cluster, "");
+    let Some(server) = reader.found.servers.last_mut() else { return };
+    if cluster.get("instances").is_none() {
+        server.count = Some(INSTANCES);
+    }
+    if cluster.text_at("imageName").is_empty() && server.version.is_none() {
+        server.version = version(values, "version.postgresql", "").or(Some((values.line, VERSION.into())));
+    }
+    server.settings.extend(values.get("mode").filter(|mode| mode.text == "replica").map(follows_another));
+}
+
 /// From `cluster_types.go`, `pkg/postgres/configuration.go` and `pkg/postgres/replication` in cloudnative-pg/cloudnative-pg.
-pub(in crate::real_systems::deployment) fn cloudnative_pg(reader: &mut Reader, spec: &Node) {
+pub(super) fn cloudnative_pg(reader: &mut Reader, spec: &Node, name: &str) {
     const DEFAULT: &str = "This is CloudNativePG’s default.";
     let mut server = cluster(spec, "instances");
     server.version = version(spec, "imageCatalogRef.major", "imageName");
@@ -47,10 +78,7 @@ pub(in crate::real_systems::deployment) fn cloudnative_pg(reader: &mut Reader, s
     server.settings.extend(
         delay.map(|it| Setting::differing(it, "A failover waits this many seconds longer. Here it doesn’t.")),
     );
-    let follows = spec.get("replica.enabled").filter(|it| it.text == "true");
-    server.settings.extend(
-        follows.map(|it| Setting::differing(it, "This cluster only follows another. Here it takes writes.")),
-    );
+    server.settings.extend(replica_line(spec, name).map(follows_another));
     let why = "CloudNativePG does its own failovers, and usually sooner. Here Patroni does them.";
     reader.manage_otherwise(server.system, line, why);
     reader.add(server);
@@ -69,6 +97,7 @@ pub(super) fn zalando(reader: &mut Reader, spec: &Node) {
             setting => setting,
         });
     server.settings.extend(parameters);
+    server.settings.extend(spec.get("standby").filter(|it| !it.children.is_empty()).map(follows_another));
     for node in spec.below("patroni").iter().filter(|it| it.children.is_empty()) {
         let setting = Setting { is_yaml: true, ..Setting::at(node, &node.key) };
         server.settings.push(match (&*node.key, &*node.text) {
@@ -100,6 +129,7 @@ pub(super) fn crunchy(reader: &mut Reader, spec: &Node) {
     let own = own.iter().filter_map(|(path, name)| Some(Setting::at(spec.get(path)?, name)));
     let rewind = Setting::implied(spec.line, "use_pg_rewind", "on", "The operator always turns it on.");
     settings.extend(own.chain([rewind]).map(|it| Setting { is_yaml: true, ..it }));
+    settings.extend(spec.get("standby.enabled").filter(|it| it.text == "true").map(follows_another));
     let postgresql = system("postgresql");
     reader.share(postgresql, settings);
     reader.manage(postgresql, spec.line);

@@ -1,0 +1,47 @@
+//! The number of copies in statements that create a keyspace or an index. They can be anywhere in a text: in a script, a job or a file.
+
+use super::{Setting, system, text::Reader};
+use alloc::{string::ToString, vec::Vec};
+
+/// The most statements of each kind that are read.
+const MAX_STATEMENTS: usize = 100;
+/// The map of a keyspace's replication ends within this many bytes of its statement's start.
+const MAX_STATEMENT_BYTES: usize = 1_000;
+
+/// The whole number at the start of a value, which may be quoted.
+fn number(value: &str) -> Option<u16> {
+    let value = value.trim_start_matches(|c: char| c.is_whitespace() || "'\"\\:".contains(c));
+    value.split(|c: char| !c.is_ascii_digit()).next()?.parse().ok()
+}
+
+/// The replicas in all data centres, from `{'class': …, 'dc1': 3}`.
+fn replication_factor(statement: &str) -> Option<usize> {
+    let map = statement.split(';').next()?.split_once("replication")?.1.split_once('{')?.1.split_once('}')?.0;
+    let factors = map.split(',').filter_map(|entry| number(entry.split_once(':')?.1));
+    factors.map(usize::from).reduce(|sum, factor| sum + factor)
+}
+
+pub(super) fn read(reader: &mut Reader, text: &str) {
+    let text = text.to_ascii_lowercase();
+    let statements = |start: &str| -> Vec<(usize, &str)> {
+        let statement = |(at, _): (usize, &str)| {
+            let (before, rest) = (&text[..at], &text[at + start.len()..]);
+            let indented = before.rsplit('\n').next().unwrap_or_default().trim_start();
+            let is_comment = ["#", "-- ", "//"].iter().any(|mark| indented.starts_with(mark));
+            let line = before.matches('\n').count() + 1;
+            (!is_comment).then(|| (line, &rest[..rest.floor_char_boundary(MAX_STATEMENT_BYTES)]))
+        };
+        text.match_indices(start).take(MAX_STATEMENTS).filter_map(statement).collect()
+    };
+    let keyspaces = statements("create keyspace").into_iter().filter_map(|(line, statement)| {
+        Some(Setting::new(line, "replication_factor", &replication_factor(statement)?.to_string()))
+    });
+    reader.share(system("cassandra"), keyspaces);
+    // Only the JSON of a request counts, whose keys are quoted. A node's own file can't set this.
+    let requests =
+        statements("number_of_replicas").into_iter().filter(|(_, rest)| rest.starts_with(['"', '\\']));
+    let indices = requests.filter_map(|(line, rest)| {
+        Some(Setting::new(line, "number_of_replicas", &number(rest)?.to_string()))
+    });
+    reader.share(system("elasticsearch"), indices);
+}
