@@ -30,14 +30,18 @@ impl<'a> Fitting<'a> {
     pub(super) fn new(deployment: &'a Deployment, chosen: SystemConfig, size: Option<ClusterSize>) -> Self {
         let system = chosen.system();
         let is_own = |owner: &System| is_kin(owner, system);
+        // Cassandra next to ScyllaDB is another cluster, though both read the same file.
+        let has_exact =
+            deployment.servers.iter().any(|server| server.system == system && server.role.has_data());
+        let is_in_run = |server: &Server| {
+            let is_apart =
+                has_exact && server.system != system && server.role.has_data() && !server.is_linked;
+            is_own(server.system) && !is_apart
+        };
         let mut fitting = Fitting {
             deployment,
             system,
-            servers: deployment
-                .servers
-                .iter()
-                .filter(|it| is_own(it.system) && it.count != Some(0))
-                .collect(),
+            servers: deployment.servers.iter().filter(|it| is_in_run(it) && it.count != Some(0)).collect(),
             shared: deployment.shared.iter().filter(|it| it.owner.is_none_or(is_own)).collect(),
             file: ConfigFile { chosen, lines: Vec::new(), unnamed: Vec::new(), replaced_system: None },
             unread: Vec::new(),
@@ -46,7 +50,7 @@ impl<'a> Fitting<'a> {
             assumed: Vec::new(),
         };
         fitting.keep_one_cluster();
-        let others = deployment.servers.iter().filter(|it| !is_own(it.system));
+        let others = deployment.servers.iter().filter(|it| !is_in_run(it));
         let others = others.flat_map(|server| server.settings.iter().map(|it| (it, server.system)));
         let shared =
             deployment.shared.iter().filter_map(|it| Some((it, it.owner.filter(|owner| !is_own(owner))?)));

@@ -5,7 +5,7 @@ use super::{
     images::{self, Image, Maker},
     patroni,
     shell::{self, Script, base_name},
-    strangers::{Foreign, Stranger, ZOOKEEPER},
+    strangers::{Foreign, GALERA, Stranger, ZOOKEEPER},
     system,
     text::Reader,
     variables::{Variables, with_defaults},
@@ -154,10 +154,14 @@ impl<'a> Container<'a> {
             || programs().find_map(|word| Foreign::named(&word.text)).filter(|_| started.is_none());
         let by_name =
             || Image::new(self.name).foreign().filter(|_| self.image.is_none() && started.is_none());
-        if let Some(foreign) = image.foreign().or_else(by_program).or_else(by_name) {
+        let by_file = || self.mounted("galera.cnf").filter(|mount| mount.content.is_none()).map(|_| &GALERA);
+        if let Some(foreign) = image.foreign().or_else(by_program).or_else(by_name).or_else(by_file) {
             return self.read_foreign(reader, foreign);
         }
-        let Some(system) = image.system().or(started).or_else(|| self.system_by_other_signs()) else {
+        // Other makers' images for Redis Cluster may start several servers in one container.
+        let by_image =
+            image.system().filter(|_| image.maker == Maker::Bitnami || !image.name.ends_with("-cluster"));
+        let Some(system) = by_image.or(started).or_else(|| self.system_by_other_signs()) else {
             return self.read_unknown(reader, image.name, &whole);
         };
         let launch = Launch { container: &self, script, image, system };
@@ -172,7 +176,8 @@ impl<'a> Container<'a> {
         let has = |names: &[&str]| self.variable(|key| names.contains(&key)).is_some();
         if has(&["KAFKA_NODE_ID", "KAFKA_BROKER_ID", "KAFKA_CFG_NODE_ID"]) {
             Some(system("kafka"))
-        } else if has(&["PATRONI_NAME", "PATRONI_SCOPE", "SPILO_CONFIGURATION", "PATRONI_CONFIGURATION"]) {
+        } else if has(&["SPILO_CONFIGURATION"]) || self.variable(|key| key.starts_with("PATRONI_")).is_some()
+        {
             Some(system("postgresql"))
         } else {
             let is_part = |part: &&str| !["exporter", "ui", "init", "setup"].contains(part);
@@ -342,6 +347,7 @@ impl Launch<'_> {
         let (system, line) = (self.system, self.container.line);
         let has_patroni = matches!(self.image.name, "patroni" | "spilo")
             || self.mentions("patroni")
+            || self.container.image.is_none() && self.container.name.contains("patroni")
             || self.container.variable(|key| key.starts_with("PATRONI_")).is_some();
         match self.image.name {
             _ if self.container.count == Some(0) => return,

@@ -70,10 +70,11 @@ impl<'a> Image<'a> {
         has(self.name, |it| it.1)
     }
 
-    /// The system, if it is one whose configuration we don't read. Some makers put its name only before the slash.
+    /// The system, if it is one whose configuration we don't read. Its name may be the maker's, or part of a longer one.
     pub(super) fn foreign(&self) -> Option<&'static Foreign> {
         let maker = self.whole.rsplit('/').nth(1).filter(|maker| ["vitess", "couchbase"].contains(maker));
-        Foreign::named(self.name).or_else(|| Foreign::named(maker?))
+        let part = self.name.split('-').find(|part| *part == "galera");
+        Foreign::named(self.name).or_else(|| Foreign::named(maker.or(part)?))
     }
 
     /// The first number of the server's version.

@@ -43,7 +43,7 @@ pub(super) static ZOOKEEPER: Foreign = Foreign {
     )
 };
 
-static FOREIGN: [&Foreign; 22] = [
+static FOREIGN: [&Foreign; 23] = [
     &GALERA,
     &GROUP_REPLICATION,
     &ZOOKEEPER,
@@ -70,6 +70,7 @@ static FOREIGN: [&Foreign; 22] = [
     &foreign("HDFS", "hdfs", "hdfs hadoop hadoop-namenode hadoop-datanode", ""),
     &foreign("Redpanda", "", "redpanda", "redpanda.data_directory"),
     &foreign("KeyDB", "", "keydb keydb-server", "active_replica multi_master"),
+    &foreign("Redis Enterprise", "", "redisenterprise", ""),
     &foreign("Dragonfly", "", "dragonfly", ""),
     &foreign("YugabyteDB", "", "yugabyte yugabyted yb-master yb-tserver", "replicas.tserver"),
     &foreign("Citus", "", "citus", ""),
@@ -120,6 +121,11 @@ impl Foreign {
 }
 
 impl Stranger {
+    /// A chart or a resource whose servers we can't tell. It has a run only if it embeds settings that we know.
+    pub(super) fn unreadable(line: usize, why: &str) -> Self {
+        Stranger { line, system: None, sentence: why.into() }
+    }
+
     /// `kind` is a word such as "image".
     pub(super) fn unknown(line: usize, kind: &str, name: &str) -> Self {
         let sentence = format!("We don’t know the {kind} {} as a database server.", shortened(name));
@@ -136,8 +142,13 @@ fn plugin(settings: &[&Setting]) -> Option<Stranger> {
     let is_on = |setting: &&&Setting| {
         !["off", "false", "0", "none"].iter().any(|off| setting.value.eq_ignore_ascii_case(off))
     };
-    let galera = last("wsrep_on").or(last("wsrep_provider")).or(last("wsrep_cluster_address")).filter(is_on);
-    let group = last("group_replication_group_name").map(|setting| GROUP_REPLICATION.at(setting.line));
+    let signs = ["wsrep_on", "wsrep_provider", "wsrep_cluster_address", "wsrep_new_cluster"];
+    let galera = signs.into_iter().find_map(last).filter(is_on);
+    let is_for_group = |setting: &&&Setting| {
+        setting.name.starts_with("group_replication_")
+            || setting.name.starts_with("plugin_load") && setting.value.contains("group_replication")
+    };
+    let group = settings.iter().find(is_for_group).map(|setting| GROUP_REPLICATION.at(setting.line));
     galera.map(|setting| GALERA.at(setting.line)).or(group)
 }
 

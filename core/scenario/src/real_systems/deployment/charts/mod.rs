@@ -18,7 +18,8 @@ use alloc::string::String;
 pub(super) const TEMPLATE: &str = "This is a chart’s template. Paste the output of helm template instead.";
 const VALUES: &str =
     "These are Helm values, which lack the chart’s defaults. Paste the output of helm template to be sure.";
-const UNNAMED: &str = "These Helm values name no system. Paste the output of helm template instead.";
+const UNKNOWN_CHART: &str =
+    "We don’t know which servers these Helm values start. Paste the output of helm template instead.";
 
 /// Keys at the top of values that no server's own file has.
 const SIGNS: &str = "architecture image imageTag replicaCount replicas persistence resources global fullnameOverride nameOverride \
@@ -107,19 +108,18 @@ fn has_signs(root: &Node) -> bool {
 /// Any other chart, such as those in elastic/helm-charts and opensearch-project/helm-charts.
 fn other_chart(reader: &mut Reader, values: &Node, image: &str, named: Option<&'static System>) {
     let is_elastic = ["esConfig", "nodeGroup"].iter().any(|key| values.get(key).is_some());
+    // Bitnami's charts for Cassandra and ScyllaDB have `dbUser`.
     let owner = named
+        .or(values
+            .get("dbUser")
+            .map(|_| if reader.hint.id == "scylladb" { reader.hint } else { system("cassandra") }))
         .or(is_elastic.then(|| system("elasticsearch")))
         .or(values.get("patroni").map(|_| system("postgresql")));
     reader.found.named.extend(owner);
-    match values.get("image").filter(|_| !image.is_empty()) {
-        _ if owner.is_some() => {}
-        Some(node) => reader.found.strangers.push(Stranger::unknown(node.line, "image", image)),
-        None => reader.found.strangers.push(Stranger {
-            line: values.line,
-            system: None,
-            sentence: UNNAMED.into(),
-        }),
-    }
+    reader.found.strangers.push(match values.get("image").filter(|_| !image.is_empty() && owner.is_none()) {
+        Some(node) => Stranger::unknown(node.line, "image", image),
+        None => Stranger::unreadable(values.line, UNKNOWN_CHART),
+    });
     embedded_files(reader, values, owner);
     let count = if values.get("replicas").is_some() && values.get("replicaCount").is_none() {
         "replicas"

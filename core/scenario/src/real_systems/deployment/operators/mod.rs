@@ -9,7 +9,7 @@ pub(super) use postgresql::cloudnative_pg_chart;
 use super::{
     Server, Setting, charts,
     images::Image,
-    strangers::{Foreign, GALERA, Stranger},
+    strangers::{Foreign, GALERA, GROUP_REPLICATION, Stranger},
     system,
     text::Reader,
     yaml::Node,
@@ -30,8 +30,8 @@ pub(super) fn read(reader: &mut Reader, resources: &[Node]) {
             "PerconaServerMongoDB" => others::percona_mongodb(reader, spec),
             "Elasticsearch" => others::elasticsearch(reader, spec),
             "RedisFailover" => others::redis_failover(reader, spec),
-            kind if !group.contains("strimzi") => unknown(reader, resource, kind),
-            _ => {}
+            "Kafka" | "KafkaNodePool" | "KafkaTopic" => {}
+            kind => unknown(reader, resource, kind),
         }
         let unnamed = reader.found.servers[first..].iter_mut().filter(|it| it.cluster.is_empty());
         unnamed.for_each(|server: &mut Server| server.cluster = resource.text_at("metadata.name").into());
@@ -53,7 +53,10 @@ fn unknown(reader: &mut Reader, resource: &Node, kind: &str) {
         ("opensearch", "elasticsearch"),
     ];
     let Some(node) = resource.get("kind") else { return };
-    if let Some(foreign) = Foreign::named(kind).or(resource.is_on("spec.galera.enabled").then_some(&GALERA)) {
+    let galera = resource.is_on("spec.galera.enabled").then_some(&GALERA);
+    let group =
+        (resource.text_at("spec.mysql.clusterType") == "group-replication").then_some(&GROUP_REPLICATION);
+    if let Some(foreign) = Foreign::named(kind).or(galera).or(group) {
         return reader.found.strangers.push(foreign.at(node.line));
     }
     let lower = kind.to_ascii_lowercase();
@@ -70,6 +73,7 @@ fn unknown(reader: &mut Reader, resource: &Node, kind: &str) {
     others::pools(reader, system, kind, resource.get("spec").unwrap_or(resource));
     let why = "We don’t know how this operator sets up its servers. Paste the StatefulSet and the ConfigMap that it made.";
     reader.share(system, [Setting::differing(node, why)]);
+    reader.found.strangers.push(Stranger::unreadable(node.line, why));
     charts::embedded_files(reader, resource.get("spec").unwrap_or(resource), Some(system));
 }
 
