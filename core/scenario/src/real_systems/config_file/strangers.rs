@@ -4,7 +4,7 @@
 use super::{ClusterSize, ConfigFile, ConfigLine, ConfigReport, LineEffect, Refusal, fitting::Fitting};
 use crate::real_systems::{
     SystemConfig,
-    deployment::{Deployment, Fate, Setting, Stranger},
+    deployment::{Deployment, Fate, Foreign, Setting, Stranger},
 };
 use alloc::{collections::BTreeSet, format, string::String, vec::Vec};
 
@@ -56,7 +56,7 @@ pub(super) fn refusal(
 ) -> Option<ConfigReport> {
     let strangers = by_importance(deployment);
     let main = strangers.first()?;
-    let simulated = main.system.and_then(|system| system.simulated());
+    let simulated = main.system.and_then(Foreign::simulated);
     let stranger_line = |(at, stranger): (usize, &&Stranger)| {
         let advice = simulated.filter(|_| at == 0).map(|system| {
             format!(" To simulate it with its defaults, write “system: {}” in the playground.", system.id)

@@ -19,7 +19,7 @@ mod text;
 mod variables;
 mod yaml;
 
-pub(super) use strangers::Stranger;
+pub(super) use strangers::{Foreign, Stranger};
 #[cfg(test)]
 pub(super) use {
     text::MAX_BYTES,
