@@ -13,6 +13,9 @@ use serde::{Deserialize, Serialize};
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
 
+/// It has no system and no events, so nothing runs.
+const EMPTY: &str = "v=1&s=blank";
+
 /// The options of `readConfig`.
 #[derive(Deserialize, Tsify)]
 pub struct ReadConfigOptions {
@@ -25,8 +28,8 @@ pub struct ReadConfigOptions {
 #[derive(Serialize, Tsify)]
 pub struct ConfigReading {
     /// A crash of the system with this size, version, failover and these settings, for `run`, the playground and the page “Real systems”.
-    /// Null if the text is about a system whose configuration we don't read. `problems` then says which.
-    address: Option<String>,
+    /// If the text is about a system whose configuration we don't read, it is the empty scenario, and `problems` says which.
+    address: String,
     /// The settings that the simulation follows, including those that have their default.
     used: Vec<ConfigSetting>,
     /// All other settings.
@@ -83,7 +86,7 @@ fn read(text: &str, options: &ReadConfigOptions) -> Result<ConfigReading, ApiErr
         .unwrap_or_default();
     let ([system, settings], model) = (file.chosen.address(), default_behaviour(true).id());
     let address = format!("v=1&s=crash-modes&modes=1&model={model}{size}&sys={system}&set={settings}");
-    let address = refusal.is_none().then_some(address);
+    let address = if refusal.is_none() { address } else { EMPTY.into() };
     let (mut used, mut ignored, mut problems) = (Vec::new(), Vec::new(), Vec::new());
     let nothing = file
         .nothing_recognised()

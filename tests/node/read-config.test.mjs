@@ -30,9 +30,9 @@ test("the run has the deployment's size, version and failover", () => {
   for (const { address, problems } of [kafka, redis]) assert.deepEqual([parse(address).errors, problems], [[], []]);
 });
 
-test("a text that starts only a system that we don't read has no address", () => {
+test("a text that starts only a system that we don't read has nothing to run", () => {
   const { address, used, problems, assumed } = readConfig("services:\n  a: {image: cockroachdb/cockroach}");
-  assert.deepEqual([address, used, assumed, problems.map(({ line }) => line)], [null, [], [], [2]]);
+  assert.deepEqual([address, used, assumed, problems.map(({ line }) => line)], ["v=1&s=blank", [], [], [2]]);
   assert.match(problems[0].message, /This is CockroachDB.*“system: cockroachdb”/);
 });
 
