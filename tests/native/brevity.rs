@@ -50,8 +50,8 @@ fn a_lost_write_and_a_deciding_assumption_stay_below_the_headline() {
         (lost, "lost an acknowledged write"),
         ("nodes: 4 / all keys get 400 reads/s / diva gets 2000 reads/s", "Assumed: a node serves"),
         (
-            "system: postgresql / at 1 s Ann writes x = 1 / at 5 s the leader hands over to n2",
-            "a real one takes seconds",
+            "system: rds / at 1 s Ann writes x = 1 / at 2 s n1 crashes / at 100 s Ann reads x",
+            "A real failover can take up to two minutes",
         ),
     ] {
         let answer = Answer::of(text);

@@ -108,7 +108,7 @@ fn a_text_has_no_changes_and_its_repairs_are_no_causes() {
         at 2 s the network splits into n1, n2, Ann | n3, n4, n5\nat 3 s Ann writes b = 2\nat 20 s the network heals";
     let (all, _) = words(split);
     assert!(
-        all.contains("A split cuts n1 and n2 off") && !all.contains("You ") && !all.contains("heals"),
+        all.contains("A split cuts n1, n2 and Ann off") && !all.contains("You ") && !all.contains("heals"),
         "{all}"
     );
 }

@@ -93,7 +93,7 @@ fn a_text_about_ranges_or_remainders_is_told_as_keys() {
     assert!(second.contains("capital letters come before"), "{second}");
     let [title, second, _] = told("nodes before: 3\nnodes: A, B, C, D\ncopies: 1\npartitioning: mod");
     assert_eq!(title, "With hash mod N, adding D moved 75% of all keys.");
-    assert!(second.ends_with("Only 25% went to D. The rest moved between the other nodes."), "{second}");
+    assert!(second.ends_with("Only 25% went to D, and the rest moved between the other nodes."), "{second}");
 }
 
 #[test]

@@ -439,7 +439,7 @@ const HEADLINES: [(&str, &str, &str); 12] = [
     (
         "v=1&s=cassandra-racks&nodes=12&vnodes=2&place=walk&down=r2&show=racks",
         "With rack r2 down, 7 of 24 token ranges stop.",
-        "",
+        "At QUORUM, each token range needs a majority of its copies, 2 of 3.",
     ),
     (
         "v=1&s=shard-grid",

@@ -68,7 +68,7 @@ pub(crate) fn clause(names: Names<'_>, Ruling { actor, decision, reason, .. }: R
         Reason::Followers(Tally { got, need, .. }) => {
             let has_arbiter =
                 names.0.scenario.modes()[0].system.as_ref().is_some_and(SystemConfig::has_arbiter);
-            let arbiter = if has_arbiter { ". An arbiter can’t, because it stores no data" } else { "" };
+            let arbiter = if has_arbiter { ". An arbiter stores no data, so it can’t" } else { "" };
             format!(
                 "{it} waited for {} to confirm the write, and {} did{arbiter}",
                 followers(need),

@@ -23,7 +23,7 @@ fn a_line_without_effect_leaves_every_expectation_open_and_is_named() {
 
 #[test]
 fn a_repair_of_nothing_and_a_setting_of_the_picture_leave_the_answer_as_it_is() {
-    for line in ["at 2 s the network heals", "at 2 s n2 comes back", "keys: Ann, Ben"] {
+    for line in ["at 2 s the network heals", "at 2 s n2 is 0 ms slower", "keys: Ann, Ben"] {
         let text = format!("replication: leader / at 1 s Ann writes x = 1 / {line} / expect no lost write");
         assert_eq!(answer(&text), "Met: expect no lost write.", "{line}");
     }

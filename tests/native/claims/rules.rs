@@ -91,7 +91,7 @@ fn the_second_sentence_has_the_rule_and_its_numbers() {
         (
             "system: postgresql / synchronous_standby_names: FIRST 1 (n2, n3) / read from: any / apply time of n2: 20 ms / \
              at 1 s Ann writes x = 1 / at 1010 ms Ann reads x via n2",
-            "With synchronous_commit = on, the “ok” only waits until a standby has a write in its log, and n2 answered before",
+            "With synchronous_commit = on, the “ok” only waits until a standby has a write in its log. n2 answered before",
         ),
         (
             "system: zookeeper / first leader: n3 / at 5 s n1 and n2 crash / at 40 s Ann reads x",

@@ -194,7 +194,7 @@ fn patroni_waits_for_the_standby_that_it_picked_and_promotes_no_other() {
 #[test]
 fn etcd_refuses_a_change_of_members_that_risks_its_majority() {
     let down = "system: etcd / nodes: 4 / at 3 s n3 crashes / at 6 s n4 joins / run for: 20 s";
-    says(down, &["the operator asks until etcd agrees"]);
+    says(down, &["the operator adds a learner once etcd agrees"]);
     assert!(!page(&read(down)).contains("majority is now"));
     says(&format!("{down} / at 10 s n3 comes back"), &["majority is now 3 of 4"]);
     let removal = "system: etcd / at 3 s n3 crashes / at 6 s n2 leaves / at 9 s Ann writes x = 1 / expect no failed request";

@@ -114,7 +114,7 @@ fn the_settings_that_people_name_change_the_run() {
         (&format!("redis / save \"\" / {restart}"), "get x=nothing"),
         (
             &format!("postgresql / synchronous_mode = on / synchronous_node_count = 2 / {slow}"),
-            "when 3 of 3 replicas had",
+            "once 2 standbys had confirmed it",
         ),
         (
             "kafka / acks = 0 / at 1 s Ann writes x = 1 / at 1.0005 s the leader crashes / expect a lost write",

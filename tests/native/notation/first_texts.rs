@@ -54,7 +54,7 @@ fn a_first_text_reaches_its_point() {
         ),
         (
             "system: cassandra / nodes: Coordinator, A, B, C / at 0 s B crashes / at 1 s Ann writes x = 1 via Coordinator / at 10 s B comes back",
-            Some("may hold a copy"),
+            Some("holds data"),
             "hint",
         ),
         (

@@ -24,11 +24,7 @@ fn these_lines_get_their_english_meaning() {
             "at 20 ms n1 is disconnected from the network",
             "at 20 ms the links between n1 and the others, Ann fail",
         ),
-        (
-            WRITE,
-            "at 20 ms n1 is cut off from the cluster",
-            "at 20 ms the links between n1 and the others fail",
-        ),
+        (WRITE, "at 20 ms n1 is isolated", "at 20 ms the links between n1 and the others fail"),
         (WRITE, "expect no lost writes and stale reads", "expect no lost write / expect no stale read"),
         (WRITE, "expect no lost writes and a stale read", "expect no lost write / expect a stale read"),
         (

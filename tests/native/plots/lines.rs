@@ -134,7 +134,7 @@ fn a_load_that_equals_its_threshold_is_neither_under_nor_over_it() {
 
 #[test]
 fn a_surge_of_a_second_shows_in_a_run_of_a_day() {
-    let text = "run for: 24 h\nat 1 h k gets 3000 reads/s for 1 s\nexpect load over 299%\nexpect no overloaded node after 3601 s";
+    let text = "run for: 24 h\nall keys get 3 reads/s\nat 1 h k gets 3000 reads/s for 1 s\nexpect load over 299%\nexpect no overloaded node after 3601 s";
     assert_eq!(words(&scenario(text)).matches("\nMet: ").count(), 2);
 }
 
@@ -156,7 +156,7 @@ fn copies_pauses_caches_and_retries_are_counted_as_they_should_be() {
         ),
         (
             "all partitions get 300 queries/s\nat 1 min n4 joins",
-            "overloaded n1.\nA query that names no key asks all 36 partitions",
+            "overloaded n1.\nA query without a key asks all 36 partitions",
         ),
         (
             "nodes: 2\nall keys get 1800 reads/s\nat 1 min the busiest partition splits",

@@ -19,7 +19,7 @@ fn a_test_that_is_still_under_way_is_neither_met_nor_missed() {
     for claim in ["wait under 5 min", "wait over 5 min", "Mia = 300", "Mia = 180", "all or nothing"] {
         assert_check(&format!("{blocked} / expect {claim}"), "Can’t tell", "still locked");
     }
-    assert_check(&format!("{blocked} / expect wait under 5 s"), "Not met", "still locked after 60 s");
+    assert_check(&format!("{blocked} / expect wait under 5 s"), "Not met", "still locked after 59.991 s");
     let cut_short = "after the first commit the coordinator crashes for 5 s / run for: 1 s";
     assert_check(
         &format!("transaction: saga / {PAYMENT} / {cut_short} / expect Raj = 0"),
@@ -117,7 +117,7 @@ fn the_headline_blames_the_line_that_matters_most_and_a_second_run_agrees() {
         ),
         (
             "nodes: 4 / all keys get 3900 reads/s / at 10 s diva gets 60 reads/s",
-            "n1 was overloaded, while the whole cluster",
+            "n3 was overloaded, while the whole cluster",
             "Why: Partly because of",
         ),
     ] {

@@ -49,13 +49,12 @@ pub fn idle_line(scenario: &Scenario, idle: &IdleLine) -> String {
         _ => None,
     };
     format!(
-        "The line “{}” has no effect{}. {SAME_RUN}",
+        "The line “{}” has no effect{}. {}",
         line.unwrap_or_default(),
-        place(scenario, Some(idle.setup))
+        place(scenario, Some(idle.setup)),
+        idle.reason
     )
 }
-
-pub(super) const SAME_RUN: &str = "The run is the same without it.";
 
 fn place(scenario: &Scenario, setup: Option<usize>) -> String {
     setup

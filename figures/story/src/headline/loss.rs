@@ -316,7 +316,8 @@ pub(super) fn overwritten(names: Names<'_>, write: OpAt, winner: Option<OpAt>) -
             "got their timestamps in the wrong order"
         }
         Some(winner) if clock_us(winner) > clock_us(write) => {
-            let clause = format!("{} replaced it, because its timestamp is later", names.request(winner));
+            let clause =
+                format!("{} had the later timestamp, and only its value was kept", names.request(winner));
             return (title, with(names.0, Some(Rule::Conflicts), clause));
         }
         _ => "were in conflict",

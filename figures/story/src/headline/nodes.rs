@@ -228,7 +228,7 @@ fn nothing_lost(story: &Story) -> String {
         && Names(story).replicas() > 1;
     let risk = match Rule::Waiting.phrase(story) {
         _ if is_planned => format!(
-            ", because in a planned handover, unlike a crash, the next {} catches up first",
+            ": in a planned handover, unlike a crash, the next {} catches up first",
             trace.words.leader
         ),
         Some(rule) if is_at_risk => format!(" this time, but with {rule} a failover can lose some"),

@@ -123,7 +123,7 @@ fn idle_clock(story: &Story) -> Option<String> {
         (StorageKind::Log, _) if !clocks.is_empty() => "writes are ordered by one log, and not by timestamps",
         _ => return None,
     };
-    Some(format!("The wrong clock reorders no write, because {reason}."))
+    Some(format!("The wrong clock reorders no write: {reason}."))
 }
 
 fn title(story: &Story, fact: Fact) -> String {

@@ -47,7 +47,7 @@ fn with_effects(mut findings: Findings) -> Findings {
 
 pub fn judge(view: &'static View, scenario: &Scenario, findings: &Findings) -> Result<(), String> {
     if scenario.plot_pane() == Some(view.pane) {
-        require(findings.claims.is_empty(), || "a claim about a plot has no fact".into())?;
+        findings.claims.iter().try_for_each(|claim| plot::judge_claim(scenario, claim))?;
         return plot::judge(view, scenario);
     }
     for (lane, facts) in findings.facts.iter().enumerate() {

@@ -3,6 +3,7 @@
 use crate::swarm::require;
 use quorate_figures::{
     Shared,
+    causes::{Claim, ClaimKind},
     plot::{RowKind, Told},
     view::{Results, View},
 };
@@ -25,6 +26,44 @@ pub(super) fn judge(view: &'static View, scenario: &Scenario) -> Result<(), Stri
             format!("no row has the trouble: {}", told.headline.title)
         })
     })
+}
+
+/// Fails unless the run that proves a cause lacks some lines of the plot, or has another setting, and is better by the engine's own numbers.
+pub(super) fn judge_claim(scenario: &Scenario, claim: &Claim) -> Result<(), String> {
+    let (Some(pane), ClaimKind::Cause) = (scenario.plot_pane(), claim.kind) else { return Ok(()) };
+    let [here, there] = [scenario, &claim.scenario].map(|it| it.only_setup(0));
+    require(
+        there.plot_pane() == Some(pane) && there.plot().iter().all(|line| here.plot().contains(line)),
+        || "the proof has another plot".into(),
+    )?;
+    require(!has_trouble(pane, &there) || has_trouble(pane, &here), || "the proof has the trouble".into())?;
+    require(numbers(pane, &here) != numbers(pane, &there), || "the proof is the same run".into())
+}
+
+/// The amounts that facts about a plot are made of.
+fn numbers(pane: Pane, setup: &Scenario) -> Vec<u64> {
+    match pane {
+        Pane::Load => {
+            let run = TrafficRun::new(setup);
+            vec![
+                run.failed as u64,
+                (100.0 * run.stretches.iter().map(Stretch::peak).fold(0.0, f64::max)) as u64,
+            ]
+        }
+        Pane::Moving => {
+            let run = Plan::of_plot(setup).run();
+            let audit = Audit::of(&run.history, run.setup.rows);
+            let pauses = run.pauses.iter().map(|pause| pause.span.ns());
+            pauses
+                .chain([run.ending as u64, run.refused])
+                .chain([audit.missing, audit.undeleted, audit.wrong_reads].map(u64::from))
+                .collect()
+        }
+        _ => setup.own_payment().map_or_else(Vec::new, |(setup, terms)| {
+            let run = PaymentRun::on_terms(&setup, &terms);
+            vec![run.ending() as u64, run.longest_lock_ns()]
+        }),
+    }
 }
 
 fn has_trouble(pane: Pane, setup: &Scenario) -> bool {

@@ -324,7 +324,10 @@ fn a_loss_without_a_power_failure_is_not_blamed_on_the_commit_log() {
     for (trial, cause) in [
         ("set=w.quorum_r.quorum&what=clock", "an earlier timestamp"),
         ("set=w.all_r.all&what=clock", "an earlier timestamp"),
-        ("set=w.quorum_r.quorum_ggs.10&what=tombstone", "had purged the tombstone"),
+        (
+            "set=w.quorum_r.quorum_ggs.10&what=tombstone",
+            "With gc_grace_seconds = 10, n2 purged the tombstone",
+        ),
     ] {
         let second = Outcome::new(Trial::read(&format!("#sys=cassandra&{trial}"))).unwrap().headline().second;
         assert!(

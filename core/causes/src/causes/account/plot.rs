@@ -7,17 +7,19 @@ use quorate_model::{
     load::{NodeLoad, Status, TrafficRun},
     resharding::{Audit, MoveRun},
     results::inputs,
-    scenario::{Action, Node, Pane, Scenario, ScriptLine, Verb, key},
+    scenario::{Action, Node, Pane, PlotLine, Scenario, ScriptLine, Verb, key},
     transactions::{Delivery, Event, Message, Party, PaymentRun},
     util::{NodeId, Unit},
 };
 
-/// A line of a plot, or one of its faults, without which the run is the same.
+/// A line of a plot, or one of its faults, that happens to nobody.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct IdleLine {
     /// The index of the setup in which it has no effect.
     pub setup: usize,
     pub line: SuspectKind,
+    /// A sentence.
+    pub reason: &'static str,
 }
 
 /// The idle events of the script, each with its index.
@@ -117,6 +119,9 @@ pub fn idle_lines<'a>(observer: &dyn Fn(Pane) -> Option<&'a Observer>, scenario:
         let Some(here) = (!suspects.is_empty()).then(|| (observer.observe)(setup, 0)).flatten() else {
             continue;
         };
+        // The end of such a crash may still bring its party back.
+        let repeats: Vec<Suspect> =
+            suspects.extract_if(.., |suspect| is_down_already(setup, &suspect.kind, &here)).collect();
         // Of two lines that only repeat each other, the first does happen. So each idle one stays out of the later runs.
         let mut idle: Vec<Suspect> = Vec::new();
         for suspect in suspects {
@@ -125,7 +130,13 @@ pub fn idle_lines<'a>(observer: &dyn Fn(Pane) -> Option<&'a Observer>, scenario:
             let there = without.and_then(|without| (observer.observe)(&without, 0));
             idle.pop_if(|_| there.is_none_or(|there| !is_same(&here, &there)));
         }
-        all.extend(idle.into_iter().rev().map(|suspect| IdleLine { setup: at, line: suspect.kind }));
+        for (lines, reason) in [(repeats, "It is down already."), (idle, "The run is the same without it.")] {
+            all.extend(lines.into_iter().rev().map(|suspect| IdleLine {
+                setup: at,
+                line: suspect.kind,
+                reason,
+            }));
+        }
     }
     all
 }
@@ -146,6 +157,21 @@ fn may_be_idle(setup: &Scenario, suspect: &SuspectKind) -> bool {
         (None, Action::Splits) => setup.now().nodes().len() == 1,
         (None, _) => true,
     }
+}
+
+/// True for a crash in a payment whose party doesn't run at that time.
+fn is_down_already(setup: &Scenario, suspect: &SuspectKind, seen: &Observation) -> bool {
+    let (
+        SuspectKind::Plot(at, PlotLine { action: Action::Crashes { .. }, .. }),
+        Some(Measures::Payment(payment)),
+    ) = (suspect, &seen.measures)
+    else {
+        return false;
+    };
+    let number =
+        setup.plot()[..*at].iter().filter(|line| matches!(line.action, Action::Crashes { .. })).count();
+    let crash = &payment.run.terms().crashes[number];
+    matches!(crash.from, Err(from_ns @ 1..) if !is_up(&payment.run, crash.party, from_ns - 1))
 }
 
 fn is_same(here: &Observation, there: &Observation) -> bool {

@@ -1,7 +1,7 @@
 //! Takes the events that happen to nobody back to their lines. So it does with the lines of a plot.
 
 use super::{Remarks, address::Source, plot::lines_in};
-use crate::notation::{Fix, Remark, answer::SAME_RUN, quantity::time_text};
+use crate::notation::{Fix, Remark, quantity::time_text};
 use alloc::{format, string::String};
 use core::mem::discriminant;
 use quorate_causes::causes::{
@@ -22,7 +22,7 @@ pub(super) fn warn(source: &Source<'_>, scenario: &Scenario, remarks: &mut Remar
 
 fn of_plot(source: &Source<'_>, scenario: &Scenario, remarks: &mut Remarks) {
     let all = idle_lines(&plot_observer, scenario);
-    for IdleLine { setup, line: idle } in &all {
+    for IdleLine { setup, line: idle, reason } in &all {
         let number = match idle {
             SuspectKind::Plot(at, line) => {
                 let equal_later = scenario.plot()[at + 1..].iter().filter(|other| *other == line).count();
@@ -39,7 +39,7 @@ fn of_plot(source: &Source<'_>, scenario: &Scenario, remarks: &mut Remarks) {
         let is_everywhere = all.iter().filter(|other| other.line == *idle).count() == scenario.setup_count();
         let place = if is_everywhere { String::new() } else { format!(" in setup {}", setup + 1) };
         if let Some(number) = number {
-            let message = format!("This has no effect{place}. {SAME_RUN}");
+            let message = format!("This has no effect{place}. {reason}");
             remarks.warn(number, Remark::new(1, message, "a line that can happen in this run"));
         }
     }

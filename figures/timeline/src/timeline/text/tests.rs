@@ -66,7 +66,7 @@ fn a_safe_failover_says_what_could_have_been_lost() {
     let [title, second] = phrases("v=1&s=slow-failover");
     assert_eq!(title, "n2 became the leader 24.9 s after n1 crashed.");
     assert!(
-        second.starts_with("n3 took n1 for dead 25 s after its last message. No acknowledged write was lost. With asynchronous"),
+        second.starts_with("n3 declared n1 dead after 25 s without a message from it. No acknowledged write was lost this time, but with asynchronous"),
         "{second}"
     );
     assert!(phrases("v=1&s=leader-follower")[1].ends_with("No acknowledged write was lost."));
@@ -103,7 +103,7 @@ const KAFKA_POWER_FAILURE: &str = "v=1&s=crash-modes&modes=1&model=2&link=all.co
 #[test]
 fn a_loss_counts_its_writes_and_names_the_leader_that_came_back_empty() {
     let [_, one] = phrases(KAFKA_POWER_FAILURE);
-    assert!(one.contains("n1 restarted without a=1 before any failover and was the leader again"), "{one}");
+    assert!(one.contains("n1 restarted without a=1 before any failover, and was the leader again"), "{one}");
     let [two, _] = phrases(&KAFKA_POWER_FAILURE.replace("_21s", "_20s.put.b.2_21s"));
     assert_eq!(two, "Apache Kafka lost 2 acknowledged writes.");
 }
@@ -126,7 +126,7 @@ fn a_stale_read_is_told_with_its_values() {
     );
     assert_eq!(title("read-flips"), "“No repair”: c2 found x=2. Later, c3 still found x=1.");
     assert_eq!(title("failed-write"), "c2 found x=2. Later, c3 still found x=1.");
-    assert!(second("failed-write").starts_with("Too few replicas had confirmed x=2, but those kept it."));
+    assert!(second("failed-write").contains("Too few replicas had confirmed x=2, but those kept it."));
     assert_eq!(title("cart"), "Milk is back, although a client had removed it.");
 }
 
@@ -318,7 +318,7 @@ fn the_sentence_below_the_headline_makes_the_point_of_the_example() {
         phrases("v=1&s=lww-skew")[1]
             .starts_with("With last write wins, x=b was written after x=a, but got an earlier timestamp")
     );
-    assert!(phrases("v=1&s=whose-write")[1].ends_with("The others kept working."));
+    assert!(phrases("v=1&s=whose-write")[1].ends_with("and the others kept working."));
 }
 
 /// The sentences below the headline of an example, at the end of its run.
@@ -378,7 +378,7 @@ fn the_sentence_below_a_violation_names_its_rule() {
             "With no fencing, n1 accepted x=2 although n2 was the leader by then. The client got its “ok”, but the write was lost.",
         ),
         ("lww-tie", "With last write wins, the two writes had the same timestamp"),
-        ("siblings-vectors", "The two writes were in conflict"),
+        ("siblings-vectors", "x=c had the later timestamp"),
         ("stale-run", "With W = 1 and R = 1, the read heard only from n2"),
     ] {
         assert!(second(example).starts_with(cause), "{example}: {}", second(example));
