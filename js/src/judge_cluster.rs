@@ -54,6 +54,7 @@ impl TryFrom<Value> for PartNames {
 pub struct ClusterJudgement {
     /// True if reads and writes go on without what is `off`, or else without any one node. Null if we can't tell.
     ok: Option<bool>,
+    /// It starts with "Yes", "No" or "Can't tell", as `ok` says.
     headline: String,
     /// The sentences below the headline. If we can't tell, they say what to paste.
     second: String,

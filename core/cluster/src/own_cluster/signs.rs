@@ -51,8 +51,12 @@ pub enum Coverage {
 pub enum Alarm {
     /// `rs.status()` lists no primary.
     NoPrimary,
-    /// It lists more than one.
+    /// Every Redpanda broker that runs is in recovery mode.
+    AllInRecovery,
+    /// `rs.status()` lists more than one primary.
     SeveralPrimaries,
+    /// Some Redpanda brokers are in recovery mode.
+    RecoveryMode,
     /// A Redis node reports `cluster_state:fail`.
     ClusterDown,
     /// Redis's nodes don't agree about the slots.
@@ -63,12 +67,24 @@ pub enum Alarm {
     LinkDown,
     /// Kafka's controllers have no leader, Redpanda is unhealthy, or Elasticsearch has no master or blocks writes.
     Error,
+    /// Elasticsearch is red, or yellow although no pasted shard lacks a copy.
+    MissingShards,
     /// A disk of Elasticsearch is at the default flood stage.
     FullDisk,
     /// A Redis master lists a replica that isn't online, or that lags.
     LaggingReplica,
     /// A Redis master has `min-replicas-to-write`.
     NeedsReplicas,
+    /// Elasticsearch's `wait_for_active_shards` or MongoDB's default write concern asks for more copies than we assume.
+    NeedsCopies,
+    /// A setting of Redis or Couchbase forbids automatic failovers.
+    NoFailover,
+    /// CockroachDB's counts or a zone's settings show ranges with fewer than three replicas.
+    FewCopies,
+    /// The paste has Cassandra keyspaces that we couldn't use.
+    UnreadKeyspaces,
+    /// The paste has the output of another system too, and that gets no yes.
+    OtherSystem,
     /// `--cluster check` doesn't show `nofailover`.
     HiddenFlags,
 }

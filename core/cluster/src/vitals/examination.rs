@@ -1,9 +1,10 @@
 //! The vitals of a cluster with partitions: what its layout shows, and the signs next to it.
 
-use super::{Evidence, Fault, HealthChecks, Unseen, lack_of_masters};
+use super::{Evidence, Fault, HealthChecks, Question, Unseen, lack_of_masters};
 use crate::{
     own_cluster::{
         Alarm, Cluster, Coverage, Database, Domain, Failures, Node, Omission, Outlook, Rules, Scope, Signs,
+        read::has_few_copies,
     },
     quorum::Level,
 };
@@ -19,6 +20,10 @@ pub struct Examination {
     pub without_data: Vec<usize>,
     database: Database,
     is_running: Vec<bool>,
+    /// The number of nodes that don't run.
+    down: usize,
+    /// The question that is open whichever nodes fail.
+    question: Option<Question>,
     /// The nodes whose clients never read from those without data, grouped by data centre.
     unaffected: Vec<Domain>,
     /// If the replication factor is a guess, the cluster with each one that is possible.
@@ -38,6 +43,8 @@ impl Examination {
             without_data,
             database: cluster.database,
             is_running: cluster.nodes.iter().map(|node| node.state.is_running()).collect(),
+            down: cluster.nodes.iter().filter(|node| !node.state.is_running()).count(),
+            question: Question::of(cluster, !signs.voters.is_empty()),
             unaffected,
             possible: with_each_factor(cluster, rules, is_local),
         }
@@ -63,8 +70,8 @@ impl Examination {
         let health = self.health(failure);
         let fault = self.doubt(cluster, failure, layout == Outlook::Stops).or_else(|| match layout {
             Outlook::Stops => Some(Fault::Stops),
-            Outlook::Works if !self.leaves_open(cluster, failure) => None,
-            Outlook::Works | Outlook::Unknown => Some(Fault::MayStop),
+            Outlook::Unknown => Some(Fault::MayStop),
+            Outlook::Works => self.question(cluster, failure).map(Fault::Open),
         });
         HealthChecks { copies: health.copies.or_broken(fault), ..health }
     }
@@ -127,20 +134,18 @@ impl Examination {
             && failure.map_or_else(|| (0..self.is_running.len()).any(|at| stops(&node(at))), stops)
     }
 
-    /// True if the layout survives, but the output is known to mislead about something that decides.
-    fn leaves_open(&self, cluster: &Cluster, failure: Option<&Domain>) -> bool {
-        use Omission::{EarlierStates, Lag, NotYetLive, Priorities, SearchReplicas, UnreachableNodes};
-        let failed = failure.map_or(1, |it| it.nodes.iter().filter(|node| self.is_running[**node]).count());
-        let is_at_risk =
-            |node: &Node| !node.state.is_down() && node.ranges_at_risk.is_some_and(|it| it != (0, 0));
-        let lacks_voters = self.signs.voters.is_empty();
-        matches!(cluster.omission, Some(SearchReplicas | UnreachableNodes | EarlierStates | Lag | NotYetLive))
-            || lacks_voters && (cluster.omission == Some(Priorities) || may_lose_voters(cluster, failed))
-            // `sh.status()` may list an arbiter like a member with data.
-            || cluster.database == Database::MongoDb && !cluster.is_replica_set()
-            || cluster.database == Database::Cassandra && cluster.nodes.iter().any(|node| node.state.is_changing())
-            || cluster.nodes.iter().any(is_at_risk)
-            || cluster.guesses.racks && failure.is_some_and(|it| it.scope == Scope::Rack)
+    /// The question that stays open if the layout survives this failure or, without one, that of any one node.
+    pub fn question(&self, cluster: &Cluster, failure: Option<&Domain>) -> Option<Question> {
+        let running = |failure: &Domain| failure.nodes.iter().filter(|node| self.is_running[**node]).count();
+        let is_guessed = cluster.guesses.racks && failure.is_some_and(|failure| failure.scope == Scope::Rack);
+        self.question
+            .or(self.may_lose_unseen_voters(failure.map_or(1, running)).then_some(Question::Voters))
+            .or(is_guessed.then_some(Question::GuessedRacks))
+    }
+
+    /// True if the voters weren't pasted, and [`may_lose_voters`].
+    pub fn may_lose_unseen_voters(&self, failed: usize) -> bool {
+        self.signs.voters.is_empty() && is_half(self.database, failed + self.down, self.is_running.len())
     }
 }
 
@@ -152,8 +157,11 @@ pub fn guesses_replication(cluster: &Cluster) -> bool {
 /// True if losing this many more nodes leaves no majority, should the nodes of the output be the only voters.
 pub fn may_lose_voters(cluster: &Cluster, failed: usize) -> bool {
     let missing = failed + cluster.nodes.iter().filter(|node| !node.state.is_running()).count();
-    matches!(cluster.database, Database::Kafka | Database::Elasticsearch)
-        && 2 * missing >= cluster.nodes.len()
+    is_half(cluster.database, missing, cluster.nodes.len())
+}
+
+const fn is_half(database: Database, missing: usize, nodes: usize) -> bool {
+    matches!(database, Database::Kafka | Database::Elasticsearch) && 2 * missing >= nodes
 }
 
 fn now(cluster: &Cluster, signs: &Signs) -> HealthChecks {
@@ -190,8 +198,10 @@ fn now(cluster: &Cluster, signs: &Signs) -> HealthChecks {
         // Auto-failover promotes a replica however far it lags.
         Database::Couchbase => (Seen, NotNeeded, Seen, NotNeeded),
     };
-    let is_about_leader = matches!(signs.alarm, Some(Alarm::NoPrimary | Alarm::SeveralPrimaries));
-    let fault = |is_its: bool| signs.alarm.filter(|_| is_its).map(Fault::Alarm);
+    // A saved file may have the counts without their alarm.
+    let raised = signs.alarm.or_else(|| has_few_copies(cluster).then_some(Alarm::FewCopies));
+    let is_about_leader = matches!(raised, Some(Alarm::NoPrimary | Alarm::SeveralPrimaries));
+    let fault = |is_its: bool| raised.filter(|_| is_its).map(Fault::Alarm);
     HealthChecks {
         leader: leader.or_broken(fault(is_about_leader)),
         copies,

@@ -18,7 +18,7 @@ pub struct Group {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum System {
     Etcd,
-    /// One entry for each cluster in the paste, and for each group of Citus.
+    /// One entry for each cluster in the paste, and for each group of Citus. Next to a primary cluster, a standby cluster has none.
     Patroni(Vec<Patroni>),
     /// Without Redis Cluster.
     Redis(Sentinels),

@@ -7,6 +7,7 @@ mod examination;
 mod group;
 mod names;
 mod patroni;
+mod question;
 mod sentinels;
 mod unseen;
 
@@ -15,6 +16,7 @@ pub use examination::{Examination, guesses_replication, may_lose_voters};
 pub use group::{Group, Member, Role, State, System};
 pub use names::{Off, UnknownName};
 pub use patroni::{Commits, Patroni};
+pub use question::Question;
 pub use sentinels::Sentinels;
 pub use unseen::Unseen;
 
@@ -54,6 +56,8 @@ pub enum Fault {
     Stops,
     /// That depends on something that the layout leaves open.
     MayStop,
+    /// The layout has enough copies, but that doesn't settle it.
+    Open(Question),
     /// Cassandra nodes own ranges, but are nearly empty.
     MissingData,
     /// The voters that are left can't elect a leader.
@@ -109,7 +113,7 @@ impl Fault {
     pub const fn is_certain(self) -> bool {
         matches!(
             self,
-            Fault::Alarm(Alarm::NoPrimary)
+            Fault::Alarm(Alarm::NoPrimary | Alarm::AllInRecovery)
                 | Fault::Stops
                 | Fault::TooFewVoters
                 | Fault::NoLeader

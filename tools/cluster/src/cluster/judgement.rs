@@ -7,8 +7,8 @@ use super::{
 };
 pub use quorate_cluster::vitals::{UnknownName, group};
 use quorate_cluster::{
-    own_cluster::{Cluster, Domain, Outlook, Rules, Scope, Signs, read::signs},
-    vitals::{Examination, Group, Off, Verdict, voters},
+    own_cluster::{Cluster, Domain, Rules, Scope, Signs, read::signs},
+    vitals::{Examination, Group, Off, voters},
 };
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -53,9 +53,10 @@ pub fn judge_several<'n>(
     for (number, cluster) in (1..).zip(clusters) {
         let own: Vec<&str> = off.iter().copied().filter(|name| knows(cluster, name)).collect();
         let mut signs = signs(text, cluster);
-        // The text doesn't say whose voters and checks it lists.
+        // The text doesn't say whose voters and checks it lists. So they count only against a yes.
         if !cluster.is_replica_set()
             && clusters.iter().filter(|it| it.database == cluster.database).count() > 1
+            && Examination::new(cluster, &signs, rules).of_voters(None, own.len().max(1)).is_none()
         {
             signs = Signs { alarm: signs.alarm, shares: signs.shares, ..Signs::default() };
         }
@@ -101,7 +102,8 @@ fn judge_with<'n>(
         let mut signs = unchanged.clone();
         signs.voters[at].is_off = true;
         let case = analysis.case(cluster, alone(&voter.name));
-        let verdict = verdict(&Examination::new(cluster, &signs, &analysis.rules), &analysis, cluster, &case);
+        let verdict =
+            analysis.verdict_by(&Examination::new(cluster, &signs, &analysis.rules), cluster, &case);
         judgement.verdicts.push((case.domain, verdict.ok()));
     }
     Ok(judgement)
@@ -139,35 +141,13 @@ fn judge(
     let (analysis, names) = (changed.as_ref().unwrap_or(&now), now.names(cluster));
     let case = failure.map(|domain| analysis.case(cluster, domain));
     let (headline, _) = today::headline(analysis, &names, case.as_ref());
-    let of = |analysis: &Analysis, case: &Case| verdict(&analysis.examination, analysis, cluster, case);
-    let of_any_node = || {
-        let layout = if now.failures.today().is_none() && now.worst(Scope::Node).is_some() {
-            Outlook::Works
-        } else {
-            Outlook::Stops
-        };
-        let whole = now.examination.vitals(cluster, None, layout).verdict();
-        if now.doubt(cluster, None).is_some() {
-            return whole;
-        }
-        let nodes = now.cases_of(Scope::Node);
-        Verdict::worst(nodes.map(|case| of(&now, case)).chain([whole]))
-    };
+    let verdict = |case: &Case| (case.domain.clone(), now.verdict(cluster, Some(case)).ok());
     let judgement = Judgement {
-        survives: case.as_ref().map_or_else(of_any_node, |case| of(analysis, case)).ok(),
+        survives: analysis.verdict(cluster, case.as_ref()).ok(),
         second: analysis.lede(cluster, &headline),
         headline: headline.title.to_string(),
         advice: now.advice(&names).map(Advice::in_full),
-        verdicts: now.cases.iter().map(|case| (case.domain.clone(), of(&now, case).ok())).collect(),
+        verdicts: now.cases.iter().map(verdict).collect(),
     };
     (judgement, now)
-}
-
-fn verdict(examination: &Examination, analysis: &Analysis, cluster: &Cluster, case: &Case) -> Verdict {
-    let layout = match case.outlook {
-        _ if !analysis.failures.today().is_none() => Outlook::Stops,
-        Outlook::Works if case.stopped_if_stricter > 0 => Outlook::Unknown,
-        outlook => outlook,
-    };
-    examination.vitals(cluster, Some(&case.domain), layout).verdict()
 }

@@ -11,6 +11,7 @@ pub mod review;
 mod sharing;
 mod tabs;
 pub mod today;
+mod verdict;
 pub mod words;
 
 pub use page::Page;

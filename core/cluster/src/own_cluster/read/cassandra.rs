@@ -184,6 +184,12 @@ pub(super) fn shares(text: &str, cluster: &Cluster) -> Option<Vec<u16>> {
         .collect()
 }
 
+/// The keyspace that `nodetool status` or `nodetool ring` is asked about.
+pub(super) fn keyspace_in<'a>(command: &[&'a str]) -> Option<&'a str> {
+    let [.., "status" | "ring", keyspace] = command else { return None };
+    (!keyspace.starts_with('-')).then_some(keyspace)
+}
+
 fn is_share(word: &str) -> bool {
     word == "?" || word.ends_with('%')
 }
@@ -307,11 +313,7 @@ impl<'a> Reader<'a> for Nodetool<'a> {
 
     fn command(&mut self, command: &'a str) {
         let words: Vec<&str> = command.split_ascii_whitespace().take(50).collect();
-        if let [.., "status" | "ring", keyspace] = words[..]
-            && !keyspace.starts_with('-')
-        {
-            self.keyspaces.insert(keyspace);
-        }
+        self.keyspaces.extend(keyspace_in(&words));
         if command.contains("assassinate") {
             self.leftovers.retain(|address| !command.split(' ').any(|word| word == *address));
         }

@@ -2,10 +2,12 @@
 
 use super::{
     Flaw, Flaws, Format, Line, MAX_OUTPUTS, Reader, Recognised,
-    draft::{Draft, joined},
+    draft::{Draft, joined, successor},
+    outputs::{Piece, pieces},
+    settings::RANGE_REPLICAS,
     words::{host, is_digits, name, scaled},
 };
-use crate::own_cluster::{Database, Node, NodeState, Omission};
+use crate::own_cluster::{Cluster, Database, Node, NodeState, Omission};
 use alloc::{boxed::Box, vec::Vec};
 
 #[derive(Default)]
@@ -13,6 +15,42 @@ pub(super) struct NodeStatus<'a> {
     header: Vec<&'a str>,
     separator: char,
     outputs: Vec<Draft<'a>>,
+    /// True to count Raft's leaders in place of the leaseholders.
+    counts_leaders: bool,
+}
+
+/// True if no range misses a replica, but there are fewer than three replicas per range. A range has at most one leaseholder, and at
+/// most one replica on each node.
+pub(crate) fn has_few_copies(cluster: &Cluster) -> bool {
+    let is_healthy = |node: &Node| node.state.is_running() && node.ranges_at_risk == Some((0, 0));
+    let counts = || cluster.nodes.iter().filter_map(|node| node.counts);
+    let replicas: u128 = counts().map(|(replicas, _)| u128::from(replicas)).sum();
+    let leases: u128 = counts().map(|(_, leases)| u128::from(leases)).sum();
+    let ranges = leases.max(counts().map(|(replicas, _)| replicas.into()).max().unwrap_or(0));
+    cluster.database == Database::CockroachDb
+        && cluster.nodes.iter().all(is_healthy)
+        && replicas < u128::from(RANGE_REPLICAS) * ranges
+}
+
+/// Like [`has_few_copies`], but by the leaders. An idle range has a leader, but may have no leaseholder.
+pub(super) fn leaders_show_few_copies(text: &str) -> bool {
+    let mut reader = Box::new(NodeStatus { counts_leaders: true, ..NodeStatus::default() });
+    let mut flaws = Flaws::default();
+    for piece in pieces(text) {
+        if let Piece::Line(text, may_be_cut) = piece {
+            _ = reader.line(&Line { text, words: &[text], may_be_cut }, &mut flaws);
+        }
+    }
+    reader.finish(&mut flaws).iter().any(|found| has_few_copies(&found.cluster))
+}
+
+/// A node that comes back with an empty store gets a new id. Its old id can never run again.
+fn set_replaced_nodes_aside(cluster: &mut Cluster) {
+    let is_replaced: Vec<bool> =
+        (0..cluster.nodes.len()).map(|node| successor(cluster, node).is_some()).collect();
+    for (node, is_replaced) in core::mem::take(&mut cluster.nodes).into_iter().zip(is_replaced) {
+        if is_replaced { cluster.leftovers.extend(node.id) } else { cluster.nodes.push(node) }
+    }
 }
 
 /// Splits a row. A locality has commas, so CSV puts it in quotes. No cell contains a quote.
@@ -54,7 +92,8 @@ impl<'a> NodeStatus<'a> {
         let node = &mut draft.cluster.nodes[index];
         (node.id, node.host) = (name(cells[0]), address.map(host).and_then(name));
         locate(node, cell("locality").unwrap_or_default());
-        node.counts = count("ranges").zip(count("replicas_leaseholders"));
+        let leaders = if self.counts_leaders { "replicas_leaders" } else { "replicas_leaseholders" };
+        node.counts = count("ranges").zip(count(leaders));
         node.ranges_at_risk = count("ranges_unavailable").zip(count("ranges_underreplicated"));
         node.bytes = count("live_bytes");
         node.state = match (cell("is_live"), cell("is_available"), cell("is_decommissioning")) {
@@ -109,6 +148,9 @@ impl<'a> Reader<'a> for NodeStatus<'a> {
     }
 
     fn finish(self: Box<Self>, flaws: &mut Flaws<'a>) -> Vec<Recognised> {
-        joined(self.outputs.into_iter().map(|draft| draft.finish(Format::CockroachNodes, flaws)))
+        let mut clusters =
+            joined(self.outputs.into_iter().map(|draft| draft.finish(Format::CockroachNodes, flaws)));
+        clusters.iter_mut().for_each(|found| set_replaced_nodes_aside(&mut found.cluster));
+        clusters
     }
 }

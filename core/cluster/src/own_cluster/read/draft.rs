@@ -78,6 +78,20 @@ fn tell_apart<'a>(nodes: &mut [Node], namesakes: &[(&'a str, usize)], flaws: &mu
     }
 }
 
+/// The running node that has the address of this one, which is down. [`tell_apart`] has named both.
+pub fn successor(cluster: &Cluster, node: usize) -> Option<usize> {
+    fn address(node: &Node) -> Option<&str> {
+        let (address, _) = node.name.rsplit_once(" (").filter(|_| node.id.is_some())?;
+        let is_masked = |part: &str| !part.is_empty() && part.chars().all(|letter| "xX*#?".contains(letter));
+        (!address.split(['.', ':', '-']).any(is_masked)).then_some(address)
+    }
+    let own = address(&cluster.nodes[node]).filter(|_| cluster.nodes[node].state.is_down())?;
+    let mut heirs =
+        (0..).zip(&cluster.nodes).filter(|(_, it)| it.state.is_running() && address(it) == Some(own));
+    // Two running nodes can't share an address, so then it was masked.
+    heirs.next().filter(|_| heirs.next().is_none()).map(|(heir, _)| heir)
+}
+
 /// Adds a replica, unless its node already has one or the list is absurdly long.
 pub(super) fn add_replica(partition: &mut Partition, node: usize, is_in_sync: bool) -> bool {
     let replicas = &mut partition.replicas;
@@ -212,6 +226,7 @@ impl Union {
                     data_centre: new.data_centre.or(old.data_centre),
                     bytes: new.bytes.or(old.bytes),
                     counts: new.counts.or(old.counts),
+                    ranges_at_risk: new.ranges_at_risk.or(old.ranges_at_risk),
                     tokens: if new.tokens.is_empty() { old.tokens } else { new.tokens },
                     ..new
                 };

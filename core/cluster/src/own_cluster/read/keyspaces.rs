@@ -1,12 +1,14 @@
 //! Reads the replication of Cassandra's keyspaces: from a `SELECT` on `system_schema.keyspaces`, from `nodetool describecluster`,
 //! or from `DESCRIBE KEYSPACE`.
 //!
-//! Only a complete list is used, because a missing row could be the keyspace that a failure stops. Keyspaces that were described
-//! one by one are used too, and the answers then say that they cover only those.
+//! A list that was cut off isn't used, because a missing row could be the keyspace that a failure stops. It then rules out a yes, as
+//! does any replication that we can't read. Keyspaces that were selected or described one by one are used, and the answers then say
+//! that they cover only those.
 
 use super::{
-    Flaw, Flaws, Line,
-    words::{clipped, is_digits, starts_row},
+    Flaw, Flaws, Line, Value,
+    outputs::{Piece, pieces},
+    words::{self, clipped, is_digits, starts_row},
 };
 use crate::{
     own_cluster::{Cluster, Database, Keyspace, Omission, Strategy},
@@ -36,16 +38,26 @@ const INTERNAL: [&str; 17] = [
     "system_replicated_keys",
     "system_traces",
 ];
+const CLASSES: [&str; 2] = ["SimpleStrategy", "NetworkTopologyStrategy"];
 const DEFAULT_FACTOR: &str = "replication_factor";
 const CQLSH_ERRORS: [&str; 3] = ["Connection error:", "cqlsh: command not found", "cqlsh: not found"];
 
 #[derive(Default)]
 pub(super) struct Keyspaces<'a> {
+    /// The first line of the current list.
     first_line: Option<&'a str>,
+    /// Its rows.
     strategies: BTreeMap<&'a str, Strategy>,
-    /// The number in the last line, such as `(7 rows)`.
+    /// The number in its last line, such as `(7 rows)`.
     row_count: Option<usize>,
-    described: BTreeMap<&'a str, Strategy>,
+    /// The keyspaces of earlier lists and statements.
+    known: BTreeMap<&'a str, Strategy>,
+    /// The first line of the last list that has ended.
+    last_list: Option<&'a str>,
+    /// The first line of a list that was cut off, until a complete one follows.
+    cut_list: Option<&'a str>,
+    /// True if a line had a replication that we couldn't read, until a complete list follows.
+    has_unread: bool,
     place: Place,
     /// True if a keyspace lists the racks for its replicas, as ScyllaDB's can.
     lists_racks: bool,
@@ -84,27 +96,53 @@ impl<'a> Keyspaces<'a> {
     /// Returns whether the line belongs to one of these outputs.
     pub(super) fn line(&mut self, line: &Line<'a, '_>, flaws: &mut Flaws<'a>) -> bool {
         self.lists_racks |= line.words.iter().any(|word| word.contains("['")) && lists_keyspaces(line.text);
-        self.description(line, flaws) || self.row(line, flaws)
+        let is_ours = self.description(line, flaws) || self.row(line, flaws);
+        if !is_ours && CLASSES.iter().any(|class| line.text.contains(class)) && !words::is_prose(line.text) {
+            self.close_list();
+            self.has_unread = true;
+        }
+        is_ours
+    }
+
+    /// Only a complete list replaces what we know.
+    pub(super) fn close_list(&mut self) {
+        let Some(first_line) = self.first_line.take() else { return };
+        let rows = core::mem::take(&mut self.strategies);
+        let is_counted = self.row_count.take() == Some(rows.len());
+        if is_counted && rows.contains_key(ALWAYS_LISTED) {
+            (self.known, self.cut_list, self.has_unread) = (rows, None, false);
+        } else if is_counted {
+            self.known.extend(rows);
+        } else {
+            self.cut_list = Some(first_line);
+        }
+        self.last_list = Some(first_line);
+    }
+
+    fn describe(&mut self, name: &'a str, strategy: Strategy) {
+        self.close_list();
+        self.known.insert(clipped(name.trim_matches('"')), strategy);
     }
 
     fn description(&mut self, line: &Line<'a, '_>, flaws: &mut Flaws<'a>) -> bool {
         let is_open = !line.text.ends_with(';');
         // It may follow a prompt.
         if let Some([.., name]) = line.words.windows(3).take(4).find(|it| it[..2] == ["ALTER", "KEYSPACE"])
-            && let Some(strategy) = strategy(line.text).filter(|_| self.described.len() < limit::PASTED_NODES)
+            && let Some(strategy) = strategy(line.text).filter(|_| self.known.len() < limit::PASTED_NODES)
         {
-            let name = clipped(name.trim_matches('"'));
-            self.strategies.entry(name).and_modify(|old| old.clone_from(&strategy));
-            self.described.insert(name, strategy);
+            self.describe(name, strategy);
             return true;
         }
         match (line.words, self.place) {
-            (["Cluster", "Information:"], _) => self.place = Place::ClusterInformation,
+            (["Cluster", "Information:"], _) => {
+                self.close_list();
+                self.place = Place::ClusterInformation;
+            }
             (
                 ["CREATE", "KEYSPACE", "IF", "NOT", "EXISTS", name, ..] | ["CREATE", "KEYSPACE", name, ..],
                 _,
-            ) => match strategy(line.text).filter(|_| self.described.len() < limit::PASTED_NODES) {
-                Some(strategy) => _ = self.described.insert(clipped(name.trim_matches('"')), strategy),
+            ) => match strategy(line.text).filter(|_| self.known.len() < limit::PASTED_NODES) {
+                Some(strategy) => self.describe(name, strategy),
                 None => _ = flaws.add(Flaw::ends_early(line.text)),
             },
             (["CREATE", ..], _) => self.place = if is_open { Place::Statement } else { Place::Outside },
@@ -119,7 +157,8 @@ impl<'a> Keyspaces<'a> {
                     self.strategies.insert(clipped(name), strategy_of(class, &options));
                 }
                 self.first_line.get_or_insert(line.text);
-                self.row_count = Some(self.strategies.len());
+                // This output has no filter and no count. It is whole if it has the keyspace that every cluster has.
+                self.row_count = self.strategies.contains_key(ALWAYS_LISTED).then_some(self.strategies.len());
             }
             ([first, ..], Place::ClusterInformation)
                 if INFORMATION.contains(first)
@@ -135,10 +174,10 @@ impl<'a> Keyspaces<'a> {
 
     fn row(&mut self, line: &Line<'a, '_>, flaws: &mut Flaws<'a>) -> bool {
         match line.words {
-            // A second list replaces the first.
-            ["keyspace_name", "|", ..] if self.row_count.is_some() => *self = Keyspaces::default(),
+            // Each page repeats the header.
+            ["keyspace_name", "|", ..] if self.row_count.is_some() => self.close_list(),
             ["keyspace_name", "|", ..] => {}
-            [name, "|", ..] if lists_keyspaces(line.text) => {
+            [name, "|", ..] if lists_keyspaces(line.text) && !line.text.contains("CompactionStrategy") => {
                 let strategy = strategy(line.text).filter(|_| self.strategies.len() < limit::PASTED_NODES);
                 self.strategies.extend(strategy.map(|strategy| (clipped(name), strategy)));
             }
@@ -158,25 +197,16 @@ impl<'a> Keyspaces<'a> {
         true
     }
 
-    fn is_complete(&self) -> bool {
-        self.row_count == Some(self.strategies.len()) && self.strategies.contains_key(ALWAYS_LISTED)
-    }
-
-    /// Says why the list can't be used. `None` if it can, or if there is no list.
+    /// Says why a list can't be used. `None` if it can, or if there is no list.
     pub(super) fn flaw(&self, has_nodes: bool) -> Option<Flaw<'a>> {
-        let (message, hint) = match (has_nodes, self.is_complete()) {
-            (true, true) => return None,
-            (false, _) if self.place == Place::ClusterInformation => return None,
-            (false, _) => (
-                "This line starts a list of keyspaces.",
-                "Paste it together with the output of nodetool status.",
-            ),
-            (true, false) => (
-                "This line starts a list of keyspaces that is incomplete, so it was left out.",
-                "Copy all rows, including system keyspaces, and the line that counts them.",
-            ),
-        };
-        Some(Flaw::new(self.first_line?, message, hint))
+        if has_nodes {
+            let message = "This line starts a list of keyspaces that is incomplete, so it was left out.";
+            let hint = "Copy all rows, including system keyspaces, and the line that counts them.";
+            return Some(Flaw::new(self.cut_list?, message, hint));
+        }
+        let list = self.last_list.filter(|_| self.place != Place::ClusterInformation)?;
+        let hint = "Paste it together with the output of nodetool status.";
+        Some(Flaw::new(list, "This line starts a list of keyspaces.", hint))
     }
 
     /// `replication_factor` is the default for all data centres. A list of racks is only a factor if it has them all.
@@ -203,12 +233,13 @@ impl<'a> Keyspaces<'a> {
 
     /// Returns true if the cluster got the keyspaces.
     pub(super) fn assign(&self, cluster: &mut Cluster) -> bool {
-        let strategies = if self.is_complete() { &self.strategies } else { &self.described };
+        let strategies = &self.known;
         let applies = !strategies.is_empty() && cluster.database == Database::Cassandra;
         if applies {
             let is_partial = !strategies.contains_key(ALWAYS_LISTED);
             let other = cluster.omission.filter(|it| *it != Omission::OtherKeyspaces);
-            cluster.omission = other.or(is_partial.then_some(Omission::OtherKeyspaces));
+            let had_all = !cluster.keyspaces.is_empty() && cluster.omission.is_none();
+            cluster.omission = other.or((is_partial && !had_all).then_some(Omission::OtherKeyspaces));
             let kept = strategies.iter().filter(|(name, _)| !INTERNAL.contains(name));
             let keyspace = |(name, strategy): (&&str, &Strategy)| Keyspace {
                 name: (*name).into(),
@@ -218,10 +249,46 @@ impl<'a> Keyspaces<'a> {
             let shown = shown_by_shares(cluster)
                 .filter(|it| is_partial && keyspaces.iter().all(|other| other.strategy != it.strategy));
             keyspaces.extend(shown);
+            let is_kept = |earlier: &&Keyspace| is_partial && !strategies.contains_key(earlier.name.as_str());
+            keyspaces.extend(cluster.keyspaces.iter().filter(is_kept).cloned());
             cluster.set_keyspaces(keyspaces);
         }
         applies
     }
+}
+
+/// True if the text tells of keyspaces that the cluster lacks.
+pub(super) fn are_left_out(text: &str, cluster: &Cluster) -> bool {
+    fn names_class(value: &Value) -> bool {
+        CLASSES.iter().any(|class| value.text.contains(class)) || value.items.iter().any(names_class)
+    }
+    let (mut keyspaces, mut flaws, mut words) = (Keyspaces::default(), Flaws::default(), Vec::new());
+    let mut with_shares = Vec::new();
+    for piece in pieces(text) {
+        match piece {
+            Piece::Document(document) if names_class(&document.value) => {
+                keyspaces.close_list();
+                keyspaces.has_unread = true;
+            }
+            Piece::Document(_) => {}
+            Piece::Line(text, may_be_cut) => {
+                words.clear();
+                words::split(text, &mut words);
+                keyspaces.line(&Line { text, words: &words, may_be_cut }, &mut flaws);
+                with_shares.extend(super::cassandra::keyspace_in(&words));
+            }
+        }
+    }
+    keyspaces.close_list();
+    let listed = distinct(cluster.keyspaces.iter().map(|keyspace| keyspace.name.as_str()));
+    let is_lacking = |name: &&str| !INTERNAL.contains(name) && listed.binary_search(name).is_err();
+    // Of several outputs of `nodetool`, only the last one's shares become a keyspace.
+    let with_shares = distinct(with_shares);
+    let loses_shares = cluster.omission == Some(Omission::OtherKeyspaces) && with_shares.len() > 1;
+    keyspaces.cut_list.is_some()
+        || keyspaces.has_unread
+        || keyspaces.known.keys().any(is_lacking)
+        || loses_shares && with_shares.iter().any(is_lacking)
 }
 
 /// The keyspace whose replication `nodetool` showed by the nodes' shares. It counts too, although we don't know its name.

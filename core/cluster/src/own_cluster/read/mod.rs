@@ -6,6 +6,7 @@
 mod cassandra;
 mod checks;
 mod cockroachdb;
+mod colours;
 mod couchbase;
 mod draft;
 mod elasticsearch;
@@ -20,9 +21,12 @@ mod problem;
 mod racks;
 mod redis;
 mod replica_set;
+mod settings;
 pub(crate) mod signs;
 mod words;
 
+pub(crate) use cockroachdb::has_few_copies;
+pub use draft::successor;
 pub use elsewhere::{Referral, referral};
 pub use keyspaces::lists_keyspaces;
 pub use problem::Problem;
@@ -144,7 +148,7 @@ pub struct Supplement {
     pub sizes: usize,
 }
 
-/// Adds a list of Cassandra's keyspaces to a cluster. Returns false unless the text has a complete one.
+/// Adds a list of Cassandra's keyspaces to a cluster. Returns false unless the text has a list that wasn't cut off.
 pub fn add_keyspaces(cluster: &mut Cluster, text: &str) -> bool {
     let plain = intake::plain(&text[..text.floor_char_boundary(limit::PASTE_BYTES)]);
     let is_added = Scan::of(&plain).keyspaces.assign(cluster);
@@ -227,6 +231,7 @@ impl<'a> Scan<'a> {
                 Piece::Document(document) => scan.document(&document),
             }
         }
+        scan.keyspaces.close_list();
         scan
     }
 
@@ -300,9 +305,13 @@ impl<'a> Scan<'a> {
             for it in &mut found {
                 it.cluster.guesses.layout = own.has_gaps();
             }
-            if found.is_empty() { &mut unrelated } else { &mut flaws }.append(own);
+            let is_unrelated = found.is_empty() && !own.has_refused_keyspace();
+            has_gaps |= found.is_empty() && !is_unrelated;
+            if is_unrelated { &mut unrelated } else { &mut flaws }.append(own);
             clusters.append(&mut found);
         }
+        // The readers drop any further cluster.
+        has_gaps |= clusters.len() >= MAX_CLUSTERS;
         clusters.truncate(MAX_CLUSTERS);
         if let Some(flaw) =
             keyspaces.flaw(clusters.iter().any(|it| it.cluster.database == Database::Cassandra))

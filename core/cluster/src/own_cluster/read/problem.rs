@@ -139,6 +139,11 @@ impl<'a> Flaws<'a> {
         self.is_excerpt || self.are_any()
     }
 
+    /// True if a whole output was left out because of its keyspace.
+    pub(super) fn has_refused_keyspace(&self) -> bool {
+        self.problems.iter().any(|flaw| flaw.hint == OTHER_KEYSPACE)
+    }
+
     fn are_any(&self) -> bool {
         !self.problems.is_empty()
     }

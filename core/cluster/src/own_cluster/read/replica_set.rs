@@ -137,7 +137,7 @@ impl<'a> ReplicaSets<'a> {
         member.address = address;
         if let Some(state) = state(value) {
             member.state = Some(if is_unreachable { "DOWN" } else { state });
-            member.optime = optime(value);
+            member.optime = optime(value).or(member.optime);
         }
         member.holds_nothing |= member.state == Some("ARBITER");
         if state(value).is_none() {

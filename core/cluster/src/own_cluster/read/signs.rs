@@ -2,8 +2,12 @@
 
 use super::{
     checks::{Disks, Links},
+    cockroachdb,
+    colours::Colours,
+    groups, keyspaces,
     outputs::{Piece, pieces},
     replica_set::ReplicaSets,
+    settings,
     words::{self, is_digits},
 };
 use crate::{
@@ -39,20 +43,36 @@ const MAX_SILENCE_MS: i64 = 10_000;
 pub fn signs(text: &str, cluster: &Cluster) -> Signs {
     let text = intake::plain(&text[..text.floor_char_boundary(limit::PASTE_BYTES)]);
     let found = Found::in_text(&text, cluster.database);
-    let hides_flags = found.is_check && cluster.omission == Some(Omission::UnreachableNodes);
-    let raised = found.alarms.iter().map(|(at, _)| ALARMS[*at].0);
-    let alarm =
-        raised.chain(found.sets.alarm(cluster)).chain(found.disks.alarm()).chain(found.links.alarm()).min();
     let nodes = map_of(cluster.nodes.iter().map(|node| node.name.as_str()).zip(0..));
     let voters = found.voters_of(cluster);
     Signs {
-        alarm: alarm.or(hides_flags.then_some(Alarm::HiddenFlags)),
+        alarm: alarm(&text, cluster, &found),
         lagging_voters: found.lagging_voters.min(voters.len()),
         voters: voters.iter().map(|member| voter(cluster, &nodes, member)).collect(),
         has_settings: !voters.is_empty() && found.sets.has_settings(),
         checked: found.disks.coverage(cluster).max(found.links.coverage(cluster)),
         shares: super::cassandra::shares(&text, cluster).unwrap_or_default(),
     }
+}
+
+/// The most serious of all signs of damage, and of all that contradicts an assumption.
+fn alarm(text: &str, cluster: &Cluster, found: &Found) -> Option<Alarm> {
+    let is = |database| cluster.database == database;
+    let hides_flags = found.is_check && cluster.omission == Some(Omission::UnreachableNodes);
+    let all = [
+        found.alarms.iter().map(|(at, _)| ALARMS[*at].0).min(),
+        found.sets.alarm(cluster),
+        found.disks.alarm(),
+        found.colours.alarm(cluster),
+        found.links.alarm(),
+        found.forbids_failover.then_some(Alarm::NoFailover),
+        settings::contradiction(text, cluster),
+        (is(Database::CockroachDb) && cockroachdb::leaders_show_few_copies(text)).then_some(Alarm::FewCopies),
+        (is(Database::Cassandra) && keyspaces::are_left_out(text, cluster)).then_some(Alarm::UnreadKeyspaces),
+        groups::alarm(text, cluster.database),
+        hides_flags.then_some(Alarm::HiddenFlags),
+    ];
+    all.into_iter().flatten().min()
 }
 
 /// The voters of [`signs`], in the same order, with their names. Nodes without a vote follow as learners. Without a cluster, any list of voters in the text.
@@ -120,7 +140,9 @@ struct Found<'a> {
     is_check: bool,
     sets: ReplicaSets<'a>,
     disks: Disks<'a>,
+    colours: Colours<'a>,
     links: Links<'a>,
+    forbids_failover: bool,
     /// The position of the roles in `_cat/nodes`, and the number of its columns.
     role_column: Option<(usize, usize)>,
     voters: Vec<Member>,
@@ -139,7 +161,7 @@ struct Found<'a> {
 impl<'a> Found<'a> {
     fn in_text(text: &'a str, database: Database) -> Self {
         let (mut found, mut words) = (Found::default(), Vec::new());
-        let has_signs = database == Database::MongoDb || ALARMS.iter().any(|it| it.1 == database);
+        let has_signs = !matches!(database, Database::Cassandra | Database::CockroachDb);
         for piece in pieces(if has_signs { text } else { "" }) {
             match piece {
                 Piece::Document(document) => {
@@ -159,6 +181,9 @@ impl<'a> Found<'a> {
                 Piece::Line(line, _) => {
                     words.clear();
                     words::split(line, &mut words);
+                    if database == Database::Elasticsearch {
+                        found.colours.line(&words);
+                    }
                     found.line(&words, database);
                 }
             }
@@ -194,7 +219,12 @@ impl<'a> Found<'a> {
 
     /// Reads a node of `_cat/nodes` as a row, a field that may be an alarm as a line, and the members of replica sets.
     fn object(&mut self, value: &Value<'a>, database: Database) {
-        if database == Database::MongoDb {
+        if database == Database::Elasticsearch {
+            self.colours.object(value);
+        }
+        if database == Database::Couchbase {
+            self.forbids_failover |= settings::forbids_failover(value);
+        } else if database == Database::MongoDb {
             self.sets.read(value);
         } else if database == Database::Elasticsearch && self.disks.object(value) {
             return;

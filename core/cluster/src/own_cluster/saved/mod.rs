@@ -57,7 +57,7 @@ const OMISSIONS: [(Omission, &str); 11] = [
     (Omission::Priorities, "priorities"),
 ];
 
-const ALARMS: [(Alarm, &str); 11] = [
+const ALARMS: [(Alarm, &str); 19] = [
     (Alarm::NoPrimary, "no-primary"),
     (Alarm::SeveralPrimaries, "several-primaries"),
     (Alarm::ClusterDown, "cluster-down"),
@@ -69,6 +69,14 @@ const ALARMS: [(Alarm, &str); 11] = [
     (Alarm::LaggingReplica, "lagging-replica"),
     (Alarm::NeedsReplicas, "needs-replicas"),
     (Alarm::HiddenFlags, "hidden-flags"),
+    (Alarm::AllInRecovery, "all-in-recovery"),
+    (Alarm::RecoveryMode, "recovery-mode"),
+    (Alarm::MissingShards, "missing-shards"),
+    (Alarm::NeedsCopies, "needs-copies"),
+    (Alarm::NoFailover, "no-failover"),
+    (Alarm::FewCopies, "few-copies"),
+    (Alarm::UnreadKeyspaces, "unread-keyspaces"),
+    (Alarm::OtherSystem, "other-system"),
 ];
 
 const COVERAGES: [(Coverage, &str); 2] = [(Coverage::Partial, "partial"), (Coverage::Whole, "whole")];

@@ -4,6 +4,7 @@ use super::{Analysis, Case, Names, absent, keyspaces, listed, overview::range_re
 use crate::text::counted;
 use quorate_cluster::own_cluster::{
     Availability, Crowding, Database, Escalation, NodeState, Omission, Outlook, Partition, Replica, Scope,
+    read::successor,
 };
 use quorate_model::{quorum::Level, util::distinct};
 
@@ -51,9 +52,10 @@ impl Analysis {
             .or_else(|| self.move_clients(names))
             .or_else(|| absent::meet(names))
             .or_else(|| self.bring_back(names))
+            .or_else(|| absent::retire(names))
             .or_else(|| self.meet_objection(names).filter(|_| self.failures.today().is_none()))
             .or_else(|| absent::clear_failed_bootstrap(names))
-            .or_else(|| absent::forget(names))
+            .or_else(|| absent::forget(names).filter(|_| Self::ranges_at_risk(names).is_none()))
             .or_else(|| Self::correct_keyspaces(names))
             .or_else(|| self.restore(names))
             .or_else(|| self.protect(names))
@@ -87,10 +89,13 @@ impl Analysis {
             let state = names.cluster.nodes[*node].state;
             !state.is_running()
                 && !state.is_joining()
+                && successor(names.cluster, *node).is_none()
                 && (!is_empty || has_lost_slots || names.cluster.is_replica_set())
         };
         let down: Vec<usize> = (0..names.cluster.nodes.len()).filter(is_needed).collect();
-        if let Some(advice) = self.fail_over_first(names, &down) {
+        if let Some(advice) =
+            self.fail_over_first(names, &down).or_else(|| absent::restart_or_decommission(names, &down))
+        {
             return Some(advice);
         }
         let is_certain = down.iter().all(|node| names.cluster.nodes[*node].state != NodeState::Suspected);

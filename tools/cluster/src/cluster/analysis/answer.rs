@@ -1,6 +1,6 @@
 //! The headline for one failure, and the sentences that it shares with the overview.
 
-use super::{Analysis, Case, Names, conditions, keyspaces, listed};
+use super::{Analysis, Case, Names, conditions, keyspaces, listed, objections};
 use crate::view::Headline;
 use quorate_cluster::own_cluster::{
     Alarm, Availability, Cluster, Damage, Database, Domain, Escalation, Omission, Outlook, Replica, Scope,
@@ -41,46 +41,22 @@ impl Analysis {
     }
 
     /// Adds a clause to the title of good news, if a common setup that the output doesn't show would make it false. `failure` is
-    /// `None` for the overview, whose `case` is only its weakest one.
+    /// `None` for the overview.
     pub(in crate::cluster) fn qualified(
         &self,
         names: &Names,
-        case: Option<&Case>,
         failure: Option<&Domain>,
         news: Headline,
     ) -> Headline {
-        let Some(case) = case.filter(|case| case.stopped_if_stricter > self.failures.today().stopped) else {
-            let failed =
-                case.map_or(1, |case| case.domain.nodes.iter().filter(|it| is_running(names, **it)).count());
-            let voters = if self.signs().voters.is_empty() {
-                conditions::if_voters_remain(names.cluster, failed)
-            } else {
-                ""
-            };
-            let risks = conditions::unless_any(&self.examination.risks(names.cluster, failure));
-            return Headline {
-                title: format!("{}{}{voters}{risks}", news.title, self.exception(names.cluster)).into(),
-                ..news
-            };
-        };
-        let (name, amount) = (names.domain(&case.domain), names.amount(case.stopped_if_stricter));
-        let topics = conditions::topics_without_minimum(names.cluster);
-        headline(
-            format!("{}, unless min.insync.replicas is 2{topics}", news.title),
-            [format!("If it is 2, you can't write to {amount} without {name}."), news.second.to_string()],
-        )
+        let risks = conditions::unless_any(&self.examination.risks(names.cluster, failure));
+        Headline { title: format!("{}{}{risks}", news.title, self.exception(names.cluster)).into(), ..news }
     }
 
     /// A clause that limits a headline with good news, or nothing.
     pub(in crate::cluster) fn exception(&self, cluster: &Cluster) -> String {
-        let missing =
-            self.client_data_centre(cluster).and_then(|name| keyspaces::exception_in(cluster, name));
-        let is_settled = cluster.omission == Some(Omission::Priorities) && !self.signs().voters.is_empty();
-        format!(
-            "{}{}",
-            if is_settled { "" } else { conditions::unless(cluster) },
-            missing.unwrap_or_default()
-        )
+        self.client_data_centre(cluster)
+            .and_then(|name| keyspaces::exception_in(cluster, name))
+            .unwrap_or_default()
     }
 
     /// For Cassandra, a suffix such as " at QUORUM", because good news holds only for one consistency level. Otherwise empty.
@@ -204,13 +180,22 @@ impl Analysis {
             return self.trouble_today(names);
         }
         let already = self.failing_already(names);
+        // An outage that has begun decides the answer, however harmless this failure is.
+        let with_outage = |effect: Headline| {
+            if is_broken {
+                let today = self.trouble_today(names).title.to_string();
+                headline(today, [format!("{}.", effect.title), effect.second.to_string()])
+            } else {
+                effect
+            }
+        };
         match case.outlook {
-            Outlook::Unknown => headline(
+            Outlook::Unknown => with_outage(headline(
                 format!("Without {name}, some data may stop"),
                 [already, self.unknown(names, Some(case))],
-            ),
+            )),
             Outlook::Works if self.may_hide_harm(names) => {
-                headline(format!("Without {name}, writes may fail for more clients"), [already])
+                with_outage(headline(format!("Without {name}, writes may fail for more clients"), [already]))
             }
             Outlook::Works => {
                 let result = if is_broken { "nothing else stops" } else { "reads and writes still work" };
@@ -223,12 +208,8 @@ impl Analysis {
                 };
                 let margin = self.margin(names, &case.domain);
                 let second = [already, margin, reason, self.moved_clients(names, &case.domain), unseen];
-                self.qualified(
-                    names,
-                    Some(case),
-                    Some(&case.domain),
-                    headline(format!("Without {name}, {result}"), second),
-                )
+                let news = headline(format!("Without {name}, {result}"), second);
+                with_outage(self.qualified(names, Some(&case.domain), news))
             }
             Outlook::Stops => headline(
                 format!("Without {name}, {}", self.harm(names, case)),
@@ -484,7 +465,10 @@ impl Analysis {
 
     pub(super) fn unknown(&self, names: &Names, case: Option<&Case>) -> String {
         let hidden = case.and_then(|case| self.hidden_risks.warning(&case.domain));
-        let objection = || Some(self.objection_headline(names, Some(case?))?.second.to_string());
+        let objection = || {
+            let objection = objections::to(&self.examination, Some(&case?.domain))?;
+            Some(self.objection_headline(objection, names, case).second.to_string())
+        };
         let reason = hidden.or_else(objection).unwrap_or_else(|| Self::why_unknown(names, case));
         conditions::sentences([&Self::down_already(names), &reason])
     }

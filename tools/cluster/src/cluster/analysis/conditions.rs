@@ -74,7 +74,7 @@ pub(in crate::cluster) fn unless_any(risks: &[&str]) -> String {
     if risks.is_empty() { String::new() } else { format!(", unless {}", either(risks)) }
 }
 
-/// A clause for a headline with good news, or nothing.
+/// A clause for a plan's headline with good news, or nothing.
 pub(in crate::cluster) fn unless(cluster: &Cluster) -> &'static str {
     match (cluster.database, cluster.omission) {
         // The output may list an arbiter like any other member. It votes, but can't acknowledge a write.
@@ -138,7 +138,7 @@ pub(in crate::cluster) const fn omission(cluster: &Cluster) -> &'static str {
     }
 }
 
-/// A clause for a headline with good news, if [`may_lose_voters`].
+/// A clause for a plan's headline with good news, if [`may_lose_voters`].
 pub(in crate::cluster) fn if_voters_remain(cluster: &Cluster, failed: usize) -> &'static str {
     match cluster.database {
         _ if !may_lose_voters(cluster, failed) => "",

@@ -10,10 +10,13 @@ mod mongodb;
 mod names;
 mod objections;
 mod overview;
+mod questions;
 mod settings;
+mod verdicts;
 
 pub(super) use advice::Advice;
 pub(super) use names::{Names, listed};
+pub(super) use objections::alarm_words;
 pub use settings::LEVELS;
 pub(super) use settings::fine_print;
 

@@ -3,7 +3,7 @@
 use super::{Advice, Analysis, Case, Names, conditions::HALF_OF_VOTERS};
 use crate::view::Headline;
 use quorate_cluster::{
-    own_cluster::{Alarm, Database, Domain, Outlook, Scope, Signs, Voter},
+    own_cluster::{Alarm, Database, Domain, Outlook, Signs, Voter},
     vitals::{Examination, Fault},
 };
 
@@ -31,8 +31,13 @@ impl Analysis {
         };
         match objection {
             Fault::Alarm(alarm) => {
-                let [title, reason, what, how] = alarm_words(alarm);
-                (title.into(), reason.into(), advice(what, how))
+                let [cause, reason, what, how] = alarm_words(alarm);
+                let title = if objection.is_certain() {
+                    format!("Right now, writes fail: {cause}")
+                } else {
+                    cause.into()
+                };
+                (title, reason.into(), advice(what, how))
             }
             Fault::TooFewVoters => {
                 let title = match failure {
@@ -54,7 +59,7 @@ impl Analysis {
                 (title, reason, advice(&format!("Keep every {role} running."), how))
             }
             Fault::HalfOfVoters => (
-                "Can't tell: only half of the master-eligible nodes are left".into(),
+                "Only half of the master-eligible nodes are left".into(),
                 HALF_OF_VOTERS.into(),
                 advice(
                     "Run an odd number of master-eligible nodes.",
@@ -62,7 +67,7 @@ impl Analysis {
                 ),
             ),
             Fault::LaggingVoters => (
-                format!("Can't tell: a {role} lags"),
+                format!("A {role} lags"),
                 format!("It may be down, and the {role}s need a majority."),
                 advice(
                     &format!("Find out why a {role} lags."),
@@ -70,7 +75,7 @@ impl Analysis {
                 ),
             ),
             _ => (
-                "Can't tell: some replicas seem to have no data".into(),
+                "Some replicas seem to have no data".into(),
                 format!(
                     "The load of {} is far below that of other nodes, or not shown. So reads there may miss data.",
                     names.nodes(&self.examination.without_data)
@@ -84,70 +89,119 @@ impl Analysis {
     }
 }
 
-const fn alarm_words(alarm: Alarm) -> [&'static str; 4] {
+const RECOVERY: &str =
+    "A broker in recovery mode loads none of your partitions, and serves no producer or consumer.";
+const END_RECOVERY: [&str; 2] = [
+    "End recovery mode when the repair is done.",
+    "Set `recovery_mode_enabled` to false on each such broker, and restart it.",
+];
+
+/// A clause that names the alarm, its reason, and the first step with its details.
+#[expect(clippy::too_many_lines, reason = "a table with one row for each alarm")]
+pub(in crate::cluster) const fn alarm_words(alarm: Alarm) -> [&'static str; 4] {
     match alarm {
         Alarm::NoPrimary => [
-            "Right now, writes fail: no member is the primary",
+            "no member is the primary",
             "An election needs a majority of the votes, including those of arbiters.",
             "Find out why no primary is elected.",
             "Start the members and arbiters that are down, and check the network between them. Don't stop another member.",
         ],
         Alarm::SeveralPrimaries => [
-            "Can't tell: more than one member is the primary",
+            "more than one member is the primary",
             "An old primary may not know yet that it was replaced. Its last writes can be rolled back.",
             "Run `rs.status()` again, on each member.",
             "If they still disagree, check the network between them. Don't stop a member.",
         ],
         Alarm::ClusterDown => [
-            "Can't tell: a node says that the cluster is down",
+            "a node says that the cluster is down",
             "A node with `cluster_state:fail` refuses requests with `CLUSTERDOWN`.",
             "Find out why that node is failing.",
             "Run `cluster nodes` on it. It may not reach a majority of the masters, or a slot may have no master.",
         ],
         Alarm::Disagreement => [
-            "Can't tell: the nodes don't agree about the configuration",
+            "the nodes don't agree about the configuration",
             "The check printed `[ERR]`, and its list is the view of only one node.",
             "Find out where the nodes disagree.",
             "Compare `cluster nodes` on all masters before you stop a node.",
         ],
         Alarm::FailedCheck => [
-            "Can't tell: the check found an error",
+            "the check found an error",
             "The output has a line with `[ERR]`.",
             "Fix the error before you stop a node.",
             "Then paste `cluster nodes`.",
         ],
         Alarm::LinkDown => [
-            "Can't tell: a replica is disconnected from its master",
+            "a replica is disconnected from its master",
             "With `master_link_status:down`, it misses writes, and may refuse to take over.",
             "Find out why the link is down.",
             "Look at the replica's log before you stop a master.",
         ],
         Alarm::Error => [
-            "Can't tell: the cluster reports an error",
+            "the cluster reports an error",
             "An output says that it has no leader, is unhealthy, or blocks writes.",
             "Fix the error before you stop a node.",
             "Then paste the outputs again.",
         ],
         Alarm::FullDisk => [
-            "Can't tell: a disk is almost full",
+            "a disk is almost full",
             "By default, an index refuses writes once one of its nodes has used 95% of its disk.",
             "Free disk space before you stop a node.",
             "The other nodes also need room for its shards.",
         ],
         Alarm::LaggingReplica => [
-            "Can't tell: a replica lags behind its master",
+            "a replica lags behind its master",
             "It misses writes, and may refuse to take over.",
             "Find out why it lags.",
             "Wait until it is online without lag before you stop a master.",
         ],
         Alarm::NeedsReplicas => [
-            "Can't tell: writes need a number of replicas",
+            "writes need a number of replicas",
             "With `min-replicas-to-write`, a master refuses writes if a failure leaves it too few replicas.",
             "Count the replicas of each master.",
             "To spare a node, a master needs one more than `min-replicas-to-write`.",
         ],
+        Alarm::AllInRecovery => {
+            ["every broker is in recovery mode", RECOVERY, END_RECOVERY[0], END_RECOVERY[1]]
+        }
+        Alarm::RecoveryMode => ["a broker is in recovery mode", RECOVERY, END_RECOVERY[0], END_RECOVERY[1]],
+        Alarm::MissingShards => [
+            "the cluster reports missing shards",
+            "Its health is red or yellow, and the pasted shards don't show why.",
+            "Find the unassigned shards before you stop a node.",
+            "Paste `_cat/shards?v` for all indices, together with today's health.",
+        ],
+        Alarm::NeedsCopies => [
+            "a setting makes writes wait for more copies",
+            "The paste sets `wait_for_active_shards` or a default write concern above what we assume.",
+            "Count the copies that a write waits for.",
+            "To spare a node, the data needs one more copy than that.",
+        ],
+        Alarm::NoFailover => [
+            "a setting forbids automatic failovers",
+            "The paste shows that failovers are off, or have reached their limit. Then no replica takes over by itself.",
+            "Allow failovers before you stop a node.",
+            "Or fail over by hand first.",
+        ],
+        Alarm::FewCopies => [
+            "some ranges have fewer than three replicas",
+            "The counts or a zone's settings show that. Such a range stops if one of its nodes fails.",
+            "Give every zone at least three replicas.",
+            "`SHOW ALL ZONE CONFIGURATIONS` lists `num_replicas` for each.",
+        ],
+        Alarm::UnreadKeyspaces => [
+            "we couldn't use all keyspaces in the paste",
+            "One of them may have too few replicas.",
+            "Paste the whole list of keyspaces.",
+            "Add `nodetool describecluster`, or all rows of `system_schema.keyspaces`, for one cluster at a time.",
+        ],
+        Alarm::OtherSystem => [
+            "the paste also shows another system, which may not survive a failure",
+            "One answer can't cover both.",
+            "Paste one system at a time.",
+            "Each then gets its own answer.",
+        ],
         Alarm::HiddenFlags => [
-            "Can't tell: this output hides nofailover",
+            "this output hides nofailover",
             "A replica with that flag never takes over.",
             "Paste `cluster nodes`.",
             "It shows the flags of each replica.",
@@ -156,28 +210,19 @@ const fn alarm_words(alarm: Alarm) -> [&'static str; 4] {
 }
 
 impl Analysis {
-    /// The objection that decides the answer for one failure, or the overview. If the layout says no, that answer stays.
-    pub(in crate::cluster) fn objection(&self, case: Option<&Case>) -> Option<Fault> {
-        let objection = to(&self.examination, case.map(|case| &case.domain))?;
-        let stops =
-            case.or_else(|| self.worst(Scope::Node)).is_some_and(|case| case.outlook == Outlook::Stops);
-        let is_no = stops || !self.failures.today().is_none();
-        (!is_no || objection == Fault::Alarm(Alarm::NoPrimary)).then_some(objection)
-    }
-
-    pub(in crate::cluster) fn objection_headline(
+    pub(super) fn objection_headline(
         &self,
+        objection: Fault,
         names: &Names,
         case: Option<&Case>,
-    ) -> Option<Headline> {
-        let (title, reason, _) = self.words(self.objection(case)?, names, case.map(|it| &it.domain));
-        Some(Headline::new(title, reason))
+    ) -> Headline {
+        let (title, reason, _) = self.words(objection, names, case.map(|case| &case.domain));
+        Headline::new(title, reason)
     }
 
     pub(super) fn meet_objection(&self, names: &Names) -> Option<Advice> {
         // A failure that the layout shows is more urgent than a flag that it may hide.
-        let is_urgent =
-            |it: &Fault| *it != Fault::Alarm(Alarm::HiddenFlags) || self.objection(None).is_some();
+        let is_urgent = |it: &Fault| *it != Fault::Alarm(Alarm::HiddenFlags) || !self.layout_stops(None);
         Some(self.words(to(&self.examination, None).filter(is_urgent)?, names, None).2)
     }
 

@@ -3,15 +3,15 @@
 use super::{
     Analysis, Case, Names, absent,
     answer::{GROUPS_STOP, headline},
-    changing_node, conditions, keyspaces, objections,
+    changing_node, conditions, keyspaces, objections, questions,
 };
 use crate::{
     text::{either, lower},
     view::Headline,
 };
 use quorate_cluster::own_cluster::{Availability, Cluster, Database, Escalation, NodeState, Outlook, Scope};
+use quorate_cluster::vitals::{Fault, Question};
 use quorate_model::quorum::Level;
-use std::cmp::Reverse;
 
 impl Analysis {
     /// Says which nodes are actually down, and whether all data is available.
@@ -80,9 +80,6 @@ impl Analysis {
         }
         if let Some(trouble) = self.unplaced_trouble(names) {
             return trouble;
-        }
-        if self.is_judging() {
-            return headline("Checking every failure…".into(), []);
         }
         if let Some(case) = self.worst(Scope::Node).filter(|case| case.outlook == Outlook::Stops) {
             return self.single_points_of_failure(names, case);
@@ -210,7 +207,9 @@ impl Analysis {
         let has_all_racks = names.cluster.nodes.iter().all(|node| node.rack.is_some());
         let safe =
             Scope::ALL.into_iter().filter(|scope| *scope != Scope::Rack || has_all_racks).filter(|scope| {
-                self.worst(*scope).is_some_and(|case| case.outlook == Outlook::Works) && *scope != Scope::Host
+                let works = self.worst(*scope).is_some_and(|case| case.outlook == Outlook::Works);
+                *scope == Scope::Node
+                    || *scope != Scope::Host && works && self.question_about(names, *scope).is_none()
             });
         let safe: Vec<&str> = safe.map(|scope| names.scope(scope).one).collect();
         let second = match self.weakest_point() {
@@ -249,8 +248,15 @@ impl Analysis {
                 .into(),
             ],
         );
-        let weakest = self.cases.iter().filter(is_safe).min_by_key(|case| Reverse(case.stopped_if_stricter));
-        self.qualified(names, weakest, None, news)
+        self.qualified(names, None, news)
+    }
+
+    /// The question that keeps a failure in this scope from a yes.
+    fn question_about(&self, names: &Names, scope: Scope) -> Option<Question> {
+        self.cases_of(scope).find_map(|case| match self.verdict(names.cluster, Some(case)).fault()? {
+            Fault::Open(question) => Some(question),
+            _ => None,
+        })
     }
 
     /// Describes a membership change in progress: "10.0.0.7 is still joining".
@@ -270,7 +276,14 @@ impl Analysis {
     fn unknown_domains(&self, names: &Names) -> String {
         let is_unknown =
             |scope: &Scope| self.worst(*scope).is_some_and(|case| case.outlook == Outlook::Unknown);
-        Scope::ALL.into_iter().find(is_unknown).map_or_else(String::new, |scope| {
+        let open = || {
+            let about = |scope| Some((names.scope(scope).one, self.question_about(names, scope)?));
+            let warning = |(part, question)| {
+                format!("We can't tell for a {part}: {}.", questions::reason(names, question))
+            };
+            Scope::ALL.into_iter().find_map(about).map(warning).unwrap_or_default()
+        };
+        Scope::ALL.into_iter().find(is_unknown).map_or_else(open, |scope| {
             let warning = if scope == Scope::Rack && self.needs_majority_of_two_racks(names.cluster) {
                 "But losing a rack stops some data, for at least one of your two racks.".into()
             } else {
@@ -290,18 +303,18 @@ impl Analysis {
             && Scope::DataCentre.domains(cluster).len() == 1
     }
 
-    pub(in crate::cluster) fn worst_pair(&self, names: &Names) -> String {
-        let many = names.words.node.many;
-        match self.combinations(2).next() {
-            Some(pair) if pair.impact.stopped > 0 => {
-                format!("If {} fail together, {}.", names.domain(&pair.domain), self.harm(names, &pair))
-            }
-            _ if self.survives_any_two() => {
-                let condition = if self.stricter.is_some() { ", if `min.insync.replicas` is 1" } else { "" };
-                format!("It also survives losing any two {many}{condition}.")
-            }
-            _ => String::new(),
-        }
+    pub(super) fn dangerous_pair(&self, names: &Names) -> Option<String> {
+        let pair = self.combinations(2).next().filter(|pair| pair.impact.stopped > 0)?;
+        Some(format!("If {} fail together, {}.", names.domain(&pair.domain), self.harm(names, &pair)))
+    }
+
+    fn worst_pair(&self, names: &Names) -> String {
+        let is_safe = self.survives_any_two() && !self.examination.may_lose_unseen_voters(2);
+        let safe = is_safe.then(|| {
+            let condition = if self.stricter.is_some() { ", if `min.insync.replicas` is 1" } else { "" };
+            format!("It also survives losing any two {}{condition}.", names.words.node.many)
+        });
+        self.dangerous_pair(names).or(safe).unwrap_or_default()
     }
 
     fn survives_any_two(&self) -> bool {

@@ -1,8 +1,12 @@
 //! Words the verdict on a group of members.
 
-use crate::cluster::analysis::{
-    conditions::{HALF_OF_VOTERS, not_shown, sentences, unless_any},
-    listed,
+use crate::cluster::{
+    analysis::{
+        alarm_words,
+        conditions::{HALF_OF_VOTERS, not_shown, sentences, unless_any},
+        listed,
+    },
+    verdict::title,
 };
 use quorate_cluster::vitals::{Commits, Fault, Group, HealthChecks, Role, State, System, Unseen, Verdict};
 
@@ -39,9 +43,9 @@ impl Answer {
         let loses_leader = failures.iter().flatten().any(|at| group.members[*at].role == Role::Leader);
         let risks = weakest.into_iter().flat_map(HealthChecks::unseen).filter_map(Unseen::risk);
         let unless = unless_any(&risks.collect::<Vec<_>>());
-        let title = match (verdict, words.as_ref().map_or("", |it| &it.cause)) {
+        let statement = match (verdict, words.as_ref().map_or("", |it| &it.cause)) {
             (_, cause) if now.ok() == Some(false) => format!("Right now, writes fail: {cause}"),
-            (Verdict::Unclear(_), cause) => format!("Can't tell: {cause}"),
+            (Verdict::Unclear(_), cause) => cause.into(),
             (Verdict::No(_), cause) if !off.is_empty() => {
                 format!("Without {}, writes stop: {cause}", names(off))
             }
@@ -75,6 +79,7 @@ impl Answer {
         };
         let second = sentences([
             &list("Down already", &down),
+            &list("In a standby cluster, which takes no writes", &standbys(group)),
             &list("Far behind", &having(State::Stale)),
             &list("Not known to be current", &having(State::Doubtful)),
             words.as_ref().map_or("", |it| &it.reason),
@@ -94,8 +99,15 @@ impl Answer {
             }
             words => words.map(|it| (it.step, String::new())),
         };
-        Answer { verdict, title, second, advice }
+        Answer { verdict, title: title(verdict, &statement), second, advice }
     }
+}
+
+fn standbys(group: &Group) -> Vec<usize> {
+    let System::Patroni(clusters) = &group.system else { return Vec::new() };
+    (0..group.members.len())
+        .filter(|at| clusters.iter().all(|cluster| !cluster.members.contains(at)))
+        .collect()
 }
 
 fn name(group: &Group, at: usize) -> String {
@@ -119,6 +131,10 @@ pub(super) fn words(group: &Group, fault: Fault) -> Words {
     };
     let majority = format!("A write needs {} of the {voters} voting members.{learners}", voters / 2 + 1);
     let [cause, reason, step]: [&str; 3] = match fault {
+        Fault::Alarm(alarm) => {
+            let [cause, reason, what, how] = alarm_words(alarm);
+            return Words { cause: cause.into(), reason: reason.into(), step: format!("{what} {how}") };
+        }
         Fault::Gap => {
             ["part of the output is missing", "", "Paste the whole output, unedited and without filters."]
         }

@@ -110,9 +110,7 @@ impl Review {
             damage: &Damage::default(),
             is_interactive: false,
         };
-        let answer = results::answer(analysis, &names);
-        let doubt = || analysis.doubt(cluster, None).map(|doubt| doubt.headline(&answer));
-        let mut answer = analysis.objection_headline(&names, None).or_else(doubt).unwrap_or(answer);
+        let mut answer = results::answer(analysis, &names);
         answer.second = analysis.lede(cluster, &answer).into();
         vec![paper::sheet([
             paper::head(&title, &self.date, &answer),
@@ -141,7 +139,9 @@ impl Review {
             self.analysis.advice(names).map(Advice::in_full).into_iter().chain(self.lever()).chain(findings);
         let mut paragraphs: Vec<Element> = decisions.take(4).map(paragraph).collect();
         if paragraphs.is_empty() {
-            let is_unsure = self.analysis.cases.iter().any(|case| case.outlook == Outlook::Unknown);
+            let mut outlooks =
+                self.analysis.cases.iter().map(|case| self.analysis.outlook(names.cluster, case));
+            let is_unsure = outlooks.any(|outlook| outlook == Outlook::Unknown);
             paragraphs.push(paper::text(if is_unsure {
                 "This output can't tell what some failures would stop. Find out before you rely on it."
             } else if self.analysis.racks.is_empty() {

@@ -2,28 +2,28 @@
 
 use super::rates::{Forecast, losses};
 use crate::{
-    cluster::analysis::{Analysis, Case, Names, conditions, keyspaces},
+    cluster::{
+        analysis::{Analysis, Case, Names, conditions, keyspaces},
+        verdict::title,
+    },
     picture::Element,
     text::{Noun, amount::whole_percent, counted, duration},
     tool::paper::{self, Cell, Row},
     view::Headline,
 };
 use quorate_cluster::own_cluster::{Cluster, Database, Outlook, Rules, Scope};
+use quorate_cluster::vitals::{Fault, Verdict};
 use quorate_model::quorum::Level;
 
 pub(super) fn answer(analysis: &Analysis, names: &Names) -> Headline {
-    let Some(case) = analysis.weakest_point().filter(|_| analysis.failures.today().is_none()) else {
-        return analysis.overview(names);
+    let is_working = analysis.failures.today().is_none() && analysis.unplaced_trouble(names).is_none();
+    let case = match (analysis.verdict(names.cluster, None), analysis.weakest_point().filter(|_| is_working))
+    {
+        (Verdict::Yes, Some(case)) => case,
+        (Verdict::No(Fault::Stops), case) => return analysis.headline(names, case),
+        _ => return analysis.headline(names, None),
     };
-    let is_changing = Analysis::change_in_progress(names).is_some();
-    if is_changing && case.domain.scope != Scope::Node || analysis.unplaced_trouble(names).is_some() {
-        return analysis.overview(names);
-    }
-    let is_in_doubt = !conditions::unless(names.cluster).is_empty();
-    if is_in_doubt || analysis.worst(Scope::Node).is_none_or(|node| node.outlook != Outlook::Works) {
-        return analysis.answer(names, case, &analysis.failures.damage_of(&case.domain));
-    }
-    let title = format!(
+    let statement = format!(
         "Your cluster survives losing any one {}{}, but not {}",
         names.words.node.one,
         analysis.at_level(names),
@@ -35,9 +35,7 @@ pub(super) fn answer(analysis: &Analysis, names: &Names) -> Headline {
     let logins =
         if may_lack_logins { keyspaces::logins(names.cluster, &analysis.rules) } else { String::new() };
     let second = conditions::sentences([&analysis.harm_sentence(names, case), &unseen, &logins]);
-    let weakest =
-        analysis.cases_of(Scope::Node).min_by_key(|case| std::cmp::Reverse(case.stopped_if_stricter));
-    analysis.qualified(names, weakest, None, Headline::new(title, second))
+    analysis.qualified(names, None, Headline::new(title(Verdict::Yes, &statement), second))
 }
 
 /// Up to four key figures. Once the reader has entered failure rates, yearly figures replace some of the others.
@@ -51,7 +49,7 @@ pub(super) fn numbers(analysis: &Analysis, names: &Names, forecast: Forecast) ->
         .then(|| (names.number(today.stopped), format!("{} without writes right now", unit(today.stopped))));
     let fragile =
         Scope::ALL.into_iter().filter(|scope| *scope != Scope::Host && today.is_none()).filter_map(|scope| {
-            let count = |outlook| analysis.cases_of(scope).filter(|case| case.outlook == outlook).count();
+            let count = |outlook| count_with(analysis, names, scope, outlook);
             let (all, safe, noun) =
                 (analysis.cases_of(scope).count(), count(Outlook::Works), names.scope(scope));
             let risks_logins =
@@ -82,6 +80,10 @@ pub(super) fn numbers(analysis: &Analysis, names: &Names, forecast: Forecast) ->
     let numbers =
         stopped.into_iter().chain(downtime).chain(forecast.losses_per_year.map(losses)).chain(fragile);
     numbers.chain(pairs).chain(missing).chain(skew(analysis, names)).take(4).collect()
+}
+
+fn count_with(analysis: &Analysis, names: &Names, scope: Scope, outlook: Outlook) -> usize {
+    analysis.cases_of(scope).filter(|case| analysis.outlook(names.cluster, case) == outlook).count()
 }
 
 fn skew(analysis: &Analysis, names: &Names) -> Option<(String, String)> {
@@ -133,11 +135,13 @@ pub(super) fn setting(cluster: &Cluster, rules: &Rules) -> Option<String> {
 
 pub(super) fn failures(analysis: &Analysis, names: &Names) -> Element {
     let domains = Scope::ALL.into_iter().filter_map(|scope| {
-        let harmful = analysis.cases_of(scope).filter(|case| case.outlook == Outlook::Stops).count();
+        let harmful = count_with(analysis, names, scope, Outlook::Stops);
         let count =
             format!("{} of {}", counted(harmful as u64), counted(analysis.cases_of(scope).count() as u64));
-        let worst = analysis.worst(scope)?;
-        let count = if worst.outlook == Outlook::Unknown { "unknown".into() } else { count };
+        let outlook = |case: &Case| analysis.outlook(names.cluster, case);
+        let worst =
+            analysis.cases_of(scope).min_by_key(|case| std::cmp::Reverse((outlook(case), case.impact)))?;
+        let count = if outlook(worst) == Outlook::Unknown { "unknown".into() } else { count };
         Some(row(analysis, names, format!("One {}", names.scope(scope).one), count, Some(worst)))
     });
     let sizes = [(2, "Two"), (3, "Three")].into_iter().zip(&analysis.dangerous);
@@ -162,16 +166,17 @@ fn row(analysis: &Analysis, names: &Names, name: String, count: String, example:
     let plain = |text: &str| Cell::Plain(text.into());
     let more = if analysis.failures.today().is_none() { "" } else { "another " };
     let go_on = || Cell::Good(if more.is_empty() { "go on" } else { "no worse" }.into());
-    let cells = match example {
+    let cells = match example.map(|case| (case, analysis.outlook(names.cluster, case))) {
         None => [plain("–"), plain("–"), plain("–")],
-        Some(case) if case.outlook == Outlook::Works && analysis.may_hide_harm(names) => {
+        Some((_, Outlook::Works)) if analysis.may_hide_harm(names) => {
             [plain("–"), plain("depends on where the clients are"), Cell::Good("nothing".into())]
         }
-        Some(case) if case.outlook == Outlook::Works => [plain("–"), go_on(), Cell::Good("nothing".into())],
-        Some(case) if case.outlook == Outlook::Unknown => [plain("–"), plain("unknown"), plain("unknown")],
-        Some(case) => {
+        Some((_, Outlook::Works)) => [plain("–"), go_on(), Cell::Good("nothing".into())],
+        Some((_, Outlook::Unknown)) => [plain("–"), plain("unknown"), plain("unknown")],
+        Some((case, Outlook::Stops)) => {
             let writes = match case.impact.stopped {
                 _ if !analysis.is_placed => Cell::Bad("stop for some or all data".into()),
+                _ if case.outlook != Outlook::Stops => Cell::Bad("stop".into()),
                 0 => go_on(),
                 weight => Cell::Bad(format!("stop for {more}{}", names.quantity(weight))),
             };

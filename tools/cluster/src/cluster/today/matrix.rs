@@ -15,6 +15,7 @@ const MOST_PARTITION_COLUMNS: usize = 12;
 const MOST_DATASET_COLUMNS: usize = 4;
 /// The maximum number of rows per kind of failure, after the reader presses "Show more".
 const MOST_ROWS: usize = 100;
+const UNCLEAR: &str = "can't tell";
 
 /// The partitions that a column covers.
 struct Column {
@@ -65,7 +66,7 @@ pub(super) fn section(
         analysis.is_searching().then(|| tag("p", "soft").with_text("Searching for dangerous combinations…"));
     tag("section", "failures")
         .child(caption)
-        .child(matrix.legend())
+        .child(matrix.legend(&blocks))
         .child(tag("div", "matrix").child(table))
         .children(more)
         .children(status)
@@ -77,7 +78,8 @@ fn blocks(analysis: &Analysis, names: &Names) -> Vec<Block> {
         let has_own_row = |case: &&Case| scope == Scope::Node || case.domain.nodes.len() > 1;
         let mut cases: Vec<Case> = analysis.cases_of(scope).filter(has_own_row).cloned().collect();
         let (count, noun) = (cases.len(), names.scope(scope));
-        let harmful = cases.iter().filter(|case| case.outlook == Outlook::Stops).count();
+        let outlook = |case: &Case| analysis.outlook(names.cluster, case);
+        let harmful = cases.iter().filter(|case| outlook(case) == Outlook::Stops).count();
         let has_lone_nodes = count < analysis.cases_of(scope).count();
         let mut remark = if has_lone_nodes {
             format!("those with one {} are listed above", names.words.node.one)
@@ -85,10 +87,10 @@ fn blocks(analysis: &Analysis, names: &Names) -> Vec<Block> {
             String::new()
         };
         if count > 10 {
-            cases.order_by_key(|case| Reverse((case.outlook, case.impact)));
+            cases.order_by_key(|case| Reverse((outlook(case), case.impact)));
             remark = match harmful {
                 0 if cases.iter().any(|case| case.may_stop_logins) => String::new(),
-                0 if cases[0].outlook == Outlook::Works => {
+                0 if outlook(&cases[0]) == Outlook::Works => {
                     format!("none of {} stops requests", counted(count as u64))
                 }
                 0 => String::new(),
@@ -103,6 +105,7 @@ fn blocks(analysis: &Analysis, names: &Names) -> Vec<Block> {
     for ((size, word), found) in [(2, "Two"), (3, "Three")].into_iter().zip(&analysis.dangerous) {
         let parts = if size == 2 { "neither causes alone" } else { "no two of them cause" };
         let remark = match (found.count, found.is_complete) {
+            (0, true) if !analysis.copies_decide(names.cluster, size) => "can't tell".into(),
             (0, true) => "no extra damage together".into(),
             (0, false) => "too many to check them all".into(),
             (count, true) if analysis.has_smaller_danger(size) => {
@@ -237,34 +240,31 @@ impl<'a> Matrix<'a> {
         };
         let is_chosen = self.chosen == Some(id(domain));
         let choose = button("fail", &id(domain), name).with("aria-pressed", is_chosen.to_string());
-        let sum = |name: &&str| match (*name, case.outlook) {
-            _ if self.analysis.doubt(names.cluster, Some(case)).is_some() => {
-                tag("td", "sum").with_text("can't tell")
+        let (outlook, rest) =
+            (self.analysis.outlook(names.cluster, case), self.analysis.outlook_of_rest(names.cluster, case));
+        let sum = |name: &&str| match (*name, outlook) {
+            (_, Outlook::Unknown) => tag("td", "sum").with_text(UNCLEAR),
+            // Enough copies are left, but nobody can lead them.
+            (_, Outlook::Stops) if rest == Outlook::Stops && case.outlook != Outlook::Stops => {
+                tag("td", "sum bad").with_text("writes stop")
             }
             ("result" | "requests fail", Outlook::Works) if case.may_stop_logins => {
                 tag("td", "sum").with_text("logins at risk")
             }
             ("result", Outlook::Works) => tag("td", "sum").with_text("nothing stops"),
-            ("result", Outlook::Unknown) => tag("td", "sum").with_text("unknown"),
             ("result", Outlook::Stops) => tag("td", "sum bad").with_text("data stops"),
             (_, Outlook::Stops) if self.analysis.has_hidden_risk(case) && *name != "offline" => {
                 tag("td", "sum bad").with_text(format!("{} or more", names.number(case.impact.stopped)))
             }
-            (_, Outlook::Unknown) if names.cluster.database == Database::MongoDb => {
-                tag("td", "sum").with_text("unknown")
-            }
             ("offline", _) => self.sum(case.impact.offline, self.analysis.failures.today().offline),
-            (_, outlook)
-                if outlook == Outlook::Unknown
-                    || case.impact.stopped == 0 && self.analysis.may_hide_harm(self.names) =>
-            {
-                tag("td", "sum").with_text("unknown")
+            _ if case.impact.stopped == 0 && self.analysis.may_hide_harm(self.names) => {
+                tag("td", "sum").with_text(UNCLEAR)
             }
             _ => self.sum(case.impact.stopped, self.analysis.failures.today().stopped),
         };
         tag("tr", if is_chosen { "chosen" } else { "" })
             .child(Element::new("th").with("scope", "row").child(choose).children(self.state(domain)))
-            .children(self.cells(domain))
+            .children(self.cells(domain, rest))
             .children(self.sums().iter().map(sum))
     }
 
@@ -281,12 +281,18 @@ impl<'a> Matrix<'a> {
         tag("td", if added > 0 { "sum bad" } else { "sum" }).with_text(text)
     }
 
-    fn cells(&self, domain: &Domain) -> Vec<Element> {
+    /// `rest` is the outlook of the partitions that keep enough copies.
+    fn cells(&self, domain: &Domain, rest: Outlook) -> Vec<Element> {
         if self.columns.is_empty() {
             return Vec::new();
         }
         let failures = &self.analysis.failures;
         let damage = failures.damage_of(domain);
+        let mark = |availability| match (availability, rest) {
+            (Availability::Works, Outlook::Unknown) => unclear_mark(),
+            (Availability::Works, Outlook::Stops) => self.mark(Availability::NoWrites),
+            _ => self.mark(availability),
+        };
         let cell = |column: &Column| {
             let first = column.partitions.start;
             if let Some((dataset, partition)) = self.names.find(first).filter(|_| self.has_marks) {
@@ -296,14 +302,13 @@ impl<'a> Matrix<'a> {
                 let name = self.names.name_of(dataset, partition);
                 return tag("td", if is_old { "old" } else { "" })
                     .with("title", name)
-                    .child(self.mark(availability));
+                    .child(mark(availability));
             }
             let changes = || damage.changes.iter().filter(|(at, _)| column.partitions.contains(at));
             if changes().next().is_none() {
                 let today = column.partitions.clone().map(|at| failures.availability_today(at)).max();
                 let today = today.unwrap_or(Availability::Works);
-                return tag("td", if today > Availability::Works { "old" } else { "" })
-                    .child(self.mark(today));
+                return tag("td", if today > Availability::Works { "old" } else { "" }).child(mark(today));
             }
             let marks =
                 [Availability::NoWrites, Availability::Offline].into_iter().filter_map(|availability| {
@@ -325,8 +330,15 @@ impl<'a> Matrix<'a> {
         ["works", self.names.no_writes(), "offline"][availability as usize]
     }
 
-    fn legend(&self) -> Element {
-        let can_be_read_only = self.sums() != ["offline"];
+    fn legend(&self, blocks: &[Block]) -> Element {
+        let has_rest = |outlook| {
+            let mut cases = blocks.iter().flat_map(|block| block.cases.iter().take(MOST_ROWS));
+            !self.columns.is_empty()
+                && cases.any(|case| self.analysis.outlook_of_rest(self.names.cluster, case) == outlook)
+        };
+        let unclear = has_rest(Outlook::Unknown)
+            .then(|| Element::new("li").child(unclear_mark().with("aria-hidden", "true")).with_text(UNCLEAR));
+        let can_be_read_only = self.sums() != ["offline"] || has_rest(Outlook::Stops);
         let availabilities = [Availability::Works, Availability::NoWrites, Availability::Offline].into_iter();
         let availabilities = availabilities.filter(|availability| {
             !self.columns.is_empty() && (can_be_read_only || *availability != Availability::NoWrites)
@@ -353,6 +365,10 @@ impl<'a> Matrix<'a> {
         let added = (!self.analysis.failures.today().is_none())
             .then(|| "Numbers leave out what is broken already.".to_owned());
         let remarks = [unit, cut, added].into_iter().flatten().map(|text| Element::new("li").with_text(text));
-        tag("ul", "marks").children(availabilities.map(entry)).children(remarks)
+        tag("ul", "marks").children(availabilities.map(entry)).children(unclear).children(remarks)
     }
+}
+
+fn unclear_mark() -> Element {
+    tag("i", "verdict unclear").with("role", "img").with("aria-label", UNCLEAR)
 }

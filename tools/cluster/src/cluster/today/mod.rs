@@ -217,20 +217,10 @@ impl Today {
     }
 }
 
-/// The answer for a failure, or the overview. The flag is true for a plain yes, which only Cassandra gets.
+/// The answer for a failure, or the overview. The flag is true for a yes that comes with a checklist, which only Cassandra gets.
 pub(super) fn headline(analysis: &Analysis, names: &Names, case: Option<&Case>) -> (Headline, bool) {
-    if let Some(objection) = analysis.objection_headline(names, case) {
-        return (objection, false);
-    }
-    let effect = match case {
-        Some(case) => analysis.answer(names, case, &analysis.failures.damage_of(&case.domain)),
-        None => analysis.overview(names),
-    };
-    match (analysis.doubt(names.cluster, case), case) {
-        (Some(doubt), _) => (doubt.headline(&effect), false),
-        (None, Some(case)) => switch_off::verdict(analysis, names, case, effect),
-        (None, None) => (effect, false),
-    }
+    let for_cassandra = case.and_then(|case| switch_off::answer(analysis, names, case));
+    for_cassandra.unwrap_or_else(|| (analysis.headline(names, case), false))
 }
 
 fn note(title: &str) -> Element {

@@ -1,14 +1,16 @@
 //! Answers "Can I switch this off?" for Cassandra with yes or no, and lists the steps.
 //!
-//! The steps follow Cassandra's documentation on hints, repair and tombstones. Other databases never get a plain yes, because
-//! their output doesn't show controllers or other voters.
+//! The steps follow Cassandra's documentation on hints, repair and tombstones. Other databases get no checklist.
 
 use super::id;
 use crate::{
-    cluster::analysis::{
-        Analysis, Case, Names,
-        conditions::{not_shown, sentences},
-        keyspaces,
+    cluster::{
+        analysis::{
+            Analysis, Case, Names,
+            conditions::{not_shown, sentences},
+            keyspaces,
+        },
+        verdict::{first_words, title},
     },
     picture::Element,
     text::amount::whole_percent,
@@ -16,36 +18,40 @@ use crate::{
     view::Headline,
 };
 use quorate_cluster::own_cluster::{Cluster, Database, Domain, Outlook, Scope};
+use quorate_cluster::vitals::{Fault, Verdict};
 use quorate_model::quorum::Level;
 
 const KEYSPACE_QUERY: &str = "SELECT keyspace_name, replication FROM system_schema.keyspaces;";
 const MOST_RACK_BUTTONS: usize = 9;
 
-/// Turns a headline about a failure's effect into a yes-or-no answer. The returned flag is true for yes.
-pub(super) fn verdict(analysis: &Analysis, names: &Names, case: &Case, effect: Headline) -> (Headline, bool) {
+/// The answer in the words of the question, and whether it needs the checklist. `None` if the usual headline says it better.
+pub(super) fn answer(analysis: &Analysis, names: &Names, case: &Case) -> Option<(Headline, bool)> {
     if names.cluster.database != Database::Cassandra {
-        return (effect, false);
+        return None;
     }
+    let verdict = analysis.verdict(names.cluster, Some(case));
     let action = format!("switch off {}{}", names.domain(&case.domain), analysis.at_level(names));
-    let explained =
-        |title| Headline::new(title, sentences([&format!("{}.", effect.title), &effect.second.to_string()]));
-    match (case.outlook, Analysis::change_in_progress(names)) {
-        (Outlook::Stops, _) => (explained(format!("No, you can't {action}")), false),
-        (Outlook::Unknown, _) => (explained(format!("It may not be safe to {action}")), false),
-        (Outlook::Works, _) if !analysis.failures.today().is_none() => (effect, false),
-        (Outlook::Works, Some(change)) => {
-            let title = format!("Not yet: {change}");
-            let second =
-                "Until it is done, some writes need an extra replica. Wait, then paste again.".into();
-            (Headline::new(title, second), false)
+    let explained = |title: String| {
+        let effect = analysis.effect(names, Some(case));
+        Some((
+            Headline::new(title, sentences([&format!("{}.", effect.title), &effect.second.to_string()])),
+            false,
+        ))
+    };
+    let is_down = |node: &usize| !names.cluster.nodes[*node].state.is_running();
+    match verdict {
+        Verdict::No(Fault::Stops) if case.outlook == Outlook::Stops => {
+            explained(format!("{}, you can't {action}", first_words(verdict)))
         }
-        (Outlook::Works, None)
-            if case.domain.nodes.iter().all(|it| !names.cluster.nodes[*it].state.is_running()) =>
-        {
-            let title = format!("{} is down already", names.opening(&names.domain(&case.domain)));
-            (Headline::new(title, analysis.margin(names, &case.domain)), false)
+        Verdict::Unclear(Fault::MayStop) => {
+            explained(title(verdict, &format!("it may not be safe to {action}")))
         }
-        (Outlook::Works, None) => {
+        Verdict::No(_) | Verdict::Unclear(_) => None,
+        Verdict::Yes if case.domain.nodes.iter().all(is_down) => {
+            let statement = format!("{} is down already", names.opening(&names.domain(&case.domain)));
+            Some((Headline::new(title(verdict, &statement), analysis.margin(names, &case.domain)), false))
+        }
+        Verdict::Yes => {
             let moved = analysis.moved_clients(names, &case.domain);
             let may_lack_logins = analysis.may_lack_logins(names.cluster, case);
             let condition = match (moved.is_empty(), may_lack_logins) {
@@ -68,13 +74,14 @@ pub(super) fn verdict(analysis: &Analysis, names: &Names, case: &Case, effect: H
                 &logins,
                 &not_shown(analysis.examination.now),
             ]);
-            (
+            let exception = analysis.exception(names.cluster);
+            Some((
                 Headline::new(
-                    format!("Yes, you can {action}{condition}{}", analysis.exception(names.cluster)),
+                    format!("{}, you can {action}{condition}{exception}", first_words(verdict)),
                     second,
                 ),
                 true,
-            )
+            ))
         }
     }
 }

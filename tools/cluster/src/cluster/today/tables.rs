@@ -123,7 +123,8 @@ fn failures(analysis: &Analysis, names: &Names, most: usize) -> Sheet {
         let number = |weight: u128| {
             if analysis.is_placed { names.number(weight).replace(',', "") } else { String::new() }
         };
-        let result = ["nothing else stops", "unknown", "something stops"][case.outlook as usize];
+        let result = ["nothing else stops", "unknown", "something stops"]
+            [analysis.outlook(names.cluster, &case) as usize];
         vec![
             names.domain(&case.domain),
             result.into(),

@@ -11,6 +11,7 @@ use core::net::IpAddr;
 
 /// etcd keeps this many entries for a slow follower (`DefaultSnapshotCatchUpEntries`).
 const MAX_LAG: u64 = 5_000;
+const MAX_ERROR_BYTES: usize = 2_000;
 /// The alarms in JSON, by their numbers from 1.
 const ALARMS: [&str; 2] = ["alarm:NOSPACE", "alarm:CORRUPT"];
 
@@ -47,6 +48,8 @@ pub(super) struct Status<'a> {
     listed: Vec<Row<'a>>,
     /// The answers of `endpoint health`.
     checked: Vec<Row<'a>>,
+    /// The error in the last row of its table so far. A long one continues in the next rows.
+    wrapped_error: Option<String>,
     /// True if a command asked all members.
     is_whole: bool,
     /// The member that each endpoint belongs to. One member may have several.
@@ -80,7 +83,7 @@ fn id(cell: &str) -> Option<u64> {
 
 impl<'a> Reader<'a> for Status<'a> {
     fn line(&mut self, line: &'a str) -> bool {
-        let is_continued = line.starts_with('|') && cells(line).next() == Some("");
+        let is_continued = line.starts_with(['|', '│']) && cells(line).next() == Some("");
         let cells: Vec<&str> = cells(line).filter(|cell| !cell.is_empty()).collect();
         let flag = cells.iter().position(|cell| cell.parse::<bool>().is_ok());
         let mut error = line.find("alarm:").or(line.find("Alarm(s):")).map(|at| &line[at..]);
@@ -93,13 +96,23 @@ impl<'a> Reader<'a> for Status<'a> {
         let health = health.filter(|(endpoint, _)| endpoint.contains(':') && !endpoint.contains(' '));
         let failed =
             line.split_once("Failed to get the status of endpoint ").and_then(|it| it.1.split(' ').next());
+        let wrapped_error =
+            self.wrapped_error.take().filter(|error| is_continued && error.len() < MAX_ERROR_BYTES);
         match (&cells[..], flag, failed, health) {
+            _ if wrapped_error.is_some() => {
+                let error = [wrapped_error.unwrap_or_default(), cells.join(" ")].join(" ");
+                if let Some(last) = self.checked.last_mut() {
+                    *last = checked(last.endpoint, last.has_answered, &error);
+                }
+                self.wrapped_error = Some(error);
+            }
             (.., Some(endpoint), _) => self.add(row(endpoint, false)),
             (.., Some((endpoint, is_healthy))) => {
                 remember(&mut self.checked, checked(endpoint, is_healthy, line));
             }
             ([endpoint, flag, took, ..], Some(1), ..) if endpoint.contains(':') && took.ends_with('s') => {
                 remember(&mut self.checked, checked(endpoint, *flag == "true", line));
+                self.wrapped_error = Some(cells[3..].join(" "));
             }
             // After the id: whether it leads, whether it is a learner, its term, its indices and its errors.
             ([endpoint, member, ..], Some(flag), ..) if endpoint.contains(':') && id(member).is_some() => {

@@ -11,13 +11,18 @@ use super::{
     words::is_command,
 };
 use crate::{
+    own_cluster::{Alarm, Database},
     util::{document::Value, intake, limit},
-    vitals::{Evidence, Fault, Group},
+    vitals::{Evidence, Fault, Group, System, Verdict},
 };
+use alloc::vec::Vec;
 
 pub(super) use redis::is_current as is_current_replica;
 
 const MAX_MEMBERS: usize = 100;
+/// Next to a layout that is longer than this, we look for groups only if the text has one of [`MARKS`].
+const SEARCHED_BYTES: usize = 1 << 20;
+const MARKS: [&str; 6] = ["etcd", ":2379", "patroni", " Leader |", "Healthy:", "connected_slaves"];
 
 trait Reader<'a>: Default {
     /// Returns whether the line belongs to this format.
@@ -36,13 +41,45 @@ trait Reader<'a>: Default {
 /// The members in a paste that has no cluster with partitions.
 pub fn group(text: &str) -> Option<Group> {
     let text = intake::plain(&text[..text.floor_char_boundary(limit::PASTE_BYTES)]);
-    let store = scan::<etcd::Status>(&text);
-    let Some(mut patroni) = scan::<patroni::Lists>(&text) else {
-        let others = || scan::<redpanda::Overview>(&text).or_else(|| scan::<redis::Replication>(&text));
-        return store.or_else(others).or_else(|| voters(&text, None));
+    let mut all = groups(&text, None).into_iter();
+    let mut first = all.next()?;
+    let is_other_weak = all.any(|other| other.verdict() != Verdict::Yes);
+    first.now.alarm = first.now.alarm.or_broken(is_other_weak.then_some(Fault::Alarm(Alarm::OtherSystem)));
+    Some(first)
+}
+
+/// One group for each system in the text. The voters of a cluster with partitions are left out if it is of this database.
+fn groups(text: &str, database: Option<Database>) -> Vec<Group> {
+    let store = scan::<etcd::Status>(text);
+    let first = match scan::<patroni::Lists>(text) {
+        Some(patroni) => Some(Group { store: store.map(Into::into), ..patroni }),
+        None => store,
     };
-    patroni.store = store.map(Into::into);
-    Some(patroni)
+    let redpanda = scan::<redpanda::Overview>(text);
+    let is_read_already = |voters: &Group| match voters.system {
+        System::KafkaControllers => redpanda.is_some() || database == Some(Database::Kafka),
+        _ => database == Some(Database::Elasticsearch),
+    };
+    let voters = voters(text, None).filter(|voters| !is_read_already(voters));
+    [first, redpanda, scan::<redis::Replication>(text), voters].into_iter().flatten().collect()
+}
+
+/// The alarm that the groups in a text raise for a cluster with partitions. Its layout doesn't clear any of their faults.
+pub(super) fn alarm(text: &str, database: Database) -> Option<Alarm> {
+    if text.len() > SEARCHED_BYTES && !MARKS.iter().any(|mark| text.contains(mark)) {
+        return None;
+    }
+    let alarm = |group: &Group| match (&group.system, database) {
+        (System::Redpanda, Database::Kafka) => {
+            let mut faults = [group.now.alarm, group.now.leader, group.now.copies].into_iter();
+            let fault = faults.find_map(Evidence::fault)?;
+            Some(if let Fault::Alarm(alarm) = fault { alarm } else { Alarm::Error })
+        }
+        // Without Sentinel, this is the replication of a node of the cluster.
+        (System::Redis(sentinels), Database::Redis) if sentinels.has_quorum.is_none() => None,
+        _ => (group.verdict() != Verdict::Yes).then_some(Alarm::OtherSystem),
+    };
+    groups(text, Some(database)).iter().filter_map(alarm).min()
 }
 
 fn scan<'a, R: Reader<'a>>(text: &'a str) -> Option<Group> {

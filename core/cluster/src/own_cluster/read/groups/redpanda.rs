@@ -2,7 +2,7 @@
 
 use super::{MAX_MEMBERS, Reader};
 use crate::{
-    own_cluster::read::words::is_digits,
+    own_cluster::{Alarm, read::words::is_digits},
     util::{distinct, shortened},
     vitals::{Evidence, Fault, Group, HealthChecks, Member, Role, State, System, Unseen},
 };
@@ -40,13 +40,14 @@ impl<'a> Reader<'a> for Overview<'a> {
         let get = |key| self.fields.iter().find(|(it, _)| it.starts_with(key)).map(|it| it.1);
         let ids = |key| get(key).unwrap_or_default().split(' ').filter(|id| is_digits(id) && id.len() <= 10);
         let controller = get("Controller ID")?;
+        let is_listed = |key, id: &str| ids(key).any(|listed| listed == id);
+        // A broker in recovery mode loads no partitions, and refuses to produce and to fetch.
+        let serves = |id: &str| !is_listed("Nodes down", id) && !is_listed("Nodes in recovery", id);
+        let is_none_serving = get("All nodes").is_some() && !ids("All nodes").any(serves);
+        let recovery = if is_none_serving { Alarm::AllInRecovery } else { Alarm::RecoveryMode };
+        let recovery = ids("Nodes in recovery").next().map(|_| Fault::Alarm(recovery));
         let member = |id| {
-            let state =
-                match (ids("Nodes down").any(|it| it == id), ids("Nodes in recovery").any(|it| it == id)) {
-                    (true, _) => State::Down,
-                    (_, true) => State::Doubtful,
-                    _ => State::Current,
-                };
+            let state = if is_listed("Nodes down", id) { State::Down } else { State::Current };
             Member::new(id, if id == controller { Role::Leader } else { Role::Follower }, state)
         };
         let is_old = get("All nodes").is_none();
@@ -64,7 +65,9 @@ impl<'a> Reader<'a> for Overview<'a> {
                     .then_some(Fault::Gap)
                     .or(lacks_brokers.then_some(Fault::Lacks(Unseen::RedpandaBrokers))),
             ),
-            alarm: Evidence::Seen.or_broken((get("Healthy") != Some("true")).then_some(Fault::Error)),
+            alarm: Evidence::Seen
+                .or_broken(recovery)
+                .or_broken((get("Healthy") != Some("true")).then_some(Fault::Error)),
         };
         let others = ids("Controller").chain(ids("Nodes down")).chain(self.brokers.iter().copied());
         let all = distinct(ids("All nodes").chain(others.filter(|_| is_old)).map(|id| (id.len(), id)));

@@ -1,9 +1,10 @@
 //! `kafka-topics --describe`, from Kafka 2.0 to 4.x. Each line is a row of `Key: value` fields.
 
+mod minimums;
 mod other_tools;
 
 use super::{
-    Flaw, Flaws, Format, Line, MAX_CLUSTERS, Reader, Recognised,
+    Flaw, Flaws, Format, Line, MAX_CLUSTERS, Reader, Recognised, Value,
     draft::{Draft, add_replica, renumber},
     problem::{COPY_ALL, SKIPPED_TEXT},
     words::{clipped, is_digits, number},
@@ -209,6 +210,9 @@ impl<'a> Reader<'a> for Topics<'a> {
             let min_in_sync =
                 settings.find_map(|setting| setting.strip_prefix("min.insync.replicas=")?.parse().ok());
             let min_in_sync = min_in_sync.filter(|count| (1..=limit::REPLICAS).contains(count));
+            if min_in_sync.is_some() {
+                self.other_tool.minimums.forget(topic.name);
+            }
             let id = fields.get("TopicId");
             let allows_unclean_election = line.text.contains("unclean.leader.election.enable=true");
             let partition_count = count.parse().ok();
@@ -224,6 +228,7 @@ impl<'a> Reader<'a> for Topics<'a> {
             return Ok(true);
         }
         let row = Row::new(line, &fields)?;
+        self.other_tool.is_newest = false;
         if let Some(remark) = row.remark() {
             flaws.remark(line.text, remark);
         }
@@ -235,6 +240,15 @@ impl<'a> Reader<'a> for Topics<'a> {
         self.is_after_whole_topic =
             self.described.last().is_some_and(is_whole) && !line.text.ends_with("Offline:");
         Ok(true)
+    }
+
+    fn value(&mut self, value: &Value<'a>, _: &mut Flaws<'a>) -> Result<bool, Flaw<'a>> {
+        const NAME: &str = "min.insync.replicas";
+        let is_entry = value.text_of("name") == Some(NAME);
+        let stated =
+            value.text_of(if is_entry { "value" } else { NAME }).and_then(|count| count.parse().ok());
+        self.other_tool.minimums.add_for_brokers(stated.filter(|count| *count <= limit::REPLICAS));
+        Ok(false)
     }
 
     fn command(&mut self, command: &'a str) {
@@ -280,9 +294,10 @@ fn cluster<'a>(
     for topic in topics {
         by_name.entry(topic.name).or_default().push(topic);
     }
-    let mut draft = Draft::new(Database::Kafka);
+    let (mut draft, mut may_hide_lag) = (Draft::new(Database::Kafka), false);
     for descriptions in topics.iter().filter_map(|topic| by_name.remove(topic.name)) {
-        let dataset = dataset(&descriptions, &mut draft, flaws);
+        let dataset = dataset(&descriptions, &listing.minimums, &mut draft, flaws);
+        may_hide_lag |= descriptions.last().is_some_and(|topic| topic.format == Some(Format::RpkTopic));
         draft.cluster.datasets.extend((!dataset.partitions.is_empty()).then_some(dataset));
     }
     for broker in listing.brokers() {
@@ -291,15 +306,22 @@ fn cluster<'a>(
     order_brokers(&mut draft.cluster);
     listing.describe_brokers(&mut draft.cluster);
     mark_dead_brokers(&mut draft.cluster);
+    if listing.is_newest {
+        listing.describe_brokers(&mut draft.cluster);
+    }
     let format = topics.last().and_then(|topic| topic.format).unwrap_or(Format::KafkaTopics);
-    listing.describe_topics(&mut draft.cluster);
-    if format == Format::RpkTopic && !listing.is_replicated {
+    if may_hide_lag && !listing.is_replicated {
         draft.cluster.omission = Some(Omission::Lag);
     }
     draft.finish(format, flaws)
 }
 
-fn dataset<'a>(descriptions: &[&Topic<'a>], draft: &mut Draft<'a>, flaws: &mut Flaws<'a>) -> Dataset {
+fn dataset<'a>(
+    descriptions: &[&Topic<'a>],
+    minimums: &minimums::Minimums,
+    draft: &mut Draft<'a>,
+    flaws: &mut Flaws<'a>,
+) -> Dataset {
     let name = descriptions[0].name;
     let mut rows = BTreeMap::new();
     for row in descriptions.iter().flat_map(|topic| &topic.rows) {
@@ -339,12 +361,14 @@ fn dataset<'a>(descriptions: &[&Topic<'a>], draft: &mut Draft<'a>, flaws: &mut F
         let majority =
             (topic.format == Some(Format::RpkTopic)).then(|| brokers(row.replicas).count() as u32 / 2 + 1);
         // A recent tool lists every setting that isn't the default, even if it comes from the broker's file.
-        majority.or((topic.has_settings && row.last_known.is_some()).then_some(1))
+        majority.or(minimums.of_brokers()).or((topic.has_settings && row.last_known.is_some()).then_some(1))
     });
+    let stated = minimums.of_topic(name).or(newest_first().find_map(|topic| topic.min_in_sync));
+    let with_settings = newest_first().find(|topic| topic.has_settings);
     Dataset {
         name: name.into(),
-        min_in_sync: newest_first().find_map(|topic| topic.min_in_sync).or(unstated),
-        allows_unclean_election: newest.is_some_and(|topic| topic.allows_unclean_election),
+        min_in_sync: stated.or(unstated).or(minimums.of_brokers()),
+        allows_unclean_election: with_settings.is_some_and(|topic| topic.allows_unclean_election),
         partitions,
     }
 }

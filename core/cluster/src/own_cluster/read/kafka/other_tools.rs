@@ -1,9 +1,10 @@
 //! `kcat -L` and `rpk topic describe`, which list the same partitions in other words. `kafka-configs` and `rpk cluster health` add to them.
 
 use super::{
-    Cluster, Flaw, Flaws, Format, Line, NodeState, Row, Topic, Topics, clipped, is_digits, limit, number,
+    Cluster, Flaw, Flaws, Format, Line, NodeState, Row, Topic, Topics, clipped, is_digits, limit,
+    minimums::Minimums, number,
 };
-use crate::own_cluster::read::words::{host, name};
+use crate::own_cluster::read::words::{host, is_command, name};
 use alloc::{collections::BTreeMap, vec::Vec};
 
 #[derive(Default)]
@@ -15,10 +16,7 @@ pub(super) struct Listing<'a> {
     section: Section,
     /// The last word of the command, which is the topic if rpk doesn't print its name.
     argument: &'a str,
-    /// The topic whose settings `kafka-configs` lists.
-    configured_topic: Option<&'a str>,
-    /// Its `min.insync.replicas`, by topic.
-    minimums: BTreeMap<&'a str, u32>,
+    pub(super) minimums: Minimums<'a>,
     /// True if `rpk cluster health` shows that no replica lags.
     pub(super) is_replicated: bool,
     /// The brokers that it shows as down.
@@ -27,6 +25,8 @@ pub(super) struct Listing<'a> {
     answering: Vec<&'a str>,
     /// True if the current command lists all of those.
     lists_answering: bool,
+    /// True if the brokers were listed after the last partition, so that a leader may have stopped since.
+    pub(super) is_newest: bool,
 }
 
 /// A part of rpk's output.
@@ -45,6 +45,7 @@ impl<'a> Listing<'a> {
         self.argument =
             after.split(' ').find(|word| !word.is_empty() && !word.starts_with('-')).unwrap_or_default();
         self.section = Section::None;
+        self.minimums.command(command);
         let filter = command.split_once('|').map(|it| it.1);
         self.lists_answering = command.contains("api-versions") && filter.is_none_or(|it| it.contains("id"));
         if self.lists_answering {
@@ -57,31 +58,21 @@ impl<'a> Listing<'a> {
         self.brokers.keys().copied().filter(|id| is_digits(id) && id.len() <= 10)
     }
 
-    pub(super) fn describe_topics(&self, cluster: &mut Cluster) {
-        for topic in &mut cluster.datasets {
-            topic.min_in_sync = self.minimums.get(topic.name.as_str()).copied().or(topic.min_in_sync);
-        }
-    }
-
     /// Reads `kafka-configs --describe`, `rpk cluster health` and `kafka-broker-api-versions`.
     fn addition(&mut self, words: &[&'a str]) -> bool {
         match words {
             [_, "configs", "for", kind, name, "are:"] => {
-                self.configured_topic = (*kind == "topic").then(|| clipped(name));
+                self.minimums.topic = (*kind == "topic").then(|| clipped(name));
             }
-            [setting, .., last]
-                if last.ends_with('}') && words.iter().any(|it| it.starts_with("sensitive=")) =>
-            {
-                let minimum = setting.strip_prefix("min.insync.replicas=").and_then(|it| it.parse().ok());
-                let minimum = minimum.filter(|count| (1..=limit::REPLICAS).contains(count));
-                self.minimums.extend(self.configured_topic.zip(minimum));
-            }
+            ["Default", "configs", "for", .., "are:"] => self.minimums.topic = None,
+            [_, .., last] if last.ends_with('}') && words.iter().any(|it| it.starts_with("sensitive=")) => {}
             ["Under-replicated", "partitions" | "partitions:", .., list] => {
                 self.is_replicated = *list == "[]";
             }
             ["Nodes", "down:", ids @ ..] => {
                 self.down =
                     ids.iter().take(limit::PASTED_NODES).map(|id| id.trim_matches(['[', ']'])).collect();
+                self.is_newest = true;
             }
             ["Healthy:", _]
             | ["CLUSTER", "HEALTH", "OVERVIEW"]
@@ -93,6 +84,7 @@ impl<'a> Listing<'a> {
             // The line also names a rack, so it is left for that reader.
             [_, "(id:", id, ..] if self.lists_answering && self.answering.len() < limit::PASTED_NODES => {
                 self.answering.push(id);
+                self.is_newest = true;
                 return false;
             }
             _ => return false,
@@ -123,9 +115,13 @@ impl<'a> Topics<'a> {
         line: &Line<'a, '_>,
         flaws: &mut Flaws<'a>,
     ) -> Result<bool, Flaw<'a>> {
-        Ok(self.other_tool.addition(line.words)
-            || self.kcat_line(line, flaws)?
-            || self.rpk_line(line, flaws)?)
+        if self.kcat_line(line, flaws)? || self.rpk_line(line, flaws)? {
+            return Ok(true);
+        }
+        if !is_command(line.text) {
+            self.other_tool.minimums.line(line.text);
+        }
+        Ok(self.other_tool.addition(line.words))
     }
 
     fn begin_topic(&mut self, name: &'a str, format: Format, count: &str) {
@@ -137,6 +133,7 @@ impl<'a> Topics<'a> {
 
     fn add_row(&mut self, row: Row<'a>, line: &Line<'a, '_>, flaws: &mut Flaws<'a>) -> Result<(), Flaw<'a>> {
         let row = row.checked(line)?;
+        self.other_tool.is_newest = false;
         if let Some(remark) = row.remark() {
             flaws.remark(line.text, remark);
         }
@@ -150,6 +147,7 @@ impl<'a> Topics<'a> {
             ["Metadata", "for", ..] | [_, "topics:"] => {}
             [count, "brokers:"] => {
                 (listing.broker_count, listing.brokers) = (count.parse().ok(), BTreeMap::new());
+                listing.is_newest = true;
             }
             ["broker", id, "at", address, ..] if listing.brokers.len() < limit::PASTED_NODES => {
                 listing.brokers.insert(id, address);

@@ -35,6 +35,8 @@ pub(super) struct Lists<'a> {
     are_settings_first: bool,
     /// True while the lines show settings that may not be today's: those of `patroni.yml`, or a proposed change.
     is_in_draft: bool,
+    /// `synchronous_standby_names` in a server's own file, which `show-config` doesn't show.
+    standby_names: &'a str,
 }
 
 impl<'a> Listing<'a> {
@@ -42,12 +44,20 @@ impl<'a> Listing<'a> {
         self.rows.first().map(|row| row.get(&["cluster"])).filter(|it| !it.is_empty()).unwrap_or(self.scope)
     }
 
+    /// True if its leader follows another cluster.
+    fn is_standby(&self) -> bool {
+        self.rows.iter().any(|row| row.role() == "standby leader")
+    }
+
+    /// A standby cluster often has the name of its primary cluster, and may have the names of its members too.
     fn is_same_cluster(&self, other: &Listing) -> bool {
-        let is_shared = |row: &Row| other.rows.iter().any(|it| it.name() == row.name());
-        match (self.scope(), other.scope()) {
-            ("", _) | (_, "") => self.rows.iter().any(is_shared),
-            (one, other) => one == other,
-        }
+        let is_same_member = |one: &Row, another: &Row| {
+            one.name() == another.name()
+                && (self.is_standby() == other.is_standby() || one.get(&["host"]) == another.get(&["host"]))
+        };
+        let scopes = [self.scope(), other.scope()];
+        (scopes.contains(&"") || scopes[0] == scopes[1])
+            && self.rows.iter().any(|one| other.rows.iter().any(|another| is_same_member(one, another)))
     }
 
     /// Adds the members of one cluster, or of one group of Citus.
@@ -170,7 +180,12 @@ impl<'a> Reader<'a> for Lists<'a> {
             Some(("Success", "cluster management is resumed")) => self.current.is_paused = Some(false),
             Some((name, value)) => return self.setting(name, value),
             None if line == "bootstrap:" => self.is_in_draft = true,
-            None => return false,
+            None => match line.split_once('=') {
+                Some((name, value)) if name.trim_ascii() == "synchronous_standby_names" => {
+                    self.standby_names = value
+                }
+                _ => return false,
+            },
         }
         true
     }
@@ -212,16 +227,19 @@ impl<'a> Reader<'a> for Lists<'a> {
                 (self.current.settings, self.current.is_paused.or(last.is_paused));
         }
         let (mut members, mut clusters, mut leader) = (Vec::new(), Vec::new(), Evidence::Seen);
-        for list in &self.earlier {
+        let has_primary = !self.earlier.iter().all(Listing::is_standby);
+        for list in &mut self.earlier {
+            list.settings.add_standby_names(self.standby_names);
             for group in distinct(list.rows.iter().map(|row| row.get(&["group"]))) {
                 let cluster = list.add_group(group, &mut members);
-                leader = leader.or_broken(leader_fault(&members[cluster.members.clone()]));
-                clusters.push(cluster);
-            }
-            if list.rows.iter().any(|row| row.role() == "standby leader") {
-                leader = leader.or_broken(Some(Fault::ReadOnly));
+                // No write waits for a standby cluster, so its members may fail.
+                if !(has_primary && list.is_standby()) {
+                    leader = leader.or_broken(leader_fault(&members[cluster.members.clone()]));
+                    clusters.push(cluster);
+                }
             }
         }
+        leader = leader.or_broken((!has_primary).then_some(Fault::ReadOnly));
         let now =
             HealthChecks { leader, copies: Evidence::Seen, voters: Evidence::Seen, alarm: Evidence::Seen };
         let message = "the leader is not running".into();

@@ -46,6 +46,13 @@ impl<'a> Settings<'a> {
         true
     }
 
+    /// Takes this value of `synchronous_standby_names`, unless one is known.
+    pub(super) fn add_standby_names(&mut self, value: &'a str) {
+        if self.standby_names.is_empty() {
+            self.read("synchronous_standby_names", value.split('#').next().unwrap_or_default());
+        }
+    }
+
     /// `maximum_lag_on_failover`, in whole MB. It is 0 for a limit below the smallest lag that the list shows.
     pub(super) fn allowed_lag(&self) -> u64 {
         self.allowed_lag.unwrap_or(ALLOWED_LAG).saturating_add(ALLOWED_LAG / 2) / ALLOWED_LAG

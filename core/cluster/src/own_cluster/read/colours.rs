@@ -1,0 +1,52 @@
+//! The colours in Elasticsearch's `_cluster/health`, `_cat/health` and `_cat/indices`. They cover shards that the paste may lack.
+
+use crate::{
+    own_cluster::{Alarm, Cluster},
+    util::document::Value,
+};
+use alloc::collections::{BTreeMap, BTreeSet};
+
+const MAX_INDICES: usize = 100_000;
+
+/// The last colour of each index. That of the whole cluster has an empty name.
+#[derive(Default)]
+pub(super) struct Colours<'a>(BTreeMap<&'a str, &'a str>);
+
+impl<'a> Colours<'a> {
+    pub(super) fn line(&mut self, words: &[&'a str]) {
+        match words {
+            [colour, "open" | "close", index, ..] => self.add(index, colour),
+            // The time and the cluster's name come first, and the share of active shards comes last.
+            [_, _, _, colour, .., share] if share.ends_with('%') => self.add("", colour),
+            [key, .., colour] if key.trim_matches(['"', ':']) == "status" => {
+                self.add("", colour.trim_matches(['"', ',']));
+            }
+            _ => {}
+        }
+    }
+
+    pub(super) fn object(&mut self, value: &Value<'a>) {
+        if let Some(colour) = value.text_of("health").or(value.text_of("status")) {
+            self.add(value.text_of("index").unwrap_or(value.key), colour);
+        }
+    }
+
+    fn add(&mut self, index: &'a str, colour: &'a str) {
+        if matches!(colour, "green" | "yellow" | "red") && self.0.len() < MAX_INDICES {
+            self.0.insert(index, colour);
+        }
+    }
+
+    /// Yellow is no alarm if the layout shows the replicas that are missing.
+    pub(super) fn alarm(&self, cluster: &Cluster) -> Option<Alarm> {
+        let incomplete = cluster.datasets.iter().filter(|index| {
+            let mut shards = index.partitions.iter();
+            shards.any(|shard| shard.unassigned > 0 || shard.replicas.iter().any(|copy| !copy.is_in_sync))
+        });
+        let explained: BTreeSet<&str> = incomplete.flat_map(|index| [index.name.as_str(), ""]).collect();
+        let is_alarming = |(index, colour): (&&str, &&str)| {
+            *colour == "red" || *colour == "yellow" && !explained.contains(index)
+        };
+        self.0.iter().any(is_alarming).then_some(Alarm::MissingShards)
+    }
+}
