@@ -10,9 +10,12 @@ const { judgeCluster, readCluster } = quorate;
 const { QUORATE_DIST } = process.env;
 const DIST = QUORATE_DIST ? pathToFileURL(`${QUORATE_DIST}/`) : new URL("../../dist/", import.meta.url);
 const LAB = new URL("../dumps/lab/", import.meta.url);
-const SAYS_DOWN = /^(Right now|By this output, the cluster is down)/;
+const SAYS_DOWN = /^No\. (Right now|By this output, the cluster is down)/;
 /** The systems with trials, and how many outputs at the start of a paste show the status, each in another format. */
 const STATUS_OUTPUTS = { etcd: 2, mongodb: 1, opensearch: 0, patroni: 2, sentinel: 0 };
+const LEAST_DAMAGED_STATES = 5;
+/** These states have only another size or other settings than the usual cluster. */
+const UNDAMAGED = /^(healthy|learner|two-urls|arbiter|ml-node|quorum|synchronous|any-standby|named-standby|(strict|min-replicas)-(pair|three))/;
 /** An output starts at a prompt, or is one of MongoDB's replies. */
 const NEXT_OUTPUT = /^(?=\$ |\{\n)/m;
 
@@ -79,7 +82,7 @@ for (const system of readdirSync(LAB).filter((it) => !(it in STATUS_OUTPUTS))) {
       test(`${system}, ${state.name}: the output before the failure predicts it`, () => {
         const [verdict, ...others] = before.files.map((file) => judgeCluster(read(file), { off: state.off, racks: before.racks }));
         // Kafka's output doesn't show the controllers. Those of the lab have their own host, and never fail.
-        const ok = verdict.headline.endsWith("still work, if enough controllers are left") || verdict.ok;
+        const ok = verdict.headline === "Can't tell: too few controllers may be left" || verdict.ok;
         assert.equal(ok, refused(state) === 0, verdict.headline);
         checkCount(verdict.headline, read(before.files[0]), refused(state) - refused(before), state.writes);
         for (const other of others) assert.notEqual(other.ok, !ok, other.headline);
@@ -129,8 +132,10 @@ for (const [system, statusOutputs] of Object.entries(STATUS_OUTPUTS)) {
   const { trials } = JSON.parse(read("trials.json"));
   const healthy = outputs(trials.find(({ state }) => state === "healthy").file).map(shown);
 
-  test(`${system}: the trials cover damaged states, pairs, and both outcomes`, () => {
-    assert.ok(trials.some(({ state }) => state !== "healthy") && trials.some(({ off }) => Array.isArray(off)));
+  test(`${system}: the trials cover five damaged states, pairs, and both outcomes`, () => {
+    const damaged = new Set(trials.map(({ state }) => state).filter((state) => !UNDAMAGED.test(state)));
+    assert.ok(damaged.size >= LEAST_DAMAGED_STATES, [...damaged].join());
+    assert.ok(trials.some(({ off }) => Array.isArray(off)));
     assert.deepEqual(new Set(trials.map(({ writesAfter }) => writesAfter)), new Set([true, false]));
   });
 

@@ -75,19 +75,41 @@ class OpenSearchTrial(Trial[Roles]):
         return "".join(self.printed(f"curl -s '{self.ip('n1')}:9200/_cat/{table}?v'") for table in tables)
 
     def notes(self) -> dict[str, object]:
-        """The voting configuration, which no `_cat` table shows."""
+        """The voting configuration, which no `_cat` table shows. A node that has left may still be in it."""
         state = self.call("GET", "_cluster/state/metadata,nodes")
         voters = state["metadata"]["cluster_coordination"]["last_committed_config"]
-        return {"voters": sorted(state["nodes"][voter]["name"] for voter in voters)}
+        names = {key: node["name"] for key, node in state["nodes"].items()}
+        return {"voters": sorted(names.get(voter, "gone") for voter in voters)}
 
     def write(self, nodes: Sequence[str]) -> None:
         """Writes to every shard. Any node passes a write on to the primary."""
         for key in self.ids:
             self.system.call(nodes[0], "PUT", f"{INDEX}/_doc/{key}?timeout={WRITE_SECONDS}s", {"v": 1}, WRITE_SECONDS)
 
+    def set_replicas(self, count: int) -> None:
+        self.call("PUT", f"{INDEX}/_settings", {"number_of_replicas": count})
+        self.await_nodes(len(self.system.nodes))
+
+    def drop_replicas(self) -> None:
+        self.set_replicas(0)
+
+    def stop_allocation(self) -> None:
+        """As before a rolling restart: no node gets a new replica."""
+        self.call("PUT", "_cluster/settings", {"persistent": {"cluster.routing.allocation.enable": "primaries"}})
+
+    def leave_replicas_unassigned(self) -> None:
+        self.drop_replicas()
+        self.stop_allocation()
+        self.set_replicas(1)
+
 
 TRIAL = OpenSearchTrial
 STATES: dict[str, State[OpenSearchTrial]] = {
     "healthy": State("three nodes that hold data and can be cluster manager", pairs=True),
     "ml-node": State("n1 and n2 hold data and can be cluster manager, and n3 has only the role ml", settings="ml.n3", pairs=True),
+    "node-down": State("n3 was killed", down=["n3"]),
+    "one-of-four-down": State("allocation is off, and n4 was killed", OpenSearchTrial.stop_allocation, size=4, down=["n4"]),
+    "no-replicas": State("the index has no replicas", OpenSearchTrial.drop_replicas),
+    "replicas-unassigned": State("allocation is off, and no replica is assigned", OpenSearchTrial.leave_replicas_unassigned),
+    "primary-lost": State("the index has no replicas, and n3 was killed", OpenSearchTrial.drop_replicas, down=["n3"]),
 }

@@ -59,11 +59,29 @@ class SentinelTrial(Trial[SeparateSentinels]):
             self.hosts.kill(host)
         until("the Sentinel to notice", lambda: "NOQUORUM 1 usable" in self.shell(self.sentinel("ckquorum"), check=False))
 
+    def lose_sentinel(self) -> None:
+        self.hosts.kill(SENTINELS[-1])
+        until("the Sentinel to notice", lambda: "OK 2 usable" in self.shell(self.sentinel("ckquorum")))
+
+    def forbid_promotion(self) -> None:
+        for node in self.system.nodes[1:]:
+            self.system.set_priority(node, 0)
+        time.sleep(INFO_SECONDS)
+
+    def cut_off(self) -> None:
+        self.hosts.cut(["n2"], ["n1"], both_ways=True)
+        time.sleep(2 * INFO_SECONDS)
+
 
 TRIAL = SentinelTrial
 STATES: dict[str, State[SentinelTrial]] = {
     "healthy": State("a master, two replicas and three Sentinels", pairs=True),
     "no-quorum": State("two of the three Sentinels were killed", SentinelTrial.lose_quorum, pairs=True),
+    "sentinel-down": State("one of the three Sentinels was killed", SentinelTrial.lose_sentinel),
+    "replica-down": State("n3 was killed", down=["n3"]),
+    "replica-cut-off": State("the only replica reaches the Sentinels, but not the master", SentinelTrial.cut_off, size=2),
+    "priority-zero": State("both replicas have priority 0", SentinelTrial.forbid_promotion),
+    "min-replicas-down": State("min-replicas-to-write is 1, and n3 was killed", settings="mrw.1", down=["n3"]),
     "min-replicas-pair": State("min-replicas-to-write is 1, with one replica", size=2, settings="mrw.1"),
     "min-replicas-three": State("min-replicas-to-write is 1, with two replicas", settings="mrw.1", pairs=True),
 }
